@@ -20,7 +20,7 @@ use crate::transaction::{
     TxnAdd, TxnAppend, TxnAsk, TxnChange, TxnEnd, TxnForget, TxnInit, TxnLoad, TxnMarker, TxnName, TxnOffsetCommit,
     TxnRead, TxnVerify,
 };
-use crate::{FetchAnswer, FetchEffect, FetchRequest, NodeId, ProducerBatch, TopicId, TopicPartition};
+use crate::{FetchEffect, FetchRequest, FetchResult, NodeId, ProducerBatch, TopicId, TopicPartition};
 
 /// An outcome, with its Kafka name (`org.apache.kafka.common.protocol.Errors`).
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]
@@ -379,15 +379,15 @@ pub enum Event {
         /// The batch.
         producer: ProducerBatch,
     },
-    /// A replica forgets idempotent producers that have written nothing for producer.id.expiration.ms, or that
-    /// are older than the last reset. Their next batches may start at any sequence number.
+    /// A replica forgets idempotent producers that have written nothing for producer.id.expiration.ms, or whose batches
+    /// predate the last reset of its log. Their next batches may start at any sequence number.
     ForgetProducers {
         /// The partition.
         tp: TopicPartition,
         /// Their ids, ascending.
         producers: Vec<i64>,
     },
-    /// A leader answers a produce request that was waiting for acks=all.
+    /// A leader responds to a produce request that was waiting for acks=all.
     Ack {
         /// The partition.
         tp: TopicPartition,
@@ -411,7 +411,7 @@ pub enum Event {
         /// The new log start, higher than the previous one and at most the replica's high watermark.
         log_start: i64,
     },
-    /// A replica answers a consumer's fetch with records.
+    /// A replica responds to a consumer's fetch with records.
     Read {
         /// The partition.
         tp: TopicPartition,
@@ -430,7 +430,7 @@ pub enum Event {
         high_watermark: i64,
     },
 
-    /// A follower sends a fetch. An earlier unanswered one to the same leader is lost.
+    /// A follower sends a fetch. This abandons any earlier fetch to the same leader that has no response yet.
     Fetch {
         /// The partition.
         tp: TopicPartition,
@@ -460,10 +460,10 @@ pub enum Event {
         /// As sent.
         broker_epoch: i64,
         /// The result of the validation. Anything but `Ok` is sent as the response immediately.
-        answer: FetchAnswer,
+        answer: FetchResult,
     },
-    /// A leader answers a valid fetch, immediately or after waiting. It checks its leadership again, and reads its log
-    /// at this point.
+    /// A leader responds to a valid fetch, immediately or after waiting. It checks its leadership again, and reads its
+    /// log at this point.
     Respond {
         /// The partition.
         tp: TopicPartition,
@@ -484,7 +484,7 @@ pub enum Event {
         tp: TopicPartition,
         /// The sender.
         leader: NodeId,
-        /// The request that it answers, if the follower would now send a different one.
+        /// The request that it responds to, if the follower would now send a different one.
         #[serde(default, skip_serializing_if = "Option::is_none")]
         request: Option<FetchRequest>,
         /// What the follower did.
@@ -495,7 +495,8 @@ pub enum Event {
         high_watermark: i64,
     },
 
-    /// A leader asks the controller for a different ISR. Until it learns the outcome, replicas of both count.
+    /// A leader asks the controller for a different ISR. Until it learns the outcome, the replicas of both the old and
+    /// the new ISR count for the high watermark.
     ProposeIsr {
         /// The partition.
         tp: TopicPartition,
@@ -518,9 +519,9 @@ pub enum Event {
         partition_epoch: i32,
     },
 
-    /// A group coordinator has loaded its partition, and answers requests from now on.
+    /// A group coordinator has loaded its partition, and serves requests from now on.
     GroupLoad(GroupLoad),
-    /// A group coordinator has unloaded its partition, and no longer answers requests.
+    /// A group coordinator has unloaded its partition, and stops serving requests.
     GroupUnload {
         /// The partition of the offsets topic.
         tp: TopicPartition,
@@ -568,7 +569,7 @@ pub enum Event {
         /// Its partition of `__transaction_state`.
         tp: TopicPartition,
     },
-    /// What the previous step of a transaction coordinator had to store is not in the log, so that step did not happen.
+    /// A transaction coordinator failed to append the record of its previous step, so that step has no effect.
     TxnRefused {
         /// Its partition of `__transaction_state`.
         tp: TopicPartition,
@@ -590,7 +591,7 @@ pub enum Event {
     /// The last change of a transactional id is committed: it takes effect, its request is answered, and the markers of
     /// a decision are sent.
     TxnStored(TxnName),
-    /// A leader asks the coordinator before the first record of a transaction.
+    /// A leader asks the coordinator to verify a transaction before it appends the transaction's first record.
     TxnAsk(TxnAsk),
     /// A leader accepts a batch of a transaction.
     TxnAppend(TxnAppend),
@@ -605,7 +606,7 @@ pub enum Event {
 
     /// A controller has recovered its election state, its snapshot and the metadata log.
     QuorumStart(QuorumStart),
-    /// A node's election state is on disk. Nothing that depends on it has left the node before.
+    /// A node's election state is on disk. The node has sent no message that depends on this state before.
     QuorumStore(Election),
     /// A node learns of a later epoch, or of a leader.
     QuorumLearn(QuorumLearn),
@@ -629,7 +630,7 @@ pub enum Event {
     QuorumRefused(QuorumPrefix),
     /// A node's log is on disk up to here.
     QuorumFlush(QuorumPrefix),
-    /// A leader notes how much a replica has.
+    /// A leader records how much of the log a replica has.
     QuorumFetch(QuorumFetch),
     /// A leader raises its high watermark to here.
     QuorumCommit(QuorumPrefix),
@@ -644,7 +645,7 @@ pub enum Event {
     /// A leader starts making decisions, having replayed its log up to here.
     QuorumActivate(QuorumPrefix),
 
-    /// A member opens a share session, in place of any that it has.
+    /// A member opens a share session, which replaces its previous session.
     ShareOpen(ShareSession),
     /// A share session ends.
     ShareClose(ShareSession),
@@ -659,14 +660,14 @@ pub enum Event {
     },
     /// A leader changes a share group's state.
     ShareStep(ShareStep),
-    /// A share coordinator has read its log, and answers requests from now on.
+    /// A share coordinator has read its log, and serves requests from now on.
     ShareCoordinate {
         /// Its partition of `__share_group_state`.
         tp: TopicPartition,
     },
     /// A share coordinator handles a request that it must store.
     ShareStore(ShareStore),
-    /// The record of a share coordinator's previous step is not in the log, so that step did not happen.
+    /// A share coordinator failed to append the record of its previous step, so that step has no effect.
     ShareRefused {
         /// Its partition of `__share_group_state`.
         tp: TopicPartition,
@@ -688,7 +689,7 @@ pub enum Event {
         topic: TopicId,
         /// The partitions for which the group has had a state initialised before.
         initialized: Vec<i32>,
-        /// The partitions that it asks for, each with its start offset, or -1 if the leader is to choose one.
+        /// The partitions to initialise, each with its start offset, or -1 if the leader is to choose one.
         starts: Vec<(i32, i64)>,
     },
 }

@@ -1,16 +1,17 @@
 //! Registrations that arrive late or twice. In the model, a process registers once and knows its broker epoch. In a
-//! trace, the registration of an earlier process may replace that of the current one, which continues with its old epoch
-//! until the controller rejects a heartbeat.
+//! trace, the registration of an earlier process may replace that of the current one, which continues with its old
+//! epoch until the controller rejects a heartbeat.
 
 use bellwether_model::replication::{Action, Broker, BrokerId, EpochRuns};
 use bellwether_trace::{Event, NodeId};
 
 use super::events::{difference, event_of};
 use super::names::Nodes;
-use super::partition::{PartitionOracle, Why, as_compared};
+use super::partition::{PartitionOracle, Reason, as_compared};
 
 impl PartitionOracle {
-    /// Takes note of a registration that a process knows of, since it or the controller uses its broker epoch.
+    /// Advances a broker to a repeated registration once the broker or the controller uses its broker epoch, which
+    /// shows that the process knows of it.
     pub(super) fn learn_registration(&mut self, nodes: &Nodes, node: NodeId, event: &Event) {
         let (sender, epoch) = match event {
             Event::Fetch { broker_epoch, .. } => (node, Some(*broker_epoch)),
@@ -26,15 +27,15 @@ impl PartitionOracle {
         let Some(incarnation) = epoch.and_then(|epoch| nodes.repeated_registration(sender, epoch)) else { return };
         let Some(b) = self.names.replica(sender).map(usize::from) else { return };
         let (Some(broker), Some(joined)) = (self.state.brokers.get_mut(b), self.joined.get_mut(b)) else { return };
-        // It is still the same process, which may never have got a replica.
+        // This is still the same process, which may never have been assigned a replica.
         if *joined == broker.incarnation {
             *joined = incarnation.max(*joined);
         }
         broker.incarnation = broker.incarnation.max(incarnation);
     }
 
-    /// Handles a registration. For the controller, a process that registers again is a new one from here on. The broker
-    /// itself changes when it learns its new epoch.
+    /// Handles a registration. For the controller, a process that registers again is a new incarnation from here on.
+    /// The broker's own state changes only when it learns its new epoch.
     pub(super) fn register(
         &mut self,
         nodes: &Nodes,
@@ -42,15 +43,16 @@ impl PartitionOracle {
         b: BrokerId,
         clean: bool,
         event: &Event,
-    ) -> Option<Result<(), Why>> {
+    ) -> Option<Result<(), Reason>> {
         let (broker, b) = (self.names.node(b), usize::from(b));
         let registers = self.state.brokers.get_mut(b)?;
-        let life = std::mem::replace(&mut registers.incarnation, nodes.incarnation(broker));
-        // An earlier process's proof of a clean stop still holds: without a registration none has written anything.
+        let incarnation_before = std::mem::replace(&mut registers.incarnation, nodes.incarnation(broker));
+        // An earlier process's proof of a clean stop still holds, because a process writes nothing before it is
+        // registered.
         registers.clean |= clean && nodes.was_clean(broker);
         registers.clean &= clean || !nodes.may_prove_nothing(broker);
         let result = self.follow(nodes, node, event);
-        self.state.brokers.get_mut(b)?.incarnation = life;
+        self.state.brokers.get_mut(b)?.incarnation = incarnation_before;
         Some(result)
     }
 
@@ -62,13 +64,13 @@ impl PartitionOracle {
         here: BrokerId,
         metadata_offset: i64,
         event: &Event,
-    ) -> Option<Result<(), Why>> {
+    ) -> Option<Result<(), Reason>> {
         let applied = self.applied.get_mut(usize::from(here))?;
         if metadata_offset <= *applied {
-            return Some(Err(Why::new(format!("the replica has already applied metadata offset {applied}"))));
+            return Some(Err(Reason::new(format!("the replica has already applied metadata offset {applied}"))));
         }
         if let Err(why) = nodes.check_applied(metadata_offset) {
-            return Some(Err(Why::new(why)));
+            return Some(Err(Reason::new(why)));
         }
         *applied = metadata_offset;
         // The metadata log may have grown without changing this partition.
@@ -76,19 +78,19 @@ impl PartitionOracle {
         let registered = self.state.metadata.get(index).map(|e| e.incarnations[usize::from(here)]);
         let b = self.state.brokers.get_mut(usize::from(here))?;
         if b.applied != Some(index) {
-            // The process has caught up with its first registration, and applies the log whether or not it knows of a
-            // later one.
-            let life = b.incarnation;
-            b.incarnation = life.max(registered.filter(|r| *r == nodes.incarnation(node)).unwrap_or(0));
+            // The process has caught up with its first registration. It applies the log whether or not it knows of a
+            // later registration.
+            let incarnation_before = b.incarnation;
+            b.incarnation = incarnation_before.max(registered.filter(|r| *r == nodes.incarnation(node)).unwrap_or(0));
             let result = self.follow(nodes, node, event);
-            self.state.brokers.get_mut(usize::from(here))?.incarnation = life;
+            self.state.brokers.get_mut(usize::from(here))?.incarnation = incarnation_before;
             return Some(result);
         }
         debug_assert!(b.alive);
         let apply = Action::Apply { broker: here, index };
         let due = event_of(self.tp, &self.names, nodes, &self.config, &self.state, &apply, &self.state)?;
         let is = as_compared(&self.names, &due, event);
-        Some(difference(&due, &is).map_or(Ok(()), |why| Err(Why::new(why))))
+        Some(difference(&due, &is).map_or(Ok(()), |why| Err(Reason::new(why))))
     }
 
     /// Whether a broker may have caught up with its registration without knowing of the partition.
@@ -105,7 +107,7 @@ impl PartitionOracle {
         node: NodeId,
         b: BrokerId,
         event: &Event,
-    ) -> Option<Result<(), Why>> {
+    ) -> Option<Result<(), Reason>> {
         if !self.is_unaware(b) {
             return None;
         }

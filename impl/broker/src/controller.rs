@@ -48,7 +48,7 @@ pub(crate) struct ControllerNode {
     active: watch::Sender<Option<Active>>,
     /// The brokers that fetch from this node.
     observers: Mutex<Observers>,
-    /// This node's broker need not wait for the session of its previous process.
+    /// Whether this node's broker may register without waiting for the session of its previous process to expire.
     quick_restart: bool,
 }
 
@@ -89,9 +89,9 @@ impl ControllerNode {
 
     /// Tells the operator if a new controller finds no leader for several fetch timeouts.
     async fn warn_without_log(self: Arc<Self>) {
-        let patience = 5 * self.runtime.config.duration("controller.quorum.fetch.timeout.ms");
+        let timeout = 5 * self.runtime.config.duration("controller.quorum.fetch.timeout.ms");
         let has_log = self.quorum.until(|quorum| (quorum.log().end().offset > 0).then_some(()));
-        if time::timeout(patience, has_log).await.is_ok() {
+        if time::timeout(timeout, has_log).await.is_ok() {
             return;
         }
         let reason = self.quorum.look(|quorum| match quorum.log().voters().key(self.node) {
@@ -102,7 +102,8 @@ impl ControllerNode {
         tracing::warn!(node = self.node, reason, "this controller has no metadata log and finds no leader");
     }
 
-    /// The active controller, if it is this node. A new leader is waited for until it has replayed its log.
+    /// The active controller, if it is on this node. If this node has just been elected, waits until it has replayed
+    /// its log.
     async fn active(&self) -> Option<Active> {
         let epoch = self.quorum.look(Quorum::leading)??;
         let mut active = self.active.subscribe();
@@ -124,7 +125,7 @@ impl ControllerNode {
         }
     }
 
-    /// Ends the active controller, and answers its waiting requests.
+    /// Ends the active controller, and responds to its waiting requests.
     fn deactivate(&self) {
         if let Some(active) = self.active.send_replace(None) {
             active.resign();

@@ -29,7 +29,7 @@ pub(crate) use log::MachineLog;
 pub(crate) use shard::{Reply, Shard};
 pub(crate) use shares::{Queue, ShareFetch, Shares, Taken, Wanted};
 pub(crate) use topic::CoordinatorTopic;
-pub(crate) use transactions::{Dialect, Transactions, fenced_as};
+pub(crate) use transactions::{Transactions, TxnProtocol, fenced_as};
 
 /// Runs the coordinators and adds replicas to their topics, until the broker stops.
 pub(crate) fn run(
@@ -80,7 +80,8 @@ where
         Host { metadata, topic, machine: Box::new(machine), shards: RwLock::new(BTreeMap::new()) }
     }
 
-    /// Starts or stops a partition's machine if its leadership has changed. Returns the one that it has started.
+    /// Starts or stops a partition's machine if its leadership has changed. Returns the machine that it has started, if
+    /// any.
     fn update_leadership(&self, replica: &Arc<Replica>) -> Option<Arc<Shard<M, Led>>> {
         if *replica.topic != *self.topic.name() {
             return None;

@@ -22,7 +22,7 @@ use crate::host::{self, Groups, Shares, Transactions};
 use crate::metadata::{ControllerLink, Metadata, Registration, Signals};
 use crate::net::tap::{Step, Tap};
 use crate::net::{
-    Answer, BoundListener, Limits, OpenListener, OpenListeners, RequestContext, Service, follow_limits, serve,
+    BoundListener, Limits, OpenListener, OpenListeners, RequestContext, Response, Service, follow_limits, serve,
 };
 use crate::quorum::Recovered;
 use crate::replica::{Inboxes, Outbox, Replicas, Store};
@@ -32,9 +32,9 @@ use crate::security::{Callee, Security};
 use crate::sink::TraceSink;
 
 /// Timeout for the controller to complete a broker's controlled shutdown.
-const SHUTDOWN_PATIENCE: Duration = Duration::from_millis(1500);
+const SHUTDOWN_TIMEOUT: Duration = Duration::from_millis(1500);
 
-/// What differs for a node that a test controls.
+/// The hooks of a node that a test controls.
 #[derive(Default)]
 pub(crate) struct UnderTest {
     pub(crate) tap: Option<Arc<dyn Tap>>,
@@ -46,7 +46,7 @@ pub(crate) struct UnderTest {
 pub struct Node {
     id: NodeId,
     address: HostPort,
-    /// The name of the listener at that address.
+    /// The name of the listener at `address`.
     listener: Arc<str>,
     voter: Option<Voter>,
     broker: Option<Arc<Api>>,
@@ -66,7 +66,8 @@ impl Node {
         Node::start_on(OpenListeners::of_node(&config).await?, config, sink, UnderTest::default()).await
     }
 
-    /// Starts a node on open listeners. Without the box, each crate that starts one would compile the whole server again.
+    /// Starts a node on open listeners. The future is boxed, or each crate that starts a node would compile the whole
+    /// server again.
     pub(crate) fn start_on(
         listeners: OpenListeners,
         config: Config,
@@ -105,7 +106,7 @@ impl Node {
         if let Some(recovered) = &mut recovered {
             recovered.take_part(&config, &store, clean || !logs.is_empty())?;
         }
-        // The node's first event.
+        // `start` must be the node's first event, so record it before any part of the node runs.
         sink.record(id, [Event::Start { logs, clean }]);
         let controller = match recovered {
             Some(recovered) => {
@@ -193,7 +194,7 @@ impl Node {
         self.broker.as_ref().map_or(0, |api| api.metadata.image.read().brokers().len())
     }
 
-    /// The committed metadata, as its broker has it, or else its controller.
+    /// The committed metadata: the broker's image, or else the controller's.
     pub(crate) fn image(&self) -> Option<&RwLock<MetadataImage>> {
         let of_broker = self.broker.as_ref().map(|api| &api.metadata.image);
         of_broker.or(self.controller.as_ref().map(|controller| &controller.image))
@@ -211,16 +212,16 @@ impl Node {
 
     /// Passes a request to the broker without a connection. Boxed for the same reason as [`Node::start_on`].
     pub(crate) fn ask(&self, version: i16, request: RequestKind) -> Step<'_, Option<ResponseKind>> {
-        Box::pin(self.answer(version, request))
+        Box::pin(self.handle(version, request))
     }
 
-    async fn answer(&self, version: i16, request: RequestKind) -> Option<ResponseKind> {
+    async fn handle(&self, version: i16, request: RequestKind) -> Option<ResponseKind> {
         let key = request.api_key();
         let context = RequestContext::local(self.listener.clone(), "bellwether-control", key, version);
         let pieces = match self.broker.as_ref()?.call(context, request).await {
-            Answer::Now(pieces) => pieces,
-            Answer::Later(pieces, _) => pieces.await?,
-            Answer::Nothing | Answer::Close | Answer::FromFiles(..) => return None,
+            Response::Now(pieces) => pieces,
+            Response::Later(pieces, _) => pieces.await?,
+            Response::Nothing | Response::Close | Response::FromFiles(..) => return None,
         };
         let after_length = Bytes::from(pieces.concat()).slice(size_of::<i32>()..);
         decode_response(key, version, after_length).ok().map(|(.., response)| response)
@@ -241,7 +242,7 @@ impl Node {
             let registration = &api.metadata.registration;
             registration.signal(LifecycleInput::Shutdown);
             let mut stopped: watch::Receiver<bool> = registration.stopped.subscribe();
-            let _ = time::timeout(SHUTDOWN_PATIENCE, stopped.wait_for(|s| *s)).await;
+            let _ = time::timeout(SHUTDOWN_TIMEOUT, stopped.wait_for(|s| *s)).await;
         }
     }
 
@@ -316,7 +317,7 @@ impl Broker {
         api.metadata.run(signals);
         replication.run(inboxes.replication);
         host::run(groups, transactions, api.shares.clone(), inboxes.leadership);
-        api.replicas.run(inboxes.upkeep);
+        api.replicas.run(inboxes.maintenance);
         api
     }
 }

@@ -1,14 +1,15 @@
 //! Log compaction: keeps only the last record of each key, and leaves everything else in place (Kafka's `Cleaner`).
 //!
-//! A [`CompactionRun`] reads whole inactive segments without access to the log. First it looks up the last offset of each
-//! key in the part that was never cleaned. Then it filters the records, one group of segments after another. Each group
-//! becomes one [`Cleaned`] segment, which replaces it in [`crate::Log::swap`].
+//! A [`CompactionRun`] reads whole inactive segments without access to the log. First it looks up the last offset of
+//! each key in the part that was never cleaned. Then it filters the records, one group of segments after another. Each
+//! group becomes one [`Cleaned`] segment, which replaces it in [`crate::Log::swap`].
 //!
 //! A batch that loses records keeps its offsets, and its producer and sequence numbers. A batch that loses all of them
 //! is removed, except for these, which stay without records: the last batch of a producer, so that its sequence numbers
-//! are known after a restart; the last batch of the run, so that its end is known; and, unlike in Kafka, the first batch
-//! of a leader epoch, so that every replica that copies the log still knows exactly where epochs begin and where logs
-//! diverge. A group that loses all its batches becomes one with the next, because an empty segment counts as damaged.
+//! are known after a restart; the last batch of the run, so that its end is known; and, unlike in Kafka, the first
+//! batch of a leader epoch, so that every replica that copies the log still knows exactly where epochs begin and where
+//! logs diverge. A group that loses all its batches becomes one with the next, because an empty segment counts as
+//! damaged.
 //!
 //! Aborted records are removed, and supersede nothing. A marker stays as long as any batch of its transaction does, and
 //! then expires like a tombstone.
@@ -27,7 +28,7 @@ use std::io;
 use std::ops::Range;
 use std::path::PathBuf;
 
-use bellwether_env::chance;
+use bellwether_env::random;
 use bellwether_wire::batch::{Filtered, Keyed, Opened, emptied};
 use bellwether_wire::{Batch, BatchError, BatchHeader};
 use bytes::Bytes;
@@ -47,14 +48,14 @@ pub struct Compaction {
     pub now: i64,
     /// How long a tombstone stays after the cleaner first sees it (`delete.retention.ms`).
     pub delete_retention_ms: i64,
-    /// How many bytes the keys of a run may take (`log.cleaner.dedupe.buffer.size`).
+    /// The memory limit for the keys of a run, in bytes (`log.cleaner.dedupe.buffer.size`).
     pub key_bytes: u64,
 }
 
 /// Why a cleaner run stopped. The log is intact.
 #[derive(Debug, thiserror::Error)]
 pub enum CleanError {
-    /// The caller stopped it.
+    /// The caller stopped the run.
     #[error("the cleaning was stopped")]
     Stopped,
     /// A segment could not be read, or a new one could not be written.
@@ -85,7 +86,7 @@ pub struct CompactionRun {
     /// The last batch and the epoch of each producer.
     producers: BTreeMap<i64, SnapshotEntry>,
     transactions: Transactions,
-    /// Why the aborted transactions could not be read. The run fails with it.
+    /// The error from reading the aborted transactions, if any. The run fails with it.
     failure: Option<LogError>,
     generation: u64,
     keys: KeyMap,
@@ -125,7 +126,7 @@ impl Drop for Cleaned {
 }
 
 /// What becomes of a batch.
-enum Fate {
+enum Disposition {
     Stays,
     Becomes(Batch),
     Goes,
@@ -152,7 +153,7 @@ impl CompactionRun {
             how,
             config,
             dir,
-            run: chance::uuid().as_u128() as u64,
+            run: random::uuid().as_u128() as u64,
             producers: producers.snapshot().map(|p| (p.producer_id, p)).collect(),
             transactions: Transactions::default(),
             failure: None,
@@ -204,7 +205,7 @@ impl CompactionRun {
         Ok(())
     }
 
-    /// The log is clean up to this offset once all groups are.
+    /// The offset up to which the log is clean once all groups are cleaned.
     pub fn end(&self) -> i64 {
         self.keys.latest + 1
     }
@@ -241,7 +242,8 @@ impl CompactionRun {
     pub fn next(&mut self, step: Step<'_>) -> Result<Option<Cleaned>, CleanError> {
         while let Some(group) = self.groups.pop_front() {
             self.at = group.start;
-            // An error ends the run: later markers may belong to batches that it has not seen.
+            // An error ends the run. Otherwise it might remove a later marker whose transaction has batches that it has
+            // not seen.
             if let Some(cleaned) = self.clean(group, step).inspect_err(|_| self.groups.clear())? {
                 return Ok(Some(cleaned));
             }
@@ -287,14 +289,14 @@ impl CompactionRun {
                 if let Role::Control(aborted) = role {
                     cleaned.aborted.extend(aborted);
                 }
-                let fate = self.fate(&batch, role, needed)?;
-                cleaned.removes_markers |= header.is_control() && matches!(fate, Fate::Goes);
-                changed |= !matches!(fate, Fate::Stays);
-                is_empty &= matches!(fate, Fate::Goes);
-                match fate {
-                    Fate::Stays => sink.put((batch, place), base)?,
-                    Fate::Becomes(fresh) => sink.put((fresh, None), base)?,
-                    Fate::Goes => {}
+                let disposition = self.disposition(&batch, role, needed)?;
+                cleaned.removes_markers |= header.is_control() && matches!(disposition, Disposition::Goes);
+                changed |= !matches!(disposition, Disposition::Stays);
+                is_empty &= matches!(disposition, Disposition::Goes);
+                match disposition {
+                    Disposition::Stays => sink.put((batch, place), base)?,
+                    Disposition::Becomes(fresh) => sink.put((fresh, None), base)?,
+                    Disposition::Goes => {}
                 }
             }
             if group.is_empty() && is_empty && can_join {
@@ -320,12 +322,12 @@ impl CompactionRun {
         })
     }
 
-    /// `needed`: the batch stays even if it loses all its records.
-    fn fate(&self, batch: &Batch, role: Role, needed: bool) -> Result<Fate, CleanError> {
+    /// Decides what happens to a batch. With `needed`, the batch stays even if it loses all its records.
+    fn disposition(&self, batch: &Batch, role: Role, needed: bool) -> Result<Disposition, CleanError> {
         let header = &batch.header;
-        // Keys are read by whole batches. A batch that this run did not reach stays as it is.
+        // The key map covers whole batches. A batch beyond it stays as it is.
         if header.base_offset > self.keys.latest {
-            return Ok(Fate::Stays);
+            return Ok(Disposition::Stays);
         }
         let expired = header.delete_horizon().is_some_and(|horizon| horizon <= self.how.now);
         let horizon = self.how.now.saturating_add(self.how.delete_retention_ms);
@@ -336,16 +338,16 @@ impl CompactionRun {
         let filtered = match role {
             Role::Control(_) => None,
             Role::Aborted => Some(Ok(Filtered::Nothing)),
-            // A marker's key is its type, which no record's key supersedes (KAFKA-14055).
+            // A marker's key is only its type, so a record with the same key bytes must not supersede it (KAFKA-14055).
             Role::SpentMarker => open(batch).map(|opened| opened.filter(|_| !expired, horizon)),
             Role::Visible => open(batch).map(|opened| opened.filter(is_live, horizon)),
         };
         Ok(match filtered.unwrap_or(Ok(Filtered::Whole)).map_err(corrupt)? {
-            Filtered::Whole => Fate::Stays,
-            Filtered::Rewritten(fresh) => Fate::Becomes(fresh),
-            Filtered::Nothing if !needed => Fate::Goes,
-            Filtered::Nothing if header.record_count == 0 => Fate::Stays,
-            Filtered::Nothing => Fate::Becomes(emptied(header).map_err(corrupt)?),
+            Filtered::Whole => Disposition::Stays,
+            Filtered::Rewritten(fresh) => Disposition::Becomes(fresh),
+            Filtered::Nothing if !needed => Disposition::Goes,
+            Filtered::Nothing if header.record_count == 0 => Disposition::Stays,
+            Filtered::Nothing => Disposition::Becomes(emptied(header).map_err(corrupt)?),
         })
     }
 }

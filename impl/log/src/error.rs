@@ -55,7 +55,7 @@ impl LogError {
         matches!(self, LogError::Io { source, .. } if is_out_of_descriptors(source))
     }
 
-    /// Whether the disk works, but a segment has bytes that are not its batches.
+    /// Whether the disk works, but a segment contains corrupt bytes.
     #[doc(hidden)]
     pub fn is_damage(&self) -> bool {
         match self {
@@ -64,12 +64,6 @@ impl LogError {
             }
             other => matches!(other, LogError::Corrupt { .. }),
         }
-    }
-
-    /// The old name of [`LogError::is_out_of_descriptors`].
-    #[deprecated = "use is_out_of_descriptors"]
-    pub fn is_shortage(&self) -> bool {
-        self.is_out_of_descriptors()
     }
 
     pub(crate) fn io(path: &Path) -> impl FnOnce(io::Error) -> LogError {

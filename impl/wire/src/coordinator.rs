@@ -1,6 +1,7 @@
 //! The records that a group coordinator writes to `__consumer_offsets`: Kafka's own keys and values
-//! (`group-coordinator/src/main/resources/common/message`), each as a [`GroupRecord`]. Likewise, a [`TransactionRecord`]
-//! is what a transaction coordinator writes to `__transaction_state`, and `share` has those of `__share_group_state`.
+//! (`group-coordinator/src/main/resources/common/message`), each as a [`GroupRecord`]. Likewise, a
+//! [`TransactionRecord`] is what a transaction coordinator writes to `__transaction_state`, and `share` has those of
+//! `__share_group_state`.
 //!
 //! A key begins with the record's type, a value with its version. Like Kafka, we skip unknown types
 //! ([`GroupRecord::Other`]); the records of streams groups are among them.
@@ -180,9 +181,9 @@ pub struct ShareAssignmentValue {
 /// (`ShareGroupStatePartitionMetadataValue`). Each topic has its id and its name.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct SharePartitionsValue {
-    /// Those whose state is being initialised.
+    /// The partitions whose state is being initialised.
     pub initializing_topics: Vec<(Uuid, String, BTreeSet<i32>)>,
-    /// Those that may be assigned.
+    /// The partitions that may be assigned.
     pub initialized_topics: Vec<(Uuid, String, BTreeSet<i32>)>,
     /// The topics whose states are being deleted.
     pub deleting_topics: Vec<(Uuid, String)>,

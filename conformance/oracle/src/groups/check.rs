@@ -1,6 +1,7 @@
-//! Compares each event of a coordinator with what the model's guards decide, given the group as the trace has left it.
+//! Compares each event of a group coordinator with what the model's guards decide for the group's current state.
 //!
-//! A check changes nothing, so it can be repeated without one rule: if it then passes, that rule is broken.
+//! A check changes nothing, so it can be repeated with one rule switched off. If it then passes, the event violates
+//! that rule.
 
 use std::collections::BTreeSet;
 
@@ -12,15 +13,15 @@ use bellwether_trace::{
     Joining, LoadedMember, OffsetCommit, TopicPartition,
 };
 
-use super::super::partition::Why;
+use super::super::partition::Reason;
 use super::state::{Group, Member};
 
-type Checked = Result<(), Why>;
+type Checked = Result<(), Reason>;
 
 type Partitions = BTreeSet<TopicPartition>;
 
 fn no(why: impl Into<String>) -> Checked {
-    Err(Why::new(why))
+    Err(Reason::new(why))
 }
 
 fn need(condition: bool, why: impl FnOnce() -> String) -> Checked {
@@ -29,14 +30,14 @@ fn need(condition: bool, why: impl FnOnce() -> String) -> Checked {
 
 fn same_error(due: Result<(), ErrorCode>, error: ErrorCode) -> Checked {
     let due = due.err().unwrap_or(ErrorCode::None);
-    need(due == error, || format!("the coordinator must answer {due:?}"))
+    need(due == error, || format!("the coordinator must respond with {due:?}"))
 }
 
 fn ascending<T: Ord>(items: &[T]) -> bool {
     items.windows(2).all(|w| w[0] < w[1])
 }
 
-/// Whether the event is allowed for the group; None if no group has that name.
+/// Checks that the event is allowed. `group` is `None` if no group has the event's name.
 pub(super) fn check(group: Option<&Group>, event: &Event, rules: Rules) -> Checked {
     if let Some(group) = group
         && let Some(returned) = group.owes_rebalance
@@ -89,7 +90,7 @@ fn removable(group: &Group, members: &[String]) -> Checked {
 /// Checks the group epoch after members have joined or left, or something else has changed.
 fn new_epoch(group: &Group, epoch: Option<i32>, due: bool, rules: Rules) -> Checked {
     match epoch {
-        // A trace does not show changes of subscriptions and topics, which also begin an epoch.
+        // Changes of subscriptions and topics also start an epoch, and the trace does not show them.
         Some(epoch) => need(guards::follows(group.epoch, epoch), || format!("the group epoch is {}", group.epoch)),
         None if due && guards::next_group_epoch(rules, group.epoch) != group.epoch => {
             no("members have joined or left without a new group epoch")
@@ -112,7 +113,7 @@ fn upgrade(group: Option<&Group>, e: &GroupUpgrade) -> Checked {
         let assigned = m.state.as_ref().map(|s| s.assigned.clone()).unwrap_or_default();
         if let Some(twice) = assigned.iter().find(|p| !given.insert(**p)) {
             let why = format!("{twice} is assigned to two members");
-            return Err(Why { id: Some(Invariant::AssignedOnce.id()), why });
+            return Err(Reason { id: Some(Invariant::AssignedOnce.id()), why });
         }
         let due = GroupMember { epoch: e.epoch, previous: e.epoch, assigned, classic: true, ..GroupMember::default() };
         need(m.state.as_ref() == Some(&due), || format!("the new state of {} must be {due:?}", m.member))?;
@@ -198,7 +199,7 @@ fn consumer_heartbeat(group: Option<&Group>, e: &GroupHeartbeat, rules: Rules) -
                 "partitions must be sorted and unique, and not empty".into()
             })?;
             if let Some(twice) = t.partitions.iter().find(|p| !given.insert(**p)) {
-                return Err(Why {
+                return Err(Reason {
                     id: Some(Invariant::AssignedOnce.id()),
                     why: format!("the target assignment gives {twice} to two members"),
                 });
@@ -286,7 +287,7 @@ fn commit_in_transaction(group: Option<&Group>, e: &OffsetCommit, rules: Rules) 
     }
     let due = match accepts(group, e, rules) {
         Err(ErrorCode::RebalanceInProgress) => Ok(()),
-        // Before version 6, which a trace does not show.
+        // Kafka's error before version 6 of the request. The trace does not show the version.
         Err(ErrorCode::StaleMemberEpoch) if e.error == ErrorCode::IllegalGeneration => {
             Err(ErrorCode::IllegalGeneration)
         }
@@ -309,13 +310,14 @@ fn commit(group: Option<&Group>, e: &OffsetCommit, due: Result<(), ErrorCode>) -
             (before.by == e.member && before.epoch == e.epoch) || group.owners.get(&o.partition) == Some(&e.member);
         if o.offset < before.offset && !own {
             let why = format!("{} goes back from {}, but {} does not own it", o.partition, before.offset, e.member);
-            return Err(Why { id: Some(Invariant::OffsetsForward.id()), why });
+            return Err(Reason { id: Some(Invariant::OffsetsForward.id()), why });
         }
     }
     Ok(())
 }
 
-/// The answer to a commit. A group without members also takes those of clients that assign partitions themselves.
+/// The expected result of an offset commit. A group without members also accepts commits from consumers that assign
+/// partitions themselves.
 fn accepts(group: Option<&Group>, e: &OffsetCommit, rules: Rules) -> Result<(), ErrorCode> {
     let Some(group) = group else {
         return if e.epoch < 0 { Ok(()) } else { Err(ErrorCode::IllegalGeneration) };
@@ -336,7 +338,7 @@ fn accepts(group: Option<&Group>, e: &OffsetCommit, rules: Rules) -> Result<(), 
         }
         return match guards::check_consumer_commit(rules, known.map(|m| m.state.epoch), e.epoch) {
             Err(_) if known.is_some_and(|m| m.state.classic) => Err(ErrorCode::IllegalGeneration),
-            answer => answer,
+            response => response,
         };
     }
     let named = e.epoch >= 0 || !e.member.is_empty() || e.instance.is_some();

@@ -1,9 +1,9 @@
 //! The oracle for the groups of one partition of the offsets topic.
 //!
-//! The model `groups` has a single small group, real traces do not. So the oracle keeps states of any size, and asks
-//! the model's [`guards`] for each decision. Where the model makes assumptions about the log, the trace has the facts:
-//! an append is the partition's own `produce`, its `high-watermark` says what is committed, and a new coordinator must
-//! find what is in its node's log, which [`PartitionOracle`] knows.
+//! The model `groups` has a single small group, but real traces have many large ones. So the oracle keeps its own
+//! state, and calls the model's [`guards`] for each decision. Where the model makes assumptions about the log, the
+//! oracle uses the partition's own events: `produce` is an append, and `high-watermark` says what is committed. A new
+//! coordinator must load exactly what is in its node's log, which [`PartitionOracle`] tracks.
 
 mod check;
 mod pending;
@@ -22,7 +22,7 @@ use bellwether_trace::{
 };
 
 use super::ledger::{Content, Entry, Position};
-use super::partition::{PartitionOracle, Why};
+use super::partition::{PartitionOracle, Reason};
 use check::check;
 use state::{Change, Group, Groups, apply};
 
@@ -49,7 +49,7 @@ struct CommittedLog<'a> {
 /// The coordinator on one node.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 struct Coordinator {
-    /// It lost leadership while it was loading the log, so its steps have no visible effect.
+    /// The node lost leadership while it was loading the log, so the coordinator's steps have no visible effect.
     late: bool,
     /// It serves requests without having loaded the log, which only a mutant of the model allows.
     early: bool,
@@ -63,10 +63,10 @@ struct Coordinator {
     before: Option<(String, Option<Group>)>,
     /// The high watermark on its node.
     high_watermark: i64,
-    /// The end offsets of its appends that are still unanswered, each with the assignment in it, if any. The first
-    /// entry is already answered. Answers come in this order.
+    /// The end offsets of the appends whose responses are still due, each with the assignment that it stores, if any.
+    /// Responses are sent in this order. The first entry is the last append that already has its response.
     ends: VecDeque<(i64, Option<(String, i32)>)>,
-    /// By group and partition: the offsets before each append, kept while a response may still show them.
+    /// By group and partition: the committed offset before each append, kept while a response may still return it.
     were: BTreeMap<(String, TopicPartition), VecDeque<(i64, i64)>>,
     /// By producer id: the groups for which its open transaction has offsets.
     open: BTreeMap<i64, BTreeSet<String>>,
@@ -107,9 +107,9 @@ fn has(partition: &PartitionOracle, node: NodeId, end: i64, leader_epoch: i32) -
 }
 
 /// The coordinator that takes a step on this node.
-fn serving(nodes: &mut BTreeMap<NodeId, Coordinator>, node: NodeId, rules: Rules) -> Result<&mut Coordinator, Why> {
+fn serving(nodes: &mut BTreeMap<NodeId, Coordinator>, node: NodeId, rules: Rules) -> Result<&mut Coordinator, Reason> {
     guards::may_serve(rules, nodes.contains_key(&node))
-        .map_err(|rule| Why::named(rule.id(), "no coordinator has loaded this partition here"))?;
+        .map_err(|rule| Reason::named(rule.id(), "no coordinator has loaded this partition here"))?;
     let early = || Coordinator { early: true, ends: VecDeque::from([(0, None)]), ..Coordinator::default() };
     Ok(nodes.entry(node).or_insert_with(early))
 }
@@ -141,7 +141,7 @@ impl Coordinators {
         node: NodeId,
         event: &Event,
         entry: Option<Entry>,
-    ) -> Result<(), Why> {
+    ) -> Result<(), Reason> {
         if self.lost {
             return Ok(());
         }
@@ -180,7 +180,7 @@ impl Coordinators {
         end: i64,
         leader_epoch: i32,
         entry: Option<Entry>,
-    ) -> Result<(), Why> {
+    ) -> Result<(), Reason> {
         let coordinator = serving(&mut self.nodes, node, self.rules)?;
         let changes = coordinator.changes_in(end - base, entry)?;
         coordinator.before = None;
@@ -202,7 +202,7 @@ impl Coordinators {
         node: NodeId,
         event: &Event,
         deleted: impl Fn(TopicId) -> bool,
-    ) -> Result<bool, Why> {
+    ) -> Result<bool, Reason> {
         if self.lost {
             return Ok(false);
         }
@@ -221,15 +221,16 @@ impl Coordinators {
             return Ok(false);
         }
         if !coordinator.goes_on(event) {
-            return Err(Why::new("the changes of the previous step are not in the log yet"));
+            return Err(Reason::new("the changes of the previous step are not in the log yet"));
         }
         let log = CommittedLog { groups: &self.committed, end: self.last.map_or(0, |(end, _)| end) };
         let judge = |rules| coordinator.judge(event, log, &deleted, rules);
         if let Err(why) = judge(rules) {
             let explains = |rule: &&Rule| rule.model() == "groups" && judge(rules.without(**rule)).is_ok();
-            // The later rule is more specific: it says what an epoch permits, not only that it is wrong.
+            // Search from the end, because later rules are more specific: they say what an epoch permits, not only that
+            // the epoch is wrong.
             let id = why.id.or_else(|| Rule::ALL.iter().rev().find(explains).map(|rule| rule.id()));
-            return Err(Why { id, ..why });
+            return Err(Reason { id, ..why });
         }
         coordinator.follow(event);
         Ok(true)
@@ -241,24 +242,24 @@ impl Coordinators {
         node: NodeId,
         load: &GroupLoad,
         deleted: impl Fn(TopicId) -> bool,
-    ) -> Result<(), Why> {
+    ) -> Result<(), Reason> {
         if self.nodes.get(&node).is_some_and(|coordinator| !coordinator.early) {
-            return Err(Why::new("the previous coordinator has not unloaded the partition"));
+            return Err(Reason::new("the previous coordinator has not unloaded the partition"));
         }
         let broker = partition.names.replica(node).filter(|b| partition.state.leads(*b));
         let view = broker.and_then(|b| Some((partition.state.broker(b)?, partition.state.view(b)?)));
         let view = view.filter(|(_, view)| i64::from(view.leader_epoch) == i64::from(load.leader_epoch));
         let Some((broker, _)) = view else {
-            // It may have been the leader when it started loading.
+            // The node may have been the leader when it started loading.
             if self.led.contains(&(node, load.leader_epoch)) {
                 self.nodes.insert(node, Coordinator { late: true, ..Coordinator::default() });
                 return Ok(());
             }
-            return Err(Why::new(format!("the node is not the leader in epoch {}", load.leader_epoch)));
+            return Err(Reason::new(format!("the node is not the leader in epoch {}", load.leader_epoch)));
         };
         let log_end = i64::from(broker.log.end());
         if load.log_end != log_end {
-            return Err(Why::new(format!("the log ends at {log_end}")));
+            return Err(Reason::new(format!("the log ends at {log_end}")));
         }
         if self.last.is_some_and(|(end, leader_epoch)| !has(partition, node, end, leader_epoch)) {
             self.lost = true;
@@ -294,7 +295,7 @@ impl Coordinators {
     }
 }
 
-/// What a coordinator breaks if it has this offset instead of the committed one.
+/// The rule or invariant that a coordinator violates if it has the `wrong` offset instead of the committed one.
 fn broken_by(group: Option<&Group>, wrong: Option<&GroupOffset>, rules: Rules) -> &'static str {
     let early = group.zip(wrong).is_some_and(|(group, wrong)| group.pending.has(wrong.partition, wrong.offset));
     let fate = if early { Fate::Open } else { Fate::Committed };
@@ -302,17 +303,17 @@ fn broken_by(group: Option<&Group>, wrong: Option<&GroupOffset>, rules: Rules) -
 }
 
 /// Checks that a new coordinator has loaded what is in its log.
-fn compare(groups: &Groups, load: &GroupLoad, deleted: impl Fn(TopicId) -> bool, rules: Rules) -> Result<(), Why> {
+fn compare(groups: &Groups, load: &GroupLoad, deleted: impl Fn(TopicId) -> bool, rules: Rules) -> Result<(), Reason> {
     let names: Vec<&String> = load.groups.iter().map(|g| &g.group).collect();
     if let Some(lost) = groups.keys().find(|name| names.binary_search(name).is_err()) {
         let id = Some(Invariant::EpochCommitted.id());
-        return Err(Why { id, why: format!("the log has the group {lost}") });
+        return Err(Reason { id, why: format!("the log has the group {lost}") });
     }
     if names.len() != groups.len() {
-        return Err(Why::new("not all of these groups are in the log"));
+        return Err(Reason::new("not all of these groups are in the log"));
     }
     for found in &load.groups {
-        let Some(group) = groups.get(&found.group) else { return Err(Why::new("the group is not in the log")) };
+        let Some(group) = groups.get(&found.group) else { return Err(Reason::new("the group is not in the log")) };
         let mut due = group.loaded(&found.group);
         let mut found = found.clone();
         for offsets in [&mut due.offsets, &mut found.offsets] {
@@ -321,11 +322,11 @@ fn compare(groups: &Groups, load: &GroupLoad, deleted: impl Fn(TopicId) -> bool,
         if due.offsets != found.offsets {
             let why = format!("the offsets of {} in the log are {:?}", found.group, due.offsets);
             let wrong = found.offsets.iter().find(|offset| !due.offsets.contains(offset));
-            return Err(Why::named(broken_by(Some(group), wrong, rules), why));
+            return Err(Reason::named(broken_by(Some(group), wrong, rules), why));
         }
         if due != found {
             let why = format!("the log has {}", group.describe(&found.group).replace('\n', "; "));
-            return Err(Why { id: Some(Invariant::EpochCommitted.id()), why });
+            return Err(Reason { id: Some(Invariant::EpochCommitted.id()), why });
         }
     }
     Ok(())
@@ -333,23 +334,23 @@ fn compare(groups: &Groups, load: &GroupLoad, deleted: impl Fn(TopicId) -> bool,
 
 impl Coordinator {
     /// The changes that an appended batch of this many records makes.
-    fn changes_in(&mut self, count: i64, entry: Option<Entry>) -> Result<Vec<(String, Change)>, Why> {
+    fn changes_in(&mut self, count: i64, entry: Option<Entry>) -> Result<Vec<(String, Change)>, Reason> {
         let changes = std::mem::take(&mut self.due);
         let (group, producer) = match (changes.last(), entry) {
             (None, Some(Entry { producer, content: Content::Marker { commit, .. } })) => {
                 let groups = self.open.remove(&producer.id).into_iter().flatten();
                 return Ok(groups.map(|group| (group, Change::Ended { producer: producer.id, commit })).collect());
             }
-            (None, _) => return Err(Why::new("no step of the coordinator explains these records")),
+            (None, _) => return Err(Reason::new("no step of the coordinator explains these records")),
             (Some((group, Change::Offsets { producer, .. })), _) => (group, *producer),
             (Some((group, _)), _) => (group, None),
         };
         if entry.map(|entry| (entry.producer.id, entry.content)) != producer.map(|id| (id, Content::Transactional)) {
-            return Err(Why::new("the batch and the step of the coordinator differ in their transaction"));
+            return Err(Reason::new("the batch and the step of the coordinator differ in their transaction"));
         }
         let records = changes.iter().try_fold(0i64, |sum, (_, change)| Some(sum.saturating_add(change.records()?)));
         if records.is_some_and(|records| records != count) {
-            return Err(Why::new("the steps of the coordinator explain a different number of records"));
+            return Err(Reason::new("the steps of the coordinator explain a different number of records"));
         }
         if let Some(producer) = producer {
             self.open.entry(producer).or_default().insert(group.clone());
@@ -374,7 +375,7 @@ impl Coordinator {
         }
     }
 
-    /// Whether this assignment is one that it has loaded, rather than one that it has appended.
+    /// Whether the coordinator loaded this assignment from the log, rather than appending it itself.
     fn has_loaded(&self, e: &GroupStable) -> bool {
         e.end == self.loaded_end && self.loaded_generations.get(&e.group) == Some(&e.generation)
     }
@@ -386,21 +387,22 @@ impl Coordinator {
         log: CommittedLog<'_>,
         deleted: impl Fn(TopicId) -> bool,
         rules: Rules,
-    ) -> Result<(), Why> {
+    ) -> Result<(), Reason> {
         let committed = |guard: fn(Rules, i64, i64) -> Verdict, end: i64| {
-            let refused = |rule: Rule| Why::named(rule.id(), format!("the high watermark is {}", self.high_watermark));
+            let refused =
+                |rule: Rule| Reason::named(rule.id(), format!("the high watermark is {}", self.high_watermark));
             guard(rules, end, self.high_watermark).map_err(refused)
         };
         let group = event.group().and_then(|name| self.groups.get(name));
         match event {
-            Event::GroupRefused { .. } if self.due.is_empty() => Err(Why::new("no append was pending")),
+            Event::GroupRefused { .. } if self.due.is_empty() => Err(Reason::new("no append was pending")),
             Event::GroupRefused { .. } => Ok(()),
-            Event::ShareGroup(_) if group.is_some() => Err(Why::new("a group of another kind has this name")),
+            Event::ShareGroup(_) if group.is_some() => Err(Reason::new("a group of another kind has this name")),
             Event::ShareGroup(_) => Ok(()),
             Event::GroupReply(e) => {
                 let due = self.ends.iter().skip(1).any(|(end, sync)| *end == e.end && sync.is_none());
                 if !due {
-                    return Err(Why::new("no request is waiting for this offset"));
+                    return Err(Reason::new("no request is waiting for this offset"));
                 }
                 committed(guards::may_reply, e.end)
             }
@@ -414,7 +416,7 @@ impl Coordinator {
                     *end == e.end && sync.as_ref().is_some_and(|s| s.0 == e.group && s.1 == e.generation)
                 };
                 if self.ends.iter().skip(1).find(due).is_none() {
-                    return Err(Why::new("no assignment of this generation is waiting for this offset"));
+                    return Err(Reason::new("no assignment of this generation is waiting for this offset"));
                 }
                 committed(guards::may_reply, e.end)?;
                 check(group, event, rules)
@@ -425,7 +427,7 @@ impl Coordinator {
                 let known =
                     |p: &TopicPartition| group.is_some_and(|g| g.offsets.contains_key(p) || g.pending.contains(*p));
                 match rest.partitions.iter().find(|p| !known(p)) {
-                    Some(none) => Err(Why::new(format!("{none} has no committed offset"))),
+                    Some(none) => Err(Reason::new(format!("{none} has no committed offset"))),
                     None => check(group, &Event::OffsetDelete(rest), rules),
                 }
             }
@@ -433,18 +435,19 @@ impl Coordinator {
         }
     }
 
-    /// Whether these are the offsets according to the log up to `e.end`.
+    /// Checks that an OffsetFetch returns the offsets that the log has up to `e.end`.
     fn shows(
         &self,
         e: &OffsetFetch,
         log: CommittedLog<'_>,
         deleted: impl Fn(TopicId) -> bool,
         rules: Rules,
-    ) -> Result<(), Why> {
-        // A new leader's high watermark may be too low, so within the loaded log only the committed end will do.
+    ) -> Result<(), Reason> {
+        // A new leader's high watermark may lag. So within the loaded log, only the end of the committed part is
+        // acceptable.
         let early = e.end < self.loaded_end && e.end == log.end;
         if !early && !self.ends.iter().any(|(end, _)| *end == e.end) {
-            return Err(Why::new("no append ends at that offset"));
+            return Err(Reason::new("no append ends at that offset"));
         }
         let offsets = if early { log.groups } else { &self.groups }.get(&e.group).map(|g| &g.offsets);
         for shown @ GroupOffset { partition, offset } in e.offsets.iter().filter(|o| !deleted(o.partition.topic)) {
@@ -453,7 +456,7 @@ impl Coordinator {
             let then = were.into_iter().flatten().find(|(end, _)| *end > e.end).map_or(now, |(_, offset)| *offset);
             if then != *offset {
                 let why = format!("the committed offset of {partition} is {then} at that point");
-                return Err(Why::named(broken_by(self.groups.get(&e.group), Some(shown), rules), why));
+                return Err(Reason::named(broken_by(self.groups.get(&e.group), Some(shown), rules), why));
             }
         }
         Ok(())
@@ -506,7 +509,7 @@ impl Coordinator {
                 }
                 Event::GroupReply(e) => {
                     self.answered(e.end);
-                    // It cannot be answered twice.
+                    // A SyncGroup cannot get a second response.
                     if let Some(first) = self.ends.front_mut() {
                         first.1 = None;
                     }
@@ -520,7 +523,8 @@ impl Coordinator {
                 let Some(state) = &e.state else { return };
                 let group = self.groups.get(&name).filter(|g| g.consumer);
                 let bearer = group.and_then(|g| g.bearer(&e.member, e.instance.as_deref()));
-                // It was admitted, so a static member that joins has taken the place of the one with its instance id.
+                // The heartbeat was accepted, so a joining static member has replaced the member with the same instance
+                // id.
                 let replaces = bearer.filter(|_| e.epoch == 0 && e.instance.is_some()).map(str::to_owned);
                 let same = group.and_then(|g| g.members.get(&e.member)).is_some_and(|m| m.state == *state);
                 if same && replaces.is_none() && e.group_epoch.is_none() && e.target.is_none() {
@@ -585,16 +589,16 @@ impl Coordinator {
         }
     }
 
-    /// Applies a change that is in memory before it is stored, and undone if storing it fails.
+    /// Applies a change that takes effect in memory before it is stored. The change is undone if the append fails.
     fn at_once(&mut self, name: String, change: Change) {
         self.before = Some((name.clone(), self.groups.get(&name).cloned()));
         apply(&mut self.groups, &name, &change);
         self.due.push((name, change));
     }
 
-    /// Offsets as of `end` were shown, so later responses cannot show older ones.
+    /// Notes that a response has returned the offsets as of `end`. Later responses must not return older ones.
     fn shown(&mut self, end: i64) {
-        // Requests waiting for an answer at the same end offset remain.
+        // Requests waiting for a response at the same end offset remain.
         while self.ends.get(1).is_some_and(|(next, _)| *next < end) {
             self.ends.pop_front();
         }

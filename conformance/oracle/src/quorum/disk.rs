@@ -1,4 +1,4 @@
-//! Follows what a node's disk must have and may have, and judges what the node finds there when it starts.
+//! Tracks what a node's disk must contain and may contain, and checks what the node finds there when it starts.
 
 use std::collections::BTreeSet;
 
@@ -7,29 +7,30 @@ use bellwether_model::quorum::standing::Standing;
 use bellwether_trace::{Election, Invariant, LogEnd, QuorumRole, QuorumStart};
 
 use super::{
-    Checked, History, Logs, Member, Message, Outcome, Rules, Step, Why, distinct, guard, invariant, need, rule_to_blame,
+    Checked, History, Logs, Member, Message, Outcome, Reason, Rules, Step, distinct, guard, invariant, need,
+    rule_to_blame,
 };
 
-/// A node's disk. An event comes before its write, so a crash may leave more than one state.
+/// A node's disk. An event is traced before its write, so several disk states are possible after a crash.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub(super) struct Disk {
     /// The election state that is known to be stored.
     pub election: Election,
-    /// The election states since then.
+    /// The election states that the node has entered since, each of which may have been stored.
     pub unstored: Vec<Election>,
     /// The part of the log that is known to be flushed.
     pub flushed: LogEnd,
-    /// The log before its last write, while the disk may still refuse that.
+    /// The end of the log before the last write, while that write may still fail.
     before_write: Option<LogEnd>,
     /// The logs that were cut or replaced since the last flush, each as its flushed part and its end.
     undone: Vec<(LogEnd, LogEnd)>,
-    /// The end offsets of its snapshots, from the one that it started with.
+    /// The end offsets of the node's snapshots, beginning with the one that it started with.
     snapshots: BTreeSet<i64>,
 }
 
 impl Step<'_> {
     pub(super) fn store(&mut self, election: Election) -> Outcome {
-        let due = self.me.standing.election();
+        let due = self.me.election_state.election();
         guard(guards::may_send_vote(self.rules, election.voted == due.voted), "the stored vote is not the node's")?;
         need(election == due, "that is not the node's election state")?;
         need(!self.me.disk.unstored.is_empty(), "that is stored already")?;
@@ -43,20 +44,20 @@ impl Step<'_> {
         need(log.offset > self.me.disk.flushed.offset, "this much is flushed already")?;
         self.me.disk.flushed = log;
         self.me.disk.undone.clear();
-        if self.me.standing.role == QuorumRole::Leader {
+        if self.me.election_state.role == QuorumRole::Leader {
             self.term().flushed = log.offset;
         }
         Ok("")
     }
 
     pub(super) fn refused(&mut self, log: LogEnd) -> Outcome {
-        let before = self.me.disk.before_write.ok_or_else(|| Why::new("the node has written nothing"))?;
+        let before = self.me.disk.before_write.ok_or_else(|| Reason::new("the node has written nothing"))?;
         self.has(log)?;
         let unwritten = before.offset.max(self.me.disk.flushed.offset)..self.me.log.offset;
         need(unwritten.contains(&log.offset), "only unflushed batches of the last write can be refused")?;
         guard(guards::may_truncate(self.rules, log.offset, self.me.high_watermark), "committed records are refused")?;
-        if self.me.standing.leader == Some(self.me.key.id) {
-            self.all.logs.retract(self.me.standing.epoch, log.offset);
+        if self.me.election_state.leader == Some(self.me.key.id) {
+            self.all.logs.retract(self.me.election_state.epoch, log.offset);
         }
         self.cut(log);
         Ok("")
@@ -100,20 +101,20 @@ impl Step<'_> {
 }
 
 impl History {
-    /// Takes note of an election state on some disk.
+    /// Records that an election state is on some node's disk.
     fn note_leader(&mut self, Election { epoch, leader, .. }: Election) -> Checked {
         let is_only = leader.is_none_or(|leader| *self.leaders.entry(epoch).or_insert(leader) == leader);
         invariant(Invariant::QuorumElectionSafety, is_only, "the epoch has another leader")
     }
 }
 
-/// Checks a `quorum-start` against the node's previous life, if it had one. Returns the node and the outcome.
+/// Checks a `quorum-start` against the node's state before the restart, if any. Returns the node and the outcome.
 pub(super) fn recover(
     rules: Rules,
     before: Option<&Member>,
     start: &QuorumStart,
     all: &mut History,
-) -> Result<(Member, &'static str), Why> {
+) -> Result<(Member, &'static str), Reason> {
     let &QuorumStart { replica, election, role, log, high_watermark, ref voters, .. } = start;
     need(before.is_none_or(|before| !before.running), "the node is in the quorum already")?;
     need(all.logs.contains(log, log), "no log ends there")?;
@@ -135,8 +136,11 @@ pub(super) fn recover(
             outcome
         }
     };
-    let standing = Standing::new(election, role);
-    need(standing.restart(rules, replica.id, log) == standing, "the role does not fit the election state and the log")?;
+    let election_state = Standing::new(election, role);
+    need(
+        election_state.restart(rules, replica.id, log) == election_state,
+        "the role does not fit the election state and the log",
+    )?;
     distinct(voters)?;
     let ends = [high_watermark].into_iter().chain(start.changes.iter().map(|change| change.end));
     let in_order = ends.is_sorted_by(|a, b| a < b) && start.changes.iter().all(|change| change.end <= log.offset);
@@ -153,7 +157,7 @@ pub(super) fn recover(
     let mut member = Member {
         key: replica,
         running: true,
-        standing,
+        election_state,
         log,
         high_watermark,
         configured: voters.clone(),
@@ -189,7 +193,7 @@ fn check_voters(start: &QuorumStart, logs: &Logs) -> Checked {
     need(is_same, "the log has other changes of voters")
 }
 
-/// Checks that a node starts with all that it has flushed, and with nothing that it has not written.
+/// Checks that a node starts with everything that it has flushed, and with nothing that it has not written.
 fn check_log(before: &Member, start: &QuorumStart, all: &History) -> Outcome {
     let possible = before.disk.undone.iter().copied().chain([(before.disk.flushed, before.log)]);
     let mut written = possible.filter(|(_, end)| all.logs.contains(*end, start.log)).peekable();

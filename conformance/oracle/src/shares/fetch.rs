@@ -1,5 +1,5 @@
-//! Checks what a leader hands out. A fetch may stop anywhere, so the trace says what it has changed, and the model
-//! whether it may.
+//! Checks the records that a leader acquires for a share fetch. A fetch may stop anywhere, so the event lists the
+//! changed records, and the model's guards decide whether each change is allowed.
 
 use bellwether_model::rules::Rules;
 use bellwether_model::shares::guards;
@@ -9,7 +9,7 @@ use rangemap::RangeSet;
 
 use super::leader::{Leader, Record};
 use super::stored::{Entries, offsets, pieces};
-use super::{Checked, LogFacts, Why, need};
+use super::{Checked, LogFacts, Reason, need};
 
 impl Leader {
     pub(super) fn fetch(&mut self, rules: Rules, log: &LogFacts, fetch: &ShareAction, changes: &Entries) -> Checked {
@@ -17,7 +17,7 @@ impl Leader {
         let ((first, _), (last, _)) = changes
             .first_range_value()
             .zip(changes.last_range_value())
-            .ok_or_else(|| Why::new("nothing has changed"))?;
+            .ok_or_else(|| Reason::new("nothing has changed"))?;
         need(
             first.start >= guards::first_of_batch(rules, 0, self.start),
             "records below the start offset are finished",
@@ -41,7 +41,7 @@ impl Leader {
                     need(!guards::archives(rules, hidden.overlaps(&offsets)), "a record is aborted")?;
                     (after.lock, acquired_end) = (Some((*lock, member.as_str().into())), offsets.end);
                 } else {
-                    // Compaction has removed the records whose count stays.
+                    // An archived record keeps its delivery count only if compaction has removed it.
                     let is_aborted = is_delivery && hidden.gaps(&offsets).next().is_none();
                     need(stage == Stage::Archived && (is_aborted || count == record.count), "a fetch cannot do this")?;
                 }
@@ -56,7 +56,7 @@ impl Leader {
         }
         self.end = end.max(last.end);
         for (_, record) in pieces(&self.records, self.start..last.end) {
-            let record = record.ok_or_else(|| Why::new("new records were passed over"))?;
+            let record = record.ok_or_else(|| Reason::new("new records were passed over"))?;
             let is_free = guards::acquire(Rules::ALL, record.stage, record.pending());
             need(!is_free || !guards::returns_to_released(rules), "an Available record was passed over")?;
         }

@@ -7,7 +7,7 @@ use bellwether_model::transactions::{Fate, guards};
 use bellwether_trace::{AbortedTxn, IntoMap as _, Invariant, TxnRead};
 
 use super::super::ledger::{Span, View};
-use super::super::partition::Why;
+use super::super::partition::Reason;
 use super::{Checked, guard, need};
 
 /// A `read`, with the state of its replica.
@@ -25,23 +25,26 @@ impl Read {
     pub(super) fn check(&self, rules: Rules, view: &View, e: &TxnRead, compacted: bool) -> Checked {
         let (lowest, mut highest) = self.last_stable(view);
         if compacted && !self.leads {
-            // It may have copied a part of the log from which a transaction is gone, but not yet the marker.
+            // A follower may have copied a part of the log from which compaction has removed a transaction, and not yet
+            // have its marker.
             highest = self.high_watermark;
         }
-        // The arrival of a fetch has no event. One that finds nothing stable waits, and so looks twice.
+        // The arrival of a fetch has no event. A fetch that finds no stable records waits, and then reads the log a
+        // second time.
         let below = |bound: i64| guards::may_read(rules, self.end, bound.max(self.from), self.from != highest);
         below(highest).map_err(|rule| {
-            Why::named(rule.id(), format!("the transaction at offset {highest} has no committed marker"))
+            Reason::named(rule.id(), format!("the transaction at offset {highest} has no committed marker"))
         })?;
         if !(lowest..=highest).contains(&e.last_stable) {
             let id = (e.last_stable > highest).then_some(Invariant::TxnNoDirtyRead.id());
-            return Err(Why { id, why: format!("the last stable offset is {lowest}") });
+            return Err(Reason { id, why: format!("the last stable offset is {lowest}") });
         }
         guard(below(e.last_stable), "the records pass the last stable offset")?;
         self.check_aborted(rules, view, &e.aborted, compacted)
     }
 
-    /// The last stable offset by all that the replica can know, and by what it must know.
+    /// The range of valid last stable offsets: the lowest follows from all that the replica can know, the highest from
+    /// what it must know.
     fn last_stable(&self, view: &View) -> (i64, i64) {
         let ending = view.ended.overlapping(self.high_watermark, self.high_watermark);
         let possible = ending.iter().map(|(span, _)| span.first).chain(view.open.keys().next().copied());
@@ -76,7 +79,10 @@ impl Read {
         let sent = |span: &Span| self.from < self.end && span.remains_at(view.deleted).is_some_and(|at| at < self.end);
         for ((_, marker), Span { producer, first, .. }) in aborted.iter().filter(|(_, span)| !compacted && sent(span)) {
             guards::may_list(rules, Fate::Aborted, markers.contains(marker)).map_err(|rule| {
-                Why::named(rule.id(), format!("the transaction of producer {producer} from offset {first} is aborted"))
+                Reason::named(
+                    rule.id(),
+                    format!("the transaction of producer {producer} from offset {first} is aborted"),
+                )
             })?;
         }
         Ok(())

@@ -1,7 +1,8 @@
-//! Asks the model's guards what a coordinator must do, and adds what the model leaves out: any number of partitions and
-//! producer ids, a repeated InitProducerId (KIP-360), and ids that run out of epochs.
+//! Computes what a transaction coordinator must do from the model's guards. It adds what the model leaves out: any
+//! number of partitions and producer ids, a repeated InitProducerId (KIP-360), and ids that run out of epochs.
 //!
-//! A check changes nothing, so it can be repeated without one rule: if it then passes, that rule is broken.
+//! A check changes nothing, so it can be repeated with one rule switched off. If it then passes, the event violates
+//! that rule.
 
 use std::collections::BTreeSet;
 
@@ -13,7 +14,7 @@ use bellwether_trace::{
     Event, Invariant, Producer, TxnAdd, TxnEnd, TxnError, TxnOutcome, TxnPartition, TxnPhase, TxnState,
 };
 
-use super::super::partition::Why;
+use super::super::partition::Reason;
 use super::{Checked, guard, invariant, need};
 
 /// No producer gets this epoch: it is for the markers that end the last transaction of a producer id.
@@ -58,14 +59,14 @@ fn includes(state: &TxnState, partitions: &[TxnPartition]) -> bool {
     partitions.iter().all(|partition| state.partitions.binary_search(partition).is_ok())
 }
 
-/// `due` is None if the request has to wait.
+/// Compares an outcome with the expected one. `due` is `None` if the request has to wait.
 fn compare(due: Option<TxnOutcome>, outcome: &TxnOutcome) -> Checked {
-    Err(Why::new(match due {
+    Err(Reason::new(match due {
         Some(due) if due == *outcome => return Ok(()),
         Some(Stores(state)) => format!("the coordinator must store {}", describe(&state)),
         Some(Repeats) => "the coordinator has done this already, and must report success".into(),
-        Some(Refuses(error)) => format!("the coordinator must answer {error:?}"),
-        None => "the coordinator must answer ConcurrentTransactions".into(),
+        Some(Refuses(error)) => format!("the coordinator must respond with {error:?}"),
+        None => "the coordinator must respond with ConcurrentTransactions".into(),
     }))
 }
 
@@ -78,9 +79,9 @@ pub(super) fn describe(state: &TxnState) -> String {
 }
 
 impl Before<'_> {
-    /// Whether the coordinator may take this step. If not, names the rule without which it could.
+    /// Checks that the coordinator may take this step. If not, names the rule that forbids it.
     pub(super) fn judge(self, event: &Event) -> Checked {
-        // What lets a request be repeated is not always stored, so a coordinator need not know it.
+        // The facts that identify a request as a retry are not always stored, so a coordinator may have lost them.
         let forgetful = [(None, self.own_id), (None, false)];
         let check = |rules| {
             let passes = |(retry_epoch, own_id)| Before { retry_epoch, own_id, rules, ..self }.check(event).is_ok();
@@ -89,7 +90,7 @@ impl Before<'_> {
         };
         check(self.rules).map_err(|why| {
             let broken = guards::broken_rule(self.rules, |rules| check(rules).is_ok());
-            Why { id: why.id.or(broken.map(|rule| rule.id())), ..why }
+            Reason { id: why.id.or(broken.map(|rule| rule.id())), ..why }
         })
     }
 
@@ -105,7 +106,7 @@ impl Before<'_> {
                 if let (Some(state), Some(Refuses(TxnError::InvalidTxnState)), Repeats) = (self.state, &due, &e.outcome)
                 {
                     let kept = guards::keeps_outcome(self.rules, state.phase.into(), e.commit);
-                    guard(kept, "the coordinator must answer InvalidTxnState")?;
+                    guard(kept, "the coordinator must respond with InvalidTxnState")?;
                 }
                 compare(due, &e.outcome)
             }
@@ -115,7 +116,7 @@ impl Before<'_> {
                     guards::verify(stored(state), epoch_of(state, e.producer), includes(state, &e.partitions))
                 });
                 invariant(Invariant::TxnZombieFenced, reply != Reply::Fenced, "this is not the current producer")?;
-                need(!e.partitions.is_empty(), "an answer that confirms nothing is not traced")?;
+                need(!e.partitions.is_empty(), "a response that confirms nothing is not traced")?;
                 invariant(
                     Invariant::TxnOpenIsKnown,
                     reply == Reply::Repeats,
@@ -126,14 +127,14 @@ impl Before<'_> {
         }
     }
 
-    /// Checks a step that no request has asked for.
+    /// Checks a step that no request has caused: a timeout, a completion or an expiry.
     fn unasked(self, event: &Event) -> Checked {
-        let state = self.state.ok_or_else(|| Why::new("the transactional id does not exist"))?;
+        let state = self.state.ok_or_else(|| Reason::new("the transactional id does not exist"))?;
         need(!self.pending, "the previous change is not committed yet")?;
         let (due, found) = match event {
             Event::TxnTimeout(e) => {
                 let next = guards::time_out(self.rules, stored(state));
-                (changed(state, next.ok_or_else(|| Why::new("no transaction is open"))?), &e.state)
+                (changed(state, next.ok_or_else(|| Reason::new("no transaction is open"))?), &e.state)
             }
             Event::TxnComplete(e) => {
                 // A trace does not tell which decision has prompted a completion.

@@ -8,7 +8,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use bellwether_core::ResourceKind;
-use bellwether_env::chance::{HashMap, HashSet, Keys};
+use bellwether_env::random::{HashMap, HashSet, Keys};
 use bellwether_env::task;
 use bellwether_env::time;
 use bellwether_trace::TopicId;
@@ -24,22 +24,23 @@ use bytes::Bytes;
 use super::Api;
 use crate::clock::wall_ms;
 use crate::metadata::{Leaders, Metadata};
-use crate::net::{Answer, RequestContext, kept};
+use crate::net::{RequestContext, Response, kept};
 use crate::replica::{
     INTERNAL_TOPICS, NOWHERE, Placed, ProduceCall, Refused, Replica, TopicSettings, WaitingProduce, plain,
 };
 use permits::{Permits, permits};
 
-/// Batches with more uncompressed data are decompressed on another thread, since other connections wait for this one.
+/// Batches with more uncompressed bytes than this are decompressed on another thread, so that other connections do not
+/// wait.
 const MAX_PLAIN: usize = 1 << 20;
-/// Time before other tasks get a turn: a request may have any number of batches.
+/// How long a request runs before it yields to other tasks. A request may have any number of batches.
 const TURN: Duration = Duration::from_micros(200);
 
 /// The parts of the response known from the request, in order: topic names, their ids (from version 13 on) and
 /// partition indexes.
 type Outline = Vec<(bellwether_wire::messages::TopicName, Uuid, Vec<i32>)>;
 
-pub(super) async fn produce(api: &Arc<Api>, context: RequestContext, request: ProduceRequest) -> Answer {
+pub(super) async fn produce(api: &Arc<Api>, context: RequestContext, request: ProduceRequest) -> Response {
     let version = context.version;
     let waiting = WaitingProduce(Arc::new(ProduceCall::default()));
     let call = &waiting.0;
@@ -56,7 +57,7 @@ pub(super) async fn produce(api: &Arc<Api>, context: RequestContext, request: Pr
         _ => (!access.permits(ResourceKind::Topic, &topic.name)).then_some(ResponseError::TopicAuthorizationFailed),
     };
     let denials: Vec<_> = topics.iter().take_while(|_| access.is_judged()).map(denial).collect();
-    // The next request of this connection waits too, since its batches must not overtake these.
+    // The connection's next request waits for this check too, because its batches must not overtake these.
     let checked = match &request.transactional_id {
         Some(id) if access.permits(ResourceKind::TransactionalId, id) => {
             Box::pin(permits(api, version, id, &topics, &denials)).await
@@ -66,7 +67,7 @@ pub(super) async fn produce(api: &Arc<Api>, context: RequestContext, request: Pr
     let (spoiled, mut permits) = (checked.as_ref().err().copied(), checked.unwrap_or_default());
     let (now, wall, acks) = (api.runtime.clock.now(), wall_ms(), request.acks);
     let in_memory = api.runtime.config.log_dir.is_none();
-    // Freeing memory visits every replica, so a request tries it in vain only once.
+    // Freeing memory visits every replica, so after one failed attempt the request does not try again.
     let mut stays_full = false;
     let mut slot = 0;
     for (place, topic) in topics.into_iter().enumerate() {
@@ -97,7 +98,7 @@ pub(super) async fn produce(api: &Arc<Api>, context: RequestContext, request: Pr
                     };
                     outcome.map(|outcome| outcome.map_err(|why| refused(&replica, acks, why)))
                 }
-                (Err(error), _) if spoiled.is_some() => Some(Err(spoiled_request(error))),
+                (Err(error), _) if spoiled.is_some() => Some(Err(failed_request(error))),
                 (Err(error), _) => Some(Err(error.into())),
             };
             if let Some(outcome) = outcome {
@@ -118,19 +119,19 @@ pub(super) async fn produce(api: &Arc<Api>, context: RequestContext, request: Pr
         // There is no response, so the only way to report an error is to close the connection (Kafka's
         // KafkaApis.handleProduceRequest).
         let failed = (0..slot).any(|s| !matches!(call.take(s), Some(Ok(_))));
-        return if failed { Answer::Close } else { Answer::Nothing };
+        return if failed { Response::Close } else { Response::Nothing };
     }
     let metadata = api.metadata.clone();
-    let answer = move |call: &ProduceCall| context.encode(response(&metadata, &context, &outline, call));
+    let reply = move |call: &ProduceCall| context.encode(response(&metadata, &context, &outline, call));
     if call.is_complete() {
-        return answer(call).into();
+        return reply(call).into();
     }
-    Answer::later(async move {
+    Response::later(async move {
         let call = &waiting.0;
         if time::timeout_at(deadline, call.complete()).await.is_err() {
             waiting.expire();
         }
-        answer(call)
+        reply(call)
     })
 }
 
@@ -204,7 +205,7 @@ fn one_batch(
 }
 
 /// The outcome for every partition of a request that fails as a whole. Kafka sends a message for two errors only.
-fn spoiled_request(error: ResponseError) -> Refused {
+fn failed_request(error: ResponseError) -> Refused {
     let message = String::from(match error {
         ResponseError::CorruptMessage => "the request has a batch with an impossible length or format",
         ResponseError::InvalidProducerIdMapping => {
@@ -215,13 +216,14 @@ fn spoiled_request(error: ResponseError) -> Refused {
     Refused { why: NotAdmitted { message, ..plain(error) }, placed: NOWHERE }
 }
 
-/// Rejects a batch because of `why`, unless this broker does not lead or lacks in-sync replicas: that takes precedence.
+/// Rejects a batch because of `why`. If this broker does not lead or lacks in-sync replicas, that error takes
+/// precedence.
 fn refused(replica: &Replica, acks: i16, mut why: NotAdmitted) -> Refused {
     if !why.message.is_empty() {
         tracing::debug!(topic = &*replica.topic, tp = %replica.tp, error = ?why.error, "{}", why.message);
     }
     if why.records.is_empty() && why.error != ResponseError::PolicyViolation {
-        // Kafka has messages for single records only. The limit on memory is not one of Kafka's.
+        // Kafka has messages only for single records. The memory limit, which Kafka lacks, keeps its message.
         why.message.clear();
     }
     let leads = replica.ask(-1, true, |partition, _| Ok((partition.log_start(), partition.has_enough_replicas(acks))));

@@ -12,8 +12,8 @@ use super::{Active, ControllerNode};
 use crate::config::release::METADATA_VERSION;
 
 impl ControllerNode {
-    /// Carries out the upgrade of `kraft.version`, if a valid UpdateFeatures asks for it. The quorum keeps that level, so
-    /// this comes before the controller's own step. Returns the response if it fails.
+    /// Carries out the upgrade of `kraft.version`, if a valid UpdateFeatures asks for it. The quorum keeps that level,
+    /// so this comes before the controller's own step. Returns the response if it fails.
     pub(super) fn upgrade_quorum(
         &self,
         active: &Active,
@@ -51,7 +51,8 @@ impl ControllerNode {
         UpdateFeaturesResponse::default().with_error_message(None).with_results(results)
     }
 
-    /// The updates of a request, unless one asks for a level that we have and bellwether.kafka.version hides.
+    /// The updates of a request. Fails if one asks for a level that we support, but that bellwether.kafka.version
+    /// hides.
     fn within_release(&self, request: &UpdateFeaturesRequest) -> Result<Vec<FeatureUpdate>, String> {
         let (release, node, mut updates) = (self.runtime.config.release(), self.node, updates(request));
         for FeatureUpdate { name, level, .. } in &mut updates {

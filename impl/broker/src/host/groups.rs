@@ -37,8 +37,8 @@ impl Groups {
     pub(crate) fn ask(&self, group: &str, caller: &Caller, request: GroupRequest) -> Reply<GroupResponse> {
         match self.host.shard_for(group) {
             Some(shard) => {
-                // Offsets are read at the high watermark, and a transaction may be complete before the coordinator's
-                // task has seen its marker committed.
+                // Refresh first: offsets are read at the high watermark, and a transaction may be complete before the
+                // coordinator's task has seen its marker committed.
                 if matches!(request, GroupRequest::Fetch(_)) {
                     shard.refresh();
                 }
@@ -100,7 +100,7 @@ impl Groups {
     }
 }
 
-/// The answer if the group's coordinator does not run on this broker.
+/// The response if the group's coordinator does not run on this broker.
 fn elsewhere(request: GroupRequest) -> Reply<GroupResponse> {
     Reply::Now(request.refuse(ResponseError::NotCoordinator))
 }

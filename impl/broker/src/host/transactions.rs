@@ -1,7 +1,7 @@
 //! Transaction coordinators, one for each partition of `__transaction_state`.
 
 mod add;
-mod courier;
+mod delivery;
 mod markers;
 mod verify;
 
@@ -21,7 +21,7 @@ use crate::config::Config;
 use crate::metadata::{BrokerLinks, Metadata};
 use crate::replica::Replica;
 pub(crate) use add::fenced_as;
-pub(crate) use verify::Dialect;
+pub(crate) use verify::TxnProtocol;
 
 type Coordinator = Arc<Shard<TransactionCoordinator, Led>>;
 
@@ -32,7 +32,8 @@ pub(crate) struct Transactions {
     config: TransactionConfig,
     pub(super) host: Host<TransactionCoordinator>,
     to_coordinators: BrokerLinks,
-    /// Markers have their own connections, because the requests to coordinators may wait for them.
+    /// Markers have their own connections, because requests to coordinators may wait for markers, and would otherwise
+    /// block them.
     to_leaders: BrokerLinks,
 }
 
@@ -48,7 +49,7 @@ impl Transactions {
     /// Starts or stops a partition's coordinator if its leadership has changed.
     pub(super) fn update_leadership(self: &Arc<Self>, replica: &Arc<Replica>) {
         if let Some(started) = self.host.update_leadership(replica) {
-            self.metadata.runtime.spawn(courier::deliver(self.clone(), started));
+            self.metadata.runtime.spawn(delivery::deliver(self.clone(), started));
         }
     }
 
@@ -63,10 +64,10 @@ impl Transactions {
         }
     }
 
-    /// [`Transactions::ask`] for partitions to add. While the transactional id is busy, mostly with the markers of its
-    /// last transaction, the request waits here for one back-off, and continues as soon as it can.
+    /// [`Transactions::ask`] for adding partitions. The transactional id may be busy, mostly with the markers of its
+    /// last transaction. The request then waits here for at most one back-off, and continues as soon as it can.
     /// deviation[broker.txn-add-waits]
-    pub(crate) async fn ask_patiently(&self, request: &TxnRequest) -> TxnResponse {
+    pub(crate) async fn ask_when_idle(&self, request: &TxnRequest) -> TxnResponse {
         let coordinator = self.coordinator_for(request)?;
         let (backoff, most) = self.backoff();
         let deadline = time::now() + backoff.min(most);
@@ -110,7 +111,7 @@ impl Transactions {
     }
 }
 
-/// Sends the request before it returns.
+/// Passes the request to the coordinator before it returns.
 fn ask(
     coordinator: &Coordinator,
     unused_id: Option<i64>,

@@ -9,7 +9,7 @@ use bellwether_wire::{
 };
 use bytes::Bytes;
 
-use super::server::Answer;
+use super::server::Response;
 use super::session::RequestContext;
 
 /// A fetch response under construction.
@@ -18,7 +18,8 @@ pub(crate) struct FetchResponse {
     pub(crate) reply: FetchReply,
     /// The memory charged for its records.
     pub(crate) held: Option<Charge>,
-    /// For each partition with records, those that are still in their file. Only [`Self::answer`] can send them.
+    /// For each partition with records, the part that is still in its file. Only [`Self::into_response`] can send
+    /// these.
     pub(crate) regions: Vec<Option<Region>>,
 }
 
@@ -52,9 +53,9 @@ impl FetchResponse {
         )
     }
 
-    pub(crate) fn answer(mut self) -> Answer {
+    pub(crate) fn into_response(mut self) -> Response {
         match (self.pieces(), Vec::from_iter(self.regions.into_iter().flatten())) {
-            (Some(pieces), regions) if !regions.is_empty() => Answer::FromFiles(pieces, regions),
+            (Some(pieces), regions) if !regions.is_empty() => Response::FromFiles(pieces, regions),
             (pieces, _) => pieces.into(),
         }
     }

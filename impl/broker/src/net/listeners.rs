@@ -35,7 +35,7 @@ impl OpenListeners {
         if let Some(listener) = config.missing_voter_listener() {
             match OpenListener::open(&listener, Some(listener.address.clone())).await {
                 Ok(of_voter) => open.controller.insert(0, of_voter),
-                // Something else may forward that address to this node.
+                // Only warn, because a proxy or a port mapping may forward that address to this node.
                 Err(error) => {
                     tracing::warn!("other nodes look for this controller at its address among the voters: {error}")
                 }
@@ -55,12 +55,12 @@ impl OpenListeners {
             open.broker.push(OpenListener::open(listener, advertised.as_ref().map(advertised_address)).await?);
         }
         for listener in &listeners.controller {
-            // For the nodes in this process.
-            let told = match listener.address.is_wildcard() {
+            // The address for the other nodes in this process.
+            let published = match listener.address.is_wildcard() {
                 true => HostPort { host: "localhost".to_owned(), port: listener.address.port },
                 false => listener.address.clone(),
             };
-            open.controller.push(OpenListener::open(listener, Some(told)).await?);
+            open.controller.push(OpenListener::open(listener, Some(published)).await?);
         }
         Ok(open)
     }
@@ -83,9 +83,9 @@ impl OpenListeners {
             let unnamed =
                 named(&config.listeners).filter(|at| at.is_wildcard() && !config.bootstrap_servers.is_empty());
             let unnamed = unnamed.map(|at| HostPort { host: String::new(), ..at });
-            if let Some(told) = named(&config.advertised).or(listed.filter(|_| is_first).cloned()).or(unnamed) {
-                let port = if told.port == 0 { endpoint.port } else { told.port };
-                *endpoint = Endpoint { host: advertised_address(&told).host, port };
+            if let Some(published) = named(&config.advertised).or(listed.filter(|_| is_first).cloned()).or(unnamed) {
+                let port = if published.port == 0 { endpoint.port } else { published.port };
+                *endpoint = Endpoint { host: advertised_address(&published).host, port };
             }
         }
         endpoints

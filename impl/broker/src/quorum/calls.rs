@@ -20,7 +20,7 @@ use crate::security::Callee;
 #[derive(Default)]
 pub(super) struct Connections {
     idle: Mutex<Vec<(HostPort, Peer)>>,
-    /// An unusable response has been reported. It would repeat many times a second.
+    /// Whether an unusable response has been logged. The warning would otherwise repeat many times a second.
     warned: AtomicBool,
     outage: Mutex<Outage>,
 }
@@ -45,7 +45,7 @@ impl QuorumNode {
     pub(super) async fn send(self: Arc<Self>, call: QuorumCall) {
         let (node, to) = (self.runtime.node(), HostPort::from(call.to.clone()));
         let sender = Sender::new(&self.runtime.config, self.store.cluster());
-        let response = timeout(sender.patience, self.exchange(&to, &sender, &call.request)).await;
+        let response = timeout(sender.timeout, self.exchange(&to, &sender, &call.request)).await;
         let response = response.unwrap_or(Err(PeerError::Lost)).inspect_err(|error| match error {
             PeerError::Malformed(why) if !self.connections.warned.swap(true, Ordering::Relaxed) => {
                 tracing::warn!(node, %to, why, "a controller has refused a request of the quorum");
@@ -56,14 +56,14 @@ impl QuorumNode {
         match &response {
             // A follower still names its leader for a moment after it has lost it.
             Ok(_) if knows_leader == Some(true) => self.connections.outage.lock().end(),
-            // The broker of a node with both roles says so itself.
+            // On a node with both roles, the broker logs the outage itself.
             Err(error) if knows_leader == Some(false) && !self.runtime.config.broker => {
                 self.connections.outage.lock().missed(node, &to, Some(error));
             }
             _ => {}
         }
         if response.is_err() {
-            // They are probably dead too.
+            // The other idle connections to this controller are probably dead too.
             self.connections.idle.lock().retain(|(other, _)| *other != to);
         }
         self.step(|machine, now, fx| machine.answered(now, &call, response.ok().as_ref(), fx));
@@ -76,8 +76,8 @@ impl QuorumNode {
             .with_client_software_version(StrBytes::from_static_str(env!("CARGO_PKG_VERSION")));
         // Earlier versions omit features whose lowest level is 0.
         let asked = async { self.connect(to).await?.call(4, &request.into()).await };
-        let patience = self.runtime.config.duration("controller.quorum.request.timeout.ms");
-        match timeout(patience, asked).await.unwrap_or(Err(PeerError::Lost))? {
+        let limit = self.runtime.config.duration("controller.quorum.request.timeout.ms");
+        match timeout(limit, asked).await.unwrap_or(Err(PeerError::Lost))? {
             ResponseKind::ApiVersions(response) if response.error_code == 0 => {
                 let kraft = response.supported_features.iter().find(|feature| &*feature.name == "kraft.version");
                 Ok(kraft.map_or(0..=0, |kraft| kraft.min_version..=kraft.max_version))

@@ -1,4 +1,9 @@
 //! Turns the effects of a state machine step into IO.
+//!
+//! The core's [`Shell`] fixes the order: first truncations and deletions, then the trace events, then everything else,
+//! such as appends and responses. So a process that is killed in between leaves a log that is shorter than its trace,
+//! like any crash that loses unflushed data, and never a longer one. If an effect fails, the later ones are dropped and
+//! the partition goes offline, because the machine's state does not match the log.
 
 use std::sync::Arc;
 
@@ -8,7 +13,7 @@ use bellwether_log::LogError;
 use bellwether_trace::{Event, LogEnd};
 use bellwether_wire::{Batch, ResponseError};
 
-use super::outbox::{IsrRequest, Outgoing, Upkeep};
+use super::outbox::{IsrRequest, Maintenance, Outgoing};
 use super::{Inner, Replica, acks};
 
 /// The log failed to carry out a decision of the state machine.
@@ -42,7 +47,7 @@ impl Step<'_> {
             self.inner.unflushed = 0;
         } else if !inner.flushing && inner.log.has_unflushed_segments() {
             inner.flushing = true;
-            self.replica.outbox.upkeep(Upkeep::Flush(self.replica.clone()));
+            self.replica.outbox.maintenance(Maintenance::Flush(self.replica.clone()));
         }
         Ok(())
     }
@@ -65,7 +70,7 @@ impl Shell for Step<'_> {
                 let producers = done.and_then(|()| inner.log.producers()).map_err(|e| self.failed(e))?;
                 self.inner.partition.restore_producers(producers);
                 // The recovery point may have moved back. The checkpoint must record that before the log grows again.
-                replica.outbox.upkeep(Upkeep::Checkpoint);
+                replica.outbox.maintenance(Maintenance::Checkpoint);
                 Ok(())
             }
             Cut::Reset { to } => {
@@ -99,7 +104,8 @@ impl Shell for Step<'_> {
                 appended?;
             }
             Action::AdvanceStart { to } => {
-                // A follower's waiting fetch has the old log start, by which its leader sends consumers here.
+                // Send a new fetch. The waiting one has the old log start, which the leader uses to redirect consumers
+                // here.
                 if let Some(leader) = inner.partition.leader().filter(|_| !inner.partition.is_leader()) {
                     replica.outbox.replication(Outgoing::Follow(replica.clone(), Some(leader)));
                 }
@@ -108,12 +114,12 @@ impl Shell for Step<'_> {
             Action::WriteEpochs => {
                 inner.log.set_epochs(inner.partition.epochs().entries()).map_err(|e| self.failed(e))?;
             }
-            Action::LogGrew => inner.followers.ring(&mut inner.partition),
+            Action::LogGrew => inner.followers.notify(&mut inner.partition),
             Action::HighWatermarkMoved => {
-                inner.consumers.ring();
+                inner.consumers.notify();
                 inner.followers.flag();
             }
-            Action::LowWatermarkMoved => inner.deletions.ring(),
+            Action::LowWatermarkMoved => inner.deletions.notify(),
             Action::Produced { token, result } => {
                 if let Some((call, slot)) = inner.waiting.remove(&token) {
                     acks::done(&call, slot, result);
@@ -133,7 +139,8 @@ impl Shell for Step<'_> {
 }
 
 impl Replica {
-    /// Carries out the step's effects. `input` holds the step's input batches.
+    /// Carries out the step's effects, and takes the partition offline if one fails. `input` holds the step's input
+    /// batches.
     pub(super) fn carry_out(self: &Arc<Self>, inner: &mut Inner, input: &[Batch]) -> Result<(), Offline> {
         if !inner.ticking && inner.partition.needs_tick() {
             inner.ticking = true;
@@ -150,7 +157,7 @@ impl Replica {
         }
         let leftovers = inner.log.take_leftovers();
         if !leftovers.is_empty() {
-            self.outbox.upkeep(Upkeep::Remove(leftovers, self.settings().delete_delay_ms));
+            self.outbox.maintenance(Maintenance::Remove(leftovers, self.settings().delete_delay_ms));
         }
         if outcome.is_err() {
             self.go_offline(inner);
@@ -170,7 +177,7 @@ impl Replica {
         tracing::error!(tp = %self.tp, %error, "read failed");
         match error {
             LogError::Corrupt { .. } => ResponseError::CorruptMessage,
-            // No other replica could take over, and DeleteRecords can still remove the damage.
+            // With no other replica to take over, stay online: DeleteRecords can still remove the damaged part.
             error if error.is_damage() && inner.partition.isr() == [self.runtime.node()] => {
                 ResponseError::CorruptMessage
             }
@@ -190,9 +197,9 @@ impl Replica {
         for (_, (call, slot)) in std::mem::take(&mut inner.waiting) {
             acks::done(&call, slot, Err(ResponseError::KafkaStorageError));
         }
-        inner.followers.ring(&mut inner.partition);
-        inner.consumers.ring();
-        inner.deletions.ring();
+        inner.followers.notify(&mut inner.partition);
+        inner.consumers.notify();
+        inner.deletions.notify();
         self.outbox.replication(Outgoing::Follow(self.clone(), None));
         self.outbox.replication(Outgoing::Failed(self.tp));
         self.announce();

@@ -15,7 +15,8 @@ pub(super) fn limit(read: Read<'_>) -> Option<u64> {
     mounts.lines().filter_map(|mount| folders(mount, &groups)).filter_map(limits).min()
 }
 
-/// The mount point and the folder of this process's group, if this line of `mountinfo` is a hierarchy that limits memory.
+/// The mount point and the folder of this process's group, if this line of `mountinfo` is a hierarchy that limits
+/// memory.
 fn folders(mount: &str, groups: &str) -> Option<(PathBuf, PathBuf)> {
     let has_memory = |list: &str| list.split(',').any(|name| name == "memory");
     let (place, system) = mount.split_once(" - ")?;
@@ -30,7 +31,7 @@ fn folders(mount: &str, groups: &str) -> Option<(PathBuf, PathBuf)> {
     })?;
     let mut fields = place.split(' ').skip(3).map(Path::new);
     let (root, top) = (fields.next()?, fields.next()?);
-    // A container may have only its own group mounted, under another name than the one that it is told.
+    // A container may have only its own group mounted, at a path that differs from the one in `/proc/self/cgroup`.
     Some((top.to_owned(), top.join(group.strip_prefix(root).unwrap_or(Path::new("")))))
 }
 

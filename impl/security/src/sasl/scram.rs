@@ -4,15 +4,15 @@ use std::num::NonZeroU32;
 
 use base64::Engine as _;
 use base64::prelude::BASE64_STANDARD;
-use bellwether_env::chance;
+use bellwether_env::random;
 use ring::{digest, hmac, pbkdf2};
 
 use super::{Directory, Exchange, OTHER_ID, Reply, User};
 use crate::Secret;
 
-/// The fewest iterations that Kafka allows, and those of the credentials that we make.
+/// The minimum number of iterations that Kafka allows. The credentials that we create use it too.
 const ITERATIONS: u32 = 4096;
-/// A server must not keep a client busy for longer.
+/// The maximum that a client accepts, so that a server cannot keep it busy.
 const MAX_ITERATIONS: u32 = 1 << 20;
 
 /// A hash function. The number is its mechanism's code in Kafka's requests.
@@ -25,7 +25,7 @@ pub enum Hash {
 }
 
 impl Hash {
-    /// The one with this code.
+    /// The hash function with this code.
     pub fn of(code: i8) -> Option<Hash> {
         [Hash::Sha256, Hash::Sha512].into_iter().find(|hash| *hash as i8 == code)
     }
@@ -69,7 +69,8 @@ impl Credential {
         Credential::of_salted(hash, &hash.salted(password.expose(), &salt, ITERATIONS), salt, ITERATIONS)
     }
 
-    /// The credential for the options of `kafka-storage.sh format --add-scram`, where the first two are in base64.
+    /// The credential for the options of `kafka-storage.sh format --add-scram`. The salt and the salted password are in
+    /// base64.
     pub fn of_options(
         hash: Hash,
         iterations: u32,
@@ -97,7 +98,7 @@ impl Credential {
 }
 
 fn nonce() -> String {
-    chance::uuid().simple().to_string()
+    random::uuid().simple().to_string()
 }
 
 fn xor(one: &[u8], other: &[u8]) -> Vec<u8> {
@@ -122,7 +123,7 @@ pub struct Challenge {
 }
 
 impl Challenge {
-    /// Answers the client's first message. `None` if that is malformed, or its user is unknown.
+    /// Responds to the client's first message. `None` if that is malformed, or its user is unknown.
     pub(super) fn begin(
         hash: Hash,
         message: &str,
@@ -142,18 +143,18 @@ impl Challenge {
             return Some(Reply::Refused(Some(OTHER_ID.to_owned())));
         }
         let nonce = format!("{theirs}{}", nonce());
-        let answer = format!("r={nonce},s={},i={}", BASE64_STANDARD.encode(&credential.salt), credential.iterations);
-        let transcript = format!("{bare},{answer}");
+        let response = format!("r={nonce},s={},i={}", BASE64_STANDARD.encode(&credential.salt), credential.iterations);
+        let transcript = format!("{bare},{response}");
         *exchange = Exchange::Challenged(Box::new(Challenge { hash, user, credential, nonce, transcript }));
-        Some(Reply::Challenge(answer.into_bytes()))
+        Some(Reply::Challenge(response.into_bytes()))
     }
 
-    /// Answers the client's last message. `None` unless it proves that it knows the password.
+    /// Responds to the client's last message. `None` unless the client proves that it knows the password.
     pub(super) fn finish(self, message: &str) -> Option<Reply> {
         let Challenge { hash, user, credential, nonce, transcript } = self;
         let (signed, proof) = message.rsplit_once(",p=")?;
         let repeated = signed.strip_prefix("c=")?.split(',').nth(1)?.strip_prefix("r=")?;
-        // Without this, a recorded login could be played again (CVE-2024-56128).
+        // Without this check, a recorded login could be replayed (CVE-2024-56128).
         if repeated != nonce {
             return None;
         }
@@ -183,9 +184,9 @@ impl Request {
         (Request { hash, nonce, bare }, message)
     }
 
-    /// The answer to the challenge, and the message with which the server must prove itself. `None` if the challenge
+    /// The response to the challenge, and the message with which the server must prove itself. `None` if the challenge
     /// is malformed.
-    pub fn answer(self, challenge: &[u8], password: &Secret) -> Option<(String, Secret)> {
+    pub fn respond(self, challenge: &[u8], password: &Secret) -> Option<(String, Secret)> {
         let Request { hash, nonce, bare } = self;
         let challenge = std::str::from_utf8(challenge).ok()?;
         let mut fields = challenge.split(',');

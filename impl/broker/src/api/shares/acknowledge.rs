@@ -16,7 +16,7 @@ use bellwether_wire::{ResponseError, StrBytes, Uuid};
 use super::{Api, bare, check_member_id, partition, told};
 use crate::host::{Queue, Reply};
 use crate::metadata::Leaders;
-use crate::net::{Answer, RequestContext};
+use crate::net::{RequestContext, Response};
 
 /// The share session epochs of the first and of the last request.
 pub(super) const OPENS: i32 = 0;
@@ -28,11 +28,11 @@ pub(super) type Batch<'a> = (i64, i64, &'a [i8]);
 /// The acknowledgements of a request, which have been applied.
 pub(super) struct Acknowledged(Vec<(TopicPartition, Applied)>);
 
-/// The leader's answer, or the error for which it was not asked.
+/// The leader's reply, or the error that kept the acknowledgements from reaching it.
 type Applied = Result<Reply<Result<(), ResponseError>>, ResponseError>;
 
 impl Acknowledged {
-    /// Of a partition that is named twice, the last entry counts.
+    /// Applies a request's acknowledgements. If a partition is named twice, the last entry counts.
     pub(super) fn apply<'a>(
         api: &Api,
         context: &RequestContext,
@@ -103,7 +103,7 @@ fn ranges(batches: &[Batch<'_>], renews: bool) -> Option<Vec<(Range<i64>, Acknow
     Some(ranges)
 }
 
-/// The group and the member of a request to a partition's leader, if they may ask.
+/// The group and the member of a request to a partition's leader, if they are valid and authorized.
 pub(super) fn sender<'a>(
     api: &Api,
     context: &RequestContext,
@@ -120,7 +120,7 @@ pub(super) fn sender<'a>(
 }
 
 /// ShareAcknowledge.
-pub(super) fn acknowledge(api: &Arc<Api>, context: RequestContext, request: &ShareAcknowledgeRequest) -> Answer {
+pub(super) fn acknowledge(api: &Arc<Api>, context: RequestContext, request: &ShareAcknowledgeRequest) -> Response {
     let admitted =
         sender(api, &context, &request.group_id, &request.member_id).and_then(|(group, member)| {
             match request.share_session_epoch {
@@ -130,7 +130,7 @@ pub(super) fn acknowledge(api: &Arc<Api>, context: RequestContext, request: &Sha
         });
     let (queue, member) = match admitted {
         Ok(admitted) => admitted,
-        Err(error) => return context.answer(ShareAcknowledgeResponse::default().with_error_code(error.code())),
+        Err(error) => return context.respond(ShareAcknowledgeResponse::default().with_error_code(error.code())),
     };
     let entries = request.topics.iter().flat_map(|topic| {
         topic.partitions.iter().map(|asked| {
@@ -145,7 +145,7 @@ pub(super) fn acknowledge(api: &Arc<Api>, context: RequestContext, request: &Sha
     }
     let mut response = ShareAcknowledgeResponse::default().with_acquisition_lock_timeout_ms(queue.lock_duration_ms());
     let api = api.clone();
-    Answer::later(async move {
+    Response::later(async move {
         let mut leaders = Leaders::default();
         for (tp, refusal) in acknowledged.outcomes().await {
             let (id, mut row) =

@@ -20,7 +20,7 @@ use super::acknowledge::{Acknowledged, CLOSES, OPENS, sender};
 use super::{Api, partition, told};
 use crate::host::{Queue, ShareFetch, Taken, Wanted};
 use crate::metadata::Leaders;
-use crate::net::{Answer, RequestContext};
+use crate::net::{RequestContext, Response};
 
 /// Approximate memory for each partition of a waiting fetch.
 const HELD_WAITING: usize = 256;
@@ -29,7 +29,7 @@ const RECORD_LIMIT: i8 = 1;
 
 type Found = BTreeMap<TopicPartition, Result<Taken, ResponseError>>;
 
-pub(super) fn fetch(api: &Arc<Api>, mut context: RequestContext, request: &ShareFetchRequest) -> Answer {
+pub(super) fn fetch(api: &Arc<Api>, mut context: RequestContext, request: &ShareFetchRequest) -> Response {
     let deadline = time::now() + Duration::from_millis(u64::try_from(request.max_wait_ms).unwrap_or(0));
     let entries = || {
         request.topics.iter().flat_map(|t| t.partitions.iter().map(|p| (partition(t.topic_id, p.partition_index), p)))
@@ -37,14 +37,14 @@ pub(super) fn fetch(api: &Arc<Api>, mut context: RequestContext, request: &Share
     let acknowledges = entries().any(|(_, asked)| !asked.acknowledgement_batches.is_empty());
     let (queue, member) = match admit(api, &context, request, acknowledges) {
         Ok(admitted) => admitted,
-        // The member would ask again at once.
+        // Delay the error, or the member would retry at once.
         Err(error @ ResponseError::ShareSessionLimitReached) => {
-            return Answer::later(async move {
+            return Response::later(async move {
                 time::sleep_until(deadline).await;
                 context.encode(refusal(error))
             });
         }
-        Err(error) => return context.answer(refusal(error)),
+        Err(error) => return context.respond(refusal(error)),
     };
     let batches = entries().filter(|_| acknowledges).map(|(tp, asked)| {
         let batches = asked.acknowledgement_batches.iter();
@@ -77,13 +77,13 @@ pub(super) fn fetch(api: &Arc<Api>, mut context: RequestContext, request: &Share
             return context.encode(refusal(ResponseError::ShareSessionNotFound));
         };
         if let Some((quota, charge)) = quota.zip(charge.as_ref()) {
-            // The records are locked, so the member gets them, and waits afterwards.
+            // The records are already locked, so send them, and throttle the member afterwards.
             context.throttle(api.charge(&quota, charge.bytes() as f64));
         }
         let (response, records) = respond(&api, &context, response, found, outcomes);
         context.encode_share_fetch(response, &records, charge)
     };
-    Answer::Later(Box::pin(later), held)
+    Response::Later(Box::pin(later), held)
 }
 
 fn refusal(error: ResponseError) -> ShareFetchResponse {
@@ -114,12 +114,13 @@ fn wanted(api: &Api, request: &ShareFetchRequest, burst: i32) -> Wanted {
     Wanted { limit, min_bytes: usize::try_from(request.min_bytes).unwrap_or(0).min(max_bytes), max_bytes }
 }
 
-/// Tries until there is something to tell, or the time is over. Returns that, and the memory for its records.
+/// Retries until there is something to return or the deadline has passed. Returns the result, and the memory charge for
+/// its records.
 async fn wait(api: &Api, mut fetch: ShareFetch, wanted: Wanted, deadline: Instant) -> (Option<Found>, Option<Charge>) {
-    let mut bell = None;
+    let mut notifier = None;
     loop {
         let is_last = fetch.partitions() == 0 || time::now() >= deadline;
-        let mut held = api.answers.grant(wanted.max_bytes);
+        let mut held = api.response_budget.grant(wanted.max_bytes);
         let min_bytes = if is_last { 0 } else { wanted.min_bytes };
         if fetch.attempt(Wanted { min_bytes, max_bytes: held.bytes(), ..wanted }) || is_last {
             let found = fetch.finish();
@@ -128,9 +129,9 @@ async fn wait(api: &Api, mut fetch: ShareFetch, wanted: Wanted, deadline: Instan
             return (found, Some(held));
         }
         drop(held);
-        // A fetch that finds records at once needs no bell.
-        if let Some(bell) = bell.replace(fetch.bell()) {
-            let _ = time::timeout_at(deadline, bell.heard()).await;
+        // Create the notifier only now: a fetch that finds records at once needs none.
+        if let Some(notifier) = notifier.replace(fetch.notifier()) {
+            let _ = time::timeout_at(deadline, notifier.notified()).await;
         }
     }
 }

@@ -17,7 +17,7 @@ use crate::api::groups::{GROUP_OPERATIONS, caller_of};
 use crate::host::Reply;
 use crate::net::RequestContext;
 
-/// Sends the request to the coordinator before it returns.
+/// ShareGroupHeartbeat. The request reaches the coordinator before this function returns.
 pub(super) fn heartbeat(
     api: &Api,
     context: &RequestContext,
@@ -49,7 +49,7 @@ pub(super) fn describe(api: &Api, request: &ShareGroupDescribeRequest) -> ShareG
     ShareGroupDescribeResponse::default().with_groups(request.group_ids.iter().map(describe).collect())
 }
 
-/// Deletes a group of any kind. A share group goes only after its states.
+/// Deletes a group of any kind. A share group is deleted only after its states are.
 pub(in crate::api) fn delete_group(api: &Api, context: &RequestContext, id: &GroupId) -> Reply<GroupResponse> {
     let caller = caller_of(context);
     if !api.shares.has_group(id) {
@@ -58,7 +58,7 @@ pub(in crate::api) fn delete_group(api: &Api, context: &RequestContext, id: &Gro
     let (shares, id, (tell, told)) = (Arc::clone(&api.shares), id.clone(), oneshot::channel());
     api.runtime.spawn(async move {
         let error = match shares.delete(&id, &caller, None).await {
-            Ok(answers) => answers.into_iter().find_map(|(_, answer)| answer.err()),
+            Ok(responses) => responses.into_iter().find_map(|(_, response)| response.err()),
             Err((error, _)) => Some(error),
         };
         let result = DeletableGroupResult::default().with_group_id(id).with_error_code(error.map_or(0, |e| e.code()));

@@ -16,7 +16,7 @@ use super::Transactions;
 use crate::access::Access;
 use crate::replica::INTERNAL_TOPICS;
 
-/// The error as a client gets it that `knows` PRODUCER_FENCED, or does not (KIP-588).
+/// Translates PRODUCER_FENCED for a client that does not know that error (KIP-588).
 pub(crate) fn fenced_as(knows: bool, error: ResponseError) -> ResponseError {
     if error == ResponseError::ProducerFenced && !knows { ResponseError::InvalidProducerEpoch } else { error }
 }
@@ -58,7 +58,7 @@ impl Transactions {
             let producer = Producer { id: asked.producer_id.0, epoch: asked.producer_epoch };
             match asked.verify_only {
                 true => self.ask(&TxnRequest::Verify { id, producer, partitions }).await,
-                false => self.ask_patiently(&TxnRequest::Add { id, producer, partitions, older }).await,
+                false => self.ask_when_idle(&TxnRequest::Add { id, producer, partitions, older }).await,
             }
         };
         let result = |topic: &TopicName, index: i32, error: Option<ResponseError>| {

@@ -10,11 +10,11 @@ use crate::batch::records::RecordView;
 use crate::batch::{Batch, BatchError, BatchHeader, COMPRESSION_MASK, DELETE_HORIZON, NO_PRODUCER_ID, assemble};
 use crate::compression::{Codec, Levels, compress};
 
-/// The batch with the header `fresh`, compressed with `codec`. `sent` is the header that the producer sent, `plain` the
-/// uncompressed records.
+/// The batch with the header `fresh`, compressed with `codec`. `sent` is the header that the producer sent, and `plain`
+/// the uncompressed records.
 ///
-/// Errors: UNKNOWN_SERVER_ERROR for batches that Kafka stores unchanged but cannot write itself: from a producer
-/// without an epoch, of a transaction without a producer, or with timestamps before 1970.
+/// Errors: UNKNOWN_SERVER_ERROR for batches that Kafka stores unchanged but cannot rebuild: those from a producer
+/// without an epoch, from a transaction without a producer, or with timestamps before 1970.
 pub(super) fn recompress(
     fresh: &BatchHeader,
     sent: &BatchHeader,
@@ -31,7 +31,7 @@ pub(super) fn recompress(
     }
     let mut first = None;
     let mut as_written = true;
-    for (index, record) in sketches(sent, plain) {
+    for (index, record) in views(sent, plain) {
         let record = record?;
         let timestamp = sent.timestamp_of(record.timestamp_delta);
         if timestamp < NO_TIMESTAMP {
@@ -48,7 +48,7 @@ pub(super) fn recompress(
 }
 
 /// The records of `plain`, with their index in the batch.
-fn sketches<'a>(
+fn views<'a>(
     header: &BatchHeader,
     mut plain: &'a [u8],
 ) -> impl Iterator<Item = (i32, Result<RecordView<'a>, BatchError>)> + use<'a> {
@@ -59,7 +59,7 @@ fn sketches<'a>(
 /// `base_timestamp`.
 fn written(header: &BatchHeader, plain: &[u8], base_timestamp: i64) -> Result<Vec<u8>, BatchError> {
     let (mut out, mut buffer) = (Vec::with_capacity(plain.len()), Vec::new());
-    for (index, record) in sketches(header, plain) {
+    for (index, record) in views(header, plain) {
         let record = record?;
         let delta = header.timestamp_of(record.timestamp_delta).wrapping_sub(base_timestamp);
         record.write(&mut out, &mut buffer, 0, delta, index);

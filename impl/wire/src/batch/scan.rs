@@ -1,4 +1,5 @@
-//! Reads records one by one, compressed or not, without keeping any: a decompression bomb costs time, not memory.
+//! Scans records one by one, compressed or not, without keeping any. So a decompression bomb costs time, but not
+//! memory.
 
 use super::BatchError;
 use super::records::RecordView;
@@ -39,7 +40,7 @@ impl<'a> RecordScanner<'a> {
                 let RecordView { size, timestamp_delta, offset_delta, key, .. } = taken;
                 Ok(RecordSummary { size, timestamp_delta, offset_delta, has_key: key.is_some() })
             }
-            RecordScanner::Packed(unpacked) => glance(unpacked),
+            RecordScanner::Packed(unpacked) => summarize(unpacked),
         }
     }
 
@@ -52,8 +53,8 @@ impl<'a> RecordScanner<'a> {
     }
 }
 
-/// The error for uncompressed records that begin with a malformed one. Kafka does not expect a length of more than five
-/// bytes, and fails there as it does for an unreadable codec.
+/// The error for uncompressed records whose first record is malformed. If its length has more than five bytes, Kafka
+/// fails as it does for an unreadable codec.
 fn malformed(records: &[u8]) -> BatchError {
     match records.first_chunk::<5>() {
         Some(length) if length.iter().all(|byte| *byte >= 0x80) => BatchError::Codec(Codec::None.id()),
@@ -63,7 +64,7 @@ fn malformed(records: &[u8]) -> BatchError {
 
 /// Skips a whole record, part by part. Does not compare its length with the parts: neither does Kafka when it admits a
 /// compressed batch (`DefaultRecord.readPartiallyFrom`).
-fn glance(from: &mut Decompressor<'_>) -> Result<RecordSummary, BatchError> {
+fn summarize(from: &mut Decompressor<'_>) -> Result<RecordSummary, BatchError> {
     let size = usize::try_from(number(from, take_i32)?).map_err(|_| BatchError::Record)?;
     skip(from, 1)?;
     let timestamp_delta = number(from, take_i64)?;
@@ -100,7 +101,7 @@ fn number<T>(from: &mut Decompressor<'_>, take: fn(&mut &[u8]) -> Option<T>) -> 
     take(&mut &bytes[..]).ok_or(BatchError::Record)
 }
 
-/// Skips bytes with a length prefix. False if they are null, which any negative length means.
+/// Skips bytes with a length prefix. Returns false if they are null. Any negative length means null.
 fn skip_bytes(from: &mut Decompressor<'_>) -> Result<bool, BatchError> {
     match usize::try_from(number(from, take_i32)?) {
         Ok(size) => skip(from, size).map(|()| true),
@@ -155,10 +156,10 @@ mod tests {
     }
 
     /// The fields of the records, up to the first error.
-    fn seen(mut glances: RecordScanner<'_>, count: usize) -> (Vec<(i64, i32, bool)>, bool) {
-        let next = |_| glances.next().ok().map(|g| (g.timestamp_delta, g.offset_delta, g.has_key));
+    fn seen(mut scanner: RecordScanner<'_>, count: usize) -> (Vec<(i64, i32, bool)>, bool) {
+        let next = |_| scanner.next().ok().map(|g| (g.timestamp_delta, g.offset_delta, g.has_key));
         let seen: Vec<_> = (0..count).map_while(next).collect();
-        (seen, glances.is_over().unwrap_or(false))
+        (seen, scanner.is_over().unwrap_or(false))
     }
 
     proptest! {

@@ -1,4 +1,4 @@
-//! Copies of a partition's state. Each event needs two, so their memory is used again.
+//! Pooled snapshots of a partition's state. Each event needs two snapshots, so their memory is reused.
 
 use std::cell::RefCell;
 use std::ops::Deref;
@@ -11,18 +11,18 @@ thread_local! {
     static SPARE: RefCell<[Option<Boxed>; 2]> = const { RefCell::new([None, None]) };
 }
 
-/// A state as it was. None only while it is dropped.
-pub(crate) struct Earlier(Option<Boxed>);
+/// A pooled snapshot of a state. `None` only during `drop`.
+pub(crate) struct StateSnapshot(Option<Boxed>);
 
-impl Earlier {
-    pub(crate) fn of(state: &State<EpochRuns>) -> Earlier {
+impl StateSnapshot {
+    pub(crate) fn of(state: &State<EpochRuns>) -> StateSnapshot {
         let mut spare = SPARE.with_borrow_mut(|spare| spare.iter_mut().find_map(Option::take));
         spare.iter_mut().for_each(|spare| spare.copy_from(state));
-        Earlier(spare.or_else(|| Some(Box::new(state.clone()))))
+        StateSnapshot(spare.or_else(|| Some(Box::new(state.clone()))))
     }
 }
 
-impl Deref for Earlier {
+impl Deref for StateSnapshot {
     type Target = State<EpochRuns>;
 
     fn deref(&self) -> &State<EpochRuns> {
@@ -30,7 +30,7 @@ impl Deref for Earlier {
     }
 }
 
-impl Drop for Earlier {
+impl Drop for StateSnapshot {
     fn drop(&mut self) {
         SPARE.with_borrow_mut(|[first, second]| *if first.is_none() { first } else { second } = self.0.take());
     }

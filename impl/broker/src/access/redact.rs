@@ -1,4 +1,4 @@
-//! Takes out of a response what its client may not see.
+//! Removes from a response what its client may not see.
 
 use bellwether_core::{CLUSTER, Operation, ResourceKind};
 use bellwether_wire::messages::consumer_group_describe_response::DescribedGroup;
@@ -13,7 +13,7 @@ const NOT_REQUESTED: i32 = i32::MIN;
 const HIDDEN_TOPIC: &str = "The group has a topic that the client may not describe.";
 
 impl Access {
-    pub(crate) fn censor(&self, response: &mut ResponseKind) {
+    pub(crate) fn redact(&self, response: &mut ResponseKind) {
         use ResourceKind::{Cluster, Group, Topic, TransactionalId};
         if !self.is_judged() {
             return;
@@ -75,14 +75,14 @@ impl Access {
 
     /// Whether the API's row lets the response list a resource.
     fn lists(&self, kind: ResourceKind, name: &str) -> bool {
-        self.0.iter().flat_map(|judge| judge.row).flatten().any(|check| match *check {
+        self.0.iter().flat_map(|checker| checker.row).flatten().any(|check| match *check {
             Check::Unless(operation) => self.has_for_all(operation),
             Check::Listed(operation, of) => of == kind && self.has(operation, kind, name),
             _ => false,
         })
     }
 
-    /// Keeps those of the operations, one bit each, that are allowed (KIP-430). The cluster's need Describe.
+    /// Keeps only the allowed operations in a bit set (KIP-430). The cluster's operations need Describe.
     fn mask(&self, operations: &mut i32, kind: ResourceKind, name: &str) {
         if *operations != NOT_REQUESTED {
             let is_shown = kind != ResourceKind::Cluster || self.has(Operation::Describe, kind, name);
@@ -106,7 +106,7 @@ impl Access {
             .with_error_message(Some(StrBytes::from_static_str(HIDDEN_TOPIC)));
     }
 
-    /// The same for a share group.
+    /// Likewise, a share group is not described if an assignment has a topic that the client may not see.
     fn share_group(&self, group: &mut ShareGroup) {
         let mut topics = group.members.iter().flat_map(|member| &member.assignment.topic_partitions);
         if topics.all(|topic| self.lists(ResourceKind::Topic, &topic.topic_name)) {
