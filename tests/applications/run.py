@@ -129,7 +129,7 @@ def main():
     add("--binary", metavar="FILE", type=Path, required=True, help="test this binary instead of building one")
     add("--fixed", type=int, metavar="N", default=1, help="sweep each fixed version this often (default: 1)")
     add("--twins", type=int, dest="fixed", default=argparse.SUPPRESS, help=argparse.SUPPRESS)
-    add("--repeats", type=int, metavar="N", default=1, help="run each printed line this often (default: 1)")
+    add("--repeats", type=int, metavar="N", default=1, help="run each printed command this often (default: 1)")
     args = parser.parse_intermixed_args()
     if unknown := set(args.names) - {word for row in rows for word in (row.name, row.language)}:
         parser.error(f"no application or language is called {', '.join(sorted(unknown))}")

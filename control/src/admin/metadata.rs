@@ -61,7 +61,7 @@ impl Admin {
         let ask_all = || join_all(running.iter().map(|node| self.ask(*node, request.clone())));
         let mut responses = ask_all().await;
         if responses.iter().all(Result::is_err) {
-            // If every request timed out, this process may have stalled rather than the nodes. Try once more.
+            // If every request failed, this process may have stalled rather than the nodes. Try once more.
             responses = ask_all().await;
         }
         let responses = running

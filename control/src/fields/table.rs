@@ -356,7 +356,7 @@ const WHICH_REQUESTS: &[Field] = &[
     optional("seed", Number(0, u64::MAX), "Seed for the probability [default: 0]"),
 ];
 const ERROR: &[Field] = &[required("error", ErrorCode, "Kafka's name or code of the error")];
-const DELAY: &[Field] = &[required("ms", Millis(1, HOUR), "The duration, for each request")];
+const DELAY: &[Field] = &[required("ms", Millis(1, HOUR), "How long each delay or throttle lasts")];
 const WHEN: &[Field] =
     &[optional("when", Choice(&["before", "after"]), "Before or after the request takes effect [default: before]")];
 
@@ -392,7 +392,7 @@ const JUMP: &[Field] = &[required("ms", Millis(1, 3650 * DAY), "How much time pa
 
 const STRUCK: &[Field] = &[
     optional("fault", Number(1, u64::MAX), "The fault's id [default: the newest fault on requests]"),
-    optional("times", COUNT, "To at least this many requests [default: 1]"),
+    optional("times", COUNT, "Applied to at least this many requests [default: 1]"),
 ];
 const MEMBERS: Field = optional("members", INDEX, "Exactly this many members [default: at least one]");
 const ANY_PARTITION: Field = optional("partition", INDEX, "Only this partition [default: all]");

@@ -77,7 +77,7 @@ impl ConnectionTap for Connection {
     }
 }
 
-/// Passes a request by all faults. The client gets `response` if there is one, and otherwise the broker's.
+/// Lets a request bypass all faults. The client gets `response` if there is one, and otherwise the broker's.
 fn untouched(response: Option<Bytes>) -> Tapped {
     let forward = if response.is_some() { Forward::Nothing } else { Forward::Unchanged };
     let finish =

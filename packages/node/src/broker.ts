@@ -269,7 +269,7 @@ export class Broker {
       });
       result = JSON.parse(await text(response)) as Reply & { error: string };
     } catch (cause) {
-      throw new BellwetherError(`the broker did not respond ${method} ${path}\n${this.log()}`, { cause });
+      throw new BellwetherError(`the broker did not respond to ${method} ${path}\n${this.log()}`, { cause });
     }
     if (response.statusCode !== 200) throw new ControlError(result.error, response.statusCode ?? 0);
     return result;

@@ -188,7 +188,7 @@ export interface Faults {
   };
   /** Delay requests or their responses. */
   delay: {
-    /** The duration, for each request. */
+    /** How long each delay or throttle lasts. */
     ms: number;
     /** Before or after the request takes effect (default: before). */
     when?: "before" | "after";
@@ -219,7 +219,7 @@ export interface Faults {
   };
   /** Throttle clients, as a quota does. */
   throttle: {
-    /** The duration, for each request. */
+    /** How long each delay or throttle lasts. */
     ms: number;
     /** Only this kind of request, such as Produce or OffsetCommit. */
     api?: string;
@@ -401,7 +401,7 @@ export interface Conditions {
   struck: {
     /** The fault's id (default: the newest fault on requests). */
     fault?: Fault | number;
-    /** To at least this many requests (default: 1). */
+    /** Applied to at least this many requests (default: 1). */
     times?: number;
   };
   /** A group is stable, and its members have their assignments. */

@@ -31,7 +31,7 @@ def test_three_nodes_keep_a_record_when_its_leader_is_killed() -> None:
         assert kafka.verdict().events > 0
 
 
-def test_faults_strike_behind_the_proxy() -> None:
+def test_faults_apply_behind_the_proxy() -> None:
     with bellwether.start(topics="orders") as real, bellwether.start(proxy=real.address) as kafka:
         kafka.fault("drop", api="Produce", when="after", times=1)
         assert write_and_read(kafka.address, "one") == ["one"]

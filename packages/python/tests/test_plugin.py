@@ -82,7 +82,7 @@ def warnings_of(pytester: pytest.Pytester, passed: int, *args: str) -> list[tupl
 
 
 @pytest.mark.parametrize("args", [[], ["--kafka-fresh"], ["--kafka-verify"]])
-def test_a_fault_that_never_struck_is_blamed_on_its_test(pytester: pytest.Pytester, args: list[str]) -> None:
+def test_an_unapplied_fault_is_blamed_on_its_test(pytester: pytest.Pytester, args: list[str]) -> None:
     pytester.makepyfile("""
         def test_shared(kafka): kafka.fault("drop", topic="shared")
         def test_next(kafka): pass

@@ -266,7 +266,7 @@ class Broker:
         try:
             status, response = _exchange(self._process, f"{method} {path}", content, _RESPONSE_SECONDS + seconds)
         except (OSError, ValueError) as error:
-            raise BellwetherError(f"the broker did not respond {method} {path}: {error}\n{self.log()}") from error
+            raise BellwetherError(f"the broker did not respond to {method} {path}: {error}\n{self.log()}") from error
         if status != HTTPStatus.OK:
             kind = WaitTimeout if status == HTTPStatus.GATEWAY_TIMEOUT else ControlError
             raise kind(response["error"], status)

@@ -106,7 +106,7 @@ impl Provider {
         is_known.then(|| json!({"access_token": format!("{signed}.{}", encode(&signature)), "expires_in": 600}))
     }
 
-    async fn response(self: Arc<Self>, stream: TcpStream) -> std::io::Result<()> {
+    async fn respond(self: Arc<Self>, stream: TcpStream) -> std::io::Result<()> {
         let (mut read, mut write) = match &self.tls {
             Some(tls) => tls.accept(stream.into()).await?.halves,
             None => transport::plain(stream.into()),
@@ -138,7 +138,7 @@ fn keys_and_tokens_come_from_a_providers_server() {
         let provider = Arc::new(Provider::new(scheme == "https"));
         runtime.spawn(async move {
             while let Ok((stream, _)) = listener.accept().await {
-                tokio::spawn(provider.clone().response(stream));
+                tokio::spawn(provider.clone().respond(stream));
             }
         });
         let module = "org.apache.kafka.common.security.oauthbearer.OAuthBearerLoginModule~required";

@@ -37,7 +37,7 @@ fn three_nodes_replicate_and_fail_over() -> Result<(), Error> {
 }
 
 #[test]
-fn faults_strike_behind_the_proxy() -> Result<(), Error> {
+fn faults_apply_behind_the_proxy() -> Result<(), Error> {
     let real = Broker::builder().topic("orders").start()?;
     let kafka = Broker::builder().proxy(real.address()).start()?;
     kafka.fault(Fault::drop().api("Produce").after().times(1))?;

@@ -344,7 +344,7 @@ public final class Broker implements AutoCloseable {
             }
             return receive(http);
         } catch (IOException e) {
-            throw new BellwetherException("the broker did not respond " + method + " " + path + "\n" + log(), e);
+            throw new BellwetherException("the broker did not respond to " + method + " " + path + "\n" + log(), e);
         }
     }
 
