@@ -17,27 +17,19 @@ const MAX_PROSE: usize = 200;
 const LONG: &[(&str, &str)] =
     &[("impl/wire/src/metadata/records.rs", "`cargo xtask schemas` writes it from the definitions of Kafka")];
 
-/// The modules of the broker's shell, from the ground up. Each imports only from those before it.
-const LAYERS: [&str; 19] = [
-    "config",
-    "clock",
-    "error",
-    "sink",
-    "security",
-    "access",
-    "runtime",
-    "net",
-    "replica",
-    "quorum",
-    "metadata",
-    "replication",
-    "host",
-    "controller",
-    "api",
-    "node",
-    "cluster",
-    "control",
-    "testing",
+/// The crates that are stacks of layers, each with its modules from the ground up. A module imports only from those
+/// before it.
+const LAYERS: [(&str, &str); 2] = [
+    (
+        "impl/broker/src/",
+        "config clock error sink security access runtime net replica quorum metadata replication host controller api \
+         node cluster control launch released testing",
+    ),
+    (
+        "control/src/",
+        "error spelling names target admin fields summary application verdict requests faults upstream local proxy \
+         service sweep metrics page http runner client released",
+    ),
 ];
 
 fn root() -> &'static Path {
@@ -178,10 +170,11 @@ fn links_resolve(path: &str, text: &str) -> Vec<String> {
     wrong
 }
 
-/// Imports of the broker's shell that lead up, or to a module that has no place in [`LAYERS`].
+/// Imports that lead up, or to a module that has no place in [`LAYERS`].
 fn imports_that_lead_up(path: &str, text: &str) -> Vec<String> {
-    let Some(file) = path.strip_prefix("impl/broker/src/").filter(|file| *file != "lib.rs") else { return vec![] };
-    let place = |module: &str| LAYERS.iter().position(|layer| *layer == module);
+    let within = LAYERS.iter().find_map(|(folder, layers)| Some((path.strip_prefix(folder)?, layers)));
+    let Some((file, layers)) = within.filter(|(file, _)| *file != "lib.rs") else { return vec![] };
+    let place = |module: &str| layers.split_whitespace().position(|layer| layer == module);
     let module = file.split(['/', '.']).next().unwrap_or("");
     let Some(own) = place(module) else { return vec![format!("{module} has no place among the layers")] };
     lines_with(text, |line| {
@@ -228,7 +221,7 @@ fn code_and_strings(text: &str) -> (String, String) {
 /// Places where the oracle decides a rule itself. It must learn a rule's name from a guard of the model.
 fn rules_decided_in_the_oracle(path: &str, text: &str) -> Vec<String> {
     let file = path.strip_prefix("conformance/oracle/src/");
-    if file.is_none_or(|file| file == "untold.rs" || file.ends_with("/tests.rs")) {
+    if file.is_none_or(|file| file == "undetectable.rs" || file.ends_with("/tests.rs")) {
         return vec![];
     }
     let (code, strings) = code_and_strings(text.split("#[cfg(test)]\nmod tests {").next().unwrap_or(""));
@@ -271,18 +264,20 @@ fn dependencies(manifest: &str) -> (String, BTreeSet<String>) {
     (name, used)
 }
 
-/// Dependencies that give a crate a second job, or put test support into the binary.
+/// Dependencies that give a crate a second job, or put a crate of `dev/` into the binary.
 fn wrong_dependencies(crates: &Crates) -> Vec<String> {
     let mut wrong = Vec::new();
     for (name, allowed) in [("oracle", &["trace", "model"][..]), ("client", &["wire", "env", "trace", "security"])] {
         let others = crates[name].iter().filter(|used| !allowed.contains(&used.as_str()));
         wrong.extend(others.map(|used| format!("{name} uses {used}, but may use only {allowed:?}")));
     }
-    for (name, banned) in [("control", &["workload", "model-tests"][..]), ("bellwether", &["model-tests"])] {
+    let in_dev = files(&["Cargo.toml"]).into_iter().filter(|(path, _)| path.starts_with("dev/"));
+    let in_dev: Vec<String> = in_dev.map(|(_, manifest)| dependencies(&manifest).0).collect();
+    for (name, banned) in [("control", vec!["workload".to_owned()]), ("bellwether", in_dev)] {
         let (mut reached, mut users) = (BTreeSet::new(), vec![name]);
         while let Some(user) = users.pop() {
             for used in crates[user].iter().map(String::as_str) {
-                if banned.contains(&used) {
+                if banned.iter().any(|one| one == used) {
                     wrong.push(format!("{name} must not link {used}, which {user} uses"));
                 } else if reached.insert(used) {
                     users.push(used);
@@ -308,7 +303,7 @@ fn crates_use_only_what_their_job_needs() {
 }
 
 #[test]
-fn the_brokers_shell_imports_in_one_direction() {
+fn the_broker_and_control_import_in_one_direction() {
     check(&["rs"], imports_that_lead_up);
 }
 
@@ -378,10 +373,13 @@ fn each_check_finds_its_kind_of_problem() {
     assert_eq!(of("net.rs", "use crate::{api, sink};"), 1, "a group hides what it imports");
     assert_eq!((of("attic.rs", ""), of("api/fetch.rs", "use crate::host::Groups;")), (1, 0));
 
+    let of = |file: &str, text: &str| imports_that_lead_up(&format!("control/src/{file}"), text).len();
+    assert_eq!((of("requests/log.rs", "use crate::sweep::x;"), of("sweep.rs", "use crate::requests::x;")), (1, 0));
+
     let of = |file: &str, text: &str| rules_decided_in_the_oracle(&format!("conformance/oracle/src/{file}"), text);
     let bad =
         "Err(Rule::MemberEpoch)\nrules.holds(rule)\nrequire(a)\nuse Rule::*;\nnamed('\"', \"a \\\" member.epoch.\")";
-    assert_eq!((of("a.rs", bad).len(), of("untold.rs", bad).len()), (5, 0));
+    assert_eq!((of("a.rs", bad).len(), of("undetectable.rs", bad).len()), (5, 0));
     assert!(of("a.rs", bad)[4].starts_with("line 5 has the id member.epoch"));
     assert_eq!(of("a.rs", &format!("#[cfg(test)]\nmod tests;\n{bad}")).len(), 5);
     let good = "Rule::ALL.map(Rule::id); Rules::ALL; member.epoch; \"require(\" // Rule::MemberEpoch\n";
@@ -397,6 +395,7 @@ fn each_check_finds_its_kind_of_problem() {
     assert_eq!(with("client", "[target.'cfg(unix)'.dependencies.bellwether-model]"), 1);
     assert_eq!(with("control", "[dependencies]\nload = { package = \"bellwether-workload\" }"), 1);
     assert_eq!(with("sim", "[dependencies]\nbellwether-model-tests.workspace = true"), 1, "the binary uses it");
+    assert_eq!(with("responses", "[dependencies]\nbellwether-kafka.workspace = true"), 1, "it downloads from Maven");
     assert_eq!(with("sim", "[dev-dependencies]\nbellwether-model-tests.workspace = true"), 0);
 
     let long = "x".repeat(MAX_PROSE + 1);

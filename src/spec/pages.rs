@@ -44,6 +44,7 @@ pub(super) const PAGES: &[(&str, &str)] = pages![
     "decisions/0013-faults-in-the-environment.md",
     "decisions/0014-recorded-searches.md",
     "decisions/0015-reduction.md",
+    "decisions/0016-one-build-and-the-tree.md",
     "kafka.md",
     "findings/split-fetch.md",
     "findings/share-groups.md",

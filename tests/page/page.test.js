@@ -95,7 +95,7 @@ test("each view shows the cluster, and its buttons take effect", async (t) => {
   await see(page.locator(".facts"), "in sync");
 
   await follow(page, "Verdict");
-  await see(page, "promises kept");
+  await see(page, "guarantees kept");
   await inspect(page, "verdict");
 });
 
@@ -166,9 +166,9 @@ test("the form adds request faults, also behind the proxy", async (t) => {
   await page.getByLabel("API").fill("Produce");
   await page.keyboard.press("Enter");
   await see(page, "Added the fault.");
-  await see(page, "struck 0");
+  await see(page, "applied 0");
   await proxy.produce("checkout", "orders", [{ value: "1" }]);
-  await see(page, "struck 2");
+  await see(page, "applied 2");
   await see(row(page, "NOT_ENOUGH_REPLICAS"), "checkout");
   await inspect(page, "requests");
 
@@ -259,6 +259,6 @@ test("thousands of partitions, then a reset, then no server", async (t) => {
   await follow(page, "Cluster");
   await see(page, "No topics yet");
   await cluster.stop();
-  await see(page, "does not answer");
+  await see(page, "does not respond");
   await inspect(page, "offline");
 });

@@ -116,6 +116,7 @@ fn check(linter: Linter, tools: &Tools, files: &[&str]) -> Findings {
         Linter::Cc => native::compiler(tools, files),
         Linter::CargoDeny => project::cargo_deny(tools),
         Linter::Actionlint => project::actionlint(tools, files),
+        Linter::Mdbook => project::book(tools),
     }
 }
 

@@ -42,7 +42,7 @@ cargo xtask image        write the container image, from that binary, from `--qu
                          `--test` tests it. Needs apt-get
 cargo xtask packages …   write the packages for Python, Node.js, Java, Go and Rust; `--test` tests them; see `--help`
 cargo xtask lint …       run the linters and type checkers of all languages but the workspace's Rust, cargo deny and
-                         actionlint; see `--help`
+                         actionlint, and build the book; see `--help`
 cargo xtask fix          format the code and apply clippy's suggestions
 cargo xtask fuzz 30s     run each fuzz target for this long; a plain number is a total number of inputs; `--build` only
                          builds them

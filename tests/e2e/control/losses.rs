@@ -183,7 +183,7 @@ mod deep {
     #[test]
     fn with_safe_settings_two_stops_are_enough() {
         let scene = Scene::new(SHORT, "-c min.insync.replicas=2");
-        scene.assert_answer("acks=all", "--lossy-stops 2", "may");
+        scene.assert_answer("acks=all", "--crashes-with-data-loss 2", "may");
         scene.stop(C);
         scene.in_sync(2);
         scene.write("acks=all");
@@ -198,7 +198,7 @@ mod deep {
     #[test]
     fn an_unclean_election_loses_a_record_although_no_disk_does() {
         let scene = Scene::new(SHORT, "-c min.insync.replicas=2 -c unclean.leader.election.enable=true");
-        scene.assert_answer("acks=all", "--lossy-stops 0", "may");
+        scene.assert_answer("acks=all", "--crashes-with-data-loss 0", "may");
         let behind = scene.stop(C);
         scene.in_sync(2);
         scene.write("acks=all");

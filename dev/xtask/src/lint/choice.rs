@@ -17,12 +17,13 @@ pub(super) enum Linter {
     Cc,
     CargoDeny,
     Actionlint,
+    Mdbook,
 }
 
 impl Linter {
-    pub(super) const ALL: [Linter; 12] = {
+    pub(super) const ALL: [Linter; 13] = {
         use Linter::*;
-        [Staticcheck, Tsc, Mypy, Clippy, Javac, Eslint, GoVet, Ruff, Shellcheck, Cc, CargoDeny, Actionlint]
+        [Staticcheck, Tsc, Mypy, Clippy, Javac, Eslint, GoVet, Ruff, Shellcheck, Cc, CargoDeny, Actionlint, Mdbook]
     };
 
     pub(super) fn name(self) -> &'static str {
@@ -39,6 +40,7 @@ impl Linter {
             Linter::Cc => "cc",
             Linter::CargoDeny => "cargo-deny",
             Linter::Actionlint => "actionlint",
+            Linter::Mdbook => "mdbook",
         }
     }
 }
@@ -79,6 +81,8 @@ pub(super) fn choose(path: &str, head: &[u8], in_workspace: impl FnOnce() -> boo
     }
     if path == "deny.toml" {
         return Choice::Run(vec![Linter::CargoDeny]);
+    } else if path == "book.toml" {
+        return Choice::Run(vec![Linter::Mdbook]);
     } else if Path::new(path).starts_with(".github/workflows") {
         return Choice::Run(vec![Linter::Actionlint]);
     }
@@ -171,6 +175,7 @@ mod tests {
             ("scripts/start.sh.in", &[Shellcheck]),
             ("shim.c", &[Cc]),
             ("deny.toml", &[CargoDeny]),
+            ("book.toml", &[Mdbook]),
             (".github/workflows/release.yml", &[Actionlint]),
             ("include/shim.hpp", &[Cc]),
             ("packages/rust/tests/user/src/main.rs", &[Clippy]),

@@ -1,4 +1,4 @@
-//! Checks of the project's own set-up: the licences and sources of its dependencies, and its workflows.
+//! Checks of the project's own set-up: the licences and sources of its dependencies, its workflows, and its book.
 
 use std::path::{Path, PathBuf};
 
@@ -8,6 +8,7 @@ use crate::packages::Run as _;
 
 const CARGO_DENY: &str = "0.19.0";
 const ACTIONLINT: &str = "1.7.12";
+const MDBOOK: &str = "0.5.2";
 
 /// Security advisories are not checked: they change without a commit, so they would fail the gate at random.
 pub(super) fn cargo_deny(tools: &Tools) -> Findings {
@@ -28,6 +29,15 @@ pub(super) fn actionlint(tools: &Tools, files: &[&str]) -> Findings {
     };
     let mut actionlint = tools.command("", program, "-shellcheck");
     Ok(Vec::from_iter(judge(actionlint.arg(super::native::install_shellcheck(tools)?).args(files))?))
+}
+
+/// Builds the book in `target/book`, and follows its links.
+pub(super) fn book(tools: &Tools) -> Findings {
+    let failure = match judge(&mut tools.command("", rust_program(tools, "mdbook", MDBOOK)?, "build"))? {
+        None => judge(&mut tools.command("", "python3", "dev/book/check_links.py"))?,
+        failure => failure,
+    };
+    Ok(Vec::from_iter(failure))
 }
 
 /// A program that is written in Rust: conda-forge's build, or else one from source, which takes minutes.

@@ -144,7 +144,7 @@ mod deep {
         // The leader asks to add its new replica to the ISR. That request is held up, and the retry is refused.
         runtime.block_on(client.reassign("t", 0, Some(&[A, B]))).unwrap();
         eventually(|| json!(network.kept.get().is_some()), |is_kept| *is_kept == true);
-        let result = answer(&address, "acks=all", "--as kafka-4.4 --lossy-stops 0");
+        let result = answer(&address, "acks=all", "--as kafka-4.4 --crashes-with-data-loss 0");
         assert_eq!(
             (&result["answer"], &result["finding"]["rule"]),
             (&json!("may"), &json!("alter-partition.refused-epoch"))

@@ -9,7 +9,7 @@ from html.parser import HTMLParser
 from pathlib import Path
 from urllib.parse import unquote, urlsplit
 
-BOOK = (Path(__file__).resolve().parents[1] / "target/book").resolve()
+BOOK = (Path(__file__).resolve().parents[2] / "target/book").resolve()
 
 
 class Page(HTMLParser):
