@@ -117,10 +117,10 @@ fn fetch(names: &Names, flight: &Flight<EpochRuns>) -> String {
     let phase = match &flight.phase {
         Phase::Requested => "sent".into(),
         Phase::Received => "parked".into(),
-        Phase::Answered(Answer::Error(error)) => format!("with response {}", name(*error)),
-        Phase::Answered(Answer::Diverging { epoch, end }) => format!("with response diverging at {epoch}@{end}"),
+        Phase::Answered(Answer::Error(error)) => format!("with the response {}", name(*error)),
+        Phase::Answered(Answer::Diverging { epoch, end }) => format!("with a response: diverging at {epoch}@{end}"),
         Phase::Answered(Answer::Records { records, high_watermark }) => {
-            format!("with response {} records, high watermark {high_watermark}", records.end())
+            format!("with a response: {} records, high watermark {high_watermark}", records.end())
         }
     };
     let (leader, epoch) = (names.node(flight.leader), flight.leader_epoch);

@@ -137,8 +137,7 @@ impl LogStarts {
     /// abandoned fetch is the `same` as the current one, the response can belong to either.
     pub fn response_ignored(&mut self, before: &LogStarts, same: bool) {
         let now = std::mem::replace(&mut self.out_of_range, before.out_of_range.clone());
-        self.out_of_range
-            .extend(now.into_iter().filter(|out_of_range| same && !before.out_of_range.contains(out_of_range)));
+        self.out_of_range.extend(now.into_iter().filter(|entry| same && !before.out_of_range.contains(entry)));
     }
 
     /// Handles a `fetched` event of a follower that resets its log to the leader's log start. The records below that

@@ -1,8 +1,8 @@
 //! A controller's part of the quorum: the core's state machine and the metadata folder under one lock, and their tasks.
 //!
 //! A step and its effects run under that lock, so the machine and the files agree between steps. While the election
-//! state is not on disk, the machine is not accessible at all, so no message can depend on a vote that a crash would
-//! forget.
+//! state is not on disk, steps still run, but callers get neither their results nor a view of the machine. So no
+//! response can depend on a vote that a crash would forget.
 
 mod calls;
 mod folder;

@@ -1,12 +1,11 @@
 //! The replicas of this broker.
 //!
-//! One lock guards a partition's state machine, its log and the requests that wait for it. Each method takes the lock,
-//! runs one step of the machine, and carries out the step's [`effects`] before it releases the lock. So no other thread
-//! sees a state that the log or the trace does not have yet.
+//! One lock guards a partition's state machine, its log and the requests that wait for it. A step of the machine and
+//! its [`effects`] run under that lock, so no other thread sees a state that the log or the trace does not have yet.
 //!
-//! Slow work runs outside the lock: background [`flush`]es, [`compact`]ion and the removal of files. Work for other
-//! layers, such as a request to the controller, goes into the [`outbox`], so a replica never calls up while it holds
-//! the lock.
+//! Slow work runs outside the lock: background flushes, compaction and the removal of files. Work for other layers,
+//! such as a request to the controller, goes into the [`outbox`], so a replica does not call those layers while it
+//! holds the lock.
 
 mod acks;
 mod cleaner;

@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use crate::{Notified, Notifier, Notifiers};
+use crate::{Notified, Notifier, Notifiers, Parked};
 
 #[doc(hidden)]
 #[deprecated = "renamed to `Notified`"]
@@ -51,5 +51,13 @@ impl<Name: Copy + PartialEq> Notifiers<Name> {
     #[deprecated = "renamed to `notify_for`"]
     pub fn ring_for(&mut self, name: Name) {
         self.notify_for(name);
+    }
+}
+
+impl Parked {
+    #[doc(hidden)]
+    #[deprecated = "renamed to `notifier`"]
+    pub fn bell(&self) -> &Arc<Notifier> {
+        self.notifier()
     }
 }

@@ -33,9 +33,9 @@ fn a_notification_is_never_lost() {
     explore("a_notification_is_never_lost", "deadlock", || {
         let notifier = Arc::new(Notifier::new());
         let other = notifier.clone();
-        let ringer = thread::spawn(move || other.notify());
+        let notifying = thread::spawn(move || other.notify());
         block_on(notifier.notified());
-        ringer.join().unwrap();
+        notifying.join().unwrap();
     });
 }
 

@@ -67,7 +67,7 @@ impl Verifications {
             self.open.insert(id, Verification { guard: e.guard, ..Verification::default() });
         }
         let Some(verification) = self.open.get_mut(&id).filter(|verification| verification.guard == e.guard) else {
-            return Err(Reason::new(format!("the next question has the number {}", self.count + 1)));
+            return Err(Reason::new(format!("the next verification has the number {}", self.count + 1)));
         };
         verification.asked.insert((if e.older { Asked::Verify } else { Asked::Add }, epoch));
         Ok(())
@@ -91,20 +91,20 @@ impl Verifications {
             let known = known(view.at_most(id));
             let why = match known.open {
                 true => "the open transaction has another epoch",
-                false => "the batch opens a transaction without a question to the coordinator",
+                false => "the batch opens a transaction without a verification",
             };
             return guard(unasked(known), why);
         }
         check_not_open(rules, view, e.producer)?;
         let Some(number) = e.guard else { return Ok(()) };
-        need(!e.unverified, "a leader that does not verify asks no questions")?;
+        need(!e.unverified, "a leader that does not verify starts no verification")?;
         if !(1..=self.count).contains(&number) {
-            return guard(unasked(known(None)), "the leader has not asked this question");
+            return guard(unasked(known(None)), "the leader has not started this verification");
         }
         let (permission, why) = match &verification {
             Some(verification) if verification.guard == number => (Guard::Valid, ""),
-            Some(_) => (Guard::Spent, "the question is spent, and the open one is another"),
-            None => (Guard::Spent, "the question is spent"),
+            Some(_) => (Guard::Spent, "the verification is used up, and another one is open"),
+            None => (Guard::Spent, "the verification is used up"),
         };
         guard(guards::may_open(rules, permission, verification.is_some()), why)?;
         let agreed = verification.is_some_and(|verification| verification.agreed.contains(&epoch));

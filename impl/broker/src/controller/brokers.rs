@@ -111,8 +111,8 @@ impl ControllerNode {
             return response.with_error_code(ResponseError::StaleBrokerEpoch.code());
         }
         for directory in &request.directories {
-            let mut responses = DirectoryData::default();
-            responses.id = directory.id;
+            let mut results = DirectoryData::default();
+            results.id = directory.id;
             for topic in &directory.topics {
                 let mut reply = TopicData::default();
                 reply.topic_id = topic.topic_id;
@@ -131,9 +131,9 @@ impl ControllerNode {
                     }
                     reply.partitions.push(outcome);
                 }
-                responses.topics.push(reply);
+                results.topics.push(reply);
             }
-            response.directories.push(responses);
+            response.directories.push(results);
         }
         response
     }

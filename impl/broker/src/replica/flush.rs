@@ -43,8 +43,8 @@ impl Replica {
         due
     }
 
-    /// Flushes the inactive segments, or the whole log. Blocks the caller, but runs without the replica's lock. That is
-    /// safe because the log ignores the result if it was truncated in the meantime.
+    /// Flushes the inactive segments, or the whole log. Blocks the caller, but releases the replica's lock while it
+    /// waits for the disk. That is safe because the log ignores the result if it was truncated in the meantime.
     pub(crate) fn flush(self: &Arc<Self>, all: bool) {
         let job = {
             let inner = &mut *self.lock();

@@ -26,7 +26,7 @@ pub(crate) fn with_process<T>(ask: impl FnOnce(&Arc<ProcessState>) -> T) -> Opti
 /// A running process. Dropping it kills it without waiting.
 #[derive(Debug)]
 pub struct Process {
-    process: Arc<ProcessState>,
+    state: Arc<ProcessState>,
     handle: Handle,
     runtime: Mutex<Option<Runtime>>,
 }
@@ -59,19 +59,19 @@ impl Process {
             .on_thread_start(move || PROCESS_STATE.with(|process| drop(process.set(shared.clone()))))
             .enable_all()
             .build()?;
-        Ok(Process { process, handle: runtime.handle().clone(), runtime: Mutex::new(Some(runtime)) })
+        Ok(Process { state: process, handle: runtime.handle().clone(), runtime: Mutex::new(Some(runtime)) })
     }
 
     /// Starts a task in this process.
     pub fn spawn<F: Future<Output: Send + 'static> + Send + 'static>(&self, future: F) -> JoinHandle<F::Output> {
-        JoinHandle::real(self.handle.spawn(self.process.clone().until_killed(Box::pin(future))))
+        JoinHandle::real(self.handle.spawn(self.state.clone().until_killed(Box::pin(future))))
     }
 
     /// Pauses the process (SIGSTOP). Its sockets stop sending and receiving. Disk operations that have begun still
     /// finish.
     pub fn pause(&self) {
-        self.process.set(&self.process.paused, true);
-        let process = self.process.clone();
+        self.state.set(&self.state.paused, true);
+        let process = self.state.clone();
         self.handle.spawn(async move {
             let (lock, changed) = &process.changed;
             changed.wait_while(&mut lock.lock(), |()| process.is_silent() && !process.is_killed());
@@ -80,20 +80,20 @@ impl Process {
 
     /// Resumes a paused process (SIGCONT).
     pub fn resume(&self) {
-        self.process.set(&self.process.paused, false);
-        self.process.host.hosts.network.wake();
+        self.state.set(&self.state.paused, false);
+        self.state.host.hosts.network.wake();
     }
 
     /// Whether the process is paused.
     pub fn is_paused(&self) -> bool {
-        self.process.paused.load(Ordering::Acquire)
+        self.state.paused.load(Ordering::Acquire)
     }
 
     /// Kills the process (SIGKILL). Its sockets stop sending and receiving at once. The result is ready when its
     /// threads have ended, and its sockets and files are closed.
     pub fn kill(&self) -> JoinHandle<()> {
-        self.process.set(&self.process.killed, true);
-        let (process, runtime) = (self.process.clone(), self.runtime.lock().take());
+        self.state.set(&self.state.killed, true);
+        let (process, runtime) = (self.state.clone(), self.runtime.lock().take());
         task::spawn_blocking(move || {
             drop(process.polling.write());
             drop(runtime);
@@ -104,7 +104,7 @@ impl Process {
 impl Drop for Process {
     fn drop(&mut self) {
         if let Some(runtime) = self.runtime.get_mut().take() {
-            self.process.set(&self.process.killed, true);
+            self.state.set(&self.state.killed, true);
             runtime.shutdown_background();
         }
     }

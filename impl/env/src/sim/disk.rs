@@ -83,7 +83,7 @@ pub(crate) fn disk() -> Option<Mounted> {
         let Process { host, incarnation } = process();
         Mounted { disk: world.disk(host), incarnation }
     })
-    .or_else(|| crate::hosted::with_process(|incarnation| incarnation.host.disk().mounted())?)
+    .or_else(|| crate::hosted::with_process(|process| process.host.disk().mounted())?)
 }
 
 impl World {

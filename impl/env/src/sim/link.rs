@@ -239,10 +239,10 @@ impl World {
             let writer = Writer { world: self.clone(), pipe: pipe.clone() };
             (Reader { pipe: pipe.clone(), timer: None }, writer)
         };
-        let ((heard, speaks), (hears, responses)) = (ends(&there), ends(&back));
+        let ((heard, speaks), (hears, replies)) = (ends(&there), ends(&back));
         let acceptor = {
             let mut backlog = backlog.lock();
-            backlog.waiting.push_back((heard, responses, peer));
+            backlog.waiting.push_back((heard, replies, peer));
             backlog.acceptor.take()
         };
         if let Some(acceptor) = acceptor {
