@@ -53,6 +53,31 @@
 //! access          the permissions that each request needs, and what its client may see
 //! security        TLS and SASL of the listeners, and how this node logs in to others
 //! ```
+//!
+//! # How requests pass through the layers
+//!
+//! **A produced record** enters through `net`, which passes it to `api` with its session. `metadata` finds the replica,
+//! whose state machine assigns the record its offset; the shell writes the event and appends. With acks=all the request
+//! waits in the replica.
+//!
+//! **A follower's fetch** enters the same way, and `api` passes it to `replication`. Its offset tells the replica how
+//! much the follower has: the high watermark rises, and the waiting produce request gets its response. A fetch for
+//! which there is nothing waits in the follower's session, across requests, until the replica reports a change.
+//!
+//! **A member's heartbeat** goes from `api` to `host`, which asks the coordinator of the group's partition. The
+//! coordinator's records are appended to that partition like a producer's, and the member gets its response once they
+//! are committed.
+//!
+//! **A transaction's first record** in a partition needs a permit: `host` gets one from the replica, and returns it
+//! once the coordinator has verified the transaction. After EndTxn, `host` fetches the markers from the coordinator,
+//! delivers them to the leaders, and reports back.
+//!
+//! **A share fetch** goes from `api` to the group's queue in `host`, which holds its sessions and its `ShareLeader`.
+//! The replica is read, and the machine locks records. An acknowledgement becomes a write to the share coordinator, and
+//! gets its response once that write is committed.
+//!
+//! **A new topic** goes from `api` through `metadata` to the leader's `controller`, whose decision `quorum` appends.
+//! The other voters fetch and flush it. Once a majority has it, the request gets its response and brokers may fetch it.
 #![cfg_attr(test, allow(clippy::disallowed_methods, clippy::disallowed_types, reason = "tests run in the real world"))]
 // Input from sockets and files must never cause a panic.
 #![cfg_attr(
