@@ -1,8 +1,14 @@
-//! Shared parts of all models' bounds: naming, parsing and formatting their values, and the scopes.
+//! Bounds: the limits that make a model finite, such as `brokers=3 crashes=1`.
+//!
+//! Each model has its own `Bound` struct, for example [`crate::replication::Bound`]. A field of the struct is a *key* on
+//! the command line. A [`Scope`] is a list of bounds that are explored together.
+//!
+//! To add a key, add one entry to `declare_bound!` in the model's `bounds.rs`. The field, the parser, the printer and the
+//! help text all come from that entry.
 
 use std::collections::BTreeMap;
 
-/// The value of a bound's field: a number or a switch.
+/// The value of a key: a number or a switch.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, serde::Serialize)]
 #[serde(untagged)]
 pub enum Value {
@@ -13,27 +19,39 @@ pub enum Value {
 }
 
 impl Value {
-    /// Whether it is neither zero nor false.
+    /// Whether the value is neither zero nor false.
     #[doc(hidden)]
     pub fn is_set(self) -> bool {
         !matches!(self, Value::Count(0) | Value::Switch(false))
     }
 }
 
-/// A bound on one line, as `check --bound` takes it. Zero and false are left out where they are the default.
+/// Prints a bound on one line, in the form that `check --bound` accepts. The keys are in alphabetical order. A key that is
+/// zero or false is left out, unless its default is something else.
+///
+/// ```
+/// use bellwether_model::bound::line;
+/// use bellwether_model::replication::scopes::BASE;
+///
+/// let mut bound = BASE;
+/// bound.set("crashes", "1")?;
+/// bound.set("reads", "false")?;
+/// assert_eq!(line(&bound.values()), "acks-all brokers=3 crashes=1 flights=1 min-isr=2 reads=false records=1");
+/// # Ok::<(), String>(())
+/// ```
 pub fn line(values: &BTreeMap<&'static str, Value>) -> String {
     let defaults = crate::keys::defaults(values).unwrap_or_default();
-    let said = values.iter().filter_map(|(key, value)| match value {
+    let words = values.iter().filter_map(|(key, value)| match value {
         _ if !value.is_set() && !defaults.get(key).is_some_and(|default| default.is_set()) => None,
         Value::Switch(false) => Some(format!("{key}=false")),
-        Value::Count(1) if ["batch", "producers", "in-flight", "uncommitted"].contains(key) => None,
+        Value::Count(1) if crate::keys::all_declared().any(|known| known.key == *key && known.omits_one) => None,
         Value::Count(n) => Some(format!("{key}={n}")),
         Value::Switch(true) => Some((*key).to_owned()),
     });
-    said.collect::<Vec<_>>().join(" ")
+    words.collect::<Vec<_>>().join(" ")
 }
 
-/// How much to explore.
+/// How much to explore. Each scope includes the bounds of the smaller ones.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Scope {
     /// Over a million states in seconds.
@@ -51,6 +69,8 @@ pub(crate) const MOST: u32 = 255;
 pub(crate) trait Field: Sized {
     /// Parses a value. The error says what is wrong with the text.
     fn read(text: &str) -> Result<Self, String>;
+
+    fn value(self) -> Value;
 }
 
 impl Field for u32 {
@@ -65,27 +85,110 @@ impl Field for u32 {
             _ => Err(format!("'{text}' is not a number")),
         }
     }
+
+    fn value(self) -> Value {
+        Value::Count(self)
+    }
 }
 
 impl Field for bool {
     fn read(text: &str) -> Result<bool, String> {
         text.parse().map_err(|_| format!("'{text}' is neither true nor false"))
     }
+
+    fn value(self) -> Value {
+        Value::Switch(self)
+    }
 }
 
-/// Defines the field names of a `Bound`, with functions to get and set fields by name.
-macro_rules! fields {
-    ($($key:literal $field:ident $variant:ident;)*) => {
+/// What [`declare_bound`] records about a key, apart from its field.
+#[derive(Clone, Copy)]
+pub(crate) struct Declaration {
+    pub(crate) key: &'static str,
+    /// The help text.
+    pub(crate) meaning: &'static str,
+    pub(crate) fault: Option<&'static str>,
+    pub(crate) needs: Option<&'static str>,
+    pub(crate) settings: &'static [&'static str],
+    pub(crate) on: &'static [&'static str],
+    pub(crate) off: &'static [&'static str],
+    pub(crate) omits_one: bool,
+}
+
+impl Declaration {
+    pub(crate) const fn new(key: &'static str, meaning: &'static str) -> Self {
+        Declaration { key, meaning, fault: None, needs: None, settings: &[], on: &[], off: &[], omits_one: false }
+    }
+
+    /// The key allows a fault. Reports use this name for the fault when they list what was not explored.
+    pub(crate) const fn fault(self, name: &'static str) -> Self {
+        Declaration { fault: Some(name), ..self }
+    }
+
+    /// The key's fault can happen only if this other key is set too.
+    pub(crate) const fn needs(self, key: &'static str) -> Self {
+        Declaration { needs: Some(key), ..self }
+    }
+
+    /// Kafka's settings that users may write instead of the key. The help text shows the first one.
+    pub(crate) const fn settings(self, settings: &'static [&'static str]) -> Self {
+        Declaration { settings, ..self }
+    }
+
+    /// The values of Kafka's setting that turn the switch on and off, if they are not `true` and `false`.
+    pub(crate) const fn on_off(self, on: &'static [&'static str], off: &'static [&'static str]) -> Self {
+        Declaration { on, off, ..self }
+    }
+
+    /// [`line()`] leaves the key out if its value is 1.
+    pub(crate) const fn omits_one(self) -> Self {
+        Declaration { omits_one: true, ..self }
+    }
+}
+
+/// Defines a model's `Bound`, its minimal value `NOTHING`, and the functions that get and set fields by key.
+///
+/// Each entry has the key, the field with its type and its value in `NOTHING`, the help text, and then any of the methods
+/// of [`Declaration`]. The help text also begins the field's documentation, and a doc comment adds to it.
+///
+/// ```text
+/// "min-isr" min_isr: u32 = 2, "fewest in-sync replicas …", settings(&["min.insync.replicas"]);
+/// ```
+macro_rules! declare_bound {
+    (
+        $(#[$bound_doc:meta])* pub struct Bound;
+        $(#[$nothing_doc:meta])* pub const NOTHING;
+        $(
+            $(#[$doc:meta])*
+            $key:literal $field:ident: $type:ty = $least:expr, $meaning:literal $(, $method:ident $arguments:tt)*;
+        )*
+    ) => {
+        $(#[$bound_doc])*
+        #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+        pub struct Bound {
+            $(
+                #[doc = concat!(" Key `", $key, "`: ", $meaning, ".")]
+                $(#[$doc])*
+                pub $field: $type,
+            )*
+        }
+
+        $(#[$nothing_doc])*
+        pub const NOTHING: Bound = Bound { $($field: $least),* };
+
         impl Bound {
-            /// The names of the fields, for options and reports.
+            /// The keys, as options and reports spell them.
             pub const KEYS: &[&str] = &[$($key),*];
 
-            /// All fields, by name.
+            pub(crate) const DECLARED: &[crate::bound::Declaration] =
+                &[$(crate::bound::Declaration::new($key, $meaning)$(.$method $arguments)*),*];
+
+            /// The value of each key.
             pub fn values(&self) -> std::collections::BTreeMap<&'static str, crate::bound::Value> {
-                bellwether_trace::IntoMap::into_map([$(($key, crate::bound::Value::$variant(self.$field))),*])
+                bellwether_trace::IntoMap::into_map([$(($key, crate::bound::Field::value(self.$field))),*])
             }
 
-            /// Sets a field. The error says what is wrong.
+            /// Sets the field of a key. The error says what is wrong with the key or the value.
             pub fn set(&mut self, key: &str, value: &str) -> Result<(), String> {
                 match key {
                     $($key => {
@@ -98,4 +201,4 @@ macro_rules! fields {
         }
     };
 }
-pub(crate) use fields;
+pub(crate) use declare_bound;

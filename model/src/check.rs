@@ -305,15 +305,11 @@ fn asked(request: &Request) -> Vec<&'static str> {
     if request.bound.is_empty() {
         return MODELS.to_vec();
     }
-    let has = |keys: &[&str]| request.bound.iter().all(|(key, _)| keys.contains(&key.as_str()));
-    let others = [
-        (Groups::NAME, Groups::KEYS),
-        (Transactions::NAME, Transactions::KEYS),
-        (Quorum::NAME, Quorum::KEYS),
-        (Shares::NAME, Shares::KEYS),
-    ];
-    let other = others.iter().find(|(_, keys)| !has(Replication::KEYS) && has(keys));
-    vec![other.map_or(Replication::NAME, |(name, _)| *name)]
+    let has_keys = |model: &&str| {
+        let keys = keys::keys(model);
+        request.bound.iter().all(|(key, _)| keys.iter().any(|known| known.key == key))
+    };
+    vec![MODELS.iter().copied().find(has_keys).unwrap_or(replication::NAME)]
 }
 
 fn run_model<M: Checked>(run: &mut Run<'_>) -> Result<Vec<ModelReport>, String> {

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use bellwether_trace::{Invariant, Rule};
 
-use crate::bound::{Scope, Value};
+use crate::bound::{Declaration, Scope, Value};
 use crate::check::Harms;
 use crate::engine::Explore;
 use crate::exchange::Show;
@@ -21,8 +21,8 @@ pub(crate) trait Checked: Explore + Show + Harms + Send + Sync + Sized + 'static
     const NAME: &'static str;
     /// The convergence invariant.
     const CONVERGENCE: Invariant;
-    /// The names of the bound's fields.
-    const KEYS: &'static [&'static str];
+    /// The keys of the bound.
+    const DECLARED: &'static [Declaration];
     type Bound: Copy;
 
     /// The defaults for a custom bound.
@@ -58,7 +58,7 @@ macro_rules! checked {
         impl Checked for $model {
             const NAME: &'static str = $module::NAME;
             const CONVERGENCE: Invariant = $convergence;
-            const KEYS: &'static [&'static str] = $module::bounds::Bound::KEYS;
+            const DECLARED: &'static [Declaration] = $module::bounds::Bound::DECLARED;
             type Bound = $module::bounds::Bound;
 
             fn base() -> Self::Bound {

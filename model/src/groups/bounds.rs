@@ -4,90 +4,42 @@ use bellwether_trace::{Invariant, Kind};
 
 use super::action::{Config, Rules};
 use super::state::{MEMBERS, PARTITIONS};
-use crate::bound::fields;
+use crate::bound::declare_bound;
 
-/// The limits of an exploration. Recovery steps are never limited: heartbeats, rejoining, commits, the end of a
-/// failover.
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
-pub struct Bound {
-    /// KIP-848 instead of the classic protocol.
-    pub consumer: bool,
-    /// Number of clients, each with its own member id: at most 3.
-    pub members: u32,
-    /// Number of clients, from the first on, that share one instance id (KIP-345): 0 or 2, as if a process was started
-    /// twice.
-    pub instances: u32,
-    /// Number of partitions, each in its own topic: 1 or 2.
-    pub partitions: u32,
-    /// Records in each partition: at most 2. With 0, offsets and processing are left out.
-    pub records: u32,
-    /// Clients commit before processing, instead of after.
-    pub commit_first: bool,
-    /// Clients finish started work on a partition before they revoke it: they commit what they have processed, and
-    /// process what they have committed.
-    pub orderly: bool,
-    /// Maximum number of appended but uncommitted batches of the coordinator: 1 or 2. Requests that need another one
-    /// wait.
-    pub uncommitted: u32,
-    /// Number of times that a client decides to join.
-    pub joins: u32,
-    /// Number of times that a client leaves.
-    pub leaves: u32,
-    /// Number of times that a client stops for good, without notice.
-    pub crashes: u32,
-    /// Number of sessions of live clients that expire, or rebalance timeouts of KIP-848.
-    pub expiries: u32,
-    /// Classic: number of rebalance timeouts.
-    pub timeouts: u32,
-    /// Number of coordinator failovers.
-    pub failovers: u32,
-    /// Number of lost responses.
-    pub lost: u32,
-    /// Number of requests that arrive after their client has given them up.
-    pub late: u32,
-    /// Number of times that offsets expire.
-    pub retention: u32,
-}
+declare_bound! {
+    /// The limits of an exploration. Recovery steps are never limited: heartbeats, rejoining, commits, the end of a
+    /// failover.
+    pub struct Bound;
+    /// The minimal bound: two KIP-848 clients that never join.
+    pub const NOTHING;
 
-/// The minimal bound: two KIP-848 clients that never join.
-pub const NOTHING: Bound = Bound {
-    consumer: true,
-    members: 2,
-    instances: 0,
-    partitions: 2,
-    records: 0,
-    commit_first: false,
-    orderly: false,
-    uncommitted: 1,
-    joins: 0,
-    leaves: 0,
-    crashes: 0,
-    expiries: 0,
-    timeouts: 0,
-    failovers: 0,
-    lost: 0,
-    late: 0,
-    retention: 0,
-};
-
-fields! {
-    "consumer" consumer Switch;
-    "members" members Count;
-    "instances" instances Count;
-    "partitions" partitions Count;
-    "records" records Count;
-    "commit-first" commit_first Switch;
-    "orderly" orderly Switch;
-    "uncommitted" uncommitted Count;
-    "joins" joins Count;
-    "leaves" leaves Count;
-    "crashes" crashes Count;
-    "expiries" expiries Count;
-    "timeouts" timeouts Count;
-    "failovers" failovers Count;
-    "lost" lost Count;
-    "late" late Count;
-    "retention" retention Count;
+    "consumer" consumer: bool = true, "the protocol of KIP-848, instead of the classic one",
+        settings(&["group.protocol"]), on_off(&["consumer"], &["classic"]);
+    /// Each client has its own member id.
+    "members" members: u32 = 2, "clients: at most 3";
+    /// With 2, the first two clients share the id, as if one process had been started twice.
+    "instances" instances: u32 = 0, "clients that share one instance id (KIP-345): 0 or 2";
+    /// Each partition is in its own topic.
+    "partitions" partitions: u32 = 2, "partitions: 1 or 2";
+    "records" records: u32 = 0, "records in each partition: at most 2; with 0 there are no offsets";
+    "commit-first" commit_first: bool = false, "clients commit before they process a record, instead of after";
+    /// They commit what they have processed, and process what they have committed.
+    "orderly" orderly: bool = false, "clients finish their work on a partition before they give it up";
+    /// A request that needs a further batch has to wait.
+    "uncommitted" uncommitted: u32 = 1, "most batches that the coordinator has appended and not committed: 1 or 2",
+        omits_one();
+    "joins" joins: u32 = 0, "times that a client decides to join";
+    "leaves" leaves: u32 = 0, "times that a client leaves", fault("clients that leave");
+    "crashes" crashes: u32 = 0, "clients that stop for good, without notice", fault("crashes");
+    /// The cause is a session timeout or, with KIP-848, a rebalance timeout.
+    "expiries" expiries: u32 = 0, "running clients that the coordinator removes", fault("expired sessions");
+    "timeouts" timeouts: u32 = 0, "rebalances of the classic protocol that time out",
+        fault("classic rebalance timeouts");
+    "failovers" failovers: u32 = 0, "times that the coordinator moves to another broker",
+        fault("coordinator failovers");
+    "lost" lost: u32 = 0, "responses that are lost", fault("lost responses");
+    "late" late: u32 = 0, "requests that arrive after their client has stopped waiting", fault("late requests");
+    "retention" retention: u32 = 0, "times that the offsets of an empty group expire", fault("expired offsets");
 }
 
 impl Bound {

@@ -4,83 +4,35 @@ use bellwether_trace::{Invariant, Kind};
 
 use super::log::RECORDS;
 use super::state::{LATE, NODES};
-use crate::bound::fields;
+use crate::bound::declare_bound;
 
-/// The limits of an exploration. Requests and flushes are never limited, nor are rounds of pre-votes while an election is
-/// left. The check of convergence holds as many further elections as it needs.
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
-pub struct Bound {
-    /// Number of voters at the start.
-    pub voters: u32,
-    /// Number of further controllers.
-    pub observers: u32,
-    /// Whether the voters have no directory ids, as with `controller.quorum.voters`.
-    pub static_voters: bool,
-    /// Whether elections start with pre-votes. Otherwise a voter may stand at any time, which takes fewer states.
-    pub pre_vote: bool,
-    /// Whether replicas fetch. Otherwise there are only elections.
-    pub fetches: bool,
-    /// Number of times that a node becomes a candidate, including the first.
-    pub elections: u32,
-    /// Number of decisions. Each leader's first record comes on top.
-    pub records: u32,
-    /// Number of voters that are added or removed.
-    pub changes: u32,
-    /// Number of snapshots taken.
-    pub snapshots: u32,
-    /// Number of leaders that resign although they are voters.
-    pub resigns: u32,
-    /// Number of crashes. Each loses any part of the unflushed tail, or a vote that is not stored yet.
-    pub crashes: u32,
-    /// Whether one node may lose its disk.
-    pub wipe: bool,
-    /// Number of answers that are lost. Any number of requests may be.
-    pub lost: u32,
-    /// Number of requests or answers that arrive late.
-    pub late: u32,
-    /// Number of nodes that stop for good.
-    pub stops: u32,
-    /// Number of links that fail for good in one direction.
-    pub cuts: u32,
-}
+declare_bound! {
+    /// The limits of an exploration. Requests and flushes are never limited. Rounds of pre-votes are not limited
+    /// either, as long as the bound allows another election. The convergence check holds as many further elections as
+    /// it needs.
+    pub struct Bound;
+    /// The minimal bound: three voters, none of which stands for election.
+    pub const NOTHING;
 
-/// The minimal bound: three voters, none of which stands for election.
-pub const NOTHING: Bound = Bound {
-    voters: 3,
-    observers: 0,
-    static_voters: false,
-    pre_vote: false,
-    fetches: false,
-    elections: 0,
-    records: 0,
-    changes: 0,
-    snapshots: 0,
-    resigns: 0,
-    crashes: 0,
-    wipe: false,
-    lost: 0,
-    late: 0,
-    stops: 0,
-    cuts: 0,
-};
-
-fields! {
-    "voters" voters Count;
-    "observers" observers Count;
-    "static" static_voters Switch;
-    "pre-vote" pre_vote Switch;
-    "fetches" fetches Switch;
-    "elections" elections Count;
-    "records" records Count;
-    "changes" changes Count;
-    "snapshots" snapshots Count;
-    "resigns" resigns Count;
-    "crashes" crashes Count;
-    "wipe" wipe Switch;
-    "lost" lost Count;
-    "late" late Count;
-    "stops" stops Count;
-    "cuts" cuts Count;
+    "voters" voters: u32 = 3, "voters at the start";
+    "observers" observers: u32 = 0, "further controllers, which can become voters";
+    "static" static_voters: bool = false, "the voters have no directory ids, as with controller.quorum.voters";
+    /// Without pre-votes a voter may become a candidate at any time, which takes fewer states.
+    "pre-vote" pre_vote: bool = false, "elections begin with pre-votes (KIP-996)";
+    "fetches" fetches: bool = false, "replicas fetch; otherwise there are only elections";
+    "elections" elections: u32 = 0, "times that a node becomes a candidate, including the first";
+    /// The record with which each leader starts its epoch does not count.
+    "records" records: u32 = 0, "metadata records (decisions) that active controllers append";
+    "changes" changes: u32 = 0, "voters that are added or removed", fault("changes of voters");
+    "snapshots" snapshots: u32 = 0, "snapshots that nodes take";
+    "resigns" resigns: u32 = 0, "leaders that resign although they are voters", fault("resignations");
+    /// A crash loses any part of the log's unflushed tail, or a vote that is not on disk yet.
+    "crashes" crashes: u32 = 0, "nodes that crash, lose any unflushed records, and restart", fault("crashes");
+    "wipe" wipe: bool = false, "one node may lose its disk", fault("lost disks");
+    "lost" lost: u32 = 0, "responses that are lost; lost requests are not limited", fault("lost answers");
+    "late" late: u32 = 0, "requests or responses that arrive late", fault("late messages");
+    "stops" stops: u32 = 0, "nodes that stop for good", fault("nodes that stop for good");
+    "cuts" cuts: u32 = 0, "links that fail for good in one direction", fault("cut links");
 }
 
 /// Room in a log for the leaders that recovery elects.

@@ -6,168 +6,77 @@ use bellwether_trace::{Invariant, Kind};
 use super::action::{Acks, Budget, Config, Noted, Rules};
 use super::log::PackedLog;
 use super::producers::WINDOW;
-use crate::bound::fields;
+use crate::bound::declare_bound;
 
 /// The maximum number of brokers: a packed state has five bits for a set of them.
 pub const MAX_BROKERS: usize = 5;
 
-/// The limits of an exploration. Recovery (restart, registration, unfencing, ISR expansion, fetching) is never limited.
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
-pub struct Bound {
-    /// Number of replicas, all in sync at first.
-    pub brokers: u32,
-    /// Number of records.
-    pub records: u32,
-    /// Maximum number of records in a batch, which is appended, sent, kept and read as a whole.
-    pub batch: u32,
-    /// Producers may use acks=0.
-    pub acks0: bool,
-    /// Producers may use acks=1.
-    pub acks1: bool,
-    /// Producers may use acks=all.
-    pub acks_all: bool,
-    /// Consumers read.
-    pub reads: bool,
-    /// min.insync.replicas.
-    pub min_isr: u32,
-    /// unclean.leader.election.enable.
-    pub unclean: bool,
-    /// Eligible leader replicas (KIP-966).
-    pub elr: bool,
-    /// Number of broker crashes.
-    pub crashes: u32,
-    /// Number of crashes that lose records.
-    pub lossy: u32,
-    /// Number of clean broker shutdowns.
-    pub stops: u32,
-    /// Number of sessions of live brokers that expire.
-    pub fences: u32,
-    /// Number of members that leaders remove from the ISR.
-    pub shrinks: u32,
-    /// Number of requested elections.
-    pub elections: u32,
-    /// Number of producer retries of batches that were already appended.
-    pub retries: u32,
-    /// Number of brokers that are not replicas at first, but can become replicas.
-    pub spares: u32,
-    /// Number of controlled shutdowns.
-    pub shutdowns: u32,
-    /// Number of reassignments. Each adds, removes or replaces one replica.
-    pub reassigns: u32,
-    /// Number of changes of min.insync.replicas, to a value from 1 to the number of replicas.
-    pub configures: u32,
-    /// Requested elections may be unclean if there is no leader, whatever the configuration says.
-    pub forced: bool,
-    /// Number of producers: 1 or 2.
-    pub producers: u32,
-    /// Producers are idempotent (KIP-98).
-    pub idempotent: bool,
-    /// Maximum number of batches that a producer may have sent without a response.
-    pub in_flight: u32,
-    /// Number of batches retried after an error or a lost response. With acks=0 there is no response to miss.
-    pub resends: u32,
-    /// Number of fetches that a follower can have in flight: 1, or more for one to each broker that it took for the
-    /// leader.
-    pub flights: u32,
-    /// Fetches and responses can be lost at any time.
-    pub loss: bool,
-    /// Number of consumers whose reads are tracked: 0 or 1.
-    pub consumers: u32,
-    /// Consumers can also read from followers (KIP-392).
-    pub follower_reads: bool,
-    /// Number of superseded fetches that still arrive, or whose responses do.
-    pub stale: u32,
-    /// Number of late heartbeats from a broker's previous incarnation, which the controller accepts until the broker
-    /// registers again.
-    pub beats: u32,
-    /// Number of fetches that outlive their sender: the leader still receives and answers them after the follower has
-    /// restarted.
-    pub orphans: u32,
-    /// Number of AlterPartition requests of which a second copy arrives late.
-    pub copies: u32,
-    /// The records of a fetch response are read when it is sent, when the log may have changed.
-    pub late_reads: bool,
-    /// Replicas delete old records.
-    pub deletes: bool,
-}
+declare_bound! {
+    /// The limits of an exploration. A count of faults says how often the fault may happen in one execution. Recovery
+    /// (restart, registration, unfencing, ISR expansion, fetching) is never limited.
+    pub struct Bound;
+    /// The minimal bound: three brokers, no records, no faults.
+    pub const NOTHING;
 
-/// The minimal bound: three brokers, no records, no faults.
-pub const NOTHING: Bound = Bound {
-    brokers: 3,
-    records: 0,
-    batch: 1,
-    acks0: false,
-    acks1: false,
-    acks_all: false,
-    reads: false,
-    min_isr: 2,
-    unclean: false,
-    elr: false,
-    crashes: 0,
-    lossy: 0,
-    stops: 0,
-    fences: 0,
-    shrinks: 0,
-    elections: 0,
-    retries: 0,
-    spares: 0,
-    shutdowns: 0,
-    reassigns: 0,
-    configures: 0,
-    forced: false,
-    producers: 1,
-    idempotent: false,
-    in_flight: 1,
-    resends: 0,
-    flights: 1,
-    loss: false,
-    consumers: 0,
-    follower_reads: false,
-    stale: 0,
-    beats: 0,
-    orphans: 0,
-    copies: 0,
-    late_reads: false,
-    deletes: false,
-};
-
-fields! {
-    "brokers" brokers Count;
-    "records" records Count;
-    "batch" batch Count;
-    "acks0" acks0 Switch;
-    "acks1" acks1 Switch;
-    "acks-all" acks_all Switch;
-    "reads" reads Switch;
-    "min-isr" min_isr Count;
-    "unclean" unclean Switch;
-    "elr" elr Switch;
-    "crashes" crashes Count;
-    "lossy" lossy Count;
-    "stops" stops Count;
-    "fences" fences Count;
-    "shrinks" shrinks Count;
-    "elections" elections Count;
-    "retries" retries Count;
-    "spares" spares Count;
-    "shutdowns" shutdowns Count;
-    "reassigns" reassigns Count;
-    "configures" configures Count;
-    "forced" forced Switch;
-    "producers" producers Count;
-    "idempotent" idempotent Switch;
-    "in-flight" in_flight Count;
-    "resends" resends Count;
-    "flights" flights Count;
-    "loss" loss Switch;
-    "consumers" consumers Count;
-    "follower-reads" follower_reads Switch;
-    "stale" stale Count;
-    "beats" beats Count;
-    "orphans" orphans Count;
-    "copies" copies Count;
-    "late-reads" late_reads Switch;
-    "deletes" deletes Switch;
+    "brokers" brokers: u32 = 3, "replicas of the partition, all in sync at first",
+        settings(&["replication.factor", "default.replication.factor"]);
+    "records" records: u32 = 0, "records that producers send";
+    /// A batch is appended, sent, kept and read as a whole.
+    "batch" batch: u32 = 1, "most records in a batch", omits_one();
+    "acks0" acks0: bool = false, "producers may use acks=0", settings(&["acks"]), on_off(&["0"], &["1", "all", "-1"]);
+    "acks1" acks1: bool = false, "producers may use acks=1", settings(&["acks"]), on_off(&["1"], &["0", "all", "-1"]);
+    "acks-all" acks_all: bool = false, "producers may use acks=all",
+        settings(&["acks"]), on_off(&["all", "-1"], &["0", "1"]);
+    "reads" reads: bool = false, "consumers read";
+    "min-isr" min_isr: u32 = 2, "fewest in-sync replicas with which records are committed",
+        settings(&["min.insync.replicas"]);
+    "unclean" unclean: bool = false, "a replica outside the ISR may be elected",
+        settings(&["unclean.leader.election.enable"]);
+    "elr" elr: bool = false, "eligible leader replicas are on (KIP-966)",
+        settings(&["eligible.leader.replicas.version"]), on_off(&["1"], &["0"]);
+    "crashes" crashes: u32 = 0, "brokers that crash, and restart", fault("crashes");
+    "lossy" lossy: u32 = 0, "how many of the crashes may lose unflushed records",
+        fault("lost disk writes"), needs("crashes");
+    "stops" stops: u32 = 0, "brokers that stop cleanly without handing over their partitions", fault("clean stops");
+    "fences" fences: u32 = 0, "running brokers whose session with the controller expires", fault("expired sessions");
+    "shrinks" shrinks: u32 = 0, "followers that a leader drops from the ISR", fault("slow followers");
+    "elections" elections: u32 = 0, "elections on request, such as a preferred leader election",
+        fault("requested elections");
+    "retries" retries: u32 = 0, "retries of a batch that the leader has already appended";
+    "spares" spares: u32 = 0, "further brokers that can become replicas";
+    "shutdowns" shutdowns: u32 = 0, "brokers that hand over their partitions, and stop", fault("controlled shutdowns");
+    "reassigns" reassigns: u32 = 0, "reassignments, each of which adds, removes or replaces one replica",
+        fault("reassignments");
+    /// The new value is between 1 and the number of replicas.
+    "configures" configures: u32 = 0, "changes of min.insync.replicas", fault("changes of min.insync.replicas");
+    /// This applies even if unclean.leader.election.enable is false.
+    "forced" forced: bool = false, "a requested election may be unclean if there is no leader";
+    "producers" producers: u32 = 1, "producers: 1 or 2", omits_one();
+    "idempotent" idempotent: bool = false, "producers add sequence numbers to their batches (KIP-98)",
+        settings(&["enable.idempotence"]);
+    "in-flight" in_flight: u32 = 1, "most batches that a producer has sent without a response",
+        settings(&["max.in.flight.requests.per.connection"]), omits_one();
+    /// A producer resends after an error or a lost response. With acks=0 it expects no response, so it never resends.
+    "resends" resends: u32 = 0, "batches that a producer sends again", fault("resent batches");
+    /// Any value other than 1 allows one fetch to each broker that the follower has taken for the leader.
+    "flights" flights: u32 = 1, "fetches that a follower may have in flight, each to another leader";
+    "loss" loss: bool = false, "fetches and their responses may be lost", fault("lost fetches");
+    "consumers" consumers: u32 = 0, "consumers whose position is tracked: 0 or 1";
+    "follower-reads" follower_reads: bool = false, "consumers may read from followers (KIP-392)";
+    "stale" stale: u32 = 0, "fetches, or responses, that arrive after the follower has sent a newer one",
+        fault("late fetches");
+    /// The controller accepts such a heartbeat until the broker registers again.
+    "beats" beats: u32 = 0, "heartbeats that arrive after their broker has crashed",
+        fault("late heartbeats"), needs("crashes");
+    /// The leader still receives such a fetch and responds to it, even after the follower has restarted.
+    "orphans" orphans: u32 = 0, "fetches that arrive after their follower has crashed",
+        fault("fetches of crashed followers"), needs("crashes");
+    "copies" copies: u32 = 0, "AlterPartition requests of which a second copy arrives late",
+        fault("repeated ISR changes");
+    /// By then the broker's log may have changed.
+    "late-reads" late_reads: bool = false, "a response's records are read only when it is sent",
+        fault("logs that change during a response");
+    "deletes" deletes: bool = false, "replicas delete old records";
 }
 
 impl Bound {

@@ -3,88 +3,43 @@
 use bellwether_trace::{Invariant, Kind};
 
 use super::state::{MEMBERS, RECORDS, WRITES};
-use crate::bound::{Value, fields};
+use crate::bound::{Value, declare_bound};
 
-/// The limits of an exploration; [`crate::keys`] says what each means. Recovery steps are never limited: fetches,
-/// accepts, loads, the handling of writes, and the expiry of a lock whose member has given the record up.
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
-pub struct Bound {
-    pub members: u32,
-    pub records: u32,
-    pub batch: u32,
-    pub limit: u32,
-    pub window: u32,
-    pub writes: u32,
-    pub latest: bool,
-    pub added: bool,
-    pub transactional: bool,
-    pub releases: u32,
-    pub rejects: u32,
-    pub renews: u32,
-    pub expiries: u32,
-    pub closes: u32,
-    pub elections: u32,
-    pub reloads: u32,
-    pub failures: u32,
-    pub late: u32,
-    pub resets: u32,
-    pub deletions: u32,
-    pub late_timers: bool,
-    pub late_releases: bool,
-    pub late_initialize: bool,
-}
+declare_bound! {
+    /// The limits of an exploration. Recovery steps are never limited: fetches, accepts, loads, the handling of writes,
+    /// and the expiry of a lock whose member no longer works on the record.
+    pub struct Bound;
+    /// The minimal bound: one member accepts one record.
+    pub const NOTHING;
 
-/// The minimal bound: one member accepts one record.
-pub const NOTHING: Bound = Bound {
-    members: 1,
-    records: 1,
-    batch: 1,
-    limit: 2,
-    window: RECORDS as u32,
-    writes: 3,
-    latest: false,
-    added: false,
-    transactional: false,
-    releases: 0,
-    rejects: 0,
-    renews: 0,
-    expiries: 0,
-    closes: 0,
-    elections: 0,
-    reloads: 0,
-    failures: 0,
-    late: 0,
-    resets: 0,
-    deletions: 0,
-    late_timers: false,
-    late_releases: false,
-    late_initialize: false,
-};
-
-fields! {
-    "members" members Count;
-    "records" records Count;
-    "batch" batch Count;
-    "limit" limit Count;
-    "window" window Count;
-    "writes" writes Count;
-    "latest" latest Switch;
-    "added" added Switch;
-    "transactional" transactional Switch;
-    "releases" releases Count;
-    "rejects" rejects Count;
-    "renews" renews Count;
-    "expiries" expiries Count;
-    "closes" closes Count;
-    "elections" elections Count;
-    "reloads" reloads Count;
-    "failures" failures Count;
-    "late" late Count;
-    "resets" resets Count;
-    "deletions" deletions Count;
-    "late-timers" late_timers Switch;
-    "late-releases" late_releases Switch;
-    "late-initialize" late_initialize Switch;
+    "members" members: u32 = 1, "members: 1 or 2";
+    "records" records: u32 = 1, "records in the partition: 1 to 4";
+    "batch" batch: u32 = 1, "records in a batch of the log", omits_one();
+    "limit" limit: u32 = 2, "most deliveries of a record", settings(&["share.delivery.count.limit"]);
+    "window" window: u32 = RECORDS as u32, "most records in flight, from the start offset on: 1 to 4",
+        settings(&["share.partition.max.record.locks"]);
+    "writes" writes: u32 = 3, "most writes in flight to the share coordinator: 1 to 4";
+    "latest" latest: bool = false, "the group starts at the end of a log that is still growing",
+        settings(&["share.auto.offset.reset"]), on_off(&["latest"], &["earliest"]);
+    "added" added: bool = false, "with latest: the partition is added to a topic that the group already reads";
+    "transactional" transactional: bool = false, "one record is in a transaction, and the group uses read_committed";
+    "releases" releases: u32 = 0, "records that members release", fault("released records");
+    "rejects" rejects: u32 = 0, "records that members reject", fault("rejected records");
+    "renews" renews: u32 = 0, "locks that members renew";
+    "expiries" expiries: u32 = 0, "locks that expire while their member still works on the record",
+        fault("expired locks");
+    "closes" closes: u32 = 0, "members that leave or crash, and come back", fault("share sessions that end");
+    "elections" elections: u32 = 0, "times that the other broker becomes the leader", fault("leader changes");
+    "reloads" reloads: u32 = 0, "times that a leader without share sessions drops its state", fault("dropped states");
+    "failures" failures: u32 = 0, "writes that fail, before or after they are stored", fault("failed writes");
+    "late" late: u32 = 0, "writes of which a second copy arrives late", fault("repeated writes");
+    "resets" resets: u32 = 0, "resets of the start offset", fault("offset resets");
+    "deletions" deletions: u32 = 0, "times that the start of the log moves", fault("deleted records");
+    "late-timers" late_timers: bool = false, "a lock's timer may run after it was cancelled",
+        fault("cancelled timers that run");
+    "late-releases" late_releases: bool = false, "a copy of each release may arrive late", fault("repeated releases");
+    "late-initialize" late_initialize: bool = false, "a copy of InitializeShareGroupState may arrive late",
+        fault("repeated initialisations");
 }
 
 /// The largest count that fits into a packed state, with room for a mutant to exceed it.

@@ -4,59 +4,28 @@ use bellwether_trace::{Invariant, Kind};
 
 use super::action::{Config, Rules};
 use super::state::{INPUTS, LATE};
-use crate::bound::fields;
+use crate::bound::declare_bound;
 
-/// The limits of an exploration. Recovery steps are never limited: requests, markers, and the start of a process when
-/// none is running.
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
-pub struct Bound {
-    /// The protocol before KIP-890 (`transaction.version` 1).
-    pub older: bool,
-    /// Number of input records, each processed in its own transaction: 1 to 3.
-    pub inputs: u32,
-    /// Number of times that a process starts while another one is running.
-    pub overlaps: u32,
-    /// Number of processes that stop without notice.
-    pub crashes: u32,
-    /// Number of transactions that a producer aborts.
-    pub aborts: u32,
-    /// Number of transactions that the coordinator aborts because they take too long.
-    pub timeouts: u32,
-    /// Number of times that the coordinator moves.
-    pub failovers: u32,
-    /// Number of messages that arrive after their sender has given them up.
-    pub late: u32,
-    /// Number of times that a partition forgets the producer.
-    pub expiries: u32,
-    /// Whether a consumer with `read_committed` reads the output.
-    pub reads: bool,
-}
+declare_bound! {
+    /// The limits of an exploration. Recovery steps are never limited: requests, markers, and the start of a process
+    /// when none is running.
+    pub struct Bound;
+    /// The minimal bound: one input, and nothing goes wrong.
+    pub const NOTHING;
 
-/// The minimal bound: one input, and nothing goes wrong.
-pub const NOTHING: Bound = Bound {
-    older: false,
-    inputs: 1,
-    overlaps: 0,
-    crashes: 0,
-    aborts: 0,
-    timeouts: 0,
-    failovers: 0,
-    late: 0,
-    expiries: 0,
-    reads: false,
-};
-
-fields! {
-    "older" older Switch;
-    "inputs" inputs Count;
-    "overlaps" overlaps Count;
-    "crashes" crashes Count;
-    "aborts" aborts Count;
-    "timeouts" timeouts Count;
-    "failovers" failovers Count;
-    "late" late Count;
-    "expiries" expiries Count;
-    "reads" reads Switch;
+    "older" older: bool = false, "the protocol before KIP-890",
+        settings(&["transaction.version"]), on_off(&["0", "1"], &["2"]);
+    "inputs" inputs: u32 = 1, "input records, each processed in its own transaction: 1 to 3";
+    "overlaps" overlaps: u32 = 0, "processes that start while another one is running", fault("zombies");
+    "crashes" crashes: u32 = 0, "processes that stop without notice", fault("crashes");
+    "aborts" aborts: u32 = 0, "transactions that their producer aborts", fault("aborts");
+    "timeouts" timeouts: u32 = 0, "transactions that the coordinator aborts because they take too long",
+        fault("timeouts");
+    "failovers" failovers: u32 = 0, "times that the coordinator moves to another broker",
+        fault("coordinator failovers");
+    "late" late: u32 = 0, "messages that arrive after their sender has stopped waiting", fault("late messages");
+    "expiries" expiries: u32 = 0, "times that a partition forgets the producer", fault("forgotten producers");
+    "reads" reads: bool = false, "a consumer with read_committed reads the output";
 }
 
 impl Bound {
