@@ -107,6 +107,7 @@ pub(crate) struct Declaration {
     pub(crate) key: &'static str,
     /// The help text.
     pub(crate) meaning: &'static str,
+    // The methods of the same names explain the remaining fields.
     pub(crate) fault: Option<&'static str>,
     pub(crate) needs: Option<&'static str>,
     pub(crate) settings: &'static [&'static str],
@@ -140,7 +141,7 @@ impl Declaration {
         Declaration { on, off, ..self }
     }
 
-    /// [`line()`] leaves the key out if its value is 1.
+    /// [`line()`] leaves the key out if its value is 1. This applies to every model that has a key of this name.
     pub(crate) const fn omits_one(self) -> Self {
         Declaration { omits_one: true, ..self }
     }

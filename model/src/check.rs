@@ -1,4 +1,33 @@
-//! Runs `bellwether check` and builds its report: the models within the bounds of a scope, or the mutants.
+//! Runs `bellwether check` and builds its report: for the bounds of a scope, for a custom bound, or for mutants.
+//!
+//! This is the simplest way to use any of the five models, because models and keys are given by name:
+//!
+//! ```
+//! use std::time::Duration;
+//!
+//! use bellwether_model::bound::Scope;
+//! use bellwether_model::check::{Mutants, Request, run};
+//! use bellwether_trace::Rule;
+//!
+//! let mut request = Request {
+//!     models: vec!["groups".into()],
+//!     scope: Scope::Quick,
+//!     bound: vec![("joins".into(), "2".into()), ("crashes".into(), "1".into())],
+//!     mutants: Mutants::None,
+//!     breaks: None,
+//!     threads: 1,
+//!     max_memory: 1 << 30,
+//!     max_time: Duration::from_secs(60),
+//!     symmetry: true,
+//! };
+//! assert!(run(&request, None)?.ok);
+//!
+//! // Give a partition to its new owner before the old owner has revoked it.
+//! request.mutants = Mutants::One(Rule::AssignmentRevokeFirst);
+//! let report = run(&request, None)?;
+//! assert_eq!(report.models[0].mutants[0].caught_by, Some("assignment.one-owner"));
+//! # Ok::<(), String>(())
+//! ```
 
 mod harms;
 
@@ -17,18 +46,20 @@ use crate::kafka::Protocol;
 use crate::keys;
 use crate::quorum::{self, Quorum};
 use crate::replication::{self, Replication};
-use crate::rules::Fate;
+use crate::rules::ExpectedResult;
 use crate::shares::{self, Shares};
 use crate::transactions::{self, Transactions};
 
 #[doc(hidden)]
-pub use harms::PROMISES;
+pub use crate::released::check::*;
+#[doc(hidden)]
+pub use harms::GUARANTEES;
 pub(crate) use harms::{Harms, Watch, watched};
 
 /// All models.
 pub const MODELS: &[&str] = &[replication::NAME, groups::NAME, transactions::NAME, quorum::NAME, shares::NAME];
 
-/// The expected result of a mutant.
+/// How a mutant is tested, and what is expected.
 #[derive(Clone, PartialEq, Debug)]
 pub struct Planned {
     /// The missing rule.
@@ -39,15 +70,15 @@ pub struct Planned {
     pub bound: BTreeMap<&'static str, Value>,
     /// The model's bound in which nothing happens.
     pub least: BTreeMap<&'static str, Value>,
-    /// The expected fate.
-    pub fate: Fate,
+    /// The expected result.
+    pub fate: ExpectedResult,
 }
 
-/// The expected result of the mutant without this rule; None if no model covers the rule.
+/// How the mutant without this rule is tested. None if no model covers the rule.
 pub fn planned(rule: Rule) -> Option<Planned> {
     fn of<M: Checked>(rule: Rule) -> Option<Planned> {
-        let (bound, fate) = M::mutant_of(rule)?;
-        Some(Planned { rule, model: M::NAME, bound: M::values(&bound), least: M::values(&M::least()), fate })
+        let (bound, expected) = M::mutant_of(rule)?;
+        Some(Planned { rule, model: M::NAME, bound: M::values(&bound), least: M::values(&M::least()), fate: expected })
     }
     of::<Replication>(rule)
         .or_else(|| of::<Groups>(rule))
@@ -63,7 +94,7 @@ pub enum Mutants {
     None,
     /// A single rule.
     One(Rule),
-    /// Each in turn.
+    /// Each rule in turn.
     All,
 }
 
@@ -102,9 +133,10 @@ pub struct Report {
     pub models: Vec<ModelReport>,
 }
 
-/// One exploration of the full protocol, or the mutants of a model, without statistics.
+/// The report on one bound of the full protocol, or on all tested mutants of one model. For mutants, the statistics are
+/// in [`MutantReport`].
 #[derive(Clone, Debug, Serialize)]
-#[allow(missing_docs, reason = "the names are the output contract; see the engine's outcome for what they mean")]
+#[allow(missing_docs, reason = "the names are the output contract; `engine::Outcome` explains them")]
 pub struct ModelReport {
     pub model: &'static str,
     pub bound: BTreeMap<&'static str, Value>,
@@ -137,7 +169,7 @@ pub struct LevelReport {
 /// The result for a property.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[serde(rename_all = "lowercase")]
-pub enum Verdict {
+pub enum PropertyResult {
     /// True in every state of the bound.
     Holds,
     /// False in some state: there is a counterexample.
@@ -154,7 +186,7 @@ pub enum Verdict {
 pub struct PropertyReport {
     pub id: &'static str,
     pub kind: &'static str,
-    pub result: Verdict,
+    pub result: PropertyResult,
     /// The length of the counterexample or witness; otherwise the depth of the search.
     pub depth: u32,
     pub steps: Option<Vec<String>>,
@@ -182,7 +214,7 @@ impl Report {
     pub fn violated(&self) -> bool {
         let broken = |m: &ModelReport| {
             m.deadlock.is_some()
-                || m.properties.iter().any(|p| p.result == Verdict::Violated)
+                || m.properties.iter().any(|p| p.result == PropertyResult::Violated)
                 || m.mutants.iter().any(|m| m.complete && m.caught_by.is_none() && m.explained.is_none())
         };
         self.models.iter().any(broken)
@@ -194,7 +226,8 @@ impl Report {
     }
 }
 
-/// A report, with what it takes to understand it. Its JSON form is the command's contract.
+/// A report together with its counterexamples and a list of what was not explored. Its JSON form is the command's
+/// contract.
 #[doc(hidden)]
 #[derive(Clone, Debug, Serialize)]
 #[non_exhaustive]
@@ -205,7 +238,7 @@ pub struct Examination {
     /// The protocol that was explored.
     #[serde(rename = "as")]
     pub protocol: Protocol,
-    /// A shortest path to each violation, and to each harm that a bound's configuration allows.
+    /// A shortest path to each violation, and to each loss or duplicate that a bound's configuration allows.
     pub counterexamples: Vec<Exchange>,
     /// For each model, the kinds of faults that none of its explored bounds allows.
     pub unexplored: BTreeMap<&'static str, Vec<&'static str>>,
@@ -215,7 +248,7 @@ pub struct Examination {
 struct Run<'a> {
     request: &'a Request,
     protocol: Protocol,
-    /// Whether to look for what is not promised, too.
+    /// Whether to also look for counterexamples to invariants that the configuration does not guarantee.
     harms: bool,
     reduction: bool,
     progress: Option<Progress<'a>>,
@@ -297,7 +330,8 @@ fn run_all(run: &mut Run<'_>) -> Result<Report, String> {
     Ok(conclude(reports, request.bound.is_empty() && request.mutants == Mutants::None))
 }
 
-/// The models of a request: those it names, otherwise those that have its bound's fields, otherwise all.
+/// The models to check: the ones that the request names, or else the first model that has all keys of the request's
+/// bound, or else all models.
 fn asked(request: &Request) -> Vec<&'static str> {
     if !request.models.is_empty() {
         return MODELS.iter().copied().filter(|m| request.models.iter().any(|asked| asked == m)).collect();
@@ -324,9 +358,10 @@ fn run_model<M: Checked>(run: &mut Run<'_>) -> Result<Vec<ModelReport>, String> 
         Mutants::All => Rule::ALL.iter().copied().filter(|r| r.model() == M::NAME).collect(),
     };
     let start = Instant::now();
-    let judged = rules.into_iter().filter_map(|rule| M::mutant_of(rule).map(|(bound, fate)| (rule, bound, fate)));
+    let judged =
+        rules.into_iter().filter_map(|rule| M::mutant_of(rule).map(|(bound, expected)| (rule, bound, expected)));
     let reports: Vec<MutantReport> =
-        judged.map(|(rule, bound, fate)| check_mutant::<M>(rule, bound, fate, own, run)).collect();
+        judged.map(|(rule, bound, expected)| check_mutant::<M>(rule, bound, expected, own, run)).collect();
     Ok(vec![ModelReport {
         model: M::NAME,
         bound: own.map(|b| M::values(&b)).unwrap_or_default(),
@@ -349,10 +384,11 @@ fn run_model<M: Checked>(run: &mut Run<'_>) -> Result<Vec<ModelReport>, String> 
 
 fn conclude(models: Vec<ModelReport>, scope: bool) -> Report {
     let mut report = Report { command: "check", ok: true, models };
-    // A whole scope must witness everything that can happen.
+    // Each `sometimes` property needs a witness in some bound of the scope. Otherwise the invariants might hold only
+    // because nothing interesting happens.
     let missing = |id: &str| {
         let all = || report.models.iter().flat_map(|m| &m.properties).filter(|p| p.id == id);
-        all().next().is_some() && all().all(|p| p.result != Verdict::Witnessed)
+        all().next().is_some() && all().all(|p| p.result != PropertyResult::Witnessed)
     };
     let sometimes = Invariant::ALL.iter().filter(|i| i.kind() == Kind::Sometimes);
     let vacuous = scope && sometimes.into_iter().any(|i| missing(i.id()));
@@ -372,7 +408,7 @@ fn options(&Run { request, reduction, .. }: &Run<'_>) -> Options {
     }
 }
 
-/// The bits of the `always` properties that end a search: the wanted one, or any.
+/// The `always` properties at which a search stops, as bits: the wanted property, or all of them.
 fn stop_at<M: Checked>(properties: &[Invariant], wanted: Option<Invariant>) -> u64 {
     // Convergence is not a property of single states: the engine stops for it if any bit is set.
     let stops = |property: &Invariant| wanted.is_none_or(|wanted| [*property, M::CONVERGENCE].contains(&wanted));
@@ -387,18 +423,19 @@ fn check_bound<M: Checked>(bound: M::Bound, run: &mut Run<'_>) -> ModelReport {
     let model = watched(model, harms.clone());
     let mut options = options(run);
     if run.protocol != Protocol::Design {
-        // Like a mutant, it is expected to break something, and what follows a violation tells little.
+        // Like a mutant, Kafka's protocol is expected to break an invariant. The states after a violation tell little,
+        // so the search stops there.
         options.stop_at = stop_at::<M>(&own, request.breaks);
         options.convergence = request.breaks.is_none_or(|wanted| wanted == M::CONVERGENCE);
     }
     let outcome = explore(&model, &options, run.progress);
 
-    let (promised, unpromised) = outcome.discoveries.split_at(own.len());
-    let violated = own.iter().zip(promised).filter(|(invariant, _)| invariant.kind() == Kind::Always);
+    let (of_own, of_harms) = outcome.discoveries.split_at(own.len());
+    let violated = own.iter().zip(of_own).filter(|(invariant, _)| invariant.kind() == Kind::Always);
     let violated = violated.filter(|(invariant, _)| request.breaks.is_none_or(|wanted| wanted == **invariant));
     let violated = violated.map(|(invariant, trail)| (Some(*invariant), trail, true));
     let stuck = [(Some(M::CONVERGENCE), &outcome.unhealed, true), (None, &outcome.deadlock, true)];
-    let harmed = harms.iter().zip(unpromised).map(|(harm, trail)| (Some(*harm), trail, false));
+    let harmed = harms.iter().zip(of_harms).map(|(harm, trail)| (Some(*harm), trail, false));
     for (invariant, trail, promised) in violated.chain(stuck).chain(harmed) {
         let exchange = |trail| Exchange::of((M::NAME, &model.model), M::values(&bound), invariant, trail);
         run.counterexamples.extend(trail.as_ref().map(|trail| Exchange { promised, ..exchange(trail) }));
@@ -442,9 +479,9 @@ fn cut_name(cut: Cut) -> &'static str {
 
 fn verdict(invariant: Invariant, trail: Option<&Trail>, outcome: &Outcome) -> PropertyReport {
     let (kind, found, not_found) = match invariant.kind() {
-        Kind::Always => ("always", Verdict::Violated, Verdict::Holds),
-        Kind::Sometimes => ("sometimes", Verdict::Witnessed, Verdict::Unknown),
-        Kind::Convergence => ("convergence", Verdict::Violated, Verdict::Holds),
+        Kind::Always => ("always", PropertyResult::Violated, PropertyResult::Holds),
+        Kind::Sometimes => ("sometimes", PropertyResult::Witnessed, PropertyResult::Unknown),
+        Kind::Convergence => ("convergence", PropertyResult::Violated, PropertyResult::Holds),
     };
     PropertyReport {
         id: invariant.id(),
@@ -452,7 +489,7 @@ fn verdict(invariant: Invariant, trail: Option<&Trail>, outcome: &Outcome) -> Pr
         result: match trail {
             Some(_) => found,
             None if outcome.complete() => not_found,
-            None => Verdict::Unknown,
+            None => PropertyResult::Unknown,
         },
         depth: trail.map_or(outcome.depth, |t| t.depth),
         steps: trail.map(|t| t.steps.clone()),
@@ -470,16 +507,16 @@ fn verdicts<M: Checked>(bound: &M::Bound, outcome: &Outcome) -> Vec<PropertyRepo
 fn check_mutant<M: Checked>(
     rule: Rule,
     bound: M::Bound,
-    fate: Fate,
+    expected: ExpectedResult,
     own: Option<M::Bound>,
     run: &mut Run<'_>,
 ) -> MutantReport {
     let (request, bound) = (run.request, own.unwrap_or(bound));
     let model = watched(M::with(bound, run.protocol.rules().without(rule)), Vec::new());
     let properties = M::properties_of(&bound);
-    let wanted = match fate {
+    let wanted = match expected {
         _ if request.breaks.is_some() => request.breaks,
-        Fate::Caught(Some(one)) if own.is_none() => Some(one),
+        ExpectedResult::Caught(Some(one)) if own.is_none() => Some(one),
         _ => None,
     };
     let mut options = options(run);
@@ -495,8 +532,8 @@ fn check_mutant<M: Checked>(
         let exchange = Exchange::of((M::NAME, &model.model), M::values(&bound), Some(*invariant), trail);
         run.counterexamples.push(Exchange { mutant: Some(rule.id()), ..exchange });
     }
-    let explained = match (caught, fate) {
-        (None, Fate::Explained(why)) if outcome.complete() && own.is_none() => Some(why.to_owned()),
+    let explained = match (caught, expected) {
+        (None, ExpectedResult::Explained(why)) if outcome.complete() && own.is_none() => Some(why.to_owned()),
         (None, _) if outcome.complete() && own.is_some() => Some("Nothing breaks within this bound.".to_owned()),
         _ => None,
     };

@@ -1,4 +1,4 @@
-//! What the checker needs to know of each model, and the choice of a model by its name.
+//! The interface through which `check` and the Explorer use all five models, and the choice of a model by its name.
 
 use std::collections::BTreeMap;
 
@@ -12,7 +12,7 @@ use crate::groups::{self, Groups};
 use crate::quorum::{self, Quorum};
 use crate::replication::kafka::KafkaReplication;
 use crate::replication::{self, Replication};
-use crate::rules::{Fate, Rules};
+use crate::rules::{ExpectedResult, Rules};
 use crate::shares::{self, Shares};
 use crate::transactions::{self, Transactions};
 
@@ -36,10 +36,10 @@ pub(crate) trait Checked: Explore + Show + Harms + Send + Sync + Sized + 'static
     fn bounds(scope: Scope) -> Vec<Self::Bound>;
     /// The protocol with these rules.
     fn with(bound: Self::Bound, rules: Rules) -> Self;
-    /// The bound in which to test a mutant, and its expected fate.
-    fn mutant_of(rule: Rule) -> Option<(Self::Bound, Fate)>;
+    /// The bound in which to test a mutant, and the expected result.
+    fn mutant_of(rule: Rule) -> Option<(Self::Bound, ExpectedResult)>;
 
-    /// The defaults with these values; None if there are no values.
+    /// The default bound with these keys changed. None if `values` is empty.
     fn custom(values: &[(String, String)]) -> Result<Option<Self::Bound>, String> {
         if values.is_empty() {
             return Ok(None);
@@ -87,7 +87,7 @@ macro_rules! checked {
                 model.$($rules).+ = rules;
                 model
             }
-            fn mutant_of(rule: Rule) -> Option<(Self::Bound, Fate)> {
+            fn mutant_of(rule: Rule) -> Option<(Self::Bound, ExpectedResult)> {
                 $module::mutants::mutant(rule).map(|m| (m.bound, m.fate))
             }
         }

@@ -1,4 +1,4 @@
-//! What the models share in listing their actions, and in choosing one for recovery.
+//! Helpers with which the models list their actions, and choose the next step of recovery.
 
 use crate::engine::Explore;
 
@@ -15,7 +15,8 @@ pub(crate) fn offer<A>(out: &mut Vec<A>, condition: bool, action: A) {
     }
 }
 
-/// The first possible action of the lowest rank. Steps are tried only until one is possible.
+/// The possible action with the lowest rank, and the first one among equal ranks. Actions without a rank are never
+/// chosen.
 pub(crate) fn best_possible<M>(
     model: &M,
     state: &M::State,

@@ -1,9 +1,71 @@
-//! Exhaustive breadth-first exploration of any `stateright::Model`, deterministic and with shortest paths.
+//! The model checker: an exhaustive breadth-first search that is deterministic and finds shortest paths.
 //!
-//! Stateright's own breadth-first search ignores symmetry, is not level-synchronous with several threads (so its
-//! counterexamples are neither shortest nor reproducible), and looks complete when it was cut short. This engine
-//! expands each level in parallel and numbers the new states in a fixed order, so the result does not depend on the
-//! number of threads. States are identified by 64-bit fingerprints; paths are stored as parent and action index.
+//! [`explore`] takes any model that implements Stateright's [`Model`] and this module's [`Explore`]. It does not use
+//! Stateright's own breadth-first search, for three reasons. That search ignores symmetry. With several threads it does
+//! not finish one level before the next, so its counterexamples are neither shortest nor reproducible. And it looks
+//! complete when it was cut short.
+//!
+//! # The search
+//!
+//! Level *n* has the states that are *n* steps from an initial state. The engine works through a level in batches, each
+//! in two phases:
+//!
+//! 1. All threads unpack states, take every possible action, and evaluate the properties in each successor that has not
+//!    been visited. The tables are read-only in this phase.
+//! 2. All threads insert the successors into the visited set. The new states are numbered in the order in which a
+//!    single thread would have found them.
+//!
+//! So the counts and the paths do not depend on the number of threads. A state is kept in packed form only until it is
+//! expanded. After that the engine keeps its fingerprint, its parent's number and the index of the action that led to
+//! it. To show a path, it replays those actions in the model.
+//!
+//! A search that reaches a limit in [`Options`] says so in [`Outcome::cut`]. Its counterexamples are real, but it
+//! proves nothing about the properties for which it found none.
+//!
+//! # States are stored as fingerprints
+//!
+//! The visited set does not hold states. It holds a **64-bit hash** of each state, the *fingerprint*. If two different
+//! states have the same fingerprint, the engine takes the second for visited. It then neither checks nor expands that
+//! state, and may also miss the states behind it. **A collision can therefore hide a violation**, and the search would
+//! still report that it is complete. A collision cannot produce a false counterexample to an invariant, because the
+//! invariant is evaluated in a real state, at the end of a real path.
+//!
+//! With *n* states and a hash that behaves like a random function, the probability of any collision is about *n*² /
+//! 2⁶⁵. That is 3 in 100 million for a million states, and 3 in 10,000 for 100 million states.
+//! [`Outcome::collision_probability`] computes this estimate. The seed of the hash is fixed, so repeating a search
+//! repeats its collisions.
+//!
+//! The estimate counts only the final hash. With symmetry, the models of replication and of the quorum first reduce a
+//! state to a 64-bit hash of their own, and the reduction hashes parts of a state too. These hashes can also collide.
+//!
+//! # Fewer states
+//!
+//! - **Symmetry.** States that differ only in the numbering of interchangeable nodes count as one. The fingerprint is
+//!   then computed from [`Explore::symmetric`].
+//! - **Reduction.** With symmetry, a model may also offer a smaller graph that leaves out orders of steps that cannot
+//!   matter. Only replication has one. `engine/reduction.rs` explains how the engine uses it.
+//!
+//! # Convergence and deadlocks
+//!
+//! With [`Options::convergence`], the engine checks that the system can recover from every state. It stops all faults,
+//! and follows [`Explore::heal`] until [`Explore::settled`] is true. If recovery gets stuck or loops, that is a
+//! counterexample. Only one fair schedule is followed, so this is weaker than a proof of liveness under every fair
+//! schedule. The states that are known to recover are kept as fingerprints too.
+//!
+//! A state that is not settled and has no possible step is reported as a deadlock.
+//!
+//! # Files
+//!
+//! | file | holds |
+//! |---|---|
+//! | `search.rs` | the main loop and its limits |
+//! | `worker.rs`, `recovery.rs` | phase 1 on one thread, and the convergence check |
+//! | `tables.rs` | phase 2, and all that the search has found |
+//! | `visited.rs`, `nodes.rs` | the set of fingerprints; the packed states and their parents |
+//! | `graph.rs`, `reduction.rs` | fingerprints and steps, of the model or of its reduction; the two reduced searches |
+//! | `trail.rs` | replays a path, and describes its steps |
+//! | `asked.rs` | a model with other properties than its own |
+//! | `parallel.rs` | the thread pool |
 
 mod asked;
 mod graph;
@@ -41,7 +103,7 @@ macro_rules! conditions {
 }
 pub(crate) use conditions;
 
-/// Builds an array of 64 conditions of a model, the most that a search can have. Each calls `judge(model, state, nth)`.
+/// Builds an array of 64 conditions, the most that a search can have. Condition `nth` calls `judge(model, state, nth)`.
 #[doc(hidden)]
 #[macro_export]
 macro_rules! numbered_conditions {
@@ -63,7 +125,8 @@ pub trait Explore: Model {
     /// The index of an action's kind in [`Explore::action_names`].
     fn action_kind(&self, action: &Self::Action) -> usize;
 
-    /// Like [`Model::next_state`], but reuses the memory of `next`. If it returns false, `next` means nothing.
+    /// Like [`Model::next_state`], but reuses the memory of `next`. If the action is impossible, this returns false and
+    /// leaves anything in `next`.
     #[doc(hidden)]
     fn step_into(&self, state: &Self::State, action: Self::Action, next: &mut Self::State) -> bool {
         self.next_state(state, action).map(|after| *next = after).is_some()
@@ -75,7 +138,7 @@ pub trait Explore: Model {
         false
     }
 
-    /// A smaller search that stands for the full one, if the model has one in this bound.
+    /// A smaller search that can replace the full one, if the model has such a search for this bound.
     #[doc(hidden)]
     fn reduction(&self) -> Option<&dyn Reduction<Self::State, Self::Action>> {
         None
@@ -87,17 +150,20 @@ pub trait Explore: Model {
     /// Deserialises a state.
     fn unpack(&self, bytes: &[u8]) -> Self::State;
 
-    /// Writes a canonical form that exactly the symmetric variants of a state share, or a hash of it.
+    /// Writes a canonical form of the state, or a hash of that form. Two states must have the same form exactly if they
+    /// are symmetric, for example because they differ only in the numbering of brokers.
     fn symmetric(&self, state: &Self::State, out: &mut Vec<u8>);
 
-    /// Whether no work remains in this state. If no step is possible either, it is an end rather than a deadlock.
+    /// Whether the system has recovered and no work remains. A settled state without a possible step is not a deadlock.
     fn settled(&self, state: &Self::State) -> bool;
 
-    /// The next recovery step once faults have stopped, from a fixed and fair schedule. None if there is none.
+    /// The next step of recovery once faults have stopped, from a fixed and fair schedule. None if no such step is
+    /// possible.
     fn heal(&self, state: &Self::State) -> Option<Self::Action>;
 
-    /// Whether that step is sure to be one of the state's actions, of a kind that cannot go on forever. A complete search
-    /// then need not follow it, because it judges the state where such steps end.
+    /// Whether the next step of recovery is certain to be one of the state's own actions, and of a kind that cannot
+    /// repeat forever. A complete search can then skip the recovery of this state: it also visits the state where such
+    /// steps end, and follows the recovery from there.
     #[doc(hidden)]
     fn is_on_its_way(&self, _state: &Self::State) -> bool {
         false
@@ -114,9 +180,9 @@ pub struct Options {
     pub threads: usize,
     /// Treat symmetric states as one.
     pub symmetry: bool,
-    /// Leave out the states that others stand for, if the model knows how and `symmetry` is set. This is sound for the
-    /// model's own properties and those of [`crate::guarantees`], not for any question. Paths are then found by a second
-    /// search, to which the limits apply anew.
+    /// Use the model's [`Reduction`], if the model has one and `symmetry` is set. This is sound for the model's own
+    /// properties and for those of [`crate::guarantees`], but not for arbitrary properties. A second search then finds
+    /// the paths, and the limits apply to each search separately.
     #[doc(hidden)]
     pub reduction: bool,
     /// Check that every state recovers until it is settled.
@@ -127,8 +193,9 @@ pub struct Options {
     pub max_memory: u64,
     /// Stop after this time.
     pub max_time: Duration,
-    /// Stop after the level in which one of these properties (bits, in the model's order) is discovered or, if
-    /// [`Options::convergence`] is set, a state that does not recover. 0 for never.
+    /// A set of properties, with one bit for each in the model's order. The search stops after the level in which one
+    /// of them is violated or witnessed. If any bit and [`Options::convergence`] are set, it also stops at a state that
+    /// does not recover. With 0 it never stops for these reasons.
     pub stop_at: u64,
 }
 
@@ -167,7 +234,8 @@ pub struct Trail {
     pub depth: u32,
     /// The steps, described for readers.
     pub steps: Vec<String>,
-    /// The steps, for programs: the index of each among the possible actions, starting from the first initial state.
+    /// The steps, for programs: the index of each step in the list from [`Model::actions`], starting in the first
+    /// initial state.
     pub choices: Vec<usize>,
 }
 
@@ -183,7 +251,7 @@ pub struct Level {
 /// The result of an exploration.
 #[derive(Clone, Debug)]
 pub struct Outcome {
-    /// None if every state was seen.
+    /// Why the exploration ended early. None if every state was seen.
     pub cut: Option<Cut>,
     /// Number of distinct states.
     pub distinct: u64,
@@ -213,7 +281,8 @@ impl Outcome {
         self.cut.is_none()
     }
 
-    /// The probability that two states had the same fingerprint, so that one was skipped.
+    /// An estimate of the probability that two states had the same 64-bit fingerprint, so that one of them was skipped.
+    /// [The overview](self#states-are-stored-as-fingerprints) explains the consequences.
     pub fn collision_probability(&self) -> f64 {
         let n = self.distinct as f64;
         (n * (n - 1.0) / 2.0 / 2f64.powi(64)).min(1.0)

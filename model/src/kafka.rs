@@ -1,4 +1,4 @@
-//! How Apache Kafka differs from the protocol that the models describe. `specs/kafka.md` has the evidence.
+//! How Apache Kafka differs from Bellwether's protocol, which the models describe. `specs/kafka.md` has the evidence.
 
 use bellwether_trace::Rule;
 use serde::Serialize;
@@ -9,10 +9,10 @@ use crate::rules::Rules;
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[non_exhaustive]
 pub enum Protocol {
-    /// With all rules, as in our broker.
+    /// Bellwether's protocol: all rules are on, as in the broker.
     #[serde(rename = "design")]
     Design,
-    /// Without the rules of [`LACKING`], and with the steps of [`crate::replication::kafka`].
+    /// Apache Kafka 4.4: without the rules in [`LACKING`], and with the steps of [`crate::replication::kafka`].
     #[serde(rename = "kafka-4.4")]
     Kafka44,
 }
@@ -38,7 +38,7 @@ pub const LACKING: [Rule; 16] = [
 ];
 
 impl Protocol {
-    /// Its rules.
+    /// The rules that the protocol has.
     pub fn rules(self) -> Rules {
         match self {
             Protocol::Design => Rules::ALL,

@@ -14,13 +14,13 @@ use crate::kafka::Protocol;
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[non_exhaustive]
 pub struct Key {
-    /// Its name.
+    /// The key's name.
     pub key: &'static str,
-    /// Its value in a custom bound that does not set it.
+    /// The value in a custom bound that does not set the key.
     pub default: Value,
-    /// What it means.
+    /// The help text.
     pub meaning: &'static str,
-    /// The fault that it allows, if it does.
+    /// The name of the fault that the key allows. None if the key is not about a fault.
     pub fault: Option<&'static str>,
     /// Kafka's setting that can be given instead.
     pub setting: Option<&'static str>,
@@ -69,7 +69,8 @@ pub(crate) fn unexplored(model: &str, bounds: &[&BTreeMap<&'static str, Value>])
     declarations.iter().filter(|known| !is_explored(known)).filter_map(|known| known.fault).collect()
 }
 
-/// A bound as users write it, with the models' own keys. An empty value turns a switch on.
+/// Translates a bound as users write it, perhaps with Kafka's settings, into the models' own keys. An empty value turns
+/// a switch on.
 pub(crate) fn translated(written: &[(String, String)]) -> Result<Vec<(String, String)>, String> {
     let mut own = Vec::new();
     for (name, value) in written {

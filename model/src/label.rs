@@ -1,20 +1,22 @@
-//! Symmetry without renumbering. A node's label is a hash of its own facts, and stands for it wherever it is named.
+//! Hashes a state so that the numbering of its nodes makes no difference, without trying every numbering.
 //!
-//! Once all labels differ, a hash of the state by labels is the same for exactly its symmetric variants, but for collisions.
+//! Each node gets a *label*: a hash of the node's own fields. Wherever the state names a node, the hash uses the label
+//! instead of the node's number. If all labels differ, two states get the same hash exactly if one is a renumbering of
+//! the other, except for hash collisions. [`Labels::least`] deals with nodes whose labels are equal.
 
 use crate::set::Set;
 
-/// The most nodes.
+/// The maximum number of nodes.
 pub(crate) const MOST: usize = 5;
 
-/// A hash of some facts.
+/// A running hash of some fields of a state.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) struct Label(pub(crate) u64);
 
 impl Label {
     pub(crate) const EMPTY: Label = Label(0x243f_6a88_85a3_08d3);
 
-    /// With two more words, by the folded multiplication of wyhash and foldhash.
+    /// Mixes two more words into the hash, with the folded multiplication of wyhash and foldhash.
     #[inline(always)]
     #[must_use]
     pub(crate) fn with(self, first: u64, second: u64) -> Label {
@@ -22,30 +24,30 @@ impl Label {
             let product = u128::from(a) * u128::from(b);
             product as u64 ^ (product >> 64) as u64
         };
-        // After one round, small changes of a word could cancel those of the next.
+        // Two rounds are needed: with only one, a small change of one word could cancel a change of the next word.
         Label(fold(fold(self.0 ^ first, second ^ 0x9e37_79b9_7f4a_7c15), 0xbf58_476d_1ce4_e5b9))
     }
 }
 
-/// A hash of these in any order.
+/// Combines labels so that their order makes no difference.
 #[inline(always)]
 pub(crate) fn sum(labels: impl Iterator<Item = Label>) -> u64 {
     labels.fold(0, |sum, label| sum.wrapping_add(label.0))
 }
 
-/// Up to eight numbers of a byte each.
+/// Packs up to eight numbers into a word, one byte each.
 #[inline(always)]
 pub(crate) fn word<const N: usize>(numbers: [u32; N]) -> u64 {
     numbers.iter().fold(0, |all, number| all << 8 | u64::from(*number))
 }
 
-/// Up to eight flags as a number.
+/// Packs up to eight flags into a number.
 #[inline(always)]
 pub(crate) fn flags<const N: usize>(flags: [bool; N]) -> u32 {
     flags.iter().fold(0, |all, flag| all << 1 | u32::from(*flag))
 }
 
-/// For each node from 0 on, a word that says which of these sets it is in.
+/// For each node from 0 on, a word that says which of these sets contain the node.
 #[inline(always)]
 pub(crate) fn memberships<const N: usize>(sets: [Set; N]) -> impl Iterator<Item = u64> {
     let all = word(sets.map(|set| set.0.into()));
@@ -72,7 +74,7 @@ impl Labels {
         &mut self.all[..self.count]
     }
 
-    /// A number that is no node's stands for itself.
+    /// The label of a node. A number that is too large to be a node, such as a marker for "none", is its own label.
     #[inline(always)]
     pub(crate) fn of(&self, node: u8) -> u64 {
         self.all.get(usize::from(node)).map_or(node.into(), |label| label.0)
@@ -83,7 +85,8 @@ impl Labels {
         sum((0..MOST).map(|node| Label(self.all[node].0 & u64::from(set.0 >> node & 1).wrapping_neg())))
     }
 
-    /// The least `hash` among all ways to tell equal labels apart.
+    /// Breaks the ties between equal labels in every possible way, and returns the smallest `hash`. The result does not
+    /// depend on the numbering of the nodes.
     pub(crate) fn least(&self, hash: &impl Fn(&Labels) -> u64) -> u64 {
         let all = self.all();
         let shared =

@@ -1,5 +1,8 @@
-//! The set of enabled protocol rules, and the mutants without one of them.
+//! Switches for the rules of the protocols. A *rule* is a guard with a permanent id, and a *mutant* is a model with one
+//! rule switched off.
 
+#[doc(hidden)]
+pub use crate::released::rules::*;
 use bellwether_trace::{Invariant, Rule};
 
 /// One bit for each rule.
@@ -28,11 +31,11 @@ impl Rules {
     }
 }
 
-/// What a guard says: a step is allowed, or breaks this rule.
-pub type Verdict = Result<(), Rule>;
+/// The result of a guard: `Ok` if the step is allowed, and otherwise the rule that the step would break.
+pub type GuardResult = Result<(), Rule>;
 
-/// Demands a condition, unless its rule is disabled.
-pub fn require(rules: Rules, rule: Rule, condition: bool) -> Verdict {
+/// Fails with `rule` if the condition is false, unless the rule is switched off.
+pub fn require(rules: Rules, rule: Rule, condition: bool) -> GuardResult {
     if condition || !rules.holds(rule) { Ok(()) } else { Err(rule) }
 }
 
@@ -44,13 +47,13 @@ pub struct Mutant<B> {
     /// The bound.
     pub bound: B,
     /// The expected result.
-    pub fate: Fate,
+    pub fate: ExpectedResult,
 }
 
-/// The result of a mutant in its bound.
+/// What exploring a mutant in its bound is expected to show.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Fate {
-    /// An invariant breaks. The search looks for the given one, or with None for any.
+pub enum ExpectedResult {
+    /// An invariant breaks. The search looks for the given invariant or, with None, for any.
     Caught(Option<Invariant>),
     /// Nothing breaks in the whole bound, for this reason.
     Explained(&'static str),

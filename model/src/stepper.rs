@@ -1,17 +1,17 @@
-//! Any model behind one interface, for walking through it a step at a time.
+//! Any model behind one interface, so that the Explorer can move through it one step at a time.
 
 use bellwether_trace::{Kind, Rule};
 use stateright::{Expectation, Model as _};
 
 use crate::bound::line;
-use crate::check::{MODELS, PROMISES, Watch, watched};
+use crate::check::{GUARANTEES, MODELS, Watch, watched};
 use crate::checked::{Checked, for_model};
 use crate::engine::Asked;
 use crate::exchange::{Node, Show, Step, enabled};
 use crate::kafka::Protocol;
 use crate::keys;
 
-/// A state.
+/// A packed state, with the value of each property's condition in it.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct Position {
     packed: Box<[u8]>,
@@ -34,15 +34,16 @@ pub trait Stepper: Send + Sync {
     fn properties(&self) -> Vec<(Expectation, String)>;
     /// The initial state.
     fn start(&self) -> Position;
-    /// The states that one step leads to, each with the number of that step.
+    /// The states that are one step away. Each comes with the index of its action among the state's actions.
     fn successors(&self, from: &Position) -> Vec<(usize, Position)>;
-    /// The step of this number.
+    /// Describes the action with this index.
     fn step(&self, from: &Position, nth: usize) -> Option<Step>;
     /// The nodes in a state.
     fn nodes(&self, at: &Position) -> Vec<Node>;
 }
 
-/// The model of this name. Without values for its bound, it has the bound of its mutant, or else the default one.
+/// The model with this name. If `bound` is empty, the model gets the bound in which its mutant is tested or, without a
+/// mutant, the default bound.
 pub fn stepper(
     model: &str,
     protocol: Protocol,
@@ -64,7 +65,8 @@ fn of<M: Checked>(
     let usual = mutant.map(planned).transpose()?.map_or_else(M::base, |(bound, _)| bound);
     let bound = M::custom(bound)?.unwrap_or(usual);
     let own = M::properties_of(&bound);
-    let harms = PROMISES.iter().map(|(harm, _)| *harm).filter(|harm| harm.kind() == Kind::Always && own.contains(harm));
+    let harms =
+        GUARANTEES.iter().map(|(harm, _)| *harm).filter(|harm| harm.kind() == Kind::Always && own.contains(harm));
     let asked = watched(
         M::with(bound, mutant.into_iter().fold(protocol.rules(), |all, off| all.without(off))),
         harms.collect(),
@@ -75,7 +77,8 @@ fn of<M: Checked>(
 struct Stepped<M: Checked> {
     asked: Asked<M, Watch<M>>,
     properties: Vec<stateright::Property<Asked<M, Watch<M>>>>,
-    /// The number of the model's own properties. The others are harms, which are shown as invariants.
+    /// The number of the model's own properties. The remaining properties are invariants in the states where they are
+    /// not guaranteed.
     own: usize,
     bound: String,
 }
@@ -99,10 +102,10 @@ impl<M: Checked> Stepper for Stepped<M> {
     fn properties(&self) -> Vec<(Expectation, String)> {
         let (own, harms) = self.properties.split_at(self.own);
         let own = own.iter().map(|property| {
-            let promised = if property.expectation == Expectation::Always { ", where promised" } else { "" };
+            let promised = if property.expectation == Expectation::Always { ", where guaranteed" } else { "" };
             (property.expectation.clone(), format!("{}{promised}", property.name))
         });
-        let harms = harms.iter().map(|harm| (Expectation::Always, format!("{}, where not promised", harm.name)));
+        let harms = harms.iter().map(|harm| (Expectation::Always, format!("{}, where not guaranteed", harm.name)));
         own.chain(harms).collect()
     }
 

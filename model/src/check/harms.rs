@@ -1,5 +1,8 @@
-//! What a configuration does not promise. An invariant is checked only while it is promised, so a search also has to
-//! look for the states in which it is given up and false.
+//! Finds what can go wrong where a configuration guarantees nothing.
+//!
+//! An invariant is checked only in states where it is guaranteed. For example, an unclean election ends the guarantee
+//! of durability. Users still want to see the loss, so a search also looks for states in which an invariant is neither
+//! guaranteed nor true. Such a state, or a witness of a loss or a duplicate, is called a *harm* here.
 
 use bellwether_trace::{Invariant, Kind};
 use stateright::{Model, Property};
@@ -12,8 +15,8 @@ use crate::replication::{self, Replication};
 use crate::shares::{self, Shares};
 use crate::transactions::{self, Transactions};
 
-/// The harms that clients notice, the worst first, each with the promise that it rules out.
-pub const PROMISES: [(Invariant, &str); 13] = [
+/// The harms that clients notice, the worst first. Each comes with the wording of the guarantee that it contradicts.
+pub const GUARANTEES: [(Invariant, &str); 13] = [
     (Invariant::AckedAllIsDurable, "that a record acknowledged with acks=all survives"),
     (Invariant::AckedOneIsLost, "that a record acknowledged with acks=1 survives"),
     (Invariant::ConsistentRead, "that what a consumer has read stays the same"),
@@ -29,14 +32,14 @@ pub const PROMISES: [(Invariant, &str); 13] = [
     (Invariant::ShareFormerLeaderRepeats, "that a former leader never delivers an accepted record again"),
 ];
 
-/// What can go wrong in a model without breaking a promise.
+/// What can go wrong in a model without breaking a guarantee.
 pub(crate) trait Harms: Model {
     /// The `sometimes` invariants that describe a harm, as far as they apply to the model's clients.
     fn harmful(&self) -> Vec<Invariant> {
         Vec::new()
     }
 
-    /// Whether an `always` invariant is not promised in this state.
+    /// Whether an `always` invariant is not guaranteed in this state.
     fn gives_up(&self, invariant: Invariant, state: &Self::State) -> bool;
 
     fn holds(&self, invariant: Invariant, state: &Self::State) -> bool;
@@ -58,7 +61,7 @@ impl Harms for Replication {
 
     #[inline(always)]
     fn gives_up(&self, invariant: Invariant, state: &Self::State) -> bool {
-        !replication::promised(invariant, state, &self.config)
+        !replication::is_guaranteed(invariant, state, &self.config)
     }
 
     #[inline(never)]
@@ -91,7 +94,7 @@ impl Harms for Groups {
 
     #[inline(always)]
     fn gives_up(&self, invariant: Invariant, state: &Self::State) -> bool {
-        !groups::properties::promised(invariant, state, &self.config)
+        !groups::properties::is_guaranteed(invariant, state, &self.config)
     }
 
     #[inline(never)]
@@ -103,7 +106,7 @@ impl Harms for Groups {
 impl Harms for Transactions {
     #[inline(always)]
     fn gives_up(&self, invariant: Invariant, state: &Self::State) -> bool {
-        !transactions::properties::promised(invariant, state, &self.config)
+        !transactions::properties::is_guaranteed(invariant, state, &self.config)
     }
 
     #[inline(never)]
@@ -113,10 +116,10 @@ impl Harms for Transactions {
 }
 
 impl Harms for Quorum {
-    /// A state of recovery keeps no history, so nothing can be judged in it.
+    /// States of recovery keep no history, so the invariants cannot be evaluated in them.
     #[inline(always)]
     fn gives_up(&self, invariant: Invariant, state: &Self::State) -> bool {
-        !state.calm && !quorum::properties::promised(invariant, state, self)
+        !state.calm && !quorum::properties::is_guaranteed(invariant, state, self)
     }
 
     #[inline(never)]
@@ -130,7 +133,7 @@ impl Harms for Shares {
         chosen([(Invariant::ShareFormerLeaderRepeats, self.config.bound.elections > 0)])
     }
 
-    /// No setting of a share group gives up a promise.
+    /// The invariants of share groups are guaranteed with every setting.
     fn gives_up(&self, _: Invariant, _: &Self::State) -> bool {
         false
     }
@@ -156,7 +159,8 @@ fn own<M: Harms>(asked: &Asked<M, Watch<M>>, state: &M::State, nth: usize) -> bo
     (asked.question.own[nth].condition)(&asked.model, state)
 }
 
-/// One copy for each invariant, in which the choice of its promise is already made.
+/// Whether a state shows the harm with index `I` in the registry. The index is a constant, so the compiler removes the
+/// code for all other invariants from each copy.
 fn is_harmed<M: Harms, const I: usize>(Asked { model, .. }: &Asked<M, Watch<M>>, state: &M::State) -> bool {
     let invariant = Invariant::ALL[I];
     match invariant.kind() {

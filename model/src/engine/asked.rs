@@ -1,4 +1,4 @@
-//! A model with different properties but the same behaviour.
+//! Explores a model with other properties than its own.
 
 use std::fmt::Debug;
 
@@ -6,22 +6,23 @@ use stateright::{Model, Path, Property};
 
 use super::{Explore, Reduction};
 
-/// Questions about a model.
+/// A list of properties to check in a model, instead of the model's own.
 pub trait Ask<M: Model>: Sized {
-    /// The questions as properties.
+    /// The properties.
     fn properties(&self) -> Vec<Property<Asked<M, Self>>>;
 }
 
-/// A model whose own properties are replaced by questions.
+/// A model with the same behaviour as `M`, and with the properties of `Q`.
 #[derive(Clone, Copy, Debug)]
 pub struct Asked<M, Q> {
     /// The model.
     pub model: M,
-    /// The questions.
+    /// The source of the properties.
     pub question: Q,
 }
 
-/// A property that is never discovered: Stateright's own checkers stop once everything is.
+/// A single property that is always true. Stateright's own checkers stop when every property has a counterexample or a
+/// witness, so this property makes them visit all states.
 #[derive(Clone, Copy, Debug)]
 pub struct Unjudged;
 

@@ -13,7 +13,8 @@ pub(super) struct Graph<'a, M: Explore> {
     pub(super) model: &'a M,
     pub(super) reduction: Option<Reduced<'a, M>>,
     pub(super) symmetry: bool,
-    /// Whether to rely on [`Explore::is_on_its_way`]. The first state that does not recover may then be missed for a later one.
+    /// Whether to skip the recovery of states for which [`Explore::is_on_its_way`] is true. The search may then report
+    /// a later state that does not recover, instead of the first one.
     pub(super) defers_recovery: bool,
 }
 
@@ -25,7 +26,7 @@ impl<M: Explore> Graph<'_, M> {
         }
     }
 
-    /// `taken` counts the further steps that a reduction takes.
+    /// Takes an action. A reduction may take further actions in the same move, and counts them by kind in `taken`.
     pub(super) fn step_into(
         &self,
         state: &M::State,
@@ -39,7 +40,7 @@ impl<M: Explore> Graph<'_, M> {
         }
     }
 
-    /// `bytes` is only a buffer.
+    /// The 64-bit hash by which the search recognises a state. `bytes` is a scratch buffer.
     pub(super) fn fingerprint(&self, state: &M::State, bytes: &mut Vec<u8>) -> u64 {
         bytes.clear();
         match self.reduction {
@@ -50,6 +51,7 @@ impl<M: Explore> Graph<'_, M> {
         const HASH: FixedState = FixedState::with_seed(0x6265_6c6c);
         let mut hasher = HASH.build_hasher();
         hasher.write(bytes);
+        // 0 marks a free slot in the set of visited states.
         hasher.finish().max(1)
     }
 }

@@ -1,4 +1,5 @@
-//! The states that a search has found. Each has a number, in the order in which one thread would have found them.
+//! The states that a search has found, called *nodes*. They are numbered in the order in which a single thread would
+//! have found them.
 
 use std::ops::Range;
 
@@ -18,7 +19,7 @@ pub(super) struct Block {
 }
 
 impl Block {
-    /// An empty one with room for this many states of this size.
+    /// An empty block with room for this many states of `size` bytes each.
     pub(super) fn with_capacity(states: usize, size: usize) -> Block {
         Block {
             parents: Vec::with_capacity(states),
@@ -34,7 +35,7 @@ impl Block {
         &self.bytes[start as usize..self.ends[nth] as usize]
     }
 
-    /// The states at these places, without spare capacity.
+    /// A block with only the states at these indices, and no spare capacity.
     pub(super) fn select(&self, places: &[usize]) -> Block {
         let mut bytes = Vec::with_capacity(places.iter().map(|nth| self.state(*nth).len()).sum());
         let append = |nth: &usize| {
@@ -60,12 +61,12 @@ impl Block {
     }
 }
 
-/// The steps that lead to all nodes, and the states of those that are not expanded yet.
+/// For every node, the step that led to it. The packed state is kept only until the node is expanded.
 #[derive(Default)]
 pub(super) struct Nodes {
-    /// Each with the numbers of its nodes.
+    /// The blocks, each with the range of its node numbers.
     blocks: Vec<(Range<u32>, Block)>,
-    /// Number of blocks that have given up their states.
+    /// Number of blocks whose packed states have been freed.
     expanded: usize,
     bytes: u64,
 }
@@ -79,7 +80,8 @@ impl Nodes {
         self.bytes
     }
 
-    /// Once the numbers have run out, the length stays at [`ROOT`].
+    /// Adds a block. If the 32-bit node numbers run out, the length stays at [`ROOT`], and the search stops at its
+    /// limit on states.
     pub(super) fn push(&mut self, block: Block) {
         self.bytes += block.size();
         self.blocks.push((self.len()..self.len().saturating_add(block.parents.len() as u32), block));
@@ -109,7 +111,7 @@ impl Nodes {
         self.expanded = until;
     }
 
-    /// The index of the initial state from which a node was reached, and that of each action on the way.
+    /// The path to a node: the index of its initial state, and the index of each action on the way.
     pub(super) fn path(&self, mut node: u32) -> (usize, Vec<usize>) {
         let mut choices = Vec::new();
         while node != ROOT {

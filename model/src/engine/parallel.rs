@@ -7,10 +7,12 @@ use rayon_core::{ThreadPool, ThreadPoolBuilder};
 /// The most threads that a search uses.
 pub(super) const MOST_THREADS: usize = 256;
 
-/// The threads of one search. They meet every few milliseconds, which is too often to start them anew.
+/// The thread pool of one search. Work is handed out every few milliseconds, which is too often to start new threads
+/// each time.
 pub(super) struct Threads {
     count: usize,
-    /// All but the caller. A small search never starts them, and if they cannot start, the caller works alone.
+    /// The threads other than the caller's. A small search never starts them. If they cannot be started, the caller
+    /// works alone.
     helpers: OnceLock<Option<ThreadPool>>,
 }
 

@@ -1,4 +1,5 @@
-//! Follows the recovery of states, until each is settled or known to recover.
+//! The convergence check: follows a state's recovery until it reaches a state that is settled, or already known to
+//! recover.
 
 use std::collections::HashSet;
 
@@ -6,16 +7,21 @@ use super::Explore;
 use super::graph::Graph;
 use super::visited::{AT_ONCE, Offer, Visited};
 
-/// Number of steps in a row that may change nothing in the eyes of a reduction.
+/// How many consecutive recovery steps may leave a reduction's fingerprint unchanged before that counts as a loop. A
+/// reduction ignores some fields, so it does not see every step's progress.
 const UNSEEN_STEPS: u32 = 32;
 
-/// The recovery of one job's states. Symmetric states may recover differently, so it knows nothing of other jobs.
+/// Follows the recovery of the states of one job.
+///
+/// Symmetric states have the same fingerprint but may recover differently. So a job does not use the results of jobs
+/// that run at the same time, which would make its result depend on their timing.
 pub(super) struct Recovery<'a, M: Explore> {
     graph: &'a Graph<'a, M>,
     known: &'a Visited,
-    /// The nodes that have taken their first step, each with the fingerprint after it. These are looked up together.
+    /// The nodes whose first recovery step has been taken, each with the fingerprint after that step. The fingerprints
+    /// are looked up together, to overlap cache misses.
     begun: Vec<(u32, u64)>,
-    /// Memory for a step, and then the state of each in `begun`.
+    /// One scratch state, followed by the current state of each entry in `begun`.
     states: &'a mut [M::State],
     path: Vec<u64>,
     recovered: HashSet<u64, foldhash::fast::FixedState>,
@@ -24,7 +30,7 @@ pub(super) struct Recovery<'a, M: Explore> {
 }
 
 impl<'a, M: Explore> Recovery<'a, M> {
-    /// The number of states whose memory it needs.
+    /// The length that `states` must have.
     pub(super) const STATES: usize = 1 + AT_ONCE;
 
     pub(super) fn new(graph: &'a Graph<'a, M>, known: &'a Visited, states: &'a mut [M::State]) -> Self {
@@ -50,7 +56,7 @@ impl<'a, M: Explore> Recovery<'a, M> {
         }
     }
 
-    /// The first node that does not recover, and the states that are now known to.
+    /// Returns the first node that does not recover, and the fingerprints of the states that were shown to recover.
     pub(super) fn finish(mut self) -> (Option<u32>, Offer) {
         (self.failed.or(self.follow_all()), self.known.offer(&Vec::from_iter(self.recovered)))
     }
@@ -59,14 +65,14 @@ impl<'a, M: Explore> Recovery<'a, M> {
         self.known.contains(fingerprint) || self.recovered.contains(&fingerprint)
     }
 
-    /// Returns the first node that does not recover.
+    /// Follows all recoveries in `begun`. Returns the first node that does not recover.
     fn follow_all(&mut self) -> Option<u32> {
         let failed = (0..self.begun.len()).find(|nth| !self.follow(*nth)).map(|nth| self.begun[nth].0);
         self.begun.clear();
         failed
     }
 
-    /// False if recovery ends or repeats.
+    /// Follows one recovery. Returns false if it gets stuck or loops before it reaches a settled state.
     fn follow(&mut self, nth: usize) -> bool {
         let (mut current, mut places, mut unseen) = (self.begun[nth].1, [1 + nth, 0], 0);
         self.path.clear();

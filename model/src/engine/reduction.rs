@@ -1,36 +1,53 @@
-//! Smaller searches that find whatever the full one would.
+//! Explores a model's reduction: a smaller graph that finds whatever the full search would find.
 //!
-//! They may find too much, so they only ever show that something cannot happen, or cannot happen sooner. A path counts once
-//! the model itself has taken it. If it cannot, the full search decides.
+//! A reduction may allow more than its model does. So it can show that something cannot happen, or cannot happen in
+//! fewer steps, but a path in it is not yet a counterexample. The engine therefore works in three stages:
+//!
+//! 1. A search with [`Pace::Leaps`] visits the whole reduced graph, and checks convergence from its states. It tells
+//!    which properties have a counterexample or a witness. If none has, the engine is done.
+//! 2. A search with [`Pace::Steps`] takes single steps, and stops when it has a path for each of those properties.
+//! 3. The model itself replays each path, and must agree about the property at its end. The path is then real. It is
+//!    also shortest, because no state is deeper in the second search than in the model.
+//!
+//! The full search runs instead if a replay fails, or if the first search finds a deadlock or a state that does not
+//! recover. It also runs if the first search stopped at a violation while convergence was being checked.
+//!
+//! The number of states in the outcome is that of a reduced search, so it is smaller than the model's. Both reduced
+//! searches store 64-bit fingerprints, as the full search does, but compute them from [`Reduction::identify`].
 
 use super::graph::Graph;
 use super::search::run;
 use super::{Cut, Explore, Options, Outcome, Progress};
 
-/// How a reduced search moves.
+/// Which of the two reduced searches is running.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 #[non_exhaustive]
 pub enum Pace {
-    /// By several steps at once. That has the fewest states, and tells what there is to find.
+    /// The first search, which takes several steps in one move. It has the fewest states, and tells which properties
+    /// have a counterexample or a witness.
     Leaps,
-    /// By single steps, so nothing is further away than in the model. The choices begin with the model's actions.
+    /// The second search, which takes single steps, so that no state is deeper than in the model. Its list of actions
+    /// begins with the model's own list, so that the model can replay a path by index.
     Steps,
 }
 
-/// Fewer steps and states, which stand for all those of a model.
+/// A smaller graph of states and steps that covers all behaviours of a model.
 pub trait Reduction<State, Action>: Sync {
     /// The actions to try.
     fn choices(&self, pace: Pace, state: &State, out: &mut Vec<Action>);
 
-    /// Like [`Explore::step_into`], for one of them. A leap can also begin with a step of recovery. It counts its other
-    /// steps by kind in `taken`, unless that is empty.
+    /// Like [`Explore::step_into`], for an action from [`Reduction::choices`]. With [`Pace::Leaps`] the action may also
+    /// be a step of recovery, and further steps follow in the same move. The further steps are counted by kind in
+    /// `taken`, unless `taken` is empty.
     fn move_into(&self, pace: Pace, state: &State, action: Action, next: &mut State, taken: &mut [u64]) -> bool;
 
-    /// Writes bytes that only states with the same future share.
+    /// Writes the bytes from which the state's fingerprint is computed. Two states may have the same bytes only if they
+    /// have the same future.
     fn identify(&self, state: &State, out: &mut Vec<u8>);
 }
 
-/// None if the full search has to decide.
+/// Explores the model's reduction. None if there is no reduction, or if its result cannot be used, so that the full
+/// search must run.
 pub(super) fn explore<M: Explore + Sync>(
     model: &M,
     options: &Options,

@@ -1,4 +1,5 @@
-//! The search: level by level, it expands a batch of states and then inserts the new ones, both on all threads.
+//! The main loop. Level by level, it expands a batch of states and then inserts their new successors. Both phases use
+//! all threads.
 
 use std::ops::Range;
 use std::time::Instant;
@@ -24,7 +25,7 @@ fn split(nodes: Range<u32>, size: u32) -> impl Iterator<Item = Range<u32>> {
 }
 
 /// Explores a model until all states are known, or a limit is reached.
-// Other crates then call this crate's optimised copy for each model, and do not compile their own.
+// Without inlining, other crates call this crate's optimised copy for each model instead of compiling their own.
 #[inline(never)]
 pub fn explore<M>(model: &M, options: &Options, progress: Option<Progress<'_>>) -> Outcome
 where
@@ -35,6 +36,7 @@ where
         let mut graph =
             Graph { model, reduction: None, symmetry: options.symmetry, defers_recovery: options.stop_at == 0 };
         let (mut outcome, mut ends) = run(&graph, options, None, progress);
+        // The search skipped the recovery of some states. Run it again without skipping, to get the shortest path.
         if ends.unhealed.is_some() && std::mem::take(&mut graph.defers_recovery) {
             (outcome, ends) = run(&graph, options, None, progress);
         }
@@ -49,8 +51,8 @@ where
     Outcome { elapsed: start.elapsed(), ..outcome }
 }
 
-/// One search, whose outcome has no paths yet. With `wanted`, it judges only these properties, and stops once it has
-/// found them all.
+/// Runs one search. Returns its statistics and, separately, the paths that it found, which are not described yet. With
+/// `wanted`, the search evaluates only those properties, and stops when it has a path for each.
 #[inline(never)]
 pub(super) fn run<M: Explore + Sync>(
     graph: &Graph<'_, M>,
@@ -90,7 +92,7 @@ pub(super) fn run<M: Explore + Sync>(
     (outcome, Ends { found, deadlock: path(&tables.deadlock), unhealed: path(&tables.unhealed) })
 }
 
-/// Expands all nodes, or returns why it has stopped early.
+/// Expands all nodes. Returns the reason if the search stopped early.
 fn search(
     tables: &mut Tables,
     expand: &dyn Fn(&Tables, Range<u32>) -> Vec<Expanded>,

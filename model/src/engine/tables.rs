@@ -1,4 +1,4 @@
-//! What a search knows, whatever its model, and how the results of its workers are added to that.
+//! The tables of a search, which do not depend on the model's types, and how the workers' results are merged into them.
 
 use super::nodes::{Block, Nodes, ROOT};
 use super::parallel::Threads;
@@ -10,9 +10,10 @@ const RESULTS_PER_THREAD: usize = 4;
 /// A worker's result for some consecutive nodes.
 #[derive(Default)]
 pub(super) struct Expanded {
-    /// The successors that were unknown at that time.
+    /// The successors that were not in the visited set when the worker looked. Another worker may have found the same
+    /// states.
     pub(super) candidates: Block,
-    /// Their fingerprints.
+    /// The fingerprints of the candidates.
     pub(super) offer: Offer,
     /// Pairs of a property and a candidate that violates or witnesses it, in the order of the candidates.
     pub(super) found: Vec<(usize, usize)>,
@@ -33,7 +34,7 @@ pub(super) struct Tables {
     pub(super) found: Vec<Option<u32>>,
     pub(super) deadlock: Option<u32>,
     pub(super) unhealed: Option<u32>,
-    /// The only properties to judge, as bits.
+    /// The properties to evaluate, as bits. None for all.
     wanted: Option<u64>,
     pub(super) threads: Threads,
 }
@@ -45,7 +46,7 @@ impl Tables {
         Tables { nodes: Nodes::default(), visited, healed, found, deadlock: None, unhealed: None, wanted, threads }
     }
 
-    /// Makes a node of each candidate that is new, in their order.
+    /// Adds a node for each candidate that is new, in the order of the results.
     pub(super) fn add(&mut self, results: Vec<Expanded>) {
         let most = results.len() / RESULTS_PER_THREAD;
         let (seen, healed): (Vec<_>, Vec<_>) = results.iter().map(|result| (&result.offer, &result.healed)).unzip();
@@ -67,12 +68,13 @@ impl Tables {
         }
     }
 
-    /// The same for any number of threads.
+    /// The size of the tables. It does not depend on the number of threads, so a limit on memory always stops a search
+    /// at the same point.
     pub(super) fn bytes(&self) -> u64 {
         self.visited.bytes() + self.healed.bytes() + self.nodes.bytes()
     }
 
-    /// Whether a property has yet to be found.
+    /// Whether the search still looks for a counterexample or a witness of a property.
     pub(super) fn is_open(&self, property: usize) -> bool {
         self.found[property].is_none() && self.wanted.is_none_or(|wanted| wanted >> property & 1 == 1)
     }
@@ -81,7 +83,8 @@ impl Tables {
         self.wanted.is_some() && !(0..self.found.len()).any(|property| self.is_open(property))
     }
 
-    /// Whether one of these properties was discovered or, if there are any, a state that does not recover.
+    /// Whether one of the `wanted` properties was violated or witnessed. Unless `wanted` is 0, a state that does not
+    /// recover counts too.
     pub(super) fn has_found(&self, wanted: u64) -> bool {
         let found = self.found.iter().enumerate().any(|(i, node)| wanted & 1 << i != 0 && node.is_some());
         found || wanted != 0 && self.unhealed.is_some()

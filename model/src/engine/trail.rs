@@ -7,19 +7,20 @@ use stateright::{Expectation, Property};
 use super::graph::Graph;
 use super::{Explore, Trail};
 
-/// The index of an initial state, and that of each action from there.
+/// The index of an initial state, and the index of each action from there.
 type Path = (usize, Vec<usize>);
 
 /// The paths to what a search has found.
 pub(super) struct Ends {
-    /// For each property.
+    /// For each property, the path to its counterexample or witness.
     pub(super) found: Vec<Option<Path>>,
     pub(super) deadlock: Option<Path>,
     pub(super) unhealed: Option<Path>,
 }
 
 impl Ends {
-    /// None unless each path violates or witnesses its property in the model itself.
+    /// Replays the paths of a reduced search in the model. None unless every path violates or witnesses its property
+    /// there too.
     pub(super) fn discoveries<M: Explore>(&self, model: &M) -> Option<Vec<Option<Trail>>> {
         let confirm = |(path, property): (&Option<Path>, Property<M>)| {
             let Some(path) = path else { return Some(None) };
@@ -30,7 +31,7 @@ impl Ends {
     }
 }
 
-/// Replays a path, so that the steps shown are real ones of the model. None if it has no such path.
+/// Replays a path in the model, and describes its steps. None if the model has no such path.
 pub(super) fn replay<M: Explore>(model: &M, (root, choices): &Path) -> Option<(Trail, M::State)> {
     let mut state = model.init_states().into_iter().nth(*root)?;
     let mut steps = Vec::new();

@@ -1,5 +1,8 @@
-//! A set of fingerprints with open addressing. It has shards, so that threads can insert without locks, and only a
-//! small part grows at a time.
+//! The set of visited states: a hash table of 64-bit fingerprints, with open addressing.
+//!
+//! The table is split into shards by the fingerprint's highest bits. A *lane* is a run of shards into which only one
+//! thread inserts, so no locks are needed. Each shard grows separately, so growth never needs a second copy of the
+//! whole table.
 
 use std::sync::atomic::{AtomicBool, Ordering};
 
@@ -8,9 +11,10 @@ use prefetch_index::prefetch_index;
 use super::parallel::MOST_THREADS;
 
 const SHARDS: usize = MOST_THREADS;
-/// With more lanes than threads, a slow thread holds up the others less.
+/// The minimum number of lanes. With more lanes than threads, a slow thread delays the others less.
 const LEAST_LANES: usize = 8;
-/// Number of lookups that are announced before the first is done. Nearly each misses the processor's caches.
+/// Number of lookups whose memory is prefetched before the first lookup is done. Nearly every lookup misses the
+/// processor's caches.
 pub(super) const AT_ONCE: usize = 16;
 /// Number of fingerprints in a cache line.
 const SLOTS: usize = 8;
@@ -18,23 +22,24 @@ const SLOTS: usize = 8;
 /// A set of non-zero 64-bit fingerprints.
 pub(super) struct Visited {
     shards: Vec<Shard>,
-    /// Number of consecutive shards into which one thread inserts, as a power of two.
+    /// The base-2 logarithm of the number of shards in a lane.
     lane_bits: u32,
 }
 
 #[derive(Clone)]
 struct Shard {
-    /// A power of two of them. If a fingerprint's own bucket is full, it goes to the next one.
+    /// The number of buckets is a power of two. A fingerprint whose own bucket is full goes to the next bucket.
     buckets: Vec<Bucket>,
     len: usize,
 }
 
-/// Filled from the front; 0 is a free slot. A lookup compares all slots, which costs less than a mispredicted branch.
+/// One cache line of fingerprints, filled from the front. 0 marks a free slot. A lookup compares all slots, which costs
+/// less than a mispredicted branch.
 #[derive(Clone, Copy, Default)]
 #[repr(align(64))]
 struct Bucket([u64; SLOTS]);
 
-/// A list of fingerprints that is ready to be inserted.
+/// A list of fingerprints to insert, grouped by lane.
 #[derive(Default)]
 pub(super) struct Offer {
     lanes: Vec<Vec<Offered>>,
@@ -47,7 +52,7 @@ struct Offered {
 }
 
 impl Offer {
-    /// After the insertion: the places of the fingerprints that were new, ascending.
+    /// After the insertion: the indices of the fingerprints that were new, ascending.
     pub(super) fn new_places(&self) -> Vec<usize> {
         let mut is_new = vec![false; self.lanes.iter().map(Vec::len).sum()];
         for offered in self.lanes.iter().flatten() {
@@ -57,7 +62,7 @@ impl Offer {
     }
 }
 
-/// Some consecutive shards, and what is to be inserted.
+/// One thread's share of an insertion: its shards, and the offers from which it takes their fingerprints.
 pub(super) struct Lane<'a> {
     number: usize,
     shards: &'a mut [Shard],
@@ -65,7 +70,8 @@ pub(super) struct Lane<'a> {
 }
 
 impl Lane<'_> {
-    /// Inserts the lane's fingerprints. Of equal ones only the first is new, whatever the number of lanes.
+    /// Inserts the lane's fingerprints. If a fingerprint occurs several times, only its first occurrence counts as new,
+    /// whatever the number of lanes.
     pub(super) fn insert(self) {
         let Lane { number, shards, offers } = self;
         let first = number * shards.len();
@@ -102,7 +108,7 @@ impl Shard {
         prefetch_index(&self.buckets, fingerprint as usize & (self.buckets.len() - 1));
     }
 
-    /// The bucket into which a fingerprint would be inserted. None if it is there.
+    /// The bucket into which a fingerprint would be inserted. None if the shard already has the fingerprint.
     #[inline(always)]
     fn vacancy(&self, fingerprint: u64) -> Option<usize> {
         let mask = self.buckets.len() - 1;
@@ -154,7 +160,7 @@ impl Visited {
         Visited { shards: vec![Shard { buckets: vec![Bucket::default(); 8], len: 0 }; SHARDS], lane_bits }
     }
 
-    /// Starts to load what a lookup of this fingerprint will read, and does not wait for that.
+    /// Prefetches the bucket that a lookup of this fingerprint will read.
     #[inline(always)]
     pub(super) fn announce(&self, fingerprint: u64) {
         self.shards[shard_of(fingerprint)].announce(fingerprint);

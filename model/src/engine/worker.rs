@@ -1,4 +1,5 @@
-//! What one thread does with its states: takes their steps, judges the results, and follows their recovery.
+//! The work of one thread: it computes the successors of its states, evaluates the properties in them, and checks that
+//! its states recover.
 
 use std::ops::Range;
 
@@ -31,9 +32,9 @@ pub(super) struct Worker<'a, M: Explore> {
     open: Vec<(usize, &'a Property<M>)>,
     recent: Vec<u64>,
     reached: Vec<Reached>,
-    /// The state of each step in `reached`. The others are only memory to reuse.
+    /// The successor for each step in `reached`. Further entries are scratch states that will be reused.
     states: Vec<M::State>,
-    /// Memory for recovery.
+    /// Scratch states for the convergence check.
     spare: Vec<M::State>,
     bytes: Vec<u8>,
     out: Expanded,
@@ -66,7 +67,8 @@ impl<'a, M: Explore> Worker<'a, M> {
         self.finish()
     }
 
-    /// The successors of these nodes. It may leave out those that it has returned for earlier nodes.
+    /// The successors of these nodes. Successors that this worker has already returned for earlier nodes may be left
+    /// out.
     pub(super) fn expand(&mut self, nodes: Range<u32>) -> Expanded {
         let (model, packed) = (self.model, self.tables.nodes.states(nodes.clone()));
         self.out.actions = vec![0; model.action_names().len()];
@@ -106,7 +108,7 @@ impl<'a, M: Explore> Worker<'a, M> {
         self.finish()
     }
 
-    /// Takes note of the first state that is not in `reached` yet.
+    /// Queues a lookup for the successor that was just written to `states[reached.len()]`.
     fn reach(&mut self, parent: u32, action: usize) {
         self.out.generated += 1;
         let fingerprint = self.graph.fingerprint(&self.states[self.reached.len()], &mut self.bytes);
@@ -117,10 +119,11 @@ impl<'a, M: Explore> Worker<'a, M> {
         }
     }
 
-    /// Judges and packs the states in `reached` that the tables do not have.
+    /// Looks up the queued successors. For each one that has not been visited, evaluates the properties and packs the
+    /// state.
     fn look_up(&mut self) {
         let (visited, Expanded { candidates, found, .. }) = (&self.tables.visited, &mut self.out);
-        // Without a branch, which would often be mispredicted.
+        // Skip the fingerprints that were seen recently. This avoids a branch, which would often be mispredicted.
         let (mut places, mut count) = ([0; AT_ONCE], 0);
         for (place, &Reached { fingerprint, .. }) in self.reached.iter().enumerate() {
             let recent = std::mem::replace(&mut self.recent[fingerprint as usize % RECENT], fingerprint);

@@ -1,10 +1,12 @@
-//! The actions of the model, each an atomic step. A request that is neither lost nor late is sent, received and handled
-//! in one step, since anything its sender does in between could also happen before. Its response is a separate step.
+//! The actions of the model, each an atomic step.
+//!
+//! A request that is neither lost nor late is sent, received and handled in one step: whatever its sender could do in
+//! between, it could also do before sending. Receiving the response is a separate step.
 
 use super::state::{MemberId, PARTITIONS};
 pub use crate::rules::Rules;
 
-/// The new owner of each partition, plus 1.
+/// A target assignment: for each partition, the id of its new owner plus 1. 0 means no owner.
 pub type Target = [u8; PARTITIONS];
 
 /// A client's request to the coordinator.
@@ -93,14 +95,14 @@ pub enum Action {
         /// The partition.
         partition: u8,
     },
-    /// A client gives up a request that has not arrived yet.
+    /// A client sends a request that is delayed in the network, and stops waiting for it.
     Delay {
         /// The client.
         member: MemberId,
         /// The request.
         call: Call,
     },
-    /// The abandoned request arrives after all. Nobody receives the response.
+    /// The delayed request arrives. Nobody receives the response.
     Arrive {
         /// The client.
         member: MemberId,
@@ -114,10 +116,9 @@ pub enum Action {
     },
     /// The high watermark passes the oldest uncommitted batch.
     Replicate,
-    /// The coordinator's broker loses leadership of the offsets partition. The next leader has this many of the
-    /// uncommitted batches.
+    /// The coordinator's broker loses the leadership of the offsets partition.
     Failover {
-        /// The number of batches.
+        /// How many of the uncommitted batches the next leader has.
         keep: u8,
     },
     /// The new coordinator has loaded the log.
@@ -185,7 +186,7 @@ pub struct Config {
     pub consumer: bool,
     /// Number of clients.
     pub members: u32,
-    /// This many of them, from the first on, have the same instance id.
+    /// Number of clients, starting with client 0, that share one instance id.
     pub instances: u32,
     /// Number of partitions.
     pub partitions: u32,

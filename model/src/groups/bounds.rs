@@ -58,12 +58,14 @@ impl Bound {
         }
     }
 
-    /// Checks that every state within the bound fits its packed form. Each join and each removal starts a new epoch,
-    /// and a member that is removed without knowing rejoins. (If there are more epochs after all,
-    /// member.epoch-committed fails.)
+    /// Checks that every state within the bound fits its packed form.
+    ///
+    /// Each join and each removal starts a new epoch. A member that is removed without knowing it joins again, which
+    /// takes two epochs. If a search reaches more epochs than this estimate allows for and they do not fit,
+    /// member.epoch-committed fails, so no state is left out silently.
     pub fn check(&self) -> Result<(), String> {
-        let unawares = self.expiries + self.timeouts + self.lost + self.late;
-        let epochs = self.joins + self.leaves + self.crashes + self.failovers + 2 * unawares;
+        let silent_removals = self.expiries + self.timeouts + self.lost + self.late;
+        let epochs = self.joins + self.leaves + self.crashes + self.failovers + 2 * silent_removals;
         if self.members == 0 || self.members as usize > MEMBERS {
             Err(format!("members: 1 to {MEMBERS}"))
         } else if self.instances == 1 || self.instances > 2 || self.instances > self.members {

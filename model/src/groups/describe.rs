@@ -2,7 +2,7 @@
 
 use super::action::{Action, Call, Config, Target};
 use super::state::{
-    Client, Group, Late, Letter, MEMBERS, MemberId, PARTITIONS, Phase, Said, Set, Stage, State, Status,
+    Client, Group, MEMBERS, MemberId, PARTITIONS, Phase, ReplyKind, Request, RequestKind, Set, Stage, State, Status,
 };
 
 /// A set of partitions.
@@ -60,16 +60,16 @@ fn phase(before: &Group, after: &Group) -> String {
     format!("; the group is {}, generation {}", name(after.phase), after.epoch)
 }
 
-fn letter(l: &Letter) -> String {
+fn request(l: &Request) -> String {
     match l.kind {
-        Late::Nothing => "nothing".to_owned(),
-        Late::Heartbeat => format!("heartbeat of epoch {}, it has {}", l.epoch, parts(l.set)),
-        Late::Sync => format!("SyncGroup of generation {}", l.epoch),
-        Late::Commit => format!("OffsetCommit of epoch {}, {} at {}", l.epoch, parts(l.set), l.offset),
+        RequestKind::Nothing => "nothing".to_owned(),
+        RequestKind::Heartbeat => format!("heartbeat of epoch {}, it has {}", l.epoch, parts(l.set)),
+        RequestKind::Sync => format!("SyncGroup of generation {}", l.epoch),
+        RequestKind::Commit => format!("OffsetCommit of epoch {}, {} at {}", l.epoch, parts(l.set), l.offset),
     }
 }
 
-/// Describes a step as one line of an exchange. `after` is the state that it leads to.
+/// Describes a step in one line. `after` is the state that the step leads to.
 pub fn describe(before: &State, action: &Action, after: &State, config: &Config) -> String {
     let c = |m: MemberId| before.client(m);
     let then = |m: MemberId| after.client(m);
@@ -100,16 +100,16 @@ pub fn describe(before: &State, action: &Action, after: &State, config: &Config)
         }
         Action::Receive { member } => {
             let r = &c(member).reply;
-            let said = match r.said {
-                Said::Nothing => "nothing".to_owned(),
-                Said::Heartbeat => format!("epoch {}, {}", r.epoch, parts(r.set)),
-                Said::Joined => format!("generation {}", r.epoch),
-                Said::Synced => format!("assigned {}", parts(r.set)),
-                Said::Committed => format!("{} is committed at {}", parts(r.set), r.epoch),
-                Said::Rejoin => "REBALANCE_IN_PROGRESS".to_owned(),
-                Said::Fenced => "FENCED_INSTANCE_ID".to_owned(),
+            let content = match r.said {
+                ReplyKind::Nothing => "nothing".to_owned(),
+                ReplyKind::Heartbeat => format!("epoch {}, {}", r.epoch, parts(r.set)),
+                ReplyKind::Joined => format!("generation {}", r.epoch),
+                ReplyKind::Synced => format!("assigned {}", parts(r.set)),
+                ReplyKind::Committed => format!("{} is committed at {}", parts(r.set), r.epoch),
+                ReplyKind::Rejoin => "REBALANCE_IN_PROGRESS".to_owned(),
+                ReplyKind::Fenced => "FENCED_INSTANCE_ID".to_owned(),
             };
-            format!("coordinator → client {member}: {said}")
+            format!("coordinator → client {member}: {content}")
         }
         Action::Reconcile { member } => {
             format!("client {member}: had {}, has {}", parts(c(member).owned), parts(then(member).owned))
@@ -132,13 +132,13 @@ pub fn describe(before: &State, action: &Action, after: &State, config: &Config)
             format!("client {member} → coordinator: OffsetCommit of epoch {epoch}, p{partition} at {offset}: appended")
         }
         Action::Delay { member, call: Call::Heartbeat | Call::Sync | Call::Commit(_) } => {
-            format!("client {member}: gives up on its {}", letter(&then(member).late))
+            format!("client {member}: gives up on its {}", request(&then(member).late))
         }
         Action::Arrive { member, target } => {
             let chosen = target.map_or(String::new(), |t| format!("; assigned: {}", shares(&t)));
-            format!("client {member} → coordinator: late {}{chosen}{}", letter(&c(member).late), moves())
+            format!("client {member} → coordinator: late {}{chosen}{}", request(&c(member).late), moves())
         }
-        Action::Lose { member } => format!("coordinator → client {member}: an answer that is lost"),
+        Action::Lose { member } => format!("coordinator → client {member}: the response is lost"),
         Action::Replicate => format!("coordinator: the oldest batch is committed{}", moves()),
         Action::Failover { keep } => {
             let gone = before.appended - keep;

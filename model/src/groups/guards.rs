@@ -1,41 +1,45 @@
 //! The decisions of a group coordinator, as functions of plain values. The model's steps and the oracle both use them.
 //!
-//! A guard returns a [`Verdict`] if a step is either allowed or not. Otherwise it returns what the coordinator must do:
-//! the error to answer with, a member's next state, the next epoch.
+//! A guard that only allows or forbids a step returns a [`GuardResult`]. The other functions return what the
+//! coordinator must do: the error for the response, a member's next state, or the next epoch.
 
 use std::collections::BTreeSet;
 
 use bellwether_trace::{ErrorCode, Rule};
 
 use super::state::{Phase, Status};
-use crate::rules::{Rules, Verdict, require};
+use crate::rules::{GuardResult, Rules, require};
 use crate::set::Set;
 
-// The log. The oracle counts records from its start; the model counts batches from the high watermark.
+// The coordinator's log. The oracle passes real offsets. The model passes numbers of batches above a high watermark of
+// 0.
 
 /// Whether a coordinator may handle requests.
-pub fn may_serve(rules: Rules, loaded: bool) -> Verdict {
+pub fn may_serve(rules: Rules, loaded: bool) -> GuardResult {
     require(rules, Rule::CoordinatorLoadFirst, loaded)
 }
 
-/// Whether the answer to a request may leave, if the log ended at `end` after it was handled.
-pub fn may_reply(rules: Rules, end: i64, high_watermark: i64) -> Verdict {
+/// Whether the coordinator may send a response, if its log ended at `end` after it handled the request. The coordinator
+/// applies its records before they are committed, and a failover may still lose them.
+pub fn may_reply(rules: Rules, end: i64, high_watermark: i64) -> GuardResult {
     require(rules, Rule::CoordinatorReplyCommitted, end <= high_watermark)
 }
 
 /// Whether OffsetFetch may show the offsets of the log up to `end`.
-pub fn may_show_offsets(rules: Rules, end: i64, high_watermark: i64) -> Verdict {
+pub fn may_show_offsets(rules: Rules, end: i64, high_watermark: i64) -> GuardResult {
     require(rules, Rule::OffsetsFetchCommitted, end <= high_watermark)
 }
 
-/// Whether a stable group may hand out its assignment, if the coordinator has loaded the log up to `loaded_end`.
-pub fn may_hand_out(rules: Rules, loaded_end: i64, high_watermark: i64) -> Verdict {
+/// Whether a stable classic group may send its assignment, if the coordinator has loaded the log up to `loaded_end`.
+/// The assignment may come from an uncommitted tail of that log, which a second failover could lose. Kafka lacks this
+/// rule.
+pub fn may_hand_out(rules: Rules, loaded_end: i64, high_watermark: i64) -> GuardResult {
     require(rules, Rule::GroupSyncCommitted, loaded_end <= high_watermark)
 }
 
 // Members.
 
-/// The member that has the instance id of a request or, if it names none, its member id.
+/// Which member has a request's instance id or, if the request has none, its member id.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Holder {
     /// No member has the id.
@@ -57,7 +61,8 @@ impl Holder {
     }
 }
 
-/// Whether a request counts as a member's.
+/// Checks that a request comes from a member. A client whose instance id has passed to another member is fenced
+/// (KIP-345).
 fn identify(rules: Rules, holder: Holder) -> Result<(), ErrorCode> {
     match holder {
         Holder::Nobody => Err(ErrorCode::UnknownMemberId),
@@ -122,7 +127,8 @@ impl<T: Ord + Clone> Partitions for BTreeSet<T> {
     }
 }
 
-/// How far a member has come towards its target assignment. The default is that of a new member.
+/// The reconciliation state of a KIP-848 member: how close it is to its target assignment. The default is the state of
+/// a new member.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Progress<P> {
     /// Its member epoch, or [`AWAY`].
@@ -137,7 +143,7 @@ pub struct Progress<P> {
     pub revoking: P,
 }
 
-/// What a heartbeat says.
+/// The fields of a ConsumerGroupHeartbeat request that the guards read.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Heartbeat<P> {
     /// The member epoch: 0 to join, [`AWAY`] to leave temporarily.
@@ -150,18 +156,18 @@ pub struct Heartbeat<P> {
     pub classic: bool,
 }
 
-/// The member that a heartbeat counts for.
+/// How the coordinator treats the sender of an accepted heartbeat.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Admission {
-    /// The sender, which joins.
+    /// The sender joins as a new member.
     New,
-    /// The sender, which takes the place of the holder.
+    /// The sender replaces the static member that has its instance id.
     Replaces,
-    /// The holder.
+    /// The heartbeat counts for the existing member with the sender's id.
     Known,
 }
 
-/// Whether a heartbeat is accepted. `known` is the progress of the holder.
+/// Accepts or rejects a heartbeat. `known` is the state of the member that has the sender's id.
 pub fn admit<P: Partitions>(
     rules: Rules,
     heartbeat: &Heartbeat<P>,
@@ -178,26 +184,29 @@ pub fn admit<P: Partitions>(
         return Ok(Admission::Replaces);
     }
     identify(rules, holder)?;
-    // The answer with the member's new epoch may have been lost.
+    // The previous epoch is accepted too, because the response with the new epoch may have been lost. That is safe only
+    // if the sender has no partition that was taken from it: its commits would count again.
     let lags = || {
         let has_no_more = owned.as_ref().is_some_and(|owned| owned.except(&known.assigned).is_empty());
         *epoch == known.previous
             && *epoch < known.epoch
             && require(rules, Rule::MemberPreviousOwned, has_no_more).is_ok()
     };
-    // With epoch 0 it has given up its partitions, and joins again.
+    // A member that sends epoch 0 has given up its partitions, and joins again.
     let valid = [known.epoch, AWAY, 0].contains(epoch) || lags();
     refuse_unless(rules, Rule::MemberEpoch, valid, ErrorCode::FencedMemberEpoch)?;
     Ok(Admission::Known)
 }
 
-/// Whether a coordinator may fence a member that [`admit`] lets in. Up to Kafka 4.1, a member could not join again.
+/// Whether a coordinator may also fence a member that [`admit`] accepts. Up to version 4.1, Kafka fences a known member
+/// that joins again with epoch 0, and the oracle allows that.
 pub fn may_fence<P>(heartbeat: &Heartbeat<P>, admission: Admission, known: &Progress<P>) -> bool {
     admission == Admission::Known && heartbeat.epoch == 0 && known.epoch > 0
 }
 
-/// The member epoch in which a member got a partition that it has after a step (KIP-1251). `before` is that epoch
-/// before the step, if it had the partition. One that it was to revoke, and gets back, begins anew.
+/// The assignment epoch of a partition after a step: the member epoch in which the member got the partition (KIP-1251).
+/// `before` is the value before the step, if the member had the partition. A partition that the member was told to
+/// revoke, and then gets back, counts as newly assigned.
 pub fn assignment_epoch(before: Option<i32>, is_given_back: bool, member_epoch: i32) -> i32 {
     before.filter(|_| !is_given_back).unwrap_or(member_epoch).min(member_epoch).max(0)
 }
@@ -217,8 +226,9 @@ pub fn next_group_epoch(rules: Rules, epoch: i32) -> i32 {
     if epoch == 0 || rules.holds(Rule::MemberNewGroupEpoch) { epoch.saturating_add(1) } else { epoch }
 }
 
-/// Whether `next` is the group epoch after this one. Since Kafka 4.3, a new group may count its creation as epoch 1. No
-/// member has that epoch then, so the model's steps leave it out.
+/// Whether the group epoch `next` may follow `epoch`. Since Kafka 4.3, a new group may count its own creation as epoch
+/// 1, so that its first member starts epoch 2. No member ever has epoch 1 then, so the model's steps do not include
+/// this case.
 pub fn follows(epoch: i32, next: i32) -> bool {
     next == next_group_epoch(Rules::ALL, epoch) || (epoch, next) == (0, 2)
 }
@@ -228,8 +238,10 @@ pub fn needs_target(group_epoch: i32, target_epoch: i32) -> bool {
     group_epoch > target_epoch
 }
 
-/// Moves a member as close to its part of the target assignment as possible; None if it stays as it is. `owned` is what
-/// it reports, and `held` selects the partitions that some member has, or has yet to revoke.
+/// Reconciles a member: moves it as close to its target assignment as is safe. None if the member does not change.
+///
+/// `owned` has the partitions that the member reports. `held` takes a set of partitions, and returns those that some
+/// member is assigned or has yet to revoke.
 pub fn advance<P: Partitions>(
     rules: Rules,
     member: &Progress<P>,
@@ -237,7 +249,8 @@ pub fn advance<P: Partitions>(
     (target_epoch, target): (i32, &P),
     held: impl FnOnce(&P) -> P,
 ) -> Option<Progress<P>> {
-    // A member that does not report its partitions may have any.
+    // A partition counts as revoked only when the member reports a list without it. A member that sends no list may
+    // still be reading the partition.
     let keeps = |revoking: &P| {
         let revoked = owned.is_some_and(|owned| owned.and(revoking).is_empty());
         require(rules, Rule::AssignmentRevokeFirst, revoked).is_err()
@@ -249,10 +262,13 @@ pub fn advance<P: Partitions>(
     }
     let (previous, kept, revoking) = (member.epoch, member.assigned.and(target), member.assigned.except(target));
     if !revoking.is_empty() && keeps(&revoking) {
+        // The member stays in its epoch until it has revoked. Commits are checked by epoch, so a late commit for a
+        // revoked partition then has an old epoch, and is rejected.
         let epoch = if rules.holds(Rule::AssignmentOldEpoch) { member.epoch } else { target_epoch };
         return Some(Progress { epoch, previous, status: Status::Unrevoked, assigned: kept, revoking });
     }
-    // What the member itself was to revoke, it gets back at once (KAFKA-19449).
+    // A partition that another member still holds is assigned later. But a partition that this member itself was
+    // revoking is given back at once (KAFKA-19449).
     let unreleased = match rules.holds(Rule::AssignmentReleaseFirst) {
         true => held(&target.except(&kept)).except(&member.revoking),
         false => P::default(),
@@ -264,7 +280,7 @@ pub fn advance<P: Partitions>(
 
 // The classic protocol.
 
-/// Where a classic group stands.
+/// The phase and the generation of a classic group.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Round {
     /// Its phase.
@@ -273,7 +289,7 @@ pub struct Round {
     pub generation: i32,
 }
 
-/// The answer to a heartbeat with this generation.
+/// The result of a classic heartbeat with this generation.
 pub fn check_heartbeat(rules: Rules, group: Round, holder: Holder, generation: i32) -> Result<(), ErrorCode> {
     check_generation(rules, Rule::GroupHeartbeatGeneration, group, holder, generation)
 }
@@ -296,15 +312,18 @@ fn check_generation(rules: Rules, rule: Rule, group: Round, holder: Holder, gene
 /// What happens when a static member returns with a new member id.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Return {
-    /// The new id is stored, and the generation goes on.
+    /// The coordinator stores the new id, and the generation continues.
     Stored,
-    /// It is told the current generation at once.
+    /// The member is told the current generation at once. Only a mutant does this.
     Answered,
-    /// It waits for the next generation.
+    /// The group rebalances, and the member waits for the next generation.
     Rebalances,
 }
 
 /// How a group in this phase takes back a static member whose subscription has not changed.
+///
+/// In `Completing`, the leader is assigning partitions to the old member id. Without another rebalance, nobody would
+/// read those partitions (KAFKA-9801).
 pub fn static_return(rules: Rules, phase: Phase) -> Return {
     match phase {
         Phase::Stable => Return::Stored,
@@ -323,8 +342,9 @@ pub fn next_generation(rules: Rules, generation: i32) -> i32 {
     if rules.holds(Rule::GroupNewGeneration) { generation.checked_add(1).unwrap_or(0) } else { generation.max(1) }
 }
 
-/// Whether the committed assignment of this generation takes effect.
-pub fn may_stabilise(rules: Rules, group: Round, generation: i32) -> Verdict {
+/// Whether the committed assignment of this generation takes effect. Another rebalance may have begun while the
+/// assignment was being replicated.
+pub fn may_stabilise(rules: Rules, group: Round, generation: i32) -> GuardResult {
     require(rules, Rule::GroupStableSameGeneration, group == Round { phase: Phase::Completing, generation })
 }
 
@@ -337,14 +357,15 @@ pub fn check_consumer_commit(rules: Rules, member_epoch: Option<i32>, epoch: i32
     refuse_unless(rules, Rule::OffsetsCommitEpoch, current, ErrorCode::StaleMemberEpoch)
 }
 
-/// Whether a member may commit for a partition with an earlier epoch than its own (KIP-1251). `since` is the
-/// [`assignment_epoch`], if it has the partition. A coordinator may also refuse, as Kafka does up to 4.2.
+/// Whether a member may commit an offset with an earlier epoch than its own (KIP-1251). That is safe if the member has
+/// had the partition ever since that epoch. `since` is the partition's [`assignment_epoch`], if the member has the
+/// partition. A coordinator may also reject such a commit, as Kafka does up to 4.2.
 pub fn may_commit_late(member_epoch: i32, since: Option<i32>, epoch: i32) -> bool {
     since.is_some_and(|since| (since..member_epoch).contains(&epoch))
 }
 
-/// Whether a classic group accepts a commit. `sender` is the holder of its id and its generation, or None if it names
-/// neither.
+/// Whether a classic group accepts a commit. `sender` says which member has the request's id, and gives the request's
+/// generation. It is None for a commit without a member id and a generation.
 pub fn check_classic_commit(rules: Rules, group: Round, sender: Option<(Holder, i32)>) -> Result<(), ErrorCode> {
     let is_member = |condition| refuse_unless(rules, Rule::OffsetsCommitMember, condition, ErrorCode::UnknownMemberId);
     match sender {
@@ -359,7 +380,8 @@ pub fn check_classic_commit(rules: Rules, group: Round, sender: Option<(Holder, 
     refuse_unless(rules, Rule::OffsetsCommitCompleting, assigned, ErrorCode::RebalanceInProgress)
 }
 
-/// Whether an offset may be removed from a group with so many members. `subscribed`: the group reads its topic.
-pub fn may_expire(rules: Rules, members: usize, subscribed: bool) -> Verdict {
+/// Whether an offset may expire in a group with this number of members. `subscribed` says that the group reads the
+/// offset's topic.
+pub fn may_expire(rules: Rules, members: usize, subscribed: bool) -> GuardResult {
     require(rules, Rule::OffsetsExpireEmpty, members == 0 || !subscribed)
 }

@@ -1,5 +1,5 @@
-//! The explored model: the actions to try in a state, within a bound. The step function decides whether they are
-//! possible.
+//! Lists the actions to try in each state, and connects the model to the engine. The step function decides which of the
+//! actions are possible.
 
 use bellwether_trace::{Invariant, Kind, Rule};
 use stateright::{Model, Property};
@@ -7,9 +7,9 @@ use stateright::{Model, Property};
 use super::action::{Action, Call, Config, Target};
 use super::bounds::Bound;
 use super::describe::describe;
-use super::state::{Late, MemberId, Said, Stage, State};
+use super::state::{MemberId, ReplyKind, RequestKind, Stage, State};
 use super::step::{choices, is_silent, step, step_into};
-use super::{pack, properties};
+use super::{pack, properties, symmetry};
 use crate::choice::{best_possible, left, offer};
 use crate::engine::Explore;
 
@@ -54,18 +54,18 @@ impl Groups {
     /// The actions that fit a client's stage, and that the bound has a budget for.
     fn member_actions(&self, state: &State, member: MemberId, out: &mut Vec<Action>) {
         let (used, bound, client) = (&state.used, &self.bound, state.client(member));
-        let (answered, delays) = (client.reply.said != Said::Nothing, left(used.late, bound.late));
-        let sends = client.stage.wants() && !answered;
+        let (has_reply, delays) = (client.reply.said != ReplyKind::Nothing, left(used.late, bound.late));
+        let sends = client.stage.wants() && !has_reply;
         offer(out, client.stage == Stage::Out && left(used.joins, bound.joins), Action::Enter { member });
         if sends {
             self.with_targets(state, |target| Action::Heartbeat { member, target }, out);
         }
-        offer(out, answered, Action::Receive { member });
+        offer(out, has_reply, Action::Receive { member });
         offer(out, left(used.leaves, bound.leaves), Action::Leave { member });
         offer(out, left(used.crashes, bound.crashes), Action::Crash { member });
         let expires = || left(used.expiries, bound.expiries) || is_silent(state, member, &self.config);
         offer(out, state.group.member(member).present && expires(), Action::Expire { member });
-        if client.late.kind != Late::Nothing {
+        if client.late.kind != RequestKind::Nothing {
             self.with_targets(state, |target| Action::Arrive { member, target }, out);
         }
         offer(out, left(used.lost, bound.lost), Action::Lose { member });
@@ -89,7 +89,8 @@ impl Groups {
         }
     }
 
-    /// An action for each assignment that the assignor may choose, or one without if it is not called.
+    /// Lists the action once for each assignment that the assignor may choose, or once without an assignment if the
+    /// assignor is not called.
     fn with_targets(&self, state: &State, action: impl Fn(Option<Target>) -> Action, out: &mut Vec<Action>) {
         let targets = choices(state, &action(None), &self.config);
         offer(out, targets.is_empty(), action(None));
@@ -138,7 +139,7 @@ impl Model for Groups {
 
 fn condition<const I: usize>(model: &Groups, state: &State) -> bool {
     let invariant = Invariant::ALL[I];
-    let excused = invariant.kind() == Kind::Always && !properties::promised(invariant, state, &model.config);
+    let excused = invariant.kind() == Kind::Always && !properties::is_guaranteed(invariant, state, &model.config);
     excused || properties::holds(invariant, state, &model.config)
 }
 
@@ -146,7 +147,7 @@ fn condition<const I: usize>(model: &Groups, state: &State) -> bool {
 const CONDITIONS: [fn(&Groups, &State) -> bool; Invariant::ALL.len()] = crate::engine::conditions!(condition);
 
 /// The order of recovery steps. None for faults, and for steps that clients take on their own initiative.
-fn healing_rank(model: &Groups, state: &State, action: &Action) -> Option<u32> {
+fn recovery_rank(model: &Groups, state: &State, action: &Action) -> Option<u32> {
     Some(match *action {
         Action::Load => 0,
         Action::Replicate => 1,
@@ -158,7 +159,7 @@ fn healing_rank(model: &Groups, state: &State, action: &Action) -> Option<u32> {
         Action::Heartbeat { .. } => 5,
         Action::Join { .. } => 6,
         Action::Sync { .. } => 7,
-        // Only members that the coordinator does not hear from.
+        // Recovery removes only members from which the coordinator gets no valid heartbeat.
         Action::Expire { member } => return is_silent(state, member, &model.config).then_some(8),
         Action::CompleteJoin if state.group.initial => 9,
         _ => return None,
@@ -187,11 +188,11 @@ impl Explore for Groups {
     }
 
     fn symmetric(&self, state: &State, out: &mut Vec<u8>) {
-        pack::symmetric(state, &self.config, out);
+        symmetry::symmetric(state, &self.config, out);
     }
 
     fn heal(&self, state: &State) -> Option<Action> {
-        best_possible(self, state, |action| healing_rank(self, state, action))
+        best_possible(self, state, |action| recovery_rank(self, state, action))
     }
 
     fn settled(&self, state: &State) -> bool {

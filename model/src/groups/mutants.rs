@@ -1,11 +1,11 @@
-//! The mutants: for each rule of this model, the bound in which the protocol without it breaks an invariant, or the
-//! reason why nothing can break.
+//! The mutants of this model. Each rule has a bound in which the protocol without that rule breaks an invariant, or a
+//! reason why nothing breaks.
 
 use bellwether_trace::{Invariant, Rule};
 
 use super::bounds::Bound;
 use super::scopes::BASE;
-use crate::rules::Fate;
+use crate::rules::ExpectedResult;
 
 /// A rule, and the bound in which to test the protocol without it.
 pub type Mutant = crate::rules::Mutant<Bound>;
@@ -19,8 +19,8 @@ const CLASSIC_READS: Bound = Bound { consumer: false, ..READS };
 
 /// The mutant without this rule; None if the model does not cover the rule.
 pub fn mutant(rule: Rule) -> Option<Mutant> {
-    use Fate::{Caught, Explained};
-    let (bound, fate) = match rule {
+    use ExpectedResult::{Caught, Explained};
+    let (bound, expected) = match rule {
         // A commit is acknowledged and then lost, so its record is processed twice.
         Rule::CoordinatorReplyCommitted => {
             (Bound { failovers: 1, commit_first: true, ..READS }, Caught(Some(Invariant::AtMostOnce)))
@@ -95,5 +95,5 @@ pub fn mutant(rule: Rule) -> Option<Mutant> {
         // Rules of other models.
         _ => return None,
     };
-    Some(Mutant { rule, bound, fate })
+    Some(Mutant { rule, bound, fate: expected })
 }

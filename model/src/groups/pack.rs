@@ -1,13 +1,12 @@
-//! Packs states into bytes. Also finds the bytes that all symmetric variants of a state share.
+//! Packs states into bytes.
 
 use super::action::Config;
 use super::state::{
-    Batch, Client, Committed, Group, Late, Letter, MEMBERS, Member, MemberId, PARTITIONS, Phase, Reply, Said, Set,
-    Stage, State, Status,
+    Batch, Client, Committed, Group, Member, Phase, Reply, ReplyKind, Request, RequestKind, Stage, State, Status,
 };
-use crate::half::{self, Visit, code};
+use crate::nibbles::{self, Visit, code};
 
-/// No state has more.
+/// An upper limit on the numbers in one state.
 const NUMBERS: usize = 256;
 
 #[inline(always)]
@@ -61,9 +60,9 @@ fn group(v: &mut impl Visit, g: &mut Group, config: &Config) {
 #[inline(always)]
 fn client(v: &mut impl Visit, c: &mut Client, config: &Config) {
     code!(v, c.stage, Stage);
-    code!(v, c.late.kind, Late);
-    if c.late.kind != Late::Nothing {
-        let Letter { kind: _, epoch, set, offset } = &mut c.late;
+    code!(v, c.late.kind, RequestKind);
+    if c.late.kind != RequestKind::Nothing {
+        let Request { kind: _, epoch, set, offset } = &mut c.late;
         v.number(epoch);
         v.set(set);
         v.number(offset);
@@ -74,8 +73,8 @@ fn client(v: &mut impl Visit, c: &mut Client, config: &Config) {
     v.number(&mut c.epoch);
     v.set(&mut c.owned);
     v.set(if config.consumer { &mut c.given } else { &mut c.list });
-    code!(v, c.reply.said, Said);
-    if c.reply.said != Said::Nothing {
+    code!(v, c.reply.said, ReplyKind);
+    if c.reply.said != ReplyKind::Nothing {
         let Reply { said: _, wait, epoch, set } = &mut c.reply;
         v.number(wait);
         v.number(epoch);
@@ -134,15 +133,15 @@ pub fn pack(state: &State, config: &Config, out: &mut Vec<u8>) {
     pack_copy(&mut { *state }, config, out);
 }
 
-/// Packs a state, and leaves it unchanged.
+/// Packs a state. The visitor needs a mutable reference, but changes nothing.
 #[inline(never)]
-fn pack_copy(state: &mut State, config: &Config, out: &mut Vec<u8>) {
-    half::write::<NUMBERS>(out, |write| visit(write, state, config));
+pub(super) fn pack_copy(state: &mut State, config: &Config, out: &mut Vec<u8>) {
+    nibbles::write::<NUMBERS>(out, |write| visit(write, state, config));
 }
 
 /// Unpacks a state.
 pub fn unpack(bytes: &[u8], config: &Config) -> State {
-    half::read::<NUMBERS, _>(bytes, |read, state: &mut State| {
+    nibbles::read::<NUMBERS, _>(bytes, |read, state: &mut State| {
         visit(read, state, config);
         if config.consumer {
             // With KIP-848, the coordinator's memory equals the state according to the log.
@@ -150,127 +149,3 @@ pub fn unpack(bytes: &[u8], config: &Config) -> State {
         }
     })
 }
-
-/// Writes the same bytes for a state under any renumbering of its partitions and, with KIP-848, of its
-/// members. (Classic members are not renumbered: the model elects the leader by number, where Kafka takes the first one
-/// in a hash map.) Only the numberings with the least signatures are packed.
-pub fn symmetric(state: &State, config: &Config, out: &mut Vec<u8>) {
-    let (can_swap, numberings) = (config.partitions >= 2, numberings(config));
-    if !can_swap && numberings.len() == 1 {
-        return pack(state, config, out);
-    }
-    let signatures = [0, 1, 2].map(|member| signatures(state, member, config));
-    let (mut least, mut chosen) = (u64::MAX, 0u16);
-    for (nth, members) in numberings.iter().enumerate() {
-        for swap in [0, 1].into_iter().filter(|swap| *swap == 0 || can_swap) {
-            let key = (0..MEMBERS).map(|old| signatures[old][swap] << (SIGNATURE_BITS * members[old])).sum();
-            chosen = if key < least { 0 } else { chosen } | u16::from(key <= least) << (2 * nth + swap);
-            least = least.min(key);
-        }
-    }
-    let start = out.len();
-    while chosen != 0 {
-        let (nth, middle, mut copy) = (chosen.trailing_zeros() as usize, out.len(), *state);
-        if nth > 0 {
-            renumber(&mut copy, state, numberings[nth / 2], nth % 2 == 1, config);
-        }
-        pack_copy(&mut copy, config, out);
-        half::keep_least(out, start, middle);
-        chosen &= chosen - 1;
-    }
-}
-
-/// The signatures of all members fit into a word.
-const SIGNATURE_BITS: u8 = 21;
-
-/// Some of what is packed about a member, apart from its number: as it is, and with the partitions swapped.
-#[inline(always)]
-fn signatures(state: &State, member: MemberId, config: &Config) -> [u64; 2] {
-    let (client, known) = (state.client(member), state.committed.member(member));
-    let only_if = |condition: bool, fact: u8| u64::from(fact) * u64::from(condition);
-    let wants = client.stage.wants();
-    let both = (client.stage as u64) << 17
-        | only_if(wants, client.epoch.min(15)) << 13
-        | only_if(wants, client.reply.said as u8) << 10
-        | u64::from(known.present) << 7;
-    [false, true].map(|swap| {
-        both | only_if(wants, swapped(client.owned, swap).0) << 8
-            | only_if(known.present, swapped(known.assigned, swap).0) << 4
-            | only_if(config.records > 0, state.processed[usize::from(swap)].0.min(15))
-    })
-}
-
-fn swapped(set: Set, swap: bool) -> Set {
-    if swap { Set(set.0 & 4 | (set.0 & 1) << 1 | set.0 >> 1 & 1) } else { set }
-}
-
-/// The new number of each member.
-type Numbering = [MemberId; MEMBERS];
-
-const IDENTITY: Numbering = [0, 1, 2];
-
-fn numberings(config: &Config) -> &'static [Numbering] {
-    const TWO: &[Numbering] = &[IDENTITY, [1, 0, 2]];
-    const THREE: &[Numbering] = &[IDENTITY, [1, 0, 2], [0, 2, 1], [2, 1, 0], [1, 2, 0], [2, 0, 1]];
-    match (config.consumer, config.members, config.instances) {
-        (true, 3, 0) => THREE,
-        (true, 2.., _) => TWO,
-        _ => &[IDENTITY],
-    }
-}
-
-/// Renumbers what is packed of `s`, which is a copy of `state`.
-fn renumber(s: &mut State, state: &State, members: Numbering, swap: bool, config: &Config) {
-    let set = |set: &mut Set| *set = swapped(*set, swap);
-    let named = |n: &mut u8| {
-        if *n > 0 {
-            *n = members[usize::from(*n - 1)] + 1;
-        }
-    };
-    let group = |g: &mut Group| {
-        let before = g.members;
-        for (m, known) in before.iter().enumerate() {
-            let mut known = *known;
-            set(&mut known.assigned);
-            set(&mut known.revoking);
-            if swap {
-                known.since.reverse();
-            }
-            g.members[usize::from(members[m])] = known;
-        }
-        g.target.iter_mut().for_each(named);
-        named(&mut g.leader);
-        g.offsets.iter_mut().for_each(|o| named(&mut o.by));
-        if swap {
-            g.target.reverse();
-            g.partition_epoch.reverse();
-            g.offsets.reverse();
-        }
-    };
-    if !config.consumer {
-        group(&mut s.group);
-    }
-    group(&mut s.committed);
-    s.pending[..usize::from(s.appended)].iter_mut().for_each(|b| group(&mut b.group));
-    for (m, before) in state.clients.iter().enumerate() {
-        let mut c = *before;
-        [&mut c.owned, &mut c.given, &mut c.resumed, &mut c.cleared].into_iter().for_each(set);
-        // In JoinGroup responses and SyncGroup requests the set has members, which are not renumbered with the classic
-        // protocol.
-        if c.reply.said != Said::Joined {
-            set(&mut c.reply.set);
-        }
-        if c.late.kind != Late::Sync {
-            set(&mut c.late.set);
-        }
-        if swap {
-            c.positions.reverse();
-        }
-        s.clients[usize::from(members[m])] = c;
-    }
-    if swap {
-        s.acked.reverse();
-        s.processed.reverse();
-    }
-}
-const _: () = assert!(PARTITIONS == 2, "partitions are renumbered by a swap");

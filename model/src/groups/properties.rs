@@ -3,22 +3,24 @@
 use bellwether_trace::Invariant;
 
 use super::action::Config;
-use super::state::{Client, Group, MemberId, PARTITIONS, Phase, Said, Set, Stage, State, Status};
+use super::state::{Client, Group, MemberId, PARTITIONS, Phase, ReplyKind, Set, Stage, State, Status};
 use super::step::{accepts, holder, is_zombie};
+#[doc(hidden)]
+pub use crate::released::groups_properties::*;
 
 /// The largest epoch or generation that fits into a packed state.
 pub const MOST_EPOCHS: u8 = 14;
 
-/// Whether Kafka promises an `always` invariant, given what has happened.
+/// Whether the protocol guarantees an `always` invariant, given the faults that have happened.
 ///
-/// A late request cannot be distinguished from a timely one. Within one epoch it may report outdated facts about its
-/// sender, and the sender's own older commit may undo its newer one. A commit may also be lost when the offsets of a
-/// group expire that was empty for too long.
+/// At-most-once processing has two exceptions. A commit has no sequence number, so a member's late commit can undo its
+/// newer one in the same epoch. And the offsets of a group that was empty for too long expire.
 #[inline(always)]
-pub fn promised(invariant: Invariant, state: &State, config: &Config) -> bool {
+pub fn is_guaranteed(invariant: Invariant, state: &State, config: &Config) -> bool {
     match invariant {
         Invariant::AtMostOnce => state.used.late == 0 && state.used.retention == 0,
-        // A generation lost with its coordinator may be used again, and then a late SyncGroup of the first one arrives.
+        // A failover can lose a generation, and the next coordinator then uses the same number again. A late SyncGroup
+        // from the lost generation is taken for a current one.
         Invariant::StableGroupValid => config.consumer || state.used.late == 0 || state.used.failovers == 0,
         _ => true,
     }
@@ -49,7 +51,8 @@ pub fn holds(invariant: Invariant, state: &State, config: &Config) -> bool {
             let ordered = |m: &super::Member| m.epoch <= group.target_epoch && m.previous <= group.epoch;
             let forward = state.committed.epoch <= state.last().epoch;
             let members = !config.consumer || group.members.iter().all(ordered) && group.target_epoch <= group.epoch;
-            // Epochs are stored in half a byte: if a bound reaches more of them, it does not cover what it claims.
+            // An epoch is stored in four bits. A bound that reaches a larger epoch was not explored completely, so this
+            // invariant fails instead of giving a false pass.
             let fits = group.epoch <= MOST_EPOCHS;
             state.clients.iter().all(knows) && members && forward && fits
         }
@@ -77,7 +80,7 @@ pub fn holds(invariant: Invariant, state: &State, config: &Config) -> bool {
     }
 }
 
-/// The members whose commits are accepted as far as membership is concerned.
+/// Whether a client is a member with the current epoch or generation, so that the coordinator accepts its commits.
 fn is_current(state: &State, member: MemberId, config: &Config) -> bool {
     let (client, known) = (state.client(member), state.group.member(member));
     let epoch = if config.consumer { known.epoch } else { state.group.epoch };
@@ -118,28 +121,28 @@ fn skipped(state: &State, p: u8) -> bool {
 /// assignment; every partition is read if there are members; and no message is in flight.
 pub fn settled(state: &State, config: &Config) -> bool {
     let group = &state.group;
-    if !state.loaded || state.appended > 0 || state.clients.iter().any(|c| c.reply.said != Said::Nothing) {
+    if !state.loaded || state.appended > 0 || state.clients.iter().any(|c| c.reply.said != ReplyKind::Nothing) {
         return false;
     }
-    if state.clients.iter().any(|c| c.late != super::Letter::default()) {
+    if state.clients.iter().any(|c| c.late != super::Request::default()) {
         return false;
     }
     let calm = config.consumer || matches!(group.phase, Phase::Stable | Phase::Empty);
     let current = |m: MemberId| is_current(state, m, config) && accepts(group, m, state.client(m).epoch, config);
-    // Another client with the same instance id is a member, so this one can only wait.
+    // A client can only wait while another client with the same instance id is a member.
     let shut_out = |m: MemberId| {
-        let bearer = holder(group, m, config);
-        config.consumer && bearer.is_some_and(|other| other != m && current(other))
+        let owner = holder(group, m, config);
+        config.consumer && owner.is_some_and(|other| other != m && current(other))
     };
-    let at_home = |m: MemberId| {
+    let is_up_to_date = |m: MemberId| {
         let c = state.client(m);
         current(m) && c.owned == group.member(m).assigned && (!config.consumer || c.owned == c.given)
     };
     let wants = |m: &MemberId| state.client(*m).stage.wants();
-    if !calm || !config.ids().filter(wants).all(|m| at_home(m) || shut_out(m)) {
+    if !calm || !config.ids().filter(wants).all(|m| is_up_to_date(m) || shut_out(m)) {
         return false;
     }
-    // The group has no members that have already gone.
+    // Every member must belong to a client that still wants to be one.
     if group.present().iter().any(|m| !state.client(m).stage.wants()) {
         return false;
     }

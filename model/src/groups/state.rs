@@ -3,7 +3,9 @@
 //! Every number of a state within a bound fits into four bits, so packed states use half a byte for each.
 
 use super::guards::{AWAY, Progress, Round};
-use crate::half::enumerated;
+use crate::nibbles::enumerated;
+#[doc(hidden)]
+pub use crate::released::groups_state::*;
 pub use crate::set::Set;
 
 /// Maximum number of members of a group.
@@ -75,7 +77,8 @@ pub struct Member {
     pub assigned: Set,
     /// KIP-848: the partitions it must revoke first.
     pub revoking: Set,
-    /// KIP-848, if there are records: the member epoch in which it got each partition that it holds, and otherwise 0.
+    /// KIP-848: for each partition that the member holds, the member epoch in which it got the partition. 0 for other
+    /// partitions, and in bounds without records.
     pub since: [u8; PARTITIONS],
     /// KIP-848: whether it is a static member that has left temporarily (epoch -2).
     pub away: bool,
@@ -104,7 +107,8 @@ impl Member {
         Progress { epoch, previous: previous.into(), status, assigned, revoking }
     }
 
-    /// KIP-848: the member after a guard's decision. [`AWAY`] does not fit into a state, so a flag stands for it.
+    /// KIP-848: the member with the state that a guard returned. [`AWAY`] is negative and cannot be stored as an epoch,
+    /// so the flag `away` stands for it.
     pub(super) fn with(self, progress: Progress<Set>) -> Member {
         let Progress { epoch, previous, status, assigned, revoking } = progress;
         let stored = |epoch| u8::try_from(epoch).unwrap_or(self.epoch);
@@ -186,8 +190,8 @@ enumerated! {
 }
 
 enumerated! {
-    /// The content of a response.
-    Said {
+    /// The kind of a response.
+    ReplyKind {
         /// No response.
         Nothing,
         /// To a heartbeat: the member epoch and the assignment.
@@ -208,8 +212,8 @@ enumerated! {
 /// A response in flight.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
 pub struct Reply {
-    /// Its content.
-    pub said: Said,
+    /// The kind of the response.
+    pub said: ReplyKind,
     /// Number of batches that must be committed before the coordinator sends it.
     pub wait: u8,
     /// The member epoch, the generation, or the committed offset.
@@ -219,9 +223,9 @@ pub struct Reply {
 }
 
 enumerated! {
-    /// The kind of a late request.
-    Late {
-        /// None.
+    /// The kind of a request.
+    RequestKind {
+        /// No request.
         Nothing,
         /// A KIP-848 heartbeat; epoch 0 joins.
         Heartbeat,
@@ -232,11 +236,11 @@ enumerated! {
     }
 }
 
-/// A request that its client has given up, but that may still arrive.
+/// A request to the coordinator. A state stores a request only if it is delayed: see [`Client::late`].
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
-pub struct Letter {
+pub struct Request {
     /// Its kind.
-    pub kind: Late,
+    pub kind: RequestKind,
     /// Its member epoch or generation.
     pub epoch: u8,
     /// For a heartbeat, the client's partitions; for a SyncGroup, the members known to the leader; for a commit, the
@@ -267,8 +271,8 @@ pub struct Client {
     pub positions: [u8; PARTITIONS],
     /// The response in flight to it.
     pub reply: Reply,
-    /// A request that it has given up, but that is still in flight.
-    pub late: Letter,
+    /// A delayed request. The client has stopped waiting for it, but it may still arrive.
+    pub late: Request,
 }
 
 /// Appended records that may still be lost.
@@ -278,7 +282,8 @@ pub struct Batch {
     pub group: Group,
     /// Classic: whether they contain the leader's assignment, which makes the group stable once committed.
     pub assigns: bool,
-    /// Classic: the static member whose new id they store, plus 1; 0 for none. It is answered once they are committed.
+    /// Classic: the id of the static member whose new member id these records store, plus 1; 0 for none. The member
+    /// gets its JoinGroup response when the records are committed.
     pub returns: u8,
     /// Classic: whether an earlier coordinator appended them.
     pub loaded: bool,
@@ -302,15 +307,15 @@ pub struct Used {
 /// The state of the model.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
 pub struct State {
-    /// Whether the coordinator has loaded its log, and answers requests.
+    /// Whether the coordinator has loaded its log, and serves requests.
     pub loaded: bool,
     /// The group in the coordinator's memory.
     pub group: Group,
     /// The group according to the committed part of the log.
     pub committed: Group,
-    /// Batches appended after that, the oldest first.
+    /// The batches that are appended but not committed, oldest first.
     pub pending: [Batch; 2],
-    /// Number of these batches.
+    /// Number of batches in `pending`.
     pub appended: u8,
     /// The clients, by member id.
     pub clients: [Client; MEMBERS],
@@ -320,7 +325,8 @@ pub struct State {
     pub processed: [Set; PARTITIONS],
     /// Whether a record was processed twice.
     pub twice: bool,
-    /// Whether a commit moved an offset back that was committed by another member, or by the same one in another epoch.
+    /// Whether a commit has moved an offset back that another member had committed, or the same member in another
+    /// epoch.
     pub went_back: bool,
     /// Whether a commit was accepted for a partition that the coordinator had not assigned to the sender.
     pub stolen: bool,

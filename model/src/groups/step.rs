@@ -1,4 +1,4 @@
-//! The step function: the effect of each action, or that it is impossible. The coordinator decides by
+//! The step function: whether an action is possible, and its effect. The coordinator's decisions are in
 //! [`super::guards`].
 
 mod classic;
@@ -11,7 +11,7 @@ use bellwether_trace::Rule;
 
 use super::action::{Action, Call, Config, Target};
 use super::guards::{self, Holder};
-use super::state::{Batch, Group, Late, Letter, MEMBERS, MemberId, PARTITIONS, Said, Set, Stage, State};
+use super::state::{Batch, Group, MEMBERS, MemberId, PARTITIONS, ReplyKind, Request, RequestKind, Set, Stage, State};
 
 pub use client::is_zombie;
 pub use offsets::accepts;
@@ -91,7 +91,8 @@ impl Config {
     }
 }
 
-/// The member on whose behalf a client acts: the one with its instance id, or itself.
+/// The member that has a client's id: its instance id if the client is static, and otherwise its member id. None if the
+/// group has no such member.
 pub fn holder(group: &Group, member: MemberId, config: &Config) -> Option<MemberId> {
     let present = |m: &MemberId| group.member(*m).present;
     if config.is_static(member) {
@@ -106,7 +107,8 @@ fn holder_of(group: &Group, sender: MemberId, config: &Config) -> Holder {
     Holder::of(holder(group, sender, config), sender)
 }
 
-/// Appends records. None if the maximum number of batches is uncommitted, so that the request cannot be handled yet.
+/// Appends a batch to the coordinator's log. None if the bound allows no further uncommitted batch, so that the request
+/// has to wait.
 fn append(state: &mut State, group: Group, assigns: bool, config: &Config) -> Option<()> {
     if u32::from(state.appended) >= config.uncommitted {
         return None;
@@ -147,10 +149,12 @@ fn replicate(state: &mut State, config: &Config) -> Option<()> {
     Some(())
 }
 
-/// Another broker becomes leader of the offsets partition, with all committed batches and some of the others.
+/// Another broker becomes leader of the offsets partition. Its log has all committed batches, and the first `keep`
+/// uncommitted ones.
 ///
-/// A further failover may still lose those. With KIP-848 every answer waits for the whole log to be committed, so they
-/// count as committed at once, which saves states.
+/// A second failover may still lose the uncommitted batches. With KIP-848, every response waits until the whole log is
+/// committed, so no client can have seen them by then. The model therefore counts them as committed at once, which
+/// saves states.
 fn fail_over(state: &mut State, keep: u8, config: &Config) -> Option<()> {
     if !state.loaded || keep > state.appended {
         return None;
@@ -158,6 +162,7 @@ fn fail_over(state: &mut State, keep: u8, config: &Config) -> Option<()> {
     let kept =
         std::mem::take(&mut state.pending).map(|batch| Batch { group: batch.group, loaded: true, ..Batch::default() });
     let kept = &kept[..usize::from(keep)];
+    // Only the mutant without coordinator.load-first serves requests without loading. It starts with an empty group.
     let loads = guards::may_serve(config.rules, false).is_err();
     state.appended = 0;
     if config.consumer {
@@ -166,6 +171,7 @@ fn fail_over(state: &mut State, keep: u8, config: &Config) -> Option<()> {
         state.pending[..kept.len()].copy_from_slice(kept);
         state.appended = keep;
     }
+    // The responses that were waiting for a commit are lost with the old coordinator.
     for client in state.clients.iter_mut().filter(|c| c.reply.wait > 0) {
         client.reply = super::Reply::default();
     }
@@ -179,12 +185,13 @@ fn fail_over(state: &mut State, keep: u8, config: &Config) -> Option<()> {
     Some(())
 }
 
-/// Whether the coordinator hears nothing from a member, or only requests that it refuses.
+/// Whether a member's session expires without a fault: its client sends nothing, or only heartbeats that the
+/// coordinator rejects.
 pub fn is_silent(state: &State, member: MemberId, config: &Config) -> bool {
     let client = state.client(member);
     let away = matches!(client.stage, Stage::Gone | Stage::Out);
     let refused = || {
-        let sent = client::letter(state, member, Call::Heartbeat, config);
+        let sent = client::next_request(state, member, Call::Heartbeat, config);
         sent.is_some_and(|l| consumer::admit(&state.group, member, l.epoch, l.set, config).is_err())
     };
     away || config.consumer && refused()
@@ -192,6 +199,7 @@ pub fn is_silent(state: &State, member: MemberId, config: &Config) -> bool {
 
 fn expire(state: &mut State, member: MemberId, config: &Config) -> Option<()> {
     let known = *state.group.member(member);
+    // A session does not expire while the member's JoinGroup or SyncGroup is waiting for a response.
     if !known.present || known.joined || known.synced {
         return None;
     }
@@ -209,11 +217,11 @@ fn expire(state: &mut State, member: MemberId, config: &Config) -> Option<()> {
 }
 
 fn arrive(state: &mut State, member: MemberId, target: Option<Target>, config: &Config) -> Option<()> {
-    let letter = std::mem::take(&mut state.clients[usize::from(member)].late);
-    match letter.kind {
-        Late::Nothing => None,
-        Late::Heartbeat => {
-            let handled = consumer::heartbeat(&state.group, member, letter.epoch, letter.set, target, config)?;
+    let request = std::mem::take(&mut state.clients[usize::from(member)].late);
+    match request.kind {
+        RequestKind::Nothing => None,
+        RequestKind::Heartbeat => {
+            let handled = consumer::heartbeat(&state.group, member, request.epoch, request.set, target, config)?;
             if let Ok((group, _)) = handled
                 && group != state.group
             {
@@ -222,19 +230,19 @@ fn arrive(state: &mut State, member: MemberId, target: Option<Target>, config: &
             }
             Some(())
         }
-        Late::Sync => {
+        RequestKind::Sync => {
             let waited = state.group.member(member).synced;
             let heard = state.client(member).reply;
-            _ = classic::sync(state, member, letter.epoch, letter.set, target, config)?;
-            // The response is dropped, because the client has given up the request.
+            _ = classic::sync(state, member, request.epoch, request.set, target, config)?;
+            // The response is dropped, because the client no longer waits for this request.
             state.group.members[usize::from(member)].synced = waited;
             state.clients[usize::from(member)].reply = heard;
             Some(())
         }
-        Late::Commit => {
-            let partition = letter.set.iter().next()?;
-            if offsets::check_offset(&state.group, member, letter.epoch, partition, config).is_ok() {
-                offsets::write(state, member, letter.epoch, partition, letter.offset, config)?;
+        RequestKind::Commit => {
+            let partition = request.set.iter().next()?;
+            if offsets::check_offset(&state.group, member, request.epoch, partition, config).is_ok() {
+                offsets::write(state, member, request.epoch, partition, request.offset, config)?;
             }
             Some(())
         }
@@ -270,22 +278,22 @@ pub fn targets(members: Set, config: &Config) -> Vec<Target> {
 
 /// The assignments that an assignor may choose in this action; empty if it is not called.
 pub fn choices(state: &State, action: &Action, config: &Config) -> Vec<Target> {
-    let (member, letter) = match *action {
+    let (member, request) = match *action {
         Action::Heartbeat { member, .. } if config.consumer => {
-            (member, client::letter(state, member, Call::Heartbeat, config))
+            (member, client::next_request(state, member, Call::Heartbeat, config))
         }
-        Action::Sync { member, .. } => (member, client::letter(state, member, Call::Sync, config)),
+        Action::Sync { member, .. } => (member, client::next_request(state, member, Call::Sync, config)),
         Action::Arrive { member, .. } => (member, Some(state.client(member).late)),
         _ => return Vec::new(),
     };
-    match letter {
-        Some(Letter { kind: Late::Heartbeat, epoch, set, .. }) => {
+    match request {
+        Some(Request { kind: RequestKind::Heartbeat, epoch, set, .. }) => {
             match consumer::admit(&state.group, member, epoch, set, config) {
                 Ok((group, _)) if consumer::needs_target(&group) => targets(group.present(), config),
                 _ => Vec::new(),
             }
         }
-        Some(Letter { kind: Late::Sync, epoch, set, .. })
+        Some(Request { kind: RequestKind::Sync, epoch, set, .. })
             if classic::is_awaited(&state.group, member, epoch, config) =>
         {
             targets(set, config)
@@ -295,7 +303,7 @@ pub fn choices(state: &State, action: &Action, config: &Config) -> Vec<Target> {
 }
 
 /// Sends a response, if the client is still waiting for one.
-fn say(state: &mut State, member: MemberId, said: Said, epoch: u8, set: Set, wait: u8) {
+fn send_reply(state: &mut State, member: MemberId, said: ReplyKind, epoch: u8, set: Set, wait: u8) {
     let client = &mut state.clients[usize::from(member)];
     if matches!(client.stage, Stage::Joining | Stage::Syncing) {
         client.reply = super::Reply { said, wait, epoch, set };

@@ -1,15 +1,16 @@
 //! The actions of the model.
 
-/// What becomes of a request. One that is lost changes nothing, so it needs no step.
+/// What the network does to a request and its response. A lost request changes nothing, so it needs no step.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum Delivery {
-    /// It is handled and answered in this step.
+    /// The request is handled and its response is received, all in this step.
     Answered,
-    /// It is handled, and the answer is lost.
+    /// The request is handled, and the response is lost.
     Unanswered,
-    /// Its sender gives it up, and may repeat it. It arrives later, and nobody hears the answer.
+    /// The request is delayed. Its sender stops waiting, and may repeat it. When it arrives, nobody receives the
+    /// response.
     LateRequest,
-    /// It is handled, and the answer arrives later.
+    /// The request is handled, and the response is delayed.
     LateAnswer,
     /// The receiver grants a vote, and crashes before the vote is on disk.
     Interrupted,
@@ -22,7 +23,7 @@ pub struct Call {
     pub from: u8,
     /// The receiver.
     pub to: u8,
-    /// What becomes of it.
+    /// What the network does to the request.
     pub delivery: Delivery,
 }
 
@@ -33,13 +34,14 @@ pub struct Call {
 pub enum Action {
     /// A node starts a round of pre-votes.
     Prospect { node: u8 },
-    /// It ends the round without a majority.
+    /// A node ends its round of pre-votes without a majority.
     GiveUp { node: u8 },
-    /// A node asks a voter for its pre-vote or vote. With a majority it stands for election, or leads.
+    /// A node asks a voter for its pre-vote or vote. With a majority of pre-votes the node becomes a candidate, and
+    /// with a majority of votes the leader.
     Vote { call: Call },
-    /// A leader tells a voter that its epoch has begun or, once it has resigned, that it is over.
+    /// A leader sends BeginQuorumEpoch to a voter or, after it has resigned, EndQuorumEpoch.
     Announce { call: Call },
-    /// A replica fetches, and the leader commits what it can. The answer leaves out the last `withheld` records.
+    /// A replica fetches, and the leader commits what it can. The response leaves out the last `withheld` records.
     Fetch { call: Call, withheld: u8 },
     /// A late message arrives.
     Arrive { nth: u8 },
@@ -47,9 +49,9 @@ pub enum Action {
     Flush { node: u8 },
     /// A leader replays its committed records and becomes the active controller.
     Activate { node: u8 },
-    /// An active controller appends a decision.
+    /// An active controller appends a metadata record, which the model calls a decision.
     Decide { node: u8 },
-    /// A leader adds a voter, or removes it if it is one.
+    /// A leader adds the node `voter` to the voters, or removes it if it already is a voter.
     Change { node: u8, voter: u8 },
     /// A node replaces the records below `offset` with a snapshot.
     Snapshot { node: u8, offset: u8 },
@@ -65,9 +67,10 @@ pub enum Action {
     Stop { node: u8 },
     /// Messages in one direction are lost for good.
     Cut { from: u8, to: u8 },
-    /// Nothing happens. A state whose next step is beyond the bound is no deadlock: convergence judges it.
+    /// Nothing happens. This action keeps a state whose next step the bound forbids from counting as a deadlock. The
+    /// convergence check decides whether such a state is stuck.
     Wait,
-    /// Recovery begins. Only the check of convergence takes this step.
+    /// Faults stop, and recovery begins. Only the convergence check takes this step.
     Calm,
 }
 

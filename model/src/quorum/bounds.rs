@@ -1,4 +1,4 @@
-//! Bounds: the number of nodes, elections and records, and of each kind of disturbance.
+//! Bounds: the number of nodes, elections and records, and of each kind of fault.
 
 use bellwether_trace::{Invariant, Kind};
 

@@ -55,14 +55,14 @@ fn event(state: &State, action: &Action, model: &Quorum) -> String {
 }
 
 fn request(Call { from, to, delivery }: Call, verb: &str) -> String {
-    let fate = match delivery {
+    let suffix = match delivery {
         Delivery::Answered => "",
-        Delivery::Unanswered => ", and the answer is lost",
+        Delivery::Unanswered => ", and the response is lost",
         Delivery::LateRequest => ", and the request is delayed",
-        Delivery::LateAnswer => ", and the answer is delayed",
+        Delivery::LateAnswer => ", and the response is delayed",
         Delivery::Interrupted => ", which grants it but crashes before it is stored",
     };
-    format!("node {from} {verb} node {to}{fate}")
+    format!("node {from} {verb} node {to}{suffix}")
 }
 
 fn arrival(Message { body, from, to, epoch, .. }: Message) -> String {
@@ -71,7 +71,7 @@ fn arrival(Message { body, from, to, epoch, .. }: Message) -> String {
         Body::Vote => "request for a vote",
         Body::Announce => "announcement",
         Body::Fetch => "fetch",
-        Body::Plain | Body::Records => "answer",
+        Body::Plain | Body::Records => "response",
         Body::PreVoted => "pre-vote",
         Body::Voted => "vote",
         Body::Diverging => "point of divergence",

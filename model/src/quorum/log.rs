@@ -15,9 +15,9 @@ pub const RECORDS: usize = 12;
 /// A set of voters.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
 pub struct Voters {
-    /// Their nodes.
+    /// The node ids of the voters.
     pub nodes: Set,
-    /// Whether the node that has lost a disk is listed with its new one.
+    /// Whether the set lists the node that has lost its disk with its new disk. At most one node loses its disk.
     pub new_disk: bool,
 }
 
@@ -64,10 +64,11 @@ impl Record {
 /// The records from offset 0 on. A snapshot is represented by the records that it replaces.
 #[derive(Clone, Copy, Eq, Debug, Default)]
 pub struct Log {
-    /// Those past the end have the default value, so that equal logs compare equal.
+    /// The slots past the end have the default value.
     pub(super) records: [Record; RECORDS],
     pub(super) end: u8,
-    /// A hash of the records, without the voters that they name. The search needs it far more often than a log changes.
+    /// A hash of the records, without the voters that they name. It is cached, because the search needs it far more
+    /// often than a log changes.
     pub(super) outline: u64,
 }
 
@@ -111,7 +112,7 @@ impl Log {
         self
     }
 
-    /// After a change of the fields.
+    /// Recomputes the cached hash. Call this after changing `records` or `end` directly.
     pub(super) fn update_outline(&mut self) {
         self.outline = self.iter().fold(0, |outline, record| record.after(outline));
     }

@@ -1,5 +1,5 @@
-//! The explored model: the actions to try in a state, within a bound. The step function decides whether they are
-//! possible.
+//! Lists the actions to try in each state, and connects the model to the engine. The step function decides which of the
+//! actions are possible.
 
 use std::ops::Range;
 
@@ -9,7 +9,7 @@ use stateright::{Model, Property};
 use super::action::{Action, Call, Delivery};
 use super::bounds::Bound;
 use super::describe::describe;
-use super::properties::{holds, promised};
+use super::properties::{holds, is_guaranteed};
 use super::state::{LATE, State};
 use super::step::{step, step_into};
 use super::{pack, recovery, symmetry};
@@ -45,7 +45,7 @@ impl Quorum {
         0..(self.bound.voters + self.bound.observers) as u8
     }
 
-    /// The kind of request that belongs to the sender's role.
+    /// The request that a node sends to another node in its current role, if any.
     pub(super) fn request(&self, state: &State, call: Call) -> Option<Action> {
         let sender = state.node(call.from).standing;
         match sender.role {
@@ -101,7 +101,8 @@ impl Quorum {
         offer(bound.wipe && !state.is_wiped(), Action::Wipe { node });
     }
 
-    /// Stops and cuts come last in a behaviour. Before, they would only prevent steps that need not happen anyway.
+    /// Lists the permanent faults: stopped nodes and cut links. Only recovery follows them. Earlier in an execution
+    /// they would add nothing, because they only prevent steps, and no step has to happen anyway.
     fn lasting_faults(&self, state: &State, out: &mut Vec<Action>) {
         if left(state.nodes.iter().map(|node| u8::from(node.stopped)).sum(), self.bound.stops) {
             out.extend(self.nodes().map(|node| Action::Stop { node }));
@@ -161,7 +162,7 @@ impl Model for Quorum {
 
 fn condition<const I: usize>(model: &Quorum, state: &State) -> bool {
     let invariant = Invariant::ALL[I];
-    holds(invariant, state, model) || invariant.kind() != Kind::Sometimes && !promised(invariant, state, model)
+    holds(invariant, state, model) || invariant.kind() != Kind::Sometimes && !is_guaranteed(invariant, state, model)
 }
 
 /// Stateright needs a plain function for each property.

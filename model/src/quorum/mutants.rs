@@ -1,11 +1,11 @@
-//! The mutants: for each rule of this model, the bound in which the protocol without it breaks an invariant, or the
+//! The mutants of this model. Each rule has a bound in which the protocol without that rule breaks an invariant, or a
 //! reason why nothing breaks.
 
 use bellwether_trace::{Invariant, Rule};
 
 use super::bounds::Bound;
 use super::scopes::{BASE, DIRECT};
-use crate::rules::Fate;
+use crate::rules::ExpectedResult;
 
 /// A rule, and the bound in which to test the protocol without it.
 pub type Mutant = crate::rules::Mutant<Bound>;
@@ -30,12 +30,12 @@ pub fn mutant(rule: Rule) -> Option<Mutant> {
         }
         Rule::QuorumLeaderAnswers => (Bound { elections: 1, crashes: 1, ..BASE }, Invariant::QuorumConvergence),
         Rule::QuorumFetchEpoch => {
-            let fate = Fate::Explained(
+            let expected = ExpectedResult::Explained(
                 "With three voters, a later leader needs the vote of the very replica that the earlier leader counts, \
                  so it has the record too. With five voters a committed record is lost, in an exchange that is too \
                  long for a search. A test replays it.",
             );
-            return Some(Mutant { rule, bound: Bound { late: 1, ..DIRECT }, fate });
+            return Some(Mutant { rule, bound: Bound { late: 1, ..DIRECT }, fate: expected });
         }
         // An old snapshot replaces records that the follower has reported, but does not know to be committed.
         Rule::QuorumResponseEpoch => {
@@ -57,7 +57,7 @@ pub fn mutant(rule: Rule) -> Option<Mutant> {
             (Bound { voters: 2, changes: 1, ..DECISION }, Invariant::QuorumLeaderCompleteness)
         }
         Rule::QuorumOneChange => (Bound { changes: 2, ..DIRECT }, Invariant::QuorumCommittedStays),
-        // Two leaders each remove a voter, and their majorities do not meet.
+        // Two leaders each remove a voter, and their majorities do not overlap.
         Rule::QuorumChangeAfterOwnEpoch => {
             (Bound { voters: 4, elections: 3, changes: 2, ..DIRECT }, Invariant::QuorumLeaderCompleteness)
         }
@@ -69,5 +69,5 @@ pub fn mutant(rule: Rule) -> Option<Mutant> {
         // Rules of other models.
         _ => return None,
     };
-    Some(Mutant { rule, bound, fate: Fate::Caught(Some(broken)) })
+    Some(Mutant { rule, bound, fate: ExpectedResult::Caught(Some(broken)) })
 }

@@ -4,12 +4,12 @@ use bellwether_trace::QuorumRole as Role;
 
 use super::log::{Entry, Log, Voters};
 use super::state::{Body, History, Message, Node, State, Used};
-use crate::half::{self, Visit, code};
+use crate::nibbles::{self, Visit, code};
 
-/// No state has more.
+/// An upper limit on the numbers in one state.
 const NUMBERS: usize = 640;
 
-/// In the order of their numbers.
+/// The roles, indexed by their discriminants.
 const ROLES: [Role; 6] =
     [Role::Unattached, Role::Prospective, Role::Candidate, Role::Leader, Role::Follower, Role::Resigned];
 
@@ -141,14 +141,14 @@ fn visit(v: &mut impl Visit, State { nodes, late, history, used, calm }: &mut St
         .for_each(|n| v.number(n));
 }
 
-/// Packs a state with this number of nodes, and leaves it unchanged.
+/// Packs a state with this number of nodes. The visitor needs a mutable reference, but changes nothing.
 pub(super) fn pack(state: &mut State, nodes: usize, out: &mut Vec<u8>) {
-    half::write::<NUMBERS>(out, |write| visit(write, state, nodes));
+    nibbles::write::<NUMBERS>(out, |write| visit(write, state, nodes));
 }
 
 /// Unpacks a state with this number of nodes.
 pub(super) fn unpack(bytes: &[u8], nodes: usize) -> State {
-    half::read::<NUMBERS, _>(bytes, |read, state: &mut State| {
+    nibbles::read::<NUMBERS, _>(bytes, |read, state: &mut State| {
         visit(read, state, nodes);
         state.nodes[..nodes].iter_mut().for_each(|node| node.log.update_outline());
         state.late.iter_mut().flatten().for_each(|message| message.log.update_outline());

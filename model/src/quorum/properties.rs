@@ -6,10 +6,12 @@ use super::log::{Entry, Record};
 use super::model::Quorum;
 use super::recovery;
 use super::state::{History, Incident, Node, State};
+#[doc(hidden)]
+pub use crate::released::quorum_properties::*;
 
-/// Whether the protocol promises an invariant in this state.
+/// Whether the protocol guarantees an invariant in this state.
 #[inline(always)]
-pub fn promised(invariant: Invariant, state: &State, model: &Quorum) -> bool {
+pub fn is_guaranteed(invariant: Invariant, state: &State, model: &Quorum) -> bool {
     match invariant {
         Invariant::QuorumHighWatermarkKept => true,
         // Without directory ids, nobody notices that a voter has forgotten its votes and records.
@@ -17,12 +19,14 @@ pub fn promised(invariant: Invariant, state: &State, model: &Quorum) -> bool {
         Invariant::QuorumConvergence => {
             recovery::majority_talks(state, model) && !recovery::is_blocked_by_observer(state, model)
         }
-        // Stops and cuts drop the history, and change nothing that was not judged before them.
+        // A stop or a cut clears the history that the invariants read. It changes nothing else that they check, and
+        // they were checked in the state before it.
         _ => !state.calm,
     }
 }
 
-/// Whether an invariant is true in this state. Those of other models are.
+/// Whether an invariant is true in a state or, for kind `sometimes`, whether the state is a witness. The invariants of
+/// other models are always true.
 #[inline(always)]
 pub fn holds(invariant: Invariant, state: &State, model: &Quorum) -> bool {
     let (history, nodes) = (&state.history, || state.nodes.iter().take(model.nodes().len()));
@@ -61,11 +65,14 @@ fn has_earlier_decision(records: &[Record], epoch: u8) -> bool {
     records.iter().any(|record| record.entry == Entry::Decision && record.epoch < epoch)
 }
 
+/// Whether a node leads although it lacks a record that was committed in its epoch or an earlier one.
 fn is_incomplete_leader(node: &Node, history: &History) -> bool {
     let missing = || node.log.common(&history.committed).into()..history.committed.len();
     node.is(Role::Leader) && history.committed_in[missing()].iter().any(|epoch| *epoch <= node.epoch())
 }
 
+/// Whether a majority of the voters that committed the last record has all committed records on disk. A voter that has
+/// lost its disk still counts.
 fn is_durable(state: &State) -> bool {
     let History { committed, committed_by: voters, .. } = &state.history;
     let stores = |node: &&Node| {

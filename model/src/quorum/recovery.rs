@@ -1,4 +1,5 @@
-//! Convergence: what the nodes do once faults stop, and where they must arrive. Stops and cuts last.
+//! Convergence: what the nodes do once faults stop, and which state they must reach. Stopped nodes and cut links stay
+//! as they are.
 
 use bellwether_trace::QuorumRole as Role;
 
@@ -9,9 +10,10 @@ use super::state::State;
 use super::step::step;
 use crate::set::Set;
 
-/// Whether some nodes can all talk to each other, and include a majority of every running node's voters.
+/// Whether there is a group of nodes that can all reach each other, and that includes a majority of the voters
+/// according to each running node. Convergence is guaranteed only then.
 pub(super) fn majority_talks(state: &State, model: &Quorum) -> bool {
-    // Only recovery has stops and cuts.
+    // Stops and cuts exist only during recovery, so before it only a lost disk can remove a voter.
     if !state.calm && !state.is_wiped() {
         return true;
     }
@@ -25,9 +27,12 @@ pub(super) fn majority_talks(state: &State, model: &Quorum) -> bool {
     })
 }
 
-/// Whether recovery has ended without a leader at the protocol's known limit: a voter is out of reach, and the one that
-/// an uncommitted change adds lacks that change. That node does not stand. It grants no vote if its log is more recent,
-/// and no pre-vote if it still follows a leader that has answered it.
+/// Whether recovery is stuck without a leader because of a known limit of the protocol, which `specs/quorum.md`
+/// describes under quorum.convergence.
+///
+/// One voter is unreachable, and an uncommitted change adds a node that does not have this change in its log. That node
+/// considers itself an observer, so it does not become a candidate. It also refuses its vote if its log is more recent,
+/// and its pre-vote if it still follows a leader that once responded to it.
 pub(super) fn is_blocked_by_observer(state: &State, model: &Quorum) -> bool {
     let blocked = |me| {
         let (node, voters) = (state.node(me), model.voters(state, me));
@@ -44,8 +49,9 @@ pub(super) fn is_blocked_by_observer(state: &State, model: &Quorum) -> bool {
     !state.nodes.iter().any(|node| node.is(Role::Leader)) && model.nodes().any(blocked) && next(state, model).is_none()
 }
 
-/// Whether there is one leader, it is active and will stay, and every node that can talk to it has all of its log as
-/// committed. The exception is an observer in a later epoch: it has to wait for the next election.
+/// Whether the quorum has converged: there is exactly one leader, it is the active controller and has a majority, and
+/// every node that can reach it has its whole log and knows it to be committed. An observer in a later epoch is exempt,
+/// because it has to wait for the next election.
 pub(super) fn has_converged(state: &State, model: &Quorum) -> bool {
     let mut leaders = model.nodes().filter(|node| state.node(*node).is(Role::Leader));
     let (Some(me), None) = (leaders.next(), leaders.next()) else { return false };
@@ -63,7 +69,7 @@ pub(super) fn has_converged(state: &State, model: &Quorum) -> bool {
         && 2 * voting() > voters.count()
 }
 
-/// Whether a node's leader would answer its fetches.
+/// Whether a node's leader would serve its fetches.
 fn is_served(state: &State, model: &Quorum, node: u8) -> bool {
     let standing = state.node(node).standing;
     let serves = |leader| state.node(leader).standing.serves_fetch(model.rules, standing.epoch).is_ok();
@@ -108,7 +114,8 @@ fn timeout(state: &State, model: &Quorum, node: u8) -> Option<Action> {
             (removed || guards::may_keep_leading(model.rules, support).is_err()).then_some(Action::Resign { node })
         }
         Role::Resigned => (!model.nodes().any(follows)).then_some(Action::Retire { node }),
-        // It gives up and starts again in turn. Giving up is a step here only if a fetch in between has an effect.
+        // A prospective node alternates between giving up and starting a new round. Giving up is a step of recovery
+        // only if a fetch in between would have an effect. Otherwise recovery would loop.
         Role::Prospective => {
             let passive = step(state, &Action::GiveUp { node }, model)?;
             let fetch = |to| model.request(&passive, Call { from: node, to, delivery: Delivery::Answered });

@@ -52,7 +52,7 @@ pub fn bounds(scope: Scope) -> Vec<Bound> {
         Bound { records: 1, late: 1, crashes: 1, ..DIRECT },
         Bound { late: 2, ..DIRECT },
         Bound { voters: 1, observers: 2, changes: 3, snapshots: 1, ..BASE },
-        // The bound of the flaw in Raft's single-server changes.
+        // A bound in which the flaw in Raft's single-server changes shows without quorum.change-after-own-epoch.
         Bound { voters: 4, elections: 3, changes: 2, ..DIRECT },
     ];
     match scope {

@@ -2,25 +2,26 @@
 
 use bellwether_trace::{LogEnd, QuorumRole as Role};
 
+use super::election_state::ElectionState;
 use super::log::{Log, RECORDS, Voters};
-use super::standing::Standing;
-use crate::half::enumerated;
+use crate::nibbles::enumerated;
 use crate::set::Set;
 
-/// The most nodes.
+/// The maximum number of nodes.
 pub const NODES: usize = 5;
-/// The most late messages.
+/// The maximum number of delayed messages.
 pub const LATE: usize = 2;
 /// The last epoch that fits a packed state.
 pub const LAST_EPOCH: i32 = 15;
-/// Stands for a candidate whose disk is lost: its node is another replica now.
+/// Replaces the id of a candidate that has lost its disk. The node is another replica from then on, so a vote for the
+/// old replica is no vote for it.
 pub const GONE: u8 = NODES as u8;
 
 /// A controller node, voter or observer.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
 pub struct Node {
     /// Its role and election state. Between steps, the election state is on disk.
-    pub standing: Standing<u8, u8>,
+    pub standing: ElectionState<u8, u8>,
     /// Its log.
     pub log: Log,
     /// The log is on disk below this offset.
@@ -29,13 +30,14 @@ pub struct Node {
     pub high_watermark: u8,
     /// The records below this offset exist only as a snapshot.
     pub snapshot: u8,
-    /// A follower's leader has answered a fetch.
+    /// Follower only: whether its leader has responded to one of its fetches.
     pub fetched: bool,
     /// The voters whose votes a candidate has, or whose pre-votes a prospective voter has.
     pub votes: Set,
-    /// The offsets from which replicas last fetched from a leader; 0 unless above its high watermark.
+    /// Leader only: the offset of each replica's last fetch. An offset at or below the high watermark no longer
+    /// matters, and is stored as 0.
     pub matched: [u8; NODES],
-    /// For an active controller: the number of earlier epochs' records that it has replayed.
+    /// The number of records of earlier epochs that the node has replayed. None unless it is an active controller.
     pub replayed: Option<u8>,
     /// It has lost its first disk.
     pub new_disk: bool,
@@ -43,7 +45,8 @@ pub struct Node {
     pub stopped: bool,
     /// The nodes that its messages never reach.
     pub cut: Set,
-    /// History: the epoch and candidate of the last vote that it sent, until it leaves that epoch.
+    /// For the invariants only: the epoch and the candidate of the last vote that the node sent. It survives a crash,
+    /// and is cleared when the node leaves that epoch.
     pub ballot: Option<(u8, u8)>,
 }
 
@@ -63,8 +66,8 @@ impl Node {
         self.log.epoch_end(self.standing.epoch - 1).offset
     }
 
-    /// Takes a new standing. With another role or epoch, it forgets what belonged to the old one.
-    pub(super) fn enter(&mut self, standing: Standing<u8, u8>) {
+    /// Sets the election state. If the role or the epoch changes, the node forgets the state of its old role.
+    pub(super) fn enter(&mut self, standing: ElectionState<u8, u8>) {
         if (standing.role, standing.epoch) != (self.standing.role, self.standing.epoch) {
             self.forget_role();
         }
@@ -78,7 +81,7 @@ impl Node {
 }
 
 enumerated! {
-    /// The kinds of requests, and then those of answers.
+    /// The kinds of messages: first the requests, then the responses.
     Body {
         /// Asks for a pre-vote.
         PreVote,
@@ -88,7 +91,8 @@ enumerated! {
         Announce,
         /// Asks for records.
         Fetch,
-        /// Has only the sender's epoch and leader: a refusal, or the answer to an announcement.
+        /// Has only the sender's epoch and leader. This is a refusal, or the response to BeginQuorumEpoch or
+        /// EndQuorumEpoch.
         Plain,
         /// Grants a pre-vote.
         PreVoted,
@@ -109,13 +113,13 @@ impl Body {
         self <= Body::Fetch
     }
 
-    /// Whether it is a leader's answer to a fetch.
+    /// Whether it is a leader's response to a fetch.
     pub fn is_fetched(self) -> bool {
         self >= Body::Records
     }
 }
 
-/// A request or an answer. Fields that its kind does not use have their default values.
+/// A request or a response. Fields that its kind does not use have their default values.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
 pub struct Message {
     /// Its kind.
@@ -126,11 +130,12 @@ pub struct Message {
     pub to: u8,
     /// The sender's epoch.
     pub epoch: i32,
-    /// In answers and announcements: the leader of that epoch, if the sender knows it.
+    /// In responses and announcements: the leader of that epoch, if the sender knows it.
     pub leader: Option<u8>,
-    /// The end of the log of the node that asks, or the point of divergence.
+    /// In a request, the end of the sender's log. In a response with records, the same value from the fetch. In a
+    /// diverging response, the point of divergence.
     pub end: LogEnd,
-    /// A request for a vote is addressed to the receiver's new disk, if it has one.
+    /// In a request for a vote: whether it is addressed to the receiver's new disk, if the receiver has one.
     pub new_disk: bool,
     /// The leader's log, up to the last record or the snapshot that it sends.
     pub log: Log,
@@ -138,7 +143,7 @@ pub struct Message {
     pub high_watermark: u8,
 }
 
-/// Something that a step did, and that no later state would show.
+/// An event that an invariant needs to know about, but that would leave no other mark in later states.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Incident {
     /// A second node won an epoch.
@@ -160,9 +165,9 @@ pub enum Incident {
 pub struct History {
     /// The record that was first committed at each offset.
     pub committed: Log,
-    /// The epoch of the leader that committed it.
+    /// For each committed record, the epoch of the leader that committed it.
     pub committed_in: [u8; RECORDS],
-    /// The voters of the leader that committed the last one.
+    /// The voters according to the leader that committed the last record.
     pub committed_by: Voters,
     /// The epochs that have had a leader, as bits.
     pub led: u16,
@@ -208,9 +213,10 @@ pub struct State {
     pub late: [Option<Message>; LATE],
     /// What has happened so far.
     pub history: History,
-    /// The budgets.
+    /// How much of each budget is used.
     pub used: Used,
-    /// Only recovery follows, which has no budgets and keeps no history.
+    /// Whether faults have stopped. From then on there are only steps of recovery, which use no budgets and keep no
+    /// history.
     pub calm: bool,
 }
 

@@ -1,18 +1,18 @@
-//! The step function. The protocol's conditions are in [`super::guards`] and [`super::standing`].
+//! The step function. The protocol's conditions are in [`super::guards`] and [`super::election_state`].
 
 mod election;
-mod futile;
 mod leader;
 mod network;
+mod no_effect;
 mod replica;
 
 use bellwether_trace::{QuorumRole as Role, ReplicaKey};
 
 use super::action::Action;
+use super::election_state::ElectionState;
 use super::guards;
 use super::log::Voters;
 use super::model::Quorum;
-use super::standing::Standing;
 use super::state::{LAST_EPOCH, Node, State};
 use crate::rules::Rules;
 use crate::set::Set;
@@ -24,9 +24,10 @@ struct Step<'a> {
     rules: Rules,
 }
 
-/// The state after an action. None if the action is not possible, or has no effect. Budgets are counted, not enforced.
+/// The state after an action. None if the action is impossible, or has no effect. A step counts the faults that it
+/// uses, but does not check them against the bound.
 pub fn step(state: &State, action: &Action, model: &Quorum) -> Option<State> {
-    if futile::is_futile(state, action, model) {
+    if no_effect::has_no_effect(state, action, model) {
         return None;
     }
     let mut next = *state;
@@ -35,7 +36,7 @@ pub fn step(state: &State, action: &Action, model: &Quorum) -> Option<State> {
 
 /// Like [`step`], but overwrites `next`.
 pub(super) fn step_into(state: &State, action: &Action, model: &Quorum, next: &mut State) -> bool {
-    if futile::is_futile(state, action, model) {
+    if no_effect::has_no_effect(state, action, model) {
         return false;
     }
     *next = *state;
@@ -55,7 +56,8 @@ fn advance(state: &State, action: &Action, model: &Quorum, next: &mut State) -> 
     fits && (matches!(action, Action::Wait | Action::Calm) || changed())
 }
 
-/// A leader has committed all it could in the step that last changed one of these facts.
+/// Whether a step has changed anything that a leader's high watermark depends on. If not, the leader has already
+/// committed all that it can.
 fn may_commit_more(before: &Node, now: &Node) -> bool {
     let progress = |node: &Node| (node.standing.role, node.epoch(), node.flushed, node.high_watermark, node.matched);
     progress(before) != progress(now) || before.log != now.log
@@ -65,7 +67,7 @@ impl Step<'_> {
     fn take(&mut self, action: Action) -> Option<()> {
         match action {
             Action::Prospect { node } => self.prospect(node)?,
-            Action::GiveUp { node } => self.transition(node, Standing::give_up)?,
+            Action::GiveUp { node } => self.transition(node, ElectionState::give_up)?,
             Action::Vote { call } => self.send(self.vote_request(call)?, call.delivery, 0)?,
             Action::Announce { call } => self.send(self.announcement(call)?, call.delivery, 0)?,
             Action::Fetch { call, withheld } => self.fetch(call, withheld)?,
@@ -77,9 +79,9 @@ impl Step<'_> {
             Action::Snapshot { node, offset } => self.snapshot(node, offset)?,
             Action::Resign { node } => {
                 self.state.used.resigns += u8::from(self.model.votes(self.state, node));
-                self.transition(node, Standing::resign)?;
+                self.transition(node, ElectionState::resign)?;
             }
-            Action::Retire { node } => self.transition(node, Standing::retire)?,
+            Action::Retire { node } => self.transition(node, ElectionState::retire)?,
             Action::Crash { node, lost } => self.crash(node, lost)?,
             Action::Wipe { node } => self.wipe(node),
             Action::Stop { node } => self.stop(node),
@@ -90,15 +92,20 @@ impl Step<'_> {
         Some(())
     }
 
-    fn transition(&mut self, node: u8, to: impl FnOnce(Standing<u8, u8>) -> Option<Standing<u8, u8>>) -> Option<()> {
+    fn transition(
+        &mut self,
+        node: u8,
+        to: impl FnOnce(ElectionState<u8, u8>) -> Option<ElectionState<u8, u8>>,
+    ) -> Option<()> {
         let node = self.state.node_mut(node);
         node.enter(to(node.standing)?);
         Some(())
     }
 
-    /// Lets leaders commit, and drops distinctions that can make no difference.
+    /// Ends a step: leaders commit what they can, and fields that no later step reads are cleared.
     fn finish(&mut self, before: &State) {
-        // Only a crash can tell a flushed record from an unflushed one.
+        // Flushing matters only if a crash can follow. Once the bound allows no more crashes, all logs count as
+        // flushed.
         let no_crash = self.state.calm || u32::from(self.state.used.crashes) >= self.model.bound.crashes;
         for node in self.model.nodes() {
             if no_crash {
@@ -128,7 +135,7 @@ impl Quorum {
     /// The voters according to a node's log, committed or not.
     #[inline(always)]
     pub(super) fn voters(&self, state: &State, node: u8) -> Voters {
-        // Most steps ask, and in most bounds no log has to be searched.
+        // A shortcut, since most steps call this function: in most bounds the voters never change.
         if self.bound.changes == 0 && state.used.changes == 0 {
             return self.first_voters();
         }
@@ -170,7 +177,7 @@ mod tests {
     use super::*;
     use crate::bound::Scope;
     use crate::quorum::{mutants, scopes};
-    use crate::walks;
+    use crate::random_paths;
 
     fn models() -> impl Iterator<Item = Quorum> {
         let mutants = Rule::ALL.iter().filter_map(|rule| Some(Quorum::mutant(mutants::mutant(*rule)?.bound, *rule)));
@@ -180,7 +187,7 @@ mod tests {
     #[test]
     fn the_voters_are_always_those_of_the_log() {
         for model in models() {
-            walks::each_action(&model, |state, _| {
+            random_paths::each_action(&model, |state, _| {
                 for node in model.nodes() {
                     let logged = state.node(node).log.changes().next().map(|(_, voters)| voters);
                     assert_eq!(model.voters(state, node), logged.unwrap_or(model.first_voters()), "{state:?}");
@@ -189,11 +196,11 @@ mod tests {
         }
     }
 
-    /// `majority_talks` relies on this.
+    /// The shortcut in `majority_talks` relies on this.
     #[test]
     fn before_recovery_all_voters_talk_unless_a_disk_is_lost() {
         for model in models() {
-            walks::each_action(&model, |state, _| {
+            random_paths::each_action(&model, |state, _| {
                 for node in model.nodes().filter(|_| !state.calm && !state.is_wiped()) {
                     let voters = model.voters(state, node);
                     assert!(model.nodes().all(|other| state.talk(node, other)), "{state:?}");
@@ -207,7 +214,7 @@ mod tests {
     #[test]
     fn after_each_step_leaders_have_committed_all_they_can_and_outlines_are_current() {
         for model in models() {
-            walks::each_action(&model, |state, action| {
+            random_paths::each_action(&model, |state, action| {
                 let Some(next) = step(state, &action, &model) else { return };
                 let mut again = next;
                 again.nodes.iter_mut().for_each(|node| node.log.update_outline());

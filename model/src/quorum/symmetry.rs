@@ -9,7 +9,7 @@ use crate::label::{Label, Labels, flags, sum, word};
 /// Stands for no node.
 const NOBODY: u8 = u8::MAX;
 
-/// A hash that a state shares with those that differ only in the numbers of their nodes.
+/// A hash of a state. States that differ only in the numbering of their nodes have the same hash.
 pub(super) fn hash(state: &State, model: &Quorum) -> u64 {
     let State { nodes, late, history, used, calm } = state;
     let History { committed, committed_in: [first @ .., a, b, c, d], committed_by, led, writer, incidents } = history;
@@ -36,7 +36,7 @@ pub(super) fn hash(state: &State, model: &Quorum) -> u64 {
     })
 }
 
-/// The facts that name no other node.
+/// A hash of the node's fields that name no other node.
 #[inline(always)]
 fn own(node: &Node, me: u8, [is_first_voter, has_committed]: [bool; 2]) -> Label {
     let Node {
@@ -77,6 +77,7 @@ fn own(node: &Node, me: u8, [is_first_voter, has_committed]: [bool; 2]) -> Label
     outline(log).with(u64::from_le_bytes(numbers), flags.into())
 }
 
+/// Adds the fields that name other nodes to a node's own label.
 #[inline(always)]
 fn with_links(own: Label, node: &Node, labels: &Labels) -> Label {
     let named = |node: Option<u8>| labels.of(node.unwrap_or(NOBODY));

@@ -160,7 +160,7 @@ pub enum Action {
         /// The leader.
         broker: BrokerId,
     },
-    /// The leader already has the batch, which waits for acks=all again.
+    /// The leader recognises a retried batch. The new request waits for the high watermark, as the first one did.
     Duplicate {
         /// The leader.
         broker: BrokerId,
@@ -192,7 +192,8 @@ pub enum Action {
         /// The end of these records.
         end: Offset,
     },
-    /// A replica deletes the beginning of its log. The deleted records count as read, since nobody can copy them again.
+    /// A replica deletes the beginning of its log. No replica can copy the deleted records from it again, so the
+    /// invariants treat them like records that a consumer has read.
     Delete {
         /// The replica.
         broker: BrokerId,
@@ -205,11 +206,11 @@ pub enum Action {
         /// The leader.
         broker: BrokerId,
     },
-    /// The follower sends a fetch. An earlier one to the same leader is lost or arrives late.
+    /// The follower sends a fetch. Its earlier fetch to the same leader is lost, or arrives late.
     Fetch {
         /// The follower.
         follower: BrokerId,
-        /// The broker that it believes to be the leader.
+        /// The broker that the follower believes to be the leader.
         leader: BrokerId,
     },
     /// The leader receives the fetch.
@@ -218,7 +219,7 @@ pub enum Action {
         follower: BrokerId,
         /// The receiver.
         leader: BrokerId,
-        /// Which of its fetches to that leader: 0 is the newest, the others were superseded
+        /// Which of the follower's fetches to that leader: 0 is the newest, and the others were superseded
         /// ([`super::Broker::flight`]).
         nth: u8,
     },
@@ -228,7 +229,7 @@ pub enum Action {
         follower: BrokerId,
         /// The sender of the response.
         leader: BrokerId,
-        /// Which of its fetches to that leader: 0 is the newest, the others were superseded
+        /// Which of the follower's fetches to that leader: 0 is the newest, and the others were superseded
         /// ([`super::Broker::flight`]).
         nth: u8,
         /// The end of the records in the response; ignored if the response is an error.
@@ -240,7 +241,7 @@ pub enum Action {
         follower: BrokerId,
         /// The sender of the response.
         leader: BrokerId,
-        /// Which of its fetches to that leader: 0 is the newest, the others were superseded
+        /// Which of the follower's fetches to that leader: 0 is the newest, and the others were superseded
         /// ([`super::Broker::flight`]).
         nth: u8,
     },
@@ -251,7 +252,7 @@ pub enum Action {
         /// The proposed ISR.
         isr: BrokerSet,
     },
-    /// The leader learns the result.
+    /// The leader receives the response to its AlterPartition request.
     LearnIsr {
         /// The leader.
         broker: BrokerId,
@@ -363,11 +364,11 @@ pub struct Budget {
     pub configures: u32,
     /// Number of retried batches.
     pub resends: u32,
-    /// Number of superseded fetches that stay in flight: the first ones do.
+    /// Number of superseded fetches that stay in flight. The first ones to be superseded use up this budget.
     pub stale: u32,
     /// Number of late heartbeats from a broker's previous incarnation.
     pub beats: u32,
-    /// Number of fetches that outlive their sender: the first ones do.
+    /// Number of fetches that stay in flight after their sender has stopped. The first such fetches use up this budget.
     pub orphans: u32,
     /// Number of AlterPartition requests that arrive twice.
     pub copies: u32,
@@ -396,8 +397,8 @@ impl Budget {
     };
 }
 
-/// Which of the producers' records the state keeps, to check later what has become of them. Records that are not kept
-/// do not distinguish states.
+/// Which of the producers' records a state remembers, so that invariants can check later that they still exist.
+/// Remembering less gives fewer states.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
 pub enum Noted {
     /// The acknowledged records, by acks.
@@ -406,7 +407,7 @@ pub enum Noted {
     /// The acknowledged records, and with acks=0 every record that a leader has appended, as if acknowledged with
     /// acks=1.
     Sent,
-    /// None, for promises to consumers.
+    /// No records. This is enough to check guarantees to consumers.
     Nothing,
 }
 
@@ -415,8 +416,8 @@ pub enum Noted {
 pub struct Config {
     /// Whether eligible leader replicas are enabled (KIP-966).
     pub elr: bool,
-    /// Whether a fetch to another leader replaces the one in flight: for exhaustive search. In a trace, each pair of
-    /// brokers has its own.
+    /// Whether a new fetch replaces the follower's fetch to any other leader. This keeps the exhaustive search small.
+    /// In a trace, a follower can have one fetch in flight to each leader.
     pub one_flight: bool,
     /// Whether the state records which records form a batch: for exhaustive search. For a trace, the oracle keeps this
     /// outside the state, for any number of records.
@@ -433,10 +434,11 @@ pub struct Config {
     /// Whether a leader responds to a fetch whose sender has since restarted, although nobody receives the response.
     /// Otherwise the fetch disappears on arrival, which only makes a difference in a trace.
     pub answers_orphans: bool,
-    /// Whether a rejected ISR starts a new partition epoch (alter-partition.refused-epoch). The search leaves this out
-    /// unless requests can arrive twice, and a trace says it for each rejection.
+    /// Whether a rejected ISR starts a new partition epoch (alter-partition.refused-epoch). The search sets this only
+    /// if requests can arrive twice, because nothing depends on it otherwise. A trace says for each rejection whether
+    /// the epoch changed.
     pub refused_epochs: bool,
-    /// Which of the producers' records the state keeps.
+    /// Which of the producers' records the state remembers.
     pub noted: Noted,
     /// The enabled rules.
     pub rules: Rules,

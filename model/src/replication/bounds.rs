@@ -1,5 +1,5 @@
-//! Bounds: the number of brokers and records, and of each kind of fault. Several small bounds find more than a large
-//! one.
+//! Bounds: the number of brokers and records, and of each kind of fault. Several small bounds find more than one large
+//! bound.
 
 use bellwether_trace::{Invariant, Kind};
 
@@ -167,7 +167,7 @@ impl Bound {
     pub fn properties(&self) -> Vec<Invariant> {
         let writes = self.records > 0 && self.acks().next().is_some();
         let committed = self.records > 0 && self.acks_all && self.min_isr <= self.brokers;
-        // A leader that is not the only replica, and a later one.
+        // The leader can change only if there is a second replica and a cause for an election.
         let moves = self.elections + self.fences + self.crashes + self.stops + self.shutdowns;
         let changes = self.brokers > 1 && moves > 0;
         let again = self.records > 0 && (self.acks1 || self.acks_all) && self.resends > 0;
@@ -178,8 +178,8 @@ impl Bound {
             | Invariant::ProducerKeepsFirst => self.idempotent,
             _ if i.kind() == Kind::Always => true,
             Invariant::AckedOneIsLost => self.records > 0 && self.acks1 && changes,
-            // With eligible leader replicas, this takes as many crashes as there are copies, and all other replicas out
-            // of the ISR.
+            // With eligible leader replicas, a loss takes min.insync.replicas crashes, and all other replicas must have
+            // left the ISR.
             Invariant::LastReplicaStanding if self.elr => {
                 let gone = self.shrinks + self.crashes + self.fences >= self.brokers;
                 committed && !self.unclean && self.lossy > 0 && self.crashes >= self.min_isr && gone

@@ -1,5 +1,5 @@
-//! Copies a state over another one, which the search and the oracle do before each step. `clone` takes several times as
-//! long, because it builds each list anew and then moves it.
+//! Copies one state over another, reusing its memory. The search and the oracle do this before each step. `clone` takes
+//! several times as long, because it builds each list anew and then moves it.
 
 use std::ops::DerefMut;
 

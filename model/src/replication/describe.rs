@@ -5,7 +5,7 @@ use bellwether_trace::{ErrorCode, FetchAnswer, FetchEffect};
 use super::action::{Action, Config};
 use super::log::Log;
 use super::producers::Batch;
-use super::state::{Alter, AlterStatus, Answer, BrokerId, MetaEntry, Phase, State};
+use super::state::{Alter, AlterStatus, BrokerId, FetchResponse, MetaEntry, Phase, State};
 use super::step::{compared_epoch, fetch_verdict, fetched_outcome, read_late, step};
 
 /// Kafka's name for an error code.
@@ -20,7 +20,7 @@ pub fn error_name(code: ErrorCode) -> String {
     name
 }
 
-/// A step as a line of an exchange. `after` is the state that the step leads to.
+/// Describes a step in one line. `after` is the state that the step leads to.
 pub fn describe<L: Log>(before: &State<L>, action: &Action, after: &State<L>, config: &Config) -> String {
     let b = |b: BrokerId| &before.brokers[usize::from(b)];
     match *action {
@@ -30,7 +30,7 @@ pub fn describe<L: Log>(before: &State<L>, action: &Action, after: &State<L>, co
         }
         Action::Fence { broker, .. } => format!("controller: fences broker {broker}{}", changes(before, after)),
         Action::Unfence { broker } => {
-            let late = beat_late(before, after);
+            let late = late_heartbeat(before, after);
             format!("controller: unfences broker {broker}{late}{}", changes(before, after))
         }
         Action::Elect { leader, unclean } => {
@@ -38,7 +38,11 @@ pub fn describe<L: Log>(before: &State<L>, action: &Action, after: &State<L>, co
             format!("controller: elects broker {leader}{asked}{}", changes(before, after))
         }
         Action::ShutDown { broker, .. } => {
-            format!("controller: broker {broker} wants to stop{}{}", beat_late(before, after), changes(before, after))
+            format!(
+                "controller: broker {broker} wants to stop{}{}",
+                late_heartbeat(before, after),
+                changes(before, after)
+            )
         }
         Action::Reassign { target: Some(target), .. } => {
             format!("operator → controller: reassign to {target}{}", changes(before, after))
@@ -143,10 +147,10 @@ pub fn describe<L: Log>(before: &State<L>, action: &Action, after: &State<L>, co
         }
         Action::Respond { follower, leader, nth, .. } => {
             let late = late(nth);
-            let answered = step(before, action, config).ok();
-            let phase = answered.as_ref().and_then(|s| s.brokers[usize::from(follower)].flight(leader, nth));
+            let responded = step(before, action, config).ok();
+            let phase = responded.as_ref().and_then(|s| s.brokers[usize::from(follower)].flight(leader, nth));
             match phase.map(|f| (&f.phase, f.fetch_offset)) {
-                Some((Phase::Answered(Answer::Records { records, high_watermark }), from)) => {
+                Some((Phase::Answered(FetchResponse::Records { records, high_watermark }), from)) => {
                     let what = match records.end() {
                         0 => "no records".to_owned(),
                         1 => format!("the record at offset {from}"),
@@ -154,7 +158,7 @@ pub fn describe<L: Log>(before: &State<L>, action: &Action, after: &State<L>, co
                     };
                     format!("broker {leader} → broker {follower}: {what}, high watermark {high_watermark}{late}")
                 }
-                Some((Phase::Answered(Answer::Error(error)), _)) => {
+                Some((Phase::Answered(FetchResponse::Error(error)), _)) => {
                     format!("broker {leader} → broker {follower}: fetch refused, {}{late}", error_name(*error))
                 }
                 _ => format!("broker {leader} → broker {follower}: response"),
@@ -178,13 +182,13 @@ pub fn describe<L: Log>(before: &State<L>, action: &Action, after: &State<L>, co
                 _ => "nothing".to_owned(),
             };
             let isr = after.brokers[usize::from(broker)].isr;
-            format!("controller → broker {broker}: answer to alter partition, {error}; its ISR is {isr}")
+            format!("controller → broker {broker}: response to alter partition, {error}; its ISR is {isr}")
         }
     }
 }
 
 /// Marks a heartbeat from a broker's previous incarnation.
-fn beat_late<L: Log>(before: &State<L>, after: &State<L>) -> &'static str {
+fn late_heartbeat<L: Log>(before: &State<L>, after: &State<L>) -> &'static str {
     if after.used.beats > before.used.beats { " (a heartbeat from its previous incarnation)" } else { "" }
 }
 

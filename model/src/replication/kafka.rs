@@ -1,8 +1,8 @@
-//! Replication with Apache Kafka's own steps, where they differ from ours by more than a missing rule.
+//! Replication with Apache Kafka's own steps, where they differ from Bellwether's protocol by more than a missing rule.
 //!
-//! A leader that stays leader in a new epoch lets its produce requests wait on. And it handles a fetch in two steps:
-//! `Partition.fetchRecords` checks the leader epoch and releases its lock, and `updateFollowerFetchState` then records
-//! the follower's offset without checking again.
+//! There are two differences. First, a broker that stays leader in a new epoch keeps its pending produce requests
+//! waiting. Second, a leader handles a fetch in two steps: `Partition.fetchRecords` checks the leader epoch and
+//! releases its lock, and `updateFollowerFetchState` then records the follower's offset without checking again.
 
 use std::sync::LazyLock;
 
@@ -21,11 +21,11 @@ pub struct KafkaReplication {
     pub shared: Replication,
     /// Whether a new leader epoch can fall between the two halves of a fetch. True in Kafka.
     pub split_fetch: bool,
-    /// A proposed repair: a leader keeps its followers' offsets only into the very next epoch. False in Kafka.
+    /// A proposed fix: a leader forgets its followers' offsets if it has skipped a leader epoch. False in Kafka.
     pub forgets_after_missed_epoch: bool,
 }
 
-/// A fetch that its leader has checked, and not recorded yet.
+/// A fetch whose epoch the leader has checked, but whose offset it has not recorded yet.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 #[non_exhaustive]
 pub struct Checked {
@@ -45,11 +45,11 @@ pub struct KafkaState {
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 #[non_exhaustive]
 pub enum KafkaAction {
-    /// One that both protocols have.
+    /// An action that both protocols have.
     Shared(Action),
-    /// The first half of a fetch. Its response is lost, so the follower fetches again.
+    /// The first half of a fetch: the leader checks the epoch. The response is lost, so the follower fetches again.
     Check(Checked),
-    /// The second half.
+    /// The second half: the leader records the follower's offset.
     Record(Checked),
 }
 
@@ -61,7 +61,8 @@ impl KafkaReplication {
         KafkaReplication { shared, split_fetch: true, forgets_after_missed_epoch: false }
     }
 
-    /// The fetches that may be split: those to a leader that has yet to learn that it was elected again.
+    /// Lists the fetches that may be split. These are only the fetches to a leader that was elected again and does not
+    /// know it yet.
     fn splits(&self, state: &Packed, out: &mut Vec<KafkaAction>) {
         let again = |leader: &BrokerId| state.leads(*leader) && state.current_leader().is_none();
         let Some(leader) = state.controller().leader.filter(again) else { return };
@@ -93,7 +94,8 @@ impl KafkaReplication {
 }
 
 impl Checked {
-    /// A leader that steps down, or drops a replica, discards the object into which the offset would be written.
+    /// Whether the second half can still have an effect. A leader that steps down, or drops the replica, discards the
+    /// object into which the offset would be written.
     fn can_be_recorded(&self, state: &Packed) -> bool {
         let assigned = state.view(self.leader).is_some_and(|view| view.replicas.contains(self.follower));
         state.leads(self.leader) && assigned && state.brokers[usize::from(self.follower)].alive
@@ -132,7 +134,8 @@ impl Model for KafkaReplication {
                 let (mut shared, follower) = (state.shared.clone(), usize::from(follower));
                 let remote = Remote { end: offset, incarnation: shared.brokers[follower].incarnation };
                 shared.brokers[usize::from(leader)].remote[follower] = Some(remote);
-                // A newer fetch that waits there is repeated after replica.fetch.wait.max.ms, and corrects the offset.
+                // A newer fetch may be waiting in the leader's purgatory. The follower repeats that fetch after
+                // replica.fetch.wait.max.ms, which corrects the offset.
                 shared.brokers[follower].fetches.retain(|fetch| {
                     fetch.leader != leader || fetch.phase != Phase::Received || fetch.fetch_offset == offset
                 });
@@ -191,7 +194,8 @@ impl Explore for KafkaReplication {
         KafkaState { shared: self.shared.unpack(&bytes[if checked.is_some() { 3 } else { 1 }..]), checked }
     }
 
-    /// A split fetch names brokers, so its few states are not merged with their symmetric variants.
+    /// A split fetch names brokers by number, so a state with such a fetch is not merged with its symmetric variants.
+    /// There are few such states.
     fn symmetric(&self, state: &KafkaState, out: &mut Vec<u8>) {
         if state.checked.is_some() {
             return self.pack(state, out);

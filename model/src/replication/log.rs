@@ -35,9 +35,11 @@ pub trait Log: Clone + Default + PartialEq + Eq + Hash + Debug {
     /// The latest epoch of the cache: a fetch's `lastFetchedEpoch`.
     fn latest_epoch(&self) -> Option<Epoch>;
 
-    /// Where `epoch` ends: the largest epoch of the cache that is at most `epoch`, and the start of the next one. The
-    /// latest epoch ends at the log end; an epoch below the first one "ends" where the first one starts; an epoch above
-    /// the latest is unknown (`LeaderEpochFileCache.endOffsetFor`).
+    /// Where `epoch` ends, as in `LeaderEpochFileCache.endOffsetFor`. Returns the largest cached epoch that is at most
+    /// `epoch`, and the offset at which the next cached epoch starts.
+    ///
+    /// The latest epoch ends at the log end. An epoch below the first cached one ends where that one starts. An epoch
+    /// above the latest is unknown, and gives None.
     fn end_for(&self, epoch: Epoch) -> Option<(Epoch, Offset)>;
 
     /// Starts `epoch` at the log end, even if nothing is written in it (KAFKA-7415). Like Kafka's
@@ -240,12 +242,12 @@ impl EpochRuns {
 
     /// The same records, with the epoch cache rebuilt from the records at and after `start`.
     pub fn recovered_at(self, start: Offset) -> Self {
-        let mut said = EpochRuns::default();
+        let mut rebuilt = EpochRuns::default();
         for (run, end) in self.spans().filter(|(_, end)| *end > start) {
-            said.assign(run.epoch, run.start.max(start));
+            rebuilt.assign(run.epoch, run.start.max(start));
             debug_assert!(end <= self.end);
         }
-        self.with_epochs(said.starts)
+        self.with_epochs(rebuilt.starts)
     }
 
     fn assign(&mut self, epoch: Epoch, at: Offset) {

@@ -1,7 +1,8 @@
-//! The explored model: the actions to try in a state, within a bound.
+//! Lists the actions to try in each state, and connects the model to the engine.
 //!
-//! What depends on time in Kafka is a free choice here. If steps differ only in size (how far the high watermark rises,
-//! how much a consumer reads), only the largest is tried: a smaller one followed by the larger leads to the same state.
+//! Whatever depends on time in Kafka is a free choice here. If steps differ only in size (how far the high watermark
+//! rises, how much a consumer reads), only the largest is tried: a smaller step followed by the larger one leads to the
+//! same state.
 
 use bellwether_trace::{ErrorCode, Invariant, Kind, Rule};
 use smallvec::SmallVec;
@@ -11,7 +12,7 @@ use super::action::{Acks, Action, Config};
 use super::bounds::Bound;
 use super::describe::describe;
 use super::log::{Log, PackedLog};
-use super::producers::{Batch, Verdict, verdict};
+use super::producers::{Batch, BatchOutcome, verdict};
 use super::state::{
     Alter, AlterStatus, Broker, BrokerId, BrokerSet, Consumer, Flight, MetaEntry, Phase, Remote, State,
 };
@@ -75,7 +76,7 @@ impl Replication {
         if candidates.is_empty() { none() } else { candidates.iter().map(Some).collect() }
     }
 
-    /// The possible leaders under another assignment, if the current one cannot continue.
+    /// The possible leaders after a change of the assignment. `[None]` if no election is needed.
     fn after_assignment(&self, state: &Packed, entry: &MetaEntry) -> SmallVec<[Option<BrokerId>; 4]> {
         if step::keeps_leader(state.controller(), entry, &self.config) {
             return none();
@@ -120,6 +121,7 @@ impl Replication {
 
     pub(super) fn registrations(&self, state: &Packed, broker: BrokerId, out: &mut Vec<Action>) {
         let b = &state.brokers[usize::from(broker)];
+        // Without registration.clean-proof, a broker that crashed may also claim a clean shutdown.
         let pretends = self.config.elr && !b.clean && !self.holds(Rule::RegistrationCleanProof);
         for clean in [b.clean, true].into_iter().take(1 + usize::from(pretends)) {
             let departure = if clean { Departure::Whole } else { Departure::Unclean };
@@ -146,7 +148,8 @@ impl Replication {
                     out.push(Action::Fence { broker, leader: None });
                 }
             }
-            // After a registration, late heartbeats only matter without the rule: rejected ones change nothing.
+            // Once the broker has registered again, a late heartbeat matters only without heartbeat.broker-epoch. With
+            // the rule it is rejected, which changes nothing.
             let late = b.beats_on && used.beats < budget.beats;
             if (b.alive && registered && b.applied.is_some() || late) && now.fenced.contains(broker) && !stopping {
                 out.push(Action::Unfence { broker });
@@ -178,6 +181,7 @@ impl Replication {
     pub(super) fn crashes(&self, state: &Packed, broker: BrokerId, out: &mut Vec<Action>) {
         let (b, budget, used) = (&state.brokers[usize::from(broker)], &self.config.budget, &state.used);
         if used.crashes < budget.crashes {
+            // A crash keeps the whole log, or loses any number of batches from its end.
             out.push(Action::Crash { broker, keep: b.log.end(), high_watermark: b.high_watermark });
             if used.lossy < budget.lossy {
                 let ends = (0..b.log.end()).filter(|keep| state.ends_batch(&b.log, *keep));
@@ -198,9 +202,9 @@ impl Replication {
         if self.bound.deletes && end > state.seen.end() {
             out.push(Action::Delete { broker, end });
         }
-        let led_down = state.controller().stopping.contains(broker)
+        let is_handing_over = state.controller().stopping.contains(broker)
             && state.controller().incarnations[usize::from(broker)] == b.incarnation;
-        if used.stops < budget.stops || led_down {
+        if used.stops < budget.stops || is_handing_over {
             out.push(Action::Stop { broker, high_watermark: b.high_watermark });
         }
         let first = b.applied.map_or(state.metadata.base, |a| a + 1);
@@ -212,34 +216,35 @@ impl Replication {
         }
     }
 
-    /// The batches that producers can send for the first time: the next records, in batches of any size. Earlier
-    /// batches may have been sent without being appended, if they can be retried.
+    /// Visits the batches that a producer can send for the first time: the next records, in batches of any size. If
+    /// retries are possible, a batch may also skip some records, which stands for earlier batches that were sent but
+    /// never appended.
     fn new_batches(&self, state: &Packed, mut visit: impl FnMut(Batch)) {
         let (next, limit) = (state.used.records, self.config.budget.records);
         let again = state.used.resends < self.config.budget.resends && self.bound.acks().any(|a| a != Acks::None);
-        // It makes no difference which of two producers starts.
+        // The two producers are symmetric, so the first record always comes from producer 0.
         let producers = if next == 0 { 1 } else { self.bound.producers as u8 };
         for producer in 0..producers {
-            let vain = if again { self.bound.in_flight } else { 1 };
-            for first in next..limit.min(next + vain) {
+            let first_records = if again { self.bound.in_flight } else { 1 };
+            for first in next..limit.min(next + first_records) {
                 let most = self.bound.batch.min(limit - first);
                 (1..=most).for_each(|count| visit(Batch { producer, first, count }));
             }
         }
     }
 
-    /// The possible outcomes for a batch that arrives at a broker.
+    /// Lists what a broker can do with an incoming batch.
     fn offer(&self, state: &Packed, broker: BrokerId, acks: Acks, batch: Batch, leads: bool, out: &mut Vec<Action>) {
         let new = batch.first >= state.used.records;
         let sent = if new && self.config.numbered { state.sent.with(state.used.records, batch) } else { state.sent };
         match verdict(state, broker, sent, batch, &self.config) {
-            Verdict::Duplicate { end } if self.holds(Rule::IdempotenceWindow) => {
+            BatchOutcome::Duplicate { end } if self.holds(Rule::IdempotenceWindow) => {
                 // With acks=1 the leader responds at once, and nothing changes.
                 if acks == Acks::All && leads {
                     out.push(Action::Duplicate { broker, batch: Some(batch), end });
                 }
             }
-            Verdict::OutOfOrder if self.holds(Rule::IdempotenceSequence) => {
+            BatchOutcome::OutOfOrder if self.holds(Rule::IdempotenceSequence) => {
                 if leads {
                     out.push(Action::OutOfOrder { broker, batch });
                 }
@@ -332,11 +337,11 @@ impl Replication {
         }
     }
 
-    /// Whether an older fetch has arrived after this one and overwritten what the leader knows from it. The follower
-    /// then has to fetch again, like Kafka's when its fetch has waited for replica.fetch.wait.max.ms.
+    /// Whether an older fetch arrived after this one, and overwrote the follower's offset at the leader. The follower
+    /// must then fetch again, as Kafka's follower does when its fetch has waited for replica.fetch.wait.max.ms.
     fn overtaken(&self, leader: &Broker<PackedLog>, follower: BrokerId, flight: &Flight<PackedLog>) -> bool {
-        let said = Remote { end: flight.fetch_offset, incarnation: flight.incarnation };
-        (self.bound.stale > 0 || self.bound.orphans > 0) && leader.remote[usize::from(follower)] != Some(said)
+        let reported = Remote { end: flight.fetch_offset, incarnation: flight.incarnation };
+        (self.bound.stale > 0 || self.bound.orphans > 0) && leader.remote[usize::from(follower)] != Some(reported)
     }
 
     fn fetch_actions(&self, state: &Packed, follower: BrokerId, out: &mut Vec<Action>) {
@@ -367,8 +372,8 @@ impl Replication {
                         && (state.view(leader).is_some_and(|v| v.leader_epoch == flight.leader_epoch)
                             || !self.holds(Rule::FetchLeaderEpoch));
                     let (from, end) = (flight.fetch_offset, l.log.end());
-                    let unheard = !f.alive || flight.incarnation != f.incarnation;
-                    if !current || from > end || unheard {
+                    let sender_gone = !f.alive || flight.incarnation != f.incarnation;
+                    if !current || from > end || sender_gone {
                         out.push(Action::Respond { follower, leader, nth, end: from });
                     } else if from < end {
                         let ends = (from + 1..=end).filter(|end| state.ends_batch(&l.log, *end));
@@ -453,7 +458,7 @@ fn none() -> SmallVec<[Option<BrokerId>; 4]> {
 /// ISR and fetching again come last, so that no other step is starved.
 pub(crate) fn healing_rank(state: &Packed, action: &Action) -> Option<u32> {
     Some(match *action {
-        // A broker in controlled shutdown stops once it leads nothing in its own view, and then restarts.
+        // A broker in controlled shutdown stops when its own metadata says that it no longer leads. Then it restarts.
         Action::Stop { broker, .. } => {
             return (state.controller().stopping.contains(broker) && !state.leads(broker)).then_some(13);
         }
@@ -483,7 +488,7 @@ pub(crate) fn healing_rank(state: &Packed, action: &Action) -> Option<u32> {
 
 fn condition<const I: usize>(model: &Replication, state: &Packed) -> bool {
     let invariant = Invariant::ALL[I];
-    let excused = invariant.kind() == Kind::Always && !properties::promised(invariant, state, &model.config);
+    let excused = invariant.kind() == Kind::Always && !properties::is_guaranteed(invariant, state, &model.config);
     excused || properties::holds(invariant, state, &model.config)
 }
 
@@ -521,7 +526,8 @@ impl Explore for Replication {
         out.extend(symmetry::hash(state).to_le_bytes());
     }
 
-    /// Brokers first restart, register and apply the metadata, which ends without faults.
+    /// Recovery begins with brokers restarting, registering and applying the metadata. Without new faults, these steps
+    /// cannot go on forever.
     fn is_on_its_way(&self, state: &Packed) -> bool {
         state.brokers.iter().any(|b| b.applied != Some(state.metadata.last_index()))
     }

@@ -1,11 +1,13 @@
-//! The mutants: for each rule of this model, the bound in which the protocol without it breaks an invariant, or the
-//! reason why nothing can break.
+//! The mutants of this model. Each rule has a bound in which the protocol without that rule breaks an invariant, or a
+//! reason why nothing breaks.
 
 use bellwether_trace::{Invariant, Rule};
 
 use super::bounds::{Bound, NOTHING};
 use super::scopes::BASE;
-pub use crate::rules::Fate;
+#[doc(hidden)]
+pub use crate::released::replication_mutants::*;
+pub use crate::rules::ExpectedResult;
 
 /// A rule, and the bound in which to test the protocol without it.
 pub type Mutant = crate::rules::Mutant<Bound>;
@@ -16,7 +18,7 @@ const LOSS: Bound = Bound { brokers: 2, min_isr: 1, crashes: 1, lossy: 1, shrink
 /// An idempotent producer with two batches in flight, one of which it retries.
 const SENT: Bound =
     Bound { brokers: 2, records: 3, idempotent: true, in_flight: 2, resends: 1, reads: false, min_isr: 1, ..BASE };
-/// Two copies, one of which may be lost, with eligible leader replicas.
+/// Two brokers with eligible leader replicas. One crash may lose records.
 const ELR: Bound = Bound { elr: true, brokers: 2, crashes: 1, lossy: 1, ..READS };
 
 /// A consumer, and two brokers that can both be elected.
@@ -24,8 +26,8 @@ const CONSUMER: Bound = Bound { brokers: 2, min_isr: 1, unclean: true, consumers
 
 /// The mutant without this rule; None if the model does not cover the rule.
 pub fn mutant(rule: Rule) -> Option<Mutant> {
-    use Fate::{Caught, Explained};
-    let (bound, fate) = match rule {
+    use ExpectedResult::{Caught, Explained};
+    let (bound, expected) = match rule {
         Rule::FetchLeaderEpoch | Rule::LeaderForgetsFollowers => {
             (Bound { elections: 2, reads: false, ..BASE }, Caught(Some(Invariant::WeakIsr)))
         }
@@ -51,7 +53,7 @@ pub fn mutant(rule: Rule) -> Option<Mutant> {
             Bound { brokers: 2, records: 2, acks0: true, elections: 1, stale: 1, ..NOTHING },
             Caught(Some(Invariant::WeakIsr)),
         ),
-        // The old leader has truncated its log, and sends records that it got from the new one.
+        // The old leader has truncated its log, and sends records that it copied from the new leader.
         Rule::FetchRecordsEpoch => (
             Bound { records: 4, acks0: true, elections: 1, late_reads: true, ..NOTHING },
             Caught(Some(Invariant::LogMatching)),
@@ -99,7 +101,8 @@ pub fn mutant(rule: Rule) -> Option<Mutant> {
             Bound { brokers: 2, records: 2, acks0: true, crashes: 1, lossy: 1, ..NOTHING },
             Caught(Some(Invariant::LogMatching)),
         ),
-        // A member is fenced when the first copy arrives, and unfenced again when the second one does.
+        // The proposed ISR member is fenced when one copy of the request arrives, and is unfenced again when the other
+        // copy arrives.
         Rule::AlterPartitionRefusedEpoch => (
             Bound { brokers: 2, min_isr: 1, shrinks: 1, fences: 1, copies: 1, ..READS },
             Caught(Some(Invariant::StrongIsr)),
@@ -144,7 +147,8 @@ pub fn mutant(rule: Rule) -> Option<Mutant> {
             Bound { elr: true, brokers: 2, spares: 1, shrinks: 1, reassigns: 2, ..NOTHING },
             Caught(Some(Invariant::IsrAssigned)),
         ),
-        // The leader commits alone under the old value, while the controller keeps the removed member in the ELR.
+        // The leader commits alone under the old min.insync.replicas, while the controller keeps the removed follower
+        // in the ELR.
         Rule::ConfigNewPartitionEpoch => (
             Bound { elr: true, brokers: 2, min_isr: 1, shrinks: 1, configures: 1, ..READS },
             Caught(Some(Invariant::LeaderCandidateCompleteness)),
@@ -193,5 +197,5 @@ pub fn mutant(rule: Rule) -> Option<Mutant> {
         // Rules of other models.
         _ => return None,
     };
-    Some(Mutant { rule, bound, fate })
+    Some(Mutant { rule, bound, fate: expected })
 }

@@ -1,11 +1,12 @@
-//! Brings states that no future step can distinguish into one form. Each case says why nothing is lost.
+//! The normal form of a state. States that no future step can tell apart get the same form, so the search visits only
+//! one of them. Each simplification says why it loses no behaviour.
 
 use bellwether_trace::{ErrorCode, Rule};
 
 use super::action::{Action, Config};
 use super::log::PackedLog;
 use super::pack;
-use super::state::{Alter, AlterStatus, Answer, Broker, BrokerId, BrokerSet, Flight, MetaEntry, Phase, State};
+use super::state::{Alter, AlterStatus, Broker, BrokerId, BrokerSet, FetchResponse, Flight, MetaEntry, Phase, State};
 
 /// Brings a state into its normal form.
 pub fn normalise(state: &mut State<PackedLog>, config: &Config) {
@@ -18,7 +19,8 @@ pub fn normalise(state: &mut State<PackedLog>, config: &Config) {
     rebase(state);
 }
 
-/// The same after an action in a state that was in normal form. Fetches and writes touch neither metadata nor an ISR.
+/// A faster [`normalise`] for a state that was in normal form before this action. Fetches and produce requests change
+/// neither the metadata nor an ISR, so most of the work can be skipped for them.
 pub(super) fn restore(state: &mut State<PackedLog>, action: &Action, config: &Config) {
     match *action {
         Action::Produce { broker, .. } | Action::Ack { broker, .. } | Action::HighWatermark { broker, .. } => {
@@ -37,7 +39,7 @@ pub(super) fn restore(state: &mut State<PackedLog>, action: &Action, config: &Co
     }
 }
 
-/// Many steps apply an entry, which changes only one broker.
+/// Restores the normal form after a broker has applied metadata. This step is frequent, and changes only one broker.
 fn restore_after_apply(state: &mut State<PackedLog>, broker: BrokerId, config: &Config) {
     for follower in state.ids() {
         let b = &state.brokers[usize::from(follower)];
@@ -55,21 +57,22 @@ fn restore_after_apply(state: &mut State<PackedLog>, broker: BrokerId, config: &
     rebase(state);
 }
 
-/// Drops fetches that can only be rejected or ignored. That changes nothing: the follower may fetch again at any time.
+/// Drops the fetches that can only be rejected or ignored. No behaviour is lost, because the follower may fetch again
+/// at any time.
 #[inline(always)]
 fn drop_ineffective_fetches(state: &mut State<PackedLog>, f: BrokerId, config: &Config) {
     let rules = config.rules;
     // The leader epoch in a broker's view never decreases, and a leader that is down returns only with a later epoch.
     let fenced = rules.holds(Rule::FetchLeaderEpoch);
-    let reborn = fenced && rules.holds(Rule::ElectionNewEpoch) && rules.holds(Rule::RegistrationCatchUp);
+    let returns_in_new_epoch = fenced && rules.holds(Rule::ElectionNewEpoch) && rules.holds(Rule::RegistrationCatchUp);
     let is_dead = |state: &State<PackedLog>, flight: &Flight<PackedLog>| {
         let theirs = state.view(flight.leader).map(|v| v.leader_epoch);
         let down = !state.brokers[usize::from(flight.leader)].alive;
         match &flight.phase {
             Phase::Requested | Phase::Received => {
-                fenced && theirs.is_some_and(|e| e > flight.leader_epoch) || reborn && down
+                fenced && theirs.is_some_and(|e| e > flight.leader_epoch) || returns_in_new_epoch && down
             }
-            Phase::Answered(Answer::Error(_)) => true,
+            Phase::Answered(FetchResponse::Error(_)) => true,
             Phase::Answered(_) => {
                 let view = state.view(f).map(|v| (v.leader, v.leader_epoch));
                 rules.holds(Rule::FetchResponseEpoch) && view != Some((Some(flight.leader), flight.leader_epoch))
@@ -85,7 +88,7 @@ fn drop_ineffective_fetches(state: &mut State<PackedLog>, f: BrokerId, config: &
     let (mut fetches, mut stale) = (std::mem::take(&mut b.fetches), std::mem::take(&mut b.stale));
     fetches.retain(|flight| !is_dead(state, flight));
     stale.retain(|flight| !is_dead(state, flight));
-    // They can arrive in any order, whatever order they were sent in.
+    // Superseded fetches can arrive in any order, so the order in which they were sent does not matter.
     if stale.len() > 1 {
         stale.sort_by_cached_key(pack::flight);
     }
@@ -93,8 +96,9 @@ fn drop_ineffective_fetches(state: &mut State<PackedLog>, f: BrokerId, config: &
     (b.fetches, b.stale) = (fetches, stale);
 }
 
-/// Drops AlterPartition requests whose result is certain, and changes nothing except that the sender may propose again:
-/// handling them and learning the result is always possible, and commutes with all other steps.
+/// Drops each AlterPartition request whose result is certain, and whose only effect is that the sender may propose
+/// again. No behaviour is lost: handling such a request and receiving its response are always possible, and commute
+/// with all other steps.
 fn drop_settled_alters(state: &mut State<PackedLog>, config: &Config) {
     let (now, used) = (state.metadata.last(), &state.used);
     let compares = config.rules.holds(Rule::AlterPartitionEpoch) && config.rules.holds(Rule::AlterPartitionLeaderEpoch);
@@ -125,7 +129,7 @@ fn drop_settled_alters(state: &mut State<PackedLog>, config: &Config) {
 
 /// Clears fields that will never be read.
 fn clear_unused_fields(state: &mut State<PackedLog>, config: &Config) {
-    // Only the controller reads these, and only in its own state.
+    // Only the controller reads these fields, and only in the last entry.
     let last = state.metadata.entries.len() - 1;
     let unclean = state.metadata.entries[last].unclean;
     for e in &mut state.metadata.entries[..last] {
@@ -147,7 +151,7 @@ fn clear_unused_fields(state: &mut State<PackedLog>, config: &Config) {
     }
 }
 
-/// Clears those of the fields that depend on a broker's view.
+/// Clears the fields that a broker with this view of the metadata will never read.
 #[inline(always)]
 fn clear_by_view(b: &mut Broker<PackedLog>, id: BrokerId, view: Option<&MetaEntry>, config: &Config) {
     // Only a leader uses the ISR, and every entry that makes a broker the leader has a later partition epoch.
@@ -158,16 +162,18 @@ fn clear_by_view(b: &mut Broker<PackedLog>, id: BrokerId, view: Option<&MetaEntr
     clear_progress(b, config);
 }
 
-/// Clears those of the fields that depend on a broker's log.
+/// Clears the fields about replication progress that a broker will never read.
 fn clear_progress(b: &mut Broker<PackedLog>, config: &Config) {
     b.in_step &= config.follower_reads || !config.rules.holds(Rule::TruncateSameLeader);
-    // Once the high watermark has passed the start of the epoch, reaching it implies reaching that start.
+    // A follower must reach both the high watermark and the start of the epoch to join the ISR. Once the high watermark
+    // is the larger offset, the start of the epoch no longer matters.
     if b.high_watermark >= b.epoch_start && config.rules.holds(Rule::IsrExpandHighWatermark) {
         b.epoch_start = 0;
     }
 }
 
-/// Indices, partition epochs and incarnations are only compared, so they can be counted from the smallest one in use.
+/// Renumbers metadata indices, partition epochs and incarnations from the smallest value in use. Steps only compare
+/// these numbers, so their absolute values do not matter.
 fn rebase(state: &mut State<PackedLog>) {
     if state.metadata.base > 0 || state.metadata.entries[0].partition_epoch > 0 {
         rebase_metadata(state);
@@ -252,15 +258,15 @@ mod tests {
     use super::*;
     use crate::bound::Scope;
     use crate::engine::Explore;
+    use crate::random_paths;
     use crate::replication::{Replication, mutants, scopes};
-    use crate::walks;
 
     #[test]
     fn restoring_the_normal_form_after_a_step_misses_nothing() {
         let mutants =
             Rule::ALL.iter().filter_map(|rule| Some(Replication::mutant(mutants::mutant(*rule)?.bound, *rule)));
         for model in scopes::bounds(Scope::Deep).into_iter().map(Replication::new).chain(mutants) {
-            walks::each_action(&model, |state, action| {
+            random_paths::each_action(&model, |state, action| {
                 let mut next = state.clone();
                 let restored = model.step_into(state, action, &mut next).then_some(next);
                 assert_eq!(restored, model.next_state(state, action), "{action:?} in {state:?}");

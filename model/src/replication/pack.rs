@@ -6,12 +6,12 @@ use smallvec::SmallVec;
 use super::log::{Log, PackedLog};
 use super::producers::Sent;
 use super::state::{
-    Alter, AlterStatus, Answer, Broker, BrokerSet, Consumer, Flight, MAX_BROKERS, MetaEntry, Metadata, Phase, Remote,
-    State, Used,
+    Alter, AlterStatus, Broker, BrokerSet, Consumer, FetchResponse, Flight, MAX_BROKERS, MetaEntry, Metadata, Phase,
+    Remote, State, Used,
 };
 
-/// The default content of a metadata entry: all brokers are replicas, no change is in progress, and the configuration
-/// is the bound's. It does not depend on the numbering of the brokers.
+/// The usual content of a metadata entry, which is not written out: all brokers are replicas, no reassignment or
+/// shutdown is in progress, and the configuration is the bound's. It does not depend on the numbering of the brokers.
 #[derive(Clone, Copy)]
 pub struct Usual {
     /// Number of brokers.
@@ -31,7 +31,7 @@ impl Usual {
     }
 }
 
-/// Everything that a state counts.
+/// All counters of a state, packed into bytes.
 #[inline(always)]
 pub fn counters(state: &State<PackedLog>) -> [u8; 10] {
     let u = &state.used;
@@ -41,7 +41,7 @@ pub fn counters(state: &State<PackedLog>) -> [u8; 10] {
         u.shrinks << 4 | u.elections,
         u.retries << 4 | u.stops << 2 | u.unclean << 1 | u.standing,
         u.stale | u.beats << 2 | u.orphans << 4 | u.copies << 6,
-        // Those of producers, and then those of operators.
+        // Three bytes about producers follow, and then two about operators.
         state.sent.joined.into(),
         state.sent.second.into(),
         u.resends << 1 | u.misjudged,
@@ -138,7 +138,7 @@ fn write_broker(b: &Broker<PackedLog>, n: usize, out: &mut Vec<u8>) {
     }
     out.extend([255, b.isr.0, b.partition_epoch as u8, b.epoch_start as u8]);
     let remembers = b.remembered.end() > 0;
-    // Few records wait, so the highest bits say what else follows.
+    // Few requests wait, so the highest bits of their count are free for flags that say what else follows.
     let late = u8::from(!b.copies.is_empty()) << 5 | u8::from(b.beats_on) << 6;
     out.push(b.waiting.len() as u8 | late | u8::from(remembers) << 7);
     out.extend(b.waiting.iter().map(|w| *w as u8));
@@ -196,9 +196,9 @@ fn write_flight(f: &Flight<PackedLog>, out: &mut Vec<u8>) {
     match &f.phase {
         Phase::Requested => out.push(0),
         Phase::Received => out.push(1),
-        Phase::Answered(Answer::Error(code)) => out.extend([2, place(*code)]),
-        Phase::Answered(Answer::Diverging { epoch, end }) => out.extend([3, *epoch as u8, *end as u8]),
-        Phase::Answered(Answer::Records { records, high_watermark }) => {
+        Phase::Answered(FetchResponse::Error(code)) => out.extend([2, place(*code)]),
+        Phase::Answered(FetchResponse::Diverging { epoch, end }) => out.extend([3, *epoch as u8, *end as u8]),
+        Phase::Answered(FetchResponse::Records { records, high_watermark }) => {
             out.extend([4, *high_watermark as u8]);
             write_records(records, out);
         }
@@ -420,11 +420,11 @@ impl Reader<'_> {
         let phase = match self.u8() {
             0 => Phase::Requested,
             1 => Phase::Received,
-            2 => Phase::Answered(Answer::Error(CODES[usize::from(self.u8())])),
-            3 => Phase::Answered(Answer::Diverging { epoch: self.u32(), end: self.u32() }),
+            2 => Phase::Answered(FetchResponse::Error(CODES[usize::from(self.u8())])),
+            3 => Phase::Answered(FetchResponse::Diverging { epoch: self.u32(), end: self.u32() }),
             _ => {
                 let high_watermark = self.u32();
-                Phase::Answered(Answer::Records { records: self.records(0), high_watermark })
+                Phase::Answered(FetchResponse::Records { records: self.records(0), high_watermark })
             }
         };
         Flight { leader, leader_epoch, fetch_offset, last_fetched_epoch, incarnation, phase }

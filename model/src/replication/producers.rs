@@ -1,10 +1,11 @@
-//! What producers have sent, and how a leader treats an incoming batch, given the state of idempotent producers
-//! (KIP-98) that follows from its log.
+//! Idempotent producers (KIP-98): what they have sent, and how a leader treats an incoming batch.
 //!
-//! A producer sends batches in order, with a limited number in flight. It retries whatever failed or got no response,
-//! with whichever broker leads by then. So the batches that may arrive again follow from what was sent, and the state
-//! only stores which records belong to whom. Whether a response arrived is never decided: an acknowledged batch is
-//! simply not retried.
+//! A producer sends batches in order, with a limited number in flight. It retries any batch that failed or got no
+//! response, at whichever broker leads by then. So the batches that may arrive again are always the producer's last
+//! ones, and the state only stores which records form a batch and which producer sent them. The model does not track
+//! whether a response arrived: an execution in which it did is one in which the batch is not retried.
+//!
+//! The leader's producer state is not stored either. It is computed from the log when a batch arrives.
 
 use smallvec::SmallVec;
 
@@ -12,14 +13,17 @@ use super::action::{Config, Rules};
 use super::guards;
 use super::log::{Epoch, Log, Offset};
 use super::state::{BrokerId, State};
+#[doc(hidden)]
+pub use crate::released::replication_producers::*;
 
 /// Number of batches that a log remembers per producer: as many as can be in flight (KAFKA-5494).
 pub const WINDOW: usize = 5;
 
-/// Which of the sent records belong together, by number. Only used in exhaustive search, where numbers are small.
+/// The batch and the producer of each sent record, with one bit per record number. Only the exhaustive search uses
+/// this, where record numbers are small.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
 pub struct Sent {
-    /// Records whose batch continues with the next number.
+    /// The records that are not the last of their batch.
     pub joined: u8,
     /// Records of the second producer.
     pub second: u8,
@@ -56,8 +60,8 @@ impl Sent {
         (0..id).filter(|other| self.producer(*other) == self.producer(id)).count() as u32
     }
 
-    /// Adds a new batch. Records between number `next` and the batch were sent by the same producer but never appended;
-    /// each counts as a batch of its own.
+    /// Adds a new batch. The records from number `next` up to the batch were sent by the same producer, but never
+    /// appended. Each of them counts as a batch of its own.
     #[must_use]
     pub fn with(self, next: u32, batch: Batch) -> Self {
         let mut sent = self;
@@ -68,7 +72,8 @@ impl Sent {
         sent
     }
 
-    /// A producer's last batches among the `next` records sent so far, newest first: those that it may retry.
+    /// The batches that a producer may retry, newest first: its last `limit` batches among the `next` records sent so
+    /// far.
     pub fn in_flight(self, producer: u8, next: u32, limit: u32) -> SmallVec<[Batch; 2]> {
         let mut batches: SmallVec<[Batch; 2]> = SmallVec::new();
         for id in (0..next).rev().filter(|id| self.producer(*id) == producer) {
@@ -90,15 +95,16 @@ impl Sent {
 
 /// How a leader treats a batch of an idempotent producer.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
-pub enum Verdict {
-    /// It is the next one, or the first one that the leader knows of.
+pub enum BatchOutcome {
+    /// The batch is its producer's next one, or the leader does not know the producer.
     Append,
-    /// The leader already has it.
+    /// The leader already has the batch.
     Duplicate {
-        /// Where it ends in the log.
+        /// The offset after the batch.
         end: Offset,
     },
-    /// OUT_OF_ORDER_SEQUENCE_NUMBER: earlier batches are missing, or it is older than the remembered ones.
+    /// OUT_OF_ORDER_SEQUENCE_NUMBER: earlier batches are missing, or this batch is older than the ones that the leader
+    /// remembers.
     OutOfOrder,
 }
 
@@ -109,29 +115,30 @@ pub fn may_begin(log_end: Offset, sequence: i64, rules: Rules) -> bool {
 }
 
 /// Decides how a leader treats a batch. Batches of producers that are not idempotent are always appended.
-pub fn verdict<L: Log>(state: &State<L>, broker: BrokerId, sent: Sent, batch: Batch, config: &Config) -> Verdict {
-    let Some(b) = state.broker(broker).filter(|_| config.idempotent) else { return Verdict::Append };
+pub fn verdict<L: Log>(state: &State<L>, broker: BrokerId, sent: Sent, batch: Batch, config: &Config) -> BatchOutcome {
+    let Some(b) = state.broker(broker).filter(|_| config.idempotent) else { return BatchOutcome::Append };
     let first = sent.sequence(batch.first);
     match recall(state, broker, sent, batch, config.rules) {
-        Recalled::Batch { end, .. } => Verdict::Duplicate { end },
-        Recalled::Producer { last } if !guards::is_next(Some(last), first as i32) => Verdict::OutOfOrder,
-        _ if !may_begin(b.log.end(), first.into(), config.rules) => Verdict::OutOfOrder,
-        _ => Verdict::Append,
+        Recalled::Batch { end, .. } => BatchOutcome::Duplicate { end },
+        Recalled::Producer { last } if !guards::is_next(Some(last), first as i32) => BatchOutcome::OutOfOrder,
+        _ if !may_begin(b.log.end(), first.into(), config.rules) => BatchOutcome::OutOfOrder,
+        _ => BatchOutcome::Append,
     }
 }
 
 /// What a leader knows when a batch of an idempotent producer arrives.
 #[derive(Clone, Copy)]
 pub(super) enum Recalled {
-    /// The batch itself: the leader epoch in which it was appended, and its end.
+    /// The leader remembers this very batch, with the leader epoch in which it was appended and the offset after it.
     Batch { written_in: Epoch, end: Offset },
-    /// Only the producer's last sequence number.
+    /// The leader knows the producer and its last sequence number, but not this batch.
     Producer { last: i32 },
-    /// Not even the producer.
+    /// The leader does not know the producer.
     Nothing,
 }
 
-/// A producer's state is a function of the log: its last batches there (ProducerStateEntry, ProducerAppendInfo).
+/// Looks a batch up in the leader's producer state, which consists of the producer's last batches in the log
+/// (`ProducerStateEntry`, `ProducerAppendInfo`).
 pub(super) fn recall<L: Log>(state: &State<L>, broker: BrokerId, sent: Sent, batch: Batch, rules: Rules) -> Recalled {
     let Some(b) = state.broker(broker) else { return Recalled::Nothing };
     let leader_epoch = state.view(broker).map_or(Epoch::MAX, |view| view.leader_epoch);
@@ -150,6 +157,8 @@ pub(super) fn recall<L: Log>(state: &State<L>, broker: BrokerId, sent: Sent, bat
         newest = newest.or(Some(record.id));
         later += 1;
     }
+    // `remembered` is empty unless idempotence.truncation is off. Then the leader also finds batches that it has
+    // truncated.
     let cut = (0..b.remembered.end()).find_map(|at| Some((at, b.remembered.record(at).filter(|r| r.id == last)?)));
     match (cut, newest) {
         (Some((at, record)), _) => Recalled::Batch { written_in: record.epoch, end: at + 1 },
@@ -164,8 +173,8 @@ pub fn has_batch<L: Log>(state: &State<L>, broker: BrokerId, batch: Batch) -> bo
     log.is_some_and(|log| (0..log.end()).any(|at| log.record(at).is_some_and(|r| r.id == batch.first)))
 }
 
-/// Whether the log is empty, or begins with the first record that its producer sent. Otherwise the earlier ones are
-/// lost: their retries no longer follow the last batch.
+/// Whether the log is empty, or begins with the first record that its producer sent. Otherwise the producer's earlier
+/// records are lost, because their retries are out of order.
 pub fn keeps_first<L: Log>(log: &L, sent: Sent) -> bool {
     log.record(0).is_none_or(|first| sent.sequence(first.id) == 0)
 }
@@ -260,22 +269,22 @@ mod tests {
             state.brokers[0].log = log(ids);
             verdict(&state, 0, sent(), b, &bound.config())
         };
-        assert_eq!(judge(&[], batch(0, 3, 1)), Verdict::OutOfOrder);
-        assert_eq!(judge(&[], batch(1, 2, 1)), Verdict::Append);
-        assert_eq!(judge(&[2], batch(0, 3, 1)), Verdict::Append);
-        assert_eq!(judge(&[0, 2], batch(0, 1, 1)), Verdict::Append);
-        assert_eq!(judge(&[0, 2], batch(0, 3, 1)), Verdict::OutOfOrder);
-        assert_eq!(judge(&[0, 2, 1], batch(0, 0, 1)), Verdict::Duplicate { end: 1 });
-        assert_eq!(judge(&[0, 1, 2], batch(1, 2, 1)), Verdict::Duplicate { end: 3 });
-        assert_eq!(judge(&[0, 1, 3, 4, 5], batch(0, 4, 2)), Verdict::Duplicate { end: 5 });
+        assert_eq!(judge(&[], batch(0, 3, 1)), BatchOutcome::OutOfOrder);
+        assert_eq!(judge(&[], batch(1, 2, 1)), BatchOutcome::Append);
+        assert_eq!(judge(&[2], batch(0, 3, 1)), BatchOutcome::Append);
+        assert_eq!(judge(&[0, 2], batch(0, 1, 1)), BatchOutcome::Append);
+        assert_eq!(judge(&[0, 2], batch(0, 3, 1)), BatchOutcome::OutOfOrder);
+        assert_eq!(judge(&[0, 2, 1], batch(0, 0, 1)), BatchOutcome::Duplicate { end: 1 });
+        assert_eq!(judge(&[0, 1, 2], batch(1, 2, 1)), BatchOutcome::Duplicate { end: 3 });
+        assert_eq!(judge(&[0, 1, 3, 4, 5], batch(0, 4, 2)), BatchOutcome::Duplicate { end: 5 });
         // The first of five batches is remembered, the first of six is not.
         let long = Sent::default();
         let mut state: State<PackedLog> = State::initial(1, 0, 1, false);
         for (n, remembered) in [(5, true), (6, false)] {
             state.brokers[0].log = log(&(0..n).collect::<Vec<_>>());
             let known = verdict(&state, 0, long, batch(0, 0, 1), &bound.config());
-            assert_eq!(known == Verdict::Duplicate { end: 1 }, remembered, "{known:?}");
-            assert!(remembered || known == Verdict::OutOfOrder);
+            assert_eq!(known == BatchOutcome::Duplicate { end: 1 }, remembered, "{known:?}");
+            assert!(remembered || known == BatchOutcome::OutOfOrder);
         }
     }
 }

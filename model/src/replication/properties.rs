@@ -7,44 +7,52 @@ use bellwether_trace::{Invariant, Kind};
 use super::action::Config;
 use super::log::Log;
 use super::producers::{in_order, keeps_first, no_duplicate};
-use super::state::{Answer, BrokerId, MetaEntry, Phase, State};
+use super::state::{BrokerId, FetchResponse, MetaEntry, Phase, State};
 use super::step::{fetched_outcome, min_isr, reset};
+#[doc(hidden)]
+pub use crate::released::replication_properties::*;
 
-/// The `always` invariants that Kafka promises in this state, and that it breaks.
+/// The `always` invariants that are guaranteed in this state, but false.
 pub fn violations<L: Log>(state: &State<L>, config: &Config) -> Vec<Invariant> {
-    // The model follows from the id, and this function is called for every event of a trace.
+    // The list is cached: finding an invariant's model means examining its id, and this function is called for every
+    // event of a trace.
     static ALWAYS: LazyLock<Vec<Invariant>> = LazyLock::new(|| {
         let of_the_model = |i: &Invariant| i.kind() == Kind::Always && i.model() == super::NAME;
         Invariant::ALL.iter().copied().filter(of_the_model).collect()
     });
-    let broken = |i: &Invariant| promised(*i, state, config) && !holds(*i, state, config);
+    let broken = |i: &Invariant| is_guaranteed(*i, state, config) && !holds(*i, state, config);
     ALWAYS.iter().copied().filter(broken).collect()
 }
 
-/// Whether Kafka promises an `always` invariant, given what has happened.
+/// Whether the protocol guarantees an `always` invariant, given the faults that have happened.
 ///
-/// After an unclean election, nothing is promised about committed records. A crash that loses records breaks no
-/// promise, since the broker leaves the ISR when it registers again, unless it is the only member: then the lost
-/// records may be lost for good (last replica standing). With eligible leader replicas it always leaves the ISR, and as
-/// long as there were fewer crashes than min.insync.replicas, one candidate has every record (KIP-966). After more
-/// crashes the last known leader may be elected, and the records that it lost are lost for good. A lossy crash always
-/// changes how many logs contain a record.
+/// After an unclean election, nothing is guaranteed about committed records.
+///
+/// A crash that loses unflushed records usually loses nothing committed, because the broker leaves the ISR when it
+/// registers again. The exception is the only member of the ISR, whose lost records may be gone for good (last replica
+/// standing).
+///
+/// With eligible leader replicas even the last member leaves the ISR. As long as there were fewer crashes than
+/// min.insync.replicas, one candidate has every record (KIP-966). After more crashes the last known leader may be
+/// elected, and the records that it lost are gone for good.
+///
+/// Any crash that loses records ends the two guarantees about the number of copies.
 #[inline(always)]
-pub fn promised<L: Log>(invariant: Invariant, state: &State<L>, config: &Config) -> bool {
+pub fn is_guaranteed<L: Log>(invariant: Invariant, state: &State<L>, config: &Config) -> bool {
     let used = &state.used;
     let survives = config.elr && used.crashes < used.min_isr;
     // Cancelling a reassignment may remove copies that min.insync.replicas counted on.
-    let unhurt = used.reverted == 0 || used.lossy == 0;
+    let copies_kept = used.reverted == 0 || used.lossy == 0;
     match invariant {
         Invariant::LeaderCompleteness
         | Invariant::StrongIsr
         | Invariant::LeaderCandidateCompleteness
         | Invariant::WeakIsr
         | Invariant::ConsistentRead
-        | Invariant::AckedAllIsDurable => used.unclean == 0 && unhurt && (used.standing == 0 || survives),
-        // Each lossy crash may affect another copy, even on brokers that are not elected afterwards.
+        | Invariant::AckedAllIsDurable => used.unclean == 0 && copies_kept && (used.standing == 0 || survives),
+        // Each crash that loses records may destroy another copy, even on a broker that is not elected afterwards.
         Invariant::CommittedSurvives => {
-            used.unclean == 0 && unhurt && (used.standing == 0 || survives) && used.lossy < used.min_isr
+            used.unclean == 0 && copies_kept && (used.standing == 0 || survives) && used.lossy < used.min_isr
         }
         Invariant::ProducerNoDuplicate
         | Invariant::ProducerInOrder
@@ -143,8 +151,8 @@ pub fn holds<L: Log>(invariant: Invariant, state: &State<L>, config: &Config) ->
     }
 }
 
-/// Whether the partition has fully recovered: it has a leader, all brokers have the same view of the metadata, all
-/// replicas are in sync with the same log, and every write is answered.
+/// Whether the partition has fully recovered: it has a leader, all replicas have the latest metadata and the same log
+/// and are in the ISR, and no produce request is waiting.
 pub fn settled<L: Log>(state: &State<L>) -> bool {
     let now = state.controller();
     let Some(leader) = now.leader.and_then(|l| state.broker(l)) else { return false };
@@ -178,8 +186,8 @@ fn acked_all_lost<L: Log>(state: &State<L>) -> bool {
     state.current_leader().is_some_and(|l| !has(state, l, &state.acked_all))
 }
 
-/// Whether this ISR member has lost records or restarted, and the broker with this view does not know it yet. The
-/// member leaves the ISR before it counts again.
+/// Whether an ISR member has lost records or restarted, and `view` does not show that yet. The invariants make an
+/// exception for such a member, because it leaves the ISR before it can lead or be counted again.
 pub(crate) fn excused<L: Log>(state: &State<L>, view: &MetaEntry, b: BrokerId) -> bool {
     let broker = &state.brokers[usize::from(b)];
     broker.lossy || broker.incarnation != view.incarnations[usize::from(b)]
@@ -199,7 +207,7 @@ fn weak_isr<L: Log>(state: &State<L>) -> bool {
     let Some((l, view)) = state.current_leader().and_then(|l| Some((l, state.view(l)?))) else { return true };
     let leader = &state.brokers[usize::from(l)];
     let has = |b: BrokerId| leader.log.common_prefix(&state.brokers[usize::from(b)].log) >= leader.high_watermark;
-    // Proposed members are not included: a proposal that the controller will reject promises nothing.
+    // Proposed members are not checked, because the controller may still reject them.
     leader.isr.iter().all(|b| excused(state, view, b) || has(b))
 }
 
@@ -212,7 +220,7 @@ fn truncation_happens<L: Log>(state: &State<L>, config: &Config) -> bool {
     state.ids().any(|f| {
         let broker = &state.brokers[usize::from(f)];
         broker.flights().any(|(nth, flight)| {
-            matches!(flight.phase, Phase::Answered(Answer::Diverging { .. }))
+            matches!(flight.phase, Phase::Answered(FetchResponse::Diverging { .. }))
                 && fetched_outcome(state, f, flight.leader, nth, config)
                     .is_some_and(|(_, end, _, _)| end < broker.log.end())
         })

@@ -1,20 +1,38 @@
-//! The reduced search of replication. `specs/decisions/0015-reduction.md` has the argument as a whole.
+//! The reduction of the replication model: a much smaller graph of states that can do everything the model can.
 //!
-//! This file leaves out the steps that lead to nothing new. [`eager`] takes those that lose nothing by coming first, and
-//! [`identity`] forgets what no later step reads.
+//! Most states of the model differ only in how far each broker lags behind the metadata log, or in how far a fetch has
+//! come. Few of these differences can ever matter. The key idea is the *live* leader epoch: one whose leader acts in
+//! it, or may still come to do so ([`live_epochs`]). Nobody serves a fetch in any other epoch. The reduction changes
+//! the search in four ways:
+//!
+//! - **It leaves out steps** that lead to nothing new, such as a fetch in an epoch that is over, or an ISR proposal
+//!   that is certain to be rejected. See [`Replication::is_needless`].
+//! - **It takes some steps at once**, if taking them early loses no behaviour. For example, a follower without a fetch
+//!   in flight sends one. See [`eager`].
+//! - **It forgets** what no later step reads, such as the absolute values of epochs. See [`identity`].
+//! - **It adds** two behaviours that make up for the missing steps: the high watermark may rise only a part of the way,
+//!   and NOT_ENOUGH_REPLICAS_AFTER_APPEND counts as an acknowledgement.
+//!
+//! Because of the additions, the engine replays every path in the model before it reports the path.
+//!
+//! The argument is not a formal proof. It holds only for the bounds and the rules that [`Replication::is_reducible`]
+//! accepts, and all other bounds and mutants are explored in full. `specs/decisions/0015-reduction.md` has the whole
+//! argument, and `tests/models/reduction.rs` compares the reduced searches with the full one.
+//!
+//! After changing a step of the model, check this argument again. A new property may read only what [`identity`] keeps.
 
 mod eager;
 mod identity;
-mod outlook;
+mod live_epochs;
 
 use bellwether_trace::{ErrorCode, Rule};
 use stateright::Model;
 
-use self::outlook::Outlook;
+use self::live_epochs::LiveEpochs;
 use super::{Action, BrokerId, Log, Noted, Packed, Replication, normal, step};
 use crate::engine::{Pace, Reduction};
 
-/// The rules on which the argument rests.
+/// The rules that the reduction relies on. A mutant without one of them is explored in full.
 const PREMISES: [Rule; 15] = [
     // A leader epoch belongs to one incarnation of one broker, and only its followers talk to it.
     Rule::ElectionNewEpoch,
@@ -26,19 +44,21 @@ const PREMISES: [Rule; 15] = [
     Rule::ProduceLeader,
     Rule::TruncateByEpoch,
     Rule::TruncateSameLeader,
-    // An outdated proposal is refused, and until then it only holds its leader back.
+    // An outdated ISR proposal is rejected. Until then its only effect is to hold the leader's high watermark back.
     Rule::AlterPartitionEpoch,
     Rule::AlterPartitionLeaderEpoch,
     Rule::AlterPartitionBrokerEpoch,
     Rule::RegistrationLeavesIsr,
     Rule::HighWatermarkMaximalIsr,
-    // What a leader notes of a follower is true of one incarnation, and lets only that one join.
+    // The offset that a leader records for a follower is true of one incarnation, and lets only that incarnation join
+    // the ISR.
     Rule::FetchDivergingNoUpdate,
     Rule::IsrExpandBrokerEpoch,
 ];
 
 impl Replication {
-    /// Whether the argument holds: the replicas are fixed, a follower has one fetch, and a request arrives at most once.
+    /// Whether the reduction is sound in this bound: the replicas are fixed, a follower has only one fetch in flight
+    /// and serves no consumers, a request arrives at most once, and all [`PREMISES`] are on.
     pub(super) fn is_reducible(&self) -> bool {
         let bound = &self.bound;
         let plain = bound.reassigns + bound.spares + bound.stale + bound.orphans + bound.copies == 0;
@@ -46,12 +66,13 @@ impl Replication {
         plain && quiet_followers && PREMISES.iter().all(|rule| self.config.rules.holds(*rule))
     }
 
-    fn is_needless(&self, state: &Packed, outlook: Outlook, action: &Action) -> bool {
+    /// Whether an action leads to nothing that the search does not also reach without it. These are: applying metadata
+    /// that gives the broker no new choices, fetching in an epoch that is over, a fetch in another epoch than the
+    /// receiver's, and an ISR proposal that the controller is certain to reject.
+    fn is_needless(&self, state: &Packed, live: LiveEpochs, action: &Action) -> bool {
         match *action {
-            Action::Apply { broker, index } => !outlook.is_news(state, broker, index, self.config.rules),
-            Action::Fetch { follower, .. } => {
-                state.view(follower).is_none_or(|view| !outlook.is_live(view.leader_epoch))
-            }
+            Action::Apply { broker, index } => !live.is_news(state, broker, index, self.config.rules),
+            Action::Fetch { follower, .. } => state.view(follower).is_none_or(|view| !live.is_live(view.leader_epoch)),
             Action::Receive { follower, leader, .. } => {
                 let asked = state.brokers[usize::from(follower)].fetch_to(leader).map(|flight| flight.leader_epoch);
                 state.view(leader).map(|view| view.leader_epoch) != asked
@@ -67,8 +88,8 @@ impl Replication {
         }
     }
 
-    /// Like [`step::advance`]. A proposal that was left out could have turned an error into an acknowledgement, so
-    /// each answer counts as one.
+    /// Like [`step::advance`], but NOT_ENOUGH_REPLICAS_AFTER_APPEND counts as an acknowledgement. An ISR proposal that
+    /// the reduction left out could have enlarged the maximal ISR, and so turned the error into a success.
     fn advance(&self, state: &mut Packed, action: &Action) -> bool {
         if let Action::Ack { broker, end, error: ErrorCode::NotEnoughReplicasAfterAppend } = *action
             && self.config.noted != Noted::Nothing
@@ -84,9 +105,10 @@ impl Reduction<Packed, Action> for Replication {
     fn choices(&self, pace: Pace, state: &Packed, out: &mut Vec<Action>) {
         self.actions(state, out);
         if pace == Pace::Leaps {
-            // A broker restarts only to take its next step. While it is down, it can be fenced for free.
-            let outlook = Outlook::of(state);
-            out.retain(|action| !matches!(action, Action::Restart { .. }) && !self.is_needless(state, outlook, action));
+            // A restart is not a move of its own: it happens together with the broker's next step. Staying down loses
+            // no behaviour, and fencing a broker that is down does not count against the bound.
+            let live = LiveEpochs::of(state);
+            out.retain(|action| !matches!(action, Action::Restart { .. }) && !self.is_needless(state, live, action));
         }
         for (broker, b) in state.ids().zip(&state.brokers) {
             if !b.alive && pace == Pace::Leaps {
@@ -97,7 +119,8 @@ impl Reduction<Packed, Action> for Replication {
                         .then_some(Action::Stop { broker, high_watermark: b.high_watermark }),
                 );
             } else if b.log.end() > b.high_watermark + 1 && state.leads(broker) {
-                // A leader that had heard less, or proposed more, would have stopped at one of these.
+                // The reduction delivers fetches early and leaves out proposals. Without that, the high watermark could
+                // have stopped at any of these lower offsets, so they are offered too.
                 let lower = b.high_watermark + 1..step::high_watermark_limit(state, broker, &self.config);
                 out.extend(
                     lower.filter(|to| state.ends_batch(&b.log, *to)).map(|to| Action::HighWatermark { broker, to }),
@@ -105,13 +128,13 @@ impl Reduction<Packed, Action> for Replication {
             }
         }
         if out.is_empty() {
-            // Only a state without any step is a deadlock.
+            // The reduction must not create a deadlock, so fall back to the model's own actions.
             self.actions(state, out);
         }
     }
 
     fn move_into(&self, pace: Pace, state: &Packed, action: Action, next: &mut Packed, taken: &mut [u64]) -> bool {
-        if pace == Pace::Steps && self.is_needless(state, Outlook::of(state), &action) {
+        if pace == Pace::Steps && self.is_needless(state, LiveEpochs::of(state), &action) {
             return false;
         }
         next.copy_from(state);

@@ -6,7 +6,7 @@ use crate::bound::Scope;
 /// The defaults of a custom bound: one record with acks=all, read by consumers, without faults.
 pub const BASE: Bound = Bound { records: 1, acks_all: true, reads: true, ..NOTHING };
 
-/// One lossy crash, which eligible leader replicas and min.insync.replicas=2 are meant to survive.
+/// One crash that loses unflushed records. Eligible leader replicas and min.insync.replicas=2 are meant to survive it.
 const SAFE: Bound = Bound { elr: true, crashes: 1, lossy: 1, ..BASE };
 
 /// Two brokers. The second one falls behind, and is elected anyway.
@@ -16,7 +16,7 @@ const UNCLEAN: Bound =
 /// The bounds of a scope. Together they witness every `sometimes` invariant and take every kind of action.
 pub fn bounds(scope: Scope) -> Vec<Bound> {
     let quick = [
-        // BASE with a lossy crash that clients would notice.
+        // BASE with a crash that loses unflushed records.
         Bound { crashes: 1, lossy: 1, ..BASE },
         // Elections at any time while the ISR changes.
         Bound { elections: 1, shrinks: 1, ..BASE },
@@ -24,17 +24,17 @@ pub fn bounds(scope: Scope) -> Vec<Bound> {
         Bound { records: 2, acks1: true, reads: true, elections: 2, ..NOTHING },
         // Two fetches of one follower in flight, to different leaders.
         Bound { records: 3, acks0: true, elections: 1, flights: 2, ..NOTHING },
-        // A superseded fetch or its response arrives late: within an epoch, and across a lossy crash.
+        // A superseded fetch or its response arrives late: within an epoch, and across a crash that loses records.
         Bound { brokers: 2, records: 2, acks0: true, reads: true, elections: 1, stale: 2, ..NOTHING },
         Bound { brokers: 2, min_isr: 1, crashes: 1, lossy: 1, stale: 1, ..BASE },
-        // After a broker has crashed, one of its heartbeats arrives late, or a fetch that its leader answers.
+        // After a broker has crashed, one of its heartbeats or fetches arrives late.
         Bound { brokers: 2, min_isr: 1, crashes: 1, lossy: 1, beats: 1, ..BASE },
         Bound { brokers: 2, min_isr: 1, crashes: 1, lossy: 1, orphans: 1, ..BASE },
         // A leader's AlterPartition request arrives twice, and its new member is fenced in between.
         Bound { brokers: 2, min_isr: 1, shrinks: 1, fences: 1, copies: 1, ..BASE },
         // Replicas delete old records.
         Bound { brokers: 2, records: 2, acks0: true, elections: 1, deletes: true, ..NOTHING },
-        // Batches of one and two records, truncated by a lossy crash.
+        // Batches of one and two records, which a crash may lose.
         Bound {
             brokers: 2,
             records: 3,
@@ -63,12 +63,12 @@ pub fn bounds(scope: Scope) -> Vec<Bound> {
         Bound { consumers: 1, follower_reads: true, records: 2, ..UNCLEAN },
         // Sessions expire, producers retry, messages are lost.
         Bound { reads: false, fences: 1, retries: 1, loss: true, ..BASE },
-        // A lossy crash of one of two brokers, and of the last replica standing.
+        // One of two brokers loses records in a crash, perhaps as the last replica standing.
         Bound { brokers: 2, reads: false, crashes: 1, lossy: 1, shrinks: 1, ..BASE },
         // The same with eligible leader replicas, where nothing is lost; and with as many crashes as copies.
         Bound { elr: true, brokers: 2, reads: false, crashes: 1, lossy: 1, shrinks: 1, ..BASE },
         Bound { elr: true, brokers: 2, reads: false, crashes: 2, lossy: 1, ..BASE },
-        // A clean shutdown, and a lossy crash.
+        // A clean shutdown, and a crash that loses records.
         Bound { elr: true, brokers: 2, reads: false, crashes: 1, lossy: 1, stops: 1, ..BASE },
         // Unclean elections, without and with eligible leader replicas.
         Bound { brokers: 2, reads: false, min_isr: 1, unclean: true, crashes: 1, shrinks: 1, ..BASE },
@@ -84,7 +84,8 @@ pub fn bounds(scope: Scope) -> Vec<Bound> {
         Bound { records: 1, acks0: true, reads: true, elections: 2, shrinks: 1, ..NOTHING },
         Bound { elections: 3, ..BASE },
         Bound { shutdowns: 1, ..BASE },
-        // The settings that are meant to survive a lossy crash, with one more fault, and with five brokers.
+        // The settings that are meant to survive the loss of unflushed records: with one more fault, and with five
+        // brokers.
         Bound { crashes: 2, ..SAFE },
         Bound { fences: 1, ..SAFE },
         Bound { shrinks: 1, ..SAFE },
@@ -105,7 +106,7 @@ pub fn bounds(scope: Scope) -> Vec<Bound> {
         Bound { records: 2, acks0: true, reads: true, crashes: 1, ..NOTHING },
         Bound { records: 2, elections: 3, ..BASE },
         Bound { records: 2, idempotent: true, in_flight: 2, resends: 1, crashes: 1, reads: false, ..BASE },
-        // A lossy crash with two more faults, or with more records.
+        // A crash that loses records, with two more faults or with more records.
         Bound { crashes: 2, fences: 1, ..SAFE },
         Bound { crashes: 2, lossy: 2, shrinks: 1, ..SAFE },
         Bound { crashes: 3, ..SAFE },
@@ -114,7 +115,7 @@ pub fn bounds(scope: Scope) -> Vec<Bound> {
         Bound { records: 2, shrinks: 1, ..SAFE },
         Bound { records: 2, crashes: 2, ..SAFE },
         Bound { records: 3, ..SAFE },
-        // Five brokers with min.insync.replicas=3 survive two lossy crashes.
+        // Five brokers with min.insync.replicas=3 survive two crashes that lose records.
         Bound { brokers: 5, min_isr: 3, crashes: 2, lossy: 2, ..SAFE },
         // Reassignments; a late fetch among three brokers; requests that arrive twice.
         Bound { elr: true, brokers: 2, spares: 1, shrinks: 1, reassigns: 1, ..BASE },
@@ -129,7 +130,7 @@ pub fn bounds(scope: Scope) -> Vec<Bound> {
         // Two records and three faults.
         Bound { records: 2, shrinks: 1, elections: 1, ..SAFE },
         Bound { records: 2, fences: 1, shrinks: 1, ..SAFE },
-        // A lossy crash during the replacement of a replica, without and with eligible leader replicas.
+        // A crash that loses records while a replica is being replaced, without and with eligible leader replicas.
         Bound { brokers: 2, spares: 1, reassigns: 1, crashes: 1, lossy: 1, ..BASE },
         Bound { brokers: 2, spares: 1, reassigns: 1, ..SAFE },
     ];

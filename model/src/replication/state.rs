@@ -7,6 +7,8 @@ use smallvec::SmallVec;
 
 use super::log::{Epoch, Log, Offset};
 use super::producers::Sent;
+#[doc(hidden)]
+pub use crate::released::replication_state::*;
 /// A set of brokers.
 pub use crate::set::Set as BrokerSet;
 
@@ -157,12 +159,12 @@ pub enum Phase<L> {
     /// Valid, and in the leader's purgatory.
     Received,
     /// The response is in flight.
-    Answered(Answer<L>),
+    Answered(FetchResponse<L>),
 }
 
 /// The response to a fetch.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
-pub enum Answer<L> {
+pub enum FetchResponse<L> {
     /// An error.
     Error(ErrorCode),
     /// The logs diverge: the leader's largest epoch that is at most the follower's latest one, and where it ends.
@@ -188,7 +190,8 @@ pub struct Broker<L> {
     pub alive: bool,
     /// Whether it lost records in a crash, and has not registered since.
     pub lossy: bool,
-    /// Whether it can prove that its last shutdown was clean: it had registered before, and has not registered since.
+    /// Whether it can prove that its last shutdown was clean. That needs a registration before the shutdown, and the
+    /// next registration uses the proof up.
     pub clean: bool,
     /// Number of times it has started.
     pub incarnation: u16,
@@ -207,16 +210,17 @@ pub struct Broker<L> {
     /// Its AlterPartition request. The request and `pending` can each outlive the other, and the request also outlives
     /// a crash of its sender.
     pub alter: Option<Alter>,
-    /// AlterPartition requests that were handled or given up, and of which another copy may still arrive.
+    /// Earlier AlterPartition requests of which a second copy may still arrive.
     pub copies: Vec<Alter>,
-    /// Whether a heartbeat of the incarnation that the controller has registered may still arrive, although that
-    /// incarnation is gone. It had caught up.
+    /// Whether a heartbeat of an earlier incarnation may still arrive. That incarnation had caught up with the
+    /// metadata, so its heartbeat can unfence the broker.
     pub beats_on: bool,
     /// Leader only: the start offset of its epoch.
     pub epoch_start: Offset,
     /// Leader only: what it knows about its followers.
     pub remote: [Option<Remote>; MAX_BROKERS],
-    /// Only without the rule idempotence.truncation: a truncated log whose producer batches are still remembered.
+    /// Only without the rule idempotence.truncation: the log as it was before a truncation. The producer state still
+    /// has its batches.
     pub remembered: L,
     /// Leader only: the ends of batches that are waiting for acks=all, ascending.
     pub waiting: SmallVec<[Offset; 4]>,
@@ -269,7 +273,7 @@ impl<L: Log> Broker<L> {
     }
 }
 
-/// What has happened so far, as far as budgets and promises depend on it.
+/// Counts of what has happened so far. The bound's limits and the guarantees depend on them.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
 pub struct Used {
     /// Number of produced records, which is also the number of the next one.
@@ -301,8 +305,8 @@ pub struct Used {
     pub reverted: u32,
     /// Number of retried batches.
     pub resends: u32,
-    /// Whether a leader took a batch for a duplicate that its log does not contain, or rejected one as out of order
-    /// that it does contain: 0 or 1.
+    /// 1 if a leader has reported a batch as a duplicate although its log lacks the batch, or as out of order although
+    /// its log has the batch. Otherwise 0.
     pub misjudged: u32,
     /// Number of superseded fetches that stayed in flight.
     pub stale: u32,
@@ -312,18 +316,20 @@ pub struct Used {
     pub orphans: u32,
     /// Number of AlterPartition requests that arrived twice.
     pub copies: u32,
-    /// Whether the configuration allowed a replica outside the ISR to be elected, and it was: 0 or 1.
+    /// 1 after an unclean election, and otherwise 0.
     pub unclean: u32,
-    /// Whether the only member of the ISR registered again after losing records or, with eligible leader replicas, the
-    /// last known leader was elected after a loss: 0 or 1.
+    /// 1 if the last replica standing may have lost committed records, and otherwise 0. This happens when the only
+    /// member of the ISR registers again after losing records. With eligible leader replicas, it happens when the last
+    /// known leader is elected after any broker has lost records.
     pub standing: u32,
 }
 
 /// A consumer that reads the partition from its start.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct Consumer<L> {
-    /// What it has read since it was last told of a truncation, preceded by what the leader had then. Its position is
-    /// the end, and it sends the epoch of the last record. It has no epoch cache.
+    /// The log as the consumer has seen it. After a truncation is reported, this is the leader's log up to the new
+    /// position, followed by what the consumer reads next. The end is the consumer's position, and validation uses the
+    /// epoch of the last record. There is no epoch cache.
     pub log: L,
     /// The leader epoch in which it has validated its position.
     pub epoch: Epoch,
@@ -346,7 +352,7 @@ pub struct State<L> {
     pub acked_one: L,
     /// Which records form a batch, and which producer sent them.
     pub sent: Sent,
-    /// What has happened.
+    /// The counts of faults and other events.
     pub used: Used,
 }
 
@@ -434,8 +440,8 @@ impl<L: Log> State<L> {
         state
     }
 
-    /// Whether no batch of the log spans this offset. Batches are written, sent and kept as a whole, so a record's
-    /// number tells in every log whether its batch ends there.
+    /// Whether this offset is a batch boundary in the log. Batches are written, sent and kept as a whole, so a record's
+    /// number tells in every log whether the record ends its batch.
     pub fn ends_batch(&self, log: &L, offset: Offset) -> bool {
         self.sent.joined == 0
             || offset.checked_sub(1).and_then(|at| log.record(at)).is_none_or(|r| self.sent.ends_batch(r.id))
@@ -490,7 +496,7 @@ impl<L: Log> State<L> {
         for (i, b) in self.brokers.iter().enumerate() {
             let from = match b.applied {
                 Some(index) => index,
-                // A broker that has applied nothing starts no earlier than with its own registration, which may not
+                // A broker that has applied nothing starts at its own registration at the earliest. That entry may not
                 // exist yet.
                 None if catch_up => {
                     let own = |e: &MetaEntry| b.alive && e.incarnations[i] == b.incarnation;

@@ -21,14 +21,16 @@ pub use consumer::reset;
 #[doc(hidden)]
 pub use controller::switch_elr;
 pub use controller::{Departure, departed, electable};
-pub use fetch::{compared_epoch, fetch_verdict, fetched_outcome, parked_answer, read_late};
+pub use fetch::{compared_epoch, fetch_verdict, fetched_outcome, parked_response, read_late};
 pub use leader::high_watermark_limit;
 pub use reassign::{keeps_leader, reassigned};
 
 use super::action::{Action, Config, Refusal};
 use super::log::Log;
 use super::state::{Broker, BrokerId, MetaEntry, State};
-use crate::rules::Verdict;
+#[doc(hidden)]
+pub use crate::released::replication_step::*;
+use crate::rules::GuardResult;
 
 /// The state after `action`, or why it is impossible.
 pub fn step<L: Log>(state: &State<L>, action: &Action, config: &Config) -> Result<State<L>, Refusal> {
@@ -116,8 +118,8 @@ fn guard(config: &Config, rule: Rule, condition: bool, why: &'static str) -> Res
     if condition || !config.rules.holds(rule) { Ok(()) } else { Err(Refusal { rule: Some(rule), why }) }
 }
 
-/// The verdict of one of the [`guards`](super::guards).
-fn allowed(verdict: Verdict, why: &'static str) -> Result<(), Refusal> {
+/// Turns the result of one of the [`guards`](super::guards) into a refusal.
+fn allowed(verdict: GuardResult, why: &'static str) -> Result<(), Refusal> {
     verdict.map_err(|rule| Refusal { rule: Some(rule), why })
 }
 

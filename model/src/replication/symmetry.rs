@@ -1,9 +1,9 @@
 //! Symmetry: the brokers are interchangeable. The patterns have no `..`, so that a new field cannot be forgotten.
 
-use super::{Alter, AlterStatus, Answer, Broker, Flight, Log, MetaEntry, Packed, PackedLog, Phase, State, pack};
+use super::{Alter, AlterStatus, Broker, FetchResponse, Flight, Log, MetaEntry, Packed, PackedLog, Phase, State, pack};
 use crate::label::{Label, Labels, flags, memberships, sum, word};
 
-/// A hash that a state in normal form shares with those that differ only in the numbers of their brokers.
+/// A hash of a state in normal form. States that differ only in the numbering of their brokers have the same hash.
 pub(super) fn hash(state: &Packed) -> u64 {
     let State { metadata, brokers, seen, consumer, acked_all, acked_one, sent: _, used: _ } = state;
     let [counters @ .., asked, changed] = pack::counters(state);
@@ -52,7 +52,7 @@ pub(super) fn hash(state: &Packed) -> u64 {
     whole.with(acked_one.raw().0, linked).0
 }
 
-/// The facts that name no other broker.
+/// A hash of the broker's fields that name no other broker.
 #[inline(always)]
 fn own(broker: &Broker<PackedLog>) -> Label {
     let Broker {
@@ -95,6 +95,7 @@ fn own(broker: &Broker<PackedLog>) -> Label {
     waiting.iter().fold(label.with(word(numbers), 0), |label, end| label.with((*end).into(), 0))
 }
 
+/// Adds the fields that name other brokers to a broker's own label.
 #[inline(always)]
 fn with_links(own: Label, b: &Broker<PackedLog>, labels: &Labels) -> Label {
     let known = labels
@@ -136,9 +137,9 @@ fn fetch(flight: &Flight<PackedLog>, labels: &Labels) -> Label {
     let (phase, records) = match phase {
         Phase::Requested => ([0, 0, 0], 0),
         Phase::Received => ([1, 0, 0], 0),
-        Phase::Answered(Answer::Error(code)) => ([2, pack::place(*code).into(), 0], 0),
-        Phase::Answered(Answer::Diverging { epoch, end }) => ([3, *epoch, *end], 0),
-        Phase::Answered(Answer::Records { records, high_watermark }) => {
+        Phase::Answered(FetchResponse::Error(code)) => ([2, pack::place(*code).into(), 0], 0),
+        Phase::Answered(FetchResponse::Diverging { epoch, end }) => ([3, *epoch, *end], 0),
+        Phase::Answered(FetchResponse::Records { records, high_watermark }) => {
             ([4, *high_watermark, records.end()], records.raw().0)
         }
     };

@@ -1,7 +1,7 @@
 //! The actions of the model, each an atomic step.
 //!
-//! A member's request is sent and handled in one step. A leader's write takes three: it is sent with the change that it
-//! reports, stored, and answered.
+//! A member's request is sent and handled in one step. A leader's write to the share coordinator takes three steps: the
+//! leader sends it together with the change, the coordinator stores it, and the leader receives the response.
 
 /// What a member says about a record.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -12,7 +12,7 @@ pub enum Acknowledgement {
     Renew,
 }
 
-/// An action. `nth` is a place among the writes in flight.
+/// An action. `nth` is an index into the writes in flight.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Action {
     /// A batch is appended to the log.
@@ -47,7 +47,7 @@ pub enum Action {
     Resign { broker: u8 },
     /// The share coordinator handles a write (WriteShareGroupState).
     Store { nth: u8 },
-    /// The leader gets the share coordinator's answer.
+    /// The leader receives the share coordinator's response.
     Answer { nth: u8 },
     /// The leader gets an error instead, before or after the write was stored.
     Fail { nth: u8 },

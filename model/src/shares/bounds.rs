@@ -1,4 +1,4 @@
-//! Bounds: the size of the group and of its log, its settings, and the number of each kind of disturbance.
+//! Bounds: the size of the group and of its log, its settings, and the number of each kind of fault.
 
 use bellwether_trace::{Invariant, Kind};
 

@@ -6,7 +6,7 @@ use crate::set::Set;
 
 const COORDINATOR: &str = "share coordinator";
 
-/// The entries that say something, such as `record 1 Available (count 2)`.
+/// Describes the entries whose state is known, such as `record 1 Available (count 2)`.
 pub fn entries(entries: [Entry; RECORDS]) -> Vec<String> {
     let known = entries.into_iter().enumerate().filter(|(_, entry)| entry.stage != Stage::Unknown);
     known.map(|(offset, Entry { stage, count })| format!("record {offset} {stage:?} (count {count})")).collect()
@@ -79,7 +79,7 @@ pub fn describe(before: &State, action: Action, after: &State) -> String {
             let is_taken = before.brokers != after.brokers || after.member(member).given.contains(offset);
             let remark = match (is_passed, is_taken) {
                 (true, _) => ", which is below the start offset",
-                (_, false) => ", in vain",
+                (_, false) => ", which has no effect",
                 _ => "",
             };
             request(member, format!("{verb} record {offset}{remark}"))

@@ -1,5 +1,5 @@
-//! The explored model: the actions to try in a state, within a bound. The step function decides whether they are
-//! possible.
+//! Lists the actions to try in each state, and connects the model to the engine. The step function decides which of the
+//! actions are possible.
 
 use bellwether_trace::{Invariant, Kind};
 use stateright::{Expectation, Model, Property};
@@ -9,7 +9,7 @@ use super::bounds::Bound;
 use super::describe::describe;
 use super::state::{BROKERS, Pending, Progress, Role, State, Transaction};
 use super::step::{Config, step, step_into};
-use super::{pack, properties};
+use super::{pack, properties, symmetry};
 use crate::choice::left;
 use crate::engine::Explore;
 use crate::rules::Rules;
@@ -29,8 +29,9 @@ impl Shares {
         Shares { config: Config { bound, rules: Rules::ALL } }
     }
 
-    /// The steps that need no budget, in the order in which recovery takes them: first what is in flight, then the
-    /// current leader and its members, and a fetch last, so that a member acknowledges what it has.
+    /// Lists the steps that need no budget, in the order in which recovery takes them. The writes in flight come first,
+    /// then the current leader and its members. Fetches come last, so that a member acknowledges its records before it
+    /// gets more.
     fn recovery(&self, state: &State, out: &mut Vec<Action>) {
         let bound = &self.config.bound;
         for (nth, write) in (0..).zip(&state.writes).filter(|(_, write)| write.progress != Progress::Free) {
@@ -184,7 +185,7 @@ impl Explore for Shares {
     }
 
     fn symmetric(&self, state: &State, out: &mut Vec<u8>) {
-        pack::symmetric(state, out);
+        symmetry::symmetric(state, out);
     }
 
     fn heal(&self, state: &State) -> Option<Action> {

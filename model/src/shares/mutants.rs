@@ -1,9 +1,9 @@
-//! The mutants: for each rule of this model, the bound in which the protocol without it breaks an invariant.
+//! The mutants of this model. Each rule has a bound in which the protocol without that rule breaks an invariant.
 
 use bellwether_trace::{Invariant, Rule};
 
 use super::bounds::{Bound, NOTHING};
-use crate::rules::{Fate, Mutant};
+use crate::rules::{ExpectedResult, Mutant};
 
 /// One member and one record.
 const ONE: Bound = NOTHING;
@@ -54,5 +54,5 @@ pub fn mutant(rule: Rule) -> Option<Mutant<Bound>> {
         // Rules of other models.
         _ => return None,
     };
-    Some(Mutant { rule, bound, fate: Fate::Caught(Some(broken)) })
+    Some(Mutant { rule, bound, fate: ExpectedResult::Caught(Some(broken)) })
 }

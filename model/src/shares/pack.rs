@@ -1,13 +1,12 @@
 //! Packs states into bytes.
 
 use super::state::{
-    Broker, Entry, History, Log, Member, Pending, Progress, Record, Role, Sequel, Stage, State, Stored, Transaction,
+    Broker, Entry, FollowUp, History, Log, Member, Pending, Progress, Record, Role, Stage, State, Stored, Transaction,
     Used, Write,
 };
-use super::step::tidy;
-use crate::half::{self, Visit, code};
+use crate::nibbles::{self, Visit, code};
 
-/// No state has more.
+/// An upper limit on the numbers in one state.
 const NUMBERS: usize = 192;
 
 #[inline(always)]
@@ -58,7 +57,7 @@ fn write(v: &mut impl Visit, write: &mut Write) {
         v.number(n);
     }
     entries.iter_mut().for_each(|sent| entry(v, sent));
-    code!(v, *sequel, Sequel);
+    code!(v, *sequel, FollowUp);
     v.flag(awaited);
     v.set(confirms);
 }
@@ -113,32 +112,10 @@ fn visit(v: &mut impl Visit, state: &mut State) {
 
 /// Packs a state.
 pub fn pack(state: &State, out: &mut Vec<u8>) {
-    half::write::<NUMBERS>(out, |write| visit(write, &mut { *state }));
+    nibbles::write::<NUMBERS>(out, |write| visit(write, &mut { *state }));
 }
 
 /// Unpacks a state.
 pub fn unpack(bytes: &[u8]) -> State {
-    half::read::<NUMBERS, _>(bytes, |read, state| visit(read, state))
-}
-
-/// Packs the same bytes for a state and for the one in which the two members have changed places.
-pub fn symmetric(state: &State, out: &mut Vec<u8>) {
-    let key = |member: usize| {
-        let Member { session, given, released } = state.members[member];
-        (session, given, released, state.brokers.each_ref().map(|broker| broker.locks[member]))
-    };
-    let swapped = || {
-        let mut swapped = *state;
-        swapped.members.reverse();
-        swapped.brokers.iter_mut().for_each(|broker| broker.locks.reverse());
-        let sent = swapped.writes.iter_mut().filter(|write| write.progress != Progress::Free);
-        sent.for_each(|write| write.member ^= 1);
-        tidy(&mut swapped);
-        swapped
-    };
-    match key(0).cmp(&key(1)) {
-        std::cmp::Ordering::Greater => pack(state, out),
-        std::cmp::Ordering::Less => pack(&swapped(), out),
-        std::cmp::Ordering::Equal => pack(std::cmp::max_by_key(state, &swapped(), |either| either.writes), out),
-    }
+    nibbles::read::<NUMBERS, _>(bytes, |read, state| visit(read, state))
 }

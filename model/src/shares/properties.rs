@@ -37,7 +37,8 @@ pub fn unfinished(state: &State) -> Set {
     owed.minus(state.history.finished)
 }
 
-/// Those of them that the stored state has left behind, or the current leader while it serves a member.
+/// The unfinished offsets that will not be delivered any more: they are below the start offset, or stored as final. The
+/// current leader's own start offset counts too, while the leader serves a member.
 pub fn skipped(state: &State) -> Set {
     let leader = state.broker(state.leader());
     let served = (leader.role == Role::Loaded && state.serves(state.leader())).then_some(leader.start);

@@ -20,7 +20,7 @@ pub fn bounds(scope: Scope) -> Vec<Bound> {
         Bound { batch: 2, elections: 1, late: 1, ..BASE },
         Bound { records: 1, expiries: 2, failures: 1, elections: 1, ..ALONE },
         Bound { records: 1, limit: 3, expiries: 1, closes: 2, reloads: 2, ..ALONE },
-        // The start offset is chosen, reset, and overtaken by the log's.
+        // The start offset is chosen by a leader, reset by an administrator, or overtaken by the log start offset.
         Bound { latest: true, elections: 1, closes: 1, reloads: 1, ..ALONE },
         Bound { latest: true, added: true, elections: 1, ..ALONE },
         Bound { closes: 2, resets: 1, late_initialize: true, ..ALONE },

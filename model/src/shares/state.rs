@@ -1,22 +1,24 @@
 //! The state: the log, the members, two brokers that take turns as leader, the writes in flight, and what is stored.
 
 use super::bounds::Bound;
-use crate::half::enumerated;
+use crate::nibbles::enumerated;
+#[doc(hidden)]
+pub use crate::released::shares_state::*;
 use crate::set::Set;
 
-/// The most members.
+/// The maximum number of members.
 pub const MEMBERS: usize = 2;
-/// The most records. A set of offsets must fit into half a byte.
+/// The maximum number of records. A set of offsets must fit into four bits.
 pub const RECORDS: usize = 4;
-/// The most writes in flight.
+/// The maximum number of writes in flight.
 pub const WRITES: usize = 4;
-/// Broker `epoch % 2` leads in each leader epoch.
+/// The number of brokers. They take turns: broker `epoch % 2` leads in each leader epoch.
 pub const BROKERS: usize = 2;
 
 enumerated! {
     /// The state of a record, in Kafka's order.
     Stage {
-        /// Nothing is known of it.
+        /// No state is known for the record.
         Unknown,
         /// It can be acquired.
         Available,
@@ -47,11 +49,11 @@ pub struct Entry {
 enumerated! {
     /// Whether a record's state can still be undone.
     Pending {
-        /// It cannot.
+        /// No write is pending for the record.
         No,
-        /// Its write is unanswered, and the timer of its lock still runs.
+        /// The record's write is pending, and the timer of its lock still runs.
         Timed,
-        /// Its write is unanswered, and its lock has expired.
+        /// The record's write is pending, and its lock has expired.
         Expired,
     }
 }
@@ -61,7 +63,8 @@ enumerated! {
 pub struct Record {
     pub entry: Entry,
     pub pending: Pending,
-    /// History: the count that was loaded, plus the deliveries since. Only a mutant's count differs from it.
+    /// For the invariants only: the delivery count that was loaded, plus the deliveries since. It differs from
+    /// `entry.count` only in a mutant.
     pub delivered: u8,
 }
 
@@ -83,7 +86,8 @@ pub struct Broker {
     pub role: Role,
     pub leader_epoch: u8,
     pub state_epoch: u8,
-    /// History: the number of resets before it loaded. Only a mutant's state epoch differs from it.
+    /// For the invariants only: the number of resets before the broker loaded its state. It differs from `state_epoch`
+    /// only in a mutant.
     pub resets: u8,
     /// The start offset: all records below it are finished.
     pub start: u8,
@@ -94,7 +98,7 @@ pub struct Broker {
     pub locks: [Set; MEMBERS],
     /// With `late-timers`: the offsets with a cancelled timer that has not run.
     pub cancelled: Set,
-    /// Only in a mutant: the released offsets at which no fetch looks.
+    /// Only in the mutant without share.fetch-released: the released offsets that fetches skip.
     pub overlooked: Set,
 }
 
@@ -132,25 +136,25 @@ pub struct Member {
 enumerated! {
     /// How far a write has come.
     Progress {
-        /// There is no write in this place.
+        /// This slot holds no write.
         Free,
         /// It is on its way to the share coordinator.
         Sent,
-        /// It is stored, and the answer is on its way.
+        /// It is stored, and the response is on its way.
         Stored,
-        /// It was refused for one of its epochs, and the answer is on its way.
+        /// It was rejected because of its leader epoch or state epoch, and the response is on its way.
         Fenced,
     }
 }
 
 enumerated! {
-    /// What the leader does when a write is answered.
-    Sequel {
-        /// Nothing: this is a spare copy, or the state that sent it was dropped.
+    /// What the leader does when it receives the response to a write.
+    FollowUp {
+        /// Nothing: the write is a second copy, or the leader has dropped the state that it came from.
         Nothing,
-        /// It moves its start offset. The change is already in effect, as after the expiry of a lock.
+        /// The leader moves its start offset. The change itself is already in effect, as after the expiry of a lock.
         Advance,
-        /// It makes the change final and moves its start offset, or undoes the change.
+        /// On success, the leader makes the change final and moves its start offset. On failure, it undoes the change.
         Complete,
     }
 }
@@ -161,17 +165,17 @@ pub struct Write {
     pub progress: Progress,
     pub leader_epoch: u8,
     pub state_epoch: u8,
-    /// History: as in [`Broker::resets`].
+    /// For the invariants only: the sender's [`Broker::resets`].
     pub resets: u8,
     /// The leader's start offset when it sent the write.
     pub start: u8,
     pub entries: [Entry; RECORDS],
-    pub sequel: Sequel,
-    /// Whether `member` waits for the answer.
+    pub sequel: FollowUp,
+    /// Whether `member` waits for the response.
     pub awaited: bool,
     /// The member whose records these are.
     pub member: u8,
-    /// The offsets whose accept or reject a good answer confirms.
+    /// The offsets whose accept or reject is confirmed to the member if the write succeeds.
     pub confirms: Set,
 }
 
@@ -222,20 +226,20 @@ pub struct Log {
 /// What has happened since the last reset. Only the properties read it.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
 pub struct History {
-    /// The first offset that is owed to the group: that of the reset or, with `latest` but not `added`, the first that was
-    /// delivered.
+    /// The first offset that the group must process. This is the offset of the last reset or, with `latest` but not
+    /// `added`, the first offset that was delivered.
     pub owed: u8,
     /// The offsets that were stored as final, have reached the delivery limit, or were found aborted.
     pub finished: Set,
     /// The offsets whose accept or reject was confirmed to a member.
     pub confirmed: Set,
-    /// The current leader has delivered one of them again.
+    /// Whether the current leader has delivered a confirmed offset again.
     pub repeated: bool,
-    /// A former leader has.
+    /// Whether a former leader has delivered a confirmed offset again.
     pub repeated_by_former: bool,
-    /// A start offset has fallen.
+    /// Whether a start offset has moved back, other than by a reset.
     pub regressed: bool,
-    /// A record of an open or aborted transaction was delivered.
+    /// Whether a record of an open or aborted transaction was delivered.
     pub dirty: bool,
 }
 
@@ -263,7 +267,7 @@ pub struct State {
     pub log: Log,
     pub members: [Member; MEMBERS],
     pub brokers: [Broker; BROKERS],
-    /// In descending order, so that the free places come last.
+    /// The writes in flight, sorted in descending order, so that the free slots come last.
     pub writes: [Write; WRITES],
     pub stored: Stored,
     pub history: History,
@@ -271,7 +275,8 @@ pub struct State {
 }
 
 impl State {
-    /// The group is initialised unless the partition is `added`, and broker 0 leads. With `latest` the log is empty, and otherwise complete.
+    /// The initial state. Broker 0 leads, and the group's state is initialised unless the partition is `added`. With
+    /// `latest` the log is empty, and otherwise it has all records.
     pub fn new(bound: &Bound) -> State {
         let mut state = State::default();
         state.brokers[0] = Broker::unloaded(0);
@@ -314,7 +319,7 @@ impl State {
         self.members.iter().any(|member| member.session == Some(broker))
     }
 
-    /// Whether a member waits for the answer to an acknowledgement. It has one request in flight at a time.
+    /// Whether a member waits for the response to an acknowledgement. A member has one request in flight at a time.
     pub fn waits(&self, member: u8) -> bool {
         self.writes.iter().any(|write| write.awaited && write.member == member)
     }

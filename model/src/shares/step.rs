@@ -1,4 +1,4 @@
-//! The step function: the effect of each action, or that it is impossible. The rules are in [`super::guards`], and the
+//! The step function: whether an action is possible, and its effect. The rules are in [`super::guards`], and the
 //! budgets in [`super::model`].
 
 mod acknowledge;
@@ -8,7 +8,7 @@ mod leader;
 
 use super::action::Action;
 use super::bounds::Bound;
-use super::state::{Pending, Progress, Record, Sequel, Stage, State, Transaction, Write};
+use super::state::{FollowUp, Pending, Progress, Record, Stage, State, Transaction, Write};
 use crate::rules::Rules;
 
 /// Parameters of the steps.
@@ -19,7 +19,7 @@ pub struct Config {
 }
 
 impl Config {
-    /// The offset of the record whose transaction is in this state, if it is.
+    /// The offset of the one transactional record, if its transaction is in the `wanted` state.
     fn transaction(&self, state: &State, wanted: Transaction) -> Option<u8> {
         (state.log.transaction == wanted).then_some((self.bound.records as u8 - 1) / 2)
     }
@@ -62,8 +62,8 @@ fn apply(state: &mut State, action: Action, config: &Config) -> Option<()> {
         Action::Elect => leader::elect(state)?,
         Action::Resign { broker } => leader::resign(state, broker)?,
         Action::Store { nth } => coordinator::store(state, nth, config)?,
-        Action::Answer { nth } => leader::answer(state, nth, false, config)?,
-        Action::Fail { nth } => leader::answer(state, nth, true, config)?,
+        Action::Answer { nth } => leader::handle_response(state, nth, false, config)?,
+        Action::Fail { nth } => leader::handle_response(state, nth, true, config)?,
         Action::Repeat { nth } => leader::repeat(state, nth, config)?,
         Action::Reset { to } => coordinator::reset(state, to, config)?,
         Action::InitializeAgain => coordinator::initialize_again(state, config),
@@ -83,10 +83,10 @@ pub(super) fn tidy(state: &mut State) {
     }
     for write in state.writes.iter_mut().filter(|write| write.progress != Progress::Free && !write.awaited) {
         write.confirms = Default::default();
-        if write.sequel != Sequel::Complete {
+        if write.sequel != FollowUp::Complete {
             write.member = 0;
         }
-        if write.sequel == Sequel::Nothing && write.progress != Progress::Sent {
+        if write.sequel == FollowUp::Nothing && write.progress != Progress::Sent {
             *write = Write::default();
         }
     }

@@ -43,7 +43,7 @@ fn all_bounds_fit_and_others_are_refused() {
         (Bound { elections: 15, ..BASE }, "elections: at most 14"),
         (Bound { transactional: true, batch: 2, ..BASE }, "transactional needs batch=1"),
     ] {
-        assert!(wrong.check().is_err_and(|said| said.starts_with(why)), "{why}");
+        assert!(wrong.check().is_err_and(|error| error.starts_with(why)), "{why}");
     }
 }
 
@@ -60,7 +60,7 @@ fn the_full_protocol_holds_in_the_bound_of_every_mutant_with_and_without_symmetr
             assert_eq!(a.as_ref().map(|trail| trail.depth), b.as_ref().map(|trail| trail.depth), "{bound:?}");
             assert_eq!(a.is_none(), property.expectation == Expectation::Always, "{} in {bound:?}", property.name);
         }
-        // A class has one state or two.
+        // Symmetry merges at most two states into one.
         assert_eq!(with.distinct < without.distinct, bound.members == 2, "{bound:?}");
         assert!(without.distinct <= 2 * with.distinct, "{bound:?}");
     }

@@ -1,5 +1,7 @@
-//! The actions of the model, each an atomic step. A request that is not late is sent, handled and answered in one step,
-//! since anything that happens in between could also happen before or after.
+//! The actions of the model, each an atomic step.
+//!
+//! A request that is not late is sent, handled and responded to in one step: whatever could happen in between could
+//! also happen before or after that step.
 
 pub use crate::rules::Rules;
 
@@ -53,7 +55,7 @@ pub enum Action {
         /// The partition.
         partition: u8,
     },
-    /// A producer ends its transaction (EndTxn), or asks again for the answer.
+    /// A producer ends its transaction (EndTxn), or repeats that request.
     End {
         /// The producer.
         producer: u8,
@@ -74,18 +76,20 @@ pub enum Action {
     Complete,
     /// The coordinator aborts a transaction that has been open for too long.
     Timeout,
-    /// The decision in the coordinator's memory is replicated. Without a missing rule it always is.
+    /// The coordinator's latest decision is replicated. This is a separate step only in the mutant without
+    /// txn.decision-committed.
     Replicate,
     /// Another broker becomes the coordinator and loads the log.
     Failover,
-    /// A message is late: its sender gives it up, and sends it again.
+    /// A message is delayed in the network. Its sender stops waiting for it, and will send it again.
     Delay {
         /// The message.
         call: Call,
     },
-    /// A late message arrives, or the leader that asked the coordinator for it appends its record.
+    /// A delayed message arrives. A delayed record takes two of these steps: first its leader asks the coordinator, and
+    /// then it appends the record.
     Arrive {
-        /// Its place among the late messages.
+        /// The message's index in [`super::State::late`].
         nth: u8,
     },
     /// A partition forgets the producer, because it was silent for too long.
@@ -93,7 +97,7 @@ pub enum Action {
         /// The partition.
         partition: u8,
     },
-    /// A consumer's fetch looks for the last stable offset.
+    /// A consumer's fetch determines the last stable offset.
     Look,
     /// The same fetch returns records.
     Read,

@@ -1,4 +1,4 @@
-//! Bounds: the number of inputs, and of each kind of disturbance.
+//! Bounds: the number of inputs, and of each kind of fault.
 
 use bellwether_trace::{Invariant, Kind};
 
@@ -34,8 +34,10 @@ impl Bound {
         Config { older: self.older, inputs: self.inputs, rules: Rules::ALL }
     }
 
-    /// Checks that every state within the bound fits its packed form. Each process and each end of a transaction raise
-    /// the epoch. (If there are more epochs after all, txn.epoch-forward fails.)
+    /// Checks that every state within the bound fits its packed form.
+    ///
+    /// Each new process and each end of a transaction raise the epoch. If a search reaches more epochs than this
+    /// estimate allows for and they do not fit, txn.epoch-forward fails, so no state is left out silently.
     pub fn check(&self) -> Result<(), String> {
         let disturbed = self.overlaps + self.crashes + self.timeouts + self.late;
         let epochs = 1 + self.inputs + self.aborts + 2 * disturbed;

@@ -1,7 +1,7 @@
 //! Describes steps in words: who sends what to whom.
 
 use super::action::{Action, Call};
-use super::state::{Fate, Guard, Late, Letter, OUTPUT, PARTITIONS, Phase, Stage, State};
+use super::state::{Guard, Message, MessageKind, OUTPUT, PARTITIONS, Phase, RecordStatus, Stage, State};
 
 fn partition_name(partition: u8) -> &'static str {
     if partition == OUTPUT { "the output" } else { "the offsets" }
@@ -34,32 +34,32 @@ fn moves(before: &State, after: &State) -> String {
 
 /// What a step did to the records of a partition.
 fn records(before: &State, after: &State, partition: u8) -> String {
-    let count = |state: &State, fate| {
-        state.attempts.iter().filter(|attempt| attempt.records[usize::from(partition)] == fate).count()
+    let count = |state: &State, status| {
+        state.attempts.iter().filter(|attempt| attempt.records[usize::from(partition)] == status).count()
     };
-    match (count(before, Fate::Open), count(after, Fate::Open)) {
+    match (count(before, RecordStatus::Open), count(after, RecordStatus::Open)) {
         (some, 0) if some > 0 => format!("; it ends the transaction that is open there ({some} records)"),
         (some, more) if more > some => "; the record is in the log".to_owned(),
         _ => String::new(),
     }
 }
 
-fn letter(l: &Letter) -> String {
+fn message(l: &Message) -> String {
     let to = partition_name(l.partition);
     match l.kind {
-        Late::Nothing => "nothing".to_owned(),
-        Late::Init => "InitProducerId".to_owned(),
-        Late::Add => format!("AddPartitionsToTxn for {to} in epoch {}", l.epoch),
-        Late::Produce => format!("a record for {to} in epoch {}", l.epoch),
-        Late::Asked => match l.guard {
+        MessageKind::Nothing => "nothing".to_owned(),
+        MessageKind::Init => "InitProducerId".to_owned(),
+        MessageKind::Add => format!("AddPartitionsToTxn for {to} in epoch {}", l.epoch),
+        MessageKind::Produce => format!("a record for {to} in epoch {}", l.epoch),
+        MessageKind::Asked => match l.guard {
             Guard::Unneeded => format!("a record for {to} in epoch {}, whose transaction was open", l.epoch),
             Guard::Valid | Guard::Spent => {
                 format!("a record for {to} in epoch {}, which the coordinator knew", l.epoch)
             }
         },
-        Late::End => format!("EndTxn {} in epoch {}", outcome(l.commit), l.epoch),
-        Late::Marker => format!("a marker {} for {to} in epoch {}", outcome(l.commit), l.epoch),
-        Late::Complete => "the completion of an earlier transaction".to_owned(),
+        MessageKind::End => format!("EndTxn {} in epoch {}", outcome(l.commit), l.epoch),
+        MessageKind::Marker => format!("a marker {} for {to} in epoch {}", outcome(l.commit), l.epoch),
+        MessageKind::Complete => "the completion of an earlier transaction".to_owned(),
     }
 }
 
@@ -68,7 +68,7 @@ fn is_stopped(before: &State, after: &State, producer: u8) -> bool {
     stage(before) != Stage::Out && stage(after) == Stage::Out
 }
 
-/// Describes a step as one line of an exchange. `after` is the state that it leads to.
+/// Describes a step in one line. `after` is the state that the step leads to.
 pub fn describe(before: &State, action: &Action, after: &State) -> String {
     let epoch = |producer: u8| before.producers[usize::from(producer)].epoch;
     let moves = || moves(before, after);
@@ -121,7 +121,7 @@ pub fn describe(before: &State, action: &Action, after: &State) -> String {
         Action::Replicate => "coordinator: its decision is replicated".to_owned(),
         Action::Failover => format!("coordinator: another broker takes over{}", moves()),
         Action::Delay { call } => {
-            let sent = after.late.iter().zip(&before.late).find(|(now, then)| now != then).map(|(now, _)| letter(now));
+            let sent = after.late.iter().zip(&before.late).find(|(now, then)| now != then).map(|(now, _)| message(now));
             let by = match call {
                 Call::Init(p) | Call::Add(p, _) | Call::Produce(p, _) | Call::End(p, _) => format!("process {p}"),
                 Call::Marker(_) | Call::Complete => "coordinator".to_owned(),
@@ -131,7 +131,7 @@ pub fn describe(before: &State, action: &Action, after: &State) -> String {
         Action::Arrive { nth } => {
             let arrived = &before.late[usize::from(nth)];
             let changed = (0..PARTITIONS as u8).map(|p| records(before, after, p)).collect::<String>();
-            format!("late: {} arrives{changed}{}", letter(arrived), moves())
+            format!("late: {} arrives{changed}{}", message(arrived), moves())
         }
         Action::Forget { partition } => format!("{}: forgets the producer", partition_name(partition)),
         Action::Look => "consumer → the output: Fetch with read_committed".to_owned(),

@@ -1,5 +1,5 @@
-//! What happens inside a step. States do not show it all: a refusal changes nothing, and nobody hears the answer to a
-//! late message. Tests need it to write a path as a trace.
+//! The messages inside a step. Model-based tests need them to write a path as a trace. States alone do not show them
+//! all: a rejected request changes nothing, and nobody receives the response to a late message.
 
 use bellwether_trace::TxnError;
 
@@ -13,30 +13,32 @@ pub enum Fact {
     Init { reply: Reply },
     /// AddPartitionsToTxn, from a producer or a leader.
     Add { epoch: u8, partition: u8, reply: Reply },
-    /// A leader's question in the older protocol.
+    /// Before KIP-890: a partition's leader verifies that the partition is in the transaction.
     Verify { epoch: u8, partition: u8, reply: Reply },
     /// EndTxn.
     End { epoch: u8, commit: bool, reply: Reply },
-    /// A record reaches its leader, which refuses it, or says whether it asks the coordinator.
+    /// A record reaches its leader. `asks` is the error if the leader rejects the record, and otherwise whether the
+    /// leader asks the coordinator first.
     Ask { epoch: u8, partition: u8, asks: Result<bool, TxnError> },
-    /// The leader goes on with the record.
+    /// The leader appends the record, recognises it as a duplicate, or rejects it.
     Append { epoch: u8, partition: u8, input: u8, outcome: Result<Appended, TxnError> },
     /// A marker reaches its leader.
     Marker { partition: u8, marker: Marker, commit: bool, outcome: Result<(), TxnError> },
-    /// A new coordinator begins to answer, with or without what is in its log.
+    /// A new coordinator begins to serve requests. `loaded` says whether it has read its log.
     Serve { loaded: bool },
-    /// A fetch is answered. It may return records that are not stable, or aborted ones that it does not list.
+    /// A fetch returns. The flags say whether it has records above the last stable offset, and aborted records that the
+    /// response does not list as aborted.
     Read { unstable: bool, unlisted: bool },
 }
 
 /// What becomes of a record that is not refused.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Appended {
-    /// It opens a transaction in the partition.
+    /// The record opens a transaction in the partition.
     Opens,
-    /// It joins the open one.
+    /// The record joins the open transaction.
     Joins,
-    /// The partition has it already.
+    /// The partition already has the record.
     Duplicate {
         /// Its transaction is still open there.
         open: bool,

@@ -1,11 +1,14 @@
 //! The guards of transactions, as functions of plain values. The model's steps and the oracle both use them.
 //!
-//! A coordinator has one right [`Reply`] to each request, so its guards return that. The others return a [`Verdict`].
+//! A coordinator has exactly one correct [`Reply`] to each request, so its guards return that reply. Most other guards
+//! return a [`GuardResult`].
 
 use bellwether_trace::{Rule, TxnError, TxnPhase};
 
-use super::state::{Fate, Guard, Phase};
-pub use crate::rules::Verdict;
+use super::state::{Guard, Phase, RecordStatus};
+#[doc(hidden)]
+pub use crate::released::guards::*;
+pub use crate::rules::GuardResult;
 use crate::rules::{Rules, require};
 
 /// What a coordinator stores about a transactional id, without the partitions.
@@ -46,11 +49,11 @@ impl From<Phase> for TxnPhase {
 /// What a coordinator does with a request.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Reply {
-    /// It stores this, and reports success.
+    /// The coordinator stores this state, and reports success.
     Stores(Stored),
-    /// It stores this decision, and answers CONCURRENT_TRANSACTIONS.
+    /// The coordinator stores this decision, and responds with CONCURRENT_TRANSACTIONS.
     StoresAndWaits(Stored),
-    /// It reports success, because what is asked is so already.
+    /// The coordinator reports success without a change, because the request is already fulfilled.
     Repeats,
     /// CONCURRENT_TRANSACTIONS.
     Waits,
@@ -60,12 +63,13 @@ pub enum Reply {
     Invalid,
 }
 
-/// The rule that a wrong reply breaks: the one without which it is right. Of several, the later one is more specific.
+/// Finds the rule that a wrong reply breaks: the rule without which the reply would be correct. If several rules
+/// qualify, this returns the last one in the registry, which is the more specific.
 pub fn broken_rule(rules: Rules, is_right: impl Fn(Rules) -> bool) -> Option<Rule> {
     Rule::ALL.iter().rev().copied().find(|rule| rule.model() == super::NAME && is_right(rules.without(*rule)))
 }
 
-/// The outcome that markers carry in this phase: whether the transaction commits.
+/// The outcome that markers carry in this phase: true for COMMIT. None if no markers are due.
 pub fn decision(phase: Phase) -> Option<bool> {
     phase.is_prepared().then_some(phase == Phase::PrepareCommit)
 }
@@ -80,11 +84,14 @@ pub fn raises(rules: Rules, older: bool) -> bool {
     !older && rules.holds(Rule::TxnNewEpoch)
 }
 
-/// InitProducerId.
+/// InitProducerId. The new process gets an epoch only when the previous transaction is complete, so that it finds the
+/// input offset as the earlier process left it.
 pub fn init(rules: Rules, txn: Stored) -> Reply {
     match txn.phase {
         phase if phase.is_prepared() && rules.holds(Rule::TxnInitWaits) => Reply::Waits,
         Phase::Ongoing if rules.holds(Rule::TxnInitAborts) => {
+            // The ABORT markers carry a new epoch. Otherwise the earlier process could go on in its epoch, and commit
+            // the rest of a transaction whose beginning was aborted (KAFKA-5231).
             Reply::StoresAndWaits(decide(txn, false, rules.holds(Rule::TxnFenceEpoch)))
         }
         _ => {
@@ -93,19 +100,20 @@ pub fn init(rules: Rules, txn: Stored) -> Reply {
     }
 }
 
-/// AddPartitionsToTxn in this epoch. `included`: the transaction has all the partitions already.
+/// AddPartitionsToTxn in this epoch. `included` says that the transaction already has all requested partitions.
 pub fn add(rules: Rules, txn: Stored, epoch: i32, included: bool) -> Reply {
     match txn.phase {
         _ if epoch != txn.epoch && rules.holds(Rule::TxnAddEpoch) => Reply::Fenced,
         Phase::PrepareCommit | Phase::PrepareAbort if rules.holds(Rule::TxnAddWaits) => Reply::Waits,
-        // They join a transaction whose markers are on their way.
+        // Only a mutant gets here. The partitions join a transaction whose markers are already on their way, so they
+        // get none.
         Phase::PrepareCommit | Phase::PrepareAbort => Reply::Stores(txn),
         Phase::Ongoing if included => Reply::Repeats,
         _ => Reply::Stores(Stored { phase: Phase::Ongoing, ..txn }),
     }
 }
 
-/// Older protocol: a leader asks whether its partitions are in the open transaction. [`Reply::Repeats`] confirms it.
+/// Before KIP-890: a leader asks whether its partitions are in the open transaction. [`Reply::Repeats`] means yes.
 pub fn verify(txn: Stored, epoch: i32, included: bool) -> Reply {
     match txn.phase {
         _ if epoch != txn.epoch => Reply::Fenced,
@@ -120,12 +128,16 @@ fn agrees(phase: Phase, commit: bool) -> bool {
     commit == matches!(phase, Phase::PrepareCommit | Phase::CompleteCommit)
 }
 
-/// Whether an EndTxn may succeed in a phase that has an outcome.
-pub fn keeps_outcome(rules: Rules, phase: Phase, commit: bool) -> Verdict {
+/// Whether an EndTxn may succeed in this phase. A decided outcome must not change, because some partitions may already
+/// have its marker.
+pub fn keeps_outcome(rules: Rules, phase: Phase, commit: bool) -> GuardResult {
     require(rules, Rule::TxnOneOutcome, matches!(phase, Phase::Empty | Phase::Ongoing) || agrees(phase, commit))
 }
 
-/// EndTxn in this epoch. With KIP-890 every end raises the epoch, so that a repeated request has the previous one.
+/// EndTxn in this epoch.
+///
+/// With KIP-890, the end of each transaction raises the epoch. So a late EndTxn cannot end the producer's next
+/// transaction (KAFKA-17754), and a retry is recognised by having the previous epoch.
 pub fn end(rules: Rules, txn: Stored, epoch: i32, commit: bool, older: bool) -> Reply {
     let raises = raises(rules, older);
     let repeated = raises && txn.epoch == epoch + 1 && rules.holds(Rule::TxnEndRetry);
@@ -153,28 +165,30 @@ pub fn end(rules: Rules, txn: Stored, epoch: i32, commit: bool, older: bool) -> 
     }
 }
 
-/// What a coordinator stores when a transaction has taken too long. None unless one is open.
+/// What a coordinator stores when a transaction times out. None unless a transaction is open. The epoch rises, because
+/// the producer may be alive, and must not commit the rest of the transaction (KAFKA-6119).
 pub fn time_out(rules: Rules, txn: Stored) -> Option<Stored> {
     (txn.phase == Phase::Ongoing).then(|| decide(txn, false, rules.holds(Rule::TxnTimeoutEpoch)))
 }
 
 /// Whether a coordinator may act on its log up to `end`.
-pub fn may_act(rules: Rules, end: i64, high_watermark: i64) -> Verdict {
+pub fn may_act(rules: Rules, end: i64, high_watermark: i64) -> GuardResult {
     require(rules, Rule::TxnDecisionCommitted, end <= high_watermark)
 }
 
 /// Whether a coordinator may send a marker, given the [`decision`] in its committed log.
-pub fn may_send_marker(rules: Rules, committed: Option<bool>, commit: bool) -> Verdict {
+pub fn may_send_marker(rules: Rules, committed: Option<bool>, commit: bool) -> GuardResult {
     require(rules, Rule::TxnDecisionCommitted, committed == Some(commit))
 }
 
-/// Whether a completion may be written in this phase. `again`: it was prompted by a decision that has one already.
-pub fn may_complete(rules: Rules, phase: Phase, again: bool) -> Verdict {
+/// Whether the coordinator may write that the transaction is complete. `again` says that the write belongs to a
+/// decision that was already completed. Such a write would end the next transaction (KAFKA-10080).
+pub fn may_complete(rules: Rules, phase: Phase, again: bool) -> GuardResult {
     require(rules, Rule::TxnCompleteOnce, phase.is_prepared() && !again)
 }
 
-/// Whether a transaction may be complete while so many of its partitions lack their marker.
-pub fn is_marked(rules: Rules, unmarked: usize) -> Verdict {
+/// Whether a transaction may be complete while `unmarked` of its partitions have no marker yet.
+pub fn is_marked(rules: Rules, unmarked: usize) -> GuardResult {
     require(rules, Rule::TxnCompleteMarked, unmarked == 0)
 }
 
@@ -183,13 +197,15 @@ pub fn completed(commit: bool) -> Phase {
     if commit { Phase::CompleteCommit } else { Phase::CompleteAbort }
 }
 
-/// Whether a new coordinator may answer when it has `loaded` this, and its log has `logged`.
-pub fn may_serve<T: PartialEq>(rules: Rules, loaded: T, logged: T) -> Verdict {
+/// Whether a new coordinator may serve requests when it has `loaded` in memory, and `logged` in its log.
+pub fn may_serve<T: PartialEq>(rules: Rules, loaded: T, logged: T) -> GuardResult {
     require(rules, Rule::TxnLoadFirst, loaded == logged)
 }
 
-/// Whether a new coordinator may go on with a transaction that it has found in this phase. `resumes`: it writes markers.
-pub fn may_take_over(rules: Rules, phase: Phase, resumes: bool) -> Verdict {
+/// Whether a new coordinator correctly takes over a transaction in this phase. `resumes` says that it writes the
+/// markers again. It must do so for a decided transaction, because the log does not say which partitions have their
+/// marker.
+pub fn may_take_over(rules: Rules, phase: Phase, resumes: bool) -> GuardResult {
     require(rules, Rule::TxnResumeMarkers, resumes == phase.is_prepared())
 }
 
@@ -205,31 +221,35 @@ pub struct Known {
 }
 
 /// Whether a partition may take a record of this epoch.
-pub fn may_write(rules: Rules, known: Known, epoch: i32) -> Verdict {
+pub fn may_write(rules: Rules, known: Known, epoch: i32) -> GuardResult {
     require(rules, Rule::TxnRecordEpoch, epoch >= known.epoch)
 }
 
-/// Whether a record of this epoch joins the transaction that is open in a partition.
+/// Whether a record of this epoch joins the transaction that is open in a partition. With KIP-890, a producer may begin
+/// its next transaction before the last one's marker has arrived, so the epochs must be equal (KAFKA-18575).
 pub fn is_ongoing(rules: Rules, known: Known, epoch: i32) -> bool {
     known.open && (known.epoch == epoch || !rules.holds(Rule::TxnOpenSameEpoch))
 }
 
-/// Whether a leader may take a record of this epoch without a question to the coordinator.
-pub fn may_skip_question(rules: Rules, known: Known, epoch: i32) -> Verdict {
+/// Whether a leader may append a record of this epoch without asking the coordinator. A record that arrives after its
+/// transaction's marker would otherwise open a hanging transaction (KIP-890).
+pub fn may_skip_question(rules: Rules, known: Known, epoch: i32) -> GuardResult {
     let verdict = require(rules, Rule::TxnVerifyFirst, is_ongoing(rules, known, epoch));
     verdict.map_err(|rule| if known.open { Rule::TxnOpenSameEpoch } else { rule })
 }
 
-/// Whether a record may open a transaction with this permission. `another`: the leader is asking for another record.
-pub fn may_open(rules: Rules, guard: Guard, another: bool) -> Verdict {
+/// Whether a record may open a transaction with this verification guard. The transaction may have ended between the
+/// coordinator's response and the append (KAFKA-14884). `another` says that the leader is verifying another record for
+/// the same partition.
+pub fn may_open(rules: Rules, guard: Guard, another: bool) -> GuardResult {
     match require(rules, Rule::TxnVerifyGuard, guard == Guard::Valid) {
         Err(_) if guard == Guard::Spent && another => require(rules, Rule::TxnVerifyOnce, false),
         verdict => verdict,
     }
 }
 
-/// Whether a leader's question in the epoch `asked` stays open after a marker. With KIP-890 (`raises`), a question in
-/// the marker's own epoch belongs to the next transaction.
+/// Whether a verification in the epoch `asked` stays valid after a marker. With KIP-890 (`raises`), a verification in
+/// the marker's own epoch belongs to the next transaction, so the marker does not end it.
 pub fn outlives_marker(raises: bool, asked: i32, marker: i32) -> bool {
     raises && asked == marker
 }
@@ -241,12 +261,15 @@ pub struct Marker {
     pub epoch: i32,
     /// The coordinator's epoch.
     pub coordinator: i32,
-    /// It is of KIP-890's protocol: its epoch is above that of the transaction that it ends.
+    /// Whether the marker follows KIP-890, so that its epoch is above the epoch of the transaction that it ends.
     pub raised: bool,
 }
 
-/// The error with which a partition refuses a marker, and the rule that decides it. None if it takes the marker.
+/// The error with which a partition rejects a marker, and the rule behind the error. None if the partition accepts the
+/// marker.
 pub fn objection(rules: Rules, known: Known, marker: Marker) -> Option<(TxnError, Rule)> {
+    // With KIP-890 a marker has the epoch of the next transaction. If a transaction is open in that epoch, the marker
+    // is a late copy, and must not end it (KAFKA-19446).
     let level = marker.raised && marker.epoch == known.epoch;
     let epoch = require(rules, Rule::TxnMarkerEpoch, marker.epoch >= known.epoch).and(require(
         rules,
@@ -264,37 +287,41 @@ pub fn objection(rules: Rules, known: Known, marker: Marker) -> Option<(TxnError
     }
 }
 
-/// Whether the epoch of a marker leaves a partition free to refuse it.
-pub fn may_refuse_marker(rules: Rules, known: Known, marker: Marker) -> Verdict {
+/// Whether a partition may reject a marker because of its epoch. It must accept a repeated marker while no transaction
+/// is open, or the coordinator could never complete the transaction (KAFKA-19999).
+pub fn may_refuse_marker(rules: Rules, known: Known, marker: Marker) -> GuardResult {
     require(rules, Rule::TxnMarkerAgain, known.open || known.epoch != marker.epoch)
 }
 
 /// Whether a partition may have this epoch after a marker.
-pub fn may_have_epoch(rules: Rules, epoch: i32, marker: Marker) -> Verdict {
+pub fn may_have_epoch(rules: Rules, epoch: i32, marker: Marker) -> GuardResult {
     require(rules, Rule::TxnMarkerRaises, epoch == marker.epoch)
 }
 
-/// Whether a partition may forget a producer whose last marker came at the time `marked`. No message from the time
-/// `since` or before is still on its way; None if there is no such time.
-pub fn may_forget(rules: Rules, marked: i64, since: Option<i64>) -> Verdict {
+/// Whether a partition may forget a producer whose last marker came at the time `marked`. All messages that were sent
+/// up to the time `since` have arrived; None if no such time is known. Without the producer's epoch, the partition
+/// could not recognise a late message (KAFKA-9144).
+pub fn may_forget(rules: Rules, marked: i64, since: Option<i64>) -> GuardResult {
     require(rules, Rule::TxnExpireSilent, since.is_some_and(|since| marked <= since))
 }
 
 /// Whether an offset that was written in a transaction may count as the group's.
-pub fn may_count_offset(rules: Rules, fate: Fate) -> Verdict {
-    require(rules, Rule::TxnOffsetsCommitted, fate == Fate::Committed)
+pub fn may_count_offset(rules: Rules, status: RecordStatus) -> GuardResult {
+    require(rules, Rule::TxnOffsetsCommitted, status == RecordStatus::Committed)
 }
 
-/// Whether a fetch with `read_committed` may return records up to `end`. `found_open`: its first look has found an open
-/// transaction.
-pub fn may_read(rules: Rules, end: i64, last_stable: i64, found_open: bool) -> Verdict {
+/// Whether a fetch with `read_committed` may return records up to `end`. `found_open` says that a transaction was open
+/// when the fetch began. If none was, the broken rule is txn.read-one-bound: the fetch did not keep to the limit that
+/// it first found (KAFKA-9807).
+pub fn may_read(rules: Rules, end: i64, last_stable: i64, found_open: bool) -> GuardResult {
     match require(rules, Rule::TxnReadStable, end <= last_stable) {
         Err(_) if !found_open => require(rules, Rule::TxnReadOneBound, false),
         verdict => verdict,
     }
 }
 
-/// Whether a fetch may return records with this fate. `listed`: the response lists their transaction as aborted.
-pub fn may_list(rules: Rules, fate: Fate, listed: bool) -> Verdict {
-    require(rules, Rule::TxnReadAbortedList, listed == (fate == Fate::Aborted))
+/// Whether a fetch may return records with this status. `listed` says that the response lists their transaction as
+/// aborted. A transaction that aborts while the fetch waits must be in that list too (KAFKA-5376).
+pub fn may_list(rules: Rules, status: RecordStatus, listed: bool) -> GuardResult {
+    require(rules, Rule::TxnReadAbortedList, listed == (status == RecordStatus::Aborted))
 }

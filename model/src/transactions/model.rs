@@ -1,5 +1,5 @@
-//! The explored model: the actions to try in a state, within a bound. The step function decides whether they are
-//! possible.
+//! Lists the actions to try in each state, and connects the model to the engine. The step function decides which of the
+//! actions are possible.
 
 use bellwether_trace::{Invariant, Kind, Rule};
 use stateright::{Model, Property};
@@ -7,7 +7,7 @@ use stateright::{Model, Property};
 use super::action::{Action, Call, Config};
 use super::bounds::Bound;
 use super::describe::describe;
-use super::state::{Late, PARTITIONS, PRODUCERS, Stage, State};
+use super::state::{MessageKind, PARTITIONS, PRODUCERS, Stage, State};
 use super::step::{step, step_into};
 use super::{pack, properties};
 use crate::choice::{best_possible, left, offer};
@@ -89,7 +89,7 @@ impl Model for Transactions {
         let (used, bound) = (&state.used, &self.bound);
         let (prepared, delays) = (state.txn.phase.is_prepared(), left(used.late, bound.late));
         offer(out, prepared, Action::Complete);
-        // Nobody else ends a transaction that no producer knows of.
+        // Only the timeout ends a transaction whose producer is gone, so that timeout does not count as a fault.
         offer(out, left(used.timeouts, bound.timeouts) || is_abandoned(state), Action::Timeout);
         offer(out, state.logged != state.txn, Action::Replicate);
         offer(out, left(used.failovers, bound.failovers), Action::Failover);
@@ -102,8 +102,8 @@ impl Model for Transactions {
             offer(out, left(used.expiries, bound.expiries), Action::Forget { partition });
             offer(out, unmarked && delays, Action::Delay { call: Call::Marker(partition) });
         }
-        for (nth, letter) in (0..).zip(&state.late) {
-            offer(out, letter.kind != Late::Nothing, Action::Arrive { nth });
+        for (nth, message) in (0..).zip(&state.late) {
+            offer(out, message.kind != MessageKind::Nothing, Action::Arrive { nth });
         }
         (0..PRODUCERS as u8).for_each(|producer| self.producer_actions(state, producer, out));
     }
@@ -136,7 +136,7 @@ impl Model for Transactions {
 
 fn condition<const I: usize>(model: &Transactions, state: &State) -> bool {
     let invariant = Invariant::ALL[I];
-    let excused = invariant.kind() == Kind::Always && !properties::promised(invariant, state, &model.config);
+    let excused = invariant.kind() == Kind::Always && !properties::is_guaranteed(invariant, state, &model.config);
     excused || properties::holds(invariant, state, &model.config)
 }
 
@@ -144,7 +144,7 @@ fn condition<const I: usize>(model: &Transactions, state: &State) -> bool {
 const CONDITIONS: [fn(&Transactions, &State) -> bool; Invariant::ALL.len()] = crate::engine::conditions!(condition);
 
 /// The order of recovery steps. None for faults, and for choices of a producer.
-fn healing_rank(action: &Action) -> Option<u32> {
+fn recovery_rank(action: &Action) -> Option<u32> {
     Some(match action {
         Action::Replicate => 0,
         Action::Read => 1,
@@ -200,7 +200,7 @@ impl Explore for Transactions {
             Action::Timeout => is_abandoned(state),
             _ => true,
         };
-        best_possible(self, state, |action| healing_rank(action).filter(|_| is_recovery(action)))
+        best_possible(self, state, |action| recovery_rank(action).filter(|_| is_recovery(action)))
     }
 
     fn settled(&self, state: &State) -> bool {

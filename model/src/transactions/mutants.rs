@@ -1,11 +1,11 @@
-//! The mutants: for each rule of this model, the bound in which the protocol without it breaks an invariant, or the
-//! reason why nothing can break.
+//! The mutants of this model. Each rule has a bound in which the protocol without that rule breaks an invariant, or a
+//! reason why nothing breaks.
 
 use bellwether_trace::{Invariant, Rule};
 
 use super::bounds::Bound;
 use super::scopes::BASE;
-use crate::rules::Fate;
+use crate::rules::ExpectedResult;
 
 /// A rule, and the bound in which to test the protocol without it.
 pub type Mutant = crate::rules::Mutant<Bound>;
@@ -17,8 +17,8 @@ const TWO: Bound = Bound { overlaps: 1, ..BASE };
 
 /// The mutant without this rule; None if the model does not cover the rule.
 pub fn mutant(rule: Rule) -> Option<Mutant> {
-    use Fate::{Caught, Explained};
-    let (bound, fate) = match rule {
+    use ExpectedResult::{Caught, Explained};
+    let (bound, expected) = match rule {
         // The markers are never written.
         Rule::TxnInitWaits => (TWO, Caught(Some(Invariant::TxnOpenIsKnown))),
         Rule::TxnInitAborts => (TWO, Caught(Some(Invariant::TxnOpenIsKnown))),
@@ -30,12 +30,12 @@ pub fn mutant(rule: Rule) -> Option<Mutant> {
         Rule::TxnAddEpoch => (TWO, Caught(Some(Invariant::TxnZombieFenced))),
         Rule::TxnAddWaits => (BASE, Caught(Some(Invariant::TxnOpenIsKnown))),
         Rule::TxnEndEpoch => (TWO, Caught(Some(Invariant::TxnOutcomeKept))),
-        // KAFKA-17754.
+        // A late EndTxn ends the next transaction halfway (KAFKA-17754).
         Rule::TxnNewEpoch => (Bound { late: 1, ..BASE }, Caught(Some(Invariant::TxnAllOrNothing))),
         Rule::TxnEndRetry => (
             Bound { late: 1, ..BASE },
             Explained(
-                "A producer that lost the answer to its EndTxn is fenced. A new process continues after the committed \
+                "A producer that lost the response to its EndTxn is fenced. A new process continues after the committed \
                  offset. The rule avoids that restart.",
             ),
         ),
@@ -87,5 +87,5 @@ pub fn mutant(rule: Rule) -> Option<Mutant> {
         // Rules of other models.
         _ => return None,
     };
-    Some(Mutant { rule, bound, fate })
+    Some(Mutant { rule, bound, fate: expected })
 }

@@ -1,9 +1,12 @@
 //! Packs states into bytes.
 
-use super::state::{Attempt, Fate, Guard, Late, Letter, Partition, Phase, Producer, Stage, State, Told, Txn, Used};
-use crate::half::{self, Visit, code};
+use super::state::{
+    Attempt, Guard, Message, MessageKind, Partition, Phase, Producer, RecordStatus, ReportedOutcome, Stage, State, Txn,
+    Used,
+};
+use crate::nibbles::{self, Visit, code};
 
-/// No state has more.
+/// An upper limit on the numbers in one state.
 const NUMBERS: usize = 96;
 
 #[inline(always)]
@@ -39,19 +42,19 @@ fn attempt(v: &mut impl Visit, a: &mut Attempt) {
     }
     let mut records = (a.records[0] as u8) << 2 | a.records[1] as u8;
     v.number(&mut records);
-    a.records = [Fate::from_code(records >> 2), Fate::from_code(records & 3)];
+    a.records = [RecordStatus::from_code(records >> 2), RecordStatus::from_code(records & 3)];
     let mut both = a.acked.0 << 2 | a.told as u8;
     v.number(&mut both);
-    (a.acked.0, a.told) = (both >> 2, Told::from_code(both & 3));
+    (a.acked.0, a.told) = (both >> 2, ReportedOutcome::from_code(both & 3));
 }
 
 #[inline(always)]
-fn letter(v: &mut impl Visit, l: &mut Letter) {
-    code!(v, l.kind, Late);
-    if l.kind == Late::Nothing {
+fn message(v: &mut impl Visit, l: &mut Message) {
+    code!(v, l.kind, MessageKind);
+    if l.kind == MessageKind::Nothing {
         return;
     }
-    let Letter { kind: _, epoch, partition, attempt, commit, coordinator, guard } = l;
+    let Message { kind: _, epoch, partition, attempt, commit, coordinator, guard } = l;
     v.number(epoch);
     let mut both = *attempt << 2 | *partition << 1 | u8::from(*commit);
     v.number(&mut both);
@@ -79,7 +82,7 @@ pub(super) fn visit(v: &mut impl Visit, s: &mut State) {
         v.number(seen);
     }
     s.attempts.iter_mut().for_each(|a| attempt(v, a));
-    s.late.iter_mut().for_each(|l| letter(v, l));
+    s.late.iter_mut().for_each(|l| message(v, l));
     let mut both = u8::from(s.reader.waits) << 1 | u8::from(s.reader.open);
     v.number(&mut both);
     (s.reader.waits, s.reader.open) = (both & 2 != 0, both & 1 != 0);
@@ -98,10 +101,10 @@ pub(super) fn visit(v: &mut impl Visit, s: &mut State) {
 
 /// Packs a state.
 pub fn pack(state: &State, out: &mut Vec<u8>) {
-    half::write::<NUMBERS>(out, |write| visit(write, &mut { *state }));
+    nibbles::write::<NUMBERS>(out, |write| visit(write, &mut { *state }));
 }
 
 /// Unpacks a state.
 pub fn unpack(bytes: &[u8]) -> State {
-    half::read::<NUMBERS, _>(bytes, |read, state| visit(read, state))
+    nibbles::read::<NUMBERS, _>(bytes, |read, state| visit(read, state))
 }

@@ -1,7 +1,8 @@
 //! The model of transactions as an application sees it: who commits the offset of an input, and what readers get.
 //!
-//! Every step of the protocol is that of [`Transactions`]. If the consumer commits the offsets, the second partition of
-//! a transaction takes a second output, so that the transaction can still be torn.
+//! All protocol steps are those of [`Transactions`]. If the consumer commits the offsets instead of the producer, the
+//! transaction's second partition gets a second output. The transaction then still spans two partitions, so a violation
+//! of atomicity can show.
 
 mod describe;
 mod readers;
@@ -12,12 +13,12 @@ use stateright::{Model, Property};
 use super::step::{apply, tidy};
 use super::{Action, Call, OFFSETS, OUTPUT, PRODUCERS, Producer, Stage, State, Transactions, pack, properties};
 use crate::engine::Explore;
-use crate::half::{self, Visit};
+use crate::nibbles::{self, Visit};
 
 pub use readers::Isolation;
 use readers::View;
 
-/// No packed state has more.
+/// An upper limit on the numbers in one state.
 const NUMBERS: usize = 128;
 
 /// Who commits the offset of an input, and when.
@@ -55,7 +56,7 @@ pub(crate) enum PipelineAction {
     Protocol(Action),
     /// The consumer of this process commits its offset.
     Commit(u8),
-    /// That request is late: the consumer gives it up, and sends it again.
+    /// The consumer's commit is delayed. The consumer stops waiting for it, and sends it again.
     DelayCommit(u8),
     /// The late request arrives.
     CommitArrives,
@@ -95,7 +96,7 @@ impl Pipeline {
     }
 }
 
-/// The process that goes on with its work in this action.
+/// The process that continues its transaction in this action, if any.
 fn actor(action: Action) -> Option<u8> {
     match action {
         Action::Begin { producer }
@@ -175,7 +176,7 @@ impl Model for Pipeline {
             }
             PipelineAction::CommitArrives => next.protocol.offset = std::mem::take(&mut next.late_offset),
         }
-        // Readers come first, because tidying drops and renumbers attempts.
+        // Update the readers first, because `tidy` drops and renumbers attempts.
         self.observe(&state.protocol, &mut next);
         tidy(&mut next.protocol);
         (next != *state).then_some(next)
@@ -185,7 +186,8 @@ impl Model for Pipeline {
         self.protocol.within_boundary(&state.protocol)
     }
 
-    /// First whether the states fit their packed form, then three questions for each of [`Isolation::ALL`].
+    /// The first property checks that the states fit their packed form. Then come loss, duplicates and broken
+    /// atomicity, for each level in [`Isolation::ALL`].
     fn properties(&self) -> Vec<Property<Self>> {
         use Isolation::{ReadCommitted, ReadUncommitted};
         let sometimes = Property::<Self>::sometimes;
@@ -212,14 +214,14 @@ impl Explore for Pipeline {
 
     fn pack(&self, state: &PipelineState, out: &mut Vec<u8>) {
         let mut copy = *state;
-        half::write::<NUMBERS>(out, |write| {
+        nibbles::write::<NUMBERS>(out, |write| {
             pack::visit(write, &mut copy.protocol);
             copy.visit(write);
         });
     }
 
     fn unpack(&self, bytes: &[u8]) -> PipelineState {
-        half::read::<NUMBERS, PipelineState>(bytes, |read, state| {
+        nibbles::read::<NUMBERS, PipelineState>(bytes, |read, state| {
             pack::visit(read, &mut state.protocol);
             state.visit(read);
         })

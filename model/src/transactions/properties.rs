@@ -3,17 +3,21 @@
 use bellwether_trace::Invariant;
 
 use super::action::Config;
-use super::state::{Attempt, Fate, Late, OFFSETS, OUTPUT, PARTITIONS, Phase, Stage, State, Told};
+use super::state::{
+    Attempt, MessageKind, OFFSETS, OUTPUT, PARTITIONS, Phase, RecordStatus, ReportedOutcome, Stage, State,
+};
+#[doc(hidden)]
+pub use crate::released::transactions_properties::*;
 
 /// The largest epoch that fits into a packed state.
 pub const MOST_EPOCHS: u8 = 14;
 
-/// Whether Kafka promises an `always` invariant, given what has happened.
+/// Whether the protocol guarantees an `always` invariant, given the faults that have happened.
 ///
-/// Before KIP-890 all transactions of a producer have the same epoch, so a late message of one of them can end or join
-/// the next one (KAFKA-17754).
+/// Before KIP-890, all transactions of a producer have the same epoch. So a late message of one transaction can end or
+/// join the next one (KAFKA-17754).
 #[inline(always)]
-pub fn promised(invariant: Invariant, state: &State, config: &Config) -> bool {
+pub fn is_guaranteed(invariant: Invariant, state: &State, config: &Config) -> bool {
     match invariant {
         Invariant::TxnAllOrNothing | Invariant::TxnOutcomeKept | Invariant::TxnExactlyOnce => {
             !config.older || state.used.late == 0
@@ -32,7 +36,8 @@ pub fn holds(invariant: Invariant, state: &State, config: &Config) -> bool {
         Invariant::TxnZombieFenced => !state.zombie,
         Invariant::TxnExactlyOnce => is_exactly_once(state),
         Invariant::TxnNoDirtyRead => !state.dirty,
-        // Epochs are stored in half a byte: if a bound reaches more of them, it does not cover what it claims.
+        // An epoch is stored in four bits. A bound that reaches a larger epoch was not explored completely, so this
+        // invariant fails instead of giving a false pass.
         Invariant::TxnEpochForward => !state.regressed && state.txn.epoch <= MOST_EPOCHS,
         // Not a predicate over a single state: the engine follows the recovery of each state.
         Invariant::TxnConvergence => true,
@@ -46,31 +51,32 @@ pub fn holds(invariant: Invariant, state: &State, config: &Config) -> bool {
     }
 }
 
-/// Whether nothing is wrong with an attempt.
+/// Whether an attempt is atomic, and has the outcome that its producer was told.
 pub(super) fn is_whole(attempt: &Attempt) -> bool {
     is_atomic(attempt) && is_as_told(attempt)
 }
 
 /// Whether a transaction is committed in all its partitions or in none.
 fn is_atomic(attempt: &Attempt) -> bool {
-    let has = |fate| attempt.records.contains(&fate);
-    let lost = || attempt.acked.iter().any(|p| attempt.records[usize::from(p)] == Fate::Missing);
-    !has(Fate::Committed) || !has(Fate::Aborted) && !lost()
+    let has = |status| attempt.records.contains(&status);
+    let lost = || attempt.acked.iter().any(|p| attempt.records[usize::from(p)] == RecordStatus::Missing);
+    !has(RecordStatus::Committed) || !has(RecordStatus::Aborted) && !lost()
 }
 
-/// Whether no record has another fate than the producer was told.
+/// Whether every record's status agrees with the outcome that the producer was told.
 fn is_as_told(attempt: &Attempt) -> bool {
     match attempt.told {
-        Told::Nothing => true,
-        Told::Committed => !attempt.records.contains(&Fate::Aborted),
-        Told::Aborted => !attempt.records.contains(&Fate::Committed),
+        ReportedOutcome::Nothing => true,
+        ReportedOutcome::Committed => !attempt.records.contains(&RecordStatus::Aborted),
+        ReportedOutcome::Aborted => !attempt.records.contains(&RecordStatus::Committed),
     }
 }
 
-/// Whether the coordinator will end the transaction that is open in a partition, or a message on its way does.
+/// Whether the transaction that is open in a partition will end: the coordinator knows of it, or its marker is on the
+/// way.
 fn is_known(state: &State, partition: u8) -> bool {
     let txn = &state.txn;
-    let marker = |letter: &super::Letter| letter.kind == Late::Marker && letter.partition == partition;
+    let marker = |message: &super::Message| message.kind == MessageKind::Marker && message.partition == partition;
     match txn.phase {
         Phase::Ongoing if txn.partitions.contains(partition) => true,
         Phase::PrepareCommit | Phase::PrepareAbort if state.unmarked.contains(partition) => true,
@@ -81,7 +87,7 @@ fn is_known(state: &State, partition: u8) -> bool {
 /// Whether each input below the committed offset has one committed output, or one that is being committed.
 fn is_exactly_once(state: &State) -> bool {
     let pending = |input: u8| {
-        let open = |a: &Attempt| a.used && a.input == input && a.records[usize::from(OUTPUT)] == Fate::Open;
+        let open = |a: &Attempt| a.used && a.input == input && a.records[usize::from(OUTPUT)] == RecordStatus::Open;
         state.attempts.iter().any(open)
     };
     (0u8..).zip(state.outputs).all(|(input, outputs)| {
@@ -101,7 +107,7 @@ pub fn settled(state: &State, config: &Config) -> bool {
         && state.logged == state.txn
         && !state.is_open(OUTPUT)
         && !state.is_open(OFFSETS)
-        && state.late.iter().all(|letter| letter.kind == Late::Nothing)
+        && state.late.iter().all(|message| message.kind == MessageKind::Nothing)
         && !state.reader.waits
         && state.producers.iter().all(calm)
 }

@@ -2,7 +2,9 @@
 //!
 //! Every number of a state within a bound fits into four bits, so packed states use half a byte for each.
 
-use crate::half::enumerated;
+use crate::nibbles::enumerated;
+#[doc(hidden)]
+pub use crate::released::transactions_state::*;
 pub use crate::set::Set;
 
 /// Number of producers with the transactional id.
@@ -85,7 +87,7 @@ pub struct Producer {
     pub fresh: bool,
     /// The next input.
     pub position: u8,
-    /// The attempt that its transaction is.
+    /// The index of its current transaction in [`State::attempts`].
     pub attempt: u8,
     /// Older protocol: the partitions that it has added to the transaction.
     pub added: Set,
@@ -99,22 +101,22 @@ impl Producer {
 }
 
 enumerated! {
-    /// What has become of a record in a partition.
-    Fate {
+    /// The status of a transaction's record in one partition.
+    RecordStatus {
         /// It is not in the log.
         Missing,
         /// It is in the log, and its transaction is open.
         Open,
-        /// It came before a COMMIT marker.
+        /// A COMMIT marker has ended its transaction.
         Committed,
-        /// It came before an ABORT marker.
+        /// An ABORT marker has ended its transaction.
         Aborted,
     }
 }
 
 enumerated! {
     /// The outcome that a producer was told.
-    Told {
+    ReportedOutcome {
         /// None.
         Nothing,
         /// Committed.
@@ -124,19 +126,20 @@ enumerated! {
     }
 }
 
-/// One transaction as the application sees it, with one record for each partition. Only the properties know this.
+/// One transaction as the application means it, with one record for each partition. Brokers have no such notion: the
+/// model keeps it to check atomicity.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Default)]
 pub struct Attempt {
-    /// Whether this place is used.
+    /// Whether this slot holds an attempt.
     pub used: bool,
     /// The input.
     pub input: u8,
     /// The records, by partition.
-    pub records: [Fate; PARTITIONS],
+    pub records: [RecordStatus; PARTITIONS],
     /// The partitions whose record was acknowledged.
     pub acked: Set,
     /// The outcome that the producer was told.
-    pub told: Told,
+    pub told: ReportedOutcome,
 }
 
 /// What a partition knows about the producer id.
@@ -151,8 +154,8 @@ pub struct Partition {
 }
 
 enumerated! {
-    /// The kind of a late message.
-    Late {
+    /// The kind of a message.
+    MessageKind {
         /// None.
         Nothing,
         /// InitProducerId.
@@ -161,7 +164,7 @@ enumerated! {
         Add,
         /// Produce, or TxnOffsetCommit for the offsets.
         Produce,
-        /// The same, after the partition's leader has asked the coordinator.
+        /// The same record, after the partition's leader has asked the coordinator and before it appends.
         Asked,
         /// EndTxn.
         End,
@@ -173,22 +176,24 @@ enumerated! {
 }
 
 enumerated! {
-    /// The permission with which a partition's leader appends a record.
+    /// The state of the verification guard (KIP-890), which permits a partition's leader to append a record.
     Guard {
         /// None was needed: the transaction was open in the partition.
         Unneeded,
         /// The coordinator has confirmed the partition, and no marker has come since.
         Valid,
-        /// A marker or another record has come since.
+        /// A marker or another record has arrived since the coordinator's confirmation, which is therefore no longer
+        /// valid.
         Spent,
     }
 }
 
-/// A message that arrives late. Its sender sends it again, and ignores the answer to this one.
+/// A request, a marker, or the coordinator's completion record. A state stores a message only if it is delayed: see
+/// [`State::late`].
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Default)]
-pub struct Letter {
+pub struct Message {
     /// Its kind.
-    pub kind: Late,
+    pub kind: MessageKind,
     /// Its producer epoch.
     pub epoch: u8,
     /// The partition.
@@ -199,14 +204,14 @@ pub struct Letter {
     pub commit: bool,
     /// For a marker, the coordinator's epoch.
     pub coordinator: u8,
-    /// For a record whose leader has asked.
+    /// For a record whose leader has asked the coordinator: the state of its verification guard.
     pub guard: Guard,
 }
 
 /// A consumer with `read_committed`, between the two halves of a fetch.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
 pub struct Reader {
-    /// Whether it has looked for the last stable offset.
+    /// Whether the fetch has determined the last stable offset, and has yet to return.
     pub waits: bool,
     /// Whether a transaction was open then.
     pub open: bool,
@@ -244,8 +249,8 @@ pub struct State {
     pub partitions: [Partition; PARTITIONS],
     /// The attempts that still matter.
     pub attempts: [Attempt; ATTEMPTS],
-    /// The late messages.
-    pub late: [Letter; LATE],
+    /// The delayed messages. The sender of each has stopped waiting for it, and ignores its response.
+    pub late: [Message; LATE],
     /// The consumer of the output.
     pub reader: Reader,
     /// The committed offset of the input.
@@ -267,7 +272,7 @@ pub struct State {
 impl State {
     /// Whether a transaction is open in a partition.
     pub fn is_open(&self, partition: u8) -> bool {
-        self.attempts.iter().any(|attempt| attempt.records[usize::from(partition)] == Fate::Open)
+        self.attempts.iter().any(|attempt| attempt.records[usize::from(partition)] == RecordStatus::Open)
     }
 
     /// The number of running producers.

@@ -1,18 +1,18 @@
-//! The step function: the effect of each action, or that it is impossible. The rules are in [`super::guards`].
+//! The step function: whether an action is possible, and its effect. The rules are in [`super::guards`].
 
+mod consumer;
 mod coordinator;
 mod partition;
 mod producer;
-mod reader;
 
 use super::action::{Action, Config};
 use super::facts::Fact;
 use super::guards;
-use super::state::{ATTEMPTS, Attempt, Fate, Late, Letter, State};
+use super::state::{ATTEMPTS, Attempt, Message, MessageKind, RecordStatus, State};
 
-/// The answer to a request.
+/// The response to a request, as its sender sees it.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub(crate) enum Answer {
+pub(crate) enum Response {
     /// Success, with the producer epoch to use from now on.
     Done(u8),
     /// CONCURRENT_TRANSACTIONS: the sender must try again.
@@ -35,7 +35,8 @@ pub(super) fn step_into(state: &State, action: &Action, config: &Config, next: &
     apply(next, action, config, &mut |_| {}).map(|()| tidy(next)).is_some() && next != state
 }
 
-/// The messages that an action causes, in order. A request that only has to be repeated has some, although it is no step.
+/// The messages that an action causes, in order. An action can cause messages without being a step, for example if its
+/// request only gets CONCURRENT_TRANSACTIONS.
 #[doc(hidden)]
 pub fn facts(state: &State, action: &Action, config: &Config) -> Vec<Fact> {
     let mut facts = Vec::new();
@@ -61,16 +62,16 @@ pub(super) fn apply(state: &mut State, action: &Action, config: &Config, see: &m
         }
         Action::Failover => coordinator::fail_over(state, config, see),
         Action::Delay { call } => {
-            let letter = producer::letter(state, call, config)?;
-            let place = state.late.iter_mut().find(|place| place.kind == Late::Nothing)?;
-            *place = letter;
+            let message = producer::next_message(state, call, config)?;
+            let place = state.late.iter_mut().find(|place| place.kind == MessageKind::Nothing)?;
+            *place = message;
             state.used.late += 1;
             Some(())
         }
         Action::Arrive { nth } => arrive(state, nth, config, see),
         Action::Forget { partition } => partition::forget(state, partition, config),
-        Action::Look => reader::look(state),
-        Action::Read => reader::read(state, config, see),
+        Action::Look => consumer::look(state),
+        Action::Read => consumer::read(state, config, see),
     }
 }
 
@@ -81,24 +82,25 @@ impl Config {
     }
 }
 
-/// A late message is handled. Nobody hears the answer.
+/// A delayed message arrives and is handled. Nobody receives the response.
 fn arrive(state: &mut State, nth: u8, config: &Config, see: &mut impl FnMut(Fact)) -> Option<()> {
     let place = state.late.get_mut(usize::from(nth))?;
-    let letter = std::mem::take(place);
-    let Letter { epoch, partition, attempt, commit, .. } = letter;
-    match letter.kind {
-        Late::Nothing => return None,
-        Late::Init => drop(coordinator::init(state, config, see)),
-        Late::Add => drop(coordinator::add(state, epoch, partition, config, see)),
-        Late::Produce => {
+    let message = std::mem::take(place);
+    let Message { epoch, partition, attempt, commit, .. } = message;
+    match message.kind {
+        MessageKind::Nothing => return None,
+        MessageKind::Init => drop(coordinator::init(state, config, see)),
+        MessageKind::Add => drop(coordinator::add(state, epoch, partition, config, see)),
+        MessageKind::Produce => {
+            // The append is a later step, so that a marker can arrive between the verification and the append.
             if let Ok(guard) = partition::ask(state, epoch, partition, config, see) {
-                state.late[usize::from(nth)] = Letter { kind: Late::Asked, guard, ..letter };
+                state.late[usize::from(nth)] = Message { kind: MessageKind::Asked, guard, ..message };
             }
         }
-        Late::Asked => drop(partition::append(state, attempt, epoch, partition, letter.guard, config, see)),
-        Late::End => drop(coordinator::end(state, epoch, commit, config, see)),
-        Late::Marker => drop(partition::mark(state, &letter, config, see)),
-        Late::Complete => coordinator::write_completion(state, commit, true, config),
+        MessageKind::Asked => drop(partition::append(state, attempt, epoch, partition, message.guard, config, see)),
+        MessageKind::End => drop(coordinator::end(state, epoch, commit, config, see)),
+        MessageKind::Marker => drop(partition::mark(state, &message, config, see)),
+        MessageKind::Complete => coordinator::write_completion(state, commit, true, config),
     }
     Some(())
 }
@@ -106,13 +108,14 @@ fn arrive(state: &mut State, nth: u8, config: &Config, see: &mut impl FnMut(Fact
 /// Whether a producer or a late message may still write a record of this attempt.
 pub(super) fn is_being_written(state: &State, at: u8) -> bool {
     let busy = |producer: &super::Producer| producer.is_busy() && producer.attempt == at;
-    let record = |letter: &Letter| matches!(letter.kind, Late::Produce | Late::Asked) && letter.attempt == at;
+    let record =
+        |message: &Message| matches!(message.kind, MessageKind::Produce | MessageKind::Asked) && message.attempt == at;
     state.producers.iter().any(busy) || state.late.iter().any(record)
 }
 
-/// Whether nothing that happens to this attempt can matter any more.
+/// Whether an attempt has ended without breaking an invariant, and no later step can change it.
 fn is_over(state: &State, at: u8, attempt: &Attempt) -> bool {
-    !attempt.records.contains(&Fate::Open)
+    !attempt.records.contains(&RecordStatus::Open)
         && !state.reader.waits
         && !is_being_written(state, at)
         && super::properties::is_whole(attempt)
@@ -161,9 +164,9 @@ pub(super) fn tidy(state: &mut State) {
             moved(&mut producer.attempt);
         }
     }
-    for letter in &mut state.late {
-        if matches!(letter.kind, Late::Produce | Late::Asked) {
-            moved(&mut letter.attempt);
+    for message in &mut state.late {
+        if matches!(message.kind, MessageKind::Produce | MessageKind::Asked) {
+            moved(&mut message.attempt);
         }
     }
     let aborted = state.reader.aborted;

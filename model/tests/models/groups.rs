@@ -1,16 +1,16 @@
-//! The group model: promises hold, possible events are witnessed, and every mutant is caught or explained.
+//! The model of groups: the invariants hold, possible events are witnessed, and every mutant is caught or explained.
 
 use std::collections::{BTreeMap, HashSet};
 
 use bellwether_model::bound::Scope;
-use bellwether_model::check::{Mutants, Report, Verdict, planned, run};
+use bellwether_model::check::{Mutants, PropertyResult, Report, planned, run};
 use bellwether_model::engine::{Asked, Explore, Options, Unjudged, explore};
 use bellwether_model::groups::bounds::NOTHING;
 use bellwether_model::groups::mutants::mutant;
 use bellwether_model::groups::scopes::{BASE, bounds};
 use bellwether_model::groups::{Action, Bound, Groups, State};
 use bellwether_model::guarantees::{Fault, Limits, Reading, derive_readings};
-use bellwether_model::rules::Fate;
+use bellwether_model::rules::ExpectedResult;
 use bellwether_trace::{Invariant, Kind, Rule};
 use proptest::prelude::*;
 use stateright::{Checker, Model};
@@ -29,11 +29,11 @@ fn every_mutant_breaks_the_expected_invariant_or_is_explained() {
     assert_as_recorded(include_str!("../../runs/groups_mutants.json"), all);
     assert_eq!(all.len(), Rule::ALL.iter().filter(|r| r.model() == "groups").count());
     for m in all {
-        let fate = planned(m.rule.parse().unwrap()).unwrap().fate;
-        match fate {
-            Fate::Caught(Some(wanted)) => assert_eq!(m.caught_by, Some(wanted.id()), "{}", m.rule),
-            Fate::Caught(None) => assert!(m.caught_by.is_some(), "{}", m.rule),
-            Fate::Explained(_) => assert!(m.caught_by.is_none() && m.explained.is_some(), "{}", m.rule),
+        let expected = planned(m.rule.parse().unwrap()).unwrap().fate;
+        match expected {
+            ExpectedResult::Caught(Some(wanted)) => assert_eq!(m.caught_by, Some(wanted.id()), "{}", m.rule),
+            ExpectedResult::Caught(None) => assert!(m.caught_by.is_some(), "{}", m.rule),
+            ExpectedResult::Explained(_) => assert!(m.caught_by.is_none() && m.explained.is_some(), "{}", m.rule),
         }
     }
     assert!(report.ok);
@@ -52,7 +52,7 @@ fn the_full_protocol_holds_in_the_bound_of_every_mutant() {
     }
 }
 
-/// Symmetry merges states without changing a verdict.
+/// Symmetry merges states without changing the result for any property.
 #[test]
 fn only_symmetric_states_are_merged() {
     for bound in [
@@ -69,7 +69,8 @@ fn only_symmetric_states_are_merged() {
             out.discoveries.iter().map(|t| t.as_ref().map(|t| t.depth)).collect::<Vec<_>>()
         };
         assert_eq!((depths(&plain), plain.depth), (depths(&merged), merged.depth), "{bound:?}");
-        // The number of ways to renumber two partitions and these members limits the variants of a state.
+        // A state has at most as many symmetric variants as there are ways to renumber two partitions and these
+        // members.
         let ways = 2 * (1..=u64::from(bound.members)).product::<u64>();
         assert!(merged.distinct * ways >= plain.distinct, "{bound:?}");
     }
@@ -201,10 +202,10 @@ mod deep {
             for p in &m.properties {
                 match p.kind {
                     "sometimes" => {
-                        assert_eq!(p.result, Verdict::Witnessed, "{} in {:?}", p.id, m.bound);
+                        assert_eq!(p.result, PropertyResult::Witnessed, "{} in {:?}", p.id, m.bound);
                         witnessed.insert(p.id);
                     }
-                    _ => assert_eq!(p.result, Verdict::Holds, "{} in {:?}: {:#?}", p.id, m.bound, p.steps),
+                    _ => assert_eq!(p.result, PropertyResult::Holds, "{} in {:?}: {:#?}", p.id, m.bound, p.steps),
                 }
             }
             m.actions.iter().for_each(|(name, n)| *seen.entry(name).or_default() += n);

@@ -1,4 +1,4 @@
-//! The model of Apache Kafka: what it breaks, and which repair of a re-elected leader is enough.
+//! The model of Apache Kafka: what it breaks, and which fix for a re-elected leader is enough.
 
 use bellwether_model::engine::{Options, explore};
 use bellwether_model::kafka::LACKING;

@@ -1,16 +1,16 @@
-//! The model of the controller quorum: promises hold, possible events are witnessed, and every mutant is caught or
-//! explained.
+//! The model of the controller quorum: the invariants hold, possible events are witnessed, and every mutant is caught
+//! or explained.
 
 use std::collections::HashSet;
 
 use bellwether_model::bound::Scope;
-use bellwether_model::check::{Mutants, Verdict, run};
+use bellwether_model::check::{Mutants, PropertyResult, run};
 use bellwether_model::engine::{Explore, Options, explore};
 use bellwether_model::quorum::mutants::mutant;
-use bellwether_model::quorum::properties::{holds, promised};
+use bellwether_model::quorum::properties::{holds, is_guaranteed};
 use bellwether_model::quorum::scopes::{BASE, DIRECT, bounds};
 use bellwether_model::quorum::{Action, Bound, Call, Delivery, NAME, Quorum, State};
-use bellwether_model::rules::Fate;
+use bellwether_model::rules::ExpectedResult;
 use bellwether_trace::{Invariant, Kind, Rule};
 use proptest::prelude::*;
 use stateright::{Expectation, Model};
@@ -18,7 +18,7 @@ use stateright::{Expectation, Model};
 use crate::quick_check;
 use crate::recorded::assert_as_recorded;
 
-/// A bound with all faults that do not end a behaviour, far too large to exhaust.
+/// A bound with all faults except the permanent ones. It is far too large to explore completely.
 const ROUGH: Bound = Bound {
     observers: 2,
     elections: 4,
@@ -54,7 +54,7 @@ fn the_quick_scope_holds_takes_every_action_and_witnesses_every_property() {
     let report = run(&quick_check(NAME, Mutants::None), None).unwrap();
     let properties = || report.models.iter().flat_map(|m| &m.properties);
     for p in properties() {
-        assert!(matches!(p.result, Verdict::Holds | Verdict::Witnessed), "{p:#?}");
+        assert!(matches!(p.result, PropertyResult::Holds | PropertyResult::Witnessed), "{p:#?}");
     }
     assert!(report.ok);
     for name in Action::NAMES {
@@ -73,8 +73,8 @@ fn every_mutant_breaks_the_expected_invariant_or_is_explained() {
     assert_eq!(all.len(), Rule::ALL.iter().filter(|r| r.model() == NAME).count());
     for m in all {
         match mutant(m.rule.parse().unwrap()).unwrap().fate {
-            Fate::Caught(wanted) => assert_eq!(m.caught_by, wanted.map(Invariant::id), "{}", m.rule),
-            Fate::Explained(_) => assert!(m.caught_by.is_none() && m.explained.is_some(), "{}", m.rule),
+            ExpectedResult::Caught(wanted) => assert_eq!(m.caught_by, wanted.map(Invariant::id), "{}", m.rule),
+            ExpectedResult::Explained(_) => assert!(m.caught_by.is_none() && m.explained.is_some(), "{}", m.rule),
         }
     }
     assert!(report.ok);
@@ -128,8 +128,8 @@ fn an_interrupted_addition_blocks_elections_while_a_voter_is_away() {
     let stopped = model.next_state(&before, Action::Stop { node: 1 }).unwrap();
     let mut stuck = recovery(&model, stopped).last().unwrap();
     let convergence = Invariant::QuorumConvergence;
-    assert!(promised(convergence, &stopped, &model));
-    assert!(!holds(convergence, &stuck, &model) && !promised(convergence, &stuck, &model));
+    assert!(is_guaranteed(convergence, &stopped, &model));
+    assert!(!holds(convergence, &stuck, &model) && !is_guaranteed(convergence, &stuck, &model));
     stuck.nodes[1] = before.nodes[1];
     let restarted = model.next_state(&stuck, Action::Crash { node: 1, lost: 0 }).unwrap();
     assert!(recovery(&model, restarted).any(|state| holds(convergence, &state, &model)));
@@ -148,8 +148,8 @@ fn an_observer_that_follows_a_stopped_leader_blocks_the_election_that_needs_it()
     let stopped = take(catch_up(adding, 1), Action::Stop { node: 0 });
     let stuck = recovery(&model, stopped).last().unwrap();
     let convergence = Invariant::QuorumConvergence;
-    assert!(promised(convergence, &stopped, &model));
-    assert!(!holds(convergence, &stuck, &model) && !promised(convergence, &stuck, &model));
+    assert!(is_guaranteed(convergence, &stopped, &model));
+    assert!(!holds(convergence, &stuck, &model) && !is_guaranteed(convergence, &stuck, &model));
 }
 
 #[test]

@@ -9,7 +9,7 @@ use bellwether_model::replication::{Bound, Log, Packed, Replication, holds, muta
 use bellwether_trace::{Invariant, Kind, Rule};
 use stateright::{Model, Property};
 
-/// None is the model itself.
+/// The successors of a state in one of the reduced searches or, without a `pace`, in the model itself.
 fn successors(model: &Replication, pace: Option<Pace>, state: &Packed) -> Vec<Packed> {
     let (Some(pace), Some(reduction)) = (pace, model.reduction()) else { return model.next_states(state) };
     let (mut actions, mut next) = (Vec::new(), state.clone());
@@ -27,7 +27,8 @@ fn identity(model: &Replication, pace: Option<Pace>, state: &Packed) -> Vec<u8> 
     bytes
 }
 
-/// Visits each state with its depth, the nearest first. `told_apart` chooses the identity of states.
+/// Visits each state with its depth, breadth first. `told_apart` selects the search whose notion of equal states is
+/// used.
 fn walk(model: &Replication, pace: Option<Pace>, told_apart: Option<Pace>, mut visit: impl FnMut(&Packed, u32)) {
     let mut seen = std::collections::HashSet::new();
     let mut queue = VecDeque::from([(model.init_states().remove(0), 0)]);
@@ -39,7 +40,8 @@ fn walk(model: &Replication, pace: Option<Pace>, told_apart: Option<Pace>, mut v
     }
 }
 
-/// The logs, the high watermarks, the controller's state, and the faults on which promises depend.
+/// A summary of a state: the logs, the high watermarks, the controller's state, and the faults on which guarantees
+/// depend.
 type Situation = (Vec<(Vec<u32>, u32, [bool; 7])>, [u32; 5]);
 
 fn situation(state: &Packed) -> Situation {
@@ -55,7 +57,7 @@ fn situation(state: &Packed) -> Situation {
     (brokers, [used.crashes, used.lossy, used.unclean, used.standing, used.min_isr])
 }
 
-/// The invariants that a state breaks, promised or not, and those that it witnesses.
+/// The invariants that a state breaks, whether they are guaranteed or not, and the properties that it witnesses.
 fn findings(model: &Replication, properties: &[Invariant], state: &Packed) -> Vec<Invariant> {
     properties.iter().copied().filter(|i| holds(*i, state, &model.config) != (i.kind() == Kind::Always)).collect()
 }
@@ -68,7 +70,8 @@ fn name(model: &Replication) -> String {
     )
 }
 
-/// Equal verdicts say little where everything holds. This compares every situation, and what is found in it.
+/// Comparing results says little about a bound in which everything holds. So this compares every situation that the
+/// searches reach, and the invariants that are false or witnessed in it.
 fn assert_reaches_everything(model: &Replication) {
     let properties = model.bound.properties();
     let [full, steps, leaps] = [None, Some(Pace::Steps), Some(Pace::Leaps)].map(|pace| {
@@ -126,7 +129,7 @@ fn with(base: Bound, words: &str) -> Bound {
     bound
 }
 
-/// Each pair of faults, with the settings in turn.
+/// A model for each pair of faults. The models cycle through the settings.
 fn pairs_of_faults() -> Vec<Replication> {
     let faults = [
         "crashes=1",
@@ -160,7 +163,8 @@ fn reducible_mutants() -> Vec<Replication> {
     all.filter(|model| model.reduction().is_some()).collect()
 }
 
-/// Compares the searches wherever the full one has at most so many states. Returns how often that was.
+/// Compares the searches for each model whose full search has at most `max_states` states. Returns the number of such
+/// models.
 fn compare_up_to(max_states: u64, models: impl IntoIterator<Item = Replication>) -> usize {
     let is_small = |model: &Replication| explore(model, &Options { max_states, ..Options::default() }, None).complete();
     models.into_iter().filter(|model| model.reduction().is_some() && is_small(model)).inspect(compare).count()
@@ -195,7 +199,8 @@ fn two_crashes_among_three_brokers_need_few_states_on_any_number_of_threads() {
     assert_eq!((one.levels, one.actions, one.discoveries), (three.levels, three.actions, three.discoveries));
 }
 
-/// In the model the high watermark rises as far as it can. The reduced search also tries less, and so gets there first.
+/// In the model, the high watermark always rises as far as it can. The reduced search also tries smaller steps, and so
+/// finds a shorter path, which the model cannot replay.
 #[test]
 fn a_path_that_the_model_does_not_have_is_replaced() {
     struct Halfway;

@@ -1,16 +1,17 @@
-//! The replication model: promises hold, possible events are witnessed, and every mutant is caught or explained.
+//! The model of replication: the invariants hold, possible events are witnessed, and every mutant is caught or
+//! explained.
 
 use std::collections::BTreeMap;
 
-use bellwether_model::check::{Mutants, Request, Verdict, run};
+use bellwether_model::check::{Mutants, PropertyResult, Request, run};
 use bellwether_model::engine::{Explore, Options, explore};
 use bellwether_model::replication::bounds::{Bound, NOTHING};
 use bellwether_model::replication::mutants::mutant;
 use bellwether_model::replication::scopes::BASE;
 use bellwether_model::replication::{
-    Acks, Action, Answer, Batch, Log, Packed, Phase, Replication, Rules, advance, holds, step,
+    Acks, Action, Batch, FetchResponse, Log, Packed, Phase, Replication, Rules, advance, holds, step,
 };
-use bellwether_model::rules::Fate;
+use bellwether_model::rules::ExpectedResult;
 use bellwether_trace::{Invariant, Judge, Kind, Rule};
 use proptest::prelude::*;
 use stateright::Model;
@@ -33,17 +34,18 @@ fn every_mutant_breaks_the_expected_invariant_or_is_explained() {
     for m in all {
         let expected = mutant(m.rule.parse().unwrap()).unwrap();
         match expected.fate {
-            Fate::Caught(Some(wanted)) => assert_eq!(m.caught_by, Some(wanted.id()), "{}", m.rule),
-            Fate::Caught(None) => assert!(m.caught_by.is_some(), "{}", m.rule),
-            Fate::Explained(_) => assert!(m.caught_by.is_none() && m.explained.is_some(), "{}", m.rule),
+            ExpectedResult::Caught(Some(wanted)) => assert_eq!(m.caught_by, Some(wanted.id()), "{}", m.rule),
+            ExpectedResult::Caught(None) => assert!(m.caught_by.is_some(), "{}", m.rule),
+            ExpectedResult::Explained(_) => assert!(m.caught_by.is_none() && m.explained.is_some(), "{}", m.rule),
         }
     }
     assert!(report.ok);
     assert!(all.iter().filter(|m| m.caught_by.is_some()).count() >= 22);
 }
 
-/// KIP-966's promise: fewer crashes than min.insync.replicas lose nothing acknowledged with acks=all. `promised` allows
-/// no exceptions here, and the loss that the same bound witnesses without an ELR must not occur.
+/// The guarantee of KIP-966: with fewer crashes than min.insync.replicas, nothing is lost that was acknowledged with
+/// acks=all. `is_guaranteed` allows no exceptions here, and the loss that the same bound witnesses without an ELR must
+/// not occur.
 #[test]
 fn with_an_elr_fewer_crashes_than_min_isr_lose_nothing() {
     let bound = Bound { brokers: 2, crashes: 1, lossy: 1, shrinks: 1, reads: false, ..BASE };
@@ -53,7 +55,7 @@ fn with_an_elr_fewer_crashes_than_min_isr_lose_nothing() {
         (Bound { elr: true, ..bound }, false),
         (Bound { elr: true, shrinks: 0, fences: 1, ..bound }, false),
         (Bound { elr: true, shrinks: 0, stops: 1, ..bound }, false),
-        // As many crashes as min.insync.replicas, and one of them is lossy.
+        // As many crashes as min.insync.replicas, and one of them loses records.
         (Bound { elr: true, ..twice }, true),
         (Bound { elr: true, lossy: 0, ..twice }, false),
     ] {
@@ -62,8 +64,8 @@ fn with_an_elr_fewer_crashes_than_min_isr_lose_nothing() {
         witness.bound.shrinks = 9;
         witness.bound.crashes = 9;
         witness.bound.lossy = 9;
-        // Check the properties of a wider bound on the states of this one, to include those that it is not expected to
-        // witness.
+        // Check the properties of a wider bound in the states of this bound. That includes the properties that this
+        // bound is not expected to witness.
         let out = explore(&witness, &Options::default(), None);
         let found = witness.bound.properties().iter().zip(&out.discoveries).any(|(i, t)| {
             assert!(i.kind() != Kind::Always || t.is_none(), "{i} in {bound:?}: {t:#?}");
@@ -164,8 +166,8 @@ fn a_search_cut_short_reports_unknown_and_never_holds() {
     let model = &report.models[0];
     assert!(!report.ok && !report.complete() && !report.violated() && !model.complete);
     assert_eq!(model.cut, Some("memory"));
-    assert!(model.properties.iter().all(|p| p.result != Verdict::Holds));
-    assert!(model.properties.iter().any(|p| p.result == Verdict::Unknown));
+    assert!(model.properties.iter().all(|p| p.result != PropertyResult::Holds));
+    assert!(model.properties.iter().any(|p| p.result == PropertyResult::Unknown));
 }
 
 #[test]
@@ -229,7 +231,7 @@ fn batches_of_two_records_behave_like_batches_of_one() {
         let whole = |state: &Packed| {
             for b in &state.brokers {
                 let flying = b.fetches.iter().filter_map(|f| match &f.phase {
-                    Phase::Answered(Answer::Records { records, .. }) => Some(records.end()),
+                    Phase::Answered(FetchResponse::Records { records, .. }) => Some(records.end()),
                     _ => None,
                 });
                 let remote = b.remote.iter().flatten().map(|r| r.end);
@@ -401,8 +403,9 @@ fn only_renumbered_states_have_the_same_symmetric_form() {
 fn renumbered(state: &Packed, old: [u8; 3]) -> Packed {
     let new = |b: u8| old.iter().position(|o| *o == b).unwrap() as u8;
     let set = |s: bellwether_model::replication::BrokerSet| s.iter().map(new).collect();
-    let per_broker =
-        |row: [u16; 8]| -> [u16; 8] { std::array::from_fn(|i| if i < 3 { row[usize::from(old[i])] } else { row[i] }) };
+    let per_broker = |leader_view: [u16; 8]| -> [u16; 8] {
+        std::array::from_fn(|i| if i < 3 { leader_view[usize::from(old[i])] } else { leader_view[i] })
+    };
     let mut out = state.clone();
     for e in &mut out.metadata.entries {
         e.leader = e.leader.map(new);
@@ -428,7 +431,7 @@ fn renumbered(state: &Packed, old: [u8; 3]) -> Packed {
     out
 }
 
-/// Without a violation to stop at, each of these takes half a minute.
+/// These tests are slow: with no violation to stop at, each takes half a minute.
 mod deep {
     use super::*;
 
@@ -439,10 +442,10 @@ mod deep {
         for m in &report.models {
             assert!(m.complete && m.deadlock.is_none(), "{:?}", m.bound);
             for p in m.properties.iter().filter(|p| p.kind != "sometimes") {
-                assert_eq!(p.result, Verdict::Holds, "{} in {:?}: {:#?}", p.id, m.bound, p.steps);
+                assert_eq!(p.result, PropertyResult::Holds, "{} in {:?}: {:#?}", p.id, m.bound, p.steps);
             }
             for p in m.properties.iter().filter(|p| p.kind == "sometimes") {
-                assert_eq!(p.result, Verdict::Witnessed, "{} in {:?}", p.id, m.bound);
+                assert_eq!(p.result, PropertyResult::Witnessed, "{} in {:?}", p.id, m.bound);
             }
         }
         assert!(report.ok);

@@ -1,10 +1,11 @@
-//! The model of share groups: promises hold, every mutant is caught, and Kafka's model breaks what the findings say.
+//! The model of share groups: the invariants hold, every mutant is caught, and Kafka's model breaks what the findings
+//! say.
 
 use std::collections::BTreeMap;
 
-use bellwether_model::check::{Mutants, Request, Verdict, examine, planned, run};
+use bellwether_model::check::{Mutants, PropertyResult, Request, examine, planned, run};
 use bellwether_model::kafka::{LACKING, Protocol};
-use bellwether_model::rules::Fate;
+use bellwether_model::rules::ExpectedResult;
 use bellwether_trace::{Invariant, Kind};
 
 use crate::quick_check;
@@ -20,7 +21,8 @@ fn the_quick_scope_holds_takes_every_action_and_witnesses_every_property() {
     }
     assert!(taken.values().all(|count| *count > 0), "{taken:?}");
     for invariant in Invariant::ALL.iter().filter(|invariant| invariant.model() == "shares") {
-        let expected = if invariant.kind() == Kind::Sometimes { Verdict::Witnessed } else { Verdict::Holds };
+        let expected =
+            if invariant.kind() == Kind::Sometimes { PropertyResult::Witnessed } else { PropertyResult::Holds };
         let mut results = report.models.iter().flat_map(|explored| &explored.properties);
         assert!(results.any(|found| found.id == invariant.id() && found.result == expected), "{invariant}");
     }
@@ -33,13 +35,18 @@ fn every_mutant_breaks_the_expected_invariant() {
     assert_as_recorded(include_str!("../../runs/shares_mutants.json"), all);
     for mutant in all {
         let broken = mutant.caught_by.map(|id| id.parse().unwrap());
-        assert_eq!(planned(mutant.rule.parse().unwrap()).unwrap().fate, Fate::Caught(broken), "{}", mutant.rule);
+        assert_eq!(
+            planned(mutant.rule.parse().unwrap()).unwrap().fate,
+            ExpectedResult::Caught(broken),
+            "{}",
+            mutant.rule
+        );
     }
 }
 
 /// The commands of the findings, each of which names the invariant that it breaks.
 #[test]
-fn kafkas_model_breaks_what_the_findings_say_and_our_design_does_not() {
+fn kafkas_model_breaks_what_the_findings_say_and_bellwethers_protocol_does_not() {
     let page = include_str!("../../../specs/findings/share-groups.md");
     let commands =
         page.lines().filter_map(|line| line.strip_prefix("$ bellwether check shares --as kafka-4.4 --breaks "));

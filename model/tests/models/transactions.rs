@@ -1,11 +1,12 @@
-//! The model of transactions: promises hold, possible events are witnessed, and every mutant is caught or explained.
+//! The model of transactions: the invariants hold, possible events are witnessed, and every mutant is caught or
+//! explained.
 
 use std::collections::{BTreeMap, HashSet};
 
 use bellwether_model::bound::Scope;
-use bellwether_model::check::{Mutants, Verdict, planned, run};
+use bellwether_model::check::{Mutants, PropertyResult, planned, run};
 use bellwether_model::engine::{Asked, Explore, Options, Unjudged, explore};
-use bellwether_model::rules::Fate;
+use bellwether_model::rules::ExpectedResult;
 use bellwether_model::transactions::mutants::mutant;
 use bellwether_model::transactions::scopes::{BASE, bounds};
 use bellwether_model::transactions::{Action, Bound, State, Transactions};
@@ -26,10 +27,10 @@ fn the_quick_scope_holds_and_witnesses_every_property() {
         for p in &m.properties {
             match p.kind {
                 "sometimes" => {
-                    assert_eq!(p.result, Verdict::Witnessed, "{} in {:?}", p.id, m.bound);
+                    assert_eq!(p.result, PropertyResult::Witnessed, "{} in {:?}", p.id, m.bound);
                     witnessed.insert(p.id);
                 }
-                _ => assert_eq!(p.result, Verdict::Holds, "{} in {:?}: {:#?}", p.id, m.bound, p.steps),
+                _ => assert_eq!(p.result, PropertyResult::Holds, "{} in {:?}: {:#?}", p.id, m.bound, p.steps),
             }
         }
         m.actions.iter().for_each(|(name, n)| *seen.entry(name).or_default() += n);
@@ -51,10 +52,10 @@ fn every_mutant_breaks_the_expected_invariant_or_is_explained() {
     assert_as_recorded(include_str!("../../runs/transactions_mutants.json"), all);
     assert_eq!(all.len(), Rule::ALL.iter().filter(|r| r.model() == "transactions").count());
     for m in all {
-        let fate = planned(m.rule.parse().unwrap()).unwrap().fate;
-        match fate {
-            Fate::Caught(wanted) => assert_eq!(m.caught_by, wanted.map(Invariant::id), "{}", m.rule),
-            Fate::Explained(_) => assert!(m.caught_by.is_none() && m.explained.is_some(), "{}", m.rule),
+        let expected = planned(m.rule.parse().unwrap()).unwrap().fate;
+        match expected {
+            ExpectedResult::Caught(wanted) => assert_eq!(m.caught_by, wanted.map(Invariant::id), "{}", m.rule),
+            ExpectedResult::Explained(_) => assert!(m.caught_by.is_none() && m.explained.is_some(), "{}", m.rule),
         }
     }
     assert!(report.ok);
@@ -73,7 +74,7 @@ fn the_full_protocol_holds_in_the_bound_of_every_mutant() {
     }
 }
 
-/// KAFKA-17754.
+/// Before KIP-890, a late message can end or join the next transaction (KAFKA-17754).
 #[test]
 fn a_late_message_tears_transactions_only_before_kip_890() {
     let torn = |older, invariant| {

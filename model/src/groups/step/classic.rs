@@ -2,10 +2,10 @@
 
 use bellwether_trace::ErrorCode;
 
-use super::{append, client, everybody, holder, holder_of, say, wait};
+use super::{append, client, everybody, holder, holder_of, send_reply, wait};
 use crate::groups::action::{Config, Target};
 use crate::groups::guards::{self, Holder, Return};
-use crate::groups::state::{Group, Member, MemberId, Phase, Said, Set, Stage, State};
+use crate::groups::state::{Group, Member, MemberId, Phase, ReplyKind, Set, Stage, State};
 
 /// The group as stored in the log: without pending joins, with or without an assignment.
 fn stored(state: &State) -> Group {
@@ -26,15 +26,15 @@ fn all_joined(group: &Group) -> bool {
 pub(super) fn join(state: &mut State, member: MemberId, config: &Config) -> Option<()> {
     let i = usize::from(member);
     let client = state.client(member);
-    if client.stage != Stage::Joining || client.reply.said != Said::Nothing || state.group.members[i].joined {
+    if client.stage != Stage::Joining || client.reply.said != ReplyKind::Nothing || state.group.members[i].joined {
         return None;
     }
     if !state.group.members[i].present {
         if let Some(old) = holder(&state.group, member, config) {
             return replace(state, old, member, config);
         }
-        // It gets a new member id, so requests sent with the old one cannot be mistaken for its own.
-        state.clients[i].late = super::Letter::default();
+        // The client gets a new member id, so the coordinator would reject any delayed request with the old id.
+        state.clients[i].late = super::Request::default();
         state.group.members[i] = Member { present: true, joined: true, ..Member::default() };
         if state.group.leader == 0 {
             state.group.leader = member + 1;
@@ -52,24 +52,24 @@ pub(super) fn join(state: &mut State, member: MemberId, config: &Config) -> Opti
         }
         Phase::Completing | Phase::Stable => {
             // Nothing has changed for this member, which only missed the response.
-            answer_join(state, member);
+            respond_to_join(state, member);
             Some(())
         }
         Phase::Empty => None,
     }
 }
 
-fn answer_join(state: &mut State, member: MemberId) {
+fn respond_to_join(state: &mut State, member: MemberId) {
     let group = &state.group;
     let leads = group.leader == member + 1 && group.phase == Phase::Completing;
     let list = if leads { group.present() } else { Set::default() };
-    say(state, member, Said::Joined, state.group.epoch, list, 0);
+    send_reply(state, member, ReplyKind::Joined, state.group.epoch, list, 0);
 }
 
-/// Answers a member's JoinGroup, if one is waiting.
+/// Responds to a member's JoinGroup, if one is waiting.
 pub(super) fn end_join(state: &mut State, member: MemberId) {
     if std::mem::take(&mut state.group.members[usize::from(member)].joined) {
-        answer_join(state, member);
+        respond_to_join(state, member);
     }
 }
 
@@ -77,12 +77,13 @@ pub(super) fn end_join(state: &mut State, member: MemberId) {
 fn replace(state: &mut State, old: MemberId, new: MemberId, config: &Config) -> Option<()> {
     let before = std::mem::take(&mut state.group.members[usize::from(old)]);
     if before.joined || before.synced {
-        say(state, old, Said::Fenced, 0, Set::default(), 0);
+        send_reply(state, old, ReplyKind::Fenced, 0, Set::default(), 0);
     }
     if state.group.leader == old + 1 {
         state.group.leader = new + 1;
     }
-    // Until it is answered it counts as joined, also for a rebalance that begins while its id is being stored.
+    // The new member counts as joined until it gets its response. That includes a rebalance that begins while its id is
+    // being stored.
     state.group.members[usize::from(new)] = Member { joined: true, synced: false, ..before };
     match guards::static_return(config.rules, state.group.phase) {
         Return::Stored => {
@@ -110,7 +111,7 @@ fn rebalance(state: &mut State, config: &Config) -> Option<()> {
             let known = &mut state.group.members[usize::from(m)];
             known.assigned = Set::default();
             if std::mem::take(&mut known.synced) {
-                say(state, m, Said::Rejoin, 0, Set::default(), 0);
+                send_reply(state, m, ReplyKind::Rejoin, 0, Set::default(), 0);
             }
         }
     }
@@ -188,7 +189,8 @@ pub(super) fn sync(
     if let Err(error) = guards::check_sync(config.rules, state.group.round(), holder, generation.into()) {
         return Some(Err(error));
     }
-    // A mutant lets a replaced member get this far, but has no assignment for its id.
+    // Only the mutant without member.instance-fenced lets a replaced member get this far. There is no assignment for
+    // its id.
     if holder != Holder::Sender {
         return Some(Err(ErrorCode::UnknownMemberId));
     }
@@ -198,7 +200,7 @@ pub(super) fn sync(
         let loaded = state.pending.iter().filter(|batch| batch.loaded).count();
         let at_once = guards::may_hand_out(config.rules, loaded as i64, 0).is_ok();
         let wait = if at_once { 0 } else { wait(state, config) };
-        say(state, member, Said::Synced, epoch, assigned, wait);
+        send_reply(state, member, ReplyKind::Synced, epoch, assigned, wait);
     } else {
         state.group.members[i].synced = true;
     }
@@ -210,6 +212,8 @@ pub(super) fn sync(
             let known = &mut group.members[usize::from(m)];
             known.assigned = if known.present { assigned } else { Set::default() };
         }
+        // The members get their assignments only when this batch is committed, so that a failover cannot take them
+        // back.
         append(state, group, true, config)?;
         if wait(state, config) == 0 {
             stabilise(state, &group, config);
@@ -228,7 +232,7 @@ pub(super) fn stabilise(state: &mut State, committed: &Group, config: &Config) {
         known.assigned = if known.present { committed.member(m).assigned } else { Set::default() };
         let assigned = known.assigned;
         if std::mem::take(&mut known.synced) {
-            say(state, m, Said::Synced, state.group.epoch, assigned, 0);
+            send_reply(state, m, ReplyKind::Synced, state.group.epoch, assigned, 0);
         }
     }
     state.group.phase = Phase::Stable;
@@ -237,7 +241,7 @@ pub(super) fn stabilise(state: &mut State, committed: &Group, config: &Config) {
 /// A client sends a heartbeat. The response only matters if the client must rejoin.
 pub(super) fn heartbeat(state: &mut State, member: MemberId, config: &Config) -> Option<()> {
     let client = state.client(member);
-    if !matches!(client.stage, Stage::In | Stage::Syncing) || client.reply.said != Said::Nothing {
+    if !matches!(client.stage, Stage::In | Stage::Syncing) || client.reply.said != ReplyKind::Nothing {
         return None;
     }
     let holder = holder_of(&state.group, member, config);
@@ -268,8 +272,8 @@ pub(super) fn remove(state: &mut State, member: MemberId) {
     }
 }
 
-/// Continues after a member was removed: the others must rejoin, or were only waiting for it. When a session expires,
-/// the initial rebalance no longer waits for its delay.
+/// Continues after a member was removed. Either the other members must rejoin, or the rebalance was waiting only for
+/// the removed member and can complete. An expired session also cuts the initial rebalance delay short.
 pub(super) fn after_removal(state: &mut State, expired: bool, config: &Config) -> Option<()> {
     if expired && state.group.phase == Phase::Preparing && all_joined(&state.group) {
         return complete(state, config);

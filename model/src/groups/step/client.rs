@@ -2,18 +2,19 @@
 
 use bellwether_trace::{ErrorCode, Rule};
 
-use super::consumer::{self, UNTOLD};
+use super::consumer::{self, UNREPORTED};
 use super::{append, classic, holder, wait};
 use crate::groups::action::{Call, Config, Target};
-use crate::groups::state::{Client, Late, Letter, MemberId, PARTITIONS, Reply, Said, Set, Stage, State};
+use crate::groups::state::{Client, MemberId, PARTITIONS, Reply, ReplyKind, Request, RequestKind, Set, Stage, State};
 
 impl Client {
-    /// Resets a client that is not a member, or no longer one: it reads nothing. An earlier request may still arrive.
+    /// Resets a client that is not a member, or no longer one, so that it reads nothing. Its delayed request may still
+    /// arrive.
     pub(super) fn reset(&mut self, stage: Stage) {
         *self = Client { stage, late: self.late, ..Client::default() };
     }
 
-    /// Sets the partitions that it reads.
+    /// Sets the partitions that the client reads, and forgets its position in the others.
     pub(super) fn own(&mut self, owned: Set) {
         self.owned = owned;
         self.resumed = self.resumed.both(owned);
@@ -25,7 +26,7 @@ impl Client {
 }
 
 fn idle(client: &Client) -> bool {
-    client.reply.said == Said::Nothing
+    client.reply.said == ReplyKind::Nothing
 }
 
 /// Whether an orderly client must finish started work on these partitions before it revokes them.
@@ -34,7 +35,7 @@ pub(super) fn is_busy(state: &State, member: MemberId, partitions: Set, config: 
     let begun = |p: u8| {
         let i = usize::from(p);
         if config.commit_first {
-            client.cleared.contains(p) || client.reply.said == Said::Committed && client.reply.set.contains(p)
+            client.cleared.contains(p) || client.reply.said == ReplyKind::Committed && client.reply.set.contains(p)
         } else {
             client.positions[i] > state.committed.offsets[i].offset
         }
@@ -53,20 +54,22 @@ pub(super) fn enter(state: &mut State, member: MemberId) -> Option<()> {
 }
 
 /// The request that a client would send now.
-pub(super) fn letter(state: &State, member: MemberId, call: Call, config: &Config) -> Option<Letter> {
+pub(super) fn next_request(state: &State, member: MemberId, call: Call, config: &Config) -> Option<Request> {
     let client = state.client(member);
     if !idle(client) {
         return None;
     }
-    let letter = |kind, set, offset| Letter { kind, epoch: client.epoch, set, offset };
+    let request = |kind, set, offset| Request { kind, epoch: client.epoch, set, offset };
     match (call, client.stage) {
         (Call::Heartbeat, Stage::Joining | Stage::In) => {
+            // A client reports its partitions only after it has applied its last assignment. The coordinator takes a
+            // missing partition for revoked, even if the client is just about to start reading it.
             let told = client.owned == client.given || !config.holds(Rule::MemberReconciledOwned);
-            Some(letter(Late::Heartbeat, if told { client.owned } else { UNTOLD }, 0))
+            Some(request(RequestKind::Heartbeat, if told { client.owned } else { UNREPORTED }, 0))
         }
-        (Call::Sync, Stage::Syncing) => Some(letter(Late::Sync, client.list, 0)),
+        (Call::Sync, Stage::Syncing) => Some(request(RequestKind::Sync, client.list, 0)),
         (Call::Commit(p), Stage::In) if client.resumed.contains(p) => {
-            Some(letter(Late::Commit, Set::only(p), client.positions[usize::from(p)]))
+            Some(request(RequestKind::Commit, Set::only(p), client.positions[usize::from(p)]))
         }
         _ => None,
     }
@@ -74,7 +77,7 @@ pub(super) fn letter(state: &State, member: MemberId, call: Call, config: &Confi
 
 /// KIP-848: sends a heartbeat, which the coordinator handles.
 pub(super) fn heartbeat(state: &mut State, member: MemberId, target: Option<Target>, config: &Config) -> Option<()> {
-    let sent = letter(state, member, Call::Heartbeat, config)?;
+    let sent = next_request(state, member, Call::Heartbeat, config)?;
     match consumer::heartbeat(&state.group, member, sent.epoch, sent.set, target, config)? {
         Ok((group, who)) => {
             let changed = group != state.group;
@@ -84,13 +87,13 @@ pub(super) fn heartbeat(state: &mut State, member: MemberId, target: Option<Targ
             }
             let known = state.group.member(who);
             let client = state.client(member);
-            // A response without news is the same as none.
+            // A response that changes nothing for the client is left out, which saves states.
             if !changed && (client.epoch, client.given) == (known.epoch, known.assigned) {
                 return None;
             }
             let (epoch, set) = (known.epoch, known.assigned);
             let wait = wait(state, config);
-            state.clients[usize::from(member)].reply = Reply { said: Said::Heartbeat, wait, epoch, set };
+            state.clients[usize::from(member)].reply = Reply { said: ReplyKind::Heartbeat, wait, epoch, set };
         }
         // The client retries until the other member has left.
         Err(ErrorCode::UnreleasedInstanceId) => return None,
@@ -102,7 +105,7 @@ pub(super) fn heartbeat(state: &mut State, member: MemberId, target: Option<Targ
 
 /// Classic: requests the assignment.
 pub(super) fn sync(state: &mut State, member: MemberId, target: Option<Target>, config: &Config) -> Option<()> {
-    let sent = letter(state, member, Call::Sync, config)?;
+    let sent = next_request(state, member, Call::Sync, config)?;
     if state.group.member(member).synced {
         return None;
     }
@@ -110,7 +113,7 @@ pub(super) fn sync(state: &mut State, member: MemberId, target: Option<Target>, 
         Ok(()) => {}
         Err(ErrorCode::UnknownMemberId) => state.clients[usize::from(member)].reset(Stage::Joining),
         Err(ErrorCode::FencedInstanceId) => state.clients[usize::from(member)].reset(Stage::Gone),
-        // It rejoins with the same member id.
+        // The client rejoins with the same member id.
         Err(_) => state.clients[usize::from(member)].stage = Stage::Joining,
     }
     Some(())
@@ -123,33 +126,33 @@ pub(super) fn receive(state: &mut State, member: MemberId, config: &Config) -> O
     }
     let reply = std::mem::take(&mut client.reply);
     match reply.said {
-        Said::Nothing => return None,
-        Said::Heartbeat => {
+        ReplyKind::Nothing => return None,
+        ReplyKind::Heartbeat => {
             state.regressed |= client.stage == Stage::In && reply.epoch < client.epoch;
             (client.stage, client.epoch, client.given) = (Stage::In, reply.epoch, reply.set);
         }
-        Said::Joined if client.stage == Stage::Joining => {
+        ReplyKind::Joined if client.stage == Stage::Joining => {
             (client.stage, client.epoch, client.list) = (Stage::Syncing, reply.epoch, reply.set);
         }
-        Said::Synced if client.stage == Stage::Syncing => {
+        ReplyKind::Synced if client.stage == Stage::Syncing => {
             client.stage = Stage::In;
             client.list = Set::default();
             client.own(reply.set);
         }
-        Said::Joined | Said::Synced => {}
-        Said::Committed => {
+        ReplyKind::Joined | ReplyKind::Synced => {}
+        ReplyKind::Committed => {
             let Some(p) = reply.set.iter().next() else { return Some(()) };
             let i = usize::from(p);
             if config.commit_first && client.owned.contains(p) && client.positions[i] + 1 == reply.epoch {
                 client.cleared = client.cleared.with(p);
             }
         }
-        Said::Rejoin => {
+        ReplyKind::Rejoin => {
             client.stage = Stage::Joining;
             client.list = Set::default();
             client.own(Set::default());
         }
-        Said::Fenced => client.reset(Stage::Gone),
+        ReplyKind::Fenced => client.reset(Stage::Gone),
     }
     Some(())
 }
@@ -205,7 +208,7 @@ pub(super) fn crash(state: &mut State, member: MemberId) -> Option<()> {
 }
 
 pub(super) fn delay(state: &mut State, member: MemberId, call: Call, config: &Config) -> Option<()> {
-    let mut sent = letter(state, member, call, config)?;
+    let mut sent = next_request(state, member, call, config)?;
     let client = &mut state.clients[usize::from(member)];
     let other = match call {
         Call::Heartbeat => !config.consumer,
@@ -213,7 +216,7 @@ pub(super) fn delay(state: &mut State, member: MemberId, call: Call, config: &Co
         Call::Sync => config.consumer || client.list.is_empty(),
         Call::Commit(_) => false,
     };
-    if client.late.kind != Late::Nothing || other {
+    if client.late.kind != RequestKind::Nothing || other {
         return None;
     }
     if let Call::Commit(p) = call {
@@ -238,7 +241,8 @@ pub(super) fn lose(state: &mut State, member: MemberId) -> Option<()> {
     Some(())
 }
 
-/// Whether a client's commits would be refused without it knowing.
+/// Whether a client is a zombie: it still reads partitions, and does not know that the coordinator would reject its
+/// commits.
 pub fn is_zombie(state: &State, member: MemberId, config: &Config) -> bool {
     let client = state.client(member);
     let refused = !super::accepts(&state.group, member, client.epoch, config);

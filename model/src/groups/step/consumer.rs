@@ -8,15 +8,17 @@ use crate::groups::action::{Config, Target};
 use crate::groups::guards::{self, Admission, Heartbeat, Holder};
 use crate::groups::state::{Group, Member, MemberId, Set};
 
-/// Stands for unreported partitions: it has more than there are.
-pub(super) const UNTOLD: Set = Set(0b111);
+/// Marks a heartbeat that does not report its partitions. No real report has this value, because there are only two
+/// partitions.
+pub(super) const UNREPORTED: Set = Set(0b111);
 
 /// The partitions that a heartbeat reports, if it does.
 pub fn reported(owned: Set) -> Option<Set> {
-    (owned != UNTOLD).then_some(owned)
+    (owned != UNREPORTED).then_some(owned)
 }
 
-/// Validates a heartbeat. Returns the group including its sender, and the member that it counts for.
+/// Validates a heartbeat. Returns the group after the sender has joined, if it had to, and the member for which the
+/// heartbeat counts.
 pub fn admit(
     group: &Group,
     member: MemberId,
@@ -121,7 +123,7 @@ fn occupy(group: &mut Group, partitions: Set, epoch: u8) {
 fn update(group: &mut Group, member: MemberId, mut after: Member, config: &Config) {
     let before = *group.member(member);
     after.since = Default::default();
-    // Only commits depend on these epochs.
+    // Only commits depend on the assignment epochs, so bounds without records leave them at 0.
     for p in after.holds().iter().filter(|_| config.records > 0) {
         let is_given_back = before.revoking.both(after.assigned).contains(p);
         after.since[usize::from(p)] =
@@ -132,8 +134,8 @@ fn update(group: &mut Group, member: MemberId, mut after: Member, config: &Confi
         free(group, before.holds());
         occupy(group, after.holds(), after.epoch);
     } else {
-        // Without the rule the sets are handled one after the other, so a partition that moves from the second to the
-        // first loses its epoch.
+        // This is KAFKA-16147. The two sets are updated one after the other. A partition that moves from `revoking`
+        // back to `assigned` is freed last, so it looks free although the member has it.
         free(group, before.assigned);
         occupy(group, after.assigned, after.epoch);
         free(group, before.revoking);

@@ -6,14 +6,14 @@ use bellwether_trace::ErrorCode;
 use super::{append, holder_of, wait};
 use crate::groups::action::Config;
 use crate::groups::guards;
-use crate::groups::state::{Committed, Group, MemberId, Reply, Said, Set, Stage, State};
+use crate::groups::state::{Committed, Group, MemberId, Reply, ReplyKind, Set, Stage, State};
 
 /// Whether an OffsetCommit from a member is accepted, whatever its partition.
 pub fn accepts(group: &Group, member: MemberId, epoch: u8, config: &Config) -> bool {
     check_commit(group, member, epoch, config).is_ok()
 }
 
-/// The answer to an OffsetCommit from a member for this partition.
+/// Accepts or rejects a member's OffsetCommit for this partition.
 pub(super) fn check_offset(
     group: &Group,
     member: MemberId,
@@ -56,7 +56,7 @@ pub(super) fn write(
     if after.offset < before.offset {
         let has_had = |since| config.consumer && since <= i32::from(before.epoch.min(epoch));
         if after.by == before.by && (epoch == before.epoch || known.since(partition).is_some_and(has_had)) {
-            // The owner moves its own offset back.
+            // The owner moves its own offset back, which offsets.forward allows.
             state.acked[i] = state.acked[i].min(offset);
         } else {
             state.went_back = true;
@@ -72,7 +72,7 @@ pub(super) fn write(
 /// Marks an offset as acknowledged once the response to its commit is sent, unless the owner has moved it back since.
 pub(super) fn acknowledge(state: &mut State, member: MemberId) {
     let reply = state.client(member).reply;
-    if let (Said::Committed, 0, Some(p)) = (reply.said, reply.wait, reply.set.iter().next()) {
+    if let (ReplyKind::Committed, 0, Some(p)) = (reply.said, reply.wait, reply.set.iter().next()) {
         let i = usize::from(p);
         state.acked[i] = state.acked[i].max(reply.epoch.min(state.group.offsets[i].offset));
     }
@@ -82,7 +82,8 @@ pub(super) fn acknowledge(state: &mut State, member: MemberId) {
 pub(super) fn commit(state: &mut State, member: MemberId, partition: u8, config: &Config) -> Option<()> {
     let client = state.client(member);
     let position = client.positions[usize::from(partition)];
-    let able = client.stage == Stage::In && client.resumed.contains(partition) && client.reply.said == Said::Nothing;
+    let able =
+        client.stage == Stage::In && client.resumed.contains(partition) && client.reply.said == ReplyKind::Nothing;
     // An offset is not committed twice, whether the client commits first or not.
     let due = if config.commit_first {
         u32::from(position) < config.records && !client.cleared.contains(partition)
@@ -97,7 +98,7 @@ pub(super) fn commit(state: &mut State, member: MemberId, partition: u8, config:
     write(state, member, client.epoch, partition, offset, config)?;
     let wait = wait(state, config);
     state.clients[usize::from(member)].reply =
-        Reply { said: Said::Committed, wait, epoch: offset, set: Set::only(partition) };
+        Reply { said: ReplyKind::Committed, wait, epoch: offset, set: Set::only(partition) };
     acknowledge(state, member);
     Some(())
 }
@@ -118,7 +119,7 @@ pub(super) fn resume(state: &mut State, member: MemberId, partition: u8, config:
     let client = &mut state.clients[usize::from(member)];
     client.resumed = client.resumed.with(partition);
     client.positions[i] = offset;
-    // The owner may be about to move it back.
+    // The returned offset must stay durable, unless an uncommitted batch is about to move it back.
     state.acked[i] = state.acked[i].max(offset.min(state.group.offsets[i].offset));
     Some(())
 }

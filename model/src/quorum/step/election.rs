@@ -4,9 +4,9 @@ use bellwether_trace::QuorumRole as Role;
 
 use super::Step;
 use crate::quorum::action::Call;
+use crate::quorum::election_state::ElectionState;
 use crate::quorum::guards;
 use crate::quorum::log::{Entry, Voters};
-use crate::quorum::standing::Standing;
 use crate::quorum::state::{Body, Incident, Message};
 use crate::set::Set;
 
@@ -14,7 +14,7 @@ impl Step<'_> {
     pub(super) fn prospect(&mut self, me: u8) -> Option<()> {
         let (voter, leaving) = (self.model.votes(self.state, me), self.model.is_leaving(self.state, me));
         guards::may_prospect(self.rules, voter, leaving).then_some(())?;
-        self.transition(me, Standing::prospect)?;
+        self.transition(me, ElectionState::prospect)?;
         self.tally(me, me)
     }
 
@@ -34,7 +34,7 @@ impl Step<'_> {
         (led && self.model.voters(self.state, from).nodes.contains(to)).then(|| self.message(Body::Announce, from, to))
     }
 
-    /// Grants a pre-vote or a vote, if the request asks for one and may have it.
+    /// Grants a pre-vote or a vote, if the request asks for one and the rules allow it.
     pub(super) fn grant(&mut self, request: &Message) -> Option<Body> {
         let (me, node) = (request.to, self.state.node(request.to));
         let addressed = Voters { nodes: Set::only(me), new_disk: request.new_disk };
@@ -54,6 +54,7 @@ impl Step<'_> {
         }
     }
 
+    /// Records a vote for the invariant quorum.no-double-vote.
     fn note_vote(&mut self, me: u8, candidate: u8) {
         let node = self.state.node_mut(me);
         let now = node.epoch();
@@ -62,16 +63,17 @@ impl Step<'_> {
         self.state.history.note(Incident::SecondVote, second);
     }
 
-    pub(super) fn count(&mut self, answer: &Message) -> Option<()> {
-        let standing = self.state.node(answer.to).standing;
+    pub(super) fn count(&mut self, response: &Message) -> Option<()> {
+        let standing = self.state.node(response.to).standing;
         let asks = matches!(standing.role, Role::Prospective | Role::Candidate);
-        if asks && standing.counts_vote(self.rules, answer.epoch, answer.body == Body::PreVoted).is_ok() {
-            self.tally(answer.to, answer.from)?;
+        if asks && standing.counts_vote(self.rules, response.epoch, response.body == Body::PreVoted).is_ok() {
+            self.tally(response.to, response.from)?;
         }
         Some(())
     }
 
-    /// Adds a vote or pre-vote, if it is a voter's, and goes on if there are enough.
+    /// Counts a vote or a pre-vote, if it comes from a voter. With a majority, the node becomes a candidate or the
+    /// leader.
     fn tally(&mut self, me: u8, voter: u8) -> Option<()> {
         let (voters, has_pre_votes) = (self.model.voters(self.state, me), self.has_pre_votes());
         let node = self.state.node_mut(me);
@@ -95,8 +97,9 @@ impl Step<'_> {
         self.tally(me, me)
     }
 
-    /// Whether a rival would depose a leader that is a majority together with the followers that it has answered. Those
-    /// that have granted the rival a pre-vote do not count.
+    /// Whether `rival` would depose a working leader by becoming a candidate. A leader is working if it forms a
+    /// majority together with the followers that it has responded to. Followers that have granted the rival a pre-vote
+    /// do not count.
     fn is_followed(&self, leader: u8, rival: u8) -> bool {
         let (state, voters) = (&*self.state, self.model.voters(self.state, rival));
         let loyal =
@@ -112,6 +115,7 @@ impl Step<'_> {
         let history = &mut self.state.history;
         history.note(Incident::SecondLeader, history.led & epoch != 0);
         history.led |= epoch;
+        // The leader needs a record of its own epoch before it can commit anything (quorum.own-epoch-first).
         self.append(me, Entry::Start)
     }
 }

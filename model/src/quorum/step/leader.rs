@@ -1,4 +1,4 @@
-//! The leader: it appends, answers fetches, commits, and changes the voters.
+//! The leader: it appends records, serves fetches, commits, and changes the voters.
 
 use bellwether_trace::QuorumRole as Role;
 
@@ -41,7 +41,7 @@ impl Step<'_> {
         let (added, removed) = (nodes.minus(old.nodes).len(), old.nodes.minus(nodes).len());
         guards::may_change_at_once(self.rules, added as usize, removed as usize).ok()?;
         if !adds && !self.model.is_among(self.state, voter, old) {
-            // That offset belongs to the lost disk.
+            // The recorded offset describes the disk that the voter has lost.
             self.state.node_mut(me).matched[usize::from(voter)] = 0;
         }
         let new_disk = if self.state.node(voter).new_disk { adds } else { old.new_disk };
@@ -49,7 +49,7 @@ impl Step<'_> {
         self.append(me, Entry::Voters(Voters { nodes, new_disk }))
     }
 
-    /// Answers a fetch.
+    /// Handles a fetch, and returns the response.
     pub(super) fn serve(&mut self, request: &Message) -> Message {
         let (me, replica, end) = (request.to, request.from, request.end);
         let (node, plain) = (self.state.node(me), self.message(Body::Plain, me, replica));
@@ -58,6 +58,7 @@ impl Step<'_> {
         }
         let snapshot = node.log.prefix(node.snapshot);
         let start = snapshot.log_end();
+        // The records that the replica needs, or that the logs would be compared by, exist only in the snapshot.
         if end.epoch < start.epoch || end.offset <= start.offset && end != start {
             return Message { body: Body::Snapshot, log: snapshot, ..plain };
         }
@@ -68,6 +69,7 @@ impl Step<'_> {
         let all = guards::may_send(self.rules, node.log.end.into(), node.flushed.into()).is_ok();
         let log = if all { node.log } else { node.log.prefix(node.flushed) };
         let voters = self.model.voters(self.state, me);
+        // A voter that returns with another disk gets records like an observer, but its offset does not count.
         let other_disk = voters.nodes.contains(replica) && !self.model.is_among(self.state, replica, voters);
         if node.is(Role::Leader) && !other_disk {
             self.state.node_mut(me).matched[usize::from(replica)] = end.offset as u8;
@@ -92,6 +94,7 @@ impl Step<'_> {
         node.matched = node.matched.map(|offset| if offset > node.high_watermark { offset } else { 0 });
     }
 
+    /// Adds the newly committed records to the history that the invariants read.
     fn note_commit(&mut self, me: u8) {
         let (node, voters) = (*self.state.node(me), self.model.voters(self.state, me));
         let history = &mut self.state.history;

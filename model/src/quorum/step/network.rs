@@ -1,4 +1,4 @@
-//! Requests and answers: delivered at once, lost, or late.
+//! The network: a request or a response is delivered at once, lost, or delayed.
 
 use super::Step;
 use crate::quorum::action::Delivery;
@@ -23,29 +23,30 @@ impl Step<'_> {
             return self.delay(request);
         }
         let before = (delivery == Delivery::Interrupted).then(|| *self.state.node(request.to));
-        let mut answer = self.handle(&request);
+        let mut response = self.handle(&request);
         if withheld > 0 {
-            let end = answer.log.end.checked_sub(withheld)?;
-            (answer.body == Body::Records && i64::from(end) >= request.end.offset).then_some(())?;
-            answer.log = answer.log.prefix(end);
+            let end = response.log.end.checked_sub(withheld)?;
+            (response.body == Body::Records && i64::from(end) >= request.end.offset).then_some(())?;
+            response.log = response.log.prefix(end);
         }
         match delivery {
             Delivery::Unanswered => self.state.used.lost += 1,
-            Delivery::LateAnswer => self.delay(answer)?,
-            Delivery::Interrupted => self.interrupt(before?, &answer)?,
-            _ => self.hear(&answer)?,
+            Delivery::LateAnswer => self.delay(response)?,
+            Delivery::Interrupted => self.interrupt(before?, &response)?,
+            _ => self.hear(&response)?,
         }
         Some(())
     }
 
-    /// A voter crashes with the election state that it had `before` it granted a vote.
-    fn interrupt(&mut self, before: Node, answer: &Message) -> Option<()> {
-        (answer.body == Body::Voted).then_some(())?;
+    /// A voter crashes after it granted a vote, and before the vote was on disk. It restarts with the state that it had
+    /// `before`. Only the mutant without quorum.vote-durable has sent the vote by then.
+    fn interrupt(&mut self, before: Node, response: &Message) -> Option<()> {
+        (response.body == Body::Voted).then_some(())?;
         let sent = guards::may_send_vote(self.rules, false).is_ok();
-        let voter = self.state.node_mut(answer.from);
+        let voter = self.state.node_mut(response.from);
         *voter = Node { ballot: if sent { voter.ballot } else { before.ballot }, ..before };
-        self.crash(answer.from, 0)?;
-        if sent { self.hear(answer) } else { Some(()) }
+        self.crash(response.from, 0)?;
+        if sent { self.hear(response) } else { Some(()) }
     }
 
     fn delay(&mut self, message: Message) -> Option<()> {
@@ -83,11 +84,11 @@ impl Step<'_> {
         self.message(body.unwrap_or(Body::Plain), me, request.from)
     }
 
-    fn hear(&mut self, answer: &Message) -> Option<()> {
-        self.learn(answer);
-        match answer.body {
-            Body::PreVoted | Body::Voted => self.count(answer),
-            body if body.is_fetched() => self.follow(answer),
+    fn hear(&mut self, response: &Message) -> Option<()> {
+        self.learn(response);
+        match response.body {
+            Body::PreVoted | Body::Voted => self.count(response),
+            body if body.is_fetched() => self.follow(response),
             _ => Some(()),
         }
     }

@@ -15,36 +15,37 @@ impl Step<'_> {
         let follows = node.is(Role::Follower) && (node.standing.leader == Some(to) || !voter);
         (follows || node.is(Role::Unattached)).then_some(())?;
         guards::may_fetch(self.rules, voter, node.log.end.into(), node.flushed.into()).ok()?;
-        // It has given up its previous fetch to that node, and knows the answer by its correlation id.
+        // The node has stopped waiting for its previous fetch to that receiver. It would recognise that response by its
+        // correlation id, and ignore it.
         self.drop_late(|late| late.body.is_fetched() && (late.from, late.to) == (to, from));
         self.send(self.request(Body::Fetch, from, to), delivery, withheld)
     }
 
-    /// Acts on a leader's answer to a fetch.
-    pub(super) fn follow(&mut self, answer: &Message) -> Option<()> {
+    /// A follower handles its leader's response to a fetch.
+    pub(super) fn follow(&mut self, response: &Message) -> Option<()> {
         let (rules, has_pre_votes) = (self.rules, self.has_pre_votes());
-        let node = self.state.node_mut(answer.to);
-        if !node.is(Role::Follower) || node.standing.takes_answer(rules, answer.epoch).is_err() {
+        let node = self.state.node_mut(response.to);
+        if !node.is(Role::Follower) || node.standing.accepts_response(rules, response.epoch).is_err() {
             return Some(());
         }
         node.fetched = has_pre_votes;
         let committed = node.high_watermark.into();
-        match answer.body {
-            Body::Records if answer.end.offset == i64::from(node.log.end) => {
-                answer.log.iter().skip(node.log.len()).try_for_each(|record| node.log.push(*record))?;
-                let (leaders, end) = (answer.high_watermark.into(), node.log.end.into());
+        match response.body {
+            Body::Records if response.end.offset == i64::from(node.log.end) => {
+                response.log.iter().skip(node.log.len()).try_for_each(|record| node.log.push(*record))?;
+                let (leaders, end) = (response.high_watermark.into(), node.log.end.into());
                 node.high_watermark = guards::follower_high_watermark(committed, leaders, end) as u8;
             }
             Body::Diverging => {
-                let offset = guards::truncation(answer.end, node.log.epoch_end(answer.end.epoch));
+                let offset = guards::truncation(response.end, node.log.epoch_end(response.end.epoch));
                 if guards::may_truncate(rules, offset, committed).is_ok() {
                     node.log = node.log.prefix(node.snapshot.max(offset as u8));
                     node.flushed = node.flushed.min(node.log.end);
                 }
             }
-            Body::Snapshot if guards::may_truncate(rules, answer.log.end.into(), committed).is_ok() => {
-                (node.log, node.snapshot, node.flushed) = (answer.log, answer.log.end, answer.log.end);
-                node.high_watermark = node.high_watermark.max(answer.log.end);
+            Body::Snapshot if guards::may_truncate(rules, response.log.end.into(), committed).is_ok() => {
+                (node.log, node.snapshot, node.flushed) = (response.log, response.log.end, response.log.end);
+                node.high_watermark = node.high_watermark.max(response.log.end);
                 self.state.history.note(Incident::Installed, true);
             }
             _ => {}
@@ -73,6 +74,7 @@ impl Step<'_> {
         (node.log, node.flushed, node.high_watermark) = (before.prefix(kept), kept, node.snapshot);
         node.forget_role();
         node.enter(node.standing.restart(self.rules, me, node.log.log_end()));
+        // Only the mutant without quorum.never-lead-again restarts as the leader.
         if node.is(Role::Leader) {
             self.append(me, Entry::Start)?;
         }
@@ -86,7 +88,8 @@ impl Step<'_> {
     pub(super) fn wipe(&mut self, me: u8) {
         *self.state.node_mut(me) = Node { new_disk: true, ..Node::default() };
         self.drop_late(|late| late.from == me || late.to == me && !late.body.is_request());
-        // What others know of the old replica does not apply to the new one.
+        // With a new disk the node is another replica. Other nodes' votes for it, and the offsets that they recorded
+        // for it as an observer, belong to the old replica.
         let renamed = |candidate| if candidate == me { GONE } else { candidate };
         for other in self.model.nodes() {
             let listed = self.model.voters(self.state, other).nodes.contains(me);

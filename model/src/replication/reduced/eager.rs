@@ -1,14 +1,17 @@
-//! The steps that are taken at once. After each of them, everything can still happen that could happen before it, and no
-//! property that was false is true.
+//! The steps that the reduced search takes at once, without exploring the orders in which they come later.
+//!
+//! Each of them is safe to take early for two reasons. Whatever could happen before the step can still happen after it.
+//! And the step cannot hide a violation, because it never makes a false invariant true.
 
 use bellwether_trace::{ErrorCode, FetchAnswer, Rule};
 
-use super::outlook::{Outlook, ahead};
+use super::live_epochs::{LiveEpochs, ahead};
 use crate::replication::{Action, AlterStatus, BrokerId, Log, Packed, Phase, Replication, step};
 
-/// Calls `take` with each such step. The order is such that none makes an earlier one possible.
+/// Calls `take` with each eager step. One pass is enough, because no step enables a step that comes earlier in this
+/// order.
 pub(super) fn take_all(model: &Replication, state: &mut Packed, take: &mut impl FnMut(&mut Packed, Action)) {
-    let outlook = Outlook::of(state);
+    let live = LiveEpochs::of(state);
     let mut try_to = |state: &mut Packed, action: Option<Action>| action.map(|action| take(state, action)).is_some();
     for broker in state.ids() {
         if state.leads(broker) {
@@ -17,25 +20,27 @@ pub(super) fn take_all(model: &Replication, state: &mut Packed, take: &mut impl 
         }
     }
     for broker in state.ids() {
-        drop_useless_fetch(state, outlook, broker);
-        if try_to(state, follow(state, outlook, broker)) {
-            drop_useless_fetch(state, outlook, broker);
+        drop_useless_fetch(state, live, broker);
+        if try_to(state, follow(state, live, broker)) {
+            drop_useless_fetch(state, live, broker);
         }
-        while try_to(state, fetch(state, outlook, broker).or_else(|| receive(model, state, broker))) {
-            drop_useless_fetch(state, outlook, broker);
+        while try_to(state, fetch(state, live, broker).or_else(|| receive(model, state, broker))) {
+            drop_useless_fetch(state, live, broker);
         }
     }
 }
 
-/// A leader learns what has become of a new member. It has counted that member already, so it is only freer.
+/// A leader receives the response to an ISR expansion. The leader already counts the new member in its maximal ISR, so
+/// the response can only give it more choices.
 fn learn(state: &Packed, broker: BrokerId) -> Option<Action> {
     let b = &state.brokers[usize::from(broker)];
     let alter = b.alter.as_ref()?;
     (alter.status != AlterStatus::Sent && alter.isr.includes(b.isr)).then_some(Action::LearnIsr { broker })
 }
 
-/// A leader answers a producer or a consumer. Only properties read what clients were told, and the more that is, the
-/// stricter they are. But a state remembers one history, so this log must hold every record: then there is no other.
+/// A leader responds to a producer or a consumer. Only the invariants read what clients were told, and telling more
+/// makes them stricter. But a state remembers only one history of records. So this step is eager only if the leader's
+/// log has every record of the bound, which rules out another history.
 fn tell_client(model: &Replication, state: &Packed, broker: BrokerId) -> Option<Action> {
     let (b, bound) = (&state.brokers[usize::from(broker)], &model.bound);
     if b.log.end() < bound.records || bound.resends > 0 {
@@ -51,35 +56,37 @@ fn tell_client(model: &Replication, state: &Packed, broker: BrokerId) -> Option<
 }
 
 /// A follower applies as much metadata as it can without leaving a live epoch, dropping a response, or becoming leader.
-fn follow(state: &Packed, outlook: Outlook, broker: BrokerId) -> Option<Action> {
+fn follow(state: &Packed, live: LiveEpochs, broker: BrokerId) -> Option<Action> {
     let b = &state.brokers[usize::from(broker)];
     if !b.alive || b.applied == Some(state.metadata.last_index()) {
         return None;
     }
     let mut own = ahead(state, broker).peekable();
     let epoch = own.peek()?.1.leader_epoch;
-    let is_answered = b.fetches.iter().any(|flight| matches!(flight.phase, Phase::Answered(_)));
-    let until = if is_answered { epoch } else { outlook.next_live(epoch) };
+    let has_response = b.fetches.iter().any(|flight| matches!(flight.phase, Phase::Answered(_)));
+    let until = if has_response { epoch } else { live.next_live(epoch) };
     let (index, _) = own.take_while(|(_, entry)| entry.leader_epoch <= until && entry.leader != Some(broker)).last()?;
     (b.applied < Some(index)).then_some(Action::Apply { broker, index })
 }
 
-fn drop_useless_fetch(state: &mut Packed, outlook: Outlook, follower: BrokerId) {
-    if outlook.useful_fetch(state, follower).is_none() {
+fn drop_useless_fetch(state: &mut Packed, live: LiveEpochs, follower: BrokerId) {
+    if live.useful_fetch(state, follower).is_none() {
         state.brokers[usize::from(follower)].fetches.clear();
     }
 }
 
-/// A follower without a fetch sends one. It would send the same later, and the request need never arrive.
-fn fetch(state: &Packed, outlook: Outlook, follower: BrokerId) -> Option<Action> {
+/// A follower without a fetch in flight sends one. It would send the same request later, and the request need never
+/// arrive.
+fn fetch(state: &Packed, live: LiveEpochs, follower: BrokerId) -> Option<Action> {
     if !state.brokers[usize::from(follower)].fetches.is_empty() {
         return None;
     }
-    let view = state.view(follower).filter(|view| outlook.is_live(view.leader_epoch))?;
+    let view = state.view(follower).filter(|view| live.is_live(view.leader_epoch))?;
     view.leader.filter(|leader| *leader != follower).map(|leader| Action::Fetch { follower, leader })
 }
 
-/// A leader receives a fetch, unless it would forget a higher offset. Its verdict stays the same for the whole epoch.
+/// A leader receives a fetch, unless that would overwrite a higher offset of the follower. The leader would decide the
+/// same at any later time in this epoch.
 fn receive(model: &Replication, state: &Packed, follower: BrokerId) -> Option<Action> {
     let f = &state.brokers[usize::from(follower)];
     let flight = f.fetches.first().filter(|flight| matches!(flight.phase, Phase::Requested))?;
@@ -90,7 +97,8 @@ fn receive(model: &Replication, state: &Packed, follower: BrokerId) -> Option<Ac
                 || known.incarnation < flight.incarnation && !l.maximal_isr().contains(follower)
         }),
         (FetchAnswer::Diverging { .. }, _) => true,
-        // The follower would send any other refused fetch again.
+        // Only the rejection of an old incarnation's fetch is final. After any other error the follower would send the
+        // same fetch again.
         (FetchAnswer::Error(_), _) => {
             flight.incarnation < state.view(leader)?.incarnations[usize::from(follower)]
                 && model.config.rules.holds(Rule::FetchBrokerEpoch)

@@ -1,26 +1,29 @@
-//! What tells a state from those with another future.
+//! The bytes by which the reduced search recognises a state. They leave out whatever no later step reads.
 //!
-//! Epochs and incarnations are only compared, so their order stands for them. A leader is named by its epoch, and a set of
-//! brokers becomes a bit in the label of each. So no broker's number appears, which gives symmetry.
+//! Steps only compare epochs and incarnations, so only their order is written. No broker's number is written either: a
+//! leader is identified by its epoch, and a set of brokers becomes one bit in the label of each broker. States that
+//! differ only in the numbering of brokers therefore get the same bytes.
 
 use bellwether_trace::ErrorCode;
 
-use super::outlook::{Outlook, ahead, awaits_leader, entries, row};
+use super::live_epochs::{LiveEpochs, ahead, awaits_leader, entries, leader_view};
 use crate::label::{Label, flags, memberships, sum, word};
 use crate::replication::bounds::MAX_BROKERS;
-use crate::replication::{AlterStatus, Answer, Broker, BrokerSet, Epoch, Log, Packed, PackedLog, Phase, Rules, pack};
+use crate::replication::{
+    AlterStatus, Broker, BrokerSet, Epoch, FetchResponse, Log, Packed, PackedLog, Phase, Rules, pack,
+};
 
 fn add(label: &mut Label, word: u64) {
     *label = label.with(word, 0);
 }
 
-/// Tells each broker's label which of these sets it is in.
+/// Adds to each broker's label which of these sets contain the broker.
 #[inline(always)]
 fn add_sets<const N: usize>(labels: &mut [Label], sets: [BrokerSet; N]) {
     labels.iter_mut().zip(memberships(sets)).for_each(|(label, roles)| add(label, roles));
 }
 
-/// Half a byte for each epoch: the number of smaller ones that still occur.
+/// The rank of each leader epoch, in four bits: the number of smaller epochs that still occur in the state.
 #[derive(Clone, Copy)]
 struct Ranks(u64);
 
@@ -38,34 +41,35 @@ fn starts(log: &PackedLog) -> impl Iterator<Item = (Epoch, u64)> {
 impl Ranks {
     const ONES: u64 = 0x1111_1111_1111_1111;
 
-    fn new(state: &Packed, outlook: Outlook) -> Ranks {
+    fn new(state: &Packed, live: LiveEpochs) -> Ranks {
         let one = |epoch: Epoch| 1u64 << (4 * epoch);
         let of_records =
             |log: &PackedLog| (0..log.end()).filter_map(|at| log.record(at)).fold(0, |all, r| all | one(r.epoch));
         let mut occur = of_records(&state.seen) | of_records(&state.acked_all) | of_records(&state.acked_one);
         occur |= state.consumer.as_ref().map_or(0, |c| one(c.epoch) | of_records(&c.log));
         for entry in &state.metadata.entries {
-            occur |= u64::from(outlook.is_live(entry.leader_epoch)) << (4 * entry.leader_epoch);
+            occur |= u64::from(live.is_live(entry.leader_epoch)) << (4 * entry.leader_epoch);
         }
         for (m, b) in (0..).zip(&state.brokers) {
             occur |= b.log.raw().1 | of_records(&b.log) | of_records(&b.remembered);
-            occur |= outlook.useful_fetch(state, m).map_or(0, |flight| match &flight.phase {
+            occur |= live.useful_fetch(state, m).map_or(0, |flight| match &flight.phase {
                 Phase::Requested => flight.last_fetched_epoch.map_or(0, one),
-                Phase::Answered(Answer::Diverging { epoch, .. }) => one(*epoch),
-                Phase::Answered(Answer::Records { records, .. }) => of_records(records),
+                Phase::Answered(FetchResponse::Diverging { epoch, .. }) => one(*epoch),
+                Phase::Answered(FetchResponse::Records { records, .. }) => of_records(records),
                 _ => 0,
             });
         }
-        // The product sums the half bytes below each.
+        // Reduce each group of four bits to 0 or 1. The multiplication then gives each group the sum of all lower
+        // groups.
         Ranks(((occur | occur >> 1 | occur >> 2 | occur >> 3) & Self::ONES).wrapping_mul(Self::ONES << 4))
     }
 
-    /// 16 for a number above all epochs.
+    /// The rank of an epoch, or 16 for a number above all epochs.
     fn of(self, epoch: Epoch) -> u32 {
         self.0.checked_shr(4 * epoch).map_or(16, |ranks| ranks as u32 & 15)
     }
 
-    /// The records, with 255 in place of each missing one.
+    /// A log's records, one byte each and with ranks instead of epochs. The remaining bytes are 255.
     fn records(self, log: &PackedLog) -> u64 {
         (0..log.end())
             .filter_map(|at| log.record(at))
@@ -74,15 +78,15 @@ impl Ranks {
 }
 
 pub(super) fn write(state: &Packed, rules: Rules, out: &mut Vec<u8>) {
-    let (now, outlook) = (state.controller(), Outlook::of(state));
-    let ranks = Ranks::new(state, outlook);
+    let (now, live) = (state.controller(), LiveEpochs::of(state));
+    let ranks = Ranks::new(state, live);
     let labels = &mut [Label::EMPTY; MAX_BROKERS][..state.brokers.len()];
     for (m, label) in labels.iter_mut().enumerate() {
-        add_broker(label, state, m, outlook, ranks);
+        add_broker(label, state, m, live, ranks);
     }
     let (leader, last_leader) = (now.leader.into_iter().collect(), now.last_known_leader.into_iter().collect());
     add_sets(labels, [leader, last_leader, now.isr, now.elr, now.fenced, now.stopping]);
-    // Only the request of the controller's leader can be still undecided.
+    // Only the current leader can have an undecided AlterPartition request: the normal form drops all others.
     let request = now.leader.and_then(|l| state.brokers[usize::from(l)].alter.as_ref());
     if let Some(alter) = request.filter(|alter| alter.status == AlterStatus::Sent) {
         let is_gone = |m: &u8| ![0, now.incarnations[usize::from(*m)]].contains(&alter.incarnations[usize::from(*m)]);
@@ -90,7 +94,7 @@ pub(super) fn write(state: &Packed, rules: Rules, out: &mut Vec<u8>) {
     }
 
     out.extend(pack::counters(state));
-    out.extend([now.min_isr as u8, outlook.is_live(now.leader_epoch).into()]);
+    out.extend([now.min_isr as u8, live.is_live(now.leader_epoch).into()]);
     for told in [&state.seen, &state.acked_all, &state.acked_one] {
         out.extend(ranks.records(told).to_le_bytes());
     }
@@ -102,10 +106,18 @@ pub(super) fn write(state: &Packed, rules: Rules, out: &mut Vec<u8>) {
     let mut last = None;
     for (index, entry) in entries(state).filter(|(index, entry)| awaits_leader(state, *index, entry)) {
         let Some(leader) = entry.leader else { continue };
-        let (l, row) = (&state.brokers[usize::from(leader)], row(state, leader, entry, rules));
-        if last.replace(row) != Some(row) {
-            out.extend([ranks.of(row.epoch) as u8, row.min_isr as u8, row.ends_proposal.into(), row.is_current.into()]);
-            add_sets(labels, [BrokerSet::only(leader), row.isr, row.welcome, row.known, row.refused]);
+        let (l, leader_view) = (&state.brokers[usize::from(leader)], leader_view(state, leader, entry, rules));
+        if last.replace(leader_view) != Some(leader_view) {
+            out.extend([
+                ranks.of(leader_view.epoch) as u8,
+                leader_view.min_isr as u8,
+                leader_view.ends_proposal.into(),
+                leader_view.is_current.into(),
+            ]);
+            add_sets(
+                labels,
+                [BrokerSet::only(leader), leader_view.isr, leader_view.welcome, leader_view.known, leader_view.refused],
+            );
         }
         if l.applied == Some(index) {
             add_followers(labels, state, l, entry.leader_epoch == now.leader_epoch);
@@ -114,7 +126,8 @@ pub(super) fn write(state: &Packed, rules: Rules, out: &mut Vec<u8>) {
     out.extend(sum(labels.iter().copied()).to_le_bytes());
 }
 
-/// What a leader knows of the others, as far as it can move the high watermark or lead to a change of the ISR.
+/// Adds the follower offsets that a leader has recorded, but only those that can still move the high watermark or let a
+/// follower join the ISR.
 fn add_followers(labels: &mut [Label], state: &Packed, leader: &Broker<PackedLog>, is_latest: bool) {
     for ((m, label), remote) in (0..).zip(labels).zip(leader.remote) {
         let may_join =
@@ -126,11 +139,11 @@ fn add_followers(labels: &mut [Label], state: &Packed, leader: &Broker<PackedLog
     }
 }
 
-fn add_broker(label: &mut Label, state: &Packed, m: usize, outlook: Outlook, ranks: Ranks) {
+fn add_broker(label: &mut Label, state: &Packed, m: usize, live: LiveEpochs, ranks: Ranks) {
     let (b, registered) = (&state.brokers[m], state.controller().incarnations[m]);
-    let flight = outlook.useful_fetch(state, m as u8);
+    let flight = live.useful_fetch(state, m as u8);
     let epoch = state.view(m as u8).or_else(|| Some(ahead(state, m as u8).next()?.1)).map(|view| view.leader_epoch);
-    let place = epoch.map_or(255, |epoch| ranks.of(outlook.next_live(epoch)) << 1 | u32::from(outlook.is_live(epoch)));
+    let place = epoch.map_or(255, |epoch| ranks.of(live.next_live(epoch)) << 1 | u32::from(live.is_live(epoch)));
     let flags = flags([
         b.alive,
         b.lossy,
@@ -155,7 +168,8 @@ fn add_broker(label: &mut Label, state: &Packed, m: usize, outlook: Outlook, ran
     if b.remembered.end() > 0 {
         add(label, ranks.records(&b.remembered));
     }
-    // Once a fetch has arrived, it is useful only while the follower would still send the same.
+    // The fields of the request matter only until it arrives. Afterwards the fetch is kept only while the follower
+    // would send the same request again.
     let Some(flight) = flight else { return };
     match &flight.phase {
         Phase::Requested => {
@@ -171,9 +185,9 @@ fn add_broker(label: &mut Label, state: &Packed, m: usize, outlook: Outlook, ran
                 ]),
             );
         }
-        Phase::Received | Phase::Answered(Answer::Error(_)) => add(label, 1),
-        Phase::Answered(Answer::Diverging { epoch, end }) => add(label, word([ranks.of(*epoch), *end, 2])),
-        Phase::Answered(Answer::Records { records, high_watermark }) => {
+        Phase::Received | Phase::Answered(FetchResponse::Error(_)) => add(label, 1),
+        Phase::Answered(FetchResponse::Diverging { epoch, end }) => add(label, word([ranks.of(*epoch), *end, 2])),
+        Phase::Answered(FetchResponse::Records { records, high_watermark }) => {
             add(label, word([(*high_watermark).min(b.log.end() + records.end()), 3]));
             add(label, ranks.records(records));
         }

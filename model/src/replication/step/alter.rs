@@ -20,7 +20,7 @@ pub fn alter_decision<L: Log>(
     Some(decision(state.controller(), broker, &alter, config))
 }
 
-/// The same for any request.
+/// The controller's response to any AlterPartition request, and the rule that rejects the request, if one does.
 pub fn decision(now: &MetaEntry, broker: BrokerId, alter: &Alter, config: &Config) -> (ErrorCode, Option<Rule>) {
     let rules = config.rules;
     if alter.incarnation != now.incarnations[usize::from(broker)] {
@@ -35,6 +35,8 @@ pub fn decision(now: &MetaEntry, broker: BrokerId, alter: &Alter, config: &Confi
     if now.leader != Some(broker) || !alter.isr.contains(broker) {
         return (ErrorCode::InvalidRequest, None);
     }
+    // Compare and set: a proposal is a change to the ISR that the leader knew. If that ISR is outdated, the proposal
+    // could bring back a broker that was fenced in the meantime (KIP-497).
     if alter.partition_epoch < now.partition_epoch && rules.holds(Rule::AlterPartitionEpoch) {
         return (ErrorCode::InvalidUpdateVersion, Some(Rule::AlterPartitionEpoch));
     }
@@ -46,6 +48,8 @@ pub fn decision(now: &MetaEntry, broker: BrokerId, alter: &Alter, config: &Confi
         if !now.active().contains(m) && rules.holds(Rule::AlterPartitionUnfenced) {
             return (ErrorCode::IneligibleReplica, Some(Rule::AlterPartitionUnfenced));
         }
+        // The member may have crashed, lost records and registered again since the fetch that the leader relies on.
+        // Only the controller knows all registrations (KIP-903).
         if claimed != 0 && claimed != registered && rules.holds(Rule::AlterPartitionBrokerEpoch) {
             return (ErrorCode::IneligibleReplica, Some(Rule::AlterPartitionBrokerEpoch));
         }
@@ -53,8 +57,8 @@ pub fn decision(now: &MetaEntry, broker: BrokerId, alter: &Alter, config: &Confi
     (ErrorCode::None, None)
 }
 
-/// The partition with the proposed ISR, before any election; and whether this completes a reassignment, so that an
-/// election may be due.
+/// The partition with the proposed ISR, before any election. The flag says whether the change completes a reassignment,
+/// so that an election may be due.
 pub fn altered(entry: &MetaEntry, isr: BrokerSet, config: &Config) -> (MetaEntry, bool) {
     let mut next = MetaEntry { isr, ..*entry };
     let completed = complete(&mut next, config);
@@ -73,7 +77,9 @@ fn decide<L: Log>(
     let (error, _) = decision(state.controller(), broker, alter, config);
     if error != ErrorCode::None {
         require(leader.is_none(), "the request is rejected, so there is no election")?;
-        // The leader drops its proposal on this response, so no other copy may be accepted afterwards.
+        // On INELIGIBLE_REPLICA the leader stops counting the proposed member. A second copy of the request must not be
+        // accepted after that, so the partition epoch moves on. Kafka lacks this rule: see
+        // `specs/findings/request-twice.md`.
         let ends = error == ErrorCode::IneligibleReplica && config.refused_epochs;
         if ends && config.rules.holds(Rule::AlterPartitionRefusedEpoch) {
             let mut entry = *state.controller();
@@ -91,7 +97,7 @@ fn decide<L: Log>(
         ElectionCost::default()
     };
     entry.partition_epoch += 1;
-    // A sender whose leader epoch has changed waits for metadata.
+    // If the leader epoch has changed, the sender learns the new ISR from the metadata log instead of the response.
     let partition_epoch = if entry.leader_epoch == old.leader_epoch { entry.partition_epoch } else { 0 };
     let error = if entry.leader == Some(broker) { ErrorCode::None } else { ErrorCode::NewLeaderElected };
     commit(state, entry, costs, config);
@@ -133,7 +139,7 @@ pub(super) fn alter_again<L: Log>(
     Ok(())
 }
 
-/// Called when a request is handled or given up. It may have been sent twice.
+/// Remembers a request that was handled or replaced, so that a second copy of it can arrive later.
 pub(super) fn keep_copy<L: Log>(state: &mut State<L>, broker: BrokerId, alter: Alter, config: &Config) {
     let more = state.used.copies < config.budget.copies;
     let copies = &mut me_mut(state, broker).copies;

@@ -22,6 +22,8 @@ pub(super) fn read<L: Log>(
     let leads = view.leader == Some(broker);
     let b = me(state, broker);
     require(leads || config.follower_reads, "the broker does not consider itself the leader")?;
+    // A follower that has not heard from the new leader may still have a high watermark from before an unclean
+    // election, above the offset to which it is about to truncate.
     let in_step = leads || b.in_step;
     guard(
         config,
@@ -46,8 +48,8 @@ pub(super) fn read<L: Log>(
     Ok(())
 }
 
-/// The offset to which a consumer is reset when it validates its position with a broker with this log; None if the
-/// position is valid. A consumer that has read nothing has nothing to validate.
+/// Validates a consumer's position against a broker's log. Returns the offset to which the consumer is reset, or None
+/// if the position is valid. A consumer that has read nothing has nothing to validate.
 /// (`SubscriptionState.maybeCompleteValidation`)
 pub fn reset<L: Log>(consumer: &Consumer<L>, log: &L, rules: Rules) -> Option<Offset> {
     let position = position(consumer, log).filter(|position| position.fails(rules).is_some())?;

@@ -8,9 +8,11 @@ use crate::replication::guards;
 use crate::replication::log::Log;
 use crate::replication::state::{Broker, BrokerId, BrokerSet, MetaEntry, State};
 
-/// The possible leaders, and whether electing one of them is clean. Active replicas in the ISR come first; if the ISR
-/// is empty, those in the ELR; if both are empty, the last known leader. If there is none of these, any active replica
-/// with unclean.leader.election.enable. (`PartitionChangeBuilder.electAnyLeader`)
+/// The possible leaders, and whether electing one of them is clean (`PartitionChangeBuilder.electAnyLeader`).
+///
+/// Only active replicas can lead. Members of the ISR come first. If the ISR is empty, members of the ELR can lead, and
+/// if both are empty, the last known leader. If that leaves no candidate, unclean.leader.election.enable allows any
+/// active replica.
 pub fn electable(entry: &MetaEntry, config: &Config) -> (BrokerSet, bool) {
     let rules = config.rules;
     let active = entry.replicas.both(entry.active());
@@ -21,6 +23,8 @@ pub fn electable(entry: &MetaEntry, config: &Config) -> (BrokerSet, bool) {
     if config.elr && (entry.isr.is_empty() || !rules.holds(Rule::ElectionElrWhenIsrEmpty)) {
         clean = clean.union(active.both(entry.elr));
     }
+    // Every copy may have lost records. The last leader had the longest log, so it is the best choice, but only while
+    // it is unfenced (KAFKA-19522).
     if config.elr && entry.isr.is_empty() && entry.elr.is_empty() {
         let last = if rules.holds(Rule::ElectionLastKnownLeader) {
             active.both(entry.last_known_leader.into_iter().collect())
@@ -34,14 +38,15 @@ pub fn electable(entry: &MetaEntry, config: &Config) -> (BrokerSet, bool) {
     if clean.is_empty() && entry.unclean { (active, false) } else { (clean, true) }
 }
 
-/// Has a partition follow the cluster's switch of eligible leader replicas, if its state exists both with and without
-/// them: it has a leader, and its ELR is empty. Until then it keeps its rules, and so its candidates.
+/// Switches eligible leader replicas on or off for a partition, after the cluster has switched. This works only in a
+/// state that exists under both sets of rules: the partition has a leader, and its ELR is empty. In any other state the
+/// partition keeps its old rules, and so its candidates for leader.
 pub fn switch_elr<L: Log>(state: &mut State<L>, config: &mut Config, elr: bool) {
     let entry = state.controller();
     if config.elr != elr && entry.leader.is_some() && entry.elr.is_empty() {
         config.elr = elr;
-        // Nobody has kept track of the replicas that left the ISR while the ELR was off. So this partition can no longer
-        // count on surviving fewer crashes than min.insync.replicas.
+        // The controller did not track the replicas that left the ISR while the ELR was off. So this partition loses
+        // the guarantee that it survives fewer crashes than min.insync.replicas.
         state.used.crashes = state.used.crashes.max(state.used.min_isr);
     }
 }
@@ -62,6 +67,8 @@ fn lead(entry: &mut MetaEntry, leader: Option<BrokerId>, config: &Config) -> Ele
         entry.leader_epoch += 1;
     }
     let Some(l) = leader.filter(|l| !entry.isr.contains(*l)) else { return ElectionCost::default() };
+    // A leader from outside the ISR becomes the whole ISR. All other replicas must fetch from it before they count
+    // again.
     let nobody = entry.isr.is_empty() && entry.elr.is_empty();
     entry.isr = BrokerSet::only(l);
     if entry.elr.contains(l) {
@@ -78,9 +85,11 @@ fn lead(entry: &mut MetaEntry, leader: Option<BrokerId>, config: &Config) -> Ele
     ElectionCost { unclean: !last_known && config.rules.holds(Rule::ElectionInSync), last_known }
 }
 
-/// Updates the ELR for a new ISR (`PartitionChangeBuilder.maybePopulateTargetElr`). It is empty while the ISR has
-/// min.insync.replicas. Below that, replicas that leave the ISR have everything committed, since the high watermark
-/// does not advance.
+/// Updates the ELR for a new ISR (`PartitionChangeBuilder.maybePopulateTargetElr`).
+///
+/// The ELR is empty while the ISR has at least min.insync.replicas members. With fewer members the high watermark does
+/// not advance, so a replica that leaves the ISR still has every committed record, and stays eligible. `unclean` is a
+/// broker that has registered after a crash: it may have lost records, so it is not eligible.
 pub(super) fn populate_elr(entry: &mut MetaEntry, old_isr: BrokerSet, unclean: Option<BrokerId>, config: &Config) {
     if !config.elr {
         return;
@@ -101,7 +110,7 @@ pub(super) fn populate_elr(entry: &mut MetaEntry, old_isr: BrokerSet, unclean: O
     }
 }
 
-/// Writes the record. The partition epoch grows if anything about the partition has changed.
+/// Appends an entry to the metadata log. The partition epoch grows if anything about the partition has changed.
 pub(super) fn commit<L: Log>(state: &mut State<L>, mut entry: MetaEntry, costs: ElectionCost, config: &Config) {
     let last = state.controller();
     if config.elr {
@@ -119,7 +128,7 @@ pub(super) fn commit<L: Log>(state: &mut State<L>, mut entry: MetaEntry, costs: 
     if costs.unclean {
         state.used.unclean = 1;
     }
-    // The last leader has everything, unless it has lost something.
+    // The last known leader has every committed record, unless a crash has lost records.
     if costs.last_known && state.used.lossy > 0 {
         state.used.standing = 1;
     }
@@ -130,6 +139,7 @@ fn partition(e: &MetaEntry) -> impl PartialEq {
     (e.leader, e.leader_epoch, e.isr, e.elr, e.last_known_leader, e.replicas, e.adding, e.removing)
 }
 
+/// Elects `leader`, if it is one of the candidates. None is allowed only if there is no candidate.
 pub(super) fn choose(
     entry: &mut MetaEntry,
     leader: Option<BrokerId>,
@@ -161,7 +171,7 @@ pub(super) fn choose(
 /// How a broker leaves.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Departure {
-    /// Its session has expired, or it has shut down cleanly: it has kept its records.
+    /// Its session has expired, or it has shut down cleanly. In both cases it still has its whole log.
     Whole,
     /// It is in controlled shutdown.
     Stopping,
@@ -169,8 +179,9 @@ pub enum Departure {
     Unclean,
 }
 
-/// The partition after a broker has lost its session or begun to shut down, before any election, and whether one is
-/// due. The broker leaves the ISR; without eligible leader replicas the last member stays.
+/// The partition after a broker has lost its session or begun to shut down, and whether an election must follow. The
+/// broker leaves the ISR. Without eligible leader replicas the last member stays, because an empty ISR would forget
+/// which broker has the data.
 pub fn departed(
     entry: &MetaEntry,
     broker: BrokerId,
@@ -230,10 +241,12 @@ pub(super) fn register<L: Log>(
     require(clean || !b.clean, "the broker proves a clean shutdown")?;
     entry.incarnations[usize::from(broker)] = b.incarnation;
     entry.stopping = entry.stopping.without(broker);
+    // The broker may have restarted before its session expired, so that it was never fenced. It may also have lost
+    // unflushed records, so it leaves the ISR and rejoins by fetching, like any follower (KIP-903).
     let leaves = config.rules.holds(Rule::RegistrationLeavesIsr);
     let departure = if clean { Departure::Whole } else { Departure::Unclean };
     let costs = depart(&mut entry, broker, leader, departure, leaves, config)?;
-    // The last replica standing returns, and nobody else may have what it lost.
+    // The only member of the ISR returns without some of its records, and no other replica need have them.
     if lost && entry.isr == BrokerSet::only(broker) && !config.elr {
         state.used.standing = 1;
     }
@@ -276,9 +289,10 @@ fn heartbeat<'a, L: Log>(b: &'a Broker<L>, now: &MetaEntry, broker: BrokerId) ->
     Ok(b)
 }
 
-/// If no heartbeat of the current incarnation allows this, one of the previous incarnation may: the controller cannot
-/// distinguish them until the broker registers again (`ClusterControlManager.checkBrokerEpoch`).
-fn beat_late<L: Log>(
+/// Decides which heartbeat allows a step. `present` says whether the running incarnation can send one. If it cannot, a
+/// late heartbeat of the previous incarnation may do: the controller accepts that broker epoch until the broker
+/// registers again (`ClusterControlManager.checkBrokerEpoch`).
+fn late_heartbeat<L: Log>(
     state: &mut State<L>,
     broker: BrokerId,
     present: Result<(), Refusal>,
@@ -309,10 +323,10 @@ pub(super) fn unfence<L: Log>(state: &mut State<L>, broker: BrokerId, config: &C
         let caught_up = b.applied.is_some() || !entry.replicas.contains(broker);
         require(caught_up, "the broker has not caught up with the metadata log")
     });
-    beat_late(state, broker, late, config)?;
+    late_heartbeat(state, broker, late, config)?;
     entry.fenced = entry.fenced.without(broker);
     let mut costs = ElectionCost::default();
-    // A partition without a leader gets this one, if it can lead.
+    // If the partition has no leader and this broker is a candidate, it is elected at once.
     if entry.leader.is_none() && electable(&entry, config).0.contains(broker) {
         costs = lead(&mut entry, Some(broker), config);
     }
@@ -350,7 +364,7 @@ pub(super) fn shut_down<L: Log>(
     require(entry.active().contains(broker), "the broker is fenced or already shutting down")?;
     in_budget(state.used.shutdowns, 1, config.budget.shutdowns)?;
     let present = heartbeat(me(state, broker), &entry, broker).map(|_| ());
-    beat_late(state, broker, present, config)?;
+    late_heartbeat(state, broker, present, config)?;
     state.used.shutdowns += 1;
     let costs = if config.rules.holds(Rule::ShutdownLeavesIsr) {
         depart(&mut entry, broker, leader, Departure::Stopping, true, config)?

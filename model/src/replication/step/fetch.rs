@@ -5,9 +5,10 @@ use bellwether_trace::{ErrorCode, FetchAnswer, FetchEffect, Rule};
 use super::{me, me_mut, require};
 use crate::replication::action::{Config, Refusal};
 use crate::replication::log::{Epoch, Log, Offset};
-use crate::replication::state::{Answer, Broker, BrokerId, Flight, Phase, Remote, State};
+use crate::replication::state::{Broker, BrokerId, FetchResponse, Flight, Phase, Remote, State};
 
-/// The last epoch that a follower sends with its fetch, and by which the leader compares the logs.
+/// The last epoch that a follower sends with its fetch, and by which the leader compares the logs. Only the mutant
+/// without truncate.same-leader ever leaves it out of a fetch from a log that has one.
 pub fn compared_epoch<L: Log>(follower: &Broker<L>, config: &Config) -> Option<Epoch> {
     let due = config.rules.holds(Rule::TruncateSameLeader) || !follower.in_step;
     follower.log.latest_epoch().filter(|_| due)
@@ -59,6 +60,7 @@ pub fn fetch_verdict<L: Log>(
     let l = state.broker(leader).filter(|l| l.alive)?;
     let error = |code, rule| Some((FetchAnswer::Error(code), rule));
     let Some(view) = state.view(leader) else { return error(ErrorCode::NotLeaderOrFollower, None) };
+    // A fetch offset proves what the follower has only if both sides are in the same leader epoch (KIP-320).
     if config.rules.holds(Rule::FetchLeaderEpoch) && view.leader_epoch != flight.leader_epoch {
         let behind = flight.leader_epoch < view.leader_epoch;
         let code = if behind { ErrorCode::FencedLeaderEpoch } else { ErrorCode::UnknownLeaderEpoch };
@@ -70,10 +72,15 @@ pub fn fetch_verdict<L: Log>(
     if !view.replicas.contains(follower) {
         return error(ErrorCode::UnknownLeaderEpoch, None);
     }
+    // The follower has restarted since it sent this fetch, and may have lost the records that the fetch claims
+    // (KAFKA-15221).
     let known = view.incarnations[usize::from(follower)];
     if flight.incarnation < known && config.rules.holds(Rule::FetchBrokerEpoch) {
         return error(ErrorCode::NotLeaderOrFollower, Some(Rule::FetchBrokerEpoch));
     }
+    // An epoch has one leader, so an epoch and an offset identify a record and everything before it. The follower's log
+    // is therefore a prefix of the leader's if the leader has the follower's last epoch up to the fetch offset
+    // (KIP-101).
     if let Some(last) = flight.last_fetched_epoch.filter(|_| config.rules.holds(Rule::TruncateByEpoch)) {
         match l.log.end_for(last) {
             None => return error(ErrorCode::OffsetOutOfRange, None),
@@ -124,12 +131,14 @@ pub(super) fn receive<L: Log>(
     let flight = flight_mut(state, follower, leader, nth).ok_or(nothing)?;
     flight.phase = match verdict {
         FetchAnswer::Ok => Phase::Received,
-        FetchAnswer::Error(code) => Phase::Answered(Answer::Error(code)),
+        FetchAnswer::Error(code) => Phase::Answered(FetchResponse::Error(code)),
         FetchAnswer::Diverging { epoch, end } => {
-            Phase::Answered(Answer::Diverging { epoch: epoch as u32, end: end as Offset })
+            Phase::Answered(FetchResponse::Diverging { epoch: epoch as u32, end: end as Offset })
         }
     };
     let now = Remote { end: flight.fetch_offset, incarnation: flight.incarnation };
+    // A diverging follower has other records below its fetch offset. Recording that offset would let the high watermark
+    // pass records that the follower lacks (KAFKA-13141).
     let update = match verdict {
         FetchAnswer::Ok => true,
         FetchAnswer::Diverging { .. } => !config.rules.holds(Rule::FetchDivergingNoUpdate),
@@ -138,7 +147,7 @@ pub(super) fn receive<L: Log>(
     if update {
         me_mut(state, leader).remote[usize::from(follower)] = Some(now);
     }
-    // A request outlives its sender, but nobody receives the response.
+    // If the follower has stopped, the fetch still had its effect on the leader, but nobody receives the response.
     let parked = config.answers_orphans && verdict == FetchAnswer::Ok;
     if is_orphan(me(state, follower), now.incarnation) && !parked {
         take_flight(state, follower, leader, nth);
@@ -146,9 +155,9 @@ pub(super) fn receive<L: Log>(
     Ok(())
 }
 
-/// The records that are sent instead of those of a prepared response, and where they end: the broker reads its file
-/// when it sends the response, and has since truncated its log and appended to it. None if the records are the same, or
-/// there are none. (KAFKA-18723)
+/// With `late-reads`, a broker reads a response's records from its file only when it sends the response. If it has
+/// truncated and appended in the meantime, it sends other records than it meant to (KAFKA-18723). Returns those records
+/// and their end, or None if the records are unchanged or gone.
 pub fn read_late<L: Log>(
     state: &State<L>,
     follower: BrokerId,
@@ -157,7 +166,7 @@ pub fn read_late<L: Log>(
     config: &Config,
 ) -> Option<(L, Offset)> {
     let flight = state.broker(follower)?.flight(leader, nth).filter(|_| config.late_reads)?;
-    let Phase::Answered(Answer::Records { records, .. }) = &flight.phase else { return None };
+    let Phase::Answered(FetchResponse::Records { records, .. }) = &flight.phase else { return None };
     let log = &state.broker(leader).filter(|l| l.alive)?.log;
     let end = log.end().min(flight.fetch_offset + records.end());
     let now = log.slice(flight.fetch_offset.min(end), end);
@@ -165,27 +174,27 @@ pub fn read_late<L: Log>(
 }
 
 /// A broker's response to a fetch in its purgatory, with records up to `end`.
-pub fn parked_answer<L: Log>(
+pub fn parked_response<L: Log>(
     state: &State<L>,
     follower: BrokerId,
     leader: BrokerId,
     nth: u8,
     end: Offset,
     config: &Config,
-) -> Result<Answer<L>, Refusal> {
+) -> Result<FetchResponse<L>, Refusal> {
     let nothing = Refusal { rule: None, why: "the broker has no fetch of this follower in its purgatory" };
     let flight = me(state, follower).flight(leader, nth).filter(|f| f.phase == Phase::Received).ok_or(nothing)?;
     let l = me(state, leader);
     let epoch = state.view(leader).map(|v| v.leader_epoch);
     Ok(if !state.leads(leader) {
-        Answer::Error(ErrorCode::NotLeaderOrFollower)
+        FetchResponse::Error(ErrorCode::NotLeaderOrFollower)
     } else if epoch != Some(flight.leader_epoch) && config.rules.holds(Rule::FetchLeaderEpoch) {
-        Answer::Error(ErrorCode::FencedLeaderEpoch)
+        FetchResponse::Error(ErrorCode::FencedLeaderEpoch)
     } else if flight.fetch_offset > l.log.end() {
-        Answer::Error(ErrorCode::OffsetOutOfRange)
+        FetchResponse::Error(ErrorCode::OffsetOutOfRange)
     } else {
         require(end >= flight.fetch_offset && end <= l.log.end(), "the leader's log has no such records")?;
-        Answer::Records { records: l.log.slice(flight.fetch_offset, end), high_watermark: l.high_watermark }
+        FetchResponse::Records { records: l.log.slice(flight.fetch_offset, end), high_watermark: l.high_watermark }
     })
 }
 
@@ -200,7 +209,7 @@ pub(super) fn respond<L: Log>(
     let nothing = Refusal { rule: None, why: "the broker has no fetch of this follower in its purgatory" };
     if let Some((now, ends)) = read_late(state, follower, leader, nth, config) {
         require(end == ends, "the response must end where it was planned to, or where the log does")?;
-        if let Some(Flight { phase: Phase::Answered(Answer::Records { records, .. }), .. }) =
+        if let Some(Flight { phase: Phase::Answered(FetchResponse::Records { records, .. }), .. }) =
             flight_mut(state, follower, leader, nth)
         {
             *records = now;
@@ -208,18 +217,18 @@ pub(super) fn respond<L: Log>(
         return Ok(());
     }
     let sender = me(state, follower).flight(leader, nth).ok_or(nothing)?.incarnation;
-    let answer = parked_answer(state, follower, leader, nth, end, config)?;
+    let response = parked_response(state, follower, leader, nth, end, config)?;
     if is_orphan(me(state, follower), sender) {
         take_flight(state, follower, leader, nth);
     } else if let Some(flight) = flight_mut(state, follower, leader, nth) {
-        flight.phase = Phase::Answered(answer);
+        flight.phase = Phase::Answered(response);
     }
     Ok(())
 }
 
-/// What a follower would do with the response in flight to it, and its log end and high watermark afterwards. For a
-/// response that it ignores because of a rule, also that rule. None if there is no response.
-/// (`AbstractFetcherThread.processFetchRequest`, `getOffsetTruncationState`)
+/// What a follower would do with the response that is in flight to it. Returns the effect, the log end and the high
+/// watermark afterwards, and the rule that makes the follower ignore the response, if one does. None if there is no
+/// response. (`AbstractFetcherThread.processFetchRequest`, `getOffsetTruncationState`)
 pub fn fetched_outcome<L: Log>(
     state: &State<L>,
     follower: BrokerId,
@@ -229,13 +238,16 @@ pub fn fetched_outcome<L: Log>(
 ) -> Option<(FetchEffect, Offset, Offset, Option<Rule>)> {
     let f = state.broker(follower).filter(|f| f.alive)?;
     let flight = f.flight(leader, nth)?;
-    let Phase::Answered(answer) = &flight.phase else { return None };
+    let Phase::Answered(response) = &flight.phase else { return None };
     let (end, hw) = (f.log.end(), f.high_watermark);
     let ignored = |rule| Some((FetchEffect::Ignored, end, hw, rule));
     let view = state.view(follower);
-    if matches!(answer, Answer::Error(_)) || state.leads(follower) || !state.is_assigned(follower) {
+    if matches!(response, FetchResponse::Error(_)) || state.leads(follower) || !state.is_assigned(follower) {
         return ignored(None);
     }
+    // A response fits only the log for which it was requested. A response from an old epoch could bring truncated
+    // records back, or truncate committed ones (KAFKA-18991). The offset and the last epoch together identify the log
+    // within an epoch. Kafka does not compare the last epoch.
     let current = view.is_some_and(|v| v.leader == Some(leader) && v.leader_epoch == flight.leader_epoch);
     if !current && config.rules.holds(Rule::FetchResponseEpoch) {
         return ignored(Some(Rule::FetchResponseEpoch));
@@ -246,16 +258,20 @@ pub fn fetched_outcome<L: Log>(
     if flight.last_fetched_epoch != compared_epoch(f, config) && config.rules.holds(Rule::FetchResponseLastEpoch) {
         return ignored(Some(Rule::FetchResponseLastEpoch));
     }
-    if let Answer::Records { records, .. } = answer
+    // Records of a later epoch than the fetch come from a deposed leader that has since copied its successor's log.
+    // They need not continue this follower's log (KAFKA-18723).
+    if let FetchResponse::Records { records, .. } = response
         && let Some(last) = records.end().checked_sub(1).and_then(|at| records.record(at))
         && last.epoch > flight.leader_epoch
         && config.rules.holds(Rule::FetchRecordsEpoch)
     {
         return ignored(Some(Rule::FetchRecordsEpoch));
     }
-    match answer {
-        Answer::Error(_) => ignored(None),
-        Answer::Diverging { epoch, end: theirs } => {
+    match response {
+        FetchResponse::Error(_) => ignored(None),
+        FetchResponse::Diverging { epoch, end: theirs } => {
+            // The follower looks the leader's epoch up in its own log. If it never had that epoch, the logs part even
+            // earlier: it truncates to the end of its own previous epoch, and the next fetch compares again (KIP-279).
             let to = match f.log.end_for(*epoch).filter(|_| config.rules.holds(Rule::TruncateCommonEpoch)) {
                 None => *theirs,
                 Some((e, mine)) if e != *epoch => mine,
@@ -264,7 +280,7 @@ pub fn fetched_outcome<L: Log>(
             let to = to.min(end);
             Some((FetchEffect::Truncated, to, hw.min(to), None))
         }
-        Answer::Records { records, high_watermark } => {
+        FetchResponse::Records { records, high_watermark } => {
             let end = end + records.end();
             Some((FetchEffect::Appended, end, (*high_watermark).min(end), None))
         }
@@ -289,7 +305,7 @@ pub(super) fn fetched<L: Log>(
             }
             f.log.truncate(end);
         }
-        (FetchEffect::Appended, Phase::Answered(Answer::Records { records, .. })) => f.log.extend(&records),
+        (FetchEffect::Appended, Phase::Answered(FetchResponse::Records { records, .. })) => f.log.extend(&records),
         _ => {}
     }
     f.high_watermark = high_watermark;

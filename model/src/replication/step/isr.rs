@@ -32,6 +32,8 @@ pub(super) fn propose<L: Log>(
         let unknown = Refusal { rule: Some(rule), why: "the follower has not fetched in this leader epoch" };
         let remote = b.remote[usize::from(m)].ok_or(unknown)?;
         guard(config, rule, remote.end >= b.high_watermark, "the follower has not reached the high watermark")?;
+        // A new leader's high watermark may lag behind its predecessor's. Whatever the predecessor committed is below
+        // the start of the new epoch, so the follower must have reached that offset too (KAFKA-7128).
         let rule = Rule::IsrExpandEpochStart;
         guard(
             config,
@@ -55,6 +57,8 @@ pub(super) fn propose<L: Log>(
         incarnations[m] = b.remote[m].map_or(0, |r| r.incarnation);
     }
     incarnations[usize::from(broker)] = b.incarnation;
+    // Until the result is known, the high watermark waits for the members of both ISRs. That is safe whichever of the
+    // two the controller elects a leader from (KIP-497).
     b.pending = Some(isr);
     b.alter = Some(Alter {
         isr,
@@ -87,7 +91,8 @@ pub(super) fn learn<L: Log>(state: &mut State<L>, broker: BrokerId) -> Result<()
         }
         // The controller has handled the request and changed nothing: the committed ISR is the same.
         ErrorCode::IneligibleReplica => b.pending = None,
-        // The controller's state is ahead, and newer metadata will tell the leader about it.
+        // The controller's state is newer than the leader's. The proposal stays pending, so both ISRs count, until the
+        // leader applies that metadata.
         _ => {}
     }
     Ok(())

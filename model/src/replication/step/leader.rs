@@ -7,12 +7,14 @@ use crate::replication::action::{Config, Noted, Refusal};
 use crate::replication::log::{Log, Offset};
 use crate::replication::state::{BrokerId, BrokerSet, State};
 
+/// Extends a history of what clients were told to the first `to` records of `log`, unless it is already that long.
 pub(super) fn lengthen<L: Log>(ghost: &mut L, log: &L, to: Offset) {
     if to > ghost.end() {
         *ghost = log.slice(0, to);
     }
 }
 
+/// Makes a produce request wait until the high watermark reaches `end`.
 pub(super) fn wait<L: Log>(state: &mut State<L>, broker: BrokerId, end: Offset) {
     let waiting = &mut me_mut(state, broker).waiting;
     let at = waiting.partition_point(|w| *w <= end);
@@ -50,12 +52,16 @@ pub(super) fn ack<L: Log>(
     Ok(())
 }
 
+/// The offset up to which the leader knows that all brokers in `by` have its log. A follower that has not fetched in
+/// this epoch counts as 0.
 fn replicated<L: Log>(state: &State<L>, broker: BrokerId, by: BrokerSet) -> Offset {
     let b = me(state, broker);
     let known = |m: BrokerId| b.remote[usize::from(m)].map_or(0, |r| r.end);
     by.without(broker).iter().map(known).fold(b.log.end(), Offset::min)
 }
 
+/// The replicas that the high watermark waits for. Without high-watermark.maximal-isr, the leader acts as if its
+/// proposal were already accepted.
 fn counted<L: Log>(state: &State<L>, broker: BrokerId, config: &Config) -> BrokerSet {
     let b = me(state, broker);
     if config.rules.holds(Rule::HighWatermarkMaximalIsr) { b.maximal_isr() } else { b.pending.unwrap_or(b.isr) }
@@ -85,7 +91,10 @@ pub(super) fn high_watermark<L: Log>(
     require(to > b.high_watermark, "a leader's high watermark only grows")?;
     require(to <= b.log.end(), "the high watermark would be above the log end")?;
     let enough = b.isr.len() >= min_isr(state, broker);
+    // Eligible leader replicas rely on this: while the ISR is too small nothing is committed, so a replica that leaves
+    // the ISR in that time misses no committed record (KIP-966).
     guard(config, Rule::HighWatermarkMinIsr, enough, "the ISR is smaller than min.insync.replicas")?;
+    // The ISR and the proposed members are checked separately, so that a refusal names the right rule.
     let committed_only =
         if config.rules.holds(Rule::HighWatermarkMaximalIsr) { b.isr } else { counted(state, broker, config) };
     let committed = to <= replicated(state, broker, committed_only);

@@ -7,10 +7,11 @@ use super::{allowed, guard, in_budget, leading, me, me_mut, min_isr, require};
 use crate::replication::action::{Acks, Config, Noted, Refusal};
 use crate::replication::guards;
 use crate::replication::log::{Log, Offset};
-use crate::replication::producers::{Batch, Recalled, Sent, Verdict, has_batch, recall, verdict};
+use crate::replication::producers::{Batch, BatchOutcome, Recalled, Sent, has_batch, recall, verdict};
 use crate::replication::state::{BrokerId, State};
 
-/// The sent records including this batch, which is either new or a retry of one of its producer's last ones.
+/// The record of what producers have sent, after this batch. The batch must be new, or a retry of one of its producer's
+/// last batches.
 fn send<L: Log>(state: &State<L>, batch: Batch, config: &Config) -> Result<Sent, Refusal> {
     let next = state.used.records;
     let Batch { producer, first, count } = batch;
@@ -83,7 +84,8 @@ pub(super) fn reject<L: Log>(state: &State<L>, broker: BrokerId) -> Result<(), R
     require(me(state, broker).isr.len() < min_isr(state, broker), "the ISR has min.insync.replicas")
 }
 
-/// The response only matters to the producer, which may retry the batch. A new batch counts as never sent.
+/// The leader rejects a batch as out of order. The log does not change, and a new batch counts as never sent. The state
+/// only records whether the rejection was wrong.
 pub(super) fn out_of_order<L: Log>(
     state: &mut State<L>,
     broker: BrokerId,
@@ -93,8 +95,8 @@ pub(super) fn out_of_order<L: Log>(
     leading(state, broker)?;
     let sent = send(state, batch, config)?;
     let verdict = verdict(state, broker, sent, batch, config);
-    require(verdict != Verdict::Append, "the batch follows the last one of its producer")?;
-    let recognised = verdict != Verdict::OutOfOrder;
+    require(verdict != BatchOutcome::Append, "the batch follows the last one of its producer")?;
+    let recognised = verdict != BatchOutcome::OutOfOrder;
     allowed(guards::may_refuse(config.rules, recognised), "the batch is among the last ones of its producer")?;
     state.used.misjudged |= u32::from(has_batch(state, broker, batch));
     Ok(())
@@ -110,7 +112,7 @@ pub(super) fn duplicate<L: Log>(
     leading(state, broker)?;
     if let Some(batch) = batch {
         let sent = send(state, batch, config)?;
-        let known = verdict(state, broker, sent, batch, config) == Verdict::Duplicate { end };
+        let known = verdict(state, broker, sent, batch, config) == BatchOutcome::Duplicate { end };
         require(known, "the leader knows no such batch at that offset")?;
         let found = me(state, broker).log.record(end - 1).map(|record| record.id);
         let there = guards::may_confirm(config.rules, batch.first + batch.count - 1, found);

@@ -70,6 +70,7 @@ pub(super) fn assign(
         return choose(entry, leader, config);
     }
     require(leader.is_none(), "the leader stays, so there is no election")?;
+    // A removed replica deletes its log. If it is added again, the new epoch keeps its old fetches from counting.
     if !entry.replicas.includes(old.replicas) && config.rules.holds(Rule::ReassignmentNewEpoch) {
         entry.leader_epoch += 1;
     }
@@ -92,7 +93,7 @@ pub(super) fn reassign<L: Log>(
     let mut entry = reassigned(&old, target, config).ok_or(nothing)?;
     let costs = assign(&old, &mut entry, leader, config)?;
     state.used.reassigns += 1;
-    // ISR members are removed without being replaced.
+    // Cancelling has removed ISR members without a replacement, so committed records may have too few copies.
     if target.is_none() && entry.isr != old.isr && entry.isr.len() < entry.min_isr() {
         state.used.reverted = 1;
     }
@@ -100,8 +101,8 @@ pub(super) fn reassign<L: Log>(
     Ok(())
 }
 
-/// `ConfigurationControlManager.incrementalAlterConfigs`. Kafka clears the ELR, and leaves the partition epoch
-/// unchanged.
+/// Changes the configuration (`ConfigurationControlManager.incrementalAlterConfigs`). Kafka differs in two ways: it
+/// clears the ELR, and it leaves the partition epoch unchanged.
 pub(super) fn configure<L: Log>(
     state: &mut State<L>,
     min_isr: u32,
@@ -121,6 +122,8 @@ pub(super) fn configure<L: Log>(
             entry.elr = BrokerSet::default();
             entry.last_known_leader = None;
         }
+        // A leader that still has the old, lower value could shrink its ISR and go on committing, while the controller
+        // keeps the removed follower in the ELR. The new partition epoch makes the controller reject that proposal.
         if config.rules.holds(Rule::ConfigNewPartitionEpoch) {
             entry.partition_epoch += 1;
         }

@@ -33,8 +33,8 @@ pub(super) fn crash<L: Log>(
     Ok(())
 }
 
-/// A clean shutdown loses nothing. The marker contains the broker epoch, so a broker that has not registered has no
-/// proof.
+/// A clean shutdown, which loses nothing. The broker writes its broker epoch into a marker file as proof, so a broker
+/// that has not registered cannot prove anything.
 pub(super) fn stop<L: Log>(
     state: &mut State<L>,
     broker: BrokerId,
@@ -46,8 +46,8 @@ pub(super) fn stop<L: Log>(
     require(high_watermark <= b.log.end(), "the recovered high watermark is above the recovered log end")?;
     let registered = state.controller().incarnations[usize::from(broker)] == b.incarnation;
     // The end of a controlled shutdown is not a fault.
-    let led_down = registered && state.controller().stopping.contains(broker);
-    if !led_down {
+    let is_handing_over = registered && state.controller().stopping.contains(broker);
+    if !is_handing_over {
         in_budget(state.used.stops, 1, config.budget.stops)?;
         state.used.stops += 1;
     }
@@ -69,8 +69,8 @@ fn go_down<L: Log>(state: &mut State<L>, broker: BrokerId, high_watermark: Offse
         b.beats_on = config.budget.beats > 0 && b.applied.is_some();
     }
     b.forget_volatile();
-    // What it has sent may still arrive. What was sent to it, is in its purgatory, or was on the way back to it is
-    // lost.
+    // The broker's requests may still arrive. The requests to it, the fetches in its purgatory and the responses to it
+    // are lost.
     b.alter = b.alter.filter(|a| a.status == AlterStatus::Sent);
     b.fetches.retain(|f| f.phase == Phase::Requested);
     b.stale.retain(|f| f.phase == Phase::Requested || config.answers_orphans && f.phase == Phase::Received);
@@ -80,7 +80,7 @@ fn go_down<L: Log>(state: &mut State<L>, broker: BrokerId, high_watermark: Offse
     }
 }
 
-/// Fetches of a follower that stops remain in flight, or in their leader's purgatory.
+/// Keeps the fetches of a stopping follower in flight, or in the leader's purgatory, as far as the bound allows.
 fn keep_orphans<L: Log>(state: &mut State<L>, follower: BrokerId, config: &Config) {
     let mut used = state.used.orphans;
     let f = me_mut(state, follower);
@@ -105,8 +105,9 @@ pub(super) fn restart<L: Log>(state: &mut State<L>, broker: BrokerId) -> Result<
     Ok(())
 }
 
-/// Retention or an explicit request deletes records from the start of the log. Nobody can copy them again, so they must
-/// be records that every leader has: they are remembered like those that consumers have read.
+/// Retention or DeleteRecords removes records from the start of the log. No replica can copy them from this log again,
+/// so every later leader must already have them. The state therefore counts them as read by a consumer, and leaves the
+/// log as it is.
 pub(super) fn delete<L: Log>(
     state: &mut State<L>,
     broker: BrokerId,
@@ -137,24 +138,27 @@ pub(super) fn apply<L: Log>(
     let b = me_mut(state, broker);
     require(b.alive, "the broker is down")?;
     require(b.applied.is_none_or(|a| a < index), "a broker never goes back in the metadata log")?;
+    // Older entries are about the previous incarnation. A broker that acted on them could lead again in an old epoch
+    // with a shorter log, and write other records at the same epoch and offset.
     let own = entry.incarnations[usize::from(broker)] == b.incarnation;
     guard(config, Rule::RegistrationCatchUp, own, "the entry is older than the broker's own registration")?;
 
+    // A leader may already know a newer ISR from an AlterPartition response. An older entry must not replace it.
     if before.is_none() || entry.partition_epoch > b.partition_epoch {
         b.isr = entry.isr;
         b.partition_epoch = entry.partition_epoch;
         b.pending = None;
     }
     b.applied = Some(index);
-    // The behaviour before KAFKA-7164: a follower that missed what happened between two epochs of one leader considers
-    // its log already compared.
+    // In a new epoch the logs must be compared again, even under the same leader, which may have truncated its log in
+    // an epoch that this follower missed. Without the rule the follower skips that, which is KAFKA-7164.
     let same_leader = |v: &MetaEntry| v.leader == entry.leader && !config.rules.holds(Rule::TruncateSameLeader);
     b.in_step &= before.is_some_and(|v| v.leader_epoch == entry.leader_epoch || same_leader(&v));
     if !entry.replicas.contains(broker) {
         b.log = L::default();
         b.high_watermark = 0;
         b.in_step = false;
-        // Nobody is left to receive a response.
+        // The replica is gone, so a response to its AlterPartition request is dropped.
         b.alter = b.alter.filter(|a| a.status == AlterStatus::Sent);
     }
     let led = before.filter(|v| v.leader == Some(broker)).map(|v| v.leader_epoch);
@@ -163,6 +167,8 @@ pub(super) fn apply<L: Log>(
             b.log.begin_epoch(entry.leader_epoch);
             b.epoch_start = b.log.end();
             b.waiting.clear();
+            // A follower may have followed another leader in between and truncated, so its old offset proves nothing.
+            // Kafka keeps the offsets if the broker stays leader: see `specs/findings/reelected-leader.md`.
             if led.is_none() || config.rules.holds(Rule::LeaderForgetsFollowers) {
                 b.remote = [None; MAX_BROKERS];
             }

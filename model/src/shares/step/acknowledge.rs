@@ -4,7 +4,7 @@ use super::{Config, leader};
 use crate::set::Set;
 use crate::shares::action::Acknowledgement;
 use crate::shares::guards;
-use crate::shares::state::{Entry, Member, Pending, Role, Sequel, Stage, State, Write};
+use crate::shares::state::{Entry, FollowUp, Member, Pending, Role, Stage, State, Write};
 
 pub(super) fn acknowledge(
     state: &mut State,
@@ -33,7 +33,7 @@ pub(super) fn acknowledge(
     }
     if offset < broker.start {
         if is_final && guards::stores_passed(config.rules) {
-            return leader::send(state, id, Set::default(), Write { sequel: Sequel::Complete, ..awaited }, config);
+            return leader::send(state, id, Set::default(), Write { sequel: FollowUp::Complete, ..awaited }, config);
         }
         leader::note_confirmed(state, broker.resets, confirms);
         return Some(());
@@ -57,21 +57,21 @@ pub(super) fn acknowledge(
     }
     state.broker_mut(id).locks[usize::from(member)] = locks.without(offset);
     begin_change(state, id, offset, Entry { stage, count });
-    let waits = guards::answers_after_write(config.rules);
+    let waits = guards::responds_after_write(config.rules);
     if !waits {
         leader::note_confirmed(state, broker.resets, confirms);
     }
-    leader::send(state, id, Set::only(offset), Write { sequel: Sequel::Complete, awaited: waits, ..awaited }, config)
+    leader::send(state, id, Set::only(offset), Write { sequel: FollowUp::Complete, awaited: waits, ..awaited }, config)
 }
 
-/// Changes a record, so that the answer to its write can undo that.
+/// Changes a record's state, and marks the change as pending so that a failed write can undo it.
 fn begin_change(state: &mut State, broker: u8, offset: u8, entry: Entry) {
     let record = state.broker_mut(broker).record_mut(offset);
     (record.entry, record.pending) = (entry, Pending::Timed);
 }
 
-/// The copy has a session epoch that is already used. The member keeps any lock that it has got since: it did not give
-/// that one up.
+/// A late copy of a release arrives. Its session epoch is already used, so the leader rejects it. A mutant releases the
+/// record, but the member keeps any lock that it has got since: it never meant to give that lock up.
 pub(super) fn release_again(state: &mut State, member: u8, offset: u8, config: &Config) -> Option<()> {
     let Member { session, released, .. } = *state.member(member);
     let id = session.filter(|_| released.contains(offset))?;
@@ -82,7 +82,7 @@ pub(super) fn release_again(state: &mut State, member: u8, offset: u8, config: &
     }
     let count = broker.record(offset).entry.count;
     begin_change(state, id, offset, Entry { stage: guards::released(config.rules, count, config.bound.limit), count });
-    leader::send(state, id, Set::only(offset), Write { sequel: Sequel::Complete, member, ..Write::default() }, config)
+    leader::send(state, id, Set::only(offset), Write { sequel: FollowUp::Complete, member, ..Write::default() }, config)
 }
 
 pub(super) fn close(state: &mut State, member: u8, config: &Config) -> Option<()> {
@@ -104,7 +104,7 @@ pub(super) fn close(state: &mut State, member: u8, config: &Config) -> Option<()
         }
         begin_change(state, id, offset, entry);
     }
-    leader::send(state, id, locks, Write { sequel: Sequel::Complete, member, ..Write::default() }, config)
+    leader::send(state, id, locks, Write { sequel: FollowUp::Complete, member, ..Write::default() }, config)
 }
 
 pub(super) fn expire(state: &mut State, id: u8, offset: u8, config: &Config) -> Option<()> {
@@ -123,7 +123,8 @@ pub(super) fn expire(state: &mut State, id: u8, offset: u8, config: &Config) -> 
     }
 }
 
-/// The holder keeps its lock, which has not expired.
+/// A cancelled timer runs. With the rule it does nothing. A mutant frees the record while its holder keeps the lock,
+/// which has not expired.
 pub(super) fn misfire(state: &mut State, id: u8, offset: u8, config: &Config) -> Option<()> {
     let broker = state.broker_mut(id);
     broker.cancelled.contains(offset).then(|| broker.cancelled = broker.cancelled.without(offset))?;
@@ -133,7 +134,8 @@ pub(super) fn misfire(state: &mut State, id: u8, offset: u8, config: &Config) ->
     }
 }
 
-/// A timer frees its record at once. It sends a write too, but nothing waits for that, and a failure undoes nothing.
+/// A timer frees its record at once. The leader also sends a write, but nothing waits for that write, and its failure
+/// undoes nothing.
 fn time_out(state: &mut State, id: u8, offset: u8, config: &Config) -> Option<()> {
     let broker = state.broker_mut(id);
     let is_deleted = offset < broker.start;
@@ -148,5 +150,5 @@ fn time_out(state: &mut State, id: u8, offset: u8, config: &Config) -> Option<()
     } else {
         broker.overlooked = Set::default();
     }
-    leader::send(state, id, Set::only(offset), Write { sequel: Sequel::Advance, ..Write::default() }, config)
+    leader::send(state, id, Set::only(offset), Write { sequel: FollowUp::Advance, ..Write::default() }, config)
 }

@@ -44,7 +44,8 @@ pub(super) fn store(state: &mut State, nth: u8, config: &Config) -> Option<()> {
     Some(())
 }
 
-/// AlterShareGroupOffsets at the group coordinator, and its InitializeShareGroupState. No leader hears of it.
+/// AlterShareGroupOffsets at the group coordinator, together with the InitializeShareGroupState that it causes. No
+/// leader is told.
 pub(super) fn reset(state: &mut State, to: u8, config: &Config) -> Option<()> {
     (to <= state.log.end).then_some(())?;
     guards::reset(config.rules, state.members.iter().any(|member| member.session.is_some())).ok()?;
@@ -61,6 +62,8 @@ pub(super) fn initialize_added(state: &mut State, config: &Config) -> Option<()>
     std::mem::take(&mut state.stored.is_missing).then(|| state.stored.start = guards::added_start(config.rules))
 }
 
+/// A late copy of the last InitializeShareGroupState arrives. Only without share.initialize-once does it replace the
+/// stored state.
 pub(super) fn initialize_again(state: &mut State, config: &Config) {
     state.used.initialized_again = true;
     if guards::initialize(config.rules, false).is_ok() {

@@ -18,6 +18,8 @@ fn has_room(broker: &Broker, redelivers: bool, config: &Config) -> bool {
     guards::extend(config.rules, u32::from(broker.end - broker.start), config.bound.window, redelivers)
 }
 
+/// A member fetches, and the leader reads its log up to `until`. The leader acquires the records that are Available or
+/// new, and archives aborted ones. Acquisitions are not written to the share coordinator.
 pub(super) fn fetch(state: &mut State, member: u8, until: u8, config: &Config) -> Option<()> {
     let id = state.member(member).session.filter(|id| state.broker(*id).role == Role::Loaded)?;
     let before = *state.broker(id);
@@ -37,10 +39,12 @@ pub(super) fn fetch(state: &mut State, member: u8, until: u8, config: &Config) -
     }
 
     let (mut archived, mut after_gap) = (false, false);
+    // The log is read in whole batches, so the read may begin below `from`.
     for offset in guards::first_of_batch(config.rules, from - from % batch, before.start)..until {
         let (record, begins_batch) = (*before.record(offset), offset % batch == 0);
         after_gap &= !begins_batch;
         if offset >= before.end {
+            // The window is checked once for each batch, so a fetch may exceed it to finish a batch.
             if (begins_batch || offset == before.end) && !has_room(state.broker(id), redelivers, config) {
                 break;
             }
@@ -51,6 +55,7 @@ pub(super) fn fetch(state: &mut State, member: u8, until: u8, config: &Config) -
             }
             continue;
         } else {
+            // A known record that was never delivered is part of a gap in the loaded state.
             after_gap |= record.entry.count == 0;
         }
         if guards::archives(config.rules, config.transaction(state, Transaction::Aborted) == Some(offset)) {
@@ -77,7 +82,7 @@ fn deliver(state: &mut State, broker: u8, member: u8, offset: u8, config: &Confi
     state.member_mut(member).given = state.member(member).given.with(offset);
 
     let is_current = broker == state.leader();
-    let dirty = [Transaction::Open, Transaction::Aborted].map(|fate| config.transaction(state, fate));
+    let dirty = [Transaction::Open, Transaction::Aborted].map(|status| config.transaction(state, status));
     let history = &mut state.history;
     history.dirty |= dirty.contains(&Some(offset));
     if history.confirmed.contains(offset) {

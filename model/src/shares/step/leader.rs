@@ -1,9 +1,9 @@
-//! A leader's life: it is elected, loads the group's state, writes its changes, and moves its start offset.
+//! The life cycle of a leader: it is elected, loads the group's state, writes its changes, and moves its start offset.
 
 use super::{Config, coordinator};
 use crate::set::Set;
 use crate::shares::guards;
-use crate::shares::state::{Broker, Entry, Pending, Progress, Record, Role, Sequel, Stage, State, Write};
+use crate::shares::state::{Broker, Entry, FollowUp, Pending, Progress, Record, Role, Stage, State, Write};
 
 pub(super) fn elect(state: &mut State) -> Option<()> {
     state.used.elections += 1;
@@ -28,7 +28,8 @@ pub(super) fn open(state: &mut State, member: u8, id: u8, config: &Config) -> Op
     Some(())
 }
 
-/// A late answer to the read is the same as a leader that does nothing for a while, so this is one step.
+/// A leader reads the stored state. This is one step, because a late response would look the same as a leader that does
+/// nothing for a while.
 pub(super) fn load(state: &mut State, id: u8, config: &Config) -> Option<()> {
     let Broker { role, leader_epoch, .. } = *state.broker(id);
     (role == Role::Unloaded && state.serves(id)).then_some(())?;
@@ -60,10 +61,11 @@ pub(super) fn unload(state: &mut State, id: u8) -> Option<()> {
     Some(())
 }
 
-/// Its writes stay in flight, and a member that waits for one still gets the answer.
+/// A leader drops its state. Its writes stay in flight, and a member that waits for one of them still gets the
+/// response.
 fn drop_state(state: &mut State, id: u8) {
     *state.broker_mut(id) = Broker::unloaded(state.broker(id).leader_epoch);
-    state.writes.iter_mut().filter(|write| write.broker() == id).for_each(|write| write.sequel = Sequel::Nothing);
+    state.writes.iter_mut().filter(|write| write.broker() == id).for_each(|write| write.sequel = FollowUp::Nothing);
 }
 
 /// Sends a write of these offsets. None if the bound has no room for it.
@@ -83,13 +85,13 @@ fn free_place<'a>(state: &'a mut State, config: &Config) -> Option<&'a mut Write
 pub(super) fn repeat(state: &mut State, nth: u8, config: &Config) -> Option<()> {
     let write = state.writes[usize::from(nth)];
     (write.progress == Progress::Sent).then_some(())?;
-    *free_place(state, config)? = Write { sequel: Sequel::Nothing, awaited: false, ..write };
+    *free_place(state, config)? = Write { sequel: FollowUp::Nothing, awaited: false, ..write };
     state.used.late += 1;
     Some(())
 }
 
-/// A write ends for its leader: with the share coordinator's answer, or with an error if it `fails`.
-pub(super) fn answer(state: &mut State, nth: u8, fails: bool, config: &Config) -> Option<()> {
+/// A leader receives the share coordinator's response to a write or, if the write `fails`, an error.
+pub(super) fn handle_response(state: &mut State, nth: u8, fails: bool, config: &Config) -> Option<()> {
     let write = std::mem::take(&mut state.writes[usize::from(nth)]);
     (write.progress != Progress::Free && (fails || write.progress != Progress::Sent)).then_some(())?;
     state.used.failures += u8::from(fails);
@@ -98,11 +100,11 @@ pub(super) fn answer(state: &mut State, nth: u8, fails: bool, config: &Config) -
         note_confirmed(state, write.resets, write.confirms);
     }
     match write.sequel {
-        Sequel::Nothing => {}
-        Sequel::Advance => advance(state, id, write.offsets(), config),
-        Sequel::Complete if !fails && !is_stored => drop_state(state, id),
-        Sequel::Complete if is_stored || !guards::undoes(config.rules) => commit(state, &write, config),
-        Sequel::Complete => undo(state, &write, config),
+        FollowUp::Nothing => {}
+        FollowUp::Advance => advance(state, id, write.offsets(), config),
+        FollowUp::Complete if !fails && !is_stored => drop_state(state, id),
+        FollowUp::Complete if is_stored || !guards::undoes(config.rules) => commit(state, &write, config),
+        FollowUp::Complete => undo(state, &write, config),
     }
     Some(())
 }
@@ -142,7 +144,7 @@ pub(super) fn cancel_timer(broker: &mut Broker, offset: u8, config: &Config) {
     }
 }
 
-/// Moves the start offset past the finished records, after these have `changed`.
+/// Moves the start offset past the finished records. `changed` has the offsets whose state has just changed.
 pub(super) fn advance(state: &mut State, id: u8, changed: Set, config: &Config) {
     let broker = state.broker_mut(id);
     let from = guards::advance_from(config.rules, broker.start, changed.iter().next().unwrap_or(broker.start));
@@ -157,14 +159,16 @@ pub(super) fn advance(state: &mut State, id: u8, changed: Set, config: &Config) 
     }
 }
 
-/// Notes that a leader has archived a record that no member can finish.
+/// Records for the invariants that a leader has archived a record without an acknowledgement. A leader whose state
+/// predates the last reset does not count.
 pub(super) fn note_finished(state: &mut State, id: u8, offset: u8) {
     if state.broker(id).resets == state.used.resets {
         state.history.finished = state.history.finished.with(offset);
     }
 }
 
-/// Notes what a member is told by a leader that loaded after this many resets.
+/// Records for the invariants that these offsets were confirmed to a member. `resets` is the number of resets before
+/// the leader loaded its state: a confirmation from before the last reset does not count.
 pub(super) fn note_confirmed(state: &mut State, resets: u8, offsets: Set) {
     if resets == state.used.resets {
         state.history.confirmed = state.history.confirmed.union(offsets);

@@ -1,8 +1,8 @@
-//! Describes each step in a few words, so that a whole exchange fits into a table cell.
+//! Describes each step in a few words, so that a whole counterexample fits into a table cell.
 
 use super::{OffsetCommit, Pipeline, PipelineAction, PipelineState};
 use crate::transactions::describe::{describe, outcome};
-use crate::transactions::{Action, Call, Late, Letter, OUTPUT, Phase, Stage};
+use crate::transactions::{Action, Call, Message, MessageKind, OUTPUT, Phase, Stage};
 
 fn name(process: u8) -> char {
     char::from(b'A' + process)
@@ -64,9 +64,9 @@ impl Pipeline {
                 }
             }
             Action::Arrive { nth } => {
-                let letter = &before.protocol.late[usize::from(nth)];
-                let verb = if letter.kind == Late::Asked { "is handled" } else { "arrives" };
-                format!("the late {} {verb}", self.message(letter))
+                let message = &before.protocol.late[usize::from(nth)];
+                let verb = if message.kind == MessageKind::Asked { "is handled" } else { "arrives" };
+                format!("the late {} {verb}", self.message(message))
             }
             Action::Replicate | Action::Forget { .. } | Action::Look | Action::Read => {
                 describe(&before.protocol, &action, &after.protocol)
@@ -82,16 +82,16 @@ impl Pipeline {
         }
     }
 
-    fn message(&self, letter: &Letter) -> String {
-        let (to, outcome) = (self.partition(letter.partition), outcome(letter.commit));
-        match letter.kind {
-            Late::Nothing => String::new(),
-            Late::Init => "InitProducerId".to_owned(),
-            Late::Add => format!("AddPartitionsToTxn for {to}"),
-            Late::Produce | Late::Asked => format!("record for {to}"),
-            Late::End => format!("EndTxn {outcome}"),
-            Late::Marker => format!("{outcome} marker for {to}"),
-            Late::Complete => "completion".to_owned(),
+    fn message(&self, message: &Message) -> String {
+        let (to, outcome) = (self.partition(message.partition), outcome(message.commit));
+        match message.kind {
+            MessageKind::Nothing => String::new(),
+            MessageKind::Init => "InitProducerId".to_owned(),
+            MessageKind::Add => format!("AddPartitionsToTxn for {to}"),
+            MessageKind::Produce | MessageKind::Asked => format!("record for {to}"),
+            MessageKind::End => format!("EndTxn {outcome}"),
+            MessageKind::Marker => format!("{outcome} marker for {to}"),
+            MessageKind::Complete => "completion".to_owned(),
         }
     }
 }

@@ -3,17 +3,17 @@
 use serde::Serialize;
 
 use super::{Pipeline, PipelineState};
-use crate::half::Visit;
+use crate::nibbles::Visit;
 use crate::transactions::step::is_being_written;
-use crate::transactions::{Attempt, Fate, INPUTS, OFFSETS, OUTPUT, PARTITIONS, State};
+use crate::transactions::{Attempt, INPUTS, OFFSETS, OUTPUT, PARTITIONS, RecordStatus, State};
 
 /// isolation.level of the consumers that read the output.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Isolation {
-    /// They get the records of committed transactions.
+    /// Consumers get the records of committed transactions.
     ReadCommitted,
-    /// They get every record in the log.
+    /// Consumers get every record in the log.
     ReadUncommitted,
 }
 
@@ -67,7 +67,7 @@ impl Pipeline {
         }
     }
 
-    /// Whether an input below the committed offset lacks an output, and nothing can still bring it.
+    /// Whether an input below the committed offset has no output, and can no longer get one.
     pub(super) fn has_lost(&self, state: &PipelineState, isolation: Isolation) -> bool {
         let protocol = &state.protocol;
         let lacks = |input: u8, partition: u8| {
@@ -82,23 +82,23 @@ impl Pipeline {
         (0..passed).any(|input| self.outputs().iter().any(|partition| lacks(input, *partition)))
     }
 
-    /// Whether the reader gets an attempt's output or, for an offset, whether the group does.
+    /// Whether an attempt's record takes effect: an output for the reader, or an offset for the group.
     fn takes_effect(&self, attempt: &Attempt, partition: u8, isolation: Isolation) -> bool {
         match attempt.records[usize::from(partition)] {
-            Fate::Missing => false,
-            Fate::Committed => true,
-            Fate::Open | Fate::Aborted => {
+            RecordStatus::Missing => false,
+            RecordStatus::Committed => true,
+            RecordStatus::Open | RecordStatus::Aborted => {
                 isolation == Isolation::ReadUncommitted && self.outputs().contains(&partition)
             }
         }
     }
 }
 
-/// Whether the fate of an attempt's record can still change.
+/// Whether the status of an attempt's record can still change.
 fn is_pending(state: &State, attempt: u8, partition: u8) -> bool {
     match state.attempts[usize::from(attempt)].records[usize::from(partition)] {
-        Fate::Missing => is_being_written(state, attempt),
-        Fate::Open => true,
-        Fate::Committed | Fate::Aborted => false,
+        RecordStatus::Missing => is_being_written(state, attempt),
+        RecordStatus::Open => true,
+        RecordStatus::Committed | RecordStatus::Aborted => false,
     }
 }

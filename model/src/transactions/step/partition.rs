@@ -4,45 +4,46 @@ use bellwether_trace::TxnError;
 
 use super::super::facts::Appended;
 use super::super::guards::{self, Known, Marker};
-use super::super::state::{Fate, Guard, Late, Letter, OFFSETS, OUTPUT, Partition, State};
-use super::{Answer, Config, Fact, coordinator};
+use super::super::state::{Guard, Message, MessageKind, OFFSETS, OUTPUT, Partition, RecordStatus, State};
+use super::{Config, Fact, Response, coordinator};
 
 fn known(state: &State, partition: u8) -> Known {
     let Partition { epoch, coordinator, .. } = state.partitions[usize::from(partition)];
     Known { epoch: epoch.into(), coordinator: coordinator.into(), open: state.is_open(partition) }
 }
 
-/// The leader gets permission to append a record: if no transaction is open, it asks the coordinator.
+/// The leader gets a verification guard for a record. Unless the record's transaction is already open in the partition,
+/// the leader asks the coordinator.
 pub(super) fn ask(
     state: &mut State,
     epoch: u8,
     partition: u8,
     config: &Config,
     see: &mut impl FnMut(Fact),
-) -> Result<Guard, Answer> {
+) -> Result<Guard, Response> {
     let (rules, known) = (config.rules, known(state, partition));
     let asks = match guards::may_write(rules, known, epoch.into()) {
         Ok(()) => Ok(guards::may_skip_question(rules, known, epoch.into()).is_err()),
         Err(_) => Err(TxnError::InvalidProducerEpoch),
     };
     see(Fact::Ask { epoch, partition, asks });
-    let answer = match asks {
-        Err(_) => Answer::Fenced,
+    let response = match asks {
+        Err(_) => Response::Fenced,
         Ok(false) if guards::is_ongoing(rules, known, epoch.into()) => return Ok(Guard::Unneeded),
-        Ok(false) => Answer::Done(epoch),
+        Ok(false) => Response::Done(epoch),
         Ok(true) if config.older => coordinator::verify(state, epoch, partition, see),
         Ok(true) => coordinator::add(state, epoch, partition, config, see),
     };
-    match answer {
-        Answer::Done(_) => Ok(Guard::Valid),
+    match response {
+        Response::Done(_) => Ok(Guard::Valid),
         refused => Err(refused),
     }
 }
 
-/// What the leader does with a record whose earlier copies have this fate.
+/// What the leader does with a record. `record` is the status of an earlier copy of the same record.
 fn admit(
     state: &State,
-    record: Fate,
+    record: RecordStatus,
     epoch: u8,
     partition: u8,
     guard: Guard,
@@ -50,14 +51,15 @@ fn admit(
 ) -> Result<Appended, TxnError> {
     let (rules, known, epoch) = (config.rules, known(state, partition), i32::from(epoch));
     guards::may_write(rules, known, epoch).map_err(|_| TxnError::InvalidProducerEpoch)?;
-    if record != Fate::Missing && known.epoch == epoch {
-        return Ok(Appended::Duplicate { open: record == Fate::Open });
+    if record != RecordStatus::Missing && known.epoch == epoch {
+        return Ok(Appended::Duplicate { open: record == RecordStatus::Open });
     }
     if guards::is_ongoing(rules, known, epoch) {
         return Ok(Appended::Joins);
     }
-    let asking = |l: &Letter| l.kind == Late::Produce || l.kind == Late::Asked && l.guard == Guard::Valid;
-    let another = state.late.iter().any(|letter| letter.partition == partition && asking(letter));
+    let asking =
+        |l: &Message| l.kind == MessageKind::Produce || l.kind == MessageKind::Asked && l.guard == Guard::Valid;
+    let another = state.late.iter().any(|message| message.partition == partition && asking(message));
     guards::may_open(rules, guard, another).map(|()| Appended::Opens).map_err(|_| TxnError::InvalidTxnState)
 }
 
@@ -70,46 +72,48 @@ pub(super) fn append(
     guard: Guard,
     config: &Config,
     see: &mut impl FnMut(Fact),
-) -> Answer {
+) -> Response {
     let (attempt, at) = (usize::from(attempt), usize::from(partition));
     let input = state.attempts[attempt].input;
     let outcome = admit(state, state.attempts[attempt].records[at], epoch, partition, guard, config);
     see(Fact::Append { epoch, partition, input, outcome });
     match outcome {
-        Err(TxnError::InvalidProducerEpoch) => return Answer::Fenced,
-        Err(_) => return Answer::Invalid,
-        Ok(Appended::Duplicate { .. }) => return Answer::Done(epoch),
+        Err(TxnError::InvalidProducerEpoch) => return Response::Fenced,
+        Err(_) => return Response::Invalid,
+        Ok(Appended::Duplicate { .. }) => return Response::Done(epoch),
         Ok(Appended::Opens | Appended::Joins) => {}
     }
-    set_fate(state, attempt, partition, Fate::Open, config);
+    set_status(state, attempt, partition, RecordStatus::Open, config);
     state.zombie |= epoch < state.newest;
     learn(state, epoch, partition);
     spend_guards(state, partition, |_| false);
-    Answer::Done(epoch)
+    Response::Done(epoch)
 }
 
-/// Gives an attempt's record its fate, with the effect on the outputs and the committed offset.
-fn set_fate(state: &mut State, attempt: usize, partition: u8, fate: Fate, config: &Config) {
+/// Sets the status of an attempt's record, and updates the count of outputs and the committed offset.
+fn set_status(state: &mut State, attempt: usize, partition: u8, status: RecordStatus, config: &Config) {
     let attempt = &mut state.attempts[attempt];
-    attempt.records[usize::from(partition)] = fate;
-    if partition == OUTPUT && fate == Fate::Committed {
+    attempt.records[usize::from(partition)] = status;
+    if partition == OUTPUT && status == RecordStatus::Committed {
         let outputs = &mut state.outputs[usize::from(attempt.input)];
         *outputs = (*outputs + 1).min(2);
     }
-    if partition == OFFSETS && guards::may_count_offset(config.rules, fate).is_ok() {
+    if partition == OFFSETS && guards::may_count_offset(config.rules, status).is_ok() {
         state.offset = state.offset.max(attempt.input + 1);
     }
 }
 
-/// Invalidates the permissions to append to a partition, except those for an epoch that `stays`.
+/// Invalidates the verification guards of delayed records for a partition, except for the epochs for which `stays` is
+/// true.
 fn spend_guards(state: &mut State, partition: u8, stays: impl Fn(u8) -> bool) {
-    for letter in state.late.iter_mut().filter(|l| l.kind == Late::Asked && l.partition == partition) {
-        if letter.guard == Guard::Valid && !stays(letter.epoch) {
-            letter.guard = Guard::Spent;
+    for message in state.late.iter_mut().filter(|l| l.kind == MessageKind::Asked && l.partition == partition) {
+        if message.guard == Guard::Valid && !stays(message.epoch) {
+            message.guard = Guard::Spent;
         }
     }
 }
 
+/// The partition stores the producer epoch of a record or a marker.
 fn learn(state: &mut State, epoch: u8, partition: u8) {
     let known = &mut state.partitions[usize::from(partition)];
     state.regressed |= epoch < known.seen;
@@ -118,8 +122,8 @@ fn learn(state: &mut State, epoch: u8, partition: u8) {
 }
 
 /// A marker ends the open transaction. Returns whether the partition accepts it.
-pub(super) fn mark(state: &mut State, letter: &Letter, config: &Config, see: &mut impl FnMut(Fact)) -> bool {
-    let Letter { partition, epoch, coordinator, commit, .. } = *letter;
+pub(super) fn mark(state: &mut State, message: &Message, config: &Config, see: &mut impl FnMut(Fact)) -> bool {
+    let Message { partition, epoch, coordinator, commit, .. } = *message;
     let (at, known) = (usize::from(partition), known(state, partition));
     let marker = Marker { epoch: epoch.into(), coordinator: coordinator.into(), raised: config.raises() };
     let outcome = guards::objection(config.rules, known, marker).map_or(Ok(()), |(error, _)| Err(error));
@@ -131,8 +135,14 @@ pub(super) fn mark(state: &mut State, letter: &Letter, config: &Config, see: &mu
         state.zombie |= known.epoch < state.newest.into();
     }
     for attempt in 0..state.attempts.len() {
-        if state.attempts[attempt].records[at] == Fate::Open {
-            set_fate(state, attempt, partition, if commit { Fate::Committed } else { Fate::Aborted }, config);
+        if state.attempts[attempt].records[at] == RecordStatus::Open {
+            set_status(
+                state,
+                attempt,
+                partition,
+                if commit { RecordStatus::Committed } else { RecordStatus::Aborted },
+                config,
+            );
         }
     }
     if guards::may_have_epoch(config.rules, known.epoch, marker).is_err() {
@@ -149,8 +159,9 @@ pub(super) fn forget(state: &mut State, partition: u8, config: &Config) -> Optio
     if known.epoch == 0 || state.is_open(partition) {
         return None;
     }
-    // The model has no clock: everything happens at the time 0, which is long ago once no message is on its way.
-    let since = state.late.iter().all(|letter| letter.kind == Late::Nothing).then_some(0);
+    // The model has no clock. It says that everything happened at time 0, and that time 0 is long enough ago when no
+    // delayed message is left.
+    let since = state.late.iter().all(|message| message.kind == MessageKind::Nothing).then_some(0);
     guards::may_forget(config.rules, 0, since).ok()?;
     state.partitions[usize::from(partition)] = Partition { seen: known.seen, ..Partition::default() };
     state.used.expiries += 1;

@@ -1,9 +1,11 @@
-//! A producer, and the process that it is in: it reads an input, and writes an output and the offset of the input in one
-//! transaction.
+//! A process with its producer. It reads an input, and writes an output and the input's offset in one transaction.
 
 use super::super::action::Call;
-use super::super::state::{Attempt, Fate, Late, Letter, OUTPUT, PARTITIONS, Phase, Producer, Set, Stage, State, Told};
-use super::{Answer, Config, Fact, coordinator, partition};
+use super::super::state::{
+    Attempt, Message, MessageKind, OUTPUT, PARTITIONS, Phase, Producer, RecordStatus, ReportedOutcome, Set, Stage,
+    State,
+};
+use super::{Config, Fact, Response, coordinator, partition};
 
 fn of(state: &mut State, producer: u8) -> Option<&mut Producer> {
     state.producers.get_mut(usize::from(producer))
@@ -35,7 +37,7 @@ pub(super) fn init(state: &mut State, producer: u8, config: &Config, see: &mut i
     if of(state, producer)?.stage != Stage::Starting {
         return None;
     }
-    if let Answer::Done(epoch) = coordinator::init(state, config, see) {
+    if let Response::Done(epoch) = coordinator::init(state, config, see) {
         state.newest = state.newest.max(epoch);
         *of(state, producer)? = Producer { stage: Stage::Ready, epoch, fresh: true, ..Producer::default() };
     }
@@ -64,15 +66,15 @@ pub(super) fn add(
     config: &Config,
     see: &mut impl FnMut(Fact),
 ) -> Option<()> {
-    let letter = letter(state, Call::Add(producer, partition), config)?;
-    match coordinator::add(state, letter.epoch, partition, config, see) {
-        Answer::Done(_) => {
+    let message = next_message(state, Call::Add(producer, partition), config)?;
+    match coordinator::add(state, message.epoch, partition, config, see) {
+        Response::Done(_) => {
             let this = of(state, producer)?;
             this.added = this.added.with(partition);
             Some(())
         }
-        Answer::Again => None,
-        Answer::Fenced | Answer::Invalid => stop(state, producer),
+        Response::Again => None,
+        Response::Fenced | Response::Invalid => stop(state, producer),
     }
 }
 
@@ -83,20 +85,20 @@ pub(super) fn produce(
     config: &Config,
     see: &mut impl FnMut(Fact),
 ) -> Option<()> {
-    let letter = letter(state, Call::Produce(producer, partition), config)?;
-    let asked = partition::ask(state, letter.epoch, partition, config, see);
-    let answer = match asked {
-        Ok(guard) => partition::append(state, letter.attempt, letter.epoch, partition, guard, config, see),
+    let message = next_message(state, Call::Produce(producer, partition), config)?;
+    let asked = partition::ask(state, message.epoch, partition, config, see);
+    let response = match asked {
+        Ok(guard) => partition::append(state, message.attempt, message.epoch, partition, guard, config, see),
         Err(refused) => refused,
     };
-    match answer {
-        Answer::Done(_) => {
-            let acked = &mut state.attempts[usize::from(letter.attempt)].acked;
+    match response {
+        Response::Done(_) => {
+            let acked = &mut state.attempts[usize::from(message.attempt)].acked;
             *acked = acked.with(partition);
             Some(())
         }
-        Answer::Again => None,
-        Answer::Fenced | Answer::Invalid => stop(state, producer),
+        Response::Again => None,
+        Response::Fenced | Response::Invalid => stop(state, producer),
     }
 }
 
@@ -107,47 +109,48 @@ pub(super) fn end(
     config: &Config,
     see: &mut impl FnMut(Fact),
 ) -> Option<()> {
-    let letter = letter(state, Call::End(producer, commit), config)?;
-    let answer = coordinator::end(state, letter.epoch, commit, config, see);
+    let message = next_message(state, Call::End(producer, commit), config)?;
+    let response = coordinator::end(state, message.epoch, commit, config, see);
     let this = of(state, producer)?;
-    match answer {
-        Answer::Done(epoch) => {
+    match response {
+        Response::Done(epoch) => {
             let position = this.position + u8::from(commit);
             let attempt = usize::from(this.attempt);
             *this = Producer { stage: Stage::Ready, epoch, fresh: !commit, position, ..Producer::default() };
             if this.fresh {
                 this.position = 0;
             }
-            state.attempts[attempt].told = if commit { Told::Committed } else { Told::Aborted };
+            state.attempts[attempt].told = if commit { ReportedOutcome::Committed } else { ReportedOutcome::Aborted };
             Some(())
         }
-        Answer::Again => {
+        Response::Again => {
             this.stage = if commit { Stage::Committing } else { Stage::Aborting };
             Some(())
         }
-        Answer::Fenced | Answer::Invalid => stop(state, producer),
+        Response::Fenced | Response::Invalid => stop(state, producer),
     }
 }
 
-/// The message that a call sends now. None if its sender does not send it. A producer that delays its EndTxn has decided
-/// to end the transaction.
-pub(super) fn letter(state: &mut State, call: Call, config: &Config) -> Option<Letter> {
-    let record = |kind, producer: &Producer, partition| Letter {
+/// The message that a call would send in this state, or None if its sender would not make the call.
+///
+/// For EndTxn this also changes the producer's stage, because a producer that has sent EndTxn keeps to that outcome.
+pub(super) fn next_message(state: &mut State, call: Call, config: &Config) -> Option<Message> {
+    let record = |kind, producer: &Producer, partition| Message {
         kind,
         epoch: producer.epoch,
         partition,
         attempt: producer.attempt,
-        ..Letter::default()
+        ..Message::default()
     };
     match call {
         Call::Init(producer) => {
             of(state, producer).filter(|p| p.stage == Stage::Starting)?;
-            Some(Letter { kind: Late::Init, ..Letter::default() })
+            Some(Message { kind: MessageKind::Init, ..Message::default() })
         }
         Call::Add(producer, partition) => {
             let this = *of(state, producer).filter(|p| p.stage == Stage::Open)?;
             let missing = config.older && !this.added.contains(partition);
-            missing.then_some(Letter { attempt: 0, ..record(Late::Add, &this, partition) })
+            missing.then_some(Message { attempt: 0, ..record(MessageKind::Add, &this, partition) })
         }
         Call::Produce(producer, partition) => {
             let this = *of(state, producer).filter(|p| p.stage == Stage::Open)?;
@@ -155,14 +158,14 @@ pub(super) fn letter(state: &mut State, call: Call, config: &Config) -> Option<L
             // The offsets come last.
             let next = !acked.contains(partition) && (partition == OUTPUT || acked.contains(OUTPUT));
             let ready = next && (!config.older || this.added.contains(partition));
-            ready.then_some(record(Late::Produce, &this, partition))
+            ready.then_some(record(MessageKind::Produce, &this, partition))
         }
         Call::End(producer, commit) => {
             let this = *of(state, producer)?;
             let attempt = state.attempts[usize::from(this.attempt)];
             let may = match this.stage {
                 Stage::Open if commit => attempt.acked == Set::all(PARTITIONS),
-                Stage::Open => attempt.records.iter().any(|record| *record != Fate::Missing),
+                Stage::Open => attempt.records.iter().any(|record| *record != RecordStatus::Missing),
                 Stage::Committing => commit,
                 Stage::Aborting => !commit,
                 _ => false,
@@ -174,13 +177,13 @@ pub(super) fn letter(state: &mut State, call: Call, config: &Config) -> Option<L
                 state.used.aborts += u8::from(!commit);
                 of(state, producer)?.stage = if commit { Stage::Committing } else { Stage::Aborting };
             }
-            Some(Letter { kind: Late::End, epoch: this.epoch, commit, ..Letter::default() })
+            Some(Message { kind: MessageKind::End, epoch: this.epoch, commit, ..Message::default() })
         }
         Call::Marker(partition) => coordinator::marker(state, partition, config),
         Call::Complete => {
             let due = state.txn.phase.is_prepared() && state.unmarked.is_empty();
             let commit = state.txn.phase == Phase::PrepareCommit;
-            due.then_some(Letter { kind: Late::Complete, commit, ..Letter::default() })
+            due.then_some(Message { kind: MessageKind::Complete, commit, ..Message::default() })
         }
     }
 }

@@ -1,4 +1,7 @@
-//! Packs states into bytes, two numbers per byte: all numbers of a state are below 16.
+//! Packs a state into bytes, with four bits for each number. All numbers in a state are below 16.
+//!
+//! A model writes one function that visits every number of its state. That function serves for both packing and
+//! unpacking, so the two cannot disagree.
 
 use crate::set::Set;
 
@@ -46,10 +49,11 @@ macro_rules! code {
 }
 pub(crate) use code;
 
-/// The lower half of each byte of a word. A word has eight numbers there, and the next eight in the upper halves.
+/// A mask for the lower half of each byte. A packed word has eight numbers in the lower halves, and the next eight in
+/// the upper halves.
 const LOWER: u64 = 0x0f0f_0f0f_0f0f_0f0f;
 
-/// At most `N` numbers, a multiple of 16, with a byte for each while they are visited.
+/// A buffer with one byte for each visited number. Its capacity `N` is a multiple of 16.
 pub(crate) struct Numbers<'a, const N: usize, const WRITES: bool> {
     numbers: &'a mut [u8; N],
     count: usize,
@@ -78,7 +82,8 @@ pub(crate) fn write<const N: usize>(out: &mut Vec<u8>, visit: impl FnOnce(&mut N
 }
 
 fn word(numbers: [u8; 8]) -> u64 {
-    // Only recovery exceeds the limits of the bound, and only where epochs grow forever. It must reach a repeated state.
+    // Only recovery can produce a number above 15, and only if epochs grow forever. Capping the number makes such a
+    // recovery repeat a state, so that the engine notices the loop.
     #[cold]
     fn capped(numbers: [u8; 8]) -> u64 {
         u64::from_le_bytes(numbers.map(|n| n.min(15)))
@@ -101,7 +106,8 @@ pub(crate) fn read<const N: usize, S: Default>(
     state
 }
 
-/// Of the packed states from `start` and from `middle` on, keeps the lesser one. The first may be missing.
+/// `out` has one packed state from `start` to `middle`, which may be empty, and another one after `middle`. Keeps only
+/// the state whose bytes sort first.
 pub(crate) fn keep_least(out: &mut Vec<u8>, start: usize, middle: usize) {
     if middle == start {
         return;

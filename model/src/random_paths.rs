@@ -1,4 +1,4 @@
-//! For tests: the steps along random paths through a model.
+//! For tests: visits the states and actions along pseudo-random paths through a model.
 
 use stateright::Model;
 
@@ -7,7 +7,8 @@ use crate::label::Label;
 const PATHS: u64 = 40;
 const STEPS: u64 = 60;
 
-/// Visits each action of each state on the paths, whether it is possible or not. The paths are always the same.
+/// Visits each action that the model lists in each state on the paths, including actions that turn out to be
+/// impossible. The paths are the same in every run.
 pub(crate) fn each_action<M: Model>(model: &M, mut visit: impl FnMut(&M::State, M::Action)) {
     let mut actions = Vec::new();
     for path in 0..PATHS {

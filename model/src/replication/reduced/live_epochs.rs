@@ -1,20 +1,22 @@
-//! What the metadata log still means to the brokers that lag behind it.
+//! Which leader epochs are still live, and which metadata entries still matter to the brokers that have not applied
+//! them.
 
 use bellwether_trace::{ErrorCode, Rule};
 
 use crate::replication::{
-    AlterStatus, Answer, BrokerId, BrokerSet, Epoch, Flight, MetaEntry, Packed, PackedLog, Phase, Rules,
+    AlterStatus, BrokerId, BrokerSet, Epoch, FetchResponse, Flight, MetaEntry, Packed, PackedLog, Phase, Rules,
 };
 
-/// The live leader epochs, as bits: those in which a broker leads, or may yet lead. An epoch that is over stays so.
+/// The live leader epochs, as bits. An epoch is live while its leader acts in it, or may still come to do so. An epoch
+/// that is over never becomes live again.
 #[derive(Clone, Copy)]
-pub(super) struct Outlook(pub(super) u32);
+pub(super) struct LiveEpochs(pub(super) u32);
 
-impl Outlook {
-    pub(super) fn of(state: &Packed) -> Outlook {
+impl LiveEpochs {
+    pub(super) fn of(state: &Packed) -> LiveEpochs {
         let live =
             |(index, entry): (u32, &MetaEntry)| u32::from(awaits_leader(state, index, entry)) << entry.leader_epoch;
-        Outlook(entries(state).map(live).fold(0, |all, one| all | one))
+        LiveEpochs(entries(state).map(live).fold(0, |all, one| all | one))
     }
 
     pub(super) fn is_live(self, epoch: Epoch) -> bool {
@@ -26,25 +28,28 @@ impl Outlook {
         (self.0 >> epoch << epoch).trailing_zeros()
     }
 
-    /// A follower's fetch, unless nobody will take note of it or of its response.
+    /// A follower's fetch in flight. None if neither the fetch nor its response can have any effect.
     pub(super) fn useful_fetch(self, state: &Packed, follower: BrokerId) -> Option<&Flight<PackedLog>> {
         state.brokers[usize::from(follower)].fetches.first().filter(|flight| {
             let is_awaited = || state.view(follower).is_some_and(|view| view.leader_epoch == flight.leader_epoch);
             match flight.phase {
                 Phase::Requested => self.is_live(flight.leader_epoch),
                 Phase::Received => self.is_live(flight.leader_epoch) && is_awaited(),
-                Phase::Answered(Answer::Error(_)) => false,
+                Phase::Answered(FetchResponse::Error(_)) => false,
                 Phase::Answered(_) => is_awaited(),
             }
         })
     }
 
-    /// Whether this entry lets a broker do something that the one before it does not. A follower reads only the epoch.
+    /// Whether a metadata entry lets a broker do something that the previous entry does not. For a follower, only a new
+    /// leader epoch makes a difference.
     pub(super) fn is_news(self, state: &Packed, broker: BrokerId, index: u32, rules: Rules) -> bool {
         let before = index.checked_sub(1).and_then(|index| state.metadata.get(index));
         let (Some(before), Some(entry)) = (before, state.metadata.get(index)) else { return true };
-        let differs =
-            || entry.leader == Some(broker) && row(state, broker, entry, rules) != row(state, broker, before, rules);
+        let differs = || {
+            entry.leader == Some(broker)
+                && leader_view(state, broker, entry, rules) != leader_view(state, broker, before, rules)
+        };
         let is_first = entry.incarnations[usize::from(broker)] != before.incarnations[usize::from(broker)];
         is_first || self.is_live(entry.leader_epoch) && (entry.leader_epoch != before.leader_epoch || differs())
     }
@@ -55,7 +60,7 @@ pub(super) fn entries(state: &Packed) -> impl Iterator<Item = (u32, &MetaEntry)>
     (state.metadata.base..).zip(&state.metadata.entries)
 }
 
-/// A broker's view, and the entries that it may yet apply.
+/// The entry that a broker has applied, and the later entries that it may still apply.
 pub(super) fn ahead(state: &Packed, broker: BrokerId) -> impl Iterator<Item = (u32, &MetaEntry)> {
     entries(state).filter(move |(index, entry)| is_ahead(state, broker, *index, entry))
 }
@@ -65,30 +70,30 @@ fn is_ahead(state: &Packed, broker: BrokerId, index: u32, entry: &MetaEntry) -> 
     b.alive && b.incarnation == entry.incarnations[usize::from(broker)] && b.applied <= Some(index)
 }
 
-/// Whether an entry is its leader's view, or may become that.
+/// Whether the leader named in an entry has the entry as its current view, or may still apply it.
 pub(super) fn awaits_leader(state: &Packed, index: u32, entry: &MetaEntry) -> bool {
     entry.leader.is_some_and(|leader| is_ahead(state, leader, index, entry))
 }
 
-/// All that matters to a leader in one of its entries.
+/// The parts of a metadata entry that affect the steps of the leader that it names.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) struct Row {
+pub(super) struct LeaderView {
     pub(super) epoch: Epoch,
     pub(super) min_isr: u32,
-    /// Whether the entry replaces the leader's ISR, and ends its proposal.
+    /// Whether applying the entry replaces the leader's ISR, and so ends a pending proposal.
     pub(super) ends_proposal: bool,
-    /// Whether the controller may accept a proposal.
+    /// Whether the leader has the controller's partition epoch, so that the controller may accept a proposal.
     pub(super) is_current: bool,
     pub(super) isr: BrokerSet,
-    /// The replicas that the leader may propose with success, once they have fetched enough.
+    /// The replicas that the leader can successfully propose for the ISR, once they have caught up.
     pub(super) welcome: BrokerSet,
-    /// The members whose running incarnation it knows.
+    /// The present and possible ISR members whose running incarnation the leader knows.
     pub(super) known: BrokerSet,
-    /// The members whose fetch it would refuse, as one of a former incarnation.
+    /// The ISR members whose fetch in flight the leader would reject, because it comes from an earlier incarnation.
     pub(super) refused: BrokerSet,
 }
 
-pub(super) fn row(state: &Packed, leader: BrokerId, entry: &MetaEntry, rules: Rules) -> Row {
+pub(super) fn leader_view(state: &Packed, leader: BrokerId, entry: &MetaEntry, rules: Rules) -> LeaderView {
     let (l, now) = (&state.brokers[usize::from(leader)], state.controller());
     let is_newer = l.applied.is_none() || entry.partition_epoch > l.partition_epoch;
     let (isr, members) = if is_newer { (entry.isr, entry.isr) } else { (l.isr, l.maximal_isr()) };
@@ -110,7 +115,7 @@ pub(super) fn row(state: &Packed, leader: BrokerId, entry: &MetaEntry, rules: Ru
     let only_if = |condition: bool, set| if condition { set } else { BrokerSet::default() };
     let is_current = partition_epoch == now.partition_epoch;
     let welcome = only_if(is_current, welcome);
-    Row {
+    LeaderView {
         epoch: entry.leader_epoch,
         min_isr: entry.min_isr,
         ends_proposal: is_newer && l.pending.is_some(),

@@ -1,14 +1,14 @@
 //! A consumer of the output with `read_committed`. Its fetch has two halves, because it may wait for records in between.
 
 use super::super::guards;
-use super::super::state::{Fate, OUTPUT, Reader, Set, State};
+use super::super::state::{OUTPUT, Reader, RecordStatus, Set, State};
 use super::{Config, Fact};
 
 pub(super) fn look(state: &mut State) -> Option<()> {
     if state.reader.waits {
         return None;
     }
-    let aborted = |at: &u8| state.attempts[usize::from(*at)].records[usize::from(OUTPUT)] == Fate::Aborted;
+    let aborted = |at: &u8| state.attempts[usize::from(*at)].records[usize::from(OUTPUT)] == RecordStatus::Aborted;
     let aborted = (0..state.attempts.len() as u8).filter(aborted).fold(Set::default(), Set::with);
     state.reader = Reader { waits: true, open: state.is_open(OUTPUT), aborted };
     Some(())
@@ -23,13 +23,13 @@ pub(super) fn read(state: &mut State, config: &Config, see: &mut impl FnMut(Fact
     let (mut unstable, mut unlisted) = (false, false);
     for (at, attempt) in (0u8..).zip(&state.attempts) {
         match attempt.records[usize::from(OUTPUT)] {
-            // It ends at least one offset above the last stable one.
-            Fate::Open => unstable |= guards::may_read(config.rules, 1, 0, reader.open).is_ok(),
-            // The list of the first look lacks it.
-            Fate::Aborted if !reader.aborted.contains(at) => {
-                unlisted |= guards::may_list(config.rules, Fate::Aborted, false).is_ok();
+            // An open record ends at least one offset above the last stable offset.
+            RecordStatus::Open => unstable |= guards::may_read(config.rules, 1, 0, reader.open).is_ok(),
+            // The transaction was aborted while the fetch waited, so a list from the start of the fetch would lack it.
+            RecordStatus::Aborted if !reader.aborted.contains(at) => {
+                unlisted |= guards::may_list(config.rules, RecordStatus::Aborted, false).is_ok();
             }
-            Fate::Missing | Fate::Committed | Fate::Aborted => {}
+            RecordStatus::Missing | RecordStatus::Committed | RecordStatus::Aborted => {}
         }
     }
     see(Fact::Read { unstable, unlisted });
