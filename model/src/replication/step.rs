@@ -1,6 +1,6 @@
 //! The protocol: which actions are possible in a state, and what each does. One file per participant.
 //!
-//! Every guard that is a rule of the registry is checked with [`guard`] or [`allowed`], so that mutants can disable it
+//! Every guard that is a rule of the registry is checked with `guard` or `allowed`, so that mutants can disable it
 //! and refusals name it. All guards of an action come before its first effect: a refused action leaves the state
 //! unchanged.
 
