@@ -1,10 +1,10 @@
 //! Bounds: the limits that make a model finite, such as `brokers=3 crashes=1`.
 //!
-//! Each model has its own `Bound` struct, for example [`crate::replication::Bound`]. A field of the struct is a *key* on
-//! the command line. A [`Scope`] is a list of bounds that are explored together.
+//! Each model has its own `Bound` struct, for example [`crate::replication::Bound`]. A field of the struct is a *key*
+//! on the command line. A [`Scope`] is a list of bounds that are explored together.
 //!
-//! To add a key, add one entry to `declare_bound!` in the model's `bounds.rs`. The field, the parser, the printer and the
-//! help text all come from that entry.
+//! To add a key, add one entry to `declare_bound!` in the model's `bounds.rs`. The field, the parser, the printer and
+//! the help text all come from that entry.
 
 use std::collections::BTreeMap;
 
@@ -26,8 +26,8 @@ impl Value {
     }
 }
 
-/// Prints a bound on one line, in the form that `check --bound` accepts. The keys are in alphabetical order. A key that is
-/// zero or false is left out, unless its default is something else.
+/// Prints a bound on one line, in the form that `check --bound` accepts. The keys are in alphabetical order. A key that
+/// is zero or false is left out, unless its default is something else.
 ///
 /// ```
 /// use bellwether_model::bound::line;
@@ -149,8 +149,8 @@ impl Declaration {
 
 /// Defines a model's `Bound`, its minimal value `NOTHING`, and the functions that get and set fields by key.
 ///
-/// Each entry has the key, the field with its type and its value in `NOTHING`, the help text, and then any of the methods
-/// of [`Declaration`]. The help text also begins the field's documentation, and a doc comment adds to it.
+/// Each entry has the key, the field with its type and its value in `NOTHING`, the help text, and then any of the
+/// methods of [`Declaration`]. The help text also begins the field's documentation, and a doc comment adds to it.
 ///
 /// ```text
 /// "min-isr" min_isr: u32 = 2, "fewest in-sync replicas …", settings(&["min.insync.replicas"]);
