@@ -24,7 +24,7 @@ use super::{ANY_VERSION, ClientConfig, ClientError, negotiated};
 
 /// Maximum size of a response in bytes. Fetches request far less.
 const MAX_RESPONSE: usize = 256 << 20;
-/// How the cause begins if a certificate or a credential was refused.
+/// The prefix of an error's cause if a certificate or a credential was refused.
 pub(super) const REFUSED: &str = "authentication has failed: ";
 
 /// An open connection. Dropping it closes it.
@@ -36,7 +36,7 @@ pub(super) struct Connection {
     frames: mpsc::UnboundedSender<Bytes>,
     waiting: Arc<Mutex<Waiting>>,
     tasks: [JoinHandle<()>; 2],
-    /// From then on its session is about to expire.
+    /// When the connection must be replaced, because its SASL session is about to expire.
     renew: Option<Instant>,
 }
 
@@ -206,7 +206,8 @@ pub fn host_and_port(address: &str) -> Result<(&str, u16), ClientError> {
     Ok((host.strip_prefix('[').and_then(|host| host.strip_suffix(']')).unwrap_or(host), port))
 }
 
-/// With TLS 1.3, a client learns only from its first response that its certificate was refused.
+/// Describes an error, and marks it if it is a refusal. With TLS 1.3, a client learns only from its first read that its
+/// certificate was refused.
 fn cause(error: io::Error) -> String {
     let is_refusal = error.kind() == io::ErrorKind::PermissionDenied && error.raw_os_error().is_none();
     if is_refusal || is_about_certificates(&error) { format!("{REFUSED}{error}") } else { error.to_string() }

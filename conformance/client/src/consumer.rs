@@ -90,7 +90,7 @@ impl Consumer {
         Consumer { rack: rack.to_owned(), ..self }
     }
 
-    /// Asks for at most this many bytes in each fetch. The first batch comes whole all the same (KIP-74).
+    /// Asks for at most this many bytes in each fetch. A larger first batch is still returned whole (KIP-74).
     #[doc(hidden)]
     pub fn with_max_bytes(self, max_bytes: i32) -> Consumer {
         Consumer { max_bytes, ..self }
@@ -106,8 +106,8 @@ impl Consumer {
         self.position
     }
 
-    /// Fetches once, retrying retriable errors until the client's patience runs out. OFFSET_OUT_OF_RANGE from a leader
-    /// is returned as an error: the position was valid once.
+    /// Fetches once, and retries retriable errors until the client's retry timeout expires. OFFSET_OUT_OF_RANGE from a
+    /// leader is returned as an error: the consumer does not reset its position.
     pub async fn poll(&mut self) -> Result<Fetched, ClientError> {
         self.poll_batches().await.map(|(fetched, _)| fetched)
     }

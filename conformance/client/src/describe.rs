@@ -35,7 +35,7 @@ impl Client {
         Ok(all)
     }
 
-    /// The values in effect of these settings, for each of these topics.
+    /// The effective values of the settings `names`, for each of `topics`.
     pub async fn topic_configs(
         &self,
         topics: &[&str],
@@ -50,7 +50,7 @@ impl Client {
         Ok(all)
     }
 
-    /// The values in effect of these settings, on each broker.
+    /// The effective values of the settings `names`, on each broker.
     pub async fn broker_configs(&self, names: &[&str]) -> Result<BTreeMap<i32, Configs>, ClientError> {
         let mut all = BTreeMap::new();
         for (id, address) in &self.refresh(&[]).await?.brokers {
@@ -62,7 +62,7 @@ impl Client {
         Ok(all)
     }
 
-    /// The level of each feature that is on (KIP-584).
+    /// The level of each finalized feature (KIP-584).
     pub async fn features(&self) -> Result<BTreeMap<String, i16>, ClientError> {
         let request = ApiVersionsRequest::default()
             .with_client_software_name(StrBytes::from_static_str("bellwether"))

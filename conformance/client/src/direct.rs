@@ -1,4 +1,4 @@
-//! Sends any request to one broker, for checks that look at the answer themselves.
+//! Sends any request to one broker, for checks that examine the response themselves.
 
 use std::collections::BTreeMap;
 
@@ -23,7 +23,7 @@ impl Client {
         Ok(self.connection(&self.address_of(node)?).await?.versions().clone())
     }
 
-    /// The version of an API that this client would use with a broker that offers these.
+    /// The version of an API that this client would use with a broker that supports the `offered` versions.
     pub fn version_for(api: ApiKey, offered: &BTreeMap<i16, (i16, i16)>) -> Result<i16, ClientError> {
         negotiated(api, ANY_VERSION, offered)
     }

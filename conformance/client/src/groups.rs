@@ -98,7 +98,7 @@ impl Client {
         let mut found = BTreeMap::new();
         let answers = answer.topics.iter().flat_map(|topic| &topic.partitions);
         let codes = std::iter::once(answer.error_code).chain(answers.clone().map(|answer| answer.error_code));
-        // Some systems say that they do not know the group.
+        // Some systems return GROUP_ID_NOT_FOUND for an unknown group. That means no offsets.
         let mut errors = codes.filter_map(ResponseError::try_from_code);
         if let Some(error) = errors.find(|error| *error != ResponseError::GroupIdNotFound) {
             return Err(ClientError::Broker { what: what(), error });

@@ -1,7 +1,7 @@
 //! Faults on the client's side of its connections. They need no access to the cluster.
 //!
-//! Each is something that a network does. A request is never copied behind the client's back: it reaches the broker
-//! twice only because the client saw its connection break, and sent it again.
+//! A real network can cause each of these faults. A request is never duplicated without the client's knowledge: it
+//! reaches the broker twice only if the client saw its connection break, and sent it again.
 
 use std::collections::BTreeMap;
 use std::sync::{Mutex, MutexGuard, PoisonError};
@@ -10,19 +10,20 @@ use std::time::Duration;
 use bellwether_env::sim::Chance;
 use bellwether_env::time::{self, Instant};
 
-/// One in this many requests meets a fault.
+/// One in this many requests gets a fault.
 const EVERY: u64 = 30;
 /// The longest delay, in ms.
 const LONGEST_MS: u64 = 400;
-/// How long a connection stays open after its client has given it up. A broker may drop the requests of a closed one.
+/// How long a socket stays open after its client has abandoned it. A broker may drop the requests of a closed
+/// connection.
 pub(super) const LINGER: Duration = Duration::from_millis(200);
 
 /// What happens to a request.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(super) enum Fault {
-    /// It is held back, and so is everything behind it.
+    /// The request is delayed, and so are all later requests on its connection.
     Delayed(Duration),
-    /// The connection breaks in the middle of it.
+    /// The connection breaks in the middle of the request.
     Cut,
     /// The connection breaks for the client, and the request still arrives after this time.
     Orphaned(Duration),
@@ -34,10 +35,10 @@ pub struct Interference(Mutex<State>);
 
 #[derive(Debug)]
 struct State {
-    /// None once it is over.
+    /// None once the faults have ended.
     chance: Option<Chance>,
     counts: BTreeMap<&'static str, u64>,
-    /// When the last request that was held back has arrived.
+    /// The time by which all delayed requests have arrived.
     quiet: Instant,
 }
 

@@ -8,9 +8,9 @@ use bellwether_wire::{Batch, batch};
 /// The aborted transactions of one Fetch response. As in Kafka's consumer, nothing carries over to the next response,
 /// and the last stable offset is left to the broker.
 pub(super) struct Aborted {
-    /// The first offset and producer id of those that have not begun yet.
+    /// The first offset and producer id of each aborted transaction that has not begun yet.
     ahead: BTreeSet<(i64, i64)>,
-    /// The producers of those that have begun and not ended.
+    /// The producer ids of the aborted transactions that have begun and not ended.
     open: BTreeSet<i64>,
 }
 

@@ -181,7 +181,7 @@ pub struct ClientConfig {
     pub request_timeout: Duration,
     /// Timeout for connecting.
     pub connect_timeout: Duration,
-    /// How long an operation is retried before its error is returned.
+    /// The retry timeout: how long an operation is retried before its error is returned.
     pub patience: Duration,
     /// Pause between two attempts.
     pub backoff: Duration,
@@ -219,7 +219,7 @@ struct Inner {
 }
 
 impl Client {
-    /// Connects to the first bootstrap address (`host:port`) that answers, retrying until the patience runs out.
+    /// Connects to the first bootstrap address (`host:port`) that responds. Retries until the retry timeout expires.
     pub async fn connect(bootstrap: &[String], config: ClientConfig) -> Result<Client, ClientError> {
         let client = Client(Arc::new(Inner {
             config,
@@ -244,12 +244,12 @@ impl Client {
         self.with(self.0.config.clone(), self.0.interference.clone())
     }
 
-    /// A sibling with a different patience. With none, it tries everything once.
+    /// A [sibling](Client::sibling) with another retry timeout. With a timeout of zero, it tries everything once.
     pub fn with_patience(&self, patience: Duration) -> Client {
         self.with(ClientConfig { patience, ..self.0.config.clone() }, self.0.interference.clone())
     }
 
-    /// A sibling whose requests meet faults, as do those of its own siblings.
+    /// A sibling whose requests get faults. Its own siblings inherit them.
     #[doc(hidden)]
     pub fn with_interference(&self, interference: Arc<Interference>) -> Client {
         self.with(self.0.config.clone(), Some(interference))
@@ -417,12 +417,12 @@ impl Client {
     /// Refreshes the metadata if the outcome of a request to a partition's leader suggests that it is stale.
     async fn refresh_after<T>(&self, outcome: &Result<T, ClientError>, topic: &str) {
         if outcome.as_ref().is_err_and(ClientError::is_retriable) {
-            // Ignore its error: the next attempt shows whether it helped.
+            // An error is ignored: the next attempt shows whether the refresh helped.
             let _ = self.refresh(&[topic]).await;
         }
     }
 
-    /// Starts a series of attempts that ends when the patience runs out.
+    /// Starts a series of attempts that ends when the retry timeout expires.
     fn tries(&self) -> Tries {
         Tries { deadline: time::now() + self.0.config.patience, backoff: self.0.config.backoff }
     }
@@ -470,8 +470,8 @@ struct Tries {
 }
 
 impl Tries {
-    /// Returns the outcome if it is final: success, a permanent error, or the patience ran out. Otherwise waits before
-    /// the next attempt.
+    /// Returns the outcome if it is final: a success, a permanent error, or any error after the deadline. Otherwise
+    /// waits for the backoff, and returns None.
     async fn last<T>(&self, tried: Result<T, ClientError>) -> Option<Result<T, ClientError>> {
         match tried {
             Err(error) if error.is_retriable() && time::now() < self.deadline => {

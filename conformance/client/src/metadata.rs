@@ -71,7 +71,7 @@ impl Metadata {
             }
         }
         let controller = Some(response.controller_id.0).filter(|id| *id >= 0);
-        // A broker that has just started may not know of any.
+        // A broker that has just started may not know of any brokers yet.
         let brokers = if brokers.is_empty() { self.brokers.clone() } else { brokers };
         Metadata { brokers, controller, topics }
     }

@@ -16,9 +16,9 @@ use super::{Client, ClientError, topic_name};
 pub enum Acks {
     /// Never: records may be lost silently.
     Zero,
-    /// When the leader has it.
+    /// When the leader has appended the batch.
     One,
-    /// When all in-sync replicas have it.
+    /// When all in-sync replicas have the batch.
     All,
 }
 

@@ -1,9 +1,10 @@
-//! The producer has one lane per partition, each with its own sequence, so that a failure affects only its partition.
+//! The producer. It has one sender per partition, each with its own sequence, so that a failure affects only one
+//! partition.
 //!
-//! A lane has up to `in_flight` requests in flight. If one fails with a retriable error, the lane waits for the
-//! responses to those behind it, then resends all failed batches one by one, in order and with the same sequences, as
+//! A sender has up to `in_flight` requests in flight. If one fails with a retriable error, the sender waits for the
+//! responses to the later ones. It then resends all failed batches one by one, in order and with the same sequences, as
 //! Kafka's producer does (KIP-98). If a batch is given up, it is unknown whether its sequence reached the broker, so
-//! the lane continues with a new producer id.
+//! the sender continues with a new producer id.
 
 use std::collections::{BTreeMap, VecDeque};
 use std::sync::Arc;
@@ -144,7 +145,8 @@ impl Producer {
         lane.batches = lane.batches.wrapping_add(1);
         let repeat = self.config.repeat_every != 0 && lane.batches.is_multiple_of(self.config.repeat_every);
         let deadline = time::now() + self.config.delivery_timeout;
-        // A lane only ends with its producer. If it has, dropping `done` reports that to the receiver.
+        // A partition's sender only ends with its producer. If it has ended, dropping `done` reports that to the
+        // receiver.
         let _ = lane.queue.send(Box::new(Batch { values, done, deadline, attempts: 0, bytes: None, repeat })).await;
         Delivery(receiver)
     }
@@ -332,7 +334,7 @@ impl Lane {
         Ok(bytes)
     }
 
-    /// Reports success to the sender; returns the batch if it failed.
+    /// Reports a success to the caller of `send`. Returns the batch if it failed.
     fn settle(&mut self, batch: Box<Batch>, answer: Result<ResponseKind, ClientError>) -> Result<(), Failed> {
         let outcome = answer.and_then(|answer| produce::outcome(answer, &self.topic, self.partition));
         let base_offset = match outcome {
@@ -340,7 +342,7 @@ impl Lane {
             Err(error) => return Err((batch, error)),
         };
         self.known = true;
-        // The sender may have dropped its receiver.
+        // The caller may have dropped its `Delivery`.
         let topic_id = self.topic_id.unwrap_or_default();
         let _ = batch.done.send(Ok(Delivered { base_offset, attempts: batch.attempts, topic_id }));
         Ok(())
@@ -376,7 +378,7 @@ impl Lane {
         }
         retried.append(&mut self.waiting);
         self.waiting = retried;
-        // Ignore its error: the next attempt shows whether it helped.
+        // An error is ignored: the next attempt shows whether the refresh helped.
         let _ = self.client.refresh(&[&self.topic]).await;
         time::sleep(self.config.retry_backoff).await;
     }

@@ -41,7 +41,8 @@ impl RawConnection {
         Ok(connection)
     }
 
-    /// The same with TLS or a login. A thread relays the bytes, so a reset shows as a plain close.
+    /// Like [`RawConnection::connect`], with TLS or SASL. A thread relays the bytes, so a reset looks like a plain
+    /// close.
     pub fn secured(address: &str, security: &ClientSecurity, timeout: Duration) -> io::Result<RawConnection> {
         if security.protocol() == Protocol::default() {
             return RawConnection::connect(address, timeout);
@@ -79,7 +80,7 @@ impl RawConnection {
             Err(error) if is_closed(&error) => return Ok(None),
             outcome => outcome?,
         }
-        // The length may be false, so memory is taken only as bytes arrive.
+        // The length may be wrong, so memory is allocated only as bytes arrive.
         let (length, mut contents) = (u64::from(u32::from_be_bytes(prefix)), Vec::new());
         if (self.take(length).read_to_end(&mut contents)? as u64) < length {
             return Err(ErrorKind::UnexpectedEof.into());
@@ -180,7 +181,7 @@ pub fn is_closed(error: &io::Error) -> bool {
     matches!(error.kind(), ErrorKind::BrokenPipe | ErrorKind::ConnectionReset | ErrorKind::UnexpectedEof)
 }
 
-/// For the end that a mock server has accepted.
+/// Wraps a connection that a mock server has accepted.
 impl From<TcpStream> for RawConnection {
     fn from(stream: TcpStream) -> RawConnection {
         RawConnection { stream, sent: 0, unanswered: VecDeque::new() }

@@ -88,7 +88,7 @@ impl Client {
         Ok(())
     }
 
-    /// Polls each broker until it lists this many. They learn of each other at different times.
+    /// Polls each broker until it lists at least `count` brokers. Brokers learn of each other at different times.
     pub async fn wait_until_all_list(&self, count: usize) -> Result<(), ClientError> {
         let deadline = time::now() + self.0.config.patience;
         self.wait_for_brokers(count).await?;

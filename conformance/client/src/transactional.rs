@@ -66,8 +66,8 @@ impl TransactionalProducer {
         }
     }
 
-    /// Gets a new epoch, which aborts an open transaction and fences earlier producers. A producer that has an epoch
-    /// names it, and is refused if another one has taken over (KIP-360).
+    /// Gets a new epoch, which aborts an open transaction and fences earlier producers. A producer that already has an
+    /// epoch sends it along, and is refused if another producer has taken over (KIP-360).
     pub async fn init(&mut self) -> Result<(), ClientError> {
         let body = InitProducerIdRequest::default()
             .with_transactional_id(Some(self.id.clone()))

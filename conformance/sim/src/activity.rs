@@ -1,4 +1,4 @@
-//! What happened on a day, besides its trace: for the summary of a run, and for its time line.
+//! What happened in a simulation besides its trace. Reports use it for their summary and their timeline.
 
 use std::collections::BTreeMap;
 use std::time::Duration;
@@ -15,9 +15,9 @@ pub struct Activity {
     pub transactions: TransactionCounts,
     /// How much the members of the share group did.
     pub queue: QueueCounts,
-    /// How often each fault struck. One that is aimed at a node that is down does not count.
+    /// How often each fault was injected. A fault that is aimed at a node that is down does not count.
     pub faults: BTreeMap<&'static str, u64>,
-    /// The operations of clients, the faults and the changes of leaders, if they were asked for.
+    /// The operations of clients, the faults and the leader changes. Only [`replay`](crate::replay) records them.
     pub operations: Vec<Operation>,
 }
 
@@ -37,7 +37,7 @@ pub(crate) fn leaders(lines: &[Line]) -> Vec<Operation> {
         match &line.event {
             Event::QuorumLead(_) => note("__cluster_metadata", 0, Some(line.n)),
             Event::Create { tp, topic, .. } => drop(names.insert(tp.topic, topic)),
-            // A broker that applies a state knows that it was decided.
+            // Metadata is committed by the time a broker applies it, so this leader is final.
             Event::Apply { tp, state, .. } if state.leader.is_none_or(|leader| leader == line.n) => {
                 if let Some(topic) = names.get(&tp.topic) {
                     note(topic, tp.partition, state.leader);

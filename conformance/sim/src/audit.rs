@@ -1,8 +1,10 @@
-//! An audit: one client takes random steps, one at a time, and compares every field of every answer with its own record.
+//! The differential test: one client takes random steps, and compares every field of every response with a reference
+//! log.
 //!
-//! On a day, clients overlap and faults are under way, so most answers can only be judged loosely. Here the cluster is
-//! at rest between two steps, and each lookup and fetch has one right answer. The steps include restarts, power cuts,
-//! retention, compaction and expiry, so that what was stored is read back, and no client may wait for a timeout.
+//! In an ordinary simulation, clients overlap and faults are under way, so most responses can only be checked loosely.
+//! Here the cluster is stable between two steps, so each lookup and fetch has exactly one correct response. The steps
+//! include restarts, power cuts, retention, compaction and expiry, which make the brokers read back what they have
+//! stored. The test also fails if a client is served only when a timeout expires.
 
 mod damage;
 mod faults;
@@ -26,16 +28,17 @@ use crate::weather::any;
 use ledger::Ledger;
 
 const TOPIC: &str = "audited";
-/// The folder of its only partition.
+/// The folder of the topic's only partition.
 const FOLDER: &str = "audited-0";
 const GROUP: &str = "auditors";
 const STEPS: usize = 60;
-/// Each periodic task of the brokers has run after this time.
+/// Within this time, every periodic task of the brokers runs at least once.
 const TIMERS_RUN: Duration = Duration::from_millis(2_500);
 
-/// Followers and consumers would wait for seconds, so an answer that comes by a timeout is noticed.
+/// Followers and consumers wait for seconds, so the test notices a response that is sent only because a wait has timed
+/// out.
 const SETTINGS: [(&str, &str); 14] = [
-    // Leaders move only when the auditor expects it.
+    // Leaders move only when the test expects it.
     ("auto.leader.rebalance.enable", "false"),
     ("log.segment.delete.delay.ms", "100"),
     ("replica.high.watermark.checkpoint.interval.ms", "1000"),
@@ -55,13 +58,13 @@ const SETTINGS: [(&str, &str); 14] = [
 /// How the brokers keep their records.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 enum Storage {
-    /// No broker restarts.
+    /// Records are kept in memory, so the test restarts no broker.
     Memory,
-    /// All brokers may be killed at once.
+    /// Records are in files, so all brokers can be killed at once safely.
     Files,
-    /// Each record is flushed, so all brokers may lose power at once.
+    /// Each record is flushed, so all brokers can lose power at once safely.
     FlushedByCount,
-    /// So may they, once the interval has passed.
+    /// Logs are flushed on a timer, so after one interval all brokers can lose power safely.
     FlushedByTime,
 }
 
@@ -80,7 +83,7 @@ struct Auditor<'a> {
     configs: BTreeMap<&'static str, String>,
 }
 
-/// Runs the audit of a seed.
+/// Runs the differential test of a seed: one client takes random steps, and checks every field of every response.
 pub fn audit(seed: u64, rules: Rules) -> Outcome {
     let storage =
         [Storage::Memory, Storage::Files, Storage::FlushedByCount, Storage::FlushedByTime][(seed % 4) as usize];

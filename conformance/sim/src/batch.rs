@@ -1,4 +1,4 @@
-//! Runs many days in parallel, and combines what was seen in them.
+//! Runs many simulations in parallel, and names the situations that a large batch must contain.
 
 use std::collections::BTreeMap;
 use std::sync::atomic::{AtomicBool, AtomicUsize, Ordering};
@@ -13,8 +13,8 @@ use crate::day::{Day, Size};
 use crate::run::{Outcome, run_day};
 use crate::scenario::Scenario;
 
-/// Situations that must occur, or the days were not bad enough: a name, and the oracle outcomes that count as this
-/// situation.
+/// Situations that must occur in a large batch, or its faults were too mild to show much. Each has a name, and the
+/// oracle outcomes that count as this situation.
 pub const SITUATIONS: &[(&str, &[&str])] = &[
     ("an election", &["fence elects", "register elects", "shut-down elects", "unfence elects"]),
     ("a truncation", &["fetched truncated"]),
@@ -44,7 +44,7 @@ pub const SITUATIONS: &[(&str, &[&str])] = &[
         ],
     ),
 ];
-/// Like [`SITUATIONS`], for days with transactions.
+/// Like [`SITUATIONS`], for simulations with transactions.
 const OF_TRANSACTIONS: &[(&str, &[&str])] = &[
     ("a transaction that timed out", &["txn-timeout"]),
     ("a transaction aborted by the next process", &["txn-init prepare-abort"]),
@@ -64,7 +64,7 @@ const OF_QUORUM: &[(&str, &[&str])] = &[
     ("a voter that was removed", &["quorum-append removes"]),
     ("a voter that was added", &["quorum-append adds"]),
 ];
-/// The same for share groups.
+/// Like [`SITUATIONS`], for share groups.
 const OF_SHARES: &[(&str, &[&str])] = &[
     ("an acknowledgement that was stored", &["share-step stored"]),
     ("a lock that expired", &["share-step expire"]),
@@ -76,9 +76,9 @@ const OF_SHARES: &[(&str, &[&str])] = &[
     ("a reset of a start offset", &["share-group reset"]),
     ("share state that was pruned", &["share-prune"]),
 ];
-/// With fewer days than this, some situations may be missing.
+/// The number of simulations from which on every expected situation must occur.
 pub const ENOUGH: usize = 100;
-/// The same for the situations of transactions, in days that have transactional clients.
+/// Like [`ENOUGH`], for the situations of transactions. Only simulations with transactional clients count.
 pub const ENOUGH_WITH_TRANSACTIONS: usize = 8;
 
 /// The expected situations that never occurred.
@@ -123,8 +123,8 @@ fn difference(first: &Outcome, second: &Outcome) -> Option<String> {
     differs.then(|| format!("the same seed gave a different trace the second time, from line {} on", same + 2))
 }
 
-/// Runs the days of these seeds, with `twice` two times to compare their traces, and passes each outcome to `take` in
-/// seed order. Ends early if `take` returns false, or `stop` becomes true.
+/// Runs the simulations of these seeds, and passes each result to `take` in seed order. With `twice`, each seed runs a
+/// second time, and the two traces must be equal. Ends early if `take` returns false, or `stop` becomes true.
 pub fn run_all(
     seeds: &[u64],
     size: Size,
@@ -152,7 +152,7 @@ pub fn run_scenarios(
     run_days(seeds, generate, rules, twice, threads, stop, take);
 }
 
-/// Like [`run_scenarios`], and tells `take` about the faults too.
+/// Like [`run_scenarios`], and also passes the counts of faults to `take`.
 pub fn run_days(
     seeds: &[u64],
     generate: impl Fn(u64) -> Scenario + Sync,
@@ -164,7 +164,7 @@ pub fn run_days(
 ) {
     let next = AtomicUsize::new(0);
     let ended = AtomicBool::new(false);
-    // Outcomes waiting for those of earlier seeds.
+    // The index of the next result to pass on, and the results that wait for those of earlier seeds.
     let waiting = Mutex::new((0, BTreeMap::new(), &mut take));
     std::thread::scope(|scope| {
         for _ in 0..threads.clamp(1, seeds.len().max(1)) {

@@ -1,13 +1,14 @@
-//! What one simulation may use. A broker that runs away must fail the check, and not take the machine with it.
+//! Limits what one simulation may use. A runaway broker must fail the check, and not exhaust the machine.
 //!
-//! Events and steps are counted, so a seed exceeds them the same way each time. Memory can also grow within one step, so
-//! another thread must watch it: see [`running`].
+//! Events and task polls are counted, so a seed exceeds these limits at the same point each time. Memory can also grow
+//! within a single poll, so the watchdog observes it from another thread, through [`running`].
 
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
 use bellwether_env::sim::World;
 
-/// The events of a simulation, and those for each further ms that its day lasts. Both are far above what any seed needs.
+/// A simulation may emit `EVENTS` events, and `EVENTS_PER_MS` more for each ms of its duration. Both are far above what
+/// any seed needs.
 const EVENTS: u64 = 1_000_000;
 const EVENTS_PER_MS: u64 = 50;
 const POLLS_PER_EVENT: u64 = 50;
@@ -17,14 +18,14 @@ static RUNNING: Mutex<Vec<Running>> = Mutex::new(Vec::new());
 
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Budget {
-    /// The most events of its trace.
+    /// The maximum number of events in the trace.
     pub(crate) events: u64,
 }
 
-/// A simulation under way.
+/// A simulation that is running.
 #[derive(Clone, Debug)]
 pub struct Running {
-    /// What it is, with its seed.
+    /// The kind of simulation, and its seed.
     pub name: String,
     /// The memory that it may use.
     pub bytes: u64,
@@ -49,7 +50,7 @@ impl Budget {
 }
 
 impl Running {
-    /// The steps that it has begun.
+    /// The number of task polls that have begun.
     pub fn steps(&self) -> u64 {
         self.world.polls()
     }
@@ -61,7 +62,7 @@ impl Drop for Listed {
     }
 }
 
-/// Lets `look` see the simulations of all threads.
+/// Calls `look` with the running simulations of all threads.
 pub fn running<T>(look: impl FnOnce(&[Running]) -> T) -> T {
     look(&list())
 }
@@ -82,7 +83,7 @@ mod tests {
     use crate::quorum::Quorum;
     use crate::run::{Seen, simulate};
 
-    /// The complaint about a cluster beside a task that never rests, if that is `busy`.
+    /// Runs an idle cluster with this budget, and returns its failure. With `is_busy`, a task beside it wakes every ms.
     fn complaint(events: u64, is_busy: bool) -> String {
         let shape = Shape { budget: Budget { events }, ..Shape::new(Quorum::default(), Rules::all()) };
         let (outcome, _) = simulate(("a test", 987_654), shape, false, async |cluster| {

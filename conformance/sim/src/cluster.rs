@@ -25,9 +25,9 @@ use crate::trace::{Trace, last_leader};
 
 /// Number of brokers. Their ids start at 1.
 pub(crate) const BROKERS: NodeId = 3;
-/// In a fault, the active controller. Controllers that are not brokers have ids from here on.
+/// As the target of a fault, this id means the active controller. Dedicated controllers have ids from here on.
 pub(crate) const CONTROLLER: NodeId = 100;
-/// Each client has its own host. Host numbers start here, in the order of the day's plans.
+/// Each client has its own host. Host numbers start here, in the order of the clients' plans.
 pub(crate) const CLIENTS: NodeId = 1_000;
 const PORT: u16 = 9092;
 const CONTROLLER_PORT: u16 = 9093;
@@ -36,7 +36,7 @@ pub(crate) const SASL_PORT: u16 = 9094;
 /// How long a controlled shutdown may take.
 const STOPS_WITHIN: Duration = Duration::from_secs(30);
 
-/// Idle followers fetch less often than with the test timeouts, and silent members time out before the day ends.
+/// Idle followers fetch less often than with the test timeouts, and silent members time out before the simulation ends.
 const CONFIG: [(&str, &str); 3] = [
     ("replica.fetch.wait.max.ms", "300"),
     ("group.consumer.session.timeout.ms", "1000"),
@@ -75,7 +75,7 @@ pub(crate) struct Cluster {
     shape: Shape,
     pub(crate) trace: Arc<Trace>,
     pub(crate) journal: Journal,
-    /// How often each fault has struck.
+    /// How often each fault was injected.
     pub(crate) faults: BTreeMap<&'static str, u64>,
     /// The nodes whose disk was replaced.
     new_disks: BTreeSet<NodeId>,
@@ -85,7 +85,7 @@ pub(crate) struct Cluster {
 struct Running {
     /// None after the node was told to stop.
     stop: Option<oneshot::Sender<()>>,
-    /// Its disk is broken or full, so it will be restarted.
+    /// Whether its disk is broken or full. The node then gets no further faults until it is restarted.
     given_up: bool,
     ended: JoinHandle<Result<(), StartError>>,
 }
@@ -104,7 +104,7 @@ impl Cluster {
         Cluster { world, shape, trace, journal, faults, new_disks: BTreeSet::new(), running: BTreeMap::new() }
     }
 
-    /// Counts a fault that strikes a node now, and notes it in the journal.
+    /// Counts a fault that is injected into a node now, and notes it in the journal.
     pub(crate) fn struck(&mut self, counted: &'static str, node: NodeId, lasts_ms: u64, what: impl FnOnce() -> String) {
         *self.faults.entry(counted).or_default() += 1;
         let operation = || Operation::new(&name(&node), Kind::Fault).with(&what());
@@ -119,7 +119,7 @@ impl Cluster {
         &self.shape.quorum.controllers
     }
 
-    /// The node that a fault means by this id now.
+    /// The real target of a fault: [`CONTROLLER`] becomes the controller that is active now.
     pub(crate) fn resolve(&self, node: NodeId) -> NodeId {
         if node == CONTROLLER { last_leader(&self.trace.lines()).unwrap_or(node) } else { node }
     }
@@ -244,7 +244,7 @@ impl Cluster {
         self.world.kill(host(node));
         Some(match ended {
             Some(Ok(Err(error))) => Err(format!("node {node} did not start: {error}")),
-            // Or it was killed in the meantime.
+            // The node has stopped cleanly, or was killed in the meantime.
             _ => Ok(()),
         })
     }

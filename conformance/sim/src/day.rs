@@ -1,4 +1,5 @@
-//! A bad day as data: its clients and its faults. The seed determines everything, and parts can be left out.
+//! A simulation as data: its clients and its faults. The seed determines all of them. Each client and each fault is a
+//! numbered *part*, so that parts can be left out.
 
 use std::fmt;
 
@@ -7,7 +8,7 @@ use bellwether_workload::load::{ClientPlan, Command};
 
 use crate::cluster::{CLIENTS, CONTROLLER};
 
-/// The size of a day.
+/// The duration and the load of a simulation.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Size {
     /// Duration of the load and the faults, in simulated ms.
@@ -17,7 +18,7 @@ pub struct Size {
     pub full: bool,
 }
 
-/// Everything that happens in one run.
+/// The plan of one simulation: its clients, and the faults that are injected while they work.
 #[derive(Clone, PartialEq, Debug)]
 pub struct Day {
     /// The seed of all random choices.
@@ -146,7 +147,8 @@ impl What {
         }
     }
 
-    /// What a report counts this fault as, the node that it strikes, and how long it lasts. None for a command.
+    /// The name under which reports count this fault, the node that it applies to, and its duration in ms. None for a
+    /// command.
     pub(crate) fn summary(&self) -> Option<(&'static str, NodeId, u64)> {
         Some(match *self {
             What::Kill { node, back_ms } => ("kills", node, back_ms),
@@ -234,7 +236,7 @@ impl fmt::Display for What {
 }
 
 impl Day {
-    /// The numbers of all parts.
+    /// The numbers of all parts: clients, faults and commands.
     pub fn parts(&self) -> Vec<usize> {
         self.clients.iter().map(|(n, _)| *n).chain(self.acts.iter().map(|(n, _)| *n)).collect()
     }

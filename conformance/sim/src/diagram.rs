@@ -10,8 +10,9 @@ use crate::trace::last_leader;
 /// The distance between two columns.
 const WIDTH: usize = 14;
 
-/// The last `most` steps up to the event at index `until`, for this partition or, without one, for all. The steps of
-/// the quorum are shown only, and alone, if that event is one of them.
+/// Draws the last `most` steps up to the event at index `until`, for partition `tp` or, without one, for all
+/// partitions. If that event belongs to the controller quorum, the diagram shows only the quorum's steps. Otherwise it
+/// omits them.
 pub fn diagram(lines: &[Line], until: usize, tp: Option<TopicPartition>, most: usize) -> String {
     let of_quorum = |line: &Line| line.event.name().starts_with("quorum-");
     let about_quorum = tp.is_none() && lines.get(until).is_some_and(of_quorum);

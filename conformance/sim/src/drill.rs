@@ -1,8 +1,8 @@
-//! A drill: one fault, or none, and the time in which the cluster must have dealt with it.
+//! Timed scenarios: each injects one fault, or none, and checks how long the cluster takes to react.
 //!
-//! A day asks only that the cluster recovers in the end. Here the nodes have Kafka's default timeouts, which are far
-//! longer than a message takes. So a timer that is missing, early or late shows, and so does a node that waits for one
-//! although it could act.
+//! An ordinary simulation only requires that the cluster recovers in the end. Here the nodes have Kafka's default
+//! timeouts, which are far longer than a message takes. So a scenario detects a timer that is missing, early or late.
+//! It also detects a node that waits for a timer although it could act at once.
 
 mod brokers;
 mod cleaner;
@@ -40,16 +40,16 @@ use crate::expect::{Checked, Wrong, ask, now_ms, promptly, require};
 use crate::quorum::Quorum;
 use crate::run::{Outcome, Seen, simulate};
 
-/// Its one partition is on all brokers, and node 1 leads it at first.
+/// This topic has one partition, with a replica on every broker. Node 1 leads it at first.
 const TOPIC: &str = "drilled";
 const CONTROLLERS: [NodeId; 3] = [101, 102, 103];
-/// No drill waits longer for a state.
+/// The longest time that a scenario waits for a state.
 const PATIENCE: Duration = Duration::from_secs(60);
-/// With more polls of their tasks a second than this, nodes retry without a pause. They need about 100, and 350 during
+/// More task polls per second than this mean that nodes retry in a busy loop. Idle nodes need about 100, and 350 during
 /// elections.
 const BUSY: u64 = 450;
 
-/// Kafka's defaults, and limits that a drill can reach.
+/// Kafka's default timeouts, and limits that are low enough for a scenario to reach.
 const SETTINGS: [(&str, &str); 12] = [
     ("broker.heartbeat.interval.ms", "2000"),
     ("broker.session.timeout.ms", "9000"),
@@ -67,10 +67,10 @@ const SETTINGS: [(&str, &str); 12] = [
 
 macro_rules! drills {
     ($($name:literal: $method:ident $(with $settings:expr)?,)*) => {
-        /// The names of all drills. The list grows.
+        /// The names of all timed scenarios. Later versions may add more.
         pub const DRILLS: &[&str] = &[$($name),*];
 
-        /// The settings that only this drill has.
+        /// The settings that only this scenario has.
         fn own_settings(name: &str) -> &'static [(&'static str, &'static str)] {
             match name {
                 $($($name => &$settings,)?)*
@@ -139,7 +139,7 @@ struct Drill<'a> {
     chance: Chance,
 }
 
-/// Runs one of [`DRILLS`], with the timing of a seed.
+/// Runs one of [`TIMED_SCENARIOS`]. The seed determines the timing.
 pub fn drill(name: &str, seed: u64, rules: Rules) -> Outcome {
     let quorum = Quorum { controllers: CONTROLLERS.into(), ..Quorum::default() };
     let settings = [&SETTINGS[..], own_settings(name)].concat();
@@ -180,7 +180,7 @@ impl<'a> Drill<'a> {
         Ok(())
     }
 
-    /// Fetches from node 1 without retries. None if the answer says nothing about the partition.
+    /// Fetches from node 1 without retries. None if the response omits the partition.
     async fn fetch(&self, client: &Client, topic: &str, offset: i64, wait_ms: i32) -> Checked<Option<PartitionData>> {
         let id = self.client.metadata().topics.get(topic).map(|topic| topic.id).unwrap_or_default();
         let asked = FetchPartition::default().with_fetch_offset(offset).with_partition_max_bytes(30_000);
@@ -207,7 +207,7 @@ impl<'a> Drill<'a> {
         Ok(())
     }
 
-    /// Waits until something is so on the disk of node 1.
+    /// Waits until the data directory of node 1 satisfies a condition.
     async fn until_on_disk(&self, what: &str, is_so: impl Fn(&Path) -> bool) -> Checked {
         let (began, disk) = (time::now(), self.cluster.disk(1));
         while !disk.world.inside(disk.host, || is_so(disk.dir)) {
@@ -231,7 +231,7 @@ impl<'a> Drill<'a> {
         }
     }
 
-    /// Lets time pass without a request, in which nodes must mostly wait.
+    /// Lets time pass without client requests, and checks that the nodes are mostly idle meanwhile.
     async fn rest(&self, seconds: u64) -> Checked {
         let before = self.cluster.world.counts().polls;
         time::sleep(Duration::from_secs(seconds)).await;

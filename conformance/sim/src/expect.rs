@@ -1,4 +1,4 @@
-//! What audits and drills expect of a cluster: exact values, and bounds on simulated time.
+//! The assertions of differential tests and timed scenarios: exact values, and bounds on simulated time.
 
 use std::fmt::{Debug, Display};
 use std::ops::RangeInclusive;
@@ -7,7 +7,7 @@ use std::time::Duration;
 use bellwether_client::ClientError;
 use bellwether_env::time;
 
-/// A healthy cluster answers within this time. Its own timeouts are longer.
+/// A healthy cluster responds within this time. Its own timeouts are longer.
 pub(crate) const PROMPT: Duration = Duration::from_millis(400);
 
 /// The time in ms since 1970.
@@ -48,7 +48,7 @@ macro_rules! ask {
 }
 pub(crate) use ask;
 
-/// Fails with a sentence unless it is true.
+/// Fails unless `holds`. `sentence` states what should be true.
 pub(crate) fn require(holds: bool, sentence: impl Display) -> Checked {
     if holds { Ok(()) } else { Err(Wrong(format!("it is not true that {sentence}"))) }
 }
@@ -67,7 +67,7 @@ pub(crate) fn expect<T: PartialEq + Debug>(what: impl Display, answered: T, expe
     if answered == expected { Ok(()) } else { Err(Wrong(format!("{what} is {answered:?}, not {expected:?}"))) }
 }
 
-/// Awaits something that must take this many ms.
+/// Awaits `work`, and fails unless its duration in ms is within the range.
 pub(crate) async fn takes<T, E: Into<Wrong>>(
     what: &str,
     ms: RangeInclusive<u128>,
@@ -82,7 +82,7 @@ pub(crate) async fn takes<T, E: Into<Wrong>>(
     }
 }
 
-/// Awaits something that must not take until a timeout.
+/// Awaits `work`, and fails if it takes longer than [`PROMPT`].
 pub(crate) async fn promptly<T, E: Into<Wrong>>(what: &str, work: impl Future<Output = Result<T, E>>) -> Checked<T> {
     takes(what, 0..=PROMPT.as_millis(), work).await
 }

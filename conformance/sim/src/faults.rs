@@ -1,4 +1,5 @@
-//! Carries out the faults and commands of a day at their times, and ends the faults later.
+//! Injects the faults of a simulation and runs its commands at their scheduled times, and ends each fault when it is
+//! due.
 
 use std::collections::BTreeMap;
 use std::time::Duration;
@@ -31,13 +32,13 @@ enum Due {
 /// A crash that waits for an event.
 struct Watch {
     event: &'static str,
-    /// Number of events that it has looked at.
+    /// The number of trace events that have been searched so far.
     seen: usize,
     left_ms: u64,
     back_ms: u64,
 }
 
-/// What an action leaves to do, and after how many ms.
+/// The follow-up of an action, and the delay until it is due, in ms.
 type Later = Option<(u64, Due)>;
 
 /// Interval for checking whether a node has stopped, in ms.
@@ -49,7 +50,7 @@ fn ms(ms: u64) -> Duration {
     Duration::from_millis(ms)
 }
 
-/// Runs all acts, and returns when the last one is over: every node is running, and no fault remains.
+/// Runs all faults and commands. When it returns, every node is running and no fault remains.
 pub(crate) async fn carry_out(
     scenario: &Scenario,
     cluster: &mut Cluster,
@@ -209,7 +210,7 @@ impl Faults<'_> {
             (lines[watch.seen..].iter().find(|line| line.event.name() == watch.event).map(|line| line.n), lines.len())
         };
         match found {
-            // A broker must keep its unflushed records.
+            // A node that is also a broker is only killed: a power cut could lose acknowledged records.
             Some(node) if node <= BROKERS => self.begin(What::Kill { node, back_ms: watch.back_ms }),
             Some(node) => self.begin(What::PowerCut { node, back_ms: watch.back_ms }),
             None => Some((1, Due::Watch(Watch { seen, left_ms: watch.left_ms.checked_sub(1)?, ..watch }))),

@@ -1,7 +1,7 @@
-//! Reads a broker's data directory as Kafka's tools would, and checks that its files fit each other.
+//! Reads a broker's data directory as Kafka's tools would, and checks that its files are consistent.
 //!
-//! It shares no code with the broker's log. So a file that is written wrongly, never flushed or never removed shows
-//! here, also if the broker would not read it again for a long time.
+//! The inspection shares no code with the broker's log. So it detects a file that is written wrongly, never flushed or
+//! never removed, even if the broker would not read that file again for a long time.
 
 mod segment;
 
@@ -36,7 +36,7 @@ pub(crate) fn names(folder: &Path) -> Checked<BTreeSet<String>> {
     fs::read_dir(folder)?.map(|entry| Ok(entry?.file_name().to_string_lossy().into_owned())).collect()
 }
 
-/// Writes a file and flushes it, so that an inspection does not blame the broker.
+/// Writes a file for a test. It is flushed, so that an inspection does not blame the broker for unflushed data.
 pub(crate) fn write(path: impl AsRef<Path>, content: impl AsRef<[u8]>) -> Checked {
     fs::write(&path, content)?;
     Ok(fs::File::open(path)?.sync_all()?)
@@ -48,7 +48,8 @@ pub(crate) fn bases(names: &BTreeSet<String>, extension: &str) -> Vec<i64> {
     numbered.filter_map(|(digits, _)| digits.parse().ok()).collect()
 }
 
-/// The words of each entry of a checkpoint. One that is missing, or empty after a power cut, has none.
+/// The entries of a checkpoint file, each split into words. A file that is missing, or empty after a power cut, has no
+/// entries.
 fn entries(path: &Path) -> Checked<Vec<Vec<String>>> {
     let text = if fs::exists(path)? { fs::read_to_string(path)? } else { String::new() };
     if text.is_empty() {
@@ -116,7 +117,7 @@ impl Disk<'_> {
         require(!self.world.is_unsynced(self.host, path), format_args!("{} is flushed", path.display()))
     }
 
-    /// Returns the end of the log. The records below `flushed` must be on disk.
+    /// Checks one partition, and returns its log end offset. The records below `flushed` must be on disk.
     fn inspect_log(&self, partition: &str, flushed: i64) -> Checked<i64> {
         let folder = self.dir.join(partition);
         let names = names(&folder)?;
@@ -131,7 +132,8 @@ impl Disk<'_> {
             });
             let segment = read.map_err(|Wrong(why)| Wrong(format!("segment {base} of {partition}: {why}")))?;
             end = segment.end();
-            // An index may be flushed only with the next segment, and a start repairs a time index.
+            // The offset index may be flushed only together with the next segment. The time index need not be flushed,
+            // because recovery repairs it.
             let kinds = if end < flushed { &["log", "txnindex", "index"][..] } else { &["log", "txnindex"] };
             for kind in kinds.iter().filter(|_| end <= flushed) {
                 self.expect_flushed(&segment.path(kind))?;
@@ -154,17 +156,18 @@ impl Disk<'_> {
 fn stray<'a>(names: &'a BTreeSet<String>, segments: &[i64], end: i64) -> Option<&'a String> {
     names.iter().find(|name| match name.split_once('.').map(|(digits, extension)| (digits.parse::<i64>(), extension)) {
         Some((Ok(base), "log" | "index" | "timeindex" | "txnindex")) => !segments.contains(&base),
-        // One from a clean stop stays until the next start, and some until their segment is deleted.
+        // Old snapshots may remain: that of a clean stop until the next start, and others until their segment is
+        // deleted.
         Some((Ok(offset), "snapshot")) => offset > end,
         Some((Ok(_), extension)) => !extension.ends_with(".deleted"),
         _ => false,
     })
 }
 
-/// The checkpoint of epochs must give each record the epoch of its batch.
+/// Checks that the leader epoch checkpoint agrees with the epoch of every batch.
 fn check_epochs(folder: &Path, segments: &[Segment], start: i64, end: i64) -> Checked {
     let path = folder.join(EPOCHS);
-    // A start does not replace a file that a power cut has torn if it has nothing to put in it.
+    // If the log is empty, a restart does not rewrite a checkpoint that a power cut has torn.
     if start == end && (entries(&path).is_err() || fs::read(&path).is_ok_and(|text| !text.ends_with(b"\n"))) {
         return Ok(());
     }

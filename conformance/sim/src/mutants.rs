@@ -1,8 +1,8 @@
-//! Rules whose absence from the broker simulated days do not detect, and why.
+//! The rules whose mutants the simulations do not detect, and why.
 
 use bellwether_trace::Rule;
 
-/// The reason for each rule.
+/// Each rule that can be switched off in the broker without failing a simulation, with the reason.
 pub const UNNOTICED: &[(Rule, &str)] = &[
     (Rule::FetchResponseOffset, "our followers have only one fetch in flight, and drop it with its connection"),
     (Rule::FetchResponseLastEpoch, "our followers have only one fetch in flight, and drop it with its connection"),

@@ -1,4 +1,5 @@
-//! The promises that the suite checks on any cluster, on a simulated one. Here no timer is too long to wait for.
+//! Runs the suite's checks of Kafka's guarantees on a simulated cluster. In simulated time, they can wait for any
+//! timer.
 
 use std::time::Duration;
 
@@ -13,7 +14,8 @@ use crate::run::{Outcome, Seen, simulate};
 const TIMERS: [(&str, &str); 3] =
     [("log.cleaner.backoff.ms", "500"), ("log.initial.task.delay.ms", "0"), ("log.retention.check.interval.ms", "500")];
 
-/// Checks all promises. Each one that does not pass is a finding. The brokers of even seeds keep their records in memory.
+/// Checks all guarantees. Each check that does not pass is a finding. With an even seed, the brokers keep their records
+/// in memory.
 pub fn promises(seed: u64, rules: Rules) -> Outcome {
     let shape =
         Shape { settings: TIMERS.into(), in_memory: seed.is_multiple_of(2), ..Shape::new(Quorum::default(), rules) };

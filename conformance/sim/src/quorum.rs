@@ -14,11 +14,11 @@ use crate::day::name;
 #[derive(Clone, PartialEq, Debug)]
 #[non_exhaustive]
 pub struct Quorum {
-    /// The first voters. One with the id of a broker shares that broker's process.
+    /// The initial voters. A voter with the id of a broker shares that broker's process.
     pub controllers: Vec<NodeId>,
     /// If set, controllers take a snapshot after this many bytes, and keep no more of the log.
     pub snapshot_bytes: Option<u64>,
-    /// What happens besides the acts of the day, in time order. These parts are numbered last.
+    /// The faults and commands for the quorum, in time order. Their numbers follow those of all other parts.
     pub acts: Vec<(usize, QuorumAct)>,
 }
 
@@ -45,7 +45,7 @@ pub(crate) enum Step {
     CrashAfter { event: &'static str, back_ms: u64 },
     /// A controller is killed, and returns with an empty disk.
     ReplaceDisk { node: NodeId, back_ms: u64 },
-    /// An operator creates a topic. If that is acknowledged, the topic must exist at the end of the day.
+    /// An operator creates a topic. If the creation is acknowledged, the topic must exist at the end of the simulation.
     CreateTopic,
     /// An operator sets `kraft.version` to 1.
     Upgrade,

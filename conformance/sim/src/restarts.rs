@@ -1,4 +1,4 @@
-//! Days on which brokers are killed again and again, in two patterns that random faults seldom produce.
+//! Simulations in which brokers are killed again and again, in two patterns that random faults seldom produce.
 
 use bellwether_env::sim::Chance;
 use bellwether_trace::NodeId;
@@ -30,10 +30,10 @@ fn broker(chance: &mut Chance) -> NodeId {
     1 + chance.below(BROKERS as u64) as NodeId
 }
 
-/// The last fetches and heartbeats of a killed broker arrive after its successor has registered.
+/// The last fetches and heartbeats of a killed broker arrive after its next process has registered.
 ///
-/// A late fetch matters only if it opens a session, so the broker loses its connections first. A late heartbeat matters
-/// only until the successor has caught up. Slow answers make both moments long enough to hit.
+/// A late fetch matters only if it opens a fetch session, so the broker's connections are reset first. A late heartbeat
+/// matters only until the new process has caught up. Slow responses make both windows long enough to hit.
 fn late_requests(lasts_ms: u64, chance: &mut Chance) -> Vec<Act> {
     let mut acts = Vec::new();
     let mut at_ms = 200 + chance.below(500);
@@ -62,7 +62,8 @@ fn risky_load() -> Vec<ClientPlan> {
     ]
 }
 
-/// Two brokers take turns at being the only one. Each turn begins with an unclean election, so their logs diverge.
+/// Two brokers take turns at being the only live broker. Each turn begins with an unclean election, so their logs
+/// diverge.
 fn unclean_turns(lasts_ms: u64, chance: &mut Chance) -> Vec<Act> {
     let [mut running, mut waiting, absent] = brokers_from(broker(chance));
     let mut at_ms = 500;

@@ -41,9 +41,9 @@ pub struct Outcome {
     pub simulated: Duration,
     /// The simulation's event counts.
     pub counts: Counts,
-    /// Failures seen from outside: anomalies, and clients and nodes that hang.
+    /// Failures that are visible without the trace: anomalies, and clients or nodes that hang.
     pub findings: Vec<String>,
-    /// Of these, the anomalies seen by clients, counted by kind.
+    /// The anomalies among the findings, counted by kind.
     pub anomalies: BTreeMap<&'static str, u64>,
 }
 
@@ -114,13 +114,13 @@ pub fn run(day: &Day, rules: Rules) -> Outcome {
     run_scenario(&day.clone().into(), rules).0
 }
 
-/// Like [`run`], for a day that may have transactional clients. Also returns how much those did.
+/// Like [`run`], for a whole [`Scenario`]. Also returns the counts of its transactions.
 pub fn run_scenario(scenario: &Scenario, rules: Rules) -> (Outcome, TransactionCounts) {
     let (outcome, activity) = run_day(scenario, rules, false);
     (outcome, activity.transactions)
 }
 
-/// Like [`run_scenario`], and also returns every operation. The day is the same.
+/// Like [`run_scenario`], and also returns every operation of the clients. Recording them does not change the run.
 pub fn replay(scenario: &Scenario, rules: Rules) -> (Outcome, Activity) {
     let (outcome, mut activity) = run_day(scenario, rules, true);
     activity.operations.extend(activity::leaders(&outcome.trace.lines));
@@ -168,7 +168,7 @@ pub(crate) fn simulate(
 ) -> (Outcome, Activity) {
     let latency = Latency { at_once: 500, most_ms: 5 };
     let nodes = shape.nodes();
-    // Created inside the simulation, because it uses its clock, but needed here after a panic.
+    // The trace uses the simulated clock, so it is created inside the simulation. It is kept here to survive a panic.
     let trace: OnceLock<Arc<Trace>> = OnceLock::new();
     let (mut counts, mut journal, mut faults) =
         ((Duration::ZERO, Counts::default()), Journal::default(), BTreeMap::new());
@@ -216,10 +216,9 @@ pub(crate) fn describe_panic(panic: &(dyn std::any::Any + Send)) -> String {
 /// How long a cluster without faults may take to recover.
 const PATIENCE: Duration = Duration::from_secs(60);
 
-/// How long clients wait for a response before they give it up and close the connection. Their request may still
-/// arrive.
+/// How long clients wait for a response before they close the connection. Their request may still arrive afterwards.
 const ANSWERS_WITHIN: Duration = Duration::from_secs(1);
-/// Shorter than the session timeout, so that a rebalance may leave behind a member that does not join.
+/// The rebalance timeout. It is short, so that a rebalance may complete without a member that does not rejoin.
 const REBALANCES_WITHIN: Duration = Duration::from_secs(1);
 
 /// How long an operator retries a command.
@@ -258,7 +257,7 @@ async fn live(scenario: &Scenario, cluster: &mut Cluster) -> Result<Seen, String
         topic.partitions.values().all(|p| p.isr.len() == p.replicas.len() && p.leader.is_some())
     });
     in_sync.await.map_err(|e| format!("replicas did not get back in sync: {e}"))?;
-    // The clients of the other topic must be able to finish, too.
+    // The temporary topic may be deleted by now. Its clients need it to finish.
     if day.clients.len() > 2 {
         load::carry_out(&client, &history, &weather::fleeting_topic()).await;
     }

@@ -1,5 +1,5 @@
-//! A day together with its transactional clients, its share group and its controllers, and the faults that are aimed at
-//! them.
+//! Extends a [`Simulation`] with transactional clients, a share group and a controller quorum, and with faults for
+//! each.
 
 mod queue;
 
@@ -15,11 +15,12 @@ use crate::quorum::weather::with_quorum;
 use crate::restarts;
 use crate::weather::{USUAL_MS, any};
 
-/// About one in this many full days has transactions. They are chosen at random, so that every shard has some.
+/// About one in this many simulations with the full load has transactions. The choice is random, so that every shard
+/// has some.
 const TRANSACTIONS_EVERY: u64 = 3;
-/// The numbers of voters that days choose from.
+/// The number of voters is drawn from this list.
 const VOTERS: [usize; 8] = [1, 1, 3, 3, 3, 3, 3, 5];
-/// The longest time between two faults of a quorum, besides those of the day.
+/// The longest time between two faults that are aimed at the quorum.
 const QUORUM_FAULTS_MS: u64 = 5_000;
 /// The `transaction.version` of a new cluster.
 pub(crate) const KIP_890: i16 = 2;
@@ -28,11 +29,11 @@ const STATE: &str = "__transaction_state";
 /// The topic whose leaders coordinate groups.
 const OFFSETS: &str = "__consumer_offsets";
 
-/// A day, its controllers, and the transactional clients that run beside its other clients.
+/// A [`Simulation`] together with its controllers, its transactional clients and its share group.
 #[derive(Clone, PartialEq, Debug)]
 #[non_exhaustive]
 pub struct Scenario {
-    /// The other clients, and all faults.
+    /// The base simulation: all other clients, and the faults.
     pub day: Day,
     /// The transactional clients, numbered after the parts of [`Day::of`].
     pub transactional: Vec<(usize, TransactionalPlan)>,
@@ -52,7 +53,7 @@ impl From<Day> for Scenario {
 }
 
 impl Scenario {
-    /// The day of a seed. Some full days have transactions.
+    /// The default scenario of a seed. With the full load, about one in three has transactions.
     pub fn of(seed: u64, size: Size) -> Scenario {
         let day = whole_day(seed, size);
         let chosen = Chance::new(seed).below(TRANSACTIONS_EVERY) == 0;
@@ -60,30 +61,30 @@ impl Scenario {
         with_quorum(scenario, &VOTERS, QUORUM_FAULTS_MS).until(size.lasts_ms)
     }
 
-    /// The faults of a seed's day, with busy transactional clients and no others.
+    /// The faults of a seed, with busy transactional clients and no other clients.
     pub fn of_transactions(seed: u64, lasts_ms: u64) -> Scenario {
         let day = only_faults(whole_day(seed, Size { lasts_ms, full: true }));
         with_quorum(with_transactions(day, 40), &VOTERS, QUORUM_FAULTS_MS).until(lasts_ms)
     }
 
-    /// The faults of a seed's day, with the clients of a share group and no others, and one controller.
+    /// The faults of a seed, with one controller and only the clients of a share group.
     pub fn of_shares(seed: u64, lasts_ms: u64) -> Scenario {
         let day = whole_day(seed, Size { lasts_ms, full: true });
         let first = day.parts().len();
         queue::with_queue(only_faults(day), first).until(lasts_ms)
     }
 
-    /// A seed's day with the light load, three or five voters, and many more faults for them.
+    /// The light load, with three or five voters and many more faults for them.
     pub fn of_quorum(seed: u64, lasts_ms: u64) -> Scenario {
         with_quorum(whole_day(seed, Size { lasts_ms, full: false }).into(), &[3, 3, 5], 1_200).until(lasts_ms)
     }
 
-    /// A day with few clients and one controller, on which brokers are killed again and again.
+    /// Few clients and one controller, while brokers are killed again and again.
     pub fn of_restarts(seed: u64, lasts_ms: u64) -> Scenario {
         Scenario::from(restarts::day(seed, lasts_ms.max(USUAL_MS))).until(lasts_ms)
     }
 
-    /// The beginning of this scenario.
+    /// The first `lasts_ms` of this scenario.
     pub(crate) fn until(mut self, lasts_ms: u64) -> Scenario {
         self.day.lasts_ms = lasts_ms;
         self.day.acts.retain(|(_, act)| act.at_ms < lasts_ms);
@@ -107,7 +108,8 @@ impl Scenario {
     }
 }
 
-/// A day of at least the usual length. A shorter scenario is cut from it, so that its parts keep their numbers.
+/// A simulation of at least the default duration. A shorter scenario is cut from it, so that its parts keep their
+/// numbers.
 fn whole_day(seed: u64, size: Size) -> Day {
     Day::of(seed, Size { lasts_ms: size.lasts_ms.max(USUAL_MS), ..size })
 }
@@ -118,7 +120,7 @@ fn only_faults(mut day: Day) -> Day {
     day
 }
 
-/// Adds transactions. They have their own random numbers, so the day keeps its parts and their numbers.
+/// Adds transactional clients and their faults. These have their own random numbers, so the other parts do not change.
 fn with_transactions(mut day: Day, every_ms: u64) -> Scenario {
     let mut chance = Chance::new(day.seed ^ 0x890);
     let whole = Day::of(day.seed, Size { lasts_ms: day.lasts_ms, full: true });
@@ -139,7 +141,8 @@ fn with_transactions(mut day: Day, every_ms: u64) -> Scenario {
 fn clients(transaction_version: i16, every_ms: u64, chance: &mut Chance) -> Vec<TransactionalPlan> {
     let older = TransactionProtocol::Older;
     let newest = if transaction_version == KIP_890 { TransactionProtocol::Kip890 } else { older };
-    // Kafka promises exactly once to the first processor on all days, and to the second on some.
+    // Kafka guarantees exactly-once processing to the first processor in every simulation, and to the second if it
+    // restarts for each transaction.
     let processors = [("billing", newest, newest == older), ("shipping", older, chance.below(2) == 0)];
     let processors = processors.map(|(id, protocol, restarts)| {
         let mut plan = ProcessorPlan::new(id, protocol, every_ms);
@@ -153,7 +156,8 @@ fn clients(transaction_version: i16, every_ms: u64, chance: &mut Chance) -> Vec<
         .collect()
 }
 
-/// Pauses these clients, delays their requests, and moves the leaders of these topics, which have two partitions.
+/// Generates faults that pause `clients`, delay their requests, and move the leaders of `topics`. Each topic must have
+/// two partitions.
 fn faults(lasts_ms: u64, clients: &[NodeId], topics: &[&str], chance: &mut Chance) -> Vec<Act> {
     let mut acts = Vec::new();
     let mut at_ms = chance.below(1_000);
@@ -178,10 +182,10 @@ fn faults(lasts_ms: u64, clients: &[NodeId], topics: &[&str], chance: &mut Chanc
     acts
 }
 
-/// Again and again, a coordinator's markers and answers are on a slow link while the next coordinator takes over.
+/// Repeatedly delays a transaction coordinator's markers and responses while the next coordinator takes over.
 ///
-/// Replicas are placed so that the link carries no replication of these topics. Otherwise the next transaction would
-/// wait for it too, and could not overtake anything.
+/// Replicas are placed so that the slow link carries no replication of these topics. Otherwise the next transaction
+/// would wait for that link too, and could not overtake the markers.
 fn late_markers(lasts_ms: u64, chance: &mut Chance) -> Vec<Act> {
     let [coordinator, leader, spare] = brokers_from(1 + chance.below(3) as NodeId);
     let move_all = |at_ms, topic, replicas: [NodeId; 2]| {

@@ -1,4 +1,4 @@
-//! Apache Kafka's recorded answers, compared with those of simulated nodes.
+//! Replays the request scripts on simulated nodes, and compares the responses with those recorded from Apache Kafka.
 
 use std::collections::BTreeMap;
 use std::io;
@@ -21,17 +21,18 @@ use crate::expect::Wrong;
 use crate::inspect::Disk;
 use crate::run::describe_panic;
 
-/// Scripts also send what only a broker would, so the model does not explain their traces, and none are written.
+/// The nodes of a script. They write no traces: scripts also send requests that only a broker would send, and the model
+/// does not explain those.
 struct Hosts {
     world: Arc<World>,
     running: BTreeMap<i32, Running>,
     /// The data directory of each broker that has one.
     dirs: BTreeMap<i32, PathBuf>,
-    /// What was wrong on a disk after a stop.
+    /// The problems that the inspection of a stopped broker's disk has found.
     wrong: Vec<String>,
 }
 
-/// What stops a node, and its task.
+/// The sender that stops a node, and the node's task.
 type Running = (oneshot::Sender<()>, JoinHandle<Result<(), StartError>>);
 
 impl Nodes for Hosts {
@@ -72,7 +73,7 @@ impl Nodes for Hosts {
     }
 }
 
-/// Plays one of [`scripts`]. Returns the number of its answers, or the first that is not Kafka's and not declared.
+/// Plays one of [`scripts`]. Returns the number of responses, or the first difference from Kafka that is not declared.
 pub fn play_script(name: &'static str) -> Result<usize, String> {
     let mut steps = 0;
     for storage in Storage::all_for(name) {

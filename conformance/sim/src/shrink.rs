@@ -1,7 +1,7 @@
-//! Shrinks a failing day: leaves out parts for as long as it still fails in the same way.
+//! Shrinks a failing simulation: leaves out parts for as long as it still fails in the same way.
 //!
 //! Leaving out a part also changes the timing of everything after it, so a failure often disappears although the part
-//! had nothing to do with it. [`shrink_freely`] therefore tries such a day again with other timings.
+//! had nothing to do with it. [`shrink_freely`] therefore tries the smaller simulation again with other timings.
 
 use std::panic::resume_unwind;
 use std::sync::atomic::{AtomicBool, Ordering};
@@ -12,13 +12,14 @@ use crate::scenario::Scenario;
 
 /// The work after which the search ends, in polls of simulated tasks. Unlike time, it is the same on each machine.
 const BUDGET: u64 = 8_000_000;
-/// What a day costs besides its polls.
+/// The fixed cost of a simulation, in polls.
 const START: u64 = 2_000;
-/// What an event of the trace costs, on a day that has few polls for each, or that has panicked and reports none.
+/// The cost of a trace event, in polls. It applies if a simulation has few polls per event, or has panicked and reports
+/// no polls.
 const EVENT: u64 = 8;
-/// No more timings are tried for a day with so few faults.
+/// Once a simulation has at most this many faults, the search may stop trying other timings.
 const FEW: usize = 2;
-/// The tries for each size of a cut in the first round. Each further round has twice as many.
+/// The number of attempts for each chunk size in the first round. Each further round has twice as many.
 const FIRST_TRIES: usize = 4;
 
 /// The smallest day found that fails in the same way, and its outcome.
@@ -27,7 +28,7 @@ pub fn shrink(day: &Day, outcome: Outcome, run_day: impl Fn(&Day) -> Outcome) ->
     (smallest.day, outcome)
 }
 
-/// Like [`shrink`], for a day that may have transactional clients.
+/// Like [`shrink`], for a whole [`Scenario`].
 pub fn shrink_scenario(
     scenario: &Scenario,
     outcome: Outcome,
@@ -36,8 +37,8 @@ pub fn shrink_scenario(
     search(scenario, outcome, |days| days.iter().map(&run_day).collect(), 1, false, &AtomicBool::new(false))
 }
 
-/// Like [`shrink_scenario`], but the result may have another seed, which then decides only the timing. It does not
-/// depend on `threads`. Once `stop` is true, this returns the smallest day so far.
+/// Like [`shrink_scenario`], but the result may have another seed, which then determines only the timing. The result
+/// does not depend on `threads`. Once `stop` is true, this returns the smallest scenario so far.
 pub fn shrink_freely(
     scenario: &Scenario,
     outcome: Outcome,
@@ -94,7 +95,7 @@ fn search(
     (search.scenario, search.outcome)
 }
 
-/// A broken rule or invariant is the same failure at whatever event it shows.
+/// Identifies a failure. Two violations of the same rule or invariant are the same failure, even at different events.
 fn kind(outcome: &Outcome) -> Option<String> {
     outcome.verdict.rejected_at.as_ref().and_then(|at| at.id.clone()).or_else(|| outcome.kind())
 }
@@ -117,8 +118,8 @@ impl<F: Fn(&[Scenario]) -> Vec<Outcome>> Search<'_, F> {
         self.spent >= BUDGET || self.stop.load(Ordering::Relaxed)
     }
 
-    /// Takes over the first candidate that fails in the same way, and returns its label. Those that were run beside it
-    /// and come after it do not count, so the result is the same for any number of threads.
+    /// Adopts the first candidate that fails in the same way, and returns its label. Later candidates that ran in
+    /// parallel are ignored and cost nothing, so the result is the same for any number of threads.
     fn take_first<T>(&mut self, mut candidates: impl Iterator<Item = (T, Scenario)>) -> Option<T> {
         loop {
             let (labels, scenarios): (Vec<T>, Vec<Scenario>) = candidates.by_ref().take(self.threads).unzip();
@@ -140,10 +141,11 @@ impl<F: Fn(&[Scenario]) -> Vec<Outcome>> Search<'_, F> {
         }
     }
 
-    /// Leaves out all of these parts, then halves of them, then quarters, and finally single ones.
+    /// Tries to leave out all of these parts, then halves of them, then quarters, and finally single parts.
     ///
-    /// With `tries`, each size gets about that many, spread over its cuts as different timings, and sizes with more cuts
-    /// are left to a later round. A rare race survives a small cut hardly more often than a large one.
+    /// With `tries`, each chunk size gets about that many attempts, which are spread over its chunks as different
+    /// timings. A size with more chunks than that is left to a later round: a rare race survives the removal of a small
+    /// chunk hardly more often than that of a large one.
     fn leave_out(&mut self, parts: fn(&Scenario) -> Vec<usize>, tries: Option<usize>) {
         let mut size = parts(&self.scenario).len();
         while size > 0 && !self.is_over() {
@@ -158,8 +160,8 @@ impl<F: Fn(&[Scenario]) -> Vec<Outcome>> Search<'_, F> {
         }
     }
 
-    /// Leaves out the first run of `size` parts, from an index on, that is not needed with one of this many timings.
-    /// Returns its index.
+    /// Leaves out the first chunk of `size` parts, at index `from` or later, without which one of `timings` timings
+    /// still fails. Returns the index of that chunk.
     fn leave_out_some(&mut self, parts: &[usize], from: usize, size: usize, timings: usize) -> Option<usize> {
         if self.is_over() {
             return None;
@@ -180,7 +182,8 @@ impl<F: Fn(&[Scenario]) -> Vec<Outcome>> Search<'_, F> {
         self.take_first(std::iter::once(((), self.scenario.clone().until(ms))));
     }
 
-    /// Nothing after a rejected event can have caused it.
+    /// Ends the simulation at its rejected event, since nothing later can have caused the rejection. Returns false if
+    /// no event was rejected.
     fn cut_at_rejection(&mut self) -> bool {
         let (lines, rejected) = (&self.outcome.trace.lines, self.outcome.verdict.rejected_at.as_ref());
         let line = rejected.and_then(|at| lines.get(usize::try_from(at.line).ok()?.checked_sub(2)?));

@@ -1,4 +1,4 @@
-//! The trace of a running day. Faults read it to find their targets, without sending anything to the cluster.
+//! The trace of a running simulation. Faults read it to find their targets, without sending anything to the cluster.
 
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
@@ -7,7 +7,7 @@ use bellwether_trace::{Event, Line, NodeId, ReplicaKey};
 
 use crate::budget::Budget;
 
-/// Most days have fewer, so their trace is never moved.
+/// The initial capacity of a trace. Most simulations have fewer events, so their trace is never reallocated.
 const USUAL_EVENTS: usize = 1 << 15;
 
 /// All nodes write to one trace. There is only one thread, so the events are in the order in which they happened.
@@ -17,7 +17,7 @@ pub(crate) struct Trace {
 }
 
 impl Trace {
-    /// Panics in the step that exceeds the budget, and only in that one.
+    /// The sink panics once, in the step that exceeds the budget. It drops all later events.
     pub(crate) fn new(budget: Budget) -> Trace {
         let lines = Arc::new(Mutex::new(Vec::with_capacity(USUAL_EVENTS)));
         let all = lines.clone();
@@ -32,12 +32,12 @@ impl Trace {
         Trace { sink: Arc::new(sink), lines }
     }
 
-    /// All events so far. No node may run while they are held.
+    /// All events so far. No node may run while the guard is held.
     pub(crate) fn lines(&self) -> MutexGuard<'_, Vec<Line>> {
         self.lines.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
-    /// A controller with the directory of its latest start.
+    /// A controller's id, with the directory id that it had at its latest start.
     pub(crate) fn replica(&self, id: NodeId) -> ReplicaKey {
         let started = self.lines().iter().rev().find_map(|line| match &line.event {
             Event::QuorumStart(start) if line.n == id => Some(start.replica),

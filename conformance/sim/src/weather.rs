@@ -8,15 +8,15 @@ use bellwether_workload::load::{ClientPlan, Command, MemberPlan};
 use crate::cluster::{CLIENTS, CONTROLLER};
 use crate::day::{Act, Day, Size, What};
 
-/// The topic that exists all day, and its number of partitions.
+/// The topic that exists throughout a simulation, and its number of partitions.
 pub(crate) const TOPIC: &str = "orders";
 pub(crate) const PARTITIONS: i32 = 3;
-/// The default duration of a day.
+/// The default duration of a simulation, in ms.
 pub const USUAL_MS: u64 = 10_000;
 /// A topic that operators create, delete and recreate.
 pub(crate) const FLEETING: &str = "fleeting";
 
-/// The kinds of faults. Each day has only some of them, so that days differ in character.
+/// The kinds of faults. Each simulation uses a random subset of them, so that simulations differ in character.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 enum Kind {
     Kill,
@@ -113,8 +113,8 @@ fn clients(chance: &mut Chance) -> Vec<ClientPlan> {
         reader(FLEETING, 1, None),
     ];
     for (group, protocol) in [("elders", Protocol::Classic), ("juniors", Protocol::Consumer)] {
-        // The third member is static. So is the fourth, which takes its place with the same instance id, possibly while
-        // it is still there.
+        // If `stays`, the third and the fourth member are static and have the same instance id. One replaces the other,
+        // possibly while that one is still running.
         let stays = chance.below(2) == 0;
         for n in 0..if stays { 4 } else { 3 } {
             let joins_ms = if n == 0 { 0 } else { chance.below(USUAL_MS / 2) };
@@ -138,8 +138,8 @@ fn faults(lasts_ms: u64, clients: usize, chance: &mut Chance) -> Vec<Act> {
     let kinds: Vec<Kind> = KINDS.into_iter().filter(|_| chance.below(2) == 0).collect();
     let pause_ms = any(&[250, 500, 1_000, 2_000], 500, chance);
     let longest_ms = any(&[300, 1_000, 3_000], 300, chance);
-    // Acknowledged records are on two machines. On days with power cuts, only one broker may fail, so that no record is
-    // lost: a killed broker cannot prove that it lost nothing, and is treated as if it had (KIP-966).
+    // Acknowledged records are on two machines. In a simulation with power cuts, only one broker may fail, so that no
+    // record is lost: a killed broker cannot prove that it lost nothing, and is treated as if it had (KIP-966).
     let weak = match kinds.contains(&Kind::PowerCut) {
         true => vec![any(&[1, 2, 3], 1, chance), CONTROLLER],
         false => vec![1, 2, 3, CONTROLLER],

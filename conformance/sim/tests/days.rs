@@ -1,4 +1,4 @@
-//! Tests simulated days: they are repeatable, enough happens in them, and they detect a broker that lacks a rule.
+//! Tests the simulations: they are repeatable, enough happens in them, and they detect a broker that lacks a rule.
 
 use std::collections::BTreeSet;
 use std::sync::atomic::AtomicBool;
@@ -82,7 +82,7 @@ fn days_have_one_three_and_five_voters_with_combined_and_separate_roles() {
     assert_eq!(shapes, [(1, 0), (1, 1), (3, 0), (3, 1), (3, 3), (5, 0), (5, 1), (5, 3)].into());
 }
 
-/// The command that repeats a shrunk day relies on this.
+/// The command that reproduces a shrunk simulation relies on this.
 #[test]
 fn a_shorter_scenario_is_the_beginning_of_a_longer_one() {
     for seed in 1..=50 {
@@ -113,13 +113,15 @@ mod deep {
     }
 }
 
-/// Parts of days that once failed.
+/// Regression tests: shrunk simulations that each found a bug.
 ///
-/// Faults of the broker: two brokers with failed disks handed a partition back and forth; a producer whose records had
+/// Bugs in the broker: two brokers with failed disks handed a partition back and forth; a producer whose records had
 /// been deleted was rejected after a crash; members left behind were removed silently; a deleted log came back after a
-/// power failure. Faults of the checks: they did not expect a registration that arrives twice, two starts late or after
-/// that of the next process, a log that is empty at an earlier start after a power failure, or an acks=0 record that
-/// arrives last of all; a group member forgot an assignment if it was interrupted after the heartbeat.
+/// power failure.
+///
+/// Bugs in the checks: they did not expect a registration that arrives twice, two starts late or after that of the next
+/// process, a log that is empty at an earlier start after a power failure, or an acks=0 record that arrives last of
+/// all. A group member forgot an assignment if it was interrupted after the heartbeat.
 #[test]
 fn days_that_once_found_bugs_pass() {
     let whole: Vec<usize> = (0..103).collect();
@@ -160,8 +162,8 @@ fn a_broker_without_a_rule_is_detected_and_the_day_shrunk() {
     assert_eq!(run(&smaller, Rules::all()).complaint(), None, "with the rule, the same day passes");
 }
 
-/// Real processes would show these only in some runs, since they depend on the order of two messages or of a message
-/// and a flush.
+/// Real processes would detect these mutants only in some runs, since that depends on the order of two messages, or of
+/// a message and a flush.
 #[cfg(feature = "mutants")]
 #[test]
 fn the_oracle_names_rules_that_only_a_race_breaks() {
@@ -191,7 +193,7 @@ fn days_of_restarts_detect_the_rules_that_ordinary_days_miss() {
 fn a_failure_that_depends_on_timing_shrinks_to_the_same_day_with_any_number_of_threads() {
     let whole = Scenario::of(1, Size { lasts_ms: 1_000, full: false });
     let needed = [whole.parts()[0], whole.parts()[2]];
-    // It fails with the first seed only while it is whole.
+    // The failure needs two parts. Once any part is left out, it also needs an even seed.
     let run_day = |day: &Scenario| {
         let mut outcome = run(&Day::of(1, Size { lasts_ms: 1, full: false }).only(&[]), Rules::all());
         let is_timed = *day == whole || day.day.seed.is_multiple_of(2);

@@ -1,4 +1,4 @@
-//! The part that compares answers with Apache Kafka's. Each script is a check.
+//! The part that compares the cluster's responses with those recorded from Apache Kafka. Each script is a check.
 
 use std::sync::Arc;
 use std::sync::atomic::Ordering;
@@ -15,11 +15,12 @@ use crate::report::{Check, Example, Unmet};
 use crate::survey::MIN_ISR;
 use crate::target::Target;
 
-/// Scripts that are played at the same time. They wait more than they work.
+/// The number of scripts that are played at the same time. They spend most of their time waiting.
 const AT_ONCE: usize = 8;
-/// After this many scripts have found the cluster broken, no more are started. Each would take the whole patience.
+/// After this many scripts have found the cluster broken, no more are started. Each would wait for the full timeout.
 const MOST_BROKEN: usize = 4;
-/// How often a script is played if it differs after losing its coordinator, as happens on a busy cluster.
+/// The number of attempts for a script whose responses differ after it lost its coordinator, as happens on a busy
+/// cluster.
 const ATTEMPTS: usize = 3;
 
 fn check(script: &Portable) -> Check {
@@ -35,7 +36,8 @@ pub(crate) fn checks() -> Vec<Check> {
 
 pub(crate) async fn run(target: &Arc<Target>) -> Vec<Check> {
     let (turns, mut running, mut checks) = (Arc::new(Semaphore::new(AT_ONCE)), JoinSet::new(), Vec::new());
-    // When a topic is deleted, Kafka 3.9 also drops all empty groups, and with them the ids of members that are joining.
+    // Scripts that delete topics run after all others. When a topic is deleted, Kafka 3.9 also drops all empty groups,
+    // and with them the ids of members that are joining.
     let selected = SCRIPTS.iter().filter(|script| target.options.selects(&check(script).id));
     let (deleting, others): (Vec<_>, Vec<_>) = selected.partition(|script| script.deletes_topics());
     let first_deleting = others.len();
@@ -89,7 +91,8 @@ async fn play(target: &Target, script: &'static Portable) -> Result<Played, Unme
 async fn play_once(target: &Target, script: &'static Portable, site: Site) -> Result<Played, Unmet> {
     let (sender, mut receiver) = oneshot::channel();
     let stop = site.stop.clone();
-    // The runtime would wait for a blocking task of its own, even if a broker keeps it reading for ever.
+    // This is a plain thread, because the runtime would wait for a blocking task even if a broker keeps it reading for
+    // ever.
     std::thread::spawn(move || drop(sender.send(script.play(&site))));
     let receive = async { (&mut receiver).await.map_err(|_| Unmet::failed("its answers could not be compared")) };
     let outcome = target.options.within(target.options.duration + 4 * target.patience(), receive).await;
@@ -97,7 +100,7 @@ async fn play_once(target: &Target, script: &'static Portable, site: Site) -> Re
     let played = match outcome {
         Ok(played) => played.map_err(Unmet::incomplete)?,
         Err(unmet) => {
-            // The script must not create anything after the cleanup.
+            // Wait for the script to stop, so that it creates nothing after the cleanup.
             if !receiver.is_terminated() {
                 let _ = time::timeout(target.options.client.request_timeout, receiver).await;
             }

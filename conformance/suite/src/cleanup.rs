@@ -44,7 +44,7 @@ pub(crate) async fn run(target: &Target) -> Check {
     Check { duration: began.elapsed(), ..check().with(result) }
 }
 
-/// Repeats a round, which removes what it finds and returns how many it found, until it finds none.
+/// Repeats `round` until nothing is left. A round removes what it finds, and returns how many things it found.
 async fn until_gone(
     target: &Target,
     what: &str,
@@ -79,7 +79,7 @@ fn incomplete(api: &str) -> ClientError {
     ClientError::Incomplete(api.to_owned())
 }
 
-/// A new epoch aborts the open transaction of an id.
+/// Aborts the run's open transactions, by getting a new epoch for each of their transactional ids.
 async fn transactions(target: &Target) -> Result<usize, ClientError> {
     let used = target.created().transactional_ids.clone();
     let (mut ongoing, mut ending) = (BTreeSet::new(), 0);
@@ -141,7 +141,7 @@ async fn groups(target: &Target) -> Result<usize, ClientError> {
     Ok(count)
 }
 
-/// Leaves a group in the name of each of its members.
+/// Empties a group, by sending a leave request on behalf of each member.
 async fn remove_members(target: &Target, node: NodeId, group: GroupId) -> Result<(), ClientError> {
     let client = &target.client;
     if target.consumer_protocol.is_ok() && target.offers(&[ApiKey::ConsumerGroupDescribe]).is_ok() {

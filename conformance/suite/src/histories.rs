@@ -1,7 +1,7 @@
 //! The part that runs many clients at once, and looks for anomalies in what they saw.
 //!
-//! The clients and their judges are those of the simulated days. There are four histories: a calm one, one whose
-//! requests meet faults, a rolling upgrade, and one in which nodes fail. Each has a check for each kind of client.
+//! The clients and their checks are the same as in the simulation. There are four histories: without faults, with
+//! faults on requests, during a rolling upgrade, and while nodes fail. Each has a check for each kind of client.
 
 mod anomalies;
 mod clients;
@@ -24,7 +24,7 @@ use clients::{Clients, Part};
 pub use nodes::{NodeFault, Nodes};
 pub use witness::operations_named_in;
 
-/// What goes wrong in a history.
+/// The faults under which a history runs.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 enum Conditions {
     Calm,
@@ -57,7 +57,7 @@ impl Conditions {
         )
     }
 
-    /// The parts that were asked for.
+    /// The kinds of clients whose checks were selected.
     fn parts(self, target: &Target) -> Vec<Part> {
         Part::ALL.into_iter().filter(|part| target.options.selects(&self.check(*part).id)).collect()
     }
@@ -80,7 +80,8 @@ pub(crate) fn is_of_upgrade(id: &str) -> bool {
     crate::covers("histories.upgrade", id)
 }
 
-/// Runs the calm history and the one with faults of requests. They have their own topics and connections.
+/// Runs the history without faults and the history with faults on requests, at the same time. Each has its own topics
+/// and connections.
 pub(crate) async fn without_node_faults(target: &Arc<Target>) -> Report {
     let (duration, interference) =
         (target.options.duration / 2, Arc::new(Interference::new(chance::uuid().as_u64_pair().0)));
@@ -126,7 +127,8 @@ pub(crate) async fn with_node_faults(target: &Arc<Target>, mut nodes: Nodes<'_, 
     report
 }
 
-/// Starts the clients, lets `act` cause its faults, and judges. `act` returns how often each fault occurred.
+/// Starts the clients, lets `act` inject its faults, and checks what the clients saw. `act` returns how often each
+/// fault occurred.
 async fn run(
     target: &Arc<Target>,
     conditions: Conditions,

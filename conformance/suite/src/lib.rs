@@ -1,11 +1,8 @@
-//! Judges any Kafka cluster from outside, in these parts.
+//! Checks any Kafka cluster from outside, in four parts.
 //!
-//! - *Answers* compares it with Apache Kafka, request by request.
-//! - *Promises* are short stories with one possible ending, each about an invariant or a KIP.
-//! - *Security* checks logins and ACLs, if the client has TLS or SASL.
-//! - *Histories* run many clients at once, without faults and with them, and look for anomalies in what they saw.
+//! LIST
 //!
-//! Everything that a run creates has a name with its prefix, and is removed at the end.
+//! Everything that a run creates has a name with the run's prefix, and is removed at the end.
 
 mod answers;
 mod cleanup;
@@ -38,15 +35,16 @@ use target::Target;
 pub struct Options {
     /// `host:port` of some brokers.
     pub bootstrap: Vec<String>,
-    /// The client's id and timeouts. Its patience is how long the cluster may make no progress.
+    /// The client's id and timeouts. Its retry timeout is how long the cluster may make no progress.
     pub client: ClientConfig,
-    /// The beginning of all names. A random part follows it, so that runs never touch each other's topics.
+    /// The prefix of all names. A random part follows it, so that runs never touch each other's topics.
     pub prefix: String,
-    /// How long a promise may wait for the cluster's timers, and how long nodes fail. Other histories take half.
+    /// How long a check may wait for the cluster's timers, and how long nodes fail. The other histories take half as
+    /// long.
     pub duration: Duration,
     /// The parts or checks to run; all of them if empty.
     pub only: Vec<String>,
-    /// Set to end the run. It still restarts nodes, and removes what it has created.
+    /// Set this to end the run early. The run still restarts nodes, and removes what it has created.
     pub stop: Arc<AtomicBool>,
 }
 
@@ -106,10 +104,10 @@ pub fn checks() -> Vec<Check> {
     .concat()
 }
 
-/// A run that has looked at its cluster.
+/// A run that has connected to its cluster, and knows what the cluster offers.
 pub struct Suite {
     options: Options,
-    /// None if the cluster does not even give its metadata.
+    /// None if the cluster does not even return its metadata.
     target: Option<Arc<Target>>,
     checks: Vec<Check>,
 }
@@ -127,7 +125,7 @@ impl Suite {
         self.target.as_ref().map(|target| target.brokers.clone()).unwrap_or_default()
     }
 
-    /// Runs the checks. `progress` is told what comes next.
+    /// Runs the checks. `progress` is called with the name of each phase as it begins.
     pub async fn run(self, nodes: Nodes<'_, impl Processes>, progress: impl Fn(&str)) -> Report {
         let mut report = Report { checks: self.checks, ..Report::default() };
         let may_upgrade = nodes.upgrades.is_some();
@@ -136,10 +134,10 @@ impl Suite {
             (report.prefix, report.brokers) = (target.prefix.clone(), target.brokers.len());
             if works {
                 progress("promises and histories");
-                // Some promises wait for the cluster's timers, so they go on during the other parts.
+                // Some checks of guarantees wait for the cluster's timers, so they run beside the other parts.
                 let promises = task::spawn(promises::run(target.clone()));
                 report.add(histories::without_node_faults(target).await);
-                // Odd requests may bring a fragile system down, so they come late.
+                // The scripts' unusual requests may bring a fragile system down, so they come late.
                 progress("answers");
                 report.checks.extend(answers::run(target).await);
                 progress("security");
@@ -152,7 +150,7 @@ impl Suite {
             progress("cleaning up");
             report.checks.push(cleanup::run(target).await);
         }
-        // A check that has not reported must not go unnoticed.
+        // A selected check without a result is reported as incomplete, so that it cannot go unnoticed.
         let why = if self.options.is_stopped() {
             Unmet::stopped()
         } else {

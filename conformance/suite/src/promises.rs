@@ -1,4 +1,5 @@
-//! The part that checks Kafka's promises one by one. Each check has its own topics, and tells one short story.
+//! The part that checks Kafka's guarantees one by one. Each check is a short, fixed sequence of requests on its own
+//! topics.
 
 mod groups;
 mod logs;

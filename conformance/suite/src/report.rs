@@ -10,11 +10,11 @@ use bellwether_workload::journal::Operation;
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 #[non_exhaustive]
 pub enum Outcome {
-    /// The cluster did what Kafka promises.
+    /// The cluster did what Kafka guarantees.
     Passed,
-    /// It did not.
+    /// The cluster did something that Kafka does not allow.
     Failed,
-    /// It lacks the request or the feature.
+    /// The cluster lacks the request or the feature.
     NotOffered,
     /// The check did not run, or not far enough to count.
     NotRun,
@@ -36,17 +36,18 @@ impl Outcome {
 #[derive(Clone, Debug)]
 #[non_exhaustive]
 pub struct Check {
-    /// Its permanent id, such as `promises.transactions.fencing`.
+    /// Its permanent id, such as `histories.calm.records`. Ids that begin with `answers` and `promises` are shown to
+    /// people with `responses` and `guarantees` instead. [`covers`](crate::covers) accepts both forms.
     pub id: String,
     /// What it expects, in one sentence.
     pub about: String,
-    /// The invariants, rules and KIPs that promise this.
+    /// The invariants, rules and KIPs that require this behaviour.
     pub sources: Vec<&'static str>,
     /// Its result.
     pub outcome: Outcome,
-    /// Why it did not pass; or, if it did, how much it saw.
+    /// Why the check did not pass. If it passed, this may count the operations that it checked.
     pub why: Option<String>,
-    /// Whether it should have run, and did not. The run then proves nothing.
+    /// Whether the check should have run, and did not. The whole run is then incomplete.
     pub is_incomplete: bool,
     /// How often each anomaly was seen.
     pub anomalies: BTreeMap<&'static str, u64>,
@@ -62,7 +63,7 @@ pub struct Check {
 pub struct Example {
     /// What went wrong.
     pub what: String,
-    /// In the order in which they began.
+    /// The operations, in the order in which they began.
     pub operations: Vec<Operation>,
 }
 
@@ -70,7 +71,7 @@ pub struct Example {
 #[derive(Clone, Debug)]
 #[non_exhaustive]
 pub struct Timeline {
-    /// The beginning of the ids of its checks, such as `histories.nodes`.
+    /// The common prefix of the ids of its checks, such as `histories.nodes`.
     pub id: String,
     /// How often each fault occurred.
     pub faults: BTreeMap<&'static str, u64>,
@@ -84,7 +85,7 @@ pub struct Timeline {
 #[derive(Clone, Debug, Default)]
 #[non_exhaustive]
 pub struct Report {
-    /// The beginning of the names that this run has used.
+    /// The prefix of the names that this run has used.
     pub prefix: String,
     /// The number of brokers.
     pub brokers: usize,
@@ -92,7 +93,7 @@ pub struct Report {
     pub checks: Vec<Check>,
     /// The histories that ran.
     pub timelines: Vec<Timeline>,
-    /// A node did not do what it was told, or its command failed.
+    /// The first error of a node, or of a command for a node.
     pub node_error: Option<String>,
 }
 
@@ -120,7 +121,7 @@ impl Check {
         }
     }
 
-    /// Sets the result. A check that passed may say how much it saw.
+    /// Sets the result. A check that passed may add a count of what it checked.
     pub(crate) fn with(self, result: Result<Option<String>, Unmet>) -> Check {
         match result {
             Ok(why) => Check { outcome: Outcome::Passed, why, ..self },
@@ -160,7 +161,7 @@ impl Unmet {
         Unmet { outcome: Outcome::NotRun, ..Unmet::failed(why) }
     }
 
-    /// The check should have run.
+    /// The check should have run, and did not.
     pub fn incomplete(why: impl Into<String>) -> Unmet {
         Unmet { is_incomplete: true, ..Unmet::not_run(why) }
     }

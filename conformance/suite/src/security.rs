@@ -41,7 +41,7 @@ pub(crate) fn checks() -> Vec<Check> {
     ]
 }
 
-/// False for a check of this part that makes no sense with the client's protocol.
+/// Whether a check applies to a client with these options. For example, `security.without-tls` needs a client with TLS.
 pub(crate) fn applies(id: &str, options: &Options) -> bool {
     let protocol = options.client.security.protocol();
     match id {
@@ -69,7 +69,8 @@ pub(crate) async fn run(target: &Target) -> Vec<Check> {
     done
 }
 
-/// Tries each broker once. A broker that the real client cannot reach either proves nothing.
+/// Checks that each broker refuses a client with this `security`. The real client must reach the same broker, or the
+/// refusal proves nothing.
 async fn is_kept_out(target: &Target, security: ClientSecurity, must_say_why: bool) -> Result<(), Unmet> {
     let config = ClientConfig { security, patience: Duration::ZERO, ..target.options.client.clone() };
     for (node, address) in &target.brokers {
@@ -87,7 +88,7 @@ async fn is_kept_out(target: &Target, security: ClientSecurity, must_say_why: bo
     Ok(())
 }
 
-/// The ACLs are for a topic of this run only, and are removed again.
+/// Checks that a DENY wins over an ALLOW. The ACLs cover only a topic of this run, and are removed afterwards.
 async fn denial(target: &Target) -> Result<(), Unmet> {
     let topic = target.topic("denied", 1, &[]).await?;
     let acl = |operation, permission| {

@@ -1,4 +1,4 @@
-//! The first look at a cluster: whether it works at all, what it offers, and how it is set up.
+//! The first checks of a cluster: whether it works at all, what it offers, and how it is configured.
 
 use std::collections::BTreeMap;
 use std::time::Duration;
@@ -52,13 +52,13 @@ pub(crate) fn checks() -> Vec<Check> {
     ]
 }
 
-/// Returns the cluster if it gave its metadata, and the results of [`checks`] as far as they ran.
+/// Returns the cluster if it responded with its metadata, and the results of [`checks`] as far as they ran.
 pub(crate) async fn survey(options: &Options) -> Result<(Option<Target>, Vec<Check>), ClientError> {
     wait_for_listener(options).await?;
     let (limit, mut checks) = (4 * options.client.patience, checks());
     let met = async {
         match Client::connect(&options.bootstrap, options.client.clone()).await {
-            // Like a wrong address, this is the user's mistake.
+            // A refused certificate or credential is the user's mistake, like a wrong address.
             Err(error) if error.is_refusal() => Ok(Err(error)),
             client => meet(options, client?).await.map(Ok),
         }
@@ -85,7 +85,7 @@ pub(crate) async fn survey(options: &Options) -> Result<(Option<Target>, Vec<Che
     Ok((Some(target), checks))
 }
 
-/// A wrong address is the user's mistake, not the cluster's.
+/// Fails if nothing listens at any bootstrap address. That is the user's mistake, not a failure of the cluster.
 async fn wait_for_listener(options: &Options) -> Result<(), ClientError> {
     let deadline = time::now() + STARTING;
     loop {
@@ -136,14 +136,14 @@ async fn meet(options: &Options, client: Client) -> Result<Target, Unmet> {
         common = Some(common.unwrap_or_else(|| own.clone()).into_iter().filter_map(both).collect());
     }
     target.versions = common.unwrap_or_default();
-    // Many clusters keep their settings to themselves.
+    // Many clusters do not allow clients to read their settings.
     let settings = target.client.broker_configs(&SETTINGS).await.unwrap_or_default();
     target.settings = settings.into_values().next().unwrap_or_default();
     Ok(target)
 }
 
-/// Creates a topic, and overrides for later ones only the defaults that get in the way: another system may refuse
-/// settings that it does not report.
+/// Creates a first topic, and finds the defaults that would disturb the checks. Later topics override only those
+/// defaults, because another system may refuse settings that it does not report.
 async fn try_topics(target: &mut Target) -> Result<(), Unmet> {
     target.offers(&[ApiKey::Produce, ApiKey::Fetch, ApiKey::ListOffsets])?;
     let topic = target.topic("survey", 1, &[]).await?;
@@ -180,7 +180,8 @@ async fn assigns_replicas(target: &Target) -> Result<bool, ClientError> {
     Ok(topic.partitions.values().all(|partition| partition.leader == Some(node)))
 }
 
-/// With Kafka's defaults, a cluster of fewer than three brokers never gets its coordinators.
+/// Fails if an internal topic needs more replicas than there are brokers. With Kafka's defaults, a cluster of fewer
+/// than three brokers never gets its coordinators.
 fn has_room_for(target: &Target, setting: &str) -> Result<(), Unmet> {
     match target.settings.get(setting).and_then(|value| value.parse::<usize>().ok()) {
         Some(replicas) if replicas > target.brokers.len() => Err(Unmet::not_offered(format!(
@@ -211,7 +212,7 @@ async fn try_groups(target: &Target) -> Result<(), Unmet> {
     wait_for(target, OFFSETS_REPLICAS, async |client| client.committed(&group, &topic, 1).await).await
 }
 
-/// Kafka 3.9 lists the request, and refuses it unless the protocol is switched on.
+/// Sends a real heartbeat, because Kafka 3.9 lists the API even when the protocol is switched off.
 async fn try_consumer_protocol(target: &Target) -> Result<(), Unmet> {
     let group = target.group("survey");
     let request = ConsumerGroupHeartbeatRequest::default().with_group_id(GroupId(text(&group)));

@@ -14,27 +14,28 @@ use bellwether_wire::{ApiKey, StrBytes};
 use crate::Options;
 use crate::report::Unmet;
 
-/// The pause between two looks at something that should change.
+/// The pause between two polls of a state that should change.
 pub(crate) const PAUSE: Duration = Duration::from_millis(50);
 
 pub(crate) struct Target {
     pub options: Options,
     pub client: Client,
-    /// The beginning of all names of this run.
+    /// The prefix of all names of this run.
     pub prefix: String,
     pub brokers: BTreeMap<NodeId, String>,
     /// The first and last version of each API that all brokers offer.
     pub versions: BTreeMap<i16, (i16, i16)>,
-    /// Some settings of its first broker, if it tells them.
+    /// Some settings of the cluster's first broker, if it reports them.
     pub settings: BTreeMap<String, String>,
-    /// Settings that make a topic as durable and as plain as the checks expect. Empty if the defaults do.
+    /// The overrides that a topic needs to be as durable and as plain as the checks expect. Empty if the defaults
+    /// suffice.
     pub topic_configs: Vec<(String, String)>,
-    /// Whether it follows the replica assignments of a new topic, and knows `retention.ms`.
+    /// Whether the cluster follows the replica assignment of a new topic, and whether it knows `retention.ms`.
     pub assigns_replicas: bool,
     pub has_retention: bool,
     pub groups: Result<(), Unmet>,
     pub consumer_protocol: Result<(), Unmet>,
-    /// The newest protocol that it offers.
+    /// The newest transaction protocol that the cluster offers.
     pub transactions: Result<TransactionProtocol, Unmet>,
     pub created: Mutex<Created>,
 }
@@ -51,7 +52,7 @@ pub(crate) fn text(text: &str) -> StrBytes {
     StrBytes::from_string(text.to_owned())
 }
 
-/// The error for a code in the answer to this request.
+/// Turns an error code in the response to the request `what` into a result.
 pub(crate) fn checked(what: &str, code: i16) -> Result<(), ClientError> {
     ResponseError::try_from_code(code).map_or(Ok(()), |error| Err(ClientError::Broker { what: what.to_owned(), error }))
 }
@@ -61,7 +62,7 @@ impl Target {
         self.options.client.patience
     }
 
-    /// The replication factor of its topics.
+    /// The replication factor of the run's topics.
     pub fn replication(&self) -> usize {
         self.brokers.len().min(3)
     }
@@ -84,14 +85,14 @@ impl Target {
         self.created.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
-    /// The full name of a group that is about to be used.
+    /// Returns the full name of a group, and registers it for the cleanup.
     pub fn group(&self, name: &str) -> String {
         let name = format!("{}{name}", self.prefix);
         self.created().groups.insert(name.clone());
         name
     }
 
-    /// The full name of a transactional id that is about to be used.
+    /// Returns the full name of a transactional id, and registers it for the cleanup.
     pub fn transactional_id(&self, name: &str) -> String {
         let name = format!("{}{name}", self.prefix);
         self.created().transactional_ids.insert(name.clone());

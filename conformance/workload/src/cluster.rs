@@ -58,7 +58,7 @@ impl ClusterSpec {
     }
 }
 
-/// Why a cluster operation failed. The cause is always the environment or a node, never a verdict.
+/// Why a cluster operation failed. The cause is the environment or a node, never an anomaly that clients saw.
 #[derive(Debug, thiserror::Error)]
 pub enum ClusterError {
     /// Creating a directory, a file or a process failed.
@@ -119,7 +119,8 @@ pub struct Cluster {
     incarnations: BTreeMap<NodeId, u32>,
     traces: Vec<PathBuf>,
     kills: u32,
-    /// Keeps the port of a node that is down. It comes after `processes`, so that it is dropped after them.
+    /// Keeps the ports reserved while nodes are down. This field comes after `processes`, so that it is dropped after
+    /// them.
     _ports: Ports,
 }
 

@@ -1,4 +1,4 @@
-//! Someone else's cluster, whose nodes fail through that person's shell commands.
+//! Someone else's cluster, whose nodes are killed, paused and restarted by shell commands that the user supplies.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs::File;
@@ -13,11 +13,11 @@ use crate::cluster::ClusterError;
 use crate::launcher::POLL;
 use crate::processes::Processes;
 
-/// How long a command may take. One that starts a node may go on as that node.
+/// How long a command may take. The start command is exempt: it may keep running as the node's process.
 const TIMEOUT: Duration = Duration::from_secs(120);
 /// How long to watch a command that starts a node for an early failure.
 const START: Duration = Duration::from_secs(1);
-/// The most that an error repeats of a command's output, in bytes.
+/// How many bytes from the end of a command's output an error shows.
 const TAIL: u64 = 1_000;
 
 /// Lines for `sh -c`, in which `{node}` stands for a broker's id.
@@ -32,7 +32,7 @@ pub struct CommandLines {
     pub start: Option<String>,
     /// Pauses a node, or cuts it off.
     pub pause: Option<String>,
-    /// Undoes that.
+    /// Resumes a paused node, or reconnects it.
     pub resume: Option<String>,
 }
 
@@ -69,7 +69,7 @@ impl Commands {
             let mut command = Command::new("sh");
             // The address comes from the cluster, so it is never pasted into the line.
             command.arg("-c").arg(&line).env("BELLWETHER_NODE", node.to_string()).env("BELLWETHER_ADDRESS", address);
-            // In a group of its own, a node that this starts survives Ctrl-C.
+            // In its own process group, a node that this command starts survives Ctrl-C.
             command.process_group(0).stdin(Stdio::null()).stdout(output.try_clone()?).stderr(output.try_clone()?);
             Ok(Running { line: line.clone(), child: command.spawn()?, output })
         };
@@ -86,7 +86,7 @@ impl Commands {
     }
 
     fn take_down(&mut self, line: &Option<String>, node: NodeId) -> Result<(), ClusterError> {
-        // If its start command is the node itself, that now fails on purpose.
+        // If the node's start command is still running as the node, it is about to fail. That is not an error.
         self.starting.remove(&node);
         self.run(line, node)?;
         self.down.insert(node);
@@ -95,7 +95,7 @@ impl Commands {
 }
 
 impl Running {
-    /// An exit code other than 0 is an error.
+    /// Waits for the command to end, and returns false on a timeout. An exit code other than 0 is an error.
     fn has_ended_within(&mut self, timeout: Duration) -> Result<bool, ClusterError> {
         let deadline = Instant::now() + timeout;
         loop {
@@ -121,7 +121,7 @@ impl Running {
     }
 }
 
-/// These block their thread while a command runs.
+/// These methods block their thread while a command runs.
 impl Processes for Commands {
     fn bootstrap(&self) -> Vec<String> {
         self.brokers.values().cloned().collect()

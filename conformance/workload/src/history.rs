@@ -1,8 +1,8 @@
 //! Checks what clients saw, without looking into the cluster: lost, duplicated, reordered, reused and vanished records.
 //!
 //! A [`History`] records every record sent, how each send ended, what consumers read, and finally the whole log.
-//! [`History::check`] compares them. It knows neither the broker nor the model: it checks the real-time promises (an
-//! acknowledgement before the read that sees it), which traces do not contain.
+//! [`History::check`] compares them. It knows neither the broker nor the model. It checks the guarantees that clients
+//! can observe, which traces do not contain.
 //!
 //! A [`History`] covers one topic. A [`ClusterHistory`] covers all topics, including deleted ones, and all groups.
 //! Transactions have their own history, which ends in a [`TransactionJudgement`].
@@ -91,7 +91,7 @@ pub struct Judgement {
     pub deleted: u64,
     /// Acknowledged records of producers that are not durable.
     pub acknowledged_weakly: u64,
-    /// How many of them are in the log.
+    /// How many of the records in `acknowledged_weakly` are in the log.
     pub found_weakly: u64,
     /// Records read by consumers while the cluster was running.
     pub read: u64,
@@ -307,7 +307,8 @@ impl History {
         }
     }
 
-    /// Comparing neighbours is enough to check a sequence. A record whose send failed may be appended late.
+    /// Checks the order of each producer's acknowledged records, by comparing neighbours. Records whose send failed are
+    /// skipped, because they may be appended late.
     fn check_order(&self, places: &HashMap<usize, Vec<i64>>, anomalies: &mut Vec<Anomaly>) {
         let mut last: BTreeMap<(usize, i32), (usize, i64)> = BTreeMap::new();
         for (index, sent) in self.sent.iter().enumerate() {

@@ -1,4 +1,4 @@
-//! What each client did, and when. Histories judge a run; the journal shows it to a reader.
+//! A log of what each client did, and when. Histories check a run; the journal only shows it to a reader.
 
 use std::fmt;
 use std::ops::Range;
@@ -12,10 +12,11 @@ use bytes::Bytes;
 
 use crate::history::{Place, name};
 
-/// A sentence names at most this many records.
+/// The description of an operation names at most this many records.
 const NAMED: usize = 6;
 
-/// The operations of a run, in the order in which they began. Clones share them. The default keeps nothing.
+/// The operations of a run, in the order in which they began. Clones share the same list. A default journal records
+/// nothing.
 #[derive(Clone, Debug, Default)]
 pub struct Journal(Option<Arc<Kept>>);
 
@@ -31,7 +32,7 @@ struct Kept {
 pub enum Kind {
     /// A producer writes records.
     Send,
-    /// A consumer moves on in a partition.
+    /// A consumer fetches records, and advances its position.
     Poll,
     /// A partition is read at the end of the run.
     ReadBack,
@@ -53,7 +54,7 @@ pub enum Kind {
     AbortTransaction,
     /// An earlier request arrives, as if it had been delayed.
     Late,
-    /// A node fails, until the operation ends.
+    /// A fault of a node, which lasts until the operation ends.
     Fault,
     /// A partition has a new leader.
     Leader,

@@ -13,7 +13,7 @@ use std::time::{Duration, Instant};
 
 use rustix::process::{Pid, Signal, WaitId, WaitIdOptions, kill_process, waitid};
 
-/// The pause between two looks at a process.
+/// The pause between two polls of a process.
 pub(crate) const POLL: Duration = Duration::from_millis(2);
 /// Number of lines in [`Process::tail`].
 const TAIL: usize = 20;
@@ -174,7 +174,7 @@ impl Process {
     /// Sends SIGSTOP: the process stays alive but does nothing until [`Process::resume`].
     pub fn pause(&mut self) -> io::Result<()> {
         self.signal(Signal::STOP)?;
-        // Its other threads go on until one of them has taken the signal.
+        // The process's threads keep running until one of them has taken the signal, so wait until it has stopped.
         let options = WaitIdOptions::STOPPED | WaitIdOptions::EXITED | WaitIdOptions::NOWAIT;
         waitid(WaitId::Pid(Pid::from_child(&self.child)), options)?;
         Ok(())

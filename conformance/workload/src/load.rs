@@ -55,11 +55,12 @@ pub struct LoadConfig {
     pub rebalance_timeout: Duration,
     /// The longest pause between two heartbeats.
     pub heartbeat: Duration,
-    /// The most that a reader without a group asks for in one fetch.
+    /// The maximum number of bytes that a reader without a group asks for in one fetch.
     pub fetch_bytes: i32,
     /// How long a member retries to leave its group.
     pub leaves_within: Duration,
-    /// How much longer than the client's patience a group may need at the end, to get rid of a member that has gone.
+    /// Extra time, beyond the client's retry timeout, that a group may need at the end to expire a member that has
+    /// gone.
     pub longest_session: Duration,
     /// Where clients note their operations.
     pub journal: Journal,
@@ -157,7 +158,7 @@ impl Drop for Load {
 }
 
 impl Load {
-    /// Starts these clients. Random choices depend on `chance` and on each client's own plan, so removing one client
+    /// Starts these clients. Their random choices depend on `rng` and on each client's own plan, so removing one client
     /// does not change the others.
     pub fn start(
         client: &Client,
@@ -301,7 +302,7 @@ impl Load {
                 let record = |record: Record| (record.offset, record.value.unwrap_or_default());
                 logs.push((Log::new(topic, id, partition), records.into_iter().map(record).collect()));
             }
-            // The first metadata may have been that of an earlier topic with this name.
+            // The topic may have been recreated meanwhile. The logs count only if its id is still the same.
             known = self.context.topic(topic).await?;
             if known.is_some_and(|(now, _)| now == id) {
                 let mut history = lock(&self.context.history);
@@ -374,7 +375,7 @@ impl Load {
     }
 }
 
-/// Whether a cluster in trouble may return this error to a correct client.
+/// Whether a correct client may get this error from a cluster that has faults.
 fn is_excusable(error: &ClientError) -> bool {
     error.is_retriable() || matches!(error, ClientError::Incomplete(_) | ClientError::Replaced(_))
 }

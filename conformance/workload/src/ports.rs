@@ -1,10 +1,10 @@
-//! Ports for processes that must know their addresses before they start. All others listen on port 0.
+//! Reserves ports for processes that must know their addresses before they start. All other processes listen on port 0.
 //!
-//! The ports lie below the ephemeral range: an outgoing connection or a listener on port 0 must not take the port of a
-//! node that is down, and a client that connects to such a port must not reach itself.
+//! The ports lie below the ephemeral range. Otherwise an outgoing connection or a listener on port 0 could take the
+//! port of a node that is down, or a client that connects to such a port could connect to itself.
 //!
-//! A TCP port is reserved by holding the UDP port of the same number. That does not hinder the node, every thread and
-//! program that reserves ports here sees it, and the system releases it however the holder ends.
+//! A TCP port is reserved by binding the UDP port with the same number. The node can still bind the TCP port, every
+//! thread and program that uses this module sees the reservation, and the system releases it when the holder exits.
 
 use std::net::{Ipv4Addr, UdpSocket};
 use std::ops::Range;
@@ -39,7 +39,8 @@ impl Ports {
 
     fn reserve_in(searched: Range<u16>, count: usize) -> Result<Ports, NoPorts> {
         let starts = (searched.len() + 1).saturating_sub(count);
-        // Start anywhere, so that a port that was just released, and that an old client may still try, is rarely next.
+        // Start at a random port, so that a port that was just released is rarely reused: an old client may still
+        // connect to it.
         let offset = uuid::Uuid::new_v4().as_u128() as u32 as usize;
         let mut candidates = (0..starts).map(|i| searched.start + ((offset + i) % starts) as u16);
         let found = candidates.find_map(|first| {

@@ -142,7 +142,8 @@ async fn start_and_drive(
     Ok(report)
 }
 
-/// Runs the plan on a running cluster, and stops it at the end. The cluster knows its own kills and traces.
+/// Runs the plan on a running cluster, and stops the cluster at the end. The caller fills in the report's kills and
+/// traces.
 pub async fn carry_out(cluster: &mut impl Processes, plan: &Plan, progress: impl Fn(&str)) -> ClusterReport {
     drive(cluster, plan, &QuorumPlan::single(), &[], progress).await.cluster
 }
@@ -204,7 +205,7 @@ async fn drive(
     }
     let unknown = report.judgement.unknown;
     if report.complete && unknown > 0 {
-        // Except for moments, the cluster was available all the time.
+        // The cluster was unavailable only for moments, so the producer's retries must have succeeded.
         report.findings.push(format!("{unknown} records with acks=all were not acknowledged"));
     }
     whole
@@ -436,7 +437,8 @@ impl Plan {
         producers.into_iter().chain((0..self.partitions).map(reader)).collect()
     }
 
-    /// A processor of each protocol, both of which Kafka promises exactly once, and a reader for each partition.
+    /// A processor for each protocol, and a reader for each partition. Kafka guarantees exactly-once processing to both
+    /// processors.
     fn transactional_clients(&self) -> Vec<TransactionalPlan> {
         let every_ms = self.pace_ms().max(10);
         let newer = ProcessorPlan::new("billing", TransactionProtocol::Kip890, every_ms);

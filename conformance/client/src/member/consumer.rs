@@ -27,7 +27,8 @@ pub(super) struct Reported {
     target: Partitions,
     /// The partitions that the member has.
     owned: Partitions,
-    /// The partitions last reported to the coordinator. None after an error: then everything is reported again.
+    /// The partitions last reported to the coordinator. None after an error, so that the next heartbeat reports
+    /// everything again.
     told: Option<Partitions>,
 }
 
@@ -39,7 +40,8 @@ pub(super) fn rows(owned: &Partitions) -> Vec<TopicPartitions> {
     owned.iter().map(row).collect()
 }
 
-/// Like librdkafka, sends an empty pattern beside the names of topics. Its mock cluster aborts without one.
+/// Like librdkafka, sends an empty regular expression beside the topic names. librdkafka's mock cluster aborts without
+/// one.
 pub(super) fn add_empty_pattern(request: &mut ConsumerGroupHeartbeatRequest, offered: &BTreeMap<i16, (i16, i16)>) {
     let has_patterns = Client::version_for(ApiKey::ConsumerGroupHeartbeat, offered).is_ok_and(|version| version >= 1);
     if has_patterns && request.subscribed_topic_names.is_some() {
@@ -88,7 +90,8 @@ impl Member {
         self.reconcile().await
     }
 
-    /// Takes over the coordinator's assignment, for topics in the metadata: it may be older than the assignment.
+    /// Adopts the coordinator's assignment, but only for the topic id in the client's metadata. The metadata may be
+    /// older than the assignment.
     async fn reconcile(&mut self) -> Result<Change, ClientError> {
         if self.reported.owned == self.reported.target {
             return Ok(Change::None);

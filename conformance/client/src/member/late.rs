@@ -53,8 +53,8 @@ impl Member {
         }
     }
 
-    /// Called when a member of a KIP-848 group has a new epoch. In the previous one it had partitions that it had to
-    /// give up.
+    /// Called when a member of a KIP-848 group has a new epoch. Sends a heartbeat of the previous epoch, which still
+    /// claims the partitions that the member has given up.
     pub(super) async fn repeat_epoch(&mut self, before: i32) {
         let Some(owned) = self.sent.as_mut().and_then(|sent| sent.owned.take()) else { return };
         if before > 0 && before < self.epoch {

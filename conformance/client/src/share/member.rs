@@ -17,26 +17,26 @@ use crate::admin::outcome;
 use crate::groups::group_id;
 use crate::{Client, ClientError, topic_name};
 
-/// The epoch that leaves a group, or closes a session.
+/// The epoch with which a member leaves its group, or closes a share session.
 const LAST: i32 = -1;
 
-/// What a member says about a record, with Kafka's numbers.
+/// How a member acknowledges a record, with Kafka's numbers.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 #[non_exhaustive]
 pub enum Verdict {
     /// The offset has no record.
     Gap = 0,
-    /// It was processed.
+    /// The record was processed.
     Accept = 1,
-    /// It should be delivered again.
+    /// The record should be delivered again.
     Release = 2,
-    /// It cannot be processed.
+    /// The record cannot be processed.
     Reject = 3,
     /// The member needs more time (KIP-1222).
     Renew = 4,
 }
 
-/// A partition, offsets in it, and the verdict on each. Those of one partition must be in ascending order.
+/// A partition, a range of offsets, and their acknowledge type. The ranges of one partition must be in ascending order.
 pub type Acknowledgement = (i32, RangeInclusive<i64>, Verdict);
 
 /// What a fetch acquired in one partition.
@@ -47,7 +47,7 @@ pub struct Acquired {
     pub partition: i32,
     /// The offsets, and how often they have been delivered.
     pub ranges: Vec<AcquiredRecords>,
-    /// The batches that contain them, and perhaps others.
+    /// The batches that contain these offsets. They may contain other records too.
     pub batches: Bytes,
 }
 
@@ -64,7 +64,7 @@ impl Acquired {
     }
 }
 
-/// A leader's answer.
+/// A leader's response to ShareFetch or ShareAcknowledge.
 #[derive(Clone, Debug, Default)]
 #[non_exhaustive]
 pub struct Answer {
@@ -89,7 +89,7 @@ impl Answer {
 /// A share session with one broker.
 #[derive(Default)]
 struct Session {
-    /// That of the next request.
+    /// The session epoch of the next request.
     epoch: i32,
     partitions: Vec<i32>,
 }
@@ -108,7 +108,7 @@ pub struct ShareMember {
     sessions: BTreeMap<NodeId, Session>,
     /// The latest request to a leader.
     latest: Option<(NodeId, RequestKind)>,
-    /// The most records that a fetch asks for.
+    /// The maximum number of records that a fetch asks for.
     pub max_records: i32,
     /// Whether that limit may split a batch (`share.acquire.mode=record_limit`, KIP-1206).
     pub strict: bool,
@@ -123,7 +123,7 @@ impl ShareMember {
             client: client.sibling(),
             group: group.to_owned(),
             topic: topic.to_owned(),
-            // Kafka reads 22 characters of Base64.
+            // Kafka parses a member id as 22 characters of Base64.
             id: StrBytes::from_string(format!("{:021x}A", id % (1 << 84))),
             epoch: 0,
             coordinator: None,
@@ -188,7 +188,7 @@ impl ShareMember {
     /// The leaders of its partitions.
     pub async fn leaders(&self) -> Vec<NodeId> {
         if self.assigned.iter().any(|partition| self.leader_of(*partition).is_none()) {
-            // After an error, there are fewer leaders until the next call.
+            // If the refresh fails, those leaders are left out until the next call.
             let _ = self.client.refresh(&[&self.topic]).await;
         }
         let mut leaders: Vec<NodeId> =
@@ -248,7 +248,7 @@ impl ShareMember {
         Ok(answer)
     }
 
-    /// Acknowledges records. With `closes` it also ends the session, which releases all others.
+    /// Acknowledges records. With `closes` it also ends the session, which releases all other acquired records.
     pub async fn acknowledge(
         &mut self,
         node: NodeId,
@@ -298,7 +298,7 @@ impl ShareMember {
         self.latest = Some((node, request.clone()));
         let answer = self.exchange(node, request, sent).await;
         if answer.as_ref().map_or(true, |answer| answer.errors.iter().any(|(_, error)| error.is_retriable())) {
-            // The next request shows whether it helped.
+            // An error is ignored: the next request shows whether the refresh helped.
             let _ = self.client.refresh(&[&self.topic]).await;
         }
         answer

@@ -1,4 +1,4 @@
-//! A transactional producer's requests as values that can be sent again, and their way to the right broker.
+//! A transactional producer's requests as values that can be sent again, and their routing to the right broker.
 
 use std::collections::BTreeMap;
 use std::fmt;
@@ -82,12 +82,12 @@ impl Route {
         &self.client
     }
 
-    /// Sends a request until it succeeds, is refused for good, or the client's patience runs out.
+    /// Sends a request until it succeeds, gets a permanent error, or the client's retry timeout expires.
     pub async fn send(&self, request: &Request) -> Result<ResponseKind, ClientError> {
         self.retry(|| self.send_once(request)).await
     }
 
-    /// Repeats an attempt, with pauses that grow to eight times the client's.
+    /// Repeats an attempt, with pauses that grow to eight times the client's backoff.
     pub(super) async fn retry<T, F: Future<Output = Result<T, ClientError>>>(
         &self,
         attempt: impl Fn() -> F,
@@ -156,7 +156,7 @@ impl Route {
     }
 }
 
-/// Whether the right broker answered, but a transaction has to end first.
+/// Whether the error comes from the right broker, and only means that a transaction has to end first.
 fn is_busy(error: &ClientError) -> bool {
     matches!(error.broker_error(), Some(ResponseError::ConcurrentTransactions | ResponseError::UnstableOffsetCommit))
 }

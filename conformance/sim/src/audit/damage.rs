@@ -1,5 +1,5 @@
-//! Damage to the files of a broker that is down, as by a failing disk or a careless operator. The broker must repair
-//! what it can derive, and copy the rest from the leader.
+//! Damages the files of a stopped broker, as a failing disk or a careless operator would. The broker must rebuild what
+//! it can derive from its log, and copy the rest from the leader.
 
 use std::path::{Path, PathBuf};
 
@@ -43,7 +43,8 @@ impl Vandal<'_> {
                     }
                 }
             }
-            // Only this checkpoint and the snapshots know the epochs and producers of deleted records.
+            // After records are deleted, only this checkpoint and the snapshots hold their epochs and producers. So
+            // these files are damaged only while the log is complete.
             1 if has_all_records => match self.chance.below(3) {
                 0 => fs::remove_file(folder.join("leader-epoch-checkpoint"))?,
                 1 => write(folder.join("leader-epoch-checkpoint"), "0\n2\n0 0\n")?,
@@ -55,7 +56,8 @@ impl Vandal<'_> {
                 write(&path, [fs::read(&path)?, vec![self.chance.below(2) as u8; 1 + self.chance.index(99)]].concat())?;
             }
             4 | 5 => {
-                // Without these, a start reads every batch.
+                // Without a recovery point and the mark of a clean shutdown, the broker checks every batch when it
+                // starts.
                 write(self.dir.join("recovery-point-offset-checkpoint"), "")?;
                 write(folder.join(".clean-shutdown"), "")?;
                 let mut segments = self.files("log")?;
@@ -86,7 +88,7 @@ impl Vandal<'_> {
         write(path, bytes)
     }
 
-    /// An index has no checksum, so only damage that its shape shows is fair.
+    /// An index has no checksum, so a broker can only be expected to detect damage to the index's structure.
     fn spoil_index(&mut self, path: &Path, extension: &str) -> Checked {
         let bytes = fs::read(path)?;
         match self.chance.below(5) {

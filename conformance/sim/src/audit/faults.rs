@@ -1,4 +1,5 @@
-//! The auditor's faults: new leaders, restarts, crashes, and a leader that is cut off. None may lose a record.
+//! The faults of the differential test: new leaders, restarts, crashes, and a leader that is cut off. None of them may
+//! lose a record.
 
 use std::time::Duration;
 
@@ -16,7 +17,8 @@ use crate::scenario::brokers_from;
 const CUT_OFF: Duration = Duration::from_millis(4_500);
 
 impl Auditor<'_> {
-    /// The leader takes records that no follower gets. It must drop them, and all that it has learned from them.
+    /// Cuts off the leader, and gives it records that no follower gets. When the leader returns, it must drop these
+    /// records and all state that it derived from them.
     pub(super) async fn cut_off_leader(&mut self) -> Checked {
         let (old, began) = (self.leader(), time::now());
         for other in [1, 2, 3, CONTROLLER].into_iter().filter(|node| *node != old) {
@@ -24,7 +26,8 @@ impl Auditor<'_> {
             self.cluster.world.cut(host(other), host(old), CUT_OFF);
         }
         for nth in 0..=self.chance.below(4) as i32 {
-            // Far enough apart for segments of their own, and later than all records that will stay.
+            // The timestamps are far enough apart to roll a segment each, and later than those of all surviving
+            // records.
             let record = (Some("key 0".into()), Some("lost".into()), now_ms() + 60_000 + 1_100 * i64::from(nth));
             let lost = batch::build(&[record], self.producer.0, 0, self.producer.1 + nth);
             self.client.produce_batch_at(old, TOPIC, 0, Acks::One, lost).await?;
@@ -69,8 +72,8 @@ impl Auditor<'_> {
         self.await_checkpoint().await
     }
 
-    /// Has each replica lead in turn. Their segments may end at different offsets, so after retention the log starts where
-    /// the shortest one does.
+    /// Makes each replica the leader in turn, and checks it. Replicas may roll their segments at different offsets, so
+    /// after retention the log starts at the highest start offset of any replica.
     pub(super) async fn look_at_replicas(&mut self, after_retention: bool) -> Checked {
         for _ in 1..=BROKERS {
             self.move_leader().await?;
@@ -89,7 +92,8 @@ impl Auditor<'_> {
         Ok(())
     }
 
-    /// A follower loses its replica, and copies the log again with its gaps and from its start.
+    /// Removes a follower's replica and adds it again. The follower must copy the log with its gaps and its start
+    /// offset.
     pub(super) async fn replace_replica(&mut self) -> Checked {
         let replicas = brokers_from(self.leader());
         self.client.reassign(TOPIC, 0, Some(&replicas[..2])).await?;
@@ -99,7 +103,8 @@ impl Auditor<'_> {
         self.lead(replicas[2]).await
     }
 
-    /// While a follower is away, the leader deletes or compacts records that it has, or that it lacks.
+    /// Stops a follower. Meanwhile the leader compacts the log, or deletes records up to or beyond the follower's log
+    /// end.
     pub(super) async fn leave_follower_behind(&mut self) -> Checked {
         self.close_segment().await?;
         let (follower, its_end) = (self.leader() % BROKERS + 1, self.ledger.end());
@@ -118,7 +123,8 @@ impl Auditor<'_> {
         self.lead(follower).await
     }
 
-    /// The files of each replica must fit each other and the ledger, and be flushed as the settings say.
+    /// Checks that each replica's files are consistent, end where the reference log ends, and are flushed as
+    /// configured.
     async fn inspect(&self) -> Checked {
         if self.storage == Storage::FlushedByTime || self.awaits_checkpoint() {
             time::sleep(TIMERS_RUN).await;
@@ -133,7 +139,7 @@ impl Auditor<'_> {
         Ok(())
     }
 
-    /// Whether a log's start has moved so recently that no checkpoint need have it yet.
+    /// Whether a log start offset has moved so recently that it may not be checkpointed yet.
     fn awaits_checkpoint(&self) -> bool {
         let (lines, since) = (self.cluster.trace.lines(), time::wall().saturating_sub(TIMERS_RUN).as_micros());
         let mut recent = lines.iter().rev().take_while(|line| u128::from(line.l) >= since);
@@ -154,7 +160,7 @@ impl Auditor<'_> {
         self.come_to_rest().await
     }
 
-    /// Takes down the leader or all nodes, in the hardest way that loses nothing.
+    /// Restarts the leader or all nodes: by a shutdown, a kill, or a power cut if the storage can survive one.
     pub(super) async fn restart(&mut self) -> Checked {
         let nodes = if self.chance.below(3) == 0 { vec![self.leader()] } else { vec![1, 2, 3, CONTROLLER] };
         let how = self.chance.below(3);

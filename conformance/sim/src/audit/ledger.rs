@@ -1,4 +1,4 @@
-//! The auditor's own record of the partition, as a plain list. It shares no code with the broker's log.
+//! The reference log: what the partition should contain, as a plain list. It shares no code with the broker's log.
 
 use bytes::Bytes;
 
@@ -13,7 +13,7 @@ pub(super) enum Role {
     Marker,
 }
 
-/// A record or a marker. Its offset is its place in the ledger.
+/// A record or a transaction marker. Its offset is its index in the reference log.
 #[derive(Clone, Debug)]
 pub(super) struct Entry {
     pub key: Option<Bytes>,
@@ -21,9 +21,9 @@ pub(super) struct Entry {
     pub time: i64,
     pub leader_epoch: i32,
     pub role: Role,
-    /// The bytes of its batch, for the last entry of one.
+    /// For the last entry of a batch, the size of that batch. Otherwise 0.
     pub batch_bytes: usize,
-    /// Whether compaction may have removed it. Each replica does that by itself.
+    /// Whether compaction may have removed the entry. Each replica compacts on its own schedule.
     pub is_obsolete: bool,
 }
 
@@ -83,7 +83,7 @@ impl Ledger {
         }
     }
 
-    /// Whether `found` can be the first of these entries. An obsolete one may be passed over.
+    /// Whether a broker may return the offset `found` as the first of `entries`. It may skip obsolete entries.
     pub fn can_be_first<'a>(mut entries: impl Iterator<Item = (i64, &'a Entry)>, found: Option<i64>) -> bool {
         entries.find(|(offset, entry)| Some(*offset) == found || !entry.is_obsolete).map(|(offset, _)| offset) == found
     }

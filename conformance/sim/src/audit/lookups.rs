@@ -1,4 +1,4 @@
-//! The auditor's questions. Each answer must be what its ledger says.
+//! The read requests of the differential test. Each response must agree with the reference log.
 
 use std::collections::BTreeSet;
 use std::time::Duration;
@@ -30,7 +30,7 @@ pub(super) fn topic() -> TopicName {
     TopicName(TOPIC.into())
 }
 
-/// The part of an answer that is about the partition.
+/// The part of a response that is about the test's partition.
 macro_rules! part {
     ($answer:expr, $kind:ident, $topics:ident) => {
         match $answer {
@@ -51,7 +51,7 @@ impl Auditor<'_> {
         self.ledger.start + self.chance.below(self.ledger.end().abs_diff(self.ledger.start) + 1) as i64
     }
 
-    /// Asks each kind of question, with random arguments.
+    /// Sends each kind of read request, with random arguments, and checks the responses.
     pub(super) async fn look(&mut self) -> Checked {
         self.look_at_ends().await?;
         for _ in 0..3 {
@@ -65,7 +65,7 @@ impl Auditor<'_> {
         self.look_at_group().await
     }
 
-    /// The offset, the time and the leader epoch in the answer.
+    /// Returns the offset, the timestamp and the leader epoch that ListOffsets responds with.
     async fn list_offset(&self, timestamp: i64, read_committed: bool) -> Checked<(i64, i64, i32)> {
         let asked = ListOffsetsTopic::default()
             .with_name(topic())
@@ -233,12 +233,14 @@ impl Auditor<'_> {
         Ok(())
     }
 
-    /// The last five batches of a producer are answered with their offsets, and the one before them is refused.
+    /// Resends the producer's recent batches. The last five must get their original offsets, and the sixth must be
+    /// refused.
     async fn repeat_batches(&self) -> Checked {
         const KNOWN: usize = 5;
         let is_kept = |from| self.ledger.entries().all(|(offset, entry)| offset < from || !entry.is_obsolete);
         for (age, (bytes, offset)) in self.producer.2.iter().rev().take(KNOWN + 1).enumerate() {
-            // After a restart, batches before the last are known only from a log that compaction has not changed.
+            // After a restart, the broker rebuilds all but the last batch from the log, which fails if compaction
+            // changed them.
             if *offset < self.ledger.start || (age > 0 && !is_kept(*offset)) {
                 break;
             }
@@ -254,7 +256,7 @@ impl Auditor<'_> {
     }
 
     pub(super) async fn look_at_group(&self) -> Checked {
-        // This waits for a coordinator that is loading.
+        // Unlike the raw request below, this call waits while the coordinator is loading.
         self.client.committed(GROUP, TOPIC, 1).await?;
         let asked = OffsetFetchRequestTopic::default().with_name(topic()).with_partition_indexes(vec![0]);
         let request = OffsetFetchRequest::default().with_group_id(GroupId(GROUP.into())).with_topics(Some(vec![asked]));

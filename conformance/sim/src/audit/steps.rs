@@ -1,4 +1,5 @@
-//! What the auditor does between its questions. Each step ends with the cluster at rest, and the ledger up to date.
+//! The random steps of the differential test. After each step the cluster is stable, and the reference log is up to
+//! date.
 
 use std::time::Duration;
 
@@ -46,12 +47,12 @@ impl Auditor<'_> {
     }
 
     fn value(&mut self) -> Bytes {
-        // Some are longer than the interval of an index, and than one read of headers.
+        // A few values are longer than the index interval, and than the buffer in which the log reads batch headers.
         let longest = if self.chance.below(25) == 0 { 6_000 } else { 150 };
         format!("{:.<1$}", self.ledger.end(), self.chance.below(longest) as usize).into()
     }
 
-    /// Writes a batch, for which a consumer is waiting.
+    /// Writes a batch while a consumer waits for it. Both must be served promptly.
     pub(super) async fn write(&mut self, idempotent: bool) -> Checked {
         time::sleep(Duration::from_millis(self.chance.below(300))).await;
         let count = 1 + self.chance.below(4);
@@ -101,7 +102,7 @@ impl Auditor<'_> {
             return Ok(());
         }
         self.transactional[nth].end(commit).await?;
-        // Only the broker knows the time of the marker, and the epoch of its coordinator.
+        // Only the broker knows the marker's timestamp and coordinator epoch, so the reference log copies them.
         let mut consumer = Consumer::new(&self.client, TOPIC, 0, end, 10 * PROMPT);
         let (_, batches) = promptly("a marker", consumer.poll_batches()).await?;
         let markers: Vec<_> = batches
@@ -138,7 +139,7 @@ impl Auditor<'_> {
     pub(super) async fn delete_below(&mut self, below: i64) -> Checked {
         expect("the low watermark", self.client.delete_records(TOPIC, 0, below).await?, below)?;
         self.ledger.start = below;
-        // As in Kafka, the new start survives a crash of all replicas only after their next checkpoint.
+        // As in Kafka, the new start offset survives a crash of all replicas only after their next checkpoint.
         time::sleep(TIMERS_RUN).await;
         Ok(())
     }
@@ -152,7 +153,7 @@ impl Auditor<'_> {
         self.write(false).await
     }
 
-    /// Gives the topic a setting until the brokers' periodic tasks have run.
+    /// Applies a topic setting long enough for the brokers' periodic tasks to act on it, and then removes it.
     async fn with_setting(&mut self, name: &str, value: &str) -> Checked {
         self.close_segment().await?;
         self.client.alter_config(TOPIC, name, Some(value)).await?;
@@ -197,7 +198,8 @@ impl Auditor<'_> {
         expect("the obsolete records that compaction has left", left.collect(), Vec::new())
     }
 
-    /// Sets all clocks ahead: by an hour, in which nothing expires, and by eight days, in which everything does.
+    /// Sets all clocks ahead twice. After one hour nothing may have expired. After 192 hours, records, offsets,
+    /// producers and transactional ids must all have expired.
     pub(super) async fn expire(&mut self) -> Checked {
         for nth in 0..self.transactional.len() {
             self.end_transaction(nth).await?;

@@ -1,4 +1,4 @@
-//! Drills of brokers: their sessions (KIP-631), the ISR, and the leaders of partitions.
+//! Timed scenarios for brokers: their sessions (KIP-631), the ISR, and partition leaders.
 
 use std::ops::RangeInclusive;
 use std::time::Duration;
@@ -11,7 +11,8 @@ use super::{Drill, TOPIC};
 use crate::cluster::host;
 use crate::expect::{Checked, expect, promptly, takes};
 
-/// In ms. A follower may first have to finish a fetch that waits, or pause after one that failed.
+/// How many ms a follower may take to rejoin the ISR. It may first have to finish a waiting fetch, or back off after a
+/// failed fetch.
 const REJOINS: RangeInclusive<u128> = 0..=1_600;
 
 fn is_whole(partition: &Partition) -> bool {
@@ -41,7 +42,8 @@ impl Drill<'_> {
         Ok(())
     }
 
-    /// It is fenced when its session ends, which began up to one heartbeat ago.
+    /// A silent broker is fenced when its session expires. The session was last renewed up to one heartbeat interval
+    /// ago.
     pub(super) async fn silence_broker(&mut self) -> Checked {
         self.cluster.world.pause(host(1));
         takes("the fencing", 7_000..=10_200, self.next("a fencing", is_fencing)).await?;
@@ -51,7 +53,8 @@ impl Drill<'_> {
         takes("its return to the ISR", REJOINS, self.until(TOPIC, |p| has_moved(p) && is_whole(p))).await
     }
 
-    /// Its followers pause between their attempts, and its next process waits for the session of the last one.
+    /// The followers of a killed leader back off between their fetches. The restarted broker can register only after
+    /// the session of its previous process has expired.
     pub(super) async fn kill_broker(&mut self) -> Checked {
         self.cluster.kill(1);
         self.rest(4).await?;
@@ -63,7 +66,7 @@ impl Drill<'_> {
 
     /// A follower leaves the ISR after replica.lag.time.max.ms, which the leader checks twice in that time.
     pub(super) async fn delay_follower(&mut self) -> Checked {
-        // Its fetch has waited all this time, which counts as being caught up.
+        // The follower gets no records during this time, but its waiting fetch counts as being caught up.
         self.rest(40).await?;
         let began = time::now();
         self.cut(3, &[1], 50);
@@ -74,7 +77,8 @@ impl Drill<'_> {
         takes("its return to the ISR", REJOINS, self.until(TOPIC, is_whole)).await
     }
 
-    /// A follower on a slow link is never at the end of a busy log. It stays in the ISR, and returns to it.
+    /// A follower on a slow link never reaches the end of a busy log. It must still stay in the ISR, and rejoin after a
+    /// cut.
     pub(super) async fn keep_up_under_load(&mut self) -> Checked {
         for node in [2, 3] {
             self.cluster.world.slow_down(host(1), host(node), Duration::from_millis(150), Duration::from_secs(30));
@@ -94,7 +98,7 @@ impl Drill<'_> {
         Ok(())
     }
 
-    /// A coordinators' topic that was created on one broker gets a replica on each broker that joins.
+    /// An internal topic that was created while only one broker was up gets a replica on each broker that joins.
     pub(super) async fn grow_internal_topics(&mut self) -> Checked {
         for node in [2, 3] {
             self.cluster.shut_down(node).await?;
@@ -113,7 +117,8 @@ impl Drill<'_> {
         Ok(())
     }
 
-    /// One log fails. Another broker leads it, and the broker keeps its other partitions.
+    /// The disk fails for one partition. Another broker takes over that partition, and the first broker keeps its other
+    /// partitions.
     pub(super) async fn fail_disk(&mut self) -> Checked {
         self.create("healthy").await?;
         self.cluster.world.fail_disk(host(1), TOPIC, Duration::MAX);

@@ -1,4 +1,5 @@
-//! A drill of the log cleaner with more keys than fit into its memory, and more records than fit into a segment.
+//! A timed scenario for the log cleaner, with more keys than fit into its memory and more records than fit into a
+//! segment.
 
 use std::time::Duration;
 
@@ -22,11 +23,11 @@ const BATCHES: i64 = 24;
 const RECORDS: i64 = 1_000;
 
 impl Drill<'_> {
-    /// The cleaner takes several runs. It joins small segments, but only up to segment.bytes.
+    /// The cleaner needs several passes. It merges small segments, but only up to segment.bytes.
     pub(super) async fn compact_many_keys(&mut self) -> Checked {
         let configs = [("segment.ms", "50"), ("segment.bytes", "1048576"), ("min.cleanable.dirty.ratio", "0")];
         self.client.create_topic(TOPIC, 1, 1, &configs).await?;
-        // The first and the last keys come twice. One more batch stays in the active segment.
+        // The keys of the first and the last batch are written twice. One more batch stays in the active segment.
         let firsts = (0..BATCHES).chain([0, BATCHES - 1, 1]);
         for first in firsts.map(|nth| nth * RECORDS) {
             let record = |key: i64| (Some(key.to_string().into()), Some(vec![0; 50].into()), now_ms());

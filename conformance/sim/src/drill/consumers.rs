@@ -1,4 +1,5 @@
-//! Drills of consumers: what ends their wait at a leader or a follower (KIP-392), and what a new leader withholds (KIP-207).
+//! Timed scenarios for consumers: what ends a waiting fetch at a leader or a follower (KIP-392), and which offsets a
+//! new leader withholds (KIP-207).
 
 use std::time::Duration;
 
@@ -16,13 +17,13 @@ use crate::expect::{Checked, Wrong, ask, expect, require, takes};
 
 const REPLICAS: [NodeId; 3] = [1, 2, 3];
 const WAIT_MS: i32 = 20_000;
-/// A follower learns the high watermark when its own fetch has waited, at the latest.
+/// A follower learns a new high watermark within this time: at the latest, when its own fetch times out.
 const NEWS: Duration = Duration::from_millis(700);
 
 /// Whether a consumer got records, or its error.
 type Answer = Result<bool, ResponseError>;
 
-/// Consumers that wait, with their nodes.
+/// The waiting fetches of consumers, each with the node that it was sent to.
 struct Waiting(Vec<(NodeId, JoinHandle<Checked<Answer>>)>);
 
 impl Waiting {
@@ -68,7 +69,7 @@ impl Drill<'_> {
         Ok(waiting)
     }
 
-    /// At each replica, a consumer is answered as soon as there is enough for it to read, or nothing more can come.
+    /// Each replica responds to a waiting fetch as soon as there is enough to read, or when the replica is removed.
     pub(super) async fn serve_waiting_consumers(&mut self) -> Checked {
         time::sleep(NEWS).await;
         let (any, much) = (self.wait_at(&REPLICAS, 1, false, 1).await?, self.wait_at(&REPLICAS, 1, false, 300).await?);
@@ -98,7 +99,8 @@ impl Drill<'_> {
         staying.expect_all_served("the deletion of the topic", false).await
     }
 
-    /// A new leader tells no latest offset until its high watermark has reached its epoch: an earlier one may have been told.
+    /// A new leader withholds the latest offset until its high watermark has reached the start of its epoch. Otherwise
+    /// it could report a lower offset than its predecessor did.
     pub(super) async fn withhold_latest_offset(&mut self) -> Checked {
         self.client.reassign(TOPIC, 0, Some(&[2, 1, 3])).await?;
         self.cut(3, &[1, 2], 5);

@@ -1,4 +1,4 @@
-//! Drills of the controller quorum (KIP-595, KIP-996).
+//! Timed scenarios for the controller quorum (KIP-595, KIP-996).
 
 use std::time::Duration;
 
@@ -23,7 +23,8 @@ impl Drill<'_> {
         Ok(self.client.wait_for_quorum(|quorum| quorum.is_in_sync(CONTROLLERS.len())).await?)
     }
 
-    /// Waits for the next event of a kind. A request would measure how soon a broker learns of it.
+    /// Waits for the next matching event in the trace. Polling with requests would add the time until a broker learns
+    /// of the event.
     pub(super) async fn next(&self, what: &str, is_it: impl Fn(&Event) -> bool) -> Checked {
         let (began, mut seen) = (time::now(), self.cluster.trace.lines().len());
         while began.elapsed() < PATIENCE {
@@ -52,7 +53,7 @@ impl Drill<'_> {
         self.expect_elections(&before, 0).await
     }
 
-    /// A leader that stops hands over, and follows when it returns.
+    /// A leader that shuts down hands over at once, and becomes a follower when it returns.
     pub(super) async fn stop_controller(&mut self) -> Checked {
         for round in 0..3 {
             let before = self.quorum().await?;
@@ -67,7 +68,8 @@ impl Drill<'_> {
         Ok(())
     }
 
-    /// Its followers wait for their fetch timeout, less the age of their last answer, and do not split the vote.
+    /// The followers of a silent leader start an election when their fetch timeout expires, counted from the leader's
+    /// last response. They do not split the vote.
     pub(super) async fn silence_controller(&mut self) -> Checked {
         let before = self.quorum().await?;
         self.cluster.world.pause(host(before.leader));
@@ -79,7 +81,7 @@ impl Drill<'_> {
         self.expect_no_fencing()
     }
 
-    /// A leader without a majority resigns after one and a half fetch timeouts, and disturbs nobody when it is back.
+    /// A leader without a majority resigns after one and a half fetch timeouts, and causes no election when it is back.
     pub(super) async fn cut_off_controller(&mut self) -> Checked {
         let before = self.quorum().await?;
         self.cut(before.leader, &CONTROLLERS, 15);
@@ -91,7 +93,8 @@ impl Drill<'_> {
         self.expect_no_fencing()
     }
 
-    /// The other voters refuse its pre-votes while they hear their leader.
+    /// A voter that is cut off causes no election: the other voters refuse its pre-votes while they hear from their
+    /// leader.
     pub(super) async fn cut_off_voter(&mut self) -> Checked {
         let before = self.quorum().await?;
         for (voter, from) in other_than(before.leader).zip([&CONTROLLERS[..], &[before.leader]]) {

@@ -1,4 +1,4 @@
-//! Drills of what a broker finds in its data directory when it starts.
+//! Timed scenarios for what a broker finds in its data directory when it starts.
 
 use std::path::Path;
 use std::time::Duration;
@@ -15,7 +15,7 @@ const META: &str = "meta.properties";
 const PARTITION: &str = "drilled-0/partition.metadata";
 const COMMITTED: &str = "replication-offset-checkpoint";
 
-/// A file, a content with which no broker may start, and what the error must say.
+/// Each entry has a file, contents that must keep the broker from starting, and a text that the error must contain.
 const REFUSED: [(&str, &str, &str); 13] = [
     (META, "cluster.id=c\nnode.id=2\nversion=1\n", "line 2: it belongs to node 2"),
     (META, "cluster.id=c\nnode.id=one\nversion=1\n", "line 2: node.id 'one'"),
@@ -37,8 +37,8 @@ impl Drill<'_> {
         self.cluster.world.inside(host(1), || act(self.cluster.disk(1).dir))
     }
 
-    /// A broker refuses files that it cannot trust, and says why. It clears away what a crash has left, and leaves alone
-    /// what is not its own.
+    /// A broker refuses to start with files that it cannot trust, and says why. It removes what a crash has left
+    /// behind, and keeps folders that are not its own.
     pub(super) async fn damage_directory(&mut self) -> Checked {
         let is_locked = self.on_disk(|dir| Ok(fs::File::open(dir.join(".lock"))?.try_lock().is_err()))?;
         require(is_locked, "a running broker locks its directory")?;
@@ -54,7 +54,7 @@ impl Drill<'_> {
             self.on_disk(|dir| replace(&good, dir))?;
         }
 
-        // Records without a topic id are not what a crash leaves, and must not be deleted.
+        // A crash never leaves records without a topic id, so the broker must refuse to start instead of deleting them.
         self.on_disk(|dir| Ok(fs::rename(dir.join(PARTITION), dir.join("aside"))?))?;
         self.expect_refusal(PARTITION, "no such file").await?;
         self.on_disk(|dir| Ok(fs::rename(dir.join("aside"), dir.join(PARTITION))?))?;
@@ -83,7 +83,8 @@ impl Drill<'_> {
         require(said.contains(file) && said.contains(expected), format_args!("'{said}' says {file}: {expected}"))
     }
 
-    /// The checkpoints of a deleted topic must not apply to the next one of its name, whenever the brokers are killed.
+    /// The checkpoints of a deleted topic must not apply to a new topic with the same name, whenever the brokers are
+    /// killed.
     pub(super) async fn create_topic_again(&mut self) -> Checked {
         for is_killed_between in [false, true] {
             for _ in 0..4 {

@@ -1,4 +1,4 @@
-//! Drills of a broker's disk: when it flushes and deletes files, and what it does when that fails.
+//! Timed scenarios for a broker's disk: when the broker flushes and deletes files, and what it does when that fails.
 
 use std::path::Path;
 use std::time::Duration;
@@ -75,7 +75,8 @@ impl Drill<'_> {
         takes("its removal", 59_000..=60_100, self.until_on_disk("it is removed", |dir| !has(dir, ".deleted"))).await
     }
 
-    /// Whichever operation fails, another broker leads the partition, and a waiting consumer is told at once.
+    /// Fails the disk during compaction, retention, a flush and a read. Each time, another broker must take over the
+    /// partition, and a waiting consumer must get a response at once.
     pub(super) async fn fail_disk_in_upkeep(&mut self) -> Checked {
         let compacts = ("cleanup.policy", "compact");
         for (topic, files, (name, value)) in [
@@ -101,7 +102,7 @@ impl Drill<'_> {
         expect("the error of a log that cannot be read", error, Some(ResponseError::KafkaStorageError.code()))?;
         promptly("the election", self.until(TOPIC, |p| p.leader.is_some_and(|leader| leader != 1))).await?;
 
-        // A replica that cannot be created is reported too. Three partitions have three leaders.
+        // The broker must also report a replica that it cannot create. With three partitions, node 1 is to lead one.
         self.cluster.world.fail_disk(host(1), "unborn", Duration::MAX);
         self.client.request_topic("unborn", 3, 3, &[]).await?;
         promptly("the election", self.until("unborn", |p| p.leader.is_some_and(|leader| leader != 1))).await?;
@@ -114,8 +115,8 @@ impl Drill<'_> {
         Ok(())
     }
 
-    /// Segments end at segment.bytes. After a stop or a kill, the last five batches of a producer are still known,
-    /// although they are far apart.
+    /// Segments roll at segment.bytes. After a shutdown or a kill, the broker still recognises a producer's last five
+    /// batches, although they are spread over several segments.
     pub(super) async fn restart_with_large_batches(&mut self) -> Checked {
         let (id, value) = (self.client.init_producer_id().await?.0, vec![7; 800_000]);
         let batches = (0..8).map(|nth| batch::build(&[(None, Some(value.clone().into()), now_ms())], id, 0, nth));

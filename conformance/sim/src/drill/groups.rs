@@ -1,4 +1,4 @@
-//! A drill of the broker's assignors (KIP-848): members come, go and change their subscriptions at random.
+//! A timed scenario for the broker's assignors (KIP-848): members join, leave and change their subscriptions at random.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -10,15 +10,15 @@ use super::Drill;
 use crate::expect::{Checked, ask, expect, require};
 
 pub(super) const SETTINGS: [(&str, &str); 1] = [("group.consumer.session.timeout.ms", "45000")];
-/// With their numbers of partitions.
+/// The topics, each with its number of partitions.
 const TOPICS: [(&str, i32); 3] = [("two", 2), ("five", 5), ("six", 6)];
-/// The members of this group subscribe to all topics, and those of the next by pattern.
+/// The members of the group `EVEN` subscribe to all topics. Those of `BY_PATTERN` subscribe with a regular expression.
 const EVEN: &str = "even";
 const BY_PATTERN: &str = "patterns";
 const MEMBERS: u64 = 6;
 const STEPS: usize = 25;
 
-/// Topics by their place in [`TOPICS`], and partitions.
+/// Pairs of an index into [`TOPICS`] and a partition.
 type Partitions = BTreeSet<(usize, i32)>;
 
 #[derive(Clone, Default, PartialEq, Debug)]
@@ -40,7 +40,7 @@ impl Drill<'_> {
             self.client.create_topic(topic, *partitions, 1, &[]).await?;
         }
         for (id, assignor) in [(BY_PATTERN, "uniform"), (EVEN, "uniform"), ("uneven", "uniform"), ("ranges", "range")] {
-            // This waits for a coordinator that is loading.
+            // Unlike the raw heartbeats below, this call waits while the coordinator is loading.
             self.client.committed(id, TOPICS[0].0, 1).await?;
             let mut group = Group { id, assignor, members: BTreeMap::new() };
             for step in 0..STEPS {
@@ -48,7 +48,7 @@ impl Drill<'_> {
                 match (id, step) {
                     (BY_PATTERN, 12) => drop(self.client.create_topic(TOPICS[2].0, TOPICS[2].1, 1, &[]).await?),
                     (EVEN, _) => self.change(&mut group).await?,
-                    // A second change comes while partitions are still on their way.
+                    // A second change may come while partitions are still moving between members.
                     _ => {
                         for _ in 0..=self.chance.below(2) {
                             self.beat_all(&mut group).await?;
@@ -76,7 +76,8 @@ impl Drill<'_> {
         Ok(())
     }
 
-    /// One round of heartbeats resolves patterns, one takes partitions away, one releases them, and one gives them out.
+    /// Sends heartbeats until the group must be stable. The four rounds resolve patterns, revoke partitions, confirm
+    /// the revocations, and assign the partitions.
     async fn settle(&self, group: &mut Group) -> Checked {
         for _ in 0..4 {
             self.beat_all(group).await?;
@@ -124,7 +125,7 @@ impl Drill<'_> {
 }
 
 impl Group {
-    /// Only the first `existing` topics have been created.
+    /// Checks that the assignment is complete, balanced and sticky. Only the first `existing` topics have been created.
     fn check(&self, before: &BTreeMap<u64, Member>, existing: usize) -> Checked {
         let (members, all) = (|| self.members.values(), &self.members);
         for (topic, (name, count)) in TOPICS.into_iter().enumerate().take(existing) {
@@ -150,7 +151,7 @@ impl Group {
         };
         let is_balanced = self.assignor == "range" || !members().any(|from| members().any(|to| could_give(from, to)));
         require(is_balanced, format_args!("the assignment is balanced: {all:?}"))?;
-        // Those who stay only give when a member comes, and only take when one goes.
+        // A remaining member only loses partitions when a member joins, and only gains partitions when a member leaves.
         let is_sticky = |(number, old): (&u64, &Member)| match all.get(number) {
             Some(new) if all.len() > before.len() => new.owned.is_subset(&old.owned),
             new => new.is_none_or(|new| old.owned.is_subset(&new.owned)),

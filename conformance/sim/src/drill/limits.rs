@@ -1,4 +1,5 @@
-//! Drills of a broker's limits: the throttles of replication (KIP-73), the size of its responses (KIP-74), and the cache of fetch sessions (KIP-227).
+//! Timed scenarios for a broker's limits: replication throttles (KIP-73), the size of fetch responses (KIP-74), and the
+//! cache of fetch sessions (KIP-227).
 
 use std::time::Duration;
 
@@ -17,7 +18,7 @@ type Session = (i32, i32);
 const NO_SESSION: Session = (0, 0);
 
 impl Drill<'_> {
-    /// Node 3 has 20 kB to copy, at 1 kB a second. That applies only to the replicas that are listed.
+    /// Node 3 has 20 kB to copy, at 1 kB a second. The throttle applies only to the replicas that the topic lists.
     pub(super) async fn throttle_replicas(&mut self) -> Checked {
         self.create("unlisted").await?;
         for (side, listed, unlisted) in [("leader", "0:1", "0:2,1:1"), ("follower", "*", "0:2,1:3")] {
@@ -27,7 +28,7 @@ impl Drill<'_> {
             self.cluster.shut_down(3).await?;
             for (topic, list) in [(TOPIC, listed), ("unlisted", unlisted)] {
                 self.client.alter_config(topic, &replicas, Some(list)).await?;
-                // Node 2 is in sync, so it is not held back.
+                // Node 2 is in sync, so it is not throttled.
                 for _ in 0..20 {
                     promptly("a write", self.write(topic, Acks::All, 930)).await?;
                 }
@@ -46,8 +47,8 @@ impl Drill<'_> {
         Ok(())
     }
 
-    /// Each response to a follower has room for two of the 30 batches that it lacks, and each takes 100 ms. The topics take
-    /// turns, so the short one is not left to the end.
+    /// A follower lacks 30 batches of four topics. Each fetch response has room for two batches, and takes 100 ms. The
+    /// topics must take turns, so the short topic is not left until last.
     pub(super) async fn catch_up(&mut self) -> Checked {
         let topics = [(TOPIC, 9), ("second", 9), ("third", 9), ("short", 3)];
         for (topic, _) in &topics[1..] {
@@ -71,7 +72,8 @@ impl Drill<'_> {
         takes("copying the others", 800..=1_200, others).await
     }
 
-    /// Continues a session, or asks for one with this many partitions. None if the broker has forgotten it.
+    /// Continues a fetch session, or asks for a new one with this many partitions. None if the broker has evicted the
+    /// session, or has no room for it.
     async fn fetch_in(&self, (id, epoch): Session, partitions: i32) -> Checked<Option<Session>> {
         let topic = self.client.metadata().topics.get(TOPIC).map(|topic| topic.id).unwrap_or_default();
         let wanted = (0..partitions).map(|index| FetchPartition::default().with_partition(index)).collect();
@@ -97,7 +99,8 @@ impl Drill<'_> {
         Ok(())
     }
 
-    /// The cache has two slots. After two minutes an idle session makes room for any other, and a busy one for a larger.
+    /// The cache has two slots. After two minutes, any new session can evict an idle session, and a larger new session
+    /// can evict a busy one.
     pub(super) async fn evict_sessions(&mut self) -> Checked {
         let (mut busy, idle) =
             (self.open_session("a first session", 2).await?, self.open_session("a second", 3).await?);
@@ -112,7 +115,7 @@ impl Drill<'_> {
         let larger = self.open_session("a larger session", 3).await?;
         expect("the smaller session", self.fetch_in(busy, 0).await?, None)?;
         self.use_session(&mut young).await?;
-        // The last epoch ends a session.
+        // Epoch -1 closes a session.
         self.fetch_in((larger.0, -1), 1).await?;
         self.open_session("the successor of a closed session", 1).await.map(drop)
     }

@@ -1,4 +1,4 @@
-//! A drill of SCRAM passwords (KIP-554), which the metadata log and its snapshots keep.
+//! A timed scenario for SCRAM passwords (KIP-554), which are stored in the metadata log and its snapshots.
 
 use bellwether_client::{Client, ClientConfig, ClientSecurity};
 use bellwether_security::sasl::scram::Hash;
@@ -24,7 +24,7 @@ pub(super) const SETTINGS: [(&str, &str); 5] = [
 const ITERATIONS: u16 = 4_096;
 
 impl Drill<'_> {
-    /// Only the latest password works: at once, and after a restart of all nodes. A deleted one does not.
+    /// Only the latest password works, both at once and after a restart of all nodes. A deleted password does not work.
     pub(super) async fn change_passwords(&mut self) -> Checked {
         for password in ["first", "second"] {
             let salted = Hash::Sha256.salted(password.as_bytes(), b"salt", ITERATIONS.into());

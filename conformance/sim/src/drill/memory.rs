@@ -1,4 +1,4 @@
-//! A drill of brokers that keep their records in memory, and reach their limit.
+//! A timed scenario for brokers that keep their records in memory, and reach their limit.
 
 use std::time::Duration;
 
@@ -16,7 +16,8 @@ pub(super) const SETTINGS: [(&str, &str); 1] = [("bellwether.memory.max.bytes", 
 const BATCH: usize = 100_000;
 
 impl Drill<'_> {
-    /// Producers are refused at the limit, and whatever deletes records makes room for exactly as many again.
+    /// At the limit, producers are refused. Every way of deleting records must free exactly the memory of those
+    /// records.
     pub(super) async fn fill_memory(&mut self) -> Checked {
         let record = (None, Some(Bytes::from_static(b"retried")), now_ms());
         let retried = batch::build(&[record], self.client.init_producer_id().await?.0, 0, 0);
@@ -54,7 +55,8 @@ impl Drill<'_> {
         self.rest(16).await?;
         self.set(TOPIC, "cleanup.policy", Some("delete")).await?;
         self.expect_room("after compaction", TOPIC, Acks::One, 19).await?;
-        // Neither the cleaner's next round nor a periodic check of retention comes in time.
+        // These writes are faster than the cleaner's timer and the retention check, so the broker must make room on
+        // demand.
         self.set(TOPIC, "cleanup.policy", Some("compact")).await?;
         for _ in 0..50 {
             self.client.produce_batch(TOPIC, 0, Acks::One, batch_with_one_key()).await?;
@@ -72,7 +74,7 @@ impl Drill<'_> {
         Ok(())
     }
 
-    /// Writes until the broker refuses a batch.
+    /// Writes until the broker refuses a batch, and checks that exactly `batches` batches fit.
     async fn expect_room(&self, when: &str, topic: &str, acks: Acks, batches: usize) -> Checked {
         let bytes = batch_with_one_key();
         for written in 0..=batches {

@@ -1,4 +1,4 @@
-//! A drill of DescribeQuorum (KIP-836): how far each voter and each broker is, and since when.
+//! A timed scenario for DescribeQuorum (KIP-836): the log end offset, last fetch and lag of each voter and each broker.
 
 use std::collections::BTreeMap;
 use std::time::Duration;
@@ -25,7 +25,7 @@ impl Drill<'_> {
         Ok((quorum.high_watermark, nodes.map(|node| (node.replica_id.0, node)).collect()))
     }
 
-    /// A silent broker is listed for five minutes, and one that is unregistered no longer.
+    /// A silent broker stays in the list of observers for five minutes. An unregistered broker is removed at once.
     pub(super) async fn describe_observers(&mut self) -> Checked {
         let leader = self.quorum().await?.leader;
         let behind = [3, other_than(leader).next().unwrap_or_default()];
@@ -52,7 +52,8 @@ impl Drill<'_> {
         expect("whether an unregistered broker is listed", self.followers().await?.1.contains_key(&3), false)
     }
 
-    /// A node that never reaches the end of a growing log was caught up at its previous fetch.
+    /// A slow follower never reaches the end of a growing log. It counts as caught up at the time of its previous
+    /// fetch.
     async fn describe_slow_followers(&self, leader: NodeId, slow: [NodeId; 2]) -> Checked {
         for node in slow {
             self.cluster.world.slow_down(host(leader), host(node), Duration::from_millis(200), Duration::from_secs(2));

@@ -1,4 +1,4 @@
-//! A drill of client quotas (KIP-13, KIP-219, KIP-599). Rates are measured over 11 windows of a second.
+//! A timed scenario for client quotas (KIP-13, KIP-219, KIP-599). Rates are measured over 11 windows of a second.
 
 use std::time::Duration;
 
@@ -19,7 +19,7 @@ use tokio::io::AsyncReadExt as _;
 use super::{Drill, PATIENCE, TOPIC};
 use crate::expect::{Checked, ask, expect, now_ms, promptly, takes, within};
 
-/// A kind of entity, and a name or none for its default.
+/// An entity type and a name. Without a name, it means the default for that type.
 type Entity = (&'static str, Option<&'static str>);
 
 impl Drill<'_> {
@@ -43,7 +43,7 @@ impl Drill<'_> {
         self.set_quota(("client-id", None), "producer_byte_rate", 1e9).await?;
         promptly("a write without a limit", self.write(TOPIC, Acks::All, 25_000)).await?;
         let (began, mut served, last) = (time::now(), 0, self.client.list_offset(TOPIC, 0, LATEST).await? - 1);
-        // A fetch above the quota gets an empty answer, which does not count.
+        // A fetch above the quota gets an empty response, which does not count as served.
         while served < 16 && began.elapsed() < PATIENCE {
             served += self.fetch(&client, TOPIC, last, 0).await?.iter().count();
         }
@@ -52,7 +52,8 @@ impl Drill<'_> {
         self.limit_connections().await
     }
 
-    /// An address has credit for ten connections. Each further one is held for at most a second, and closed (KIP-612).
+    /// An address has credit for ten connections. Each further connection is held for at most a second, and then closed
+    /// (KIP-612).
     async fn limit_connections(&self) -> Checked {
         self.set_quota(("ip", None), "connection_creation_rate", 1.0).await?;
         let mut streams = Vec::new();
@@ -67,7 +68,8 @@ impl Drill<'_> {
         expect("the number of closed connections", closed, 3)
     }
 
-    /// The bucket holds 11 partitions, and gains one a second. A request is refused while the bucket is in debt.
+    /// The token bucket holds 11 partition mutations, and gains one a second. Requests are refused while its balance is
+    /// negative.
     async fn limit_mutations(&self, client: &Client) -> Checked {
         self.set_quota(("client-id", Some("limited")), "controller_mutation_rate", 1.0).await?;
         let name = |name: &'static str| TopicName(name.into());

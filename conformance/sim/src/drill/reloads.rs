@@ -1,4 +1,4 @@
-//! A drill of groups whose coordinator starts again, and has only its log to go by.
+//! A timed scenario for groups whose coordinator restarts, and must rebuild their state from its log.
 
 use std::time::Duration;
 
@@ -15,7 +15,7 @@ const SESSION: Duration = Duration::from_secs(10);
 pub(super) const SETTINGS: [(&str, &str); 2] =
     [("group.consumer.session.timeout.ms", "10000"), ("group.consumer.heartbeat.interval.ms", "1000")];
 
-/// A member's epoch, or the error that has ended it.
+/// A member's epoch, or the error that stopped the member.
 type State = Result<i32, Option<ResponseError>>;
 
 struct Running {
@@ -49,7 +49,7 @@ impl Drill<'_> {
         Running { state, task }
     }
 
-    /// Each coordinator moves at least once, and the cluster is then left alone for this long.
+    /// Restarts the brokers in turn, so that each coordinator moves at least once. Then waits for `seconds`.
     async fn restart_brokers(&mut self, seconds: u64) -> Checked {
         for node in 1..=BROKERS {
             self.cluster.shut_down(node).await?;
@@ -60,8 +60,8 @@ impl Drill<'_> {
         Ok(())
     }
 
-    /// A group goes on in its epoch. A member that was lost meanwhile still times out, and a classic group that is larger
-    /// than is now allowed sheds a member.
+    /// After a reload, a group keeps its epoch. A member that died meanwhile still times out, and a classic group that
+    /// exceeds a lowered `group.max.size` loses a member.
     pub(super) async fn reload_groups(&mut self) -> Checked {
         for protocol in [Protocol::Consumer, Protocol::Classic] {
             self.client.committed(&format!("{protocol:?}"), TOPIC, 1).await?;

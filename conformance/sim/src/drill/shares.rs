@@ -1,4 +1,4 @@
-//! Drills of a share group whose coordinators cannot write, because their logs have too few replicas in sync.
+//! Timed scenarios for a share group whose coordinators cannot write, because their logs have too few in-sync replicas.
 
 use std::time::Duration;
 
@@ -10,7 +10,7 @@ use bellwether_wire::messages::{GroupId, ShareGroupDescribeRequest};
 use super::{Drill, TOPIC};
 use crate::expect::{Checked, ask, expect, require};
 
-/// A leader then gives up a write before its client does.
+/// With this timeout, a leader gives up a write of share state before its client gives up the request.
 pub(super) const SETTINGS: [(&str, &str); 1] = [("share.coordinator.write.timeout.ms", "1000")];
 const GROUP: &str = "sharing";
 const GROUPS_LOG: &str = "__consumer_offsets";
@@ -34,7 +34,7 @@ async fn accept(member: &mut ShareMember, offset: i64) -> Checked<bool> {
 }
 
 impl Drill<'_> {
-    /// A member that has its partition, and starts at the end of the log.
+    /// Joins the group, and waits until the member has its partition. The member starts at the end of the log.
     async fn join_share_group(&self, id: u128) -> Checked<ShareMember> {
         self.client.committed(GROUP, TOPIC, 1).await?;
         let (mut member, began) = (ShareMember::new(&self.client, GROUP, TOPIC, id), time::now());
@@ -84,7 +84,8 @@ impl Drill<'_> {
         expect("the list of records after the locks have expired", acquire(&mut other).await?, vec![(2, 2)])
     }
 
-    /// A member whose session ends while the coordinator cannot write is removed as soon as it can.
+    /// If a member's session expires while the coordinator cannot write, the member is removed as soon as writes work
+    /// again.
     pub(super) async fn refuse_removal_of_member(&mut self) -> Checked {
         self.join_share_group(1).await?;
         self.stop_third_broker().await?;

@@ -1,4 +1,4 @@
-//! Drills of logs that retention or compaction has shortened, where something still depends on what is gone.
+//! Timed scenarios in which the broker still depends on records that retention or compaction has removed.
 
 use std::time::Duration;
 
@@ -10,7 +10,8 @@ use crate::cluster::BROKERS;
 use crate::expect::{Checked, expect};
 
 impl Drill<'_> {
-    /// After an unclean election, the old leader must cut its log below its start, or in a gap.
+    /// After an unclean election, the old leader must truncate to an offset below its log start, or in a gap that
+    /// compaction left.
     pub(super) async fn truncate_shortened_log(&mut self) -> Checked {
         for (topic, compacts) in [("deleted", false), ("compacted", true)] {
             self.create(topic).await?;
@@ -52,7 +53,8 @@ impl Drill<'_> {
         Ok(())
     }
 
-    /// Retention deletes the first record of an open transaction. It must stay open, also after a power cut.
+    /// Retention deletes the first record of an open transaction. The transaction must stay open, even after a power
+    /// cut.
     pub(super) async fn outlive_segments(&mut self) -> Checked {
         let mut producer =
             TransactionalProducer::new(&self.client, "long", TransactionProtocol::Kip890, Duration::from_secs(900));

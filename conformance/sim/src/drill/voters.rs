@@ -1,4 +1,4 @@
-//! Drills of voters that come and go: they die, restart, lose their disks, or are removed and added (KIP-853).
+//! Timed scenarios for voters that die, restart, lose their disks, or are removed and added (KIP-853).
 
 use std::time::Duration;
 
@@ -10,7 +10,7 @@ use crate::cluster::{controller_address, host};
 use crate::expect::{Checked, expect, promptly, takes, within};
 
 impl Drill<'_> {
-    /// The leader calls a dead voter at a modest pace, and soon has it back.
+    /// The leader backs off between its requests to a dead voter, and the voter rejoins promptly after its restart.
     pub(super) async fn kill_voter(&mut self) -> Checked {
         let before = self.quorum().await?;
         for voter in other_than(before.leader) {
@@ -23,7 +23,7 @@ impl Drill<'_> {
         Ok(())
     }
 
-    /// A leader that restarts hands over at once. So does one whose followers restart with it.
+    /// When the leader restarts, a new leader is elected at once. That also holds if all voters restart together.
     pub(super) async fn restart_controllers(&mut self) -> Checked {
         for all in [false, true, false, true] {
             let before = self.quorum().await?;
@@ -34,13 +34,13 @@ impl Drill<'_> {
             self.cluster.start_all();
             promptly("the election", self.next("an election", is_election)).await?;
             self.rest(4).await?;
-            // The old leader leaves its epoch before it stands again.
+            // The old leader leaves its epoch before it becomes a candidate again, which may take one more epoch.
             within("the number of new epochs of the quorum", self.quorum().await?.epoch - before.epoch, 1..=2)?;
         }
         self.expect_no_fencing()
     }
 
-    /// A leader that cannot write makes way, and follows once it can.
+    /// A leader that cannot write gives up its leadership, and rejoins as a follower once its disk works.
     pub(super) async fn fail_controller_disk(&mut self) -> Checked {
         let before = self.quorum().await?;
         self.cluster.world.fail_disk(host(before.leader), ".log", Duration::MAX);
@@ -52,7 +52,8 @@ impl Drill<'_> {
         promptly("the controller's return", self.expect_elections(&before, 1)).await
     }
 
-    /// A removed voter keeps following, and disturbs nobody. A removed leader hands over. A new disk replaces the old one.
+    /// A removed voter keeps fetching, and causes no election. A removed leader hands over. A voter with a new disk
+    /// replaces its old directory in the voter set.
     pub(super) async fn change_voters(&mut self) -> Checked {
         promptly("the upgrade", self.client.upgrade_feature("kraft.version", 1)).await?;
         self.rest(2).await?;

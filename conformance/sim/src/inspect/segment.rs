@@ -1,4 +1,4 @@
-//! One segment on disk: its batches, and the three indexes that must fit them.
+//! One segment on disk: its batches, and the three indexes that must agree with them.
 
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
@@ -12,15 +12,15 @@ use crate::expect::{Checked, Wrong, expect, require};
 pub(super) struct Segment {
     folder: PathBuf,
     base: i64,
-    /// Each with its position in the file.
+    /// Each batch with its position in the file.
     batches: Vec<(usize, Batch)>,
 }
 
 /// The transactions of the segments so far.
 pub(super) struct Transactions {
-    /// The first offset of each producer's open one.
+    /// By producer id, the first offset of its open transaction.
     open: BTreeMap<i64, i64>,
-    /// The next offset, as long as no record has been deleted or compacted away.
+    /// The next expected offset. None once a gap shows that records were deleted or compacted away.
     whole_to: Option<i64>,
 }
 
@@ -61,7 +61,8 @@ impl Segment {
         self.batches.last().map_or(self.base, |(_, last)| last.header.next_offset())
     }
 
-    /// `is_closed`: nothing is being appended, so the time index ends with the latest time.
+    /// Checks the three indexes. If `is_closed`, nothing is being appended, so the time index must end with the largest
+    /// timestamp.
     pub fn check(&self, is_active: bool, is_closed: bool, transactions: &mut Transactions) -> Checked {
         require(is_active || !self.batches.is_empty(), "it has a batch")?;
         let offsets = self.index("index", 8, |entry| (self.base + i64::from(entry.get_i32()), entry.get_u32()))?;
@@ -88,7 +89,7 @@ impl Segment {
         Ok(bytes.chunks(size).map(|mut bytes| entry(&mut bytes)).collect())
     }
 
-    /// Each aborted transaction must be listed in the segment of its marker, and nothing else.
+    /// The transaction index must list exactly the aborted transactions whose markers are in this segment.
     fn check_aborted(&self, transactions: &mut Transactions) -> Checked {
         let entry = |entry: &mut &[u8]| (entry.get_i16(), [(); 4].map(|()| entry.get_i64()));
         let listed = if fs::exists(self.path("txnindex"))? { self.index("txnindex", 34, entry)? } else { Vec::new() };
@@ -108,7 +109,8 @@ impl Segment {
             let stable = open.values().copied().min().unwrap_or(header.next_offset());
             let expected = first.filter(|_| aborts).map(|first| (0, [producer, first, header.last_offset(), stable]));
             let found = listed.next_if(|(_, [.., last, _])| *last == header.last_offset());
-            // The entry may know of records that are gone.
+            // If records are gone, the entry may have a lower first offset and last stable offset than the remaining
+            // ones show.
             let fits = match (found, expected) {
                 _ if is_whole => found == expected,
                 (Some((_, [id, begins, _, bound])), _) => {

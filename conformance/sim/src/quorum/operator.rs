@@ -26,7 +26,7 @@ const BACKOFF: Duration = Duration::from_millis(50);
 /// Runs commands concurrently, each on its own connections.
 pub(crate) struct Operator {
     client: Client,
-    /// Each returns the topic that it has created, if any.
+    /// Each command returns the topic that it has created, if any.
     commands: JoinSet<Result<Option<String>, ClientError>>,
     topics: usize,
     removed_voters: bool,
@@ -81,14 +81,15 @@ impl Operator {
                 _ if begun.elapsed() > client.config().patience => {
                     return Err(format!("the voters did not get back in sync: {quorum:?}"));
                 }
-                // The next round shows whether it worked. A controller with a new disk must join by itself.
+                // The next round shows whether adding the voter worked. A controller with a new disk is not added: it
+                // must join by itself.
                 Some(absent) if self.removed_voters => drop(add_voter(&self.client, absent).await),
                 _ => {}
             }
             time::sleep(BACKOFF).await;
         }
         match retry(client, || client.request_topic(&topics[0], 1, 1, &[])).await {
-            // A broker repeats a request whose answer it has lost.
+            // A broker that loses the controller's response repeats the request, and then finds that the topic exists.
             Err(e) if e.broker_error() == Some(ResponseError::TopicAlreadyExists) => {}
             created => created.map_err(|e| format!("a healthy cluster creates no topic: {e}"))?,
         }
@@ -96,11 +97,12 @@ impl Operator {
     }
 }
 
-/// Upgrades a quorum that will lose a disk, before any fault: only voters that know each other's directories are safe.
+/// If a controller is going to lose its disk, upgrades to `kraft.version` 1 before any fault. Losing a disk is safe
+/// only if the voters know each other's directory ids.
 pub(crate) async fn prepare(quorum: &Quorum, client: &Client) -> Result<(), ClientError> {
     if quorum.acts.iter().any(|(_, act)| matches!(act.step, Step::ReplaceDisk { .. })) {
         upgrade(client).await?;
-        // Once this topic is committed, so is the upgrade.
+        // The metadata log is ordered, so once this topic is committed, the upgrade is committed too.
         client.request_topic("upgraded", 1, 1, &[]).await?;
         client.wait_for_quorum(|now| now.is_in_sync(quorum.controllers.len())).await?;
     }
@@ -116,7 +118,7 @@ async fn add_voter(client: &Client, voter: ReplicaKey) -> Result<(), ClientError
     retry(client, || client.add_voter(voter, &address.host, address.port)).await
 }
 
-/// Repeats a command while its error may pass, until the client's patience runs out.
+/// Repeats a command while its error may be temporary, until the client's retry timeout expires.
 async fn retry<F>(client: &Client, command: impl Fn() -> F) -> Result<(), ClientError>
 where
     F: Future<Output = Result<(), ClientError>>,

@@ -13,8 +13,8 @@ use crate::weather::any;
 const CRITICAL: [&str; 7] =
     ["quorum-vote", "quorum-stand", "quorum-lead", "quorum-append", "quorum-copy", "quorum-truncate", "quorum-install"];
 
-/// Gives a scenario one of these numbers of voters, and a fault for them at least every `every_ms`. The quorum has its
-/// own random numbers, so the scenario keeps its parts and their numbers.
+/// Adds a quorum to a scenario: its size is drawn from `voters`, and it gets a fault about every `every_ms` or sooner.
+/// The quorum has its own random numbers, so the scenario's other parts and their numbers do not change.
 pub(crate) fn with_quorum(mut scenario: Scenario, voters: &[usize], every_ms: u64) -> Scenario {
     let mut chance = Chance::new(scenario.day.seed ^ 0x595);
     let controllers = controllers(&scenario.day, any(voters, 3, &mut chance), &mut chance);
@@ -32,7 +32,8 @@ pub(crate) fn with_quorum(mut scenario: Scenario, voters: &[usize], every_ms: u6
     scenario
 }
 
-/// Any controller may be taken down. On a day with power cuts only one broker may, so only that one can be a controller.
+/// Chooses the nodes that are controllers. Faults may take down any controller, but in a simulation with power cuts
+/// they may take down only one broker. So only that broker can also be a controller.
 fn controllers(day: &Day, voters: usize, chance: &mut Chance) -> Vec<NodeId> {
     let acts = || day.acts.iter().map(|(_, act)| &act.what);
     let combined = if chance.below(3) == 0 {
@@ -59,7 +60,8 @@ impl Weather {
         if changes_voters {
             self.step(0, 500, Step::Upgrade);
         }
-        // One disk a day, and no removals beside it: a quorum that loses the disks of half its voters is stuck for ever.
+        // At most one disk is replaced, and then no voter is removed: a quorum that loses the disks of half its voters
+        // is stuck for ever.
         if let Some(node) = self.separate().pop().filter(|_| kind == 2) {
             let back_ms = 1 + self.chance.below(500);
             self.step(0, lasts_ms / 2, Step::ReplaceDisk { node, back_ms });
@@ -105,12 +107,12 @@ impl Weather {
         }
     }
 
-    /// Adds a step at a random time in the `within_ms` from `from_ms` on.
+    /// Schedules a step at a random time between `from_ms` and `from_ms + within_ms`.
     fn step(&mut self, from_ms: u64, within_ms: u64, step: Step) {
         self.steps.push(QuorumAct { at_ms: from_ms + self.chance.below(within_ms), step });
     }
 
-    /// The active controller, or any one.
+    /// The target of a fault: the active controller, or a random controller.
     fn target(&mut self) -> NodeId {
         if self.chance.below(2) == 0 { CONTROLLER } else { any(&self.controllers, CONTROLLER, &mut self.chance) }
     }

@@ -13,7 +13,7 @@ use crate::report::{Check, Example, Outcome, Unmet};
 /// With fewer successful operations than these, a history does not count.
 pub(super) const FEWEST_RECORDS: u64 = 30;
 pub(super) const FEWEST_COMMITS: u64 = 3;
-/// Of each anomaly, this many occurrences compete for the smallest history.
+/// The report shows the shortest example among the first this many occurrences of each anomaly.
 const CANDIDATES: usize = 10;
 
 /// An occurrence of an anomaly.
@@ -23,7 +23,7 @@ pub(super) struct Found {
     pub subject: Subject,
 }
 
-/// `broken_off` is why the faults of the history ended early, if they did.
+/// Decides a check. `broken_off` is the reason why the history's faults ended early, if they did.
 pub(super) fn judge(mut check: Check, part: Part, seen: &Seen, broken_off: Option<&Unmet>) -> Check {
     let (found, evidence) = match part {
         Part::Records => of_records(seen),
@@ -52,7 +52,7 @@ pub(super) fn judge(mut check: Check, part: Part, seen: &Seen, broken_off: Optio
     })
 }
 
-/// The anomalies of a part, and how much it saw if that is enough.
+/// The anomalies of one kind of client, and a summary of its operations if there were enough to count.
 type Judged = (Vec<Found>, Result<String, Unmet>);
 
 fn enough(is_enough: bool, counted: String) -> Result<String, Unmet> {
@@ -89,7 +89,8 @@ fn of_records(seen: &Seen) -> Judged {
     let groups = Part::ALL.into_iter().filter(|part| matches!(part, Part::Group(_)));
     let groups: Vec<String> = groups.map(|part| format!("{}{}", seen.prefix, part.name())).collect();
     let is_of_group = |finding: &&String| groups.iter().any(|group| finding.contains(group));
-    // The producer's own report of a retry with another offset is a duplicate, or a misplaced record, above.
+    // A producer also reports a retry that got another offset. That is usually found above, as a duplicate or a
+    // misplaced record, so it counts only if nothing else was found.
     let (twice, others): (Vec<&String>, _) =
         seen.findings.iter().flatten().filter(|f| !is_of_group(f)).partition(|f| f.contains("sent twice"));
     found.extend(stuck(others, &["producer", "reader"]));
@@ -127,7 +128,7 @@ fn of_record(anomaly: &Anomaly, topic: &str, read: &BTreeMap<i32, BTreeSet<i64>>
         Anomaly::Skipped { partition, expected, found } if found < expected => {
             ("nonmonotonic-poll", partition, vec![], vec![*found])
         }
-        // Offsets may have gaps. A consumer has skipped only if another one got a record there.
+        // Offsets may have gaps. A consumer has skipped a record only if another consumer got one in the gap.
         Anomaly::Skipped { partition, expected, found } => {
             ("poll-skip", partition, vec![], vec![first_read(partition, *expected).filter(|offset| offset < found)?])
         }
@@ -137,7 +138,7 @@ fn of_record(anomaly: &Anomaly, topic: &str, read: &BTreeMap<i32, BTreeSet<i64>>
     Some(Found { name, what: without_kind(&anomaly.to_string()), subject })
 }
 
-/// The judges' messages begin with their own name for the anomaly.
+/// Removes the prefix with which the workload names an anomaly in its messages.
 fn without_kind(message: &str) -> String {
     message.split_once(": ").map_or(message, |(_, rest)| rest).to_owned()
 }

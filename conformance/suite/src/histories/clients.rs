@@ -88,7 +88,7 @@ impl Part {
 
 pub(super) struct Clients {
     target: Arc<Target>,
-    /// The beginning of the names of this history.
+    /// The prefix of this history's topics, groups and transactional ids.
     pub prefix: String,
     pub journal: Journal,
     /// The topic of producers, readers and groups.
@@ -117,7 +117,7 @@ pub(super) struct Seen {
     pub topic: String,
     pub operations: Vec<Operation>,
     pub judgement: ClusterJudgement,
-    /// Clients that could not go on, or not to the end.
+    /// The clients that got stuck, or did not reach the end.
     pub findings: Result<Vec<String>, Unmet>,
     pub transactions: Result<(Vec<String>, TransactionJudgement), Unmet>,
 }
@@ -141,7 +141,8 @@ impl Clients {
         if parts.contains(&Part::Transactions) {
             let mut config = TransactionConfig::default();
             (config.prefix, config.reads_output, config.journal) = (prefix.clone(), true, journal.clone());
-            // Apache Kafka 4.1.2 has answered an EndTxn with one. The history shows whether it does any harm.
+            // Apache Kafka 4.1.2 has responded to an EndTxn with UNKNOWN_SERVER_ERROR. The history shows whether such
+            // an error does any harm.
             config.survives_server_errors = true;
             for topic in config.topics() {
                 target.topic(&topic[target.prefix.len()..], TransactionLoad::PARTITIONS, &[]).await?;
@@ -240,7 +241,7 @@ impl Seen {
     }
 }
 
-/// A producer for each promise, and a reader for each partition.
+/// Three producers with different guarantees, and a reader for each partition.
 fn plans(target: &Target, topic: &str, partitions: i32) -> Vec<ClientPlan> {
     let producer = |acks, idempotent, every_ms| ClientPlan::Producer {
         topic: topic.to_owned(),
@@ -277,7 +278,7 @@ fn members(group: &str, topic: &str, protocol: Protocol, lasts: Duration) -> imp
 }
 
 /// Two processors and two readers. In the older protocol each transaction gets a new epoch, without which Kafka does
-/// not promise exactly once: `promises.transactions.late-end` shows why.
+/// not guarantee exactly-once processing: `guarantees.transactions.late-end` shows why.
 fn transactional_plans(newest: TransactionProtocol) -> Vec<TransactionalPlan> {
     let processors = [("billing", newest), ("shipping", TransactionProtocol::Older)].map(|(id, protocol)| {
         let mut plan = ProcessorPlan::new(id, protocol, 30);

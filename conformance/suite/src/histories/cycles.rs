@@ -43,7 +43,7 @@ pub(super) fn find(operations: &[Operation]) -> Vec<Found> {
     found
 }
 
-/// A cycle for each edge that leads back in a depth-first search.
+/// Returns a cycle for each back edge of a depth-first search.
 fn cycles<'a>(edges: &BTreeMap<&'a str, BTreeSet<&'a str>>) -> Vec<Vec<&'a str>> {
     let (mut found, mut done) = (Vec::new(), BTreeSet::new());
     let successors = |node| edges.get(node).into_iter().flatten().copied();

@@ -38,11 +38,11 @@ pub enum NodeFault {
 pub struct Nodes<'a, P> {
     /// Carries out the faults.
     pub processes: &'a mut P,
-    /// The faults that it can cause.
+    /// The faults that `processes` can inject.
     pub faults: Vec<NodeFault>,
     /// Controllers that are not brokers.
     pub controllers: Vec<NodeId>,
-    /// Whether nodes restart as a newer version. None if that cannot be asked for.
+    /// Whether nodes restart as a newer version. None if this cluster cannot be upgraded by the suite.
     pub upgrades: Option<bool>,
 }
 
@@ -59,7 +59,7 @@ pub(super) struct Operator<'a, 'b, P> {
     nodes: &'a mut Nodes<'b, P>,
     client: Client,
     counts: BTreeMap<&'static str, u64>,
-    /// The first thing that a node or a command did wrong.
+    /// The first error of a node, or of a command for a node.
     pub error: Option<String>,
 }
 
@@ -79,7 +79,7 @@ impl<'a, 'b, P: Processes> Operator<'a, 'b, P> {
         Ok(std::mem::take(&mut self.counts))
     }
 
-    /// Causes each fault in turn, until the time is up and each has occurred.
+    /// Injects the faults in turn, until the time is up and each has occurred at least once.
     pub async fn strike(&mut self) -> Result<BTreeMap<&'static str, u64>, Unmet> {
         let (began, faults) = (time::now(), self.nodes.faults.clone());
         for (round, fault) in faults.iter().cycle().enumerate() {
@@ -88,7 +88,8 @@ impl<'a, 'b, P: Processes> Operator<'a, 'b, P> {
                 break;
             }
             let node = self.victim(round / faults.len(), &topic).await;
-            // Records with acks=1 are lost only if the followers lack them, which is seldom so by chance.
+            // Records with acks=1 are lost only if the followers lack them. That is rare, so the followers are paused
+            // before a kill.
             let can_pause = faults.contains(&NodeFault::Pause) && self.target.brokers.contains_key(&node);
             let led = topic.partitions.values().find(|partition| partition.leader == Some(node));
             let followers =
@@ -106,7 +107,7 @@ impl<'a, 'b, P: Processes> Operator<'a, 'b, P> {
         Ok(std::mem::take(&mut self.counts))
     }
 
-    /// Leaders, coordinators and the active controller take turns.
+    /// Chooses the node for the next fault. Leaders, coordinators and the active controller take turns.
     async fn victim(&self, turn: usize, topic: &Topic) -> NodeId {
         let special = match (turn % 4, &self.clients.transactional_id, &self.clients.group) {
             (1, Some(id), _) => self.client.transaction_coordinator(id).await.ok(),
@@ -121,7 +122,8 @@ impl<'a, 'b, P: Processes> Operator<'a, 'b, P> {
         special.into_iter().chain(leader).find(is_known).unwrap_or(self.target.first_broker())
     }
 
-    /// Makes a node fail until its partitions have other leaders. It is brought back whatever happens.
+    /// Injects a fault into a node, waits until its partitions have other leaders, and brings the node back in any
+    /// case. The followers in `paused` are paused just before the fault.
     async fn fail(
         &mut self,
         fault: NodeFault,
@@ -187,7 +189,8 @@ impl<'a, 'b, P: Processes> Operator<'a, 'b, P> {
             self.checked(alive)?;
             match self.target.options.within(limit, self.health()).await {
                 _ if self.target.options.is_stopped() => return Err(Unmet::stopped()),
-                // A broker that has just returned may be listed as in sync from before.
+                // A broker that has just returned may still be listed in the ISR from before its fault, so health must
+                // last a while.
                 Ok(topic) if healthy_since.get_or_insert_with(time::now).elapsed() >= BETWEEN => return Ok(topic),
                 Ok(_) => {}
                 Err(unmet) if began.elapsed() >= limit => {
@@ -200,7 +203,7 @@ impl<'a, 'b, P: Processes> Operator<'a, 'b, P> {
         }
     }
 
-    /// The topic of the history, if the cluster is healthy. The coordinators' topics count too.
+    /// Returns the history's topic if the cluster is healthy, including the coordinators' topics.
     async fn health(&self) -> Result<Topic, Unmet> {
         let mut topics = self.client.all_topics().await?;
         for node in self.target.brokers.keys() {

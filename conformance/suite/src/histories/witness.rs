@@ -34,7 +34,7 @@ pub fn operations_named_in(message: &str, operations: &[Operation]) -> Vec<Opera
 }
 
 impl Subject {
-    /// The operations that concern it, with only the records that do, and the faults in between.
+    /// The operations that concern this subject, each with only the relevant records, and the faults in between.
     pub fn witness(&self, operations: &[Operation]) -> Vec<Operation> {
         let mut kept: Vec<Operation> = match self {
             Subject::LastOf(clients) => {
@@ -59,7 +59,7 @@ impl Subject {
             }
             _ => operations.iter().filter_map(|operation| self.relevant_part(operation)).collect(),
         };
-        // Many consumers see the same thing. One of them is enough, and the final read.
+        // Many consumers see the same thing. Keep one of these operations, and the final read.
         let mut seen = BTreeSet::new();
         kept.retain(|operation| match operation.kind {
             Kind::Poll | Kind::ReadBack | Kind::FetchOffset | Kind::Commit => {
@@ -126,7 +126,7 @@ impl Subject {
         is_relevant.then_some(part)
     }
 
-    /// What happened to the cluster, and to the producer of a transaction, while these operations were under way.
+    /// What happened to the cluster, and to the producer of a transaction, while the `kept` operations were under way.
     fn surroundings(&self, kept: &[Operation], operations: &[Operation]) -> Vec<Operation> {
         // The final read comes long after the rest.
         let during = || kept.iter().filter(|operation| operation.kind != Kind::ReadBack);
@@ -148,7 +148,7 @@ impl Subject {
         };
         let mut found: Vec<Operation> =
             operations.iter().filter(overlaps).filter(matters).take(MOST / 2).cloned().collect();
-        // A write is lost by the next fault, not by one during it.
+        // A write is usually lost by a fault that comes after it, so show the next fault if none overlaps.
         if found.iter().all(|operation| operation.kind != Kind::Fault) {
             found.extend(
                 operations.iter().find(|operation| operation.kind == Kind::Fault && operation.began > last).cloned(),

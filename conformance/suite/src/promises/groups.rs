@@ -16,7 +16,7 @@ use super::probe::{Probe, require};
 use crate::report::Unmet;
 use crate::target::{PAUSE, checked, text};
 
-/// A session that no check outlasts, and within the usual `group.max.session.timeout.ms`.
+/// A session timeout that is longer than any check, and within the usual `group.max.session.timeout.ms`.
 const LONG: Duration = Duration::from_secs(120);
 
 /// A group with its topic, and what each member believes that it owns.
@@ -90,7 +90,7 @@ impl<'a> Group<'a> {
         }
     }
 
-    /// Runs one or two members until they own all partitions, and each has some.
+    /// Sends the heartbeats of one or two members until together they own all partitions, and each owns at least one.
     async fn settle(&self, one: &mut Named, other: Option<&mut Named>, within: Duration) -> Checked {
         let names: Vec<&str> = [one.0].into_iter().chain(other.as_ref().map(|(name, _)| *name)).collect();
         let is_settled = || {
@@ -203,7 +203,7 @@ pub(super) async fn static_member(probe: Probe) -> Checked {
     let [mut old, mut new] =
         ["old member", "new member"].map(|name| group.member(name, Protocol::Classic, Some("instance"), LONG));
     group.settle(&mut old, None, patience).await?;
-    // The old member does not learn of it until its next heartbeat.
+    // The old member does not learn that it was replaced until its next heartbeat.
     group.owned().clear();
     probe.say(new.0, "joins with the same instance id");
     group.settle(&mut new, None, patience).await?;
@@ -235,7 +235,8 @@ pub(super) async fn session(probe: Probe) -> Checked {
     Ok(stays.1.leave_within(patience).await?)
 }
 
-/// How long a group may take to settle. A new one waits for more members, twice if one comes.
+/// How long a group may take to settle. A new group waits for the initial rebalance delay, and once more if a member
+/// joins meanwhile.
 fn settling(probe: &Probe) -> Duration {
     probe.target.patience()
         + 2 * probe.target.interval("group.initial.rebalance.delay.ms").unwrap_or(Duration::from_secs(3))

@@ -31,7 +31,7 @@ pub(super) async fn ends(probe: Probe) -> Checked {
 
 pub(super) async fn by_time(probe: Probe) -> Checked {
     let (topic, start) = (probe.topic(1, &[]).await?, now() - 60_000);
-    // Each value is the record's time, counted from the start.
+    // Each value names the record's timestamp, relative to `start`.
     let batch =
         |times: &[i64]| times.iter().map(|time| record(&format!("time {time}"), start + time)).collect::<Vec<_>>();
     let first = probe.write_records(&topic, &batch(&[100, 200, 150])).await?;
@@ -66,7 +66,7 @@ pub(super) async fn deleted(probe: Probe) -> Checked {
 pub(super) async fn retention(probe: Probe) -> Checked {
     let timer = probe.target.interval("log.retention.check.interval.ms");
     probe.needs(timer, "retention (log.retention.check.interval.ms)")?;
-    // The times of the two records are so far apart that the second starts a segment.
+    // The timestamps of the two records are so far apart that the second record rolls a new segment.
     let topic = probe.topic(1, &[("retention.ms", &HOUR_MS.to_string()), ("segment.ms", "600000")]).await?;
     probe.write_records(&topic, &[record("two hours old", now() - 2 * HOUR_MS)]).await?;
     let new = probe.write(&topic, &["new"]).await?;
@@ -87,7 +87,7 @@ pub(super) async fn compaction(probe: Probe) -> Checked {
     let (topic, start) = (probe.topic(1, &configs).await?, now());
     let mut latest = Vec::new();
     for (key, value) in [("a", "a=1"), ("b", "b=1"), ("a", "a=2"), ("c", "c=1"), ("a", "a=3"), ("end", "end=1")] {
-        // The newest segment is never compacted, so the last record starts another.
+        // The active segment is never compacted, so the last record rolls a new one.
         let time = if key == "end" {
             time::sleep(Duration::from_millis(1_100)).await;
             now()

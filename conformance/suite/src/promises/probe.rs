@@ -1,4 +1,5 @@
-//! What the checks of promises do to a cluster. Each step enters the journal, which is the history of a failure.
+//! The requests that the checks of guarantees share. Each is noted in the journal, which a failed check shows as its
+//! history.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -60,7 +61,7 @@ pub(super) fn values(records: &[Record]) -> Vec<String> {
         .collect()
 }
 
-/// An answer after which a batch is certainly not in the log, or the offset of one that is.
+/// The offset of an acknowledged batch, or the error code with which the broker refused it.
 pub(super) type Sent = Result<i64, ResponseError>;
 
 impl Probe {
@@ -91,7 +92,8 @@ impl Probe {
         Ok(sent.map_err(|error| ClientError::Broker { what: "Produce".into(), error })?)
     }
 
-    /// Sends a batch to partition 0, after `alter` has seen its bytes. It is repeated only if no leader has taken it.
+    /// Sends a batch to partition 0. `alter` may change its bytes first. The batch is resent only after errors that
+    /// guarantee that it was not appended.
     pub async fn send(
         &self,
         topic: &str,
@@ -189,8 +191,8 @@ impl Probe {
         }
     }
 
-    /// Waits for something that the cluster does on a timer, for as long as the run allows. It has failed only if the
-    /// timer is known, and has surely run.
+    /// Waits for something that the cluster does on a timer, for as long as the run allows. The check fails only if the
+    /// timer's interval is known and has certainly passed. Otherwise it counts as not run.
     pub async fn wait_for_timer<F: Future<Output = Result<bool, Unmet>>>(
         &self,
         timer: Option<Duration>,

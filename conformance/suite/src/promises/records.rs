@@ -13,7 +13,7 @@ use crate::report::Unmet;
 
 pub(super) async fn order(probe: Probe) -> Checked {
     let topic = probe.topic(1, &[]).await?;
-    // The first batch finds the leader, so that no later one is repeated.
+    // The first batch finds the leader, so that no later batch has to be resent.
     probe.write(&topic, &["first"]).await?;
     let mut producer = Producer::new(&probe.client, ProducerConfig::plain(Acks::All));
     let (mut deliveries, mut acknowledged) = (Vec::new(), Vec::new());
@@ -64,7 +64,7 @@ pub(super) async fn small_fetches(probe: Probe) -> Checked {
     for value in written {
         end = probe.write(&topic, &[value]).await? + 1;
     }
-    // Less than any batch, two small ones, and all but the large one.
+    // The limits are smaller than any batch, enough for two small batches, and enough for all but the large batch.
     for limit in [1, 150, 500] {
         let consumer = probe.consumer(&topic, 0, 0).with_max_bytes(limit);
         let read = probe.read_until(consumer, (&topic, 0), end, &format!("{limit} bytes at a time")).await?;

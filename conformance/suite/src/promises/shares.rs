@@ -53,7 +53,7 @@ impl Worker<'_> {
         Ok(acquired)
     }
 
-    /// Fetches until it has records, which must be these.
+    /// Fetches until the member acquires records, which must have the `expected` offsets and delivery counts.
     async fn gets(&mut self, expected: &[(i64, i16)]) -> Checked {
         let deadline = time::now() + self.probe.target.patience();
         loop {

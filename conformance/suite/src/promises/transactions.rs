@@ -14,10 +14,10 @@ use super::probe::{Probe, require, values};
 use crate::report::Unmet;
 use crate::target::PAUSE;
 
-/// Longer than any check, and within the usual `transaction.max.timeout.ms`.
+/// A transaction timeout that is longer than any check, and within the usual `transaction.max.timeout.ms`.
 const LONG: Duration = Duration::from_secs(600);
 
-/// A transactional producer whose steps enter the journal.
+/// A transactional producer that notes each step in the journal.
 struct Writer<'a> {
     probe: &'a Probe,
     name: &'static str,
@@ -101,7 +101,7 @@ pub(super) async fn fencing(probe: Probe) -> Checked {
     old.write(&topic, 0, "abandoned").await?;
     let mut new = Writer::start(&probe, "new producer", LONG).await?;
     new.write(&topic, 0, "new").await?;
-    // The outcome in the log decides: a broker may also accept this record, and abort it.
+    // The result is ignored: a broker may refuse this record, or accept and abort it. The log is checked below.
     let _ = old.write(&topic, 0, "zombie").await;
     require!(old.end(true).await.is_err(), "zombie-committed" => "a producer committed after its successor had started");
     new.end(true).await?;
@@ -123,7 +123,7 @@ pub(super) async fn offsets(probe: Probe) -> Checked {
     writer.send_offset(&group, &topic, 5).await?;
     require!(fetch().await?.is_none(), "undecided-read" => "an offset counts while its transaction is open");
     writer.end(true).await?;
-    // The coordinator confirms a commit before it tells the group.
+    // The transaction coordinator confirms a commit before its marker reaches the group coordinator.
     let deadline = time::now() + probe.target.patience();
     while probe.client.committed(&group, &topic, 1).await?.is_empty() && time::now() < deadline {
         time::sleep(PAUSE).await;
@@ -147,7 +147,7 @@ pub(super) async fn late_end(probe: Probe) -> Checked {
     writer.write(&topic, 0, "second, before").await?;
     let late = writer.begin(Kind::Late, |late| late.with("a copy of the first commit"));
     late.end(&Route::new(probe.client.sibling()).send_once(&copy).await);
-    // If the copy has ended the transaction, these may fail too. The log decides.
+    // If the copy has ended the transaction, these two requests may fail. The log is checked below.
     let _ = writer.write(&topic, 1, "second, after").await;
     let aborted = writer.end(false).await;
     if probe.read_committed(&topic, 0).await?.is_empty() {

@@ -1,7 +1,7 @@
 //! What clients saw in a whole cluster, including deleted and recreated topics, and groups.
 //!
-//! A topic name may have several lives, each with its own topic id. Which of them has a record is only known when it is
-//! acknowledged, so all calls are kept, and the check builds a [`History`] for each life.
+//! A topic name may have several incarnations, each with its own topic id. Which incarnation has a record is only known
+//! when the record is acknowledged. So all calls are stored, and the check builds a [`History`] for each incarnation.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -15,7 +15,7 @@ use super::{
 /// The topic in which coordinators store groups and their offsets.
 const OFFSETS: &str = "__consumer_offsets";
 
-/// The log of a partition, in one life of its topic.
+/// The log of a partition, in one incarnation of its topic.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub struct Log {
     /// The topic and the partition.
@@ -58,7 +58,7 @@ enum Read {
 /// The result of [`ClusterHistory::check`].
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct ClusterJudgement {
-    /// By topic name, one judgement for each life that clients saw.
+    /// By topic name, one judgement for each incarnation that clients saw.
     pub topics: BTreeMap<String, Vec<Judgement>>,
     /// By group name.
     pub groups: BTreeMap<String, GroupJudgement>,
@@ -262,7 +262,7 @@ impl ClusterHistory {
         judgement
     }
 
-    /// The history of one life of a topic.
+    /// The history of one incarnation of a topic.
     fn life(&self, topic: &str, id: Uuid) -> History {
         let mut history = History::default();
         for promise in &self.producers {
@@ -305,8 +305,8 @@ impl ClusterHistory {
         history
     }
 
-    /// The records that groups must not miss: acknowledged ones of durable producers that were not deleted, in topics
-    /// with one life.
+    /// The records that groups must not miss: those that were acknowledged to durable producers and not deleted, in
+    /// topics that were never deleted.
     fn due(&self) -> BTreeMap<Place, Vec<i64>> {
         let mut due: BTreeMap<Place, Vec<i64>> = BTreeMap::new();
         for sent in &self.sent {

@@ -8,7 +8,7 @@ use std::fmt;
 
 use bellwether_trace::NodeId;
 
-/// A partition that a group reads.
+/// A partition, identified by its topic's name.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub struct Place {
     /// The topic's name.
@@ -23,7 +23,7 @@ impl fmt::Display for Place {
     }
 }
 
-/// A point in time: the number of earlier ones in this history.
+/// A logical time: the number of earlier steps in this history.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub struct Moment(u64);
 
@@ -199,8 +199,8 @@ impl GroupHistory {
         self.claims.extend(places.into_iter().map(claim));
     }
 
-    /// The group has members of both protocols. If it becomes empty, the first member of the other protocol creates a
-    /// new group with the same name and restarts the epochs, so they cannot be compared.
+    /// Notes that the group has members of both protocols. If the group becomes empty, the first member of the other
+    /// protocol creates a new group with the same name and restarts the epochs. So epochs are not compared.
     pub fn begins_anew(&mut self) {
         self.begins_anew = true;
     }
@@ -239,9 +239,9 @@ impl GroupHistory {
         self.tick()
     }
 
-    /// The response to a fetch sent at `asked`: the committed offset, if any, and the broker that returned it. A
-    /// replaced coordinator that has not noticed its replacement knows only its own commits, so its answers are
-    /// compared only with those. Without a broker, the answer must reflect all commits.
+    /// Adds the response to an OffsetFetch that was sent at `asked`: the committed offset, if any, and the broker that
+    /// returned it. A replaced coordinator that has not noticed its replacement knows only its own commits, so its
+    /// responses are compared only with those. If `by` is None, the response must reflect all commits.
     pub fn told(&mut self, asked: Moment, by: Option<NodeId>, place: Place, offset: Option<i64>) {
         let ended = self.tick();
         self.told.push(Told { place, offset, by, began: asked, ended });
@@ -293,8 +293,8 @@ impl GroupHistory {
         Some(GroupAnomaly::Undelivered { place: place.clone(), offset, committed })
     }
 
-    /// A later epoch has a later assignment. So the member assigned a partition in it got the partition after it was
-    /// revoked from members of earlier epochs, in whatever order they learned of it.
+    /// Finds a commit by a former owner of the partition. A member that is assigned a partition in some epoch gets it
+    /// only after it was revoked from the members of earlier epochs, in whatever order the members learn of that.
     fn taken_away(&self, place: &Place, acknowledged: &[&Commit]) -> Option<GroupAnomaly> {
         let claims = || self.claims.iter().filter(|claim| claim.place == *place);
         acknowledged.iter().find_map(|commit| {
@@ -306,7 +306,8 @@ impl GroupHistory {
     }
 }
 
-/// Each generation or epoch has one assignment, which gives a partition to one member.
+/// Finds two members that committed for a partition in the same generation or epoch. Each epoch has one assignment,
+/// which gives the partition to one member.
 fn shared(place: &Place, acknowledged: &[&Commit]) -> Option<GroupAnomaly> {
     let mut owners: BTreeMap<i32, &str> = BTreeMap::new();
     acknowledged.iter().find_map(|commit| {
@@ -316,8 +317,8 @@ fn shared(place: &Place, acknowledged: &[&Commit]) -> Option<GroupAnomaly> {
     })
 }
 
-/// An answer is correct if it matches a commit, or none, that had not certainly been replaced by a later one when the
-/// fetch was sent.
+/// Checks a fetched offset. It must match a commit that no later commit had certainly replaced when the fetch was sent.
+/// Likewise, "no offset" is correct only if no commit had certainly taken effect.
 fn wrong_offset(told: &Told, commits: &[&Commit]) -> Option<GroupAnomaly> {
     let known = |commit: &&&Commit| match (commit.outcome, told.by) {
         (CommitOutcome::Acknowledged(_), None) => commit.ended < told.began,

@@ -23,11 +23,11 @@ pub(crate) struct Tick(u64);
 struct Fate {
     values: BTreeSet<Bytes>,
     highest_count: i16,
-    /// Whether a member tried to accept or reject it.
+    /// Whether a member tried to accept or reject the record.
     tried: bool,
-    /// When that was first confirmed.
+    /// When an accept or a reject was first confirmed.
     finished: Option<Tick>,
-    /// Whether it was confirmed again, for a fetch that began later.
+    /// Whether an accept or a reject was confirmed again, for a fetch that began after the first confirmation.
     twice: bool,
 }
 
@@ -37,7 +37,7 @@ struct Fate {
 pub struct QueueCounts {
     /// Records that were delivered.
     pub delivered: u64,
-    /// Of these, those that were delivered more than once.
+    /// The delivered records that were delivered more than once.
     pub again: u64,
     /// Records for which an accept or a reject was confirmed.
     pub finished: u64,
@@ -73,12 +73,12 @@ pub struct QueueJudgement {
 pub(crate) struct QueueHistory {
     now: u64,
     fates: BTreeMap<Position, Fate>,
-    /// Fetches that got no answer. Each may have used up a delivery of any record.
+    /// Fetches that got no response. Each may have used up a delivery attempt of any record.
     unanswered: i64,
     /// Whether the start offset may have been reset. Records may then be skipped or repeated.
     pub(crate) reset: bool,
-    /// For each partition, the offset below which an operator has asked to delete records. A deposed leader may do that,
-    /// and move the group's start offset there, although its successor keeps the records.
+    /// For each partition, the offset below which an operator has asked to delete records. A deposed leader may delete
+    /// them and move the group's start offset there, although its successor keeps the records.
     deleted: BTreeMap<i32, i64>,
     /// The final log as `read_committed` sees it, and where each partition's part of it starts.
     log: BTreeMap<Position, Bytes>,
@@ -107,7 +107,7 @@ impl QueueHistory {
         self.fates.entry(position).or_default().tried = true;
     }
 
-    /// That was confirmed. The member had the record from the fetch that began at `asked`.
+    /// An accept or a reject was confirmed. The member had the record from the fetch that began at `asked`.
     pub(crate) fn finished(&mut self, position: Position, asked: Tick) {
         let fate = self.fates.entry(position).or_default();
         fate.twice |= fate.finished.is_some_and(|first| first < asked);
@@ -120,7 +120,7 @@ impl QueueHistory {
         *below = offset.max(*below);
     }
 
-    /// The committed records of a partition from `start` on, all of which the group has passed.
+    /// Adds the committed records of a partition from offset `start` on.
     pub(crate) fn found(&mut self, partition: i32, start: i64, records: impl Iterator<Item = (i64, Bytes)>) {
         self.starts.insert(partition, start);
         self.log.extend(records.map(|(offset, value)| ((partition, offset), value)));
@@ -135,7 +135,8 @@ impl QueueHistory {
         }
     }
 
-    /// `limit` is the group's delivery limit. Records from `ends` on need not have been delivered.
+    /// Checks everything. `limit` is the group's delivery limit. Records at or after `ends` need not have been
+    /// delivered.
     pub(crate) fn check(&self, limit: i16, ends: &BTreeMap<i32, i64>) -> QueueJudgement {
         let mut anomalies = Vec::new();
         let mut note = |kind, (partition, offset): Position, what: String| {

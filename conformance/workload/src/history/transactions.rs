@@ -1,8 +1,8 @@
 //! Checks what transactional clients saw: transactions are all or nothing, only committed records are read, and each
 //! input has exactly one output.
 //!
-//! The markers in the final log determine the fate of each record. Producers' outcomes and consumers' reads are
-//! compared with that, so the check does not rely on the broker's list of aborted transactions.
+//! The markers in the final log determine whether each record is committed. Producers' outcomes and consumers' reads
+//! are compared with the markers, so the check does not rely on the broker's list of aborted transactions.
 
 mod judgement;
 
@@ -33,9 +33,10 @@ pub(crate) enum Entry {
 /// What a producer knows about its transaction.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 enum State {
-    /// It has not asked to commit.
+    /// The producer has not asked to commit.
     Open,
-    /// It has asked to commit. Even an error leaves the outcome unknown: an earlier attempt may have succeeded.
+    /// The producer has asked to commit. Even an error leaves the outcome unknown: an earlier attempt may have
+    /// succeeded.
     Committing,
     Committed,
     Aborted,
@@ -44,9 +45,9 @@ enum State {
 struct Transaction {
     id: String,
     state: State,
-    /// It shares its epoch with an earlier transaction, whose late messages may end it (KAFKA-17754).
+    /// Whether the transaction shares its epoch with an earlier one, whose late messages may end it (KAFKA-17754).
     may_tear: bool,
-    /// A later process got its epoch before this one asked to commit.
+    /// Whether a later process got a new epoch before this producer asked to commit.
     fenced: bool,
     /// Each record, and the input that it was made from.
     outputs: Vec<(Bytes, Position)>,
@@ -62,7 +63,7 @@ struct Read {
 /// A record in the final log.
 struct Logged {
     value: Bytes,
-    /// None without a marker.
+    /// Whether the record is committed. None if no marker follows it.
     committed: Option<bool>,
 }
 
@@ -79,20 +80,21 @@ pub(crate) struct TransactionHistory {
 }
 
 impl TransactionHistory {
-    /// A new process has its epoch: earlier transactions of this id can no longer begin to commit.
+    /// Notes that a new process has got an epoch. The open transactions of this id are fenced from now on.
     pub(crate) fn initialised(&mut self, id: &str) {
         let open = self.transactions.iter_mut().filter(|t| t.id == id && t.state == State::Open);
         open.for_each(|transaction| transaction.fenced = true);
     }
 
-    /// Adds a transaction. `shares_epoch` is true in the older protocol for all but the first of a process.
+    /// Adds a transaction. In the older protocol, `shares_epoch` is true for all but the first transaction of a
+    /// process.
     pub(crate) fn begins(&mut self, id: &str, shares_epoch: bool) -> TransactionIndex {
         let (id, outputs) = (id.to_owned(), Vec::new());
         self.transactions.push(Transaction { id, state: State::Open, may_tear: shares_epoch, fenced: false, outputs });
         TransactionIndex(self.transactions.len() - 1)
     }
 
-    /// What reports call a transaction. [`TransactionAnomaly::transactions`] finds these names again.
+    /// The name of a transaction in reports. [`TransactionAnomaly::transactions`] parses these names out of messages.
     pub(crate) fn name_of(&self, index: TransactionIndex) -> String {
         format!("{}#{}", self.transactions[index.0].id, index.0)
     }
@@ -247,7 +249,7 @@ impl TransactionHistory {
         if transactions.clone().any(|transaction| transaction.may_tear) {
             return;
         }
-        // A broken cluster may report any offset.
+        // A broken cluster may report any offset, so limit the number of inputs to enumerate.
         let most = self.by_value.len() + 1;
         let below = |(&partition, &end): (&i32, &i64)| (0..end).take(most).map(move |offset| ((partition, offset), 0));
         let consumed = offsets.iter().flat_map(below);
@@ -280,7 +282,7 @@ impl TransactionHistory {
 }
 
 impl Transaction {
-    /// What is wrong if this many of its records are committed.
+    /// The anomaly of this transaction, if any, given how many of its records are committed.
     fn broken_promise(&self, committed: usize) -> Option<(Kind, &'static str)> {
         let (any, all) = (committed > 0, committed == self.outputs.len());
         match self.state {

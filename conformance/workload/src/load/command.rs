@@ -10,7 +10,7 @@ use bellwether_client::{Client, ClientError, EARLIEST, LATEST, ResponseError};
 /// The outcome of a command.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Happened {
-    /// The cluster did it, or will.
+    /// The cluster has carried out the command, or has started to.
     Done,
     /// The cluster rejected it for a valid reason: a deleted topic, another reassignment, no leader.
     Refused(ResponseError),

@@ -63,9 +63,9 @@ impl Drop for Reading {
 
 /// A message from the reader of a partition.
 enum News {
-    /// It starts at an offset of this log. The last field is the committed offset, if any.
+    /// The reader starts at an offset of this log. The last field is the committed offset, if any.
     Begins(Log, i64, Option<i64>),
-    /// Its position is not in the log, and it continues at another one.
+    /// The reader's position is not in the log, and it continues at this offset.
     Moves(i64),
     Records(Vec<Record>),
 }
@@ -96,7 +96,7 @@ impl Reads {
                 change = next_beat(&mut self.member) => match change {
                     Ok(change) => self.take(change).await,
                     Err(error) if may_come_again(&error) => {
-                        // It is retried every few milliseconds.
+                        // The heartbeat is retried every few milliseconds, so note each error only once.
                         if last_error.replace(error.clone()).as_ref() != Some(&error) {
                             self.say("sends a heartbeat").end::<()>(&Err(error));
                         }
@@ -108,7 +108,8 @@ impl Reads {
                     }
                     Err(error) => return Err(error),
                 },
-                // These would drop a join that is waiting for its answer. A member that joins has no partitions.
+                // These two branches would cancel a JoinGroup that is waiting for its response. A joining member has no
+                // partitions, so they are disabled then.
                 () = time::sleep_until(self.commits), if !self.reading.is_empty() => {
                     self.commit(|_| true).await;
                     self.commits = time::now() + Duration::from_millis(self.plan.commit_every_ms.max(1));
@@ -312,7 +313,7 @@ impl Reader {
     /// Runs until the task is aborted or the receiver is gone.
     async fn run(self) {
         while !self.news.is_closed() {
-            // Ignore errors: the next attempt shows whether it helped, and the group's progress is checked at the end.
+            // Errors are ignored: the reader starts again, and the group's progress is checked at the end.
             let _ = self.read_life().await;
             self.context.pause().await;
         }

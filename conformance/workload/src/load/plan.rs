@@ -152,7 +152,7 @@ impl ClientPlan {
     }
 }
 
-/// A hash of a plan.
+/// The hash of a plan. It seeds the client's random numbers, so a change to a plan's fields changes every simulation.
 pub(super) fn hash(plan: &impl Hash) -> u64 {
     let mut hasher = DefaultHasher::new();
     plan.hash(&mut hasher);

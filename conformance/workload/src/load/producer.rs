@@ -120,7 +120,8 @@ impl Writer {
                 match &last {
                     // The producer has just learned that the topic was recreated.
                     Some(Err(ClientError::Replaced(_))) => {}
-                    // Or that its earlier batches are lost: it continues with a new producer id.
+                    // The producer has just learned that its earlier batches are lost, and continues with a new
+                    // producer id.
                     Some(Err(ClientError::Broker { error: ResponseError::OutOfOrderSequenceNumber, .. }))
                         if lock(&self.context.history).is_at_risk(&self.topic) => {}
                     _ => break last,

@@ -22,7 +22,7 @@ use crate::journal::Journal;
 const TOPIC: &str = QueueLoad::TOPIC;
 const PARTITIONS: i32 = QueueLoad::PARTITIONS;
 const GROUP: &str = "workers";
-/// As in [`QueueLoad::BROKER_CONFIG`].
+/// These two must match [`QueueLoad::BROKER_CONFIG`].
 const DELIVERY_LIMIT: i16 = 4;
 const LOCK: Duration = Duration::from_secs(1);
 
@@ -42,16 +42,16 @@ pub enum QueuePlan {
     },
     /// Accepts, releases, rejects and renews. Now and then it lets locks expire, repeats a request, leaves or crashes.
     Member {
-        /// Tells it from the others.
+        /// Distinguishes the member from the others.
         number: u8,
-        /// The most records that it asks for.
+        /// The maximum number of records that it asks for in one fetch.
         max_records: i32,
         /// Whether that limit may split a batch (KIP-1206).
         strict: bool,
     },
-    /// Deletes records, also those that are in flight.
+    /// Deletes records, including records that are in flight.
     Deleter,
-    /// Sends the members away now and then, and resets the start offsets, whether they have left or not.
+    /// Now and then tells the members to leave, and resets the start offsets whether they have left or not.
     Resetter,
 }
 
@@ -60,9 +60,9 @@ pub enum QueuePlan {
 struct Shared {
     journal: Journal,
     history: Mutex<QueueHistory>,
-    /// Members stay out of the group.
+    /// While set, members stay out of the group.
     pausing: AtomicBool,
-    /// Members accept everything, and the other clients stop.
+    /// Once set, members accept every record, and the other clients stop.
     draining: AtomicBool,
 }
 
@@ -170,8 +170,8 @@ impl QueueLoad {
         (findings, judgement)
     }
 
-    /// Waits until the stored start offsets have passed the present ends, and returns those. The start offset is only
-    /// stored with a change of records, so more are written meanwhile.
+    /// Waits until the group's stored start offsets have passed the current log end offsets, and returns those end
+    /// offsets. A start offset is stored only when the state of a record changes, so this keeps writing records.
     async fn drain(&self) -> Result<BTreeMap<i32, i64>, String> {
         let mut ends = BTreeMap::new();
         for partition in 0..PARTITIONS {

@@ -7,7 +7,7 @@ use crate::history::Log;
 use crate::journal::{Kind, Operation};
 use bellwether_client::{Client, ClientError, Consumer, ResponseError};
 
-/// Reads each life of a topic from its start, until the load ends and the reader has reached the end.
+/// Reads each incarnation of a topic from its start, until the load ends and the reader has reached the end.
 pub(super) async fn run(context: Context, topic: String, partition: i32, rack: Option<String>) -> Vec<String> {
     let reader = Reader {
         client: context.client.with_patience(Duration::ZERO),

@@ -65,7 +65,7 @@ impl ProcessorPlan {
 #[derive(Clone, Debug, Default)]
 #[non_exhaustive]
 pub struct TransactionConfig {
-    /// Comes before the names of its topics, groups and transactional ids.
+    /// The prefix of the load's topics, groups and transactional ids.
     pub prefix: String,
     /// Whether transactions also read the output, which can show reads of their own writes, and cycles.
     pub reads_output: bool,
@@ -193,7 +193,7 @@ impl TransactionLoad {
 
     async fn close(&self) -> Result<(), String> {
         let unreadable = |error| format!("cannot read back {}: {error}", self.shared.output);
-        // This comes first, because the next marker of the same producer would end a hanging transaction.
+        // Wait for open transactions first: a producer's next marker would end its hanging transaction, and hide it.
         self.settle().await.map_err(unreadable)?;
         // The last commits also ensure that this client reads back from current leaders.
         for (plan, _) in &self.clients {
@@ -209,7 +209,7 @@ impl TransactionLoad {
         Ok(())
     }
 
-    /// Waits until the transactions in the output are decided, or the patience runs out.
+    /// Waits until the transactions in the output are decided, or the client's retry timeout expires.
     async fn settle(&self) -> Result<(), ClientError> {
         let deadline = time::now() + self.client.config().patience;
         for partition in 0..PARTITIONS {

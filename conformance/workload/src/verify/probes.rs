@@ -51,7 +51,7 @@ impl Probes {
             let values = vec![padded(format!("stranded-{n:06}"), self.value_bytes)];
             let sent = self.announce(&values);
             let outcome = producer.send(TOPIC, 0, values).await.outcome().await;
-            // On failure, just one record fewer will be lost.
+            // If a write fails, the leader merely has fewer records to lose.
             let Ok(delivered) = outcome else { return };
             lock(&self.history).acknowledged(&sent, delivered.topic_id, delivered.base_offset);
         }
@@ -114,7 +114,7 @@ impl Probes {
             let batch = batch::build(&[(None, Some(value), -1)], batch::NO_PRODUCER_ID, -1, -1);
             match client.produce_batch_at(follower, TOPIC, 0, Acks::One, batch).await {
                 Err(e) if e.broker_error() == Some(ResponseError::NotLeaderOrFollower) => {}
-                // It may just have become the leader.
+                // The follower may just have become the leader.
                 _ if look().await?.leader_epoch != before.leader_epoch => return Ok(()),
                 Ok(offset) => return Err(format!("node {follower}, a follower, accepted a record at {offset:?}")),
                 Err(e) => {

@@ -17,7 +17,7 @@ use bellwether_client::{Client, Protocol};
 #[derive(Clone, Debug)]
 #[non_exhaustive]
 pub struct QuorumPlan {
-    /// The voters. One with the id of a broker shares that broker's process.
+    /// The voters. A voter with the id of a broker shares that broker's process.
     pub controllers: Vec<NodeId>,
     /// How often the active controller is killed.
     pub kills: u32,
@@ -38,8 +38,8 @@ impl QuorumPlan {
         QuorumPlan::new(&[CONTROLLER], 0)
     }
 
-    /// The brokers' configuration for the groups. A member that misses two answers to its join is fenced until its
-    /// session ends, so that must be soon.
+    /// The brokers' configuration for the groups. A member that misses two responses to its join is fenced until its
+    /// session expires, so sessions must be short.
     pub(super) fn config(&self) -> &'static [(&'static str, &'static str)] {
         if self.groups {
             &[("group.consumer.session.timeout.ms", "2000"), ("group.consumer.heartbeat.interval.ms", "200")]
@@ -98,7 +98,7 @@ impl<C: Processes> Run<'_, C> {
         let killed = time::now();
         self.report.kills += 1;
         match client.request_topic(&topic_after(self.report.kills), 1, 2, &[]).await {
-            // A broker repeats a request whose answer it has lost.
+            // A broker that loses the controller's response repeats the request, and then finds that the topic exists.
             Err(e) if e.broker_error() == Some(ResponseError::TopicAlreadyExists) => {}
             created => created
                 .map_err(|e| Stopped(format!("no topic is created after controller {victim} was killed: {e}")))?,

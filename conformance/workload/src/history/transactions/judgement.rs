@@ -25,7 +25,7 @@ pub struct TransactionCounts {
     /// Transactions of the older protocol that shared an epoch and got the wrong outcome, in whole or in part. Kafka
     /// allows that (KAFKA-17754).
     pub torn_as_allowed: u64,
-    /// Commits that fenced producers tried in vain.
+    /// Commits that fenced producers attempted.
     pub zombies: u64,
     /// Inputs that were shown to have exactly one committed output.
     pub exactly_once: u64,
@@ -45,7 +45,7 @@ impl std::ops::AddAssign for TransactionCounts {
 }
 
 impl TransactionCounts {
-    /// Whether the checks had something to judge: commits, aborts, processed inputs and reads.
+    /// Whether the run had enough to check: at least one commit, abort, processed input and read.
     pub fn are_evidence(&self) -> bool {
         [self.committed, self.aborted, self.exactly_once, self.read].iter().all(|count| *count > 0)
     }
@@ -92,11 +92,11 @@ impl fmt::Display for TransactionAnomaly {
 pub enum TransactionAnomalyKind {
     /// A consumer with `read_committed` got an aborted record.
     AbortedRead,
-    /// It got a record whose transaction was not decided.
+    /// A consumer with `read_committed` got a record whose transaction was not decided.
     UndecidedRead,
-    /// It got a record that is not in the final log.
+    /// A consumer got a record that is not in the final log.
     Vanished,
-    /// It passed a committed record without getting it.
+    /// A consumer passed a committed record without getting it.
     Skipped,
     /// Only a part of a transaction is committed.
     Torn,

@@ -20,7 +20,7 @@ use crate::load::is_excusable;
 struct Held {
     partition: i32,
     offset: i64,
-    /// When its fetch began. None for an offset without a record.
+    /// When the fetch that acquired the record began. None for an offset without a record.
     asked: Option<Tick>,
 }
 
@@ -29,7 +29,7 @@ struct Process<'a> {
     member: ShareMember,
     shared: &'a Shared,
     chance: &'a mut Chance,
-    /// By the broker that delivered them.
+    /// The records that the member holds, by the broker that delivered them.
     held: BTreeMap<NodeId, Vec<Held>>,
 }
 
@@ -50,7 +50,7 @@ pub(super) async fn run(
         if let Err(error) = process.live().await {
             return vec![format!("{}: {error}", process.name)];
         }
-        // The connections close.
+        // Dropping the process closes its connections.
         drop(process);
         while shared.is_pausing() {
             time::sleep(LOCK / 20).await;
@@ -60,7 +60,7 @@ pub(super) async fn run(
 }
 
 impl Process<'_> {
-    /// True about once in so many calls, until the load drains.
+    /// Returns true about once in `calls` calls, and never while the load drains.
     fn once_in(&mut self, calls: u64) -> bool {
         self.chance.below(calls) == 0 && !self.shared.is_draining()
     }
@@ -82,7 +82,7 @@ impl Process<'_> {
             let work = if self.once_in(30) { LOCK } else { Duration::ZERO };
             time::sleep(work + Duration::from_millis(5 + self.chance.below(60))).await;
         }
-        // A member that leaves first still has its sessions while the group looks empty.
+        // A member that leaves before it closes its share sessions keeps using them while the group looks empty.
         let leaves_first = self.once_in(2);
         if leaves_first {
             excuse(self.member.leave().await)?;
@@ -100,7 +100,7 @@ impl Process<'_> {
         if leaves_first { Ok(()) } else { excuse(self.member.leave().await) }
     }
 
-    /// Acknowledges what it has from a broker, and fetches more.
+    /// Acknowledges the records that the member holds from a broker, and fetches more.
     async fn visit(&mut self, node: NodeId) -> Result<(), ClientError> {
         let apart = self.once_in(3);
         let decided = self.decide(node, apart);
@@ -117,13 +117,13 @@ impl Process<'_> {
         Ok(())
     }
 
-    /// Chooses a verdict on each record that it has from a broker. It keeps some for later.
+    /// Chooses how to acknowledge each record that the member holds from a broker. Some records are kept for later.
     fn decide(&mut self, node: NodeId, may_renew: bool) -> Vec<(Held, Verdict)> {
         let mut held = self.held.remove(&node).unwrap_or_default();
         if !self.member.sessions().contains(&node) {
             return Vec::new();
         }
-        // A record whose lock expired may have come again. Its latest fetch counts.
+        // A record whose lock expired may have been delivered again. Keep only its latest delivery.
         held.reverse();
         held.sort_by_key(|held| (held.partition, held.offset));
         held.dedup_by_key(|held| (held.partition, held.offset));
@@ -191,7 +191,7 @@ impl Process<'_> {
     }
 }
 
-/// Joins neighbours that have the same verdict.
+/// Merges adjacent offsets with the same acknowledge type into ranges.
 fn ranges(decided: &[(Held, Verdict)]) -> Vec<Acknowledgement> {
     let runs =
         decided.chunk_by(|(a, of_a), (b, of_b)| (a.partition, a.offset + 1, of_a) == (b.partition, b.offset, of_b));
@@ -201,12 +201,12 @@ fn ranges(decided: &[(Held, Verdict)]) -> Vec<Acknowledgement> {
 /// The first error of a partition that no fault explains.
 fn refusal(answer: Answer) -> Result<(), ClientError> {
     let error = |(partition, error)| ClientError::Broker { what: format!("{TOPIC}-{partition}"), error };
-    // A leader that has loaded its state again may not know the acknowledged offsets yet.
+    // A leader that has reloaded its share state may not know the acknowledged offsets yet, and says INVALID_REQUEST.
     let mut errors = answer.errors.into_iter().filter(|(_, error)| *error != ResponseError::InvalidRequest);
     errors.try_for_each(|refused| excuse(Err(error(refused))))
 }
 
-/// Drops the errors that a correct member can get from a cluster in trouble.
+/// Ignores the errors that a correct member can get from a cluster that has faults.
 fn excuse(outcome: Result<(), ClientError>) -> Result<(), ClientError> {
     use ResponseError::{
         FencedStateEpoch, GroupIdNotFound, InvalidRecordState, InvalidShareSessionEpoch, ShareSessionNotFound,

@@ -1,4 +1,4 @@
-//! The clients of a queue besides its members: writers, and an operator. Their errors are no findings.
+//! The other clients of a share group's load: writers, and an operator. Their errors are not findings.
 
 use std::sync::Arc;
 use std::sync::atomic::Ordering;
@@ -28,7 +28,7 @@ pub(super) async fn run(client: Client, shared: Arc<Shared>, plan: QueuePlan, mu
         let partition = chance.below(PARTITIONS as u64) as i32;
         match plan {
             QueuePlan::Writer { .. } => {
-                // Two long batches fill the window.
+                // Two of the long batches exceed the limit of in-flight records.
                 let count = if chance.below(12) == 0 { 70 } else { 1 + chance.below(5) };
                 let values = (0..count).map(|nth| format!("w{round}.{nth}").into()).collect();
                 write(&client, &shared, "writer", partition, values).await;
@@ -79,7 +79,7 @@ async fn transaction(
     Ok(producer)
 }
 
-/// Moves the group's start offset or the log's to an offset.
+/// Moves the group's start offset to `offset` if `resets`, and otherwise the log start offset.
 async fn operate(client: &Client, shared: &Shared, resets: bool, (partition, offset): (i32, i64)) {
     let what = if resets { "resets the start offset" } else { "deletes records" };
     let operation = || Operation::new("operator", Kind::Other).on(TOPIC, partition).at(offset).with(what);

@@ -1,4 +1,5 @@
-//! One process of a consume-transform-produce loop. Its transactions advance step by step, and enter the history.
+//! One process of a consume-transform-produce loop. Its transactions advance step by step, and are recorded in the
+//! history.
 
 use std::collections::{BTreeMap, VecDeque};
 use std::sync::Arc;
@@ -42,7 +43,7 @@ pub(super) struct Process {
     fetched: BTreeMap<i32, i64>,
     shared: Arc<Shared>,
     plan: ProcessorPlan,
-    /// Its transactional id and its group.
+    /// The transactional id, which is also the group id.
     id: String,
     /// Whether its next transaction has the epoch of an earlier one.
     shares_epoch: bool,
@@ -78,7 +79,7 @@ impl Process {
         self.fetch_offsets().await
     }
 
-    /// Continues at the offsets that the group's coordinator has.
+    /// Continues at the group's committed offsets.
     pub(super) async fn fetch_offsets(&mut self) -> Result<(), ClientError> {
         self.offsets =
             self.producer.stable_offsets(&self.id, (&self.shared.input, PARTITIONS), &self.shared.output).await?;

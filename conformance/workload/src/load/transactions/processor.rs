@@ -119,7 +119,7 @@ struct Processor {
     shared: Arc<Shared>,
     plan: ProcessorPlan,
     chance: Chance,
-    /// Late requests take turns on these connections, so that other requests can overtake them.
+    /// Late requests alternate between these separate connections, so that other requests can overtake them.
     detours: [Route; 2],
     /// A consumer for each partition of the output, if transactions read it.
     output: Vec<Consumer>,
@@ -137,7 +137,7 @@ impl Processor {
             let Some(survivor) = self.end(process, transaction).await? else { break };
             process = survivor;
             self.maybe_repeat(process.producer.recent().last());
-            // Often the next request meets the markers of this transaction.
+            // Often there is no pause, so that the next request races with the markers of this transaction.
             match self.chance.below(4) {
                 0 => {}
                 1 => process.fetch_offsets().await?,
@@ -175,12 +175,12 @@ impl Processor {
         time::sleep(self.up_to(self.plan.every_ms)).await;
         for (partition, consumer) in (0..).zip(&mut self.output) {
             let poll = Operation::new(&self.plan.id, Kind::Poll).within(&transaction.name);
-            // The next transaction tries again.
+            // Errors are ignored: the next transaction reads again.
             let _ = reader::poll(consumer, &self.shared, partition, poll).await;
         }
     }
 
-    /// Returns the process if it goes on to another transaction.
+    /// Ends a transaction in a random way. Returns the process if it can run another transaction.
     async fn end(
         &mut self,
         mut process: Process,
@@ -216,7 +216,7 @@ impl Processor {
             Fate::NewEpoch if !older => process.init().await?,
             Fate::Crash | Fate::NewEpoch => return Ok(None),
             Fate::Zombie => {
-                // It wakes up while its successor gets an epoch, or while that one works.
+                // The zombie wakes up while its successor is getting an epoch, or is already working.
                 let longest_ms = if self.chance.below(3) == 0 { 30 } else { 300 };
                 let asleep = self.up_to(longest_ms);
                 self.client = self.client.sibling();

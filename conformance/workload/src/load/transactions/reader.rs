@@ -18,7 +18,7 @@ use bellwether_client::{Client, ClientError, Consumer, LATEST, ResponseError};
 const FETCH_WAIT: Duration = Duration::from_millis(300);
 /// After one in this many fetches a reader goes back, often into the middle of a transaction.
 const REWIND_EVERY: u64 = 10;
-/// Keeps the history of a long run from growing faster than the run.
+/// A reader goes back at most this many offsets. Otherwise the history of a long run would grow quadratically.
 const FARTHEST_REWIND: i64 = 1_000;
 
 /// Reads a partition until the load stops.
@@ -49,7 +49,7 @@ pub(super) async fn run(
     Vec::new()
 }
 
-/// Fetches once, for the history and, as `operation`, for the journal.
+/// Fetches once, and records the result in the history and, as `operation`, in the journal.
 pub(super) async fn poll(
     consumer: &mut Consumer,
     shared: &Shared,
