@@ -1,15 +1,13 @@
 //! `bellwether conform`: the conformance suite, on simulated clusters, on our processes, or on anybody's cluster.
 
 mod cluster;
-mod days;
-mod expected;
+#[cfg(feature = "mutants")]
 mod mutants;
 mod outside;
 mod pages;
-mod parts;
 mod report;
 mod results;
-mod watchdog;
+mod simulated;
 
 use std::collections::BTreeMap;
 use std::path::PathBuf;
@@ -18,6 +16,7 @@ use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
 
 use anyhow::ensure;
+use bellwether_sim::conform::watchdog;
 use serde_json::Value;
 
 use crate::check::Format;
@@ -25,19 +24,22 @@ use crate::report::{check_writable, print, save};
 
 /// Run the conformance suite: on simulated clusters of ours, on real processes of ours, or on any running cluster.
 ///
-/// By default, each seed is a "bad day" of ten simulated seconds: producers, consumers, groups and an operator use three
-/// brokers and one, three or five controllers while processes are killed, machines lose power, links are cut and clocks
-/// jump. The model must explain every step, and no client may see an anomaly. The same seed always produces the same
-/// day. Some days have transactions too. Without options that choose days, the run has five more parts in simulated
-/// time: Apache Kafka's recorded answers, Kafka's promises, drills with deadlines, audits that check every field of
-/// lookups and fetches, and days that focus on restarts, the quorum, transactions or share groups.
+/// By default, each seed is one simulation of ten seconds. Producers, consumers, groups and an operator use three brokers
+/// and one, three or five controllers, while processes are killed, machines lose power, links are cut and clocks jump.
+/// Some simulations have transactions too. The model must explain every step, and no client may see an anomaly. The same
+/// seed always gives the same simulation.
 ///
-/// With --bootstrap, any cluster is judged from outside, in three parts. Its answers are compared with those of Apache
-/// Kafka; Kafka's promises are checked one by one; and the histories of concurrent clients are searched for anomalies,
-/// without faults and with them. With TLS or SASL, a fourth part checks logins and ACLs. Only topics, groups and
-/// transactional ids with the run's prefix are touched, and they are removed afterwards. No node fails unless you give commands for that.
+/// Without options that choose simulations, five more parts run in simulated time: Apache Kafka's recorded responses,
+/// Kafka's guarantees, timed scenarios, differential tests of every field of lookups and fetches, and simulations that
+/// focus on restarts, the quorum, transactions or share groups.
 ///
-/// Exit codes: 0 no failures; 1 a day or a check failed, or an expected situation never occurred; 2 wrong usage, no
+/// With --bootstrap, any cluster is checked from outside, in three parts. Its responses are compared with those of Apache
+/// Kafka; Kafka's guarantees are checked one by one; and the histories of concurrent clients are searched for anomalies,
+/// without faults and with them. With TLS or SASL, a fourth part checks logins and ACLs. The run touches only topics,
+/// groups and transactional ids with its own prefix, and removes them afterwards. No node fails unless you give commands
+/// for that.
+///
+/// Exit codes: 0 no failures; 1 a simulation or a check failed, or an expected situation never occurred; 2 wrong usage, no
 /// cluster at the address, or a command for a node failed; 3 stopped early, or too few operations succeeded.
 #[derive(clap::Args, Debug)]
 #[command(group(clap::ArgGroup::new("ends_a_node").multiple(true)), after_help = "Examples:
@@ -50,11 +52,12 @@ pub struct Args {
     /// Where our own cluster runs [default: sim]
     #[arg(long, value_enum)]
     level: Option<Level>,
-    /// Run only these parts: answers, promises, drills, audits, focused or days in simulated time; answers, promises, security,
-    /// histories or single checks on a real cluster. Numbers keep only those clients and faults of a day
+    /// Run only these parts. In simulated time: responses, guarantees, timed, differential, focused or simulations. On a real
+    /// cluster: responses, guarantees, security, histories or single checks. With numbers, run only those clients and faults
+    /// of the seed
     #[arg(long, value_name = "PART,…", value_delimiter = ',')]
     only: Vec<String>,
-    /// Write one trace file per seed to this directory; with --mutant, RULE.ndjson for the day that detects each rule;
+    /// Write one trace file per seed to this directory; with --mutant, RULE.ndjson for the simulation that detects each rule;
     /// with --level cluster, the data, logs and traces of the nodes
     #[arg(long, value_name = "DIR")]
     out: Option<PathBuf>,
@@ -67,14 +70,14 @@ pub struct Args {
     /// Also write the results as JUnit XML
     #[arg(long, value_name = "FILE")]
     junit: Option<PathBuf>,
-    /// Also write a page, with a time line and the diagram of each failure
+    /// Also write an HTML page, with a timeline and the diagram of each failure
     #[arg(long, value_name = "FILE")]
     html: Option<PathBuf>,
     /// Output format
     #[arg(long, value_enum, default_value_t = Format::Human)]
     format: Format,
     #[command(flatten)]
-    sim: days::SimArgs,
+    sim: simulated::SimArgs,
     #[command(flatten)]
     bootstrap: outside::BootstrapArgs,
     #[command(flatten)]
@@ -89,9 +92,6 @@ enum Level {
     Cluster,
 }
 
-/// The report shrinks this many failing days and shows them in full.
-const SHOWN: usize = 3;
-
 /// Runs the suite and prints the report.
 pub fn run(args: Args) -> anyhow::Result<ExitCode> {
     args.junit.iter().chain(&args.html).try_for_each(|path| check_writable(path))?;
@@ -99,17 +99,23 @@ pub fn run(args: Args) -> anyhow::Result<ExitCode> {
     if !args.bootstrap.bootstrap.is_empty() {
         return outside::run(&args, stop);
     }
+    let can_run_mutant = args.mutant.is_none() || cfg!(feature = "mutants");
+    ensure!(can_run_mutant, "--mutant: this build cannot disable rules; build with --features mutants");
     if args.level == Some(Level::Cluster) {
-        ensure!(!args.sim.are_given(), "--level cluster takes none of the options of simulated days");
+        ensure!(!args.sim.are_given(), "--level cluster takes none of the options for simulations");
         return cluster::run(&args, stop);
     }
-    ensure!(!args.run.are_given(), "--seconds, --patience and --expected-failures need --bootstrap or --level cluster");
+    ensure!(!args.run.are_given(), "--seconds, --timeout and --expected-failures need --bootstrap or --level cluster");
     ensure!(args.upgrade_from.is_none(), "--upgrade-from needs --level cluster");
     ensure!(args.sim.seeds != Some(0), "--seeds 0: nothing to run");
-    watchdog::start();
+    std::thread::spawn(|| {
+        eprintln!("\nfailed: {}", watchdog::watch());
+        std::process::exit(1);
+    });
     match &args.mutant {
+        #[cfg(feature = "mutants")]
         Some(mutant) => mutants::run(&args, mutant, &stop),
-        None => days::run(&args, &stop),
+        _ => simulated::run(&args, &stop),
     }
 }
 
@@ -135,14 +141,17 @@ impl Args {
 fn counted(faults: &BTreeMap<&str, u64>) -> String {
     let mut faults: Vec<_> = faults.iter().collect();
     faults.sort_by_key(|(_, count)| std::cmp::Reverse(**count));
-    let faults: Vec<String> = faults.into_iter().map(|(name, count)| format!("{name} ({count})")).collect();
+    // The JSON report keeps the released key.
+    let shown = |(name, count): (&&str, _)| format!("{} ({count})", name.replace("lost answers", "lost responses"));
+    let faults: Vec<String> = faults.into_iter().map(shown).collect();
     if faults.is_empty() { "no faults".to_owned() } else { faults.join(", ") }
 }
 
-/// Becomes true on SIGINT or SIGTERM. The cleanup of a foreign cluster can take long, so a second signal may end it.
+/// Returns a flag that becomes true on SIGINT or SIGTERM. The cleanup of someone else's cluster can take long, so with
+/// `exits_at_second` a second signal ends the program at once.
 fn stopped_by_signals(exits_at_second: bool) -> anyhow::Result<Arc<AtomicBool>> {
     let stop = Arc::new(AtomicBool::new(false));
-    let told = stop.clone();
+    let flag = stop.clone();
     let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build()?;
     std::thread::spawn(move || {
         runtime.block_on(async {
@@ -153,7 +162,7 @@ fn stopped_by_signals(exits_at_second: bool) -> anyhow::Result<Arc<AtomicBool>> 
                     _ = tokio::signal::ctrl_c() => {}
                     _ = terminated.recv() => {}
                 }
-                if told.swap(true, Ordering::Relaxed) && exits_at_second {
+                if flag.swap(true, Ordering::Relaxed) && exits_at_second {
                     eprintln!("stopped before the cleanup had ended");
                     std::process::exit(3);
                 }

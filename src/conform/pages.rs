@@ -1,15 +1,17 @@
-//! The pages of `conform --html`: the verdict, the diagram of each failure, and time lines.
+//! The pages of `conform --html`: the verdict, the diagram of each failure, and timelines.
 
+use bellwether_broker::Rules;
 use bellwether_model::exchange::Step;
 use bellwether_oracle::reader::Run;
-use bellwether_sim::{Activity, Outcome as DayOutcome, Scenario};
-use bellwether_suite::{Check, Example, Outcome};
+use bellwether_sim::conform::{FailedSimulation, Report, SHRUNK};
+use bellwether_sim::{Activity, RunResult, Scenario, replay};
+use bellwether_suite::ids::name_of;
+use bellwether_suite::{Check, CheckStatus, Example};
 use bellwether_workload::journal::{Kind, Operation};
 use maud::{Markup, html};
 
-use super::report::{self, Failure, Report};
 use super::results::{Results, summary};
-use super::{SHOWN, counted};
+use super::{counted, report};
 use crate::report::page::{page, steps};
 use crate::report::plain;
 use crate::report::timeline::timeline;
@@ -20,13 +22,13 @@ pub(super) fn titled(body: Markup) -> String {
 }
 
 pub(super) fn of_checks(results: &Results) -> String {
-    let checks = &results.report.checks;
+    let checks = &results.evaluation.report.checks;
     let body = html! {
         p.verdict { (results.verdict()) }
-        @for part in results.now_passing() { p { code { (part) } " now passes. Remove it from the file of expected failures." } }
-        @for check in checks.iter().filter(|check| check.outcome == Outcome::Failed) { (failure(results, check)) }
-        @for history in &results.report.timelines {
-            h2 { "The time line of " (history.id) }
+        @for part in results.evaluation.now_passing() { p { code { (name_of(part)) } " now passes. Remove it from the file of expected failures." } }
+        @for check in checks.iter().filter(|check| check.outcome == CheckStatus::Failed) { (failure(results, check)) }
+        @for history in &results.evaluation.report.timelines {
+            h2 { "The timeline of " (history.id) }
             p { (summary(history)) "." }
             (timeline(&history.operations, &|text| results.shown(text)))
         }
@@ -35,9 +37,9 @@ pub(super) fn of_checks(results: &Results) -> String {
             thead { tr { th { "check" } th { "result" } th { "expects" } th { "seen" } } }
             tbody { @for check in checks {
                 tr {
-                    th scope="row" { code { (check.id) } }
+                    th scope="row" { code { (check.name()) } }
                     td.(check.outcome.name()) {
-                        @if check.outcome == Outcome::Failed { a href={ "#" (check.id) } { "failed" } } @else { (check.outcome.name()) }
+                        @if check.outcome == CheckStatus::Failed { a href={ "#" (check.name()) } { "failed" } } @else { (check.outcome.name()) }
                     }
                     td { (expectation(check)) }
                     td { (results.why(check)) }
@@ -60,7 +62,7 @@ fn failure(results: &Results, check: &Check) -> Markup {
         steps(&[], &all, &results.shown(&example.what), false)
     };
     html! {
-        h2 id=(check.id) { (check.id) " failed" @if results.is_expected(check) { ", as expected" } }
+        h2 id=(check.name()) { (check.name()) " failed" @if results.evaluation.is_expected(check) { ", as expected" } }
         p { "Expected: " (expectation(check)) }
         @if check.examples.is_empty() { p.wrong { (results.why(check)) } }
         @for example in &check.examples { (diagram(example)) }
@@ -68,9 +70,9 @@ fn failure(results: &Results, check: &Check) -> Markup {
     }
 }
 
-/// The sender and the receiver of an operation's most telling message.
+/// The sender and the receiver of the message that a diagram shows for an operation.
 fn parties(operation: &Operation) -> Vec<String> {
-    // A lane is narrow.
+    // The diagram's columns are narrow.
     let client = operation.client.replace("transactional producer", "txn producer");
     let cluster = "cluster".to_owned();
     match operation.kind {
@@ -81,21 +83,19 @@ fn parties(operation: &Operation) -> Vec<String> {
     }
 }
 
-/// `replay` runs a day again, with its operations. Without failures, the page shows the `first` day.
-pub(super) fn of_days(
-    report: &Report,
-    first: Option<Scenario>,
-    replay: impl Fn(&Scenario) -> (DayOutcome, Activity),
-) -> String {
+/// Without failures, the page shows the timeline of the `first` simulation.
+pub(super) fn of_simulations(report: &Report, first: Option<Scenario>) -> String {
     let body = html! {
-        @for (nth, line) in report.summary().lines().enumerate() { p.verdict[nth == 0] { (line) } }
-        @for failure in report.failures.iter().take(SHOWN) { (failed_day(failure, replay(&failure.scenario))) }
-        @for failure in report.failures.iter().skip(SHOWN) {
-            p { "Seed " (failure.seed) " failed too: " (failure.outcome.complaint().unwrap_or_default()) }
+        p.verdict { (report::headline(report)) }
+        @for failure in report.failures.iter().take(SHRUNK) { (failed_simulation(failure, Rules::all())) }
+        @for failure in report.failures.iter().skip(SHRUNK) {
+            p { "Seed " (failure.seed) " failed too: " (failure.result.complaint().unwrap_or_default()) }
         }
+        @for problem in report::other_problems(report) { @for line in problem.lines() { p { (line) } } }
+        @for line in report::statistics(report) { p { (line) } }
         @if let Some(first) = first.filter(|_| report.failures.is_empty()) {
-            @let (_, activity) = replay(&first);
-            h2 { "The first day: seed " (first.day.seed) }
+            @let (_, activity) = replay(&first, Rules::all());
+            h2 { "The first simulation: seed " (first.day.seed) }
             p { "It had " (counted(&activity.faults)) "." }
             (timeline(&activity.operations, &plain))
         }
@@ -103,18 +103,20 @@ pub(super) fn of_days(
     titled(body)
 }
 
-pub(super) fn failed_day(failure: &Failure, (outcome, activity): (DayOutcome, Activity)) -> Markup {
+/// Runs a failed simulation again under the same `rules`, to record the operations for its timeline.
+pub(super) fn failed_simulation(failure: &FailedSimulation, rules: Rules) -> Markup {
+    let (outcome, activity) = replay(&failure.scenario, rules);
     html! {
         h2 { "Seed " (failure.seed) " failed" }
         p { "To reproduce it: " code { (failure.again) } }
         pre { (report::parts(&failure.scenario).join("\n")) }
         (timeline(&activity.operations, &plain))
-        (diagram_of_day(outcome, &activity))
+        (diagram_of_simulation(outcome, &activity))
     }
 }
 
-/// The events before a rejection; or the operations on the records that an anomaly names.
-fn diagram_of_day(outcome: DayOutcome, activity: &Activity) -> Markup {
+/// A diagram of the events before a rejection, or else of the operations on the records that an anomaly names.
+fn diagram_of_simulation(outcome: RunResult, activity: &Activity) -> Markup {
     let complaint = outcome.complaint().unwrap_or_default();
     if outcome.verdict.rejected_at.is_some() {
         let order = (0..outcome.trace.lines.len()).map(|line| (0, line)).collect();

@@ -1,262 +1,164 @@
-//! What `conform --level sim` prints: what was run, what failed, and how to run it again.
+//! What `conform --level sim` prints: the result, what failed and how to reproduce it, and then what was run.
 
-use std::collections::BTreeMap;
-use std::fmt::{self, Write as _};
-use std::process::ExitCode;
 use std::time::Duration;
 
-use bellwether_oracle::Coverage;
-use bellwether_sim::{
-    Activity, ENOUGH, ENOUGH_WITH_TRANSACTIONS, Outcome, Scenario, diagram, missing, missing_in_quorum,
-    missing_in_shares, missing_in_transactions,
-};
+use bellwether_sim::conform::{Done, FailedSimulation, Part, Report, SHRUNK};
+use bellwether_sim::{Scenario, diagram};
 use bellwether_workload::history::{QueueCounts, TransactionCounts};
 use serde_json::{Value, json};
 
-use super::days::Clients;
-use super::parts::{Done, PARTS};
-use super::{SHOWN, counted};
+use super::counted;
 use crate::report::junit::{Case, CaseResult, junit};
 
 /// Maximum number of steps in a diagram.
 const STEPS: usize = 24;
 
-/// A failed day, after shrinking, and its outcome.
-pub(super) struct Failure {
-    /// The seed that its clients and faults come from.
-    pub seed: u64,
-    /// The command that reproduces it.
-    pub again: String,
-    pub scenario: Scenario,
-    pub outcome: Outcome,
+pub(super) fn human(report: &Report) -> String {
+    let mut out = format!("{}\n\n", headline(report));
+    out.extend(report.failures.iter().take(SHRUNK).map(details));
+    let others = report.failures.iter().skip(SHRUNK).map(first_line);
+    let problems: Vec<String> = others.chain(other_problems(report)).collect();
+    if !problems.is_empty() {
+        out += &(problems.join("\n") + "\n\n");
+    }
+    out + &statistics(report).join("\n") + "\n"
 }
 
-pub(super) struct Report {
-    /// The numbers of days and of other tasks that were requested.
-    wanted: usize,
-    wanted_tasks: usize,
-    pub tasks: Vec<Done>,
-    clients: Clients,
-    pub failures: Vec<Failure>,
-    seeds: Vec<u64>,
-    runs: usize,
-    runs_with_transactions: usize,
-    events: u64,
-    accepted: usize,
-    simulated: f64,
-    anomalies: BTreeMap<&'static str, u64>,
-    transactions: TransactionCounts,
-    queue: QueueCounts,
-    coverage: Coverage,
-    faults: BTreeMap<&'static str, u64>,
-    pub duration: Duration,
-}
-
-impl Report {
-    pub fn new((wanted, wanted_tasks): (usize, usize), clients: Clients) -> Report {
-        Report {
-            wanted,
-            wanted_tasks,
-            tasks: Vec::new(),
-            clients,
-            failures: Vec::new(),
-            seeds: Vec::new(),
-            runs: 0,
-            runs_with_transactions: 0,
-            events: 0,
-            accepted: 0,
-            simulated: 0.0,
-            anomalies: BTreeMap::new(),
-            transactions: TransactionCounts::default(),
-            queue: QueueCounts::default(),
-            coverage: Coverage::default(),
-            faults: BTreeMap::new(),
-            duration: Duration::ZERO,
-        }
-    }
-
-    pub fn add(&mut self, seed: u64, scenario: &Scenario, outcome: &Outcome, activity: &Activity) {
-        self.transactions += activity.transactions;
-        self.queue += activity.queue;
-        for (fault, count) in &activity.faults {
-            *self.faults.entry(fault).or_default() += count;
-        }
-        self.seeds.push(seed);
-        self.runs += 1;
-        self.runs_with_transactions += usize::from(!scenario.transactional.is_empty());
-        self.events += outcome.trace.lines.len() as u64;
-        self.accepted += usize::from(outcome.verdict.accepted);
-        self.simulated += outcome.simulated.as_secs_f64();
-        for (kind, count) in &outcome.anomalies {
-            *self.anomalies.entry(kind).or_default() += count;
-        }
-        self.coverage.add(&outcome.verdict.coverage);
-    }
-
-    /// Expected situations that never occurred. With a light load or only a few days, some are bound to be missing.
-    fn missing(&self) -> Vec<&'static str> {
-        if matches!(self.clients, Clients::Light | Clients::Restarts) || self.runs < ENOUGH {
-            return Vec::new();
-        }
-        if self.clients == Clients::Shares {
-            return missing_in_shares(&self.coverage);
-        }
-        let mut situations = if self.clients == Clients::Full { missing(&self.coverage) } else { Vec::new() };
-        if self.clients != Clients::Transactional {
-            situations.extend(missing_in_quorum(&self.coverage));
-        }
-        if self.runs_with_transactions >= ENOUGH_WITH_TRANSACTIONS {
-            situations.extend(missing_in_transactions(&self.transactions, &self.coverage));
-        }
-        situations
-    }
-
-    pub fn has_failed(&self) -> bool {
-        !self.failures.is_empty() || self.tasks.iter().any(|done| done.outcome.is_err())
-    }
-
-    fn is_complete(&self) -> bool {
-        self.runs == self.wanted && self.tasks.len() == self.wanted_tasks
-    }
-
-    pub fn exit_code(&self) -> ExitCode {
-        if self.has_failed() {
-            ExitCode::from(1)
-        } else if !self.is_complete() {
-            ExitCode::from(3)
-        } else {
-            ExitCode::from(u8::from(!self.missing().is_empty()))
-        }
-    }
-
-    fn ok(&self) -> bool {
-        !self.has_failed() && self.is_complete() && self.missing().is_empty()
-    }
-
-    pub fn json(&self) -> Value {
-        let rejected = self.failures.iter().filter_map(|failure| {
-            let at = failure.outcome.verdict.rejected_at.as_ref()?;
-            Some(json!({
-                "seed": failure.seed, "trace": at.file, "line": at.line, "id": at.id, "why": at.why,
-            }))
-        });
-        let failures = self.failures.iter().map(|failure| {
-            json!({
-                "seed": failure.seed, "why": failure.outcome.complaint(),
-                "again": failure.again, "findings": failure.outcome.findings,
-            })
-        });
-        let check = |Done { task, outcome }: &Done| {
-            let result = if outcome.is_ok() { "passed" } else { "failed" };
-            json!({"id": task.name(), "result": result, "why": outcome.as_ref().err(), "again": task.again()})
+/// The result in one sentence.
+pub(super) fn headline(report: &Report) -> String {
+    // Each count is "all", or "some of all", and is left out if nothing of its kind was wanted.
+    let counts = |simulations: Option<usize>, tasks: Option<usize>| {
+        let other = if report.wanted_simulations > 0 { "other run" } else { "run" };
+        let kinds = [(simulations, report.wanted_simulations, "simulation"), (tasks, report.wanted_tasks, other)];
+        let count = |(some, all, noun): (Option<usize>, usize, &str)| {
+            let some = some.map(|some| format!("{some} of ")).unwrap_or_default();
+            format!("{some}{all} {noun}{}", if all == 1 { "" } else { "s" })
         };
-        json!({
-            "command": "conform",
-            "ok": self.ok(),
-            "level": "sim",
-            "runs": self.runs,
-            "events": self.events,
-            "accepted": self.accepted,
-            "seconds": self.duration.as_secs_f64(),
-            "simulated_seconds": self.simulated,
-            "rejected": rejected.collect::<Vec<_>>(),
-            "failures": failures.collect::<Vec<_>>(),
-            "anomalies": self.anomalies,
-            "faults": self.faults,
-            "transactions": self.transactions,
-            "shares": self.queue,
-            "coverage": {"actions": self.coverage.actions, "missing": self.missing()},
-            "checks": Vec::from_iter(self.tasks.iter().map(check)),
-            "mutants": [],
+        Vec::from_iter(kinds.into_iter().filter(|(_, all, _)| *all > 0).map(count)).join(" and ")
+    };
+    let failed_tasks = report.tasks.iter().filter(|done| done.outcome.is_err()).count();
+    let sentence = if report.has_failed() {
+        format!("FAILED: {} found a problem", counts(Some(report.failures.len()), Some(failed_tasks)))
+    } else if !report.is_complete() {
+        let ran = counts(Some(report.seeds.len()), Some(report.tasks.len()));
+        format!("INCOMPLETE, so nothing is claimed: stopped after {ran}")
+    } else if let Some(situation) = report.missing().first() {
+        format!("FAILED: in {} simulations there was never {situation}", report.seeds.len())
+    } else if report.wanted_simulations + report.wanted_tasks == 0 {
+        "Nothing was run: this shard has none of the seeds".to_owned()
+    } else {
+        format!("No failure in {}", counts(None, None))
+    };
+    format!("{sentence} ({:.1} s).", report.duration.as_secs_f64())
+}
+
+/// All that is wrong besides the failed simulations.
+pub(super) fn other_problems(report: &Report) -> Vec<String> {
+    let failed = |Done { task, outcome }: &Done| {
+        Some(format!("{} FAILED: {}\n  to reproduce: {}", task.name(), outcome.as_ref().err()?, task.again()))
+    };
+    let mut lines: Vec<String> = report.tasks.iter().filter_map(failed).collect();
+    let runs = report.seeds.len();
+    let missing = |situation| format!("MISSING SITUATION: in {runs} simulations there was never {situation}");
+    lines.extend(report.missing().into_iter().map(missing));
+    if report.tasks.len() < report.wanted_tasks {
+        lines.push("INCOMPLETE: stopped before all parts had run".into());
+    }
+    if runs < report.wanted_simulations {
+        lines.push(format!("INCOMPLETE: stopped with {} simulations left to run", report.wanted_simulations - runs));
+    }
+    lines
+}
+
+/// What was run.
+pub(super) fn statistics(report: &Report) -> Vec<String> {
+    let of_part = |part: Part| {
+        let tasks = || report.tasks.iter().filter(move |done| done.task.part() == part);
+        let (name, passed, all) = (part.name(), tasks().filter(|done| done.outcome.is_ok()).count(), tasks().count());
+        (all > 0).then(|| match tasks().flat_map(|done| &done.outcome).sum::<usize>() {
+            0 => format!("{name}: {passed} of {all} runs passed"),
+            responses => format!("{name}: {passed} of {all} scripts passed, with {responses} responses"),
         })
+    };
+    let mut lines: Vec<String> = Part::ALL.into_iter().filter_map(of_part).collect();
+    if report.wanted_simulations == 0 {
+        return lines;
     }
-
-    pub fn junit(&self) -> String {
-        let case = |name: String, result| Case { class: "sim".into(), name, duration: Duration::ZERO, result };
-        let day = |seed: &u64| {
-            let failure = self.failures.iter().find(|failure| failure.seed == *seed);
-            let failed = |failure: &Failure| {
-                CaseResult::Failed(failure.outcome.complaint().unwrap_or_default(), failure.to_string())
-            };
-            case(format!("seed {seed}"), failure.map_or(CaseResult::Passed, failed))
-        };
-        let task = |Done { task, outcome }: &Done| {
-            let failed = |why: &String| CaseResult::Failed(why.clone(), task.again());
-            case(task.name(), outcome.as_ref().map_or_else(failed, |_| CaseResult::Passed))
-        };
-        let mut cases: Vec<Case> = self.tasks.iter().map(task).chain(self.seeds.iter().map(day)).collect();
-        let missing = self.missing().into_iter().map(|situation| format!("there was never {situation}"));
-        cases.extend(missing.map(|why| case(why.clone(), CaseResult::Failed(why, String::new()))));
-        if !self.is_complete() {
-            cases.push(case("the other seeds".into(), CaseResult::Error("the run was stopped".into())));
-        }
-        junit("bellwether conform", &cases, self.duration)
-    }
-
-    pub fn human(&self) -> String {
-        let mut out: String = self.failures.iter().take(SHOWN).map(Failure::to_string).collect();
-        for Failure { seed, outcome, .. } in self.failures.iter().skip(SHOWN) {
-            let _ = writeln!(out, "seed {seed} FAILED: {}", outcome.complaint().unwrap_or_default());
-        }
-        out + &self.summary()
-    }
-
-    /// What was run, and what was not.
-    pub fn summary(&self) -> String {
-        self.of_tasks() + &if self.wanted > 0 { self.of_days() } else { String::new() }
-    }
-
-    fn of_tasks(&self) -> String {
-        let mut out = String::new();
-        for (task, why) in self.tasks.iter().filter_map(|done| Some((done.task, done.outcome.as_ref().err()?))) {
-            let _ = writeln!(out, "{} FAILED: {why}\n  to reproduce: {}", task.name(), task.again());
-        }
-        for part in PARTS {
-            let own = || self.tasks.iter().filter(|done| done.task.part() == part);
-            let (passed, all) = (own().filter(|done| done.outcome.is_ok()).count(), own().count());
-            let _ = match own().flat_map(|done| &done.outcome).sum::<usize>() {
-                _ if all == 0 => Ok(()),
-                0 => writeln!(out, "{part}: {passed} of {all} runs passed"),
-                answers => writeln!(out, "{part}: {passed} of {all} scripts passed, with {answers} answers"),
-            };
-        }
-        if self.tasks.len() < self.wanted_tasks {
-            out += "INCOMPLETE: stopped before all parts had run\n";
-        }
-        out
-    }
-
-    fn of_days(&self) -> String {
-        let (mut out, failed, runs) = (String::new(), self.failures.len(), self.runs);
-        let _ = writeln!(
-            out,
-            "{runs} days, {:.0} simulated seconds in {:.1} s: {} events, {} of {runs} traces accepted, {failed} days failed",
-            self.simulated,
-            self.duration.as_secs_f64(),
-            self.events,
-            self.accepted
-        );
-        let _ = writeln!(out, "they had {}", counted(&self.faults));
-        if self.transactions != TransactionCounts::default() {
-            let _ = writeln!(out, "{}", self.transactions);
-        }
-        if self.queue != QueueCounts::default() {
-            let _ = writeln!(out, "{}", self.queue);
-        }
-        let seen = self.coverage.actions.len();
-        let _ =
-            writeln!(out, "{seen} of the model's {} actions occurred", seen + self.coverage.missing_actions().len());
-        for situation in self.missing() {
-            let _ = writeln!(out, "MISSING SITUATION: in {runs} days there was never {situation}");
-        }
-        if runs < self.wanted {
-            let _ = writeln!(out, "INCOMPLETE: stopped with {} days left to run", self.wanted - runs);
-        }
-        out
-    }
+    let Report { simulated_seconds, events, accepted, .. } = report;
+    let (runs, passed) = (report.seeds.len(), report.seeds.len() - report.failures.len());
+    lines.push(format!("simulations: {passed} of {runs} runs passed, in {simulated_seconds:.0} simulated seconds"));
+    lines.push(format!("  {events} events, {accepted} of {runs} traces accepted"));
+    lines.push(format!("  faults: {}", counted(&report.faults)));
+    lines.extend((report.transactions != TransactionCounts::default()).then(|| format!("  {}", report.transactions)));
+    lines.extend((report.queue != QueueCounts::default()).then(|| format!("  {}", report.queue)));
+    let seen = report.coverage.actions.len();
+    lines.push(format!("  {seen} of the model's {} actions occurred", seen + report.coverage.missing_actions().len()));
+    lines
 }
 
-/// The clients and faults of a day, each with its number.
+pub(super) fn json(report: &Report) -> Value {
+    let rejected = report.failures.iter().filter_map(|failure| {
+        let at = failure.result.verdict.rejected_at.as_ref()?;
+        Some(json!({
+            "seed": failure.seed, "trace": at.file, "line": at.line, "id": at.id, "why": at.why,
+        }))
+    });
+    let failures = report.failures.iter().map(|failure| {
+        json!({
+            "seed": failure.seed, "why": failure.result.complaint(),
+            "again": failure.again, "findings": failure.result.findings,
+        })
+    });
+    let check = |Done { task, outcome }: &Done| {
+        let result = if outcome.is_ok() { "passed" } else { "failed" };
+        json!({
+            "id": task.id(), "name": task.name(), "result": result, "why": outcome.as_ref().err(), "again": task.again(),
+        })
+    };
+    json!({
+        "command": "conform",
+        "ok": report.exit_code() == 0,
+        "level": "sim",
+        "runs": report.seeds.len(),
+        "events": report.events,
+        "accepted": report.accepted,
+        "seconds": report.duration.as_secs_f64(),
+        "simulated_seconds": report.simulated_seconds,
+        "rejected": rejected.collect::<Vec<_>>(),
+        "failures": failures.collect::<Vec<_>>(),
+        "anomalies": report.anomalies,
+        "faults": report.faults,
+        "transactions": report.transactions,
+        "shares": report.queue,
+        "coverage": {"actions": report.coverage.actions, "missing": report.missing()},
+        "checks": Vec::from_iter(report.tasks.iter().map(check)),
+        "mutants": [],
+    })
+}
+
+pub(super) fn xml(report: &Report) -> String {
+    let case = |name: String, result| Case { class: "sim".into(), name, duration: Duration::ZERO, result };
+    let simulation = |seed: &u64| {
+        let failure = report.failures.iter().find(|failure| failure.seed == *seed);
+        let failed = |failure: &FailedSimulation| {
+            CaseResult::Failed(failure.result.complaint().unwrap_or_default(), details(failure))
+        };
+        case(format!("seed {seed}"), failure.map_or(CaseResult::Passed, failed))
+    };
+    let task = |Done { task, outcome }: &Done| {
+        let failed = |why: &String| CaseResult::Failed(why.clone(), task.again());
+        case(task.id(), outcome.as_ref().map_or_else(failed, |_| CaseResult::Passed))
+    };
+    let mut cases: Vec<Case> = report.tasks.iter().map(task).chain(report.seeds.iter().map(simulation)).collect();
+    let missing = report.missing().into_iter().map(|situation| format!("there was never {situation}"));
+    cases.extend(missing.map(|why| case(why.clone(), CaseResult::Failed(why, String::new()))));
+    if !report.is_complete() {
+        cases.push(case("the other seeds".into(), CaseResult::Error("the run was stopped".into())));
+    }
+    junit("bellwether conform", &cases, report.duration)
+}
+
+/// The clients and faults of a simulation, each with its number.
 pub(super) fn parts(scenario: &Scenario) -> Vec<String> {
     let version = scenario.transaction_version;
     let clients = scenario.day.clients.iter().map(|(n, client)| format!("{n:>3}  {client:?}"));
@@ -273,29 +175,53 @@ pub(super) fn parts(scenario: &Scenario) -> Vec<String> {
         .collect()
 }
 
-impl fmt::Display for Failure {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let Failure { seed, again, scenario, outcome } = self;
-        writeln!(f, "seed {seed} FAILED: {}", outcome.complaint().unwrap_or_default())?;
-        for finding in outcome.findings.iter().take(5) {
-            writeln!(f, "  {finding}")?;
-        }
-        writeln!(f, "\n  to reproduce:\n    {again}\n\n  clients and faults:")?;
-        for line in parts(scenario) {
-            writeln!(f, "{}", format!("  {line}").trim_end())?;
-        }
-        if let Some(at) = &outcome.verdict.rejected_at {
-            writeln!(f, "\n  the first event that the model does not explain, line {}:\n    {}", at.line, at.shown)?;
-            writeln!(f, "\n  the last good state:")?;
-            for line in at.last_state.lines() {
-                writeln!(f, "    {line}")?;
-            }
-            let index = usize::try_from(at.line).unwrap_or(2).saturating_sub(2);
-            writeln!(f, "\n  the exchange:")?;
-            for line in diagram(&outcome.trace.lines, index, at.partition, STEPS).lines() {
-                writeln!(f, "    {line}")?;
-            }
-        }
-        writeln!(f)
+fn first_line(failure: &FailedSimulation) -> String {
+    format!("seed {} FAILED: {}", failure.seed, failure.result.complaint().unwrap_or_default())
+}
+
+/// A failed simulation in full: its findings, its command, its parts, and the exchange before a rejected event.
+pub(super) fn details(failure: &FailedSimulation) -> String {
+    let FailedSimulation { again, scenario, result, .. } = failure;
+    let mut lines = vec![first_line(failure)];
+    lines.extend(result.findings.iter().take(5).map(|finding| format!("  {finding}")));
+    lines.push(format!("\n  to reproduce:\n    {again}\n\n  clients and faults:"));
+    lines.extend(parts(scenario).iter().map(|line| format!("  {line}").trim_end().to_owned()));
+    if let Some(at) = &result.verdict.rejected_at {
+        lines.push(format!("\n  the first event that the model does not explain, line {}:\n    {}", at.line, at.shown));
+        lines.push("\n  the last good state:".into());
+        lines.extend(at.last_state.lines().map(|line| format!("    {line}")));
+        // Lines count from 1, and the first line is the header.
+        let index = usize::try_from(at.line).unwrap_or(2).saturating_sub(2);
+        lines.push("\n  the exchange:".into());
+        lines
+            .extend(diagram(&result.trace.lines, index, at.partition, STEPS).lines().map(|line| format!("    {line}")));
+    }
+    lines.join("\n") + "\n\n"
+}
+
+#[cfg(test)]
+mod tests {
+    use std::sync::atomic::AtomicBool;
+
+    use bellwether_sim::conform::{self, Task};
+    use clap::{Args as _, FromArgMatches as _};
+
+    use super::*;
+    use crate::conform::{Args, simulated};
+
+    #[test]
+    fn the_result_comes_first_and_a_failure_before_the_statistics() {
+        let matches =
+            Args::augment_args(clap::Command::new("conform")).get_matches_from(["", "--only", "differential"]);
+        let options = simulated::options(&Args::from_arg_matches(&matches).unwrap()).unwrap();
+        let mut report = conform::run(&options, &AtomicBool::new(true), || {}).unwrap();
+        assert!(human(&report).starts_with("INCOMPLETE, so nothing is claimed: stopped after 0 of 24 runs ("));
+
+        report.tasks.push(Done { task: Task::Differential(3), outcome: Err("why".into()) });
+        let text = human(&report);
+        let lines: Vec<&str> = text.lines().collect();
+        assert!(lines[0].starts_with("FAILED: 1 of 24 runs found a problem ("), "{text}");
+        assert_eq!(lines[2], "differential, seed 3 FAILED: why");
+        assert_eq!(lines.last(), Some(&"differential: 0 of 1 runs passed"));
     }
 }

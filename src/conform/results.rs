@@ -6,7 +6,9 @@ use std::path::PathBuf;
 use std::process::ExitCode;
 use std::time::Duration;
 
-use bellwether_suite::{Check, Example, Outcome, Report, Timeline, covers};
+use bellwether_suite::evaluation::Evaluation;
+use bellwether_suite::ids::name_of;
+use bellwether_suite::{Check, CheckStatus, Example, Timeline, covers};
 use bellwether_workload::journal::{Kind, Operation};
 use maud::Markup;
 use serde_json::{Value, json};
@@ -16,12 +18,11 @@ use crate::report::junit::{Case, CaseResult, junit};
 use crate::report::plain;
 
 pub(super) struct Results {
-    level: &'static str,
-    /// Which cluster it was.
+    pub level: &'static str,
+    /// Which cluster was checked.
     pub subject: String,
-    pub report: Report,
-    expected: Vec<String>,
-    duration: Duration,
+    pub evaluation: Evaluation,
+    pub duration: Duration,
     /// The diagram of a rejected trace.
     pub rejection: Option<Markup>,
     /// Where the data, logs and traces of our own nodes are.
@@ -29,90 +30,43 @@ pub(super) struct Results {
 }
 
 impl Results {
-    pub fn new(
-        level: &'static str,
-        subject: String,
-        report: Report,
-        expected: &[String],
-        duration: Duration,
-    ) -> Results {
-        Results { level, subject, report, expected: expected.to_vec(), duration, rejection: None, kept: None }
-    }
-
     pub fn publish(&self, args: &Args) -> anyhow::Result<ExitCode> {
         args.publish(|| self.human(), || self.json(), || self.junit(), || pages::of_checks(self))?;
-        if let Some(error) = &self.report.node_error {
+        if let Some(error) = &self.evaluation.report.node_error {
             eprintln!("error: {}", plain(error));
         }
-        Ok(ExitCode::from(self.exit_code()))
+        Ok(ExitCode::from(self.evaluation.exit_code()))
     }
 
-    pub fn is_expected(&self, check: &Check) -> bool {
-        check.outcome == Outcome::Failed && self.expected.iter().any(|part| covers(part, &check.id))
-    }
-
-    /// The checks that failed, and were not expected to.
-    pub fn failures(&self) -> impl Iterator<Item = &Check> {
-        self.report.checks.iter().filter(|check| check.outcome == Outcome::Failed && !self.is_expected(check))
-    }
-
-    /// The expected failures of which a check has passed, and none has failed.
-    pub fn now_passing(&self) -> Vec<&str> {
-        let has = |part: &str, outcome| {
-            self.report.checks.iter().any(|check| covers(part, &check.id) && check.outcome == outcome)
-        };
-        self.expected
-            .iter()
-            .map(String::as_str)
-            .filter(|part| has(part, Outcome::Passed) && !has(part, Outcome::Failed))
-            .collect()
-    }
-
-    /// Whether all checks that could run did, and any of them says something about Kafka's behaviour.
-    fn is_complete(&self) -> bool {
-        let is_judged =
-            |check: &Check| !covers("cluster", &check.id) && matches!(check.outcome, Outcome::Passed | Outcome::Failed);
-        let only_cluster = self.report.checks.iter().all(|check| covers("cluster", &check.id));
-        !self.report.checks.iter().any(|check| check.is_incomplete)
-            && (only_cluster || self.report.checks.iter().any(is_judged))
-    }
-
-    fn exit_code(&self) -> u8 {
-        match (self.failures().next(), &self.report.node_error) {
-            (Some(_), _) => 1,
-            (_, Some(_)) => 2,
-            _ if !self.is_complete() => 3,
-            _ => 0,
-        }
-    }
-
-    /// A text for readers: without the run's prefix, and without control characters from the cluster.
+    /// Prepares a text for readers: removes the run's prefix, and escapes control characters from the cluster.
     pub fn shown(&self, text: &str) -> String {
-        match self.report.prefix.as_str() {
+        match self.evaluation.report.prefix.as_str() {
             "" => plain(text),
             prefix => plain(&text.replace(prefix, "")),
         }
     }
 
-    /// Why a check did not pass. Only the cleanup needs to name the prefix.
+    /// Why a check did not pass. Only a failed cleanup shows the run's prefix, which the user needs to clean up.
     pub fn why(&self, check: &Check) -> String {
         let why = check.why.as_deref().unwrap_or_default();
         if check.id == "cluster.cleanup" { plain(why) } else { self.shown(why) }
     }
 
-    pub fn count(&self, part: &str) -> String {
+    /// How many checks of a part, or of all parts if it is empty, have each result.
+    fn count(&self, part: &str) -> String {
         let count = |outcome| {
-            self.report
+            self.evaluation
+                .report
                 .checks
                 .iter()
                 .filter(|check| check.outcome == outcome && (part.is_empty() || covers(part, &check.id)))
                 .count()
         };
         let counts = [
-            (Outcome::Passed, "passed"),
-            (Outcome::Failed, "failed"),
-            (Outcome::NotOffered, "not offered"),
-            (Outcome::NotRun, "not run"),
+            (CheckStatus::Passed, "passed"),
+            (CheckStatus::Failed, "failed"),
+            (CheckStatus::NotOffered, "not offered"),
+            (CheckStatus::NotRun, "not run"),
         ];
         let counts = counts.map(|(outcome, name)| (count(outcome), name)).into_iter().filter(|(count, _)| *count > 0);
         counts.map(|(count, name)| format!("{count} {name}")).collect::<Vec<_>>().join(", ")
@@ -120,34 +74,34 @@ impl Results {
 
     /// The result in one sentence.
     pub fn verdict(&self) -> String {
-        let expected = self.report.checks.iter().filter(|check| self.is_expected(check)).count();
-        let said = match self.exit_code() {
+        let expected = self.evaluation.report.checks.iter().filter(|check| self.evaluation.is_expected(check)).count();
+        let result = match self.evaluation.exit_code() {
             0 if expected > 0 => "No check failed that was not expected to",
             0 => "No check failed",
             1 => "The cluster DOES NOT CONFORM",
             _ => "INCOMPLETE, so nothing is claimed",
         };
-        format!("{said}: {} ({}, {:.0} s).", self.count(""), self.subject, self.duration.as_secs_f64())
+        format!("{result}: {} ({}, {:.0} s).", self.count(""), self.subject, self.duration.as_secs_f64())
     }
 
     fn human(&self) -> String {
-        let mut out = format!("{}\n\n", self.verdict());
-        for part in ["cluster", "answers", "promises", "security", "histories"]
-            .into_iter()
-            .filter(|part| !self.count(part).is_empty())
-        {
-            let _ = writeln!(out, "{part:<11} {}", self.count(part));
+        let mut out = format!("{}\n", self.verdict());
+        for check in self.evaluation.failures() {
+            let _ = write!(out, "\nFAILED: {}\n{}", check.name(), self.details(check));
         }
-        for timeline in &self.report.timelines {
-            let _ = writeln!(out, "  {:<9} {}", timeline.id.trim_start_matches("histories."), summary(timeline));
+        for part in self.evaluation.now_passing() {
+            let _ = write!(out, "\nNOW PASSES: {}\n  Remove it from the file of expected failures.\n", name_of(part));
         }
-        let with = |outcome| self.report.checks.iter().filter(move |check| check.outcome == outcome);
-        let mut skipped: Vec<(String, Vec<&str>)> = Vec::new();
-        for check in with(Outcome::NotOffered).chain(with(Outcome::NotRun)) {
+        for check in self.evaluation.report.checks.iter().filter(|check| self.evaluation.is_expected(check)) {
+            let _ = write!(out, "\nfailed as expected: {}\n  {}\n", check.name(), self.why(check));
+        }
+        let with = |outcome| self.evaluation.report.checks.iter().filter(move |check| check.outcome == outcome);
+        let mut skipped: Vec<(String, Vec<String>)> = Vec::new();
+        for check in with(CheckStatus::NotOffered).chain(with(CheckStatus::NotRun)) {
             let reason = format!("{}: {}", check.outcome.name().replace('-', " "), self.why(check));
             match skipped.iter_mut().find(|(known, _)| *known == reason) {
-                Some((_, ids)) => ids.push(&check.id),
-                None => skipped.push((reason, vec![&check.id])),
+                Some((_, ids)) => ids.push(check.name()),
+                None => skipped.push((reason, vec![check.name()])),
             }
         }
         for (reason, ids) in skipped {
@@ -159,14 +113,15 @@ impl Results {
                 .unwrap_or_default();
             let _ = write!(out, "\n{reason}\n  {}{more}\n", ids[..ids.len().min(4)].join(", "));
         }
-        for check in self.report.checks.iter().filter(|check| self.is_expected(check)) {
-            let _ = write!(out, "\nfailed as expected: {}\n  {}\n", check.id, self.why(check));
+        out.push('\n');
+        for part in ["cluster", "responses", "guarantees", "security", "histories"]
+            .into_iter()
+            .filter(|part| !self.count(part).is_empty())
+        {
+            let _ = writeln!(out, "{part:<11} {}", self.count(part));
         }
-        for part in self.now_passing() {
-            let _ = write!(out, "\nNOW PASSES: {part}\n  Remove it from the file of expected failures.\n");
-        }
-        for check in self.failures() {
-            let _ = write!(out, "\nFAILED: {}\n{}", check.id, self.details(check));
+        for timeline in &self.evaluation.report.timelines {
+            let _ = writeln!(out, "  {:<9} {}", timeline.id.trim_start_matches("histories."), summary(timeline));
         }
         if let Some(dir) = &self.kept {
             let _ = write!(out, "\nTraces, logs and data are in {}\n", dir.display());
@@ -199,14 +154,15 @@ impl Results {
 
     fn json(&self) -> Value {
         let mut anomalies: BTreeMap<&str, u64> = BTreeMap::new();
-        for (name, count) in self.report.checks.iter().flat_map(|check| &check.anomalies) {
+        for (name, count) in self.evaluation.report.checks.iter().flat_map(|check| &check.anomalies) {
             *anomalies.entry(name).or_default() += count;
         }
         let example = |example: &Example| json!({"what": self.shown(&example.what), "history": self.history(example)});
         let check = |check: &Check| {
             json!({
-                "id": check.id, "result": check.outcome.name(), "why": check.why.as_ref().map(|_| self.why(check)),
-                "about": check.about, "sources": check.sources, "expected": self.is_expected(check), "anomalies": check.anomalies,
+                "id": check.id, "name": check.name(), "result": check.outcome.name(),
+                "why": check.why.as_ref().map(|_| self.why(check)), "about": check.about, "sources": check.sources,
+                "expected": self.evaluation.is_expected(check), "anomalies": check.anomalies,
                 "examples": Vec::from_iter(check.examples.iter().map(example)), "seconds": check.duration.as_secs_f64(),
             })
         };
@@ -216,15 +172,15 @@ impl Results {
         };
         json!({
             "command": "conform",
-            "ok": self.exit_code() == 0,
-            "complete": self.is_complete(),
+            "ok": self.evaluation.exit_code() == 0,
+            "complete": self.evaluation.is_complete(),
             "level": self.level,
             "anomalies": anomalies,
-            "checks": Vec::from_iter(self.report.checks.iter().map(check)),
-            "histories": Vec::from_iter(self.report.timelines.iter().map(history)),
-            "now_passing": self.now_passing(),
-            "brokers": self.report.brokers,
-            "prefix": self.report.prefix,
+            "checks": Vec::from_iter(self.evaluation.report.checks.iter().map(check)),
+            "histories": Vec::from_iter(self.evaluation.report.timelines.iter().map(history)),
+            "now_passing": self.evaluation.now_passing(),
+            "brokers": self.evaluation.report.brokers,
+            "prefix": self.evaluation.report.prefix,
             "kept": self.kept,
             "seconds": self.duration.as_secs_f64(),
         })
@@ -234,20 +190,22 @@ impl Results {
         let case = |check: &Check| {
             let why = self.why(check);
             let result = match check.outcome {
-                Outcome::Passed => CaseResult::Passed,
-                Outcome::Failed if self.is_expected(check) => CaseResult::Skipped(format!("failed as expected: {why}")),
-                Outcome::Failed => CaseResult::Failed(why, self.details(check)),
+                CheckStatus::Passed => CaseResult::Passed,
+                CheckStatus::Failed if self.evaluation.is_expected(check) => {
+                    CaseResult::Skipped(format!("failed as expected: {why}"))
+                }
+                CheckStatus::Failed => CaseResult::Failed(why, self.details(check)),
                 _ if check.is_incomplete => CaseResult::Error(why),
                 outcome => CaseResult::Skipped(format!("{}: {why}", outcome.name())),
             };
             let class = check.id.split('.').next().unwrap_or_default().to_owned();
             Case { class, name: check.id.clone(), duration: check.duration, result }
         };
-        junit("bellwether conform", &Vec::from_iter(self.report.checks.iter().map(case)), self.duration)
+        junit("bellwether conform", &Vec::from_iter(self.evaluation.report.checks.iter().map(case)), self.duration)
     }
 }
 
-/// The faults of a history, and what became of the records with acks=1.
+/// The faults of a history, and how many records with acks=1 were lost.
 pub(super) fn summary(timeline: &Timeline) -> String {
     let operations =
         timeline.operations.iter().filter(|operation| !matches!(operation.kind, Kind::Fault | Kind::Leader));

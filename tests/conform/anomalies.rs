@@ -14,7 +14,7 @@ use crate::{check, judged};
 const RECORDS: &str = "histories.calm.records";
 const TRANSACTIONS: &str = "histories.calm.transactions";
 
-/// Runs these checks behind the proxy. The first must show all these anomalies, each with a short history.
+/// Runs these checks behind the proxy. The first check must show all these anomalies, each with a short history.
 #[track_caller]
 fn caught(
     checks: &[&str],
@@ -23,7 +23,7 @@ fn caught(
 ) -> Value {
     let proxied = proxy::start(tamper);
     let report =
-        judged(1, &["--bootstrap", &proxied.address, "--seconds", "4", "--patience", "8", "--only", &checks.join(",")]);
+        judged(1, &["--bootstrap", &proxied.address, "--seconds", "4", "--timeout", "8", "--only", &checks.join(",")]);
     let first = check(&report, checks[0]);
     for anomaly in anomalies {
         assert!(
@@ -52,9 +52,9 @@ fn produced(request: &mut RequestKind) -> Option<&mut Bytes> {
     produce.topic_data.first_mut()?.partition_data.first_mut()?.records.as_mut()
 }
 
-/// The partition of an answer to a fetch, and its batches.
-fn fetched(answer: &mut ResponseKind) -> Option<(&mut PartitionData, Vec<Batch>)> {
-    let ResponseKind::Fetch(fetch) = answer else { return None };
+/// The partition of a response to a fetch, and its batches.
+fn fetched(response: &mut ResponseKind) -> Option<(&mut PartitionData, Vec<Batch>)> {
+    let ResponseKind::Fetch(fetch) = response else { return None };
     let partition = fetch.responses.first_mut()?.partitions.first_mut()?;
     let batches = batch::split_fetched(partition.records.as_ref()?).unwrap();
     Some((partition, batches))
@@ -66,7 +66,7 @@ fn joined(batches: &[Batch]) -> Option<Bytes> {
 
 #[test]
 fn a_broker_that_forgets_its_producers_writes_duplicates() {
-    let report = caught(&[RECORDS, "promises.idempotence.duplicates"], &["duplicate"], |mut request, forward| {
+    let report = caught(&[RECORDS, "guarantees.idempotence.duplicates"], &["duplicate"], |mut request, forward| {
         if let Some(bytes) = produced(&mut request) {
             let records = batch::records(&batch::split(bytes, true).unwrap()[0]).unwrap();
             let records: Vec<_> =
@@ -83,11 +83,11 @@ fn a_broker_that_forgets_its_producers_writes_duplicates() {
 fn a_write_that_is_acknowledged_and_not_stored_is_lost() {
     let is_due = every(10);
     caught(&[RECORDS], &["lost-write"], move |mut request, forward| {
-        // A write with acks=1 may be lost, and producers that take turns could leave every tenth write to such a one.
-        let is_promised = matches!(&request, RequestKind::Produce(produce) if produce.acks == -1);
-        // Another value takes its place, so that the answer is a real one.
+        // Count only writes with acks=all. Otherwise every tenth write could be one with acks=1, which may be lost.
+        let is_acks_all = matches!(&request, RequestKind::Produce(produce) if produce.acks == -1);
+        // Another value is stored in its place, so that the broker sends a real acknowledgement.
         if let Some(bytes) = produced(&mut request)
-            .filter(|bytes| is_promised && !batch::parse_header(bytes).unwrap().is_idempotent() && is_due())
+            .filter(|bytes| is_acks_all && !batch::parse_header(bytes).unwrap().is_idempotent() && is_due())
         {
             *bytes = batch::build(&[(None, Some("other".into()), -1)], batch::NO_PRODUCER_ID, -1, -1);
         }
@@ -119,9 +119,9 @@ mod deep {
     fn replicas_that_differ_show_different_values_at_one_offset() {
         let is_due = every(5);
         caught(&[RECORDS], &["inconsistent-offsets"], move |request, forward| {
-            let mut answer = forward(request)?;
+            let mut response = forward(request)?;
             if let Some((partition, batches)) =
-                fetched(&mut answer).filter(|(_, batches)| batches.len() == 1 && is_due())
+                fetched(&mut response).filter(|(_, batches)| batches.len() == 1 && is_due())
             {
                 let (mut records, header) = (batch::records(&batches[0]).unwrap(), &batches[0].header);
                 records.reverse();
@@ -132,14 +132,14 @@ mod deep {
                 bytes[12..16].copy_from_slice(&header.leader_epoch.to_be_bytes());
                 partition.records = Some(bytes.into());
             }
-            Some(answer)
+            Some(response)
         });
     }
 
     #[test]
     fn a_broker_that_ignores_the_isolation_level_shows_aborted_reads_and_cycles() {
         caught(
-            &[TRANSACTIONS, "promises.transactions.read-committed"],
+            &[TRANSACTIONS, "guarantees.transactions.read-committed"],
             &["G1a", "G1c", "precommitted-read"],
             |mut request, forward| {
                 if let RequestKind::Fetch(fetch) = &mut request {
@@ -156,19 +156,19 @@ mod deep {
     fn a_stale_high_watermark_leaves_records_unseen() {
         const STALE: i64 = 20;
         caught(&[RECORDS], &["unseen"], |request, forward| {
-            let mut answer = forward(request)?;
-            if let ResponseKind::ListOffsets(offsets) = &mut answer {
+            let mut response = forward(request)?;
+            if let ResponseKind::ListOffsets(offsets) = &mut response {
                 offsets
                     .topics
                     .iter_mut()
                     .flat_map(|topic| &mut topic.partitions)
                     .for_each(|p| p.offset = p.offset.min(STALE));
-            } else if let Some((partition, mut batches)) = fetched(&mut answer) {
+            } else if let Some((partition, mut batches)) = fetched(&mut response) {
                 batches.retain(|batch| batch.header.base_offset < STALE);
                 (partition.records, partition.high_watermark) = (joined(&batches), partition.high_watermark.min(STALE));
                 std::thread::sleep(Duration::from_millis(5));
             }
-            Some(answer)
+            Some(response)
         });
     }
 
@@ -188,39 +188,39 @@ mod deep {
     #[test]
     fn an_error_without_its_offset_puts_records_at_offset_0() {
         let seen = Mutex::new(BTreeSet::new());
-        caught(&[RECORDS, "promises.idempotence.duplicates"], &["misplaced"], move |mut request, forward| {
+        caught(&[RECORDS, "guarantees.idempotence.duplicates"], &["misplaced"], move |mut request, forward| {
             let is_repeated = produced(&mut request).is_some_and(|bytes| !seen.lock().unwrap().insert(bytes.clone()));
-            let mut answer = forward(request)?;
-            if let (true, ResponseKind::Produce(produce)) = (is_repeated, &mut answer) {
+            let mut response = forward(request)?;
+            if let (true, ResponseKind::Produce(produce)) = (is_repeated, &mut response) {
                 let partition = &mut produce.responses[0].partition_responses[0];
                 (partition.error_code, partition.base_offset) = (ResponseError::DuplicateSequenceNumber.code(), 0);
             }
-            Some(answer)
+            Some(response)
         });
     }
 
     #[test]
     fn a_limit_that_drops_batches_makes_consumers_skip() {
-        caught(&[RECORDS, "promises.records.small-fetches"], &["poll-skip"], |mut request, forward| {
+        caught(&[RECORDS, "guarantees.records.small-fetches"], &["poll-skip"], |mut request, forward| {
             let RequestKind::Fetch(fetch) = &mut request else { return forward(request) };
             let limit = std::mem::replace(&mut fetch.topics[0].partitions[0].partition_max_bytes, 1 << 20) as usize;
             fetch.max_bytes = 1 << 20;
             // A slow consumer falls behind, and the limit begins to matter.
             std::thread::sleep(Duration::from_millis(if limit < 1_000 { 300 } else { 0 }));
-            let mut answer = forward(request)?;
-            if let Some((partition, mut batches)) = fetched(&mut answer) {
+            let mut response = forward(request)?;
+            if let Some((partition, mut batches)) = fetched(&mut response) {
                 while batches.len() > 1 && batches.iter().map(|batch| batch.bytes.len()).sum::<usize>() > limit {
                     batches.remove(0);
                 }
                 partition.records = joined(&batches);
             }
-            Some(answer)
+            Some(response)
         });
     }
 
     #[test]
     fn a_coordinator_that_forgets_commits_is_caught_in_both_protocols() {
-        let groups = ["histories.calm.classic-group", "histories.calm.consumer-group", "promises.offsets.committed"];
+        let groups = ["histories.calm.classic-group", "histories.calm.consumer-group", "guarantees.offsets.committed"];
         caught(&groups, &["wrong-offset"], |mut request, forward| {
             if let RequestKind::OffsetCommit(commit) = &mut request {
                 commit.topics.iter_mut().flat_map(|topic| &mut topic.partitions).for_each(|p| p.committed_offset += 1);
@@ -231,13 +231,13 @@ mod deep {
 }
 
 #[test]
-fn an_answer_that_can_harm_fails_and_one_with_other_words_does_not() {
-    let only = "answers.produce,answers.list-offsets";
+fn a_response_that_can_harm_fails_and_one_with_other_words_does_not() {
+    let only = "responses.produce,responses.list-offsets";
     let proxied = proxy::start(|request, forward| {
-        let mut answer = forward(request)?;
-        match &mut answer {
+        let mut response = forward(request)?;
+        match &mut response {
             ResponseKind::Produce(produce) => produce.throttle_time_ms = 7,
-            // Offset 3 is the answer to a lookup by time.
+            // Offset 3 is the response to a lookup by time.
             ResponseKind::ListOffsets(offsets) => {
                 offsets
                     .topics
@@ -248,20 +248,20 @@ fn an_answer_that_can_harm_fails_and_one_with_other_words_does_not() {
             }
             _ => {}
         }
-        Some(answer)
+        Some(response)
     });
     let report = judged(1, &["--bootstrap", &proxied.address, "--only", only]);
-    assert_eq!(crate::ids(&report, "failed"), ["answers.list-offsets"]);
-    let why = check(&report, "answers.list-offsets")["why"].as_str().unwrap();
-    assert!(why.ends_with("topics.partitions.offset is 4, but Kafka answers 3"), "{why}");
+    assert_eq!(crate::names(&report, "failed"), ["responses.list-offsets"]);
+    let why = check(&report, "responses.list-offsets")["why"].as_str().unwrap();
+    assert!(why.contains("topics.partitions.offset is 4, but Kafka ") && why.ends_with(" 3"), "{why}");
 }
 
 #[test]
 fn a_coordinator_that_is_elsewhere_for_a_moment_is_no_failure() {
     let (moved, now_and_then) = (bellwether_wire::ResponseError::NotCoordinator.code(), every(3));
     let proxied = proxy::start(move |request, forward| {
-        let mut answer = forward(request)?;
-        match &mut answer {
+        let mut response = forward(request)?;
+        match &mut response {
             ResponseKind::AddPartitionsToTxn(added) if now_and_then() => {
                 let partitions =
                     added.results_by_topic_v3_and_below.iter_mut().flat_map(|t| &mut t.results_by_partition);
@@ -270,23 +270,29 @@ fn a_coordinator_that_is_elsewhere_for_a_moment_is_no_failure() {
             ResponseKind::Heartbeat(beat) if beat.error_code != 0 && !now_and_then() => beat.error_code = moved,
             _ => {}
         }
-        Some(answer)
+        Some(response)
     });
-    let report = judged(0, &["--bootstrap", &proxied.address, "--only", "answers.txn-read,promises.groups.static"]);
-    assert_eq!(["answers.txn-read", "promises.groups.static"].map(|id| &check(&report, id)["result"]), ["passed"; 2]);
+    let report = judged(0, &["--bootstrap", &proxied.address, "--only", "responses.txn-read,guarantees.groups.static"]);
+    assert_eq!(
+        ["responses.txn-read", "guarantees.groups.static"].map(|id| &check(&report, id)["result"]),
+        ["passed"; 2]
+    );
 }
 
 #[test]
 fn what_a_cluster_lacks_is_not_offered_and_proves_nothing() {
     let proxied = proxy::start(|request, forward| {
-        let mut answer = forward(request)?;
-        if let ResponseKind::ApiVersions(versions) = &mut answer {
+        let mut response = forward(request)?;
+        if let ResponseKind::ApiVersions(versions) = &mut response {
             versions.api_keys.retain(|api| api.api_key != bellwether_wire::ApiKey::EndTxn as i16);
         }
-        Some(answer)
+        Some(response)
     });
-    let only = "promises.transactions.atomic,answers.txn-end,histories.calm.transactions";
+    let only = "guarantees.transactions.atomic,responses.txn-end,histories.calm.transactions";
     let report = judged(3, &["--bootstrap", &proxied.address, "--only", only]);
-    assert_eq!(crate::ids(&report, "not-offered"), ["answers.txn-end", "promises.transactions.atomic", TRANSACTIONS]);
+    assert_eq!(
+        crate::names(&report, "not-offered"),
+        ["responses.txn-end", "guarantees.transactions.atomic", TRANSACTIONS]
+    );
     assert_eq!(check(&report, TRANSACTIONS)["why"], "it lacks EndTxn");
 }

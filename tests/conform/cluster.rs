@@ -1,11 +1,11 @@
 //! `conform --level cluster`: our processes under the suite's load, with their traces.
 
-use crate::{check, ids, judged};
+use crate::{check, judged, names};
 
 #[test]
 fn nodes_are_killed_stopped_and_paused_and_their_traces_are_accepted() {
     let report = judged(0, &["--level", "cluster", "--only", "histories.nodes", "--seconds", "1"]);
-    assert_eq!(ids(&report, "passed").len(), 9, "{report:#}");
+    assert_eq!(names(&report, "passed").len(), 9, "{report:#}");
     assert_eq!(report["histories"][0]["faults"], serde_json::json!({"kills": 1, "clean stops": 1, "pauses": 1}));
     assert!(check(&report, "cluster.traces")["why"].as_str().unwrap().ends_with("events of 8 processes accepted"));
 }
@@ -45,7 +45,7 @@ mod deep {
         let (old, starts) = (dir.path().join("old"), dir.path().join("starts"));
         let script =
             format!("#!/bin/sh\necho >> '{}'\nexec '{}' \"$@\"\n", starts.display(), crate::support::BELLWETHER);
-        // A file that this process has had open for writing may be too busy to run.
+        // Another process writes the script. If this process had it open for writing, running it could fail with ETXTBSY.
         crate::support::run(
             std::process::Command::new("sh")
                 .args(["-c", r#"printf %s "$1" > "$0" && chmod 755 "$0""#])

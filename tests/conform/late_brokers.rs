@@ -21,7 +21,7 @@ async fn connect(addresses: &[String]) -> Client {
     Client::connect(addresses, ClientConfig::default()).await.unwrap()
 }
 
-/// Five nodes, of which some are stopped. The others know that.
+/// A cluster of five nodes, of which some are stopped. Returns when the running nodes no longer list the stopped ones.
 async fn cluster_without(stopped: &[usize]) -> Process {
     // A broker that is cut off stays listed for as long as its session lasts.
     let session = "broker.session.timeout.ms=20000";
@@ -44,11 +44,11 @@ async fn cluster_without(stopped: &[usize]) -> Process {
 async fn a_cluster_is_not_whole_while_one_broker_has_not_heard_of_another() {
     let cluster = cluster_without(&[5]).await;
     fault(&cluster, "cut --node 4 --from nodes");
-    // The first fault has stopped node 5.
+    // Clearing fault 1 restarts node 5.
     fault(&cluster, "clear 1");
     let client = connect(&cluster.addresses()).await;
     client.wait_for_brokers(5).await.unwrap();
-    let waited = client.with_patience(Duration::from_secs(1)).wait_until_all_list(5).await;
+    let waited = client.with_retry_timeout(Duration::from_secs(1)).wait_until_all_list(5).await;
     assert!(matches!(waited, Err(ClientError::Timeout { .. })), "{waited:?}");
     fault(&cluster, "clear");
     client.wait_until_all_list(5).await.unwrap();
@@ -56,7 +56,7 @@ async fn a_cluster_is_not_whole_while_one_broker_has_not_heard_of_another() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn brokers_that_join_during_the_run_get_no_commands() {
-    // A follower is the next broker after its leader.
+    // Replicas are placed on consecutive brokers, so the brokers that join later become followers.
     let cluster = cluster_without(&[2, 4, 5]).await;
     let mut options = Options::new(cluster.addresses());
     options.only = vec!["histories.nodes.records".into()];

@@ -2,10 +2,10 @@
 
 mod anomalies;
 mod cluster;
-mod days;
 mod late_brokers;
 mod outside;
 mod proxy;
+mod simulations;
 #[path = "../support/mod.rs"]
 mod support;
 
@@ -38,12 +38,12 @@ fn judged(code: i32, arguments: &[&str]) -> Value {
     report
 }
 
-/// The ids of the checks with this result.
-fn ids<'a>(report: &'a Value, result: &str) -> Vec<&'a str> {
+/// The names of the checks with this result.
+fn names<'a>(report: &'a Value, result: &str) -> Vec<&'a str> {
     let checks = report["checks"].as_array().unwrap().iter().filter(|check| check["result"] == result);
-    checks.map(|check| check["id"].as_str().unwrap()).collect()
+    checks.map(|check| check["name"].as_str().unwrap()).collect()
 }
 
-fn check<'a>(report: &'a Value, id: &str) -> &'a Value {
-    report["checks"].as_array().unwrap().iter().find(|check| check["id"] == id).unwrap()
+fn check<'a>(report: &'a Value, name: &str) -> &'a Value {
+    report["checks"].as_array().unwrap().iter().find(|check| check["name"] == name).unwrap()
 }

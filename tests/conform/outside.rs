@@ -14,9 +14,10 @@ use bellwether_workload::launcher::Process;
 use bellwether_workload::ports::Ports;
 
 use crate::support::{BELLWETHER, PROCESS_TIMEOUT, launch_broker, spawn, stop};
-use crate::{check, conform, ids, judged};
+use crate::{check, conform, judged, names};
 
-const LATE_END: &str = "promises.transactions.late-end";
+const LATE_END: &str = "guarantees.transactions.late-end";
+const RELEASED_LATE_END: &str = "promises.transactions.late-end";
 
 async fn connect(broker: &Process) -> Client {
     Client::connect(&broker.addresses(), ClientConfig::default()).await.unwrap()
@@ -47,7 +48,7 @@ async fn our_cluster_passes_and_keeps_exactly_what_it_had() {
             .concat(),
     );
     let client = connect(&broker).await;
-    // These names are those of the scripts, and one has the default prefix.
+    // The scripts use the names "t", "a" and "g" too, and the second topic has the default prefix.
     for topic in ["t", "bellwether-t"] {
         client.create_topic(topic, 1, 3, &[]).await.unwrap();
     }
@@ -60,8 +61,8 @@ async fn our_cluster_passes_and_keeps_exactly_what_it_had() {
 
     let report = judged(0, &["--bootstrap", broker.bootstrap(), "--seconds", "4"]);
     assert_eq!((&report["level"], report["anomalies"].as_object().unwrap().len()), (&"bootstrap".into(), 0));
-    assert!(ids(&report, "passed").len() >= 64 && ids(&report, "not-offered").is_empty(), "{report:#}");
-    for id in ["promises.transactions.timeout", "histories.nodes.records"] {
+    assert!(names(&report, "passed").len() >= 64 && names(&report, "not-offered").is_empty(), "{report:#}");
+    for id in ["guarantees.transactions.timeout", "histories.nodes.records"] {
         assert_eq!(check(&report, id)["result"], "not-run");
     }
     assert!(!report["histories"][1]["faults"].as_object().unwrap().is_empty(), "{}", report["histories"]);
@@ -105,11 +106,11 @@ async fn kafka_17754_is_found_without_kip_890_and_can_be_expected() {
     let (broker, dir) = (launch_broker(&["--listen", "127.0.0.1:0"]), tempfile::tempdir().unwrap());
     let [expected, xml, page] =
         ["expected.txt", "report.xml", "report.html"].map(|name| dir.path().join(name).to_str().unwrap().to_owned());
-    let text = "\u{feff}# Known\r\n\r\n  Promises.Transactions.Late_End  # KAFKA-17754\r\n";
+    let text = "\u{feff}# Known\r\n\r\n  Guarantees.Transactions.Late_End  # KAFKA-17754\r\n";
     std::fs::write(&expected, text.encode_utf16().flat_map(u16::to_le_bytes).collect::<Vec<u8>>()).unwrap();
     let arguments = ["--bootstrap", broker.bootstrap(), "--only", LATE_END];
     let expecting = [&arguments[..], &["--expected-failures", &expected]].concat();
-    assert_eq!(judged(0, &expecting)["now_passing"][0], LATE_END);
+    assert_eq!(judged(0, &expecting)["now_passing"][0], RELEASED_LATE_END);
 
     let client = connect(&broker).await;
     client.downgrade_feature("transaction.version", 1).await.unwrap();
@@ -126,26 +127,44 @@ async fn kafka_17754_is_found_without_kip_890_and_can_be_expected() {
         (&"failed".into(), &serde_json::Value::Null)
     );
 
-    std::fs::write(&expected, "promises\npromises.transactions.lateend\n").unwrap();
+    std::fs::write(&expected, "guarantees\nguarantees.transactions.lateend\n").unwrap();
     let error = String::from_utf8(conform(&expecting).stderr).unwrap();
     assert!(
         error.ends_with(&format!(
-            "line 2: there is no check 'promises.transactions.lateend'; did you mean {LATE_END}?\n"
+            "line 2: there is no check 'guarantees.transactions.lateend'; did you mean {LATE_END}?\n"
         )),
         "{error}"
     );
 }
 
 #[test]
+fn released_ids_and_flags_still_work_and_people_see_the_new_names_with_the_failure_first() {
+    let (broker, dir) =
+        (launch_broker(&["--listen", "127.0.0.1:0", "-c", "group.max.size=1"]), tempfile::tempdir().unwrap());
+    let [expected, xml] = ["expected.txt", "report.xml"].map(|name| dir.path().join(name).to_str().unwrap().to_owned());
+    let (id, name) = ("promises.groups.classic", "guarantees.groups.classic");
+    let arguments = ["--bootstrap", broker.bootstrap(), "--patience", "20", "--only", id];
+
+    let text = String::from_utf8(conform(&[&arguments[..], &["--junit", &xml]].concat()).stdout).unwrap();
+    assert_eq!(text.lines().nth(2), Some(&*format!("FAILED: {name}")), "{text}");
+    assert!(text.ends_with("\nguarantees  1 failed\n"), "{text}");
+    assert!(std::fs::read_to_string(xml).unwrap().contains(&format!(r#"name="{id}""#)));
+
+    std::fs::write(&expected, id).unwrap();
+    let report = judged(0, &[&arguments[..], &["--expected-failures", &expected]].concat());
+    assert_eq!((&check(&report, name)["id"], &check(&report, name)["expected"]), (&id.into(), &true.into()));
+}
+
+#[test]
 fn a_server_that_hangs_or_talks_nonsense_gets_a_verdict() {
-    for answer in [&b""[..], b"HTTP/1.1 400 Bad Request\r\n\r\n", &framed(b"\0\0\0\x01\0\0\x7f\xff\xff\xff")] {
-        let (listener, answer) = (TcpListener::bind("127.0.0.1:0").unwrap(), answer.to_vec());
+    for response in [&b""[..], b"HTTP/1.1 400 Bad Request\r\n\r\n", &framed(b"\0\0\0\x01\0\0\x7f\xff\xff\xff")] {
+        let (listener, response) = (TcpListener::bind("127.0.0.1:0").unwrap(), response.to_vec());
         let address = listener.local_addr().unwrap().to_string();
         std::thread::spawn(move || {
-            Vec::from_iter(listener.incoming().flatten().map(|mut client| (client.write_all(&answer), client)))
+            Vec::from_iter(listener.incoming().flatten().map(|mut client| (client.write_all(&response), client)))
         });
-        let report = judged(1, &["--bootstrap", &address, "--patience", "1"]);
-        assert_eq!((ids(&report, "failed"), ids(&report, "passed")), (vec!["cluster.brokers"], vec![]));
+        let report = judged(1, &["--bootstrap", &address, "--timeout", "1"]);
+        assert_eq!((names(&report, "failed"), names(&report, "passed")), (vec!["cluster.brokers"], vec![]));
     }
 }
 
@@ -175,15 +194,15 @@ fn commands_pause_a_node_and_a_failing_one_is_not_the_clusters_fault() {
 }
 
 #[test]
-fn the_manual_names_every_promise_and_the_number_of_answers() {
+fn the_manual_names_every_guarantee_and_the_number_of_responses() {
     let page = std::fs::read_to_string(concat!(env!("CARGO_MANIFEST_DIR"), "/docs/your-cluster.md")).unwrap();
     let (steps, scripts) =
         (bellwether_responses::portable::steps().unwrap(), bellwether_responses::portable::SCRIPTS.len());
     assert!(page.contains(&format!("{steps} steps of {scripts} scripts")), "{steps} steps of {scripts} scripts");
-    for check in bellwether_suite::checks().iter().filter(|check| check.id.starts_with("promises.")) {
-        let row = page
-            .lines()
-            .find(|line| line.starts_with(&format!("| `{}` | {} |", &check.id["promises.".len()..], check.about)));
+    for check in bellwether_suite::checks().iter().filter(|check| check.name().starts_with("guarantees.")) {
+        let row = page.lines().find(|line| {
+            line.starts_with(&format!("| `{}` | {} |", &check.name()["guarantees.".len()..], check.about))
+        });
         assert!(row.is_some_and(|row| check.sources.iter().all(|source| row.contains(source))), "{}", check.id);
     }
 }

@@ -1,4 +1,4 @@
-//! A broker of ours behind a proxy that changes requests and answers, to give it another system's bugs.
+//! A broker of ours behind a proxy that changes requests and responses, to give it another system's bugs.
 
 use std::net::TcpListener;
 use std::sync::Arc;
@@ -19,7 +19,7 @@ pub struct Proxied {
     _ports: Ports,
 }
 
-/// `tamper` answers each request, or closes its connection. No client of the suite's histories uses acks=0.
+/// `tamper` returns the response to each request, or None to close its connection. No client of the suite's histories uses acks=0.
 pub fn start(tamper: impl Fn(RequestKind, Forward<'_>) -> Option<ResponseKind> + Send + Sync + 'static) -> Proxied {
     let (listener, ports) = (TcpListener::bind("127.0.0.1:0").unwrap(), Ports::reserve(1).unwrap());
     let (address, behind) =
@@ -50,10 +50,10 @@ fn relay(
     let mut broker = RawConnection::connect(to, PROCESS_TIMEOUT).ok()?;
     loop {
         let request = decode_request(client.read_frame().ok()??).ok()?;
-        let answer = tamper(request.body, &mut |body| broker.call(request.version, body).ok()?)?;
+        let response = tamper(request.body, &mut |body| broker.call(request.version, body).ok()?)?;
         client
             .write_all(
-                &encode_response(request.api_key, request.version, request.correlation_id, None, &answer).unwrap(),
+                &encode_response(request.api_key, request.version, request.correlation_id, None, &response).unwrap(),
             )
             .ok()?;
     }

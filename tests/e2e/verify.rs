@@ -25,7 +25,7 @@ fn processes_of(dir: &Path) -> Vec<String> {
     commands.filter(|line| line.contains(&name)).collect()
 }
 
-/// Each run of `verify` explores the models again. The gate has one as a step of its own.
+/// These are slow, because each run of `verify` explores the models again. The gate runs `verify` once, as its own step.
 mod deep {
     use super::*;
 

@@ -90,8 +90,8 @@ impl Client {
         let asked = DeleteRecordsTopic::default().with_name(topic_name(topic)).with_partitions(vec![asked]);
         let request = DeleteRecordsRequest::default().with_topics(vec![asked]).with_timeout_ms(self.timeout_ms());
         let leader = self.leader(topic, partition).await?;
-        let answer = leader.connection.call(request.into(), self.config().request_timeout).await?;
-        let ResponseKind::DeleteRecords(response) = answer else {
+        let response = leader.connection.call(request.into(), self.config().request_timeout).await?;
+        let ResponseKind::DeleteRecords(response) = response else {
             return Err(ClientError::Incomplete("DeleteRecords".into()));
         };
         let result = response.topics.first().and_then(|t| t.partitions.first());
@@ -159,7 +159,7 @@ impl Client {
         i32::try_from(self.config().request_timeout.as_millis()).unwrap_or(i32::MAX)
     }
 
-    /// Sends a request that any broker can answer or forward to the controller (KIP-590). Returns the first response.
+    /// Sends a request that any broker can handle, or forward to the controller (KIP-590). Returns the first response.
     pub(super) async fn ask(&self, request: RequestKind) -> Result<ResponseKind, ClientError> {
         self.refresh(&[]).await?;
         let mut last = ClientError::Incomplete("Metadata without a broker".into());

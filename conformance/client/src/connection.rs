@@ -50,13 +50,13 @@ pub(super) struct Reply {
 }
 
 /// Receives a response.
-type Answer = oneshot::Sender<Result<ResponseKind, ClientError>>;
+type ResponseSender = oneshot::Sender<Result<ResponseKind, ClientError>>;
 
 #[derive(Default)]
 struct Waiting {
     next: i32,
     closed: Option<String>,
-    requests: HashMap<i32, (ApiKey, i16, Answer)>,
+    requests: HashMap<i32, (ApiKey, i16, ResponseSender)>,
 }
 
 impl Waiting {
@@ -105,15 +105,15 @@ impl Connection {
         let mut connection =
             Connection { address: address.to_owned(), client_id, versions, frames, waiting, tasks, renew };
         // Every broker supports version 0, which has all that is needed here.
-        let answer = connection.call(ApiVersionsRequest::default().into(), config.request_timeout).await?;
-        let ResponseKind::ApiVersions(answer) = answer else {
+        let response = connection.call(ApiVersionsRequest::default().into(), config.request_timeout).await?;
+        let ResponseKind::ApiVersions(response) = response else {
             return Err(ClientError::Incomplete("ApiVersions".into()));
         };
-        if let Some(error) = ResponseError::try_from_code(answer.error_code) {
+        if let Some(error) = ResponseError::try_from_code(response.error_code) {
             return Err(ClientError::Broker { what: "ApiVersions".into(), error });
         }
         connection.versions =
-            answer.api_keys.iter().map(|api| (api.api_key, (api.min_version, api.max_version))).into_map();
+            response.api_keys.iter().map(|api| (api.api_key, (api.min_version, api.max_version))).into_map();
         Ok(connection)
     }
 
@@ -152,7 +152,7 @@ impl Connection {
     }
 
     /// Queues a request that has no response: a produce with acks=0.
-    pub(super) fn send_unanswered(&self, body: RequestKind) -> Result<(), ClientError> {
+    pub(super) fn send_without_response(&self, body: RequestKind) -> Result<(), ClientError> {
         let version = negotiated(body.api_key(), ANY_VERSION, &self.versions)?;
         let mut waiting = lock(&self.waiting);
         let frame = self.frame(&mut waiting, version, body)?;
@@ -186,7 +186,7 @@ impl Reply {
     /// closed, so that a late response cannot arrive. The future may be dropped and called again.
     pub(super) async fn within(&mut self, timeout: Duration) -> Result<ResponseKind, ClientError> {
         match time::timeout_at(self.sent + timeout, &mut self.receiver).await {
-            Ok(Ok(answer)) => answer,
+            Ok(Ok(response)) => response,
             Ok(Err(_)) => Err(ClientError::Connection { address: self.address.clone(), why: "closed".into() }),
             Err(_) => {
                 lock(&self.waiting).close(&self.address, "a response timed out");
@@ -254,7 +254,7 @@ async fn read_frames(mut read: Reader, waiting: Arc<Mutex<Waiting>>, address: St
     let why = loop {
         match read_frame(&mut read).await {
             Ok(frame) => {
-                if let Err(why) = answer(&waiting, frame) {
+                if let Err(why) = deliver(&waiting, frame) {
                     break why;
                 }
             }
@@ -277,13 +277,13 @@ async fn read_frame(read: &mut Reader) -> Result<Bytes, String> {
     if got == size { Ok(frame.into()) } else { Err("closed in the middle of a response".into()) }
 }
 
-fn answer(waiting: &Mutex<Waiting>, frame: Bytes) -> Result<(), String> {
+fn deliver(waiting: &Mutex<Waiting>, frame: Bytes) -> Result<(), String> {
     let id = frame.first_chunk::<4>().map(|id| i32::from_be_bytes(*id)).ok_or("a response without a header")?;
     let Some((api, version, sender)) = lock(waiting).requests.remove(&id) else {
         return Err(format!("a response with unknown correlation id {id}"));
     };
-    let answer = decode_response(api, version, frame).map(|(_, _, body)| body).map_err(ClientError::from);
+    let response = decode_response(api, version, frame).map(|(_, _, body)| body).map_err(ClientError::from);
     // The caller may have been cancelled.
-    let _ = sender.send(answer);
+    let _ = sender.send(response);
     Ok(())
 }

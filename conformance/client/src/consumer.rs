@@ -21,7 +21,7 @@ pub struct Fetched {
     pub records: Vec<Record>,
     /// The broker's high watermark in the same response.
     pub high_watermark: i64,
-    /// Whether a follower answered.
+    /// Whether a follower responded.
     pub from_follower: bool,
 }
 
@@ -163,12 +163,12 @@ impl Consumer {
             }
         };
         let timeout = self.client.config().request_timeout + self.max_wait;
-        let answer = connection.call(self.request(leader.epoch, leader.topic_id).into(), timeout).await?;
-        let ResponseKind::Fetch(answer) = answer else { return Err(ClientError::Incomplete(what())) };
-        if let Some(error) = ResponseError::try_from_code(answer.error_code) {
+        let response = connection.call(self.request(leader.epoch, leader.topic_id).into(), timeout).await?;
+        let ResponseKind::Fetch(response) = response else { return Err(ClientError::Incomplete(what())) };
+        if let Some(error) = ResponseError::try_from_code(response.error_code) {
             return Err(ClientError::Broker { what: what(), error });
         }
-        let mut partitions = answer.responses.into_iter().flat_map(|topic| topic.partitions);
+        let mut partitions = response.responses.into_iter().flat_map(|topic| topic.partitions);
         let data = partitions.find(|data| data.partition_index == self.partition);
         let data = data.ok_or_else(|| ClientError::Incomplete(what()))?;
         match ResponseError::try_from_code(data.error_code) {

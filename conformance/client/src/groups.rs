@@ -70,16 +70,16 @@ impl Client {
     pub(super) async fn find_coordinator_of(&self, key_type: i8, name: &str) -> Result<(NodeId, String), ClientError> {
         let key = StrBytes::from_string(name.to_owned());
         let request = FindCoordinatorRequest::default().with_key(key).with_key_type(key_type);
-        let ResponseKind::FindCoordinator(answer) = self.ask(request.into()).await? else {
+        let ResponseKind::FindCoordinator(response) = self.ask(request.into()).await? else {
             return Err(ClientError::Incomplete("FindCoordinator".into()));
         };
-        match ResponseError::try_from_code(answer.error_code) {
-            None => Ok((answer.node_id.0, format!("{}:{}", answer.host.as_str(), answer.port))),
+        match ResponseError::try_from_code(response.error_code) {
+            None => Ok((response.node_id.0, format!("{}:{}", response.host.as_str(), response.port))),
             Some(error) => Err(ClientError::Broker { what: format!("FindCoordinator {name}"), error }),
         }
     }
 
-    /// Like [`Client::committed`], but tried only once; also returns the broker that answered.
+    /// Like [`Client::committed`], but tried only once; also returns the broker that responded.
     pub async fn committed_at(
         &self,
         group: &str,
@@ -92,19 +92,19 @@ impl Client {
             .with_partition_indexes((0..partitions).collect());
         let request = OffsetFetchRequest::default().with_group_id(group_id(group)).with_topics(Some(vec![asked]));
         let (node, address) = self.find_coordinator(group).await?;
-        let ResponseKind::OffsetFetch(answer) = self.call(&address, request.into()).await? else {
+        let ResponseKind::OffsetFetch(response) = self.call(&address, request.into()).await? else {
             return Err(ClientError::Incomplete(what()));
         };
         let mut found = BTreeMap::new();
-        let answers = answer.topics.iter().flat_map(|topic| &topic.partitions);
-        let codes = std::iter::once(answer.error_code).chain(answers.clone().map(|answer| answer.error_code));
+        let responses = response.topics.iter().flat_map(|topic| &topic.partitions);
+        let codes = std::iter::once(response.error_code).chain(responses.clone().map(|response| response.error_code));
         // Some systems return GROUP_ID_NOT_FOUND for an unknown group. That means no offsets.
         let mut errors = codes.filter_map(ResponseError::try_from_code);
         if let Some(error) = errors.find(|error| *error != ResponseError::GroupIdNotFound) {
             return Err(ClientError::Broker { what: what(), error });
         }
-        for answer in answers.filter(|answer| answer.committed_offset >= 0) {
-            found.insert(answer.partition_index, answer.committed_offset);
+        for response in responses.filter(|response| response.committed_offset >= 0) {
+            found.insert(response.partition_index, response.committed_offset);
         }
         Ok((node, found))
     }
@@ -112,13 +112,13 @@ impl Client {
     async fn group_type_once(&self, group: &str) -> Result<Option<String>, ClientError> {
         let (_, address) = self.find_coordinator(group).await?;
         let mut reply = self.connection(&address).await?.send_in(5..=5, ListGroupsRequest::default().into())?;
-        let ResponseKind::ListGroups(answer) = reply.within(self.config().request_timeout).await? else {
+        let ResponseKind::ListGroups(response) = reply.within(self.config().request_timeout).await? else {
             return Err(ClientError::Incomplete("ListGroups".into()));
         };
-        if let Some(error) = ResponseError::try_from_code(answer.error_code) {
+        if let Some(error) = ResponseError::try_from_code(response.error_code) {
             return Err(ClientError::Broker { what: format!("ListGroups for {group}"), error });
         }
-        let found = answer.groups.iter().find(|listed| listed.group_id == group_id(group));
+        let found = response.groups.iter().find(|listed| listed.group_id == group_id(group));
         Ok(found.map(|listed| listed.group_type.as_str().to_owned()))
     }
 }

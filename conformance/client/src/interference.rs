@@ -36,7 +36,7 @@ pub struct Interference(Mutex<State>);
 #[derive(Debug)]
 struct State {
     /// None once the faults have ended.
-    chance: Option<Chance>,
+    rng: Option<Chance>,
     counts: BTreeMap<&'static str, u64>,
     /// The time by which all delayed requests have arrived.
     quiet: Instant,
@@ -45,14 +45,14 @@ struct State {
 impl Interference {
     /// Faults begin with the first request.
     pub fn new(seed: u64) -> Interference {
-        Interference(Mutex::new(State { chance: Some(Chance::new(seed)), counts: BTreeMap::new(), quiet: time::now() }))
+        Interference(Mutex::new(State { rng: Some(Chance::new(seed)), counts: BTreeMap::new(), quiet: time::now() }))
     }
 
     /// Ends the faults, and waits until no request is held back. Returns how often each fault occurred.
     pub async fn end(&self) -> BTreeMap<&'static str, u64> {
         let (quiet, counts) = {
             let mut state = self.state();
-            state.chance = None;
+            state.rng = None;
             (state.quiet, state.counts.clone())
         };
         time::sleep_until(quiet).await;
@@ -61,11 +61,12 @@ impl Interference {
 
     pub(super) fn next(&self) -> Option<Fault> {
         let mut state = self.state();
-        let chance = state.chance.as_mut()?;
-        let delay = Duration::from_millis(1 + chance.below(LONGEST_MS));
-        let (name, fault) = match chance.below(4 * EVERY) {
+        let rng = state.rng.as_mut()?;
+        let delay = Duration::from_millis(1 + rng.below(LONGEST_MS));
+        let (name, fault) = match rng.below(4 * EVERY) {
             0 => ("delayed requests", Fault::Delayed(delay)),
             1 => ("cut requests", Fault::Cut),
+            // This name is a released key in JSON reports.
             2 => ("lost answers", Fault::Orphaned(Duration::ZERO)),
             3 => ("requests that arrived after their connection broke", Fault::Orphaned(delay)),
             _ => return None,

@@ -1,7 +1,36 @@
-//! A small Kafka client for our checks. It relies only on the protocol, so it works with any Kafka cluster.
+//! A small Kafka client for tests. It relies only on the protocol, so it works with any Kafka cluster.
 //!
-//! [`Client`] holds connections and metadata, [`Producer`] sends with the retries of an idempotent producer,
-//! [`Consumer`] reads one partition and follows its leader. The client judges nothing: the workload's histories do that.
+//! The client does little in the background and hides few errors, so that a test decides what happens when. It runs on
+//! tokio, or in simulated time inside a `World` of `bellwether_env`. It does not check what it sees:
+//! `bellwether_workload` does that.
+//!
+//! | type | is |
+//! |---|---|
+//! | [`Client`] | the connections and metadata of one cluster, and the admin requests |
+//! | [`Producer`] | a producer with retries and, optionally, idempotence |
+//! | [`TransactionalProducer`] | a producer of transactions, in the protocol of KIP-890 or the older one |
+//! | [`Consumer`] | a reader of one partition that follows its leader, without a group |
+//! | [`Member`] | a member of a consumer group, in the classic protocol or that of KIP-848 |
+//!
+//! This writes a record to a broker on `localhost:9092`, and reads it back:
+//!
+//! ```no_run
+//! use bellwether_client::{Client, ClientConfig, ClientError, Producer, ProducerConfig};
+//!
+//! # #[tokio::main]
+//! # async fn main() -> Result<(), ClientError> {
+//! let client = Client::connect(&["localhost:9092".into()], ClientConfig::default()).await?;
+//! client.create_topic("orders", 1, 1, &[]).await?;
+//!
+//! let mut producer = Producer::new(&client, ProducerConfig::idempotent());
+//! let delivery = producer.send("orders", 0, vec!["first".into()]).await;
+//! assert_eq!(delivery.outcome().await?.base_offset, Some(0));
+//!
+//! let records = client.read_all("orders", 0).await?;
+//! assert_eq!(records[0].value, Some("first".into()));
+//! # Ok(())
+//! # }
+//! ```
 
 mod admin;
 mod connection;
@@ -18,6 +47,7 @@ mod producer;
 mod quorum;
 #[doc(hidden)]
 pub mod raw;
+mod released;
 #[doc(hidden)]
 pub mod share;
 #[cfg(test)]
@@ -75,8 +105,8 @@ pub enum ClientError {
         /// The cause.
         why: String,
     },
-    /// No answer in time: whether the request took effect is unknown.
-    #[error("no answer to {what} within {} ms", after.as_millis())]
+    /// No response in time: whether the request took effect is unknown.
+    #[error("no response to {what} within {} ms", after.as_millis())]
     Timeout {
         /// The request.
         what: String,
@@ -245,8 +275,8 @@ impl Client {
     }
 
     /// A [sibling](Client::sibling) with another retry timeout. With a timeout of zero, it tries everything once.
-    pub fn with_patience(&self, patience: Duration) -> Client {
-        self.with(ClientConfig { patience, ..self.0.config.clone() }, self.0.interference.clone())
+    pub fn with_retry_timeout(&self, timeout: Duration) -> Client {
+        self.with(ClientConfig { patience: timeout, ..self.0.config.clone() }, self.0.interference.clone())
     }
 
     /// A sibling whose requests get faults. Its own siblings inherit them.
@@ -360,9 +390,9 @@ impl Client {
         let response = leader.connection.call(request.into(), self.0.config.request_timeout).await?;
         let ResponseKind::ListOffsets(response) = response else { return Err(ClientError::Incomplete(what())) };
         let mut partitions = response.topics.iter().flat_map(|topic| &topic.partitions);
-        let answer = partitions.next().ok_or_else(|| ClientError::Incomplete(what()))?;
-        match ResponseError::try_from_code(answer.error_code) {
-            None => Ok(answer.offset),
+        let response = partitions.next().ok_or_else(|| ClientError::Incomplete(what()))?;
+        match ResponseError::try_from_code(response.error_code) {
+            None => Ok(response.offset),
             Some(error) => Err(ClientError::Broker { what: what(), error }),
         }
     }
@@ -489,7 +519,7 @@ fn topic_name(name: &str) -> TopicName {
 
 /// The versions of each API that this client supports, first and last. Requests carry both the topic's name and its id,
 /// for old and new brokers; Fetch and ListOffsets carry leader epochs (KIP-320).
-fn spoken(api: ApiKey) -> Option<(i16, i16)> {
+fn supported_versions(api: ApiKey) -> Option<(i16, i16)> {
     Some(match api {
         // Version 3 has the features. A new connection asks with version 0.
         ApiKey::ApiVersions => (0, 3),
@@ -549,7 +579,7 @@ fn negotiated(
     wanted: RangeInclusive<i16>,
     theirs: &BTreeMap<i16, (i16, i16)>,
 ) -> Result<i16, ClientError> {
-    let ours = spoken(api).ok_or(ClientError::Version { api, ours: (0, -1), theirs: None })?;
+    let ours = supported_versions(api).ok_or(ClientError::Version { api, ours: (0, -1), theirs: None })?;
     let ours = (ours.0.max(*wanted.start()), ours.1.min(*wanted.end()));
     let theirs = theirs.get(&(api as i16)).copied();
     match theirs.map(|(min, max)| (ours.0.max(min), ours.1.min(max))) {

@@ -85,7 +85,7 @@ impl Member {
             Protocol::Consumer => bellwether_env::chance::uuid().to_string(),
         };
         Member {
-            client: client.with_patience(Duration::ZERO),
+            client: client.with_retry_timeout(Duration::ZERO),
             config,
             id,
             epoch: 0,
@@ -135,7 +135,7 @@ impl Member {
         outcome
     }
 
-    /// Commits the next offsets to read, without retries. Returns the broker that answered, and the error of each
+    /// Commits the next offsets to read, without retries. Returns the broker that responded, and the error of each
     /// partition, if any.
     pub async fn commit(
         &mut self,
@@ -158,11 +158,11 @@ impl Member {
             sent.commit = Some(request.clone());
         }
         let timeout = self.client.config().request_timeout;
-        let (node, answer) = self.call(request.into(), timeout).await?;
-        let ResponseKind::OffsetCommit(answer) = answer else {
+        let (node, response) = self.call(request.into(), timeout).await?;
+        let ResponseKind::OffsetCommit(response) = response else {
             return Err(ClientError::Incomplete("OffsetCommit".into()));
         };
-        let rows = answer.topics.iter().flat_map(|topic| &topic.partitions);
+        let rows = response.topics.iter().flat_map(|topic| &topic.partitions);
         let errors: BTreeMap<_, _> =
             rows.map(|row| (row.partition_index, ResponseError::try_from_code(row.error_code))).into_map();
         for error in errors.values().flatten() {
@@ -183,8 +183,8 @@ impl Member {
 
     /// Like [`Member::leave`], with retries for this long. Otherwise the group may wait for the session to end.
     #[doc(hidden)]
-    pub async fn leave_within(mut self, patience: Duration) -> Result<(), ClientError> {
-        let tries = self.client.with_patience(patience).tries();
+    pub async fn leave_within(mut self, timeout: Duration) -> Result<(), ClientError> {
+        let tries = self.client.with_retry_timeout(timeout).tries();
         loop {
             if let Some(outcome) = tries.last(self.leave_once().await).await {
                 return outcome;
@@ -215,7 +215,7 @@ impl Member {
                 self.coordinator.insert(found).clone()
             }
         };
-        let answer = match self.client.connection(&address).await {
+        let response = match self.client.connection(&address).await {
             Ok(connection) => {
                 if let RequestKind::ConsumerGroupHeartbeat(heartbeat) = &mut request {
                     consumer::add_empty_pattern(heartbeat, connection.versions());
@@ -224,10 +224,10 @@ impl Member {
             }
             Err(error) => Err(error),
         };
-        if answer.is_err() {
+        if response.is_err() {
             self.coordinator = None;
         }
-        answer.map(|answer| (node, answer))
+        response.map(|response| (node, response))
     }
 
     /// Checks a response's error code. Some errors cause a new lookup of the coordinator.

@@ -52,13 +52,13 @@ pub(super) fn request(
 }
 
 /// The offset of the batch's first record, if the broker returned one.
-pub(super) fn outcome(answer: ResponseKind, topic: &str, partition: i32) -> Result<Option<i64>, ClientError> {
+pub(super) fn outcome(response: ResponseKind, topic: &str, partition: i32) -> Result<Option<i64>, ClientError> {
     let what = || format!("Produce {topic}-{partition}");
-    let ResponseKind::Produce(answer) = answer else { return Err(ClientError::Incomplete(what())) };
-    let mut partitions = answer.responses.iter().flat_map(|topic| &topic.partition_responses);
+    let ResponseKind::Produce(response) = response else { return Err(ClientError::Incomplete(what())) };
+    let mut partitions = response.responses.iter().flat_map(|topic| &topic.partition_responses);
     let found = partitions.find(|found| found.index == partition).ok_or_else(|| ClientError::Incomplete(what()))?;
     match ResponseError::try_from_code(found.error_code) {
-        // Kafka's producer reports a duplicate as a success, with the offset of this answer (`Sender.completeBatch`).
+        // Kafka's producer reports a duplicate as a success, with the offset of this response (`Sender.completeBatch`).
         None | Some(ResponseError::DuplicateSequenceNumber) => {
             Ok(Some(found.base_offset).filter(|offset| *offset >= 0))
         }
@@ -107,7 +107,7 @@ impl Client {
         let timeout = self.config().request_timeout;
         let request = request(topic, partition, acks, timeout, batch);
         if acks == Acks::Zero {
-            return connection.send_unanswered(request.into()).map(|()| None);
+            return connection.send_without_response(request.into()).map(|()| None);
         }
         outcome(connection.call(request.into(), timeout).await?, topic.0, partition)
     }

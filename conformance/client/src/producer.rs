@@ -30,7 +30,7 @@ pub struct ProducerConfig {
     pub idempotent: bool,
     /// `max.in.flight.requests.per.connection`, but per partition; at least 1.
     pub in_flight: usize,
-    /// How long a broker may take to answer; also sent in the request.
+    /// How long a broker may take to respond; also sent in the request.
     pub request_timeout: Duration,
     /// How long a batch is retried before it is given up.
     pub delivery_timeout: Duration,
@@ -87,10 +87,10 @@ impl Delivery {
 pub struct Producer {
     client: Client,
     config: ProducerConfig,
-    lanes: BTreeMap<(String, i32), LaneHandle>,
+    partitions: BTreeMap<(String, i32), SenderHandle>,
 }
 
-struct LaneHandle {
+struct SenderHandle {
     queue: mpsc::Sender<Box<Batch>>,
     task: JoinHandle<()>,
     batches: u32,
@@ -98,8 +98,8 @@ struct LaneHandle {
 
 impl Drop for Producer {
     fn drop(&mut self) {
-        for lane in self.lanes.values() {
-            lane.task.abort();
+        for partition_sender in self.partitions.values() {
+            partition_sender.task.abort();
         }
     }
 }
@@ -118,16 +118,16 @@ struct Batch {
 impl Producer {
     /// Creates a producer for this cluster.
     pub fn new(client: &Client, config: ProducerConfig) -> Producer {
-        Producer { client: client.clone(), config, lanes: BTreeMap::new() }
+        Producer { client: client.clone(), config, partitions: BTreeMap::new() }
     }
 
     /// Sends records as one batch, after earlier ones to the same partition. Returns as soon as the partition's queue
     /// has room.
     pub async fn send(&mut self, topic: &str, partition: i32, values: Vec<Bytes>) -> Delivery {
         let (done, receiver) = oneshot::channel();
-        let lane = self.lanes.entry((topic.to_owned(), partition)).or_insert_with(|| {
+        let partition_sender = self.partitions.entry((topic.to_owned(), partition)).or_insert_with(|| {
             let (sender, receiver) = mpsc::channel(self.config.in_flight.max(1));
-            let lane = Lane {
+            let partition_sender = PartitionSender {
                 client: self.client.clone(),
                 config: self.config.clone(),
                 topic: topic.to_owned(),
@@ -140,14 +140,17 @@ impl Producer {
                 flying: VecDeque::new(),
                 connection: None,
             };
-            LaneHandle { queue: sender, task: task::spawn(lane.run(receiver)), batches: 0 }
+            SenderHandle { queue: sender, task: task::spawn(partition_sender.run(receiver)), batches: 0 }
         });
-        lane.batches = lane.batches.wrapping_add(1);
-        let repeat = self.config.repeat_every != 0 && lane.batches.is_multiple_of(self.config.repeat_every);
+        partition_sender.batches = partition_sender.batches.wrapping_add(1);
+        let repeat = self.config.repeat_every != 0 && partition_sender.batches.is_multiple_of(self.config.repeat_every);
         let deadline = time::now() + self.config.delivery_timeout;
         // A partition's sender only ends with its producer. If it has ended, dropping `done` reports that to the
         // receiver.
-        let _ = lane.queue.send(Box::new(Batch { values, done, deadline, attempts: 0, bytes: None, repeat })).await;
+        let _ = partition_sender
+            .queue
+            .send(Box::new(Batch { values, done, deadline, attempts: 0, bytes: None, repeat }))
+            .await;
         Delivery(receiver)
     }
 }
@@ -163,7 +166,7 @@ struct Flight {
 /// A batch that was not acknowledged, and its error.
 type Failed = (Box<Batch>, ClientError);
 
-struct Lane {
+struct PartitionSender {
     client: Client,
     config: ProducerConfig,
     topic: String,
@@ -182,7 +185,7 @@ struct Lane {
     connection: Option<Arc<Connection>>,
 }
 
-impl Lane {
+impl PartitionSender {
     async fn run(mut self, mut queue: mpsc::Receiver<Box<Batch>>) {
         let mut open = true;
         while open || !self.waiting.is_empty() || !self.flying.is_empty() {
@@ -197,8 +200,8 @@ impl Lane {
             let room = open && self.waiting.is_empty() && self.flying.len() < self.in_flight();
             tokio::select! {
                 biased;
-                answer = Self::first_answer(&mut self.flying, self.config.request_timeout), if !self.flying.is_empty() => {
-                    if let Some((batch, outcome)) = answer
+                response = Self::first_response(&mut self.flying, self.config.request_timeout), if !self.flying.is_empty() => {
+                    if let Some((batch, outcome)) = response
                         && let Err(failed) = self.settle(batch, outcome)
                     {
                         self.recover(Some(failed), None).await;
@@ -223,7 +226,7 @@ impl Lane {
 
     /// Waits for the response to the oldest batch in flight. The batch stays queued until then, so that a select may
     /// drop this future.
-    async fn first_answer(
+    async fn first_response(
         flying: &mut VecDeque<Flight>,
         timeout: Duration,
     ) -> Option<(Box<Batch>, Result<ResponseKind, ClientError>)> {
@@ -247,15 +250,15 @@ impl Lane {
         first: Result<ResponseKind, ClientError>,
         second: Result<ResponseKind, ClientError>,
     ) -> Result<ResponseKind, ClientError> {
-        let verdict = |answer: &ResponseKind| match answer {
-            ResponseKind::Produce(answer) => {
-                let mut partitions = answer.responses.iter().flat_map(|topic| &topic.partition_responses);
+        let code_and_offset = |response: &ResponseKind| match response {
+            ResponseKind::Produce(response) => {
+                let mut partitions = response.responses.iter().flat_map(|topic| &topic.partition_responses);
                 partitions.next().map(|partition| (partition.error_code, partition.base_offset))
             }
             _ => None,
         };
         let (first, second) = (first?, second?);
-        match (verdict(&first), verdict(&second)) {
+        match (code_and_offset(&first), code_and_offset(&second)) {
             (Some((0, one)), Some((0, other))) if one != other => Err(ClientError::Twice { first: one, second: other }),
             (Some((0, _)), Some(_)) => Ok(second),
             _ => Ok(first),
@@ -295,7 +298,7 @@ impl Lane {
         self.connection = Some(connection.clone());
         batch.attempts += 1;
         if self.config.acks == Acks::Zero {
-            return match connection.send_unanswered(request.into()) {
+            return match connection.send_without_response(request.into()) {
                 Ok(()) => {
                     let _ = batch.done.send(Ok(Delivered { base_offset: None, attempts: batch.attempts, topic_id }));
                     Ok(())
@@ -335,8 +338,8 @@ impl Lane {
     }
 
     /// Reports a success to the caller of `send`. Returns the batch if it failed.
-    fn settle(&mut self, batch: Box<Batch>, answer: Result<ResponseKind, ClientError>) -> Result<(), Failed> {
-        let outcome = answer.and_then(|answer| produce::outcome(answer, &self.topic, self.partition));
+    fn settle(&mut self, batch: Box<Batch>, response: Result<ResponseKind, ClientError>) -> Result<(), Failed> {
+        let outcome = response.and_then(|response| produce::outcome(response, &self.topic, self.partition));
         let base_offset = match outcome {
             Ok(base_offset) => base_offset,
             Err(error) => return Err((batch, error)),
@@ -352,8 +355,8 @@ impl Lane {
     /// whose response arrived; those that were in flight behind it; the newest, which could not be sent.
     async fn recover(&mut self, oldest: Option<Failed>, newest: Option<Failed>) {
         let mut failed = Vec::from_iter(oldest);
-        while let Some((batch, answer)) = Self::first_answer(&mut self.flying, self.config.request_timeout).await {
-            failed.extend(self.settle(batch, answer).err());
+        while let Some((batch, response)) = Self::first_response(&mut self.flying, self.config.request_timeout).await {
+            failed.extend(self.settle(batch, response).err());
         }
         failed.extend(newest);
         let now = time::now();

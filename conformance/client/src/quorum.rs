@@ -57,7 +57,7 @@ impl Client {
         Ok(Quorum { leader: log.leader_id.0, epoch: log.leader_epoch, high_watermark: log.high_watermark, voters })
     }
 
-    /// Polls the quorum until it has a leader and `condition` holds, or the patience runs out.
+    /// Polls the quorum until it has a leader and `condition` holds, or the retry timeout expires.
     pub async fn wait_for_quorum(&self, condition: impl Fn(&Quorum) -> bool) -> Result<Quorum, ClientError> {
         let (begun, after) = (time::now(), self.config().patience);
         loop {

@@ -17,7 +17,9 @@ use bellwether_wire::messages::{AlterShareGroupOffsetsRequest, DescribeShareGrou
 use super::admin::outcome;
 use super::groups::group_id;
 use super::{Client, ClientError, topic_name};
-pub use member::{Acknowledgement, Acquired, Answer, ShareMember, Verdict};
+#[doc(hidden)]
+pub use crate::released::share::*;
+pub use member::{AcknowledgeType, Acknowledgement, Acquired, ShareMember, ShareResponse};
 
 impl Client {
     /// The stored start offsets of a share group in a topic, without partitions that have none. It is tried once.
@@ -32,11 +34,11 @@ impl Client {
             .with_topics(Some(vec![asked]));
         let request = DescribeShareGroupOffsetsRequest::default().with_groups(vec![asked]);
         let (_, address) = self.find_coordinator(group).await?;
-        let ResponseKind::DescribeShareGroupOffsets(answer) = self.call(&address, request.into()).await? else {
+        let ResponseKind::DescribeShareGroupOffsets(response) = self.call(&address, request.into()).await? else {
             return Err(ClientError::Incomplete(WHAT.into()));
         };
-        outcome(WHAT, answer.groups.first().map(|group| group.error_code))?;
-        let partitions = answer.groups.iter().flat_map(|group| &group.topics).flat_map(|topic| &topic.partitions);
+        outcome(WHAT, response.groups.first().map(|group| group.error_code))?;
+        let partitions = response.groups.iter().flat_map(|group| &group.topics).flat_map(|topic| &topic.partitions);
         partitions.clone().try_for_each(|partition| outcome(WHAT, Some(partition.error_code)))?;
         Ok(partitions.map(|p| (p.partition_index, p.start_offset)).filter(|(_, start)| *start >= 0).into_map())
     }
@@ -52,10 +54,10 @@ impl Client {
             .with_partitions(vec![asked]);
         let request = AlterShareGroupOffsetsRequest::default().with_group_id(group_id(group)).with_topics(vec![asked]);
         let (_, address) = self.find_coordinator(group).await?;
-        let ResponseKind::AlterShareGroupOffsets(answer) = self.call(&address, request.into()).await? else {
+        let ResponseKind::AlterShareGroupOffsets(response) = self.call(&address, request.into()).await? else {
             return Err(ClientError::Incomplete(WHAT.into()));
         };
-        outcome(WHAT, Some(answer.error_code))?;
-        outcome(WHAT, answer.responses.first().and_then(|topic| topic.partitions.first()).map(|p| p.error_code))
+        outcome(WHAT, Some(response.error_code))?;
+        outcome(WHAT, response.responses.first().and_then(|topic| topic.partitions.first()).map(|p| p.error_code))
     }
 }

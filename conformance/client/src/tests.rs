@@ -34,10 +34,10 @@ enum Fault {
     CloseBefore,
     /// The connection closes after the append, so the producer cannot know the outcome.
     CloseAfter,
-    /// Appended, but never answered.
+    /// Appended, but no response is sent.
     Silent,
     Refuse(ResponseError),
-    /// Appended, but answered with an error.
+    /// Appended, but the response is an error.
     Doubt(ResponseError),
     /// Like `CloseBefore`, and the next connections also close immediately.
     Away,
@@ -130,27 +130,27 @@ async fn serve(node: usize, stream: TcpStream, state: Shared) {
             return;
         }
         let request = decode_request(frame.into()).unwrap();
-        let answer = match request.body {
+        let response = match request.body {
             RequestKind::ApiVersions(_) => Some(api_versions(&state)),
             RequestKind::Metadata(_) => Some(metadata(&state)),
             RequestKind::InitProducerId(body) => {
                 assert_eq!(body.transactional_id, None);
                 let mut state = state.lock().unwrap();
                 state.next_producer += 1;
-                let answer = InitProducerIdResponse::default().with_producer_id(state.next_producer.into());
-                Some(answer.with_producer_epoch(0).into())
+                let response = InitProducerIdResponse::default().with_producer_id(state.next_producer.into());
+                Some(response.with_producer_epoch(0).into())
             }
             RequestKind::ListOffsets(body) => Some(list_offsets(&state, &body)),
             RequestKind::Fetch(body) => Some(fetch(&state, node, &body)),
             RequestKind::Produce(body) => match produce(&state, node, &body) {
                 Ok(_) if body.acks == 0 => None,
-                Ok(answer) => answer,
+                Ok(response) => response,
                 Err(()) => return,
             },
             other => panic!("not served: {other:?}"),
         };
-        if let Some(answer) = answer {
-            let frame = encode_response(request.api_key, request.version, request.correlation_id, None, &answer);
+        if let Some(response) = response {
+            let frame = encode_response(request.api_key, request.version, request.correlation_id, None, &response);
             if write.write_all(&frame.unwrap()).await.is_err() {
                 return;
             }
@@ -331,8 +331,8 @@ async fn an_idempotent_producer_writes_each_record_once_under_random_faults() {
     let (refused, doubt) = (Refuse(ResponseError::NotEnoughReplicas), Doubt(ResponseError::RequestTimedOut));
     let kinds = [Fine, Fine, Away, CloseBefore, CloseAfter, MoveLeader, refused, doubt, doubt];
     for seed in 0..30u64 {
-        let mut chance = Chance::new(seed);
-        let script: Vec<Fault> = (0..25).map(|_| kinds[chance.index(kinds.len())]).collect();
+        let mut rng = Chance::new(seed);
+        let script: Vec<Fault> = (0..25).map(|_| kinds[rng.index(kinds.len())]).collect();
         let config = ProducerConfig { repeat_every: 4, ..ProducerConfig::idempotent() };
         let (outcomes, values) = send_twenty_with(&script, config, Duration::from_micros(seed * 10)).await;
         assert!(outcomes.iter().all(Result::is_ok), "seed {seed}: {outcomes:?}");

@@ -93,7 +93,8 @@ impl Client {
         let deadline = time::now() + self.0.config.patience;
         self.wait_for_brokers(count).await?;
         let request = MetadataRequest::default().with_topics(Some(Vec::new()));
-        let is_whole = |answer| matches!(answer, ResponseKind::Metadata(answer) if answer.brokers.len() >= count);
+        let is_whole =
+            |response| matches!(response, ResponseKind::Metadata(response) if response.brokers.len() >= count);
         for node in self.metadata().brokers.keys() {
             while !is_whole(self.call_broker(*node, request.clone()).await?) {
                 if time::now() >= deadline {

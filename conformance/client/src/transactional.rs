@@ -74,11 +74,11 @@ impl TransactionalProducer {
             .with_transaction_timeout_ms(i32::try_from(self.timeout.as_millis()).unwrap_or(i32::MAX))
             .with_producer_id(self.producer_id)
             .with_producer_epoch(self.epoch);
-        let ResponseKind::InitProducerId(answer) = self.route.send(&self.to_coordinator(body)).await? else {
+        let ResponseKind::InitProducerId(response) = self.route.send(&self.to_coordinator(body)).await? else {
             return Err(ClientError::Incomplete("InitProducerId".into()));
         };
         self.added.clear();
-        self.enter_epoch(answer.producer_id, answer.producer_epoch);
+        self.enter_epoch(response.producer_id, response.producer_epoch);
         Ok(())
     }
 
@@ -130,12 +130,12 @@ impl TransactionalProducer {
 
     /// Commits or aborts the open transaction.
     pub async fn end(&mut self, commit: bool) -> Result<(), ClientError> {
-        let ResponseKind::EndTxn(answer) = self.send(self.end_request(commit)).await? else {
+        let ResponseKind::EndTxn(response) = self.send(self.end_request(commit)).await? else {
             return Err(ClientError::Incomplete("EndTxn".into()));
         };
         self.added.clear();
         if self.protocol == TransactionProtocol::Kip890 {
-            self.enter_epoch(answer.producer_id, answer.producer_epoch);
+            self.enter_epoch(response.producer_id, response.producer_epoch);
         }
         Ok(())
     }
@@ -177,11 +177,11 @@ impl TransactionalProducer {
     }
 
     async fn send(&mut self, request: Request) -> Result<ResponseKind, ClientError> {
-        let answer = self.route.send(&request).await;
+        let response = self.route.send(&request).await;
         if self.recent.len() == REMEMBERED {
             self.recent.remove(0);
         }
         self.recent.push(request);
-        answer
+        response
     }
 }

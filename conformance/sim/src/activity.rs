@@ -7,7 +7,7 @@ use bellwether_trace::{Event, Line};
 use bellwether_workload::history::{QueueCounts, TransactionCounts};
 use bellwether_workload::journal::{Kind, Operation};
 
-/// The faults and operations of a day.
+/// The faults and operations of a simulation.
 #[derive(Clone, Debug, Default)]
 #[non_exhaustive]
 pub struct Activity {

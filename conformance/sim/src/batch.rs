@@ -9,9 +9,9 @@ use bellwether_oracle::Coverage;
 use bellwether_workload::history::TransactionCounts;
 
 use crate::activity::Activity;
-use crate::day::{Day, Size};
-use crate::run::{Outcome, run_day};
+use crate::run::{RunResult, run_one};
 use crate::scenario::Scenario;
+use crate::simulation::{Simulation, Size};
 
 /// Situations that must occur in a large batch, or its faults were too mild to show much. Each has a name, and the
 /// oracle outcomes that count as this situation.
@@ -92,8 +92,7 @@ pub fn missing_in_quorum(coverage: &Coverage) -> Vec<&'static str> {
 }
 
 /// The situations of share groups that never occurred.
-#[doc(hidden)]
-pub fn missing_in_shares(coverage: &Coverage) -> Vec<&'static str> {
+pub(crate) fn missing_in_shares(coverage: &Coverage) -> Vec<&'static str> {
     missing_of(OF_SHARES, coverage)
 }
 
@@ -115,8 +114,8 @@ pub fn missing_in_transactions(counts: &TransactionCounts, coverage: &Coverage) 
     unseen.chain(missing_of(OF_TRANSACTIONS, coverage)).collect()
 }
 
-/// Describes where the second run of a day diverged from the first.
-fn difference(first: &Outcome, second: &Outcome) -> Option<String> {
+/// Describes where the second run of a simulation diverged from the first.
+fn difference(first: &RunResult, second: &RunResult) -> Option<String> {
     let (first, second) = (&first.trace.lines, &second.trace.lines);
     let same = first.iter().zip(second).take_while(|(one, other)| one == other).count();
     let differs = same < first.len().max(second.len());
@@ -132,10 +131,10 @@ pub fn run_all(
     twice: bool,
     threads: usize,
     stop: &AtomicBool,
-    mut take: impl FnMut(Day, Outcome) -> bool + Send,
+    mut take: impl FnMut(Simulation, RunResult) -> bool + Send,
 ) {
-    let day = |seed| Day::of(seed, size).into();
-    run_scenarios(seeds, day, rules, twice, threads, stop, |scenario, outcome, _| take(scenario.day, outcome));
+    let simulation = |seed| Simulation::of(seed, size).into();
+    run_scenarios(seeds, simulation, rules, twice, threads, stop, |scenario, outcome, _| take(scenario.day, outcome));
 }
 
 /// Like [`run_all`], for the scenario that `generate` returns for each seed.
@@ -146,21 +145,21 @@ pub fn run_scenarios(
     twice: bool,
     threads: usize,
     stop: &AtomicBool,
-    mut take: impl FnMut(Scenario, Outcome, TransactionCounts) -> bool + Send,
+    mut take: impl FnMut(Scenario, RunResult, TransactionCounts) -> bool + Send,
 ) {
     let take = |scenario, outcome, activity: Activity| take(scenario, outcome, activity.transactions);
-    run_days(seeds, generate, rules, twice, threads, stop, take);
+    run_simulations(seeds, generate, rules, twice, threads, stop, take);
 }
 
 /// Like [`run_scenarios`], and also passes the counts of faults to `take`.
-pub fn run_days(
+pub fn run_simulations(
     seeds: &[u64],
     generate: impl Fn(u64) -> Scenario + Sync,
     rules: Rules,
     twice: bool,
     threads: usize,
     stop: &AtomicBool,
-    mut take: impl FnMut(Scenario, Outcome, Activity) -> bool + Send,
+    mut take: impl FnMut(Scenario, RunResult, Activity) -> bool + Send,
 ) {
     let next = AtomicUsize::new(0);
     let ended = AtomicBool::new(false);
@@ -173,9 +172,9 @@ pub fn run_days(
                     let at = next.fetch_add(1, Ordering::Relaxed);
                     let Some(seed) = seeds.get(at) else { return };
                     let scenario = generate(*seed);
-                    let (mut outcome, activity) = run_day(&scenario, rules, false);
+                    let (mut outcome, activity) = run_one(&scenario, rules, false);
                     if twice {
-                        outcome.findings.extend(difference(&outcome, &run_day(&scenario, rules, false).0));
+                        outcome.findings.extend(difference(&outcome, &run_one(&scenario, rules, false).0));
                     }
                     let (due, waiting, take) = &mut *waiting.lock().unwrap_or_else(PoisonError::into_inner);
                     waiting.insert(at, (scenario, outcome, activity));

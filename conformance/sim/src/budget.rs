@@ -24,7 +24,7 @@ pub(crate) struct Budget {
 
 /// A simulation that is running.
 #[derive(Clone, Debug)]
-pub struct Running {
+pub(crate) struct Running {
     /// The kind of simulation, and its seed.
     pub name: String,
     /// The memory that it may use.
@@ -38,7 +38,7 @@ pub(crate) struct Listed(Arc<World>);
 impl Budget {
     pub(crate) const USUAL: Budget = Budget { events: EVENTS };
 
-    pub(crate) fn of_day(lasts_ms: u64) -> Budget {
+    pub(crate) fn of_simulation(lasts_ms: u64) -> Budget {
         Budget { events: lasts_ms.saturating_mul(EVENTS_PER_MS).saturating_add(EVENTS) }
     }
 
@@ -63,7 +63,7 @@ impl Drop for Listed {
 }
 
 /// Calls `look` with the running simulations of all threads.
-pub fn running<T>(look: impl FnOnce(&[Running]) -> T) -> T {
+pub(crate) fn running<T>(look: impl FnOnce(&[Running]) -> T) -> T {
     look(&list())
 }
 
@@ -79,14 +79,14 @@ mod tests {
     use bellwether_env::time;
 
     use super::*;
-    use crate::cluster::Shape;
+    use crate::cluster::ClusterConfig;
     use crate::quorum::Quorum;
-    use crate::run::{Seen, simulate};
+    use crate::run::{Observed, simulate};
 
     /// Runs an idle cluster with this budget, and returns its failure. With `is_busy`, a task beside it wakes every ms.
     fn complaint(events: u64, is_busy: bool) -> String {
-        let shape = Shape { budget: Budget { events }, ..Shape::new(Quorum::default(), Rules::all()) };
-        let (outcome, _) = simulate(("a test", 987_654), shape, false, async |cluster| {
+        let setup = ClusterConfig { budget: Budget { events }, ..ClusterConfig::new(Quorum::default(), Rules::all()) };
+        let (outcome, _) = simulate(("a test", 987_654), setup, false, async |cluster| {
             assert!(running(|all| all.iter().any(|one| one.name == "a test, seed 987654")));
             let _busy = is_busy.then(|| {
                 cluster.world.start(crate::cluster::host(99), async {
@@ -96,7 +96,7 @@ mod tests {
                 })
             });
             time::sleep(Duration::from_secs(100)).await;
-            Seen::default()
+            Observed::default()
         });
         outcome.complaint().unwrap_or_default()
     }

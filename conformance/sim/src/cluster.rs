@@ -17,10 +17,10 @@ use bellwether_workload::processes::Processes;
 use tokio::sync::oneshot;
 
 use crate::budget::Budget;
-use crate::day::name;
-use crate::expect::Wrong;
+use crate::expect::Failure;
 use crate::inspect::Disk;
 use crate::quorum::Quorum;
+use crate::simulation::name;
 use crate::trace::{Trace, last_leader};
 
 /// Number of brokers. Their ids start at 1.
@@ -48,7 +48,7 @@ const SNAPSHOT_LIMITS: [&str; 2] = ["metadata.log.max.record.bytes.between.snaps
 
 /// Settings shared by all nodes.
 #[derive(Clone, Debug)]
-pub(crate) struct Shape {
+pub(crate) struct ClusterConfig {
     pub(crate) quorum: Quorum,
     pub(crate) rules: Rules,
     /// Settings that replace the usual ones.
@@ -58,9 +58,9 @@ pub(crate) struct Shape {
     pub(crate) budget: Budget,
 }
 
-impl Shape {
-    pub(crate) fn new(quorum: Quorum, rules: Rules) -> Shape {
-        Shape { quorum, rules, settings: Vec::new(), in_memory: false, budget: Budget::USUAL }
+impl ClusterConfig {
+    pub(crate) fn new(quorum: Quorum, rules: Rules) -> ClusterConfig {
+        ClusterConfig { quorum, rules, settings: Vec::new(), in_memory: false, budget: Budget::USUAL }
     }
 
     /// All nodes, the brokers first.
@@ -72,7 +72,7 @@ impl Shape {
 /// A simulated cluster, operated from outside.
 pub(crate) struct Cluster {
     pub(crate) world: Arc<World>,
-    shape: Shape,
+    setup: ClusterConfig,
     pub(crate) trace: Arc<Trace>,
     pub(crate) journal: Journal,
     /// How often each fault was injected.
@@ -86,7 +86,7 @@ struct Running {
     /// None after the node was told to stop.
     stop: Option<oneshot::Sender<()>>,
     /// Whether its disk is broken or full. The node then gets no further faults until it is restarted.
-    given_up: bool,
+    has_failed_disk: bool,
     ended: JoinHandle<Result<(), StartError>>,
 }
 
@@ -99,24 +99,30 @@ pub(crate) fn controller_address(node: NodeId) -> HostPort {
 }
 
 impl Cluster {
-    pub(crate) fn new(world: Arc<World>, shape: Shape, trace: Arc<Trace>) -> Cluster {
+    pub(crate) fn new(world: Arc<World>, setup: ClusterConfig, trace: Arc<Trace>) -> Cluster {
         let (journal, faults) = Default::default();
-        Cluster { world, shape, trace, journal, faults, new_disks: BTreeSet::new(), running: BTreeMap::new() }
+        Cluster { world, setup, trace, journal, faults, new_disks: BTreeSet::new(), running: BTreeMap::new() }
     }
 
     /// Counts a fault that is injected into a node now, and notes it in the journal.
-    pub(crate) fn struck(&mut self, counted: &'static str, node: NodeId, lasts_ms: u64, what: impl FnOnce() -> String) {
+    pub(crate) fn count_fault(
+        &mut self,
+        counted: &'static str,
+        node: NodeId,
+        lasts_ms: u64,
+        what: impl FnOnce() -> String,
+    ) {
         *self.faults.entry(counted).or_default() += 1;
         let operation = || Operation::new(&name(&node), Kind::Fault).with(&what());
         self.journal.note_lasting(Duration::from_millis(lasts_ms), operation);
     }
 
     fn nodes(&self) -> impl Iterator<Item = NodeId> + use<> {
-        self.shape.nodes().into_iter()
+        self.setup.nodes().into_iter()
     }
 
     pub(crate) fn controllers(&self) -> &[NodeId] {
-        &self.shape.quorum.controllers
+        &self.setup.quorum.controllers
     }
 
     /// The real target of a fault: [`CONTROLLER`] becomes the controller that is active now.
@@ -145,19 +151,19 @@ impl Cluster {
             rack: Some(format!("rack-{id}")),
             rack_aware_reads: true,
             min_isr: 2,
-            log_dir: (!self.shape.in_memory || !broker).then(|| self.disk(id).dir.into()),
-            rules: self.shape.rules,
+            log_dir: (!self.setup.in_memory || !broker).then(|| self.disk(id).dir.into()),
+            rules: self.setup.rules,
             ..Config::default()
         };
-        if broker && self.shape.settings.iter().any(|(name, _)| *name == "sasl.enabled.mechanisms") {
+        if broker && self.setup.settings.iter().any(|(name, _)| *name == "sasl.enabled.mechanisms") {
             let address = HostPort { host: host(id).name(), port: SASL_PORT };
             config.listeners.push(Listener { name: "SASL_PLAINTEXT".into(), address });
         }
         config.test_timeouts();
-        let bytes = self.shape.quorum.snapshot_bytes.map(|bytes| bytes.to_string());
+        let bytes = self.setup.quorum.snapshot_bytes.map(|bytes| bytes.to_string());
         let limits = bytes.iter().flat_map(|bytes| SNAPSHOT_LIMITS.map(|name| (name, bytes.as_str())));
         for (name, value) in
-            CONFIG.iter().chain(TransactionLoad::BROKER_CONFIG).chain(&self.shape.settings).copied().chain(limits)
+            CONFIG.iter().chain(TransactionLoad::BROKER_CONFIG).chain(&self.setup.settings).copied().chain(limits)
         {
             if let Err(error) = config.set(name, value) {
                 panic!("{name}={value}: {error}");
@@ -182,14 +188,14 @@ impl Cluster {
         if node >= CLIENTS {
             return self.runs(node) && !self.world.is_paused(host(node));
         }
-        let stays = self.running.get(&node).is_some_and(|running| running.stop.is_some() && !running.given_up);
+        let stays = self.running.get(&node).is_some_and(|running| running.stop.is_some() && !running.has_failed_disk);
         self.runs(node) && stays && !self.world.is_paused(host(node))
     }
 
     /// Excludes a process from further faults until it is restarted.
-    pub(crate) fn give_up(&mut self, node: NodeId) {
+    pub(crate) fn mark_disk_failed(&mut self, node: NodeId) {
         if let Some(running) = self.running.get_mut(&node) {
-            running.given_up = true;
+            running.has_failed_disk = true;
         }
     }
 
@@ -205,7 +211,7 @@ impl Cluster {
 
     /// Changes a setting for each node that starts from now on.
     pub(crate) fn set(&mut self, name: &'static str, value: &'static str) {
-        self.shape.settings.push((name, value));
+        self.setup.settings.push((name, value));
     }
 
     /// Gives a node an empty data directory at its next start.
@@ -224,7 +230,7 @@ impl Cluster {
             }
             Ok(())
         });
-        self.running.insert(node, Running { stop: Some(stop), given_up: false, ended });
+        self.running.insert(node, Running { stop: Some(stop), has_failed_disk: false, ended });
     }
 
     /// Starts a controlled shutdown.
@@ -269,8 +275,8 @@ impl Cluster {
         let mut wrong = Vec::new();
         for node in self.nodes().collect::<Vec<_>>() {
             let (has_files, stopped) =
-                (node <= BROKERS && !self.shape.in_memory && self.serves(node), self.shut_down(node).await);
-            let inspect = || self.disk(node).inspect_stopped().map_err(|Wrong(why)| why);
+                (node <= BROKERS && !self.setup.in_memory && self.serves(node), self.shut_down(node).await);
+            let inspect = || self.disk(node).inspect_stopped().map_err(|Failure(why)| why);
             wrong.extend(stopped.and_then(|()| if has_files { inspect() } else { Ok(()) }).err());
         }
         self.trace.sink.end(self.nodes().last().unwrap_or(BROKERS));

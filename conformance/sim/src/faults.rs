@@ -8,17 +8,17 @@ use bellwether_client::Client;
 use bellwether_env::task::JoinSet;
 use bellwether_env::time;
 use bellwether_trace::NodeId;
-use bellwether_workload::load::{self, Happened, SharedHistory};
+use bellwether_workload::load::{self, CommandOutcome, SharedHistory};
 
 use crate::cluster::{BROKERS, Cluster, host};
-use crate::day::What;
 use crate::quorum::Step;
 use crate::quorum::operator::Operator;
 use crate::scenario::Scenario;
+use crate::simulation::Fault;
 
 /// A scheduled action.
 enum Due {
-    Begin(What),
+    Begin(Fault),
     Step(Step),
     Start(NodeId),
     /// Check whether the node has stopped, then restart it after this many ms.
@@ -42,7 +42,7 @@ struct Watch {
 type Later = Option<(u64, Due)>;
 
 /// Interval for checking whether a node has stopped, in ms.
-const LOOK_MS: u64 = 5;
+const POLL_MS: u64 = 5;
 /// How long a crash waits for its event, in ms.
 const WATCH_MS: u64 = 1_500;
 
@@ -69,8 +69,8 @@ pub(crate) async fn carry_out(
         due.extend(faults.run(next).map(|(after, what)| ((now + after, number), what)));
         number += 1;
     }
-    for happened in faults.commands.join_all().await {
-        if let Happened::Wrong(why) = happened {
+    for outcome in faults.commands.join_all().await {
+        if let CommandOutcome::Wrong(why) = outcome {
             faults.findings.push(why);
         }
     }
@@ -82,7 +82,7 @@ struct Faults<'a> {
     client: &'a Client,
     operator: &'a mut Operator,
     history: &'a SharedHistory,
-    commands: JoinSet<Happened>,
+    commands: JoinSet<CommandOutcome>,
     findings: Vec<String>,
 }
 
@@ -105,7 +105,7 @@ impl Faults<'_> {
                 cluster.start(node);
             }
             Due::Stopped(node, back_ms) => {
-                let Some(ended) = cluster.stopped(node) else { return Some((LOOK_MS, due)) };
+                let Some(ended) = cluster.stopped(node) else { return Some((POLL_MS, due)) };
                 self.findings.extend(ended.err());
                 return Some((back_ms, Due::Start(node)));
             }
@@ -113,58 +113,58 @@ impl Faults<'_> {
         None
     }
 
-    fn begin(&mut self, what: What) -> Later {
+    fn begin(&mut self, what: Fault) -> Later {
         let (world, cluster) = (self.cluster.world.clone(), &mut *self.cluster);
         // Skip faults on a node that is already down, and between a broker and the controller in its own process.
         let is_skipped = match what {
-            What::Pause { node, .. } => !cluster.serves(node),
-            What::Cut { from, to, .. } | What::SlowLink { from, to, .. } => from == to,
+            Fault::Pause { node, .. } => !cluster.serves(node),
+            Fault::Cut { from, to, .. } | Fault::SlowLink { from, to, .. } => from == to,
             _ => what.takes_down().is_some_and(|node| !cluster.serves(node)),
         };
         if is_skipped {
             return None;
         }
         if let Some((counted, node, lasts_ms)) = what.summary() {
-            cluster.struck(counted, node, lasts_ms, || format!("has a fault: {what}"));
+            cluster.count_fault(counted, node, lasts_ms, || format!("has a fault: {what}"));
         }
         match what {
-            What::Kill { node, back_ms } => {
+            Fault::Kill { node, back_ms } => {
                 cluster.kill(node);
                 return Some((back_ms, Due::Start(node)));
             }
-            What::PowerCut { node, back_ms } => {
+            Fault::PowerCut { node, back_ms } => {
                 cluster.cut_power(node);
                 return Some((back_ms, Due::Start(node)));
             }
-            What::ShutDown { node, back_ms } => {
+            Fault::ShutDown { node, back_ms } => {
                 cluster.stop(node);
-                return Some((LOOK_MS, Due::Stopped(node, back_ms)));
+                return Some((POLL_MS, Due::Stopped(node, back_ms)));
             }
-            What::Pause { node, lasts_ms } => {
+            Fault::Pause { node, lasts_ms } => {
                 world.pause(host(node));
                 return Some((lasts_ms, Due::Resume(node)));
             }
-            What::Cut { from, to, lasts_ms } => world.cut(host(from), host(to), ms(lasts_ms)),
-            What::SlowLink { from, to, extra_ms, lasts_ms } => {
+            Fault::Cut { from, to, lasts_ms } => world.cut(host(from), host(to), ms(lasts_ms)),
+            Fault::SlowLink { from, to, extra_ms, lasts_ms } => {
                 world.slow_down(host(from), host(to), ms(extra_ms), ms(lasts_ms));
             }
-            What::Reset { one, other } => world.reset(host(one), host(other)),
-            What::SlowDisk { node, each_ms, lasts_ms } => world.slow_disk(host(node), ms(each_ms), ms(lasts_ms)),
-            What::FullDisk { node, left, lasts_ms } => {
+            Fault::Reset { one, other } => world.reset(host(one), host(other)),
+            Fault::SlowDisk { node, each_ms, lasts_ms } => world.slow_disk(host(node), ms(each_ms), ms(lasts_ms)),
+            Fault::FullDisk { node, left, lasts_ms } => {
                 world.fill_disk(host(node), left);
-                cluster.give_up(node);
+                cluster.mark_disk_failed(node);
                 return Some((lasts_ms, Due::Repair(node)));
             }
-            What::BrokenDisk { node, lasts_ms } => {
+            Fault::BrokenDisk { node, lasts_ms } => {
                 world.fail_disk(host(node), "", Duration::MAX);
-                cluster.give_up(node);
+                cluster.mark_disk_failed(node);
                 return Some((lasts_ms, Due::Repair(node)));
             }
-            What::Command(command) => {
+            Fault::Command(command) => {
                 let (client, history) = (self.client.clone(), self.history.clone());
                 self.commands.spawn(async move { load::carry_out(&client, &history, &command).await });
             }
-            What::Clock { node, off_by_ms } => world.set_clock(host(node), off_by_ms * 1000),
+            Fault::Clock { node, off_by_ms } => world.set_clock(host(node), off_by_ms * 1000),
         }
         None
     }
@@ -174,8 +174,9 @@ impl Faults<'_> {
         match step {
             Step::Isolate { node, sends, receives, lasts_ms } => {
                 let node = cluster.resolve(node);
-                cluster
-                    .struck("isolated controllers", node, lasts_ms, || "is cut off from the other controllers".into());
+                cluster.count_fault("isolated controllers", node, lasts_ms, || {
+                    "is cut off from the other controllers".into()
+                });
                 for other in cluster.controllers().iter().filter(|other| **other != node) {
                     if !sends {
                         cluster.world.cut(host(node), host(*other), ms(lasts_ms));
@@ -190,9 +191,9 @@ impl Faults<'_> {
                 return self.watch(Watch { event, seen, left_ms: WATCH_MS, back_ms });
             }
             Step::ReplaceDisk { node, back_ms } => {
-                let restart = self.begin(What::Kill { node, back_ms })?;
+                let restart = self.begin(Fault::Kill { node, back_ms })?;
                 self.cluster.replace_disk(node);
-                self.cluster.struck("replaced disks", node, 0, || "gets an empty disk".into());
+                self.cluster.count_fault("replaced disks", node, 0, || "gets an empty disk".into());
                 return Some(restart);
             }
             Step::CreateTopic => self.operator.create_topic(),
@@ -211,8 +212,8 @@ impl Faults<'_> {
         };
         match found {
             // A node that is also a broker is only killed: a power cut could lose acknowledged records.
-            Some(node) if node <= BROKERS => self.begin(What::Kill { node, back_ms: watch.back_ms }),
-            Some(node) => self.begin(What::PowerCut { node, back_ms: watch.back_ms }),
+            Some(node) if node <= BROKERS => self.begin(Fault::Kill { node, back_ms: watch.back_ms }),
+            Some(node) => self.begin(Fault::PowerCut { node, back_ms: watch.back_ms }),
             None => Some((1, Due::Watch(Watch { seen, left_ms: watch.left_ms.checked_sub(1)?, ..watch }))),
         }
     }

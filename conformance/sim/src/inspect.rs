@@ -11,7 +11,7 @@ use std::path::Path;
 use bellwether_env::fs;
 use bellwether_env::sim::{HostId, World};
 
-use crate::expect::{Checked, Wrong, expect, require, within};
+use crate::expect::{Checked, Failure, expect, require, within};
 use segment::{Segment, Transactions};
 
 const EPOCHS: &str = "leader-epoch-checkpoint";
@@ -62,7 +62,7 @@ fn entries(path: &Path) -> Checked<Vec<Vec<String>>> {
 }
 
 fn number(word: Option<&String>) -> Checked<i64> {
-    word.and_then(|word| word.parse().ok()).ok_or_else(|| Wrong(format!("a checkpoint has {word:?} for a number")))
+    word.and_then(|word| word.parse().ok()).ok_or_else(|| Failure(format!("a checkpoint has {word:?} for a number")))
 }
 
 impl Disk<'_> {
@@ -93,7 +93,7 @@ impl Disk<'_> {
 
     /// Checks one partition of a broker whose periodic tasks have all run since its last change. Returns the end of the
     /// log, and the recovery point.
-    pub(crate) fn inspect_at_rest(&self, partition: &str) -> Checked<(i64, i64)> {
+    pub(crate) fn inspect_stable(&self, partition: &str) -> Checked<(i64, i64)> {
         self.look(|| {
             let names = names(&self.dir.join(partition))?;
             let left = names.iter().find(|name| name.ends_with(".deleted") || *name == CLEAN_LOG);
@@ -105,7 +105,7 @@ impl Disk<'_> {
 
     fn look<T>(&self, look: impl FnOnce() -> Checked<T>) -> Checked<T> {
         let looked = self.world.inside(self.host, look);
-        looked.map_err(|Wrong(why)| Wrong(format!("on the disk of node {}: {why}", self.host.0)))
+        looked.map_err(|Failure(why)| Failure(format!("on the disk of node {}: {why}", self.host.0)))
     }
 
     fn offsets(&self, checkpoint: &str) -> Checked<Offsets> {
@@ -122,7 +122,7 @@ impl Disk<'_> {
         let folder = self.dir.join(partition);
         let names = names(&folder)?;
         let bases = bases(&names, "log");
-        let first = *bases.first().ok_or_else(|| Wrong(format!("{partition} has no segment")))?;
+        let first = *bases.first().ok_or_else(|| Failure(format!("{partition} has no segment")))?;
         let (mut segments, mut transactions, mut end) = (Vec::new(), Transactions::from_offset(first), first);
         for (base, is_active) in bases.iter().map(|base| (*base, Some(base) == bases.last())) {
             let read = Segment::read(&folder, base).and_then(|segment| {
@@ -130,7 +130,7 @@ impl Disk<'_> {
                 segment.check(is_active, !is_active || flushed == i64::MAX, &mut transactions)?;
                 Ok(segment)
             });
-            let segment = read.map_err(|Wrong(why)| Wrong(format!("segment {base} of {partition}: {why}")))?;
+            let segment = read.map_err(|Failure(why)| Failure(format!("segment {base} of {partition}: {why}")))?;
             end = segment.end();
             // The offset index may be flushed only together with the next segment. The time index need not be flushed,
             // because recovery repairs it.
@@ -177,9 +177,9 @@ fn check_epochs(folder: &Path, segments: &[Segment], start: i64, end: i64) -> Ch
         && epochs.iter().all(|(_, begins)| (start..=end).contains(begins));
     require(is_in_order, format_args!("the epochs {epochs:?} of {} rise from {start} to {end}", folder.display()))?;
     for header in segments.iter().flat_map(Segment::headers).filter(|header| header.last_offset() >= start) {
-        let said = epochs.iter().rfind(|(_, begins)| *begins <= header.base_offset.max(start)).map(|(epoch, _)| *epoch);
+        let text = epochs.iter().rfind(|(_, begins)| *begins <= header.base_offset.max(start)).map(|(epoch, _)| *epoch);
         let what = format_args!("the checkpointed epoch of offset {} in {}", header.base_offset, folder.display());
-        expect(what, said, Some(header.leader_epoch.into()))?;
+        expect(what, text, Some(header.leader_epoch.into()))?;
     }
     Ok(())
 }

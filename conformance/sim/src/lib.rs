@@ -1,45 +1,75 @@
-//! Runs the real broker in simulated time: whole clusters that go through bad days, each generated from a seed.
+//! Runs whole clusters of the real broker in simulated time, under faults that a seed determines.
+//!
+//! A simulation has three brokers, their controllers and their clients, all in one thread. The clock, the network, the
+//! disks and the order of tasks are simulated, so the same seed always gives the same run. Each run is checked twice:
+//! the model must explain its trace, and the clients must see no anomaly.
+//!
+//! ```
+//! use bellwether_broker::Rules;
+//! use bellwether_sim::{Simulation, Size, run};
+//!
+//! // One producer and one reader, through one simulated second of faults.
+//! let simulation = Simulation::of(7, Size { lasts_ms: 1_000, full: false });
+//! let result = run(&simulation, Rules::all());
+//! assert_eq!(result.complaint(), None);
+//!
+//! // The same seed gives the same trace, byte for byte.
+//! assert!(result.text() == run(&simulation, Rules::all()).text());
+//! ```
+//!
+//! | to | use |
+//! |---|---|
+//! | generate the clients and faults of a seed | [`Simulation::of`] |
+//! | add transactions, a share group or more controllers | [`Scenario`] |
+//! | run one seed | [`run`], [`run_scenario`], [`replay`] |
+//! | run many seeds on threads | [`run_simulations`] |
+//! | reduce a failure to the few faults that cause it | [`shrink_freely`] |
+//! | check how fast the cluster reacts to one fault | [`timed_scenario`] |
+//! | compare every field of every response with a reference log | [`differential_test`] |
+//! | check Kafka's guarantees one by one | [`guarantees`] |
+//! | compare responses with those recorded from Apache Kafka | [`play_script`] |
 
 mod activity;
-mod audit;
 mod batch;
 mod budget;
 mod cluster;
-mod day;
+#[doc(hidden)]
+pub mod conform;
 mod diagram;
-mod drill;
+mod differential;
 mod expect;
 mod faults;
+mod generate;
+mod guarantees;
 mod inspect;
 mod mutants;
-mod promises;
 mod quorum;
+mod released;
 mod restarts;
 mod run;
 mod scenario;
 mod scripts;
 mod shrink;
+mod simulation;
+mod timed;
 mod trace;
-mod weather;
 
 pub use activity::Activity;
-pub use audit::audit;
 pub use batch::{
-    ENOUGH, ENOUGH_WITH_TRANSACTIONS, SITUATIONS, missing, missing_in_quorum, missing_in_shares,
-    missing_in_transactions, run_all, run_days, run_scenarios,
+    ENOUGH, ENOUGH_WITH_TRANSACTIONS, SITUATIONS, missing, missing_in_quorum, missing_in_transactions, run_all,
+    run_scenarios, run_simulations,
 };
-#[doc(hidden)]
-pub use bellwether_env::memory::resident;
-#[doc(hidden)]
-pub use budget::{Running, running};
-pub use day::{Act, Day, Size, What};
 pub use diagram::diagram;
-pub use drill::{DRILLS, drill};
+pub use differential::differential_test;
+pub use generate::USUAL_MS;
+pub use guarantees::guarantees;
 pub use mutants::UNNOTICED;
-pub use promises::promises;
-pub use quorum::{Quorum, QuorumAct};
-pub use run::{Outcome, replay, run, run_scenario, verify};
+pub use quorum::{Quorum, QuorumFault};
+#[doc(hidden)]
+pub use released::*;
+pub use run::{RunResult, replay, run, run_scenario, verify};
 pub use scenario::Scenario;
 pub use scripts::{play_script, scripts};
 pub use shrink::{shrink, shrink_freely, shrink_scenario};
-pub use weather::USUAL_MS;
+pub use simulation::{Fault, ScheduledFault, Simulation, Size};
+pub use timed::{TIMED_SCENARIOS, timed_scenario};

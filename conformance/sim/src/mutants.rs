@@ -9,7 +9,7 @@ pub const UNNOTICED: &[(Rule, &str)] = &[
     (Rule::FetchRecordsEpoch, "our leaders never send records of a later epoch; other brokers did (KAFKA-18723)"),
     (
         Rule::AlterPartitionBrokerEpoch,
-        "a leader must register again while its request is on the way: about one day in a thousand",
+        "a leader must register again while its request is on the way: about one simulation in a thousand",
     ),
     (
         Rule::AlterPartitionRefusedEpoch,
@@ -21,17 +21,17 @@ pub const UNNOTICED: &[(Rule, &str)] = &[
         "our producers send their first batch alone, so a partition must lose all its records while one is writing",
     ),
     (Rule::GroupSyncCommitted, "a SyncGroup must reach a new coordinator before its followers have fetched its log"),
-    (Rule::OffsetsExpireEmpty, "no offset expires within a simulated day: offsets.retention.minutes is at least 1"),
+    (Rule::OffsetsExpireEmpty, "no offset expires within a simulation: offsets.retention.minutes is at least 1"),
     (
         Rule::TxnVerifyOnce,
-        "a marker and another request must both overtake the coordinator's answer, which few days have",
+        "a marker and another request must both overtake the coordinator's response, which few simulations have",
     ),
     (
         Rule::TxnMarkerNewer,
-        "a replaced coordinator's marker must arrive within the very next transaction, which few days have",
+        "a replaced coordinator's marker must arrive within the very next transaction, which few simulations have",
     ),
     (Rule::TxnCompleteOnce, "our brokers report each marker to its coordinator once, so none follows the completion"),
-    (Rule::TxnExpireSilent, "no producer expires within a simulated day: producer.id.expiration.ms is 24 hours"),
+    (Rule::TxnExpireSilent, "no producer expires within a simulation: producer.id.expiration.ms is 24 hours"),
     (Rule::QuorumResignWithoutMajority, "every cut ends within seconds, and the oracle does not judge timeouts"),
     (Rule::QuorumKeepCommitted, "no leader asks for such a truncation while the other rules hold"),
     (

@@ -1,16 +1,16 @@
-//! The controllers of a day as data: where they run, and the faults and commands that are aimed at them.
+//! The controllers of a simulation as data: where they run, and the faults and commands that are aimed at them.
 
+pub(crate) mod generate;
 pub(crate) mod operator;
-pub(crate) mod weather;
 
 use std::fmt;
 
 use bellwether_trace::NodeId;
 
 use crate::cluster::CONTROLLER;
-use crate::day::name;
+use crate::simulation::name;
 
-/// The controller quorum of a day.
+/// The controller quorum of a simulation.
 #[derive(Clone, PartialEq, Debug)]
 #[non_exhaustive]
 pub struct Quorum {
@@ -19,7 +19,7 @@ pub struct Quorum {
     /// If set, controllers take a snapshot after this many bytes, and keep no more of the log.
     pub snapshot_bytes: Option<u64>,
     /// The faults and commands for the quorum, in time order. Their numbers follow those of all other parts.
-    pub acts: Vec<(usize, QuorumAct)>,
+    pub acts: Vec<(usize, QuorumFault)>,
 }
 
 /// One controller in a process of its own.
@@ -31,12 +31,12 @@ impl Default for Quorum {
 
 /// A fault or command for the quorum, at a certain time.
 #[derive(Clone, PartialEq, Debug)]
-pub struct QuorumAct {
+pub struct QuorumFault {
     pub(crate) at_ms: u64,
     pub(crate) step: Step,
 }
 
-/// What a [`QuorumAct`] does.
+/// What a [`QuorumFault`] does.
 #[derive(Clone, Copy, PartialEq, Debug)]
 pub(crate) enum Step {
     /// The links between a node and all other controllers are cut. Nodes that are only brokers still reach it.
@@ -60,7 +60,7 @@ impl fmt::Display for Quorum {
     }
 }
 
-impl fmt::Display for QuorumAct {
+impl fmt::Display for QuorumFault {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "{:>6} ms  ", self.at_ms)?;
         match &self.step {

@@ -5,56 +5,59 @@ use bellwether_trace::NodeId;
 use bellwether_workload::load::ClientPlan;
 
 use crate::cluster::{BROKERS, CONTROLLER};
-use crate::day::{Act, Day, What};
+use crate::generate::{TEMPORARY, light_load, risky_topic};
 use crate::scenario::brokers_from;
-use crate::weather::{FLEETING, light_load, risky_topic};
+use crate::simulation::{Fault, ScheduledFault, Simulation};
 
 /// How long a broker's requests are held back before it is killed: longer than the interval between heartbeats.
 const LATE_MS: u64 = 300;
-/// The delay of a slow answer.
-const ANSWER_MS: u64 = 100;
+/// The delay of a slow response.
+const RESPONSE_MS: u64 = 100;
 
-/// The day of a seed, with one of the two patterns.
-pub(crate) fn day(seed: u64, lasts_ms: u64) -> Day {
-    let mut chance = Chance::new(seed ^ 0x903);
-    let (clients, mut acts) = match chance.below(2) {
-        0 => (light_load(), late_requests(lasts_ms, &mut chance)),
-        _ => (risky_load(), unclean_turns(lasts_ms, &mut chance)),
+/// The simulation of a seed, with one of the two patterns.
+pub(crate) fn simulation(seed: u64, lasts_ms: u64) -> Simulation {
+    let mut rng = Chance::new(seed ^ 0x903);
+    let (clients, mut acts) = match rng.below(2) {
+        0 => (light_load(), late_requests(lasts_ms, &mut rng)),
+        _ => (risky_load(), unclean_turns(lasts_ms, &mut rng)),
     };
     acts.sort_by_key(|act| act.at_ms);
     let acts = (clients.len()..).zip(acts).collect();
-    Day { seed, lasts_ms, clients: clients.into_iter().enumerate().collect(), acts }
+    Simulation { seed, lasts_ms, clients: clients.into_iter().enumerate().collect(), acts }
 }
 
-fn broker(chance: &mut Chance) -> NodeId {
-    1 + chance.below(BROKERS as u64) as NodeId
+fn broker(rng: &mut Chance) -> NodeId {
+    1 + rng.below(BROKERS as u64) as NodeId
 }
 
 /// The last fetches and heartbeats of a killed broker arrive after its next process has registered.
 ///
 /// A late fetch matters only if it opens a fetch session, so the broker's connections are reset first. A late heartbeat
 /// matters only until the new process has caught up. Slow responses make both windows long enough to hit.
-fn late_requests(lasts_ms: u64, chance: &mut Chance) -> Vec<Act> {
+fn late_requests(lasts_ms: u64, rng: &mut Chance) -> Vec<ScheduledFault> {
     let mut acts = Vec::new();
-    let mut at_ms = 200 + chance.below(500);
+    let mut at_ms = 200 + rng.below(500);
     while at_ms < lasts_ms {
-        let [victim, second, third] = brokers_from(broker(chance));
-        let late_ms = at_ms + chance.below(2 * ANSWER_MS);
+        let [victim, second, third] = brokers_from(broker(rng));
+        let late_ms = at_ms + rng.below(2 * RESPONSE_MS);
         for other in [second, third, CONTROLLER] {
-            let answers = What::SlowLink { from: other, to: victim, extra_ms: ANSWER_MS, lasts_ms: 1_500 };
-            let extra_ms = 600 + chance.below(1_000);
-            let requests = What::SlowLink { from: victim, to: other, extra_ms, lasts_ms: LATE_MS };
-            acts.extend([Act { at_ms, what: answers }, Act { at_ms: late_ms, what: requests }]);
+            let responses = Fault::SlowLink { from: other, to: victim, extra_ms: RESPONSE_MS, lasts_ms: 1_500 };
+            let extra_ms = 600 + rng.below(1_000);
+            let requests = Fault::SlowLink { from: victim, to: other, extra_ms, lasts_ms: LATE_MS };
+            acts.extend([ScheduledFault { at_ms, what: responses }, ScheduledFault { at_ms: late_ms, what: requests }]);
         }
-        acts.extend([second, third].map(|other| Act { at_ms, what: What::Reset { one: victim, other } }));
-        acts.push(Act { at_ms: late_ms + LATE_MS, what: What::Kill { node: victim, back_ms: 1 + chance.below(50) } });
-        at_ms += 2_000 + chance.below(500);
+        acts.extend([second, third].map(|other| ScheduledFault { at_ms, what: Fault::Reset { one: victim, other } }));
+        acts.push(ScheduledFault {
+            at_ms: late_ms + LATE_MS,
+            what: Fault::Kill { node: victim, back_ms: 1 + rng.below(50) },
+        });
+        at_ms += 2_000 + rng.below(500);
     }
     acts
 }
 
 fn risky_load() -> Vec<ClientPlan> {
-    let topic = || FLEETING.to_owned();
+    let topic = || TEMPORARY.to_owned();
     vec![
         ClientPlan::Producer { topic: topic(), acks: -1, idempotent: false, batch: 1, every_ms: 50 },
         ClientPlan::Reader { topic: topic(), partition: 0, rack: None },
@@ -64,16 +67,16 @@ fn risky_load() -> Vec<ClientPlan> {
 
 /// Two brokers take turns at being the only live broker. Each turn begins with an unclean election, so their logs
 /// diverge.
-fn unclean_turns(lasts_ms: u64, chance: &mut Chance) -> Vec<Act> {
-    let [mut running, mut waiting, absent] = brokers_from(broker(chance));
+fn unclean_turns(lasts_ms: u64, rng: &mut Chance) -> Vec<ScheduledFault> {
+    let [mut running, mut waiting, absent] = brokers_from(broker(rng));
     let mut at_ms = 500;
     let mut acts = vec![
-        Act { at_ms: 0, what: What::Command(risky_topic()) },
-        Act { at_ms, what: What::Kill { node: absent, back_ms: lasts_ms.saturating_sub(at_ms) } },
+        ScheduledFault { at_ms: 0, what: Fault::Command(risky_topic()) },
+        ScheduledFault { at_ms, what: Fault::Kill { node: absent, back_ms: lasts_ms.saturating_sub(at_ms) } },
     ];
     while at_ms < lasts_ms {
-        let back_ms = 1_000 + chance.below(2_000);
-        acts.push(Act { at_ms, what: What::Kill { node: waiting, back_ms } });
+        let back_ms = 1_000 + rng.below(2_000);
+        acts.push(ScheduledFault { at_ms, what: Fault::Kill { node: waiting, back_ms } });
         (running, waiting) = (waiting, running);
         at_ms += back_ms;
     }

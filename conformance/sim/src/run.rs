@@ -1,4 +1,4 @@
-//! Runs a day, and checks its trace and clients.
+//! Runs a simulation, and checks its trace and clients.
 
 use std::collections::BTreeMap;
 use std::panic::{AssertUnwindSafe, catch_unwind};
@@ -21,18 +21,18 @@ use bellwether_workload::verify::{Plan, QuorumPlan, QuorumReport, carry_out_with
 
 use crate::activity::{self, Activity};
 use crate::budget::Budget;
-use crate::cluster::{BROKERS, CLIENTS, Cluster, Shape, host};
-use crate::day::Day;
+use crate::cluster::{BROKERS, CLIENTS, Cluster, ClusterConfig, host};
 use crate::faults;
+use crate::generate::{self, PARTITIONS, TOPIC};
 use crate::quorum::Quorum;
 use crate::quorum::operator::{self, Operator};
 use crate::scenario::{KIP_890, Scenario};
+use crate::simulation::Simulation;
 use crate::trace::Trace;
-use crate::weather::{self, PARTITIONS, TOPIC};
 
-/// The result of a day.
+/// The result of a simulation.
 #[derive(Debug)]
-pub struct Outcome {
+pub struct RunResult {
     /// The verdict on the trace.
     pub verdict: Verdict,
     /// The trace.
@@ -47,7 +47,7 @@ pub struct Outcome {
     pub anomalies: BTreeMap<&'static str, u64>,
 }
 
-impl Outcome {
+impl RunResult {
     /// The first failure; None if there was none.
     pub fn complaint(&self) -> Option<String> {
         let rejected = self.verdict.rejected_at.as_ref().map(|at| {
@@ -57,7 +57,7 @@ impl Outcome {
         rejected.or_else(|| self.findings.first().cloned())
     }
 
-    /// The kind of failure, without details that differ between days.
+    /// The kind of failure, without details that differ between simulations.
     pub fn kind(&self) -> Option<String> {
         let rejected = self.verdict.rejected_at.as_ref().map(|at| {
             // Drop everything from the first value on.
@@ -80,81 +80,81 @@ impl Outcome {
 
 /// Failures and anomalies seen by clients.
 #[derive(Default)]
-pub(crate) struct Seen {
+pub(crate) struct Observed {
     findings: Vec<String>,
     anomalies: BTreeMap<&'static str, u64>,
     transactions: TransactionCounts,
     queue: QueueCounts,
 }
 
-impl Seen {
-    pub(crate) fn of(findings: Vec<String>) -> Seen {
-        Seen { findings, ..Seen::default() }
+impl Observed {
+    pub(crate) fn of(findings: Vec<String>) -> Observed {
+        Observed { findings, ..Observed::default() }
     }
 
-    fn with(mut self, transactions: &TransactionJudgement) -> Seen {
+    fn with(mut self, transactions: &TransactionJudgement) -> Observed {
         for anomaly in &transactions.anomalies {
             self.findings.push(anomaly.to_string());
             *self.anomalies.entry(anomaly.kind.key()).or_default() += 1;
         }
-        Seen { transactions: transactions.counts, ..self }
+        Observed { transactions: transactions.counts, ..self }
     }
 
-    fn with_queue(mut self, queue: QueueJudgement) -> Seen {
+    fn with_queue(mut self, queue: QueueJudgement) -> Observed {
         for (kind, anomaly) in queue.anomalies {
             self.findings.push(anomaly);
             *self.anomalies.entry(kind).or_default() += 1;
         }
-        Seen { queue: queue.counts, ..self }
+        Observed { queue: queue.counts, ..self }
     }
 }
 
-/// Runs a day with these rules enabled in the brokers.
-pub fn run(day: &Day, rules: Rules) -> Outcome {
-    run_scenario(&day.clone().into(), rules).0
+/// Runs a simulation with these rules enabled in the brokers.
+pub fn run(simulation: &Simulation, rules: Rules) -> RunResult {
+    run_scenario(&simulation.clone().into(), rules).0
 }
 
 /// Like [`run`], for a whole [`Scenario`]. Also returns the counts of its transactions.
-pub fn run_scenario(scenario: &Scenario, rules: Rules) -> (Outcome, TransactionCounts) {
-    let (outcome, activity) = run_day(scenario, rules, false);
+pub fn run_scenario(scenario: &Scenario, rules: Rules) -> (RunResult, TransactionCounts) {
+    let (outcome, activity) = run_one(scenario, rules, false);
     (outcome, activity.transactions)
 }
 
 /// Like [`run_scenario`], and also returns every operation of the clients. Recording them does not change the run.
-pub fn replay(scenario: &Scenario, rules: Rules) -> (Outcome, Activity) {
-    let (outcome, mut activity) = run_day(scenario, rules, true);
+pub fn replay(scenario: &Scenario, rules: Rules) -> (RunResult, Activity) {
+    let (outcome, mut activity) = run_one(scenario, rules, true);
     activity.operations.extend(activity::leaders(&outcome.trace.lines));
     activity.operations.sort_by_key(|operation| operation.began);
     (outcome, activity)
 }
 
-pub(crate) fn run_day(scenario: &Scenario, rules: Rules, keeps_journal: bool) -> (Outcome, Activity) {
-    let mut shape = Shape::new(scenario.quorum.clone(), rules);
-    shape.budget = Budget::of_day(scenario.day.lasts_ms);
+pub(crate) fn run_one(scenario: &Scenario, rules: Rules, keeps_journal: bool) -> (RunResult, Activity) {
+    let mut setup = ClusterConfig::new(scenario.quorum.clone(), rules);
+    setup.budget = Budget::of_simulation(scenario.day.lasts_ms);
     if !scenario.queue.is_empty() {
-        shape.settings.extend(QueueLoad::BROKER_CONFIG);
+        setup.settings.extend(QueueLoad::BROKER_CONFIG);
     }
-    simulate(("a day", scenario.day.seed), shape, keeps_journal, async |cluster| {
-        let mut seen = live(scenario, cluster).await.unwrap_or_else(|stuck| Seen::of(vec![stuck]));
+    simulate(("a simulation", scenario.day.seed), setup, keeps_journal, async |cluster| {
+        let mut seen = run_load(scenario, cluster).await.unwrap_or_else(|stuck| Observed::of(vec![stuck]));
         seen.findings.extend(cluster.shut_down_all().await);
         seen
     })
 }
 
 /// Runs the cluster part of `bellwether verify` in simulated time.
-pub fn verify(seed: u64, plan: &Plan, rules: Rules) -> Outcome {
+pub fn verify(seed: u64, plan: &Plan, rules: Rules) -> RunResult {
     let mut controllers = QuorumPlan::default();
     controllers.shares = true;
     let quorum = Quorum { controllers: controllers.controllers.clone(), ..Quorum::default() };
-    let shape = Shape { settings: QueueLoad::BROKER_CONFIG.into(), ..Shape::new(quorum, rules) };
-    let (outcome, _) = simulate(("verify", seed), shape, false, async |cluster| {
+    let setup = ClusterConfig { settings: QueueLoad::BROKER_CONFIG.into(), ..ClusterConfig::new(quorum, rules) };
+    let (outcome, _) = simulate(("verify", seed), setup, false, async |cluster| {
         let QuorumReport { cluster: report, transactions, shares, .. } =
             carry_out_with_quorum(cluster, plan, &controllers, |_| {}).await;
         let mut anomalies = BTreeMap::new();
         report.judgement.anomalies.iter().for_each(|anomaly| *anomalies.entry(anomaly.kind()).or_default() += 1);
         let wrong = report.judgement.anomalies.iter().map(ToString::to_string);
         let findings = report.findings.into_iter().chain(wrong).collect();
-        Seen { findings, anomalies, ..Seen::default() }.with(&transactions).with_queue(shares)
+        Observed { findings, anomalies, ..Observed::default() }.with(&transactions).with_queue(shares)
     });
     outcome
 }
@@ -162,22 +162,22 @@ pub fn verify(seed: u64, plan: &Plan, rules: Rules) -> Outcome {
 /// Runs `act` on a cluster in a new simulation, and checks its trace.
 pub(crate) fn simulate(
     (name, seed): (&str, u64),
-    shape: Shape,
+    setup: ClusterConfig,
     keeps_journal: bool,
-    act: impl AsyncFnOnce(&mut Cluster) -> Seen,
-) -> (Outcome, Activity) {
+    act: impl AsyncFnOnce(&mut Cluster) -> Observed,
+) -> (RunResult, Activity) {
     let latency = Latency { at_once: 500, most_ms: 5 };
-    let nodes = shape.nodes();
+    let nodes = setup.nodes();
     // The trace uses the simulated clock, so it is created inside the simulation. It is kept here to survive a panic.
     let trace: OnceLock<Arc<Trace>> = OnceLock::new();
     let (mut counts, mut journal, mut faults) =
         ((Duration::ZERO, Counts::default()), Journal::default(), BTreeMap::new());
     // A panic in the broker is a finding like any other.
-    let lived = catch_unwind(AssertUnwindSafe(|| {
+    let ran = catch_unwind(AssertUnwindSafe(|| {
         World::run(seed, latency, async |world| {
-            let _listed = shape.budget.apply(&world, format!("{name}, seed {seed}"));
-            let trace = trace.get_or_init(|| Arc::new(Trace::new(shape.budget))).clone();
-            let mut cluster = Cluster::new(world.clone(), shape, trace);
+            let _listed = setup.budget.apply(&world, format!("{name}, seed {seed}"));
+            let trace = trace.get_or_init(|| Arc::new(Trace::new(setup.budget))).clone();
+            let mut cluster = Cluster::new(world.clone(), setup, trace);
             if keeps_journal {
                 journal = Journal::start();
                 cluster.journal = journal.clone();
@@ -189,7 +189,7 @@ pub(crate) fn simulate(
             seen
         })
     }));
-    let seen = lived.unwrap_or_else(|panic| Seen::of(vec![describe_panic(&*panic)]));
+    let seen = ran.unwrap_or_else(|panic| Observed::of(vec![describe_panic(&*panic)]));
     let header = Header { format: FORMAT, run: format!("seed-{seed}"), nodes, rules_off: vec![] };
     let lines = trace.get().map(|trace| std::mem::take(&mut *trace.lines())).unwrap_or_default();
     let order = (0..lines.len()).map(|at| (0, at)).collect();
@@ -197,7 +197,7 @@ pub(crate) fn simulate(
     let read: Result<Run, BadRun> = Ok(Run { id: trace.header.run.clone(), files: vec![trace], order });
     let verdict = judge(&read);
     let trace = read.ok().and_then(|run| run.files.into_iter().next()).unwrap_or_else(|| unreachable!("the one above"));
-    let outcome = Outcome {
+    let outcome = RunResult {
         verdict,
         trace,
         simulated: counts.0,
@@ -214,24 +214,24 @@ pub(crate) fn describe_panic(panic: &(dyn std::any::Any + Send)) -> String {
 }
 
 /// How long a cluster without faults may take to recover.
-const PATIENCE: Duration = Duration::from_secs(60);
+const TIMEOUT: Duration = Duration::from_secs(60);
 
 /// How long clients wait for a response before they close the connection. Their request may still arrive afterwards.
-const ANSWERS_WITHIN: Duration = Duration::from_secs(1);
+const REQUEST_TIMEOUT: Duration = Duration::from_secs(1);
 /// The rebalance timeout. It is short, so that a rebalance may complete without a member that does not rejoin.
-const REBALANCES_WITHIN: Duration = Duration::from_secs(1);
+const REBALANCE_TIMEOUT: Duration = Duration::from_secs(1);
 
 /// How long an operator retries a command.
-const OPERATORS: Duration = Duration::from_secs(3);
+const OPERATOR_TIMEOUT: Duration = Duration::from_secs(3);
 
-/// Runs the day's clients and faults on the cluster. Returns an error if the day cannot continue.
-async fn live(scenario: &Scenario, cluster: &mut Cluster) -> Result<Seen, String> {
-    let day = &scenario.day;
-    let config = ClientConfig { patience: PATIENCE, request_timeout: ANSWERS_WITHIN, ..ClientConfig::default() };
-    let client = Client::connect(&cluster.bootstrap(), config).await.map_err(|e| format!("no broker answers: {e}"))?;
+/// Runs the simulation's clients and faults on the cluster. Returns an error if the simulation cannot continue.
+async fn run_load(scenario: &Scenario, cluster: &mut Cluster) -> Result<Observed, String> {
+    let simulation = &scenario.day;
+    let config = ClientConfig { patience: TIMEOUT, request_timeout: REQUEST_TIMEOUT, ..ClientConfig::default() };
+    let client = Client::connect(&cluster.bootstrap(), config).await.map_err(|e| format!("no broker responds: {e}"))?;
     client.wait_for_brokers(BROKERS as usize).await.map_err(|e| format!("not all brokers are there: {e}"))?;
     let configs = [("min.insync.replicas", "2")];
-    let partitions = if day.clients.len() > 2 { PARTITIONS } else { 1 };
+    let partitions = if simulation.clients.len() > 2 { PARTITIONS } else { 1 };
     client.create_topic(TOPIC, partitions, 3, &configs).await.map_err(|e| format!("cannot create {TOPIC}: {e}"))?;
     let transactions = start_transactions(scenario, cluster, &client).await;
     let transactions = transactions.map_err(|e| format!("cannot prepare transactions: {e}"))?;
@@ -239,27 +239,27 @@ async fn live(scenario: &Scenario, cluster: &mut Cluster) -> Result<Seen, String
         start_queue(scenario, cluster, &client).await.map_err(|e| format!("cannot prepare a share group: {e}"))?;
     operator::prepare(&scenario.quorum, &client).await.map_err(|e| format!("cannot upgrade the quorum: {e}"))?;
     let history = SharedHistory::default();
-    let clients: Vec<_> = day.clients.iter().map(|(_, plan)| plan.clone()).collect();
+    let clients: Vec<_> = simulation.clients.iter().map(|(_, plan)| plan.clone()).collect();
     let begun = time::now();
-    let mut chance = Chance::new(day.seed);
+    let mut rng = Chance::new(simulation.seed);
     let config =
-        LoadConfig { rebalance_timeout: REBALANCES_WITHIN, journal: cluster.journal.clone(), ..LoadConfig::default() };
-    let load = Load::start_on(&client, config, &clients, &history, &mut chance, |nth, client| {
-        let number = day.clients.get(nth).map_or(nth, |(number, _)| *number);
+        LoadConfig { rebalance_timeout: REBALANCE_TIMEOUT, journal: cluster.journal.clone(), ..LoadConfig::default() };
+    let load = Load::start_on(&client, config, &clients, &history, &mut rng, |nth, client| {
+        let number = simulation.clients.get(nth).map_or(nth, |(number, _)| *number);
         cluster.world.start(host(CLIENTS + number as NodeId), client)
     });
-    let impatient = client.with_patience(OPERATORS);
-    let mut operator = Operator::new(&impatient);
-    let mut findings = faults::carry_out(scenario, cluster, &impatient, &mut operator, &history).await;
-    time::sleep_until(begun + Duration::from_millis(day.lasts_ms)).await;
+    let admin = client.with_retry_timeout(OPERATOR_TIMEOUT);
+    let mut operator = Operator::new(&admin);
+    let mut findings = faults::carry_out(scenario, cluster, &admin, &mut operator, &history).await;
+    time::sleep_until(begun + Duration::from_millis(simulation.lasts_ms)).await;
     operator.finish(cluster, &client).await?;
-    let in_sync = client.wait_for_topic(TOPIC, PATIENCE, |topic| {
+    let in_sync = client.wait_for_topic(TOPIC, TIMEOUT, |topic| {
         topic.partitions.values().all(|p| p.isr.len() == p.replicas.len() && p.leader.is_some())
     });
     in_sync.await.map_err(|e| format!("replicas did not get back in sync: {e}"))?;
     // The temporary topic may be deleted by now. Its clients need it to finish.
-    if day.clients.len() > 2 {
-        load::carry_out(&client, &history, &weather::fleeting_topic()).await;
+    if simulation.clients.len() > 2 {
+        load::carry_out(&client, &history, &generate::temporary_topic()).await;
     }
     let transactions = async {
         match transactions {
@@ -275,7 +275,7 @@ async fn live(scenario: &Scenario, cluster: &mut Cluster) -> Result<Seen, String
     };
     let judgement = lock(&history).check();
     findings.extend(of_queue.into_iter().chain(judgement.anomalies()));
-    Ok(Seen { findings, anomalies: judgement.kinds(), ..Seen::default() }.with(&transactions).with_queue(queue))
+    Ok(Observed { findings, anomalies: judgement.kinds(), ..Observed::default() }.with(&transactions).with_queue(queue))
 }
 
 /// Starts the clients of the share group, if there are any, each on its own host.

@@ -9,11 +9,11 @@ use bellwether_trace::NodeId;
 use bellwether_workload::load::{Command, ProcessorPlan, QueuePlan, TransactionLoad, TransactionalPlan};
 
 use crate::cluster::CLIENTS;
-use crate::day::{Act, Day, Size, What};
+use crate::generate::{USUAL_MS, any};
 use crate::quorum::Quorum;
-use crate::quorum::weather::with_quorum;
+use crate::quorum::generate::with_quorum;
 use crate::restarts;
-use crate::weather::{USUAL_MS, any};
+use crate::simulation::{Fault, ScheduledFault, Simulation, Size};
 
 /// About one in this many simulations with the full load has transactions. The choice is random, so that every shard
 /// has some.
@@ -33,55 +33,55 @@ const OFFSETS: &str = "__consumer_offsets";
 #[derive(Clone, PartialEq, Debug)]
 #[non_exhaustive]
 pub struct Scenario {
-    /// The base simulation: all other clients, and the faults.
-    pub day: Day,
-    /// The transactional clients, numbered after the parts of [`Day::of`].
+    /// The base [`Simulation`]: all other clients, and the faults.
+    pub day: Simulation,
+    /// The transactional clients, numbered after the parts of [`Simulation::of`].
     pub transactional: Vec<(usize, TransactionalPlan)>,
     /// The cluster's `transaction.version`.
     pub transaction_version: i16,
     /// The controllers.
     pub quorum: Quorum,
-    /// The clients of a share group, numbered after the parts of [`Day::of`].
+    /// The clients of a share group, numbered after the parts of [`Simulation::of`].
     pub queue: Vec<(usize, QueuePlan)>,
 }
 
-impl From<Day> for Scenario {
-    fn from(day: Day) -> Scenario {
+impl From<Simulation> for Scenario {
+    fn from(simulation: Simulation) -> Scenario {
         let (transactional, quorum, queue) = Default::default();
-        Scenario { day, transactional, transaction_version: KIP_890, quorum, queue }
+        Scenario { day: simulation, transactional, transaction_version: KIP_890, quorum, queue }
     }
 }
 
 impl Scenario {
     /// The default scenario of a seed. With the full load, about one in three has transactions.
     pub fn of(seed: u64, size: Size) -> Scenario {
-        let day = whole_day(seed, size);
+        let simulation = whole_simulation(seed, size);
         let chosen = Chance::new(seed).below(TRANSACTIONS_EVERY) == 0;
-        let scenario = if size.full && chosen { with_transactions(day, 200) } else { day.into() };
+        let scenario = if size.full && chosen { with_transactions(simulation, 200) } else { simulation.into() };
         with_quorum(scenario, &VOTERS, QUORUM_FAULTS_MS).until(size.lasts_ms)
     }
 
     /// The faults of a seed, with busy transactional clients and no other clients.
     pub fn of_transactions(seed: u64, lasts_ms: u64) -> Scenario {
-        let day = only_faults(whole_day(seed, Size { lasts_ms, full: true }));
-        with_quorum(with_transactions(day, 40), &VOTERS, QUORUM_FAULTS_MS).until(lasts_ms)
+        let simulation = only_faults(whole_simulation(seed, Size { lasts_ms, full: true }));
+        with_quorum(with_transactions(simulation, 40), &VOTERS, QUORUM_FAULTS_MS).until(lasts_ms)
     }
 
     /// The faults of a seed, with one controller and only the clients of a share group.
     pub fn of_shares(seed: u64, lasts_ms: u64) -> Scenario {
-        let day = whole_day(seed, Size { lasts_ms, full: true });
-        let first = day.parts().len();
-        queue::with_queue(only_faults(day), first).until(lasts_ms)
+        let simulation = whole_simulation(seed, Size { lasts_ms, full: true });
+        let first = simulation.parts().len();
+        queue::with_queue(only_faults(simulation), first).until(lasts_ms)
     }
 
     /// The light load, with three or five voters and many more faults for them.
     pub fn of_quorum(seed: u64, lasts_ms: u64) -> Scenario {
-        with_quorum(whole_day(seed, Size { lasts_ms, full: false }).into(), &[3, 3, 5], 1_200).until(lasts_ms)
+        with_quorum(whole_simulation(seed, Size { lasts_ms, full: false }).into(), &[3, 3, 5], 1_200).until(lasts_ms)
     }
 
     /// Few clients and one controller, while brokers are killed again and again.
     pub fn of_restarts(seed: u64, lasts_ms: u64) -> Scenario {
-        Scenario::from(restarts::day(seed, lasts_ms.max(USUAL_MS))).until(lasts_ms)
+        Scenario::from(restarts::simulation(seed, lasts_ms.max(USUAL_MS))).until(lasts_ms)
     }
 
     /// The first `lasts_ms` of this scenario.
@@ -110,43 +110,43 @@ impl Scenario {
 
 /// A simulation of at least the default duration. A shorter scenario is cut from it, so that its parts keep their
 /// numbers.
-fn whole_day(seed: u64, size: Size) -> Day {
-    Day::of(seed, Size { lasts_ms: size.lasts_ms.max(USUAL_MS), ..size })
+fn whole_simulation(seed: u64, size: Size) -> Simulation {
+    Simulation::of(seed, Size { lasts_ms: size.lasts_ms.max(USUAL_MS), ..size })
 }
 
-fn only_faults(mut day: Day) -> Day {
-    day.clients.clear();
-    day.acts.retain(|(_, act)| !matches!(act.what, What::Command(_)));
-    day
+fn only_faults(mut simulation: Simulation) -> Simulation {
+    simulation.clients.clear();
+    simulation.acts.retain(|(_, act)| !matches!(act.what, Fault::Command(_)));
+    simulation
 }
 
 /// Adds transactional clients and their faults. These have their own random numbers, so the other parts do not change.
-fn with_transactions(mut day: Day, every_ms: u64) -> Scenario {
-    let mut chance = Chance::new(day.seed ^ 0x890);
-    let whole = Day::of(day.seed, Size { lasts_ms: day.lasts_ms, full: true });
+fn with_transactions(mut simulation: Simulation, every_ms: u64) -> Scenario {
+    let mut rng = Chance::new(simulation.seed ^ 0x890);
+    let whole = Simulation::of(simulation.seed, Size { lasts_ms: simulation.lasts_ms, full: true });
     let first = whole.parts().len();
-    let transaction_version = any(&[0, 1, 2, 2, 2, 2, 2, 2], KIP_890, &mut chance);
-    let clients = clients(transaction_version, every_ms, &mut chance);
+    let transaction_version = any(&[0, 1, 2, 2, 2, 2, 2, 2], KIP_890, &mut rng);
+    let clients = clients(transaction_version, every_ms, &mut rng);
     let after = first + clients.len();
     let hosts: Vec<NodeId> = (first..after).map(|n| CLIENTS + n as NodeId).collect();
-    let acts = (after..).zip(match chance.below(3) {
-        0 => late_markers(whole.lasts_ms, &mut chance),
-        _ => faults(whole.lasts_ms, &hosts, &[STATE, STATE, OFFSETS, TransactionLoad::OUTPUT], &mut chance),
+    let acts = (after..).zip(match rng.below(3) {
+        0 => late_markers(whole.lasts_ms, &mut rng),
+        _ => faults(whole.lasts_ms, &hosts, &[STATE, STATE, OFFSETS, TransactionLoad::OUTPUT], &mut rng),
     });
-    day.acts.extend(acts);
-    day.acts.sort_by_key(|(_, act)| act.at_ms);
-    Scenario { transactional: (first..).zip(clients).collect(), transaction_version, ..day.into() }
+    simulation.acts.extend(acts);
+    simulation.acts.sort_by_key(|(_, act)| act.at_ms);
+    Scenario { transactional: (first..).zip(clients).collect(), transaction_version, ..simulation.into() }
 }
 
-fn clients(transaction_version: i16, every_ms: u64, chance: &mut Chance) -> Vec<TransactionalPlan> {
+fn clients(transaction_version: i16, every_ms: u64, rng: &mut Chance) -> Vec<TransactionalPlan> {
     let older = TransactionProtocol::Older;
     let newest = if transaction_version == KIP_890 { TransactionProtocol::Kip890 } else { older };
     // Kafka guarantees exactly-once processing to the first processor in every simulation, and to the second if it
     // restarts for each transaction.
-    let processors = [("billing", newest, newest == older), ("shipping", older, chance.below(2) == 0)];
+    let processors = [("billing", newest, newest == older), ("shipping", older, rng.below(2) == 0)];
     let processors = processors.map(|(id, protocol, restarts)| {
         let mut plan = ProcessorPlan::new(id, protocol, every_ms);
-        (plan.restarts, plan.timeout_ms) = (restarts, any(&[300, 600, 1_500], 600, chance));
+        (plan.restarts, plan.timeout_ms) = (restarts, any(&[300, 600, 1_500], 600, rng));
         TransactionalPlan::Processor(plan)
     });
     let readers = [(0, None), (1, Some("rack-3".to_owned()))];
@@ -158,26 +158,26 @@ fn clients(transaction_version: i16, every_ms: u64, chance: &mut Chance) -> Vec<
 
 /// Generates faults that pause `clients`, delay their requests, and move the leaders of `topics`. Each topic must have
 /// two partitions.
-fn faults(lasts_ms: u64, clients: &[NodeId], topics: &[&str], chance: &mut Chance) -> Vec<Act> {
+fn faults(lasts_ms: u64, clients: &[NodeId], topics: &[&str], rng: &mut Chance) -> Vec<ScheduledFault> {
     let mut acts = Vec::new();
-    let mut at_ms = chance.below(1_000);
+    let mut at_ms = rng.below(1_000);
     while at_ms < lasts_ms {
-        let (client, broker) = (any(clients, CLIENTS, chance), 1 + chance.below(3) as NodeId);
-        let lasts_ms = 20 + chance.below(1_500);
-        match chance.below(5) {
-            0 => acts.push(Act { at_ms, what: What::Pause { node: client, lasts_ms } }),
+        let (client, broker) = (any(clients, CLIENTS, rng), 1 + rng.below(3) as NodeId);
+        let lasts_ms = 20 + rng.below(1_500);
+        match rng.below(5) {
+            0 => acts.push(ScheduledFault { at_ms, what: Fault::Pause { node: client, lasts_ms } }),
             // The client gives up its request and sends another, which arrives first.
             1 => {
-                let what = What::SlowLink { from: client, to: broker, extra_ms: 1_000 + lasts_ms, lasts_ms: 100 };
-                acts.push(Act { at_ms, what });
+                let what = Fault::SlowLink { from: client, to: broker, extra_ms: 1_000 + lasts_ms, lasts_ms: 100 };
+                acts.push(ScheduledFault { at_ms, what });
             }
             _ => {
-                let topic = any(topics, STATE, chance);
-                let partition = chance.below(TransactionLoad::PARTITIONS as u64) as i32;
+                let topic = any(topics, STATE, rng);
+                let partition = rng.below(TransactionLoad::PARTITIONS as u64) as i32;
                 acts.extend(move_to(at_ms, topic, partition, &brokers_from(broker)));
             }
         }
-        at_ms += 100 + chance.below(1_500);
+        at_ms += 100 + rng.below(1_500);
     }
     acts
 }
@@ -186,19 +186,22 @@ fn faults(lasts_ms: u64, clients: &[NodeId], topics: &[&str], chance: &mut Chanc
 ///
 /// Replicas are placed so that the slow link carries no replication of these topics. Otherwise the next transaction
 /// would wait for that link too, and could not overtake the markers.
-fn late_markers(lasts_ms: u64, chance: &mut Chance) -> Vec<Act> {
-    let [coordinator, leader, spare] = brokers_from(1 + chance.below(3) as NodeId);
+fn late_markers(lasts_ms: u64, rng: &mut Chance) -> Vec<ScheduledFault> {
+    let [coordinator, leader, spare] = brokers_from(1 + rng.below(3) as NodeId);
     let move_all = |at_ms, topic, replicas: [NodeId; 2]| {
         (0..TransactionLoad::PARTITIONS).flat_map(move |partition| move_to(at_ms, topic, partition, &replicas))
     };
-    let mut acts: Vec<Act> =
+    let mut acts: Vec<ScheduledFault> =
         [OFFSETS, TransactionLoad::OUTPUT].into_iter().flat_map(|topic| move_all(0, topic, [leader, spare])).collect();
     let mut at_ms = 0;
     while at_ms < lasts_ms {
         acts.extend(move_all(at_ms, STATE, [coordinator, spare]));
-        at_ms += 200 + chance.below(200);
-        let extra_ms = 100 + chance.below(300);
-        acts.push(Act { at_ms, what: What::SlowLink { from: coordinator, to: leader, extra_ms, lasts_ms: 70 } });
+        at_ms += 200 + rng.below(200);
+        let extra_ms = 100 + rng.below(300);
+        acts.push(ScheduledFault {
+            at_ms,
+            what: Fault::SlowLink { from: coordinator, to: leader, extra_ms, lasts_ms: 70 },
+        });
         acts.extend(move_all(at_ms, STATE, [spare, coordinator]));
         at_ms += extra_ms;
     }
@@ -211,8 +214,11 @@ pub(crate) fn brokers_from(first: NodeId) -> [NodeId; 3] {
 }
 
 /// Reassigns a partition, and elects the first of its new replicas.
-fn move_to(at_ms: u64, topic: &str, partition: i32, replicas: &[NodeId]) -> [Act; 2] {
+fn move_to(at_ms: u64, topic: &str, partition: i32, replicas: &[NodeId]) -> [ScheduledFault; 2] {
     let reassign = Command::Reassign { topic: topic.to_owned(), partition, replicas: Some(replicas.to_vec()) };
     let elect = Command::Elect { topic: topic.to_owned(), partition, unclean: false };
-    [Act { at_ms, what: What::Command(reassign) }, Act { at_ms: at_ms + 50, what: What::Command(elect) }]
+    [
+        ScheduledFault { at_ms, what: Fault::Command(reassign) },
+        ScheduledFault { at_ms: at_ms + 50, what: Fault::Command(elect) },
+    ]
 }

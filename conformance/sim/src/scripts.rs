@@ -17,7 +17,7 @@ pub use bellwether_responses::simulated::scripts;
 
 use crate::budget::Budget;
 use crate::cluster::host;
-use crate::expect::Wrong;
+use crate::expect::Failure;
 use crate::inspect::Disk;
 use crate::run::describe_panic;
 
@@ -65,7 +65,7 @@ impl Nodes for Hosts {
                     let _ = stop.send(());
                     let _ = ended.await;
                     let disk = self.dirs.get(&node).map(|dir| Disk { world: &self.world, host: host(node), dir });
-                    self.wrong.extend(disk.and_then(|disk| disk.inspect_stopped().err()).map(|Wrong(why)| why));
+                    self.wrong.extend(disk.and_then(|disk| disk.inspect_stopped().err()).map(|Failure(why)| why));
                 }
                 self.world.kill(host(node));
             }

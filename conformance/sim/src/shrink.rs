@@ -6,9 +6,9 @@
 use std::panic::resume_unwind;
 use std::sync::atomic::{AtomicBool, Ordering};
 
-use crate::day::Day;
-use crate::run::Outcome;
+use crate::run::RunResult;
 use crate::scenario::Scenario;
+use crate::simulation::Simulation;
 
 /// The work after which the search ends, in polls of simulated tasks. Unlike time, it is the same on each machine.
 const BUDGET: u64 = 8_000_000;
@@ -22,47 +22,61 @@ const FEW: usize = 2;
 /// The number of attempts for each chunk size in the first round. Each further round has twice as many.
 const FIRST_TRIES: usize = 4;
 
-/// The smallest day found that fails in the same way, and its outcome.
-pub fn shrink(day: &Day, outcome: Outcome, run_day: impl Fn(&Day) -> Outcome) -> (Day, Outcome) {
-    let (smallest, outcome) = shrink_scenario(&day.clone().into(), outcome, |scenario| run_day(&scenario.day));
+/// The smallest simulation found that fails in the same way, and its outcome.
+pub fn shrink(
+    simulation: &Simulation,
+    outcome: RunResult,
+    run_one: impl Fn(&Simulation) -> RunResult,
+) -> (Simulation, RunResult) {
+    let (smallest, outcome) = shrink_scenario(&simulation.clone().into(), outcome, |scenario| run_one(&scenario.day));
     (smallest.day, outcome)
 }
 
 /// Like [`shrink`], for a whole [`Scenario`].
 pub fn shrink_scenario(
     scenario: &Scenario,
-    outcome: Outcome,
-    run_day: impl Fn(&Scenario) -> Outcome,
-) -> (Scenario, Outcome) {
-    search(scenario, outcome, |days| days.iter().map(&run_day).collect(), 1, false, &AtomicBool::new(false))
+    outcome: RunResult,
+    run_one: impl Fn(&Scenario) -> RunResult,
+) -> (Scenario, RunResult) {
+    search(
+        scenario,
+        outcome,
+        |simulations| simulations.iter().map(&run_one).collect(),
+        1,
+        false,
+        &AtomicBool::new(false),
+    )
 }
 
 /// Like [`shrink_scenario`], but the result may have another seed, which then determines only the timing. The result
 /// does not depend on `threads`. Once `stop` is true, this returns the smallest scenario so far.
 pub fn shrink_freely(
     scenario: &Scenario,
-    outcome: Outcome,
-    run_day: impl Fn(&Scenario) -> Outcome + Sync,
+    outcome: RunResult,
+    run_one: impl Fn(&Scenario) -> RunResult + Sync,
     threads: usize,
     stop: &AtomicBool,
-) -> (Scenario, Outcome) {
-    let side_by_side = |days: &[Scenario]| {
+) -> (Scenario, RunResult) {
+    let side_by_side = |simulations: &[Scenario]| {
         std::thread::scope(|scope| {
-            let running: Vec<_> = days.iter().map(|day| scope.spawn(|| run_day(day))).collect();
-            running.into_iter().map(|day| day.join().unwrap_or_else(|panic| resume_unwind(panic))).collect()
+            let running: Vec<_> = simulations.iter().map(|simulation| scope.spawn(|| run_one(simulation))).collect();
+            running
+                .into_iter()
+                .map(|simulation| simulation.join().unwrap_or_else(|panic| resume_unwind(panic)))
+                .collect()
         })
     };
     search(scenario, outcome, side_by_side, threads.max(1), true, stop)
 }
 
 struct Search<'a, F> {
-    run_days: F,
-    /// The number of days that are run at once.
+    run_many: F,
+    /// The number of simulations that are run at once.
     threads: usize,
     stop: &'a AtomicBool,
     kind: String,
     scenario: Scenario,
-    outcome: Outcome,
+    outcome: RunResult,
     spent: u64,
     /// The number of candidates so far. It is also the seed for a new timing.
     tries: u64,
@@ -70,14 +84,14 @@ struct Search<'a, F> {
 
 fn search(
     scenario: &Scenario,
-    outcome: Outcome,
-    run_days: impl Fn(&[Scenario]) -> Vec<Outcome>,
+    outcome: RunResult,
+    run_many: impl Fn(&[Scenario]) -> Vec<RunResult>,
     threads: usize,
     may_reseed: bool,
     stop: &AtomicBool,
-) -> (Scenario, Outcome) {
+) -> (Scenario, RunResult) {
     let Some(kind) = kind(&outcome) else { return (scenario.clone(), outcome) };
-    let mut search = Search { run_days, threads, stop, kind, scenario: scenario.clone(), outcome, spent: 0, tries: 0 };
+    let mut search = Search { run_many, threads, stop, kind, scenario: scenario.clone(), outcome, spent: 0, tries: 0 };
     let mut tries = may_reseed.then_some(FIRST_TRIES);
     while !search.is_over() {
         let before = search.scenario.parts().len();
@@ -96,7 +110,7 @@ fn search(
 }
 
 /// Identifies a failure. Two violations of the same rule or invariant are the same failure, even at different events.
-fn kind(outcome: &Outcome) -> Option<String> {
+fn kind(outcome: &RunResult) -> Option<String> {
     outcome.verdict.rejected_at.as_ref().and_then(|at| at.id.clone()).or_else(|| outcome.kind())
 }
 
@@ -107,13 +121,13 @@ fn clients(scenario: &Scenario) -> Vec<usize> {
 
 /// Faults and commands, in the order of their times.
 fn faults(scenario: &Scenario) -> Vec<usize> {
-    let of_day = scenario.day.acts.iter().map(|(n, act)| (act.at_ms, *n));
-    let mut all: Vec<_> = of_day.chain(scenario.quorum.acts.iter().map(|(n, act)| (act.at_ms, *n))).collect();
+    let of_simulation = scenario.day.acts.iter().map(|(n, act)| (act.at_ms, *n));
+    let mut all: Vec<_> = of_simulation.chain(scenario.quorum.acts.iter().map(|(n, act)| (act.at_ms, *n))).collect();
     all.sort_unstable();
     all.into_iter().map(|(_, n)| n).collect()
 }
 
-impl<F: Fn(&[Scenario]) -> Vec<Outcome>> Search<'_, F> {
+impl<F: Fn(&[Scenario]) -> Vec<RunResult>> Search<'_, F> {
     fn is_over(&self) -> bool {
         self.spent >= BUDGET || self.stop.load(Ordering::Relaxed)
     }
@@ -126,7 +140,7 @@ impl<F: Fn(&[Scenario]) -> Vec<Outcome>> Search<'_, F> {
             if scenarios.is_empty() {
                 return None;
             }
-            let outcomes = (self.run_days)(&scenarios);
+            let outcomes = (self.run_many)(&scenarios);
             for ((label, scenario), outcome) in labels.into_iter().zip(scenarios).zip(outcomes) {
                 self.tries += 1;
                 self.spent += START + outcome.counts.polls.max(EVENT * outcome.trace.lines.len() as u64);
@@ -196,7 +210,7 @@ impl<F: Fn(&[Scenario]) -> Vec<Outcome>> Search<'_, F> {
         true
     }
 
-    /// Ends the day as early as possible.
+    /// Ends the simulation as early as possible.
     fn shorten(&mut self) {
         let mut step = if self.cut_at_rejection() { 0 } else { self.scenario.day.lasts_ms / 2 };
         while step >= 250 && !self.stop.load(Ordering::Relaxed) {

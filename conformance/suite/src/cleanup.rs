@@ -15,7 +15,7 @@ use bellwether_wire::messages::{
 };
 use bellwether_wire::{ApiKey, ResponseKind};
 
-use crate::report::{Check, Outcome, Unmet};
+use crate::report::{Check, CheckStatus, NotPassed};
 use crate::target::{PAUSE, Target, checked, text};
 
 /// The states of a transaction that has not ended.
@@ -32,9 +32,9 @@ pub(crate) async fn run(target: &Target) -> Check {
         until_gone(target, "groups", async || groups(target).await).await,
         until_gone(target, "topics", async || topics(target).await).await,
     ];
-    let unmet: Vec<Unmet> = outcomes.into_iter().filter_map(Result::err).collect();
-    let why = unmet.iter().map(|unmet| unmet.why.as_str()).collect::<Vec<_>>().join("; ");
-    let result = match unmet.iter().max_by_key(|unmet| unmet.outcome == Outcome::Failed).cloned() {
+    let not_passed: Vec<NotPassed> = outcomes.into_iter().filter_map(Result::err).collect();
+    let why = not_passed.iter().map(|not_passed| not_passed.why.as_str()).collect::<Vec<_>>().join("; ");
+    let result = match not_passed.iter().max_by_key(|not_passed| not_passed.outcome == CheckStatus::Failed).cloned() {
         Some(mut worst) => {
             worst.why = format!("{why}. Their names begin with {}", target.prefix);
             Err(worst)
@@ -49,18 +49,18 @@ async fn until_gone(
     target: &Target,
     what: &str,
     round: impl AsyncFn() -> Result<usize, ClientError>,
-) -> Result<(), Unmet> {
-    let deadline = time::now() + target.patience();
+) -> Result<(), NotPassed> {
+    let deadline = time::now() + target.timeout();
     loop {
-        let mut unmet = match time::timeout(2 * target.patience(), round()).await {
+        let mut not_passed = match time::timeout(2 * target.timeout(), round()).await {
             Ok(Ok(0)) => return Ok(()),
-            Ok(Ok(count)) => Unmet::failed(format!("{count} are still there")),
+            Ok(Ok(count)) => NotPassed::failed(format!("{count} are still there")),
             Ok(Err(error)) => error.into(),
-            Err(_) => Unmet::failed("the cluster does not answer"),
+            Err(_) => NotPassed::failed("the cluster does not respond"),
         };
-        if unmet.outcome != Outcome::Failed || time::now() >= deadline {
-            unmet.why = format!("{what} may be left: {}", unmet.why);
-            return Err(unmet);
+        if not_passed.outcome != CheckStatus::Failed || time::now() >= deadline {
+            not_passed.why = format!("{what} may be left: {}", not_passed.why);
+            return Err(not_passed);
         }
         time::sleep(PAUSE).await;
         let _ = target.client.refresh(&[]).await;
@@ -90,12 +90,12 @@ async fn transactions(target: &Target) -> Result<usize, ClientError> {
     } else {
         for node in live_brokers(target) {
             let request = ListTransactionsRequest::default().with_state_filters(OPEN.map(text).into());
-            let ResponseKind::ListTransactions(answer) = target.client.call_broker(node, request).await? else {
+            let ResponseKind::ListTransactions(response) = target.client.call_broker(node, request).await? else {
                 return Err(incomplete("ListTransactions"));
             };
-            checked("ListTransactions", answer.error_code)?;
+            checked("ListTransactions", response.error_code)?;
             let in_state = |states: &[&str]| {
-                let listed = answer
+                let listed = response
                     .transaction_states
                     .iter()
                     .filter(|listed| states.contains(&listed.transaction_state.as_str()));
@@ -118,22 +118,22 @@ async fn groups(target: &Target) -> Result<usize, ClientError> {
     }
     let mut count = 0;
     for node in live_brokers(target) {
-        let ResponseKind::ListGroups(answer) = target.client.call_broker(node, ListGroupsRequest::default()).await?
+        let ResponseKind::ListGroups(response) = target.client.call_broker(node, ListGroupsRequest::default()).await?
         else {
             return Err(incomplete("ListGroups"));
         };
-        checked("ListGroups", answer.error_code)?;
-        let groups = ours(target, answer.groups.iter().map(|group| group.group_id.as_str()));
+        checked("ListGroups", response.error_code)?;
+        let groups = ours(target, response.groups.iter().map(|group| group.group_id.as_str()));
         if groups.is_empty() {
             continue;
         }
         count += groups.len();
         let request =
             DeleteGroupsRequest::default().with_groups_names(groups.iter().map(|name| GroupId(text(name))).collect());
-        let ResponseKind::DeleteGroups(answer) = target.client.call_broker(node, request).await? else {
+        let ResponseKind::DeleteGroups(response) = target.client.call_broker(node, request).await? else {
             return Err(incomplete("DeleteGroups"));
         };
-        let busy = answer.results.iter().filter(|result| result.error_code == ResponseError::NonEmptyGroup.code());
+        let busy = response.results.iter().filter(|result| result.error_code == ResponseError::NonEmptyGroup.code());
         for group in ours(target, busy.map(|result| result.group_id.as_str())) {
             remove_members(target, node, GroupId(text(&group))).await?;
         }
@@ -146,8 +146,8 @@ async fn remove_members(target: &Target, node: NodeId, group: GroupId) -> Result
     let client = &target.client;
     if target.consumer_protocol.is_ok() && target.offers(&[ApiKey::ConsumerGroupDescribe]).is_ok() {
         let request = ConsumerGroupDescribeRequest::default().with_group_ids(vec![group.clone()]);
-        if let ResponseKind::ConsumerGroupDescribe(answer) = client.call_broker(node, request).await? {
-            for member in answer.groups.into_iter().flat_map(|described| described.members) {
+        if let ResponseKind::ConsumerGroupDescribe(response) = client.call_broker(node, request).await? {
+            for member in response.groups.into_iter().flat_map(|described| described.members) {
                 let leave = ConsumerGroupHeartbeatRequest::default().with_group_id(group.clone()).with_member_epoch(-1);
                 client
                     .call_broker(node, leave.with_member_id(member.member_id).with_instance_id(member.instance_id))
@@ -157,18 +157,18 @@ async fn remove_members(target: &Target, node: NodeId, group: GroupId) -> Result
     }
     if target.offers(&[ApiKey::ShareGroupDescribe]).is_ok() {
         let request = ShareGroupDescribeRequest::default().with_group_ids(vec![group.clone()]);
-        if let ResponseKind::ShareGroupDescribe(answer) = client.call_broker(node, request).await? {
-            for member in answer.groups.into_iter().flat_map(|described| described.members) {
+        if let ResponseKind::ShareGroupDescribe(response) = client.call_broker(node, request).await? {
+            for member in response.groups.into_iter().flat_map(|described| described.members) {
                 let leave = ShareGroupHeartbeatRequest::default().with_group_id(group.clone()).with_member_epoch(-1);
                 client.call_broker(node, leave.with_member_id(member.member_id)).await?;
             }
         }
     }
     let request = DescribeGroupsRequest::default().with_groups(vec![group.clone()]);
-    let ResponseKind::DescribeGroups(answer) = client.call_broker(node, request).await? else {
+    let ResponseKind::DescribeGroups(response) = client.call_broker(node, request).await? else {
         return Err(incomplete("DescribeGroups"));
     };
-    let members = answer.groups.into_iter().flat_map(|described| described.members);
+    let members = response.groups.into_iter().flat_map(|described| described.members);
     let members: Vec<_> = members.map(|member| MemberIdentity::default().with_member_id(member.member_id)).collect();
     if !members.is_empty() {
         client.call_broker(node, LeaveGroupRequest::default().with_group_id(group).with_members(members)).await?;
@@ -180,10 +180,10 @@ async fn topics(target: &Target) -> Result<usize, ClientError> {
     let mut topics = BTreeSet::new();
     for node in live_brokers(target) {
         let request = MetadataRequest::default().with_topics(None).with_allow_auto_topic_creation(false);
-        let ResponseKind::Metadata(answer) = target.client.call_broker(node, request).await? else {
+        let ResponseKind::Metadata(response) = target.client.call_broker(node, request).await? else {
             return Err(incomplete("Metadata"));
         };
-        topics.extend(ours(target, answer.topics.iter().filter_map(|topic| Some(topic.name.as_ref()?.as_str()))));
+        topics.extend(ours(target, response.topics.iter().filter_map(|topic| Some(topic.name.as_ref()?.as_str()))));
     }
     if topics.is_empty() {
         return Ok(0);
@@ -191,12 +191,12 @@ async fn topics(target: &Target) -> Result<usize, ClientError> {
     let names = topics.iter().map(|name| TopicName(text(name))).collect();
     let timeout = i32::try_from(target.options.client.request_timeout.as_millis()).unwrap_or(i32::MAX);
     let request = DeleteTopicsRequest::default().with_topic_names(names).with_timeout_ms(timeout);
-    let ResponseKind::DeleteTopics(answer) = target.client.call_broker(target.controller(), request).await? else {
+    let ResponseKind::DeleteTopics(response) = target.client.call_broker(target.controller(), request).await? else {
         return Err(incomplete("DeleteTopics"));
     };
     // A broker may still list a topic that an earlier round has deleted.
     let mut refused =
-        answer.responses.iter().filter(|topic| topic.error_code != ResponseError::UnknownTopicOrPartition.code());
+        response.responses.iter().filter(|topic| topic.error_code != ResponseError::UnknownTopicOrPartition.code());
     refused.try_for_each(|topic| checked("DeleteTopics", topic.error_code))?;
     Ok(topics.len())
 }

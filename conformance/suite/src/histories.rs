@@ -18,7 +18,7 @@ use bellwether_env::{chance, time};
 use bellwether_workload::journal::Journal;
 use bellwether_workload::processes::Processes;
 
-use crate::report::{Check, Report, Unmet};
+use crate::report::{Check, NotPassed, Report};
 use crate::target::Target;
 use clients::{Clients, Part};
 pub use nodes::{NodeFault, Nodes};
@@ -62,9 +62,9 @@ impl Conditions {
         Part::ALL.into_iter().filter(|part| target.options.selects(&self.check(*part).id)).collect()
     }
 
-    fn report(self, parts: &[Part], unmet: &Unmet) -> Report {
+    fn report(self, parts: &[Part], not_passed: &NotPassed) -> Report {
         Report {
-            checks: parts.iter().map(|part| self.check(*part).with(Err(unmet.clone()))).collect(),
+            checks: parts.iter().map(|part| self.check(*part).with(Err(not_passed.clone()))).collect(),
             ..Report::default()
         }
     }
@@ -100,23 +100,23 @@ pub(crate) async fn without_node_faults(target: &Arc<Target>) -> Report {
 pub(crate) async fn with_node_faults(target: &Arc<Target>, mut nodes: Nodes<'_, impl Processes>) -> Report {
     let mut report = Report::default();
     for conditions in [Conditions::Upgrade, Conditions::Nodes] {
-        let unmet = match conditions {
+        let not_passed = match conditions {
             Conditions::Upgrade if nodes.upgrades.is_none() => continue,
-            Conditions::Upgrade if nodes.upgrades == Some(false) => Some(Unmet::not_run("it needs --upgrade-from")),
+            Conditions::Upgrade if nodes.upgrades == Some(false) => Some(NotPassed::not_run("it needs --upgrade-from")),
             Conditions::Nodes if nodes.faults.is_empty() => {
-                Some(Unmet::not_run("it needs commands for the nodes, such as --kill-cmd and --start-cmd"))
+                Some(NotPassed::not_run("it needs commands for the nodes, such as --kill-cmd and --start-cmd"))
             }
-            _ => report.node_error.as_ref().map(Unmet::incomplete),
+            _ => report.node_error.as_ref().map(NotPassed::incomplete),
         };
-        if let Some(unmet) = unmet {
-            report.add(conditions.report(&conditions.parts(target), &unmet));
+        if let Some(not_passed) = not_passed {
+            report.add(conditions.report(&conditions.parts(target), &not_passed));
             continue;
         }
         let mut node_error = None;
         let act = async |clients: &Clients| {
             let mut operator = nodes::Operator::new(target, clients, &mut nodes);
             let outcome =
-                if conditions == Conditions::Upgrade { operator.roll().await } else { operator.strike().await };
+                if conditions == Conditions::Upgrade { operator.roll().await } else { operator.inject_faults().await };
             node_error = operator.error;
             let faults = outcome?;
             clients.work(Duration::ZERO).await.map(|()| faults)
@@ -133,23 +133,23 @@ async fn run(
     target: &Arc<Target>,
     conditions: Conditions,
     interference: Option<Arc<Interference>>,
-    act: impl AsyncFnOnce(&Clients) -> Result<BTreeMap<&'static str, u64>, Unmet>,
+    act: impl AsyncFnOnce(&Clients) -> Result<BTreeMap<&'static str, u64>, NotPassed>,
 ) -> Report {
     let (mut report, mut parts, began) = (Report::default(), Vec::new(), time::now());
     for part in conditions.parts(target) {
         match part.is_offered(target) {
             Ok(()) => parts.push(part),
-            Err(unmet) => report.add(conditions.report(&[part], &unmet)),
+            Err(not_passed) => report.add(conditions.report(&[part], &not_passed)),
         }
     }
     if parts.is_empty() {
         return report;
     }
     let starting = Clients::start(target, conditions.name(), &parts, interference, Journal::start());
-    let clients = match target.options.within(4 * target.patience(), starting).await {
+    let clients = match target.options.within(4 * target.timeout(), starting).await {
         Ok(clients) => clients,
-        Err(unmet) => {
-            report.add(conditions.report(&parts, &unmet));
+        Err(not_passed) => {
+            report.add(conditions.report(&parts, &not_passed));
             return report;
         }
     };

@@ -1,17 +1,29 @@
 //! Checks any Kafka cluster from outside, in four parts.
 //!
-//! LIST
+//! - *Responses* compares the cluster with Apache Kafka, request by request.
+//! - *Guarantees* are short, fixed sequences of requests with one correct result, each about an invariant or a KIP.
+//! - *Security* checks logins and ACLs, if the client has TLS or SASL.
+//! - *Histories* run many clients at once, without faults and with them, and look for anomalies in what they saw.
 //!
 //! Everything that a run creates has a name with the run's prefix, and is removed at the end.
 
-mod answers;
 mod cleanup;
+#[doc(hidden)]
+pub mod evaluation;
+mod guarantees;
 mod histories;
-mod promises;
+#[doc(hidden)]
+pub mod ids;
+#[doc(hidden)]
+pub mod own_cluster;
+mod released;
 mod report;
+mod responses;
 mod security;
 mod survey;
 mod target;
+#[doc(hidden)]
+pub mod verify;
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -24,9 +36,12 @@ use bellwether_trace::NodeId;
 use bellwether_workload::processes::Processes;
 
 pub use histories::{NodeFault, Nodes, operations_named_in};
-pub use report::{Check, Example, Outcome, Report, Timeline};
+pub use ids::covers;
+#[doc(hidden)]
+pub use released::*;
+pub use report::{Check, CheckStatus, Example, Report, Timeline};
 
-use report::Unmet;
+use report::NotPassed;
 use target::Target;
 
 /// The settings of a run.
@@ -71,7 +86,11 @@ impl Options {
     }
 
     /// Runs `work` unless the run is stopped, or `limit` passes first.
-    async fn within<T>(&self, limit: Duration, work: impl Future<Output = Result<T, Unmet>>) -> Result<T, Unmet> {
+    async fn within<T>(
+        &self,
+        limit: Duration,
+        work: impl Future<Output = Result<T, NotPassed>>,
+    ) -> Result<T, NotPassed> {
         let stopped = async {
             while !self.is_stopped() {
                 time::sleep(Duration::from_millis(50)).await;
@@ -79,24 +98,19 @@ impl Options {
         };
         tokio::select! {
             biased;
-            () = stopped => Err(Unmet::stopped()),
+            () = stopped => Err(NotPassed::stopped()),
             outcome = work => outcome,
-            () = time::sleep(limit) => Err(Unmet::failed(format!("it did not end within {} s", limit.as_secs()))),
+            () = time::sleep(limit) => Err(NotPassed::failed(format!("it did not end within {} s", limit.as_secs()))),
         }
     }
-}
-
-/// Whether `part` is a check's id, or the beginning of it up to a dot.
-pub fn covers(part: &str, id: &str) -> bool {
-    id.strip_prefix(part).is_some_and(|rest| rest.is_empty() || rest.starts_with('.'))
 }
 
 /// Every check, as it is reported if it does not run.
 pub fn checks() -> Vec<Check> {
     [
         survey::checks(),
-        answers::checks(),
-        promises::checks(),
+        responses::checks(),
+        guarantees::checks(),
         security::checks(),
         histories::checks(),
         vec![cleanup::check()],
@@ -129,21 +143,21 @@ impl Suite {
     pub async fn run(self, nodes: Nodes<'_, impl Processes>, progress: impl Fn(&str)) -> Report {
         let mut report = Report { checks: self.checks, ..Report::default() };
         let may_upgrade = nodes.upgrades.is_some();
-        let works = report.checks.iter().all(|check| check.outcome == Outcome::Passed);
+        let works = report.checks.iter().all(|check| check.outcome == CheckStatus::Passed);
         if let Some(target) = &self.target {
             (report.prefix, report.brokers) = (target.prefix.clone(), target.brokers.len());
             if works {
-                progress("promises and histories");
+                progress("guarantees and histories");
                 // Some checks of guarantees wait for the cluster's timers, so they run beside the other parts.
-                let promises = task::spawn(promises::run(target.clone()));
+                let guarantees = task::spawn(guarantees::run(target.clone()));
                 report.add(histories::without_node_faults(target).await);
                 // The scripts' unusual requests may bring a fragile system down, so they come late.
-                progress("answers");
-                report.checks.extend(answers::run(target).await);
+                progress("responses");
+                report.checks.extend(responses::run(target).await);
                 progress("security");
                 report.checks.extend(security::run(target).await);
-                progress("promises that wait");
-                report.checks.extend(promises.await.unwrap_or_default());
+                progress("guarantees that wait");
+                report.checks.extend(guarantees.await.unwrap_or_default());
                 progress("histories while nodes fail");
                 report.add(histories::with_node_faults(target, nodes).await);
             }
@@ -152,9 +166,9 @@ impl Suite {
         }
         // A selected check without a result is reported as incomplete, so that it cannot go unnoticed.
         let why = if self.options.is_stopped() {
-            Unmet::stopped()
+            NotPassed::stopped()
         } else {
-            Unmet::incomplete("an earlier check did not pass")
+            NotPassed::incomplete("an earlier check did not pass")
         };
         let mut reported = std::mem::take(&mut report.checks);
         for check in checks() {

@@ -9,7 +9,7 @@ use bellwether_workload::journal::Operation;
 /// The result of a check.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 #[non_exhaustive]
-pub enum Outcome {
+pub enum CheckStatus {
     /// The cluster did what Kafka guarantees.
     Passed,
     /// The cluster did something that Kafka does not allow.
@@ -20,14 +20,14 @@ pub enum Outcome {
     NotRun,
 }
 
-impl Outcome {
+impl CheckStatus {
     /// Its name in reports.
     pub fn name(self) -> &'static str {
         match self {
-            Outcome::Passed => "passed",
-            Outcome::Failed => "failed",
-            Outcome::NotOffered => "not-offered",
-            Outcome::NotRun => "not-run",
+            CheckStatus::Passed => "passed",
+            CheckStatus::Failed => "failed",
+            CheckStatus::NotOffered => "not-offered",
+            CheckStatus::NotRun => "not-run",
         }
     }
 }
@@ -44,7 +44,7 @@ pub struct Check {
     /// The invariants, rules and KIPs that require this behaviour.
     pub sources: Vec<&'static str>,
     /// Its result.
-    pub outcome: Outcome,
+    pub outcome: CheckStatus,
     /// Why the check did not pass. If it passed, this may count the operations that it checked.
     pub why: Option<String>,
     /// Whether the check should have run, and did not. The whole run is then incomplete.
@@ -112,7 +112,7 @@ impl Check {
             id: id.to_owned(),
             about: about.to_owned(),
             sources: sources.to_vec(),
-            outcome: Outcome::NotRun,
+            outcome: CheckStatus::NotRun,
             why: None,
             is_incomplete: false,
             anomalies: BTreeMap::new(),
@@ -121,11 +121,17 @@ impl Check {
         }
     }
 
+    /// The id in the form that people see.
+    #[doc(hidden)]
+    pub fn name(&self) -> String {
+        crate::ids::name_of(&self.id)
+    }
+
     /// Sets the result. A check that passed may add a count of what it checked.
-    pub(crate) fn with(self, result: Result<Option<String>, Unmet>) -> Check {
+    pub(crate) fn with(self, result: Result<Option<String>, NotPassed>) -> Check {
         match result {
-            Ok(why) => Check { outcome: Outcome::Passed, why, ..self },
-            Err(Unmet { outcome, why, is_incomplete, anomaly }) => {
+            Ok(why) => Check { outcome: CheckStatus::Passed, why, ..self },
+            Err(NotPassed { outcome, why, is_incomplete, anomaly }) => {
                 let anomalies = self.anomalies.into_iter().chain(anomaly.map(|name| (name, 1))).collect();
                 Check { outcome, why: Some(why), is_incomplete, anomalies, ..self }
             }
@@ -135,49 +141,49 @@ impl Check {
 
 /// Why a check did not pass.
 #[derive(Clone, Debug)]
-pub(crate) struct Unmet {
-    pub outcome: Outcome,
+pub(crate) struct NotPassed {
+    pub outcome: CheckStatus,
     pub why: String,
     is_incomplete: bool,
     anomaly: Option<&'static str>,
 }
 
-impl Unmet {
-    pub fn failed(why: impl Into<String>) -> Unmet {
-        Unmet { outcome: Outcome::Failed, why: why.into(), is_incomplete: false, anomaly: None }
+impl NotPassed {
+    pub fn failed(why: impl Into<String>) -> NotPassed {
+        NotPassed { outcome: CheckStatus::Failed, why: why.into(), is_incomplete: false, anomaly: None }
     }
 
     /// A failure that counts as this anomaly.
-    pub fn anomaly(name: &'static str, why: impl Into<String>) -> Unmet {
-        Unmet { anomaly: Some(name), ..Unmet::failed(why) }
+    pub fn anomaly(name: &'static str, why: impl Into<String>) -> NotPassed {
+        NotPassed { anomaly: Some(name), ..NotPassed::failed(why) }
     }
 
-    pub fn not_offered(why: impl Into<String>) -> Unmet {
-        Unmet { outcome: Outcome::NotOffered, ..Unmet::failed(why) }
+    pub fn not_offered(why: impl Into<String>) -> NotPassed {
+        NotPassed { outcome: CheckStatus::NotOffered, ..NotPassed::failed(why) }
     }
 
     /// The check cannot run with these options, or on this cluster.
-    pub fn not_run(why: impl Into<String>) -> Unmet {
-        Unmet { outcome: Outcome::NotRun, ..Unmet::failed(why) }
+    pub fn not_run(why: impl Into<String>) -> NotPassed {
+        NotPassed { outcome: CheckStatus::NotRun, ..NotPassed::failed(why) }
     }
 
     /// The check should have run, and did not.
-    pub fn incomplete(why: impl Into<String>) -> Unmet {
-        Unmet { is_incomplete: true, ..Unmet::not_run(why) }
+    pub fn incomplete(why: impl Into<String>) -> NotPassed {
+        NotPassed { is_incomplete: true, ..NotPassed::not_run(why) }
     }
 
-    pub fn stopped() -> Unmet {
-        Unmet::incomplete("the run was stopped")
+    pub fn stopped() -> NotPassed {
+        NotPassed::incomplete("the run was stopped")
     }
 }
 
-impl From<ClientError> for Unmet {
-    fn from(error: ClientError) -> Unmet {
+impl From<ClientError> for NotPassed {
+    fn from(error: ClientError) -> NotPassed {
         use ResponseError::*;
         match (&error, error.broker_error()) {
-            (ClientError::Version { api, theirs: None, .. }, _) => Unmet::not_offered(format!("it lacks {api:?}")),
+            (ClientError::Version { api, theirs: None, .. }, _) => NotPassed::not_offered(format!("it lacks {api:?}")),
             (ClientError::Version { .. }, _) | (_, Some(UnsupportedVersion | TopicDeletionDisabled)) => {
-                Unmet::not_offered(error.to_string())
+                NotPassed::not_offered(error.to_string())
             }
             (
                 _,
@@ -188,8 +194,8 @@ impl From<ClientError> for Unmet {
                     | TransactionalIdAuthorizationFailed
                     | PolicyViolation,
                 ),
-            ) => Unmet::incomplete(format!("this client is not allowed to: {error}")),
-            _ => Unmet::failed(error.to_string()),
+            ) => NotPassed::incomplete(format!("this client is not allowed to: {error}")),
+            _ => NotPassed::failed(error.to_string()),
         }
     }
 }

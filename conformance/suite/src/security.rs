@@ -11,7 +11,7 @@ use bellwether_wire::messages::{CreateAclsRequest, DeleteAclsRequest, MetadataRe
 use bellwether_wire::{ResponseKind, batch};
 
 use crate::Options;
-use crate::report::{Check, Unmet};
+use crate::report::{Check, NotPassed};
 use crate::target::{PAUSE, Target, checked, text};
 
 const NO_TLS: &str = "security.without-tls";
@@ -58,10 +58,10 @@ pub(crate) async fn run(target: &Target) -> Vec<Check> {
     for check in checks().into_iter().filter(|check| applies(&check.id, options) && options.selects(&check.id)) {
         let began = time::now();
         let outcome = match check.id.as_str() {
-            _ if options.is_stopped() => Err(Unmet::stopped()),
-            NO_TLS => is_kept_out(target, ClientSecurity::default(), false).await,
-            NO_LOGIN => is_kept_out(target, own.without_login(), false).await,
-            WRONG_LOGIN => is_kept_out(target, own.with_wrong_credential().unwrap_or_default(), true).await,
+            _ if options.is_stopped() => Err(NotPassed::stopped()),
+            NO_TLS => refuses(target, ClientSecurity::default(), false).await,
+            NO_LOGIN => refuses(target, own.without_login(), false).await,
+            WRONG_LOGIN => refuses(target, own.with_wrong_credential().unwrap_or_default(), true).await,
             _ => denial(target).await,
         };
         done.push(Check { duration: began.elapsed(), ..check.with(outcome.map(|()| None)) });
@@ -71,25 +71,28 @@ pub(crate) async fn run(target: &Target) -> Vec<Check> {
 
 /// Checks that each broker refuses a client with this `security`. The real client must reach the same broker, or the
 /// refusal proves nothing.
-async fn is_kept_out(target: &Target, security: ClientSecurity, must_say_why: bool) -> Result<(), Unmet> {
+async fn refuses(target: &Target, security: ClientSecurity, must_say_why: bool) -> Result<(), NotPassed> {
     let config = ClientConfig { security, patience: Duration::ZERO, ..target.options.client.clone() };
     for (node, address) in &target.brokers {
         match Client::connect(std::slice::from_ref(address), config.clone()).await {
-            Ok(_) => return Err(Unmet::failed(format!("broker {node} has answered Metadata"))),
+            Ok(_) => return Err(NotPassed::failed(format!("broker {node} has returned its metadata"))),
             Err(error) if must_say_why && !error.is_refusal() => {
-                return Err(Unmet::failed(format!("broker {node} does not say that the login has failed: {error}")));
+                return Err(NotPassed::failed(format!(
+                    "broker {node} does not say that the login has failed: {error}"
+                )));
             }
             Err(_) => {}
         }
         let request = MetadataRequest::default().with_topics(Some(Vec::new()));
-        let answered = target.client.sibling().call_broker(*node, request).await;
-        answered.map_err(|error| Unmet::incomplete(format!("broker {node} does not answer any client: {error}")))?;
+        let responded = target.client.sibling().call_broker(*node, request).await;
+        responded
+            .map_err(|error| NotPassed::incomplete(format!("broker {node} does not respond to any client: {error}")))?;
     }
     Ok(())
 }
 
 /// Checks that a DENY wins over an ALLOW. The ACLs cover only a topic of this run, and are removed afterwards.
-async fn denial(target: &Target) -> Result<(), Unmet> {
+async fn denial(target: &Target) -> Result<(), NotPassed> {
     let topic = target.topic("denied", 1, &[]).await?;
     let acl = |operation, permission| {
         let acl = AclCreation::default()
@@ -103,20 +106,20 @@ async fn denial(target: &Target) -> Result<(), Unmet> {
     };
     let request = CreateAclsRequest::default().with_creations(vec![acl(ALL, ALLOW), acl(WRITE, DENY)]);
     let created = match target.client.call_broker(target.controller(), request).await? {
-        ResponseKind::CreateAcls(answer) => {
-            answer.results.iter().try_for_each(|one| checked("CreateAcls", one.error_code))
+        ResponseKind::CreateAcls(response) => {
+            response.results.iter().try_for_each(|one| checked("CreateAcls", one.error_code))
         }
         _ => Err(ClientError::Incomplete("CreateAcls".into())),
     };
     let outcome = match created.as_ref().map_err(ClientError::broker_error) {
-        Err(Some(ResponseError::SecurityDisabled)) => return Err(Unmet::not_offered("it has no authorizer")),
+        Err(Some(ResponseError::SecurityDisabled)) => return Err(NotPassed::not_offered("it has no authorizer")),
         Err(Some(ResponseError::ClusterAuthorizationFailed)) => {
-            return Err(Unmet::not_run("this client may not create ACLs"));
+            return Err(NotPassed::not_run("this client may not create ACLs"));
         }
         _ => {
             target
                 .options
-                .within(2 * target.patience(), async {
+                .within(2 * target.timeout(), async {
                     created?;
                     write_is_refused(target, &topic).await
                 })
@@ -124,15 +127,15 @@ async fn denial(target: &Target) -> Result<(), Unmet> {
         }
     };
     let removed = remove_acls(target, &topic).await;
-    removed.map_err(|error| Unmet::failed(format!("the ACLs of {topic} may be left: {error}"))).and(outcome)
+    removed.map_err(|error| NotPassed::failed(format!("the ACLs of {topic} may be left: {error}"))).and(outcome)
 }
 
-async fn write_is_refused(target: &Target, topic: &str) -> Result<(), Unmet> {
-    let deadline = time::now() + target.patience().min(Duration::from_secs(5));
+async fn write_is_refused(target: &Target, topic: &str) -> Result<(), NotPassed> {
+    let deadline = time::now() + target.timeout().min(Duration::from_secs(5));
     for node in target.brokers.keys() {
         while claims_to_allow_writes(target, *node, topic).await? {
             if time::now() >= deadline {
-                return Err(Unmet::not_run(format!(
+                return Err(NotPassed::not_run(format!(
                     "broker {node} says that this client may still write: is it a super user?"
                 )));
             }
@@ -144,23 +147,23 @@ async fn write_is_refused(target: &Target, topic: &str) -> Result<(), Unmet> {
     let records = batch::build(&[(None, Some("denied".into()), -1)], batch::NO_PRODUCER_ID, -1, -1);
     match client.produce_batch(topic, 0, Acks::All, records).await {
         Err(error) if error.broker_error() == Some(ResponseError::TopicAuthorizationFailed) => {}
-        Err(error) => return Err(Unmet::failed(format!("the error is not TOPIC_AUTHORIZATION_FAILED: {error}"))),
-        Ok(_) => return Err(Unmet::failed("the write was acknowledged")),
+        Err(error) => return Err(NotPassed::failed(format!("the error is not TOPIC_AUTHORIZATION_FAILED: {error}"))),
+        Ok(_) => return Err(NotPassed::failed("the write was acknowledged")),
     }
     match client.list_offset(topic, 0, LATEST).await? {
         0 => Ok(()),
-        _ => Err(Unmet::failed("the write was refused, but is in the log")),
+        _ => Err(NotPassed::failed("the write was refused, but is in the log")),
     }
 }
 
-async fn claims_to_allow_writes(target: &Target, node: i32, topic: &str) -> Result<bool, Unmet> {
+async fn claims_to_allow_writes(target: &Target, node: i32, topic: &str) -> Result<bool, NotPassed> {
     let topics = vec![MetadataRequestTopic::default().with_name(Some(TopicName(text(topic))))];
     let request = MetadataRequest::default().with_topics(Some(topics)).with_include_topic_authorized_operations(true);
-    let ResponseKind::Metadata(answer) = target.client.call_broker(node, request).await? else {
+    let ResponseKind::Metadata(response) = target.client.call_broker(node, request).await? else {
         return Err(ClientError::Incomplete("Metadata".into()).into());
     };
-    match answer.topics.first().map(|topic| topic.topic_authorized_operations) {
-        None | Some(i32::MIN) => Err(Unmet::not_offered("it does not tell a topic's authorized operations")),
+    match response.topics.first().map(|topic| topic.topic_authorized_operations) {
+        None | Some(i32::MIN) => Err(NotPassed::not_offered("it does not tell a topic's authorized operations")),
         Some(operations) => Ok(operations & (1 << WRITE) != 0),
     }
 }
@@ -171,8 +174,8 @@ async fn remove_acls(target: &Target, topic: &str) -> Result<(), ClientError> {
     let filter = filter.with_pattern_type_filter(LITERAL).with_principal_filter(None).with_host_filter(None);
     let request = DeleteAclsRequest::default().with_filters(vec![filter.with_operation(ANY).with_permission_type(ANY)]);
     match target.retry(|| target.client.call_broker(target.controller(), request.clone())).await? {
-        ResponseKind::DeleteAcls(answer) => {
-            answer.filter_results.iter().try_for_each(|one| checked("DeleteAcls", one.error_code))
+        ResponseKind::DeleteAcls(response) => {
+            response.filter_results.iter().try_for_each(|one| checked("DeleteAcls", one.error_code))
         }
         _ => Err(ClientError::Incomplete("DeleteAcls".into())),
     }

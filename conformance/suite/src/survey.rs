@@ -11,7 +11,7 @@ use bellwether_wire::messages::{ConsumerGroupHeartbeatRequest, CreateTopicsReque
 use bellwether_wire::{ApiKey, ResponseError, ResponseKind};
 
 use crate::Options;
-use crate::report::{Check, Outcome, Unmet};
+use crate::report::{Check, CheckStatus, NotPassed};
 use crate::target::{PAUSE, Target, checked, text};
 
 /// How long to wait for a cluster that is still starting to listen.
@@ -47,8 +47,8 @@ pub(crate) const MIN_ISR: &str = "min.insync.replicas";
 
 pub(crate) fn checks() -> Vec<Check> {
     vec![
-        Check::new("cluster.brokers", "The cluster names its brokers, and each of them answers.", &[]),
-        Check::new("cluster.topics", "A new topic gets leaders that answer.", &[]),
+        Check::new("cluster.brokers", "The cluster names its brokers, and each of them responds.", &[]),
+        Check::new("cluster.topics", "A new topic gets leaders that respond.", &[]),
     ]
 }
 
@@ -60,16 +60,16 @@ pub(crate) async fn survey(options: &Options) -> Result<(Option<Target>, Vec<Che
         match Client::connect(&options.bootstrap, options.client.clone()).await {
             // A refused certificate or credential is the user's mistake, like a wrong address.
             Err(error) if error.is_refusal() => Ok(Err(error)),
-            client => meet(options, client?).await.map(Ok),
+            client => describe(options, client?).await.map(Ok),
         }
     };
     let mut target = match options.within(limit, met).await {
         Ok(target) => target?,
-        Err(unmet) => return Ok((None, vec![checks.remove(0).with(Err(unmet))])),
+        Err(not_passed) => return Ok((None, vec![checks.remove(0).with(Err(not_passed))])),
     };
     let outcomes = [Ok(None), options.within(limit, try_topics(&mut target)).await.map(|()| None)];
     let checks: Vec<Check> = checks.into_iter().zip(outcomes).map(|(check, outcome)| check.with(outcome)).collect();
-    if checks.iter().all(|check| check.outcome == Outcome::Passed) {
+    if checks.iter().all(|check| check.outcome == CheckStatus::Passed) {
         let groups = async {
             let groups = options.within(limit, try_groups(&target)).await;
             let newer = if groups.is_ok() {
@@ -107,9 +107,9 @@ async fn wait_for_listener(options: &Options) -> Result<(), ClientError> {
     }
 }
 
-async fn meet(options: &Options, client: Client) -> Result<Target, Unmet> {
+async fn describe(options: &Options, client: Client) -> Result<Target, NotPassed> {
     client.wait_for_brokers(1).await?;
-    let unknown = Unmet::incomplete("the cluster has no topics");
+    let unknown = NotPassed::incomplete("the cluster has no topics");
     let mut target = Target {
         options: options.clone(),
         prefix: format!("{}{}-", options.prefix, &chance::uuid().simple().to_string()[..8]),
@@ -127,8 +127,9 @@ async fn meet(options: &Options, client: Client) -> Result<Target, Unmet> {
     };
     let mut common: Option<BTreeMap<i16, (i16, i16)>> = None;
     for (node, address) in &target.brokers {
-        let advertised =
-            |error| Unmet::failed(format!("broker {node} does not answer at {address}, which it advertises: {error}"));
+        let advertised = |error| {
+            NotPassed::failed(format!("broker {node} does not respond at {address}, which it advertises: {error}"))
+        };
         let own = target.retry(|| target.client.versions(*node)).await.map_err(advertised)?;
         let both = |(api, (first, last)): (i16, (i16, i16))| {
             own.get(&api).map(|own| (api, (first.max(own.0), last.min(own.1))))
@@ -144,7 +145,7 @@ async fn meet(options: &Options, client: Client) -> Result<Target, Unmet> {
 
 /// Creates a first topic, and finds the defaults that would disturb the checks. Later topics override only those
 /// defaults, because another system may refuse settings that it does not report.
-async fn try_topics(target: &mut Target) -> Result<(), Unmet> {
+async fn try_topics(target: &mut Target) -> Result<(), NotPassed> {
     target.offers(&[ApiKey::Produce, ApiKey::Fetch, ApiKey::ListOffsets])?;
     let topic = target.topic("survey", 1, &[]).await?;
     let min_isr = target.replication().min(2).to_string();
@@ -171,20 +172,20 @@ async fn assigns_replicas(target: &Target) -> Result<bool, ClientError> {
         CreatableTopic::default().with_name(TopicName(text(&name))).with_num_partitions(-1).with_replication_factor(-1);
     let request =
         CreateTopicsRequest::default().with_topics(vec![topic.with_assignments((0..3).map(assigned).collect())]);
-    let ResponseKind::CreateTopics(answer) = target.client.call_broker(target.controller(), request).await? else {
+    let ResponseKind::CreateTopics(response) = target.client.call_broker(target.controller(), request).await? else {
         return Ok(false);
     };
-    answer.topics.iter().try_for_each(|topic| checked("CreateTopics", topic.error_code))?;
+    response.topics.iter().try_for_each(|topic| checked("CreateTopics", topic.error_code))?;
     let is_led = |topic: &bellwether_client::Topic| topic.partitions.values().all(|p| p.leader.is_some());
-    let topic = target.client.wait_for_topic(&name, target.patience(), is_led).await?;
+    let topic = target.client.wait_for_topic(&name, target.timeout(), is_led).await?;
     Ok(topic.partitions.values().all(|partition| partition.leader == Some(node)))
 }
 
 /// Fails if an internal topic needs more replicas than there are brokers. With Kafka's defaults, a cluster of fewer
 /// than three brokers never gets its coordinators.
-fn has_room_for(target: &Target, setting: &str) -> Result<(), Unmet> {
+fn has_room_for(target: &Target, setting: &str) -> Result<(), NotPassed> {
     match target.settings.get(setting).and_then(|value| value.parse::<usize>().ok()) {
-        Some(replicas) if replicas > target.brokers.len() => Err(Unmet::not_offered(format!(
+        Some(replicas) if replicas > target.brokers.len() => Err(NotPassed::not_offered(format!(
             "{setting} is {replicas}, and the number of brokers is {}",
             target.brokers.len()
         ))),
@@ -197,37 +198,37 @@ async fn wait_for<T>(
     target: &Target,
     setting: &str,
     find: impl AsyncFn(Client) -> Result<T, ClientError>,
-) -> Result<(), Unmet> {
+) -> Result<(), NotPassed> {
     let room = has_room_for(target, setting);
-    let patience = if room.is_ok() { target.patience() } else { target.patience().min(STARTING) };
-    match find(target.client.with_patience(patience)).await {
+    let timeout = if room.is_ok() { target.timeout() } else { target.timeout().min(STARTING) };
+    match find(target.client.with_retry_timeout(timeout)).await {
         Ok(_) => Ok(()),
         Err(error) => room.and(Err(error.into())),
     }
 }
 
-async fn try_groups(target: &Target) -> Result<(), Unmet> {
+async fn try_groups(target: &Target) -> Result<(), NotPassed> {
     target.offers(&[ApiKey::FindCoordinator, ApiKey::OffsetCommit, ApiKey::OffsetFetch])?;
     let (group, topic) = (target.group("survey"), format!("{}survey", target.prefix));
     wait_for(target, OFFSETS_REPLICAS, async |client| client.committed(&group, &topic, 1).await).await
 }
 
 /// Sends a real heartbeat, because Kafka 3.9 lists the API even when the protocol is switched off.
-async fn try_consumer_protocol(target: &Target) -> Result<(), Unmet> {
+async fn try_consumer_protocol(target: &Target) -> Result<(), NotPassed> {
     let group = target.group("survey");
     let request = ConsumerGroupHeartbeatRequest::default().with_group_id(GroupId(text(&group)));
     let request = request.with_member_id(text("stranger")).with_member_epoch(1).with_rebalance_timeout_ms(-1);
     match target.client.call_broker(target.client.coordinator(&group).await?, request).await? {
-        ResponseKind::ConsumerGroupHeartbeat(answer)
-            if answer.error_code == ResponseError::UnsupportedVersion.code() =>
+        ResponseKind::ConsumerGroupHeartbeat(response)
+            if response.error_code == ResponseError::UnsupportedVersion.code() =>
         {
-            Err(Unmet::not_offered("the group protocol of KIP-848 is switched off"))
+            Err(NotPassed::not_offered("the group protocol of KIP-848 is switched off"))
         }
         _ => Ok(()),
     }
 }
 
-async fn try_transactions(target: &Target) -> Result<TransactionProtocol, Unmet> {
+async fn try_transactions(target: &Target) -> Result<TransactionProtocol, NotPassed> {
     target.offers(&[ApiKey::InitProducerId, ApiKey::AddPartitionsToTxn, ApiKey::EndTxn])?;
     let id = format!("{}survey", target.prefix);
     wait_for(target, STATE_REPLICAS, async |client| client.transaction_coordinator(&id).await).await?;

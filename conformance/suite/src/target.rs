@@ -12,7 +12,7 @@ use bellwether_wire::messages::{MetadataRequest, TopicName};
 use bellwether_wire::{ApiKey, StrBytes};
 
 use crate::Options;
-use crate::report::Unmet;
+use crate::report::NotPassed;
 
 /// The pause between two polls of a state that should change.
 pub(crate) const PAUSE: Duration = Duration::from_millis(50);
@@ -33,10 +33,10 @@ pub(crate) struct Target {
     /// Whether the cluster follows the replica assignment of a new topic, and whether it knows `retention.ms`.
     pub assigns_replicas: bool,
     pub has_retention: bool,
-    pub groups: Result<(), Unmet>,
-    pub consumer_protocol: Result<(), Unmet>,
+    pub groups: Result<(), NotPassed>,
+    pub consumer_protocol: Result<(), NotPassed>,
     /// The newest transaction protocol that the cluster offers.
-    pub transactions: Result<TransactionProtocol, Unmet>,
+    pub transactions: Result<TransactionProtocol, NotPassed>,
     pub created: Mutex<Created>,
 }
 
@@ -58,7 +58,7 @@ pub(crate) fn checked(what: &str, code: i16) -> Result<(), ClientError> {
 }
 
 impl Target {
-    pub fn patience(&self) -> Duration {
+    pub fn timeout(&self) -> Duration {
         self.options.client.patience
     }
 
@@ -67,7 +67,7 @@ impl Target {
         self.brokers.len().min(3)
     }
 
-    pub fn offers(&self, apis: &[ApiKey]) -> Result<(), Unmet> {
+    pub fn offers(&self, apis: &[ApiKey]) -> Result<(), NotPassed> {
         Ok(apis.iter().try_for_each(|api| Client::version_for(*api, &self.versions).map(drop))?)
     }
 
@@ -100,7 +100,7 @@ impl Target {
     }
 
     /// Creates a topic with at least this many partitions, and returns its full name once they all serve.
-    pub async fn topic(&self, name: &str, partitions: i32, configs: &[(&str, &str)]) -> Result<String, Unmet> {
+    pub async fn topic(&self, name: &str, partitions: i32, configs: &[(&str, &str)]) -> Result<String, NotPassed> {
         let (name, client) = (format!("{}{name}", self.prefix), self.client.sibling());
         self.created().topics.insert(name.clone());
         let topic = match self.offers(&[ApiKey::CreateTopics]) {
@@ -110,16 +110,16 @@ impl Target {
                 let all: Vec<_> = usual.chain(configs.iter().copied()).collect();
                 match client.create_topic(&name, partitions, self.replication() as i16, &all).await {
                     Err(error) if !configs.is_empty() && is_about_settings(&error) => {
-                        return Err(Unmet::not_offered(format!("it refuses a topic with {configs:?}: {error}")));
+                        return Err(NotPassed::not_offered(format!("it refuses a topic with {configs:?}: {error}")));
                     }
                     created => created?,
                 }
             }
-            Err(unmet) if !configs.is_empty() => return Err(unmet),
+            Err(not_passed) if !configs.is_empty() => return Err(not_passed),
             Err(_) => self.create_by_metadata(&client, &name).await?,
         };
         if topic.partitions.len() < partitions as usize {
-            return Err(Unmet::not_offered(format!(
+            return Err(NotPassed::not_offered(format!(
                 "it lacks CreateTopics, and gives a topic fewer than {partitions} partitions"
             )));
         }
@@ -129,14 +129,14 @@ impl Target {
         Ok(name)
     }
 
-    async fn create_by_metadata(&self, client: &Client, name: &str) -> Result<Topic, Unmet> {
+    async fn create_by_metadata(&self, client: &Client, name: &str) -> Result<Topic, NotPassed> {
         let topic = MetadataRequestTopic::default().with_name(Some(TopicName(text(name))));
         let request = MetadataRequest::default().with_topics(Some(vec![topic])).with_allow_auto_topic_creation(true);
         client.call_broker(self.first_broker(), request).await?;
         let is_led =
             |topic: &Topic| !topic.partitions.is_empty() && topic.partitions.values().all(|p| p.leader.is_some());
-        let created = client.wait_for_topic(name, self.patience(), is_led).await;
-        created.map_err(|_| Unmet::not_offered("it lacks CreateTopics, and creates no topic on first use"))
+        let created = client.wait_for_topic(name, self.timeout(), is_led).await;
+        created.map_err(|_| NotPassed::not_offered("it lacks CreateTopics, and creates no topic on first use"))
     }
 
     /// The broker that takes requests about topics. Apache Kafka forwards them, but not every system does.
@@ -153,7 +153,7 @@ impl Target {
         &self,
         attempt: impl Fn() -> F,
     ) -> Result<T, ClientError> {
-        let deadline = time::now() + self.patience();
+        let deadline = time::now() + self.timeout();
         loop {
             match attempt().await {
                 Err(error) if error.is_retriable() && time::now() < deadline => time::sleep(PAUSE).await,

@@ -113,11 +113,11 @@ impl Running {
         let (mut tail, length) = (Vec::new(), self.output.metadata().map_or(0, |file| file.len()));
         let read = self.output.seek(io::SeekFrom::Start(length.saturating_sub(TAIL)));
         let _ = read.and_then(|_| self.output.by_ref().take(TAIL).read_to_end(&mut tail));
-        let said = match String::from_utf8_lossy(&tail).trim() {
+        let text = match String::from_utf8_lossy(&tail).trim() {
             "" => "it printed nothing".to_owned(),
-            said => said.to_owned(),
+            text => text.to_owned(),
         };
-        ClusterError::Io { what: format!("`{}` {how}", self.line), source: io::Error::other(said) }
+        ClusterError::Io { what: format!("`{}` {how}", self.line), source: io::Error::other(text) }
     }
 }
 

@@ -20,17 +20,19 @@ use std::collections::BTreeMap;
 use bellwether_env::chance::HashMap;
 use bytes::Bytes;
 
+#[doc(hidden)]
+pub use crate::released::history::*;
 pub use anomaly::Anomaly;
 pub use cluster::{ClusterHistory, ClusterJudgement, Log, ReaderIndex};
-pub use groups::{CommitIndex, CommitOutcome, GroupAnomaly, GroupHistory, GroupJudgement, Moment, Place};
+pub use groups::{CommitIndex, CommitOutcome, GroupAnomaly, GroupHistory, GroupJudgement, Moment, TopicPartition};
 pub use queue::{QueueCounts, QueueJudgement};
 pub(crate) use queue::{QueueHistory, Tick};
 pub(crate) use transactions::{Entry, TransactionHistory, TransactionIndex};
 pub use transactions::{TransactionAnomaly, TransactionAnomalyKind, TransactionCounts, TransactionJudgement};
 
-/// The promises of a producer's configuration; see the guarantee table (KIP-98, ProducerConfig `acks`).
+/// The guarantees of a producer's configuration; see the guarantee table (KIP-98, ProducerConfig `acks`).
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct Promise {
+pub struct Guarantee {
     /// Acknowledged records are at their offsets: acks=all, min.insync.replicas ≥ 2, clean election.
     pub durable: bool,
     /// No record is in the log twice: idempotence.
@@ -39,13 +41,13 @@ pub struct Promise {
     pub in_order: bool,
 }
 
-impl Promise {
+impl Guarantee {
     /// acks=all with idempotence.
-    pub const IDEMPOTENT: Promise = Promise { durable: true, no_duplicates: true, in_order: true };
+    pub const IDEMPOTENT: Guarantee = Guarantee { durable: true, no_duplicates: true, in_order: true };
     /// acks=all without idempotence, several requests in flight.
-    pub const AT_LEAST_ONCE: Promise = Promise { durable: true, no_duplicates: false, in_order: false };
+    pub const AT_LEAST_ONCE: Guarantee = Guarantee { durable: true, no_duplicates: false, in_order: false };
     /// acks=1 or 0: acknowledged records may be lost when a leader dies.
-    pub const NONE: Promise = Promise { durable: false, no_duplicates: false, in_order: false };
+    pub const NONE: Guarantee = Guarantee { durable: false, no_duplicates: false, in_order: false };
 }
 
 /// Identifies a producer in this history.
@@ -64,7 +66,7 @@ pub struct SentIndex(usize);
 
 /// The outcome of a send.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Outcome {
+pub enum SendOutcome {
     /// Acknowledged, with the offset if the broker returned one (not with acks=0).
     Acknowledged(Option<i64>),
     /// An error or no response: the record may or may not be in the log.
@@ -75,7 +77,7 @@ struct Sent {
     producer: ProducerIndex,
     partition: i32,
     value: Bytes,
-    outcome: Outcome,
+    outcome: SendOutcome,
 }
 
 /// The result of [`History::check`].
@@ -104,7 +106,7 @@ pub struct Judgement {
 /// Everything that clients saw in one topic.
 #[derive(Default)]
 pub struct History {
-    producers: Vec<Promise>,
+    producers: Vec<Guarantee>,
     sent: Vec<Sent>,
     by_value: HashMap<Bytes, usize>,
     /// (partition, offset) → the first record read there.
@@ -125,9 +127,9 @@ pub struct History {
 pub struct NotUnique;
 
 impl History {
-    /// Adds a producer, with the promises of its configuration.
-    pub fn producer(&mut self, promise: Promise) -> ProducerIndex {
-        self.producers.push(promise);
+    /// Adds a producer, with the guarantees of its configuration.
+    pub fn producer(&mut self, guarantee: Guarantee) -> ProducerIndex {
+        self.producers.push(guarantee);
         ProducerIndex(self.producers.len() - 1)
     }
 
@@ -138,12 +140,12 @@ impl History {
             return Err(NotUnique);
         }
         self.by_value.insert(value.clone(), index);
-        self.sent.push(Sent { producer, partition, value, outcome: Outcome::Unknown });
+        self.sent.push(Sent { producer, partition, value, outcome: SendOutcome::Unknown });
         Ok(SentIndex(index))
     }
 
-    /// Sets the outcome of a send. Without this call it is [`Outcome::Unknown`].
-    pub fn settled(&mut self, sent: SentIndex, outcome: Outcome) {
+    /// Sets the outcome of a send. Without this call it is [`SendOutcome::Unknown`].
+    pub fn settled(&mut self, sent: SentIndex, outcome: SendOutcome) {
         if let Some(record) = self.sent.get_mut(sent.0) {
             record.outcome = outcome;
         }
@@ -151,7 +153,7 @@ impl History {
 
     /// Number of records acknowledged so far.
     pub fn acknowledged(&self) -> u64 {
-        self.sent.iter().filter(|sent| matches!(sent.outcome, Outcome::Acknowledged(_))).count() as u64
+        self.sent.iter().filter(|sent| matches!(sent.outcome, SendOutcome::Acknowledged(_))).count() as u64
     }
 
     /// `reader` starts reading a partition at an offset.
@@ -255,14 +257,14 @@ impl History {
     }
 
     fn check_sent(&self, sent: &Sent, found: &[i64], judgement: &mut Judgement) {
-        let promise = self.producers[sent.producer.0];
+        let guarantee = self.producers[sent.producer.0];
         let partition = sent.partition;
-        if promise.no_duplicates && found.len() > 1 {
+        if guarantee.no_duplicates && found.len() > 1 {
             let offsets = found.to_vec();
             judgement.anomalies.push(Anomaly::Duplicated { partition, offsets, value: name(&sent.value) });
         }
-        let Outcome::Acknowledged(offset) = sent.outcome else {
-            judgement.unknown += u64::from(promise.durable);
+        let SendOutcome::Acknowledged(offset) = sent.outcome else {
+            judgement.unknown += u64::from(guarantee.durable);
             return;
         };
         let deleted = self.deleted_below(partition);
@@ -271,7 +273,7 @@ impl History {
             judgement.deleted += 1;
             return;
         }
-        if !promise.durable {
+        if !guarantee.durable {
             judgement.acknowledged_weakly += 1;
             judgement.found_weakly += u64::from(!found.is_empty());
             return;
@@ -313,7 +315,7 @@ impl History {
         let mut last: BTreeMap<(usize, i32), (usize, i64)> = BTreeMap::new();
         for (index, sent) in self.sent.iter().enumerate() {
             let in_order = self.producers[sent.producer.0].in_order;
-            let acknowledged = matches!(sent.outcome, Outcome::Acknowledged(_));
+            let acknowledged = matches!(sent.outcome, SendOutcome::Acknowledged(_));
             let Some(offset) = places.get(&index).and_then(|at| at.first()).filter(|_| in_order && acknowledged) else {
                 continue;
             };

@@ -10,7 +10,7 @@ use bellwether_env::time::{self, Instant};
 use bellwether_wire::batch::Record;
 use bytes::Bytes;
 
-use crate::history::{Place, name};
+use crate::history::{TopicPartition, name};
 
 /// The description of an operation names at most this many records.
 const NAMED: usize = 6;
@@ -71,7 +71,7 @@ pub struct Operation {
     /// What it did.
     pub kind: Kind,
     /// The partition.
-    pub place: Option<Place>,
+    pub place: Option<TopicPartition>,
     /// The group for which it was done.
     pub group: Option<String>,
     /// The transaction in which it was done.
@@ -86,7 +86,7 @@ pub struct Operation {
     pub detail: String,
     /// When it began, counted from the start of the journal.
     pub began: Duration,
-    /// When it ended. None if no answer came.
+    /// When it ended. None if no response came.
     pub ended: Option<Duration>,
     /// The error with which it ended. It may have taken effect all the same.
     pub error: Option<String>,
@@ -102,7 +102,7 @@ impl Journal {
         Journal(Some(Arc::new(Kept { begun: time::now(), operations: Mutex::default() })))
     }
 
-    /// Adds an operation that has no answer yet.
+    /// Adds an operation that has no response yet.
     pub fn begin(&self, operation: impl FnOnce() -> Operation) -> Entry {
         Entry(self.0.as_ref().map(|kept| {
             let operation = operation();
@@ -182,7 +182,7 @@ impl Operation {
 
     /// Sets its partition.
     pub fn on(self, topic: &str, partition: i32) -> Operation {
-        Operation { place: Some(Place { topic: topic.to_owned(), partition }), ..self }
+        Operation { place: Some(TopicPartition { topic: topic.to_owned(), partition }), ..self }
     }
 
     /// Sets its group.
@@ -239,7 +239,7 @@ impl Operation {
 /// A sentence, without the time.
 impl fmt::Display for Operation {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let place = self.place.as_ref().map(Place::to_string).unwrap_or_default();
+        let place = self.place.as_ref().map(TopicPartition::to_string).unwrap_or_default();
         let (client, detail, Range { start, end }) = (&self.client, &self.detail, self.offsets.clone().unwrap_or(0..0));
         match self.kind {
             Kind::Fault | Kind::Other => write!(f, "{client} {detail}"),
@@ -281,7 +281,7 @@ impl fmt::Display for Operation {
         );
         match (&self.error, self.ended) {
             (Some(error), _) => write!(f, ": {error}"),
-            (None, None) if is_request => write!(f, ": no answer"),
+            (None, None) if is_request => write!(f, ": no response"),
             (None, Some(_)) if is_request => write!(f, ": acknowledged"),
             (None, _) => Ok(()),
         }

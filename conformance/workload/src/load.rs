@@ -28,8 +28,10 @@ use tokio::sync::watch;
 
 use crate::history::{ClusterHistory, Log};
 use crate::journal::{Journal, Kind, Operation};
+#[doc(hidden)]
+pub use crate::released::load::*;
 use bellwether_client::{Client, ClientError, EARLIEST, LATEST, ResponseError, Topic};
-pub use command::{Happened, carry_out};
+pub use command::{CommandOutcome, carry_out};
 pub use plan::{ClientPlan, Command, MemberPlan};
 #[doc(hidden)]
 pub use queue::{QueueLoad, QueuePlan};
@@ -165,9 +167,9 @@ impl Load {
         config: LoadConfig,
         plans: &[ClientPlan],
         history: &SharedHistory,
-        chance: &mut Chance,
+        rng: &mut Chance,
     ) -> Load {
-        Load::begin(client, config, plans, history, chance, false, |_, client| task::spawn(client))
+        Load::begin(client, config, plans, history, rng, false, |_, client| task::spawn(client))
     }
 
     /// Like [`Load::start`], for harsher conditions. `spawn` gets each client's index and work, and may run it on a
@@ -177,10 +179,10 @@ impl Load {
         config: LoadConfig,
         plans: &[ClientPlan],
         history: &SharedHistory,
-        chance: &mut Chance,
+        rng: &mut Chance,
         spawn: impl FnMut(usize, Work) -> JoinHandle<Vec<String>>,
     ) -> Load {
-        Load::begin(client, config, plans, history, chance, true, spawn)
+        Load::begin(client, config, plans, history, rng, true, spawn)
     }
 
     fn begin(
@@ -188,7 +190,7 @@ impl Load {
         config: LoadConfig,
         plans: &[ClientPlan],
         history: &SharedHistory,
-        chance: &mut Chance,
+        rng: &mut Chance,
         repeats: bool,
         mut spawn: impl FnMut(usize, Work) -> JoinHandle<Vec<String>>,
     ) -> Load {
@@ -196,18 +198,18 @@ impl Load {
         let (name, history) = ("checker".to_owned(), history.clone());
         let context =
             Context { name, client: client.clone(), config, history: history.clone(), stage: receiver, repeats };
-        let seed = chance.next();
+        let seed = rng.next();
         for group in plan::groups_of_both_protocols(plans) {
             lock(&history).group(group).begins_anew();
         }
         let start = |(nth, plan): (usize, &ClientPlan)| {
-            let chance = Chance::new(seed ^ plan::hash(plan));
+            let rng = Chance::new(seed ^ plan::hash(plan));
             // Each client has its own connections.
             let context =
                 Context { name: format!("{} {nth}", plan.role()), client: client.sibling(), ..context.clone() };
             let work: Work = match plan.clone() {
                 ClientPlan::Producer { topic, acks, idempotent, batch, every_ms } => {
-                    let writer = producer::Writer::new(&context, topic, (acks, idempotent), (batch, every_ms), chance);
+                    let writer = producer::Writer::new(&context, topic, (acks, idempotent), (batch, every_ms), rng);
                     Box::pin(writer.run())
                 }
                 ClientPlan::Reader { topic, partition, rack } => Box::pin(reader::run(context, topic, partition, rack)),
@@ -223,18 +225,18 @@ impl Load {
     /// responses; each partition's log is read back; readers and groups reach the end; members leave. Returns
     /// everything that failed.
     pub async fn finish(mut self) -> Vec<String> {
-        let patience = self.context.client.config().patience;
+        let timeout = self.context.client.config().patience;
         self.stage.send_replace(Stage::Draining);
         let mut findings =
-            self.join("a producer hangs", 3 * patience, |plan| matches!(plan, ClientPlan::Producer { .. })).await;
+            self.join("a producer hangs", 3 * timeout, |plan| matches!(plan, ClientPlan::Producer { .. })).await;
         let topics: BTreeSet<String> = self.clients.iter().map(|client| client.plan.topic().to_owned()).collect();
         let ends = self.read_back_all(&topics, &mut findings).await;
         let reads = |plan: &ClientPlan| matches!(plan, ClientPlan::Reader { .. });
-        findings.extend(self.join("a reader does not reach the end", patience, reads).await);
-        findings.extend(self.catch_up(&ends, patience + self.context.config.longest_session).await);
+        findings.extend(self.join("a reader does not reach the end", timeout, reads).await);
+        findings.extend(self.catch_up(&ends, timeout + self.context.config.longest_session).await);
         self.stage.send_replace(Stage::Ending);
         let had_members = !self.clients.is_empty();
-        findings.extend(self.join("a member does not leave", patience, |_| true).await);
+        findings.extend(self.join("a member does not leave", timeout, |_| true).await);
         if had_members {
             // A producer does not wait for acks=0: its last records may have arrived since, and members may have read them.
             self.read_back_all(&topics, &mut findings).await;
@@ -314,7 +316,7 @@ impl Load {
 
     /// Waits until each group with members has committed the end offsets of its partitions.
     async fn catch_up(&self, ends: &BTreeMap<(String, i32), i64>, within: Duration) -> Vec<String> {
-        let client = self.context.client.with_patience(Duration::ZERO);
+        let client = self.context.client.with_retry_timeout(Duration::ZERO);
         let deadline = time::now() + within;
         let mut findings = Vec::new();
         let members = || self.clients.iter().filter(|client| !client.task.is_finished());
@@ -376,7 +378,7 @@ impl Load {
 }
 
 /// Whether a correct client may get this error from a cluster that has faults.
-fn is_excusable(error: &ClientError) -> bool {
+fn is_expected_under_faults(error: &ClientError) -> bool {
     error.is_retriable() || matches!(error, ClientError::Incomplete(_) | ClientError::Replaced(_))
 }
 

@@ -20,7 +20,7 @@ use bellwether_env::{task, time};
 use bellwether_trace::NodeId;
 
 use crate::cluster::{Cluster, ClusterError, ClusterSpec};
-use crate::history::{Judgement, Place, TransactionJudgement};
+use crate::history::{Judgement, TopicPartition, TransactionJudgement};
 use crate::journal::Journal;
 use crate::load::{
     ClientPlan, Load, LoadConfig, ProcessorPlan, QueueLoad, QueuePlan, SharedHistory, TransactionLoad,
@@ -238,7 +238,7 @@ impl<C: Processes> Run<'_, C> {
         let config = ClientConfig { patience: self.plan.patience, ..ClientConfig::default() };
         let stuck = |what: &str, error: ClientError| Stopped(format!("{what}: {error}"));
         let bootstrap = self.cluster.bootstrap();
-        let client = Client::connect(&bootstrap, config).await.map_err(|e| stuck("no broker answers", e))?;
+        let client = Client::connect(&bootstrap, config).await.map_err(|e| stuck("no broker responds", e))?;
         client.wait_for_brokers(bootstrap.len()).await.map_err(|e| stuck("not all brokers are there", e))?;
         let replication = REPLICATION as i16;
         let configs = [("min.insync.replicas", MIN_ISR)];
@@ -251,7 +251,7 @@ impl<C: Processes> Run<'_, C> {
         }
         let queue = self.start_queue(&client).await.map_err(|e| stuck("cannot prepare a share group", e))?;
         let load = Load::start(
-            &client.with_patience(2 * self.plan.patience),
+            &client.with_retry_timeout(2 * self.plan.patience),
             LoadConfig { value_bytes: self.plan.value_bytes, ..LoadConfig::default() },
             &[self.plan.clients(), self.quorum.members()].concat(),
             &self.history,
@@ -321,10 +321,10 @@ impl<C: Processes> Run<'_, C> {
         let victim = partition.leader.ok_or_else(|| Stopped("partition 0 has no leader".into()))?;
         let followers: Vec<_> = partition.replicas.iter().copied().filter(|node| *node != victim).collect();
         if write_unreplicated {
-            // Connect to the leader while the other brokers still answer.
+            // Connect to the leader while the other brokers still respond.
             let client = client.sibling();
             let end = client.list_offset(TOPIC, 0, bellwether_client::LATEST).await;
-            end.map_err(|e| Stopped(format!("the leader does not answer: {e}")))?;
+            end.map_err(|e| Stopped(format!("the leader does not respond: {e}")))?;
             for node in &followers {
                 self.cluster.pause(*node)?;
             }
@@ -454,6 +454,6 @@ impl Plan {
     }
 }
 
-fn first_partition() -> Place {
-    Place { topic: TOPIC.into(), partition: 0 }
+fn first_partition() -> TopicPartition {
+    TopicPartition { topic: TOPIC.into(), partition: 0 }
 }

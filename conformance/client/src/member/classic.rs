@@ -31,18 +31,19 @@ impl Member {
             .with_generation_id(self.epoch)
             .with_member_id(text(&self.id))
             .with_group_instance_id(self.config.instance.as_deref().map(text));
-        let ResponseKind::Heartbeat(answer) = self.call(request.into(), self.client.config().request_timeout).await?.1
+        let ResponseKind::Heartbeat(response) =
+            self.call(request.into(), self.client.config().request_timeout).await?.1
         else {
             return Err(ClientError::Incomplete("Heartbeat".into()));
         };
-        match ResponseError::try_from_code(answer.error_code) {
+        match ResponseError::try_from_code(response.error_code) {
             // Give up all partitions and rejoin.
             Some(ResponseError::RebalanceInProgress) => {
                 self.joined = false;
                 Ok(Change::Assigned(BTreeSet::new()))
             }
             Some(error) if self.is_out(error) => Ok(Change::Lost),
-            _ => self.checked("Heartbeat", answer.error_code).map(|()| Change::None),
+            _ => self.checked("Heartbeat", response.error_code).map(|()| Change::None),
         }
     }
 
@@ -58,23 +59,24 @@ impl Member {
             .with_group_instance_id(self.config.instance.as_deref().map(text))
             .with_protocol_type(text(CONSUMER))
             .with_protocols(vec![protocol]);
-        let patience = self.client.config().request_timeout.max(self.config.rebalance_timeout + LAPSE);
-        let ResponseKind::JoinGroup(answer) = self.call(request.into(), patience).await?.1 else {
+        let timeout = self.client.config().request_timeout.max(self.config.rebalance_timeout + LAPSE);
+        let ResponseKind::JoinGroup(response) = self.call(request.into(), timeout).await?.1 else {
             return Err(ClientError::Incomplete("JoinGroup".into()));
         };
-        match ResponseError::try_from_code(answer.error_code) {
+        match ResponseError::try_from_code(response.error_code) {
             Some(ResponseError::MemberIdRequired) => {
-                self.id = answer.member_id.to_string();
+                self.id = response.member_id.to_string();
                 Ok(Change::None)
             }
             Some(error) if self.is_out(error) => Ok(Change::None),
-            Some(_) => self.checked("JoinGroup", answer.error_code).map(|()| Change::None),
+            Some(_) => self.checked("JoinGroup", response.error_code).map(|()| Change::None),
             None => {
-                self.id = answer.member_id.to_string();
-                let before = std::mem::replace(&mut self.epoch, answer.generation_id);
+                self.id = response.member_id.to_string();
+                let before = std::mem::replace(&mut self.epoch, response.generation_id);
                 // No member has an assignment until the leader sends it.
-                self.repeat_generation(before, answer.leader == answer.member_id && !answer.skip_assignment).await;
-                self.sync(answer).await
+                self.repeat_generation(before, response.leader == response.member_id && !response.skip_assignment)
+                    .await;
+                self.sync(response).await
             }
         }
     }
@@ -91,15 +93,15 @@ impl Member {
             .with_protocol_type(Some(text(CONSUMER)))
             .with_protocol_name(Some(text(RANGE)))
             .with_assignments(assignments);
-        let patience = self.client.config().request_timeout.max(self.config.rebalance_timeout + LAPSE);
-        let ResponseKind::SyncGroup(answer) = self.call(request.into(), patience).await?.1 else {
+        let timeout = self.client.config().request_timeout.max(self.config.rebalance_timeout + LAPSE);
+        let ResponseKind::SyncGroup(response) = self.call(request.into(), timeout).await?.1 else {
             return Err(ClientError::Incomplete("SyncGroup".into()));
         };
-        match ResponseError::try_from_code(answer.error_code) {
+        match ResponseError::try_from_code(response.error_code) {
             Some(error) if self.is_out(error) => return Ok(Change::None),
-            _ => self.checked("SyncGroup", answer.error_code)?,
+            _ => self.checked("SyncGroup", response.error_code)?,
         }
-        let assigned = ConsumerAssignment::decode(&answer.assignment);
+        let assigned = ConsumerAssignment::decode(&response.assignment);
         let mut assigned = assigned.map_err(|_| ClientError::Incomplete("SyncGroup: the assignment".into()))?;
         self.joined = true;
         Ok(Change::Assigned(assigned.partitions.remove(&self.config.topic).unwrap_or_default()))
@@ -125,10 +127,10 @@ impl Member {
         let request =
             LeaveGroupRequest::default().with_group_id(group_id(&self.config.group)).with_members(vec![member]);
         let timeout = self.client.config().request_timeout;
-        let ResponseKind::LeaveGroup(answer) = self.call(request.into(), timeout).await?.1 else {
+        let ResponseKind::LeaveGroup(response) = self.call(request.into(), timeout).await?.1 else {
             return Err(ClientError::Incomplete("LeaveGroup".into()));
         };
-        self.checked("LeaveGroup", answer.error_code)
+        self.checked("LeaveGroup", response.error_code)
     }
 }
 

@@ -64,22 +64,22 @@ impl Member {
         // Until the response arrives, it is unknown whether the coordinator got this.
         self.reported.told = None;
         let timeout = self.client.config().request_timeout;
-        let ResponseKind::ConsumerGroupHeartbeat(answer) = self.call(request.into(), timeout).await?.1 else {
+        let ResponseKind::ConsumerGroupHeartbeat(response) = self.call(request.into(), timeout).await?.1 else {
             return Err(ClientError::Incomplete("ConsumerGroupHeartbeat".into()));
         };
-        match ResponseError::try_from_code(answer.error_code) {
+        match ResponseError::try_from_code(response.error_code) {
             Some(ResponseError::FencedMemberEpoch | ResponseError::UnknownMemberId) => {
                 (self.epoch, self.joined, self.reported) = (0, false, Reported::default());
                 return Ok(Change::Lost);
             }
-            _ => self.checked("ConsumerGroupHeartbeat", answer.error_code)?,
+            _ => self.checked("ConsumerGroupHeartbeat", response.error_code)?,
         }
         self.reported.told = Some(owned);
         self.joined = true;
-        let before = std::mem::replace(&mut self.epoch, answer.member_epoch);
-        let asked = Duration::from_millis(answer.heartbeat_interval_ms.max(1) as u64);
+        let before = std::mem::replace(&mut self.epoch, response.member_epoch);
+        let asked = Duration::from_millis(response.heartbeat_interval_ms.max(1) as u64);
         self.config.heartbeat = self.config.heartbeat.min(asked);
-        if let Some(assignment) = answer.assignment {
+        if let Some(assignment) = response.assignment {
             let row = |row: bellwether_wire::messages::consumer_group_heartbeat_response::TopicPartitions| {
                 (row.topic_id, row.partitions.into_iter().collect())
             };
@@ -113,10 +113,10 @@ impl Member {
     pub(super) async fn last_heartbeat(&mut self) -> Result<(), ClientError> {
         let epoch = if self.config.instance.is_some() { LEAVES_FOR_A_WHILE } else { LEAVES };
         let (request, timeout) = (self.consumer_request(epoch), self.client.config().request_timeout);
-        let ResponseKind::ConsumerGroupHeartbeat(answer) = self.call(request.into(), timeout).await?.1 else {
+        let ResponseKind::ConsumerGroupHeartbeat(response) = self.call(request.into(), timeout).await?.1 else {
             return Err(ClientError::Incomplete("ConsumerGroupHeartbeat".into()));
         };
-        self.checked("ConsumerGroupHeartbeat", answer.error_code)
+        self.checked("ConsumerGroupHeartbeat", response.error_code)
     }
 
     pub(super) fn consumer_request(&self, epoch: i32) -> ConsumerGroupHeartbeatRequest {

@@ -23,7 +23,7 @@ const LAST: i32 = -1;
 /// How a member acknowledges a record, with Kafka's numbers.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 #[non_exhaustive]
-pub enum Verdict {
+pub enum AcknowledgeType {
     /// The offset has no record.
     Gap = 0,
     /// The record was processed.
@@ -37,7 +37,7 @@ pub enum Verdict {
 }
 
 /// A partition, a range of offsets, and their acknowledge type. The ranges of one partition must be in ascending order.
-pub type Acknowledgement = (i32, RangeInclusive<i64>, Verdict);
+pub type Acknowledgement = (i32, RangeInclusive<i64>, AcknowledgeType);
 
 /// What a fetch acquired in one partition.
 #[derive(Clone, Debug)]
@@ -67,7 +67,7 @@ impl Acquired {
 /// A leader's response to ShareFetch or ShareAcknowledge.
 #[derive(Clone, Debug, Default)]
 #[non_exhaustive]
-pub struct Answer {
+pub struct ShareResponse {
     /// The partitions whose acknowledgements were all confirmed.
     pub confirmed: Vec<i32>,
     /// The errors of partitions, for their acknowledgements or for the fetch.
@@ -76,7 +76,7 @@ pub struct Answer {
     pub acquired: Vec<Acquired>,
 }
 
-impl Answer {
+impl ShareResponse {
     fn acknowledged(&mut self, partition: i32, code: i16, sent: &[Acknowledgement]) {
         match ResponseError::try_from_code(code) {
             Some(error) => self.errors.push((partition, error)),
@@ -162,24 +162,24 @@ impl ShareMember {
             .with_member_id(self.id.clone())
             .with_member_epoch(epoch)
             .with_subscribed_topic_names(Some(vec![topic_name(&self.topic)]));
-        let ResponseKind::ShareGroupHeartbeat(answer) = self.client.call(&address, request.into()).await? else {
+        let ResponseKind::ShareGroupHeartbeat(response) = self.client.call(&address, request.into()).await? else {
             return Err(ClientError::Incomplete(WHAT.into()));
         };
-        let error = ResponseError::try_from_code(answer.error_code);
+        let error = ResponseError::try_from_code(response.error_code);
         if matches!(error, Some(ResponseError::UnknownMemberId | ResponseError::FencedMemberEpoch)) {
             self.epoch = 0;
             self.assigned.clear();
             return Ok(());
         }
-        outcome(WHAT, Some(answer.error_code))?;
-        (self.epoch, self.coordinator) = (answer.member_epoch, Some(address));
-        if let Some(assignment) = answer.assignment {
+        outcome(WHAT, Some(response.error_code))?;
+        (self.epoch, self.coordinator) = (response.member_epoch, Some(address));
+        if let Some(assignment) = response.assignment {
             let topic = assignment.topic_partitions.into_iter().next().unwrap_or_default();
             self.topic_id = if topic.topic_id.is_nil() { self.topic_id } else { topic.topic_id };
             self.assigned = topic.partitions;
         }
         // The first assignment comes with a later heartbeat, when the share coordinator has its state.
-        let interval = Duration::from_millis(answer.heartbeat_interval_ms.unsigned_abs().into());
+        let interval = Duration::from_millis(response.heartbeat_interval_ms.unsigned_abs().into());
         self.heartbeat_due =
             time::now() + if self.assigned.is_empty() { interval.min(self.max_wait) } else { interval };
         Ok(())
@@ -208,18 +208,18 @@ impl ShareMember {
     }
 
     /// Acknowledges records, and fetches from its partitions that this broker leads.
-    pub async fn fetch(&mut self, node: NodeId, sent: &[Acknowledgement]) -> Result<Answer, ClientError> {
+    pub async fn fetch(&mut self, node: NodeId, sent: &[Acknowledgement]) -> Result<ShareResponse, ClientError> {
         let before = self.sessions.remove(&node).unwrap_or_default();
         let led = self.assigned.iter().copied().filter(|partition| self.leader_of(*partition) == Some(node));
         let mut partitions: Vec<i32> = led.chain(sent.iter().map(|(partition, ..)| *partition)).collect();
         partitions.sort_unstable();
         partitions.dedup();
         let asked = |partition: &i32| {
-            let batches = sent.iter().filter(|(of, ..)| of == partition).map(|(_, offsets, verdict)| {
+            let batches = sent.iter().filter(|(of, ..)| of == partition).map(|(_, offsets, kind)| {
                 fetch::AcknowledgementBatch::default()
                     .with_first_offset(*offsets.start())
                     .with_last_offset(*offsets.end())
-                    .with_acknowledge_types(vec![*verdict as i8])
+                    .with_acknowledge_types(vec![*kind as i8])
             });
             fetch::FetchPartition::default()
                 .with_partition_index(*partition)
@@ -243,9 +243,9 @@ impl ShareMember {
             .with_share_acquire_mode(self.strict.into())
             .with_topics(vec![asked])
             .with_forgotten_topics_data(gone.into_iter().collect());
-        let answer = self.send(node, request.into(), sent).await?;
+        let response = self.send(node, request.into(), sent).await?;
         self.sessions.insert(node, Session { epoch: before.epoch + 1, partitions });
-        Ok(answer)
+        Ok(response)
     }
 
     /// Acknowledges records. With `closes` it also ends the session, which releases all other acquired records.
@@ -254,14 +254,14 @@ impl ShareMember {
         node: NodeId,
         sent: &[Acknowledgement],
         closes: bool,
-    ) -> Result<Answer, ClientError> {
+    ) -> Result<ShareResponse, ClientError> {
         let session = self.sessions.remove(&node).unwrap_or_default();
         let mut partitions: BTreeMap<i32, Vec<_>> = BTreeMap::new();
-        for (partition, offsets, verdict) in sent {
+        for (partition, offsets, kind) in sent {
             let batch = acknowledge::AcknowledgementBatch::default()
                 .with_first_offset(*offsets.start())
                 .with_last_offset(*offsets.end());
-            partitions.entry(*partition).or_default().push(batch.with_acknowledge_types(vec![*verdict as i8]));
+            partitions.entry(*partition).or_default().push(batch.with_acknowledge_types(vec![*kind as i8]));
         }
         let partitions = partitions.into_iter().map(|(index, batches)| {
             acknowledge::AcknowledgePartition::default()
@@ -274,17 +274,17 @@ impl ShareMember {
             .with_group_id(Some(group_id(&self.group)))
             .with_member_id(Some(self.id.clone()))
             .with_share_session_epoch(if closes { LAST } else { session.epoch })
-            .with_is_renew_ack(sent.iter().any(|(.., verdict)| *verdict == Verdict::Renew))
+            .with_is_renew_ack(sent.iter().any(|(.., kind)| *kind == AcknowledgeType::Renew))
             .with_topics(if sent.is_empty() { Vec::new() } else { vec![topic] });
-        let answer = self.send(node, request.into(), sent).await?;
+        let response = self.send(node, request.into(), sent).await?;
         if !closes {
             self.sessions.insert(node, Session { epoch: session.epoch + 1, ..session });
         }
-        Ok(answer)
+        Ok(response)
     }
 
     /// Sends its latest request to a leader once more, as if a copy had been delayed.
-    pub async fn repeat(&mut self) -> Result<Answer, ClientError> {
+    pub async fn repeat(&mut self) -> Result<ShareResponse, ClientError> {
         let (node, request) = self.latest.take().ok_or_else(|| ClientError::Incomplete("no request".into()))?;
         self.send(node, request, &[]).await
     }
@@ -294,14 +294,14 @@ impl ShareMember {
         node: NodeId,
         request: RequestKind,
         sent: &[Acknowledgement],
-    ) -> Result<Answer, ClientError> {
+    ) -> Result<ShareResponse, ClientError> {
         self.latest = Some((node, request.clone()));
-        let answer = self.exchange(node, request, sent).await;
-        if answer.as_ref().map_or(true, |answer| answer.errors.iter().any(|(_, error)| error.is_retriable())) {
+        let response = self.exchange(node, request, sent).await;
+        if response.as_ref().map_or(true, |response| response.errors.iter().any(|(_, error)| error.is_retriable())) {
             // An error is ignored: the next request shows whether the refresh helped.
             let _ = self.client.refresh(&[&self.topic]).await;
         }
-        answer
+        response
     }
 
     async fn exchange(
@@ -309,32 +309,32 @@ impl ShareMember {
         node: NodeId,
         request: RequestKind,
         sent: &[Acknowledgement],
-    ) -> Result<Answer, ClientError> {
+    ) -> Result<ShareResponse, ClientError> {
         let metadata = self.client.metadata();
         let address = metadata.brokers.get(&node);
         let address = address.ok_or_else(|| ClientError::Incomplete(format!("Metadata: no broker {node}")))?;
         let timeout = self.client.config().request_timeout + self.max_wait;
-        let mut answer = Answer::default();
+        let mut merged = ShareResponse::default();
         match self.client.connection(address).await?.call(request, timeout).await? {
             ResponseKind::ShareFetch(response) => {
                 outcome("ShareFetch", Some(response.error_code))?;
                 for data in response.responses.into_iter().flat_map(|topic| topic.partitions) {
                     let (partition, ranges) = (data.partition_index, data.acquired_records);
-                    answer.acknowledged(partition, data.acknowledge_error_code, sent);
-                    answer.errors.extend(ResponseError::try_from_code(data.error_code).map(|error| (partition, error)));
+                    merged.acknowledged(partition, data.acknowledge_error_code, sent);
+                    merged.errors.extend(ResponseError::try_from_code(data.error_code).map(|error| (partition, error)));
                     if !ranges.is_empty() {
-                        answer.acquired.push(Acquired { partition, ranges, batches: data.records.unwrap_or_default() });
+                        merged.acquired.push(Acquired { partition, ranges, batches: data.records.unwrap_or_default() });
                     }
                 }
             }
             ResponseKind::ShareAcknowledge(response) => {
                 outcome("ShareAcknowledge", Some(response.error_code))?;
                 for data in response.responses.iter().flat_map(|topic| &topic.partitions) {
-                    answer.acknowledged(data.partition_index, data.error_code, sent);
+                    merged.acknowledged(data.partition_index, data.error_code, sent);
                 }
             }
             _ => return Err(ClientError::Incomplete("a request of a share session".into())),
         }
-        Ok(answer)
+        Ok(merged)
     }
 }

@@ -49,7 +49,7 @@ impl TransactionalProducer {
 
     /// A group's committed offsets in a topic, once no transaction has any pending (`require_stable`).
     ///
-    /// A coordinator that has been replaced and does not know it yet answers with old offsets, in Kafka too. So a newly
+    /// A coordinator that has been replaced and does not know it yet responds with old offsets, in Kafka too. So a newly
     /// found coordinator must first accept a write: an offset for `unread`, a topic that the group does not read.
     #[doc(hidden)]
     pub async fn stable_offsets(
@@ -70,16 +70,16 @@ impl TransactionalProducer {
             .with_topics(Some(vec![asked]))
             .with_require_stable(true);
         let (write, fetch) = (self.request(Target::group(group), write), self.request(Target::group(group), fetch));
-        let answer = self.route.retry(|| async {
+        let response = self.route.retry(|| async {
             if !self.route.knows(&fetch.target) {
                 self.route.send_once(&write).await?;
             }
             self.route.send_once(&fetch).await
         });
-        let ResponseKind::OffsetFetch(answer) = answer.await? else {
+        let ResponseKind::OffsetFetch(response) = response.await? else {
             return Err(ClientError::Incomplete("OffsetFetch".into()));
         };
-        let found = answer.topics.iter().flat_map(|topic| &topic.partitions).filter(|p| p.committed_offset >= 0);
+        let found = response.topics.iter().flat_map(|topic| &topic.partitions).filter(|p| p.committed_offset >= 0);
         Ok(found.map(|p| (p.partition_index, p.committed_offset)).into_map())
     }
 }

@@ -106,17 +106,17 @@ impl Route {
 
     /// Sends a request once. An error code anywhere in the response is an error.
     pub async fn send_once(&self, request: &Request) -> Result<ResponseKind, ClientError> {
-        let answer = self.call(request).await;
-        if answer.as_ref().is_err_and(|error| error.is_retriable() && !is_busy(error)) {
+        let response = self.call(request).await;
+        if response.as_ref().is_err_and(|error| error.is_retriable() && !is_busy(error)) {
             match &request.target {
-                Target::Leader(topic, _) => self.client.refresh_after(&answer, topic).await,
+                Target::Leader(topic, _) => self.client.refresh_after(&response, topic).await,
                 coordinator => drop(self.coordinators().remove(coordinator)),
             }
         }
-        answer
+        response
     }
 
-    /// Whether the next request to this coordinator goes to the broker that answered the last one.
+    /// Whether the next request to this coordinator goes to the broker that responded to the last one.
     pub(super) fn knows(&self, coordinator: &Target) -> bool {
         self.coordinators().contains_key(coordinator)
     }
@@ -141,13 +141,14 @@ impl Route {
                 self.client.connection(&address).await?
             }
         };
-        let answer = connection.send_in(request.versions(), body)?.within(self.client.config().request_timeout).await?;
+        let response =
+            connection.send_in(request.versions(), body)?.within(self.client.config().request_timeout).await?;
         let what = || format!("{:?}", request.body.api_key());
-        let codes = error_codes(&answer);
+        let codes = error_codes(&response);
         match codes.iter().copied().find_map(ResponseError::try_from_code) {
             Some(error) => Err(ClientError::Broker { what: what(), error }),
             None if codes.is_empty() => Err(ClientError::Incomplete(what())),
-            None => Ok(answer),
+            None => Ok(response),
         }
     }
 
@@ -161,8 +162,8 @@ fn is_busy(error: &ClientError) -> bool {
     matches!(error.broker_error(), Some(ResponseError::ConcurrentTransactions | ResponseError::UnstableOffsetCommit))
 }
 
-fn error_codes(answer: &ResponseKind) -> Vec<i16> {
-    match answer {
+fn error_codes(response: &ResponseKind) -> Vec<i16> {
+    match response {
         ResponseKind::InitProducerId(r) => vec![r.error_code],
         ResponseKind::AddOffsetsToTxn(r) => vec![r.error_code],
         ResponseKind::EndTxn(r) => vec![r.error_code],

@@ -7,7 +7,7 @@ use bellwether_env::fs;
 use bellwether_wire::{Batch, BatchHeader, batch};
 use bytes::{Buf as _, Bytes};
 
-use crate::expect::{Checked, Wrong, expect, require};
+use crate::expect::{Checked, Failure, expect, require};
 
 pub(super) struct Segment {
     folder: PathBuf,
@@ -39,7 +39,7 @@ impl Segment {
     pub fn read(folder: &Path, base: i64) -> Checked<Segment> {
         let mut segment = Segment { folder: folder.to_owned(), base, batches: Vec::new() };
         let (bytes, mut position) = (Bytes::from(fs::read(segment.path("log"))?), 0);
-        for batch in batch::split_fetched(&bytes).map_err(|error| Wrong(error.to_string()))? {
+        for batch in batch::split_fetched(&bytes).map_err(|error| Failure(error.to_string()))? {
             require(batch.header.base_offset >= segment.end(), "its offsets rise")?;
             let length = batch.bytes.len();
             segment.batches.push((position, batch));
@@ -84,7 +84,7 @@ impl Segment {
     }
 
     fn index<T>(&self, extension: &str, size: usize, entry: impl Fn(&mut &[u8]) -> T) -> Checked<Vec<T>> {
-        let bytes = fs::read(self.path(extension)).map_err(|error| Wrong(format!("its {extension}: {error}")))?;
+        let bytes = fs::read(self.path(extension)).map_err(|error| Failure(format!("its {extension}: {error}")))?;
         require(bytes.len().is_multiple_of(size), format_args!("its {extension} has whole entries"))?;
         Ok(bytes.chunks(size).map(|mut bytes| entry(&mut bytes)).collect())
     }

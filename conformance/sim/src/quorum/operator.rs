@@ -1,4 +1,4 @@
-//! The operator of the quorum: changes its voters, creates topics, and checks both at the end of the day.
+//! The operator of the quorum: changes its voters, creates topics, and checks both at the end of the simulation.
 
 use std::time::Duration;
 
@@ -66,7 +66,7 @@ impl Operator {
             match outcome {
                 Ok(topic) => topics.extend(topic),
                 Err(error) if error.is_retriable() || error.broker_error().is_some_and(|e| REASONS.contains(&e)) => {}
-                Err(error) => return Err(format!("a command to the quorum got a wrong answer: {error}")),
+                Err(error) => return Err(format!("a command to the quorum got a wrong response: {error}")),
             }
         }
         let begun = time::now();

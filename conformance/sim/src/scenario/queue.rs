@@ -6,27 +6,27 @@ use bellwether_workload::load::{QueueLoad, QueuePlan};
 
 use super::{OFFSETS, Scenario, faults};
 use crate::cluster::CLIENTS;
-use crate::day::Day;
-use crate::weather::any;
+use crate::generate::any;
+use crate::simulation::Simulation;
 
 /// The topic whose leaders store the state of share groups.
 const STATE: &str = "__share_group_state";
 
-/// Adds a share group to a day without clients. Its parts are numbered from `first`.
-pub(super) fn with_queue(mut day: Day, first: usize) -> Scenario {
-    let mut chance = Chance::new(day.seed ^ 0x932);
+/// Adds a share group to a simulation without clients. Its parts are numbered from `first`.
+pub(super) fn with_queue(mut simulation: Simulation, first: usize) -> Scenario {
+    let mut rng = Chance::new(simulation.seed ^ 0x932);
     let mut clients: Vec<QueuePlan> = (1..=3)
         .map(|number| {
-            let max_records = any(&[1, 3, 10, 500, 500], 500, &mut chance);
-            QueuePlan::Member { number, max_records, strict: max_records > 1 && chance.below(2) == 0 }
+            let max_records = any(&[1, 3, 10, 500, 500], 500, &mut rng);
+            QueuePlan::Member { number, max_records, strict: max_records > 1 && rng.below(2) == 0 }
         })
         .collect();
     let hosts: Vec<NodeId> = (first..first + clients.len()).map(|n| CLIENTS + n as NodeId).collect();
-    clients.push(QueuePlan::Writer { every_ms: any(&[40, 100, 400], 100, &mut chance) });
+    clients.push(QueuePlan::Writer { every_ms: any(&[40, 100, 400], 100, &mut rng) });
     let optional = [(2, QueuePlan::Transactions { every_ms: 150 }), (3, QueuePlan::Deleter), (3, QueuePlan::Resetter)];
-    clients.extend(optional.into_iter().filter(|(one_in, _)| chance.below(*one_in) == 0).map(|(_, plan)| plan));
+    clients.extend(optional.into_iter().filter(|(one_in, _)| rng.below(*one_in) == 0).map(|(_, plan)| plan));
     let topics = [STATE, STATE, OFFSETS, QueueLoad::TOPIC, QueueLoad::TOPIC];
-    day.acts.extend((first + clients.len()..).zip(faults(day.lasts_ms, &hosts, &topics, &mut chance)));
-    day.acts.sort_by_key(|(_, act)| act.at_ms);
-    Scenario { queue: (first..).zip(clients).collect(), ..day.into() }
+    simulation.acts.extend((first + clients.len()..).zip(faults(simulation.lasts_ms, &hosts, &topics, &mut rng)));
+    simulation.acts.sort_by_key(|(_, act)| act.at_ms);
+    Scenario { queue: (first..).zip(clients).collect(), ..simulation.into() }
 }

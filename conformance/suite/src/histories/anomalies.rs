@@ -2,13 +2,13 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use bellwether_workload::history::{Anomaly, GroupAnomaly, Place, TransactionAnomalyKind};
+use bellwether_workload::history::{Anomaly, GroupAnomaly, TopicPartition, TransactionAnomalyKind};
 use bellwether_workload::journal::Kind;
 
-use super::clients::{Part, Seen};
+use super::clients::{Observed, Part};
 use super::cycles;
 use super::witness::Subject;
-use crate::report::{Check, Example, Outcome, Unmet};
+use crate::report::{Check, CheckStatus, Example, NotPassed};
 
 /// With fewer successful operations than these, a history does not count.
 pub(super) const FEWEST_RECORDS: u64 = 30;
@@ -24,7 +24,7 @@ pub(super) struct Found {
 }
 
 /// Decides a check. `broken_off` is the reason why the history's faults ended early, if they did.
-pub(super) fn judge(mut check: Check, part: Part, seen: &Seen, broken_off: Option<&Unmet>) -> Check {
+pub(super) fn judge(mut check: Check, part: Part, seen: &Observed, broken_off: Option<&NotPassed>) -> Check {
     let (found, evidence) = match part {
         Part::Records => of_records(seen),
         Part::Group(_) => of_group(seen, &format!("{}{}", seen.prefix, part.name())),
@@ -44,19 +44,25 @@ pub(super) fn judge(mut check: Check, part: Part, seen: &Seen, broken_off: Optio
     }
     let counts: Vec<String> = check.anomalies.iter().map(|(name, count)| format!("{count} {name}")).collect();
     check.with(match broken_off {
-        _ if !counts.is_empty() => Err(Unmet::failed(counts.join(", "))),
-        Some(unmet) => Err(unmet.clone()),
+        _ if !counts.is_empty() => Err(NotPassed::failed(counts.join(", "))),
+        Some(not_passed) => Err(not_passed.clone()),
         None => evidence
-            .map_err(|unmet| if unmet.outcome == Outcome::Failed { Unmet::anomaly("stuck", unmet.why) } else { unmet })
+            .map_err(|not_passed| {
+                if not_passed.outcome == CheckStatus::Failed {
+                    NotPassed::anomaly("stuck", not_passed.why)
+                } else {
+                    not_passed
+                }
+            })
             .map(Some),
     })
 }
 
 /// The anomalies of one kind of client, and a summary of its operations if there were enough to count.
-type Judged = (Vec<Found>, Result<String, Unmet>);
+type Judged = (Vec<Found>, Result<String, NotPassed>);
 
-fn enough(is_enough: bool, counted: String) -> Result<String, Unmet> {
-    if is_enough { Ok(counted) } else { Err(Unmet::incomplete(format!("too few operations succeeded: {counted}"))) }
+fn enough(is_enough: bool, counted: String) -> Result<String, NotPassed> {
+    if is_enough { Ok(counted) } else { Err(NotPassed::incomplete(format!("too few operations succeeded: {counted}"))) }
 }
 
 fn stuck<'a>(
@@ -66,7 +72,7 @@ fn stuck<'a>(
     findings.into_iter().map(move |what| Found { name: "stuck", what: what.clone(), subject: Subject::LastOf(clients) })
 }
 
-fn of_records(seen: &Seen) -> Judged {
+fn of_records(seen: &Observed) -> Judged {
     let judgement = seen.judgement.of_topics();
     // The offsets at which any consumer got a record.
     let mut read: BTreeMap<i32, BTreeSet<i64>> = BTreeMap::new();
@@ -133,7 +139,7 @@ fn of_record(anomaly: &Anomaly, topic: &str, read: &BTreeMap<i32, BTreeSet<i64>>
             ("poll-skip", partition, vec![], vec![first_read(partition, *expected).filter(|offset| offset < found)?])
         }
     };
-    let place = Place { topic: topic.to_owned(), partition: *partition };
+    let place = TopicPartition { topic: topic.to_owned(), partition: *partition };
     let subject = Subject::Records { place, names: names.into_iter().cloned().collect(), offsets };
     Some(Found { name, what: without_kind(&anomaly.to_string()), subject })
 }
@@ -143,7 +149,7 @@ fn without_kind(message: &str) -> String {
     message.split_once(": ").map_or(message, |(_, rest)| rest).to_owned()
 }
 
-fn of_group(seen: &Seen, group: &str) -> Judged {
+fn of_group(seen: &Observed, group: &str) -> Judged {
     let judgement = seen.judgement.groups.get(group).cloned().unwrap_or_default();
     let of_anomaly = |anomaly: &GroupAnomaly| {
         let (place, offsets, epochs) = match anomaly {
@@ -173,11 +179,11 @@ fn of_group(seen: &Seen, group: &str) -> Judged {
     )
 }
 
-fn of_transactions(seen: &Seen) -> Judged {
+fn of_transactions(seen: &Observed) -> Judged {
     let mut found = cycles::find(&seen.operations);
     let (findings, judgement) = match &seen.transactions {
         Ok(judged) => judged,
-        Err(unmet) => return (found, Err(unmet.clone())),
+        Err(not_passed) => return (found, Err(not_passed.clone())),
     };
     for anomaly in &judgement.anomalies {
         let name = match anomaly.kind {

@@ -9,7 +9,7 @@ use bellwether_env::sim::Chance;
 use bellwether_env::task::{self, JoinHandle};
 use bellwether_env::{chance, time};
 use bellwether_wire::ApiKey;
-use bellwether_workload::history::{ClusterJudgement, Place, TransactionJudgement};
+use bellwether_workload::history::{ClusterJudgement, TopicPartition, TransactionJudgement};
 use bellwether_workload::journal::{Journal, Kind, Operation};
 use bellwether_workload::load::{
     ClientPlan, Load, LoadConfig, MemberPlan, ProcessorPlan, SharedHistory, TransactionConfig, TransactionLoad,
@@ -17,7 +17,7 @@ use bellwether_workload::load::{
 };
 
 use super::anomalies::{FEWEST_COMMITS, FEWEST_RECORDS};
-use crate::report::{Timeline, Unmet};
+use crate::report::{NotPassed, Timeline};
 use crate::target::{PAUSE, Target};
 
 const PARTITIONS: i32 = 3;
@@ -64,7 +64,7 @@ impl Part {
         }
     }
 
-    pub fn is_offered(self, target: &Target) -> Result<(), Unmet> {
+    pub fn is_offered(self, target: &Target) -> Result<(), NotPassed> {
         use ApiKey::{AddOffsetsToTxn, Heartbeat, JoinGroup, LeaveGroup, SyncGroup, TxnOffsetCommit};
         match self {
             Part::Records => Ok(()),
@@ -75,7 +75,7 @@ impl Part {
             Part::Transactions
                 if Client::version_for(ApiKey::OffsetFetch, &target.versions).is_ok_and(|version| version < 7) =>
             {
-                Err(Unmet::not_offered("it lacks OffsetFetch 7, which waits for offsets in transactions (KIP-447)"))
+                Err(NotPassed::not_offered("it lacks OffsetFetch 7, which waits for offsets in transactions (KIP-447)"))
             }
             Part::Transactions => target
                 .transactions
@@ -112,14 +112,14 @@ impl Drop for Watcher {
 }
 
 /// What the clients of a history saw.
-pub(super) struct Seen {
+pub(super) struct Observed {
     pub prefix: String,
     pub topic: String,
     pub operations: Vec<Operation>,
     pub judgement: ClusterJudgement,
     /// The clients that got stuck, or did not reach the end.
-    pub findings: Result<Vec<String>, Unmet>,
-    pub transactions: Result<(Vec<String>, TransactionJudgement), Unmet>,
+    pub findings: Result<Vec<String>, NotPassed>,
+    pub transactions: Result<(Vec<String>, TransactionJudgement), NotPassed>,
 }
 
 impl Clients {
@@ -129,12 +129,12 @@ impl Clients {
         parts: &[Part],
         interference: Option<Arc<Interference>>,
         journal: Journal,
-    ) -> Result<Clients, Unmet> {
+    ) -> Result<Clients, NotPassed> {
         let (prefix, seed) = (format!("{}{name}-", target.prefix), chance::uuid().as_u64_pair().0);
         let topic = target.topic(&format!("{name}-records"), PARTITIONS, &[]).await?;
         // A client that has seen the topic knows its leaders from the start.
         let client = target.client.sibling();
-        let partitions = client.wait_for_topic(&topic, target.patience(), |_| true).await?.partitions.len() as i32;
+        let partitions = client.wait_for_topic(&topic, target.timeout(), |_| true).await?.partitions.len() as i32;
         let faulty =
             interference.map_or_else(|| client.sibling(), |interference| client.with_interference(interference));
         let (mut transactions, mut transactional_id) = (None, None);
@@ -166,9 +166,9 @@ impl Clients {
         let config = LoadConfig {
             value_bytes: 20,
             session_timeout: target.shortest_session().max(Duration::from_secs(6)),
-            rebalance_timeout: Duration::from_secs(5).min(target.patience() / 2),
+            rebalance_timeout: Duration::from_secs(5).min(target.timeout() / 2),
             fetch_bytes: FETCH_BYTES,
-            leaves_within: target.patience() / 2,
+            leaves_within: target.timeout() / 2,
             longest_session: target.interval("group.consumer.session.timeout.ms").unwrap_or(Duration::from_secs(45)),
             journal: journal.clone(),
             ..LoadConfig::default()
@@ -191,14 +191,14 @@ impl Clients {
     }
 
     /// Lets the clients work for this long. On a slow cluster, waits until they have done enough to be judged.
-    pub async fn work(&self, duration: Duration) -> Result<(), Unmet> {
-        let place = Place { topic: self.topic.clone(), partition: 0 };
+    pub async fn work(&self, duration: Duration) -> Result<(), NotPassed> {
+        let place = TopicPartition { topic: self.topic.clone(), partition: 0 };
         let has_enough = || {
             let batches = self.history.lock().unwrap_or_else(PoisonError::into_inner).acknowledged_batches(&place);
             batches >= FEWEST_RECORDS / 2
                 && self.transactions.as_ref().is_none_or(|load| load.confirmed().0 as u64 > FEWEST_COMMITS)
         };
-        let (began, longest) = (time::now(), duration + self.target.patience() / 2);
+        let (began, longest) = (time::now(), duration + self.target.timeout() / 2);
         let work = async {
             while began.elapsed() < duration || began.elapsed() < longest && !has_enough() {
                 time::sleep(PAUSE).await;
@@ -209,9 +209,9 @@ impl Clients {
     }
 
     /// Lets all clients finish, if the cluster is healthy again, and reads everything back.
-    pub async fn finish(self, is_healthy: bool) -> Seen {
-        let (options, limit) = (&self.target.options, 8 * self.target.patience() + Duration::from_secs(60));
-        let unhealthy = || Unmet::incomplete("the history did not run to its end");
+    pub async fn finish(self, is_healthy: bool) -> Observed {
+        let (options, limit) = (&self.target.options, 8 * self.target.timeout() + Duration::from_secs(60));
+        let unhealthy = || NotPassed::incomplete("the history did not run to its end");
         let load =
             options.within(limit, async { if is_healthy { Ok(self.load.finish().await) } else { Err(unhealthy()) } });
         let transactions = options.within(limit, async {
@@ -222,7 +222,7 @@ impl Clients {
         });
         let (findings, transactions) = tokio::join!(load, transactions);
         let judgement = self.history.lock().unwrap_or_else(PoisonError::into_inner).check();
-        Seen {
+        Observed {
             prefix: self.prefix,
             topic: self.topic,
             operations: self.journal.operations(),
@@ -233,7 +233,7 @@ impl Clients {
     }
 }
 
-impl Seen {
+impl Observed {
     pub fn into_timeline(self, id: &str, faults: BTreeMap<&'static str, u64>) -> Timeline {
         let records = self.judgement.of_topics();
         let acks_1 = (records.acknowledged_weakly, records.acknowledged_weakly - records.found_weakly);

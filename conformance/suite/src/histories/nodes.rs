@@ -11,7 +11,7 @@ use bellwether_workload::journal::{Kind, Operation};
 use bellwether_workload::processes::Processes;
 
 use super::clients::Clients;
-use crate::report::Unmet;
+use crate::report::NotPassed;
 use crate::target::{PAUSE, Target};
 
 /// How long clients work with a healthy cluster before a fault, and without the node after its failover.
@@ -65,12 +65,12 @@ pub(super) struct Operator<'a, 'b, P> {
 
 impl<'a, 'b, P: Processes> Operator<'a, 'b, P> {
     pub fn new(target: &'a Target, clients: &'a Clients, nodes: &'a mut Nodes<'b, P>) -> Self {
-        let client = target.client.with_patience(Duration::ZERO);
+        let client = target.client.with_retry_timeout(Duration::ZERO);
         Operator { target, clients, nodes, client, counts: BTreeMap::new(), error: None }
     }
 
     /// Stops and starts each node once, the controllers first.
-    pub async fn roll(&mut self) -> Result<BTreeMap<&'static str, u64>, Unmet> {
+    pub async fn roll(&mut self) -> Result<BTreeMap<&'static str, u64>, NotPassed> {
         for node in self.nodes.controllers.iter().chain(self.target.brokers.keys()).copied().collect::<Vec<_>>() {
             self.recover().await?;
             self.fail(NodeFault::Stop, node, ("upgraded nodes", "is upgraded"), &[]).await?;
@@ -80,7 +80,7 @@ impl<'a, 'b, P: Processes> Operator<'a, 'b, P> {
     }
 
     /// Injects the faults in turn, until the time is up and each has occurred at least once.
-    pub async fn strike(&mut self) -> Result<BTreeMap<&'static str, u64>, Unmet> {
+    pub async fn inject_faults(&mut self) -> Result<BTreeMap<&'static str, u64>, NotPassed> {
         let (began, faults) = (time::now(), self.nodes.faults.clone());
         for (round, fault) in faults.iter().cycle().enumerate() {
             let topic = self.recover().await?;
@@ -128,11 +128,11 @@ impl<'a, 'b, P: Processes> Operator<'a, 'b, P> {
         &mut self,
         fault: NodeFault,
         node: NodeId,
-        (counted, said): (&'static str, &str),
+        (counted, text): (&'static str, &str),
         paused: &[NodeId],
-    ) -> Result<(), Unmet> {
-        let note = |node: NodeId, said: &str| {
-            self.clients.journal.begin(|| Operation::new(&format!("node {node}"), Kind::Fault).with(said))
+    ) -> Result<(), NotPassed> {
+        let note = |node: NodeId, text: &str| {
+            self.clients.journal.begin(|| Operation::new(&format!("node {node}"), Kind::Fault).with(text))
         };
         let mut pauses = Vec::new();
         let mut outcome = paused.iter().try_for_each(|follower| {
@@ -143,7 +143,7 @@ impl<'a, 'b, P: Processes> Operator<'a, 'b, P> {
         if is_begun && !paused.is_empty() {
             time::sleep(UNREPLICATED).await;
         }
-        let entry = is_begun.then(|| note(node, said));
+        let entry = is_begun.then(|| note(node, text));
         if is_begun {
             outcome = match fault {
                 NodeFault::Kill => self.nodes.processes.kill(node),
@@ -159,7 +159,7 @@ impl<'a, 'b, P: Processes> Operator<'a, 'b, P> {
         if is_down {
             *self.counts.entry(counted).or_default() += 1;
             // Whether the leaders have moved or not, the node returns.
-            let _ = self.target.options.within(FAILOVER.min(self.target.patience()), self.failover(node)).await;
+            let _ = self.target.options.within(FAILOVER.min(self.target.timeout()), self.failover(node)).await;
             let back = match fault {
                 NodeFault::Pause => self.nodes.processes.resume(node),
                 _ => self.nodes.processes.restart(node).await,
@@ -170,7 +170,7 @@ impl<'a, 'b, P: Processes> Operator<'a, 'b, P> {
         self.checked(outcome)
     }
 
-    async fn failover(&self, node: NodeId) -> Result<(), Unmet> {
+    async fn failover(&self, node: NodeId) -> Result<(), NotPassed> {
         let has_moved =
             |topic: &Topic| topic.partitions.values().all(|p| p.leader.is_some_and(|leader| leader != node));
         if self.target.replication() > 1 {
@@ -180,22 +180,22 @@ impl<'a, 'b, P: Processes> Operator<'a, 'b, P> {
         Ok(())
     }
 
-    /// Waits until all brokers answer and all replicas are in sync, so that the next fault is the only one.
-    async fn recover(&mut self) -> Result<Topic, Unmet> {
-        let (limit, began) = (4 * self.target.patience(), time::now());
+    /// Waits until all brokers respond and all replicas are in sync, so that the next fault is the only one.
+    async fn recover(&mut self) -> Result<Topic, NotPassed> {
+        let (limit, began) = (4 * self.target.timeout(), time::now());
         let mut healthy_since = None;
         loop {
             let alive = self.nodes.processes.check_alive();
             self.checked(alive)?;
             match self.target.options.within(limit, self.health()).await {
-                _ if self.target.options.is_stopped() => return Err(Unmet::stopped()),
+                _ if self.target.options.is_stopped() => return Err(NotPassed::stopped()),
                 // A broker that has just returned may still be listed in the ISR from before its fault, so health must
                 // last a while.
                 Ok(topic) if healthy_since.get_or_insert_with(time::now).elapsed() >= BETWEEN => return Ok(topic),
                 Ok(_) => {}
-                Err(unmet) if began.elapsed() >= limit => {
-                    let why = format!("the cluster has not recovered after {} s: {}", limit.as_secs(), unmet.why);
-                    return Err(Unmet::anomaly("stuck", why));
+                Err(not_passed) if began.elapsed() >= limit => {
+                    let why = format!("the cluster has not recovered after {} s: {}", limit.as_secs(), not_passed.why);
+                    return Err(NotPassed::anomaly("stuck", why));
                 }
                 Err(_) => healthy_since = None,
             }
@@ -204,7 +204,7 @@ impl<'a, 'b, P: Processes> Operator<'a, 'b, P> {
     }
 
     /// Returns the history's topic if the cluster is healthy, including the coordinators' topics.
-    async fn health(&self) -> Result<Topic, Unmet> {
+    async fn health(&self) -> Result<Topic, NotPassed> {
         let mut topics = self.client.all_topics().await?;
         for node in self.target.brokers.keys() {
             self.client.call_broker(*node, bellwether_wire::messages::ApiVersionsRequest::default()).await?;
@@ -212,7 +212,7 @@ impl<'a, 'b, P: Processes> Operator<'a, 'b, P> {
         if !self.nodes.controllers.is_empty()
             && !self.client.describe_quorum().await?.is_in_sync(self.nodes.controllers.len())
         {
-            return Err(Unmet::failed("a controller is behind"));
+            return Err(NotPassed::failed("a controller is behind"));
         }
         let ours = |name: &str| {
             name.starts_with(&self.clients.prefix) || ["__consumer_offsets", "__transaction_state"].contains(&name)
@@ -220,15 +220,15 @@ impl<'a, 'b, P: Processes> Operator<'a, 'b, P> {
         for (name, topic) in topics.iter().filter(|(name, _)| ours(name)) {
             let mut partitions = topic.as_ref().map_err(Clone::clone)?.partitions.iter();
             if let Some((index, _)) = partitions.find(|(_, p)| p.leader.is_none() || p.isr.len() < p.replicas.len()) {
-                return Err(Unmet::failed(format!("{name}-{index} lacks its leader or a replica in sync")));
+                return Err(NotPassed::failed(format!("{name}-{index} lacks its leader or a replica in sync")));
             }
         }
         Ok(topics
             .remove(&self.clients.topic)
-            .ok_or_else(|| Unmet::failed(format!("{} is gone", self.clients.topic)))??)
+            .ok_or_else(|| NotPassed::failed(format!("{} is gone", self.clients.topic)))??)
     }
 
-    fn checked(&mut self, outcome: Result<(), ClusterError>) -> Result<(), Unmet> {
-        outcome.map_err(|error| Unmet::incomplete(self.error.get_or_insert(error.to_string()).as_str()))
+    fn checked(&mut self, outcome: Result<(), ClusterError>) -> Result<(), NotPassed> {
+        outcome.map_err(|error| NotPassed::incomplete(self.error.get_or_insert(error.to_string()).as_str()))
     }
 }

@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use bellwether_workload::history::Place;
+use bellwether_workload::history::TopicPartition;
 use bellwether_workload::journal::{Kind, Operation};
 
 /// A witness has at most this many operations of clients.
@@ -11,9 +11,9 @@ const MOST: usize = 20;
 /// What an anomaly is about.
 pub(super) enum Subject {
     /// The records with these names, and whatever is at these offsets.
-    Records { place: Place, names: Vec<String>, offsets: Vec<i64> },
+    Records { place: TopicPartition, names: Vec<String>, offsets: Vec<i64> },
     /// A group's commits and lookups with these offsets, and its work in these epochs.
-    Group { group: String, place: Place, offsets: Vec<Option<i64>>, epochs: Vec<i32> },
+    Group { group: String, place: TopicPartition, offsets: Vec<Option<i64>>, epochs: Vec<i32> },
     /// The transactions with these names, and who read their records.
     Transactions(Vec<String>),
     /// The last few operations of each member of this group.

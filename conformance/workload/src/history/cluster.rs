@@ -9,7 +9,8 @@ use bellwether_wire::Uuid;
 use bytes::Bytes;
 
 use super::{
-    GroupHistory, GroupJudgement, History, Judgement, NotUnique, Outcome, Place, ProducerIndex, Promise, SentIndex,
+    GroupHistory, GroupJudgement, Guarantee, History, Judgement, NotUnique, ProducerIndex, SendOutcome, SentIndex,
+    TopicPartition,
 };
 
 /// The topic in which coordinators store groups and their offsets.
@@ -19,7 +20,7 @@ const OFFSETS: &str = "__consumer_offsets";
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub struct Log {
     /// The topic and the partition.
-    pub place: Place,
+    pub place: TopicPartition,
     /// The topic id; all zeros if the cluster does not report it.
     pub topic_id: Uuid,
 }
@@ -27,7 +28,7 @@ pub struct Log {
 impl Log {
     /// A partition of the topic with this id.
     pub fn new(topic: &str, topic_id: Uuid, partition: i32) -> Log {
-        Log { place: Place { topic: topic.to_owned(), partition }, topic_id }
+        Log { place: TopicPartition { topic: topic.to_owned(), partition }, topic_id }
     }
 }
 
@@ -37,7 +38,7 @@ pub struct ReaderIndex(usize);
 
 struct Sent {
     producer: ProducerIndex,
-    place: Place,
+    place: TopicPartition,
     value: Bytes,
     /// The topic id that acknowledged it, and the offset if known.
     acknowledged: Option<(Uuid, Option<i64>)>,
@@ -69,8 +70,12 @@ pub struct ClusterJudgement {
 impl ClusterJudgement {
     /// All anomalies, formatted for reports.
     pub fn anomalies(&self) -> Vec<String> {
-        let topics = self.topics.iter().flat_map(|(name, lives)| lives.iter().map(move |life| (name, life)));
-        let topics = topics.flat_map(|(name, life)| life.anomalies.iter().map(move |wrong| format!("{name}: {wrong}")));
+        let topics = self
+            .topics
+            .iter()
+            .flat_map(|(name, incarnations)| incarnations.iter().map(move |incarnation| (name, incarnation)));
+        let topics = topics
+            .flat_map(|(name, incarnation)| incarnation.anomalies.iter().map(move |wrong| format!("{name}: {wrong}")));
         let groups = self.groups.iter();
         let groups = groups.flat_map(|(name, group)| group.anomalies.iter().map(move |w| format!("{name}: {w}")));
         topics.chain(groups).collect()
@@ -78,7 +83,11 @@ impl ClusterJudgement {
 
     /// Number of anomalies of each kind.
     pub fn kinds(&self) -> BTreeMap<&'static str, u64> {
-        let topics = self.topics.values().flatten().flat_map(|life| life.anomalies.iter().map(|wrong| wrong.kind()));
+        let topics = self
+            .topics
+            .values()
+            .flatten()
+            .flat_map(|incarnation| incarnation.anomalies.iter().map(|wrong| wrong.kind()));
         let groups = self.groups.values().flat_map(|group| group.anomalies.iter().map(|wrong| wrong.kind()));
         let mut kinds = BTreeMap::new();
         topics.chain(groups).for_each(|kind| *kinds.entry(kind).or_default() += 1);
@@ -106,13 +115,13 @@ impl ClusterJudgement {
 /// Everything that clients saw in a cluster.
 #[derive(Default)]
 pub struct ClusterHistory {
-    producers: Vec<Promise>,
+    producers: Vec<Guarantee>,
     sent: Vec<Sent>,
     values: BTreeSet<Bytes>,
     readers: Vec<Reader>,
     reads: Vec<Read>,
     /// By partition, the offset below which an operator may have deleted records.
-    deletions: BTreeMap<Place, i64>,
+    deletions: BTreeMap<TopicPartition, i64>,
     /// Topics that an operator may have deleted.
     ended: BTreeSet<String>,
     may_lose: BTreeSet<String>,
@@ -120,18 +129,23 @@ pub struct ClusterHistory {
     groups: BTreeMap<String, GroupHistory>,
     from_followers: u64,
     /// Number of acknowledged batches of durable producers.
-    batches: BTreeMap<Place, u64>,
+    batches: BTreeMap<TopicPartition, u64>,
 }
 
 impl ClusterHistory {
-    /// Adds a producer, with the promises of its configuration.
-    pub fn producer(&mut self, promise: Promise) -> ProducerIndex {
-        self.producers.push(promise);
+    /// Adds a producer, with the guarantees of its configuration.
+    pub fn producer(&mut self, guarantee: Guarantee) -> ProducerIndex {
+        self.producers.push(guarantee);
         ProducerIndex(self.producers.len() - 1)
     }
 
     /// Adds a record that is about to be sent. For each producer and partition, call this in sending order.
-    pub fn sent(&mut self, producer: ProducerIndex, place: &Place, value: Bytes) -> Result<SentIndex, NotUnique> {
+    pub fn sent(
+        &mut self,
+        producer: ProducerIndex,
+        place: &TopicPartition,
+        value: Bytes,
+    ) -> Result<SentIndex, NotUnique> {
         if !self.values.insert(value.clone()) {
             return Err(NotUnique);
         }
@@ -154,7 +168,7 @@ impl ClusterHistory {
     }
 
     /// Number of batches of durable producers acknowledged in a partition so far.
-    pub fn acknowledged_batches(&self, place: &Place) -> u64 {
+    pub fn acknowledged_batches(&self, place: &TopicPartition) -> u64 {
         self.batches.get(place).copied().unwrap_or_default()
     }
 
@@ -195,7 +209,7 @@ impl ClusterHistory {
     }
 
     /// An operator is about to delete the records of a partition below an offset.
-    pub fn deletes_records(&mut self, place: &Place, below: i64) {
+    pub fn deletes_records(&mut self, place: &TopicPartition, below: i64) {
         let deleted = self.deletions.entry(place.clone()).or_default();
         *deleted = below.max(*deleted);
     }
@@ -245,10 +259,10 @@ impl ClusterHistory {
         }
         let mut judgement = ClusterJudgement { from_followers: self.from_followers, ..ClusterJudgement::default() };
         for ((topic, id), partitions) in partitions {
-            let life = self.life(topic, id);
+            let incarnation = self.incarnation(topic, id);
             let log = |partition| Log::new(topic, id, partition);
             let whole = partitions.iter().all(|partition| self.logs.contains_key(&log(*partition)));
-            let judged = if whole { life.check() } else { life.check_reads_only() };
+            let judged = if whole { incarnation.check() } else { incarnation.check_reads_only() };
             judgement.topics.entry(topic.to_owned()).or_default().push(judged);
         }
         let due = self.due();
@@ -263,10 +277,10 @@ impl ClusterHistory {
     }
 
     /// The history of one incarnation of a topic.
-    fn life(&self, topic: &str, id: Uuid) -> History {
+    fn incarnation(&self, topic: &str, id: Uuid) -> History {
         let mut history = History::default();
-        for promise in &self.producers {
-            history.producer(*promise);
+        for guarantee in &self.producers {
+            history.producer(*guarantee);
         }
         if self.may_lose.contains(topic) {
             history.may_lose();
@@ -276,9 +290,9 @@ impl ClusterHistory {
         }
         for sent in self.sent.iter().filter(|sent| sent.place.topic == topic) {
             let outcome = match sent.acknowledged {
-                Some((life, _)) if life != id => continue,
-                Some((_, offset)) => Outcome::Acknowledged(offset),
-                None => Outcome::Unknown,
+                Some((incarnation, _)) if incarnation != id => continue,
+                Some((_, offset)) => SendOutcome::Acknowledged(offset),
+                None => SendOutcome::Unknown,
             };
             if let Ok(index) = history.sent(sent.producer, sent.place.partition, sent.value.clone()) {
                 history.settled(index, outcome);
@@ -307,8 +321,8 @@ impl ClusterHistory {
 
     /// The records that groups must not miss: those that were acknowledged to durable producers and not deleted, in
     /// topics that were never deleted.
-    fn due(&self) -> BTreeMap<Place, Vec<i64>> {
-        let mut due: BTreeMap<Place, Vec<i64>> = BTreeMap::new();
+    fn due(&self) -> BTreeMap<TopicPartition, Vec<i64>> {
+        let mut due: BTreeMap<TopicPartition, Vec<i64>> = BTreeMap::new();
         for sent in &self.sent {
             let Some((_, Some(offset))) = sent.acknowledged else { continue };
             let durable = self.producers[sent.producer.0].durable && !self.may_lose.contains(&sent.place.topic);

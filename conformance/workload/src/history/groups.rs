@@ -10,14 +10,14 @@ use bellwether_trace::NodeId;
 
 /// A partition, identified by its topic's name.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Debug)]
-pub struct Place {
+pub struct TopicPartition {
     /// The topic's name.
     pub topic: String,
     /// The partition.
     pub partition: i32,
 }
 
-impl fmt::Display for Place {
+impl fmt::Display for TopicPartition {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "{}-{}", self.topic, self.partition)
     }
@@ -53,7 +53,7 @@ pub enum GroupAnomaly {
     /// OffsetFetch returned neither the last commit nor a concurrent one.
     WrongOffset {
         /// The partition.
-        place: Place,
+        place: TopicPartition,
         /// The offset returned, or none.
         told: Option<i64>,
         /// The last offset acknowledged before.
@@ -62,7 +62,7 @@ pub enum GroupAnomaly {
     /// An acknowledged record below a committed offset was delivered to no member.
     Undelivered {
         /// The partition.
-        place: Place,
+        place: TopicPartition,
         /// The record's offset.
         offset: i64,
         /// The committed offset.
@@ -71,7 +71,7 @@ pub enum GroupAnomaly {
     /// Two members committed for a partition in the same generation or epoch.
     Shared {
         /// The partition.
-        place: Place,
+        place: TopicPartition,
         /// The generation or member epoch.
         epoch: i32,
         /// Both members.
@@ -80,7 +80,7 @@ pub enum GroupAnomaly {
     /// A member committed for a partition after another member had been assigned it in a later generation or epoch.
     TakenAway {
         /// The partition.
-        place: Place,
+        place: TopicPartition,
         /// The member that committed, and its generation or epoch.
         by: (String, i32),
         /// The member with the later assignment, and its generation or epoch.
@@ -140,17 +140,17 @@ pub struct GroupJudgement {
     pub anomalies: Vec<GroupAnomaly>,
 }
 
-struct Claim {
+struct Assignment {
     member: String,
     epoch: i32,
-    place: Place,
+    place: TopicPartition,
     at: Moment,
 }
 
 struct Commit {
     member: String,
     epoch: i32,
-    place: Place,
+    place: TopicPartition,
     /// None if the committed offset is being deleted.
     offset: Option<i64>,
     began: Moment,
@@ -164,8 +164,8 @@ impl Commit {
     }
 }
 
-struct Told {
-    place: Place,
+struct FetchedOffset {
+    place: TopicPartition,
     offset: Option<i64>,
     /// None if the cluster was healthy, and all brokers agreed on the coordinator.
     by: Option<NodeId>,
@@ -177,10 +177,10 @@ struct Told {
 #[derive(Default)]
 pub struct GroupHistory {
     now: u64,
-    claims: Vec<Claim>,
+    assignments: Vec<Assignment>,
     commits: Vec<Commit>,
-    told: Vec<Told>,
-    delivered: BTreeSet<(Place, i64)>,
+    told: Vec<FetchedOffset>,
+    delivered: BTreeSet<(TopicPartition, i64)>,
     deliveries: u64,
     begins_anew: bool,
 }
@@ -193,10 +193,10 @@ impl GroupHistory {
 
     /// A member was assigned partitions in this generation or member epoch. Static members are identified by instance
     /// id, since a replacement stays in the same generation.
-    pub fn assigned(&mut self, member: &str, epoch: i32, places: impl IntoIterator<Item = Place>) {
+    pub fn assigned(&mut self, member: &str, epoch: i32, places: impl IntoIterator<Item = TopicPartition>) {
         let at = self.tick();
-        let claim = |place| Claim { member: member.to_owned(), epoch, place, at };
-        self.claims.extend(places.into_iter().map(claim));
+        let assignment = |place| Assignment { member: member.to_owned(), epoch, place, at };
+        self.assignments.extend(places.into_iter().map(assignment));
     }
 
     /// Notes that the group has members of both protocols. If the group becomes empty, the first member of the other
@@ -206,7 +206,7 @@ impl GroupHistory {
     }
 
     /// A member is about to commit the next offset to read.
-    pub fn commits(&mut self, member: &str, epoch: i32, place: Place, offset: i64) -> CommitIndex {
+    pub fn commits(&mut self, member: &str, epoch: i32, place: TopicPartition, offset: i64) -> CommitIndex {
         let began = self.tick();
         let (member, offset) = (member.to_owned(), Some(offset));
         let (outcome, ended) = (CommitOutcome::Unknown, Moment::NEVER);
@@ -227,7 +227,7 @@ impl GroupHistory {
     /// The group's offsets in a topic will be deleted at some point, because the topic is deleted.
     pub fn forgets(&mut self, topic: &str) {
         let began = self.tick();
-        let known: BTreeSet<Place> = self.commits.iter().map(|commit| commit.place.clone()).collect();
+        let known: BTreeSet<TopicPartition> = self.commits.iter().map(|commit| commit.place.clone()).collect();
         for place in known.into_iter().filter(|place| place.topic == topic) {
             let (member, outcome, ended) = (String::new(), CommitOutcome::Unknown, Moment::NEVER);
             self.commits.push(Commit { member, epoch: -1, place, offset: None, began, outcome, ended });
@@ -242,30 +242,30 @@ impl GroupHistory {
     /// Adds the response to an OffsetFetch that was sent at `asked`: the committed offset, if any, and the broker that
     /// returned it. A replaced coordinator that has not noticed its replacement knows only its own commits, so its
     /// responses are compared only with those. If `by` is None, the response must reflect all commits.
-    pub fn told(&mut self, asked: Moment, by: Option<NodeId>, place: Place, offset: Option<i64>) {
+    pub fn told(&mut self, asked: Moment, by: Option<NodeId>, place: TopicPartition, offset: Option<i64>) {
         let ended = self.tick();
-        self.told.push(Told { place, offset, by, began: asked, ended });
+        self.told.push(FetchedOffset { place, offset, by, began: asked, ended });
     }
 
     /// A member received a record.
-    pub fn delivered(&mut self, place: &Place, offset: i64) {
+    pub fn delivered(&mut self, place: &TopicPartition, offset: i64) {
         self.deliveries += 1;
         self.delivered.insert((place.clone(), offset));
     }
 
     /// Checks everything. `due` has the records that a group must not miss, by partition: acknowledged, neither lost
     /// nor deleted on purpose.
-    pub fn check(&self, due: &BTreeMap<Place, Vec<i64>>) -> GroupJudgement {
+    pub fn check(&self, due: &BTreeMap<TopicPartition, Vec<i64>>) -> GroupJudgement {
         let count = |outcome: fn(&Commit) -> bool| self.commits.iter().filter(|commit| outcome(commit)).count() as u64;
         let mut judgement = GroupJudgement {
-            assignments: self.claims.iter().map(|claim| claim.at).collect::<BTreeSet<_>>().len() as u64,
+            assignments: self.assignments.iter().map(|assignment| assignment.at).collect::<BTreeSet<_>>().len() as u64,
             commits: count(Commit::is_acknowledged),
             refused: count(|commit| commit.outcome == CommitOutcome::Refused),
             fetched: self.told.len() as u64,
             delivered: self.deliveries,
             anomalies: Vec::new(),
         };
-        let mut commits: BTreeMap<&Place, Vec<&Commit>> = BTreeMap::new();
+        let mut commits: BTreeMap<&TopicPartition, Vec<&Commit>> = BTreeMap::new();
         for commit in &self.commits {
             commits.entry(&commit.place).or_default().push(commit);
         }
@@ -286,7 +286,7 @@ impl GroupHistory {
     }
 
     /// The first record that the group skipped.
-    fn undelivered(&self, place: &Place, acknowledged: &[&Commit], due: &[i64]) -> Option<GroupAnomaly> {
+    fn undelivered(&self, place: &TopicPartition, acknowledged: &[&Commit], due: &[i64]) -> Option<GroupAnomaly> {
         let committed = acknowledged.iter().filter_map(|commit| commit.offset).max()?;
         let missed = |offset: &&i64| **offset < committed && !self.delivered.contains(&(place.clone(), **offset));
         let offset = *due.iter().filter(missed).min()?;
@@ -295,11 +295,11 @@ impl GroupHistory {
 
     /// Finds a commit by a former owner of the partition. A member that is assigned a partition in some epoch gets it
     /// only after it was revoked from the members of earlier epochs, in whatever order the members learn of that.
-    fn taken_away(&self, place: &Place, acknowledged: &[&Commit]) -> Option<GroupAnomaly> {
-        let claims = || self.claims.iter().filter(|claim| claim.place == *place);
+    fn taken_away(&self, place: &TopicPartition, acknowledged: &[&Commit]) -> Option<GroupAnomaly> {
+        let assignments = || self.assignments.iter().filter(|assignment| assignment.place == *place);
         acknowledged.iter().find_map(|commit| {
-            let since = |claim: &&Claim| claim.epoch > commit.epoch && claim.at < commit.began;
-            let owner = claims().find(|claim| since(claim) && claim.member != commit.member)?;
+            let since = |assignment: &&Assignment| assignment.epoch > commit.epoch && assignment.at < commit.began;
+            let owner = assignments().find(|assignment| since(assignment) && assignment.member != commit.member)?;
             let by = (commit.member.clone(), commit.epoch);
             Some(GroupAnomaly::TakenAway { place: place.clone(), by, owner: (owner.member.clone(), owner.epoch) })
         })
@@ -308,7 +308,7 @@ impl GroupHistory {
 
 /// Finds two members that committed for a partition in the same generation or epoch. Each epoch has one assignment,
 /// which gives the partition to one member.
-fn shared(place: &Place, acknowledged: &[&Commit]) -> Option<GroupAnomaly> {
+fn shared(place: &TopicPartition, acknowledged: &[&Commit]) -> Option<GroupAnomaly> {
     let mut owners: BTreeMap<i32, &str> = BTreeMap::new();
     acknowledged.iter().find_map(|commit| {
         let owner = *owners.entry(commit.epoch).or_insert(&commit.member);
@@ -319,7 +319,7 @@ fn shared(place: &Place, acknowledged: &[&Commit]) -> Option<GroupAnomaly> {
 
 /// Checks a fetched offset. It must match a commit that no later commit had certainly replaced when the fetch was sent.
 /// Likewise, "no offset" is correct only if no commit had certainly taken effect.
-fn wrong_offset(told: &Told, commits: &[&Commit]) -> Option<GroupAnomaly> {
+fn wrong_offset(told: &FetchedOffset, commits: &[&Commit]) -> Option<GroupAnomaly> {
     let known = |commit: &&&Commit| match (commit.outcome, told.by) {
         (CommitOutcome::Acknowledged(_), None) => commit.ended < told.began,
         (CommitOutcome::Acknowledged(one), Some(other)) => one == other && commit.ended < told.began,

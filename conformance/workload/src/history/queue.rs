@@ -2,7 +2,7 @@
 //! allows, none is skipped, and none is finished twice.
 //!
 //! A deposed leader may still deliver a record that was accepted elsewhere. It cannot store an acknowledgement, so the
-//! promise is about confirmed acknowledgements, not about deliveries.
+//! guarantee is about confirmed acknowledgements, not about deliveries.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
@@ -20,7 +20,7 @@ pub(crate) struct Tick(u64);
 
 /// What happened to one offset.
 #[derive(Default)]
-struct Fate {
+struct RecordState {
     values: BTreeSet<Bytes>,
     highest_count: i16,
     /// Whether a member tried to accept or reject the record.
@@ -72,7 +72,7 @@ pub struct QueueJudgement {
 #[derive(Default)]
 pub(crate) struct QueueHistory {
     now: u64,
-    fates: BTreeMap<Position, Fate>,
+    records: BTreeMap<Position, RecordState>,
     /// Fetches that got no response. Each may have used up a delivery attempt of any record.
     unanswered: i64,
     /// Whether the start offset may have been reset. Records may then be skipped or repeated.
@@ -86,32 +86,32 @@ pub(crate) struct QueueHistory {
 }
 
 impl QueueHistory {
-    /// A fetch begins. It counts as unanswered until [`Self::answered`].
+    /// A fetch begins. It counts as unanswered until [`Self::responded`].
     pub(crate) fn asks(&mut self) -> Tick {
         (self.now, self.unanswered) = (self.now + 1, self.unanswered + 1);
         Tick(self.now)
     }
 
-    pub(crate) fn answered(&mut self) {
+    pub(crate) fn responded(&mut self) {
         self.unanswered -= 1;
     }
 
     pub(crate) fn delivered(&mut self, position: Position, count: i16, value: Bytes) {
-        let fate = self.fates.entry(position).or_default();
-        fate.values.insert(value);
-        fate.highest_count = fate.highest_count.max(count);
+        let state = self.records.entry(position).or_default();
+        state.values.insert(value);
+        state.highest_count = state.highest_count.max(count);
     }
 
     /// A member is about to accept or reject a record.
     pub(crate) fn finishes(&mut self, position: Position) {
-        self.fates.entry(position).or_default().tried = true;
+        self.records.entry(position).or_default().tried = true;
     }
 
     /// An accept or a reject was confirmed. The member had the record from the fetch that began at `asked`.
     pub(crate) fn finished(&mut self, position: Position, asked: Tick) {
-        let fate = self.fates.entry(position).or_default();
-        fate.twice |= fate.finished.is_some_and(|first| first < asked);
-        fate.finished.get_or_insert(Tick(self.now));
+        let state = self.records.entry(position).or_default();
+        state.twice |= state.finished.is_some_and(|first| first < asked);
+        state.finished.get_or_insert(Tick(self.now));
     }
 
     /// An operator is about to delete the records below this offset.
@@ -127,11 +127,11 @@ impl QueueHistory {
     }
 
     pub(crate) fn counts(&self) -> QueueCounts {
-        let count = |which: fn(&Fate) -> bool| self.fates.values().filter(|fate| which(fate)).count() as u64;
+        let count = |which: fn(&RecordState) -> bool| self.records.values().filter(|state| which(state)).count() as u64;
         QueueCounts {
-            delivered: count(|fate| fate.highest_count > 0),
-            again: count(|fate| fate.highest_count > 1),
-            finished: count(|fate| fate.finished.is_some()),
+            delivered: count(|state| state.highest_count > 0),
+            again: count(|state| state.highest_count > 1),
+            finished: count(|state| state.finished.is_some()),
         }
     }
 
@@ -142,19 +142,23 @@ impl QueueHistory {
         let mut note = |kind, (partition, offset): Position, what: String| {
             anomalies.push((kind, format!("share group, offset {offset} of partition {partition}: {what}")));
         };
-        for (position, fate) in &self.fates {
+        for (position, state) in &self.records {
             let is_known = self.starts.get(&position.0).is_some_and(|start| position.1 >= *start);
-            if let Some(value) = fate.values.iter().find(|value| is_known && self.log.get(position) != Some(value)) {
+            if let Some(value) = state.values.iter().find(|value| is_known && self.log.get(position) != Some(value)) {
                 note(
                     "share-uncommitted",
                     *position,
                     format!("{} was delivered, and is not committed there", name(value)),
                 );
             }
-            if fate.highest_count > limit {
-                note("share-over-limit", *position, format!("delivery {} with a limit of {limit}", fate.highest_count));
+            if state.highest_count > limit {
+                note(
+                    "share-over-limit",
+                    *position,
+                    format!("delivery {} with a limit of {limit}", state.highest_count),
+                );
             }
-            if fate.twice && !self.reset {
+            if state.twice && !self.reset {
                 note("share-repeated", *position, "it was finished, delivered again, and finished again".into());
             }
         }
@@ -163,7 +167,8 @@ impl QueueHistory {
         let is_wanted =
             |(partition, offset): &&Position| self.deleted.get(partition).is_none_or(|below| offset >= below);
         for position in self.log.keys().filter(is_passed).filter(is_wanted) {
-            let (tried, count) = self.fates.get(position).map_or((false, 0), |fate| (fate.tried, fate.highest_count));
+            let (tried, count) =
+                self.records.get(position).map_or((false, 0), |state| (state.tried, state.highest_count));
             if !tried && i64::from(count) + self.unanswered < limit.into() {
                 note("share-skipped", *position, format!("the group passed it unfinished, after {count} deliveries"));
             }
@@ -181,7 +186,7 @@ mod tests {
     /// Delivers the record that the final log has, and returns when the fetch began.
     fn deliver(history: &mut QueueHistory, count: i16) -> Tick {
         let asked = history.asks();
-        history.answered();
+        history.responded();
         history.delivered(AT, count, "a".into());
         asked
     }
@@ -220,7 +225,7 @@ mod tests {
     }
 
     #[test]
-    fn an_unfinished_record_must_have_had_the_chance_to_reach_the_limit() {
+    fn an_unfinished_record_must_have_been_able_to_reach_the_limit() {
         for (count, unanswered, expected) in
             [(2, 0, &["share-skipped"][..]), (2, 1, &[]), (3, 0, &[]), (4, 0, &["share-over-limit"])]
         {
@@ -228,7 +233,7 @@ mod tests {
                 deliver(history, count);
                 history.unanswered += unanswered;
             });
-            assert_eq!(found, expected, "{count} deliveries, {unanswered} fetches without an answer");
+            assert_eq!(found, expected, "{count} deliveries, {unanswered} fetches without a response");
         }
         assert_eq!(kinds(|_| {}), ["share-skipped"]);
     }

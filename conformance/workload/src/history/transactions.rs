@@ -182,7 +182,7 @@ impl TransactionHistory {
         for (number, transaction) in self.transactions.iter().enumerate() {
             let among = |set: &BTreeSet<&Bytes>| transaction.outputs.iter().filter(|(v, _)| set.contains(v)).count();
             let (found, all) = (among(&committed), transaction.outputs.len());
-            match transaction.broken_promise(found) {
+            match transaction.anomaly(found) {
                 Some(_) if transaction.may_tear => judgement.counts.torn_as_allowed += 1,
                 Some((kind, why)) => {
                     let id = &transaction.id;
@@ -283,7 +283,7 @@ impl TransactionHistory {
 
 impl Transaction {
     /// The anomaly of this transaction, if any, given how many of its records are committed.
-    fn broken_promise(&self, committed: usize) -> Option<(Kind, &'static str)> {
+    fn anomaly(&self, committed: usize) -> Option<(Kind, &'static str)> {
         let (any, all) = (committed > 0, committed == self.outputs.len());
         match self.state {
             State::Committed if self.fenced => Some((Kind::ZombieCommitted, "was confirmed to a fenced producer")),

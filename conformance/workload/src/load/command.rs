@@ -3,13 +3,13 @@
 use std::collections::BTreeMap;
 
 use super::{SharedHistory, lock};
-use crate::history::Place;
+use crate::history::TopicPartition;
 use crate::load::Command;
 use bellwether_client::{Client, ClientError, EARLIEST, LATEST, ResponseError};
 
 /// The outcome of a command.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub enum Happened {
+pub enum CommandOutcome {
     /// The cluster has carried out the command, or has started to.
     Done,
     /// The cluster rejected it for a valid reason: a deleted topic, another reassignment, no leader.
@@ -35,7 +35,7 @@ const REASONS: [ResponseError; 10] = [
 ];
 
 /// Runs a command, after recording in the history what it may cause.
-pub async fn carry_out(client: &Client, history: &SharedHistory, command: &Command) -> Happened {
+pub async fn carry_out(client: &Client, history: &SharedHistory, command: &Command) -> CommandOutcome {
     if let Some(topic) = puts_at_risk(command) {
         lock(history).may_lose(topic);
     }
@@ -61,12 +61,12 @@ pub async fn carry_out(client: &Client, history: &SharedHistory, command: &Comma
         }
     };
     match outcome {
-        Ok(()) => Happened::Done,
+        Ok(()) => CommandOutcome::Done,
         Err(ClientError::Broker { error, .. }) if error.is_retriable() || REASONS.contains(&error) => {
-            Happened::Refused(error)
+            CommandOutcome::Refused(error)
         }
-        Err(error) if super::is_excusable(&error) => Happened::Unknown,
-        Err(error) => Happened::Wrong(format!("{command:?}: {error}")),
+        Err(error) if super::is_expected_under_faults(&error) => CommandOutcome::Unknown,
+        Err(error) => CommandOutcome::Wrong(format!("{command:?}: {error}")),
     }
 }
 
@@ -80,7 +80,7 @@ async fn delete_records(
     let start = client.list_offset(topic, partition, EARLIEST).await?;
     let end = client.list_offset(topic, partition, LATEST).await?;
     let below = end.saturating_sub_unsigned(keep).max(start);
-    lock(history).deletes_records(&Place { topic: topic.to_owned(), partition }, below);
+    lock(history).deletes_records(&TopicPartition { topic: topic.to_owned(), partition }, below);
     client.delete_records(topic, partition, below).await.map(|_| ())
 }
 
@@ -93,7 +93,7 @@ async fn delete_too_many(
 ) -> Result<(), ClientError> {
     let below = client.list_offset(topic, partition, LATEST).await?.saturating_add_unsigned(beyond);
     // Records that are committed by the time the command arrives may be deleted.
-    lock(history).deletes_records(&Place { topic: topic.to_owned(), partition }, below);
+    lock(history).deletes_records(&TopicPartition { topic: topic.to_owned(), partition }, below);
     client.delete_records(topic, partition, below).await.map(|_| ())
 }
 

@@ -10,8 +10,8 @@ use bellwether_wire::batch::Record;
 use tokio::sync::mpsc;
 
 use super::plan::MemberPlan;
-use super::{Context, Stage, first_offset, is_excusable, lock};
-use crate::history::{CommitIndex, CommitOutcome, Log, Place, ReaderIndex};
+use super::{Context, Stage, first_offset, is_expected_under_faults, lock};
+use crate::history::{CommitIndex, CommitOutcome, Log, ReaderIndex, TopicPartition};
 use crate::journal::{Entry, Kind, Operation};
 use bellwether_client::{Change, Client, ClientError, Consumer, Member, MemberConfig, ResponseError};
 
@@ -32,12 +32,12 @@ pub(super) async fn run(mut context: Context, plan: MemberPlan) -> Vec<String> {
         rebalance_timeout: context.config.rebalance_timeout,
         heartbeat: context.config.heartbeat,
     };
-    let (news, inbox) = mpsc::channel(1);
+    let (event, inbox) = mpsc::channel(1);
     let commits = time::now() + Duration::from_millis(plan.commit_every_ms);
     let reading = BTreeMap::new();
     let member = Member::new(&context.client, config);
     let member = if context.repeats { member.that_repeats() } else { member };
-    let mut reads = Reads { member, context, plan, news, inbox, reading, commits, last: 0 };
+    let mut reads = Reads { member, context, plan, event, inbox, reading, commits, last: 0 };
     match reads.until(leaves).await {
         Ok(()) => reads.go().await,
         Err(error) => vec![format!("a member of {} was rejected: {error}", reads.plan.group)],
@@ -62,7 +62,7 @@ impl Drop for Reading {
 }
 
 /// A message from the reader of a partition.
-enum News {
+enum ReaderEvent {
     /// The reader starts at an offset of this log. The last field is the committed offset, if any.
     Begins(Log, i64, Option<i64>),
     /// The reader's position is not in the log, and it continues at this offset.
@@ -75,8 +75,8 @@ struct Reads {
     context: Context,
     plan: MemberPlan,
     member: Member,
-    news: mpsc::Sender<(i32, u64, News)>,
-    inbox: mpsc::Receiver<(i32, u64, News)>,
+    event: mpsc::Sender<(i32, u64, ReaderEvent)>,
+    inbox: mpsc::Receiver<(i32, u64, ReaderEvent)>,
     reading: BTreeMap<i32, Reading>,
     /// When the next commit is due.
     commits: Instant,
@@ -98,7 +98,7 @@ impl Reads {
                     Err(error) if may_come_again(&error) => {
                         // The heartbeat is retried every few milliseconds, so note each error only once.
                         if last_error.replace(error.clone()).as_ref() != Some(&error) {
-                            self.say("sends a heartbeat").end::<()>(&Err(error));
+                            self.note("sends a heartbeat").end::<()>(&Err(error));
                         }
                     }
                     Err(error) if is_replaced(&error) => {
@@ -114,8 +114,8 @@ impl Reads {
                     self.commit(|_| true).await;
                     self.commits = time::now() + Duration::from_millis(self.plan.commit_every_ms.max(1));
                 }
-                Some((partition, number, news)) = self.inbox.recv(), if !self.reading.is_empty() => {
-                    self.hear(partition, number, news);
+                Some((partition, number, event)) = self.inbox.recv(), if !self.reading.is_empty() => {
+                    self.on_event(partition, number, event);
                 }
             }
         }
@@ -126,7 +126,7 @@ impl Reads {
         let assigned = match change {
             Change::None => return,
             Change::Lost => {
-                self.say("is out of its group, and joins again").end(&Ok(()));
+                self.note("is out of its group, and joins again").end(&Ok(()));
                 return self.reading.clear();
             }
             Change::Assigned(assigned) => assigned,
@@ -147,13 +147,13 @@ impl Reads {
             if !self.reading.contains_key(&partition) {
                 self.last += 1;
                 let reader = Reader {
-                    client: self.context.client.with_patience(Duration::ZERO),
+                    client: self.context.client.with_retry_timeout(Duration::ZERO),
                     context: self.context.clone(),
                     group: self.plan.group.clone(),
                     topic: self.plan.topic.clone(),
                     partition,
                     number: self.last,
-                    news: self.news.clone(),
+                    event: self.event.clone(),
                 };
                 let task = task::spawn(reader.run());
                 let (number, reader, position, committed) = (self.last, None, None, None);
@@ -162,11 +162,11 @@ impl Reads {
         }
     }
 
-    fn place(&self, partition: i32) -> Place {
-        Place { topic: self.plan.topic.clone(), partition }
+    fn place(&self, partition: i32) -> TopicPartition {
+        TopicPartition { topic: self.plan.topic.clone(), partition }
     }
 
-    fn say(&self, what: &str) -> Entry {
+    fn note(&self, what: &str) -> Entry {
         self.context
             .config
             .journal
@@ -178,19 +178,19 @@ impl Reads {
         operation.for_group(&self.plan.group).with(&format!("epoch {}", self.member.epoch()))
     }
 
-    fn hear(&mut self, partition: i32, number: u64, news: News) {
+    fn on_event(&mut self, partition: i32, number: u64, event: ReaderEvent) {
         let Some(reading) = self.reading.get_mut(&partition).filter(|reading| reading.number == number) else { return };
         let mut history = lock(&self.context.history);
-        match (news, reading.reader) {
-            (News::Begins(log, position, committed), _) => {
+        match (event, reading.reader) {
+            (ReaderEvent::Begins(log, position, committed), _) => {
                 reading.reader = Some(history.reader(log, Some(&self.plan.group), position));
                 (reading.position, reading.committed) = (Some(position), committed);
             }
-            (News::Moves(position), Some(reader)) => {
+            (ReaderEvent::Moves(position), Some(reader)) => {
                 history.reader_moves(reader, position);
                 reading.position = Some(position);
             }
-            (News::Records(records), Some(reader)) => {
+            (ReaderEvent::Records(records), Some(reader)) => {
                 self.context.config.journal.note(|| {
                     let offsets =
                         reading.position.unwrap_or_default()..records.last().map_or(0, |last| last.offset + 1);
@@ -256,7 +256,7 @@ impl Reads {
         if self.plan.says_goodbye {
             self.commit(|_| true).await;
             // If the request is lost, the group waits until the session times out.
-            self.say("leaves").end(&self.member.leave_within(self.context.config.leaves_within).await);
+            self.note("leaves").end(&self.member.leave_within(self.context.config.leaves_within).await);
         }
         Vec::new()
     }
@@ -277,7 +277,7 @@ async fn next_beat(member: &mut Member) -> Result<Change, ClientError> {
 /// Errors after which a client retries. UNRELEASED_INSTANCE_ID is one of them: the previous member's session has not
 /// ended yet, and a supervisor would restart the client.
 fn may_come_again(error: &ClientError) -> bool {
-    is_excusable(error) || error.broker_error() == Some(ResponseError::UnreleasedInstanceId)
+    is_expected_under_faults(error) || error.broker_error() == Some(ResponseError::UnreleasedInstanceId)
 }
 
 /// Another client has joined with the same instance id.
@@ -306,24 +306,24 @@ struct Reader {
     topic: String,
     partition: i32,
     number: u64,
-    news: mpsc::Sender<(i32, u64, News)>,
+    event: mpsc::Sender<(i32, u64, ReaderEvent)>,
 }
 
 impl Reader {
     /// Runs until the task is aborted or the receiver is gone.
     async fn run(self) {
-        while !self.news.is_closed() {
+        while !self.event.is_closed() {
             // Errors are ignored: the reader starts again, and the group's progress is checked at the end.
-            let _ = self.read_life().await;
+            let _ = self.read_incarnation().await;
             self.context.pause().await;
         }
     }
 
-    async fn tell(&self, news: News) {
-        let _ = self.news.send((self.partition, self.number, news)).await;
+    async fn tell(&self, event: ReaderEvent) {
+        let _ = self.event.send((self.partition, self.number, event)).await;
     }
 
-    async fn read_life(&self) -> Result<(), ClientError> {
+    async fn read_incarnation(&self) -> Result<(), ClientError> {
         let Some((topic_id, partitions)) = self.context.topic(&self.topic).await? else {
             return Err(ClientError::Incomplete(format!("Metadata: {}", self.topic)));
         };
@@ -332,17 +332,17 @@ impl Reader {
             Some(offset) => offset,
             None => first_offset(&self.client, &self.topic, self.partition).await?,
         };
-        self.tell(News::Begins(Log::new(&self.topic, topic_id, self.partition), start, committed)).await;
+        self.tell(ReaderEvent::Begins(Log::new(&self.topic, topic_id, self.partition), start, committed)).await;
         let wait = self.context.config.fetch_wait;
         let consumer = |at| Consumer::new(&self.client, &self.topic, self.partition, at, wait).of(topic_id);
         let mut reading = consumer(start);
         loop {
             match reading.poll().await {
                 Ok(fetched) if fetched.records.is_empty() => {}
-                Ok(fetched) => self.tell(News::Records(fetched.records)).await,
+                Ok(fetched) => self.tell(ReaderEvent::Records(fetched.records)).await,
                 Err(error) if error.broker_error() == Some(ResponseError::OffsetOutOfRange) => {
                     let start = first_offset(&self.client, &self.topic, self.partition).await?;
-                    self.tell(News::Moves(start)).await;
+                    self.tell(ReaderEvent::Moves(start)).await;
                     reading = consumer(start);
                 }
                 Err(error @ ClientError::Replaced(_)) => return Err(error),
@@ -356,7 +356,7 @@ impl Reader {
         let asked = lock(&self.context.history).group(&self.group).asks();
         let (node, offsets) = self.client.committed_at(&self.group, &self.topic, partitions).await?;
         let offset = offsets.get(&self.partition).copied();
-        let place = Place { topic: self.topic.clone(), partition: self.partition };
+        let place = TopicPartition { topic: self.topic.clone(), partition: self.partition };
         lock(&self.context.history).group(&self.group).told(asked, Some(node), place, offset);
         let fetch = || self.context.operation(Kind::FetchOffset, &self.topic, self.partition).told(&self.group, offset);
         self.context.config.journal.note(fetch);

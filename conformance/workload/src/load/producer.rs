@@ -8,7 +8,7 @@ use bellwether_env::time;
 use bytes::Bytes;
 
 use super::{Context, Stage, lock};
-use crate::history::{Place, ProducerIndex, Promise};
+use crate::history::{Guarantee, ProducerIndex, TopicPartition};
 use crate::journal::Kind;
 use bellwether_client::{Acks, ClientError, Producer, ProducerConfig, ResponseError};
 
@@ -24,7 +24,7 @@ pub(super) struct Writer {
     producer: Producer,
     batch: u64,
     every_ms: u64,
-    chance: Chance,
+    rng: Chance,
     sends: JoinSet<Result<(), ClientError>>,
     number: u64,
 }
@@ -35,7 +35,7 @@ impl Writer {
         topic: String,
         (acks, idempotent): (i16, bool),
         (batch, every_ms): (usize, u64),
-        chance: Chance,
+        rng: Chance,
     ) -> Writer {
         let acks = match acks {
             0 => Acks::Zero,
@@ -43,10 +43,10 @@ impl Writer {
             _ => Acks::All,
         };
         let idempotent = idempotent && acks == Acks::All;
-        let (promise, config) = match acks {
-            Acks::All if idempotent => (Promise::IDEMPOTENT, ProducerConfig::idempotent()),
-            Acks::All => (Promise::AT_LEAST_ONCE, ProducerConfig::plain(acks)),
-            _ => (Promise::NONE, ProducerConfig::plain(acks)),
+        let (guarantee, config) = match acks {
+            Acks::All if idempotent => (Guarantee::IDEMPOTENT, ProducerConfig::idempotent()),
+            Acks::All => (Guarantee::AT_LEAST_ONCE, ProducerConfig::plain(acks)),
+            _ => (Guarantee::NONE, ProducerConfig::plain(acks)),
         };
         let settings = match acks {
             Acks::All if idempotent => "acks=all, idempotent",
@@ -54,23 +54,23 @@ impl Writer {
             Acks::One => "acks=1",
             Acks::Zero => "acks=0",
         };
-        let patience = context.client.config();
+        let timeouts = context.client.config();
         let config = ProducerConfig {
-            request_timeout: patience.request_timeout,
-            delivery_timeout: patience.patience,
-            retry_backoff: patience.backoff,
+            request_timeout: timeouts.request_timeout,
+            delivery_timeout: timeouts.patience,
+            retry_backoff: timeouts.backoff,
             repeat_every: if idempotent { REPEAT_EVERY } else { 0 },
             ..config
         };
         Writer {
             context: context.clone(),
             topic,
-            index: lock(&context.history).producer(promise),
+            index: lock(&context.history).producer(guarantee),
             settings,
             producer: Producer::new(&context.client.sibling(), config),
             batch: batch.max(1) as u64,
             every_ms,
-            chance,
+            rng,
             sends: JoinSet::new(),
             number: 0,
         }
@@ -95,7 +95,7 @@ impl Writer {
                     _ => {}
                 }
             }
-            let pause = self.every_ms / 2 + self.chance.below(self.every_ms + 1);
+            let pause = self.every_ms / 2 + self.rng.below(self.every_ms + 1);
             let mut context = self.context.clone();
             // Stop waiting when the load ends.
             let _ = time::timeout(Duration::from_millis(pause.max(1)), context.reaches(Stage::Draining)).await;
@@ -111,7 +111,7 @@ impl Writer {
         let mut findings: Vec<String> = twice.map(|error| error.to_string()).collect();
         let partitions = match self.context.topic(&self.topic).await {
             Ok(topic) => topic.map_or(0, |(_, partitions)| partitions),
-            Err(error) => return vec![format!("no broker answers: {error}")],
+            Err(error) => return vec![format!("no broker responds: {error}")],
         };
         for partition in 0..partitions {
             let last = loop {
@@ -136,10 +136,10 @@ impl Writer {
 
     /// Sends a batch, as soon as the partition's queue has room.
     async fn send(&mut self, partition: i32) {
-        let place = Place { topic: self.topic.clone(), partition };
+        let place = TopicPartition { topic: self.topic.clone(), partition };
         let (values, sent) = {
             let mut history = lock(&self.context.history);
-            let count = 1 + self.chance.below(self.batch);
+            let count = 1 + self.rng.below(self.batch);
             let value = |number: u64| {
                 let name = format!("{}-{partition}-{number:06}", self.index);
                 Bytes::from(format!("{name:.<width$}", width = self.context.config.value_bytes))

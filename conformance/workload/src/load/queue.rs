@@ -130,12 +130,12 @@ impl QueueLoad {
     /// Starts a client with `spawn`. Its random choices depend only on `seed` and its plan.
     pub fn start(&mut self, plan: QueuePlan, seed: u64, spawn: impl FnOnce(Work) -> JoinHandle<Vec<String>>) {
         let (client, shared) = (self.client.sibling(), self.shared.clone());
-        let chance = Chance::new(seed ^ plan::hash(&plan));
+        let rng = Chance::new(seed ^ plan::hash(&plan));
         let work: Work = match plan {
             QueuePlan::Member { number, max_records, strict } => {
-                Box::pin(member::run(client, shared, number, (max_records, strict), chance))
+                Box::pin(member::run(client, shared, number, (max_records, strict), rng))
             }
-            other => Box::pin(others::run(client, shared, other, chance)),
+            other => Box::pin(others::run(client, shared, other, rng)),
         };
         self.clients.push((plan, spawn(work)));
     }

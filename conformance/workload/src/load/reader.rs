@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use super::{Context, Stage, first_offset, is_excusable, lock};
+use super::{Context, Stage, first_offset, is_expected_under_faults, lock};
 use crate::history::Log;
 use crate::journal::{Kind, Operation};
 use bellwether_client::{Client, ClientError, Consumer, ResponseError};
@@ -10,16 +10,16 @@ use bellwether_client::{Client, ClientError, Consumer, ResponseError};
 /// Reads each incarnation of a topic from its start, until the load ends and the reader has reached the end.
 pub(super) async fn run(context: Context, topic: String, partition: i32, rack: Option<String>) -> Vec<String> {
     let reader = Reader {
-        client: context.client.with_patience(Duration::ZERO),
+        client: context.client.with_retry_timeout(Duration::ZERO),
         context,
         topic,
         partition,
         rack: rack.unwrap_or_default(),
     };
     loop {
-        match reader.read_life().await {
+        match reader.read_incarnation().await {
             Ok(()) => return Vec::new(),
-            Err(error) if is_excusable(&error) => reader.context.pause().await,
+            Err(error) if is_expected_under_faults(&error) => reader.context.pause().await,
             Err(error) => return vec![format!("a reader of {}-{partition} cannot continue: {error}", reader.topic)],
         }
     }
@@ -38,7 +38,7 @@ impl Reader {
         self.context.config.journal.note(|| complete(self.context.operation(kind, &self.topic, self.partition)));
     }
 
-    async fn read_life(&self) -> Result<(), ClientError> {
+    async fn read_incarnation(&self) -> Result<(), ClientError> {
         let found = self.context.topic(&self.topic).await?;
         let Some((topic_id, _)) = found.filter(|(_, partitions)| self.partition < *partitions) else {
             if self.context.is(Stage::Draining) {
@@ -86,7 +86,7 @@ impl Reader {
                     reading = consumer(start);
                 }
                 Err(error @ ClientError::Replaced(_)) => return Err(error),
-                Err(error) if is_excusable(&error) => {
+                Err(error) if is_expected_under_faults(&error) => {
                     self.context.pause().await;
                     if self.context.is(Stage::Draining) && self.context.topic(topic).await == Ok(None) {
                         return Ok(());

@@ -154,12 +154,11 @@ impl TransactionLoad {
 
     /// Starts a client with `spawn`. Its random choices depend only on `seed` and its plan.
     pub fn start(&mut self, plan: &TransactionalPlan, seed: u64, spawn: impl FnOnce(Work) -> JoinHandle<Vec<String>>) {
-        let (client, shared, chance) =
-            (self.client.sibling(), self.shared.clone(), Chance::new(seed ^ plan::hash(plan)));
+        let (client, shared, rng) = (self.client.sibling(), self.shared.clone(), Chance::new(seed ^ plan::hash(plan)));
         let work: Work = match plan.clone() {
-            TransactionalPlan::Processor(plan) => Box::pin(processor::run(client, shared, plan, chance)),
+            TransactionalPlan::Processor(plan) => Box::pin(processor::run(client, shared, plan, rng)),
             TransactionalPlan::Reader { partition, rack } => {
-                Box::pin(reader::run(client, shared, partition, rack.unwrap_or_default(), chance))
+                Box::pin(reader::run(client, shared, partition, rack.unwrap_or_default(), rng))
             }
         };
         self.clients.push((plan.clone(), spawn(work)));

@@ -1,4 +1,4 @@
-//! Requests that `verify` sends beside its load, each with the answer that it expects.
+//! Requests that `verify` sends beside its load, each with the response that it expects.
 
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::time::Duration;
@@ -8,7 +8,7 @@ use bellwether_wire::{ResponseError, batch};
 use bytes::Bytes;
 
 use super::{MIN_ISR, Plan, TOPIC, first_partition};
-use crate::history::{ProducerIndex, Promise, SentIndex};
+use crate::history::{Guarantee, ProducerIndex, SentIndex};
 use crate::load::{SharedHistory, lock};
 use bellwether_client::{Acks, Client, ClientError, Producer, ProducerConfig};
 
@@ -18,18 +18,18 @@ pub(super) struct Probes {
     producer: ProducerIndex,
     number: AtomicU64,
     value_bytes: usize,
-    patience: Duration,
+    timeout: Duration,
 }
 
 impl Probes {
     pub(super) fn new(plan: &Plan, history: &SharedHistory) -> Probes {
-        let producer = lock(history).producer(Promise::NONE);
+        let producer = lock(history).producer(Guarantee::NONE);
         Probes {
             history: history.clone(),
             producer,
             number: AtomicU64::new(0),
             value_bytes: plan.value_bytes,
-            patience: plan.patience,
+            timeout: plan.patience,
         }
     }
 
@@ -65,7 +65,7 @@ impl Probes {
         let values = vec![padded(format!("knock-{n:06}"), self.value_bytes)];
         self.announce(&values);
         let delivery = producer.send(TOPIC, 0, values).await;
-        match time::timeout(self.patience, delivery.outcome()).await {
+        match time::timeout(self.timeout, delivery.outcome()).await {
             Ok(Ok(_)) => Err(format!("acks=all was acknowledged by one replica, with min.insync.replicas={MIN_ISR}")),
             Ok(Err(error)) if error.broker_error() == Some(ResponseError::NotEnoughReplicas) => Ok(()),
             Ok(Err(error)) => {
@@ -103,7 +103,7 @@ impl Probes {
     pub(super) async fn followers(&self, client: &Client) -> Result<(), String> {
         let client = client.sibling();
         let look = async || {
-            let metadata = client.refresh(&[TOPIC]).await.map_err(|e| format!("no broker answers: {e}"))?;
+            let metadata = client.refresh(&[TOPIC]).await.map_err(|e| format!("no broker responds: {e}"))?;
             let partition = metadata.topics.get(TOPIC).and_then(|topic| topic.partitions.get(&0)).cloned();
             partition.ok_or_else(|| "partition 0 is not in the metadata".to_owned())
         };

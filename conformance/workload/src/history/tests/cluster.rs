@@ -15,7 +15,7 @@ fn log(topic_id: Uuid) -> Log {
 /// Records a, b and c, acknowledged at offsets 0, 1 and 2 by the topic with this id.
 fn history(topic_id: Uuid) -> ClusterHistory {
     let mut history = ClusterHistory::default();
-    let producer = history.producer(Promise::IDEMPOTENT);
+    let producer = history.producer(Guarantee::IDEMPOTENT);
     for (offset, value) in ["a", "b", "c"].into_iter().enumerate() {
         let sent = history.sent(producer, &log(topic_id).place, value.into()).unwrap();
         history.acknowledged(&[sent], topic_id, Some(offset as i64));
@@ -43,7 +43,7 @@ fn records_of_a_deleted_topic_are_not_lost_in_its_successor() {
     let mut history = history(FIRST);
     let old = history.reader(log(FIRST), None, 0);
     history.read(old, 0, "a".into());
-    let producer = history.producer(Promise::IDEMPOTENT);
+    let producer = history.producer(Guarantee::IDEMPOTENT);
     let sent = history.sent(producer, &log(SECOND).place, "d".into()).unwrap();
     history.acknowledged(&[sent], SECOND, Some(0));
     history.found(log(SECOND), records(&["d"]));

@@ -4,8 +4,8 @@ use std::collections::BTreeMap;
 
 use crate::history::*;
 
-fn place() -> Place {
-    Place { topic: "t".into(), partition: 0 }
+fn place() -> TopicPartition {
+    TopicPartition { topic: "t".into(), partition: 0 }
 }
 
 fn kinds(group: &GroupHistory) -> Vec<&'static str> {
@@ -23,7 +23,7 @@ fn commit(group: &mut GroupHistory, (member, epoch): (&str, i32), offset: i64, o
 const BY_1: CommitOutcome = CommitOutcome::Acknowledged(1);
 const BY_2: CommitOutcome = CommitOutcome::Acknowledged(2);
 
-/// Fetches the committed offset, with an immediate answer.
+/// Fetches the committed offset, with an immediate response.
 fn told(group: &mut GroupHistory, by: Option<i32>, offset: Option<i64>) {
     let asked = group.asks();
     group.told(asked, by, place(), offset);

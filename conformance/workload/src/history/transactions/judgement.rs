@@ -67,7 +67,7 @@ impl fmt::Display for TransactionCounts {
 #[derive(Clone, PartialEq, Eq, Debug)]
 #[non_exhaustive]
 pub struct TransactionAnomaly {
-    /// Which promise is broken.
+    /// Which guarantee is broken.
     pub kind: TransactionAnomalyKind,
     /// The transaction or record, and what happened to it.
     pub what: String,

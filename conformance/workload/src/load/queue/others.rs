@@ -13,32 +13,32 @@ use bytes::Bytes;
 use super::{GROUP, LOCK, PARTITIONS, QueuePlan, Shared, TOPIC};
 use crate::journal::{Kind, Operation};
 
-pub(super) async fn run(client: Client, shared: Arc<Shared>, plan: QueuePlan, mut chance: Chance) -> Vec<String> {
-    let client = client.with_patience(LOCK);
+pub(super) async fn run(client: Client, shared: Arc<Shared>, plan: QueuePlan, mut rng: Chance) -> Vec<String> {
+    let client = client.with_retry_timeout(LOCK);
     let mut producer = None;
     for round in 0.. {
         let every_ms = match plan {
             QueuePlan::Writer { every_ms } | QueuePlan::Transactions { every_ms } => every_ms,
             _ => 2_000,
         };
-        time::sleep(Duration::from_millis(chance.below(2 * every_ms + 1))).await;
+        time::sleep(Duration::from_millis(rng.below(2 * every_ms + 1))).await;
         if shared.is_draining() {
             break;
         }
-        let partition = chance.below(PARTITIONS as u64) as i32;
+        let partition = rng.below(PARTITIONS as u64) as i32;
         match plan {
             QueuePlan::Writer { .. } => {
                 // Two of the long batches exceed the limit of in-flight records.
-                let count = if chance.below(12) == 0 { 70 } else { 1 + chance.below(5) };
+                let count = if rng.below(12) == 0 { 70 } else { 1 + rng.below(5) };
                 let values = (0..count).map(|nth| format!("w{round}.{nth}").into()).collect();
                 write(&client, &shared, "writer", partition, values).await;
             }
             QueuePlan::Transactions { .. } => {
-                producer = transaction(&client, producer, (round, partition), &mut chance).await.ok();
+                producer = transaction(&client, producer, (round, partition), &mut rng).await.ok();
             }
             _ => {
                 let Ok(end) = client.list_offset(TOPIC, partition, LATEST).await else { continue };
-                let offset = (end - chance.below(30) as i64).max(0);
+                let offset = (end - rng.below(30) as i64).max(0);
                 operate(&client, &shared, plan == QueuePlan::Resetter, (partition, offset)).await;
             }
         }
@@ -63,7 +63,7 @@ async fn transaction(
     client: &Client,
     producer: Option<TransactionalProducer>,
     (round, partition): (u64, i32),
-    chance: &mut Chance,
+    rng: &mut Chance,
 ) -> Result<TransactionalProducer, ClientError> {
     let is_new = producer.is_none();
     let new = || TransactionalProducer::new(client, "queue-writer", TransactionProtocol::Kip890, LOCK);
@@ -71,11 +71,11 @@ async fn transaction(
     if is_new {
         producer.init().await?;
     }
-    for nth in 0..=chance.below(3) {
+    for nth in 0..=rng.below(3) {
         producer.write(TOPIC, partition, format!("t{round}.{nth}").into()).await?;
-        time::sleep(Duration::from_millis(chance.below(60))).await;
+        time::sleep(Duration::from_millis(rng.below(60))).await;
     }
-    producer.end(chance.below(3) > 0).await?;
+    producer.end(rng.below(3) > 0).await?;
     Ok(producer)
 }
 

@@ -10,12 +10,12 @@ use bellwether_env::time;
 use super::process::{Process, Step, Transaction};
 use super::{PARTITIONS, ProcessorPlan, Shared, reader};
 use crate::journal::{Kind, Operation};
-use crate::load::is_excusable;
+use crate::load::is_expected_under_faults;
 use bellwether_client::{Client, ClientError, Consumer, Request, ResponseError, Route, TransactionProtocol};
 
 /// What happens to a transaction after some of its steps.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-enum Fate {
+enum Ending {
     Commit,
     Abort,
     /// The process aborts while a record is still on its way.
@@ -30,16 +30,16 @@ enum Fate {
     NewEpoch,
 }
 
-impl Fate {
-    fn choose(chance: &mut Chance) -> Fate {
-        match chance.below(24) {
-            0..3 => Fate::Abort,
-            3..6 => Fate::HastyAbort,
-            6 => Fate::Stall,
-            7 => Fate::Crash,
-            8..10 => Fate::Zombie,
-            10 => Fate::NewEpoch,
-            _ => Fate::Commit,
+impl Ending {
+    fn choose(rng: &mut Chance) -> Ending {
+        match rng.below(24) {
+            0..3 => Ending::Abort,
+            3..6 => Ending::HastyAbort,
+            6 => Ending::Stall,
+            7 => Ending::Crash,
+            8..10 => Ending::Zombie,
+            10 => Ending::NewEpoch,
+            _ => Ending::Commit,
         }
     }
 }
@@ -65,16 +65,17 @@ fn is_expected(error: &ClientError, plan: &ProcessorPlan, shared: &Shared) -> bo
     if error.broker_error() == Some(ResponseError::OutOfOrderSequenceNumber) {
         return plan.protocol == TransactionProtocol::Older && !plan.restarts;
     }
-    is_excusable(error) || error.broker_error().is_some_and(|error| REFUSALS.contains(&error))
+    is_expected_under_faults(error) || error.broker_error().is_some_and(|error| REFUSALS.contains(&error))
 }
 
 /// Starts one process after the other, until the load stops.
-pub(super) async fn run(client: Client, shared: Arc<Shared>, plan: ProcessorPlan, chance: Chance) -> Vec<String> {
+pub(super) async fn run(client: Client, shared: Arc<Shared>, plan: ProcessorPlan, rng: Chance) -> Vec<String> {
     let detours = [(); 2].map(|()| Route::new(client.sibling()));
-    let impatient = client.with_patience(Duration::ZERO);
-    let consumer = |partition| Consumer::new(&impatient, &shared.output, partition, 0, Duration::ZERO).read_committed();
+    let no_retries = client.with_retry_timeout(Duration::ZERO);
+    let consumer =
+        |partition| Consumer::new(&no_retries, &shared.output, partition, 0, Duration::ZERO).read_committed();
     let output = (0..PARTITIONS).filter(|_| shared.config.reads_output).map(consumer).collect();
-    let mut processor = Processor { client, shared, plan, chance, detours, output, background: JoinSet::new() };
+    let mut processor = Processor { client, shared, plan, rng, detours, output, background: JoinSet::new() };
     while !processor.shared.is_stopping() {
         match processor.run_process().await {
             Ok(()) => {}
@@ -118,7 +119,7 @@ struct Processor {
     client: Client,
     shared: Arc<Shared>,
     plan: ProcessorPlan,
-    chance: Chance,
+    rng: Chance,
     /// Late requests alternate between these separate connections, so that other requests can overtake them.
     detours: [Route; 2],
     /// A consumer for each partition of the output, if transactions read it.
@@ -138,7 +139,7 @@ impl Processor {
             process = survivor;
             self.maybe_repeat(process.producer.recent().last());
             // Often there is no pause, so that the next request races with the markers of this transaction.
-            match self.chance.below(4) {
+            match self.rng.below(4) {
                 0 => {}
                 1 => process.fetch_offsets().await?,
                 _ => time::sleep(self.up_to(4 * self.plan.every_ms)).await,
@@ -152,16 +153,16 @@ impl Processor {
 
     /// Begins a transaction, and takes at least one of its steps.
     async fn open(&mut self, process: &mut Process) -> Result<Transaction, ClientError> {
-        let (first, count) = (self.chance.below(PARTITIONS as u64) as i32, 1 + self.chance.below(3) as i32);
+        let (first, count) = (self.rng.below(PARTITIONS as u64) as i32, 1 + self.rng.below(3) as i32);
         let partitions: Vec<i32> = (first..first + count).map(|n| n % PARTITIONS).collect();
         let mut transaction = process.begin(&partitions).await?;
         // The offsets may be sent at any point.
         let steps = transaction.steps.len() as u64;
-        transaction.steps.rotate_right(self.chance.below(steps) as usize);
-        for _ in 0..=self.chance.below(steps) {
+        transaction.steps.rotate_right(self.rng.below(steps) as usize);
+        for _ in 0..=self.rng.below(steps) {
             process.step(&mut transaction).await?;
             let recent = process.producer.recent();
-            let any = recent.get(self.chance.below(recent.len() as u64) as usize);
+            let any = recent.get(self.rng.below(recent.len() as u64) as usize);
             self.maybe_repeat(any);
         }
         Ok(transaction)
@@ -187,15 +188,15 @@ impl Processor {
         mut transaction: Transaction,
     ) -> Result<Option<Process>, ClientError> {
         let older = self.plan.protocol == TransactionProtocol::Older;
-        match Fate::choose(&mut self.chance) {
-            Fate::Commit => {
+        match Ending::choose(&mut self.rng) {
+            Ending::Commit => {
                 let abort = process.producer.end_request(false);
                 process.commit(transaction).await?;
-                // An application that misses the answer to its commit may try to abort.
+                // An application that misses the response to its commit may try to abort.
                 self.maybe_repeat(Some(&abort));
             }
-            Fate::Abort => process.abort(transaction).await?,
-            Fate::HastyAbort => {
+            Ending::Abort => process.abort(transaction).await?,
+            Ending::HastyAbort => {
                 if let Some(Step::Write(partition, value)) = transaction.steps.pop_front() {
                     let output = &self.shared.output;
                     process.note(&transaction, Kind::Send, |send| send.on(output, partition).of([&value]).with("late"));
@@ -209,15 +210,15 @@ impl Processor {
                     return Ok(None);
                 }
             }
-            Fate::Stall => {
+            Ending::Stall => {
                 time::sleep(Duration::from_millis(self.plan.timeout_ms) + self.up_to(200)).await;
                 process.commit(transaction).await?;
             }
-            Fate::NewEpoch if !older => process.init().await?,
-            Fate::Crash | Fate::NewEpoch => return Ok(None),
-            Fate::Zombie => {
+            Ending::NewEpoch if !older => process.init().await?,
+            Ending::Crash | Ending::NewEpoch => return Ok(None),
+            Ending::Zombie => {
                 // The zombie wakes up while its successor is getting an epoch, or is already working.
-                let longest_ms = if self.chance.below(3) == 0 { 30 } else { 300 };
+                let longest_ms = if self.rng.below(3) == 0 { 30 } else { 300 };
                 let asleep = self.up_to(longest_ms);
                 self.client = self.client.sibling();
                 self.background.spawn(async move {
@@ -232,12 +233,12 @@ impl Processor {
     }
 
     fn maybe_repeat(&mut self, request: Option<&Request>) {
-        if let Some(request) = request.filter(|_| self.chance.below(4) == 0) {
+        if let Some(request) = request.filter(|_| self.rng.below(4) == 0) {
             self.send_late(request.clone(), 60);
         }
     }
 
-    /// Sends a request as a slow network would deliver it: later, and with nobody waiting for the answer.
+    /// Sends a request as a slow network would deliver it: later, and with nobody waiting for the response.
     fn send_late(&mut self, request: Request, within_ms: u64) {
         self.detours.rotate_left(1);
         let (route, delay) = (self.detours[0].clone(), self.up_to(within_ms));
@@ -250,6 +251,6 @@ impl Processor {
     }
 
     fn up_to(&mut self, ms: u64) -> Duration {
-        Duration::from_millis(self.chance.below(ms))
+        Duration::from_millis(self.rng.below(ms))
     }
 }

@@ -11,7 +11,7 @@ use bellwether_wire::batch;
 use super::Shared;
 use crate::history::Entry;
 use crate::journal::{Kind, Operation};
-use crate::load::is_excusable;
+use crate::load::is_expected_under_faults;
 use bellwether_client::{Client, ClientError, Consumer, LATEST, ResponseError};
 
 /// Long enough for a transaction to begin and end while a fetch waits.
@@ -27,22 +27,22 @@ pub(super) async fn run(
     shared: Arc<Shared>,
     partition: i32,
     rack: String,
-    mut chance: Chance,
+    mut rng: Chance,
 ) -> Vec<String> {
-    let client = client.with_patience(Duration::ZERO);
+    let client = client.with_retry_timeout(Duration::ZERO);
     let (output, name) = (&shared.output, format!("txn reader {partition}"));
     let at = |position| Consumer::new(&client, output, partition, position, FETCH_WAIT).in_rack(&rack).read_committed();
     let mut consumer = at(0);
     while !shared.is_stopping() {
         match poll(&mut consumer, &shared, partition, Operation::new(&name, Kind::Poll)).await {
-            Ok(()) if chance.below(REWIND_EVERY) == 0 => {
+            Ok(()) if rng.below(REWIND_EVERY) == 0 => {
                 let earliest = consumer.position().saturating_sub(FARTHEST_REWIND).max(0);
-                consumer = at(earliest + chance.below(consumer.position().abs_diff(earliest)) as i64);
+                consumer = at(earliest + rng.below(consumer.position().abs_diff(earliest)) as i64);
             }
             Ok(()) => {}
             // A leader that has been replaced may lack records that a follower has served.
             Err(error) if error.broker_error() == Some(ResponseError::OffsetOutOfRange) => consumer = at(0),
-            Err(error) if is_excusable(&error) => time::sleep(FETCH_WAIT / 3).await,
+            Err(error) if is_expected_under_faults(&error) => time::sleep(FETCH_WAIT / 3).await,
             Err(error) => return vec![format!("a reader of {output}-{partition} cannot continue: {error}")],
         }
     }

@@ -1,0 +1,78 @@
+//! Searches for the first seed whose simulation fails when a rule of the broker is switched off.
+
+use std::io;
+use std::sync::atomic::AtomicBool;
+use std::time::{Duration, Instant};
+
+use bellwether_broker::Rules;
+use bellwether_trace::Rule;
+
+use super::{FailedSimulation, Options, Workload};
+use crate::{UNNOTICED, run_scenario, run_simulations};
+
+/// The default number of seeds to try for each rule.
+const SEEDS: u64 = 300;
+
+/// Ordinary simulations detect the mutants of these rules too seldom.
+const ABOUT_RESTARTS: [Rule; 3] = [Rule::FetchBrokerEpoch, Rule::HeartbeatBrokerEpoch, Rule::ConsumerCommonEpoch];
+
+/// The result of the search for one mutant.
+pub struct MutantResult {
+    pub rule: Rule,
+    /// The seed that caught the mutant, and its failure.
+    pub caught: Option<(u64, String)>,
+    /// That seed's simulation after shrinking, if it was shrunk, and how long the shrinking took.
+    pub smallest: Option<(FailedSimulation, Duration)>,
+    /// The number of seeds that were tried.
+    pub runs: usize,
+}
+
+impl MutantResult {
+    /// The known reason why simulations miss this mutant, if they have missed it.
+    pub fn reason(&self) -> Option<&'static str> {
+        UNNOTICED.iter().find(|(rule, _)| *rule == self.rule && self.caught.is_none()).map(|(_, why)| *why)
+    }
+
+    pub fn is_unexplained(&self) -> bool {
+        self.caught.is_none() && self.reason().is_none()
+    }
+}
+
+/// Looks for the first simulation that fails without `rule`, and passes with it. Fails only if the trace of that
+/// simulation cannot be written.
+pub fn search(options: &Options, rule: Rule, shrinks: bool, stop: &AtomicBool) -> io::Result<MutantResult> {
+    let workload = match rule.id().split_once('.') {
+        Some(("txn", _)) => Workload::Transactional,
+        Some(("quorum", _)) => Workload::Quorum,
+        Some(("share", _)) => Workload::Shares,
+        _ if ABOUT_RESTARTS.contains(&rule) => Workload::Restarts,
+        _ => options.workload,
+    };
+    let (options, rules) = (Options { workload, ..options.clone() }, Rules::without(rule));
+    let has_only = !options.only_parts.is_empty() || !options.only_numbers.is_empty();
+    let (first, count) = (options.seed.unwrap_or(1), options.seeds.unwrap_or(if has_only { 1 } else { SEEDS }));
+    let seeds: Vec<u64> = (first..first.saturating_add(count)).collect();
+    let (mut runs, mut failed) = (0, None);
+    let generate = |seed| options.scenario(seed);
+    run_simulations(&seeds, generate, rules, false, options.threads, stop, |scenario, result, _| {
+        // A simulation that also fails with all rules on says nothing about this rule.
+        if result.complaint().is_some() && run_scenario(&scenario, Rules::all()).0.complaint().is_none() {
+            failed = Some((seeds[runs], scenario, result));
+        }
+        runs += 1;
+        failed.is_none()
+    });
+    let Some((seed, scenario, result)) = failed else {
+        return Ok(MutantResult { rule, caught: None, smallest: None, runs });
+    };
+    if let Some(dir) = &options.out {
+        std::fs::write(dir.join(format!("{rule}.ndjson")), result.text())?;
+    }
+    let (caught, begun) = (result.complaint().map(|what| (seed, what)), Instant::now());
+    let smallest = shrinks.then(|| {
+        let mut failure = options.failure(seed, scenario, result, Some(rules), stop);
+        failure.again += &format!(" --mutant {rule}");
+        (failure, begun.elapsed())
+    });
+    Ok(MutantResult { rule, caught, smallest, runs })
+}

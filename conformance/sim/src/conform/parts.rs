@@ -1,0 +1,183 @@
+//! The parts of a simulated run, and the tasks of all parts but the ordinary simulations.
+
+use std::path::Path;
+use std::sync::Mutex;
+use std::sync::atomic::{AtomicBool, AtomicUsize, Ordering};
+
+use bellwether_broker::Rules;
+
+use super::Workload;
+use crate::{
+    TIMED_SCENARIOS, USUAL_MS, differential_test, guarantees, play_script, run_scenario, scripts, timed_scenario,
+};
+
+/// The default number of seeds of each part.
+const GUARANTEE_SEEDS: u64 = 2;
+const TIMED_SEEDS: u64 = 2;
+const DIFFERENTIAL_SEEDS: u64 = 24;
+const FOCUSED_SEEDS: u64 = 24;
+
+/// A part that `--only` can select.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Part {
+    Responses,
+    Guarantees,
+    Timed,
+    Differential,
+    Focused,
+    Simulations,
+}
+
+impl Part {
+    /// All parts, in the order in which they run: the quickest first.
+    pub const ALL: [Part; 6] =
+        [Part::Responses, Part::Guarantees, Part::Timed, Part::Differential, Part::Focused, Part::Simulations];
+
+    /// The part with this name, or with this released name.
+    pub fn named(name: &str) -> Option<Part> {
+        Part::ALL.into_iter().find(|part| part.name() == name || part.released_name() == name)
+    }
+
+    /// The name that people see.
+    pub fn name(self) -> &'static str {
+        match self {
+            Part::Responses => "responses",
+            Part::Guarantees => "guarantees",
+            Part::Timed => "timed",
+            Part::Differential => "differential",
+            Part::Focused => "focused",
+            Part::Simulations => "simulations",
+        }
+    }
+
+    /// The name in JSON ids, JUnit names and file names, which programs depend on.
+    fn released_name(self) -> &'static str {
+        match self {
+            Part::Responses => "answers",
+            Part::Guarantees => "promises",
+            Part::Timed => "drills",
+            Part::Differential => "audits",
+            Part::Focused => "focused",
+            Part::Simulations => "days",
+        }
+    }
+}
+
+/// One script or one seed of a part.
+#[derive(Clone, Copy)]
+pub enum Task {
+    Script(&'static str),
+    Guarantees(u64),
+    Timed(&'static str, u64),
+    Differential(u64),
+    /// A simulation that is about one subject.
+    Focused(Workload, u64),
+}
+
+/// A task that has ended.
+pub struct Done {
+    pub task: Task,
+    /// For a script that passed, the number of its responses.
+    pub outcome: Result<usize, String>,
+}
+
+impl Task {
+    /// The tasks of these parts. `seeds` returns the seeds of a part, given its default number of seeds.
+    pub(super) fn all(parts: &[Part], seeds: impl Fn(u64) -> Vec<u64>) -> Vec<Task> {
+        let scripts = scripts().into_iter().map(Task::Script);
+        let timed = |seed| TIMED_SCENARIOS.iter().map(move |name| Task::Timed(name, seed));
+        let subjects = [Workload::Restarts, Workload::Quorum, Workload::Transactional, Workload::Shares];
+        let focused = |seed| subjects.map(|workload| Task::Focused(workload, seed));
+        let all = scripts
+            .chain(seeds(GUARANTEE_SEEDS).into_iter().map(Task::Guarantees))
+            .chain(seeds(TIMED_SEEDS).into_iter().flat_map(timed))
+            .chain(seeds(DIFFERENTIAL_SEEDS).into_iter().map(Task::Differential))
+            .chain(seeds(FOCUSED_SEEDS).into_iter().flat_map(focused));
+        all.filter(|task| parts.contains(&task.part())).collect()
+    }
+
+    pub fn part(self) -> Part {
+        match self {
+            Task::Script(_) => Part::Responses,
+            Task::Guarantees(_) => Part::Guarantees,
+            Task::Timed(..) => Part::Timed,
+            Task::Differential(_) => Part::Differential,
+            Task::Focused(..) => Part::Focused,
+        }
+    }
+
+    /// The name that people see.
+    pub fn name(self) -> String {
+        self.label(self.part().name())
+    }
+
+    /// The permanent id, for JSON and JUnit.
+    pub fn id(self) -> String {
+        self.label(self.part().released_name())
+    }
+
+    fn label(self, part: &str) -> String {
+        match self {
+            Task::Script(name) => format!("{part}, script {name}"),
+            Task::Timed(name, seed) => format!("{part}, {name}, seed {seed}"),
+            Task::Focused(workload, seed) => format!("{part},{}, seed {seed}", workload.flag()),
+            Task::Guarantees(seed) | Task::Differential(seed) => format!("{part}, seed {seed}"),
+        }
+    }
+
+    /// The command that reproduces the task.
+    pub fn again(self) -> String {
+        let only = format!("bellwether conform --only {}", self.part().name());
+        match self {
+            Task::Script(_) => only,
+            Task::Focused(workload, seed) => format!("bellwether conform{} --seed {seed}", workload.flag()),
+            Task::Guarantees(seed) | Task::Timed(_, seed) | Task::Differential(seed) => format!("{only} --seed {seed}"),
+        }
+    }
+
+    /// `out` is the folder for the trace, if it is wanted.
+    fn run(self, out: Option<&Path>) -> Result<usize, String> {
+        let result = match self {
+            Task::Script(name) => return play_script(name),
+            Task::Guarantees(seed) => guarantees(seed, Rules::all()),
+            Task::Timed(name, seed) => timed_scenario(name, seed, Rules::all()),
+            Task::Differential(seed) => differential_test(seed, Rules::all()),
+            Task::Focused(workload, seed) => run_scenario(&workload.scenario(seed, USUAL_MS), Rules::all()).0,
+        };
+        let prefix = match self {
+            Task::Timed(name, _) => name,
+            Task::Focused(workload, _) => workload.flag().trim_start_matches([' ', '-']),
+            _ => self.part().released_name(),
+        };
+        if let Some(path) = out.map(|out| out.join(format!("{prefix}-{}", result.trace.path.display()))) {
+            std::fs::write(&path, result.text()).map_err(|error| format!("{}: {error}", path.display()))?;
+        }
+        result.complaint().map_or(Ok(0), Err)
+    }
+}
+
+/// Runs tasks in parallel, and returns those that ended, in their order. `tick` is called after each.
+pub(super) fn run(
+    tasks: &[Task],
+    threads: usize,
+    fail_fast: bool,
+    out: Option<&Path>,
+    stop: &AtomicBool,
+    tick: impl Fn() + Sync,
+) -> Vec<Done> {
+    let (next, has_failed, done) = (AtomicUsize::new(0), AtomicBool::new(false), Mutex::new(Vec::new()));
+    let work = || {
+        while !(stop.load(Ordering::Relaxed) || fail_fast && has_failed.load(Ordering::Relaxed)) {
+            let index = next.fetch_add(1, Ordering::Relaxed);
+            let Some(task) = tasks.get(index).copied() else { return };
+            let outcome = task.run(out);
+            has_failed.fetch_or(outcome.is_err(), Ordering::Relaxed);
+            done.lock().unwrap_or_else(|poisoned| poisoned.into_inner()).push((index, Done { task, outcome }));
+            tick();
+        }
+    };
+    std::thread::scope(|scope| (0..threads).for_each(|_| drop(scope.spawn(work))));
+    let mut done = done.into_inner().unwrap_or_else(|poisoned| poisoned.into_inner());
+    done.sort_by_key(|(index, _)| *index);
+    done.into_iter().map(|(_, done)| done).collect()
+}

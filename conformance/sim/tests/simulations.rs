@@ -1,0 +1,214 @@
+//! Tests the simulations: they are repeatable, enough happens in them, and they detect a broker that lacks a rule.
+
+use std::collections::BTreeSet;
+use std::sync::atomic::AtomicBool;
+
+use bellwether_broker::Rules;
+use bellwether_sim::{ENOUGH_WITH_TRANSACTIONS, Scenario, Simulation, Size, run, run_scenario, shrink_freely, verify};
+use bellwether_workload::verify::Plan;
+
+const FULL: Size = Size { lasts_ms: 5_000, full: true };
+
+#[test]
+fn the_same_seed_gives_the_same_trace_and_another_seed_a_different_one() {
+    let trace = |seed| {
+        let outcome = run(&Simulation::of(seed, FULL), Rules::all());
+        assert_eq!(outcome.complaint(), None, "seed {seed}");
+        outcome.text()
+    };
+    let first = trace(3);
+    assert!(first.len() > 100_000 && first == trace(3));
+    assert_ne!(first, trace(4));
+}
+
+#[test]
+fn parts_of_a_simulation_can_be_left_out() {
+    let simulation = Simulation::of(5, FULL);
+    let parts = simulation.parts();
+    assert!(parts.len() > 12);
+    let some: Vec<usize> = parts.iter().copied().filter(|part| part % 2 == 0).collect();
+    let rest = simulation.only(&some);
+    assert_eq!(rest.parts(), some);
+    assert!(rest.clients.iter().all(|client| simulation.clients.contains(client)));
+    assert!(rest.acts.iter().all(|act| simulation.acts.contains(act)));
+}
+
+#[test]
+fn a_simulation_of_transactions_has_commits_and_aborts_and_is_repeatable() {
+    let scenario = Scenario::of_transactions(3, 3_000);
+    let (outcome, counts) = run_scenario(&scenario, Rules::all());
+    assert_eq!(outcome.complaint(), None);
+    assert!(counts.are_evidence(), "{counts:?}");
+    assert!(outcome.text() == run_scenario(&scenario, Rules::all()).0.text());
+}
+
+#[test]
+fn a_simulation_of_a_share_group_has_records_that_come_again_and_is_repeatable() {
+    let scenario = Scenario::of_shares(3, 4_000);
+    let (outcome, activity) = bellwether_sim::replay(&scenario, Rules::all());
+    assert_eq!(outcome.complaint(), None);
+    assert!(activity.queue.finished > 0 && activity.queue.again > 0, "{:?}", activity.queue);
+    assert!(outcome.text() == run_scenario(&scenario, Rules::all()).0.text());
+}
+
+#[test]
+fn transactions_add_parts_to_some_simulations_and_change_no_others() {
+    let mut with_transactions = 0;
+    for seed in 1..=100 {
+        let (simulation, scenario) = (Simulation::of(seed, FULL), Scenario::of(seed, FULL));
+        let rest = scenario.only(&simulation.parts());
+        assert_eq!((rest.day, rest.transactional), (simulation, Vec::new()));
+        with_transactions += usize::from(!scenario.transactional.is_empty());
+    }
+    assert!((ENOUGH_WITH_TRANSACTIONS..50).contains(&with_transactions), "{with_transactions}");
+}
+
+#[test]
+fn a_simulation_of_the_quorum_has_elections_and_is_repeatable() {
+    let scenario = Scenario::of_quorum(1, 4_000);
+    let (outcome, _) = run_scenario(&scenario, Rules::all());
+    assert_eq!(outcome.complaint(), None);
+    assert!(outcome.verdict.coverage.outcomes["quorum-lead"] > 1);
+    assert!(outcome.text() == run_scenario(&scenario, Rules::all()).0.text());
+}
+
+#[test]
+fn simulations_have_one_three_and_five_voters_with_combined_and_separate_roles() {
+    let setup = |seed| {
+        let controllers = Scenario::of(seed, FULL).quorum.controllers;
+        (controllers.len(), controllers.iter().filter(|node| **node <= 3).count())
+    };
+    let shapes: BTreeSet<_> = (1..=100).map(setup).collect();
+    assert_eq!(shapes, [(1, 0), (1, 1), (3, 0), (3, 1), (3, 3), (5, 0), (5, 1), (5, 3)].into());
+}
+
+/// The command that reproduces a shrunk simulation relies on this.
+#[test]
+fn a_shorter_scenario_is_the_beginning_of_a_longer_one() {
+    for seed in 1..=50 {
+        let short = Scenario::of(seed, Size { lasts_ms: 2_000, ..FULL });
+        let mut long = Scenario::of(seed, FULL).only(&short.parts());
+        long.day.lasts_ms = 2_000;
+        assert_eq!(short, long);
+    }
+}
+
+/// Uses the same plan, load and history as with real processes. Leaders are killed, and two of three brokers at once.
+#[test]
+fn the_verify_plan_passes_in_simulated_time() {
+    pass_the_verify_plan(1);
+}
+
+fn pass_the_verify_plan(seed: u64) {
+    let outcome = verify(seed, &Plan { starve: true, ..Plan::default() }, Rules::all());
+    assert_eq!(outcome.complaint(), None, "seed {seed}");
+    let elections = ["fence elects", "register elects"].map(|name| outcome.verdict.coverage.outcomes.get(name));
+    assert!(elections.iter().any(Option::is_some), "seed {seed}");
+}
+
+mod deep {
+    #[test]
+    fn the_verify_plan_passes_with_more_seeds() {
+        (2..4).for_each(super::pass_the_verify_plan);
+    }
+}
+
+/// Regression tests: shrunk simulations that each found a bug.
+///
+/// Bugs in the broker: two brokers with failed disks handed a partition back and forth; a producer whose records had
+/// been deleted was rejected after a crash; members left behind were removed silently; a deleted log came back after a
+/// power failure.
+///
+/// Bugs in the checks: they did not expect a registration that arrives twice, two starts late or after that of the next
+/// process, a log that is empty at an earlier start after a power failure, or an acks=0 record that arrives last of
+/// all. A group member forgot an assignment if it was interrupted after the heartbeat.
+#[test]
+fn simulations_that_once_found_bugs_pass() {
+    let whole: Vec<usize> = (0..103).collect();
+    for (seed, lasts_ms, parts) in [
+        (2124, 5_496, &[0, 1, 11, 22, 39, 47, 52, 54, 55, 61, 69][..]),
+        (3110, 2_120, &[0, 1, 8, 9, 11, 20]),
+        (5339, 5_867, &[15, 16, 18, 22, 23, 44, 52, 60, 72, 73]),
+        (5693, 10_000, &[2, 3, 8, 61, 62, 69]),
+        (6342, 5_280, &[1, 11, 12, 16, 17, 19, 30, 31, 32, 33]),
+        (8536, 9_845, &[106, 108, 113, 116]),
+        (7478, 8_627, &[0, 1, 2, 6, 7, 8, 9, 10, 17, 18, 20, 26, 30, 33, 36, 37, 39, 47, 49, 50, 100]),
+        (9467, 10_000, &whole),
+        (13788, 9_260, &[61, 64, 84, 97, 100, 107, 110, 115]),
+    ] {
+        let outcome = run(&Simulation::of(seed, Size { lasts_ms, full: true }).only(parts), Rules::all());
+        assert_eq!(outcome.complaint(), None, "seed {seed}");
+    }
+}
+
+#[cfg(feature = "mutants")]
+#[test]
+fn a_broker_without_a_rule_is_detected_and_the_simulation_shrunk() {
+    use bellwether_sim::shrink;
+    use bellwether_trace::Rule;
+
+    // A leader that shows records before all in-sync replicas have them.
+    let rules = Rules::without(Rule::HighWatermarkReplicated);
+    let size = Size { lasts_ms: 3_000, full: false };
+    let failing = (1..50).map(|seed| Simulation::of(seed, size)).find_map(|simulation| {
+        let outcome = run(&simulation, rules);
+        outcome.complaint().is_some().then_some((simulation, outcome))
+    });
+    let (simulation, outcome) = failing.expect("no seed detects it");
+    let kind = outcome.kind();
+    let (smaller, outcome) = shrink(&simulation, outcome, |simulation| run(simulation, rules));
+    assert_eq!(outcome.kind(), kind);
+    assert!(smaller.parts().len() < simulation.parts().len(), "{smaller:?}");
+    assert_eq!(run(&smaller, Rules::all()).complaint(), None, "with the rule, the same simulation passes");
+}
+
+/// Real processes would detect these mutants only in some runs, since that depends on the order of two messages, or of
+/// a message and a flush.
+#[cfg(feature = "mutants")]
+#[test]
+fn the_oracle_names_rules_that_only_a_race_breaks() {
+    use bellwether_trace::Rule;
+
+    for rule in [Rule::RegistrationCatchUp, Rule::QuorumVoteRound, Rule::QuorumFlushBeforeFetch] {
+        let named =
+            |seed| run_scenario(&Scenario::of_quorum(seed, 3_000), Rules::without(rule)).0.verdict.rejected_at?.id;
+        assert!((1..50).filter_map(named).any(|id| id == rule.id()), "{rule}");
+    }
+}
+
+#[cfg(feature = "mutants")]
+#[test]
+fn simulations_of_restarts_detect_the_rules_that_ordinary_ones_miss() {
+    use bellwether_trace::Rule;
+
+    for rule in [Rule::FetchBrokerEpoch, Rule::HeartbeatBrokerEpoch, Rule::ConsumerCommonEpoch] {
+        let complaint = |seed, rules| run_scenario(&Scenario::of_restarts(seed, 10_000), rules).0.complaint();
+        let names_it = |seed: &u64| complaint(*seed, Rules::without(rule)).is_some_and(|what| what.contains(rule.id()));
+        let seed = (1..50).find(names_it).unwrap_or_else(|| panic!("no simulation detects {rule}"));
+        assert_eq!(complaint(seed, Rules::all()), None, "seed {seed}");
+    }
+}
+
+#[test]
+fn a_failure_that_depends_on_timing_shrinks_to_the_same_scenario_with_any_number_of_threads() {
+    let whole = Scenario::of(1, Size { lasts_ms: 1_000, full: false });
+    let needed = [whole.parts()[0], whole.parts()[2]];
+    // The failure needs two parts. Once any part is left out, it also needs an even seed.
+    let run_one = |simulation: &Scenario| {
+        let mut outcome = run(&Simulation::of(1, Size { lasts_ms: 1, full: false }).only(&[]), Rules::all());
+        let is_timed = *simulation == whole || simulation.day.seed.is_multiple_of(2);
+        outcome
+            .findings
+            .extend((is_timed && needed.iter().all(|part| simulation.parts().contains(part))).then(String::new));
+        outcome
+    };
+    let shrunk = |threads| shrink_freely(&whole, run_one(&whole), run_one, threads, &AtomicBool::new(false)).0;
+    let alone = shrunk(1);
+    assert_eq!(alone.parts(), needed, "of {:?}", whole.parts());
+    assert_eq!(shrunk(3), alone);
+}
+
+#[test]
+fn a_log_that_begins_in_a_gap_keeps_its_epochs_over_the_power_cut_of_this_differential_test() {
+    assert_eq!(bellwether_sim::differential_test(209, Rules::all()).complaint(), None);
+}

@@ -1,0 +1,160 @@
+//! The part that compares the cluster's responses with those recorded from Apache Kafka. Each script is a check.
+
+use std::sync::Arc;
+use std::sync::atomic::Ordering;
+
+use bellwether_client::TransactionProtocol;
+use bellwether_env::task::JoinSet;
+use bellwether_env::time;
+use bellwether_responses::portable::{Difference, Halt, Need, Played, Portable, SCRIPTS, Site};
+use bellwether_wire::ApiKey;
+use bellwether_workload::journal::{Kind, Operation};
+use tokio::sync::{Semaphore, oneshot};
+
+use crate::report::{Check, Example, NotPassed};
+use crate::survey::MIN_ISR;
+use crate::target::Target;
+
+/// The number of scripts that are played at the same time. They spend most of their time waiting.
+const AT_ONCE: usize = 8;
+/// After this many scripts have found the cluster broken, no more are started. Each would wait for the full timeout.
+const MOST_BROKEN: usize = 4;
+/// The number of attempts for a script whose responses differ after it lost its coordinator, as happens on a busy
+/// cluster.
+const ATTEMPTS: usize = 3;
+
+fn check(script: &Portable) -> Check {
+    let about = format!("The requests of the script `{}` get the same responses as from Apache Kafka.", script.name);
+    // Released ids begin with `answers`. Reports show them with `responses`.
+    Check::new(&format!("answers.{}", script.name.replace('_', "-")), &about, &[])
+}
+
+pub(crate) fn checks() -> Vec<Check> {
+    let mut checks: Vec<Check> = SCRIPTS.iter().map(check).collect();
+    checks.sort_by(|one, other| one.id.cmp(&other.id));
+    checks
+}
+
+pub(crate) async fn run(target: &Arc<Target>) -> Vec<Check> {
+    let (turns, mut running, mut checks) = (Arc::new(Semaphore::new(AT_ONCE)), JoinSet::new(), Vec::new());
+    // Scripts that delete topics run after all others. When a topic is deleted, Kafka 3.9 also drops all empty groups,
+    // and with them the ids of members that are joining.
+    let selected = SCRIPTS.iter().filter(|script| target.options.selects(&check(script).id));
+    let (deleting, others): (Vec<_>, Vec<_>) = selected.partition(|script| script.deletes_topics());
+    let first_deleting = others.len();
+    for (index, script) in others.into_iter().chain(deleting).enumerate() {
+        while index == first_deleting && !running.is_empty() {
+            checks.extend(running.join_next().await.and_then(Result::ok));
+        }
+        let Ok(turn) = turns.clone().acquire_owned().await else { break };
+        checks.extend(std::iter::from_fn(|| running.try_join_next()).flatten());
+        if checks.iter().filter(|(_, is_broken)| *is_broken).count() >= MOST_BROKEN {
+            break;
+        }
+        let target = target.clone();
+        running.spawn(async move {
+            let (began, played) = (time::now(), play(&target, script).await);
+            drop(turn);
+            let is_broken = played.as_ref().is_ok_and(|played| matches!(played.halt, Some(Halt::Broken(_))));
+            (judge(Check { duration: began.elapsed(), ..check(script) }, played), is_broken)
+        });
+    }
+    checks.into_iter().chain(running.join_all().await).map(|(check, _)| check).collect()
+}
+
+async fn play(target: &Target, script: &'static Portable) -> Result<Played, NotPassed> {
+    target
+        .offers(&[ApiKey::CreateTopics])
+        .or_else(|not_passed| if script.creates_topics() { Err(not_passed) } else { Ok(()) })?;
+    for need in script.needs {
+        match need {
+            Need::Groups => target.groups.clone()?,
+            Need::ConsumerProtocol => target.consumer_protocol.clone()?,
+            Need::Kip890 if target.transactions.clone()? != TransactionProtocol::Kip890 => {
+                return Err(NotPassed::not_offered("it lacks transaction.version 2"));
+            }
+            _ => drop(target.transactions.clone()?),
+        }
+    }
+    let mut played = play_once(target, script, site(target)).await?;
+    for attempt in 2..=ATTEMPTS {
+        let differs = !played.harmful.is_empty() || matches!(played.halt, Some(Halt::Diverged(_)));
+        if !(differs && played.lost_coordinator) {
+            break;
+        }
+        let mut site = site(target);
+        site.prefix.push_str(&format!("try{attempt}-"));
+        played = play_once(target, script, site).await?;
+    }
+    Ok(played)
+}
+
+async fn play_once(target: &Target, script: &'static Portable, site: Site) -> Result<Played, NotPassed> {
+    let (sender, mut receiver) = oneshot::channel();
+    let stop = site.stop.clone();
+    // This is a plain thread, because the runtime would wait for a blocking task even if a broker keeps it reading for
+    // ever.
+    std::thread::spawn(move || drop(sender.send(script.play(&site))));
+    let receive = async { (&mut receiver).await.map_err(|_| NotPassed::failed("its responses could not be compared")) };
+    let outcome = target.options.within(target.options.duration + 4 * target.timeout(), receive).await;
+    stop.store(true, Ordering::Relaxed);
+    let played = match outcome {
+        Ok(played) => played.map_err(NotPassed::incomplete)?,
+        Err(not_passed) => {
+            // Wait for the script to stop, so that it creates nothing after the cleanup.
+            if !receiver.is_terminated() {
+                let _ = time::timeout(target.options.client.request_timeout, receiver).await;
+            }
+            return Err(not_passed);
+        }
+    };
+    let mut created = target.created();
+    created.topics.extend(played.topics.iter().cloned());
+    created.groups.extend(played.groups.iter().cloned());
+    created.transactional_ids.extend(played.transactional_ids.iter().cloned());
+    Ok(played)
+}
+
+fn site(target: &Target) -> Site {
+    let mut site = Site::default();
+    (site.brokers, site.versions, site.prefix) =
+        (target.brokers.clone(), target.versions.clone(), target.prefix.clone());
+    (site.assigns_replicas, site.patience) = (target.assigns_replicas, target.timeout());
+    site.security = target.options.client.security.clone();
+    site.controller = target.controller();
+    // The scripts' topics have one replica, and records from 1970.
+    site.topic_configs = target.topic_configs.iter().filter(|(name, _)| name != MIN_ISR).cloned().collect();
+    if target.has_retention {
+        site.topic_configs.push(("retention.ms".into(), "-1".into()));
+    }
+    site
+}
+
+fn judge(check: Check, played: Result<Played, NotPassed>) -> Check {
+    let Played { steps, compared, harmful, halt, .. } = match played {
+        Ok(played) => played,
+        Err(not_passed) => return check.with(Err(not_passed)),
+    };
+    let examples: Vec<Example> = harmful.iter().map(example).collect();
+    let counted = format!("{compared} of {steps} responses compared");
+    let result = match (examples.first(), halt) {
+        (Some(first), _) => Err(NotPassed::failed(&first.what)),
+        (_, Some(Halt::Broken(why))) => Err(NotPassed::failed(why)),
+        (_, Some(Halt::NotOffered(what))) => Err(NotPassed::not_offered(format!("it lacks {what}; {counted}"))),
+        (_, Some(Halt::Diverged(why))) => {
+            Err(NotPassed::not_run(format!("{counted}, then a harmless difference ended the script: {why}")))
+        }
+        (_, Some(_)) => Err(NotPassed::stopped()),
+        (_, None) if compared == 0 => Err(NotPassed::not_offered("it lacks all requests of the script")),
+        (_, None) if compared < steps => Ok(Some(format!("{counted}; it cannot take the other requests"))),
+        (_, None) => Ok(Some(counted)),
+    };
+    Check { examples, ..check.with(result) }
+}
+
+fn example(Difference { step, api, request, what, answer: response, .. }: &Difference) -> Example {
+    let says = |who, what: String| Operation::new(who, Kind::Other).with(&what);
+    let operations =
+        vec![says("client", format!("sends {api} {request}")), says("cluster", format!("responds with {response}"))];
+    Example { what: format!("'{step}' ({api}): {what}"), operations }
+}
