@@ -1,4 +1,4 @@
-//! The pages of `conform --html`: the verdict, the diagram of each failure, and timelines.
+//! The pages of `conform --html`: the result, the diagram of each failure, and timelines.
 
 use bellwether_broker::Rules;
 use bellwether_model::exchange::Step;
@@ -24,7 +24,7 @@ pub(super) fn titled(body: Markup) -> String {
 pub(super) fn of_checks(results: &Results) -> String {
     let checks = &results.evaluation.report.checks;
     let body = html! {
-        p.verdict { (results.verdict()) }
+        p.verdict { (results.headline()) }
         @for part in results.evaluation.now_passing() { p { code { (name_of(part)) } " now passes. Remove it from the file of expected failures." } }
         @for check in checks.iter().filter(|check| check.outcome == CheckStatus::Failed) { (failure(results, check)) }
         @for history in &results.evaluation.report.timelines {

@@ -1,4 +1,4 @@
-//! The checks of a real cluster as a verdict, as text, as JSON and as JUnit XML.
+//! The results of checking a real cluster, as text, as JSON and as JUnit XML.
 
 use std::collections::BTreeMap;
 use std::fmt::Write as _;
@@ -73,7 +73,7 @@ impl Results {
     }
 
     /// The result in one sentence.
-    pub fn verdict(&self) -> String {
+    pub fn headline(&self) -> String {
         let expected = self.evaluation.report.checks.iter().filter(|check| self.evaluation.is_expected(check)).count();
         let result = match self.evaluation.exit_code() {
             0 if expected > 0 => "No check failed that was not expected to",
@@ -85,7 +85,7 @@ impl Results {
     }
 
     fn human(&self) -> String {
-        let mut out = format!("{}\n", self.verdict());
+        let mut out = format!("{}\n", self.headline());
         for check in self.evaluation.failures() {
             let _ = write!(out, "\nFAILED: {}\n{}", check.name(), self.details(check));
         }

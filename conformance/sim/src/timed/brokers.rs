@@ -33,11 +33,11 @@ impl TimedScenario<'_> {
         for node in [1, 3] {
             promptly("the broker's stop", self.cluster.shut_down(node)).await?;
             let is_gone = |partition: &Partition| has_moved(partition) && !partition.isr.contains(&node);
-            promptly("its leaving the ISR", self.until(TOPIC, is_gone)).await?;
+            promptly("leaving the ISR", self.until(TOPIC, is_gone)).await?;
             promptly("a write", self.write(TOPIC, Acks::All, 1)).await?;
             self.idle(3).await?;
             self.cluster.start(node);
-            takes("its return to the ISR", REJOINS, self.until(TOPIC, is_whole)).await?;
+            takes("rejoining the ISR", REJOINS, self.until(TOPIC, is_whole)).await?;
         }
         Ok(())
     }
@@ -50,7 +50,7 @@ impl TimedScenario<'_> {
         self.idle(5).await?;
         self.cluster.world.resume(host(1));
         promptly("the unfencing", self.next("an unfencing", |event| matches!(event, Event::Unfence { .. }))).await?;
-        takes("its return to the ISR", REJOINS, self.until(TOPIC, |p| has_moved(p) && is_whole(p))).await
+        takes("rejoining the ISR", REJOINS, self.until(TOPIC, |p| has_moved(p) && is_whole(p))).await
     }
 
     /// The followers of a killed leader back off between their fetches. The restarted broker can register only after
@@ -61,7 +61,7 @@ impl TimedScenario<'_> {
         self.cluster.start(1);
         let registration = self.next("a registration", |event| matches!(event, Event::Register { .. }));
         takes("the registration", 3_000..=8_200, registration).await?;
-        takes("its return to the ISR", REJOINS, self.until(TOPIC, |p| has_moved(p) && is_whole(p))).await
+        takes("rejoining the ISR", REJOINS, self.until(TOPIC, |p| has_moved(p) && is_whole(p))).await
     }
 
     /// A follower leaves the ISR after replica.lag.time.max.ms, which the leader checks twice in that time.
@@ -71,10 +71,10 @@ impl TimedScenario<'_> {
         let began = time::now();
         self.cut(3, &[1], 50);
         self.write(TOPIC, Acks::One, 1).await?;
-        takes("its leaving the ISR", 29_000..=45_500, self.until(TOPIC, |partition| partition.isr.len() == 2)).await?;
+        takes("leaving the ISR", 29_000..=45_500, self.until(TOPIC, |partition| partition.isr.len() == 2)).await?;
         promptly("a write", self.write(TOPIC, Acks::All, 1)).await?;
         time::sleep_until(began + Duration::from_secs(50)).await;
-        takes("its return to the ISR", REJOINS, self.until(TOPIC, is_whole)).await
+        takes("rejoining the ISR", REJOINS, self.until(TOPIC, is_whole)).await
     }
 
     /// A follower on a slow link never reaches the end of a busy log. It must still stay in the ISR, and rejoin after a
@@ -131,7 +131,7 @@ impl TimedScenario<'_> {
         self.cluster.world.heal_disk(host(1));
         self.cluster.shut_down(1).await?;
         self.cluster.start(1);
-        takes("its return to the ISR", REJOINS, self.until(TOPIC, is_whole)).await
+        takes("rejoining the ISR", REJOINS, self.until(TOPIC, is_whole)).await
     }
 
     /// The preferred replica leads again at the next check for imbalance, and no sooner.

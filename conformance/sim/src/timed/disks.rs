@@ -63,7 +63,7 @@ impl TimedScenario<'_> {
         takes(
             "the removal of its files",
             59_000..=60_100,
-            self.until_on_disk("they are removed", |dir| !is_renamed(dir)),
+            self.until_on_disk("the files are removed", |dir| !is_renamed(dir)),
         )
         .await?;
         self.write(TOPIC, Acks::All, 1).await?;
@@ -71,8 +71,14 @@ impl TimedScenario<'_> {
         takes("the next retention", 39_000..=41_000, self.until_on_disk("a segment is deleted", is_renamed)).await?;
 
         self.client.delete_topic(TOPIC).await?;
-        promptly("the deletion of a folder", self.until_on_disk("it is deleted", |dir| !has(dir, FOLDER))).await?;
-        takes("its removal", 59_000..=60_100, self.until_on_disk("it is removed", |dir| !has(dir, ".deleted"))).await
+        promptly("the deletion of a folder", self.until_on_disk("the folder is renamed", |dir| !has(dir, FOLDER)))
+            .await?;
+        takes(
+            "the removal of the folder",
+            59_000..=60_100,
+            self.until_on_disk("the folder is removed", |dir| !has(dir, ".deleted")),
+        )
+        .await
     }
 
     /// Fails the disk during compaction, retention, a flush and a read. Each time, another broker must take over the

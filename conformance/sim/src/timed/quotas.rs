@@ -31,7 +31,7 @@ impl TimedScenario<'_> {
             let client = self.client_named(id).await?;
             within(format_args!("the delay of '{id}'"), produce(&client, 25_000).await?, delay..=delay + 200)?;
             let muted = delay as u128;
-            takes("its next request", muted - 20..=muted + 220, produce(&client, 1)).await?;
+            takes("the throttled client's next request", muted - 20..=muted + 220, produce(&client, 1)).await?;
         }
         let (client, began) = (self.client_named("limited").await?, time::now());
         for _ in 0..60 {
