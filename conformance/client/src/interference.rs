@@ -1,7 +1,7 @@
 //! Faults on the client's side of its connections. They need no access to the cluster.
 //!
-//! Each is something that a network does. A request is never copied behind the client's back: it reaches the broker
-//! twice only because the client saw its connection break, and sent it again.
+//! A real network can cause each of these faults. A request is never duplicated without the client's knowledge: it
+//! reaches the broker twice only if the client saw its connection break, and sent it again.
 
 use std::collections::BTreeMap;
 use std::sync::{Mutex, MutexGuard, PoisonError};
@@ -10,19 +10,20 @@ use std::time::Duration;
 use bellwether_env::sim::Chance;
 use bellwether_env::time::{self, Instant};
 
-/// One in this many requests meets a fault.
+/// One in this many requests gets a fault.
 const EVERY: u64 = 30;
 /// The longest delay, in ms.
 const LONGEST_MS: u64 = 400;
-/// How long a connection stays open after its client has given it up. A broker may drop the requests of a closed one.
+/// How long a socket stays open after its client has abandoned it. A broker may drop the requests of a closed
+/// connection.
 pub(super) const LINGER: Duration = Duration::from_millis(200);
 
 /// What happens to a request.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(super) enum Fault {
-    /// It is held back, and so is everything behind it.
+    /// The request is delayed, and so are all later requests on its connection.
     Delayed(Duration),
-    /// The connection breaks in the middle of it.
+    /// The connection breaks in the middle of the request.
     Cut,
     /// The connection breaks for the client, and the request still arrives after this time.
     Orphaned(Duration),
@@ -34,24 +35,24 @@ pub struct Interference(Mutex<State>);
 
 #[derive(Debug)]
 struct State {
-    /// None once it is over.
-    chance: Option<Chance>,
+    /// None once the faults have ended.
+    rng: Option<Chance>,
     counts: BTreeMap<&'static str, u64>,
-    /// When the last request that was held back has arrived.
+    /// The time by which all delayed requests have arrived.
     quiet: Instant,
 }
 
 impl Interference {
     /// Faults begin with the first request.
     pub fn new(seed: u64) -> Interference {
-        Interference(Mutex::new(State { chance: Some(Chance::new(seed)), counts: BTreeMap::new(), quiet: time::now() }))
+        Interference(Mutex::new(State { rng: Some(Chance::new(seed)), counts: BTreeMap::new(), quiet: time::now() }))
     }
 
     /// Ends the faults, and waits until no request is held back. Returns how often each fault occurred.
     pub async fn end(&self) -> BTreeMap<&'static str, u64> {
         let (quiet, counts) = {
             let mut state = self.state();
-            state.chance = None;
+            state.rng = None;
             (state.quiet, state.counts.clone())
         };
         time::sleep_until(quiet).await;
@@ -60,11 +61,12 @@ impl Interference {
 
     pub(super) fn next(&self) -> Option<Fault> {
         let mut state = self.state();
-        let chance = state.chance.as_mut()?;
-        let delay = Duration::from_millis(1 + chance.below(LONGEST_MS));
-        let (name, fault) = match chance.below(4 * EVERY) {
+        let rng = state.rng.as_mut()?;
+        let delay = Duration::from_millis(1 + rng.below(LONGEST_MS));
+        let (name, fault) = match rng.below(4 * EVERY) {
             0 => ("delayed requests", Fault::Delayed(delay)),
             1 => ("cut requests", Fault::Cut),
+            // This name is a released key in JSON reports.
             2 => ("lost answers", Fault::Orphaned(Duration::ZERO)),
             3 => ("requests that arrived after their connection broke", Fault::Orphaned(delay)),
             _ => return None,

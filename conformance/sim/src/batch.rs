@@ -1,4 +1,4 @@
-//! Runs many days in parallel, and combines what was seen in them.
+//! Runs many simulations in parallel, and names the situations that a large batch must contain.
 
 use std::collections::BTreeMap;
 use std::sync::atomic::{AtomicBool, AtomicUsize, Ordering};
@@ -9,12 +9,12 @@ use bellwether_oracle::Coverage;
 use bellwether_workload::history::TransactionCounts;
 
 use crate::activity::Activity;
-use crate::day::{Day, Size};
-use crate::run::{Outcome, run_day};
+use crate::run::{RunResult, run_one};
 use crate::scenario::Scenario;
+use crate::simulation::{Simulation, Size};
 
-/// Situations that must occur, or the days were not bad enough: a name, and the oracle outcomes that count as this
-/// situation.
+/// Situations that must occur in a large batch, or its faults were too mild to show much. Each has a name, and the
+/// oracle outcomes that count as this situation.
 pub const SITUATIONS: &[(&str, &[&str])] = &[
     ("an election", &["fence elects", "register elects", "shut-down elects", "unfence elects"]),
     ("a truncation", &["fetched truncated"]),
@@ -44,7 +44,7 @@ pub const SITUATIONS: &[(&str, &[&str])] = &[
         ],
     ),
 ];
-/// Like [`SITUATIONS`], for days with transactions.
+/// Like [`SITUATIONS`], for simulations with transactions.
 const OF_TRANSACTIONS: &[(&str, &[&str])] = &[
     ("a transaction that timed out", &["txn-timeout"]),
     ("a transaction aborted by the next process", &["txn-init prepare-abort"]),
@@ -64,7 +64,7 @@ const OF_QUORUM: &[(&str, &[&str])] = &[
     ("a voter that was removed", &["quorum-append removes"]),
     ("a voter that was added", &["quorum-append adds"]),
 ];
-/// The same for share groups.
+/// Like [`SITUATIONS`], for share groups.
 const OF_SHARES: &[(&str, &[&str])] = &[
     ("an acknowledgement that was stored", &["share-step stored"]),
     ("a lock that expired", &["share-step expire"]),
@@ -76,9 +76,9 @@ const OF_SHARES: &[(&str, &[&str])] = &[
     ("a reset of a start offset", &["share-group reset"]),
     ("share state that was pruned", &["share-prune"]),
 ];
-/// With fewer days than this, some situations may be missing.
+/// The number of simulations from which on every expected situation must occur.
 pub const ENOUGH: usize = 100;
-/// The same for the situations of transactions, in days that have transactional clients.
+/// Like [`ENOUGH`], for the situations of transactions. Only simulations with transactional clients count.
 pub const ENOUGH_WITH_TRANSACTIONS: usize = 8;
 
 /// The expected situations that never occurred.
@@ -92,8 +92,7 @@ pub fn missing_in_quorum(coverage: &Coverage) -> Vec<&'static str> {
 }
 
 /// The situations of share groups that never occurred.
-#[doc(hidden)]
-pub fn missing_in_shares(coverage: &Coverage) -> Vec<&'static str> {
+pub(crate) fn missing_in_shares(coverage: &Coverage) -> Vec<&'static str> {
     missing_of(OF_SHARES, coverage)
 }
 
@@ -115,16 +114,16 @@ pub fn missing_in_transactions(counts: &TransactionCounts, coverage: &Coverage) 
     unseen.chain(missing_of(OF_TRANSACTIONS, coverage)).collect()
 }
 
-/// Describes where the second run of a day diverged from the first.
-fn difference(first: &Outcome, second: &Outcome) -> Option<String> {
+/// Describes where the second run of a simulation diverged from the first.
+fn difference(first: &RunResult, second: &RunResult) -> Option<String> {
     let (first, second) = (&first.trace.lines, &second.trace.lines);
     let same = first.iter().zip(second).take_while(|(one, other)| one == other).count();
     let differs = same < first.len().max(second.len());
     differs.then(|| format!("the same seed gave a different trace the second time, from line {} on", same + 2))
 }
 
-/// Runs the days of these seeds, with `twice` two times to compare their traces, and passes each outcome to `take` in
-/// seed order. Ends early if `take` returns false, or `stop` becomes true.
+/// Runs the simulations of these seeds, and passes each result to `take` in seed order. With `twice`, each seed runs a
+/// second time, and the two traces must be equal. Ends early if `take` returns false, or `stop` becomes true.
 pub fn run_all(
     seeds: &[u64],
     size: Size,
@@ -132,10 +131,10 @@ pub fn run_all(
     twice: bool,
     threads: usize,
     stop: &AtomicBool,
-    mut take: impl FnMut(Day, Outcome) -> bool + Send,
+    mut take: impl FnMut(Simulation, RunResult) -> bool + Send,
 ) {
-    let day = |seed| Day::of(seed, size).into();
-    run_scenarios(seeds, day, rules, twice, threads, stop, |scenario, outcome, _| take(scenario.day, outcome));
+    let simulation = |seed| Simulation::of(seed, size).into();
+    run_scenarios(seeds, simulation, rules, twice, threads, stop, |scenario, outcome, _| take(scenario.day, outcome));
 }
 
 /// Like [`run_all`], for the scenario that `generate` returns for each seed.
@@ -146,25 +145,25 @@ pub fn run_scenarios(
     twice: bool,
     threads: usize,
     stop: &AtomicBool,
-    mut take: impl FnMut(Scenario, Outcome, TransactionCounts) -> bool + Send,
+    mut take: impl FnMut(Scenario, RunResult, TransactionCounts) -> bool + Send,
 ) {
     let take = |scenario, outcome, activity: Activity| take(scenario, outcome, activity.transactions);
-    run_days(seeds, generate, rules, twice, threads, stop, take);
+    run_simulations(seeds, generate, rules, twice, threads, stop, take);
 }
 
-/// Like [`run_scenarios`], and tells `take` about the faults too.
-pub fn run_days(
+/// Like [`run_scenarios`], and also passes the counts of faults to `take`.
+pub fn run_simulations(
     seeds: &[u64],
     generate: impl Fn(u64) -> Scenario + Sync,
     rules: Rules,
     twice: bool,
     threads: usize,
     stop: &AtomicBool,
-    mut take: impl FnMut(Scenario, Outcome, Activity) -> bool + Send,
+    mut take: impl FnMut(Scenario, RunResult, Activity) -> bool + Send,
 ) {
     let next = AtomicUsize::new(0);
     let ended = AtomicBool::new(false);
-    // Outcomes waiting for those of earlier seeds.
+    // The index of the next result to pass on, and the results that wait for those of earlier seeds.
     let waiting = Mutex::new((0, BTreeMap::new(), &mut take));
     std::thread::scope(|scope| {
         for _ in 0..threads.clamp(1, seeds.len().max(1)) {
@@ -173,9 +172,9 @@ pub fn run_days(
                     let at = next.fetch_add(1, Ordering::Relaxed);
                     let Some(seed) = seeds.get(at) else { return };
                     let scenario = generate(*seed);
-                    let (mut outcome, activity) = run_day(&scenario, rules, false);
+                    let (mut outcome, activity) = run_one(&scenario, rules, false);
                     if twice {
-                        outcome.findings.extend(difference(&outcome, &run_day(&scenario, rules, false).0));
+                        outcome.findings.extend(difference(&outcome, &run_one(&scenario, rules, false).0));
                     }
                     let (due, waiting, take) = &mut *waiting.lock().unwrap_or_else(PoisonError::into_inner);
                     waiting.insert(at, (scenario, outcome, activity));

@@ -1,7 +1,7 @@
-//! Reads a broker's data directory as Kafka's tools would, and checks that its files fit each other.
+//! Reads a broker's data directory as Kafka's tools would, and checks that its files are consistent.
 //!
-//! It shares no code with the broker's log. So a file that is written wrongly, never flushed or never removed shows
-//! here, also if the broker would not read it again for a long time.
+//! The inspection shares no code with the broker's log. So it detects a file that is written wrongly, never flushed or
+//! never removed, even if the broker would not read that file again for a long time.
 
 mod segment;
 
@@ -11,7 +11,7 @@ use std::path::Path;
 use bellwether_env::fs;
 use bellwether_env::sim::{HostId, World};
 
-use crate::expect::{Checked, Wrong, expect, require, within};
+use crate::expect::{Checked, Failure, expect, require, within};
 use segment::{Segment, Transactions};
 
 const EPOCHS: &str = "leader-epoch-checkpoint";
@@ -36,7 +36,7 @@ pub(crate) fn names(folder: &Path) -> Checked<BTreeSet<String>> {
     fs::read_dir(folder)?.map(|entry| Ok(entry?.file_name().to_string_lossy().into_owned())).collect()
 }
 
-/// Writes a file and flushes it, so that an inspection does not blame the broker.
+/// Writes a file for a test. It is flushed, so that an inspection does not blame the broker for unflushed data.
 pub(crate) fn write(path: impl AsRef<Path>, content: impl AsRef<[u8]>) -> Checked {
     fs::write(&path, content)?;
     Ok(fs::File::open(path)?.sync_all()?)
@@ -48,7 +48,8 @@ pub(crate) fn bases(names: &BTreeSet<String>, extension: &str) -> Vec<i64> {
     numbered.filter_map(|(digits, _)| digits.parse().ok()).collect()
 }
 
-/// The words of each entry of a checkpoint. One that is missing, or empty after a power cut, has none.
+/// The entries of a checkpoint file, each split into words. A file that is missing, or empty after a power cut, has no
+/// entries.
 fn entries(path: &Path) -> Checked<Vec<Vec<String>>> {
     let text = if fs::exists(path)? { fs::read_to_string(path)? } else { String::new() };
     if text.is_empty() {
@@ -61,7 +62,7 @@ fn entries(path: &Path) -> Checked<Vec<Vec<String>>> {
 }
 
 fn number(word: Option<&String>) -> Checked<i64> {
-    word.and_then(|word| word.parse().ok()).ok_or_else(|| Wrong(format!("a checkpoint has {word:?} for a number")))
+    word.and_then(|word| word.parse().ok()).ok_or_else(|| Failure(format!("a checkpoint has {word:?} for a number")))
 }
 
 impl Disk<'_> {
@@ -92,7 +93,7 @@ impl Disk<'_> {
 
     /// Checks one partition of a broker whose periodic tasks have all run since its last change. Returns the end of the
     /// log, and the recovery point.
-    pub(crate) fn inspect_at_rest(&self, partition: &str) -> Checked<(i64, i64)> {
+    pub(crate) fn inspect_stable(&self, partition: &str) -> Checked<(i64, i64)> {
         self.look(|| {
             let names = names(&self.dir.join(partition))?;
             let left = names.iter().find(|name| name.ends_with(".deleted") || *name == CLEAN_LOG);
@@ -104,7 +105,7 @@ impl Disk<'_> {
 
     fn look<T>(&self, look: impl FnOnce() -> Checked<T>) -> Checked<T> {
         let looked = self.world.inside(self.host, look);
-        looked.map_err(|Wrong(why)| Wrong(format!("on the disk of node {}: {why}", self.host.0)))
+        looked.map_err(|Failure(why)| Failure(format!("on the disk of node {}: {why}", self.host.0)))
     }
 
     fn offsets(&self, checkpoint: &str) -> Checked<Offsets> {
@@ -116,12 +117,12 @@ impl Disk<'_> {
         require(!self.world.is_unsynced(self.host, path), format_args!("{} is flushed", path.display()))
     }
 
-    /// Returns the end of the log. The records below `flushed` must be on disk.
+    /// Checks one partition, and returns its log end offset. The records below `flushed` must be on disk.
     fn inspect_log(&self, partition: &str, flushed: i64) -> Checked<i64> {
         let folder = self.dir.join(partition);
         let names = names(&folder)?;
         let bases = bases(&names, "log");
-        let first = *bases.first().ok_or_else(|| Wrong(format!("{partition} has no segment")))?;
+        let first = *bases.first().ok_or_else(|| Failure(format!("{partition} has no segment")))?;
         let (mut segments, mut transactions, mut end) = (Vec::new(), Transactions::from_offset(first), first);
         for (base, is_active) in bases.iter().map(|base| (*base, Some(base) == bases.last())) {
             let read = Segment::read(&folder, base).and_then(|segment| {
@@ -129,9 +130,10 @@ impl Disk<'_> {
                 segment.check(is_active, !is_active || flushed == i64::MAX, &mut transactions)?;
                 Ok(segment)
             });
-            let segment = read.map_err(|Wrong(why)| Wrong(format!("segment {base} of {partition}: {why}")))?;
+            let segment = read.map_err(|Failure(why)| Failure(format!("segment {base} of {partition}: {why}")))?;
             end = segment.end();
-            // An index may be flushed only with the next segment, and a start repairs a time index.
+            // The offset index may be flushed only together with the next segment. The time index need not be flushed,
+            // because recovery repairs it.
             let kinds = if end < flushed { &["log", "txnindex", "index"][..] } else { &["log", "txnindex"] };
             for kind in kinds.iter().filter(|_| end <= flushed) {
                 self.expect_flushed(&segment.path(kind))?;
@@ -154,17 +156,18 @@ impl Disk<'_> {
 fn stray<'a>(names: &'a BTreeSet<String>, segments: &[i64], end: i64) -> Option<&'a String> {
     names.iter().find(|name| match name.split_once('.').map(|(digits, extension)| (digits.parse::<i64>(), extension)) {
         Some((Ok(base), "log" | "index" | "timeindex" | "txnindex")) => !segments.contains(&base),
-        // One from a clean stop stays until the next start, and some until their segment is deleted.
+        // Old snapshots may remain: that of a clean stop until the next start, and others until their segment is
+        // deleted.
         Some((Ok(offset), "snapshot")) => offset > end,
         Some((Ok(_), extension)) => !extension.ends_with(".deleted"),
         _ => false,
     })
 }
 
-/// The checkpoint of epochs must give each record the epoch of its batch.
+/// Checks that the leader epoch checkpoint agrees with the epoch of every batch.
 fn check_epochs(folder: &Path, segments: &[Segment], start: i64, end: i64) -> Checked {
     let path = folder.join(EPOCHS);
-    // A start does not replace a file that a power cut has torn if it has nothing to put in it.
+    // If the log is empty, a restart does not rewrite a checkpoint that a power cut has torn.
     if start == end && (entries(&path).is_err() || fs::read(&path).is_ok_and(|text| !text.ends_with(b"\n"))) {
         return Ok(());
     }
@@ -174,9 +177,9 @@ fn check_epochs(folder: &Path, segments: &[Segment], start: i64, end: i64) -> Ch
         && epochs.iter().all(|(_, begins)| (start..=end).contains(begins));
     require(is_in_order, format_args!("the epochs {epochs:?} of {} rise from {start} to {end}", folder.display()))?;
     for header in segments.iter().flat_map(Segment::headers).filter(|header| header.last_offset() >= start) {
-        let said = epochs.iter().rfind(|(_, begins)| *begins <= header.base_offset.max(start)).map(|(epoch, _)| *epoch);
+        let text = epochs.iter().rfind(|(_, begins)| *begins <= header.base_offset.max(start)).map(|(epoch, _)| *epoch);
         let what = format_args!("the checkpointed epoch of offset {} in {}", header.base_offset, folder.display());
-        expect(what, said, Some(header.leader_epoch.into()))?;
+        expect(what, text, Some(header.leader_epoch.into()))?;
     }
     Ok(())
 }

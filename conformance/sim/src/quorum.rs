@@ -1,25 +1,25 @@
-//! The controllers of a day as data: where they run, and the faults and commands that are aimed at them.
+//! The controllers of a simulation as data: where they run, and the faults and commands that are aimed at them.
 
+pub(crate) mod generate;
 pub(crate) mod operator;
-pub(crate) mod weather;
 
 use std::fmt;
 
 use bellwether_trace::NodeId;
 
 use crate::cluster::CONTROLLER;
-use crate::day::name;
+use crate::simulation::name;
 
-/// The controller quorum of a day.
+/// The controller quorum of a simulation.
 #[derive(Clone, PartialEq, Debug)]
 #[non_exhaustive]
 pub struct Quorum {
-    /// The first voters. One with the id of a broker shares that broker's process.
+    /// The initial voters. A voter with the id of a broker shares that broker's process.
     pub controllers: Vec<NodeId>,
     /// If set, controllers take a snapshot after this many bytes, and keep no more of the log.
     pub snapshot_bytes: Option<u64>,
-    /// What happens besides the acts of the day, in time order. These parts are numbered last.
-    pub acts: Vec<(usize, QuorumAct)>,
+    /// The faults and commands for the quorum, in time order. Their numbers follow those of all other parts.
+    pub acts: Vec<(usize, QuorumFault)>,
 }
 
 /// One controller in a process of its own.
@@ -31,12 +31,12 @@ impl Default for Quorum {
 
 /// A fault or command for the quorum, at a certain time.
 #[derive(Clone, PartialEq, Debug)]
-pub struct QuorumAct {
+pub struct QuorumFault {
     pub(crate) at_ms: u64,
     pub(crate) step: Step,
 }
 
-/// What a [`QuorumAct`] does.
+/// What a [`QuorumFault`] does.
 #[derive(Clone, Copy, PartialEq, Debug)]
 pub(crate) enum Step {
     /// The links between a node and all other controllers are cut. Nodes that are only brokers still reach it.
@@ -45,7 +45,7 @@ pub(crate) enum Step {
     CrashAfter { event: &'static str, back_ms: u64 },
     /// A controller is killed, and returns with an empty disk.
     ReplaceDisk { node: NodeId, back_ms: u64 },
-    /// An operator creates a topic. If that is acknowledged, the topic must exist at the end of the day.
+    /// An operator creates a topic. If the creation is acknowledged, the topic must exist at the end of the simulation.
     CreateTopic,
     /// An operator sets `kraft.version` to 1.
     Upgrade,
@@ -60,7 +60,7 @@ impl fmt::Display for Quorum {
     }
 }
 
-impl fmt::Display for QuorumAct {
+impl fmt::Display for QuorumFault {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "{:>6} ms  ", self.at_ms)?;
         match &self.step {

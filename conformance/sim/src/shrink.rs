@@ -1,67 +1,82 @@
-//! Shrinks a failing day: leaves out parts for as long as it still fails in the same way.
+//! Shrinks a failing simulation: leaves out parts for as long as it still fails in the same way.
 //!
 //! Leaving out a part also changes the timing of everything after it, so a failure often disappears although the part
-//! had nothing to do with it. [`shrink_freely`] therefore tries such a day again with other timings.
+//! had nothing to do with it. [`shrink_freely`] therefore tries the smaller simulation again with other timings.
 
 use std::panic::resume_unwind;
 use std::sync::atomic::{AtomicBool, Ordering};
 
-use crate::day::Day;
-use crate::run::Outcome;
+use crate::run::RunResult;
 use crate::scenario::Scenario;
+use crate::simulation::Simulation;
 
 /// The work after which the search ends, in polls of simulated tasks. Unlike time, it is the same on each machine.
 const BUDGET: u64 = 8_000_000;
-/// What a day costs besides its polls.
+/// The fixed cost of a simulation, in polls.
 const START: u64 = 2_000;
-/// What an event of the trace costs, on a day that has few polls for each, or that has panicked and reports none.
+/// The cost of a trace event, in polls. It applies if a simulation has few polls per event, or has panicked and reports
+/// no polls.
 const EVENT: u64 = 8;
-/// No more timings are tried for a day with so few faults.
+/// Once a simulation has at most this many faults, the search may stop trying other timings.
 const FEW: usize = 2;
-/// The tries for each size of a cut in the first round. Each further round has twice as many.
+/// The number of attempts for each chunk size in the first round. Each further round has twice as many.
 const FIRST_TRIES: usize = 4;
 
-/// The smallest day found that fails in the same way, and its outcome.
-pub fn shrink(day: &Day, outcome: Outcome, run_day: impl Fn(&Day) -> Outcome) -> (Day, Outcome) {
-    let (smallest, outcome) = shrink_scenario(&day.clone().into(), outcome, |scenario| run_day(&scenario.day));
+/// The smallest simulation found that fails in the same way, and its outcome.
+pub fn shrink(
+    simulation: &Simulation,
+    outcome: RunResult,
+    run_one: impl Fn(&Simulation) -> RunResult,
+) -> (Simulation, RunResult) {
+    let (smallest, outcome) = shrink_scenario(&simulation.clone().into(), outcome, |scenario| run_one(&scenario.day));
     (smallest.day, outcome)
 }
 
-/// Like [`shrink`], for a day that may have transactional clients.
+/// Like [`shrink`], for a whole [`Scenario`].
 pub fn shrink_scenario(
     scenario: &Scenario,
-    outcome: Outcome,
-    run_day: impl Fn(&Scenario) -> Outcome,
-) -> (Scenario, Outcome) {
-    search(scenario, outcome, |days| days.iter().map(&run_day).collect(), 1, false, &AtomicBool::new(false))
+    outcome: RunResult,
+    run_one: impl Fn(&Scenario) -> RunResult,
+) -> (Scenario, RunResult) {
+    search(
+        scenario,
+        outcome,
+        |simulations| simulations.iter().map(&run_one).collect(),
+        1,
+        false,
+        &AtomicBool::new(false),
+    )
 }
 
-/// Like [`shrink_scenario`], but the result may have another seed, which then decides only the timing. It does not
-/// depend on `threads`. Once `stop` is true, this returns the smallest day so far.
+/// Like [`shrink_scenario`], but the result may have another seed, which then determines only the timing. The result
+/// does not depend on `threads`. Once `stop` is true, this returns the smallest scenario so far.
 pub fn shrink_freely(
     scenario: &Scenario,
-    outcome: Outcome,
-    run_day: impl Fn(&Scenario) -> Outcome + Sync,
+    outcome: RunResult,
+    run_one: impl Fn(&Scenario) -> RunResult + Sync,
     threads: usize,
     stop: &AtomicBool,
-) -> (Scenario, Outcome) {
-    let side_by_side = |days: &[Scenario]| {
+) -> (Scenario, RunResult) {
+    let side_by_side = |simulations: &[Scenario]| {
         std::thread::scope(|scope| {
-            let running: Vec<_> = days.iter().map(|day| scope.spawn(|| run_day(day))).collect();
-            running.into_iter().map(|day| day.join().unwrap_or_else(|panic| resume_unwind(panic))).collect()
+            let running: Vec<_> = simulations.iter().map(|simulation| scope.spawn(|| run_one(simulation))).collect();
+            running
+                .into_iter()
+                .map(|simulation| simulation.join().unwrap_or_else(|panic| resume_unwind(panic)))
+                .collect()
         })
     };
     search(scenario, outcome, side_by_side, threads.max(1), true, stop)
 }
 
 struct Search<'a, F> {
-    run_days: F,
-    /// The number of days that are run at once.
+    run_many: F,
+    /// The number of simulations that are run at once.
     threads: usize,
     stop: &'a AtomicBool,
     kind: String,
     scenario: Scenario,
-    outcome: Outcome,
+    outcome: RunResult,
     spent: u64,
     /// The number of candidates so far. It is also the seed for a new timing.
     tries: u64,
@@ -69,14 +84,14 @@ struct Search<'a, F> {
 
 fn search(
     scenario: &Scenario,
-    outcome: Outcome,
-    run_days: impl Fn(&[Scenario]) -> Vec<Outcome>,
+    outcome: RunResult,
+    run_many: impl Fn(&[Scenario]) -> Vec<RunResult>,
     threads: usize,
     may_reseed: bool,
     stop: &AtomicBool,
-) -> (Scenario, Outcome) {
+) -> (Scenario, RunResult) {
     let Some(kind) = kind(&outcome) else { return (scenario.clone(), outcome) };
-    let mut search = Search { run_days, threads, stop, kind, scenario: scenario.clone(), outcome, spent: 0, tries: 0 };
+    let mut search = Search { run_many, threads, stop, kind, scenario: scenario.clone(), outcome, spent: 0, tries: 0 };
     let mut tries = may_reseed.then_some(FIRST_TRIES);
     while !search.is_over() {
         let before = search.scenario.parts().len();
@@ -94,8 +109,8 @@ fn search(
     (search.scenario, search.outcome)
 }
 
-/// A broken rule or invariant is the same failure at whatever event it shows.
-fn kind(outcome: &Outcome) -> Option<String> {
+/// Identifies a failure. Two violations of the same rule or invariant are the same failure, even at different events.
+fn kind(outcome: &RunResult) -> Option<String> {
     outcome.verdict.rejected_at.as_ref().and_then(|at| at.id.clone()).or_else(|| outcome.kind())
 }
 
@@ -106,26 +121,26 @@ fn clients(scenario: &Scenario) -> Vec<usize> {
 
 /// Faults and commands, in the order of their times.
 fn faults(scenario: &Scenario) -> Vec<usize> {
-    let of_day = scenario.day.acts.iter().map(|(n, act)| (act.at_ms, *n));
-    let mut all: Vec<_> = of_day.chain(scenario.quorum.acts.iter().map(|(n, act)| (act.at_ms, *n))).collect();
+    let of_simulation = scenario.day.acts.iter().map(|(n, act)| (act.at_ms, *n));
+    let mut all: Vec<_> = of_simulation.chain(scenario.quorum.acts.iter().map(|(n, act)| (act.at_ms, *n))).collect();
     all.sort_unstable();
     all.into_iter().map(|(_, n)| n).collect()
 }
 
-impl<F: Fn(&[Scenario]) -> Vec<Outcome>> Search<'_, F> {
+impl<F: Fn(&[Scenario]) -> Vec<RunResult>> Search<'_, F> {
     fn is_over(&self) -> bool {
         self.spent >= BUDGET || self.stop.load(Ordering::Relaxed)
     }
 
-    /// Takes over the first candidate that fails in the same way, and returns its label. Those that were run beside it
-    /// and come after it do not count, so the result is the same for any number of threads.
+    /// Adopts the first candidate that fails in the same way, and returns its label. Later candidates that ran in
+    /// parallel are ignored and cost nothing, so the result is the same for any number of threads.
     fn take_first<T>(&mut self, mut candidates: impl Iterator<Item = (T, Scenario)>) -> Option<T> {
         loop {
             let (labels, scenarios): (Vec<T>, Vec<Scenario>) = candidates.by_ref().take(self.threads).unzip();
             if scenarios.is_empty() {
                 return None;
             }
-            let outcomes = (self.run_days)(&scenarios);
+            let outcomes = (self.run_many)(&scenarios);
             for ((label, scenario), outcome) in labels.into_iter().zip(scenarios).zip(outcomes) {
                 self.tries += 1;
                 self.spent += START + outcome.counts.polls.max(EVENT * outcome.trace.lines.len() as u64);
@@ -140,10 +155,11 @@ impl<F: Fn(&[Scenario]) -> Vec<Outcome>> Search<'_, F> {
         }
     }
 
-    /// Leaves out all of these parts, then halves of them, then quarters, and finally single ones.
+    /// Tries to leave out all of these parts, then halves of them, then quarters, and finally single parts.
     ///
-    /// With `tries`, each size gets about that many, spread over its cuts as different timings, and sizes with more cuts
-    /// are left to a later round. A rare race survives a small cut hardly more often than a large one.
+    /// With `tries`, each chunk size gets about that many attempts, which are spread over its chunks as different
+    /// timings. A size with more chunks than that is left to a later round: a rare race survives the removal of a small
+    /// chunk hardly more often than that of a large one.
     fn leave_out(&mut self, parts: fn(&Scenario) -> Vec<usize>, tries: Option<usize>) {
         let mut size = parts(&self.scenario).len();
         while size > 0 && !self.is_over() {
@@ -158,8 +174,8 @@ impl<F: Fn(&[Scenario]) -> Vec<Outcome>> Search<'_, F> {
         }
     }
 
-    /// Leaves out the first run of `size` parts, from an index on, that is not needed with one of this many timings.
-    /// Returns its index.
+    /// Leaves out the first chunk of `size` parts, at index `from` or later, without which one of `timings` timings
+    /// still fails. Returns the index of that chunk.
     fn leave_out_some(&mut self, parts: &[usize], from: usize, size: usize, timings: usize) -> Option<usize> {
         if self.is_over() {
             return None;
@@ -180,7 +196,8 @@ impl<F: Fn(&[Scenario]) -> Vec<Outcome>> Search<'_, F> {
         self.take_first(std::iter::once(((), self.scenario.clone().until(ms))));
     }
 
-    /// Nothing after a rejected event can have caused it.
+    /// Ends the simulation at its rejected event, since nothing later can have caused the rejection. Returns false if
+    /// no event was rejected.
     fn cut_at_rejection(&mut self) -> bool {
         let (lines, rejected) = (&self.outcome.trace.lines, self.outcome.verdict.rejected_at.as_ref());
         let line = rejected.and_then(|at| lines.get(usize::try_from(at.line).ok()?.checked_sub(2)?));
@@ -193,7 +210,7 @@ impl<F: Fn(&[Scenario]) -> Vec<Outcome>> Search<'_, F> {
         true
     }
 
-    /// Ends the day as early as possible.
+    /// Ends the simulation as early as possible.
     fn shorten(&mut self) {
         let mut step = if self.cut_at_rejection() { 0 } else { self.scenario.day.lasts_ms / 2 };
         while step >= 250 && !self.stop.load(Ordering::Relaxed) {

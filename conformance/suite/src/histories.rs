@@ -1,7 +1,7 @@
 //! The part that runs many clients at once, and looks for anomalies in what they saw.
 //!
-//! The clients and their judges are those of the simulated days. There are four histories: a calm one, one whose
-//! requests meet faults, a rolling upgrade, and one in which nodes fail. Each has a check for each kind of client.
+//! The clients and their checks are the same as in the simulation. There are four histories: without faults, with
+//! faults on requests, during a rolling upgrade, and while nodes fail. Each has a check for each kind of client.
 
 mod anomalies;
 mod clients;
@@ -18,13 +18,13 @@ use bellwether_env::{chance, time};
 use bellwether_workload::journal::Journal;
 use bellwether_workload::processes::Processes;
 
-use crate::report::{Check, Report, Unmet};
+use crate::report::{Check, NotPassed, Report};
 use crate::target::Target;
 use clients::{Clients, Part};
 pub use nodes::{NodeFault, Nodes};
 pub use witness::operations_named_in;
 
-/// What goes wrong in a history.
+/// The faults under which a history runs.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 enum Conditions {
     Calm,
@@ -57,14 +57,14 @@ impl Conditions {
         )
     }
 
-    /// The parts that were asked for.
+    /// The kinds of clients whose checks were selected.
     fn parts(self, target: &Target) -> Vec<Part> {
         Part::ALL.into_iter().filter(|part| target.options.selects(&self.check(*part).id)).collect()
     }
 
-    fn report(self, parts: &[Part], unmet: &Unmet) -> Report {
+    fn report(self, parts: &[Part], not_passed: &NotPassed) -> Report {
         Report {
-            checks: parts.iter().map(|part| self.check(*part).with(Err(unmet.clone()))).collect(),
+            checks: parts.iter().map(|part| self.check(*part).with(Err(not_passed.clone()))).collect(),
             ..Report::default()
         }
     }
@@ -80,7 +80,8 @@ pub(crate) fn is_of_upgrade(id: &str) -> bool {
     crate::covers("histories.upgrade", id)
 }
 
-/// Runs the calm history and the one with faults of requests. They have their own topics and connections.
+/// Runs the history without faults and the history with faults on requests, at the same time. Each has its own topics
+/// and connections.
 pub(crate) async fn without_node_faults(target: &Arc<Target>) -> Report {
     let (duration, interference) =
         (target.options.duration / 2, Arc::new(Interference::new(chance::uuid().as_u64_pair().0)));
@@ -99,23 +100,23 @@ pub(crate) async fn without_node_faults(target: &Arc<Target>) -> Report {
 pub(crate) async fn with_node_faults(target: &Arc<Target>, mut nodes: Nodes<'_, impl Processes>) -> Report {
     let mut report = Report::default();
     for conditions in [Conditions::Upgrade, Conditions::Nodes] {
-        let unmet = match conditions {
+        let not_passed = match conditions {
             Conditions::Upgrade if nodes.upgrades.is_none() => continue,
-            Conditions::Upgrade if nodes.upgrades == Some(false) => Some(Unmet::not_run("it needs --upgrade-from")),
+            Conditions::Upgrade if nodes.upgrades == Some(false) => Some(NotPassed::not_run("it needs --upgrade-from")),
             Conditions::Nodes if nodes.faults.is_empty() => {
-                Some(Unmet::not_run("it needs commands for the nodes, such as --kill-cmd and --start-cmd"))
+                Some(NotPassed::not_run("it needs commands for the nodes, such as --kill-cmd and --start-cmd"))
             }
-            _ => report.node_error.as_ref().map(Unmet::incomplete),
+            _ => report.node_error.as_ref().map(NotPassed::incomplete),
         };
-        if let Some(unmet) = unmet {
-            report.add(conditions.report(&conditions.parts(target), &unmet));
+        if let Some(not_passed) = not_passed {
+            report.add(conditions.report(&conditions.parts(target), &not_passed));
             continue;
         }
         let mut node_error = None;
         let act = async |clients: &Clients| {
             let mut operator = nodes::Operator::new(target, clients, &mut nodes);
             let outcome =
-                if conditions == Conditions::Upgrade { operator.roll().await } else { operator.strike().await };
+                if conditions == Conditions::Upgrade { operator.roll().await } else { operator.inject_faults().await };
             node_error = operator.error;
             let faults = outcome?;
             clients.work(Duration::ZERO).await.map(|()| faults)
@@ -126,28 +127,29 @@ pub(crate) async fn with_node_faults(target: &Arc<Target>, mut nodes: Nodes<'_, 
     report
 }
 
-/// Starts the clients, lets `act` cause its faults, and judges. `act` returns how often each fault occurred.
+/// Starts the clients, lets `act` inject its faults, and checks what the clients saw. `act` returns how often each
+/// fault occurred.
 async fn run(
     target: &Arc<Target>,
     conditions: Conditions,
     interference: Option<Arc<Interference>>,
-    act: impl AsyncFnOnce(&Clients) -> Result<BTreeMap<&'static str, u64>, Unmet>,
+    act: impl AsyncFnOnce(&Clients) -> Result<BTreeMap<&'static str, u64>, NotPassed>,
 ) -> Report {
     let (mut report, mut parts, began) = (Report::default(), Vec::new(), time::now());
     for part in conditions.parts(target) {
         match part.is_offered(target) {
             Ok(()) => parts.push(part),
-            Err(unmet) => report.add(conditions.report(&[part], &unmet)),
+            Err(not_passed) => report.add(conditions.report(&[part], &not_passed)),
         }
     }
     if parts.is_empty() {
         return report;
     }
     let starting = Clients::start(target, conditions.name(), &parts, interference, Journal::start());
-    let clients = match target.options.within(4 * target.patience(), starting).await {
+    let clients = match target.options.within(4 * target.timeout(), starting).await {
         Ok(clients) => clients,
-        Err(unmet) => {
-            report.add(conditions.report(&parts, &unmet));
+        Err(not_passed) => {
+            report.add(conditions.report(&parts, &not_passed));
             return report;
         }
     };

@@ -9,25 +9,25 @@ use bellwether_workload::journal::Operation;
 /// The result of a check.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 #[non_exhaustive]
-pub enum Outcome {
-    /// The cluster did what Kafka promises.
+pub enum CheckStatus {
+    /// The cluster did what Kafka guarantees.
     Passed,
-    /// It did not.
+    /// The cluster did something that Kafka does not allow.
     Failed,
-    /// It lacks the request or the feature.
+    /// The cluster lacks the request or the feature.
     NotOffered,
     /// The check did not run, or not far enough to count.
     NotRun,
 }
 
-impl Outcome {
+impl CheckStatus {
     /// Its name in reports.
     pub fn name(self) -> &'static str {
         match self {
-            Outcome::Passed => "passed",
-            Outcome::Failed => "failed",
-            Outcome::NotOffered => "not-offered",
-            Outcome::NotRun => "not-run",
+            CheckStatus::Passed => "passed",
+            CheckStatus::Failed => "failed",
+            CheckStatus::NotOffered => "not-offered",
+            CheckStatus::NotRun => "not-run",
         }
     }
 }
@@ -36,17 +36,18 @@ impl Outcome {
 #[derive(Clone, Debug)]
 #[non_exhaustive]
 pub struct Check {
-    /// Its permanent id, such as `promises.transactions.fencing`.
+    /// Its permanent id, such as `histories.calm.records`. Ids that begin with `answers` and `promises` are shown to
+    /// people with `responses` and `guarantees` instead. [`covers`](crate::covers) accepts both forms.
     pub id: String,
     /// What it expects, in one sentence.
     pub about: String,
-    /// The invariants, rules and KIPs that promise this.
+    /// The invariants, rules and KIPs that require this behaviour.
     pub sources: Vec<&'static str>,
     /// Its result.
-    pub outcome: Outcome,
-    /// Why it did not pass; or, if it did, how much it saw.
+    pub outcome: CheckStatus,
+    /// Why the check did not pass. If it passed, this may count the operations that it checked.
     pub why: Option<String>,
-    /// Whether it should have run, and did not. The run then proves nothing.
+    /// Whether the check should have run, and did not. The whole run is then incomplete.
     pub is_incomplete: bool,
     /// How often each anomaly was seen.
     pub anomalies: BTreeMap<&'static str, u64>,
@@ -62,7 +63,7 @@ pub struct Check {
 pub struct Example {
     /// What went wrong.
     pub what: String,
-    /// In the order in which they began.
+    /// The operations, in the order in which they began.
     pub operations: Vec<Operation>,
 }
 
@@ -70,7 +71,7 @@ pub struct Example {
 #[derive(Clone, Debug)]
 #[non_exhaustive]
 pub struct Timeline {
-    /// The beginning of the ids of its checks, such as `histories.nodes`.
+    /// The common prefix of the ids of its checks, such as `histories.nodes`.
     pub id: String,
     /// How often each fault occurred.
     pub faults: BTreeMap<&'static str, u64>,
@@ -84,7 +85,7 @@ pub struct Timeline {
 #[derive(Clone, Debug, Default)]
 #[non_exhaustive]
 pub struct Report {
-    /// The beginning of the names that this run has used.
+    /// The prefix of the names that this run has used.
     pub prefix: String,
     /// The number of brokers.
     pub brokers: usize,
@@ -92,7 +93,7 @@ pub struct Report {
     pub checks: Vec<Check>,
     /// The histories that ran.
     pub timelines: Vec<Timeline>,
-    /// A node did not do what it was told, or its command failed.
+    /// The first error of a node, or of a command for a node.
     pub node_error: Option<String>,
 }
 
@@ -111,7 +112,7 @@ impl Check {
             id: id.to_owned(),
             about: about.to_owned(),
             sources: sources.to_vec(),
-            outcome: Outcome::NotRun,
+            outcome: CheckStatus::NotRun,
             why: None,
             is_incomplete: false,
             anomalies: BTreeMap::new(),
@@ -120,11 +121,17 @@ impl Check {
         }
     }
 
-    /// Sets the result. A check that passed may say how much it saw.
-    pub(crate) fn with(self, result: Result<Option<String>, Unmet>) -> Check {
+    /// The id in the form that people see.
+    #[doc(hidden)]
+    pub fn name(&self) -> String {
+        crate::ids::name_of(&self.id)
+    }
+
+    /// Sets the result. A check that passed may add a count of what it checked.
+    pub(crate) fn with(self, result: Result<Option<String>, NotPassed>) -> Check {
         match result {
-            Ok(why) => Check { outcome: Outcome::Passed, why, ..self },
-            Err(Unmet { outcome, why, is_incomplete, anomaly }) => {
+            Ok(why) => Check { outcome: CheckStatus::Passed, why, ..self },
+            Err(NotPassed { outcome, why, is_incomplete, anomaly }) => {
                 let anomalies = self.anomalies.into_iter().chain(anomaly.map(|name| (name, 1))).collect();
                 Check { outcome, why: Some(why), is_incomplete, anomalies, ..self }
             }
@@ -134,49 +141,49 @@ impl Check {
 
 /// Why a check did not pass.
 #[derive(Clone, Debug)]
-pub(crate) struct Unmet {
-    pub outcome: Outcome,
+pub(crate) struct NotPassed {
+    pub outcome: CheckStatus,
     pub why: String,
     is_incomplete: bool,
     anomaly: Option<&'static str>,
 }
 
-impl Unmet {
-    pub fn failed(why: impl Into<String>) -> Unmet {
-        Unmet { outcome: Outcome::Failed, why: why.into(), is_incomplete: false, anomaly: None }
+impl NotPassed {
+    pub fn failed(why: impl Into<String>) -> NotPassed {
+        NotPassed { outcome: CheckStatus::Failed, why: why.into(), is_incomplete: false, anomaly: None }
     }
 
     /// A failure that counts as this anomaly.
-    pub fn anomaly(name: &'static str, why: impl Into<String>) -> Unmet {
-        Unmet { anomaly: Some(name), ..Unmet::failed(why) }
+    pub fn anomaly(name: &'static str, why: impl Into<String>) -> NotPassed {
+        NotPassed { anomaly: Some(name), ..NotPassed::failed(why) }
     }
 
-    pub fn not_offered(why: impl Into<String>) -> Unmet {
-        Unmet { outcome: Outcome::NotOffered, ..Unmet::failed(why) }
+    pub fn not_offered(why: impl Into<String>) -> NotPassed {
+        NotPassed { outcome: CheckStatus::NotOffered, ..NotPassed::failed(why) }
     }
 
     /// The check cannot run with these options, or on this cluster.
-    pub fn not_run(why: impl Into<String>) -> Unmet {
-        Unmet { outcome: Outcome::NotRun, ..Unmet::failed(why) }
+    pub fn not_run(why: impl Into<String>) -> NotPassed {
+        NotPassed { outcome: CheckStatus::NotRun, ..NotPassed::failed(why) }
     }
 
-    /// The check should have run.
-    pub fn incomplete(why: impl Into<String>) -> Unmet {
-        Unmet { is_incomplete: true, ..Unmet::not_run(why) }
+    /// The check should have run, and did not.
+    pub fn incomplete(why: impl Into<String>) -> NotPassed {
+        NotPassed { is_incomplete: true, ..NotPassed::not_run(why) }
     }
 
-    pub fn stopped() -> Unmet {
-        Unmet::incomplete("the run was stopped")
+    pub fn stopped() -> NotPassed {
+        NotPassed::incomplete("the run was stopped")
     }
 }
 
-impl From<ClientError> for Unmet {
-    fn from(error: ClientError) -> Unmet {
+impl From<ClientError> for NotPassed {
+    fn from(error: ClientError) -> NotPassed {
         use ResponseError::*;
         match (&error, error.broker_error()) {
-            (ClientError::Version { api, theirs: None, .. }, _) => Unmet::not_offered(format!("it lacks {api:?}")),
+            (ClientError::Version { api, theirs: None, .. }, _) => NotPassed::not_offered(format!("it lacks {api:?}")),
             (ClientError::Version { .. }, _) | (_, Some(UnsupportedVersion | TopicDeletionDisabled)) => {
-                Unmet::not_offered(error.to_string())
+                NotPassed::not_offered(error.to_string())
             }
             (
                 _,
@@ -187,8 +194,8 @@ impl From<ClientError> for Unmet {
                     | TransactionalIdAuthorizationFailed
                     | PolicyViolation,
                 ),
-            ) => Unmet::incomplete(format!("this client is not allowed to: {error}")),
-            _ => Unmet::failed(error.to_string()),
+            ) => NotPassed::incomplete(format!("this client is not allowed to: {error}")),
+            _ => NotPassed::failed(error.to_string()),
         }
     }
 }

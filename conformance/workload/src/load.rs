@@ -28,8 +28,10 @@ use tokio::sync::watch;
 
 use crate::history::{ClusterHistory, Log};
 use crate::journal::{Journal, Kind, Operation};
+#[doc(hidden)]
+pub use crate::released::load::*;
 use bellwether_client::{Client, ClientError, EARLIEST, LATEST, ResponseError, Topic};
-pub use command::{Happened, carry_out};
+pub use command::{CommandOutcome, carry_out};
 pub use plan::{ClientPlan, Command, MemberPlan};
 #[doc(hidden)]
 pub use queue::{QueueLoad, QueuePlan};
@@ -55,11 +57,12 @@ pub struct LoadConfig {
     pub rebalance_timeout: Duration,
     /// The longest pause between two heartbeats.
     pub heartbeat: Duration,
-    /// The most that a reader without a group asks for in one fetch.
+    /// The maximum number of bytes that a reader without a group asks for in one fetch.
     pub fetch_bytes: i32,
     /// How long a member retries to leave its group.
     pub leaves_within: Duration,
-    /// How much longer than the client's patience a group may need at the end, to get rid of a member that has gone.
+    /// Extra time, beyond the client's retry timeout, that a group may need at the end to expire a member that has
+    /// gone.
     pub longest_session: Duration,
     /// Where clients note their operations.
     pub journal: Journal,
@@ -157,16 +160,16 @@ impl Drop for Load {
 }
 
 impl Load {
-    /// Starts these clients. Random choices depend on `chance` and on each client's own plan, so removing one client
+    /// Starts these clients. Their random choices depend on `rng` and on each client's own plan, so removing one client
     /// does not change the others.
     pub fn start(
         client: &Client,
         config: LoadConfig,
         plans: &[ClientPlan],
         history: &SharedHistory,
-        chance: &mut Chance,
+        rng: &mut Chance,
     ) -> Load {
-        Load::begin(client, config, plans, history, chance, false, |_, client| task::spawn(client))
+        Load::begin(client, config, plans, history, rng, false, |_, client| task::spawn(client))
     }
 
     /// Like [`Load::start`], for harsher conditions. `spawn` gets each client's index and work, and may run it on a
@@ -176,10 +179,10 @@ impl Load {
         config: LoadConfig,
         plans: &[ClientPlan],
         history: &SharedHistory,
-        chance: &mut Chance,
+        rng: &mut Chance,
         spawn: impl FnMut(usize, Work) -> JoinHandle<Vec<String>>,
     ) -> Load {
-        Load::begin(client, config, plans, history, chance, true, spawn)
+        Load::begin(client, config, plans, history, rng, true, spawn)
     }
 
     fn begin(
@@ -187,7 +190,7 @@ impl Load {
         config: LoadConfig,
         plans: &[ClientPlan],
         history: &SharedHistory,
-        chance: &mut Chance,
+        rng: &mut Chance,
         repeats: bool,
         mut spawn: impl FnMut(usize, Work) -> JoinHandle<Vec<String>>,
     ) -> Load {
@@ -195,18 +198,18 @@ impl Load {
         let (name, history) = ("checker".to_owned(), history.clone());
         let context =
             Context { name, client: client.clone(), config, history: history.clone(), stage: receiver, repeats };
-        let seed = chance.next();
+        let seed = rng.next();
         for group in plan::groups_of_both_protocols(plans) {
             lock(&history).group(group).begins_anew();
         }
         let start = |(nth, plan): (usize, &ClientPlan)| {
-            let chance = Chance::new(seed ^ plan::hash(plan));
+            let rng = Chance::new(seed ^ plan::hash(plan));
             // Each client has its own connections.
             let context =
                 Context { name: format!("{} {nth}", plan.role()), client: client.sibling(), ..context.clone() };
             let work: Work = match plan.clone() {
                 ClientPlan::Producer { topic, acks, idempotent, batch, every_ms } => {
-                    let writer = producer::Writer::new(&context, topic, (acks, idempotent), (batch, every_ms), chance);
+                    let writer = producer::Writer::new(&context, topic, (acks, idempotent), (batch, every_ms), rng);
                     Box::pin(writer.run())
                 }
                 ClientPlan::Reader { topic, partition, rack } => Box::pin(reader::run(context, topic, partition, rack)),
@@ -222,18 +225,18 @@ impl Load {
     /// responses; each partition's log is read back; readers and groups reach the end; members leave. Returns
     /// everything that failed.
     pub async fn finish(mut self) -> Vec<String> {
-        let patience = self.context.client.config().patience;
+        let timeout = self.context.client.config().patience;
         self.stage.send_replace(Stage::Draining);
         let mut findings =
-            self.join("a producer hangs", 3 * patience, |plan| matches!(plan, ClientPlan::Producer { .. })).await;
+            self.join("a producer hangs", 3 * timeout, |plan| matches!(plan, ClientPlan::Producer { .. })).await;
         let topics: BTreeSet<String> = self.clients.iter().map(|client| client.plan.topic().to_owned()).collect();
         let ends = self.read_back_all(&topics, &mut findings).await;
         let reads = |plan: &ClientPlan| matches!(plan, ClientPlan::Reader { .. });
-        findings.extend(self.join("a reader does not reach the end", patience, reads).await);
-        findings.extend(self.catch_up(&ends, patience + self.context.config.longest_session).await);
+        findings.extend(self.join("a reader does not reach the end", timeout, reads).await);
+        findings.extend(self.catch_up(&ends, timeout + self.context.config.longest_session).await);
         self.stage.send_replace(Stage::Ending);
         let had_members = !self.clients.is_empty();
-        findings.extend(self.join("a member does not leave", patience, |_| true).await);
+        findings.extend(self.join("a member does not leave", timeout, |_| true).await);
         if had_members {
             // A producer does not wait for acks=0: its last records may have arrived since, and members may have read them.
             self.read_back_all(&topics, &mut findings).await;
@@ -301,7 +304,7 @@ impl Load {
                 let record = |record: Record| (record.offset, record.value.unwrap_or_default());
                 logs.push((Log::new(topic, id, partition), records.into_iter().map(record).collect()));
             }
-            // The first metadata may have been that of an earlier topic with this name.
+            // The topic may have been recreated meanwhile. The logs count only if its id is still the same.
             known = self.context.topic(topic).await?;
             if known.is_some_and(|(now, _)| now == id) {
                 let mut history = lock(&self.context.history);
@@ -313,7 +316,7 @@ impl Load {
 
     /// Waits until each group with members has committed the end offsets of its partitions.
     async fn catch_up(&self, ends: &BTreeMap<(String, i32), i64>, within: Duration) -> Vec<String> {
-        let client = self.context.client.with_patience(Duration::ZERO);
+        let client = self.context.client.with_retry_timeout(Duration::ZERO);
         let deadline = time::now() + within;
         let mut findings = Vec::new();
         let members = || self.clients.iter().filter(|client| !client.task.is_finished());
@@ -374,8 +377,8 @@ impl Load {
     }
 }
 
-/// Whether a cluster in trouble may return this error to a correct client.
-fn is_excusable(error: &ClientError) -> bool {
+/// Whether a correct client may get this error from a cluster that has faults.
+fn is_expected_under_faults(error: &ClientError) -> bool {
     error.is_retriable() || matches!(error, ClientError::Incomplete(_) | ClientError::Replaced(_))
 }
 

@@ -27,7 +27,8 @@ pub(super) struct Reported {
     target: Partitions,
     /// The partitions that the member has.
     owned: Partitions,
-    /// The partitions last reported to the coordinator. None after an error: then everything is reported again.
+    /// The partitions last reported to the coordinator. None after an error, so that the next heartbeat reports
+    /// everything again.
     told: Option<Partitions>,
 }
 
@@ -39,7 +40,8 @@ pub(super) fn rows(owned: &Partitions) -> Vec<TopicPartitions> {
     owned.iter().map(row).collect()
 }
 
-/// Like librdkafka, sends an empty pattern beside the names of topics. Its mock cluster aborts without one.
+/// Like librdkafka, sends an empty regular expression beside the topic names. librdkafka's mock cluster aborts without
+/// one.
 pub(super) fn add_empty_pattern(request: &mut ConsumerGroupHeartbeatRequest, offered: &BTreeMap<i16, (i16, i16)>) {
     let has_patterns = Client::version_for(ApiKey::ConsumerGroupHeartbeat, offered).is_ok_and(|version| version >= 1);
     if has_patterns && request.subscribed_topic_names.is_some() {
@@ -62,22 +64,22 @@ impl Member {
         // Until the response arrives, it is unknown whether the coordinator got this.
         self.reported.told = None;
         let timeout = self.client.config().request_timeout;
-        let ResponseKind::ConsumerGroupHeartbeat(answer) = self.call(request.into(), timeout).await?.1 else {
+        let ResponseKind::ConsumerGroupHeartbeat(response) = self.call(request.into(), timeout).await?.1 else {
             return Err(ClientError::Incomplete("ConsumerGroupHeartbeat".into()));
         };
-        match ResponseError::try_from_code(answer.error_code) {
+        match ResponseError::try_from_code(response.error_code) {
             Some(ResponseError::FencedMemberEpoch | ResponseError::UnknownMemberId) => {
                 (self.epoch, self.joined, self.reported) = (0, false, Reported::default());
                 return Ok(Change::Lost);
             }
-            _ => self.checked("ConsumerGroupHeartbeat", answer.error_code)?,
+            _ => self.checked("ConsumerGroupHeartbeat", response.error_code)?,
         }
         self.reported.told = Some(owned);
         self.joined = true;
-        let before = std::mem::replace(&mut self.epoch, answer.member_epoch);
-        let asked = Duration::from_millis(answer.heartbeat_interval_ms.max(1) as u64);
+        let before = std::mem::replace(&mut self.epoch, response.member_epoch);
+        let asked = Duration::from_millis(response.heartbeat_interval_ms.max(1) as u64);
         self.config.heartbeat = self.config.heartbeat.min(asked);
-        if let Some(assignment) = answer.assignment {
+        if let Some(assignment) = response.assignment {
             let row = |row: bellwether_wire::messages::consumer_group_heartbeat_response::TopicPartitions| {
                 (row.topic_id, row.partitions.into_iter().collect())
             };
@@ -88,7 +90,8 @@ impl Member {
         self.reconcile().await
     }
 
-    /// Takes over the coordinator's assignment, for topics in the metadata: it may be older than the assignment.
+    /// Adopts the coordinator's assignment, but only for the topic id in the client's metadata. The metadata may be
+    /// older than the assignment.
     async fn reconcile(&mut self) -> Result<Change, ClientError> {
         if self.reported.owned == self.reported.target {
             return Ok(Change::None);
@@ -110,10 +113,10 @@ impl Member {
     pub(super) async fn last_heartbeat(&mut self) -> Result<(), ClientError> {
         let epoch = if self.config.instance.is_some() { LEAVES_FOR_A_WHILE } else { LEAVES };
         let (request, timeout) = (self.consumer_request(epoch), self.client.config().request_timeout);
-        let ResponseKind::ConsumerGroupHeartbeat(answer) = self.call(request.into(), timeout).await?.1 else {
+        let ResponseKind::ConsumerGroupHeartbeat(response) = self.call(request.into(), timeout).await?.1 else {
             return Err(ClientError::Incomplete("ConsumerGroupHeartbeat".into()));
         };
-        self.checked("ConsumerGroupHeartbeat", answer.error_code)
+        self.checked("ConsumerGroupHeartbeat", response.error_code)
     }
 
     pub(super) fn consumer_request(&self, epoch: i32) -> ConsumerGroupHeartbeatRequest {

@@ -11,7 +11,7 @@ use bellwether_workload::journal::{Kind, Operation};
 use bellwether_workload::processes::Processes;
 
 use super::clients::Clients;
-use crate::report::Unmet;
+use crate::report::NotPassed;
 use crate::target::{PAUSE, Target};
 
 /// How long clients work with a healthy cluster before a fault, and without the node after its failover.
@@ -38,11 +38,11 @@ pub enum NodeFault {
 pub struct Nodes<'a, P> {
     /// Carries out the faults.
     pub processes: &'a mut P,
-    /// The faults that it can cause.
+    /// The faults that `processes` can inject.
     pub faults: Vec<NodeFault>,
     /// Controllers that are not brokers.
     pub controllers: Vec<NodeId>,
-    /// Whether nodes restart as a newer version. None if that cannot be asked for.
+    /// Whether nodes restart as a newer version. None if this cluster cannot be upgraded by the suite.
     pub upgrades: Option<bool>,
 }
 
@@ -59,18 +59,18 @@ pub(super) struct Operator<'a, 'b, P> {
     nodes: &'a mut Nodes<'b, P>,
     client: Client,
     counts: BTreeMap<&'static str, u64>,
-    /// The first thing that a node or a command did wrong.
+    /// The first error of a node, or of a command for a node.
     pub error: Option<String>,
 }
 
 impl<'a, 'b, P: Processes> Operator<'a, 'b, P> {
     pub fn new(target: &'a Target, clients: &'a Clients, nodes: &'a mut Nodes<'b, P>) -> Self {
-        let client = target.client.with_patience(Duration::ZERO);
+        let client = target.client.with_retry_timeout(Duration::ZERO);
         Operator { target, clients, nodes, client, counts: BTreeMap::new(), error: None }
     }
 
     /// Stops and starts each node once, the controllers first.
-    pub async fn roll(&mut self) -> Result<BTreeMap<&'static str, u64>, Unmet> {
+    pub async fn roll(&mut self) -> Result<BTreeMap<&'static str, u64>, NotPassed> {
         for node in self.nodes.controllers.iter().chain(self.target.brokers.keys()).copied().collect::<Vec<_>>() {
             self.recover().await?;
             self.fail(NodeFault::Stop, node, ("upgraded nodes", "is upgraded"), &[]).await?;
@@ -79,8 +79,8 @@ impl<'a, 'b, P: Processes> Operator<'a, 'b, P> {
         Ok(std::mem::take(&mut self.counts))
     }
 
-    /// Causes each fault in turn, until the time is up and each has occurred.
-    pub async fn strike(&mut self) -> Result<BTreeMap<&'static str, u64>, Unmet> {
+    /// Injects the faults in turn, until the time is up and each has occurred at least once.
+    pub async fn inject_faults(&mut self) -> Result<BTreeMap<&'static str, u64>, NotPassed> {
         let (began, faults) = (time::now(), self.nodes.faults.clone());
         for (round, fault) in faults.iter().cycle().enumerate() {
             let topic = self.recover().await?;
@@ -88,7 +88,8 @@ impl<'a, 'b, P: Processes> Operator<'a, 'b, P> {
                 break;
             }
             let node = self.victim(round / faults.len(), &topic).await;
-            // Records with acks=1 are lost only if the followers lack them, which is seldom so by chance.
+            // Records with acks=1 are lost only if the followers lack them. That is rare, so the followers are paused
+            // before a kill.
             let can_pause = faults.contains(&NodeFault::Pause) && self.target.brokers.contains_key(&node);
             let led = topic.partitions.values().find(|partition| partition.leader == Some(node));
             let followers =
@@ -106,7 +107,7 @@ impl<'a, 'b, P: Processes> Operator<'a, 'b, P> {
         Ok(std::mem::take(&mut self.counts))
     }
 
-    /// Leaders, coordinators and the active controller take turns.
+    /// Chooses the node for the next fault. Leaders, coordinators and the active controller take turns.
     async fn victim(&self, turn: usize, topic: &Topic) -> NodeId {
         let special = match (turn % 4, &self.clients.transactional_id, &self.clients.group) {
             (1, Some(id), _) => self.client.transaction_coordinator(id).await.ok(),
@@ -121,16 +122,17 @@ impl<'a, 'b, P: Processes> Operator<'a, 'b, P> {
         special.into_iter().chain(leader).find(is_known).unwrap_or(self.target.first_broker())
     }
 
-    /// Makes a node fail until its partitions have other leaders. It is brought back whatever happens.
+    /// Injects a fault into a node, waits until its partitions have other leaders, and brings the node back in any
+    /// case. The followers in `paused` are paused just before the fault.
     async fn fail(
         &mut self,
         fault: NodeFault,
         node: NodeId,
-        (counted, said): (&'static str, &str),
+        (counted, text): (&'static str, &str),
         paused: &[NodeId],
-    ) -> Result<(), Unmet> {
-        let note = |node: NodeId, said: &str| {
-            self.clients.journal.begin(|| Operation::new(&format!("node {node}"), Kind::Fault).with(said))
+    ) -> Result<(), NotPassed> {
+        let note = |node: NodeId, text: &str| {
+            self.clients.journal.begin(|| Operation::new(&format!("node {node}"), Kind::Fault).with(text))
         };
         let mut pauses = Vec::new();
         let mut outcome = paused.iter().try_for_each(|follower| {
@@ -141,7 +143,7 @@ impl<'a, 'b, P: Processes> Operator<'a, 'b, P> {
         if is_begun && !paused.is_empty() {
             time::sleep(UNREPLICATED).await;
         }
-        let entry = is_begun.then(|| note(node, said));
+        let entry = is_begun.then(|| note(node, text));
         if is_begun {
             outcome = match fault {
                 NodeFault::Kill => self.nodes.processes.kill(node),
@@ -157,7 +159,7 @@ impl<'a, 'b, P: Processes> Operator<'a, 'b, P> {
         if is_down {
             *self.counts.entry(counted).or_default() += 1;
             // Whether the leaders have moved or not, the node returns.
-            let _ = self.target.options.within(FAILOVER.min(self.target.patience()), self.failover(node)).await;
+            let _ = self.target.options.within(FAILOVER.min(self.target.timeout()), self.failover(node)).await;
             let back = match fault {
                 NodeFault::Pause => self.nodes.processes.resume(node),
                 _ => self.nodes.processes.restart(node).await,
@@ -168,7 +170,7 @@ impl<'a, 'b, P: Processes> Operator<'a, 'b, P> {
         self.checked(outcome)
     }
 
-    async fn failover(&self, node: NodeId) -> Result<(), Unmet> {
+    async fn failover(&self, node: NodeId) -> Result<(), NotPassed> {
         let has_moved =
             |topic: &Topic| topic.partitions.values().all(|p| p.leader.is_some_and(|leader| leader != node));
         if self.target.replication() > 1 {
@@ -178,21 +180,22 @@ impl<'a, 'b, P: Processes> Operator<'a, 'b, P> {
         Ok(())
     }
 
-    /// Waits until all brokers answer and all replicas are in sync, so that the next fault is the only one.
-    async fn recover(&mut self) -> Result<Topic, Unmet> {
-        let (limit, began) = (4 * self.target.patience(), time::now());
+    /// Waits until all brokers respond and all replicas are in sync, so that the next fault is the only one.
+    async fn recover(&mut self) -> Result<Topic, NotPassed> {
+        let (limit, began) = (4 * self.target.timeout(), time::now());
         let mut healthy_since = None;
         loop {
             let alive = self.nodes.processes.check_alive();
             self.checked(alive)?;
             match self.target.options.within(limit, self.health()).await {
-                _ if self.target.options.is_stopped() => return Err(Unmet::stopped()),
-                // A broker that has just returned may be listed as in sync from before.
+                _ if self.target.options.is_stopped() => return Err(NotPassed::stopped()),
+                // A broker that has just returned may still be listed in the ISR from before its fault, so health must
+                // last a while.
                 Ok(topic) if healthy_since.get_or_insert_with(time::now).elapsed() >= BETWEEN => return Ok(topic),
                 Ok(_) => {}
-                Err(unmet) if began.elapsed() >= limit => {
-                    let why = format!("the cluster has not recovered after {} s: {}", limit.as_secs(), unmet.why);
-                    return Err(Unmet::anomaly("stuck", why));
+                Err(not_passed) if began.elapsed() >= limit => {
+                    let why = format!("the cluster has not recovered after {} s: {}", limit.as_secs(), not_passed.why);
+                    return Err(NotPassed::anomaly("stuck", why));
                 }
                 Err(_) => healthy_since = None,
             }
@@ -200,8 +203,8 @@ impl<'a, 'b, P: Processes> Operator<'a, 'b, P> {
         }
     }
 
-    /// The topic of the history, if the cluster is healthy. The coordinators' topics count too.
-    async fn health(&self) -> Result<Topic, Unmet> {
+    /// Returns the history's topic if the cluster is healthy, including the coordinators' topics.
+    async fn health(&self) -> Result<Topic, NotPassed> {
         let mut topics = self.client.all_topics().await?;
         for node in self.target.brokers.keys() {
             self.client.call_broker(*node, bellwether_wire::messages::ApiVersionsRequest::default()).await?;
@@ -209,7 +212,7 @@ impl<'a, 'b, P: Processes> Operator<'a, 'b, P> {
         if !self.nodes.controllers.is_empty()
             && !self.client.describe_quorum().await?.is_in_sync(self.nodes.controllers.len())
         {
-            return Err(Unmet::failed("a controller is behind"));
+            return Err(NotPassed::failed("a controller is behind"));
         }
         let ours = |name: &str| {
             name.starts_with(&self.clients.prefix) || ["__consumer_offsets", "__transaction_state"].contains(&name)
@@ -217,15 +220,15 @@ impl<'a, 'b, P: Processes> Operator<'a, 'b, P> {
         for (name, topic) in topics.iter().filter(|(name, _)| ours(name)) {
             let mut partitions = topic.as_ref().map_err(Clone::clone)?.partitions.iter();
             if let Some((index, _)) = partitions.find(|(_, p)| p.leader.is_none() || p.isr.len() < p.replicas.len()) {
-                return Err(Unmet::failed(format!("{name}-{index} lacks its leader or a replica in sync")));
+                return Err(NotPassed::failed(format!("{name}-{index} lacks its leader or a replica in sync")));
             }
         }
         Ok(topics
             .remove(&self.clients.topic)
-            .ok_or_else(|| Unmet::failed(format!("{} is gone", self.clients.topic)))??)
+            .ok_or_else(|| NotPassed::failed(format!("{} is gone", self.clients.topic)))??)
     }
 
-    fn checked(&mut self, outcome: Result<(), ClusterError>) -> Result<(), Unmet> {
-        outcome.map_err(|error| Unmet::incomplete(self.error.get_or_insert(error.to_string()).as_str()))
+    fn checked(&mut self, outcome: Result<(), ClusterError>) -> Result<(), NotPassed> {
+        outcome.map_err(|error| NotPassed::incomplete(self.error.get_or_insert(error.to_string()).as_str()))
     }
 }

@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use bellwether_workload::history::Place;
+use bellwether_workload::history::TopicPartition;
 use bellwether_workload::journal::{Kind, Operation};
 
 /// A witness has at most this many operations of clients.
@@ -11,9 +11,9 @@ const MOST: usize = 20;
 /// What an anomaly is about.
 pub(super) enum Subject {
     /// The records with these names, and whatever is at these offsets.
-    Records { place: Place, names: Vec<String>, offsets: Vec<i64> },
+    Records { place: TopicPartition, names: Vec<String>, offsets: Vec<i64> },
     /// A group's commits and lookups with these offsets, and its work in these epochs.
-    Group { group: String, place: Place, offsets: Vec<Option<i64>>, epochs: Vec<i32> },
+    Group { group: String, place: TopicPartition, offsets: Vec<Option<i64>>, epochs: Vec<i32> },
     /// The transactions with these names, and who read their records.
     Transactions(Vec<String>),
     /// The last few operations of each member of this group.
@@ -34,7 +34,7 @@ pub fn operations_named_in(message: &str, operations: &[Operation]) -> Vec<Opera
 }
 
 impl Subject {
-    /// The operations that concern it, with only the records that do, and the faults in between.
+    /// The operations that concern this subject, each with only the relevant records, and the faults in between.
     pub fn witness(&self, operations: &[Operation]) -> Vec<Operation> {
         let mut kept: Vec<Operation> = match self {
             Subject::LastOf(clients) => {
@@ -59,7 +59,7 @@ impl Subject {
             }
             _ => operations.iter().filter_map(|operation| self.relevant_part(operation)).collect(),
         };
-        // Many consumers see the same thing. One of them is enough, and the final read.
+        // Many consumers see the same thing. Keep one of these operations, and the final read.
         let mut seen = BTreeSet::new();
         kept.retain(|operation| match operation.kind {
             Kind::Poll | Kind::ReadBack | Kind::FetchOffset | Kind::Commit => {
@@ -126,7 +126,7 @@ impl Subject {
         is_relevant.then_some(part)
     }
 
-    /// What happened to the cluster, and to the producer of a transaction, while these operations were under way.
+    /// What happened to the cluster, and to the producer of a transaction, while the `kept` operations were under way.
     fn surroundings(&self, kept: &[Operation], operations: &[Operation]) -> Vec<Operation> {
         // The final read comes long after the rest.
         let during = || kept.iter().filter(|operation| operation.kind != Kind::ReadBack);
@@ -148,7 +148,7 @@ impl Subject {
         };
         let mut found: Vec<Operation> =
             operations.iter().filter(overlaps).filter(matters).take(MOST / 2).cloned().collect();
-        // A write is lost by the next fault, not by one during it.
+        // A write is usually lost by a fault that comes after it, so show the next fault if none overlaps.
         if found.iter().all(|operation| operation.kind != Kind::Fault) {
             found.extend(
                 operations.iter().find(|operation| operation.kind == Kind::Fault && operation.began > last).cloned(),

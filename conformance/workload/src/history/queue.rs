@@ -2,7 +2,7 @@
 //! allows, none is skipped, and none is finished twice.
 //!
 //! A deposed leader may still deliver a record that was accepted elsewhere. It cannot store an acknowledgement, so the
-//! promise is about confirmed acknowledgements, not about deliveries.
+//! guarantee is about confirmed acknowledgements, not about deliveries.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
@@ -20,14 +20,14 @@ pub(crate) struct Tick(u64);
 
 /// What happened to one offset.
 #[derive(Default)]
-struct Fate {
+struct RecordState {
     values: BTreeSet<Bytes>,
     highest_count: i16,
-    /// Whether a member tried to accept or reject it.
+    /// Whether a member tried to accept or reject the record.
     tried: bool,
-    /// When that was first confirmed.
+    /// When an accept or a reject was first confirmed.
     finished: Option<Tick>,
-    /// Whether it was confirmed again, for a fetch that began later.
+    /// Whether an accept or a reject was confirmed again, for a fetch that began after the first confirmation.
     twice: bool,
 }
 
@@ -37,7 +37,7 @@ struct Fate {
 pub struct QueueCounts {
     /// Records that were delivered.
     pub delivered: u64,
-    /// Of these, those that were delivered more than once.
+    /// The delivered records that were delivered more than once.
     pub again: u64,
     /// Records for which an accept or a reject was confirmed.
     pub finished: u64,
@@ -72,13 +72,13 @@ pub struct QueueJudgement {
 #[derive(Default)]
 pub(crate) struct QueueHistory {
     now: u64,
-    fates: BTreeMap<Position, Fate>,
-    /// Fetches that got no answer. Each may have used up a delivery of any record.
+    records: BTreeMap<Position, RecordState>,
+    /// Fetches that got no response. Each may have used up a delivery attempt of any record.
     unanswered: i64,
     /// Whether the start offset may have been reset. Records may then be skipped or repeated.
     pub(crate) reset: bool,
-    /// For each partition, the offset below which an operator has asked to delete records. A deposed leader may do that,
-    /// and move the group's start offset there, although its successor keeps the records.
+    /// For each partition, the offset below which an operator has asked to delete records. A deposed leader may delete
+    /// them and move the group's start offset there, although its successor keeps the records.
     deleted: BTreeMap<i32, i64>,
     /// The final log as `read_committed` sees it, and where each partition's part of it starts.
     log: BTreeMap<Position, Bytes>,
@@ -86,32 +86,32 @@ pub(crate) struct QueueHistory {
 }
 
 impl QueueHistory {
-    /// A fetch begins. It counts as unanswered until [`Self::answered`].
+    /// A fetch begins. It counts as unanswered until [`Self::responded`].
     pub(crate) fn asks(&mut self) -> Tick {
         (self.now, self.unanswered) = (self.now + 1, self.unanswered + 1);
         Tick(self.now)
     }
 
-    pub(crate) fn answered(&mut self) {
+    pub(crate) fn responded(&mut self) {
         self.unanswered -= 1;
     }
 
     pub(crate) fn delivered(&mut self, position: Position, count: i16, value: Bytes) {
-        let fate = self.fates.entry(position).or_default();
-        fate.values.insert(value);
-        fate.highest_count = fate.highest_count.max(count);
+        let state = self.records.entry(position).or_default();
+        state.values.insert(value);
+        state.highest_count = state.highest_count.max(count);
     }
 
     /// A member is about to accept or reject a record.
     pub(crate) fn finishes(&mut self, position: Position) {
-        self.fates.entry(position).or_default().tried = true;
+        self.records.entry(position).or_default().tried = true;
     }
 
-    /// That was confirmed. The member had the record from the fetch that began at `asked`.
+    /// An accept or a reject was confirmed. The member had the record from the fetch that began at `asked`.
     pub(crate) fn finished(&mut self, position: Position, asked: Tick) {
-        let fate = self.fates.entry(position).or_default();
-        fate.twice |= fate.finished.is_some_and(|first| first < asked);
-        fate.finished.get_or_insert(Tick(self.now));
+        let state = self.records.entry(position).or_default();
+        state.twice |= state.finished.is_some_and(|first| first < asked);
+        state.finished.get_or_insert(Tick(self.now));
     }
 
     /// An operator is about to delete the records below this offset.
@@ -120,40 +120,45 @@ impl QueueHistory {
         *below = offset.max(*below);
     }
 
-    /// The committed records of a partition from `start` on, all of which the group has passed.
+    /// Adds the committed records of a partition from offset `start` on.
     pub(crate) fn found(&mut self, partition: i32, start: i64, records: impl Iterator<Item = (i64, Bytes)>) {
         self.starts.insert(partition, start);
         self.log.extend(records.map(|(offset, value)| ((partition, offset), value)));
     }
 
     pub(crate) fn counts(&self) -> QueueCounts {
-        let count = |which: fn(&Fate) -> bool| self.fates.values().filter(|fate| which(fate)).count() as u64;
+        let count = |which: fn(&RecordState) -> bool| self.records.values().filter(|state| which(state)).count() as u64;
         QueueCounts {
-            delivered: count(|fate| fate.highest_count > 0),
-            again: count(|fate| fate.highest_count > 1),
-            finished: count(|fate| fate.finished.is_some()),
+            delivered: count(|state| state.highest_count > 0),
+            again: count(|state| state.highest_count > 1),
+            finished: count(|state| state.finished.is_some()),
         }
     }
 
-    /// `limit` is the group's delivery limit. Records from `ends` on need not have been delivered.
+    /// Checks everything. `limit` is the group's delivery limit. Records at or after `ends` need not have been
+    /// delivered.
     pub(crate) fn check(&self, limit: i16, ends: &BTreeMap<i32, i64>) -> QueueJudgement {
         let mut anomalies = Vec::new();
         let mut note = |kind, (partition, offset): Position, what: String| {
             anomalies.push((kind, format!("share group, offset {offset} of partition {partition}: {what}")));
         };
-        for (position, fate) in &self.fates {
+        for (position, state) in &self.records {
             let is_known = self.starts.get(&position.0).is_some_and(|start| position.1 >= *start);
-            if let Some(value) = fate.values.iter().find(|value| is_known && self.log.get(position) != Some(value)) {
+            if let Some(value) = state.values.iter().find(|value| is_known && self.log.get(position) != Some(value)) {
                 note(
                     "share-uncommitted",
                     *position,
                     format!("{} was delivered, and is not committed there", name(value)),
                 );
             }
-            if fate.highest_count > limit {
-                note("share-over-limit", *position, format!("delivery {} with a limit of {limit}", fate.highest_count));
+            if state.highest_count > limit {
+                note(
+                    "share-over-limit",
+                    *position,
+                    format!("delivery {} with a limit of {limit}", state.highest_count),
+                );
             }
-            if fate.twice && !self.reset {
+            if state.twice && !self.reset {
                 note("share-repeated", *position, "it was finished, delivered again, and finished again".into());
             }
         }
@@ -162,7 +167,8 @@ impl QueueHistory {
         let is_wanted =
             |(partition, offset): &&Position| self.deleted.get(partition).is_none_or(|below| offset >= below);
         for position in self.log.keys().filter(is_passed).filter(is_wanted) {
-            let (tried, count) = self.fates.get(position).map_or((false, 0), |fate| (fate.tried, fate.highest_count));
+            let (tried, count) =
+                self.records.get(position).map_or((false, 0), |state| (state.tried, state.highest_count));
             if !tried && i64::from(count) + self.unanswered < limit.into() {
                 note("share-skipped", *position, format!("the group passed it unfinished, after {count} deliveries"));
             }
@@ -180,7 +186,7 @@ mod tests {
     /// Delivers the record that the final log has, and returns when the fetch began.
     fn deliver(history: &mut QueueHistory, count: i16) -> Tick {
         let asked = history.asks();
-        history.answered();
+        history.responded();
         history.delivered(AT, count, "a".into());
         asked
     }
@@ -219,7 +225,7 @@ mod tests {
     }
 
     #[test]
-    fn an_unfinished_record_must_have_had_the_chance_to_reach_the_limit() {
+    fn an_unfinished_record_must_have_been_able_to_reach_the_limit() {
         for (count, unanswered, expected) in
             [(2, 0, &["share-skipped"][..]), (2, 1, &[]), (3, 0, &[]), (4, 0, &["share-over-limit"])]
         {
@@ -227,7 +233,7 @@ mod tests {
                 deliver(history, count);
                 history.unanswered += unanswered;
             });
-            assert_eq!(found, expected, "{count} deliveries, {unanswered} fetches without an answer");
+            assert_eq!(found, expected, "{count} deliveries, {unanswered} fetches without a response");
         }
         assert_eq!(kinds(|_| {}), ["share-skipped"]);
     }

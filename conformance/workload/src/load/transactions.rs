@@ -65,7 +65,7 @@ impl ProcessorPlan {
 #[derive(Clone, Debug, Default)]
 #[non_exhaustive]
 pub struct TransactionConfig {
-    /// Comes before the names of its topics, groups and transactional ids.
+    /// The prefix of the load's topics, groups and transactional ids.
     pub prefix: String,
     /// Whether transactions also read the output, which can show reads of their own writes, and cycles.
     pub reads_output: bool,
@@ -154,12 +154,11 @@ impl TransactionLoad {
 
     /// Starts a client with `spawn`. Its random choices depend only on `seed` and its plan.
     pub fn start(&mut self, plan: &TransactionalPlan, seed: u64, spawn: impl FnOnce(Work) -> JoinHandle<Vec<String>>) {
-        let (client, shared, chance) =
-            (self.client.sibling(), self.shared.clone(), Chance::new(seed ^ plan::hash(plan)));
+        let (client, shared, rng) = (self.client.sibling(), self.shared.clone(), Chance::new(seed ^ plan::hash(plan)));
         let work: Work = match plan.clone() {
-            TransactionalPlan::Processor(plan) => Box::pin(processor::run(client, shared, plan, chance)),
+            TransactionalPlan::Processor(plan) => Box::pin(processor::run(client, shared, plan, rng)),
             TransactionalPlan::Reader { partition, rack } => {
-                Box::pin(reader::run(client, shared, partition, rack.unwrap_or_default(), chance))
+                Box::pin(reader::run(client, shared, partition, rack.unwrap_or_default(), rng))
             }
         };
         self.clients.push((plan.clone(), spawn(work)));
@@ -193,7 +192,7 @@ impl TransactionLoad {
 
     async fn close(&self) -> Result<(), String> {
         let unreadable = |error| format!("cannot read back {}: {error}", self.shared.output);
-        // This comes first, because the next marker of the same producer would end a hanging transaction.
+        // Wait for open transactions first: a producer's next marker would end its hanging transaction, and hide it.
         self.settle().await.map_err(unreadable)?;
         // The last commits also ensure that this client reads back from current leaders.
         for (plan, _) in &self.clients {
@@ -209,7 +208,7 @@ impl TransactionLoad {
         Ok(())
     }
 
-    /// Waits until the transactions in the output are decided, or the patience runs out.
+    /// Waits until the transactions in the output are decided, or the client's retry timeout expires.
     async fn settle(&self) -> Result<(), ClientError> {
         let deadline = time::now() + self.client.config().patience;
         for partition in 0..PARTITIONS {
