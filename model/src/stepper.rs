@@ -102,8 +102,8 @@ impl<M: Checked> Stepper for Stepped<M> {
     fn properties(&self) -> Vec<(Expectation, String)> {
         let (own, harms) = self.properties.split_at(self.own);
         let own = own.iter().map(|property| {
-            let promised = if property.expectation == Expectation::Always { ", where guaranteed" } else { "" };
-            (property.expectation.clone(), format!("{}{promised}", property.name))
+            let suffix = if property.expectation == Expectation::Always { ", where guaranteed" } else { "" };
+            (property.expectation.clone(), format!("{}{suffix}", property.name))
         });
         let harms = harms.iter().map(|harm| (Expectation::Always, format!("{}, where not guaranteed", harm.name)));
         own.chain(harms).collect()

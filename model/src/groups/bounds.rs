@@ -60,8 +60,8 @@ impl Bound {
 
     /// Checks that every state within the bound fits its packed form.
     ///
-    /// Each join and each removal starts a new epoch. A member that is removed without knowing it joins again, which
-    /// takes two epochs. If a search reaches more epochs than this estimate allows for and they do not fit,
+    /// Each join and each removal starts a new epoch. If a member does not know of its removal, it joins again, so
+    /// such a removal takes two epochs. This is only an estimate: if a search reaches an epoch that does not fit,
     /// member.epoch-committed fails, so no state is left out silently.
     pub fn check(&self) -> Result<(), String> {
         let silent_removals = self.expiries + self.timeouts + self.lost + self.late;

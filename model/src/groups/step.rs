@@ -153,8 +153,8 @@ fn replicate(state: &mut State, config: &Config) -> Option<()> {
 /// uncommitted ones.
 ///
 /// A second failover may still lose the uncommitted batches. With KIP-848, every response waits until the whole log is
-/// committed, so no client can have seen them by then. The model therefore counts them as committed at once, which
-/// saves states.
+/// committed, so no client can see those batches while they can still be lost. The model therefore counts them as
+/// committed at once, which saves states.
 fn fail_over(state: &mut State, keep: u8, config: &Config) -> Option<()> {
     if !state.loaded || keep > state.appended {
         return None;

@@ -36,8 +36,8 @@ impl Bound {
 
     /// Checks that every state within the bound fits its packed form.
     ///
-    /// Each new process and each end of a transaction raise the epoch. If a search reaches more epochs than this
-    /// estimate allows for and they do not fit, txn.epoch-forward fails, so no state is left out silently.
+    /// Each new process and each end of a transaction raise the epoch. This is only an estimate: if a search reaches
+    /// an epoch that does not fit, txn.epoch-forward fails, so no state is left out silently.
     pub fn check(&self) -> Result<(), String> {
         let disturbed = self.overlaps + self.crashes + self.timeouts + self.late;
         let epochs = 1 + self.inputs + self.aborts + 2 * disturbed;

@@ -403,9 +403,8 @@ fn only_renumbered_states_have_the_same_symmetric_form() {
 fn renumbered(state: &Packed, old: [u8; 3]) -> Packed {
     let new = |b: u8| old.iter().position(|o| *o == b).unwrap() as u8;
     let set = |s: bellwether_model::replication::BrokerSet| s.iter().map(new).collect();
-    let per_broker = |leader_view: [u16; 8]| -> [u16; 8] {
-        std::array::from_fn(|i| if i < 3 { leader_view[usize::from(old[i])] } else { leader_view[i] })
-    };
+    let per_broker =
+        |row: [u16; 8]| -> [u16; 8] { std::array::from_fn(|i| if i < 3 { row[usize::from(old[i])] } else { row[i] }) };
     let mut out = state.clone();
     for e in &mut out.metadata.entries {
         e.leader = e.leader.map(new);

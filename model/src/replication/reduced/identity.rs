@@ -106,18 +106,15 @@ pub(super) fn write(state: &Packed, rules: Rules, out: &mut Vec<u8>) {
     let mut last = None;
     for (index, entry) in entries(state).filter(|(index, entry)| awaits_leader(state, *index, entry)) {
         let Some(leader) = entry.leader else { continue };
-        let (l, leader_view) = (&state.brokers[usize::from(leader)], leader_view(state, leader, entry, rules));
-        if last.replace(leader_view) != Some(leader_view) {
+        let (l, view) = (&state.brokers[usize::from(leader)], leader_view(state, leader, entry, rules));
+        if last.replace(view) != Some(view) {
             out.extend([
-                ranks.of(leader_view.epoch) as u8,
-                leader_view.min_isr as u8,
-                leader_view.ends_proposal.into(),
-                leader_view.is_current.into(),
+                ranks.of(view.epoch) as u8,
+                view.min_isr as u8,
+                view.ends_proposal.into(),
+                view.is_current.into(),
             ]);
-            add_sets(
-                labels,
-                [BrokerSet::only(leader), leader_view.isr, leader_view.welcome, leader_view.known, leader_view.refused],
-            );
+            add_sets(labels, [BrokerSet::only(leader), view.isr, view.welcome, view.known, view.refused]);
         }
         if l.applied == Some(index) {
             add_followers(labels, state, l, entry.leader_epoch == now.leader_epoch);
