@@ -11,7 +11,7 @@ use std::time::{Duration, Instant};
 use anyhow::anyhow;
 use bellwether_model::bound;
 use bellwether_model::check::{self, Examination, MODELS, Mutants, Report, Request};
-use bellwether_model::exchange::{Counterexample, ReducedSearch, reduced_searches};
+use bellwether_model::counterexample::{Counterexample, ReducedSearch, reduced_searches};
 use bellwether_model::kafka::Protocol;
 use bellwether_model::keys::keys;
 use bellwether_trace::{Invariant, Rule};

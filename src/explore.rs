@@ -9,7 +9,7 @@ use std::time::Duration;
 
 use anyhow::{Context as _, anyhow, ensure};
 use bellwether_model::check::MODELS;
-use bellwether_model::exchange::Step;
+use bellwether_model::counterexample::Step;
 use bellwether_model::stepper::{Position, Stepper, stepper};
 use bellwether_trace::Rule;
 use clap::builder::PossibleValuesParser;

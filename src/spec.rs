@@ -10,7 +10,7 @@ use std::process::ExitCode;
 
 use bellwether_model::bound;
 use bellwether_model::check::{Planned, planned};
-use bellwether_model::rules::Fate;
+use bellwether_model::rules::ExpectedResult;
 use bellwether_trace::{Invariant, Judge, Kind, Rule};
 pub(crate) use pages::introduction;
 use serde_json::{Value, json};
@@ -190,9 +190,9 @@ fn explain(section: &Section, format: Format) -> String {
     if let Some(mutant) = rule.and_then(planned) {
         let _ = write!(out, "\nWithout this rule, in the model with the bound {}: ", bound::line(&mutant.bound));
         let _ = match mutant.fate {
-            Fate::Caught(Some(invariant)) => writeln!(out, "{invariant} is violated."),
-            Fate::Caught(None) => writeln!(out, "an invariant is violated."),
-            Fate::Explained(why) => writeln!(out, "no invariant is violated. {why}"),
+            ExpectedResult::Caught(Some(invariant)) => writeln!(out, "{invariant} is violated."),
+            ExpectedResult::Caught(None) => writeln!(out, "an invariant is violated."),
+            ExpectedResult::Explained(why) => writeln!(out, "no invariant is violated. {why}"),
         };
         let _ = writeln!(out, "To reproduce: bellwether check --mutant {}", mutant.rule);
     }
@@ -201,8 +201,8 @@ fn explain(section: &Section, format: Format) -> String {
 
 fn facts_of_mutant(mutant: &Planned) -> Value {
     let (caught_by, explained) = match mutant.fate {
-        Fate::Caught(invariant) => (invariant.map(Invariant::id), None),
-        Fate::Explained(why) => (None, Some(why)),
+        ExpectedResult::Caught(invariant) => (invariant.map(Invariant::id), None),
+        ExpectedResult::Explained(why) => (None, Some(why)),
     };
     json!({"bound": mutant.bound, "caught_by": caught_by, "explained": explained})
 }

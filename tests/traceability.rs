@@ -17,7 +17,7 @@ use bellwether_model::engine::{Options, explore};
 use bellwether_model::replication::bounds::NOTHING;
 use bellwether_model::replication::scopes::BASE;
 use bellwether_model::replication::{Bound, Replication};
-use bellwether_model::rules::Fate;
+use bellwether_model::rules::ExpectedResult;
 use bellwether_trace::{Invariant, Judge, Kind, Rule};
 use events::EVENTS;
 
@@ -307,7 +307,7 @@ fn mismatched_mutants(sections: &[Section], mutant: impl Fn(Rule) -> Option<Plan
                 }
                 // If the protocol works without a rule, that is a finding. The section of the rule must say so, with
                 // the reason and the bound.
-                if matches!(mutant.fate, Fate::Explained(_)) != says_alone {
+                if matches!(mutant.fate, ExpectedResult::Explained(_)) != says_alone {
                     let fate = mutant.fate;
                     mismatched.push(format!("{rule}: the mutant is {fate:?}, the section has *Alone.*: {says_alone}"));
                 }
@@ -332,7 +332,7 @@ fn missing_mutants_and_sections_with_a_wrong_result_are_reported() {
     let none_for = |lacking: Rule| move |rule| planned(rule).filter(|_| rule != lacking);
     assert_eq!(mismatched_mutants(&sections, none_for(Rule::ReadHighWatermark)).len(), 1);
     let explained = |rule| {
-        let harmless = Fate::Explained("only for this test");
+        let harmless = ExpectedResult::Explained("only for this test");
         planned(rule).map(|m| if rule == Rule::ReadHighWatermark { Planned { fate: harmless, ..m } } else { m })
     };
     assert_eq!(mismatched_mutants(&sections, explained).len(), 1);
@@ -405,7 +405,7 @@ fn untested_invariants(sections: &[Section], predicates: &BTreeMap<&str, String>
         if !names(&predicates[invariant.model()], &format!("Invariant::{invariant:?}")) {
             untested.push(format!("{invariant}: the model has no predicate for it"));
         }
-        let broken = mutants.iter().any(|m| m.fate == Fate::Caught(Some(invariant)))
+        let broken = mutants.iter().any(|m| m.fate == ExpectedResult::Caught(Some(invariant)))
             || LATER.iter().any(|(later, ..)| *later == invariant);
         let prose = sections.iter().find(|s| s.what == "invariant" && s.id == invariant.id());
         let explained = prose.is_some_and(|s| s.text.contains("*No mutant.* "));
@@ -429,7 +429,7 @@ fn invariants_without_a_predicate_or_a_mutant_are_reported() {
     let of = |model| Invariant::ALL.iter().filter(move |invariant| invariant.model() == model);
     let code = of_models(|model| of(model).map(|invariant| format!("Invariant::{invariant:?}=>")).collect());
     let mutants: Vec<Planned> = Rule::ALL.iter().filter_map(|rule| planned(*rule)).collect();
-    let strong = Fate::Caught(Some(Invariant::StrongIsr));
+    let strong = ExpectedResult::Caught(Some(Invariant::StrongIsr));
     let without: Vec<Planned> = mutants.iter().filter(|m| m.fate != strong).cloned().collect();
     assert_eq!(untested_invariants(&sections, &code, &mutants), [""; 0]);
     assert_eq!(untested_invariants(&sections, &code, &without).len(), 1);

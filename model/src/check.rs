@@ -39,8 +39,8 @@ use serde::Serialize;
 
 use crate::bound::{Scope, Value};
 use crate::checked::{Checked, for_model};
+use crate::counterexample::Counterexample;
 use crate::engine::{Cut, Explore, Level, Options, Outcome, Progress, Trail, explore};
-use crate::exchange::Exchange;
 use crate::groups::{self, Groups};
 use crate::kafka::Protocol;
 use crate::keys;
@@ -239,7 +239,7 @@ pub struct Examination {
     #[serde(rename = "as")]
     pub protocol: Protocol,
     /// A shortest path to each violation, and to each loss or duplicate that a bound's configuration allows.
-    pub counterexamples: Vec<Exchange>,
+    pub counterexamples: Vec<Counterexample>,
     /// For each model, the kinds of faults that none of its explored bounds allows.
     pub unexplored: BTreeMap<&'static str, Vec<&'static str>>,
 }
@@ -252,7 +252,7 @@ struct Run<'a> {
     harms: bool,
     reduction: bool,
     progress: Option<Progress<'a>>,
-    counterexamples: Vec<Exchange>,
+    counterexamples: Vec<Counterexample>,
 }
 
 /// Runs a request. An error means that the request is invalid.
@@ -437,8 +437,8 @@ fn check_bound<M: Checked>(bound: M::Bound, run: &mut Run<'_>) -> ModelReport {
     let stuck = [(Some(M::CONVERGENCE), &outcome.unhealed, true), (None, &outcome.deadlock, true)];
     let harmed = harms.iter().zip(of_harms).map(|(harm, trail)| (Some(*harm), trail, false));
     for (invariant, trail, promised) in violated.chain(stuck).chain(harmed) {
-        let exchange = |trail| Exchange::of((M::NAME, &model.model), M::values(&bound), invariant, trail);
-        run.counterexamples.extend(trail.as_ref().map(|trail| Exchange { promised, ..exchange(trail) }));
+        let exchange = |trail| Counterexample::of((M::NAME, &model.model), M::values(&bound), invariant, trail);
+        run.counterexamples.extend(trail.as_ref().map(|trail| Counterexample { promised, ..exchange(trail) }));
     }
 
     let counts = model.action_names().iter().copied().zip(outcome.actions.iter().copied());
@@ -529,12 +529,15 @@ fn check_mutant<M: Checked>(
     let first = broken.iter().filter(|_| request.breaks.is_none()).min_by_key(|(_, t)| t.depth);
     let caught = broken.iter().find(|(i, _)| wanted == Some(*i)).or(first);
     if let Some((invariant, trail)) = caught {
-        let exchange = Exchange::of((M::NAME, &model.model), M::values(&bound), Some(*invariant), trail);
-        run.counterexamples.push(Exchange { mutant: Some(rule.id()), ..exchange });
+        let exchange = Counterexample::of((M::NAME, &model.model), M::values(&bound), Some(*invariant), trail);
+        run.counterexamples.push(Counterexample { mutant: Some(rule.id()), ..exchange });
     }
     let explained = match (caught, expected) {
         (None, ExpectedResult::Explained(why)) if outcome.complete() && own.is_none() => Some(why.to_owned()),
-        (None, _) if outcome.complete() && own.is_some() => Some("Nothing breaks within this bound.".to_owned()),
+        (None, _) if outcome.complete() && own.is_some() => Some(match request.breaks {
+            Some(invariant) => format!("{invariant} is not violated within this bound."),
+            None => "Nothing breaks within this bound.".to_owned(),
+        }),
         _ => None,
     };
     MutantReport {

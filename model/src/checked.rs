@@ -6,8 +6,8 @@ use bellwether_trace::{Invariant, Rule};
 
 use crate::bound::{Declaration, Scope, Value};
 use crate::check::Harms;
+use crate::counterexample::Show;
 use crate::engine::Explore;
-use crate::exchange::Show;
 use crate::groups::{self, Groups};
 use crate::quorum::{self, Quorum};
 use crate::replication::kafka::KafkaReplication;

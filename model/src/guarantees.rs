@@ -10,7 +10,6 @@ mod bounds;
 mod consumers;
 mod page;
 mod question;
-mod released;
 mod report;
 #[doc(hidden)]
 pub mod shares;
@@ -27,11 +26,11 @@ use crate::engine::{Options, Progress, explore};
 use crate::replication::bounds::Bound;
 use crate::replication::{Acks, Noted};
 
+#[doc(hidden)]
+pub use crate::released::guarantees::*;
 pub use consumers::{ConsumerRow, ConsumerSetting, Fault, derive_consumers};
 pub use page::{lines, page};
 pub use question::{GuaranteeModel, Question};
-#[doc(hidden)]
-pub use released::*;
 pub use report::Report;
 #[doc(hidden)]
 pub use split::{WITNESSES, split};

@@ -101,9 +101,9 @@ pub mod bound;
 pub mod check;
 mod checked;
 mod choice;
-pub mod engine;
 #[doc(hidden)]
-pub mod exchange;
+pub mod counterexample;
+pub mod engine;
 pub mod groups;
 pub mod guarantees;
 #[doc(hidden)]

@@ -1,14 +1,46 @@
 //! The names under which renamed items were released. Each inner module is re-exported where its items used to be.
 
+use crate::guarantees::{ConsumerSetting, Question, Setting};
 use crate::quorum::election_state::ElectionState;
 use crate::rules::{GuardResult, Rules};
 
 impl<N: Copy + Eq, K: Copy + Eq> ElectionState<N, K> {
-    /// Renamed to [`ElectionState::accepts_response`].
     #[doc(hidden)]
+    #[deprecated = "renamed to `accepts_response`"]
     pub fn takes_answer(self, rules: Rules, epoch: i32) -> GuardResult {
         self.accepts_response(rules, epoch)
     }
+}
+
+impl Setting {
+    #[doc(hidden)]
+    #[deprecated = "renamed to `guaranteed`"]
+    pub fn promised(&self, question: Question) -> bool {
+        self.guaranteed(question)
+    }
+}
+
+impl ConsumerSetting {
+    #[doc(hidden)]
+    #[deprecated = "renamed to `guaranteed`"]
+    pub fn promised(&self) -> (bool, bool) {
+        self.guaranteed()
+    }
+}
+
+pub(crate) mod guarantees {
+    #[doc(hidden)]
+    #[deprecated = "renamed to `ConsumerRow`"]
+    pub use crate::guarantees::ConsumerRow as ReadingRow;
+    #[doc(hidden)]
+    #[deprecated = "renamed to `ConsumerSetting`"]
+    pub use crate::guarantees::ConsumerSetting as Reading;
+    #[doc(hidden)]
+    #[deprecated = "renamed to `GuaranteeModel`"]
+    pub use crate::guarantees::GuaranteeModel as Promise;
+    #[doc(hidden)]
+    #[deprecated = "renamed to `derive_consumers`"]
+    pub use crate::guarantees::derive_consumers as derive_readings;
 }
 
 pub(crate) mod rules {

@@ -6,8 +6,8 @@ use stateright::{Expectation, Model as _};
 use crate::bound::line;
 use crate::check::{GUARANTEES, MODELS, Watch, watched};
 use crate::checked::{Checked, for_model};
+use crate::counterexample::{Node, Show, Step, enabled};
 use crate::engine::Asked;
-use crate::exchange::{Node, Show, Step, enabled};
 use crate::kafka::Protocol;
 use crate::keys;
 

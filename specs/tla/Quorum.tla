@@ -53,7 +53,7 @@ LastChange(log) == Greatest({i \in DOMAIN log : log[i].entry = "voters"})
 Voters(log) == IF LastChange(log) = 0 THEN FirstVoters ELSE log[LastChange(log)].voters
 
 -----------------------------------------------------------------------------
-\* state.rs and standing.rs
+\* state.rs and election_state.rs
 
 Init == state = [
     nodes |-> [n \in Nodes |-> [

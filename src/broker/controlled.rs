@@ -6,7 +6,7 @@ use std::time::{Duration, Instant};
 
 use bellwether_broker::StartError;
 use bellwether_broker::launch::Setup;
-use bellwether_control::{Door, Local, Recorder, Requests, Target};
+use bellwether_control::{ControlService, Local, Recorder, Requests, Target};
 use tokio::task::JoinSet;
 use tokio::time::timeout;
 
@@ -29,7 +29,7 @@ pub(super) async fn run(args: &Args, mut setup: Setup, began: Instant) -> anyhow
         requests.watch_application();
     }
     let local = Local::start(setup.nodes, config, recorder.clone(), requests.clone()).await?;
-    let door = Door::new(local.clone(), requests, args.topics.clone());
+    let door = ControlService::new(local.clone(), requests, args.topics.clone());
     let serve = async {
         let mut calls = JoinSet::new();
         local.ready().await?;

@@ -3,8 +3,8 @@
 use std::time::Duration;
 
 use bellwether_lint::settings::abbreviated;
-use bellwether_model::check::{Examination, MutantReport, Mutants, PROMISES, Request};
-use bellwether_model::exchange::Counterexample;
+use bellwether_model::check::{Examination, GUARANTEES, MutantReport, Mutants, Request};
+use bellwether_model::counterexample::Counterexample;
 use bellwether_model::kafka::{LACKING, Protocol};
 use bellwether_trace::Invariant;
 
@@ -28,7 +28,7 @@ impl<'a> Summary<'a> {
     pub(super) fn new(found: &'a Examination, request: &Request, reduced: usize, elapsed: Duration) -> Self {
         let (mutants, nothing_found) = (request.mutants, nothing_found(request.breaks));
         let mut sorted: Vec<&Counterexample> = found.counterexamples.iter().collect();
-        sorted.sort_by_key(|example| (rank(example).unwrap_or(PROMISES.len()), example.steps.len()));
+        sorted.sort_by_key(|example| (rank(example).unwrap_or(GUARANTEES.len()), example.steps.len()));
         let (violations, allowed): (Vec<_>, Vec<_>) = sorted.into_iter().partition(|example| example.promised);
         let not_guaranteed = not_guaranteed(found, &allowed);
         let result = match mutants {
@@ -75,13 +75,13 @@ pub(super) fn title(example: &Counterexample) -> String {
 
 /// The place of a counterexample among the problems that clients notice, which are listed from worst to mildest.
 fn rank(example: &Counterexample) -> Option<usize> {
-    PROMISES.iter().position(|(invariant, _)| Some(invariant.id()) == example.invariant)
+    GUARANTEES.iter().position(|(invariant, _)| Some(invariant.id()) == example.invariant)
 }
 
 /// What the settings do not guarantee, in words, the worst first.
 fn not_guaranteed(found: &Examination, allowed: &[&Counterexample]) -> Vec<&'static str> {
     let mut all = Vec::new();
-    for words in allowed.iter().filter_map(|example| rank(example).map(|nth| PROMISES[nth].1).or(example.invariant)) {
+    for words in allowed.iter().filter_map(|example| rank(example).map(|nth| GUARANTEES[nth].1).or(example.invariant)) {
         if !all.contains(&words) {
             all.push(words);
         }

@@ -3,8 +3,8 @@
 use std::fmt::{Result, Write as _};
 
 use bellwether_model::bound;
-use bellwether_model::check::{Examination, ModelReport, Verdict};
-use bellwether_model::exchange::Counterexample;
+use bellwether_model::check::{Examination, ModelReport, PropertyResult};
+use bellwether_model::counterexample::Counterexample;
 use bellwether_model::keys::Key;
 
 use super::summary::{Summary, title};
@@ -75,17 +75,17 @@ fn write_model(out: &mut String, model: &ModelReport, found: &Examination, shown
     for p in &model.properties {
         let steps = counted(p.depth, "step");
         let result = match (p.result, example(Some(p.id), false)) {
-            (Verdict::Holds, None) => "holds".to_owned(),
-            (Verdict::Holds, Some(allowed)) => {
+            (PropertyResult::Holds, None) => "holds".to_owned(),
+            (PropertyResult::Holds, Some(allowed)) => {
                 format!(
                     "not guaranteed with these settings: a counterexample has {}",
                     counted(allowed.steps.len(), "step")
                 )
             }
-            (Verdict::Violated, _) => format!("VIOLATED after {steps}"),
-            (Verdict::Witnessed, _) => format!("reached after {steps}"),
-            (Verdict::Unknown, _) if model.complete => "not reached in this bound".to_owned(),
-            (Verdict::Unknown, _) => "unknown".to_owned(),
+            (PropertyResult::Violated, _) => format!("VIOLATED after {steps}"),
+            (PropertyResult::Witnessed, _) => format!("reached after {steps}"),
+            (PropertyResult::Unknown, _) if model.complete => "not reached in this bound".to_owned(),
+            (PropertyResult::Unknown, _) => "unknown".to_owned(),
         };
         writeln!(out, "  {:<41} {:<12} {result}", p.id, p.kind)?;
         write_violation(out, Some(p.id))?;

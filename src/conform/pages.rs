@@ -1,7 +1,7 @@
 //! The pages of `conform --html`: the result, the diagram of each failure, and timelines.
 
 use bellwether_broker::Rules;
-use bellwether_model::exchange::Step;
+use bellwether_model::counterexample::Step;
 use bellwether_oracle::reader::Run;
 use bellwether_sim::conform::{FailedSimulation, Report, SHRUNK};
 use bellwether_sim::{Activity, RunResult, Scenario, replay};

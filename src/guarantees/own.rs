@@ -6,7 +6,7 @@ use std::time::Instant;
 
 use bellwether_lint::answers::Answers;
 use bellwether_lint::question::Question;
-use bellwether_model::exchange::Counterexample;
+use bellwether_model::counterexample::Counterexample;
 use bellwether_model::guarantees::Limits;
 use bellwether_model::guarantees::advice::{Advisor, Anomaly, Finding, Log, Possibility};
 use maud::{Markup, html};

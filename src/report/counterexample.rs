@@ -2,7 +2,7 @@
 
 use std::fmt::{Result, Write as _};
 
-use bellwether_model::exchange::{Counterexample, Mark, MarkKind};
+use bellwether_model::counterexample::{Counterexample, Mark, MarkKind};
 
 /// Writes what went wrong, `origin`, the marked steps, the legend, and the last state. Each line begins with `indent`.
 pub(crate) fn write(out: &mut String, indent: &str, example: &Counterexample, origin: &str) -> Result {

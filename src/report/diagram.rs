@@ -1,6 +1,6 @@
 //! A sequence diagram as SVG: a line for each node, an arrow or a dot for each step, and the step's text beside it.
 
-use bellwether_model::exchange::{Mark, Node, Step};
+use bellwether_model::counterexample::{Mark, Node, Step};
 use maud::{Markup, html};
 
 use super::counterexample::symbols;

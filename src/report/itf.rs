@@ -3,7 +3,7 @@
 use std::path::Path;
 
 use bellwether_model::bound;
-use bellwether_model::exchange::{Counterexample, Fact, Node};
+use bellwether_model::counterexample::{Counterexample, Fact, Node};
 use serde_json::{Map, Value, json};
 
 /// The variable that has the text of the last step.

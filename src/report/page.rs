@@ -1,6 +1,6 @@
 //! Self-contained HTML pages: no scripts, and nothing that is loaded from elsewhere.
 
-use bellwether_model::exchange::{Counterexample, Mark, Node, Step};
+use bellwether_model::counterexample::{Counterexample, Mark, Node, Step};
 use maud::{DOCTYPE, Markup, PreEscaped, html};
 
 use super::counterexample::legend;

@@ -1,6 +1,6 @@
 //! The section of `validate --html` for one run.
 
-use bellwether_model::exchange::{Fact, Mark, MarkKind, Node, Step};
+use bellwether_model::counterexample::{Fact, Mark, MarkKind, Node, Step};
 use bellwether_oracle::reader::Run;
 use bellwether_oracle::{Moment, Verdict, last_moments};
 use maud::{Markup, html};

@@ -7,7 +7,7 @@ use std::process::{Command, Stdio};
 use std::time::Duration;
 
 use bellwether_model_tests::venv;
-use bellwether_workload::history::{History, Judgement, Outcome, Promise, SentIndex};
+use bellwether_workload::history::{Guarantee, History, Judgement, SendOutcome, SentIndex};
 use bellwether_workload::launcher::Process;
 use serde_json::Value;
 
@@ -69,7 +69,7 @@ impl Client {
     pub fn finish(mut self) -> (Judgement, u64) {
         self.process.close_stdin();
         self.wait_for("done");
-        let promise = if self.idempotent { Promise::IDEMPOTENT } else { Promise::AT_LEAST_ONCE };
+        let promise = if self.idempotent { Guarantee::IDEMPOTENT } else { Guarantee::AT_LEAST_ONCE };
         let mut history = History::default();
         let producer = history.producer(promise);
         let value = |number: u64| number.to_string().into();
@@ -82,7 +82,7 @@ impl Client {
             match message[0].as_str() {
                 Some("acknowledged") => {
                     assert_eq!(at(1) as usize % self.partitions, at(2) as usize, "{message}");
-                    history.settled(sent[at(1) as usize], Outcome::Acknowledged(Some(at(3))));
+                    history.settled(sent[at(1) as usize], SendOutcome::Acknowledged(Some(at(3))));
                 }
                 Some("failed") => failed += 1,
                 Some("read") => {

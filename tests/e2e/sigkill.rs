@@ -11,7 +11,7 @@ use std::time::{Duration, Instant};
 use bellwether_client::{self as client, Acks, Client, ClientConfig, Delivery, Producer, ProducerConfig};
 use bellwether_env::sim::Rng;
 use bellwether_model_tests::disk::{Found, check_partition};
-use bellwether_workload::history::{History, Outcome, Promise};
+use bellwether_workload::history::{Guarantee, History, SendOutcome};
 use bellwether_workload::launcher::Process;
 use bellwether_workload::ports::Ports;
 use tokio::sync::watch;
@@ -97,7 +97,8 @@ impl Writers {
             found.insert(partition, records);
         }
         let mut history = History::default();
-        let promises = WRITERS.map(|idempotent| if idempotent { Promise::IDEMPOTENT } else { Promise::AT_LEAST_ONCE });
+        let promises =
+            WRITERS.map(|idempotent| if idempotent { Guarantee::IDEMPOTENT } else { Guarantee::AT_LEAST_ONCE });
         let producers = promises.map(|promise| history.producer(promise));
         // Includes records sent since then, which the log may contain.
         let all = self.log.lock().unwrap().sent.clone();
@@ -107,7 +108,7 @@ impl Writers {
             let outcome = known.get(i).and_then(|sent| sent.3).filter(|offset| *offset >= starts[partition]);
             let sent = history.sent(producers[*writer], *partition, value.clone().into()).unwrap();
             if outcome.is_some() {
-                history.settled(sent, Outcome::Acknowledged(outcome));
+                history.settled(sent, SendOutcome::Acknowledged(outcome));
                 checked += 1;
             }
         }

@@ -104,8 +104,8 @@ test("a failed check of a cluster leads to its diagram", async (t) => {
   const broker = spawn(BELLWETHER, "broker --listen 127.0.0.1:0 --format json -c group.max.size=1".split(" "));
   t.after(() => broker.kill("SIGKILL"));
   const { value: line } = await createInterface(broker.stdout)[Symbol.asyncIterator]().next();
-  const [id, address] = ["promises.groups.classic", JSON.parse(line).bootstrap];
-  const args = ["conform", "--bootstrap", address, "--seconds", "4", "--patience", "5", "--only", `${id},histories.requests.records`];
+  const [id, address] = ["guarantees.groups.classic", JSON.parse(line).bootstrap];
+  const args = ["conform", "--bootstrap", address, "--seconds", "4", "--timeout", "5", "--only", `${id},histories.requests.records`];
   const page = await written(t, args, 1, "cluster.html");
   await picture(page, "conform-cluster");
   await page.getByRole("link", { name: "failed" }).first().click();
@@ -143,8 +143,8 @@ test("a sweep shows its failure before its schedules", async (t) => {
 for (const [model, options, node, found] of [
   ["replication", "--mutant acks.all-high-watermark", "broker 0: is leader", "acks.all-is-replicated"],
   ["groups", "--mutant assignment.revoke-first", "client 0: is", "assignment."],
-  ["transactions", "--bound older late=1 aborts=1", "process 0: is", "txn.all-or-nothing, where not promised"],
-  ["quorum", "--bound static wipe pre-vote=false", "node 0: is", "quorum.leader-completeness, where not promised"],
+  ["transactions", "--bound older late=1 aborts=1", "process 0: is", "txn.all-or-nothing, where not guaranteed"],
+  ["quorum", "--bound static wipe pre-vote=false", "node 0: is", "quorum.leader-completeness, where not guaranteed"],
 ]) {
   test(`the Explorer takes steps of ${model}, and finds what breaks`, async (t) => {
     const child = spawn(BELLWETHER, `explore ${model} ${options} --listen 127.0.0.1:0 --format json`.split(" "));

@@ -6,7 +6,7 @@ use std::ops::RangeInclusive;
 use std::sync::{Arc, Mutex, PoisonError};
 use std::time::Duration;
 
-use bellwether_env::chance::HashMap;
+use bellwether_env::random::HashMap;
 use bellwether_env::task::{self, JoinHandle};
 use bellwether_env::time::{self, Instant};
 use bellwether_security::Connected;

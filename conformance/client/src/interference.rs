@@ -7,7 +7,7 @@ use std::collections::BTreeMap;
 use std::sync::{Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
 
-use bellwether_env::sim::Chance;
+use bellwether_env::sim::Rng;
 use bellwether_env::time::{self, Instant};
 
 /// One in this many requests gets a fault.
@@ -36,7 +36,7 @@ pub struct Interference(Mutex<State>);
 #[derive(Debug)]
 struct State {
     /// None once the faults have ended.
-    rng: Option<Chance>,
+    rng: Option<Rng>,
     counts: BTreeMap<&'static str, u64>,
     /// The time by which all delayed requests have arrived.
     quiet: Instant,
@@ -45,7 +45,7 @@ struct State {
 impl Interference {
     /// Faults begin with the first request.
     pub fn new(seed: u64) -> Interference {
-        Interference(Mutex::new(State { rng: Some(Chance::new(seed)), counts: BTreeMap::new(), quiet: time::now() }))
+        Interference(Mutex::new(State { rng: Some(Rng::new(seed)), counts: BTreeMap::new(), quiet: time::now() }))
     }
 
     /// Ends the faults, and waits until no request is held back. Returns how often each fault occurred.

@@ -61,7 +61,7 @@ use std::sync::atomic::{AtomicUsize, Ordering};
 use std::sync::{Arc, Mutex, PoisonError};
 use std::time::Duration;
 
-use bellwether_env::chance::HashMap;
+use bellwether_env::random::HashMap;
 use bellwether_env::time::{self, Instant};
 pub use bellwether_wire::ResponseError;
 use bellwether_wire::messages::list_offsets_request::{ListOffsetsPartition, ListOffsetsTopic};

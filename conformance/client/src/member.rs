@@ -82,7 +82,7 @@ impl Member {
         let id = match config.protocol {
             Protocol::Classic => String::new(),
             // The member chooses its own id (KIP-1082).
-            Protocol::Consumer => bellwether_env::chance::uuid().to_string(),
+            Protocol::Consumer => bellwether_env::random::uuid().to_string(),
         };
         Member {
             client: client.with_retry_timeout(Duration::ZERO),

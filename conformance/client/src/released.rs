@@ -11,9 +11,3 @@ impl Client {
         self.with_retry_timeout(patience)
     }
 }
-
-pub(crate) mod share {
-    #[doc(hidden)]
-    #[deprecated = "renamed to `AcknowledgeType`"]
-    pub use crate::share::AcknowledgeType as Verdict;
-}

@@ -17,8 +17,6 @@ use bellwether_wire::messages::{AlterShareGroupOffsetsRequest, DescribeShareGrou
 use super::admin::outcome;
 use super::groups::group_id;
 use super::{Client, ClientError, topic_name};
-#[doc(hidden)]
-pub use crate::released::share::*;
 pub use member::{AcknowledgeType, Acknowledgement, Acquired, ShareMember, ShareResponse};
 
 impl Client {

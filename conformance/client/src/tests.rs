@@ -4,7 +4,7 @@ use std::collections::VecDeque;
 use std::future::poll_fn;
 
 use bellwether_env::net::{TcpListener, TcpStream};
-use bellwether_env::sim::{Chance, Latency, World};
+use bellwether_env::sim::{Latency, Rng, World};
 use bellwether_env::task;
 use bellwether_wire::batch;
 use bellwether_wire::messages::api_versions_response::ApiVersion;
@@ -331,7 +331,7 @@ async fn an_idempotent_producer_writes_each_record_once_under_random_faults() {
     let (refused, doubt) = (Refuse(ResponseError::NotEnoughReplicas), Doubt(ResponseError::RequestTimedOut));
     let kinds = [Fine, Fine, Away, CloseBefore, CloseAfter, MoveLeader, refused, doubt, doubt];
     for seed in 0..30u64 {
-        let mut rng = Chance::new(seed);
+        let mut rng = Rng::new(seed);
         let script: Vec<Fault> = (0..25).map(|_| kinds[rng.index(kinds.len())]).collect();
         let config = ProducerConfig { repeat_every: 4, ..ProducerConfig::idempotent() };
         let (outcomes, values) = send_twenty_with(&script, config, Duration::from_micros(seed * 10)).await;

@@ -3,7 +3,7 @@
 
 use bellwether_model::replication::guards::{self, Position};
 use bellwether_model::replication::{BrokerId, Log, Offset, Rules, State};
-use bellwether_model::rules::Verdict;
+use bellwether_model::rules::GuardResult;
 use bellwether_trace::{Event, Invariant, ProducerBatch};
 
 use super::batches::{Batches, SequenceCheck, last_sequence};
@@ -22,7 +22,7 @@ pub fn check<L: Log>(
     rules: Rules,
 ) -> Result<(), Reason> {
     let (Some(b), Some(view)) = (state.broker(broker), state.view(broker)) else { return Ok(()) };
-    let guard = |verdict: Verdict, why: &str| verdict.map_err(|rule| Reason::breaks(rule, why));
+    let guard = |verdict: GuardResult, why: &str| verdict.map_err(|rule| Reason::breaks(rule, why));
     let sequence_check = |batch| batches.sequence_check(broker, log_start, batch);
     let marked = |history: Option<History>| history.is_some_and(|h| matches!(h.last.1, Content::Marker { .. }));
     let begins = |batch: &ProducerBatch| guards::may_begin(rules, b.log.end(), batch.base_sequence.into());

@@ -2,8 +2,8 @@
 //! step of the model to its event.
 
 use bellwether_model::replication::{
-    Acks, Action, Alter, AlterStatus, Answer, Batch, BrokerId, Config, Flight, Log, Offset, Phase, State, decision,
-    fetch_verdict, fetched_outcome, parked_answer,
+    Acks, Action, Alter, AlterStatus, Batch, BrokerId, Config, FetchResponse, Flight, Log, Offset, Phase, State,
+    decision, fetch_verdict, fetched_outcome, parked_response,
 };
 use bellwether_trace::{
     Change, EpochStart, ErrorCode, Event, FetchRequest, FetchResult, IsrMember, NodeId, PartitionState, ProducerBatch,
@@ -255,8 +255,8 @@ pub fn event_of<L: Log>(
         Action::Receive { follower, leader, nth } => {
             let flight = before.broker(follower)?.flight(leader, nth)?;
             let answer = match after.broker(follower)?.flight(leader, nth).map(|f| &f.phase) {
-                Some(Phase::Answered(Answer::Error(error))) => FetchResult::Error(*error),
-                Some(Phase::Answered(Answer::Diverging { epoch, end })) => {
+                Some(Phase::Answered(FetchResponse::Error(error))) => FetchResult::Error(*error),
+                Some(Phase::Answered(FetchResponse::Diverging { epoch, end })) => {
                     FetchResult::Diverging { epoch: signed(*epoch), end: (*end).into() }
                 }
                 Some(_) => FetchResult::Ok,
@@ -275,12 +275,12 @@ pub fn event_of<L: Log>(
         }
         Action::Respond { follower, leader, nth, end } => {
             let fetch_offset = i64::from(before.broker(follower)?.flight(leader, nth)?.fetch_offset);
-            let (end, high_watermark, error) = match parked_answer(before, follower, leader, nth, end, config).ok()? {
-                Answer::Records { records, high_watermark } => {
+            let (end, high_watermark, error) = match parked_response(before, follower, leader, nth, end, config).ok()? {
+                FetchResponse::Records { records, high_watermark } => {
                     (fetch_offset + i64::from(records.end()), high_watermark.into(), ErrorCode::None)
                 }
-                Answer::Error(error) => (fetch_offset, -1, error),
-                Answer::Diverging { .. } => return None,
+                FetchResponse::Error(error) => (fetch_offset, -1, error),
+                FetchResponse::Diverging { .. } => return None,
             };
             Event::Respond { tp, follower: names.node(follower), fetch_offset, end, high_watermark, error }
         }

@@ -3,7 +3,7 @@
 use std::fmt::Write as _;
 
 use bellwether_model::replication::{
-    Acks, Action, AlterStatus, Answer, Batch, BrokerId, BrokerSet, EpochRuns, Flight, Log, Offset, Phase, State,
+    Acks, Action, AlterStatus, Batch, BrokerId, BrokerSet, EpochRuns, FetchResponse, Flight, Log, Offset, Phase, State,
     advance, high_watermark_limit,
 };
 use bellwether_trace::{ErrorCode, Event, NodeId, TopicPartition};
@@ -117,9 +117,11 @@ fn fetch(names: &Names, flight: &Flight<EpochRuns>) -> String {
     let phase = match &flight.phase {
         Phase::Requested => "sent".into(),
         Phase::Received => "parked".into(),
-        Phase::Answered(Answer::Error(error)) => format!("with the response {}", name(*error)),
-        Phase::Answered(Answer::Diverging { epoch, end }) => format!("with a response: diverging at {epoch}@{end}"),
-        Phase::Answered(Answer::Records { records, high_watermark }) => {
+        Phase::Answered(FetchResponse::Error(error)) => format!("with the response {}", name(*error)),
+        Phase::Answered(FetchResponse::Diverging { epoch, end }) => {
+            format!("with a response: diverging at {epoch}@{end}")
+        }
+        Phase::Answered(FetchResponse::Records { records, high_watermark }) => {
             format!("with a response: {} records, high watermark {high_watermark}", records.end())
         }
     };

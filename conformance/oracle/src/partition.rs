@@ -8,8 +8,8 @@
 use std::collections::{BTreeSet, VecDeque};
 
 use bellwether_model::replication::{
-    Action, Alter, Answer, BrokerId, Config, EpochRuns, Flight, Log, Offset, Phase, Refusal, Rules, State, advance,
-    switch_elr, violations,
+    Action, Alter, BrokerId, Config, EpochRuns, FetchResponse, Flight, Log, Offset, Phase, Refusal, Rules, State,
+    advance, switch_elr, violations,
 };
 use bellwether_trace::{Event, FetchEffect, NodeId, PartitionState, RecoveredLog, Rule, TopicPartition};
 
@@ -556,7 +556,7 @@ impl PartitionOracle {
             flights.extend(b.fetches.iter_mut());
         }
         for flight in flights {
-            if let Phase::Answered(Answer::Records { records, .. }) = &mut flight.phase {
+            if let Phase::Answered(FetchResponse::Records { records, .. }) = &mut flight.phase {
                 *records = log(records);
             }
         }
@@ -564,7 +564,7 @@ impl PartitionOracle {
         for (follower, b) in (0..).zip(&mut other.state.brokers) {
             other.abandoned.extend(b.fetches.drain(..).map(|flight| (follower, flight)));
         }
-        other.abandoned.retain(|(_, flight)| !matches!(flight.phase, Phase::Answered(Answer::Error(_))));
+        other.abandoned.retain(|(_, flight)| !matches!(flight.phase, Phase::Answered(FetchResponse::Error(_))));
         other.abandoned.sort_by_key(|kept| format!("{kept:?}"));
         other
     }

@@ -6,8 +6,8 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use bellwether_model::replication::{
-    Action, Answer, BrokerId, Config, EpochRuns, Log, Offset, Phase, Remote, Rules, State, fetched_outcome, guards,
-    violations,
+    Action, BrokerId, Config, EpochRuns, FetchResponse, Log, Offset, Phase, Remote, Rules, State, fetched_outcome,
+    guards, violations,
 };
 use bellwether_trace::{ErrorCode, Event, FetchEffect, RecoveredLog};
 
@@ -106,7 +106,8 @@ impl LogStarts {
         let start = self.of(leader);
         let flight = state.broker(follower).and_then(|b| b.flight(leader, nth));
         let is_below = flight.is_some_and(|f| f.phase == Phase::Received && f.fetch_offset < start);
-        let refused = flight.is_some_and(|f| f.phase == Phase::Answered(Answer::Error(ErrorCode::OffsetOutOfRange)));
+        let refused =
+            flight.is_some_and(|f| f.phase == Phase::Answered(FetchResponse::Error(ErrorCode::OffsetOutOfRange)));
         if !is_below && !refused {
             return;
         }
@@ -118,7 +119,7 @@ impl LogStarts {
         }
         let fetches = state.brokers.get_mut(usize::from(follower)).map(|b| &mut b.fetches);
         if is_below && let Some(flight) = fetches.and_then(|f| f.iter_mut().find(|f| f.leader == leader)) {
-            flight.phase = Phase::Answered(Answer::Error(ErrorCode::OffsetOutOfRange));
+            flight.phase = Phase::Answered(FetchResponse::Error(ErrorCode::OffsetOutOfRange));
         }
     }
 
@@ -165,9 +166,9 @@ impl LogStarts {
         let place = |state: &mut State<EpochRuns>| -> Option<bool> {
             let fetches = &mut state.brokers.get_mut(usize::from(follower))?.fetches;
             let flight = fetches.iter_mut().find(|f| f.leader == leader)?;
-            let refused = flight.phase == Phase::Answered(Answer::Error(ErrorCode::OffsetOutOfRange));
-            let records = matches!(flight.phase, Phase::Answered(Answer::Records { .. }));
-            let none = Answer::Records { records: EpochRuns::default(), high_watermark: 0 };
+            let refused = flight.phase == Phase::Answered(FetchResponse::Error(ErrorCode::OffsetOutOfRange));
+            let records = matches!(flight.phase, Phase::Answered(FetchResponse::Records { .. }));
+            let none = FetchResponse::Records { records: EpochRuns::default(), high_watermark: 0 };
             (refused || records).then(|| flight.phase = Phase::Answered(none))?;
             Some(records)
         };
@@ -283,7 +284,7 @@ impl LogStarts {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use bellwether_model_tests::walk::{Plan, Walk};
+    use bellwether_model_tests::model_based::replication::{Path, Plan};
     use bellwether_trace::EpochStart;
 
     fn plan() -> Plan {
@@ -308,11 +309,11 @@ mod tests {
     /// says nothing about log starts; a follower that reset its log because of it would lose the log.
     #[test]
     fn a_log_that_reaches_the_leaders_log_start_is_not_reset() {
-        let mut walk = Walk::scripted("starts", plan());
+        let mut walk = Path::scripted("starts", plan());
         assert!(walk.try_take(Action::Fetch { follower: 1, leader: 0 }, None));
         let mut state = walk.state().clone();
         state.brokers[1].fetches.iter_mut().for_each(|flight| {
-            flight.phase = Phase::Answered(Answer::Error(ErrorCode::OffsetOutOfRange));
+            flight.phase = Phase::Answered(FetchResponse::Error(ErrorCode::OffsetOutOfRange));
         });
         let mut starts = LogStarts::new(2);
         starts.out_of_range.push((1, 0, EpochRuns::default()));
@@ -325,7 +326,7 @@ mod tests {
     #[test]
     fn only_a_log_that_may_have_begun_in_a_gap_can_lack_the_epoch_at_its_start() {
         for (began, expected) in [(None, vec![(1, 6), (2, 8)]), (Some(6), vec![(2, 8)]), (Some(5), vec![(2, 8)])] {
-            let mut state = Walk::scripted("starts", plan()).state().clone();
+            let mut state = Path::scripted("starts", plan()).state().clone();
             state.brokers[1].log.append(1, 0, 8);
             state.brokers[1].log.append(2, 8, 2);
             let mut starts = LogStarts::new(2);
@@ -340,7 +341,7 @@ mod tests {
 
     #[test]
     fn an_empty_log_may_come_back_at_an_earlier_start_only() {
-        let mut state = Walk::scripted("starts", plan()).state().clone();
+        let mut state = Path::scripted("starts", plan()).state().clone();
         state.seen.append(0, 0, 20);
         state.brokers[1].log = state.seen.slice(0, 16);
         let mut starts = LogStarts::new(2);

@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 
-use bellwether_model::replication::{Epoch, EpochRuns, Log, Offset, promised};
+use bellwether_model::replication::{Epoch, EpochRuns, Log, Offset, is_guaranteed};
 use bellwether_trace::{ErrorCode, Event, IntoMap as _, Invariant, Line, LogEnd, TopicPartition};
 
 use super::{Oracle, PartitionOracle};
@@ -160,7 +160,7 @@ impl Written {
             replicas: state.controller().replicas.len(),
             min_isr: state.used.min_isr,
             unclean_elected: state.used.unclean > 0,
-            durable: promised(Invariant::AckedAllIsDurable, state, config),
+            durable: is_guaranteed(Invariant::AckedAllIsDurable, state, config),
             ..self.usage.clone()
         };
         Losses { usage, missing: self.acknowledged.iter().filter_map(lacking).collect() }

@@ -17,10 +17,6 @@ use std::time::Duration;
 use bellwether_client::ClientSecurity;
 pub use table::{PortableScript, SCRIPTS};
 
-/// The names that `bellwether-suite` uses.
-#[doc(hidden)]
-pub use self::{ClusterInfo as Site, PortableScript as Portable, Requirement as Need, ScriptResult as Played};
-
 /// A cluster that scripts can be played to.
 #[derive(Clone, Debug, Default)]
 #[non_exhaustive]

@@ -17,7 +17,7 @@ use std::time::Duration;
 
 use bellwether_broker::Rules;
 use bellwether_client::{Client, ClientConfig, TransactionProtocol, TransactionalProducer};
-use bellwether_env::sim::Chance;
+use bellwether_env::sim::Rng;
 use bytes::Bytes;
 
 use crate::cluster::{BROKERS, Cluster, ClusterConfig};
@@ -73,7 +73,7 @@ struct DifferentialTest<'a> {
     cluster: &'a mut Cluster,
     storage: Storage,
     client: Client,
-    rng: Chance,
+    rng: Rng,
     reference: ReferenceLog,
     /// The idempotent producer's id, its next sequence number, and its batches with their offsets.
     producer: (i64, i32, Vec<(Bytes, i64)>),
@@ -110,8 +110,7 @@ pub fn differential_test(seed: u64, rules: Rules) -> RunResult {
 
 impl<'a> DifferentialTest<'a> {
     async fn start(cluster: &'a mut Cluster, storage: Storage, seed: u64) -> Checked<DifferentialTest<'a>> {
-        let (client, mut rng) =
-            (Client::connect(&cluster.bootstrap(), ClientConfig::default()).await?, Chance::new(seed));
+        let (client, mut rng) = (Client::connect(&cluster.bootstrap(), ClientConfig::default()).await?, Rng::new(seed));
         client.wait_for_brokers(BROKERS as usize).await?;
         let configs = BTreeMap::from([
             ("index.interval.bytes", any(&["1", "300", "4096"], "1", &mut rng).to_owned()),

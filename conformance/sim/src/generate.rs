@@ -1,7 +1,7 @@
 //! Generates a simulation from a seed: its clients, faults and operator commands.
 
 use bellwether_client::Protocol;
-use bellwether_env::sim::Chance;
+use bellwether_env::sim::Rng;
 use bellwether_trace::NodeId;
 use bellwether_workload::load::{ClientPlan, Command, MemberPlan};
 
@@ -58,7 +58,7 @@ const KINDS: [Kind; 14] = [
 impl Simulation {
     /// Generates the simulation of a seed. A shorter simulation is a prefix of a longer one.
     pub fn of(seed: u64, size: Size) -> Simulation {
-        let mut rng = Chance::new(seed ^ 0x5eed);
+        let mut rng = Rng::new(seed ^ 0x5eed);
         let whole_ms = size.lasts_ms.max(USUAL_MS);
         let clients = if size.full { clients(&mut rng) } else { light_load() };
         let mut acts = faults(whole_ms, clients.len(), &mut rng);
@@ -72,11 +72,11 @@ impl Simulation {
     }
 }
 
-pub(crate) fn any<T: Copy>(of: &[T], or: T, rng: &mut Chance) -> T {
+pub(crate) fn any<T: Copy>(of: &[T], or: T, rng: &mut Rng) -> T {
     of.get(rng.below(of.len() as u64) as usize).copied().unwrap_or(or)
 }
 
-fn node(rng: &mut Chance) -> NodeId {
+fn node(rng: &mut Rng) -> NodeId {
     any(&[1, 2, 3, CONTROLLER], CONTROLLER, rng)
 }
 
@@ -89,7 +89,7 @@ pub(crate) fn light_load() -> Vec<ClientPlan> {
     ]
 }
 
-fn clients(rng: &mut Chance) -> Vec<ClientPlan> {
+fn clients(rng: &mut Rng) -> Vec<ClientPlan> {
     let producer = |topic: &str, acks, idempotent, every_ms| ClientPlan::Producer {
         topic: topic.to_owned(),
         acks,
@@ -134,7 +134,7 @@ fn clients(rng: &mut Chance) -> Vec<ClientPlan> {
     clients
 }
 
-fn faults(lasts_ms: u64, clients: usize, rng: &mut Chance) -> Vec<ScheduledFault> {
+fn faults(lasts_ms: u64, clients: usize, rng: &mut Rng) -> Vec<ScheduledFault> {
     let kinds: Vec<Kind> = KINDS.into_iter().filter(|_| rng.below(2) == 0).collect();
     let pause_ms = any(&[250, 500, 1_000, 2_000], 500, rng);
     let longest_ms = any(&[300, 1_000, 3_000], 300, rng);
@@ -157,7 +157,7 @@ fn faults(lasts_ms: u64, clients: usize, rng: &mut Chance) -> Vec<ScheduledFault
 }
 
 /// Delays everything sent on a link for a moment, and kills a node, often the sender, which restarts soon.
-fn late_messages(at_ms: u64, weak: &[NodeId], rng: &mut Chance) -> [ScheduledFault; 2] {
+fn late_messages(at_ms: u64, weak: &[NodeId], rng: &mut Rng) -> [ScheduledFault; 2] {
     let (from, victim) = (node(rng), any(weak, CONTROLLER, rng));
     let from = if rng.below(2) == 0 { victim } else { from };
     let others: Vec<NodeId> = [1, 2, 3, CONTROLLER].into_iter().filter(|other| *other != from).collect();
@@ -168,7 +168,7 @@ fn late_messages(at_ms: u64, weak: &[NodeId], rng: &mut Chance) -> [ScheduledFau
     [ScheduledFault { at_ms, what: slow }, ScheduledFault { at_ms: at_ms + rng.below(lasts_ms), what: kill }]
 }
 
-fn fault(kind: Kind, longest_ms: u64, weak: &[NodeId], clients: usize, rng: &mut Chance) -> Fault {
+fn fault(kind: Kind, longest_ms: u64, weak: &[NodeId], clients: usize, rng: &mut Rng) -> Fault {
     let lasts_ms = 20 + rng.below(longest_ms);
     let (one, weak) = (node(rng), any(weak, CONTROLLER, rng));
     let others: Vec<NodeId> = [1, 2, 3, CONTROLLER].into_iter().filter(|other| *other != one).collect();
@@ -193,7 +193,7 @@ fn fault(kind: Kind, longest_ms: u64, weak: &[NodeId], clients: usize, rng: &mut
     }
 }
 
-fn commands(lasts_ms: u64, risky: bool, rng: &mut Chance) -> Vec<ScheduledFault> {
+fn commands(lasts_ms: u64, risky: bool, rng: &mut Rng) -> Vec<ScheduledFault> {
     let first = if risky { risky_topic() } else { temporary_topic() };
     let mut at_ms = rng.below(500);
     let mut acts = vec![ScheduledFault { at_ms, what: Fault::Command(first) }];
@@ -218,7 +218,7 @@ pub(crate) fn risky_topic() -> Command {
     Command::CreateTopic { topic: TEMPORARY.to_owned(), partitions: 2, replication: 3, configs }
 }
 
-fn command(risky: bool, rng: &mut Chance) -> Command {
+fn command(risky: bool, rng: &mut Rng) -> Command {
     let (topic, partition) = (TOPIC.to_owned(), rng.below(PARTITIONS as u64) as i32);
     match rng.below(9) {
         0 | 1 if risky => risky_topic(),

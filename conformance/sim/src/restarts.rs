@@ -1,6 +1,6 @@
 //! Simulations in which brokers are killed again and again, in two patterns that random faults seldom produce.
 
-use bellwether_env::sim::Chance;
+use bellwether_env::sim::Rng;
 use bellwether_trace::NodeId;
 use bellwether_workload::load::ClientPlan;
 
@@ -16,7 +16,7 @@ const RESPONSE_MS: u64 = 100;
 
 /// The simulation of a seed, with one of the two patterns.
 pub(crate) fn simulation(seed: u64, lasts_ms: u64) -> Simulation {
-    let mut rng = Chance::new(seed ^ 0x903);
+    let mut rng = Rng::new(seed ^ 0x903);
     let (clients, mut acts) = match rng.below(2) {
         0 => (light_load(), late_requests(lasts_ms, &mut rng)),
         _ => (risky_load(), unclean_turns(lasts_ms, &mut rng)),
@@ -26,7 +26,7 @@ pub(crate) fn simulation(seed: u64, lasts_ms: u64) -> Simulation {
     Simulation { seed, lasts_ms, clients: clients.into_iter().enumerate().collect(), acts }
 }
 
-fn broker(rng: &mut Chance) -> NodeId {
+fn broker(rng: &mut Rng) -> NodeId {
     1 + rng.below(BROKERS as u64) as NodeId
 }
 
@@ -34,7 +34,7 @@ fn broker(rng: &mut Chance) -> NodeId {
 ///
 /// A late fetch matters only if it opens a fetch session, so the broker's connections are reset first. A late heartbeat
 /// matters only until the new process has caught up. Slow responses make both windows long enough to hit.
-fn late_requests(lasts_ms: u64, rng: &mut Chance) -> Vec<ScheduledFault> {
+fn late_requests(lasts_ms: u64, rng: &mut Rng) -> Vec<ScheduledFault> {
     let mut acts = Vec::new();
     let mut at_ms = 200 + rng.below(500);
     while at_ms < lasts_ms {
@@ -67,7 +67,7 @@ fn risky_load() -> Vec<ClientPlan> {
 
 /// Two brokers take turns at being the only live broker. Each turn begins with an unclean election, so their logs
 /// diverge.
-fn unclean_turns(lasts_ms: u64, rng: &mut Chance) -> Vec<ScheduledFault> {
+fn unclean_turns(lasts_ms: u64, rng: &mut Rng) -> Vec<ScheduledFault> {
     let [mut running, mut waiting, absent] = brokers_from(broker(rng));
     let mut at_ms = 500;
     let mut acts = vec![

@@ -7,7 +7,7 @@ use std::time::Duration;
 
 use bellwether_broker::Rules;
 use bellwether_client::{Client, ClientConfig, ClientError};
-use bellwether_env::sim::{Chance, Counts, Latency, World};
+use bellwether_env::sim::{Counts, Latency, Rng, World};
 use bellwether_env::time;
 use bellwether_oracle::reader::{BadRun, Ending, Run, TraceFile};
 use bellwether_oracle::{Verdict, judge};
@@ -241,7 +241,7 @@ async fn run_load(scenario: &Scenario, cluster: &mut Cluster) -> Result<Observed
     let history = SharedHistory::default();
     let clients: Vec<_> = simulation.clients.iter().map(|(_, plan)| plan.clone()).collect();
     let begun = time::now();
-    let mut rng = Chance::new(simulation.seed);
+    let mut rng = Rng::new(simulation.seed);
     let config =
         LoadConfig { rebalance_timeout: REBALANCE_TIMEOUT, journal: cluster.journal.clone(), ..LoadConfig::default() };
     let load = Load::start_on(&client, config, &clients, &history, &mut rng, |nth, client| {

@@ -4,7 +4,7 @@
 mod queue;
 
 use bellwether_client::TransactionProtocol;
-use bellwether_env::sim::Chance;
+use bellwether_env::sim::Rng;
 use bellwether_trace::NodeId;
 use bellwether_workload::load::{Command, ProcessorPlan, QueuePlan, TransactionLoad, TransactionalPlan};
 
@@ -56,7 +56,7 @@ impl Scenario {
     /// The default scenario of a seed. With the full load, about one in three has transactions.
     pub fn of(seed: u64, size: Size) -> Scenario {
         let simulation = whole_simulation(seed, size);
-        let chosen = Chance::new(seed).below(TRANSACTIONS_EVERY) == 0;
+        let chosen = Rng::new(seed).below(TRANSACTIONS_EVERY) == 0;
         let scenario = if size.full && chosen { with_transactions(simulation, 200) } else { simulation.into() };
         with_quorum(scenario, &VOTERS, QUORUM_FAULTS_MS).until(size.lasts_ms)
     }
@@ -122,7 +122,7 @@ fn only_faults(mut simulation: Simulation) -> Simulation {
 
 /// Adds transactional clients and their faults. These have their own random numbers, so the other parts do not change.
 fn with_transactions(mut simulation: Simulation, every_ms: u64) -> Scenario {
-    let mut rng = Chance::new(simulation.seed ^ 0x890);
+    let mut rng = Rng::new(simulation.seed ^ 0x890);
     let whole = Simulation::of(simulation.seed, Size { lasts_ms: simulation.lasts_ms, full: true });
     let first = whole.parts().len();
     let transaction_version = any(&[0, 1, 2, 2, 2, 2, 2, 2], KIP_890, &mut rng);
@@ -138,7 +138,7 @@ fn with_transactions(mut simulation: Simulation, every_ms: u64) -> Scenario {
     Scenario { transactional: (first..).zip(clients).collect(), transaction_version, ..simulation.into() }
 }
 
-fn clients(transaction_version: i16, every_ms: u64, rng: &mut Chance) -> Vec<TransactionalPlan> {
+fn clients(transaction_version: i16, every_ms: u64, rng: &mut Rng) -> Vec<TransactionalPlan> {
     let older = TransactionProtocol::Older;
     let newest = if transaction_version == KIP_890 { TransactionProtocol::Kip890 } else { older };
     // Kafka guarantees exactly-once processing to the first processor in every simulation, and to the second if it
@@ -158,7 +158,7 @@ fn clients(transaction_version: i16, every_ms: u64, rng: &mut Chance) -> Vec<Tra
 
 /// Generates faults that pause `clients`, delay their requests, and move the leaders of `topics`. Each topic must have
 /// two partitions.
-fn faults(lasts_ms: u64, clients: &[NodeId], topics: &[&str], rng: &mut Chance) -> Vec<ScheduledFault> {
+fn faults(lasts_ms: u64, clients: &[NodeId], topics: &[&str], rng: &mut Rng) -> Vec<ScheduledFault> {
     let mut acts = Vec::new();
     let mut at_ms = rng.below(1_000);
     while at_ms < lasts_ms {
@@ -186,7 +186,7 @@ fn faults(lasts_ms: u64, clients: &[NodeId], topics: &[&str], rng: &mut Chance) 
 ///
 /// Replicas are placed so that the slow link carries no replication of these topics. Otherwise the next transaction
 /// would wait for that link too, and could not overtake the markers.
-fn late_markers(lasts_ms: u64, rng: &mut Chance) -> Vec<ScheduledFault> {
+fn late_markers(lasts_ms: u64, rng: &mut Rng) -> Vec<ScheduledFault> {
     let [coordinator, leader, spare] = brokers_from(1 + rng.below(3) as NodeId);
     let move_all = |at_ms, topic, replicas: [NodeId; 2]| {
         (0..TransactionLoad::PARTITIONS).flat_map(move |partition| move_to(at_ms, topic, partition, &replicas))

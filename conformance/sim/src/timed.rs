@@ -26,7 +26,7 @@ use std::time::Duration;
 
 use bellwether_broker::Rules;
 use bellwether_client::{Acks, Client, ClientConfig, Partition};
-use bellwether_env::sim::Chance;
+use bellwether_env::sim::Rng;
 use bellwether_env::time;
 use bellwether_trace::NodeId;
 use bellwether_wire::batch;
@@ -137,7 +137,7 @@ scenarios! {
 struct TimedScenario<'a> {
     cluster: &'a mut Cluster,
     client: Client,
-    rng: Chance,
+    rng: Rng,
 }
 
 /// Runs one of [`TIMED_SCENARIOS`]. The seed determines the timing.
@@ -162,7 +162,7 @@ impl<'a> TimedScenario<'a> {
             client.wait_for_brokers(BROKERS as usize).await.map(|()| client)
         };
         let scenario =
-            TimedScenario { client: promptly("the cluster's start", connect).await?, cluster, rng: Chance::new(seed) };
+            TimedScenario { client: promptly("the cluster's start", connect).await?, cluster, rng: Rng::new(seed) };
         scenario.create(TOPIC).await?;
         Ok(scenario)
     }

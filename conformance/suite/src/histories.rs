@@ -14,7 +14,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use bellwether_client::Interference;
-use bellwether_env::{chance, time};
+use bellwether_env::{random, time};
 use bellwether_workload::journal::Journal;
 use bellwether_workload::processes::Processes;
 
@@ -84,7 +84,7 @@ pub(crate) fn is_of_upgrade(id: &str) -> bool {
 /// and connections.
 pub(crate) async fn without_node_faults(target: &Arc<Target>) -> Report {
     let (duration, interference) =
-        (target.options.duration / 2, Arc::new(Interference::new(chance::uuid().as_u64_pair().0)));
+        (target.options.duration / 2, Arc::new(Interference::new(random::uuid().as_u64_pair().0)));
     let calm = run(target, Conditions::Calm, None, async |clients: &Clients| {
         clients.work(duration).await.map(|()| BTreeMap::new())
     });

@@ -6,7 +6,9 @@ use std::sync::atomic::Ordering;
 use bellwether_client::TransactionProtocol;
 use bellwether_env::task::JoinSet;
 use bellwether_env::time;
-use bellwether_responses::portable::{Difference, Halt, Need, Played, Portable, SCRIPTS, Site};
+use bellwether_responses::portable::{
+    ClusterInfo, Difference, Halt, PortableScript, Requirement, SCRIPTS, ScriptResult,
+};
 use bellwether_wire::ApiKey;
 use bellwether_workload::journal::{Kind, Operation};
 use tokio::sync::{Semaphore, oneshot};
@@ -23,7 +25,7 @@ const MOST_BROKEN: usize = 4;
 /// cluster.
 const ATTEMPTS: usize = 3;
 
-fn check(script: &Portable) -> Check {
+fn check(script: &PortableScript) -> Check {
     let about = format!("The requests of the script `{}` get the same responses as from Apache Kafka.", script.name);
     // Released ids begin with `answers`. Reports show them with `responses`.
     Check::new(&format!("answers.{}", script.name.replace('_', "-")), &about, &[])
@@ -62,15 +64,15 @@ pub(crate) async fn run(target: &Arc<Target>) -> Vec<Check> {
     checks.into_iter().chain(running.join_all().await).map(|(check, _)| check).collect()
 }
 
-async fn play(target: &Target, script: &'static Portable) -> Result<Played, NotPassed> {
+async fn play(target: &Target, script: &'static PortableScript) -> Result<ScriptResult, NotPassed> {
     target
         .offers(&[ApiKey::CreateTopics])
         .or_else(|not_passed| if script.creates_topics() { Err(not_passed) } else { Ok(()) })?;
     for need in script.needs {
         match need {
-            Need::Groups => target.groups.clone()?,
-            Need::ConsumerProtocol => target.consumer_protocol.clone()?,
-            Need::Kip890 if target.transactions.clone()? != TransactionProtocol::Kip890 => {
+            Requirement::Groups => target.groups.clone()?,
+            Requirement::ConsumerProtocol => target.consumer_protocol.clone()?,
+            Requirement::Kip890 if target.transactions.clone()? != TransactionProtocol::Kip890 => {
                 return Err(NotPassed::not_offered("it lacks transaction.version 2"));
             }
             _ => drop(target.transactions.clone()?),
@@ -89,7 +91,11 @@ async fn play(target: &Target, script: &'static Portable) -> Result<Played, NotP
     Ok(played)
 }
 
-async fn play_once(target: &Target, script: &'static Portable, site: Site) -> Result<Played, NotPassed> {
+async fn play_once(
+    target: &Target,
+    script: &'static PortableScript,
+    site: ClusterInfo,
+) -> Result<ScriptResult, NotPassed> {
     let (sender, mut receiver) = oneshot::channel();
     let stop = site.stop.clone();
     // This is a plain thread, because the runtime would wait for a blocking task even if a broker keeps it reading for
@@ -115,8 +121,8 @@ async fn play_once(target: &Target, script: &'static Portable, site: Site) -> Re
     Ok(played)
 }
 
-fn site(target: &Target) -> Site {
-    let mut site = Site::default();
+fn site(target: &Target) -> ClusterInfo {
+    let mut site = ClusterInfo::default();
     (site.brokers, site.versions, site.prefix) =
         (target.brokers.clone(), target.versions.clone(), target.prefix.clone());
     (site.assigns_replicas, site.patience) = (target.assigns_replicas, target.timeout());
@@ -130,8 +136,8 @@ fn site(target: &Target) -> Site {
     site
 }
 
-fn judge(check: Check, played: Result<Played, NotPassed>) -> Check {
-    let Played { steps, compared, harmful, halt, .. } = match played {
+fn judge(check: Check, played: Result<ScriptResult, NotPassed>) -> Check {
+    let ScriptResult { steps, compared, harmful, halt, .. } = match played {
         Ok(played) => played,
         Err(not_passed) => return check.with(Err(not_passed)),
     };

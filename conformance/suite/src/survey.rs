@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use bellwether_client::{Client, ClientError, TransactionProtocol, host_and_port};
 use bellwether_env::net::TcpStream;
-use bellwether_env::{chance, time};
+use bellwether_env::{random, time};
 use bellwether_wire::messages::create_topics_request::{CreatableReplicaAssignment, CreatableTopic};
 use bellwether_wire::messages::{ConsumerGroupHeartbeatRequest, CreateTopicsRequest, GroupId, TopicName};
 use bellwether_wire::{ApiKey, ResponseError, ResponseKind};
@@ -112,7 +112,7 @@ async fn describe(options: &Options, client: Client) -> Result<Target, NotPassed
     let unknown = NotPassed::incomplete("the cluster has no topics");
     let mut target = Target {
         options: options.clone(),
-        prefix: format!("{}{}-", options.prefix, &chance::uuid().simple().to_string()[..8]),
+        prefix: format!("{}{}-", options.prefix, &random::uuid().simple().to_string()[..8]),
         brokers: client.metadata().brokers.clone(),
         versions: BTreeMap::new(),
         settings: BTreeMap::new(),

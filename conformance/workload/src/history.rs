@@ -17,7 +17,7 @@ mod transactions;
 
 use std::collections::BTreeMap;
 
-use bellwether_env::chance::HashMap;
+use bellwether_env::random::HashMap;
 use bytes::Bytes;
 
 #[doc(hidden)]

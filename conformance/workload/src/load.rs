@@ -18,7 +18,7 @@ use std::pin::Pin;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
 
-use bellwether_env::sim::Chance;
+use bellwether_env::sim::Rng;
 use bellwether_env::task::{self, JoinHandle};
 use bellwether_env::time;
 use bellwether_trace::IntoMap as _;
@@ -167,7 +167,7 @@ impl Load {
         config: LoadConfig,
         plans: &[ClientPlan],
         history: &SharedHistory,
-        rng: &mut Chance,
+        rng: &mut Rng,
     ) -> Load {
         Load::begin(client, config, plans, history, rng, false, |_, client| task::spawn(client))
     }
@@ -179,7 +179,7 @@ impl Load {
         config: LoadConfig,
         plans: &[ClientPlan],
         history: &SharedHistory,
-        rng: &mut Chance,
+        rng: &mut Rng,
         spawn: impl FnMut(usize, Work) -> JoinHandle<Vec<String>>,
     ) -> Load {
         Load::begin(client, config, plans, history, rng, true, spawn)
@@ -190,7 +190,7 @@ impl Load {
         config: LoadConfig,
         plans: &[ClientPlan],
         history: &SharedHistory,
-        rng: &mut Chance,
+        rng: &mut Rng,
         repeats: bool,
         mut spawn: impl FnMut(usize, Work) -> JoinHandle<Vec<String>>,
     ) -> Load {
@@ -203,7 +203,7 @@ impl Load {
             lock(&history).group(group).begins_anew();
         }
         let start = |(nth, plan): (usize, &ClientPlan)| {
-            let rng = Chance::new(seed ^ plan::hash(plan));
+            let rng = Rng::new(seed ^ plan::hash(plan));
             // Each client has its own connections.
             let context =
                 Context { name: format!("{} {nth}", plan.role()), client: client.sibling(), ..context.clone() };

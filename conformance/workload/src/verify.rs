@@ -15,7 +15,7 @@ mod quorum;
 use std::path::PathBuf;
 use std::time::Duration;
 
-use bellwether_env::sim::Chance;
+use bellwether_env::sim::Rng;
 use bellwether_env::{task, time};
 use bellwether_trace::NodeId;
 
@@ -255,7 +255,7 @@ impl<C: Processes> Run<'_, C> {
             LoadConfig { value_bytes: self.plan.value_bytes, ..LoadConfig::default() },
             &[self.plan.clients(), self.quorum.members()].concat(),
             &self.history,
-            &mut Chance::new(0),
+            &mut Rng::new(0),
         );
         let probes = Probes::new(self.plan, &self.history);
         for kill in 1..=self.quorum.kills {

@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use bellwether_env::sim::Chance;
+use bellwether_env::sim::Rng;
 use parking_lot::Mutex;
 use tokio::sync::watch;
 use tokio::time::{Instant, timeout_at};
@@ -126,5 +126,5 @@ impl Drop for Claim {
 
 /// The `n`-th number of a seed's sequence, from 0 up to but excluding 1.
 fn draw(seed: u64, n: u64) -> f64 {
-    (Chance::new(seed).nth(n) >> 11) as f64 / (1u64 << 53) as f64
+    (Rng::new(seed).nth(n) >> 11) as f64 / (1u64 << 53) as f64
 }

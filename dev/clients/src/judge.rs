@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use bellwether_workload::history::{History, Outcome, Promise};
+use bellwether_workload::history::{Guarantee, History, SendOutcome};
 
 use crate::report::{Records, Report};
 
@@ -37,13 +37,13 @@ pub(crate) fn judge(records: &Records, written: &Report, read: &Report, expected
     }
     check_ranges(records, read, expected)?;
 
-    let promise = Promise { durable: true, no_duplicates: expected.once, in_order: true };
+    let promise = Guarantee { durable: true, no_duplicates: expected.once, in_order: true };
     let mut history = History::default();
     let producer = history.producer(promise);
     for (number, offset) in settled.into_iter().enumerate() {
         let value = number.to_string().into();
         let sent = history.sent(producer, records.partition(number), value).map_err(|e| e.to_string())?;
-        history.settled(sent, Outcome::Acknowledged(offset.flatten()));
+        history.settled(sent, SendOutcome::Acknowledged(offset.flatten()));
     }
     let mut due: BTreeMap<i32, i64> = BTreeMap::new();
     for record in &read.reads {

@@ -24,7 +24,7 @@ use std::sync::{Arc, Mutex, PoisonError};
 use std::time::{Duration, Instant};
 
 use anyhow::{Context as _, bail};
-use bellwether_env::sim::Chance;
+use bellwether_env::sim::Rng;
 use bellwether_kafka::Kafka;
 use bellwether_oracle::validate_files;
 use bellwether_trace::NodeId;
@@ -416,11 +416,11 @@ fn run_parallel<T: Send, R: Send>(items: Vec<T>, at_a_time: usize, work: impl Fn
 fn values_of(count: usize, size: usize) -> Vec<u8> {
     const LETTERS: &[u8] = b"ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789--";
     let mut bytes = Vec::with_capacity(count * size);
-    let mut chance = Chance::new(0);
+    let mut rng = Rng::new(0);
     for number in 0..count {
         let mut value = format!("record-{number:010}-").into_bytes();
         while value.len() < size {
-            let random = chance.next();
+            let random = rng.next();
             match value.len() < size / 2 {
                 true => value.extend(std::iter::repeat_n(LETTERS[number % LETTERS.len()], 8)),
                 false => value.extend((0..8).map(|i| LETTERS[(random >> (8 * i)) as usize % LETTERS.len()])),

@@ -5,11 +5,11 @@
 use std::path::PathBuf;
 
 use bellwether_model::engine::{Explore, Options, Trail, explore};
-use bellwether_model::replication::mutants::{Fate, Mutant, mutant};
+use bellwether_model::replication::mutants::{ExpectedResult, Mutant, mutant};
 use bellwether_model::replication::{Acks, Action, Batch, BrokerId, Log, Packed, Replication, Rules};
 use bellwether_model_tests::model_based::replication::{Path, Plan, late_messages};
 use bellwether_oracle::reader::runs_of;
-use bellwether_oracle::{judge, untold};
+use bellwether_oracle::{judge, undetectable};
 use bellwether_trace::{Event, Invariant, Kind, ProducerBatch, Rule};
 use stateright::Model;
 
@@ -20,7 +20,7 @@ fn main() -> std::io::Result<()> {
     let mut unfit = 0;
     for rule in Rule::ALL.iter().filter(|r| only.is_empty() || only.iter().any(|o| o == r.id())) {
         let Some(mutant) = mutant(*rule) else { continue };
-        if let Some(why) = untold(*rule) {
+        if let Some(why) = undetectable(*rule) {
             println!("{rule}: no trace can show a violation: {why}");
             continue;
         }
@@ -46,7 +46,7 @@ fn main() -> std::io::Result<()> {
 fn trace(mutant: &Mutant) -> Result<(Vec<u8>, String), String> {
     let (text, what) = match mutant.fate {
         // In a trace, a follower has only one fetch in flight to each leader.
-        Fate::Caught(wanted) if mutant.bound.stale == 0 => {
+        ExpectedResult::Caught(wanted) if mutant.bound.stale == 0 => {
             let (invariant, trail) = counterexample(mutant, wanted).ok_or("the model check does not catch it")?;
             let what = format!("{} steps, breaks {invariant}", trail.depth);
             (written(mutant, &trail).map_err(|why| format!("{what}, but {why}"))?, what)

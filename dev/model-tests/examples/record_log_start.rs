@@ -9,7 +9,7 @@ use std::time::Duration;
 use anyhow::{Context, ensure};
 use bellwether_client::{Acks, Client, ClientConfig, EARLIEST};
 use bellwether_oracle::reader::{Run, read_runs, runs_of};
-use bellwether_oracle::{BESIDE, judge};
+use bellwether_oracle::{OUTSIDE_MODEL, judge};
 use bellwether_trace::{Event, FORMAT, Header, write_header, write_line};
 use bellwether_wire::batch;
 use bellwether_workload::cluster::{CONTROLLER, Cluster, ClusterSpec};
@@ -35,7 +35,8 @@ fn main() -> anyhow::Result<()> {
     // A corpus trace must be valid, and show what it is there for.
     let verdict = judge(&runs_of(&[(PathBuf::from(&file), text.clone())])[0]);
     ensure!(verdict.accepted, "rejected: {:#?}", verdict.rejected_at);
-    for shown in BESIDE.iter().filter(|name| !["delete-topic", "forget-producers", "switch-elr"].contains(name)) {
+    for shown in OUTSIDE_MODEL.iter().filter(|name| !["delete-topic", "forget-producers", "switch-elr"].contains(name))
+    {
         ensure!(verdict.coverage.outcomes.contains_key(shown), "no {shown} in {} events", verdict.events());
     }
     let again = |line: &Event| matches!(line, Event::Start { logs, .. } if logs.iter().any(|log| log.log_start > 0));

@@ -11,9 +11,3 @@ pub mod model_based;
 pub mod mutate;
 pub mod scenarios;
 pub mod venv;
-
-/// The names that the tests of `bellwether-oracle` use.
-#[doc(hidden)]
-pub mod walk {
-    pub use crate::model_based::replication::{Path as Walk, Plan};
-}

@@ -179,7 +179,7 @@ fn with_mistake(program: &Path, folder: &Path, number: usize, usual: Duration) -
     let failed = report["checks"].as_array().into_iter().flatten().find(|check| check["result"] == "failed");
     let how = match (failed, &report["failures"][0], &report["coverage"]["missing"][0]) {
         (Some(check), ..) => {
-            format!("{}: {}", check["id"].as_str().unwrap_or_default(), check["why"].as_str().unwrap_or_default())
+            format!("{}: {}", check["name"].as_str().unwrap_or_default(), check["why"].as_str().unwrap_or_default())
         }
         (_, failure @ Value::Object(_), _) => {
             format!("simulations, seed {}: {}", failure["seed"], failure["why"].as_str().unwrap_or_default())

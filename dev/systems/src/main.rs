@@ -108,7 +108,7 @@ fn conform(args: &Args, program: &Path, running: &Running, name: &str) -> anyhow
     let (code, seconds) = (output.status.code().unwrap_or(-1), report["seconds"].as_f64().unwrap_or_default());
     println!("{name}: exit {code} after {seconds:.0} s: {}", page::counts(&report));
     for check in page::with_result(&report, "failed") {
-        println!("  {}: {}", page::text(&check["id"]), page::text(&check["why"]));
+        println!("  {}: {}", page::text(&check["name"]), page::text(&check["why"]));
     }
     Ok(report)
 }
@@ -123,7 +123,7 @@ fn is_as_known(system: &System, running: &Running, report: &Value) -> anyhow::Re
     if !left.is_empty() {
         println!("  the run has left topics behind:  {left:?}");
     }
-    let failed: Vec<&str> = page::with_result(report, "failed").map(|check| page::text(&check["id"])).collect();
+    let failed: Vec<&str> = page::with_result(report, "failed").map(|check| page::text(&check["name"])).collect();
     if failed != known {
         println!("  the known failures are {known:?}");
     }

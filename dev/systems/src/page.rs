@@ -44,7 +44,7 @@ pub fn counts(report: &Value) -> String {
 }
 
 fn heading(system: &System, check: &Value) -> String {
-    format!("{}: {}", system.title, text(&check["id"]))
+    format!("{}: {}", system.title, text(&check["name"]))
 }
 
 /// The anchor that GitHub gives a heading.
@@ -81,9 +81,9 @@ pub fn page(results: &[(&System, Value)]) -> String {
         out,
         "\n## Each check\n\nA failure links to its history, and other results to [their reasons](#what-was-not-judged).\n\n{head}"
     );
-    for id in results.first().into_iter().flat_map(|(_, report)| list(&report["checks"])).map(|check| &check["id"]) {
+    for id in results.first().into_iter().flat_map(|(_, report)| list(&report["checks"])).map(|check| &check["name"]) {
         out += &row(&format!("`{}`", text(id)), &|system, report| {
-            let Some(check) = list(&report["checks"]).iter().find(|check| check["id"] == *id) else {
+            let Some(check) = list(&report["checks"]).iter().find(|check| check["name"] == *id) else {
                 return "–".into();
             };
             match text(&check["result"]) {
@@ -111,7 +111,7 @@ fn of_nodes(report: &Value, cell: impl Fn(&Value) -> String) -> String {
 fn reasons(system: &System, report: &Value) -> String {
     let mut reasons: Vec<(&str, Vec<String>)> = Vec::new();
     for check in with_result(report, "not-offered").chain(with_result(report, "not-run")) {
-        let (why, id) = (text(&check["why"]), format!("`{}`", text(&check["id"])));
+        let (why, id) = (text(&check["why"]), format!("`{}`", text(&check["name"])));
         match reasons.iter_mut().find(|(known, _)| *known == why) {
             Some((_, ids)) => ids.push(id),
             None => reasons.push((why, vec![id])),

@@ -34,7 +34,7 @@ pub const SYSTEMS: &[System] = &[
         name: "kafka-3.9.1",
         title: "Apache Kafka 3.9.1",
         kind: Kind::Kafka("3.9.1"),
-        known_failures: Some(&["promises.transactions.late-end"]),
+        known_failures: Some(&["guarantees.transactions.late-end"]),
     },
     System { name: "kafka-4.1.2", title: "Apache Kafka 4.1.2", kind: Kind::Kafka("4.1.2"), known_failures: Some(&[]) },
     System { name: "kafka-4.4.0", title: "Apache Kafka 4.4.0", kind: Kind::Kafka("4.4.0"), known_failures: Some(&[]) },

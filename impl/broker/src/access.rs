@@ -9,7 +9,7 @@ mod table;
 use std::net::IpAddr;
 use std::sync::Arc;
 
-use bellwether_core::{Acls, Asker, Authorizer, CLUSTER, Operation, ResourceKind};
+use bellwether_core::{Acls, Authorizer, CLUSTER, Operation, Requester, ResourceKind};
 use bellwether_wire::ApiKey;
 
 pub(crate) use screen::{Limit, Refusals, Screened};
@@ -159,8 +159,8 @@ impl Checker {
         self.conclude(operation, kind, name, is_required, self.authorizer.as_ref().is_none_or(allows))
     }
 
-    fn asker(&self) -> Asker<'_> {
-        Asker { principal: &self.principal.text, host: &self.principal.host }
+    fn asker(&self) -> Requester<'_> {
+        Requester { principal: &self.principal.text, host: &self.principal.host }
     }
 
     /// Lets the watcher override the decision, and logs a denial.

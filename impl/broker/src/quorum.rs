@@ -243,7 +243,7 @@ impl QuorumNode {
                 tracing::error!(%error, "the metadata log cannot be read");
                 ResponseError::KafkaStorageError
             };
-            let response = machine.answer_fetch(fetch, |range| folder.read(range).map_err(unreadable));
+            let response = machine.respond_to_fetch(fetch, |range| folder.read(range).map_err(unreadable));
             (response, folder.log.start_offset()..machine.committed())
         })
     }

@@ -294,7 +294,7 @@ impl Replica {
     pub(crate) fn learn_isr(self: &Arc<Self>, now: Millis, outcome: Result<AcceptedIsr, ErrorCode>) {
         let inner = &mut *self.lock();
         if inner.closed.is_none() {
-            inner.partition.on_isr_answer(now, outcome, &mut inner.fx);
+            inner.partition.on_isr_response(now, outcome, &mut inner.fx);
             let _ = self.carry_out(inner, &[]);
             // With no proposal in flight, the next follower may join the ISR.
             inner.followers.flag();

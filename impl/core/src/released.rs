@@ -45,22 +45,9 @@ pub use crate::StepContext as Moment;
 #[deprecated = "renamed to `VoterChangeError`"]
 pub use crate::VoterChangeError as ChangeRefused;
 
-// These four are no part of the released interface. Only other crates of the workspace use them.
-#[doc(hidden)]
-#[deprecated = "renamed to `ClientQuota`"]
-pub use crate::ClientQuota as Allowance;
-#[doc(hidden)]
-#[deprecated = "renamed to `PendingOperation`"]
-pub use crate::PendingOperation as Errand;
-#[doc(hidden)]
-#[deprecated = "renamed to `Requester`"]
-pub use crate::Requester as Asker;
-#[doc(hidden)]
-#[deprecated = "renamed to `ShareGroupReply`"]
-pub use crate::ShareGroupReply as ShareGroupAnswer;
-
 impl FetchSessions {
     #[doc(hidden)]
+    #[deprecated = "renamed to `respond`"]
     pub fn answer(&mut self, fetch: &SessionFetch, reply: &mut FetchReply) {
         self.respond(fetch, reply);
     }
@@ -76,6 +63,7 @@ impl MetadataFetch {
 
 impl Partition {
     #[doc(hidden)]
+    #[deprecated = "renamed to `on_isr_response`"]
     pub fn on_isr_answer(&mut self, now: Millis, response: Result<AcceptedIsr, ErrorCode>, fx: &mut Effects) -> bool {
         self.on_isr_response(now, response, fx)
     }
@@ -83,6 +71,7 @@ impl Partition {
 
 impl Permit {
     #[doc(hidden)]
+    #[deprecated = "renamed to `needs_verification`"]
     pub fn needs_answer(&self) -> bool {
         self.needs_verification()
     }
@@ -90,6 +79,7 @@ impl Permit {
 
 impl Quorum {
     #[doc(hidden)]
+    #[deprecated = "renamed to `respond_to_fetch`"]
     pub fn answer_fetch(
         &self,
         fetch: &LogFetch,
@@ -99,6 +89,7 @@ impl Quorum {
     }
 
     #[doc(hidden)]
+    #[deprecated = "renamed to `on_response`"]
     pub fn answered(
         &mut self,
         now: Millis,

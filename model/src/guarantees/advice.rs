@@ -17,8 +17,8 @@ use serde::Serialize;
 
 use super::{Limits, Question, Setting};
 use crate::bound::Value;
+use crate::counterexample::Counterexample;
 use crate::engine::Progress;
-use crate::exchange::Counterexample;
 use crate::kafka::Protocol;
 use crate::keys;
 use crate::replication::Acks;

@@ -1,6 +1,6 @@
 //! Describes a step in words: who sends what to whom.
 
-use bellwether_trace::{ErrorCode, FetchAnswer, FetchEffect};
+use bellwether_trace::{ErrorCode, FetchEffect, FetchResult};
 
 use super::action::{Action, Config};
 use super::log::Log;
@@ -128,10 +128,10 @@ pub fn describe<L: Log>(before: &State<L>, action: &Action, after: &State<L>, co
             format!("broker {follower} → broker {leader}: fetch, epoch {epoch}, offset {at}, last epoch {last}")
         }
         Action::Receive { follower, leader, nth } => match fetch_verdict(before, follower, leader, nth, config) {
-            Some((FetchAnswer::Diverging { epoch, end }, _)) => {
+            Some((FetchResult::Diverging { epoch, end }, _)) => {
                 format!("broker {leader} → broker {follower}: diverging, epoch {epoch} ends at {end}{}", late(nth))
             }
-            Some((FetchAnswer::Error(error), _)) => {
+            Some((FetchResult::Error(error), _)) => {
                 format!("broker {leader} → broker {follower}: fetch refused, {}{}", error_name(error), late(nth))
             }
             _ => {

@@ -6,7 +6,7 @@
 
 use std::sync::LazyLock;
 
-use bellwether_trace::{FetchAnswer, Invariant};
+use bellwether_trace::{FetchResult, Invariant};
 use stateright::{Model, Property};
 
 use super::{Action, Bound, BrokerId, MAX_BROKERS, Offset, Packed, Phase, Remote, Replication, fetch_verdict, normal};
@@ -69,7 +69,7 @@ impl KafkaReplication {
         for (follower, broker) in state.ids().zip(&state.brokers) {
             let own = broker.fetch_to(leader).filter(|fetch| broker.alive && fetch.incarnation == broker.incarnation);
             if let Some(fetch) = own
-                && let Some((FetchAnswer::Ok, _)) = fetch_verdict(state, follower, leader, 0, &self.shared.config)
+                && let Some((FetchResult::Ok, _)) = fetch_verdict(state, follower, leader, 0, &self.shared.config)
             {
                 out.push(KafkaAction::Check(Checked { leader, follower, offset: fetch.fetch_offset }));
             }

@@ -8,8 +8,8 @@ use super::bounds::Bound;
 use super::mutants::mutant;
 use super::scopes::{BASE, bounds};
 use crate::bound::Scope;
+use crate::counterexample::enabled;
 use crate::engine::{Explore as _, Options, explore};
-use crate::exchange::enabled;
 
 /// Far too large to explore.
 const ROUGH: Bound = Bound {

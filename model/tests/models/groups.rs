@@ -9,7 +9,7 @@ use bellwether_model::groups::bounds::NOTHING;
 use bellwether_model::groups::mutants::mutant;
 use bellwether_model::groups::scopes::{BASE, bounds};
 use bellwether_model::groups::{Action, Bound, Groups, State};
-use bellwether_model::guarantees::{Fault, Limits, Reading, derive_readings};
+use bellwether_model::guarantees::{ConsumerSetting, Fault, Limits, derive_consumers};
 use bellwether_model::rules::ExpectedResult;
 use bellwether_trace::{Invariant, Kind, Rule};
 use proptest::prelude::*;
@@ -98,7 +98,7 @@ fn all_bounds_of_scopes_readings_and_walks_fit() {
             assert_eq!(bound.check(), Ok(()), "{bound:?}");
         }
     }
-    for bound in Reading::all().iter().map(Reading::bound) {
+    for bound in ConsumerSetting::all().iter().map(ConsumerSetting::bound) {
         assert_eq!(bound.check(), Ok(()), "{bound:?}");
     }
     for (consumer, static_members) in [(false, false), (false, true), (true, false), (true, true)] {
@@ -120,7 +120,7 @@ fn committing_after_processing_skips_nothing_and_committing_before_repeats_nothi
             ("before", Fault::Crash, "may", "never"),
             ("before", Fault::Retention, "never", "may"),
         ] {
-            let rows = derive_readings(&[Reading { protocol, commit, fault }], &limits(), None);
+            let rows = derive_consumers(&[ConsumerSetting { protocol, commit, fault }], &limits(), None);
             let row = &rows[0];
             assert!(row.complete && !row.broken(), "{row:?}");
             assert_eq!((row.skipped, row.twice), (Some(skipped), Some(twice)), "{:?}", row.config);

@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use bellwether_control::fields::{self, Field, Form, Type};
-use bellwether_env::sim::Chance;
+use bellwether_env::sim::Rng;
 use serde_json::{Value, json};
 
 use super::Controlled;
@@ -13,7 +13,7 @@ use super::raw::{exchange, request};
 struct Case(Vec<u8>, u16, String);
 
 /// Makes up requests and their mistakes.
-struct Dice(Chance);
+struct Dice(Rng);
 
 impl Dice {
     fn below(&mut self, bound: usize) -> usize {
@@ -186,7 +186,7 @@ fn snapshot(broker: &Controlled) -> [Value; 4] {
 fn ten_thousand_malformed_requests_change_nothing() {
     let broker = furnished();
     let before = snapshot(&broker);
-    let (mut dice, mut sent, mut counts) = (Dice(Chance::new(1)), BTreeSet::new(), BTreeMap::new());
+    let (mut dice, mut sent, mut counts) = (Dice(Rng::new(1)), BTreeSet::new(), BTreeMap::new());
     while sent.len() < 10_000 {
         let mistake = dice.pick(MISTAKES);
         let Some(Case(bytes, status, words)) = dice.case(mistake).filter(|case| sent.insert(case.0.clone())) else {

@@ -1,6 +1,6 @@
 //! Share groups at the control address: their state, waits and faults.
 
-use bellwether_client::share::{ShareMember, Verdict};
+use bellwether_client::share::{AcknowledgeType, ShareMember};
 use bellwether_client::{Client, ClientConfig, ResponseError};
 use serde_json::{Value, json};
 
@@ -27,7 +27,7 @@ async fn next(member: &mut ShareMember) -> Vec<(i64, i16)> {
 async fn accept(member: &mut ShareMember, first: i64, last: i64) -> Option<ResponseError> {
     let node = member.sessions()[0];
     member
-        .acknowledge(node, &[(0, first..=last, Verdict::Accept)], false)
+        .acknowledge(node, &[(0, first..=last, AcknowledgeType::Accept)], false)
         .await
         .unwrap()
         .errors

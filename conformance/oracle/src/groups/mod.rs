@@ -13,9 +13,9 @@ use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
 use bellwether_model::groups::{Phase, guards};
 use bellwether_model::replication::Log;
-use bellwether_model::rules::{Rules, Verdict};
+use bellwether_model::rules::{GuardResult, Rules};
 use bellwether_model::transactions::guards::may_count_offset;
-use bellwether_model::transactions::state::Fate;
+use bellwether_model::transactions::state::RecordStatus;
 use bellwether_trace::{
     ErrorCode, Event, GroupLoad, GroupOffset, GroupStable, IntoMap as _, Invariant, Joining, NodeId, OffsetFetch, Rule,
     TopicId, TopicPartition, TxnOffsetCommit,
@@ -298,7 +298,7 @@ impl Coordinators {
 /// The rule or invariant that a coordinator violates if it has the `wrong` offset instead of the committed one.
 fn broken_by(group: Option<&Group>, wrong: Option<&GroupOffset>, rules: Rules) -> &'static str {
     let early = group.zip(wrong).is_some_and(|(group, wrong)| group.pending.has(wrong.partition, wrong.offset));
-    let fate = if early { Fate::Open } else { Fate::Committed };
+    let fate = if early { RecordStatus::Open } else { RecordStatus::Committed };
     may_count_offset(rules, fate).map_or_else(Rule::id, |()| Invariant::OffsetsDurable.id())
 }
 
@@ -388,7 +388,7 @@ impl Coordinator {
         deleted: impl Fn(TopicId) -> bool,
         rules: Rules,
     ) -> Result<(), Reason> {
-        let committed = |guard: fn(Rules, i64, i64) -> Verdict, end: i64| {
+        let committed = |guard: fn(Rules, i64, i64) -> GuardResult, end: i64| {
             let refused =
                 |rule: Rule| Reason::named(rule.id(), format!("the high watermark is {}", self.high_watermark));
             guard(rules, end, self.high_watermark).map_err(refused)

@@ -2,8 +2,8 @@
 
 use std::collections::BTreeSet;
 
+use bellwether_model::quorum::election_state::ElectionState;
 use bellwether_model::quorum::guards;
-use bellwether_model::quorum::standing::Standing;
 use bellwether_trace::{Election, Invariant, LogEnd, QuorumRole, QuorumStart};
 
 use super::{
@@ -136,7 +136,7 @@ pub(super) fn recover(
             outcome
         }
     };
-    let election_state = Standing::new(election, role);
+    let election_state = ElectionState::new(election, role);
     need(
         election_state.restart(rules, replica.id, log) == election_state,
         "the role does not fit the election state and the log",
@@ -171,7 +171,8 @@ pub(super) fn recover(
 /// Checks that a node starts with the election state that it stored last, or with a later one.
 fn check_election(rules: Rules, before: &Member, start: &QuorumStart) -> Checked {
     let explained_by = |rules| {
-        let restart = |stored: &Election| Standing::new(*stored, start.role).restart(rules, before.key.id, start.log);
+        let restart =
+            |stored: &Election| ElectionState::new(*stored, start.role).restart(rules, before.key.id, start.log);
         let mut possible = before.disk.unstored.iter().chain([&before.disk.election]);
         possible.any(|stored| restart(stored).election() == start.election)
     };

@@ -1,14 +1,14 @@
 //! Checks votes and changes of role.
 
+use bellwether_model::quorum::election_state::ElectionState;
 use bellwether_model::quorum::guards;
-use bellwether_model::quorum::standing::Standing;
 use bellwether_trace::{Invariant, NodeId, QuorumLearn, QuorumVote, QuorumWin};
 
 use super::{Checked, Message, Outcome, Reason, Step, Term, guard, invariant, is_among, need};
 
 impl Step<'_> {
     /// Takes a transition of the model that needs no message.
-    pub(super) fn change_role(&mut self, next: Option<Standing>, epoch: i32) -> Outcome {
+    pub(super) fn change_role(&mut self, next: Option<ElectionState>, epoch: i32) -> Outcome {
         self.enter(allowed(next, epoch)?);
         Ok("")
     }
@@ -103,7 +103,7 @@ impl Step<'_> {
         Ok(())
     }
 
-    fn enter(&mut self, next: Standing) {
+    fn enter(&mut self, next: ElectionState) {
         if next.election() != self.me.election_state.election() {
             self.me.disk.unstored.push(next.election());
         }
@@ -113,7 +113,7 @@ impl Step<'_> {
 }
 
 /// Checks that the model has this transition, and that it leads to the event's epoch.
-fn allowed(next: Option<Standing>, epoch: i32) -> Result<Standing, Reason> {
+fn allowed(next: Option<ElectionState>, epoch: i32) -> Result<ElectionState, Reason> {
     let next = next.ok_or_else(|| Reason::new("the node's role does not allow this step"))?;
     if next.epoch == epoch { Ok(next) } else { Err(Reason::new(format!("the epoch must be {}", next.epoch))) }
 }

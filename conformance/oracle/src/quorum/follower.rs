@@ -74,7 +74,7 @@ impl Step<'_> {
 
     /// Checks that the node accepts a response of this epoch, and returns what the leader of that epoch knew.
     fn accept_response(&self, epoch: i32) -> Result<&Term, Reason> {
-        guard(self.me.election_state.takes_answer(self.rules, epoch), "the response is from another epoch")?;
+        guard(self.me.election_state.accepts_response(self.rules, epoch), "the response is from another epoch")?;
         need(self.me.election_state.role == QuorumRole::Follower, "the node is not a follower")?;
         let fetch = Message::Fetch { replica: self.me.key, epoch, log: self.me.log };
         self.receive(fetch, "the node has not fetched with this log")?;

@@ -3,7 +3,7 @@
 
 use std::collections::BTreeMap;
 
-use bellwether_model::quorum::guards::Verdict;
+use bellwether_model::quorum::guards::GuardResult;
 use bellwether_trace::{LogEnd, NodeId, ReplicaKey};
 
 /// A message, or the part of it that matters to its receiver.
@@ -23,22 +23,22 @@ pub(super) enum Message {
 
 /// The messages so far. If a sender had to hold a message back, the entry names the rule that requires this.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
-pub(super) struct Messages(BTreeMap<Message, Verdict>);
+pub(super) struct Messages(BTreeMap<Message, GuardResult>);
 
 impl Messages {
-    pub fn add(&mut self, message: Message, may_leave: Verdict) {
+    pub fn add(&mut self, message: Message, may_leave: GuardResult) {
         let known = self.0.entry(message).or_insert(may_leave);
         *known = known.or(may_leave);
     }
 
-    pub fn grant(&mut self, candidate: NodeId, voter: ReplicaKey, epoch: i32, pre_vote: bool, may_leave: Verdict) {
+    pub fn grant(&mut self, candidate: NodeId, voter: ReplicaKey, epoch: i32, pre_vote: bool, may_leave: GuardResult) {
         for voter in [voter, ReplicaKey { directory: 0, ..voter }] {
             self.add(Message::Grant { candidate, voter, epoch, pre_vote }, may_leave);
         }
     }
 
     /// Whether the sender was allowed to send a message. `None` if no node had a reason to send it.
-    pub fn find(&self, message: Message) -> Option<Verdict> {
+    pub fn find(&self, message: Message) -> Option<GuardResult> {
         self.0.get(&message).copied()
     }
 

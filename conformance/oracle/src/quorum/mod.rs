@@ -14,8 +14,8 @@ mod report;
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use bellwether_model::quorum::election_state::ElectionState;
 use bellwether_model::quorum::guards;
-use bellwether_model::quorum::standing::Standing;
 use bellwether_model::rules::Rules;
 use bellwether_trace::{Event, Invariant, LogEnd, NodeId, QuorumRole, ReplicaKey, Rule};
 
@@ -43,7 +43,7 @@ struct Member {
     key: ReplicaKey,
     /// False between its `start` and its `quorum-start`.
     running: bool,
-    election_state: Standing,
+    election_state: ElectionState,
     log: LogEnd,
     high_watermark: i64,
     /// The voters to use while the node's log names none.
@@ -206,7 +206,7 @@ impl Step<'_> {
 
     /// Notes the messages that the node can send in its present state.
     fn send(&mut self) {
-        let Member { key, log, election_state: Standing { epoch, leader, voted, role }, .. } = *self.me;
+        let Member { key, log, election_state: ElectionState { epoch, leader, voted, role }, .. } = *self.me;
         let stored = guards::may_send_vote(self.rules, self.is_stored());
         let flushed = guards::may_fetch(self.rules, self.is_voter(), log.offset, self.me.disk.flushed.offset);
         let messages = &mut self.all.messages;

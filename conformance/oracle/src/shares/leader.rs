@@ -126,7 +126,7 @@ impl Leader {
             }
             ShareAction::Acknowledge { member, records, lock, confirmed, .. } => {
                 let writes = step.acknowledge(member, records, *lock)?;
-                let waits = writes && guards::answers_after_write(rules);
+                let waits = writes && guards::responds_after_write(rules);
                 need(*confirmed != waits, "a member gets its response at once exactly if nothing must be stored")?;
                 writes
             }
@@ -271,7 +271,7 @@ impl Step<'_> {
     fn finish_write(&mut self, write: u64, stored: bool, knows_stored: bool) -> Checked {
         let (rules, sent) = (self.rules, self.leader.writes.remove(&write));
         let sent = sent.ok_or_else(|| Reason::new("no write with this number is unanswered"))?;
-        let is_early = stored && knows_stored && !sent.is_committed && guards::answers_after_write(rules);
+        let is_early = stored && knows_stored && !sent.is_committed && guards::responds_after_write(rules);
         need(!is_early, "no share coordinator has committed this write")?;
         let stands = stored || sent.is_final || !guards::undoes(rules);
         for (offsets, record) in self.leader.known(ALL).filter(|(_, record)| record.write == Some(write)) {

@@ -14,7 +14,7 @@ mod stored;
 use std::collections::{BTreeMap, VecDeque};
 use std::ops::Range;
 
-use bellwether_model::rules::{Rules, Verdict};
+use bellwether_model::rules::{GuardResult, Rules};
 use bellwether_model::shares::guards;
 use bellwether_trace::{
     Event, NodeId, Rule, ShareAction, ShareCall, ShareLoad, ShareStep, ShareStore, TopicId, TopicPartition,
@@ -103,7 +103,7 @@ fn need(condition: bool, why: &str) -> Checked {
     if condition { Ok(()) } else { Err(Reason::new(why)) }
 }
 
-fn guard(verdict: Verdict, why: &str) -> Checked {
+fn guard(verdict: GuardResult, why: &str) -> Checked {
     verdict.map_err(|rule| Reason::named(rule.id(), why))
 }
 

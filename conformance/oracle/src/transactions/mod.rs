@@ -16,7 +16,7 @@ mod steps;
 use std::collections::{BTreeMap, BTreeSet};
 
 use bellwether_model::rules::Rules;
-use bellwether_model::transactions::guards::{self, Verdict};
+use bellwether_model::transactions::guards::{self, GuardResult};
 use bellwether_trace::{
     Event, Invariant, NodeId, Producer, TopicId, TopicPartition, TxnOutcome, TxnPartition, TxnState,
 };
@@ -92,7 +92,7 @@ fn need(condition: bool, why: &str) -> Checked {
 }
 
 /// Turns the result of one of the model's guards into a rejection.
-fn guard(verdict: Verdict, why: impl Into<String>) -> Checked {
+fn guard(verdict: GuardResult, why: impl Into<String>) -> Checked {
     verdict.map_err(|rule| Reason::named(rule.id(), why))
 }
 

@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use bellwether_model::rules::Rules;
-use bellwether_model::transactions::{Fate, guards};
+use bellwether_model::transactions::{RecordStatus, guards};
 use bellwether_trace::{AbortedTxn, IntoMap as _, Invariant, TxnRead};
 
 use super::super::ledger::{Span, View};
@@ -70,7 +70,7 @@ impl Read {
             let next = aborted.range((producer, first_offset)..=(producer, i64::MAX)).next();
             let Some(((_, marker), _)) = next.filter(|(_, span)| begins(span)) else {
                 let why = format!("no aborted transaction of producer {producer} reaches here from {first_offset}");
-                guard(guards::may_list(rules, Fate::Committed, true), why)?;
+                guard(guards::may_list(rules, RecordStatus::Committed, true), why)?;
                 continue;
             };
             need(markers.last() < Some(marker), "aborted transactions must be in the order of their markers")?;
@@ -78,7 +78,7 @@ impl Read {
         }
         let sent = |span: &Span| self.from < self.end && span.remains_at(view.deleted).is_some_and(|at| at < self.end);
         for ((_, marker), Span { producer, first, .. }) in aborted.iter().filter(|(_, span)| !compacted && sent(span)) {
-            guards::may_list(rules, Fate::Aborted, markers.contains(marker)).map_err(|rule| {
+            guards::may_list(rules, RecordStatus::Aborted, markers.contains(marker)).map_err(|rule| {
                 Reason::named(
                     rule.id(),
                     format!("the transaction of producer {producer} from offset {first} is aborted"),

@@ -4,7 +4,7 @@
 use std::path::{Path, PathBuf};
 
 use bellwether_env::fs;
-use bellwether_env::sim::Chance;
+use bellwether_env::sim::Rng;
 
 use super::{DifferentialTest, FOLDER};
 use crate::cluster::{BROKERS, host};
@@ -13,7 +13,7 @@ use crate::inspect::{bases, names, write};
 
 struct Damager<'a> {
     dir: &'a Path,
-    rng: &'a mut Chance,
+    rng: &'a mut Rng,
 }
 
 impl DifferentialTest<'_> {

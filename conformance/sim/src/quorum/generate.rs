@@ -1,6 +1,6 @@
 //! Generates the quorum of a simulation from its seed.
 
-use bellwether_env::sim::Chance;
+use bellwether_env::sim::Rng;
 use bellwether_trace::NodeId;
 
 use super::{Quorum, QuorumFault, Step};
@@ -16,7 +16,7 @@ const CRITICAL: [&str; 7] =
 /// Adds a quorum to a scenario: its size is drawn from `voters`, and it gets a fault about every `every_ms` or sooner.
 /// The quorum has its own random numbers, so the scenario's other parts and their numbers do not change.
 pub(crate) fn with_quorum(mut scenario: Scenario, voters: &[usize], every_ms: u64) -> Scenario {
-    let mut rng = Chance::new(scenario.day.seed ^ 0x595);
+    let mut rng = Rng::new(scenario.day.seed ^ 0x595);
     let controllers = controllers(&scenario.day, any(voters, 3, &mut rng), &mut rng);
     let snapshot_bytes = any(&[None, Some(300), Some(2_000)], None, &mut rng);
     let mut generator = Generator { rng, controllers, faults: Vec::new(), steps: Vec::new() };
@@ -34,7 +34,7 @@ pub(crate) fn with_quorum(mut scenario: Scenario, voters: &[usize], every_ms: u6
 
 /// Chooses the nodes that are controllers. Faults may take down any controller, but in a simulation with power cuts
 /// they may take down only one broker. So only that broker can also be a controller.
-fn controllers(simulation: &Simulation, voters: usize, rng: &mut Chance) -> Vec<NodeId> {
+fn controllers(simulation: &Simulation, voters: usize, rng: &mut Rng) -> Vec<NodeId> {
     let acts = || simulation.acts.iter().map(|(_, act)| &act.what);
     let combined = if rng.below(3) == 0 {
         Vec::new()
@@ -47,7 +47,7 @@ fn controllers(simulation: &Simulation, voters: usize, rng: &mut Chance) -> Vec<
 }
 
 struct Generator {
-    rng: Chance,
+    rng: Rng,
     controllers: Vec<NodeId>,
     faults: Vec<ScheduledFault>,
     steps: Vec<QuorumFault>,

@@ -1,6 +1,6 @@
 //! The clients of a share group, and the faults that are aimed at them.
 
-use bellwether_env::sim::Chance;
+use bellwether_env::sim::Rng;
 use bellwether_trace::NodeId;
 use bellwether_workload::load::{QueueLoad, QueuePlan};
 
@@ -14,7 +14,7 @@ const STATE: &str = "__share_group_state";
 
 /// Adds a share group to a simulation without clients. Its parts are numbered from `first`.
 pub(super) fn with_queue(mut simulation: Simulation, first: usize) -> Scenario {
-    let mut rng = Chance::new(simulation.seed ^ 0x932);
+    let mut rng = Rng::new(simulation.seed ^ 0x932);
     let mut clients: Vec<QueuePlan> = (1..=3)
         .map(|number| {
             let max_records = any(&[1, 3, 10, 500, 500], 500, &mut rng);

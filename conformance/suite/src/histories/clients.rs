@@ -5,9 +5,9 @@ use std::sync::{Arc, PoisonError};
 use std::time::Duration;
 
 use bellwether_client::{Client, Interference, Protocol, TransactionProtocol};
-use bellwether_env::sim::Chance;
+use bellwether_env::sim::Rng;
 use bellwether_env::task::{self, JoinHandle};
-use bellwether_env::{chance, time};
+use bellwether_env::{random, time};
 use bellwether_wire::ApiKey;
 use bellwether_workload::history::{ClusterJudgement, TopicPartition, TransactionJudgement};
 use bellwether_workload::journal::{Journal, Kind, Operation};
@@ -130,7 +130,7 @@ impl Clients {
         interference: Option<Arc<Interference>>,
         journal: Journal,
     ) -> Result<Clients, NotPassed> {
-        let (prefix, seed) = (format!("{}{name}-", target.prefix), chance::uuid().as_u64_pair().0);
+        let (prefix, seed) = (format!("{}{name}-", target.prefix), random::uuid().as_u64_pair().0);
         let topic = target.topic(&format!("{name}-records"), PARTITIONS, &[]).await?;
         // A client that has seen the topic knows its leaders from the start.
         let client = target.client.sibling();
@@ -174,7 +174,7 @@ impl Clients {
             ..LoadConfig::default()
         };
         let history = SharedHistory::default();
-        let load = Load::start(&faulty, config, &plans, &history, &mut Chance::new(seed));
+        let load = Load::start(&faulty, config, &plans, &history, &mut Rng::new(seed));
         let _leaders = Watcher(task::spawn(watch_leaders(client, topic.clone(), journal.clone())));
         Ok(Clients {
             target: target.clone(),

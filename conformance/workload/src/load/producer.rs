@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use bellwether_env::sim::Chance;
+use bellwether_env::sim::Rng;
 use bellwether_env::task::JoinSet;
 use bellwether_env::time;
 use bytes::Bytes;
@@ -24,7 +24,7 @@ pub(super) struct Writer {
     producer: Producer,
     batch: u64,
     every_ms: u64,
-    rng: Chance,
+    rng: Rng,
     sends: JoinSet<Result<(), ClientError>>,
     number: u64,
 }
@@ -35,7 +35,7 @@ impl Writer {
         topic: String,
         (acks, idempotent): (i16, bool),
         (batch, every_ms): (usize, u64),
-        rng: Chance,
+        rng: Rng,
     ) -> Writer {
         let acks = match acks {
             0 => Acks::Zero,

@@ -11,7 +11,7 @@ use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
 
 use bellwether_client::{Client, ClientError, Consumer, EARLIEST, LATEST};
-use bellwether_env::sim::Chance;
+use bellwether_env::sim::Rng;
 use bellwether_env::task::JoinHandle;
 use bellwether_env::time;
 
@@ -130,7 +130,7 @@ impl QueueLoad {
     /// Starts a client with `spawn`. Its random choices depend only on `seed` and its plan.
     pub fn start(&mut self, plan: QueuePlan, seed: u64, spawn: impl FnOnce(Work) -> JoinHandle<Vec<String>>) {
         let (client, shared) = (self.client.sibling(), self.shared.clone());
-        let rng = Chance::new(seed ^ plan::hash(&plan));
+        let rng = Rng::new(seed ^ plan::hash(&plan));
         let work: Work = match plan {
             QueuePlan::Member { number, max_records, strict } => {
                 Box::pin(member::run(client, shared, number, (max_records, strict), rng))

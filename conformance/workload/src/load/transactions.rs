@@ -11,7 +11,7 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
 
-use bellwether_env::sim::Chance;
+use bellwether_env::sim::Rng;
 use bellwether_env::task::JoinHandle;
 use bellwether_env::time;
 use serde::{Deserialize, Serialize};
@@ -154,7 +154,7 @@ impl TransactionLoad {
 
     /// Starts a client with `spawn`. Its random choices depend only on `seed` and its plan.
     pub fn start(&mut self, plan: &TransactionalPlan, seed: u64, spawn: impl FnOnce(Work) -> JoinHandle<Vec<String>>) {
-        let (client, shared, rng) = (self.client.sibling(), self.shared.clone(), Chance::new(seed ^ plan::hash(plan)));
+        let (client, shared, rng) = (self.client.sibling(), self.shared.clone(), Rng::new(seed ^ plan::hash(plan)));
         let work: Work = match plan.clone() {
             TransactionalPlan::Processor(plan) => Box::pin(processor::run(client, shared, plan, rng)),
             TransactionalPlan::Reader { partition, rack } => {

@@ -12,7 +12,7 @@ mod scripts;
 mod steps;
 mod trace;
 
-use bellwether_env::sim::Chance;
+use bellwether_env::sim::Rng;
 use bellwether_model::replication::{Action, BrokerId, Config, EpochRuns, Rules, State, advance};
 use bellwether_oracle::{Batches, Names, Nodes};
 use bellwether_trace::{Event, Line, NodeId, TopicPartition};
@@ -76,9 +76,9 @@ pub struct Path {
     run: String,
     plan: Plan,
     config: Config,
-    rng: Chance,
+    rng: Rng,
     /// Random numbers for client choices, separate so that they do not influence the steps.
-    client_rng: Chance,
+    client_rng: Rng,
     nodes: Nodes,
     partitions: Vec<(TopicPartition, Names, State<EpochRuns>)>,
     /// The batch boundaries of each partition.
@@ -108,8 +108,8 @@ impl Path {
             run,
             plan,
             config,
-            rng: Chance::new(seed),
-            client_rng: Chance::new(!seed),
+            rng: Rng::new(seed),
+            client_rng: Rng::new(!seed),
             nodes: Nodes::default(),
             partitions: Vec::new(),
             batches: Vec::new(),

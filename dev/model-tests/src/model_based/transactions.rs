@@ -10,7 +10,9 @@ mod trace;
 use bellwether_core::{Millis, Rules};
 use bellwether_model::transactions::facts::Fact;
 use bellwether_model::transactions::step::facts;
-use bellwether_model::transactions::{Action, Call, LATE, Late, OUTPUT, PARTITIONS, PRODUCERS, State, Transactions};
+use bellwether_model::transactions::{
+    Action, Call, LATE, MessageKind, OUTPUT, PARTITIONS, PRODUCERS, State, Transactions,
+};
 use bellwether_trace::{Line, Producer};
 use stateright::Model;
 
@@ -107,7 +109,7 @@ fn detailed_steps(path: &Path) -> Vec<DetailedStep> {
             Action::Begin { producer } => begun[usize::from(producer)] = nth,
             Action::Produce { producer, .. } => step.attempt = begun[usize::from(producer)],
             Action::Delay { call } => {
-                step.place = before.late.iter().position(|letter| letter.kind == Late::Nothing);
+                step.place = before.late.iter().position(|letter| letter.kind == MessageKind::Nothing);
                 if let (Call::Produce(producer, _), Some(place)) = (call, step.place) {
                     delayed[place] = begun[usize::from(producer)];
                 }
@@ -115,7 +117,7 @@ fn detailed_steps(path: &Path) -> Vec<DetailedStep> {
             Action::Arrive { nth } => (step.place, step.attempt) = (Some(nth.into()), delayed[usize::from(nth)]),
             // While a message is in flight, the producer must not look expired: use a time before the last marker.
             Action::Forget { partition } => {
-                let calm = before.late.iter().all(|letter| letter.kind == Late::Nothing);
+                let calm = before.late.iter().all(|letter| letter.kind == MessageKind::Nothing);
                 step.since = if calm { step.wall() } else { marked[usize::from(partition)] - 1 };
             }
             _ => {}

@@ -5,7 +5,7 @@ use std::fmt::Debug;
 use std::hash::Hash;
 
 use bellwether_core::Rules;
-use bellwether_env::sim::Chance;
+use bellwether_env::sim::Rng;
 use bellwether_model::engine::Explore;
 use bellwether_trace::Line;
 use stateright::Model;
@@ -65,7 +65,7 @@ pub(super) enum InFullModel<State> {
 /// Draws a candidate at random, in proportion to its weight. If `accept` returns `None` for that candidate, draws again
 /// from the remaining ones. Every random walk chooses its steps with this function.
 pub(super) fn choose<C, T>(
-    rng: &mut Chance,
+    rng: &mut Rng,
     mut candidates: Vec<C>,
     weight: impl Fn(&C) -> usize,
     accept: impl Fn(C) -> Option<T>,
@@ -96,8 +96,8 @@ impl<M: Protocol> Path<M> {
     }
 
     /// A random walk, which takes the steps that `next` chooses until it returns `None`.
-    pub(super) fn walk(model: M, seed: u64, mut next: impl FnMut(&Self, &mut Chance) -> Option<StepOf<M>>) -> Self {
-        let (mut path, mut rng) = (Path { model, steps: Vec::new() }, Chance::new(seed));
+    pub(super) fn walk(model: M, seed: u64, mut next: impl FnMut(&Self, &mut Rng) -> Option<StepOf<M>>) -> Self {
+        let (mut path, mut rng) = (Path { model, steps: Vec::new() }, Rng::new(seed));
         while let Some(step) = next(&path, &mut rng) {
             path.steps.push(step);
         }

@@ -8,7 +8,7 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use bellwether_core::{
-    Caller, GroupConfig, GroupCoordinator, GroupEffect, GroupRequest, GroupResponse, Millis, Moment, Rules, Token,
+    Caller, GroupConfig, GroupCoordinator, GroupEffect, GroupRequest, GroupResponse, Millis, Rules, StepContext, Token,
 };
 use bellwether_trace::{Line, Rule};
 use bellwether_wire::coordinator::GroupRecord;
@@ -110,10 +110,10 @@ impl GroupCluster {
         self.replicas.fetch(&mut self.lines, follower, end, commits);
     }
 
-    pub(super) fn step(&mut self, step: impl FnOnce(&mut GroupCoordinator, &Moment<'_>, &mut Vec<GroupEffect>)) {
+    pub(super) fn step(&mut self, step: impl FnOnce(&mut GroupCoordinator, &StepContext<'_>, &mut Vec<GroupEffect>)) {
         let mut fx = Vec::new();
         let topics = self.topics.clone();
-        let at = Moment { now: self.now, wall: 1_000_000 + self.now as i64, topics: &topics };
+        let at = StepContext { now: self.now, wall: 1_000_000 + self.now as i64, topics: &topics };
         step(&mut self.coordinator, &at, &mut fx);
         self.carry_out(fx);
     }

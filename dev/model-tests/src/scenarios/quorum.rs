@@ -13,7 +13,7 @@ mod steps;
 use std::collections::{BTreeMap, BTreeSet};
 
 use bellwether_core::{
-    Endpoint, Endpoints, Millis, Quorum, QuorumAnswer, QuorumCall, QuorumConfig, QuorumEffect, QuorumRequest,
+    Endpoint, Endpoints, Millis, Quorum, QuorumCall, QuorumConfig, QuorumEffect, QuorumReply, QuorumRequest,
     QuorumResponse, Rules, VoterChange, Voters,
 };
 use bellwether_trace::{Event, Line, NodeId, ReplicaKey, Rule};
@@ -212,27 +212,27 @@ impl Controllers {
             QuorumRequest::FetchSnapshot(fetch) => Some(machine.fetch_snapshot(now, fetch)),
             QuorumRequest::Change(change, _) => {
                 let answer = machine.change_voters(now, change, fx).map_err(|(error, _)| error);
-                Some(QuorumResponse { known: machine.known(), answer: answer.map(|()| QuorumAnswer::Done) })
+                Some(QuorumResponse { known: machine.known(), answer: answer.map(|()| QuorumReply::Done) })
             }
             QuorumRequest::Fetch(fetch) => {
                 machine.receive_fetch(now, fetch, fx);
                 None
             }
         });
-        let response = match (&call.call.request, self.machine(call.to())) {
-            (QuorumRequest::Fetch(fetch), Some(machine)) => Some(
-                machine
-                    .answer_fetch(fetch, |range| Ok(self.nodes[&call.to()].disk.read(range, disk::BATCHES_PER_FETCH))),
-            ),
-            _ => handled.flatten(),
-        };
+        let response =
+            match (&call.call.request, self.machine(call.to())) {
+                (QuorumRequest::Fetch(fetch), Some(machine)) => Some(machine.respond_to_fetch(fetch, |range| {
+                    Ok(self.nodes[&call.to()].disk.read(range, disk::BATCHES_PER_FETCH))
+                })),
+                _ => handled.flatten(),
+            };
         Call { response, ..call }
     }
 
     /// The sender gets the response, or stops waiting if there is none.
     pub(crate) fn deliver(&mut self, call: &Call) {
         if self.node(call.from).starts == call.starts {
-            self.step(call.from, |machine, now, fx| machine.answered(now, &call.call, call.response.as_ref(), fx));
+            self.step(call.from, |machine, now, fx| machine.on_response(now, &call.call, call.response.as_ref(), fx));
         }
     }
 

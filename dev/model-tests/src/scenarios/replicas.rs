@@ -1,7 +1,7 @@
 //! The replicas of one partition of a coordinator's topic. This is minimal replication with the usual events: appends,
 //! fetches and leader changes.
 
-use bellwether_trace::{Change, ErrorCode, Event, FetchAnswer, FetchEffect, Line, NodeId, PartitionState};
+use bellwether_trace::{Change, ErrorCode, Event, FetchEffect, FetchResult, Line, NodeId, PartitionState};
 
 use super::{BROKER_EPOCHS, CONTROLLER, OFFSETS, record, two_brokers};
 
@@ -174,11 +174,11 @@ impl<R: Clone> Replicas<R> {
         let epoch = epochs[..later].last().map_or(last_fetched_epoch, |(epoch, _)| *epoch);
         let end = epochs.get(later).map_or(self.end(), |(_, start)| *start);
         let diverges = last_fetched_epoch >= 0 && (epoch < last_fetched_epoch || end < fetch_offset);
-        let answer = if diverges { FetchAnswer::Diverging { epoch, end } } else { FetchAnswer::Ok };
+        let answer = if diverges { FetchResult::Diverging { epoch, end } } else { FetchResult::Ok };
         let received =
             Event::Receive { tp, follower, leader_epoch, fetch_offset, last_fetched_epoch, broker_epoch, answer };
         record(lines, leader, received);
-        let effect = if let FetchAnswer::Diverging { end, .. } = answer {
+        let effect = if let FetchResult::Diverging { end, .. } = answer {
             let log = &mut self.logs[f];
             log.records.truncate(end as usize);
             log.epochs.retain(|(_, start)| *start < end);

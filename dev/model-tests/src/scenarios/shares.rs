@@ -1,7 +1,7 @@
 //! Scenarios of a share group at its group coordinator. The scenario plays the host, and completes the coordinator's
 //! pending operations.
 
-use bellwether_core::{Errand, ShareGroupAnswer, ShareGroupRequest};
+use bellwether_core::{PendingOperation, ShareGroupReply, ShareGroupRequest};
 use bellwether_trace::Rule;
 use bellwether_wire::coordinator::Assignment;
 use bellwether_wire::messages::ShareGroupHeartbeatRequest;
@@ -25,7 +25,7 @@ pub fn first_partition() -> Assignment {
 
 impl GroupCluster {
     /// Sends a request about the share group.
-    pub fn ask_share(&mut self, request: ShareGroupRequest) -> Result<ShareGroupAnswer, ResponseError> {
+    pub fn ask_share(&mut self, request: ShareGroupRequest) -> Result<ShareGroupReply, ResponseError> {
         let ((token, caller), group) = (self.next_caller(1), self.group.clone());
         let mut response = Err(ResponseError::NotCoordinator);
         self.step(|c, at, fx| {
@@ -35,7 +35,7 @@ impl GroupCluster {
     }
 
     /// The heartbeat of a member that subscribes to the topic `t`.
-    pub fn share_heartbeat(&mut self, member: &str, epoch: i32) -> Result<ShareGroupAnswer, ResponseError> {
+    pub fn share_heartbeat(&mut self, member: &str, epoch: i32) -> Result<ShareGroupReply, ResponseError> {
         let mut request = ShareGroupHeartbeatRequest::default().with_member_epoch(epoch);
         (request.group_id, request.member_id) = (StrBytes::from(self.group.clone()).into(), member.to_owned().into());
         request.subscribed_topic_names = Some(vec![StrBytes::from_static_str("t").into()]);
@@ -43,8 +43,8 @@ impl GroupCluster {
     }
 
     /// If the response has a pending operation, reports that the operation has initialised all its partitions.
-    pub fn initialize(&mut self, response: Result<ShareGroupAnswer, ResponseError>) {
-        if let Ok(ShareGroupAnswer { errand: Some(Errand { token, partitions, .. }), .. }) = response {
+    pub fn initialize(&mut self, response: Result<ShareGroupReply, ResponseError>) {
+        if let Ok(ShareGroupReply { operation: Some(PendingOperation { token, partitions, .. }), .. }) = response {
             self.ask_share(ShareGroupRequest::Initialized(token, partitions)).expect("the operation is pending");
         }
     }
@@ -87,6 +87,6 @@ pub fn lifecycle(c: &mut GroupCluster) {
     }
     c.pass(60_000);
     c.reset();
-    let operation = c.ask_share(ShareGroupRequest::Forget(None)).ok().and_then(|response| response.errand);
+    let operation = c.ask_share(ShareGroupRequest::Forget(None)).ok().and_then(|response| response.operation);
     c.ask_share(ShareGroupRequest::Delete(operation.expect("the group is empty").token)).expect("the group is deleted");
 }

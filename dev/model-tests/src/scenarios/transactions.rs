@@ -11,7 +11,7 @@ mod rules;
 use std::sync::Arc;
 
 use bellwether_core::{
-    GroupConfig, GroupCoordinator, HostEffect, Machine, Markers, Millis, Moment, Permit, Rules, Topics,
+    GroupConfig, GroupCoordinator, HostEffect, Machine, Markers, Millis, Permit, Rules, StepContext, Topics,
     TransactionConfig, TransactionCoordinator, TxnEffect, TxnReply, TxnResponse,
 };
 use bellwether_trace::{Line, Rule};
@@ -64,10 +64,10 @@ fn group_coordinator(rules: Rules, leader_epoch: i32) -> GroupCoordinator {
 }
 
 /// Runs a step of a coordinator at this time, and returns its effects.
-fn effects<R>(now: Millis, step: impl FnOnce(&Moment<'_>, &mut Vec<HostEffect<R>>)) -> Vec<HostEffect<R>> {
+fn effects<R>(now: Millis, step: impl FnOnce(&StepContext<'_>, &mut Vec<HostEffect<R>>)) -> Vec<HostEffect<R>> {
     let topics = TopicTable([(Topic::Data.name().topic, (Uuid::from_u128(Topic::Data.tp().topic.0), 1))].into());
     let mut fx = Vec::new();
-    step(&Moment { now, wall: BEGINNING + now as i64, topics: &topics }, &mut fx);
+    step(&StepContext { now, wall: BEGINNING + now as i64, topics: &topics }, &mut fx);
     fx
 }
 
@@ -215,9 +215,9 @@ impl Cluster {
     }
 
     /// Runs a step of the transaction coordinator.
-    fn coordinate(&mut self, step: impl FnOnce(&mut TransactionCoordinator, &Moment<'_>, &mut Vec<TxnEffect>)) {
+    fn coordinate(&mut self, step: impl FnOnce(&mut TransactionCoordinator, &StepContext<'_>, &mut Vec<TxnEffect>)) {
         let fx = effects(self.now, |at, fx| match self.older_cluster {
-            true => step(&mut self.transactions, &Moment { topics: &BeforeKip890(at.topics), ..*at }, fx),
+            true => step(&mut self.transactions, &StepContext { topics: &BeforeKip890(at.topics), ..*at }, fx),
             false => step(&mut self.transactions, at, fx),
         });
         self.store_states(fx);

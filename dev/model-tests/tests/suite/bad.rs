@@ -6,9 +6,9 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 use bellwether_model::check::{Planned, planned};
-use bellwether_model::rules::Fate;
+use bellwether_model::rules::ExpectedResult;
 use bellwether_oracle::reader::runs_of;
-use bellwether_oracle::{Oracle, UNTOLD, judge, untold};
+use bellwether_oracle::{Oracle, UNDETECTABLE, judge, undetectable};
 use bellwether_trace::{Line, Rule};
 
 pub fn corpus() -> Vec<(String, Vec<u8>)> {
@@ -33,12 +33,12 @@ fn each_bad_trace_is_rejected_for_the_id_in_its_name() {
 #[test]
 fn every_rule_with_a_caught_mutant_has_a_bad_trace_or_is_listed_as_untold() {
     let have: BTreeSet<String> = corpus().into_iter().map(|(id, _)| id).collect();
-    for (rule, why) in UNTOLD {
+    for (rule, why) in UNDETECTABLE {
         assert!(!why.is_empty() && !have.contains(rule.id()), "{rule}: a bad trace exists");
         assert!(planned(*rule).is_some_and(|m| caught(&m)), "{rule}: no trace is expected for it");
     }
     for rule in Rule::ALL.iter().filter(|rule| is_traced(**rule)) {
-        if planned(*rule).is_some_and(|m| caught(&m)) && untold(*rule).is_none() {
+        if planned(*rule).is_some_and(|m| caught(&m)) && undetectable(*rule).is_none() {
             assert!(have.contains(rule.id()), "no bad trace for {rule}");
         }
     }
@@ -50,7 +50,7 @@ pub fn is_traced(rule: Rule) -> bool {
 }
 
 fn caught(mutant: &Planned) -> bool {
-    matches!(mutant.fate, Fate::Caught(_))
+    matches!(mutant.fate, ExpectedResult::Caught(_))
 }
 
 /// Replaces every number in an event by extreme ones, one at a time.

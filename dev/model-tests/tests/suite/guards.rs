@@ -5,7 +5,7 @@ use std::path::PathBuf;
 
 use bellwether_model::rules::Rules;
 use bellwether_oracle::reader::runs_of;
-use bellwether_oracle::{UNTOLD, judge_with, untold};
+use bellwether_oracle::{UNDETECTABLE, judge_with, undetectable};
 use bellwether_trace::Rule;
 
 use crate::bad::{corpus, is_traced};
@@ -14,7 +14,7 @@ use crate::bad::{corpus, is_traced};
 fn a_bad_trace_is_rejected_for_its_rule_only_while_the_model_has_that_rule() {
     let mut corpus: BTreeMap<String, Vec<u8>> = corpus().into_iter().collect();
     let mut wrong = Vec::new();
-    for rule in Rule::ALL.iter().copied().filter(|rule| is_traced(*rule) && untold(*rule).is_none()) {
+    for rule in Rule::ALL.iter().copied().filter(|rule| is_traced(*rule) && undetectable(*rule).is_none()) {
         let Some(text) = corpus.remove(rule.id()) else {
             wrong.push(format!("{rule}: it has no bad trace"));
             continue;
@@ -46,5 +46,5 @@ fn a_root_cause_is_searched_among_the_given_rules() {
 
 #[test]
 fn the_rules_that_no_trace_shows_do_not_become_more() {
-    assert!(UNTOLD.len() <= 8, "give the new rule a bad trace instead: {UNTOLD:?}");
+    assert!(UNDETECTABLE.len() <= 8, "give the new rule a bad trace instead: {UNTOLD:?}");
 }

@@ -6,7 +6,7 @@ use bellwether_model::replication::{Action, BrokerSet};
 use bellwether_model_tests::model_based::replication::{Path, Plan, late_messages};
 use bellwether_oracle::Oracle;
 use bellwether_trace::{
-    Change, ErrorCode, Event, FetchAnswer, FetchEffect, IsrMember, Line, NodeId, PartitionState, TopicPartition,
+    Change, ErrorCode, Event, FetchEffect, FetchResult, IsrMember, Line, NodeId, PartitionState, TopicPartition,
 };
 
 const PLAN: Plan = Plan { brokers: 2, min_isr: 1, ..Plan::BASE };
@@ -186,12 +186,12 @@ fn a_process_may_register_twice() {
     push(&mut lines, CONTROLLER, register);
     // Neither the broker nor the leader knows yet.
     push(&mut lines, 2, fetch(0, 2));
-    push(&mut lines, 1, receive(2, FetchAnswer::Ok));
+    push(&mut lines, 1, receive(2, FetchResult::Ok));
     push(&mut lines, 2, apply(tp));
     push(&mut lines, CONTROLLER, Event::Unfence { broker: 2, metadata_offset: 52, changes: vec![] });
     push(&mut lines, 1, apply(tp));
     push(&mut lines, 2, fetch(0, 51));
-    push(&mut lines, 1, receive(51, FetchAnswer::Ok));
+    push(&mut lines, 1, receive(51, FetchResult::Ok));
     assert_eq!(rejected(&lines), None);
     // From now on, its old broker epoch is rejected.
     push(&mut lines, 2, fetch(0, 2));
@@ -296,12 +296,12 @@ fn a_late_fetch_gets_a_response_while_the_leader_does_not_know_of_the_restart() 
     let Some(Event::Receive { answer, .. }) = knows.lines().last().map(|line| &line.event) else {
         panic!("it came in")
     };
-    assert_eq!(*answer, FetchAnswer::Error(ErrorCode::NotLeaderOrFollower));
+    assert_eq!(*answer, FetchResult::Error(ErrorCode::NotLeaderOrFollower));
     let mut taken = knows.lines().to_vec();
     let Some(Event::Receive { answer, .. }) = taken.last_mut().map(|line| &mut line.event) else {
         panic!("it came in")
     };
-    *answer = FetchAnswer::Ok;
+    *answer = FetchResult::Ok;
     assert!(rejected(&taken).is_some());
 }
 

@@ -6,10 +6,10 @@ use std::time::Duration;
 
 use bellwether_broker::{Config, HostPort, Listener, Node, TraceSink};
 use bellwether_client::{Client, ClientConfig, Protocol};
-use bellwether_env::sim::Chance;
+use bellwether_env::sim::Rng;
 use bellwether_workload::history::GroupJudgement;
 use bellwether_workload::load::{
-    ClientPlan, Command, Happened, Load, LoadConfig, MemberPlan, SharedHistory, carry_out,
+    ClientPlan, Command, CommandOutcome, Load, LoadConfig, MemberPlan, SharedHistory, carry_out,
 };
 
 /// Three nodes, each in its own rack. The first is also the controller.
@@ -125,9 +125,9 @@ async fn all_kinds_of_clients_and_commands_run_without_anomalies() {
     let client = Client::connect(&bootstrap, config).await.unwrap();
     let history = SharedHistory::default();
     for topic in [create("orders", 3), create("brief", 2)] {
-        assert_eq!(carry_out(&client, &history, &topic).await, Happened::Done);
+        assert_eq!(carry_out(&client, &history, &topic).await, CommandOutcome::Done);
     }
-    let load = Load::start(&client, LoadConfig::default(), &plans(), &history, &mut Chance::new(1));
+    let load = Load::start(&client, LoadConfig::default(), &plans(), &history, &mut Rng::new(1));
     let mut happened = Vec::new();
     for command in commands() {
         tokio::time::sleep(Duration::from_millis(250)).await;
@@ -148,8 +148,8 @@ async fn all_kinds_of_clients_and_commands_run_without_anomalies() {
     let judgement = history.lock().unwrap().check();
     assert_eq!(judgement.anomalies(), Vec::<String>::new());
     let (last, others) = happened.split_last().unwrap();
-    assert!(matches!(last, Happened::Refused(_)), "{last:?}");
-    let done = others.iter().filter(|happened| **happened == Happened::Done).count();
+    assert!(matches!(last, CommandOutcome::Refused(_)), "{last:?}");
+    let done = others.iter().filter(|happened| **happened == CommandOutcome::Done).count();
     assert!(done >= others.len() - 1, "{happened:?}");
 
     let topics = judgement.of_topics();

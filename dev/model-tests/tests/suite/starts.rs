@@ -3,9 +3,9 @@
 use std::path::PathBuf;
 
 use bellwether_oracle::reader::runs_of;
-use bellwether_oracle::{BESIDE, Oracle, Verdict, judge};
+use bellwether_oracle::{OUTSIDE_MODEL, Oracle, Verdict, judge};
 use bellwether_trace::{
-    Change, EpochStart, ErrorCode, Event, FORMAT, FetchAnswer, FetchEffect, Header, Line, NodeId, PartitionState,
+    Change, EpochStart, ErrorCode, Event, FORMAT, FetchEffect, FetchResult, Header, Line, NodeId, PartitionState,
     RecoveredLog, Rule, TopicId, TopicPartition, write_header, write_line,
 };
 
@@ -59,7 +59,7 @@ fn fetch(follower: NodeId, leader: NodeId, leader_epoch: i32, fetch_offset: i64,
 }
 
 /// The leader receives the fetch.
-fn receive(fetch: At, answer: FetchAnswer) -> At {
+fn receive(fetch: At, answer: FetchResult) -> At {
     let Event::Fetch { leader, leader_epoch, fetch_offset, last_fetched_epoch, broker_epoch, .. } = fetch.1 else {
         panic!("no fetch");
     };
@@ -100,7 +100,7 @@ fn before() -> Vec<At> {
     events.extend([
         (OLD, produce(0, 0, 2)),
         whole.clone(),
-        receive(whole, FetchAnswer::Ok),
+        receive(whole, FetchResult::Ok),
         (OLD, respond),
         fetched(NEW, OLD, FetchEffect::Appended, 2, 0),
         (OLD, produce(0, 2, 3)),
@@ -128,8 +128,8 @@ fn with(more: &[At]) -> Verdict {
     judged(&[begin(), more.to_vec()].concat())
 }
 
-const REFUSED: FetchAnswer = FetchAnswer::Error(ErrorCode::OffsetOutOfRange);
-const CUT: FetchAnswer = FetchAnswer::Diverging { epoch: 0, end: 2 };
+const REFUSED: FetchResult = FetchResult::Error(ErrorCode::OffsetOutOfRange);
+const CUT: FetchResult = FetchResult::Diverging { epoch: 0, end: 2 };
 const ANEW: FetchEffect = FetchEffect::BegunAnew;
 
 fn told(start: i64) -> Vec<At> {
@@ -151,14 +151,14 @@ fn a_follower_resets_its_log_to_its_leaders_log_start() {
             vec![
                 fetched(OLD, NEW, ANEW, 4, 4),
                 fetch(OLD, NEW, 1, 4, -1),
-                receive(fetch(OLD, NEW, 1, 4, -1), FetchAnswer::Ok),
+                receive(fetch(OLD, NEW, 1, 4, -1), FetchResult::Ok),
                 (NEW, Event::ForgetProducers { tp: TP, producers: vec![7] }),
             ],
         ]
         .concat(),
     );
     assert!(verdict.accepted, "{verdict:?}");
-    let beside = BESIDE.iter().filter(|name| !["delete-topic", "switch-elr"].contains(name));
+    let beside = OUTSIDE_MODEL.iter().filter(|name| !["delete-topic", "switch-elr"].contains(name));
     for name in beside {
         assert_eq!(verdict.coverage.outcomes.get(name), Some(&1), "{name}");
     }
@@ -170,7 +170,7 @@ fn a_follower_resets_its_log_if_its_end_is_the_leaders_log_start() {
     let asks = fetch(OLD, NEW, 1, 3, 0);
     let respond =
         Event::Respond { tp: TP, follower: OLD, fetch_offset: 3, end: 5, high_watermark: 5, error: ErrorCode::None };
-    let answered = [(NEW, log_start(3)), asks.clone(), receive(asks, FetchAnswer::Ok), (NEW, respond)];
+    let answered = [(NEW, log_start(3)), asks.clone(), receive(asks, FetchResult::Ok), (NEW, respond)];
     let anew = |at| with(&[&answered[..], &[fetched(OLD, NEW, ANEW, at, at)]].concat());
     assert!(anew(3).accepted, "{:?}", anew(3));
     assert!(!anew(4).accepted && !anew(2).accepted);
@@ -179,7 +179,7 @@ fn a_follower_resets_its_log_if_its_end_is_the_leaders_log_start() {
     // The log can only be reset once.
     let again = fetch(OLD, NEW, 1, 3, -1);
     let respond = answered[3].clone();
-    let next = [fetched(OLD, NEW, ANEW, 3, 3), again.clone(), receive(again, FetchAnswer::Ok), respond];
+    let next = [fetched(OLD, NEW, ANEW, 3, 3), again.clone(), receive(again, FetchResult::Ok), respond];
     let twice = with(&[&answered[..], &next, &[fetched(OLD, NEW, ANEW, 3, 3)]].concat());
     assert_eq!(twice.rejected_at.map(|at| at.why).as_deref(), Some("The log reaches the leader's log start."));
 }
@@ -325,7 +325,7 @@ fn the_response_to_an_abandoned_fetch_does_not_affect_the_follower() {
     let other = [
         asks.clone(),
         asks.clone(),
-        receive(asks.clone(), FetchAnswer::Ok),
+        receive(asks.clone(), FetchResult::Ok),
         (NEW, respond),
         fetched(THIRD, NEW, FetchEffect::Appended, 2, 2),
         next.clone(),

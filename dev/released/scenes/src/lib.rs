@@ -48,7 +48,7 @@ pub mod drive {
 
 /// See [`bellwether_model_tests::model_based::replication`].
 pub mod walk {
-    use bellwether_env::sim::Chance;
+    use bellwether_env::sim::Rng;
     pub use bellwether_model_tests::model_based::replication::{Path as Walk, Plan, late_messages};
 
     /// A random number generator with a public state. The same seed gives the same numbers on every machine.
@@ -58,7 +58,7 @@ pub mod walk {
     impl Random {
         /// The next number.
         pub fn number(&mut self) -> u64 {
-            let mut rng = Chance::new(self.0);
+            let mut rng = Rng::new(self.0);
             let number = rng.next();
             self.0 = rng.state();
             number

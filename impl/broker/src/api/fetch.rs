@@ -5,7 +5,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use bellwether_core::{
-    Allowance, CLUSTER, ConsumerFetch, QuotaKind, ReadCommitted, ResourceKind, SessionFetch, SessionPartition,
+    CLUSTER, ClientQuota, ConsumerFetch, QuotaKind, ReadCommitted, ResourceKind, SessionFetch, SessionPartition,
     SessionRequest, SessionTopic,
 };
 use bellwether_env::random;
@@ -52,7 +52,7 @@ impl Requested {
 /// How much a consumer's fetch may return.
 struct Limit {
     max_bytes: i32,
-    quota: Option<Allowance>,
+    quota: Option<ClientQuota>,
     /// Whether the fetch names all its partitions, instead of continuing a session.
     is_full: bool,
 }
@@ -366,7 +366,7 @@ fn read(api: &Api, response: &mut FetchResponse, session: &SessionFetch, asked: 
         return;
     }
     if session.id != 0 {
-        api.fetch_sessions.lock().answer(session, &mut response.reply);
+        api.fetch_sessions.lock().respond(session, &mut response.reply);
     }
     held.set(read);
     (response.held, response.regions) = (Some(held), regions);

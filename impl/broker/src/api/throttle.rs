@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::net::IpAddr;
 use std::time::Duration;
 
-use bellwether_core::{Allowance, MetadataImage, Meters, Millis, QuotaKind};
+use bellwether_core::{ClientQuota, MetadataImage, Meters, Millis, QuotaKind};
 use bellwether_trace::{IntoMap as _, TopicId};
 use bellwether_wire::tree::{Part, Role};
 use bellwether_wire::{RequestKind, ResponseError};
@@ -33,19 +33,19 @@ impl Usage {
 
 impl Api {
     /// The quota that applies to a request.
-    pub(super) fn allowance(&self, context: &RequestContext, kind: QuotaKind) -> Option<Allowance> {
+    pub(super) fn allowance(&self, context: &RequestContext, kind: QuotaKind) -> Option<ClientQuota> {
         let (image, principal) = (self.metadata.image.read(), &context.session.principal);
         let applies = image.has_quotas() && principal.proof != Proof::OwnProcess && !context.is_from_node();
         applies.then(|| image.allowance(kind, principal.name(), &context.client_id)).flatten()
     }
 
     /// Records an amount, and returns the delay for it.
-    pub(super) fn charge(&self, allowance: &Allowance, amount: f64) -> Millis {
+    pub(super) fn charge(&self, allowance: &ClientQuota, amount: f64) -> Millis {
         self.usage.rates.lock().record(self.runtime.clock.now(), allowance, amount)
     }
 
     /// The most bytes that a fetch may return, so that one response alone is never throttled.
-    pub(super) fn burst(&self, allowance: &Allowance) -> i32 {
+    pub(super) fn burst(&self, allowance: &ClientQuota) -> i32 {
         self.usage.rates.lock().burst(allowance) as i32
     }
 

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use bellwether_core::{ChangeRefused, Endpoint, LogFetch, Millis, Progress, Quorum, VoterChange};
+use bellwether_core::{Endpoint, LogFetch, Millis, Progress, Quorum, VoterChange, VoterChangeError};
 use bellwether_env::time;
 use bellwether_trace::ReplicaKey;
 use bellwether_wire::messages::describe_quorum_response::{Listener, Node, PartitionData, ReplicaState, TopicData};
@@ -20,7 +20,7 @@ use crate::replica::METADATA_NAME;
 const NOT_LEADER: &str = "This controller is not the leader of the quorum.";
 
 /// The message is empty, as in Kafka.
-fn not_leader() -> ChangeRefused {
+fn not_leader() -> VoterChangeError {
     (ResponseError::NotLeaderOrFollower, String::new())
 }
 
@@ -69,7 +69,7 @@ impl ControllerNode {
     }
 
     /// Refuses to add a voter that does not respond, or that does not support the quorum's `kraft.version`.
-    async fn probe_new_voter(&self, epoch: i32, change: &VoterChange) -> Result<(), ChangeRefused> {
+    async fn probe_new_voter(&self, epoch: i32, change: &VoterChange) -> Result<(), VoterChangeError> {
         let now = self.runtime.clock.now();
         let to = self.quorum.look(|quorum| quorum.voter_to_probe(now, change)).ok_or_else(not_leader)??;
         let Some(to) = to.map(HostPort::from) else { return Ok(()) };
@@ -90,8 +90,8 @@ impl ControllerNode {
     pub(super) fn reconfigure(
         &self,
         active: &Active,
-        change: impl FnOnce(&mut Quorum, Millis, &mut Effects) -> Result<(), ChangeRefused>,
-    ) -> Result<i64, ChangeRefused> {
+        change: impl FnOnce(&mut Quorum, Millis, &mut Effects) -> Result<(), VoterChangeError>,
+    ) -> Result<i64, VoterChangeError> {
         let step = |quorum: &mut Quorum, now, fx: &mut Effects| {
             quorum.leading().filter(|epoch| *epoch == active.epoch).ok_or_else(not_leader)?;
             change(quorum, now, fx).map(|()| (quorum.log().end().offset, quorum.log().voters().is_dynamic()))

@@ -13,7 +13,7 @@ use crate::config::Config;
 use crate::config::release::Release;
 use crate::metadata::Metadata;
 use crate::replica::Replica;
-use bellwether_core::Moment;
+use bellwether_core::StepContext;
 use bellwether_wire::messages::ConsumerGroupHeartbeatRequest;
 
 pub(crate) struct Groups {
@@ -58,7 +58,13 @@ impl Groups {
         let (shard, request) = (self.host.shard_for(&request.group_id), GroupRequest::ConsumerHeartbeat(request));
         let Some(shard) = shard else { return elsewhere(request) };
         let asked = shard.ask_with(None, request, |machine, at, token, request, fx| {
-            machine.request(&Moment { topics: &Visible(at.topics, is_visible), ..*at }, token, caller, request, fx);
+            machine.request(
+                &StepContext { topics: &Visible(at.topics, is_visible), ..*at },
+                token,
+                caller,
+                request,
+                fx,
+            );
         });
         asked.unwrap_or_else(elsewhere)
     }

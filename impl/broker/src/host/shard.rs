@@ -9,7 +9,7 @@ use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
 
-use bellwether_core::{HostEffect, Machine, Millis, Moment, Permit, Token};
+use bellwether_core::{HostEffect, Machine, Millis, Permit, StepContext, Token};
 use bellwether_env::random::HashMap;
 use bellwether_env::{task, time};
 use bellwether_sync::Notifier;
@@ -104,7 +104,7 @@ where
         &self,
         permit: Option<&Permit>,
         request: R,
-        handle: impl FnOnce(&mut M, &Moment<'_>, Token, R, &mut Effects<M>),
+        handle: impl FnOnce(&mut M, &StepContext<'_>, Token, R, &mut Effects<M>),
     ) -> Result<Reply<M::Response>, R> {
         // The log may have lost its leadership before the machine has noticed. The machine must not respond then, and
         // could not commit anything either.
@@ -322,7 +322,7 @@ where
         machine: &mut M,
         waiting: &mut Waiting<M>,
         mut permit: Option<&Permit>,
-        step: impl FnOnce(&mut M, &Moment<'_>, &mut Effects<M>),
+        step: impl FnOnce(&mut M, &StepContext<'_>, &mut Effects<M>),
     ) -> Result<(), ResponseError> {
         let before = machine.next_timer();
         let mut fx = Vec::new();
@@ -368,9 +368,9 @@ where
 
     /// Gives the machine access to the clocks and the metadata image. The image is locked only during `look`, never
     /// while the log is written.
-    fn at_this_moment(&self, look: impl FnOnce(&Moment<'_>)) {
+    fn at_this_moment(&self, look: impl FnOnce(&StepContext<'_>)) {
         let now = self.now();
-        look(&Moment { now, wall: wall_ms(), topics: &*self.log.image() });
+        look(&StepContext { now, wall: wall_ms(), topics: &*self.log.image() });
     }
 
     fn append(

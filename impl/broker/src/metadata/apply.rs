@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use bellwether_core::{ConfigResource, LifecycleInput, MetadataImage, Snapshot, Touched, Voters};
+use bellwether_core::{ConfigResource, LifecycleInput, MetadataChanges, MetadataImage, Snapshot, Voters};
 use bellwether_env::task;
 use bellwether_wire::Batch;
 
@@ -12,7 +12,7 @@ use crate::quorum::{image_of, replay};
 
 /// Applies batches in one step. Returns the last voters that they name.
 pub(super) fn batches(metadata: &Metadata, batches: &[Batch]) -> Result<Option<Voters>, String> {
-    let (mut all, mut voters) = (Touched::default(), None);
+    let (mut all, mut voters) = (MetadataChanges::default(), None);
     let mut apply = |image: &mut MetadataImage| {
         for batch in batches {
             let (touched, named) = replay(image, batch)?;
@@ -52,7 +52,7 @@ fn adopt(metadata: &Metadata, image: MetadataImage) -> Result<(), String> {
     Ok(())
 }
 
-fn notify(metadata: &Metadata, Touched { partitions, mut topics, resources, .. }: Touched) {
+fn notify(metadata: &Metadata, MetadataChanges { partitions, mut topics, resources, .. }: MetadataChanges) {
     let ours = ConfigResource::Broker(metadata.runtime.node());
     if resources.contains(&ours) || resources.contains(&ConfigResource::Brokers) {
         reconfigure(metadata);

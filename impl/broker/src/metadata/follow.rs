@@ -3,7 +3,7 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use bellwether_core::{Leadership, LogFetch, QuorumAnswer, QuorumRequest, QuorumResponse, SnapshotDownload, Voters};
+use bellwether_core::{Leadership, LogFetch, QuorumReply, QuorumRequest, QuorumResponse, SnapshotDownload, Voters};
 use bellwether_env::time;
 use bellwether_trace::{LogEnd, NodeId, ReplicaKey};
 use bellwether_wire::{ResponseError, batch};
@@ -95,14 +95,14 @@ impl Follower {
                 self.outage.end();
             }
             match (answer, &mut download) {
-                (Ok(QuorumAnswer::Records { records, high_watermark: committed }), _) => {
+                (Ok(QuorumReply::Records { records, high_watermark: committed }), _) => {
                     self.take(&records).map_err(PeerError::Malformed)?;
                     (high_watermark, self.misses) = (committed, 0);
                 }
-                (Ok(QuorumAnswer::Snapshot(end)), _) if end.offset > self.log.offset => {
+                (Ok(QuorumReply::Snapshot(end)), _) if end.offset > self.log.offset => {
                     download = Some(SnapshotDownload::new(end));
                 }
-                (Ok(QuorumAnswer::Chunk { size, bytes }), Some(started)) => {
+                (Ok(QuorumReply::Chunk { size, bytes }), Some(started)) => {
                     if let Some(snapshot) = started.add(size, &bytes) {
                         let voters = apply::snapshot(&metadata, &snapshot).map_err(PeerError::Malformed)?;
                         (self.voters, self.log, download) = (voters.unwrap_or_default(), snapshot.end, None);

@@ -66,7 +66,7 @@ impl QuorumNode {
             // The other idle connections to this controller are probably dead too.
             self.connections.idle.lock().retain(|(other, _)| *other != to);
         }
-        self.step(|machine, now, fx| machine.answered(now, &call, response.ok().as_ref(), fx));
+        self.step(|machine, now, fx| machine.on_response(now, &call, response.ok().as_ref(), fx));
     }
 
     /// Asks a controller which levels of `kraft.version` it supports.

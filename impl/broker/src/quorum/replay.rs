@@ -1,12 +1,12 @@
 //! Builds an image from the quorum's snapshots and batches, for controllers and brokers alike.
 
-use bellwether_core::{MetadataImage, Snapshot, Touched, Voters};
+use bellwether_core::{MetadataChanges, MetadataImage, Snapshot, Voters};
 use bellwether_wire::batch::{self, Batch, SnapshotFile};
 
 use crate::config::Config;
 
 /// Applies the next batch. Returns what it affects, and its voters if it has any.
-pub(crate) fn replay(image: &mut MetadataImage, batch: &Batch) -> Result<(Touched, Option<Voters>), String> {
+pub(crate) fn replay(image: &mut MetadataImage, batch: &Batch) -> Result<(MetadataChanges, Option<Voters>), String> {
     let voters = batch::voters(batch)?.map(Voters::from);
     if voters.is_some() {
         image.set_kraft_version(1);

@@ -5,7 +5,7 @@
 
 use std::sync::Arc;
 
-use bellwether_core::{FetchIn, Millis, Partition, Responded};
+use bellwether_core::{IncomingFetch, Millis, Partition, ReplicaFetchResult};
 use bellwether_sync::Notifier;
 use bellwether_trace::{ErrorCode, FetchResult, NodeId, TopicPartition};
 use bellwether_wire::ResponseError;
@@ -18,7 +18,7 @@ use super::{Inner, Offline, Replica, Throttle};
 /// A follower's fetch of one partition.
 #[derive(Clone, Copy)]
 pub(crate) struct FollowerFetch {
-    pub(crate) fetch: FetchIn,
+    pub(crate) fetch: IncomingFetch,
     /// The high watermark that the follower knows.
     pub(crate) high_watermark: i64,
     pub(crate) max_bytes: usize,
@@ -71,7 +71,7 @@ pub(super) struct WaitingFetches {
 }
 
 struct WaitingFetch {
-    fetch: FetchIn,
+    fetch: IncomingFetch,
     watch: Arc<Watch>,
     /// The session has been told of a change, and has not reviewed the fetch yet.
     flagged: bool,
@@ -115,7 +115,7 @@ impl WaitingFetches {
         }
     }
 
-    fn remove(&mut self, partition: &mut Partition, which: impl Fn(&FetchIn) -> bool) -> Option<WaitingFetch> {
+    fn remove(&mut self, partition: &mut Partition, which: impl Fn(&IncomingFetch) -> bool) -> Option<WaitingFetch> {
         let waiting = self.fetches.swap_remove(self.fetches.iter().position(|waiting| which(&waiting.fetch))?);
         waiting.credit(partition);
         Some(waiting)
@@ -161,7 +161,7 @@ impl Replica {
     }
 
     /// Drops a parked fetch without a response.
-    pub(crate) fn forget_follower(&self, fetch: &FetchIn) {
+    pub(crate) fn forget_follower(&self, fetch: &IncomingFetch) {
         let inner = &mut *self.lock();
         inner.followers.remove(&mut inner.partition, |f| f == fetch);
     }
@@ -171,7 +171,7 @@ impl Replica {
     pub(crate) fn respond(
         self: &Arc<Self>,
         now: Millis,
-        fetch: &FetchIn,
+        fetch: &IncomingFetch,
         throttle: &Throttle,
         max: usize,
         at_least_one: bool,
@@ -199,9 +199,11 @@ impl Replica {
         let outcome = inner.partition.respond(fetch, end, &mut inner.fx);
         let _ = self.carry_out(inner, &[]);
         match outcome {
-            Responded::Records { high_watermark } => Ok((records, bytes, Bounds { high_watermark, ..inner.bounds() })),
-            Responded::Error(error) => Err(Some(error)),
-            Responded::Superseded => Err(None),
+            ReplicaFetchResult::Records { high_watermark } => {
+                Ok((records, bytes, Bounds { high_watermark, ..inner.bounds() }))
+            }
+            ReplicaFetchResult::Error(error) => Err(Some(error)),
+            ReplicaFetchResult::Superseded => Err(None),
         }
     }
 }

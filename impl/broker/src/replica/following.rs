@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use bellwether_core::{FetchOut, FetchedIn, Millis};
+use bellwether_core::{LeaderResponse, Millis, OutgoingFetch};
 use bellwether_trace::{FetchEffect, NodeId};
 use bellwether_wire::{Batch, batch};
 
@@ -11,7 +11,7 @@ use super::{Replica, Throttle};
 impl Replica {
     /// The next fetch of this replica from `leader` and its known high watermark, or `None` if it does not follow that
     /// node.
-    pub(crate) fn fetch(self: &Arc<Self>, leader: NodeId, broker_epoch: i64) -> Option<(FetchOut, i64)> {
+    pub(crate) fn fetch(self: &Arc<Self>, leader: NodeId, broker_epoch: i64) -> Option<(OutgoingFetch, i64)> {
         let inner = &mut *self.lock();
         if inner.closed.is_some() || inner.partition.leader() != Some(leader) {
             return None;
@@ -24,9 +24,9 @@ impl Replica {
     /// Handles a fetch response. `None`: the partition is offline.
     pub(crate) fn fetched(
         self: &Arc<Self>,
-        sent: &FetchOut,
+        sent: &OutgoingFetch,
         from: NodeId,
-        response: &FetchedIn<'_>,
+        response: &LeaderResponse<'_>,
         batches: &[Batch],
     ) -> Option<FetchEffect> {
         let inner = &mut *self.lock();

@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use bellwether_core::{ConsumerAnswer, ConsumerFetch, ReadCommitted};
+use bellwether_core::{ConsumerFetch, ConsumerFetchResult, ReadCommitted};
 use bellwether_env::fs::Region;
 use bellwether_sync::Notifier;
 use bellwether_trace::NodeId;
@@ -69,7 +69,7 @@ impl Replica {
         let inner = &mut *self.lock();
         let offset = fetch.offset;
         let bound = inner.read_bound(committed);
-        if offset > inner.partition.read_bound() || inner.check_consumer(fetch) != Ok(ConsumerAnswer::Records) {
+        if offset > inner.partition.read_bound() || inner.check_consumer(fetch) != Ok(ConsumerFetchResult::Records) {
             return None;
         }
         inner.consumers.add(CONSUMER, notifier);
@@ -109,9 +109,11 @@ impl Replica {
         };
         let bound = inner.read_bound(committed);
         let response = match inner.check_consumer(fetch) {
-            Ok(ConsumerAnswer::Records) if offset < bound => max.map(Some).ok_or(ResponseError::UnknownServerError),
-            Ok(ConsumerAnswer::Records) => Ok(None),
-            Ok(ConsumerAnswer::Diverging { epoch, end }) => {
+            Ok(ConsumerFetchResult::Records) if offset < bound => {
+                max.map(Some).ok_or(ResponseError::UnknownServerError)
+            }
+            Ok(ConsumerFetchResult::Records) => Ok(None),
+            Ok(ConsumerFetchResult::Diverging { epoch, end }) => {
                 consumed.diverging = Some((epoch, end));
                 Ok(None)
             }
@@ -238,7 +240,7 @@ impl Inner {
         committed.map_or_else(|| self.partition.read_bound(), |look| self.partition.stable_bound(look))
     }
 
-    fn check_consumer(&self, fetch: &ConsumerFetch) -> Result<ConsumerAnswer, ResponseError> {
+    fn check_consumer(&self, fetch: &ConsumerFetch) -> Result<ConsumerFetchResult, ResponseError> {
         if let Some(error) = self.closed {
             return Err(error);
         }

@@ -1,6 +1,6 @@
 //! Tests of replicas, on a broker whose background tasks do not run.
 
-use bellwether_core::FetchIn;
+use bellwether_core::IncomingFetch;
 
 use super::*;
 use crate::config::Config;
@@ -9,8 +9,15 @@ use crate::testing::{TestBroker, one_batch};
 fn fetch_at(broker: &TestBroker, follower: NodeId, fetch_offset: i64) -> FollowerFetch {
     let last_fetched_epoch = if fetch_offset == 0 { -1 } else { 0 };
     let broker_epoch = broker.epoch_of(follower);
-    let fetch =
-        FetchIn { token: 0, follower, leader_epoch: 0, fetch_offset, last_fetched_epoch, broker_epoch, log_start: 0 };
+    let fetch = IncomingFetch {
+        token: 0,
+        follower,
+        leader_epoch: 0,
+        fetch_offset,
+        last_fetched_epoch,
+        broker_epoch,
+        log_start: 0,
+    };
     FollowerFetch { fetch, high_watermark: 0, max_bytes: 1 << 20 }
 }
 

@@ -6,7 +6,7 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 use std::time::Duration;
 
-use bellwether_core::{FetchOut, FetchedIn};
+use bellwether_core::{LeaderResponse, OutgoingFetch};
 use bellwether_env::random::{HashMap, HashSet};
 use bellwether_env::time::{self, Instant};
 use bellwether_trace::{FetchEffect, NodeId, TopicId, TopicPartition};
@@ -54,7 +54,7 @@ struct Connection {
     /// This broker's epoch in the session's fetches.
     broker_epoch: i64,
     /// The fetches that wait at the leader.
-    unanswered: BTreeMap<TopicPartition, (Arc<Replica>, FetchOut)>,
+    unanswered: BTreeMap<TopicPartition, (Arc<Replica>, OutgoingFetch)>,
 }
 
 impl Fetchers {
@@ -140,7 +140,7 @@ fn response_timeout(metadata: &Metadata) -> Duration {
 }
 
 /// Processes the response for one partition. Returns true if the next fetch should be delayed.
-fn take(leader: NodeId, replica: &Arc<Replica>, sent: &FetchOut, reply: &PartitionData, records: &Bytes) -> bool {
+fn take(leader: NodeId, replica: &Arc<Replica>, sent: &OutgoingFetch, reply: &PartitionData, records: &Bytes) -> bool {
     // The leader's partition took no step for this response, because the leader does not know the topic yet or its disk
     // has failed. So our partition takes no step either, and the fetch counts as lost.
     if matches!(
@@ -158,7 +158,7 @@ fn take(leader: NodeId, replica: &Arc<Replica>, sent: &FetchOut, reply: &Partiti
     };
     let headers: Vec<BatchHeader> = batches.iter().map(|b| b.header).collect();
     let diverging = &reply.diverging_epoch;
-    let response = FetchedIn {
+    let response = LeaderResponse {
         error: reply.error_code,
         diverging: (diverging.end_offset >= 0).then_some((diverging.epoch, diverging.end_offset)),
         high_watermark: reply.high_watermark,

@@ -6,7 +6,7 @@
 
 use std::sync::Arc;
 
-use bellwether_core::{FetchIn, SessionTopic};
+use bellwether_core::{IncomingFetch, SessionTopic};
 use bellwether_env::random::HashMap;
 use bellwether_trace::{ErrorCode, FetchResult, NodeId, TopicId, TopicPartition};
 use bellwether_wire::messages::FetchRequest;
@@ -73,7 +73,7 @@ impl Session {
             for partition in topic.partitions {
                 let index = partition.partition;
                 self.forget(TopicPartition { topic: TopicId(topic.topic_id.as_u128()), partition: index });
-                let fetch = FetchIn {
+                let fetch = IncomingFetch {
                     token,
                     follower,
                     leader_epoch: partition.current_leader_epoch,

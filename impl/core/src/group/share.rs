@@ -135,7 +135,7 @@ pub struct ShareGroupReply {
     /// The response, if the request was a heartbeat.
     pub heartbeat: ShareGroupHeartbeatResponse,
     /// The operation that the request has started, if any.
-    pub errand: Option<PendingOperation>,
+    pub operation: Option<PendingOperation>,
 }
 
 /// Calls that the host must make to the share coordinators. It must report the end of each operation, whatever the
@@ -187,10 +187,10 @@ impl GroupCoordinator {
         let done = GroupResponse::Heartbeat(HeartbeatResponse::default());
         let Step { records, change, epoch, reply } =
             step.inspect_err(|_| fx.push(GroupEffect::Reply { token, response: done.clone() }))?;
-        if reply.errand.is_some() {
+        if reply.operation.is_some() {
             self.operations.insert(id.to_owned(), (token, at.now + self.config.share_initialize_retry_ms));
         }
-        if let Some(operation) = reply.errand.as_ref().filter(|_| is_heartbeat) {
+        if let Some(operation) = reply.operation.as_ref().filter(|_| is_heartbeat) {
             self.trace_initialize(id, operation, fx);
         }
         if !records.is_empty() {

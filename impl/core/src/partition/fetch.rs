@@ -1,6 +1,6 @@
 //! A leader's side of replication: followers' fetches, from arrival to response.
 
-use bellwether_trace::{ErrorCode, Event, FetchAnswer, Rule};
+use bellwether_trace::{ErrorCode, Event, FetchResult, Rule};
 
 use super::{IncomingFetch, Partition, ReplicaFetchResult};
 use crate::{Effect, Effects, Millis};
@@ -14,17 +14,17 @@ impl Partition {
     /// divergence (KIP-595), offset. If a broker that is not a replica here fetches in the same leader epoch, its
     /// metadata is newer or older than this leader's: UNKNOWN_LEADER_EPOCH (`Partition.followerReplicaOrThrow`). A
     /// fetch that claims to come from this broker gets the same error, without an event.
-    pub fn receive(&mut self, now: Millis, fetch: &IncomingFetch, fx: &mut Effects) -> FetchAnswer {
+    pub fn receive(&mut self, now: Millis, fetch: &IncomingFetch, fx: &mut Effects) -> FetchResult {
         if self.applied.is_some() && fetch.follower == self.node {
-            return FetchAnswer::Error(ErrorCode::UnknownLeaderEpoch);
+            return FetchResult::Error(ErrorCode::UnknownLeaderEpoch);
         }
         self.parked.retain(|parked| parked.follower != fetch.follower);
         let answer = self.check_fetch(fetch);
         // KAFKA-13141: a diverging fetch says nothing about how much of this log the follower has.
         let known = match answer {
-            FetchAnswer::Ok => true,
-            FetchAnswer::Diverging { .. } => !self.rules.on(Rule::FetchDivergingNoUpdate),
-            FetchAnswer::Error(_) => false,
+            FetchResult::Ok => true,
+            FetchResult::Diverging { .. } => !self.rules.on(Rule::FetchDivergingNoUpdate),
+            FetchResult::Error(_) => false,
         };
         self.touch(now);
         if known && let Some(remote) = self.leading.as_mut().and_then(|l| l.remote_mut(fetch.follower)) {
@@ -33,7 +33,7 @@ impl Partition {
                 fx.push(Effect::LowWatermarkMoved);
             }
         }
-        if answer == FetchAnswer::Ok {
+        if answer == FetchResult::Ok {
             self.parked.push(*fetch);
         }
         fx.trace(Event::Receive {
@@ -48,8 +48,8 @@ impl Partition {
         answer
     }
 
-    fn check_fetch(&self, fetch: &IncomingFetch) -> FetchAnswer {
-        let error = FetchAnswer::Error;
+    fn check_fetch(&self, fetch: &IncomingFetch) -> FetchResult {
+        let error = FetchResult::Error;
         if self.applied.is_none() {
             return error(ErrorCode::NotLeaderOrFollower);
         }
@@ -77,13 +77,13 @@ impl Partition {
             // An epoch has one leader, so two logs agree up to any offset at which they have the same epoch. They
             // diverge if this log lacks the follower's last epoch, or has less of it.
             if epoch < fetch.last_fetched_epoch || end < fetch.fetch_offset {
-                return FetchAnswer::Diverging { epoch, end };
+                return FetchResult::Diverging { epoch, end };
             }
         }
         if !(self.log_start..=self.log_end).contains(&fetch.fetch_offset) {
             return error(ErrorCode::OffsetOutOfRange);
         }
-        FetchAnswer::Ok
+        FetchResult::Ok
     }
 
     /// Responds to a valid fetch with the records up to `end` that were read for it: event `respond`. Leadership is

@@ -118,7 +118,7 @@ use std::collections::{BTreeMap, VecDeque};
 use std::sync::Arc;
 
 use bellwether_state::{EpochCache, ProducerStates};
-use bellwether_trace::{ErrorCode, FetchAnswer, FetchEffect, NodeId, TopicPartition};
+use bellwether_trace::{ErrorCode, FetchEffect, FetchResult, NodeId, TopicPartition};
 use bellwether_wire::ResponseError;
 use bellwether_wire::batch::BatchHeader;
 
@@ -346,9 +346,9 @@ impl Partition {
 
     /// [`Partition::receive`] and the consequences of a valid fetch: the follower may join the ISR, the high watermark
     /// may move.
-    pub fn on_replica_fetch(&mut self, now: Millis, fetch: &IncomingFetch, fx: &mut Effects) -> FetchAnswer {
+    pub fn on_replica_fetch(&mut self, now: Millis, fetch: &IncomingFetch, fx: &mut Effects) -> FetchResult {
         let response = self.receive(now, fetch, fx);
-        if response == FetchAnswer::Ok {
+        if response == FetchResult::Ok {
             self.expand_with(now, fetch.follower, fx);
             self.settle(fx);
         }

@@ -4,7 +4,7 @@ use serde::Serialize;
 use stateright::Model as _;
 
 use super::Topic;
-use crate::exchange::enabled;
+use crate::counterexample::enabled;
 use crate::replication::bounds::{MAX_BROKERS, NOTHING};
 use crate::replication::{Acks, Action, Bound, Log as _, Packed, Replication, healing_rank};
 

@@ -7,8 +7,8 @@ use stateright::{Expectation, Property};
 
 use super::{Explored, Finding, Possibility};
 use crate::bound::{self, Value};
+use crate::counterexample::{Counterexample, Show};
 use crate::engine::{Ask, Asked, Explore, Options, Progress, explore};
-use crate::exchange::{Counterexample, Show};
 use crate::groups::{self, Groups};
 use crate::guarantees::consumers::SkippedTwice;
 use crate::guarantees::transactions::{Isolation, OffsetCommit};

@@ -3,7 +3,7 @@
 //! Each of them is safe to take early for two reasons. Whatever could happen before the step can still happen after it.
 //! And the step cannot hide a violation, because it never makes a false invariant true.
 
-use bellwether_trace::{ErrorCode, FetchAnswer, Rule};
+use bellwether_trace::{ErrorCode, FetchResult, Rule};
 
 use super::live_epochs::{LiveEpochs, ahead};
 use crate::replication::{Action, AlterStatus, BrokerId, Log, Packed, Phase, Replication, step};
@@ -92,14 +92,14 @@ fn receive(model: &Replication, state: &Packed, follower: BrokerId) -> Option<Ac
     let flight = f.fetches.first().filter(|flight| matches!(flight.phase, Phase::Requested))?;
     let (leader, l) = (flight.leader, &state.brokers[usize::from(flight.leader)]);
     let loses_nothing = match step::fetch_verdict(state, follower, leader, 0, &model.config)? {
-        (FetchAnswer::Ok, _) => l.remote[usize::from(follower)].is_none_or(|known| {
+        (FetchResult::Ok, _) => l.remote[usize::from(follower)].is_none_or(|known| {
             known.end <= flight.fetch_offset
                 || known.incarnation < flight.incarnation && !l.maximal_isr().contains(follower)
         }),
-        (FetchAnswer::Diverging { .. }, _) => true,
+        (FetchResult::Diverging { .. }, _) => true,
         // Only the rejection of an old incarnation's fetch is final. After any other error the follower would send the
         // same fetch again.
-        (FetchAnswer::Error(_), _) => {
+        (FetchResult::Error(_), _) => {
             flight.incarnation < state.view(leader)?.incarnations[usize::from(follower)]
                 && model.config.rules.holds(Rule::FetchBrokerEpoch)
         }

@@ -1,6 +1,6 @@
 //! Replication itself: a follower fetches, the leader responds, the follower appends or truncates.
 
-use bellwether_trace::{ErrorCode, FetchAnswer, FetchEffect, Rule};
+use bellwether_trace::{ErrorCode, FetchEffect, FetchResult, Rule};
 
 use super::{me, me_mut, require};
 use crate::replication::action::{Config, Refusal};
@@ -55,10 +55,10 @@ pub fn fetch_verdict<L: Log>(
     leader: BrokerId,
     nth: u8,
     config: &Config,
-) -> Option<(FetchAnswer, Option<Rule>)> {
+) -> Option<(FetchResult, Option<Rule>)> {
     let flight = state.broker(follower)?.flight(leader, nth).filter(|f| f.phase == Phase::Requested)?;
     let l = state.broker(leader).filter(|l| l.alive)?;
-    let error = |code, rule| Some((FetchAnswer::Error(code), rule));
+    let error = |code, rule| Some((FetchResult::Error(code), rule));
     let Some(view) = state.view(leader) else { return error(ErrorCode::NotLeaderOrFollower, None) };
     // A fetch offset proves what the follower has only if both sides are in the same leader epoch (KIP-320).
     if config.rules.holds(Rule::FetchLeaderEpoch) && view.leader_epoch != flight.leader_epoch {
@@ -86,7 +86,7 @@ pub fn fetch_verdict<L: Log>(
             None => return error(ErrorCode::OffsetOutOfRange, None),
             Some((epoch, end)) if epoch < last || end < flight.fetch_offset => {
                 let (epoch, end) = (epoch as i32, end.into());
-                return Some((FetchAnswer::Diverging { epoch, end }, Some(Rule::TruncateByEpoch)));
+                return Some((FetchResult::Diverging { epoch, end }, Some(Rule::TruncateByEpoch)));
             }
             Some(_) => {}
         }
@@ -94,7 +94,7 @@ pub fn fetch_verdict<L: Log>(
     if flight.fetch_offset > l.log.end() {
         return error(ErrorCode::OffsetOutOfRange, None);
     }
-    Some((FetchAnswer::Ok, None))
+    Some((FetchResult::Ok, None))
 }
 
 fn flight_mut<L: Log>(state: &mut State<L>, follower: BrokerId, leader: BrokerId, nth: u8) -> Option<&mut Flight<L>> {
@@ -130,9 +130,9 @@ pub(super) fn receive<L: Log>(
     let (verdict, _) = fetch_verdict(state, follower, leader, nth, config).ok_or(nothing)?;
     let flight = flight_mut(state, follower, leader, nth).ok_or(nothing)?;
     flight.phase = match verdict {
-        FetchAnswer::Ok => Phase::Received,
-        FetchAnswer::Error(code) => Phase::Answered(FetchResponse::Error(code)),
-        FetchAnswer::Diverging { epoch, end } => {
+        FetchResult::Ok => Phase::Received,
+        FetchResult::Error(code) => Phase::Answered(FetchResponse::Error(code)),
+        FetchResult::Diverging { epoch, end } => {
             Phase::Answered(FetchResponse::Diverging { epoch: epoch as u32, end: end as Offset })
         }
     };
@@ -140,15 +140,15 @@ pub(super) fn receive<L: Log>(
     // A diverging follower has other records below its fetch offset. Recording that offset would let the high watermark
     // pass records that the follower lacks (KAFKA-13141).
     let update = match verdict {
-        FetchAnswer::Ok => true,
-        FetchAnswer::Diverging { .. } => !config.rules.holds(Rule::FetchDivergingNoUpdate),
-        FetchAnswer::Error(_) => false,
+        FetchResult::Ok => true,
+        FetchResult::Diverging { .. } => !config.rules.holds(Rule::FetchDivergingNoUpdate),
+        FetchResult::Error(_) => false,
     };
     if update {
         me_mut(state, leader).remote[usize::from(follower)] = Some(now);
     }
     // If the follower has stopped, the fetch still had its effect on the leader, but nobody receives the response.
-    let parked = config.answers_orphans && verdict == FetchAnswer::Ok;
+    let parked = config.answers_orphans && verdict == FetchResult::Ok;
     if is_orphan(me(state, follower), now.incarnation) && !parked {
         take_flight(state, follower, leader, nth);
     }

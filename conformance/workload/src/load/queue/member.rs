@@ -6,7 +6,7 @@ use std::time::Duration;
 
 use bellwether_client::share::{AcknowledgeType, Acknowledgement, ShareMember, ShareResponse};
 use bellwether_client::{Client, ClientError, ResponseError};
-use bellwether_env::sim::Chance;
+use bellwether_env::sim::Rng;
 use bellwether_env::time;
 use bellwether_trace::NodeId;
 
@@ -28,7 +28,7 @@ struct Process<'a> {
     name: String,
     member: ShareMember,
     shared: &'a Shared,
-    rng: &'a mut Chance,
+    rng: &'a mut Rng,
     /// The records that the member holds, by the broker that delivered them.
     held: BTreeMap<NodeId, Vec<Held>>,
 }
@@ -39,7 +39,7 @@ pub(super) async fn run(
     shared: Arc<Shared>,
     number: u8,
     limit: (i32, bool),
-    mut rng: Chance,
+    mut rng: Rng,
 ) -> Vec<String> {
     let name = format!("share member {number}");
     for incarnation in 1.. {

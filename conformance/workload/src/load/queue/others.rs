@@ -5,7 +5,7 @@ use std::sync::atomic::Ordering;
 use std::time::Duration;
 
 use bellwether_client::{Acks, Client, ClientError, LATEST, TransactionProtocol, TransactionalProducer};
-use bellwether_env::sim::Chance;
+use bellwether_env::sim::Rng;
 use bellwether_env::time;
 use bellwether_wire::batch;
 use bytes::Bytes;
@@ -13,7 +13,7 @@ use bytes::Bytes;
 use super::{GROUP, LOCK, PARTITIONS, QueuePlan, Shared, TOPIC};
 use crate::journal::{Kind, Operation};
 
-pub(super) async fn run(client: Client, shared: Arc<Shared>, plan: QueuePlan, mut rng: Chance) -> Vec<String> {
+pub(super) async fn run(client: Client, shared: Arc<Shared>, plan: QueuePlan, mut rng: Rng) -> Vec<String> {
     let client = client.with_retry_timeout(LOCK);
     let mut producer = None;
     for round in 0.. {
@@ -63,7 +63,7 @@ async fn transaction(
     client: &Client,
     producer: Option<TransactionalProducer>,
     (round, partition): (u64, i32),
-    rng: &mut Chance,
+    rng: &mut Rng,
 ) -> Result<TransactionalProducer, ClientError> {
     let is_new = producer.is_none();
     let new = || TransactionalProducer::new(client, "queue-writer", TransactionProtocol::Kip890, LOCK);

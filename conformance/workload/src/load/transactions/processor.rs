@@ -3,7 +3,7 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use bellwether_env::sim::Chance;
+use bellwether_env::sim::Rng;
 use bellwether_env::task::JoinSet;
 use bellwether_env::time;
 
@@ -31,7 +31,7 @@ enum Ending {
 }
 
 impl Ending {
-    fn choose(rng: &mut Chance) -> Ending {
+    fn choose(rng: &mut Rng) -> Ending {
         match rng.below(24) {
             0..3 => Ending::Abort,
             3..6 => Ending::HastyAbort,
@@ -69,7 +69,7 @@ fn is_expected(error: &ClientError, plan: &ProcessorPlan, shared: &Shared) -> bo
 }
 
 /// Starts one process after the other, until the load stops.
-pub(super) async fn run(client: Client, shared: Arc<Shared>, plan: ProcessorPlan, rng: Chance) -> Vec<String> {
+pub(super) async fn run(client: Client, shared: Arc<Shared>, plan: ProcessorPlan, rng: Rng) -> Vec<String> {
     let detours = [(); 2].map(|()| Route::new(client.sibling()));
     let no_retries = client.with_retry_timeout(Duration::ZERO);
     let consumer =
@@ -119,7 +119,7 @@ struct Processor {
     client: Client,
     shared: Arc<Shared>,
     plan: ProcessorPlan,
-    rng: Chance,
+    rng: Rng,
     /// Late requests alternate between these separate connections, so that other requests can overtake them.
     detours: [Route; 2],
     /// A consumer for each partition of the output, if transactions read it.

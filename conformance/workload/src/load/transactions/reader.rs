@@ -3,7 +3,7 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use bellwether_env::sim::Chance;
+use bellwether_env::sim::Rng;
 use bellwether_env::time;
 use bellwether_trace::IntoMap as _;
 use bellwether_wire::batch;
@@ -27,7 +27,7 @@ pub(super) async fn run(
     shared: Arc<Shared>,
     partition: i32,
     rack: String,
-    mut rng: Chance,
+    mut rng: Rng,
 ) -> Vec<String> {
     let client = client.with_retry_timeout(Duration::ZERO);
     let (output, name) = (&shared.output, format!("txn reader {partition}"));

@@ -2,10 +2,10 @@
 
 use std::cmp::Reverse;
 
-use bellwether_env::sim::Chance;
+use bellwether_env::sim::Rng;
 use bellwether_model::groups::bounds::NOTHING;
 use bellwether_model::groups::step::{choices, request};
-use bellwether_model::groups::{Action, Bound, Config, Groups, Late, MemberId, Phase, State, Target, step};
+use bellwether_model::groups::{Action, Bound, Config, Groups, MemberId, Phase, RequestKind, State, Target, step};
 use bellwether_trace::{ErrorCode, Rule};
 
 use super::{Path, Step};
@@ -16,7 +16,7 @@ const LENGTH: usize = 90;
 
 /// The bound for a seed. Epochs must fit into the model's states, so no single bound has many faults of every kind.
 pub fn bound(seed: u64) -> Bound {
-    let mut rng = Chance::new(!seed);
+    let mut rng = Rng::new(!seed);
     let mut below = |n| rng.index(n) as u32;
     let members = 2 + below(2);
     let mut bound = Bound {
@@ -127,7 +127,7 @@ fn replaces_itself(step: &Step, config: &Config) -> bool {
 
 fn is_late_sync(step: &Step, of: MemberId) -> bool {
     matches!(step.action, Action::Arrive { member, .. } if member == of)
-        && step.before.client(of).late.kind == Late::Sync
+        && step.before.client(of).late.kind == RequestKind::Sync
 }
 
 /// The choice of the assignor `uniform`: each member keeps its first partition, and the other partitions go to the

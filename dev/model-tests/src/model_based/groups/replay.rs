@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use bellwether_core::{
-    Caller, GroupConfig, GroupCoordinator, GroupEffect, GroupRequest, GroupTimer, Moment, Rules, Token,
+    Caller, GroupConfig, GroupCoordinator, GroupEffect, GroupRequest, GroupTimer, Rules, StepContext, Token,
 };
 use bellwether_model::groups::{Config, MemberId};
 use bellwether_wire::coordinator::GroupRecord;
@@ -18,7 +18,7 @@ use crate::scenarios::{OFFSETS, TopicTable};
 pub(super) fn replay(script: &[Exchange], config: &Config, rules: Rules) -> Result<(), Mismatch> {
     let topics = TopicTable((0..=SPARE).map(|p| (topic(p), (topic_id(p), 1))).collect());
     // The clock stands still: a timer fires when the path says so, and then every offset is old enough to expire.
-    let at = Moment { now: 1, wall: 1, topics: &topics };
+    let at = StepContext { now: 1, wall: 1, topics: &topics };
     let settings = Arc::new(GroupConfig { offsets_retention_ms: 0, ..GroupConfig::default() });
     let mut replay = Replay {
         at,
@@ -45,7 +45,7 @@ pub(super) fn replay(script: &[Exchange], config: &Config, rules: Rules) -> Resu
 
 /// A coordinator of the core, with its log and its clients.
 struct Replay<'a> {
-    at: Moment<'a>,
+    at: StepContext<'a>,
     coordinator: GroupCoordinator,
     settings: Arc<GroupConfig>,
     rules: Rules,

@@ -5,7 +5,8 @@
 use bellwether_model::groups::guards::{self, AWAY};
 use bellwether_model::groups::step::{holder, reported, request};
 use bellwether_model::groups::{
-    Action, Config, Group, Late, Letter, MemberId, Phase, Reply, Said, Set, Stage, State, Target,
+    Action, Config, Group, MemberId, Phase, Reply, ReplyKind, Request as ModelRequest, RequestKind, Set, Stage, State,
+    Target,
 };
 use bellwether_trace::{
     self as trace, ErrorCode, Event, GroupGeneration, GroupHeartbeat, GroupJoin, GroupLoad, GroupName, GroupOffset,
@@ -179,15 +180,15 @@ impl Writer {
         let late = matches!(step.action, Action::Arrive { .. });
         let (epoch, partition) = (sent.epoch.into(), sent.set.iter().next().unwrap_or(0));
         let request = match sent.kind {
-            Late::Sync => Request::Sync { generation: epoch, target },
-            Late::Commit => Request::Commit { epoch, partition, offset: sent.offset.into() },
+            RequestKind::Sync => Request::Sync { generation: epoch, target },
+            RequestKind::Commit => Request::Commit { epoch, partition, offset: sent.offset.into() },
             _ if self.config.consumer => Request::ConsumerHeartbeat { epoch, owned: reported(sent.set) },
             _ => Request::Heartbeat { generation: epoch },
         };
         // A coordinator keeps only the last SyncGroup of each member. The response to that request is the one in the
         // model.
         let displaces = late
-            && sent.kind == Late::Sync
+            && sent.kind == RequestKind::Sync
             && error == ErrorCode::None
             && waits(&step.before, member)
             && step.before.group.member(member).synced;
@@ -222,7 +223,7 @@ impl Writer {
         }
     }
 
-    fn heartbeat(&mut self, step: &Step, member: MemberId, sent: Letter, error: ErrorCode) {
+    fn heartbeat(&mut self, step: &Step, member: MemberId, sent: ModelRequest, error: ErrorCode) {
         let (before, after) = (&step.before.group, &step.after.group);
         let mut event = self.heartbeat_event(member, sent.epoch.into(), error);
         if !self.config.consumer {
@@ -423,12 +424,12 @@ fn waits(state: &State, member: MemberId) -> bool {
 fn response_of(reply: Reply) -> Option<Response> {
     Some(match reply.said {
         _ if reply.wait > 0 => return None,
-        Said::Nothing => return None,
-        Said::Heartbeat => Response::Epoch { epoch: reply.epoch.into(), assigned: Some(reply.set) },
-        Said::Joined => Response::Joined { generation: reply.epoch.into(), members: reply.set },
-        Said::Synced => Response::Synced { assigned: reply.set },
-        Said::Committed => Response::Code(0),
-        Said::Rejoin => Response::Code(ErrorCode::RebalanceInProgress.code()),
-        Said::Fenced => Response::Code(ErrorCode::FencedInstanceId.code()),
+        ReplyKind::Nothing => return None,
+        ReplyKind::Heartbeat => Response::Epoch { epoch: reply.epoch.into(), assigned: Some(reply.set) },
+        ReplyKind::Joined => Response::Joined { generation: reply.epoch.into(), members: reply.set },
+        ReplyKind::Synced => Response::Synced { assigned: reply.set },
+        ReplyKind::Committed => Response::Code(0),
+        ReplyKind::Rejoin => Response::Code(ErrorCode::RebalanceInProgress.code()),
+        ReplyKind::Fenced => Response::Code(ErrorCode::FencedInstanceId.code()),
     })
 }

@@ -1,7 +1,7 @@
 //! Chooses paths: at random, or up to a step that a rule forbids.
 
 use bellwether_core::Rules;
-use bellwether_env::sim::Chance;
+use bellwether_env::sim::Rng;
 use bellwether_model::quorum::log::RECORDS;
 use bellwether_model::quorum::scopes::BASE;
 use bellwether_model::quorum::state::LAST_EPOCH;
@@ -94,7 +94,7 @@ fn steered(model: Quorum, rules: Rules, seed: u64, is_last: impl Fn(&Step) -> bo
 }
 
 /// A random next step that satisfies `is_eligible`. `None` if the path is over.
-fn next_step(path: &Path, rng: &mut Chance, is_eligible: impl Fn(&DetailedStep) -> bool) -> Option<DetailedStep> {
+fn next_step(path: &Path, rng: &mut Rng, is_eligible: impl Fn(&DetailedStep) -> bool) -> Option<DetailedStep> {
     let is_end = |action: &Action| matches!(action, Action::Stop { .. } | Action::Cut { .. } | Action::Wait);
     if path.steps.last().is_some_and(|step| is_end(&step.action)) {
         return None;

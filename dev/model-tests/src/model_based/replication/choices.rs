@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use bellwether_env::sim::Chance;
+use bellwether_env::sim::Rng;
 use bellwether_model::replication::step::min_isr;
 use bellwether_model::replication::{
     Acks, Action, Batch, BrokerId, BrokerSet, Config, EpochRuns, Log, State, advance, high_watermark_limit,
@@ -138,7 +138,7 @@ fn weight(name: &str) -> usize {
 }
 
 /// Candidate steps, which may or may not be possible.
-fn candidates(state: &State<EpochRuns>, config: &Config, plan: &Plan, rng: &mut Chance) -> Vec<Action> {
+fn candidates(state: &State<EpochRuns>, config: &Config, plan: &Plan, rng: &mut Rng) -> Vec<Action> {
     let mut out = Vec::new();
     if plan.operators {
         let (min_isr, unclean) = (1 + rng.index(3) as u32, rng.index(4) == 0);

@@ -9,12 +9,12 @@ use std::collections::BTreeMap;
 
 use bellwether_core::{
     AcceptedIsr, Action, AlterPartition, ConfigChange, ConsumerFetch, Controller, ControllerConfig, CreateTopic, Cut,
-    Effects, FetchIn, FetchOut, FetchedIn, Heartbeat, Lifecycle, LifecycleInput, Partition, PartitionDelta, Recovered,
-    Registration, Responded, Rules, Shell, Token, TopicDefaults,
+    Effects, Heartbeat, IncomingFetch, LeaderResponse, Lifecycle, LifecycleInput, OutgoingFetch, Partition,
+    PartitionDelta, Recovered, Registration, ReplicaFetchResult, Rules, Shell, Token, TopicDefaults,
 };
 use bellwether_log::{EpochCache, ProducerStates};
 use bellwether_trace::{
-    EpochStart, ErrorCode, Event, FetchAnswer, FetchRequest, Line, NodeId, ProducerBatch, RecoveredLog, TopicPartition,
+    EpochStart, ErrorCode, Event, FetchRequest, FetchResult, Line, NodeId, ProducerBatch, RecoveredLog, TopicPartition,
 };
 use bellwether_wire::ResponseError;
 use bellwether_wire::batch::BatchHeader;
@@ -79,7 +79,7 @@ pub struct DrivenCluster {
     deltas: Vec<PartitionDelta>,
     brokers: BTreeMap<NodeId, Broker>,
     /// Fetch requests and responses in flight, each with its follower; the newest last.
-    flights: Vec<(NodeId, FetchOut, Flight)>,
+    flights: Vec<(NodeId, OutgoingFetch, Flight)>,
 }
 
 #[derive(Debug)]
@@ -102,7 +102,7 @@ struct Broker {
 #[derive(Debug)]
 enum Flight {
     Requested,
-    Parked(FetchIn),
+    Parked(IncomingFetch),
     Responded { error: i16, diverging: Option<(i32, i64)>, high_watermark: i64, batches: Vec<BatchHeader> },
 }
 
@@ -436,16 +436,21 @@ impl DrivenCluster {
     }
 
     /// The newest matching fetch from a follower to a leader.
-    fn flight(&mut self, follower: NodeId, leader: NodeId, is: impl Fn(&FetchOut, &Flight) -> bool) -> Option<usize> {
+    fn flight(
+        &mut self,
+        follower: NodeId,
+        leader: NodeId,
+        is: impl Fn(&OutgoingFetch, &Flight) -> bool,
+    ) -> Option<usize> {
         self.flights.iter().rposition(|(f, out, flight)| (*f, out.leader) == (follower, leader) && is(out, flight))
     }
 
     fn receive(&mut self, follower: NodeId, leader: NodeId, request: FetchRequest) -> StepResult {
         self.tokens += 1;
-        let sent = |out: &FetchOut, flight: &Flight| matches!(flight, Flight::Requested) && asked(out) == request;
+        let sent = |out: &OutgoingFetch, flight: &Flight| matches!(flight, Flight::Requested) && asked(out) == request;
         let at = self.flight(follower, leader, sent).ok_or("no such fetch is in flight")?;
         let (_, out, flight) = &mut self.flights[at];
-        let fetch = FetchIn {
+        let fetch = IncomingFetch {
             token: self.tokens,
             follower,
             leader_epoch: out.leader_epoch,
@@ -459,15 +464,16 @@ impl DrivenCluster {
         let mut fx = Effects::default();
         let responded = |error, diverging| Flight::Responded { error, diverging, high_watermark: -1, batches: vec![] };
         *flight = match partition.receive(self.now, &fetch, &mut fx) {
-            FetchAnswer::Ok => Flight::Parked(fetch),
-            FetchAnswer::Error(error) => responded(error.code(), None),
-            FetchAnswer::Diverging { epoch, end } => responded(0, Some((epoch, end))),
+            FetchResult::Ok => Flight::Parked(fetch),
+            FetchResult::Error(error) => responded(error.code(), None),
+            FetchResult::Diverging { epoch, end } => responded(0, Some((epoch, end))),
         };
         broker.carry_out(leader, fx, &[])
     }
 
     fn respond(&mut self, follower: NodeId, leader: NodeId, from: i64, end: i64) -> StepResult {
-        let parked = |out: &FetchOut, flight: &Flight| matches!(flight, Flight::Parked(_)) && out.fetch_offset == from;
+        let parked =
+            |out: &OutgoingFetch, flight: &Flight| matches!(flight, Flight::Parked(_)) && out.fetch_offset == from;
         let at = self.flight(follower, leader, parked).ok_or("no such fetch is parked")?;
         let (_, _, flight) = &mut self.flights[at];
         let Flight::Parked(fetch) = flight else { return Err("no fetch is parked".into()) };
@@ -476,22 +482,22 @@ impl DrivenCluster {
         let partition = broker.partition.as_mut().ok_or("the broker has no replica")?;
         let mut fx = Effects::default();
         *flight = match partition.respond(&fetch, end, &mut fx) {
-            Responded::Records { high_watermark } => {
+            ReplicaFetchResult::Records { high_watermark } => {
                 let sent = |b: &&BatchHeader| b.base_offset >= fetch.fetch_offset && b.next_offset() <= end;
                 let batches = broker.log.iter().filter(sent).copied().collect();
                 Flight::Responded { error: 0, diverging: None, high_watermark, batches }
             }
-            Responded::Error(error) => {
+            ReplicaFetchResult::Error(error) => {
                 Flight::Responded { error: error.code(), diverging: None, high_watermark: -1, batches: vec![] }
             }
-            Responded::Superseded => return Err("the fetch was superseded".into()),
+            ReplicaFetchResult::Superseded => return Err("the fetch was superseded".into()),
         };
         broker.carry_out(leader, fx, &[])
     }
 
     /// A follower handles a response. If the event does not name its `request`, any response matches.
     fn fetched(&mut self, follower: NodeId, leader: NodeId, request: Option<FetchRequest>) -> StepResult {
-        let responded = |out: &FetchOut, flight: &Flight| {
+        let responded = |out: &OutgoingFetch, flight: &Flight| {
             matches!(flight, Flight::Responded { .. }) && request.is_none_or(|request| asked(out) == request)
         };
         let at = self.flight(follower, leader, responded).ok_or("no such response is in flight")?;
@@ -502,7 +508,7 @@ impl DrivenCluster {
         let broker = self.brokers.get_mut(&follower).ok_or("no such broker")?;
         let partition = broker.partition.as_mut().ok_or("the broker has no replica")?;
         let mut fx = Effects::default();
-        let answer = FetchedIn { error, diverging, high_watermark, log_start: 0, batches: &batches };
+        let answer = LeaderResponse { error, diverging, high_watermark, log_start: 0, batches: &batches };
         partition.fetched(&out, leader, &answer, &mut fx);
         broker.carry_out(follower, fx, &batches)
     }
@@ -594,8 +600,8 @@ fn only(events: Vec<Event>) -> StepResult {
     }
 }
 
-fn asked(out: &FetchOut) -> FetchRequest {
-    let FetchOut { leader_epoch, fetch_offset, last_fetched_epoch, .. } = *out;
+fn asked(out: &OutgoingFetch) -> FetchRequest {
+    let OutgoingFetch { leader_epoch, fetch_offset, last_fetched_epoch, .. } = *out;
     FetchRequest { leader_epoch, fetch_offset, last_fetched_epoch }
 }
 

@@ -1,7 +1,7 @@
 //! Runs the core's share coordinator on two replicas that commit every append at once.
 
 use bellwether_core::share::{ShareCoordinator, ShareCoordinatorConfig, ShareRequest, ShareResponse};
-use bellwether_core::{HostEffect, Machine, Moment, Rules, Topics};
+use bellwether_core::{HostEffect, Machine, Rules, StepContext, Topics};
 use bellwether_trace::Line;
 use bellwether_wire::Uuid;
 use bellwether_wire::coordinator::ShareKey;
@@ -37,7 +37,7 @@ impl Topics for AnyTopic {
     }
 }
 
-const AT: Moment<'static> = Moment { now: 0, wall: 0, topics: &AnyTopic };
+const AT: StepContext<'static> = StepContext { now: 0, wall: 0, topics: &AnyTopic };
 
 pub(super) const GROUP: &str = "workers";
 

@@ -10,7 +10,7 @@ use bellwether_core::share::{
 };
 use bellwether_core::{Rules, Token};
 use bellwether_model::set::Set;
-use bellwether_model::shares::state::{BROKERS, Log, MEMBERS, Progress, Sequel, State, Stored, Transaction, Write};
+use bellwether_model::shares::state::{BROKERS, FollowUp, Log, MEMBERS, Progress, State, Stored, Transaction, Write};
 use bellwether_model::shares::{Acknowledgement, Action, Bound};
 use bellwether_trace::{Line, NodeId, TopicPartition};
 use bellwether_wire::ResponseError;
@@ -72,14 +72,14 @@ struct Waiting {
 /// What caused a write. The model keeps this with the write, so it distinguishes writes that are otherwise equal.
 #[derive(Clone, Copy)]
 struct Origin {
-    sequel: Sequel,
+    sequel: FollowUp,
     member: u8,
     token: Option<Token>,
 }
 
 impl Origin {
-    const COPY: Origin = Origin { sequel: Sequel::Nothing, member: 0, token: None };
-    const TIMER: Origin = Origin { sequel: Sequel::Advance, ..Origin::COPY };
+    const COPY: Origin = Origin { sequel: FollowUp::Nothing, member: 0, token: None };
+    const TIMER: Origin = Origin { sequel: FollowUp::Advance, ..Origin::COPY };
 }
 
 /// A write in flight.
@@ -159,7 +159,7 @@ impl Replay {
                 self.members[usize::from(member)] = Member::default();
                 self.waiting.retain(|_, waiting| waiting.member != member);
                 self.leaders[broker].close(NAMES[usize::from(member)], &mut fx);
-                self.carry_out(broker, fx, Some(Origin { sequel: Sequel::Complete, member, token: None }));
+                self.carry_out(broker, fx, Some(Origin { sequel: FollowUp::Complete, member, token: None }));
             }
             Action::Expire { broker, offset } | Action::Misfire { broker, offset } => {
                 let broker = usize::from(broker);
@@ -298,7 +298,7 @@ impl Replay {
         let mut fx = Vec::new();
         self.last_token += 1;
         self.leaders[broker].acknowledge(0, self.last_token, name, self.tp, &[(offset..offset + 1, kind)], &mut fx);
-        self.carry_out(broker, fx, Some(Origin { sequel: Sequel::Complete, member, token: Some(self.last_token) }));
+        self.carry_out(broker, fx, Some(Origin { sequel: FollowUp::Complete, member, token: Some(self.last_token) }));
         Ok(())
     }
 
@@ -357,7 +357,7 @@ impl Replay {
             entries: view::entries(&write.ranges),
             sequel: origin.sequel,
             awaited: waiting.is_some(),
-            member: if waiting.is_some() || origin.sequel == Sequel::Complete { origin.member } else { 0 },
+            member: if waiting.is_some() || origin.sequel == FollowUp::Complete { origin.member } else { 0 },
             confirms: waiting.map(|waiting| waiting.confirms).unwrap_or_default(),
         }
     }
@@ -373,7 +373,7 @@ impl Replay {
         for broker in 0..BROKERS {
             if self.leaders[broker].partition(self.tp).is_none() {
                 let own = self.pending.iter_mut().filter(|sent| sent.broker == broker);
-                own.for_each(|sent| sent.origin.sequel = Sequel::Nothing);
+                own.for_each(|sent| sent.origin.sequel = FollowUp::Nothing);
                 self.locks.retain(|(of, _), _| *of != broker);
             }
             for offset in 0..self.bound.records as u8 {
@@ -383,7 +383,7 @@ impl Replay {
         }
         for sent in std::mem::take(&mut self.pending) {
             match sent.outcome {
-                Some(outcome) if sent.origin.sequel == Sequel::Nothing && !self.write_of(&sent).awaited => {
+                Some(outcome) if sent.origin.sequel == FollowUp::Nothing && !self.write_of(&sent).awaited => {
                     self.respond(&sent, outcome);
                 }
                 _ => self.pending.push(sent),

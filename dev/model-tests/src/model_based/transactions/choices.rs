@@ -2,7 +2,7 @@
 
 use bellwether_model::transactions::facts::{Appended, Fact};
 use bellwether_model::transactions::scopes::BASE;
-use bellwether_model::transactions::{Action, Bound, Call, Fate, Guard, Late, OFFSETS, Transactions};
+use bellwether_model::transactions::{Action, Bound, Call, Guard, MessageKind, OFFSETS, RecordStatus, Transactions};
 use bellwether_trace::Rule;
 
 use super::{Path, Step, messages};
@@ -56,7 +56,7 @@ fn is_replayable(path: &Path, next: &Step) -> bool {
     // In the older protocol, a late offset can join a later transaction. Kafka then treats the offset as new, and the
     // last offset counts. The model recognises the copy, and the highest offset counts.
     // deviation[model.txn-late-offsets]
-    let open = before.attempts.iter().filter(|attempt| attempt.records[usize::from(OFFSETS)] == Fate::Open);
+    let open = before.attempts.iter().filter(|attempt| attempt.records[usize::from(OFFSETS)] == RecordStatus::Open);
     let highest = open.map(|attempt| attempt.input + 1).fold(before.offset, u8::max);
     !model.config.older || appended != Appended::Duplicate { open: false } && input + 1 >= highest
 }
@@ -71,7 +71,7 @@ fn weight(next: &Step) -> usize {
         Action::Start { .. } if before.running() > 0 => 1,
         Action::Timeout | Action::Look => 2,
         Action::Arrive { nth } => match before.late[usize::from(nth)] {
-            letter if letter.kind == Late::Asked && letter.guard != Guard::Spent => 2,
+            letter if letter.kind == MessageKind::Asked && letter.guard != Guard::Spent => 2,
             _ => 4,
         },
         Action::Delay { .. } | Action::Forget { .. } | Action::End { commit: false, .. } => 4,

@@ -9,7 +9,7 @@ use bellwether_core::{
 };
 use bellwether_model::transactions::facts::{Appended, Fact};
 use bellwether_model::transactions::guards::{Marker, Reply};
-use bellwether_model::transactions::{Action, Call, LATE, Late, OUTPUT};
+use bellwether_model::transactions::{Action, Call, LATE, MessageKind, OUTPUT};
 use bellwether_trace::{Event, Line, NodeId, TxnAdd, TxnEnd, TxnError, TxnOutcome};
 use bellwether_wire::ResponseError;
 
@@ -123,7 +123,7 @@ impl Replay {
             Action::Delay { call: Call::Complete } => {
                 self.decisions[place] = self.markers.as_ref().map_or(0, |markers| markers.decision);
             }
-            Action::Arrive { .. } if step.before.late[place].kind == Late::Complete => {
+            Action::Arrive { .. } if step.before.late[place].kind == MessageKind::Complete => {
                 let report = TxnRequest::Marked { id: ID.into(), decision: self.decisions[place], partitions: vec![] };
                 self.cluster.respond(PRODUCER_ID, report);
             }
@@ -169,7 +169,7 @@ impl Replay {
                 let how = if older { Verification::Confirm } else { Verification::Add };
                 let permit = self.cluster.permit(producer(epoch), topic(partition), how);
                 self.permits.extend(permit.ok().map(|permit| (step.place, permit)));
-                same("whether the leader asks", permit.map(|permit| permit.needs_answer()), asks.map_err(error))
+                same("whether the leader asks", permit.map(|permit| permit.needs_verification()), asks.map_err(error))
             }
             Fact::Append { partition, input, outcome, .. } => self.append(step, partition, input, outcome),
             Fact::Marker { partition, marker, commit, outcome } => self.mark(step, partition, marker, commit, outcome),

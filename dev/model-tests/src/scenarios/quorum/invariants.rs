@@ -1,7 +1,7 @@
 //! Scenarios in which machines with all rules break an invariant, because disks or messages fail in ways that the protocol
 //! does not allow for.
 
-use bellwether_core::QuorumAnswer;
+use bellwether_core::QuorumReply;
 use bellwether_trace::{Invariant, NodeId};
 use bytes::Bytes;
 
@@ -61,7 +61,7 @@ fn false_high_watermark(c: &mut Controllers) {
     c.form(5, false);
     c.decide(1);
     c.exchange(2, 1);
-    c.forge(2, 1, QuorumAnswer::Records { records: Bytes::new(), high_watermark: i64::MAX });
+    c.forge(2, 1, QuorumReply::Records { records: Bytes::new(), high_watermark: i64::MAX });
 }
 
 fn disk_loses_flushed_records(c: &mut Controllers) {

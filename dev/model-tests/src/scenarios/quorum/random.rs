@@ -1,7 +1,7 @@
 //! Runs the controllers by their own timers, on a network that delays, loses and repeats messages at random.
 
 use bellwether_core::{Millis, Quorum};
-use bellwether_env::sim::Chance;
+use bellwether_env::sim::Rng;
 use bellwether_trace::NodeId;
 
 use super::{Call, Controllers, FETCH_TIMEOUT, Fault, NODES};
@@ -15,7 +15,7 @@ const FAULT_TICKS: usize = 400;
 
 /// The messages in flight, each with the time of its next stage.
 struct Network {
-    rng: Chance,
+    rng: Rng,
     /// The percentage of messages that are lost, and of those that arrive again much later.
     faults: usize,
     in_flight: Vec<(Millis, Stage, Call)>,
@@ -77,7 +77,7 @@ impl Controllers {
 
 impl Network {
     fn new(seed: u64) -> Network {
-        Network { rng: Chance::new(seed), faults: 0, in_flight: Vec::new() }
+        Network { rng: Rng::new(seed), faults: 0, in_flight: Vec::new() }
     }
 
     fn happens(&mut self, percent: usize) -> bool {

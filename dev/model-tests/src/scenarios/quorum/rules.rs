@@ -1,6 +1,6 @@
 //! One scenario for each rule of the quorum, in which a machine without that rule goes wrong.
 
-use bellwether_core::QuorumAnswer;
+use bellwether_core::QuorumReply;
 use bellwether_trace::{LogEnd, NodeId, Rule};
 
 use super::Controllers;
@@ -114,7 +114,7 @@ fn deposed_leader_has_more(c: &mut Controllers) {
 /// No correct leader gives this response, so the scenario makes it up.
 fn false_divergence(c: &mut Controllers) {
     new_quorum(c);
-    c.forge(2, 1, QuorumAnswer::Diverging(LogEnd::default()));
+    c.forge(2, 1, QuorumReply::Diverging(LogEnd::default()));
 }
 
 /// Node 1 leads, node 2 votes, and node 3 observes. One of them does not flush.

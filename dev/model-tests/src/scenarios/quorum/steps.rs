@@ -1,6 +1,6 @@
 //! The steps of a scenario. A step that a node cannot take does nothing, so that a scenario also runs without its rule.
 
-use bellwether_core::{Quorum, QuorumAnswer};
+use bellwether_core::{Quorum, QuorumReply};
 use bellwether_trace::{NodeId, QuorumRole};
 
 use super::{Call, Controllers, FETCH_TIMEOUT};
@@ -41,7 +41,7 @@ impl Controllers {
     }
 
     /// A request arrives, and its sender gets this response instead of the real one.
-    pub(super) fn forge(&mut self, from: NodeId, to: NodeId, answer: QuorumAnswer) {
+    pub(super) fn forge(&mut self, from: NodeId, to: NodeId, answer: QuorumReply) {
         let mut held = self.hold(from, to);
         if let Some(response) = held.as_mut().and_then(|call| call.response.as_mut()) {
             response.answer = Ok(answer);

@@ -76,7 +76,7 @@ impl Cluster {
     pub(super) fn ask_for(&mut self, producer: Producer, topic: Topic, how: Verification) -> Option<Permit> {
         let permit = self.permit(producer, topic, how).ok()?;
         let agreed = match how {
-            _ if !permit.needs_answer() => true,
+            _ if !permit.needs_verification() => true,
             Verification::Add => self.add(producer, topic),
             _ => {
                 let verify = TxnRequest::Verify { id: self.id.into(), producer, partitions: [topic.name()].into() };

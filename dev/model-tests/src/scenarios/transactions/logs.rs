@@ -3,12 +3,12 @@
 use std::sync::Arc;
 
 use bellwether_core::{
-    BrokerStatus, Effect, Effects, FetchIn, FetchOut, FetchedIn, Partition, PartitionDelta, Permit, Recovered, Rules,
-    TransactionMarker,
+    BrokerStatus, Effect, Effects, IncomingFetch, LeaderResponse, OutgoingFetch, Partition, PartitionDelta, Permit,
+    Recovered, Rules, TransactionMarker,
 };
 use bellwether_log::{AbortedTransaction, ProducerStates};
 use bellwether_trace::{
-    Change, Event, FetchAnswer, Line, NodeId, PartitionState, Producer, TopicId, TopicPartition, TxnPartition,
+    Change, Event, FetchResult, Line, NodeId, PartitionState, Producer, TopicId, TopicPartition, TxnPartition,
 };
 use bellwether_wire::{BatchHeader, ResponseError};
 
@@ -79,7 +79,7 @@ struct Pair {
     leader: Replica,
     follower: Replica,
     /// The follower's fetch that waits at the leader.
-    parked: Option<(FetchOut, FetchIn)>,
+    parked: Option<(OutgoingFetch, IncomingFetch)>,
 }
 
 /// The partitions of all topics, and the trace.
@@ -130,19 +130,20 @@ impl Pair {
     fn fetch(&mut self, lines: &mut Vec<Line>) {
         let Pair { leader, follower, parked } = self;
         let (high_watermark, log_start) = (leader.partition.high_watermark(), leader.partition.log_start());
-        let answer = FetchedIn { error: 0, diverging: None, high_watermark, log_start, batches: &[] };
+        let answer = LeaderResponse { error: 0, diverging: None, high_watermark, log_start, batches: &[] };
         if let Some((sent, received)) = parked.take() {
             leader.step(lines, &[], |p, fx| p.respond(&received, p.log_end(), fx));
             let missing =
                 &leader.log[leader.log.partition_point(|batch| batch.header.base_offset < sent.fetch_offset)..];
             let batches = &missing.iter().map(|batch| batch.header).collect::<Vec<_>>();
-            follower
-                .step(lines, missing, |p, fx| p.on_fetched(&sent, sent.leader, &FetchedIn { batches, ..answer }, fx));
+            follower.step(lines, missing, |p, fx| {
+                p.on_fetched(&sent, sent.leader, &LeaderResponse { batches, ..answer }, fx)
+            });
         }
         let broker_epoch = BROKER_EPOCHS[follower.node as usize - 1];
         let sent = follower.step(lines, &[], |p, fx| p.fetch(broker_epoch, fx)).expect("the follower has a leader");
-        let FetchOut { leader_epoch, fetch_offset, last_fetched_epoch, log_start, .. } = sent;
-        let received = FetchIn {
+        let OutgoingFetch { leader_epoch, fetch_offset, last_fetched_epoch, log_start, .. } = sent;
+        let received = IncomingFetch {
             token: 0,
             follower: follower.node,
             leader_epoch,
@@ -152,12 +153,12 @@ impl Pair {
             log_start,
         };
         match leader.step(lines, &[], |p, fx| p.on_replica_fetch(0, &received, fx)) {
-            FetchAnswer::Diverging { epoch, end } => {
-                let answer = FetchedIn { diverging: Some((epoch, end)), ..answer };
+            FetchResult::Diverging { epoch, end } => {
+                let answer = LeaderResponse { diverging: Some((epoch, end)), ..answer };
                 follower.step(lines, &[], |p, fx| p.on_fetched(&sent, sent.leader, &answer, fx));
             }
-            FetchAnswer::Ok => *parked = Some((sent, received)),
-            FetchAnswer::Error(error) => panic!("the fetch is refused with {error:?}"),
+            FetchResult::Ok => *parked = Some((sent, received)),
+            FetchResult::Error(error) => panic!("the fetch is refused with {error:?}"),
         }
     }
 }

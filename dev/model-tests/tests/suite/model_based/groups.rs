@@ -62,7 +62,8 @@ fn only_the_core_without_a_rule_follows_a_path_that_breaks_it() {
     use bellwether_model_tests::model_based::groups::forbidden;
     use bellwether_trace::Rule;
 
-    let rules = Rule::ALL.iter().filter(|rule| rule.model() == "groups" && bellwether_oracle::untold(**rule).is_none());
+    let rules =
+        Rule::ALL.iter().filter(|rule| rule.model() == "groups" && bellwether_oracle::undetectable(**rule).is_none());
     // The model's clients have nothing to commit while a rebalance completes, so only a scenario breaks that rule.
     check_each(rules.copied().filter(|rule| *rule != Rule::OffsetsCommitCompleting), |rule| {
         let bound = mutant(rule).ok_or("the rule has no mutant")?.bound;

@@ -51,26 +51,32 @@ fn each_mutants_path_is_followed_without_the_rule_and_refused_with_it() {
     use bellwether_core::Rules;
     use bellwether_model::quorum::{Bound, NAME};
     use bellwether_model_tests::model_based::quorum::{WIDE, to_forbidden_step};
-    use bellwether_oracle::untold;
+    use bellwether_oracle::undetectable;
     use bellwether_trace::Rule;
 
-    check_each(Rule::ALL.iter().copied().filter(|rule| rule.model() == NAME && untold(*rule).is_none()), |rule| {
-        // The forbidden step of this mutant is rare, so the search starts near a seed that leads to it.
-        let first = if rule == Rule::QuorumResponseEpoch { 2_500 } else { 0 };
-        let found = (first..first + 10_000).find_map(|seed| {
-            let bound = match rule {
-                // Only a leader that lacks committed records asks for such a truncation.
-                Rule::QuorumKeepCommitted => Bound { static_voters: true, wipe: true, ..WIDE },
-                // A response must be late by a whole election.
-                Rule::QuorumResponseEpoch => Bound { late: 99, resigns: 9, crashes: 0, lost: 0, snapshots: 0, ..WIDE },
-                _ => bound(seed),
-            };
-            let path = to_forbidden_step(Quorum::mutant(bound, rule), Rules::without(rule), seed)?;
-            // Some forbidden steps change nothing that a node shows until later.
-            super::refused_at_last_step(&path).ok().map(|()| seed)
-        });
-        let seed = found.ok_or("no path is followed without the rule, and refused at its forbidden step with it")?;
-        println!("{rule}: seed {seed}");
-        Ok(())
-    });
+    check_each(
+        Rule::ALL.iter().copied().filter(|rule| rule.model() == NAME && undetectable(*rule).is_none()),
+        |rule| {
+            // The forbidden step of this mutant is rare, so the search starts near a seed that leads to it.
+            let first = if rule == Rule::QuorumResponseEpoch { 2_500 } else { 0 };
+            let found = (first..first + 10_000).find_map(|seed| {
+                let bound = match rule {
+                    // Only a leader that lacks committed records asks for such a truncation.
+                    Rule::QuorumKeepCommitted => Bound { static_voters: true, wipe: true, ..WIDE },
+                    // A response must be late by a whole election.
+                    Rule::QuorumResponseEpoch => {
+                        Bound { late: 99, resigns: 9, crashes: 0, lost: 0, snapshots: 0, ..WIDE }
+                    }
+                    _ => bound(seed),
+                };
+                let path = to_forbidden_step(Quorum::mutant(bound, rule), Rules::without(rule), seed)?;
+                // Some forbidden steps change nothing that a node shows until later.
+                super::refused_at_last_step(&path).ok().map(|()| seed)
+            });
+            let seed =
+                found.ok_or("no path is followed without the rule, and refused at its forbidden step with it")?;
+            println!("{rule}: seed {seed}");
+            Ok(())
+        },
+    );
 }

@@ -102,11 +102,11 @@ fn each_mutants_path_is_followed_without_the_rule_and_refused_with_it() {
 #[cfg(feature = "mutants")]
 #[test]
 fn every_rule_checked_by_the_model_is_replayed_or_untold() {
-    use bellwether_oracle::untold;
+    use bellwether_oracle::undetectable;
     use bellwether_trace::{Judge, Rule};
     let paths = counterexamples();
     let judged = |r: &&Rule| r.model() == "replication" && r.judge() != Judge::Test;
     for rule in Rule::ALL.iter().filter(judged) {
-        assert_ne!(paths.contains_key(rule), untold(*rule).is_some(), "{rule}");
+        assert_ne!(paths.contains_key(rule), undetectable(*rule).is_some(), "{rule}");
     }
 }

@@ -1,6 +1,6 @@
 //! Tests the core's group coordinator with share groups, and the oracle with its traces.
 
-use bellwether_core::{GroupConfig, Rules, ShareGroupAnswer, ShareGroupRequest};
+use bellwether_core::{GroupConfig, Rules, ShareGroupReply, ShareGroupRequest};
 use bellwether_model_tests::scenarios::groups::GroupCluster;
 use bellwether_model_tests::scenarios::shares::{SCENARIOS, first_partition, lifecycle};
 use bellwether_wire::ResponseError;
@@ -31,7 +31,7 @@ fn a_coordinator_without_a_rule_is_rejected_for_that_rule() {
     }
 }
 
-fn assigned(answer: &ShareGroupAnswer) -> Vec<i32> {
+fn assigned(answer: &ShareGroupReply) -> Vec<i32> {
     let topics = answer.heartbeat.assignment.iter().flat_map(|assignment| &assignment.topic_partitions);
     topics.flat_map(|topic| topic.partitions.clone()).collect()
 }
@@ -43,14 +43,14 @@ fn a_partition_is_not_assigned_during_its_reset_and_a_lost_operation_is_repeated
         c.initialize(joined);
         c.share_heartbeat("a", -1).unwrap();
     });
-    let reset = c.ask_share(ShareGroupRequest::Reset(first_partition())).unwrap().errand.unwrap();
+    let reset = c.ask_share(ShareGroupRequest::Reset(first_partition())).unwrap().operation.unwrap();
     assert_eq!(c.ask_share(ShareGroupRequest::Forget(None)), Err(ResponseError::CoordinatorLoadInProgress));
     let joined = c.share_heartbeat("b", 0).unwrap();
-    assert_eq!((assigned(&joined), joined.errand), (vec![1, 2, 3], None));
+    assert_eq!((assigned(&joined), joined.operation), (vec![1, 2, 3], None));
 
     c.pass(GroupConfig::default().share_initialize_retry_ms);
     let again = c.share_heartbeat("b", joined.heartbeat.member_epoch);
-    let operation = again.clone().unwrap().errand.unwrap();
+    let operation = again.clone().unwrap().operation.unwrap();
     assert!(operation.partitions == first_partition() && operation.state_epoch > reset.state_epoch);
     assert!(c.ask_share(ShareGroupRequest::Initialized(reset.token, first_partition())).is_err());
     c.initialize(again);
@@ -60,9 +60,9 @@ fn a_partition_is_not_assigned_during_its_reset_and_a_lost_operation_is_repeated
 #[test]
 fn a_group_stays_if_a_member_joins_while_its_states_are_deleted() {
     let mut c = after(Rules::all(), SCENARIOS[1].1);
-    let deletion = c.ask_share(ShareGroupRequest::Forget(None)).unwrap().errand.unwrap();
+    let deletion = c.ask_share(ShareGroupRequest::Forget(None)).unwrap().operation.unwrap();
     let joined = c.share_heartbeat("a", 0).unwrap();
-    assert_eq!((assigned(&joined), joined.errand), (vec![], None));
+    assert_eq!((assigned(&joined), joined.operation), (vec![], None));
     assert_eq!(c.ask_share(ShareGroupRequest::Delete(deletion.token)), Err(ResponseError::NonEmptyGroup));
-    assert!(c.share_heartbeat("a", joined.heartbeat.member_epoch).unwrap().errand.is_some());
+    assert!(c.share_heartbeat("a", joined.heartbeat.member_epoch).unwrap().operation.is_some());
 }

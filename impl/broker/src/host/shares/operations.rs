@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use bellwether_core::share::ShareRequest;
 use bellwether_core::{
-    Caller, Errand, GroupCoordinator, GroupResponse, ShareGroupAnswer, ShareGroupRequest, ShareRefusal,
+    Caller, GroupCoordinator, GroupResponse, PendingOperation, ShareGroupReply, ShareGroupRequest, ShareRefusal,
 };
 use bellwether_trace::{TopicId, TopicPartition};
 use bellwether_wire::coordinator::Assignment;
@@ -39,7 +39,7 @@ impl Group {
     fn ask(
         &self,
         request: ShareGroupRequest,
-    ) -> Result<(ShareGroupAnswer, impl Future<Output = Result<(), ShareRefusal>> + use<>), ShareRefusal> {
+    ) -> Result<(ShareGroupReply, impl Future<Output = Result<(), ShareRefusal>> + use<>), ShareRefusal> {
         let mut response = Err(bare(ResponseError::NotCoordinator));
         let reply = self.coordinator.ask_with(None, request, |machine, at, token, request, fx| {
             response = machine.share_request(at, token, &self.caller, (&self.id, request), fx);
@@ -60,7 +60,7 @@ impl Group {
     }
 }
 
-fn partitions_of(operation: &Errand) -> impl Iterator<Item = TopicPartition> {
+fn partitions_of(operation: &PendingOperation) -> impl Iterator<Item = TopicPartition> {
     operation.partitions.iter().flat_map(|(topic, partitions)| {
         partitions.iter().map(|partition| TopicPartition { topic: TopicId(topic.as_u128()), partition: *partition })
     })
@@ -109,7 +109,7 @@ impl Shares {
         request: ShareGroupHeartbeatRequest,
     ) -> impl Future<Output = Result<ShareGroupHeartbeatResponse, ShareRefusal>> + use<> {
         let asked = self.group(&request.group_id, caller).and_then(|group| {
-            let (ShareGroupAnswer { heartbeat, errand: operation }, committed) =
+            let (ShareGroupReply { heartbeat, operation }, committed) =
                 group.ask(ShareGroupRequest::Heartbeat(request))?;
             let (sender, receiver) = oneshot::channel();
             let Some(operation) = operation else { return Ok((heartbeat, Some(committed), receiver)) };
@@ -140,7 +140,7 @@ impl Shares {
     ) -> Outcome {
         let (shares, group) = (self.clone(), self.group(id, caller)?);
         let (response, committed) = group.ask(ShareGroupRequest::Reset(assignment_of(starts.keys().copied())))?;
-        let Some(operation) = response.errand else { return Ok(Vec::new()) };
+        let Some(operation) = response.operation else { return Ok(Vec::new()) };
         self.run_to_completion(async move { shares.initialize(&group, committed.await, &operation, &starts).await })
             .await
     }
@@ -149,7 +149,7 @@ impl Shares {
     pub(crate) async fn delete(self: &Arc<Self>, id: &str, caller: &Caller, topics: Option<BTreeSet<Uuid>>) -> Outcome {
         let (shares, group, is_whole) = (self.clone(), self.group(id, caller)?, topics.is_none());
         let (response, committed) = group.ask(ShareGroupRequest::Forget(topics))?;
-        let Some(operation) = response.errand else { return Ok(Vec::new()) };
+        let Some(operation) = response.operation else { return Ok(Vec::new()) };
         let work = async move {
             let committed = committed.await;
             let calls = partitions_of(&operation).filter(|_| committed.is_ok()).map(|tp| (tp, ShareRequest::Delete));
@@ -173,7 +173,7 @@ impl Shares {
         &self,
         group: &Group,
         committed: Result<(), ShareRefusal>,
-        operation: &Errand,
+        operation: &PendingOperation,
         starts: &BTreeMap<TopicPartition, i64>,
     ) -> Outcome {
         let start = |tp: TopicPartition| match operation.added.contains(&(Uuid::from_u128(tp.topic.0), tp.partition)) {

@@ -56,7 +56,7 @@ impl Transactions {
             batches.iter().map(|(replica, sequence)| replica.permit(producer, *sequence, verification)).collect();
         let mut waiting = Vec::new();
         for (permit, (replica, _)) in permits.iter_mut().zip(batches) {
-            if permit.is_ok_and(|permit| permit.needs_answer()) {
+            if permit.is_ok_and(|permit| permit.needs_verification()) {
                 waiting
                     .push((TxnPartition { topic: replica.topic.to_string(), partition: replica.tp.partition }, permit));
             }

@@ -2,7 +2,9 @@
 
 use std::ops::Range;
 
-use bellwether_core::{ChangeRefused, Endpoint, Leadership, QuorumAnswer, QuorumRequest, QuorumResponse, VoterChange};
+use bellwether_core::{
+    Endpoint, Leadership, QuorumReply, QuorumRequest, QuorumResponse, VoterChange, VoterChangeError,
+};
 use bellwether_trace::LogEnd;
 use bellwether_wire::messages::{
     AddRaftVoterResponse, BeginQuorumEpochResponse, BrokerId, EndQuorumEpochResponse, FetchResponse,
@@ -50,7 +52,7 @@ pub(crate) fn encode_response(
 ) -> Option<ResponseKind> {
     Some(match request {
         QuorumRequest::Vote(_) => {
-            let granted = response.answer == Ok(QuorumAnswer::Vote(true));
+            let granted = response.answer == Ok(QuorumReply::Vote(true));
             election!(VoteResponse, vote_response, version, response, vote_granted = granted)
         }
         QuorumRequest::Begin(..) => election!(BeginQuorumEpochResponse, begin_quorum_epoch_response, version, response),
@@ -59,7 +61,7 @@ pub(crate) fn encode_response(
             use fetch_snapshot_response::{PartitionSnapshot, TopicSnapshot};
             let (mut part, known) = (PartitionSnapshot::default().with_error_code(code(response)), &response.known);
             (part.current_leader.leader_id, part.current_leader.leader_epoch) = (leader_id(known), known.epoch);
-            if let Ok(QuorumAnswer::Chunk { size, bytes }) = &response.answer {
+            if let Ok(QuorumReply::Chunk { size, bytes }) = &response.answer {
                 LogEnd { epoch: part.snapshot_id.epoch, offset: part.snapshot_id.end_offset } = fetch.snapshot;
                 (part.size, part.position, part.unaligned_records) = (*size, fetch.position, bytes.clone());
             }
@@ -79,13 +81,13 @@ pub(crate) fn encode_fetched(version: i16, response: QuorumResponse, committed: 
     part.log_start_offset = committed.start;
     part.high_watermark = if response.answer.is_ok() { committed.end } else { -1 };
     match response.answer {
-        Ok(QuorumAnswer::Records { records, high_watermark }) => {
+        Ok(QuorumReply::Records { records, high_watermark }) => {
             (part.records, part.high_watermark) = (Some(records), high_watermark);
         }
-        Ok(QuorumAnswer::Diverging(end)) => {
+        Ok(QuorumReply::Diverging(end)) => {
             (part.diverging_epoch.epoch, part.diverging_epoch.end_offset) = (end.epoch, end.offset);
         }
-        Ok(QuorumAnswer::Snapshot(end)) => {
+        Ok(QuorumReply::Snapshot(end)) => {
             (part.snapshot_id.epoch, part.snapshot_id.end_offset) = (end.epoch, end.offset)
         }
         _ => {}
@@ -99,7 +101,7 @@ pub(crate) fn encode_fetched(version: i16, response: QuorumResponse, committed: 
 pub(crate) fn encode_change(
     change: &VoterChange,
     known: &Leadership,
-    outcome: Result<(), ChangeRefused>,
+    outcome: Result<(), VoterChangeError>,
 ) -> ResponseKind {
     let (code, message) = outcome.err().map_or((0, None), |(error, message)| (error.code(), Some(message.into())));
     match change {
@@ -150,21 +152,21 @@ macro_rules! decoded {
 pub(crate) fn decode_response(body: ResponseKind) -> Result<QuorumResponse, String> {
     let nothing = Leadership { epoch: -1, leader: None, endpoint: None };
     let (known, code, answer) = match body {
-        ResponseKind::Vote(r) => decoded!(r, topics, |p| p, QuorumAnswer::Vote(p.vote_granted)),
-        ResponseKind::BeginQuorumEpoch(r) => decoded!(r, topics, |p| p, QuorumAnswer::Done),
-        ResponseKind::EndQuorumEpoch(r) => decoded!(r, topics, |p| p, QuorumAnswer::Done),
+        ResponseKind::Vote(r) => decoded!(r, topics, |p| p, QuorumReply::Vote(p.vote_granted)),
+        ResponseKind::BeginQuorumEpoch(r) => decoded!(r, topics, |p| p, QuorumReply::Done),
+        ResponseKind::EndQuorumEpoch(r) => decoded!(r, topics, |p| p, QuorumReply::Done),
         ResponseKind::Fetch(r) => decoded!(r, responses, |p| p.current_leader, fetched(p)),
         ResponseKind::FetchSnapshot(r) => {
             decoded!(
                 r,
                 topics,
                 |p| p.current_leader,
-                QuorumAnswer::Chunk { size: p.size, bytes: p.unaligned_records.clone() }
+                QuorumReply::Chunk { size: p.size, bytes: p.unaligned_records.clone() }
             )
         }
-        ResponseKind::AddRaftVoter(r) => (nothing, r.error_code, QuorumAnswer::Done),
-        ResponseKind::RemoveRaftVoter(r) => (nothing, r.error_code, QuorumAnswer::Done),
-        ResponseKind::UpdateRaftVoter(r) => (nothing, r.error_code, QuorumAnswer::Done),
+        ResponseKind::AddRaftVoter(r) => (nothing, r.error_code, QuorumReply::Done),
+        ResponseKind::RemoveRaftVoter(r) => (nothing, r.error_code, QuorumReply::Done),
+        ResponseKind::UpdateRaftVoter(r) => (nothing, r.error_code, QuorumReply::Done),
         other => return Err(format!("unexpected {:?} response", other.api_key())),
     };
     Ok(QuorumResponse { known, answer: ResponseError::try_from_code(code).map_or(Ok(answer), Err) })
@@ -182,14 +184,14 @@ fn endpoint(host: &str, port: impl TryInto<u16>) -> Option<Endpoint> {
     Some(Endpoint { host: host.to_owned(), port: port.try_into().ok()? })
 }
 
-fn fetched(partition: &fetch_response::PartitionData) -> QuorumAnswer {
+fn fetched(partition: &fetch_response::PartitionData) -> QuorumReply {
     let (diverging, snapshot) = (&partition.diverging_epoch, &partition.snapshot_id);
     if diverging.epoch >= 0 {
-        QuorumAnswer::Diverging(LogEnd { epoch: diverging.epoch, offset: diverging.end_offset })
+        QuorumReply::Diverging(LogEnd { epoch: diverging.epoch, offset: diverging.end_offset })
     } else if snapshot.epoch >= 0 {
-        QuorumAnswer::Snapshot(LogEnd { epoch: snapshot.epoch, offset: snapshot.end_offset })
+        QuorumReply::Snapshot(LogEnd { epoch: snapshot.epoch, offset: snapshot.end_offset })
     } else {
         let records = partition.records.clone().unwrap_or_default();
-        QuorumAnswer::Records { records, high_watermark: partition.high_watermark }
+        QuorumReply::Records { records, high_watermark: partition.high_watermark }
     }
 }

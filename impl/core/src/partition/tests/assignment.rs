@@ -67,11 +67,11 @@ fn a_leader_tracks_only_the_current_replicas() {
     let known =
         |p: &Partition| p.leading.as_ref().unwrap().remotes.iter().map(|r| (r.id, r.log_end)).collect::<Vec<_>>();
     assert_eq!(known(&p), [(2, Some(0)), (3, Some(0)), (4, None)], "known replicas keep their state");
-    assert_eq!(p.receive(0, &fetch_of(4, 0, 0, -1), &mut Effects::default()), FetchAnswer::Ok);
+    assert_eq!(p.receive(0, &fetch_of(4, 0, 0, -1), &mut Effects::default()), FetchResult::Ok);
     p.apply(0, &assigned(metadata(110, 1, 0, &[1, 2], 2), &[1, 2]), &mut Effects::default());
     assert_eq!(known(&p), [(2, Some(0))]);
     let fx = &mut Effects::default();
-    assert_eq!(p.receive(0, &fetch_of(4, 0, 0, -1), fx), FetchAnswer::Error(ErrorCode::UnknownLeaderEpoch));
+    assert_eq!(p.receive(0, &fetch_of(4, 0, 0, -1), fx), FetchResult::Error(ErrorCode::UnknownLeaderEpoch));
     assert!(matches!(events(fx).as_slice(), [Event::Receive { follower: 4, .. }]));
 }
 

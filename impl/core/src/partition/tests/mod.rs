@@ -17,7 +17,7 @@ use std::sync::Arc;
 
 use bellwether_state::{EpochCache, ProducerStates};
 use bellwether_trace::{
-    ErrorCode, Event, FetchAnswer, NodeId, PartitionState, ProducerBatch, Rule, TopicId, TopicPartition,
+    ErrorCode, Event, FetchResult, NodeId, PartitionState, ProducerBatch, Rule, TopicId, TopicPartition,
 };
 use bellwether_wire::batch::BatchHeader;
 
@@ -121,7 +121,7 @@ fn produce(p: &mut Partition, count: i32, acks: i16) {
 fn fetched_up_to(p: &mut Partition, two: i64, three: i64) {
     for (id, at) in [(2, two), (3, three)] {
         let last = if at > 0 { 0 } else { -1 };
-        assert_eq!(p.receive(0, &fetch_of(id, 0, at, last), &mut Effects::default()), FetchAnswer::Ok);
+        assert_eq!(p.receive(0, &fetch_of(id, 0, at, last), &mut Effects::default()), FetchResult::Ok);
     }
 }
 

@@ -101,7 +101,7 @@ fn a_deposed_leader_follows_the_new_one() {
 fn a_partition_without_metadata_answers_not_leader() {
     let fx = &mut Effects::default();
     let answer = empty(1, Rules::all()).receive(0, &fetch_of(2, 0, 0, -1), fx);
-    assert_eq!(answer, FetchAnswer::Error(ErrorCode::NotLeaderOrFollower));
+    assert_eq!(answer, FetchResult::Error(ErrorCode::NotLeaderOrFollower));
     assert_eq!(events(fx).len(), 1);
 }
 
@@ -111,7 +111,7 @@ fn a_fetch_from_a_broker_without_a_replica_is_refused() {
     let mut p = leader(Rules::all(), &[1, 2, 3]);
     for stranger in [1, 4, -1] {
         let answer = p.receive(0, &fetch_of(stranger, 0, 0, -1), fx);
-        assert_eq!(answer, FetchAnswer::Error(ErrorCode::UnknownLeaderEpoch));
+        assert_eq!(answer, FetchResult::Error(ErrorCode::UnknownLeaderEpoch));
     }
     let told = events(fx);
     assert_eq!(told.len(), 2, "a fetch that claims to come from the leader is not an action of the model: {told:?}");
@@ -122,7 +122,7 @@ fn a_waiting_fetch_is_answered_with_records_appended_since() {
     let fx = &mut Effects::default();
     let mut p = leader(Rules::all(), &[1, 2]);
     let fetch = fetch_of(2, 0, 0, -1);
-    assert_eq!(p.receive(0, &fetch, fx), FetchAnswer::Ok);
+    assert_eq!(p.receive(0, &fetch, fx), FetchResult::Ok);
     produce(&mut p, 3, 1);
     fx.drain();
     assert_eq!(p.respond(&fetch, 4, fx), ReplicaFetchResult::Superseded, "beyond the end of the log");
@@ -175,10 +175,10 @@ fn a_fetch_beyond_the_log_or_of_an_unknown_epoch_is_out_of_range() {
     produce(&mut p, 2, 1);
     for fetch in [fetch_of(2, 0, 3, -1), fetch_of(2, 0, -1, -1), fetch_of(2, 0, 0, 1)] {
         let answer = p.receive(0, &fetch, &mut Effects::default());
-        assert_eq!(answer, FetchAnswer::Error(ErrorCode::OffsetOutOfRange), "{fetch:?}");
+        assert_eq!(answer, FetchResult::Error(ErrorCode::OffsetOutOfRange), "{fetch:?}");
     }
     let diverging = p.receive(0, &fetch_of(2, 0, 3, 0), &mut Effects::default());
-    assert_eq!(diverging, FetchAnswer::Diverging { epoch: 0, end: 2 });
+    assert_eq!(diverging, FetchResult::Diverging { epoch: 0, end: 2 });
 }
 
 #[test]
@@ -403,7 +403,7 @@ fn a_caught_up_fetch_proposes_an_expansion_and_moves_the_high_watermark() {
     let fx = &mut Effects::default();
     let mut p = leader(Rules::all(), &[1, 2]);
     produce(&mut p, 2, 1);
-    assert_eq!(p.on_replica_fetch(0, &fetch_of(3, 0, 1, 0), fx), FetchAnswer::Ok);
+    assert_eq!(p.on_replica_fetch(0, &fetch_of(3, 0, 1, 0), fx), FetchResult::Ok);
     assert_eq!(p.pending.as_deref(), Some(&[1, 2, 3][..]));
     assert_eq!(p.high_watermark(), 0);
     p.on_replica_fetch(0, &fetch_of(2, 0, 2, 0), fx);

@@ -5,17 +5,17 @@ use crate::partition::{ConsumerFetch, ConsumerFetchResult, IsrProposalError};
 use bellwether_trace::FetchEffect;
 use bellwether_wire::ResponseError;
 
-fn receive(p: &mut Partition, fetch: &IncomingFetch) -> FetchAnswer {
+fn receive(p: &mut Partition, fetch: &IncomingFetch) -> FetchResult {
     p.receive(0, fetch, &mut Effects::default())
 }
 
-fn error(code: ErrorCode) -> FetchAnswer {
-    FetchAnswer::Error(code)
+fn error(code: ErrorCode) -> FetchResult {
+    FetchResult::Error(code)
 }
 
 #[test]
 fn a_leader_fences_a_fetch_with_an_older_leader_epoch() {
-    guards(Rule::FetchLeaderEpoch, error(ErrorCode::FencedLeaderEpoch), FetchAnswer::Ok, |rules| {
+    guards(Rule::FetchLeaderEpoch, error(ErrorCode::FencedLeaderEpoch), FetchResult::Ok, |rules| {
         let mut p = empty(1, rules);
         p.apply(0, &metadata(100, 1, 3, &[1, 2, 3], 0), &mut Effects::default());
         receive(&mut p, &fetch_of(2, 2, 0, -1))
@@ -24,7 +24,7 @@ fn a_leader_fences_a_fetch_with_an_older_leader_epoch() {
 
 #[test]
 fn a_leader_refuses_a_fetch_with_a_newer_leader_epoch() {
-    guards(Rule::FetchLeaderEpoch, error(ErrorCode::UnknownLeaderEpoch), FetchAnswer::Ok, |rules| {
+    guards(Rule::FetchLeaderEpoch, error(ErrorCode::UnknownLeaderEpoch), FetchResult::Ok, |rules| {
         receive(&mut leader(rules, &[1, 2, 3]), &fetch_of(2, 1, 0, -1))
     });
 }
@@ -35,7 +35,7 @@ fn a_waiting_fetch_is_refused_in_a_new_leader_epoch() {
     guards(Rule::FetchLeaderEpoch, over, ReplicaFetchResult::Records { high_watermark: 0 }, |rules| {
         let mut p = leader(rules, &[1, 2, 3]);
         let fetch = fetch_of(2, 0, 0, -1);
-        assert_eq!(receive(&mut p, &fetch), FetchAnswer::Ok);
+        assert_eq!(receive(&mut p, &fetch), FetchResult::Ok);
         p.apply(0, &metadata(101, 1, 1, &[1, 2, 3], 1), &mut Effects::default());
         assert!(p.is_over(&fetch));
         p.respond(&fetch, 0, &mut Effects::default())
@@ -65,14 +65,14 @@ fn a_new_epoch_of_the_same_leader_compares_the_logs_again() {
 
 #[test]
 fn a_leader_refuses_a_fetch_from_an_earlier_incarnation() {
-    guards(Rule::FetchBrokerEpoch, error(ErrorCode::NotLeaderOrFollower), FetchAnswer::Ok, |rules| {
+    guards(Rule::FetchBrokerEpoch, error(ErrorCode::NotLeaderOrFollower), FetchResult::Ok, |rules| {
         receive(&mut leader(rules, &[1, 2, 3]), &IncomingFetch { broker_epoch: 19, ..fetch_of(2, 0, 0, -1) })
     });
 }
 
 #[test]
 fn a_leader_answers_where_the_logs_diverge() {
-    guards(Rule::TruncateByEpoch, FetchAnswer::Diverging { epoch: 0, end: 3 }, FetchAnswer::Ok, |rules| {
+    guards(Rule::TruncateByEpoch, FetchResult::Diverging { epoch: 0, end: 3 }, FetchResult::Ok, |rules| {
         let mut p = Partition::new(TP, 1, recovered(6, 0, &[(0, 0), (2, 3)]), rules);
         p.apply(0, &metadata(100, 1, 2, &[1, 2, 3], 0), &mut Effects::default());
         receive(&mut p, &fetch_of(2, 2, 5, 1))
@@ -113,7 +113,7 @@ fn a_diverging_fetch_does_not_move_the_high_watermark() {
     guards(Rule::FetchDivergingNoUpdate, false, true, |rules| {
         let mut p = Partition::new(TP, 1, recovered(4, 0, &[(0, 0), (2, 3)]), rules);
         p.apply(0, &metadata(100, 1, 2, &[1, 2], 0), &mut Effects::default());
-        assert_eq!(receive(&mut p, &fetch_of(2, 2, 4, 1)), FetchAnswer::Diverging { epoch: 0, end: 3 });
+        assert_eq!(receive(&mut p, &fetch_of(2, 2, 4, 1)), FetchResult::Diverging { epoch: 0, end: 3 });
         p.advance_high_watermark(&mut Effects::default())
     });
 }
@@ -219,7 +219,7 @@ fn outsider(rules: Rules, at: i64, delta: PartitionDelta, broker_epoch: i64) -> 
     let mut p = Partition::new(TP, 1, recovered(2, 1, &[(0, 0)]), rules);
     p.apply(0, &metadata(100, 1, 1, &[1, 2], 1), &mut Effects::default());
     let fetch = IncomingFetch { broker_epoch, ..fetch_of(3, 1, at, 0) };
-    assert_eq!(receive(&mut p, &fetch), FetchAnswer::Ok);
+    assert_eq!(receive(&mut p, &fetch), FetchResult::Ok);
     p.apply(0, &delta, &mut Effects::default());
     let result = p.propose_isr(0, vec![1, 2, 3], &mut Effects::default());
     let mut q = p.clone();

@@ -197,11 +197,11 @@ fn deleted_offsets_are_out_of_range() {
     let fx = &mut Effects::default();
     let mut p = committed(Rules::all(), 9);
     let before = fetch_of(2, 0, 3, 0);
-    assert_eq!(p.receive(0, &before, fx), FetchAnswer::Ok);
+    assert_eq!(p.receive(0, &before, fx), FetchResult::Ok);
     assert!(p.advance_log_start(5, fx));
     assert_eq!(p.respond(&before, 9, fx), ReplicaFetchResult::Superseded, "deleted while the fetch was waiting");
-    assert_eq!(p.receive(0, &before, fx), FetchAnswer::Error(ErrorCode::OffsetOutOfRange));
-    assert_eq!(p.receive(0, &fetch_of(2, 0, 5, 0), fx), FetchAnswer::Ok);
+    assert_eq!(p.receive(0, &before, fx), FetchResult::Error(ErrorCode::OffsetOutOfRange));
+    assert_eq!(p.receive(0, &fetch_of(2, 0, 5, 0), fx), FetchResult::Ok);
     let at = |offset| ConsumerFetch { leader_epoch: 0, offset, last_fetched_epoch: -1, any_replica: true };
     assert_eq!(p.check_consumer(&at(4)), Err(ResponseError::OffsetOutOfRange));
     assert_eq!(p.check_consumer(&at(5)), Ok(ConsumerFetchResult::Records));

@@ -402,9 +402,9 @@ impl Cluster {
             IncomingFetch { token, follower, leader_epoch, fetch_offset, last_fetched_epoch, broker_epoch, log_start };
         let answer = self.step(index(leader), |p, fx| p.receive(0, &fetch, fx), &[])?;
         self.flights[i].phase = match answer {
-            FetchAnswer::Ok => Phase::Parked(fetch),
-            FetchAnswer::Diverging { epoch, end } => Phase::Diverging(epoch, end),
-            FetchAnswer::Error(error) => Phase::Refused(error.code()),
+            FetchResult::Ok => Phase::Parked(fetch),
+            FetchResult::Diverging { epoch, end } => Phase::Diverging(epoch, end),
+            FetchResult::Error(error) => Phase::Refused(error.code()),
         };
         Ok(())
     }
@@ -503,7 +503,7 @@ fn check_event(p: &Partition, event: &Event) -> Outcome {
             asked == (p.leader(), p.leader_epoch(), own.0, p.epochs().latest().unwrap_or(-1)) && !p.is_leader()
         }
         Event::Receive { leader_epoch, fetch_offset, answer, .. } => {
-            *answer != FetchAnswer::Ok || (p.is_leader() && *leader_epoch == p.leader_epoch() && *fetch_offset <= own.0)
+            *answer != FetchResult::Ok || (p.is_leader() && *leader_epoch == p.leader_epoch() && *fetch_offset <= own.0)
         }
         Event::Respond { fetch_offset, end, high_watermark, error, .. } => match error {
             ErrorCode::None => p.is_leader() && fetch_offset <= end && *end <= own.0 && *high_watermark == own.1,
@@ -526,7 +526,7 @@ fn outcome(event: &Event) -> String {
         Event::LearnIsr { error, .. } => format!("learn-isr {error:?}"),
         Event::Respond { error, .. } => format!("respond {error:?}"),
         Event::Fetched { effect, .. } => format!("fetched {effect:?}"),
-        Event::Receive { answer: FetchAnswer::Diverging { .. }, .. } => "receive Diverging".into(),
+        Event::Receive { answer: FetchResult::Diverging { .. }, .. } => "receive Diverging".into(),
         Event::Receive { answer, .. } => format!("receive {answer:?}"),
         other => other.name().into(),
     }

@@ -1,6 +1,6 @@
 //! Delivers the core's requests and responses as the model delivers its own, and compares the two.
 
-use bellwether_core::{QuorumAnswer, QuorumRequest, QuorumResponse, SnapshotDownload};
+use bellwether_core::{QuorumReply, QuorumRequest, QuorumResponse, SnapshotDownload};
 use bellwether_model::quorum::state::{Body, Message};
 use bellwether_model::quorum::{Action, Delivery};
 use bellwether_trace::{LogEnd, QuorumRole as Role};
@@ -110,8 +110,8 @@ impl Replay {
             };
             let host = &*self.core.node(to);
             let read = |range| Ok(host.disk.read(range, batches));
-            exchange.call.response = host.machine.as_ref().map(|machine| machine.answer_fetch(&fetch, read));
-            if let Some(QuorumResponse { answer: Ok(QuorumAnswer::Snapshot(end)), .. }) = exchange.call.response {
+            exchange.call.response = host.machine.as_ref().map(|machine| machine.respond_to_fetch(&fetch, read));
+            if let Some(QuorumResponse { answer: Ok(QuorumReply::Snapshot(end)), .. }) = exchange.call.response {
                 let mut download = exchange.call.clone();
                 download.call.request = SnapshotDownload::new(end).request(fetch.replica, fetch.epoch);
                 exchange.snapshot = self.core.handle(download).response;
@@ -129,18 +129,18 @@ impl Replay {
         )?;
         let (granted, end) = (step.request.map(|request| request.body), names.end(response.log.log_end()));
         let body = match &actual.answer {
-            Ok(QuorumAnswer::Vote(true)) if granted == Some(Body::PreVote) => Body::PreVoted,
-            Ok(QuorumAnswer::Vote(true)) => Body::Voted,
-            Ok(QuorumAnswer::Records { .. }) => Body::Records,
-            Ok(QuorumAnswer::Diverging(_)) => Body::Diverging,
-            Ok(QuorumAnswer::Snapshot(_)) => Body::Snapshot,
+            Ok(QuorumReply::Vote(true)) if granted == Some(Body::PreVote) => Body::PreVoted,
+            Ok(QuorumReply::Vote(true)) => Body::Voted,
+            Ok(QuorumReply::Records { .. }) => Body::Records,
+            Ok(QuorumReply::Diverging(_)) => Body::Diverging,
+            Ok(QuorumReply::Snapshot(_)) => Body::Snapshot,
             _ => Body::Plain,
         };
         same("the response", body, response.body)?;
         match &actual.answer {
-            Ok(QuorumAnswer::Diverging(at)) => same("the divergence", *at, names.end(response.end)),
-            Ok(QuorumAnswer::Snapshot(snapshot)) => same("the snapshot", *snapshot, end),
-            Ok(QuorumAnswer::Records { records, high_watermark }) => {
+            Ok(QuorumReply::Diverging(at)) => same("the divergence", *at, names.end(response.end)),
+            Ok(QuorumReply::Snapshot(snapshot)) => same("the snapshot", *snapshot, end),
+            Ok(QuorumReply::Records { records, high_watermark }) => {
                 let batches = batch::split_fetched(records).map_err(|error| format!("{error:?}"))?;
                 let last =
                     batches.last().map(|b| LogEnd { epoch: b.header.leader_epoch, offset: b.header.next_offset() });
@@ -180,7 +180,7 @@ impl Replay {
             self.core.deliver(&download);
         }
         match call.response {
-            Some(QuorumResponse { answer: Ok(QuorumAnswer::Records { high_watermark, .. }), .. })
+            Some(QuorumResponse { answer: Ok(QuorumReply::Records { high_watermark, .. }), .. })
                 if is_taken || new.high_watermark > old.high_watermark =>
             {
                 let (known, expected) = (self.machine(node).high_watermark(), self.names.offset(old.log.len() as u8));

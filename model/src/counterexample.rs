@@ -22,7 +22,6 @@ use crate::rules::Rules;
 use crate::set::Set;
 use marks::{Transition, marks};
 
-pub(crate) use Counterexample as Exchange;
 pub use marks::{Mark, MarkKind};
 pub use reduction::{ReducedSearch, reduced_searches};
 

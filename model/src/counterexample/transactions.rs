@@ -6,11 +6,11 @@ use super::{Fact, Node, Show, Step};
 use crate::engine::Explore as _;
 use crate::rules::Rules;
 use crate::transactions::pipeline::{Pipeline, PipelineAction, PipelineState};
-use crate::transactions::{Action, Fate, OFFSETS, OUTPUT, State, Transactions};
+use crate::transactions::{Action, OFFSETS, OUTPUT, RecordStatus, State, Transactions};
 
 fn partition(name: &str, state: &State, partition: u8, committed: (&'static str, Fact)) -> Node {
     let nth = usize::from(partition);
-    let present = state.attempts.iter().filter(|attempt| attempt.used && attempt.records[nth] != Fate::Missing);
+    let present = state.attempts.iter().filter(|attempt| attempt.used && attempt.records[nth] != RecordStatus::Missing);
     let records = present.map(|attempt| format!("input {}: {:?}", attempt.input, attempt.records[nth]).to_lowercase());
     let epoch = Fact::number(state.partitions[nth].epoch);
     Node::new(name, [("producer epoch", epoch), ("latest records", Fact::Texts(records.collect())), committed])
