@@ -38,7 +38,8 @@ pub(super) fn headline(report: &Report) -> String {
     };
     let failed_tasks = report.tasks.iter().filter(|done| done.outcome.is_err()).count();
     let sentence = if report.has_failed() {
-        format!("FAILED: {} found a problem", counts(Some(report.failures.len()), Some(failed_tasks)))
+        let rest = if report.is_complete() { "" } else { ", and not all of them ran" };
+        format!("FAILED: {} found a problem{rest}", counts(Some(report.failures.len()), Some(failed_tasks)))
     } else if !report.is_complete() {
         let ran = counts(Some(report.seeds.len()), Some(report.tasks.len()));
         format!("INCOMPLETE, so nothing is claimed: stopped after {ran}")
@@ -220,7 +221,7 @@ mod tests {
         report.tasks.push(Done { task: Task::Differential(3), outcome: Err("why".into()) });
         let text = human(&report);
         let lines: Vec<&str> = text.lines().collect();
-        assert!(lines[0].starts_with("FAILED: 1 of 24 runs found a problem ("), "{text}");
+        assert!(lines[0].starts_with("FAILED: 1 of 24 runs found a problem, and not all of them ran ("), "{text}");
         assert_eq!(lines[2], "differential, seed 3 FAILED: why");
         assert_eq!(lines.last(), Some(&"differential: 0 of 1 runs passed"));
     }

@@ -96,15 +96,15 @@ impl Client {
             return Err(ClientError::Incomplete(what()));
         };
         let mut found = BTreeMap::new();
-        let responses = response.topics.iter().flat_map(|topic| &topic.partitions);
-        let codes = std::iter::once(response.error_code).chain(responses.clone().map(|response| response.error_code));
+        let rows = response.topics.iter().flat_map(|topic| &topic.partitions);
+        let codes = std::iter::once(response.error_code).chain(rows.clone().map(|row| row.error_code));
         // Some systems return GROUP_ID_NOT_FOUND for an unknown group. That means no offsets.
         let mut errors = codes.filter_map(ResponseError::try_from_code);
         if let Some(error) = errors.find(|error| *error != ResponseError::GroupIdNotFound) {
             return Err(ClientError::Broker { what: what(), error });
         }
-        for response in responses.filter(|response| response.committed_offset >= 0) {
-            found.insert(response.partition_index, response.committed_offset);
+        for row in rows.filter(|row| row.committed_offset >= 0) {
+            found.insert(row.partition_index, row.committed_offset);
         }
         Ok((node, found))
     }

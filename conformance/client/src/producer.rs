@@ -98,8 +98,8 @@ struct SenderHandle {
 
 impl Drop for Producer {
     fn drop(&mut self) {
-        for partition_sender in self.partitions.values() {
-            partition_sender.task.abort();
+        for handle in self.partitions.values() {
+            handle.task.abort();
         }
     }
 }
@@ -125,7 +125,7 @@ impl Producer {
     /// has room.
     pub async fn send(&mut self, topic: &str, partition: i32, values: Vec<Bytes>) -> Delivery {
         let (done, receiver) = oneshot::channel();
-        let partition_sender = self.partitions.entry((topic.to_owned(), partition)).or_insert_with(|| {
+        let handle = self.partitions.entry((topic.to_owned(), partition)).or_insert_with(|| {
             let (sender, receiver) = mpsc::channel(self.config.in_flight.max(1));
             let partition_sender = PartitionSender {
                 client: self.client.clone(),
@@ -142,15 +142,12 @@ impl Producer {
             };
             SenderHandle { queue: sender, task: task::spawn(partition_sender.run(receiver)), batches: 0 }
         });
-        partition_sender.batches = partition_sender.batches.wrapping_add(1);
-        let repeat = self.config.repeat_every != 0 && partition_sender.batches.is_multiple_of(self.config.repeat_every);
+        handle.batches = handle.batches.wrapping_add(1);
+        let repeat = self.config.repeat_every != 0 && handle.batches.is_multiple_of(self.config.repeat_every);
         let deadline = time::now() + self.config.delivery_timeout;
         // A partition's sender only ends with its producer. If it has ended, dropping `done` reports that to the
         // receiver.
-        let _ = partition_sender
-            .queue
-            .send(Box::new(Batch { values, done, deadline, attempts: 0, bytes: None, repeat }))
-            .await;
+        let _ = handle.queue.send(Box::new(Batch { values, done, deadline, attempts: 0, bytes: None, repeat })).await;
         Delivery(receiver)
     }
 }

@@ -177,9 +177,10 @@ fn check_epochs(folder: &Path, segments: &[Segment], start: i64, end: i64) -> Ch
         && epochs.iter().all(|(_, begins)| (start..=end).contains(begins));
     require(is_in_order, format_args!("the epochs {epochs:?} of {} rise from {start} to {end}", folder.display()))?;
     for header in segments.iter().flat_map(Segment::headers).filter(|header| header.last_offset() >= start) {
-        let text = epochs.iter().rfind(|(_, begins)| *begins <= header.base_offset.max(start)).map(|(epoch, _)| *epoch);
+        let checkpointed =
+            epochs.iter().rfind(|(_, begins)| *begins <= header.base_offset.max(start)).map(|(epoch, _)| *epoch);
         let what = format_args!("the checkpointed epoch of offset {} in {}", header.base_offset, folder.display());
-        expect(what, text, Some(header.leader_epoch.into()))?;
+        expect(what, checkpointed, Some(header.leader_epoch.into()))?;
     }
     Ok(())
 }

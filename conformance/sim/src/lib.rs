@@ -21,12 +21,12 @@
 //! |---|---|
 //! | generate the clients and faults of a seed | [`Simulation::of`] |
 //! | add transactions, a share group or more controllers | [`Scenario`] |
-//! | run one seed | [`run`], [`run_scenario`], [`replay`] |
+//! | run one seed | [`run()`], [`run_scenario`], [`replay`] |
 //! | run many seeds on threads | [`run_simulations`] |
 //! | reduce a failure to the few faults that cause it | [`shrink_freely`] |
 //! | check how fast the cluster reacts to one fault | [`timed_scenario`] |
 //! | compare every field of every response with a reference log | [`differential_test`] |
-//! | check Kafka's guarantees one by one | [`guarantees`] |
+//! | check Kafka's guarantees one by one | [`guarantees()`] |
 //! | compare responses with those recorded from Apache Kafka | [`play_script`] |
 
 mod activity;

@@ -218,7 +218,7 @@ const TIMEOUT: Duration = Duration::from_secs(60);
 
 /// How long clients wait for a response before they close the connection. Their request may still arrive afterwards.
 const REQUEST_TIMEOUT: Duration = Duration::from_secs(1);
-/// The rebalance timeout. It is short, so that a rebalance may complete without a member that does not rejoin.
+/// Shorter than a classic member's session, so that a rebalance may complete without a member that does not rejoin.
 const REBALANCE_TIMEOUT: Duration = Duration::from_secs(1);
 
 /// How long an operator retries a command.

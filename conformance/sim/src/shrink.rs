@@ -60,10 +60,7 @@ pub fn shrink_freely(
     let side_by_side = |simulations: &[Scenario]| {
         std::thread::scope(|scope| {
             let running: Vec<_> = simulations.iter().map(|simulation| scope.spawn(|| run_one(simulation))).collect();
-            running
-                .into_iter()
-                .map(|simulation| simulation.join().unwrap_or_else(|panic| resume_unwind(panic)))
-                .collect()
+            running.into_iter().map(|thread| thread.join().unwrap_or_else(|panic| resume_unwind(panic))).collect()
         })
     };
     search(scenario, outcome, side_by_side, threads.max(1), true, stop)

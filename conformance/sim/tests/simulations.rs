@@ -74,11 +74,11 @@ fn a_simulation_of_the_quorum_has_elections_and_is_repeatable() {
 
 #[test]
 fn simulations_have_one_three_and_five_voters_with_combined_and_separate_roles() {
-    let setup = |seed| {
+    let shape = |seed| {
         let controllers = Scenario::of(seed, FULL).quorum.controllers;
         (controllers.len(), controllers.iter().filter(|node| **node <= 3).count())
     };
-    let shapes: BTreeSet<_> = (1..=100).map(setup).collect();
+    let shapes: BTreeSet<_> = (1..=100).map(shape).collect();
     assert_eq!(shapes, [(1, 0), (1, 1), (3, 0), (3, 1), (3, 3), (5, 0), (5, 1), (5, 3)].into());
 }
 

@@ -1,7 +1,7 @@
 //! The ids of checks, and the names under which people see and select them.
 //!
 //! An id is permanent, because programs and files of expected failures depend on it. Its name differs only in the first
-//! word, for the parts in [`RENAMED`]. Users may write either form.
+//! word, for the parts in `RENAMED`. Users may write either form.
 
 /// The first word of the ids of a part, and the first word of their names.
 const RENAMED: [(&str, &str); 2] = [("answers", "responses"), ("promises", "guarantees")];

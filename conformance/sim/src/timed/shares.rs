@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use bellwether_client::Acks;
-use bellwether_client::share::{ShareMember, Verdict};
+use bellwether_client::share::{AcknowledgeType, ShareMember};
 use bellwether_env::time;
 use bellwether_wire::messages::{GroupId, ShareGroupDescribeRequest};
 
@@ -30,7 +30,7 @@ async fn acquire(member: &mut ShareMember) -> Checked<Vec<(i64, i16)>> {
 
 /// Whether node 1 confirms that the record is accepted.
 async fn accept(member: &mut ShareMember, offset: i64) -> Checked<bool> {
-    Ok(member.acknowledge(1, &[(0, offset..=offset, Verdict::Accept)], false).await?.confirmed == [0])
+    Ok(member.acknowledge(1, &[(0, offset..=offset, AcknowledgeType::Accept)], false).await?.confirmed == [0])
 }
 
 impl TimedScenario<'_> {

@@ -32,12 +32,12 @@ pub(super) async fn run(mut context: Context, plan: MemberPlan) -> Vec<String> {
         rebalance_timeout: context.config.rebalance_timeout,
         heartbeat: context.config.heartbeat,
     };
-    let (event, inbox) = mpsc::channel(1);
+    let (events, inbox) = mpsc::channel(1);
     let commits = time::now() + Duration::from_millis(plan.commit_every_ms);
     let reading = BTreeMap::new();
     let member = Member::new(&context.client, config);
     let member = if context.repeats { member.that_repeats() } else { member };
-    let mut reads = Reads { member, context, plan, event, inbox, reading, commits, last: 0 };
+    let mut reads = Reads { member, context, plan, events, inbox, reading, commits, last: 0 };
     match reads.until(leaves).await {
         Ok(()) => reads.go().await,
         Err(error) => vec![format!("a member of {} was rejected: {error}", reads.plan.group)],
@@ -75,7 +75,7 @@ struct Reads {
     context: Context,
     plan: MemberPlan,
     member: Member,
-    event: mpsc::Sender<(i32, u64, ReaderEvent)>,
+    events: mpsc::Sender<(i32, u64, ReaderEvent)>,
     inbox: mpsc::Receiver<(i32, u64, ReaderEvent)>,
     reading: BTreeMap<i32, Reading>,
     /// When the next commit is due.
@@ -153,7 +153,7 @@ impl Reads {
                     topic: self.plan.topic.clone(),
                     partition,
                     number: self.last,
-                    event: self.event.clone(),
+                    events: self.events.clone(),
                 };
                 let task = task::spawn(reader.run());
                 let (number, reader, position, committed) = (self.last, None, None, None);
@@ -306,13 +306,13 @@ struct Reader {
     topic: String,
     partition: i32,
     number: u64,
-    event: mpsc::Sender<(i32, u64, ReaderEvent)>,
+    events: mpsc::Sender<(i32, u64, ReaderEvent)>,
 }
 
 impl Reader {
     /// Runs until the task is aborted or the receiver is gone.
     async fn run(self) {
-        while !self.event.is_closed() {
+        while !self.events.is_closed() {
             // Errors are ignored: the reader starts again, and the group's progress is checked at the end.
             let _ = self.read_incarnation().await;
             self.context.pause().await;
@@ -320,7 +320,7 @@ impl Reader {
     }
 
     async fn tell(&self, event: ReaderEvent) {
-        let _ = self.event.send((self.partition, self.number, event)).await;
+        let _ = self.events.send((self.partition, self.number, event)).await;
     }
 
     async fn read_incarnation(&self) -> Result<(), ClientError> {
