@@ -46,5 +46,5 @@ fn a_root_cause_is_searched_among_the_given_rules() {
 
 #[test]
 fn the_rules_that_no_trace_shows_do_not_become_more() {
-    assert!(UNDETECTABLE.len() <= 8, "give the new rule a bad trace instead: {UNTOLD:?}");
+    assert!(UNDETECTABLE.len() <= 8, "give the new rule a bad trace instead: {UNDETECTABLE:?}");
 }
