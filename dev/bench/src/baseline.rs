@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use anyhow::Context as _;
 
-use crate::judgement::{Binary, Judgement, Verdict, judge, order};
+use crate::judgement::{Binary, Change, Judgement, judge, order};
 use crate::plan::Group;
 use crate::report::number;
 use crate::scenario::{Better, Figure, Scenario, nodes_are};
@@ -50,7 +50,7 @@ impl Comparison<'_> {
         }
         anyhow::ensure!(!rows.is_empty(), "nothing was measured");
         println!("{}", table(&rows));
-        let slower = rows.iter().filter(|row| row.judgement.verdict == Verdict::Slower).count();
+        let slower = rows.iter().filter(|row| row.judgement.verdict == Change::Slower).count();
         let old = self.old.bellwether.display();
         match slower {
             0 => println!("Nothing is slower than {old}."),
@@ -151,9 +151,9 @@ fn table(rows: &[Row]) -> String {
     let mut out = String::from("| | old | new | speed: new ÷ old | noise | |\n|---|--:|--:|--:|--:|---|\n");
     for Row { title, judgement } in rows {
         let verdict = match judgement.verdict {
-            Verdict::Slower => "**slower**",
-            Verdict::Same => "",
-            Verdict::Faster => "faster",
+            Change::Slower => "**slower**",
+            Change::Same => "",
+            Change::Faster => "faster",
         };
         let (least, most) = judgement.noise;
         let [old, new] = [judgement.old, judgement.new].map(number);
@@ -173,7 +173,7 @@ mod tests {
             let judgement = Judgement { old: 200.0, new: 200.0 * ratio, ratio, noise: (0.98, 1.02), verdict };
             Row { title: "MB/s".into(), judgement }
         };
-        let text = table(&[row(0.9, Verdict::Slower), row(1.0, Verdict::Same)]);
+        let text = table(&[row(0.9, Change::Slower), row(1.0, Change::Same)]);
         assert!(text.contains("| MB/s | 200 | 180 | **0.900** | 0.980–1.020 | **slower** |"), "{text}");
         assert!(text.contains("| MB/s | 200 | 200 | **1.000** | 0.980–1.020 |  |"), "{text}");
     }

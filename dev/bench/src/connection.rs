@@ -12,7 +12,7 @@ use bytes::Bytes;
 use crate::tls;
 
 /// Timeout for a response.
-const PATIENCE: Duration = Duration::from_secs(20);
+const TIMEOUT: Duration = Duration::from_secs(20);
 /// Size of a read from the socket.
 const CHUNK: usize = 256 << 10;
 
@@ -45,13 +45,13 @@ impl Connection {
     /// Connects.
     pub(crate) fn open(address: &str) -> anyhow::Result<Connection> {
         let with = |read, write| Connection { read, write, buffer: vec![0; CHUNK], filled: 0..0, next_id: 0 };
-        if let Some(stream) = tls::Stream::open(address, PATIENCE).with_context(|| address.to_string())? {
+        if let Some(stream) = tls::Stream::open(address, TIMEOUT).with_context(|| address.to_string())? {
             return Ok(with(Box::new(stream.clone()), Arc::new(Mutex::new(stream))));
         }
         let stream = TcpStream::connect(address).with_context(|| address.to_string())?;
         stream.set_nodelay(true)?;
-        stream.set_read_timeout(Some(PATIENCE))?;
-        stream.set_write_timeout(Some(PATIENCE))?;
+        stream.set_read_timeout(Some(TIMEOUT))?;
+        stream.set_write_timeout(Some(TIMEOUT))?;
         Ok(with(Box::new(stream.try_clone()?), Arc::new(Mutex::new(stream))))
     }
 

@@ -26,7 +26,7 @@ pub(crate) fn order(rounds: usize) -> Vec<Binary> {
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub(crate) enum Verdict {
+pub(crate) enum Change {
     Slower,
     Same,
     Faster,
@@ -42,7 +42,7 @@ pub(crate) struct Judgement {
     pub(crate) ratio: f64,
     /// The range of the ratios of a binary to itself.
     pub(crate) noise: (f64, f64),
-    pub(crate) verdict: Verdict,
+    pub(crate) verdict: Change,
 }
 
 /// Judges the values of a figure, which were measured in [`order`]. `None` if a value is missing, or cannot be divided
@@ -65,9 +65,9 @@ pub(crate) fn judge(values: &[f64], better: Better) -> Option<Judgement> {
     let ratio = median(&mut paired);
     let noise = middle(&mut noise)?;
     let verdict = match ratio {
-        r if r < SLOWER && r < noise.0 => Verdict::Slower,
-        r if r > 1.0 / SLOWER && r > noise.1 => Verdict::Faster,
-        _ => Verdict::Same,
+        r if r < SLOWER && r < noise.0 => Change::Slower,
+        r if r > 1.0 / SLOWER && r > noise.1 => Change::Faster,
+        _ => Change::Same,
     };
     Some(Judgement { old: median(&mut old), new: median(&mut new), ratio, noise, verdict })
 }
@@ -89,7 +89,7 @@ mod tests {
         order(rounds).into_iter().zip(noise.iter().cycle()).map(|(binary, factor)| of(binary) * factor).collect()
     }
 
-    fn verdict(old: f64, new: f64, noise: &[f64]) -> (Verdict, Verdict) {
+    fn verdict(old: f64, new: f64, noise: &[f64]) -> (Change, Change) {
         let of = |better| judge(&measured(old, new, 5, noise), better).expect("a judgement").verdict;
         (of(Better::More), of(Better::Less))
     }
@@ -102,27 +102,27 @@ mod tests {
 
     #[test]
     fn a_steady_difference_is_judged_by_which_value_is_better() {
-        assert_eq!(verdict(100.0, 94.0, &[1.0]), (Verdict::Slower, Verdict::Faster));
-        assert_eq!(verdict(100.0, 107.0, &[1.0]), (Verdict::Faster, Verdict::Slower));
-        assert_eq!(verdict(100.0, 100.0, &[1.0]), (Verdict::Same, Verdict::Same));
+        assert_eq!(verdict(100.0, 94.0, &[1.0]), (Change::Slower, Change::Faster));
+        assert_eq!(verdict(100.0, 107.0, &[1.0]), (Change::Faster, Change::Slower));
+        assert_eq!(verdict(100.0, 100.0, &[1.0]), (Change::Same, Change::Same));
     }
 
     #[test]
     fn a_difference_of_a_few_percent_is_ignored() {
-        assert_eq!(verdict(100.0, 96.0, &[1.0]), (Verdict::Same, Verdict::Same));
+        assert_eq!(verdict(100.0, 96.0, &[1.0]), (Change::Same, Change::Same));
     }
 
     #[test]
     fn a_difference_within_the_noise_is_ignored() {
         let noisy = [1.0, 1.3, 0.9, 1.2, 0.8, 1.1, 1.0];
-        assert_eq!(verdict(100.0, 90.0, &noisy).0, Verdict::Same);
-        assert_eq!(verdict(100.0, 50.0, &noisy).0, Verdict::Slower);
+        assert_eq!(verdict(100.0, 90.0, &noisy).0, Change::Same);
+        assert_eq!(verdict(100.0, 50.0, &noisy).0, Change::Slower);
     }
 
     #[test]
     fn a_single_hiccup_neither_makes_a_difference_nor_hides_one() {
         for at in 0..order(5).len() {
-            for (new, expected) in [(100.0, Verdict::Same), (80.0, Verdict::Slower)] {
+            for (new, expected) in [(100.0, Change::Same), (80.0, Change::Slower)] {
                 let mut values = measured(100.0, new, 5, &[1.0]);
                 values[at] /= 10.0;
                 let found = judge(&values, Better::More).expect("a judgement");
@@ -137,7 +137,7 @@ mod tests {
         values.iter_mut().enumerate().for_each(|(run, value)| *value *= 0.97f64.powi(run as i32));
         let found = judge(&values, Better::More).expect("a judgement");
         assert!(found.new < found.old * 1.01 && (found.ratio - 1.0).abs() < 0.001, "{found:?}");
-        assert_eq!(found.verdict, Verdict::Same);
+        assert_eq!(found.verdict, Change::Same);
     }
 
     #[test]

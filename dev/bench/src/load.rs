@@ -16,7 +16,7 @@ use crate::topic::{self, PARTITIONS};
 /// Like Kafka's clients: max.in.flight.requests.per.connection.
 const IN_FLIGHT: usize = 5;
 /// How long followers may take to replicate what was sent without acknowledgements.
-const PATIENCE: Duration = Duration::from_secs(15);
+const TIMEOUT: Duration = Duration::from_secs(15);
 /// Like Kafka's clients: batch.size, in bytes.
 const BATCH: usize = 16_384;
 
@@ -109,19 +109,19 @@ pub(crate) fn produce(cluster: &Cluster, acks: i16, size: usize, amount: Amount)
                 break;
             }
             let Some((id, at)) = sent.pop_front() else { break };
-            let answer = connection.receive()?;
-            ensure!(correlation_id(answer) == Some(id), "answers are out of order");
-            frames::check_produced(answer)?;
+            let response = connection.receive()?;
+            ensure!(correlation_id(response) == Some(id), "responses are out of order");
+            frames::check_produced(response)?;
             outcome.latencies.push(micros(at));
         }
         if acks == 0 {
-            // Without acknowledgements, the leader is done when it answers a later request.
+            // Without acknowledgements, the leader is done when it responds to a later request.
             topic::ends(&mut connection, partitions)?;
         }
         outcome.seconds = began.elapsed().as_secs_f64();
         while (topic::ends(&mut connection, partitions)?.iter().sum::<i64>() as u64) < outcome.records {
             // Consumers see only what the followers have.
-            ensure!(began.elapsed() < amount.time + PATIENCE, "records that were sent do not become visible");
+            ensure!(began.elapsed() < amount.time + TIMEOUT, "records that were sent do not become visible");
             thread::sleep(Duration::from_millis(5));
         }
         Ok(outcome)

@@ -167,7 +167,7 @@ impl Plan {
                 let cluster = system.start(places, nodes, &[])?;
                 let scenario = nodes_are(nodes);
                 let mut add = |title: &str, value: f64| report.add(title, &scenario, *system, repetition, value);
-                add("Start: to Metadata with all brokers, ms", cluster.answered.as_secs_f64() * 1e3);
+                add("Start: to Metadata with all brokers, ms", cluster.to_metadata.as_secs_f64() * 1e3);
                 if let Some(ready) = cluster.ready {
                     add("Start: to the `ready` line, ms", ready.as_secs_f64() * 1e3);
                 }

@@ -25,7 +25,7 @@ const MEMBERS: usize = 4;
 const RECORDS: i32 = 500;
 const ACCEPT: i8 = 1;
 /// How long the members may take to get their partitions and their first records.
-const PATIENCE: Duration = Duration::from_secs(60);
+const TIMEOUT: Duration = Duration::from_secs(60);
 
 /// The broker settings for one node, the same for all systems.
 pub(crate) fn settings() -> Vec<String> {
@@ -37,7 +37,7 @@ pub(crate) fn settings() -> Vec<String> {
 pub(crate) fn run(cluster: &Cluster, size: usize, time: Duration) -> anyhow::Result<Outcome> {
     let mut members = join(&cluster.bootstrap)?;
     // The first fetches load the group's state.
-    let deadline = Instant::now() + PATIENCE;
+    let deadline = Instant::now() + TIMEOUT;
     for member in &mut members {
         while member.partitions.values().any(|progress| progress.acquired == 0) {
             ensure!(Instant::now() < deadline, "a member of the share group gets no records");
@@ -78,7 +78,7 @@ fn join(bootstrap: &str) -> anyhow::Result<Vec<Member>> {
     let resource = AlterConfigsResource::default().with_resource_type(32).with_resource_name(group.clone());
     let request = IncrementalAlterConfigsRequest::default().with_resources(vec![resource.with_configs(vec![config])]);
     let ResponseKind::IncrementalAlterConfigs(altered) = connection.call(1, request)? else {
-        bail!("not an answer to IncrementalAlterConfigs")
+        bail!("not a response to IncrementalAlterConfigs")
     };
     ensure!(altered.responses.iter().all(|result| result.error_code == 0), "{altered:?}");
     // This creates the offsets topic.
@@ -91,7 +91,7 @@ fn join(bootstrap: &str) -> anyhow::Result<Vec<Member>> {
         Ok(Member { connection, group, id, topic, epoch: 0, session: 0, partitions: BTreeMap::new() })
     };
     let mut members = (0..MEMBERS).map(member).collect::<anyhow::Result<Vec<_>>>()?;
-    let deadline = Instant::now() + PATIENCE;
+    let deadline = Instant::now() + TIMEOUT;
     loop {
         members.iter_mut().try_for_each(|member| member.heartbeat(&ends))?;
         let mut assigned: Vec<i32> = members.iter().flat_map(|member| member.partitions.keys().copied()).collect();
@@ -113,7 +113,7 @@ struct Progress {
 }
 
 impl Progress {
-    /// Takes a partition's part of an answer. Fails unless it continues the partition with first deliveries.
+    /// Takes a partition's part of a response. Fails unless it continues the partition with first deliveries.
     fn advance(&mut self, data: &PartitionData) -> anyhow::Result<()> {
         ensure!(
             data.error_code == 0 && data.acknowledge_error_code == 0,
@@ -151,15 +151,15 @@ impl Member {
             .with_member_id(self.id.clone())
             .with_member_epoch(self.epoch)
             .with_subscribed_topic_names(Some(vec![StrBytes::from_static_str(TOPIC).into()]));
-        let ResponseKind::ShareGroupHeartbeat(answer) = self.connection.call(1, request)? else {
-            bail!("not an answer to ShareGroupHeartbeat")
+        let ResponseKind::ShareGroupHeartbeat(response) = self.connection.call(1, request)? else {
+            bail!("not a response to ShareGroupHeartbeat")
         };
-        if let Some(error) = ResponseError::try_from_code(answer.error_code) {
+        if let Some(error) = ResponseError::try_from_code(response.error_code) {
             ensure!(error.is_retriable(), "ShareGroupHeartbeat: {error}");
             return Ok(());
         }
-        self.epoch = answer.member_epoch;
-        if let Some(assignment) = answer.assignment {
+        self.epoch = response.member_epoch;
+        if let Some(assignment) = response.assignment {
             self.partitions.clear();
             for partition in assignment.topic_partitions.into_iter().flat_map(|topic| topic.partitions) {
                 let end = *ends.get(partition as usize).context("an unknown partition")?;
@@ -191,12 +191,12 @@ impl Member {
             .with_max_records(RECORDS)
             .with_batch_size(RECORDS)
             .with_topics(vec![FetchTopic::default().with_topic_id(self.topic).with_partitions(partitions)]);
-        let ResponseKind::ShareFetch(answer) = self.connection.call(2, request)? else {
-            bail!("not an answer to ShareFetch")
+        let ResponseKind::ShareFetch(response) = self.connection.call(2, request)? else {
+            bail!("not a response to ShareFetch")
         };
-        ensure!(answer.error_code == 0, "ShareFetch: error {}", answer.error_code);
+        ensure!(response.error_code == 0, "ShareFetch: error {}", response.error_code);
         self.session += 1;
-        for data in answer.responses.iter().flat_map(|topic| &topic.partitions) {
+        for data in response.responses.iter().flat_map(|topic| &topic.partitions) {
             self.partitions.get_mut(&data.partition_index).context("an unknown partition")?.advance(data)?;
         }
         Ok(records)

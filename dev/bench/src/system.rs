@@ -66,7 +66,7 @@ pub(crate) struct Cluster {
     pub(crate) bootstrap: String,
     pub(crate) processes: Processes,
     /// From the start of the first process until Metadata lists all brokers.
-    pub(crate) answered: Duration,
+    pub(crate) to_metadata: Duration,
     /// From the same start to the `ready` line, if the system prints one.
     pub(crate) ready: Option<Duration>,
     data: Option<PathBuf>,
@@ -151,10 +151,10 @@ impl System {
         }
         let first = bootstrap.split(',').next().unwrap_or_default().to_string();
         let outcome = topic::await_brokers(&first, nodes, Duration::from_secs(60));
-        let answered = began.elapsed();
+        let to_metadata = began.elapsed();
         ensure!(!processes.ended(), "a process of {} ended during its start", self.name());
         outcome?;
-        Ok(Cluster { system: self, nodes, bootstrap: first, processes, answered, ready, data: Some(data) })
+        Ok(Cluster { system: self, nodes, bootstrap: first, processes, to_metadata, ready, data: Some(data) })
     }
 }
 

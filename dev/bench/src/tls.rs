@@ -46,21 +46,21 @@ struct Shared {
     write: Mutex<Writer>,
     /// It has no thread of its own: the callers run it.
     runtime: Runtime,
-    patience: Duration,
+    timeout: Duration,
 }
 
 impl Stream {
-    /// `None` without TLS. `patience` limits each read and write.
-    pub(crate) fn open(address: &str, patience: Duration) -> anyhow::Result<Option<Stream>> {
+    /// `None` without TLS. `timeout` limits each read and write.
+    pub(crate) fn open(address: &str, timeout: Duration) -> anyhow::Result<Option<Stream>> {
         let Some((security, _)) = TLS.get() else { return Ok(None) };
         let (host, port) = address.rsplit_once(':').context("no port")?;
         let runtime = Builder::new_current_thread().enable_all().build()?;
         let (read, write) = runtime.block_on(security.connect((host, port.parse()?), "bench"))?.halves;
-        Ok(Some(Stream(Arc::new(Shared { read: read.into(), write: write.into(), runtime, patience }))))
+        Ok(Some(Stream(Arc::new(Shared { read: read.into(), write: write.into(), runtime, timeout }))))
     }
 
     fn wait<T>(&self, work: impl Future<Output = io::Result<T>>) -> io::Result<T> {
-        self.0.runtime.block_on(async { tokio::time::timeout(self.0.patience, work).await? })
+        self.0.runtime.block_on(async { tokio::time::timeout(self.0.timeout, work).await? })
     }
 }
 

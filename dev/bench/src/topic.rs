@@ -55,7 +55,7 @@ pub(crate) fn id(bootstrap: &str) -> anyhow::Result<Uuid> {
 }
 
 /// Waits until Metadata lists this many brokers.
-pub(crate) fn await_brokers(bootstrap: &str, brokers: usize, patience: Duration) -> anyhow::Result<()> {
+pub(crate) fn await_brokers(bootstrap: &str, brokers: usize, timeout: Duration) -> anyhow::Result<()> {
     let began = Instant::now();
     let mut connection: Option<Connection> = None;
     loop {
@@ -71,8 +71,8 @@ pub(crate) fn await_brokers(bootstrap: &str, brokers: usize, patience: Duration)
             Ok(_) => {}
             Err(_) => connection = None,
         }
-        if began.elapsed() > patience {
-            bail!("{bootstrap}: no cluster of {brokers} brokers after {patience:?}");
+        if began.elapsed() > timeout {
+            bail!("{bootstrap}: no cluster of {brokers} brokers after {timeout:?}");
         }
         std::thread::sleep(Duration::from_millis(1));
     }
@@ -90,7 +90,7 @@ pub(crate) fn create(bootstrap: &str, replication_factor: i16) -> anyhow::Result
     let began = Instant::now();
     loop {
         let ResponseKind::CreateTopics(response) = Connection::open(bootstrap)?.call(4, request.clone())? else {
-            bail!("not an answer to CreateTopics");
+            bail!("not a response to CreateTopics");
         };
         match response.topics.first().map(|t| t.error_code) {
             Some(0) => return Ok(()),
@@ -108,7 +108,7 @@ pub(crate) fn delete(bootstrap: &str) -> anyhow::Result<()> {
     (request.topic_names, request.timeout_ms) = (vec![name()], 15_000);
     let mut connection = Connection::open(bootstrap)?;
     let ResponseKind::DeleteTopics(response) = connection.call(1, request)? else {
-        bail!("not an answer to DeleteTopics")
+        bail!("not a response to DeleteTopics")
     };
     if let Some(refused) = response.responses.iter().find(|r| r.error_code != 0) {
         bail!("DeleteTopics: error {}", refused.error_code);
@@ -179,7 +179,7 @@ pub(crate) fn ends(connection: &mut Connection, partitions: &[i32]) -> anyhow::R
     request.replica_id = (-1).into();
     request.topics = vec![topic];
     let ResponseKind::ListOffsets(response) = connection.call(5, request)? else {
-        bail!("not an answer to ListOffsets")
+        bail!("not a response to ListOffsets")
     };
     let found = &response.topics.first().context("no topic")?.partitions;
     let end = |index: &i32| {

@@ -23,7 +23,7 @@ const SIZE: usize = 100;
 /// Number of transactions before the clock starts: enough to open the connections between all brokers.
 const UNMEASURED: usize = 2 * PARTITIONS as usize;
 /// How long a request is retried, and how long committed records may stay unreadable.
-const PATIENCE: Duration = Duration::from_secs(30);
+const TIMEOUT: Duration = Duration::from_secs(30);
 
 /// The broker settings for this load, the same for all systems.
 pub(crate) fn settings(nodes: usize) -> Vec<String> {
@@ -41,7 +41,7 @@ pub(crate) fn are_served(cluster: &Cluster) -> anyhow::Result<bool> {
         .with_client_software_name(StrBytes::from_static_str("bench"))
         .with_client_software_version(StrBytes::from_static_str(env!("CARGO_PKG_VERSION")));
     let ResponseKind::ApiVersions(response) = Connection::open(&cluster.bootstrap)?.call(3, request)? else {
-        bail!("not an answer to ApiVersions")
+        bail!("not a response to ApiVersions")
     };
     ensure!(response.error_code == 0, "ApiVersions: error {}", response.error_code);
     let version = response.finalized_features.iter().find(|feature| feature.name.as_str() == "transaction.version");

@@ -26,5 +26,5 @@ pub(crate) fn measure(system: System, places: &Places) -> anyhow::Result<[(&'sta
     let ms = |micros: &str| micros.parse().map(|micros: f64| micros / 1e3);
     let mut times: Vec<f64> = String::from_utf8(output.stdout)?.lines().map(ms).collect::<Result<_, _>>()?;
     let (first, later) = times.split_first_mut().context("no test has run")?;
-    Ok([(FIRST, cluster.answered.as_secs_f64() * 1e3 + *first), (LATER, median(later))])
+    Ok([(FIRST, cluster.to_metadata.as_secs_f64() * 1e3 + *first), (LATER, median(later))])
 }

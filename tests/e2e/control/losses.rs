@@ -57,22 +57,22 @@ fn read_to_the_end(bootstrap: &str) -> String {
     line_of(librdkafka(bootstrap, &[]))
 }
 
-struct Scene {
+struct Scenario {
     kafka: Controlled,
     admin: Application,
 }
 
-impl Scene {
+impl Scenario {
     /// Six nodes, and the topic `t` on A, B and C. A leads.
-    fn new(session_ms: u32, flags: &str) -> Scene {
+    fn new(session_ms: u32, flags: &str) -> Scenario {
         let kafka = cluster(6, session_ms, &format!("-c replica.lag.time.max.ms=600000 --topic t:1:3 {flags}"));
-        let scene = Scene { admin: Application::new(&kafka, "admin"), kafka };
-        scene.prefer([A, B, C]);
-        eventually(|| scene.partition(), |now| now["replicas"] == json!([A, B, C]));
-        scene.in_sync(3);
-        scene.elect(A);
-        scene.leads(A);
-        scene
+        let scenario = Scenario { admin: Application::new(&kafka, "admin"), kafka };
+        scenario.prefer([A, B, C]);
+        eventually(|| scenario.partition(), |now| now["replicas"] == json!([A, B, C]));
+        scenario.in_sync(3);
+        scenario.elect(A);
+        scenario.leads(A);
+        scenario
     }
 
     fn partition(&self) -> Value {
@@ -137,14 +137,14 @@ impl Scene {
 
 /// The followers stop after the record was acknowledged, and then the leader loses its unflushed log.
 fn the_last_replica_loses_its_log(flags: &str, expected: &str) -> String {
-    let scene = Scene::new(SHORT, flags);
-    scene.assert_answer("acks=all", "", expected);
-    scene.write("acks=all");
-    scene.stop(B);
-    scene.stop(C);
-    scene.in_sync(1);
-    scene.kill(A, true);
-    scene.heal()
+    let scenario = Scenario::new(SHORT, flags);
+    scenario.assert_answer("acks=all", "", expected);
+    scenario.write("acks=all");
+    scenario.stop(B);
+    scenario.stop(C);
+    scenario.in_sync(1);
+    scenario.kill(A, true);
+    scenario.heal()
 }
 
 #[test]
@@ -163,14 +163,14 @@ mod deep {
     #[test]
     fn with_acks_0_or_1_a_leader_takes_a_record_with_it() {
         for acks in ["acks=0", "acks=1"] {
-            let scene = Scene::new(SHORT, "-c min.insync.replicas=2");
-            scene.assert_answer(acks, "", "may");
-            scene.cut(A, &[B, C]);
-            scene.write(acks);
-            eventually(|| scene.partition(), |now| now["size"].as_u64() > Some(0));
-            scene.kill(A, false);
-            scene.kafka.wait(json!({"until": "leader", "topic": "t"}));
-            assert_eq!(scene.heal(), "last", "{acks}");
+            let scenario = Scenario::new(SHORT, "-c min.insync.replicas=2");
+            scenario.assert_answer(acks, "", "may");
+            scenario.cut(A, &[B, C]);
+            scenario.write(acks);
+            eventually(|| scenario.partition(), |now| now["size"].as_u64() > Some(0));
+            scenario.kill(A, false);
+            scenario.kafka.wait(json!({"until": "leader", "topic": "t"}));
+            assert_eq!(scenario.heal(), "last", "{acks}");
         }
     }
 
@@ -182,30 +182,30 @@ mod deep {
 
     #[test]
     fn with_safe_settings_two_stops_are_enough() {
-        let scene = Scene::new(SHORT, "-c min.insync.replicas=2");
-        scene.assert_answer("acks=all", "--crashes-with-data-loss 2", "may");
-        scene.stop(C);
-        scene.in_sync(2);
-        scene.write("acks=all");
+        let scenario = Scenario::new(SHORT, "-c min.insync.replicas=2");
+        scenario.assert_answer("acks=all", "--crashes-with-data-loss 2", "may");
+        scenario.stop(C);
+        scenario.in_sync(2);
+        scenario.write("acks=all");
         // B loses nothing. But it cannot prove that, so it is not eligible after its restart.
-        let killed = scene.kill(B, false);
-        scene.kill(A, true);
-        scene.kafka.clear(&killed);
-        scene.kafka.wait(json!({"until": "ready", "node": B}));
-        assert_eq!(scene.heal(), "last");
+        let killed = scenario.kill(B, false);
+        scenario.kill(A, true);
+        scenario.kafka.clear(&killed);
+        scenario.kafka.wait(json!({"until": "ready", "node": B}));
+        assert_eq!(scenario.heal(), "last");
     }
 
     #[test]
     fn an_unclean_election_loses_a_record_although_no_disk_does() {
-        let scene = Scene::new(SHORT, "-c min.insync.replicas=2 -c unclean.leader.election.enable=true");
-        scene.assert_answer("acks=all", "--crashes-with-data-loss 0", "may");
-        let behind = scene.stop(C);
-        scene.in_sync(2);
-        scene.write("acks=all");
-        scene.kill(B, false);
-        scene.kill(A, false);
-        scene.kafka.clear(&behind);
-        scene.leads(C);
-        assert_eq!(scene.heal(), "last");
+        let scenario = Scenario::new(SHORT, "-c min.insync.replicas=2 -c unclean.leader.election.enable=true");
+        scenario.assert_answer("acks=all", "--crashes-with-data-loss 0", "may");
+        let behind = scenario.stop(C);
+        scenario.in_sync(2);
+        scenario.write("acks=all");
+        scenario.kill(B, false);
+        scenario.kill(A, false);
+        scenario.kafka.clear(&behind);
+        scenario.leads(C);
+        assert_eq!(scenario.heal(), "last");
     }
 }

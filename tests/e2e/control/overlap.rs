@@ -70,19 +70,19 @@ impl Target for Notebook {
     }
 }
 
-struct Scene {
+struct Scenario {
     cluster: Arc<Notebook>,
     address: String,
     _runtime: Runtime,
 }
 
-impl Scene {
-    fn new() -> Scene {
+impl Scenario {
+    fn new() -> Scenario {
         let (runtime, cluster) = (Runtime::new().unwrap(), Arc::new(Notebook::default()));
         let listener = runtime.block_on(tokio::net::TcpListener::bind("127.0.0.1:0")).unwrap();
         let address = listener.local_addr().unwrap().to_string();
         runtime.spawn(ControlService::new(cluster.clone(), Requests::new(), Vec::new()).serve(listener));
-        Scene { cluster, address, _runtime: runtime }
+        Scenario { cluster, address, _runtime: runtime }
     }
 
     fn call(&self, line: &str) -> HttpResponse {
@@ -113,92 +113,92 @@ impl Scene {
 
 #[test]
 fn a_link_is_cut_until_its_last_cut_is_cleared_at_either_end() {
-    let scene = Scene::new();
-    scene.fault(json!({"kind": "cut", "node": 1, "from": [2]}));
-    scene.fault(json!({"kind": "cut", "node": 1, "from": [2]}));
-    scene.fault(json!({"kind": "cut", "node": 2, "from": [1], "direction": "in"}));
-    assert_eq!([1, 2, 3, 3].map(|id| scene.clear(id)), ["", "1 -CutFrom(Node(2))", "2 -CutFrom(Node(1))", ""]);
-    assert_eq!(scene.call("DELETE /faults/4").status, 404);
+    let scenario = Scenario::new();
+    scenario.fault(json!({"kind": "cut", "node": 1, "from": [2]}));
+    scenario.fault(json!({"kind": "cut", "node": 1, "from": [2]}));
+    scenario.fault(json!({"kind": "cut", "node": 2, "from": [1], "direction": "in"}));
+    assert_eq!([1, 2, 3, 3].map(|id| scenario.clear(id)), ["", "1 -CutFrom(Node(2))", "2 -CutFrom(Node(1))", ""]);
+    assert_eq!(scenario.call("DELETE /faults/4").status, 404);
 }
 
 #[test]
 fn the_slowest_disk_applies() {
-    let scene = Scene::new();
-    scene.fault(json!({"kind": "disk-slow", "node": 1, "ms": 9}));
-    scene.fault(json!({"kind": "disk-slow", "node": 1, "ms": 2}));
-    assert_eq!(scene.news(), "1 +DiskSlow(9ms), 1 +DiskSlow(9ms)");
-    assert_eq!([1, 2].map(|id| scene.clear(id)), ["1 +DiskSlow(2ms)", "1 -DiskSlow(2ms)"]);
+    let scenario = Scenario::new();
+    scenario.fault(json!({"kind": "disk-slow", "node": 1, "ms": 9}));
+    scenario.fault(json!({"kind": "disk-slow", "node": 1, "ms": 2}));
+    assert_eq!(scenario.news(), "1 +DiskSlow(9ms), 1 +DiskSlow(9ms)");
+    assert_eq!([1, 2].map(|id| scenario.clear(id)), ["1 +DiskSlow(2ms)", "1 -DiskSlow(2ms)"]);
 }
 
 #[test]
 fn a_kill_ends_a_pause_and_a_restart_ends_a_kill() {
-    let scene = Scene::new();
+    let scenario = Scenario::new();
     for kind in ["pause", "kill", "stop", "disk-full"] {
-        scene.fault(json!({"kind": kind, "node": 1}));
+        scenario.fault(json!({"kind": kind, "node": 1}));
     }
-    assert_eq!(scene.active(), [2, 3, 4]);
-    assert_eq!(scene.clear(3), "", "the kill keeps it down");
-    assert_eq!(scene.fault(json!({"kind": "restart", "node": 1, "timeout_ms": 0})), 504);
-    assert_eq!(scene.active(), [4]);
-    scene.fault(json!({"kind": "kill", "node": 1}));
-    scene.fault(json!({"kind": "disk-full", "node": 1}));
-    assert_eq!(scene.clear(2), "", "the old kill does not end the new one");
-    scene.call("DELETE /faults");
-    assert_eq!(scene.news(), "1 -DiskFull, 1 -Kill");
+    assert_eq!(scenario.active(), [2, 3, 4]);
+    assert_eq!(scenario.clear(3), "", "the kill keeps it down");
+    assert_eq!(scenario.fault(json!({"kind": "restart", "node": 1, "timeout_ms": 0})), 504);
+    assert_eq!(scenario.active(), [4]);
+    scenario.fault(json!({"kind": "kill", "node": 1}));
+    scenario.fault(json!({"kind": "disk-full", "node": 1}));
+    assert_eq!(scenario.clear(2), "", "the old kill does not end the new one");
+    scenario.call("DELETE /faults");
+    assert_eq!(scenario.news(), "1 -DiskFull, 1 -Kill");
 }
 
 #[test]
 fn a_fault_that_fails_halfway_is_undone() {
-    let scene = Scene::new();
-    assert_eq!(scene.fault(json!({"kind": "cut", "node": 1, "from": [3]})), 409);
-    assert_eq!(scene.news(), "1 +CutFrom(Node(3)), 1 -CutFrom(Node(3))");
-    assert_eq!(scene.call("GET /faults").body, json!({"faults": []}));
+    let scenario = Scenario::new();
+    assert_eq!(scenario.fault(json!({"kind": "cut", "node": 1, "from": [3]})), 409);
+    assert_eq!(scenario.news(), "1 +CutFrom(Node(3)), 1 -CutFrom(Node(3))");
+    assert_eq!(scenario.call("GET /faults").body, json!({"faults": []}));
 }
 
 #[test]
 fn a_node_that_does_not_start_stays_listed() {
-    let scene = Scene::new();
-    assert_eq!(scene.fault(json!({"kind": "restart", "node": 2})), 409);
-    scene.fault(json!({"kind": "kill", "node": 1}));
-    assert_eq!(scene.call("DELETE /faults").status, 409);
+    let scenario = Scenario::new();
+    assert_eq!(scenario.fault(json!({"kind": "restart", "node": 2})), 409);
+    scenario.fault(json!({"kind": "kill", "node": 1}));
+    assert_eq!(scenario.call("DELETE /faults").status, 409);
     let stop = json!({"id": 1, "kind": "stop", "node": 2, "struck": 0, "active": true});
-    assert_eq!(scene.call("GET /faults").body, json!({"faults": [stop]}));
+    assert_eq!(scenario.call("GET /faults").body, json!({"faults": [stop]}));
 }
 
 #[test]
 fn a_timer_does_not_outlive_a_reset() {
-    let scene = Scene::new();
-    scene.fault(json!({"kind": "pause", "node": 1, "for_ms": 100}));
-    scene.call("POST /reset");
-    assert_eq!(scene.call("GET /faults").body, json!({"faults": []}));
-    scene.news();
-    scene.fault(json!({"kind": "pause", "node": 1}));
-    scene.fault(json!({"kind": "pause", "node": 2, "for_ms": 150}));
-    eventually(|| scene.active() == [2]);
-    assert_eq!(scene.news(), "1 +Pause, 2 +Pause, 2 -Pause");
+    let scenario = Scenario::new();
+    scenario.fault(json!({"kind": "pause", "node": 1, "for_ms": 100}));
+    scenario.call("POST /reset");
+    assert_eq!(scenario.call("GET /faults").body, json!({"faults": []}));
+    scenario.news();
+    scenario.fault(json!({"kind": "pause", "node": 1}));
+    scenario.fault(json!({"kind": "pause", "node": 2, "for_ms": 150}));
+    eventually(|| scenario.active() == [2]);
+    assert_eq!(scenario.news(), "1 +Pause, 2 +Pause, 2 -Pause");
 }
 
 #[test]
 fn a_fault_is_listed_although_its_client_hung_up() {
-    let scene = Scene::new();
-    let mut client = send(&scene.address, &request("POST /faults", &[], r#"{"kind":"stop","node":3}"#));
-    eventually(|| scene.news() == "3 +Stop");
+    let scenario = Scenario::new();
+    let mut client = send(&scenario.address, &request("POST /faults", &[], r#"{"kind":"stop","node":3}"#));
+    eventually(|| scenario.news() == "3 +Stop");
     client.close_write().unwrap();
     assert_eq!(client.read(&mut [0]).unwrap(), 0);
-    assert_eq!(scene.fault(json!({"kind": "count"})), 200);
-    scene.cluster.release.notify_one();
-    eventually(|| scene.active() == [1, 2]);
-    assert_eq!(scene.clear(2), "3 -Stop");
+    assert_eq!(scenario.fault(json!({"kind": "count"})), 200);
+    scenario.cluster.release.notify_one();
+    eventually(|| scenario.active() == [1, 2]);
+    assert_eq!(scenario.clear(2), "3 -Stop");
 }
 
 #[test]
 fn a_reset_also_clears_a_fault_that_was_under_way() {
-    let scene = Scene::new();
-    let stop = send(&scene.address, &request("POST /faults", &[], r#"{"kind":"stop","node":3}"#));
-    eventually(|| scene.news() == "3 +Stop");
-    let reset = send(&scene.address, &request("POST /reset", &[], ""));
+    let scenario = Scenario::new();
+    let stop = send(&scenario.address, &request("POST /faults", &[], r#"{"kind":"stop","node":3}"#));
+    eventually(|| scenario.news() == "3 +Stop");
+    let reset = send(&scenario.address, &request("POST /reset", &[], ""));
     assert_eq!(receive(stop).error(), "a reset interrupted this call");
-    assert_eq!(scene.news(), "");
-    scene.cluster.release.notify_one();
-    assert_eq!((receive(reset).status, scene.news(), scene.active()), (200, "reset".into(), vec![]));
+    assert_eq!(scenario.news(), "");
+    scenario.cluster.release.notify_one();
+    assert_eq!((receive(reset).status, scenario.news(), scenario.active()), (200, "reset".into(), vec![]));
 }

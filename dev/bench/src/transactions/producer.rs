@@ -9,7 +9,7 @@ use bellwether_wire::messages::{EndTxnRequest, FindCoordinatorRequest, InitProdu
 use bellwether_wire::{ResponseError, ResponseKind, StrBytes, Uuid, batch};
 use bytes::Bytes;
 
-use super::{PATIENCE, RECORDS, SIZE};
+use super::{RECORDS, SIZE, TIMEOUT};
 use crate::connection::Connection;
 use crate::{frames, topic};
 
@@ -42,7 +42,7 @@ impl Producer {
         let (coordinator, id, epoch) = loop {
             let mut coordinator = find_coordinator(bootstrap)?;
             let ResponseKind::InitProducerId(response) = coordinator.call(INIT_PRODUCER_ID, request.clone())? else {
-                bail!("not an answer to InitProducerId")
+                bail!("not a response to InitProducerId")
             };
             match response.error_code {
                 0 => break (coordinator, response.producer_id.0, response.producer_epoch),
@@ -79,7 +79,7 @@ impl Producer {
             let mut errors = Vec::new();
             for (pending, connection) in in_flight {
                 let ResponseKind::Produce(response) = connection.response(pending)? else {
-                    bail!("not an answer to Produce")
+                    bail!("not a response to Produce")
                 };
                 for partition in response.responses.iter().flat_map(|topic| &topic.partition_responses) {
                     match partition.error_code {
@@ -95,7 +95,7 @@ impl Producer {
         }
     }
 
-    /// Commits the transaction. When the epochs run out, the answer also has a new producer id.
+    /// Commits the transaction. When the epochs run out, the response also has a new producer id.
     pub(super) fn commit(&mut self) -> anyhow::Result<()> {
         let request = EndTxnRequest::default()
             .with_transactional_id(transactional_id().into())
@@ -105,7 +105,7 @@ impl Producer {
         let began = Instant::now();
         loop {
             let ResponseKind::EndTxn(response) = self.coordinator.call(END_TXN, request.clone())? else {
-                bail!("not an answer to EndTxn")
+                bail!("not a response to EndTxn")
             };
             if response.error_code == 0 {
                 (self.id, self.epoch) = (response.producer_id.0, response.producer_epoch);
@@ -134,9 +134,9 @@ fn find_coordinator(bootstrap: &str) -> anyhow::Result<Connection> {
     let (mut connection, began) = (Connection::open(bootstrap)?, Instant::now());
     loop {
         let ResponseKind::FindCoordinator(response) = connection.call(FIND_COORDINATOR, request.clone())? else {
-            bail!("not an answer to FindCoordinator")
+            bail!("not a response to FindCoordinator")
         };
-        let found = response.coordinators.first().context("no coordinator in the answer")?;
+        let found = response.coordinators.first().context("no coordinator in the response")?;
         match found.error_code {
             0 => return Connection::open(&format!("{}:{}", found.host.as_str(), found.port)),
             error => back_off("FindCoordinator", &[error], began)?,
@@ -149,7 +149,7 @@ fn back_off(api: &str, codes: &[i16], began: Instant) -> anyhow::Result<()> {
     let errors: Vec<_> = codes.iter().filter_map(|code| ResponseError::try_from_code(*code)).collect();
     let passes = |error: &ResponseError| error.is_retriable() || *error == ResponseError::ConcurrentTransactions;
     ensure!(errors.iter().all(passes), "{api}: {errors:?}");
-    ensure!(began.elapsed() < PATIENCE, "{api}: still {errors:?} after {PATIENCE:?}");
+    ensure!(began.elapsed() < TIMEOUT, "{api}: still {errors:?} after {TIMEOUT:?}");
     std::thread::sleep(BACKOFF);
     Ok(())
 }

@@ -6,7 +6,7 @@ use anyhow::{Context as _, bail, ensure};
 use bellwether_wire::messages::fetch_response::PartitionData;
 use bellwether_wire::{ResponseKind, batch};
 
-use super::PATIENCE;
+use super::TIMEOUT;
 use crate::connection::Connection;
 use crate::{frames, topic};
 
@@ -25,19 +25,19 @@ pub(super) fn check(bootstrap: &str, committed: &[usize]) -> anyhow::Result<()> 
     Ok(())
 }
 
-/// Counts the records of a partition. Waits for the last marker, which may be written after the commit was answered.
+/// Counts the records of a partition. Waits for the last marker, which may be written after the commit was acknowledged.
 fn read(connection: &mut Connection, partition: i32) -> anyhow::Result<usize> {
     let (mut progress, began) = (Progress::default(), Instant::now());
     loop {
         let request = frames::fetch_request(&[(partition, progress.offset)]).with_isolation_level(READ_COMMITTED);
         let ResponseKind::Fetch(response) = connection.call(frames::FETCH, request)? else {
-            bail!("not an answer to Fetch")
+            bail!("not a response to Fetch")
         };
         let found = response.responses.first().and_then(|topic| topic.partitions.first());
         if progress.advance(found.with_context(|| format!("fetch error {}", response.error_code))?)? {
             return Ok(progress.records);
         }
-        ensure!(began.elapsed() < PATIENCE, "read_committed does not get past offset {}", progress.offset);
+        ensure!(began.elapsed() < TIMEOUT, "read_committed does not get past offset {}", progress.offset);
     }
 }
 

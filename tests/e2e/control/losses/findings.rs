@@ -5,7 +5,7 @@ use std::path::Path;
 use serde_json::{Value, json};
 
 use super::super::application::LONG;
-use super::{A, B, C, Scene, answer, eventually, librdkafka, line_of};
+use super::{A, B, C, Scenario, answer, eventually, librdkafka, line_of};
 
 /// Waits until the trace has an event with all these fields.
 #[track_caller]
@@ -20,34 +20,34 @@ fn a_leader_that_is_elected_again_acknowledges_what_only_it_remembers() {
     let dir = tempfile::tempdir().unwrap();
     let trace = dir.path().join("trace.ndjson");
     let flags = format!("-c min.insync.replicas=2 --mutant leader.forgets-followers --trace {}", trace.display());
-    let scene = Scene::new(LONG, &flags);
-    let result = answer(&scene.kafka.bootstrap, "enable.idempotence=true", "--as kafka-4.4");
+    let scenario = Scenario::new(LONG, &flags);
+    let result = answer(&scenario.kafka.bootstrap, "enable.idempotence=true", "--as kafka-4.4");
     assert_eq!((&result["answer"], &result["finding"]["rule"]), (&json!("may"), &json!("leader.forgets-followers")));
-    let epoch = scene.partition()["leader_epoch"].as_i64().unwrap();
+    let epoch = scenario.partition()["leader_epoch"].as_i64().unwrap();
     let elect = |replicas: [i32; 3], epoch: i64, told: i32| {
-        scene.prefer(replicas);
-        scene.elect(replicas[0]);
+        scenario.prefer(replicas);
+        scenario.elect(replicas[0]);
         wait_for(&trace, &json!({"e": "apply", "n": told, "leader": replicas[0], "leader_epoch": epoch}));
     };
 
     // A learns that B has the record. C lacks it, so the producer waits.
-    let from_c = scene.cut(A, &[C]);
-    let producer = librdkafka(&scene.kafka.bootstrap, &["--write", "record", "enable.idempotence=true"]);
+    let from_c = scenario.cut(A, &[C]);
+    let producer = librdkafka(&scenario.kafka.bootstrap, &["--write", "record", "enable.idempotence=true"]);
     wait_for(&trace, &json!({"e": "receive", "n": A, "follower": B, "fetch_offset": 1}));
 
     // A misses the epoch of C, in which B truncates the record.
-    let from_controllers = scene.cut(A, &[1, 2, 3]);
-    scene.cut(A, &[B]);
+    let from_controllers = scenario.cut(A, &[1, 2, 3]);
+    scenario.cut(A, &[B]);
     elect([C, A, B], epoch + 1, B);
     wait_for(&trace, &json!({"e": "fetched", "n": B, "effect": "truncated"}));
     elect([A, B, C], epoch + 2, C);
 
-    scene.kafka.clear(&from_controllers);
-    scene.kafka.clear(&from_c);
+    scenario.kafka.clear(&from_controllers);
+    scenario.kafka.clear(&from_c);
     assert_eq!(line_of(producer), "acknowledged");
 
     elect([B, A, C], epoch + 3, C);
-    assert_eq!(scene.heal(), "last");
+    assert_eq!(scenario.heal(), "last");
 }
 
 /// This test must act before a session ends, so it needs a machine that is not overloaded.
