@@ -28,7 +28,7 @@ const FURTHEST: Duration = Duration::from_secs(100 * 366 * 86_400);
 /// The limit for a jump or a reset.
 const TIMEOUT: Duration = Duration::from_secs(30);
 
-/// The configurations that show how many brokers a cluster is meant to have.
+/// Settings that imply a cluster's size: the largest value given is taken as the number of brokers.
 const REPLICATION: [&str; 4] = [
     "default.replication.factor",
     "min.insync.replicas",

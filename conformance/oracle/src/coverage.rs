@@ -452,7 +452,7 @@ pub(super) struct Seen {
     pub first: bool,
     /// A log became shorter.
     pub shorter: bool,
-    /// The broker led a partition, or the partition had no leader.
+    /// The event changes the leader of a partition.
     pub led: bool,
     /// The partition had no leader before and after.
     pub orphan: bool,

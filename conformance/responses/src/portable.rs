@@ -81,7 +81,7 @@ pub struct ScriptResult {
 #[derive(Clone, Debug)]
 #[non_exhaustive]
 pub struct Difference {
-    /// The step's sentence.
+    /// The step's title in the script.
     pub step: String,
     /// The API and its version, such as `Fetch 12`.
     pub api: String,

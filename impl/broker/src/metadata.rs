@@ -129,8 +129,8 @@ impl Metadata {
         }
     }
 
-    /// Why a request may not use the topic with this id. The topic may be gone from the image while its replicas are
-    /// still here.
+    /// The error for a request that may not use the topic with this id. A topic that is not in the image counts as
+    /// unknown, even if its replicas are still on this broker.
     pub(crate) fn denial_by_id(&self, access: &Access, id: TopicId) -> Option<ResponseError> {
         match self.image.read().topic(id) {
             Some(topic) if access.permits(ResourceKind::Topic, &topic.name) => None,

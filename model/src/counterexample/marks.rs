@@ -71,7 +71,7 @@ fn compare<M: Show>(model: &M, repaired: &M, rule: Rule, path: &[Transition<M>])
             marks.push(mark(MarkKind::Refused));
             return (marks, true);
         };
-        // Both models start from the same state here, so an earlier difference does not mark every later step too.
+        // Compare both models from `before`, not from `state`. Otherwise one difference would mark every later step.
         if repaired.effect(before, action) != model.effect(before, action) {
             marks.push(mark(MarkKind::Changed));
         }

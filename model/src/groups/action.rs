@@ -106,7 +106,7 @@ pub enum Action {
     Arrive {
         /// The client.
         member: MemberId,
-        /// As in [`Action::Heartbeat`] or [`Action::Sync`].
+        /// The new assignment, if handling the request makes one: see [`Action::Heartbeat`] and [`Action::Sync`].
         target: Option<Target>,
     },
     /// A response is lost.

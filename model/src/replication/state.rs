@@ -129,7 +129,8 @@ pub enum AlterStatus {
     Decided {
         /// NONE, or the reason for the rejection.
         error: ErrorCode,
-        /// The new partition epoch, if it was accepted within the sender's leader epoch; otherwise 0.
+        /// The new partition epoch. 0 if the controller rejected the request, or if the change started a new leader
+        /// epoch.
         partition_epoch: u32,
     },
 }

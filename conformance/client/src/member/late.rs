@@ -13,7 +13,7 @@ use crate::groups::group_id;
 #[derive(Default)]
 pub(super) struct Sent {
     pub(super) commit: Option<OffsetCommitRequest>,
-    /// The partitions it had in its current member epoch, before it gave up some of them.
+    /// The partitions that the member owned in its current member epoch, before it revoked some of them.
     pub(super) owned: Option<Partitions>,
 }
 

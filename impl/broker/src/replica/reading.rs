@@ -142,7 +142,7 @@ impl Replica {
         consumed
     }
 
-    /// Reads for a share group, up to the end of the batch that has the offset before `until`.
+    /// Reads the records below `until` for a share group. The last batch is whole, so it may extend past `until`.
     pub(crate) fn consume_until(
         self: &Arc<Self>,
         fetch: &ConsumerFetch,

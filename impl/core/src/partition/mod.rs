@@ -316,8 +316,8 @@ impl Partition {
         self.alter.is_some()
     }
 
-    /// Lets replicas outside the ISR that were caught up within this time hold the high watermark back, so that they
-    /// can join (replica.lag.time.max.ms). [`Partition::on_tick`] sets it too.
+    /// Sets replica.lag.time.max.ms. The high watermark waits for a replica outside the ISR that was caught up within
+    /// this time, so that the replica can join. [`Partition::on_tick`] sets the value too.
     pub fn set_replica_lag(&mut self, lag: Millis) {
         self.replica_lag = Some(lag);
     }

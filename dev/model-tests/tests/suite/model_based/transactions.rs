@@ -87,8 +87,8 @@ fn a_core_without_the_rule_takes_such_a_step_and_the_oracle_names_the_rule() {
         let core = bellwether_core::Rules::without(rule);
         let rejected_for = |path: &Path| super::verdict(path, bellwether_model::rules::Rules::ALL).rejected_at?.id;
         let shows_it = |path: Path| path.replay(core).is_ok() && rejected_for(&path).as_deref() == Some(rule.id());
-        // Model and core leave a rule out in their own ways, and a trace cannot tell some rules apart. So not every
-        // such path shows the missing rule.
+        // Try many paths that the rule forbids. Without the rule, the core may behave differently from the model, and
+        // the oracle may blame another rule for the trace.
         if forbidden_by(rule).take(5_000).any(shows_it) {
             return Ok(());
         }
