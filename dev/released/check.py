@@ -26,7 +26,7 @@ RELEASES = ["f10a7ca", "28c3ce1", "d4cf6f6"]
 #: The version of rustdoc's JSON that rustdoc.py reads, and a Rust that writes it. The format is not stable.
 FORMAT, RUST = 57, "1.95"
 #: Libraries whose types appear in the released interface.
-LIBRARIES = ["anyhow", "axum", "bytes", "rustls", "serde", "serde_json", "smallvec", "stateright", "tokio", "tracing"]
+LIBRARIES = "anyhow axum bytes kafka-protocol rustls serde serde_json smallvec stateright tokio tracing"
 
 HERE = Path(__file__).resolve().parent
 ROOT = HERE.parents[1]
@@ -72,7 +72,7 @@ def manifest(crates: set[str]) -> str:
     mutants = [f"{name}/mutants" for name in sorted(crates) if "mutants" in packages[name]["features"]]
     lines = ["[package]", 'name = "released"', 'edition = "2024"', "[workspace]"]
     lines += ["[features]", f"mutants = {json.dumps(mutants)}", "[dependencies]"]
-    lines += [f'{name} = {{ version = "{versions[name]}", default-features = false }}' for name in LIBRARIES]
+    lines += [f'{name} = {{ version = "{versions[name]}", default-features = false }}' for name in LIBRARIES.split()]
     for name in sorted(crates):
         folder = json.dumps(str(Path(packages[name]["manifest_path"]).parent))
         lines.append(f"{name} = {{ path = {folder}, features = {['sample'] if name == 'bellwether-wire' else []} }}")

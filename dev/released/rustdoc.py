@@ -21,6 +21,7 @@ FOREIGN = [
     (r"(?:core|alloc|std)::(\w+)::(?:.*::)?(\w+)", r"std::\1::\2"),
     (r"kafka_protocol::(messages::.*)", r"bellwether_wire::\1"),
     (r"(?:kafka_protocol::.*|uuid)::(ResponseError|StrBytes|Uuid)", r"bellwether_wire::\1"),
+    (r"kafka_protocol::protocol::\w+", r"\g<0>"),
     (r"(serde|tracing)(?:_core)?::.*::(\w+)", r"\1::\2"),
     (r"axum_core::(\w+)::.*::(\w+)", r"axum::\1::\2"),
     (r"(tokio::sync::(?:watch|oneshot|mpsc))::(?:.*::)?(\w+)", r"\1::\2"),

@@ -34,6 +34,14 @@ fn a_history_finds_a_lost_record_through_the_released_paths() {
     assert!(history.check().anomalies.is_empty());
 }
 
+#[test]
+fn a_simulation_runs_under_the_released_names() {
+    let simulation = bellwether_sim::Day::of(7, bellwether_sim::Size { lasts_ms: 1_000, full: false });
+    let result: bellwether_sim::Outcome = bellwether_sim::run(&simulation, bellwether_core::Rules::all());
+    assert_eq!(result.complaint(), None);
+    assert!(result.text().contains("\"produce\""));
+}
+
 /// Stored traces, fuzz seeds and the seeds in users' reports depend on them.
 #[test]
 fn the_released_random_number_generators_keep_their_sequences() {

@@ -25,7 +25,11 @@ pub mod coordinate {
 
     /// See [`bellwether_model_tests::scenarios::shares`].
     pub mod shares {
-        pub use bellwether_model_tests::scenarios::shares::{SCENARIOS as SCENES, first_partition, lifecycle as life};
+        use bellwether_model_tests::scenarios::shares::SCENARIOS;
+        pub use bellwether_model_tests::scenarios::shares::{first_partition, lifecycle as life};
+
+        /// The released scenarios. The length is part of the array's type, so later ones are left out.
+        pub const SCENES: [(bellwether_trace::Rule, super::scenes::Scene); 2] = [SCENARIOS[0], SCENARIOS[1]];
     }
 
     /// See [`bellwether_model_tests::scenarios::transactions`].

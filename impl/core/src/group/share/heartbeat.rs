@@ -75,7 +75,7 @@ impl GroupCoordinator {
         heartbeat.heartbeat_interval_ms = interval.unwrap_or(self.config.share_heartbeat_interval_ms);
         self.timers.set(Timer::session(id, name), at.now + self.share_session_timeout(at, id));
         let change = ShareGroupChange::Member(name.to_owned());
-        Ok(Step { records, change, epoch, reply: ShareGroupReply { heartbeat, operation: operation } })
+        Ok(Step { records, change, epoch, reply: ShareGroupReply { heartbeat, operation } })
     }
 
     /// The members' sessions start again at a new coordinator.

@@ -72,7 +72,7 @@ impl GroupCoordinator {
         let mut records = vec![GroupRecord::ShareGroupMetadata { group: id.to_owned(), value: Some((epoch, 0)) }];
         records.extend(group.states_record(at, id, states));
         let operation = Some(PendingOperation { token, state_epoch: epoch, partitions, added: BTreeSet::new() });
-        let reply = ShareGroupReply { operation: operation, ..ShareGroupReply::default() };
+        let reply = ShareGroupReply { operation, ..ShareGroupReply::default() };
         Ok(Step { records, change: ShareGroupChange::Reset, epoch, reply })
     }
 
