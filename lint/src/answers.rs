@@ -27,7 +27,7 @@ pub enum Guarantee {
 }
 
 impl Guarantee {
-    /// Its name on the command line.
+    /// The guarantee's name on the command line.
     pub fn name(self) -> String {
         clap::ValueEnum::to_possible_value(&self).map(|value| value.get_name().to_owned()).unwrap_or_default()
     }
@@ -81,7 +81,7 @@ pub struct Answers {
 }
 
 impl Answers {
-    /// Asks the models.
+    /// Asks the models about each anomaly, for every distinct set of topic settings in `question`.
     pub fn of(question: &Question, advisor: &mut Advisor<'_>) -> Answers {
         let mut alike: BTreeMap<Topic, Vec<String>> = BTreeMap::new();
         let mut internal = Vec::new();
@@ -148,7 +148,7 @@ impl Answers {
         self.has_all_topics && self.all().all(|scoped| scoped.answer.possibility != Possibility::Undecided)
     }
 
-    /// Whether a guarantee can be violated. If a topic could not be read, the result is never "never".
+    /// Whether a guarantee can be violated. If a topic could not be read, the result is `Undecided` at best.
     pub fn violates(&self, guarantee: Guarantee) -> Possibility {
         let relevant = self.all().filter(|scoped| guarantee.depends_on(*scoped));
         let worst = relevant.map(|scoped| scoped.answer.possibility).max();

@@ -142,7 +142,7 @@ pub(crate) fn may_matter(entry: &Entry) -> bool {
 fn note_frameworks(entries: &[Entry], notes: &mut Notes) {
     for (start, framework) in FRAMEWORKS {
         let shows = |entry: &&Entry| entry.key.starts_with(start) || entry.key.contains(&format!(".{start}"));
-        // An entry that may matter gets its own note later.
+        // Skip the entries that may affect an answer, because each of them gets its own note later.
         if let Some(entry) = entries.iter().filter(shows).find(|entry| !may_matter(entry)) {
             notes.push_unread(entry.note(&format!("was not understood: it is a setting of {framework}.")));
         }
@@ -166,7 +166,7 @@ impl Client {
     }
 
     /// librdkafka and KafkaJS allow more than five requests in flight by default, and idempotence lowers that default.
-    /// Five stands in for these larger numbers.
+    /// This function uses five in place of any larger number.
     fn default_producer(self) -> Producer {
         let (acks, idempotence, in_flight, idempotent_in_flight) = match self {
             Client::Java | Client::KafkaPython => (Acks::All, Idempotence::IfPossible, 5, 5),

@@ -39,7 +39,8 @@ pub struct Request<'a> {
 pub struct Question {
     pub protocol: Protocol,
     pub client: Client,
-    /// Its `topic` describes a new topic: the brokers' defaults, with the request's overrides.
+    /// The settings of the cluster and its clients. `setup.topic` describes a new topic: the brokers' defaults, with
+    /// the request's overrides.
     pub setup: Setup,
     /// Whether the request overrides the replication factor.
     has_replicas: bool,
@@ -49,7 +50,7 @@ pub struct Question {
     pub unread: BTreeMap<String, String>,
     /// Messages for the user about how the settings were read.
     pub notes: Vec<String>,
-    /// Whether a note is about a setting that was not read and may change an answer.
+    /// Whether any note reports a setting that was not read and that could change an answer.
     pub has_unread_settings: bool,
 }
 

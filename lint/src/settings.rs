@@ -152,18 +152,18 @@ impl Settings {
         number.ok_or_else(|| entry.invalid(&format!("a number of at least {least}")))
     }
 
-    /// Adds the note `why` if a setting that the models lack has a value that `matters`. Returns whether it added the
-    /// note.
+    /// Adds the note `why` if the setting `name`, which the models do not cover, has a value for which `matters` is
+    /// true. Returns whether the note was added.
     pub(crate) fn warn(&mut self, name: &'static str, matters: fn(&str) -> bool, why: &str) -> bool {
         let entry = self.get(name).filter(|entry| matters(&entry.word()));
         self.notes.extend(entry.iter().map(|entry| entry.note(why)));
         entry.is_some()
     }
 
-    /// Hands over the notes, and adds a note for each unused entry that looks like a mistake.
+    /// Moves the collected notes to `notes`, and adds a note for each unused entry that looks like a mistake.
     ///
     /// `misplaced` lists settings that belong in another file. `spellings` lists other clients' names for the settings
-    /// that were looked up. Each name comes with a description of its owner.
+    /// that were looked up. Each name comes with a description of the component or client that the setting belongs to.
     pub(crate) fn finish(self, misplaced: &[(&str, String)], spellings: &[(&str, String)], notes: &mut Notes) {
         notes.all.extend(self.notes);
         let owner = |of: &[(&str, String)], entry: &Entry| {

@@ -107,7 +107,7 @@ pub(crate) struct Declaration {
     pub(crate) key: &'static str,
     /// The help text.
     pub(crate) meaning: &'static str,
-    // The methods of the same names explain the remaining fields.
+    // Each remaining field is explained at the method that sets it.
     pub(crate) fault: Option<&'static str>,
     pub(crate) needs: Option<&'static str>,
     pub(crate) settings: &'static [&'static str],

@@ -68,7 +68,7 @@ pub struct Planned {
     pub model: &'static str,
     /// The bound in which it is tested.
     pub bound: BTreeMap<&'static str, Value>,
-    /// The model's bound in which nothing happens.
+    /// The model's minimal bound, `NOTHING`.
     pub least: BTreeMap<&'static str, Value>,
     /// The expected result.
     pub fate: ExpectedResult,
@@ -105,7 +105,7 @@ pub struct Request {
     pub models: Vec<String>,
     /// The scope, unless a custom bound is given.
     pub scope: Scope,
-    /// Fields of a custom bound. All others are as in the model's `BASE`.
+    /// The keys and values of a custom bound. All other keys keep their values from the model's `BASE`.
     pub bound: Vec<(String, String)>,
     /// The full protocol, or mutants.
     pub mutants: Mutants,
@@ -408,7 +408,8 @@ fn options(&Run { request, reduction, .. }: &Run<'_>) -> Options {
     }
 }
 
-/// The `always` properties at which a search stops, as bits: the wanted property, or all of them.
+/// A bit mask of the `always` properties at which a search stops: only `wanted` if it is given, and otherwise all of
+/// them.
 fn stop_at<M: Checked>(properties: &[Invariant], wanted: Option<Invariant>) -> u64 {
     // Convergence is not a property of single states: the engine stops for it if any bit is set.
     let stops = |property: &Invariant| wanted.is_none_or(|wanted| [*property, M::CONVERGENCE].contains(&wanted));
@@ -423,8 +424,8 @@ fn check_bound<M: Checked>(bound: M::Bound, run: &mut Run<'_>) -> ModelReport {
     let model = watched(model, harms.clone());
     let mut options = options(run);
     if run.protocol != Protocol::Design {
-        // Like a mutant, Kafka's protocol is expected to break an invariant. The states after a violation tell little,
-        // so the search stops there.
+        // Like a mutant, Kafka's protocol is expected to break an invariant. The states after a violation add little
+        // information, so the search stops there.
         options.stop_at = stop_at::<M>(&own, request.breaks);
         options.convergence = request.breaks.is_none_or(|wanted| wanted == M::CONVERGENCE);
     }

@@ -27,7 +27,7 @@ pub(crate) trait Checked: Explore + Show + Harms + Send + Sync + Sized + 'static
 
     /// The defaults for a custom bound.
     fn base() -> Self::Bound;
-    /// The bound in which nothing happens.
+    /// The minimal bound, `NOTHING`.
     fn least() -> Self::Bound;
     fn set(bound: &mut Self::Bound, key: &str, value: &str) -> Result<(), String>;
     fn fits(bound: &Self::Bound) -> Result<(), String>;

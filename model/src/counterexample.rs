@@ -148,8 +148,9 @@ impl Counterexample {
         let mut state = model.init_states().swap_remove(0);
         let (start, mut steps, mut path) = (model.nodes(&state), Vec::new(), Vec::new());
         for (nth, text) in trail.steps.iter().enumerate() {
-            // A path that fails to recover continues after its choices with a remark, the steps of recovery, and
-            // another remark. A remark is not a step of the model, so no step's text matches it.
+            // A path that fails to recover has more lines of text than choices: a remark, the steps of recovery, and
+            // another remark follow the last choice. A remark is not a step of the model, so it matches the description
+            // of no action.
             let action = match trail.choices.get(nth) {
                 Some(choice) => enabled(model, &state).into_iter().nth(*choice),
                 None => model.heal(&state),

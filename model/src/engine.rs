@@ -126,7 +126,7 @@ pub trait Explore: Model {
     fn action_kind(&self, action: &Self::Action) -> usize;
 
     /// Like [`Model::next_state`], but reuses the memory of `next`. If the action is impossible, this returns false and
-    /// leaves anything in `next`.
+    /// the content of `next` is unspecified.
     #[doc(hidden)]
     fn step_into(&self, state: &Self::State, action: Self::Action, next: &mut Self::State) -> bool {
         self.next_state(state, action).map(|after| *next = after).is_some()

@@ -186,7 +186,7 @@ pub struct Row {
     pub witness: Option<Witnesses>,
     /// Number of distinct states explored for this row. Explorations shared between rows count in each of them.
     pub distinct: u64,
-    /// Whether each answer has a witness or exhausted all of its bounds.
+    /// Whether each answer either has a witness, or comes from a complete exploration of all its bounds.
     pub complete: bool,
     /// The explorations behind each answer.
     pub explored: Explored,
@@ -386,7 +386,8 @@ fn row(setting: Setting, limits: &Limits, finished: &mut Vec<Finished>, progress
     }
 }
 
-/// The answer to one question about one configuration: the word, the witness and the explorations.
+/// The answer to one question about one configuration: its word in the table (such as `never` or `may`), the witness
+/// and the explorations.
 pub fn answer_of(
     setting: &Setting,
     question: Question,

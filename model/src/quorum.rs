@@ -26,7 +26,7 @@
 //!      └─ learns of a leader ─▶ follower
 //! ```
 //!
-//! In any role, a node that hears of a later epoch follows that epoch's leader, or becomes unattached. There are two
+//! In any role, a node that learns of a later epoch follows that epoch's leader, or becomes unattached. There are two
 //! exceptions: a fetch does not raise its receiver's epoch, and the only voter ignores the elections of others.
 //!
 //! # The normal path

@@ -547,7 +547,7 @@ pub enum Event {
     GroupStable(GroupStable),
     /// Members are removed.
     GroupRemove(GroupRemove),
-    /// A request that stored something is answered.
+    /// The records stored for a request are committed, and the coordinator sends the response.
     GroupReply(GroupReply),
     /// A group is deleted, with its offsets.
     GroupDelete(GroupDelete),
@@ -557,12 +557,12 @@ pub enum Event {
     GroupDowngrade(GroupGeneration),
     /// An OffsetCommit is accepted or rejected.
     OffsetCommit(OffsetCommit),
-    /// An OffsetFetch is answered.
+    /// A coordinator responds to an OffsetFetch.
     OffsetFetch(OffsetFetch),
     /// Offsets are deleted.
     OffsetDelete(OffsetDelete),
 
-    /// A transaction coordinator starts answering.
+    /// A transaction coordinator has loaded its partition, and serves requests from now on.
     TxnLoad(TxnLoad),
     /// A transaction coordinator has given up its partition.
     TxnUnload {
@@ -588,8 +588,8 @@ pub enum Event {
     TxnComplete(TxnChange),
     /// A coordinator deletes a transactional id that is not in use.
     TxnExpire(TxnName),
-    /// The last change of a transactional id is committed: it takes effect, its request is answered, and the markers of
-    /// a decision are sent.
+    /// The last change of a transactional id is committed: it takes effect, its request gets a response, and the
+    /// markers of a decision are sent.
     TxnStored(TxnName),
     /// A leader asks the coordinator to verify a transaction before it appends the transaction's first record.
     TxnAsk(TxnAsk),
@@ -599,14 +599,14 @@ pub enum Event {
     TxnMarker(TxnMarker),
     /// A replica forgets transactional producers.
     TxnForget(TxnForget),
-    /// A consumer reads only what is committed.
+    /// The preceding `read` was for a consumer with `read_committed`.
     TxnRead(TxnRead),
     /// A group coordinator handles offsets of a transaction.
     TxnOffsetCommit(TxnOffsetCommit),
 
     /// A controller has recovered its election state, its snapshot and the metadata log.
     QuorumStart(QuorumStart),
-    /// A node's election state is on disk. The node has sent no message that depends on this state before.
+    /// A node's election state is on disk. The node has not yet sent any message that depends on this state.
     QuorumStore(Election),
     /// A node learns of a later epoch, or of a leader.
     QuorumLearn(QuorumLearn),
@@ -626,7 +626,7 @@ pub enum Event {
     QuorumRetire(QuorumEpoch),
     /// A leader appends a batch.
     QuorumAppend(QuorumAppend),
-    /// The disk has refused batches of the last `quorum-append` or `quorum-copy`: the log ends here.
+    /// A node failed to write batches of its last `quorum-append` or `quorum-copy`, so its log ends at this point.
     QuorumRefused(QuorumPrefix),
     /// A node's log is on disk up to here.
     QuorumFlush(QuorumPrefix),
@@ -672,7 +672,7 @@ pub enum Event {
         /// Its partition of `__share_group_state`.
         tp: TopicPartition,
     },
-    /// Each state of a share coordinator has a committed snapshot from this offset on, so the log may start there.
+    /// A share coordinator's log may start at this offset: each state has a committed snapshot at or after it.
     SharePrune {
         /// Its partition of `__share_group_state`.
         tp: TopicPartition,

@@ -115,8 +115,8 @@ pub struct GroupLoad {
     pub groups: Vec<LoadedGroup>,
 }
 
-/// A heartbeat. In a KIP-848 group (`owned`, `state`), members also join and temporarily leave with it, and a JoinGroup
-/// of the classic protocol is treated as one.
+/// A heartbeat. In a KIP-848 group, members also use heartbeats to join and to leave temporarily, and a classic
+/// JoinGroup is traced as a heartbeat. The fields `owned` and `state` apply only to such groups.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
 pub struct GroupHeartbeat {
     /// The partition of the offsets topic.
@@ -154,7 +154,7 @@ pub struct GroupHeartbeat {
     pub state: Option<GroupMember>,
 }
 
-/// A classic group is converted to KIP-848, because the first member of that protocol joins, in the next event.
+/// A classic group is converted to KIP-848, because its first KIP-848 member is joining. The join is the next event.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
 pub struct GroupUpgrade {
     /// The partition of the offsets topic.
@@ -286,7 +286,7 @@ pub struct OffsetCommit {
     pub offsets: Vec<GroupOffset>,
 }
 
-/// An OffsetFetch is answered.
+/// A coordinator responds to an OffsetFetch.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
 pub struct OffsetFetch {
     /// The partition of the offsets topic.
@@ -299,7 +299,7 @@ pub struct OffsetFetch {
     pub offsets: Vec<GroupOffset>,
 }
 
-/// The records stored for a request are committed, and the request is answered.
+/// The records stored for a request are committed, and the coordinator sends the response.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
 pub struct GroupReply {
     /// The partition of the offsets topic.

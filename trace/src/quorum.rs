@@ -44,7 +44,7 @@ impl<'de> Deserialize<'de> for ReplicaKey {
     }
 }
 
-/// The end of a log or of a snapshot. Elections compare logs in this order.
+/// The end of a log or of a snapshot. Elections compare logs by epoch, and then by offset.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Default, Serialize, Deserialize)]
 pub struct LogEnd {
     /// The epoch of the last record, 0 if there is none.
@@ -95,7 +95,8 @@ pub struct QuorumStart {
     pub log: LogEnd,
     /// The end of its latest snapshot, or 0.
     pub high_watermark: i64,
-    /// The voters as of that snapshot, else those that it was formatted or configured with. May be empty.
+    /// The voters according to that snapshot or, failing that, the voters that the node was formatted or configured
+    /// with. May be empty.
     pub voters: Vec<ReplicaKey>,
     /// The batches after that snapshot that name the voters, in order.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
@@ -184,7 +185,7 @@ pub struct QuorumFetch {
 /// A follower acts on its leader's response.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
 pub struct QuorumFetched {
-    /// The epoch of the leader that answered.
+    /// The epoch of the leader that sent the response.
     pub epoch: i32,
     /// The end of the follower's log afterwards.
     pub log: LogEnd,

@@ -98,7 +98,7 @@ pub struct ShareStep {
     /// The records that it changes, in ascending order.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub changes: Vec<StateRange>,
-    /// The number of the write that reports them to the share coordinator, if it sends one.
+    /// The number of the write that reports the changes to the share coordinator, if the leader sends a write.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub write: Option<u64>,
     /// The start offset afterwards.

@@ -197,15 +197,15 @@ pub struct TxnAsk {
     pub tp: TopicPartition,
     /// The producer.
     pub producer: Producer,
-    /// The number of this verification in the leader epoch, from 1, like Kafka's verification guard. The requests of a
-    /// producer id share it until it is used up.
+    /// The number of this verification in the leader epoch, from 1, like Kafka's verification guard. All requests of
+    /// one producer id share the number until the guard is used up.
     pub guard: u64,
     /// Whether the request uses the protocol before KIP-890.
     #[serde(default, skip_serializing_if = "is_false")]
     pub older: bool,
 }
 
-/// A leader accepts a batch of a transaction. The `produce` follows.
+/// A leader accepts a batch of a transaction. A `produce` event follows.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
 pub struct TxnAppend {
     /// The partition.
@@ -226,7 +226,7 @@ pub struct TxnAppend {
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum MarkerOutcome {
-    /// The leader appends the marker. The `produce` follows.
+    /// The leader appends the marker. A `produce` event follows.
     Appends {
         /// The producer's epoch in this partition from here on.
         epoch: i16,
@@ -258,7 +258,7 @@ pub struct TxnMarker {
     pub outcome: MarkerOutcome,
 }
 
-/// A replica forgets producers that have had a marker. The `forget-producers` follows.
+/// A replica forgets producers that have had a marker. A `forget-producers` event follows.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
 pub struct TxnForget {
     /// The partition.

@@ -78,13 +78,13 @@ fn java(text: &str) -> Result<Vec<Vec<Line>>, Malformed> {
 
 /// A YAML mapping or list whose end the parser has not reached yet.
 struct Collection {
-    /// The length of the path without this collection's key.
+    /// The length that the path had before this collection's key was added.
     outer: usize,
     /// The index of this collection's first entry in [`Flattener::lines`].
     first: usize,
     anchor: usize,
     is_list: bool,
-    /// The key that waits for its value.
+    /// The key whose value the parser has not reached yet.
     key: Option<String>,
 }
 

@@ -34,7 +34,7 @@ pub const GUARANTEES: [(Invariant, &str); 13] = [
 
 /// What can go wrong in a model without breaking a guarantee.
 pub(crate) trait Harms: Model {
-    /// The `sometimes` invariants that describe a harm, as far as they apply to the model's clients.
+    /// The `sometimes` invariants that describe a harm and that apply to this model's clients.
     fn harmful(&self) -> Vec<Invariant> {
         Vec::new()
     }
@@ -116,7 +116,7 @@ impl Harms for Transactions {
 }
 
 impl Harms for Quorum {
-    /// States of recovery keep no history, so the invariants cannot be evaluated in them.
+    /// The quorum keeps no history during recovery, so its invariants cannot be evaluated in those states.
     #[inline(always)]
     fn gives_up(&self, invariant: Invariant, state: &Self::State) -> bool {
         !state.calm && !quorum::properties::is_guaranteed(invariant, state, self)

@@ -12,9 +12,9 @@ use crate::rules::Rules;
 pub enum MarkKind {
     /// The step is a fault, such as a crash, a forced election or a late message.
     Fault,
-    /// In the same state, the step would have had a different effect with the missing rule.
+    /// The step would have had a different effect in the same state if the missing rule had been on.
     Changed,
-    /// With the missing rule, the path cannot take this step.
+    /// The path could not have taken this step if the missing rule had been on.
     Refused,
     /// The state after this step is the first one that is wrong.
     Violation,
@@ -40,8 +40,8 @@ pub(super) struct Transition<M: Show> {
     pub(super) after: M::State,
 }
 
-/// The marks of a path, in the order of its steps. `ends_in_violation` says that the path is a shortest one to a wrong
-/// state, so that no state before its last one is wrong.
+/// The marks of a path, in the order of its steps. `ends_in_violation` is true for a shortest path to a violation. Only
+/// the last state of such a path violates the invariant.
 pub(super) fn marks<M: Show>(model: &M, path: &[Transition<M>], ends_in_violation: bool) -> Vec<Mark> {
     let mark = |kind, taken: &Transition<M>| Mark { step: taken.step, kind, rule: None };
     let faults = path.iter().filter(|taken| model.is_fault(&taken.before, &taken.action, &taken.after));

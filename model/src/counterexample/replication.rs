@@ -92,7 +92,8 @@ impl Show for Replication {
             || matches!(action, Action::Receive { nth: 1.., .. } | Action::Fetched { nth: 1.., .. })
     }
 
-    /// Leaves out the normalisation of the state. What it discards depends on the rules, and is no effect of the step.
+    /// Takes the step without normalising the state. Normalisation discards different fields under different rules, and
+    /// such a difference is not an effect of the step.
     fn effect(&self, state: &Packed, action: &Action) -> Option<Packed> {
         step(state, action, &self.config).ok()
     }

@@ -23,8 +23,8 @@ use super::{Cut, Explore, Options, Outcome, Progress};
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 #[non_exhaustive]
 pub enum Pace {
-    /// The first search, which takes several steps in one move. It has the fewest states, and tells which properties
-    /// have a counterexample or a witness.
+    /// The first search, which takes several steps in one move. It has the fewest states, and determines which
+    /// properties have a counterexample or a witness.
     Leaps,
     /// The second search, which takes single steps, so that no state is deeper than in the model. Its list of actions
     /// begins with the model's own list, so that the model can replay a path by index.

@@ -4,7 +4,7 @@ use super::nodes::{Block, Nodes, ROOT};
 use super::parallel::Threads;
 use super::visited::{Offer, Visited};
 
-/// A thread is worth waking for the insertion of this many results.
+/// The minimum number of results for each inserting thread. Waking a thread for fewer results is not worth it.
 const RESULTS_PER_THREAD: usize = 4;
 
 /// A worker's result for some consecutive nodes.

@@ -123,7 +123,8 @@ impl<'a, M: Explore> Worker<'a, M> {
     /// state.
     fn look_up(&mut self) {
         let (visited, Expanded { candidates, found, .. }) = (&self.tables.visited, &mut self.out);
-        // Skip the fingerprints that were seen recently. This avoids a branch, which would often be mispredicted.
+        // Skip the fingerprints that were seen recently. The filter is written without a branch, because a branch would
+        // often be mispredicted.
         let (mut places, mut count) = ([0; AT_ONCE], 0);
         for (place, &Reached { fingerprint, .. }) in self.reached.iter().enumerate() {
             let recent = std::mem::replace(&mut self.recent[fingerprint as usize % RECENT], fingerprint);

@@ -20,7 +20,8 @@ pub enum Call {
     Commit(u8),
 }
 
-/// An action. Choices that a step leaves open are fields; here, the assignment chosen by an assignor.
+/// An action. If a step involves a free choice, that choice is a field of the action. In this model, the choice is the
+/// assignment that an assignor computes.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum Action {
     /// A client outside the group decides to join.
@@ -35,7 +36,8 @@ pub enum Action {
     },
     /// Classic: the rebalance times out, and the group continues with the members that have joined.
     CompleteJoin,
-    /// Classic: a client requests its assignment; the leader sends that of all members.
+    /// Classic: a client requests its assignment with SyncGroup. The leader's request carries the assignments of all
+    /// members.
     Sync {
         /// The client.
         member: MemberId,

@@ -23,7 +23,7 @@ declare_bound! {
     "partitions" partitions: u32 = 2, "partitions: 1 or 2";
     "records" records: u32 = 0, "records in each partition: at most 2; with 0 there are no offsets";
     "commit-first" commit_first: bool = false, "clients commit before they process a record, instead of after";
-    /// They commit what they have processed, and process what they have committed.
+    /// An orderly client commits a record that it has processed, and processes a record that it has committed.
     "orderly" orderly: bool = false, "clients finish their work on a partition before they give it up";
     /// A request that needs a further batch has to wait.
     "uncommitted" uncommitted: u32 = 1, "most batches that the coordinator has appended and not committed: 1 or 2",

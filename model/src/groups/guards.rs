@@ -11,8 +11,8 @@ use super::state::{Phase, Status};
 use crate::rules::{GuardResult, Rules, require};
 use crate::set::Set;
 
-// The coordinator's log. The oracle passes real offsets. The model passes numbers of batches above a high watermark of
-// 0.
+// Guards about the coordinator's log. The oracle passes real offsets. The model treats the high watermark as 0, and
+// passes a number of uncommitted batches as the offset.
 
 /// Whether a coordinator may handle requests.
 pub fn may_serve(rules: Rules, loaded: bool) -> GuardResult {
@@ -185,7 +185,8 @@ pub fn admit<P: Partitions>(
     }
     identify(rules, holder)?;
     // The previous epoch is accepted too, because the response with the new epoch may have been lost. That is safe only
-    // if the sender has no partition that was taken from it: its commits would count again.
+    // if the sender reports no partition that was taken from it. Otherwise its commits for that partition would be
+    // accepted again.
     let lags = || {
         let has_no_more = owned.as_ref().is_some_and(|owned| owned.except(&known.assigned).is_empty());
         *epoch == known.previous

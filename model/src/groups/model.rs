@@ -116,7 +116,8 @@ impl Model for Groups {
     }
 
     fn within_boundary(&self, state: &State) -> bool {
-        // Allow one epoch more than fits, so that member.epoch-committed fails: nothing is left out silently.
+        // Allow one epoch beyond `MOST_EPOCHS`. A search that gets there violates member.epoch-committed, instead of
+        // silently leaving states out.
         state.group.epoch <= properties::MOST_EPOCHS + 1
     }
 

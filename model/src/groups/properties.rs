@@ -75,7 +75,8 @@ pub fn holds(invariant: Invariant, state: &State, config: &Config) -> bool {
         Invariant::RecordSkipped => (0..PARTITIONS as u8).any(|p| skipped(state, p)),
         // Not a predicate over a single state: the engine follows the recovery of each state.
         Invariant::GroupsConvergence => true,
-        // Invariants of other models. One of this model without a predicate is never true, which makes it noticeable.
+        // Other models' invariants count as true. An invariant of this model that lacks a predicate is always false, so
+        // the omission is noticed.
         _ => invariant.model() != super::NAME,
     }
 }
@@ -129,7 +130,8 @@ pub fn settled(state: &State, config: &Config) -> bool {
     }
     let calm = config.consumer || matches!(group.phase, Phase::Stable | Phase::Empty);
     let current = |m: MemberId| is_current(state, m, config) && accepts(group, m, state.client(m).epoch, config);
-    // A client can only wait while another client with the same instance id is a member.
+    // A client that wants to join may stay outside the group only while another client with the same instance id is a
+    // member.
     let shut_out = |m: MemberId| {
         let owner = holder(group, m, config);
         config.consumer && owner.is_some_and(|other| other != m && current(other))

@@ -33,7 +33,7 @@ enumerated! {
 enumerated! {
     /// The progress of a KIP-848 member towards its target assignment.
     Status {
-        /// It has everything assigned to it in its epoch.
+        /// The member has all partitions that are assigned to it in its epoch.
         Stable,
         /// It must revoke partitions, and has not confirmed that yet.
         Unrevoked,
@@ -117,7 +117,7 @@ impl Member {
     }
 }
 
-/// The committed offset of a partition, with the member, and its epoch or generation, that committed it.
+/// The committed offset of a partition. It also records which member committed it, and in which epoch or generation.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
 pub struct Committed {
     /// The next offset to read; 0 if none is committed.
@@ -243,7 +243,7 @@ pub struct Request {
     pub kind: RequestKind,
     /// Its member epoch or generation.
     pub epoch: u8,
-    /// For a heartbeat, the client's partitions; for a SyncGroup, the members known to the leader; for a commit, the
+    /// For a heartbeat, the client's partitions. For a SyncGroup, the members known to the leader. For a commit, the
     /// partition.
     pub set: Set,
     /// For a commit, the offset.
@@ -325,8 +325,8 @@ pub struct State {
     pub processed: [Set; PARTITIONS],
     /// Whether a record was processed twice.
     pub twice: bool,
-    /// Whether a commit has moved an offset back that another member had committed, or the same member in another
-    /// epoch.
+    /// Whether a commit has moved an offset backwards, although the previous offset came from another member, or from
+    /// the same member in another epoch.
     pub went_back: bool,
     /// Whether a commit was accepted for a partition that the coordinator had not assigned to the sender.
     pub stolen: bool,

@@ -77,7 +77,7 @@ const REQUEST_TWICE: Finding = Finding {
     page: "findings/request-twice.md",
     cause: "the controller accepts a late copy of an ISR change that it has refused",
 };
-/// Stands in when Kafka differs in a bound that was not chosen for a known finding.
+/// The placeholder that is reported when Kafka differs in a bound that was not chosen for any known finding.
 const UNNAMED: Finding =
     Finding { rule: None, page: "kafka.md", cause: "it lacks some rules of Bellwether's protocol" };
 
@@ -163,8 +163,8 @@ impl<'a> Advisor<'a> {
         let evidence = self.evidence(setup, anomaly, protocol);
         let finding = if protocol == Protocol::Design { None } else { self.finding(setup, anomaly) };
         let may = evidence.possibility == Possibility::May;
-        // If the settings are at fault, propose what repairs them in Bellwether's protocol, even if Kafka still has a
-        // finding afterwards.
+        // If the anomaly also happens in Bellwether's protocol, the settings cause it. Then propose the changes that
+        // prevent it in that protocol, even if Kafka would still allow it because of a finding.
         let judge = if finding.is_some() { protocol } else { Protocol::Design };
         let remedy = if may { self.remedy(setup, anomaly, judge) } else { None };
         let on_kafka = match &remedy {
@@ -172,8 +172,8 @@ impl<'a> Advisor<'a> {
             None if may => None,
             None => self.finding(setup, anomaly),
         };
-        // A "never" without a finding also claims that Kafka does not differ, so the search of Kafka's model must be
-        // decided too.
+        // A "never" without a finding also claims that the anomaly cannot happen on Kafka. So the answer is undecided
+        // if the search of Kafka's model is undecided.
         let is_undecided =
             !may && self.evidence(setup, anomaly, Protocol::Kafka44).possibility == Possibility::Undecided;
         let example = |search: &Search| search.example(self.known[&search.key()].choices.as_deref()?);
@@ -202,8 +202,8 @@ impl<'a> Advisor<'a> {
     fn evidence(&mut self, setup: &Setup, anomaly: Anomaly, protocol: Protocol) -> Evidence {
         let mut searches = plan::searches(setup, anomaly);
         if protocol != Protocol::Design {
-            // The order does not change the answer, but it saves time and chooses the example. First comes the bound in
-            // which the settings are at fault, then the bounds of the findings.
+            // The order does not change the answer, but it saves time and chooses the example. The bound in which
+            // Bellwether's protocol shows the anomaly comes first, followed by the bounds chosen for known findings.
             let design = self.evidence(setup, anomaly, Protocol::Design);
             let allowed = design.searched.last().filter(|_| design.possibility == Possibility::May);
             searches.sort_by_key(|search| (Some(search) != allowed, search.finding.is_none()));
@@ -228,7 +228,8 @@ impl<'a> Advisor<'a> {
         self.known.entry(search.key()).or_insert_with(|| search.run(&self.limits, self.progress))
     }
 
-    /// Tries the sets of changes by size. Within a size, the order of [`Setup::changes`] decides.
+    /// Finds the smallest set of changes that rules out the anomaly. Among sets of equal size, the order of
+    /// [`Setup::changes`] decides.
     fn remedy(&mut self, setup: &Setup, anomaly: Anomaly, protocol: Protocol) -> Option<Vec<Change>> {
         let all = setup.changes(anomaly);
         let mut sets: Vec<u32> = (1..1 << all.len()).collect();

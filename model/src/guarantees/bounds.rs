@@ -30,8 +30,8 @@ pub(super) fn basic(setting: &Setting, question: Question) -> Vec<Bound> {
     // Two brokers have few states, and are enough for most of what can go wrong. This bound adds an election.
     let mut bounds = vec![Bound { brokers: 2, shrinks: 1, elections: 1, ..crash }];
     if no_faults.unclean && no_faults.min_isr > 1 {
-        // Lets a third replica fall behind and become leader while the other two are unavailable. With an ELR, both of
-        // them have to be fenced.
+        // This bound lets a third replica fall behind, and then become leader while the other two replicas are
+        // unavailable. With an ELR, those two both have to be fenced.
         let (shrinks, fences) = if no_faults.elr { (1, 2) } else { (2, 1) };
         bounds.push(Bound { shrinks, fences, ..no_faults });
     }

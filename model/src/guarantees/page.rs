@@ -78,7 +78,7 @@ impl Question {
         }
     }
 
-    /// An earlier question whose explorations may also have answered this one.
+    /// An earlier question whose explorations may also have answered this question.
     fn same_states(self) -> Option<Question> {
         match self {
             Question::Lose | Question::Reread | Question::Duplicate => None,

@@ -91,7 +91,8 @@ impl Ask<Replication> for Question {
         let sometimes = |name, condition| Property { expectation: Expectation::Sometimes, name, condition };
         let mut properties = vec![sometimes("broken", GuaranteeModel::broken)];
         if self.is_about_resends() {
-            // If this never happens, the other questions about retries are answered too.
+            // If no log ever has a duplicate or a reordered record, this search also answers the other questions about
+            // retries.
             properties.push(sometimes("has_duplicates_or_reordering", GuaranteeModel::has_duplicates_or_reordering));
         }
         properties

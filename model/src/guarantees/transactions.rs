@@ -17,7 +17,7 @@ use crate::transactions::{Bound, Transactions};
 pub use crate::transactions::pipeline::{Isolation, OffsetCommit};
 pub use text::{lines, section};
 
-/// Two inputs are too few: a late offset commit and an abort need a third to repeat a committed output.
+/// The bound has three inputs. With only two, a late offset commit and an abort cannot repeat a committed output.
 const BASE: Bound = Bound { inputs: 3, ..NOTHING };
 
 /// The questions of a row, in the order of the model's properties.
@@ -199,7 +199,7 @@ mod tests {
 
     use super::*;
 
-    /// The row that guarantees exactly once, without one rule.
+    /// Derives the row for the settings that guarantee exactly-once, with one rule switched off.
     fn without(rule: Rule, fault: Fault) -> Row {
         let model =
             Pipeline { protocol: Transactions::mutant(fault.bound(), rule), commit: OffsetCommit::InTransaction };

@@ -67,8 +67,8 @@ pub fn may_send(rules: Rules, offset: i64, flushed: i64) -> GuardResult {
 }
 
 /// Whether a leader treats a replica's log, which ends at `fetch`, as a prefix of its own. `epoch_end` is the end of
-/// the leader's records with the epoch of `fetch` or an earlier one. If the log is no prefix, the leader responds with
-/// `epoch_end` as the point of divergence.
+/// the leader's records with the epoch of `fetch` or an earlier one. If the log is not a prefix, the leader responds
+/// with `epoch_end` as the point of divergence.
 pub fn is_prefix(rules: Rules, fetch: LogEnd, epoch_end: LogEnd) -> GuardResult {
     require(rules, Rule::QuorumDivergence, fetch.epoch == epoch_end.epoch && fetch.offset <= epoch_end.offset)
 }
@@ -79,8 +79,8 @@ pub fn truncation(diverging: LogEnd, epoch_end: LogEnd) -> i64 {
     if epoch_end.epoch == diverging.epoch { epoch_end.offset.min(diverging.offset) } else { epoch_end.offset }
 }
 
-/// Whether a follower may truncate to `offset`. Only a leader that lacks committed records asks for less than the high
-/// watermark, and the follower may have their last copy (KAFKA-12460).
+/// Whether a follower may truncate to `offset`. A leader requests a truncation below the follower's high watermark only
+/// if the leader lacks committed records. The follower may have the last copy of those records (KAFKA-12460).
 pub fn may_truncate(rules: Rules, offset: i64, high_watermark: i64) -> GuardResult {
     require(rules, Rule::QuorumKeepCommitted, offset >= high_watermark)
 }
@@ -90,7 +90,8 @@ pub fn follower_high_watermark(own: i64, leaders: i64, end: i64) -> i64 {
     own.max(leaders.min(end))
 }
 
-/// The voters that count towards a leader's majority: those that have a certain record, or those that fetch at all.
+/// The voters that count towards a leader's majority. For a commit, these are the voters that have the record. For
+/// staying leader, they are the voters that still fetch.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Support {
     /// Number of voters in the leader's log.
@@ -130,8 +131,8 @@ pub fn may_keep_leading(rules: Rules, support: Support) -> GuardResult {
 
 /// Whether a leader may add or remove a voter. `last_change` is the offset after the last change in its log, or 0.
 pub fn may_change_voters(rules: Rules, high_watermark: i64, epoch_start: i64, last_change: i64) -> GuardResult {
-    // An earlier leader may have an uncommitted change that this leader has never seen. After a commit in this epoch,
-    // that leader can no longer win with it.
+    // An earlier leader may have an uncommitted change of voters that this leader has never seen. Once a record of this
+    // epoch is committed, a log with that change can no longer win an election.
     require(rules, Rule::QuorumChangeAfterOwnEpoch, high_watermark > epoch_start)?;
     // The majorities of two sets that differ in one voter always overlap. With two differences they need not.
     require(rules, Rule::QuorumOneChange, high_watermark >= last_change)

@@ -17,7 +17,8 @@ pub const RECORDS: usize = 12;
 pub struct Voters {
     /// The node ids of the voters.
     pub nodes: Set,
-    /// Whether the set lists the node that has lost its disk with its new disk. At most one node loses its disk.
+    /// At most one node loses its disk. This says whether the set lists that node with its new disk instead of its old
+    /// one.
     pub new_disk: bool,
 }
 
@@ -50,7 +51,7 @@ pub struct Record {
 }
 
 impl Record {
-    /// The [`Log::outline`] with this record at the end.
+    /// The [`Log::outline`] of a log after this record is appended, given the `outline` before.
     fn after(self, outline: u64) -> u64 {
         let kind = match self.entry {
             Entry::Start => 1,
@@ -141,7 +142,8 @@ impl Log {
         self.iter().zip(other.iter()).take_while(|(a, b)| a == b).count() as u8
     }
 
-    /// Whether the logs are equal up to each offset at which their records have the same epoch.
+    /// Whether the logs have the log matching property: if both have a record of the same epoch at some offset, they
+    /// are equal up to that offset.
     pub fn matches(&self, other: &Log) -> bool {
         self.iter().zip(other.iter()).skip(self.common(other).into()).all(|(a, b)| a.epoch != b.epoch)
     }

@@ -101,8 +101,9 @@ impl Quorum {
         offer(bound.wipe && !state.is_wiped(), Action::Wipe { node });
     }
 
-    /// Lists the permanent faults: stopped nodes and cut links. Only recovery follows them. Earlier in an execution
-    /// they would add nothing, because they only prevent steps, and no step has to happen anyway.
+    /// Lists the permanent faults: stopped nodes and cut links. After such a fault, the model takes only steps of
+    /// recovery. Injecting the fault earlier would add no behaviour: it only prevents steps, and the search already
+    /// covers the executions in which those steps are not taken.
     fn lasting_faults(&self, state: &State, out: &mut Vec<Action>) {
         if left(state.nodes.iter().map(|node| u8::from(node.stopped)).sum(), self.bound.stops) {
             out.extend(self.nodes().map(|node| Action::Stop { node }));

@@ -24,7 +24,7 @@ pub fn mutant(rule: Rule) -> Option<Mutant> {
         Rule::QuorumVoteRound => (Bound { late: 1, fetches: false, ..BASE }, Invariant::QuorumElectionSafety),
         Rule::QuorumNeverLeadAgain => (Bound { elections: 1, records: 1, ..CRASH }, Invariant::QuorumLogMatching),
         Rule::QuorumDiskIdentity => (Bound { wipe: true, ..DIRECT }, Invariant::QuorumLeaderCompleteness),
-        // The leader keeps one follower, whose pre-vote the other two need.
+        // The leader keeps one follower. The other two nodes cannot hold an election without that follower's pre-vote.
         Rule::QuorumResignWithoutMajority => {
             (Bound { voters: 4, elections: 1, cuts: 2, ..BASE }, Invariant::QuorumConvergence)
         }

@@ -13,7 +13,8 @@ use crate::set::Set;
 /// Whether there is a group of nodes that can all reach each other, and that includes a majority of the voters
 /// according to each running node. Convergence is guaranteed only then.
 pub(super) fn majority_talks(state: &State, model: &Quorum) -> bool {
-    // Stops and cuts exist only during recovery, so before it only a lost disk can remove a voter.
+    // Stopped nodes and cut links exist only during recovery. Before recovery, only a lost disk can make a voter
+    // unavailable.
     if !state.calm && !state.is_wiped() {
         return true;
     }

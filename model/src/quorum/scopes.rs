@@ -52,7 +52,7 @@ pub fn bounds(scope: Scope) -> Vec<Bound> {
         Bound { records: 1, late: 1, crashes: 1, ..DIRECT },
         Bound { late: 2, ..DIRECT },
         Bound { voters: 1, observers: 2, changes: 3, snapshots: 1, ..BASE },
-        // A bound in which the flaw in Raft's single-server changes shows without quorum.change-after-own-epoch.
+        // Without quorum.change-after-own-epoch, this bound shows the flaw in Raft's single-server membership changes.
         Bound { voters: 4, elections: 3, changes: 2, ..DIRECT },
     ];
     match scope {

@@ -13,8 +13,8 @@ pub const NODES: usize = 5;
 pub const LATE: usize = 2;
 /// The last epoch that fits a packed state.
 pub const LAST_EPOCH: i32 = 15;
-/// Replaces the id of a candidate that has lost its disk. The node is another replica from then on, so a vote for the
-/// old replica is no vote for it.
+/// Replaces a candidate's id in stored votes when that candidate loses its disk. With a new disk the node is a
+/// different replica, so the votes for the old replica must not count for it.
 pub const GONE: u8 = NODES as u8;
 
 /// A controller node, voter or observer.
@@ -154,7 +154,7 @@ pub enum Incident {
     Rewritten,
     /// A decision was committed although a later controller had become active.
     StaleWrite,
-    /// A node stood against a leader that a majority followed.
+    /// A node became a candidate while a majority still followed a leader.
     Disturbed,
     /// A follower installed a snapshot.
     Installed,

@@ -126,7 +126,7 @@ impl Step<'_> {
     }
 }
 
-/// Who the voters are.
+/// The functions that determine which nodes are voters.
 impl Quorum {
     fn first_voters(&self) -> Voters {
         Voters { nodes: Set::all(self.bound.voters as usize), new_disk: false }

@@ -39,8 +39,8 @@ impl Acks {
     }
 }
 
-/// An atomic step. Choices that a step leaves open (which leader, how many records) are fields; the rest follows from
-/// the state.
+/// An atomic step. If the step involves a free choice, such as which leader or how many records, that choice is a
+/// field. Everything else follows from the state.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum Action {
     /// The controller registers the broker's current incarnation, fenced.
@@ -145,7 +145,7 @@ pub enum Action {
         broker: BrokerId,
         /// The producer's acks.
         acks: Acks,
-        /// The batch: new records, or with a lower number a retry.
+        /// The batch. It is a retry if its record numbers were sent before, and new otherwise.
         batch: Batch,
     },
     /// The leader rejects a batch of an idempotent producer with OUT_OF_ORDER_SEQUENCE_NUMBER.
@@ -419,8 +419,8 @@ pub struct Config {
     /// Whether a new fetch replaces the follower's fetch to any other leader. This keeps the exhaustive search small.
     /// In a trace, a follower can have one fetch in flight to each leader.
     pub one_flight: bool,
-    /// Whether the state records which records form a batch: for exhaustive search. For a trace, the oracle keeps this
-    /// outside the state, for any number of records.
+    /// Whether the state tracks which records form a batch. Only the exhaustive search sets this. For a trace, the
+    /// oracle tracks batches outside the state, for any number of records.
     pub numbered: bool,
     /// enable.idempotence: producers add sequence numbers to their batches (KIP-98). Only in exhaustive search.
     pub idempotent: bool,
@@ -428,8 +428,8 @@ pub struct Config {
     pub in_flight: u32,
     /// Whether consumers can also read from followers (KIP-392).
     pub follower_reads: bool,
-    /// Whether a broker reads the records of a fetch response only when it sends it, when its log may have changed.
-    /// Only in exhaustive search.
+    /// Whether a broker reads the records for a fetch response only when it sends the response. Its log may have
+    /// changed by then. Only in exhaustive search.
     pub late_reads: bool,
     /// Whether a leader responds to a fetch whose sender has since restarted, although nobody receives the response.
     /// Otherwise the fetch disappears on arrival, which only makes a difference in a trace.

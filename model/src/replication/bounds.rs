@@ -58,7 +58,7 @@ declare_bound! {
         settings(&["max.in.flight.requests.per.connection"]), omits_one();
     /// A producer resends after an error or a lost response. With acks=0 it expects no response, so it never resends.
     "resends" resends: u32 = 0, "batches that a producer sends again", fault("resent batches");
-    /// Any value other than 1 allows one fetch to each broker that the follower has taken for the leader.
+    /// Any value other than 1 allows one fetch to each broker that the follower has considered the leader.
     "flights" flights: u32 = 1, "fetches that a follower may have in flight, each to another leader";
     "loss" loss: bool = false, "fetches and their responses may be lost", fault("lost fetches");
     "consumers" consumers: u32 = 0, "consumers whose position is tracked: 0 or 1";
@@ -73,7 +73,7 @@ declare_bound! {
         fault("fetches of crashed followers"), needs("crashes");
     "copies" copies: u32 = 0, "AlterPartition requests of which a second copy arrives late",
         fault("repeated ISR changes");
-    /// By then the broker's log may have changed.
+    /// The broker's log may have changed by the time the response is sent.
     "late-reads" late_reads: bool = false, "a response's records are read only when it is sent",
         fault("logs that change during a response");
     "deletes" deletes: bool = false, "replicas delete old records";
@@ -122,10 +122,12 @@ impl Bound {
         }
     }
 
-    /// Checks that every state within the bound fits its packed form. Every election starts a leader epoch: each
-    /// requested one, one for a fenced leader, and after a crash or shutdown one each when the controller fences,
-    /// registers and unfences the broker, with another one for a controlled shutdown. A reassignment can start one when
-    /// it is requested and one when it completes.
+    /// Checks that every state within the bound fits its packed form.
+    ///
+    /// Every election starts a leader epoch, so the check needs the largest possible number of elections. It counts one
+    /// for each requested election, and two for each expired session. A reassignment counts two: when it is requested,
+    /// and when it completes. A crash or a clean shutdown counts three: when the controller fences, registers and
+    /// unfences the broker. A controlled shutdown counts one more than that.
     pub fn check(&self) -> Result<(), String> {
         let epochs =
             self.elections + 2 * (self.fences + self.reassigns) + 3 * (self.crashes + self.stops) + 4 * self.shutdowns;

@@ -99,7 +99,7 @@ impl Position {
         match self.epoch_end.filter(|(_, end)| i64::from(*end) >= self.offset) {
             None => Some(Rule::ConsumerValidatePosition),
             // The log is long enough. But if the replica names an older epoch, it never had the consumer's last record,
-            // and the consumer cannot tell where the two histories part.
+            // and the consumer cannot tell where the two logs diverge.
             Some((epoch, _)) => require(rules, Rule::ConsumerCommonEpoch, epoch == self.last_epoch).err(),
         }
     }

@@ -94,8 +94,8 @@ impl KafkaReplication {
 }
 
 impl Checked {
-    /// Whether the second half can still have an effect. A leader that steps down, or drops the replica, discards the
-    /// object into which the offset would be written.
+    /// Whether the second half of a split fetch can still have an effect. A leader that steps down, or drops the
+    /// replica, discards the object into which the offset would be written.
     fn can_be_recorded(&self, state: &Packed) -> bool {
         let assigned = state.view(self.leader).is_some_and(|view| view.replicas.contains(self.follower));
         state.leads(self.leader) && assigned && state.brokers[usize::from(self.follower)].alive

@@ -38,8 +38,8 @@ pub trait Log: Clone + Default + PartialEq + Eq + Hash + Debug {
     /// Where `epoch` ends, as in `LeaderEpochFileCache.endOffsetFor`. Returns the largest cached epoch that is at most
     /// `epoch`, and the offset at which the next cached epoch starts.
     ///
-    /// The latest epoch ends at the log end. An epoch below the first cached one ends where that one starts. An epoch
-    /// above the latest is unknown, and gives None.
+    /// The latest epoch ends at the log end. An epoch below the first cached one ends where the first cached epoch
+    /// starts. An epoch above the latest is unknown, and gives None.
     fn end_for(&self, epoch: Epoch) -> Option<(Epoch, Offset)>;
 
     /// Starts `epoch` at the log end, even if nothing is written in it (KAFKA-7415). Like Kafka's

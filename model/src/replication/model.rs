@@ -58,7 +58,8 @@ impl Replication {
         self.config.rules.holds(rule)
     }
 
-    /// The possible leaders after `broker` has lost its session. `[None]` if nobody can lead.
+    /// The possible leaders after `broker` has lost its session. `[None]` if no election is needed, or if no broker can
+    /// lead.
     fn successors(
         &self,
         state: &Packed,

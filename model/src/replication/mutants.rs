@@ -139,7 +139,8 @@ pub fn mutant(rule: Rule) -> Option<Mutant> {
         Rule::ReassignmentInSync => {
             (Bound { shrinks: 1, reassigns: 1, ..READS }, Caught(Some(Invariant::CommittedIsReplicated)))
         }
-        // A replica is removed and returns empty, and its earlier fetches are taken for its current log.
+        // A replica is removed, and is added again with an empty log. The leader mistakes the offsets of the replica's
+        // earlier fetches for its current log end.
         Rule::ReassignmentNewEpoch => {
             (Bound { brokers: 2, min_isr: 1, reassigns: 2, ..READS }, Caught(Some(Invariant::StrongIsr)))
         }
@@ -176,7 +177,8 @@ pub fn mutant(rule: Rule) -> Option<Mutant> {
         Rule::ConsumerValidatePosition => {
             (Bound { crashes: 1, shrinks: 1, ..CONSUMER }, Caught(Some(Invariant::ConsumerOneHistory)))
         }
-        // Two unclean elections, so that there are records of an older epoch where the consumer has read a newer one.
+        // Two unclean elections. Afterwards a log has a record of an older epoch at an offset where the consumer has
+        // read a record of a newer epoch.
         Rule::ConsumerCommonEpoch => {
             (Bound { records: 2, fences: 2, ..CONSUMER }, Caught(Some(Invariant::ConsumerOneHistory)))
         }

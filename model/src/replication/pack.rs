@@ -64,7 +64,8 @@ pub fn pack(state: &State<PackedLog>, usual: Usual, out: &mut Vec<u8>) {
     for ghost in [&state.seen, &state.acked_all, &state.acked_one] {
         write_records(ghost, out);
     }
-    // There are few entries, so the highest bits say whether there is more data on producers and on operator actions.
+    // The number of metadata entries is small, so the two highest bits of its byte are free. They say whether the
+    // counters for producers and for operator actions follow.
     let more = &counters[5..8];
     let has_more = more != [0; 3];
     let operated = u.shutdowns + u.reassigns + u.configures > 0;
@@ -77,8 +78,8 @@ pub fn pack(state: &State<PackedLog>, usual: Usual, out: &mut Vec<u8>) {
     }
     for e in &state.metadata.entries {
         out.push(e.leader.unwrap_or(15) << 4 | e.leader_epoch as u8);
-        // A set has five bits. The last known leader goes above those of the ISR, and flags for an ELR and for
-        // non-default content go above those of the fenced brokers.
+        // A set of brokers takes five bits, which leaves three bits of its byte free. In the ISR's byte, they hold the
+        // last known leader. In the byte of the fenced brokers, they hold flags for an ELR and for non-default content.
         let last_known = e.last_known_leader.map_or(0, |l| l + 1);
         let unusual = !usual.is(e);
         let fenced = e.fenced.0 | u8::from(!e.elr.is_empty()) << 7 | u8::from(unusual) << 6;
@@ -101,7 +102,7 @@ pub fn pack(state: &State<PackedLog>, usual: Usual, out: &mut Vec<u8>) {
 fn write_records(log: &PackedLog, out: &mut Vec<u8>) {
     let (records, _, len) = log.raw();
     out.push(len);
-    // A fixed length needs no call to `memcpy`.
+    // Copy all eight bytes and truncate afterwards, because a copy of a fixed length needs no call to `memcpy`.
     out.extend_from_slice(&records.to_le_bytes());
     out.truncate(out.len() + usize::from(len) - 8);
 }
@@ -138,7 +139,8 @@ fn write_broker(b: &Broker<PackedLog>, n: usize, out: &mut Vec<u8>) {
     }
     out.extend([255, b.isr.0, b.partition_epoch as u8, b.epoch_start as u8]);
     let remembers = b.remembered.end() > 0;
-    // Few requests wait, so the highest bits of their count are free for flags that say what else follows.
+    // Few produce requests wait at a time, so the highest bits of their count are free. They hold flags that say which
+    // optional fields follow.
     let late = u8::from(!b.copies.is_empty()) << 5 | u8::from(b.beats_on) << 6;
     out.push(b.waiting.len() as u8 | late | u8::from(remembers) << 7);
     out.extend(b.waiting.iter().map(|w| *w as u8));
@@ -291,7 +293,7 @@ impl Reader<'_> {
         self.u8().into()
     }
 
-    /// Most lists are empty, and collecting nothing is not free.
+    /// Most lists are empty, and `collect` takes time even for an empty iterator.
     #[inline(always)]
     fn list<T, L: Default + FromIterator<T>>(&mut self, len: u8, read: impl Fn(&mut Self) -> T) -> L {
         if len == 0 { L::default() } else { (0..len).map(|_| read(self)).collect() }

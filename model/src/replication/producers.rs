@@ -3,7 +3,7 @@
 //! A producer sends batches in order, with a limited number in flight. It retries any batch that failed or got no
 //! response, at whichever broker leads by then. So the batches that may arrive again are always the producer's last
 //! ones, and the state only stores which records form a batch and which producer sent them. The model does not track
-//! whether a response arrived: an execution in which it did is one in which the batch is not retried.
+//! whether a response arrived: a batch that got its response is simply one that the producer does not retry.
 //!
 //! The leader's producer state is not stored either. It is computed from the log when a batch arrives.
 

@@ -146,7 +146,8 @@ pub fn holds<L: Log>(invariant: Invariant, state: &State<L>, config: &Config) ->
         Invariant::ProducerDuplicates => state.brokers.iter().any(|b| !no_duplicate(&b.log)),
         Invariant::ProducerReorders => state.brokers.iter().any(|b| !in_order(&b.log, state.sent)),
         Invariant::TruncationHappens => truncation_happens(state, config),
-        // Invariants of other models. One of this model without a predicate is never true, which makes it noticeable.
+        // Other models' invariants count as true. An invariant of this model that lacks a predicate is always false, so
+        // the omission is noticed.
         _ => invariant.model() != super::NAME,
     }
 }

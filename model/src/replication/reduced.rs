@@ -50,8 +50,8 @@ const PREMISES: [Rule; 15] = [
     Rule::AlterPartitionBrokerEpoch,
     Rule::RegistrationLeavesIsr,
     Rule::HighWatermarkMaximalIsr,
-    // The offset that a leader records for a follower is true of one incarnation, and lets only that incarnation join
-    // the ISR.
+    // The offset that a leader records for a follower is correct for one incarnation of the follower, and only that
+    // incarnation can join the ISR with it.
     Rule::FetchDivergingNoUpdate,
     Rule::IsrExpandBrokerEpoch,
 ];
@@ -119,8 +119,8 @@ impl Reduction<Packed, Action> for Replication {
                         .then_some(Action::Stop { broker, high_watermark: b.high_watermark }),
                 );
             } else if b.log.end() > b.high_watermark + 1 && state.leads(broker) {
-                // The reduction delivers fetches early and leaves out proposals. Without that, the high watermark could
-                // have stopped at any of these lower offsets, so they are offered too.
+                // The reduction delivers fetches early and leaves out ISR proposals. In the full model, the high
+                // watermark could have stopped at any of these lower offsets, so each of them is offered as a step too.
                 let lower = b.high_watermark + 1..step::high_watermark_limit(state, broker, &self.config);
                 out.extend(
                     lower.filter(|to| state.ends_batch(&b.log, *to)).map(|to| Action::HighWatermark { broker, to }),

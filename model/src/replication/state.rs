@@ -191,8 +191,8 @@ pub struct Broker<L> {
     pub alive: bool,
     /// Whether it lost records in a crash, and has not registered since.
     pub lossy: bool,
-    /// Whether it can prove that its last shutdown was clean. That needs a registration before the shutdown, and the
-    /// next registration uses the proof up.
+    /// Whether the broker can prove that its last shutdown was clean. It has a proof only if it was registered before
+    /// the shutdown, and the proof is valid only for its next registration.
     pub clean: bool,
     /// Number of times it has started.
     pub incarnation: u16,
@@ -301,8 +301,8 @@ pub struct Used {
     pub configures: u32,
     /// The smallest min.insync.replicas in effect so far.
     pub min_isr: u32,
-    /// Whether a reassignment was cancelled while the ISR without the added replicas was below min.insync.replicas: 0
-    /// or 1.
+    /// 1 if a reassignment was cancelled while the ISR, not counting the added replicas, was below min.insync.replicas.
+    /// Otherwise 0.
     pub reverted: u32,
     /// Number of retried batches.
     pub resends: u32,

@@ -3,7 +3,7 @@
 //! A member's request is sent and handled in one step. A leader's write to the share coordinator takes three steps: the
 //! leader sends it together with the change, the coordinator stores it, and the leader receives the response.
 
-/// What a member says about a record.
+/// How a member acknowledges a record.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Acknowledgement {
     Accept,

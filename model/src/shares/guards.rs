@@ -29,7 +29,7 @@ pub fn extend(rules: Rules, in_flight: u32, window: u32, redelivers: bool) -> bo
 }
 
 /// The first offset that a fetch may acquire from a batch. The leader has forgotten the states below its start offset,
-/// and would take finished records there for new ones (KAFKA-19954).
+/// and would mistake the finished records there for new records (KAFKA-19954).
 pub fn first_of_batch<Offset: Ord>(rules: Rules, base: Offset, start: Offset) -> Offset {
     if rules.holds(Rule::ShareStartClipped) { base.max(start) } else { base }
 }
@@ -62,8 +62,8 @@ pub fn acknowledge(rules: Rules, holds_lock: bool) -> GuardResult {
     require(rules, Rule::ShareHolderAcknowledges, holds_lock)
 }
 
-/// Whether the leader accepts a request in a share session. An acknowledgement does not say which delivery it means, so
-/// only the session epoch reveals a late copy.
+/// Whether the leader accepts a request in a share session. An acknowledgement does not identify the delivery that it
+/// refers to, so only the session epoch reveals a late copy.
 pub fn session(rules: Rules, has_next_epoch: bool) -> GuardResult {
     require(rules, Rule::ShareSessionEpoch, has_next_epoch)
 }

@@ -26,7 +26,8 @@ pub fn holds(invariant: Invariant, state: &State, bound: &Bound) -> bool {
             state.used.rejects == 0 && (state.log.start..RECORDS as u8).any(is_spent)
         }
         Invariant::ShareFormerLeaderRepeats => history.repeated_by_former,
-        // Invariants of other models. One of this model without a predicate is never true, which makes it noticeable.
+        // Other models' invariants count as true. An invariant of this model that lacks a predicate is always false, so
+        // the omission is noticed.
         _ => invariant.model() != super::NAME,
     }
 }

@@ -1,4 +1,5 @@
-//! What the reports of `check` cannot show: that packing and symmetry lose nothing, and that all bounds fit.
+//! Tests of what the reports of `check` cannot show: packing and symmetry lose no information, and all bounds fit the
+//! packed state.
 
 use proptest::prelude::*;
 use stateright::{Expectation, Model as _};

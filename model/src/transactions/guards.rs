@@ -105,8 +105,8 @@ pub fn add(rules: Rules, txn: Stored, epoch: i32, included: bool) -> Reply {
     match txn.phase {
         _ if epoch != txn.epoch && rules.holds(Rule::TxnAddEpoch) => Reply::Fenced,
         Phase::PrepareCommit | Phase::PrepareAbort if rules.holds(Rule::TxnAddWaits) => Reply::Waits,
-        // Only a mutant gets here. The partitions join a transaction whose markers are already on their way, so they
-        // get none.
+        // Only a mutant gets here. The partitions join a transaction whose markers are already on their way, so these
+        // partitions never get a marker.
         Phase::PrepareCommit | Phase::PrepareAbort => Reply::Stores(txn),
         Phase::Ongoing if included => Reply::Repeats,
         _ => Reply::Stores(Stored { phase: Phase::Ongoing, ..txn }),
@@ -197,7 +197,8 @@ pub fn completed(commit: bool) -> Phase {
     if commit { Phase::CompleteCommit } else { Phase::CompleteAbort }
 }
 
-/// Whether a new coordinator may serve requests when it has `loaded` in memory, and `logged` in its log.
+/// Whether a new coordinator may serve requests. `loaded` is the state in its memory, and `logged` is the state in its
+/// log.
 pub fn may_serve<T: PartialEq>(rules: Rules, loaded: T, logged: T) -> GuardResult {
     require(rules, Rule::TxnLoadFirst, loaded == logged)
 }
@@ -298,9 +299,9 @@ pub fn may_have_epoch(rules: Rules, epoch: i32, marker: Marker) -> GuardResult {
     require(rules, Rule::TxnMarkerRaises, epoch == marker.epoch)
 }
 
-/// Whether a partition may forget a producer whose last marker came at the time `marked`. All messages that were sent
-/// up to the time `since` have arrived; None if no such time is known. Without the producer's epoch, the partition
-/// could not recognise a late message (KAFKA-9144).
+/// Whether a partition may forget a producer whose last marker came at the time `marked`. `since` is a time up to which
+/// all sent messages have arrived, or None if no such time is known. A partition that has forgotten the producer's
+/// epoch cannot recognise a late message (KAFKA-9144).
 pub fn may_forget(rules: Rules, marked: i64, since: Option<i64>) -> GuardResult {
     require(rules, Rule::TxnExpireSilent, since.is_some_and(|since| marked <= since))
 }
@@ -310,9 +311,9 @@ pub fn may_count_offset(rules: Rules, status: RecordStatus) -> GuardResult {
     require(rules, Rule::TxnOffsetsCommitted, status == RecordStatus::Committed)
 }
 
-/// Whether a fetch with `read_committed` may return records up to `end`. `found_open` says that a transaction was open
-/// when the fetch began. If none was, the broken rule is txn.read-one-bound: the fetch did not keep to the limit that
-/// it first found (KAFKA-9807).
+/// Whether a fetch with `read_committed` may return records up to `end`. `found_open` says whether a transaction was
+/// open when the fetch began. If no transaction was open then, a read past `last_stable` breaks txn.read-one-bound: the
+/// fetch exceeded the limit that it determined at its start (KAFKA-9807).
 pub fn may_read(rules: Rules, end: i64, last_stable: i64, found_open: bool) -> GuardResult {
     match require(rules, Rule::TxnReadStable, end <= last_stable) {
         Err(_) if !found_open => require(rules, Rule::TxnReadOneBound, false),

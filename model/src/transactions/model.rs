@@ -113,7 +113,8 @@ impl Model for Transactions {
     }
 
     fn within_boundary(&self, state: &State) -> bool {
-        // Allow one epoch more than fits, so that txn.epoch-forward fails: nothing is left out silently.
+        // Allow one epoch beyond `MOST_EPOCHS`. A search that gets there violates txn.epoch-forward, instead of
+        // silently leaving states out.
         state.txn.epoch <= properties::MOST_EPOCHS + 1
     }
 

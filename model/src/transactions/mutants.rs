@@ -53,7 +53,8 @@ pub fn mutant(rule: Rule) -> Option<Mutant> {
         Rule::TxnVerifyFirst => (Bound { late: 1, aborts: 1, ..OLDER }, Caught(Some(Invariant::TxnOpenIsKnown))),
         Rule::TxnVerifyGuard => (Bound { late: 1, aborts: 1, ..OLDER }, Caught(Some(Invariant::TxnOpenIsKnown))),
         Rule::TxnVerifyOnce => (Bound { late: 2, aborts: 1, ..OLDER }, Caught(Some(Invariant::TxnOpenIsKnown))),
-        // A record of the next transaction joins the one whose marker is on its way, and the partition refuses the marker.
+        // A record of the next transaction joins the previous transaction, whose marker is still in flight. The
+        // partition then rejects that marker.
         Rule::TxnOpenSameEpoch => (BASE, Caught(Some(Invariant::TxnConvergence))),
         Rule::TxnRecordEpoch => (
             Bound { late: 1, aborts: 1, ..TWO },

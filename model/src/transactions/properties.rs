@@ -46,7 +46,8 @@ pub fn holds(invariant: Invariant, state: &State, config: &Config) -> bool {
             state.producers.iter().any(behind)
         }
         Invariant::TxnLateTears => config.older && !state.attempts.iter().all(is_atomic),
-        // Invariants of other models. One of this model without a predicate is never true, which makes it noticeable.
+        // Other models' invariants count as true. An invariant of this model that lacks a predicate is always false, so
+        // the omission is noticed.
         _ => invariant.model() != super::NAME,
     }
 }

@@ -29,9 +29,9 @@ enumerated! {
         Empty,
         /// A transaction is open.
         Ongoing,
-        /// It is decided to commit it, but not all partitions have their marker.
+        /// The coordinator has decided to commit, but not all partitions have their marker.
         PrepareCommit,
-        /// It is decided to abort it, but not all partitions have their marker.
+        /// The coordinator has decided to abort, but not all partitions have their marker.
         PrepareAbort,
         /// The last transaction was committed.
         CompleteCommit,
@@ -126,8 +126,8 @@ enumerated! {
     }
 }
 
-/// One transaction as the application means it, with one record for each partition. Brokers have no such notion: the
-/// model keeps it to check atomicity.
+/// One transaction from the application's point of view, with one record for each partition. Brokers have no such
+/// notion: the model keeps it to check atomicity.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Default)]
 pub struct Attempt {
     /// Whether this slot holds an attempt.
@@ -178,7 +178,7 @@ enumerated! {
 enumerated! {
     /// The state of the verification guard (KIP-890), which permits a partition's leader to append a record.
     Guard {
-        /// None was needed: the transaction was open in the partition.
+        /// No guard was needed, because the transaction was already open in the partition.
         Unneeded,
         /// The coordinator has confirmed the partition, and no marker has come since.
         Valid,

@@ -14,7 +14,7 @@ use stateright::{Checker, Model, Property};
 struct Counters {
     limit: u8,
     down: bool,
-    /// Whether both counters at the limit is a valid end state.
+    /// Whether the state with both counters at the limit is a valid end state.
     done: bool,
     /// The boundary: larger sums are not explored.
     most: u8,
@@ -104,7 +104,8 @@ fn plain() -> Options {
 fn the_toy_model_has_the_same_number_of_states_as_in_stateright() {
     let ours = explore(&TOY, &plain(), None);
     assert_eq!((ours.distinct, ours.depth, ours.cut), (49, 12, None));
-    // Stateright stops once every property is discovered, so give it one that never is.
+    // Stateright stops once every property has a counterexample or a witness, so give it a property that never gets
+    // either.
     let bare = Asked { model: TOY, question: Unjudged };
     let bfs = bare.clone().checker().spawn_bfs().join();
     let dfs = bare.checker().spawn_dfs().join();

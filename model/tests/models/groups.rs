@@ -188,7 +188,7 @@ proptest! {
     }
 }
 
-/// The gate explores this scope with `verify`.
+/// CI explores the quick scope with `verify`.
 mod deep {
     use super::*;
 

@@ -23,7 +23,7 @@ fn table(settings: &[Setting]) -> Table {
     derive(settings, &LIMITS, &|_, _| (), None)
 }
 
-/// Rows whose answers both have a witness that is found quickly.
+/// The settings for which both a loss and a changed re-read have a witness that is found quickly.
 fn failing() -> Vec<Setting> {
     let all = Setting::all().into_iter();
     all.filter(|s| !s.idempotence)
@@ -80,8 +80,8 @@ fn acks_0_and_1_lose_records_of_a_deposed_leader_without_any_crash() {
         let lost = steps(Noted::Sent).unwrap();
         assert!(lost.len() == 3 && lost[1].contains(&format!("broker 0: produce, acks={}", acks.name())), "{lost:?}");
         assert!(lost.iter().all(|s| !s.contains("stops")), "{lost:?}");
-        // With acks=0 nothing is acknowledged, so nothing acknowledged can be lost. Records that the state does not
-        // keep are never missed.
+        // With acks=0 nothing is acknowledged, so nothing acknowledged can be lost. With `Noted::Nothing` the state
+        // remembers no records, so the search finds no loss.
         assert_eq!(steps(Noted::Acknowledged).is_some(), acks == Acks::One);
         assert_eq!(steps(Noted::Nothing), None);
     }
@@ -106,7 +106,7 @@ fn retries_cause_duplicates_and_reordering_only_without_idempotence() {
     let (never, may) = (Some("never"), Some("may"));
     let mut finished = Vec::new();
     for (setting, again) in settings.into_iter().zip([never, may, may, never]) {
-        // Other tests cover loss and re-reads; these answers take longer.
+        // Other tests cover loss and re-reads. The questions about retries take longer to answer.
         let answers = [Question::Duplicate, Question::Reorder, Question::ReorderInFlight1]
             .map(|question| answer_of(&setting, question, &LIMITS));
         let words = answers.each_ref().map(|(word, ..)| *word);
@@ -203,8 +203,8 @@ fn the_page_has_the_prose_of_its_templates() {
 mod deep {
     use super::*;
 
-    /// Covers the answers that have a witness here. The rest takes a minute with an optimised build:
-    /// `bellwether guarantees --check`.
+    /// Checks only the answers that have a witness in these rows. `bellwether guarantees --check` checks the rest,
+    /// which takes a minute with an optimised build.
     #[test]
     fn the_page_matches_the_witnesses_and_words_of_the_model() {
         let table = table(&failing());

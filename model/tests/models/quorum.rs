@@ -170,7 +170,7 @@ fn packing_loses_no_state_and_symmetry_loses_no_class() {
         }
         let count = |symmetry| explore(&model, &Options { symmetry, ..Options::default() }, None).distinct as usize;
         assert_eq!((count(false), count(true)), (states.len(), classes.len()), "{bound:?}");
-        // Three voters have six numberings, and few states are the same under two of them.
+        // Three voters can be numbered in six ways, and for most states all six numberings give different states.
         assert!((5 * classes.len()..=6 * classes.len()).contains(&states.len()), "{bound:?}");
     }
 }
@@ -206,7 +206,7 @@ proptest! {
         let model = Quorum::new(Bound { voters, pre_vote, ..ROUGH });
         let (properties, mut state) = (model.properties(), State::default());
         for (choice, fault) in choices {
-            // Otherwise the budgets would be used up before the first commit.
+            // Allow a fault only if `fault` is set. Otherwise the budgets would be used up before the first commit.
             let mut possible = successors(&model, &state);
             possible.retain(|(action, next)| match action {
                 Action::Decide { .. } | Action::Change { .. } => true,

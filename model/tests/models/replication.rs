@@ -93,8 +93,9 @@ fn either_epoch_check_of_alter_partition_is_enough() {
     }
 }
 
-/// The same for two rules that save a leader a useless request: the controller rejects what they let through. Without
-/// both rules, the invariant breaks no later than without the controller's alone.
+/// Two rules only save a leader a useless AlterPartition request: without them, the controller rejects the proposal. If
+/// the leader's rule and the controller's rule are both off, the invariant breaks at least as early as if only the
+/// controller's rule is off.
 #[test]
 fn the_controller_also_rejects_what_a_leader_must_not_propose() {
     let refused = [
@@ -115,7 +116,7 @@ fn the_controller_also_rejects_what_a_leader_must_not_propose() {
     }
 }
 
-/// Depths without the leader's rule, without the controller's, and without both.
+/// The lengths of the counterexamples without the leader's rule, without the controller's rule, and without both rules.
 const PAIR_DEPTHS: [[Option<u32>; 3]; 2] = [[None, Some(8), Some(6)], [None, Some(19), Some(17)]];
 
 /// Checks the explanation for acks.min-isr: high-watermark.min-isr has the same effect. Broker 1 leaves the ISR before
@@ -151,7 +152,7 @@ fn a_search_continues_until_the_requested_invariant_breaks() {
         mutant.depth
     });
     assert!(depths[0] < depths[1], "{depths:?}");
-    // This invariant holds without the rule too, and the others that break were not requested.
+    // `LeaderInIsr` holds even without the rule. Other invariants break, but the request does not ask for them.
     let other = ask(without, Invariant::LeaderInIsr).unwrap().models.remove(0).mutants.remove(0);
     assert!(other.caught_by.is_none() && other.complete);
     assert!(ask(Mutants::None, first).is_err() && ask(Mutants::All, first).is_err());
@@ -307,7 +308,7 @@ proptest! {
     #[test]
     fn packed_states_round_trip(choices in prop::collection::vec(any::<u16>(), 1..200), idempotent: bool) {
         let mut model = Replication::new(Bound { idempotent, ..rough() });
-        // Without this rule the state contains more.
+        // Without idempotence.truncation, a broker also keeps the field `remembered`, which must be packed too.
         model.config.rules = model.config.rules.without(Rule::IdempotenceTruncation);
         walk(&model, &choices, |state| {
             let mut bytes = Vec::new();
@@ -434,7 +435,7 @@ fn renumbered(state: &Packed, old: [u8; 3]) -> Packed {
 mod deep {
     use super::*;
 
-    /// In the gate, `verify` explores this scope.
+    /// In CI, `verify` explores this scope.
     #[test]
     fn the_quick_scope_holds_and_witnesses_every_property() {
         let report = run(&request(&[], Mutants::None), None).unwrap();

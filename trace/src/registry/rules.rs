@@ -1,4 +1,4 @@
-//! Every rule, with its id, its judge and its source.
+//! Every rule, with its id, how a violation of it is detected, and its source.
 
 use super::{Judge, registry};
 

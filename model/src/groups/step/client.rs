@@ -62,8 +62,9 @@ pub(super) fn next_request(state: &State, member: MemberId, call: Call, config: 
     let request = |kind, set, offset| Request { kind, epoch: client.epoch, set, offset };
     match (call, client.stage) {
         (Call::Heartbeat, Stage::Joining | Stage::In) => {
-            // A client reports its partitions only after it has applied its last assignment. The coordinator takes a
-            // missing partition for revoked, even if the client is just about to start reading it.
+            // A client reports its partitions only after it has applied its last assignment. The coordinator treats a
+            // partition that is missing from the report as revoked, even if the client is just about to start reading
+            // it.
             let told = client.owned == client.given || !config.holds(Rule::MemberReconciledOwned);
             Some(request(RequestKind::Heartbeat, if told { client.owned } else { UNREPORTED }, 0))
         }

@@ -17,8 +17,8 @@ pub fn reported(owned: Set) -> Option<Set> {
     (owned != UNREPORTED).then_some(owned)
 }
 
-/// Validates a heartbeat. Returns the group after the sender has joined, if it had to, and the member for which the
-/// heartbeat counts.
+/// Validates a heartbeat. Returns the group, which the sender has joined if necessary, and the member that the
+/// heartbeat applies to.
 pub fn admit(
     group: &Group,
     member: MemberId,
@@ -49,7 +49,8 @@ pub(super) fn needs_target(group: &Group) -> bool {
     guards::needs_target(group.epoch.into(), group.target_epoch.into())
 }
 
-/// Handles a heartbeat. None if an assignor's choice is missing, or given without being needed.
+/// Handles a heartbeat. None if the step needs an assignor's choice and has none, or has a choice that it does not
+/// need.
 pub fn heartbeat(
     group: &Group,
     member: MemberId,

@@ -69,7 +69,8 @@ pub(super) fn write(
     append(state, group, false, config)
 }
 
-/// Marks an offset as acknowledged once the response to its commit is sent, unless the owner has moved it back since.
+/// Marks an offset as acknowledged once the response to its commit is sent. If the partition's owner has committed a
+/// lower offset in the meantime, only that lower offset counts.
 pub(super) fn acknowledge(state: &mut State, member: MemberId) {
     let reply = state.client(member).reply;
     if let (ReplyKind::Committed, 0, Some(p)) = (reply.said, reply.wait, reply.set.iter().next()) {

@@ -19,7 +19,8 @@ pub struct Availability {
     pub writes: u32,
     /// With this many replicas down, consumers still get new records.
     pub reads: u32,
-    /// False if the topic has more replicas than the model, so that more may be down.
+    /// False if the topic has more replicas than the model supports. The topic may then tolerate more failures than
+    /// these numbers say.
     pub exact: bool,
 }
 
@@ -55,7 +56,8 @@ pub fn availability(topic: Topic, acks: Acks, elr: bool) -> Availability {
     most
 }
 
-/// Takes the first wanted step, and then every step of recovery except restarts. `None` if no wanted step is possible.
+/// Takes the first listed action for which `is_wanted` is true, and then every step of recovery except restarts. `None`
+/// if there is no such action, or if it is impossible.
 fn take(model: &Replication, state: &Packed, is_wanted: impl Fn(&Action) -> bool) -> Option<Packed> {
     let mut state = model.next_state(state, enabled(model, state).into_iter().find(is_wanted)?)?;
     for _ in 0..MAX_STEPS {

@@ -27,7 +27,8 @@ pub(super) fn searches(setup: &Setup, anomaly: Anomaly) -> Vec<Search> {
         Anomaly::Reordered => resent(setup, Question::Reorder),
         Anomaly::Missed if transactional => [in_transactions(setup, false), reset(setup)].concat(),
         Anomaly::Missed => [in_group(setup, &GROUP_FAULTS, GroupAnomaly::Skipped), reset(setup)].concat(),
-        // The model of transactions assumes that a committed offset stays.
+        // The model of transactions assumes that a committed offset is never lost, so also search for a loss in
+        // `__consumer_offsets`.
         Anomaly::Twice if transactional => [in_transactions(setup, true), lost(setup, Log::Offsets)].concat(),
         Anomaly::Twice => in_group(setup, &GROUP_FAULTS, GroupAnomaly::Twice),
     };
@@ -55,7 +56,8 @@ fn lost(setup: &Setup, log: Log) -> Vec<Search> {
     };
     let mut bounds = bounds::basic(&setting, Question::Lose);
     if topic.min_isr > 2 {
-        // Two brokers cannot hold three copies, and three with a crash and a slow follower have too many states.
+        // Drop the bounds with two brokers, which cannot hold three copies. Also drop those that combine a crash with
+        // an ISR shrink, which have too many states with three brokers.
         bounds.retain(|bound| bound.brokers > 2 && (bound.crashes == 0 || bound.shrinks == 0));
     }
     bounds.iter_mut().for_each(|bound| bound.brokers = bound.brokers.min(topic.replicas));

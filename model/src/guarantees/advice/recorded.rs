@@ -135,7 +135,8 @@ mod tests {
         }
     }
 
-    /// Almost any change to the model's steps changes one of these numbers of states. `deep` checks all records.
+    /// Almost any change to the model's steps changes the number of states in one of these searches. The test in `deep`
+    /// checks all recorded searches.
     #[test]
     fn the_smallest_records_of_three_kinds_are_current() {
         let (searches, records) = (searches(), read(RECORDED));

@@ -34,7 +34,8 @@ impl Topic {
         self.min_isr.min(self.replicas)
     }
 
-    /// The settings to explore for this topic: its own, or weaker ones if its own have too many states.
+    /// The settings to explore for this topic. They are weaker than the topic's own settings if those would give too
+    /// many states.
     pub fn explored(&self, elr: bool) -> Topic {
         // A third copy helps only if its replica is sure to be elected, which needs an ELR and clean elections. In
         // other settings, examples with three copies are too long to find.
@@ -72,7 +73,7 @@ pub struct Producer {
 }
 
 impl Producer {
-    /// The changes that idempotence needs first.
+    /// The changes that this producer needs before it can use idempotence.
     pub fn conflicts(&self) -> Vec<Change> {
         let all = [
             (self.acks != Acks::All, Change::AcksAll),

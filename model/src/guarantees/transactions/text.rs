@@ -51,7 +51,8 @@ pub fn section(rows: &[Row]) -> String {
 struct Examples(Vec<String>);
 
 impl Examples {
-    /// What may happen in a row, with the number of each example, and what is undecided. Otherwise `never`.
+    /// The text of a row's cell: each anomaly that can happen, with the number of its example, and each undecided
+    /// anomaly. If there are none, the cell has the text `never`.
     fn cell(&mut self, row: &Row, never: &str) -> String {
         let mut parts = Vec::new();
         for (question, answer) in QUESTIONS.into_iter().zip(row.answers()) {

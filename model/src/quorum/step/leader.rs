@@ -41,7 +41,7 @@ impl Step<'_> {
         let (added, removed) = (nodes.minus(old.nodes).len(), old.nodes.minus(nodes).len());
         guards::may_change_at_once(self.rules, added as usize, removed as usize).ok()?;
         if !adds && !self.model.is_among(self.state, voter, old) {
-            // The recorded offset describes the disk that the voter has lost.
+            // The removed voter has lost its disk, so the fetch offset that the leader recorded for it is obsolete.
             self.state.node_mut(me).matched[usize::from(voter)] = 0;
         }
         let new_disk = if self.state.node(voter).new_disk { adds } else { old.new_disk };
@@ -58,7 +58,8 @@ impl Step<'_> {
         }
         let snapshot = node.log.prefix(node.snapshot);
         let start = snapshot.log_end();
-        // The records that the replica needs, or that the logs would be compared by, exist only in the snapshot.
+        // Send the snapshot if it has replaced the records that the replica needs, or the records that are needed to
+        // compare the two logs.
         if end.epoch < start.epoch || end.offset <= start.offset && end != start {
             return Message { body: Body::Snapshot, log: snapshot, ..plain };
         }

@@ -94,7 +94,8 @@ impl Step<'_> {
     }
 
     fn learn(&mut self, message: &Message) {
-        // A node with a new disk may hear of its own earlier leadership.
+        // A node that has lost its disk may get a message that names the node itself as the leader. It ignores that
+        // leader.
         let leader = message.leader.filter(|leader| *leader != message.to);
         self.transition(message.to, |standing| standing.learn(message.epoch, leader));
     }

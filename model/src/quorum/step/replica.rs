@@ -11,7 +11,7 @@ use crate::quorum::state::{Body, GONE, Incident, Message, Node};
 impl Step<'_> {
     pub(super) fn fetch(&mut self, Call { from, to, delivery }: Call, withheld: u8) -> Option<()> {
         let (node, voter) = (self.state.node(from), self.model.votes(self.state, from));
-        // To find the leader, an unattached node or an observer asks any controller.
+        // To find the leader, an unattached node or an observer may fetch from any controller.
         let follows = node.is(Role::Follower) && (node.standing.leader == Some(to) || !voter);
         (follows || node.is(Role::Unattached)).then_some(())?;
         guards::may_fetch(self.rules, voter, node.log.end.into(), node.flushed.into()).ok()?;

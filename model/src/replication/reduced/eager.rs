@@ -38,9 +38,9 @@ fn learn(state: &Packed, broker: BrokerId) -> Option<Action> {
     (alter.status != AlterStatus::Sent && alter.isr.includes(b.isr)).then_some(Action::LearnIsr { broker })
 }
 
-/// A leader responds to a producer or a consumer. Only the invariants read what clients were told, and telling more
-/// makes them stricter. But a state remembers only one history of records. So this step is eager only if the leader's
-/// log has every record of the bound, which rules out another history.
+/// A leader responds to a producer or a consumer. Only the invariants read which records were acknowledged or consumed,
+/// and each further record makes the invariants stricter. But a state remembers only one sequence of such records. So
+/// this step is eager only if the leader's log has every record of the bound, which rules out a different sequence.
 fn tell_client(model: &Replication, state: &Packed, broker: BrokerId) -> Option<Action> {
     let (b, bound) = (&state.brokers[usize::from(broker)], &model.bound);
     if b.log.end() < bound.records || bound.resends > 0 {

@@ -70,7 +70,7 @@ fn is_ahead(state: &Packed, broker: BrokerId, index: u32, entry: &MetaEntry) -> 
     b.alive && b.incarnation == entry.incarnations[usize::from(broker)] && b.applied <= Some(index)
 }
 
-/// Whether the leader named in an entry has the entry as its current view, or may still apply it.
+/// Whether the broker that an entry names as leader has this entry as its current view, or may still apply it.
 pub(super) fn awaits_leader(state: &Packed, index: u32, entry: &MetaEntry) -> bool {
     entry.leader.is_some_and(|leader| is_ahead(state, leader, index, entry))
 }

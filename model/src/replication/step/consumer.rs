@@ -22,8 +22,8 @@ pub(super) fn read<L: Log>(
     let leads = view.leader == Some(broker);
     let b = me(state, broker);
     require(leads || config.follower_reads, "the broker does not consider itself the leader")?;
-    // A follower that has not heard from the new leader may still have a high watermark from before an unclean
-    // election, above the offset to which it is about to truncate.
+    // A follower that has no response from the new leader yet may still have its high watermark from before an unclean
+    // election. That high watermark can be above the offset to which the follower is about to truncate.
     let in_step = leads || b.in_step;
     guard(
         config,

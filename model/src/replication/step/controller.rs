@@ -246,7 +246,7 @@ pub(super) fn register<L: Log>(
     let leaves = config.rules.holds(Rule::RegistrationLeavesIsr);
     let departure = if clean { Departure::Whole } else { Departure::Unclean };
     let costs = depart(&mut entry, broker, leader, departure, leaves, config)?;
-    // The only member of the ISR returns without some of its records, and no other replica need have them.
+    // The only member of the ISR returns without some of its records, and those records may exist on no other replica.
     if lost && entry.isr == BrokerSet::only(broker) && !config.elr {
         state.used.standing = 1;
     }
@@ -289,9 +289,10 @@ fn heartbeat<'a, L: Log>(b: &'a Broker<L>, now: &MetaEntry, broker: BrokerId) ->
     Ok(b)
 }
 
-/// Decides which heartbeat allows a step. `present` says whether the running incarnation can send one. If it cannot, a
-/// late heartbeat of the previous incarnation may do: the controller accepts that broker epoch until the broker
-/// registers again (`ClusterControlManager.checkBrokerEpoch`).
+/// Checks that the broker can send the heartbeat that a step requires. `present` is the result of that check for the
+/// running incarnation. If the check failed, a late heartbeat of the previous incarnation may allow the step instead:
+/// the controller accepts the old broker epoch until the broker registers again
+/// (`ClusterControlManager.checkBrokerEpoch`).
 fn late_heartbeat<L: Log>(
     state: &mut State<L>,
     broker: BrokerId,

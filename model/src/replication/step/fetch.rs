@@ -7,8 +7,9 @@ use crate::replication::action::{Config, Refusal};
 use crate::replication::log::{Epoch, Log, Offset};
 use crate::replication::state::{Broker, BrokerId, FetchResponse, Flight, Phase, Remote, State};
 
-/// The last epoch that a follower sends with its fetch, and by which the leader compares the logs. Only the mutant
-/// without truncate.same-leader ever leaves it out of a fetch from a log that has one.
+/// The last fetched epoch that a follower sends, which the leader uses to compare the two logs. This is the latest
+/// epoch of the follower's log. Only the mutant without truncate.same-leader may send None although its log has an
+/// epoch.
 pub fn compared_epoch<L: Log>(follower: &Broker<L>, config: &Config) -> Option<Epoch> {
     let due = config.rules.holds(Rule::TruncateSameLeader) || !follower.in_step;
     follower.log.latest_epoch().filter(|_| due)
@@ -270,8 +271,9 @@ pub fn fetched_outcome<L: Log>(
     match response {
         FetchResponse::Error(_) => ignored(None),
         FetchResponse::Diverging { epoch, end: theirs } => {
-            // The follower looks the leader's epoch up in its own log. If it never had that epoch, the logs part even
-            // earlier: it truncates to the end of its own previous epoch, and the next fetch compares again (KIP-279).
+            // The follower looks the leader's epoch up in its own log. If it never had that epoch, the logs diverge
+            // even earlier. The follower then truncates to the end of its own previous epoch, and the next fetch
+            // compares again (KIP-279).
             let to = match f.log.end_for(*epoch).filter(|_| config.rules.holds(Rule::TruncateCommonEpoch)) {
                 None => *theirs,
                 Some((e, mine)) if e != *epoch => mine,

@@ -7,7 +7,8 @@ use crate::replication::action::{Config, Noted, Refusal};
 use crate::replication::log::{Log, Offset};
 use crate::replication::state::{BrokerId, BrokerSet, State};
 
-/// Extends a history of what clients were told to the first `to` records of `log`, unless it is already that long.
+/// Extends a history of acknowledged or consumed records to the first `to` records of `log`, unless the history is
+/// already that long.
 pub(super) fn lengthen<L: Log>(ghost: &mut L, log: &L, to: Offset) {
     if to > ghost.end() {
         *ghost = log.slice(0, to);
@@ -52,8 +53,8 @@ pub(super) fn ack<L: Log>(
     Ok(())
 }
 
-/// The offset up to which the leader knows that all brokers in `by` have its log. A follower that has not fetched in
-/// this epoch counts as 0.
+/// The offset up to which, as far as the leader knows, all brokers in `by` have replicated its log. A follower that has
+/// not fetched in this epoch counts as 0.
 fn replicated<L: Log>(state: &State<L>, broker: BrokerId, by: BrokerSet) -> Offset {
     let b = me(state, broker);
     let known = |m: BrokerId| b.remote[usize::from(m)].map_or(0, |r| r.end);
@@ -67,7 +68,8 @@ fn counted<L: Log>(state: &State<L>, broker: BrokerId, config: &Config) -> Broke
     if config.rules.holds(Rule::HighWatermarkMaximalIsr) { b.maximal_isr() } else { b.pending.unwrap_or(b.isr) }
 }
 
-/// How far the leader may advance its high watermark; at most the current one if it may not.
+/// The offset to which the leader may advance its high watermark. If it may not advance at all, the result is at most
+/// the current high watermark.
 pub fn high_watermark_limit<L: Log>(state: &State<L>, broker: BrokerId, config: &Config) -> Offset {
     let b = me(state, broker);
     if config.rules.holds(Rule::HighWatermarkMinIsr) && b.isr.len() < min_isr(state, broker) {

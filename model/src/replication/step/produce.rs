@@ -10,8 +10,8 @@ use crate::replication::log::{Log, Offset};
 use crate::replication::producers::{Batch, BatchOutcome, Recalled, Sent, has_batch, recall, verdict};
 use crate::replication::state::{BrokerId, State};
 
-/// The record of what producers have sent, after this batch. The batch must be new, or a retry of one of its producer's
-/// last batches.
+/// Returns the history of sent batches, updated with this batch. The batch must be new, or a retry of one of its
+/// producer's last batches.
 fn send<L: Log>(state: &State<L>, batch: Batch, config: &Config) -> Result<Sent, Refusal> {
     let next = state.used.records;
     let Batch { producer, first, count } = batch;

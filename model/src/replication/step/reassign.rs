@@ -50,7 +50,8 @@ pub(super) fn complete(entry: &mut MetaEntry, config: &Config) -> bool {
     true
 }
 
-/// Whether the leader of `old` can stay the leader under another assignment, or there is none and no candidate.
+/// Whether a new assignment needs no election: either the leader of `old` can stay the leader, or the partition has
+/// neither a leader nor a candidate.
 pub fn keeps_leader(old: &MetaEntry, entry: &MetaEntry, config: &Config) -> bool {
     match old.leader {
         Some(l) => entry.isr.contains(l) && entry.active().contains(l),
@@ -58,8 +59,8 @@ pub fn keeps_leader(old: &MetaEntry, entry: &MetaEntry, config: &Config) -> bool
     }
 }
 
-/// The election under another assignment, and the new leader epoch that starts whenever a replica is removed
-/// (`PartitionChangeBuilder.triggerLeaderEpochBumpForReplicaReassignmentIfNeeded`).
+/// Elects a leader if the new assignment needs an election. Otherwise starts a new leader epoch if a replica was
+/// removed (`PartitionChangeBuilder.triggerLeaderEpochBumpForReplicaReassignmentIfNeeded`).
 pub(super) fn assign(
     old: &MetaEntry,
     entry: &mut MetaEntry,

@@ -138,8 +138,8 @@ pub(super) fn apply<L: Log>(
     let b = me_mut(state, broker);
     require(b.alive, "the broker is down")?;
     require(b.applied.is_none_or(|a| a < index), "a broker never goes back in the metadata log")?;
-    // Older entries are about the previous incarnation. A broker that acted on them could lead again in an old epoch
-    // with a shorter log, and write other records at the same epoch and offset.
+    // Entries from before the broker's own registration describe its previous incarnation. A broker that acted on them
+    // could lead again in an old epoch with a shorter log, and write other records at the same epoch and offset.
     let own = entry.incarnations[usize::from(broker)] == b.incarnation;
     guard(config, Rule::RegistrationCatchUp, own, "the entry is older than the broker's own registration")?;
 

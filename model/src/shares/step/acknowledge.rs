@@ -70,8 +70,9 @@ fn begin_change(state: &mut State, broker: u8, offset: u8, entry: Entry) {
     (record.entry, record.pending) = (entry, Pending::Timed);
 }
 
-/// A late copy of a release arrives. Its session epoch is already used, so the leader rejects it. A mutant releases the
-/// record, but the member keeps any lock that it has got since: it never meant to give that lock up.
+/// A late copy of a release arrives. Its session epoch is already used, so the leader rejects it. Without
+/// share.session-epoch, the leader releases the record. If the member has acquired the record again in the meantime, it
+/// keeps its new lock, because the release was meant for the earlier delivery.
 pub(super) fn release_again(state: &mut State, member: u8, offset: u8, config: &Config) -> Option<()> {
     let Member { session, released, .. } = *state.member(member);
     let id = session.filter(|_| released.contains(offset))?;
@@ -87,7 +88,7 @@ pub(super) fn release_again(state: &mut State, member: u8, offset: u8, config: &
 
 pub(super) fn close(state: &mut State, member: u8, config: &Config) -> Option<()> {
     let id = state.member(member).session?;
-    // Leaving a broker that refuses every request is part of recovery.
+    // Closing a session with a broker that no longer leads is part of recovery, so it does not count against the bound.
     state.used.closes += u8::from(state.broker(id).role != Role::Follower);
     *state.member_mut(member) = Member::default();
     state.writes.iter_mut().filter(|write| write.member == member).for_each(|write| write.awaited = false);

@@ -159,16 +159,16 @@ pub(super) fn advance(state: &mut State, id: u8, changed: Set, config: &Config) 
     }
 }
 
-/// Records for the invariants that a leader has archived a record without an acknowledgement. A leader whose state
-/// predates the last reset does not count.
+/// Notes in the invariants' history that a leader has archived a record without an acknowledgement. A leader whose
+/// state predates the last reset does not count.
 pub(super) fn note_finished(state: &mut State, id: u8, offset: u8) {
     if state.broker(id).resets == state.used.resets {
         state.history.finished = state.history.finished.with(offset);
     }
 }
 
-/// Records for the invariants that these offsets were confirmed to a member. `resets` is the number of resets before
-/// the leader loaded its state: a confirmation from before the last reset does not count.
+/// Notes in the invariants' history that these offsets were confirmed to a member. `resets` is the number of resets
+/// before the leader loaded its state: a confirmation from before the last reset does not count.
 pub(super) fn note_confirmed(state: &mut State, resets: u8, offsets: Set) {
     if resets == state.used.resets {
         state.history.confirmed = state.history.confirmed.union(offsets);

@@ -23,9 +23,10 @@ pub(super) fn read(state: &mut State, config: &Config, see: &mut impl FnMut(Fact
     let (mut unstable, mut unlisted) = (false, false);
     for (at, attempt) in (0u8..).zip(&state.attempts) {
         match attempt.records[usize::from(OUTPUT)] {
-            // An open record ends at least one offset above the last stable offset.
+            // The offsets 1 and 0 stand for a record of an open transaction, which ends above the last stable offset.
             RecordStatus::Open => unstable |= guards::may_read(config.rules, 1, 0, reader.open).is_ok(),
-            // The transaction was aborted while the fetch waited, so a list from the start of the fetch would lack it.
+            // The transaction was aborted while the fetch waited, so it is missing from a list of aborted transactions
+            // that was made when the fetch began.
             RecordStatus::Aborted if !reader.aborted.contains(at) => {
                 unlisted |= guards::may_list(config.rules, RecordStatus::Aborted, false).is_ok();
             }

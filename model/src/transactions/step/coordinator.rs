@@ -12,22 +12,22 @@ fn stored(state: &State) -> Stored {
 /// replicating are one step.
 fn store(state: &mut State, next: Stored, partitions: Set, config: &Config) {
     state.txn = Txn { phase: next.phase, epoch: next.epoch as u8, partitions };
-    // The new record ends one offset above the high watermark. Only the mutant without txn.decision-committed may act
-    // on it so early.
+    // The offsets 1 and 0 stand for a new record that the high watermark has not passed yet. Only the mutant without
+    // txn.decision-committed may act on such a record.
     let early = next.phase.is_prepared() && guards::may_act(config.rules, 1, 0).is_ok();
     if !early {
         state.logged = state.txn;
     }
 }
 
-/// Stores any state other than one that adds a partition. After a decision, all partitions of the transaction need a
-/// marker. In the other states the transaction has no partitions.
+/// Stores a new state for any change except adding a partition. After a decision, all partitions of the transaction
+/// need a marker. In the other states the transaction has no partitions.
 fn conclude(state: &mut State, next: Stored, config: &Config) {
     state.unmarked = if next.phase.is_prepared() { state.txn.partitions } else { Set::default() };
     store(state, next, state.unmarked, config);
 }
 
-/// The response for a reply. On success, the sender continues with `epoch`.
+/// Converts the guards' reply into the response that the sender sees. On success, the sender continues with `epoch`.
 fn response(reply: Reply, epoch: u8) -> Response {
     match reply {
         Reply::Stores(_) | Reply::Repeats => Response::Done(epoch),
@@ -89,7 +89,7 @@ pub(super) fn end(state: &mut State, epoch: u8, commit: bool, config: &Config, s
 /// Writes the decision to a partition.
 pub(super) fn mark(state: &mut State, partition: u8, config: &Config, see: &mut impl FnMut(Fact)) -> Option<()> {
     let message = marker(state, partition, config)?;
-    // After an error, the coordinator gives this transaction up.
+    // If the partition rejects the marker, the step is impossible, so the coordinator cannot complete the transaction.
     partition::mark(state, &message, config, see).then_some(())?;
     state.unmarked = state.unmarked.without(partition);
     Some(())

@@ -159,8 +159,8 @@ pub(super) fn forget(state: &mut State, partition: u8, config: &Config) -> Optio
     if known.epoch == 0 || state.is_open(partition) {
         return None;
     }
-    // The model has no clock. It says that everything happened at time 0, and that time 0 is long enough ago when no
-    // delayed message is left.
+    // The model has no clock, so it gives every marker the time 0. Time 0 counts as long enough ago once no delayed
+    // message is left.
     let since = state.late.iter().all(|message| message.kind == MessageKind::Nothing).then_some(0);
     guards::may_forget(config.rules, 0, since).ok()?;
     state.partitions[usize::from(partition)] = Partition { seen: known.seen, ..Partition::default() };

@@ -155,7 +155,7 @@ pub(super) fn next_message(state: &mut State, call: Call, config: &Config) -> Op
         Call::Produce(producer, partition) => {
             let this = *of(state, producer).filter(|p| p.stage == Stage::Open)?;
             let acked = state.attempts[usize::from(this.attempt)].acked;
-            // The offsets come last.
+            // The producer writes the offset only after its output is acknowledged.
             let next = !acked.contains(partition) && (partition == OUTPUT || acked.contains(OUTPUT));
             let ready = next && (!config.older || this.added.contains(partition));
             ready.then_some(record(MessageKind::Produce, &this, partition))
