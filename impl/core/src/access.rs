@@ -120,7 +120,7 @@ impl Requester<'_> {
 }
 
 impl Authorizer {
-    /// Whether the requester may do this to a resource.
+    /// Whether the requester may perform this operation on a resource.
     pub fn allows(
         &self,
         acls: &Acls,
@@ -148,10 +148,11 @@ impl Authorizer {
         (allowed || by_default) && self.rules.holds(Rule::AccessDenyWins, !denied)
     }
 
-    /// Whether the requester may do this to some resource of a kind, which need not exist (KIP-679,
-    /// `Authorizer.authorizeByResourceType`).
+    /// Whether the requester may perform this operation on at least one resource of a kind. That resource need not
+    /// exist (KIP-679, `Authorizer.authorizeByResourceType`).
     pub fn allows_some(&self, acls: &Acls, requester: Requester<'_>, operation: Operation, kind: ResourceKind) -> bool {
-        // Kafka tries this name, to cover super users and the default.
+        // Kafka first checks this made-up resource name, which covers super users and the default for resources without
+        // ACLs.
         if self.allows(acls, requester, operation, kind, "hardcode") {
             return true;
         }

@@ -32,8 +32,8 @@ pub struct Dirty {
 impl CompactionPolicy {
     /// The part of a log to compact at `now` (ms since 1970). The log has these segments, starts at `log_start`, and
     /// was compacted up to `cleaned`, if ever. The part consists of whole segments below `stable` (the high watermark),
-    /// never the active one. `None` if too little is dirty. `first_timestamps` returns the largest timestamp of the
-    /// first batch of each inactive segment from an offset on.
+    /// never the active one. `None` if too little is dirty. `first_timestamps` takes an offset, and returns one
+    /// timestamp for each inactive segment from there on: the largest in the segment's first batch.
     pub fn dirty<E>(
         &self,
         segments: &[SegmentInfo],

@@ -36,7 +36,7 @@ pub struct DelegationToken {
     pub issued: i64,
     /// When it expires, unless it is renewed.
     pub expires: i64,
-    /// No renewal goes beyond this.
+    /// The latest time to which a renewal can extend the token.
     pub latest: i64,
 }
 

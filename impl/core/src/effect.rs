@@ -23,7 +23,8 @@ pub enum Effect {
         /// The leader epoch to stamp.
         leader_epoch: i32,
     },
-    /// Truncate the log to this offset. If the log starts above, it becomes empty, and starts and ends here.
+    /// Truncate the log to this offset. If the log starts above this offset, it becomes empty, and starts and ends at
+    /// this offset.
     Truncate {
         /// The new log end offset.
         to: i64,

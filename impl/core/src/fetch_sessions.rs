@@ -10,9 +10,9 @@
 //!    that returned records move to the end of the list, so that the size limit of a response starves none.
 //! 4. A full fetch that names the session ends it.
 //!
-//! After a lost request or response, the two sides may disagree about the session. The epoch shows that: the request is
-//! refused, and the consumer starts again with a full fetch. The same happens after an eviction or a restart. A session
-//! is only a cache, so losing it loses no data, and it has no rules or trace events.
+//! After a lost request or response, the two sides may disagree about the session. The next request then has the wrong
+//! epoch and is refused, and the consumer starts again with a full fetch. The same happens after an eviction or a
+//! restart. A session is only a cache, so losing it loses no data, and it has no rules or trace events.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -102,7 +102,8 @@ impl SessionFetch {
 }
 
 impl SessionRequest {
-    /// The fetch, if it neither has a session nor wants one, so that [`FetchSessions`] is not needed.
+    /// Returns a full fetch if the request neither names a session nor starts one. Such a fetch does not need
+    /// [`FetchSessions`].
     pub fn without_session(self) -> Result<SessionFetch, SessionRequest> {
         match self.id == 0 && self.epoch == FINAL_EPOCH {
             true => Ok(SessionFetch::full(self.partitions)),
@@ -247,7 +248,7 @@ impl FetchSessions {
     }
 
     /// Looks up the names of topics that a session knows only by id. A name never changes afterwards, so that a deleted
-    /// topic can be told from an unknown one, and from another topic of the same name
+    /// topic can be distinguished from an unknown one, and from another topic of the same name
     /// (`CachedPartition.maybeResolveUnknownName`).
     pub fn learn_names(&mut self, id: i32, name_of: impl Fn(u128) -> Option<Arc<str>>) {
         let Some(session) = self.sessions.get_mut(&id).filter(|session| session.has_unknown_names) else { return };
@@ -271,9 +272,9 @@ impl FetchSessions {
         session.queue.get(place)?.name.clone()
     }
 
-    /// Reduces a response to what the consumer does not know yet. `reply` has the partitions of `fetch` in order, and
-    /// keeps those with changes. If another request has used the session in the meantime, it keeps none
-    /// (INVALID_FETCH_SESSION_EPOCH).
+    /// Removes the partitions that have not changed from the response to an incremental fetch. `reply` must have the
+    /// partitions of `fetch`, in the same order. If another request has used the session in the meantime, all
+    /// partitions are removed and the error is INVALID_FETCH_SESSION_EPOCH.
     pub fn respond(&mut self, fetch: &SessionFetch, reply: &mut FetchReply) {
         reply.session_id = fetch.id;
         if fetch.id == 0 {
@@ -331,8 +332,8 @@ impl FetchSessions {
         }
     }
 
-    /// Makes room for a session with this many partitions, if possible: evicts an idle session, or the smallest of
-    /// those that are old enough, if it is no larger than the new one.
+    /// Makes room for a session with this many partitions, if possible: evicts an idle session, or else the smallest
+    /// session that is old enough, provided that it is no larger than the new session.
     fn make_room(&mut self, now: Millis, partitions: usize) -> bool {
         if partitions > MAX_PARTITIONS {
             return false;

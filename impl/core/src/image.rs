@@ -72,8 +72,8 @@ pub struct Broker {
     pub listeners: Endpoints,
     /// Its rack, if it has one.
     pub rack: Option<String>,
-    /// Fenced brokers lead nothing and are in no ISR; without eligible leader replicas, in none with more than one
-    /// member.
+    /// A fenced broker leads nothing and is in no ISR. Without eligible leader replicas, it stays in any ISR whose only
+    /// member it is.
     pub fenced: bool,
     /// The offset at which the broker entered controlled shutdown (KIP-841): it leads nothing and is in no ISR, but
     /// still follows. Ends with the next registration.
@@ -203,7 +203,8 @@ pub struct MetadataImage {
     metric_names: BTreeMap<String, BTreeSet<String>>,
     /// Deleted topics, whose remaining data a broker may delete. A topic's absence here proves nothing.
     deleted: BTreeSet<TopicId>,
-    /// The names of the topics that were deleted last, each with the next producer id at that time.
+    /// The names of the most recently deleted topics, each with the next unused producer id at the time of its
+    /// deletion.
     deleted_names: BTreeMap<String, i64>,
     /// The configurations of everything but topics, under Kafka's names.
     configs: BTreeMap<ConfigResource, BTreeMap<String, String>>,
@@ -361,13 +362,13 @@ impl MetadataImage {
     }
 
     /// Whether a partition in this state has eligible leader replicas. After ELRs are switched on or off, a partition
-    /// keeps the previous behaviour, and so its candidates for leader, until it has a leader and an empty ELR.
+    /// keeps the previous behaviour until it has a leader and an empty ELR, so that it loses no candidate for leader.
     pub(crate) fn has_elr(&self, state: &PartitionState) -> bool {
         if !self.is_elr_switched {
             return self.elr();
         }
-        // The state shows which behaviour applies. The ISR becomes empty only with ELRs, and a partition without a
-        // leader keeps a member in its ISR only without them.
+        // The state shows which behaviour applies. The ISR becomes empty only with ELRs, and a leaderless partition has
+        // a non-empty ISR only without ELRs.
         !state.elr.is_empty() || state.isr.is_empty() || state.leader.is_some() && self.elr()
     }
 

@@ -5,5 +5,6 @@ pub(crate) fn first_broken<const N: usize>(invariants: [(bool, &'static str); N]
     invariants.into_iter().find(|(holds, _)| !holds).map(|(_, sentence)| sentence)
 }
 
-/// A machine checks only this many groups, ids or requests, so that a step takes no longer when it has many.
+/// A machine checks only this many groups, ids or requests, so that the cost of the check does not grow with the
+/// machine's state.
 pub(crate) const CHECKED: usize = 16;

@@ -22,15 +22,15 @@
 //! 3. When that offset reaches its broker epoch, it starts to pass metadata to its partitions
 //!    ([`LifecycleOutput::StartServing`]), and sends a heartbeat at once. The controller unfences it.
 //! 4. To stop, it asks for permission in its heartbeats. The controller first moves its leaderships, and waits until
-//!    every active broker has heard of that. A broker that sees such a controlled shutdown in the metadata reports its
-//!    offset at once, so that the other broker need not wait for a whole interval.
+//!    every active broker has applied that change. A broker that sees such a controlled shutdown in the metadata
+//!    reports its offset at once, so that the other broker need not wait for a whole interval.
 //!
 //! # What can go wrong
 //!
 //! - **A restarted broker replays its own past.** The log may say that it leads in epoch 3, but it has since lost
 //!   unflushed records. If it led in that epoch again, new records would take the offsets of the lost ones. So
 //!   partitions get no metadata from before the registration (`registration.catch-up`).
-//! - **Another process has registered with the same id.** The controller refuses this one's heartbeats with
+//! - **Another process has registered with the same id.** The controller refuses the old process's heartbeats with
 //!   STALE_BROKER_EPOCH (`heartbeat.broker-epoch`). The broker stops passing metadata to its partitions, and registers
 //!   again.
 //! - **The controller cannot be reached.** The broker keeps its state and retries. The controller may fence it and

@@ -33,7 +33,7 @@ impl Observers {
         if offset >= end {
             known.last_caught_up = known.last_caught_up.max(now);
         } else if known.end_then > 0 && offset >= known.end_then {
-            // It has everything that existed at its previous fetch.
+            // The observer now has everything that the log had at its previous fetch, so it was caught up at that time.
             known.last_caught_up = known.last_caught_up.max(known.last_fetch);
         }
         (known.log_end, known.last_fetch, known.end_then) = (offset, known.last_fetch.max(now), end);

@@ -37,8 +37,8 @@ impl Retention {
         let limit = u64::try_from(self.bytes).unwrap_or(u64::MAX);
         let mut excess = size.saturating_sub(limit);
         let mut gone = 0_usize;
-        // Compaction may leave segments without records: each is deleted with the next one. For the same reason an
-        // empty active segment stays.
+        // Compaction may leave segments without records. Such a segment is deleted only together with a later segment
+        // that has records, so an empty active segment always stays.
         let full = || (1..).zip(segments).filter(|(_, segment)| segment.size > 0);
         for (count, segment) in full() {
             if !committed(segment) || size < limit || segment.size > excess {

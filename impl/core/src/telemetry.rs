@@ -48,7 +48,7 @@ impl Client {
 #[derive(Default, Debug)]
 pub struct TelemetryClients(BTreeMap<u128, Client>);
 
-/// Whether a whole interval has passed since then.
+/// Whether a whole push interval has passed since the time `since`. True for `None`.
 fn is_due(since: Option<Millis>, now: Millis) -> bool {
     since.is_none_or(|since| now.saturating_sub(since) >= TELEMETRY_INTERVAL_MS.unsigned_abs().into())
 }
@@ -56,7 +56,7 @@ fn is_due(since: Option<Millis>, now: Millis) -> bool {
 /// The id of a client's subscription, which has no metrics.
 pub fn subscription_of(client: u128) -> i32 {
     let folded = (client >> 64) as u64 ^ client as u64;
-    // Java's hash of such an id.
+    // Folding the client's id to 32 bits with XOR gives Java's hash of that id.
     (NOTHING ^ (folded >> 32) as u32 ^ folded as u32) as i32
 }
 

@@ -71,7 +71,7 @@ struct Part {
 /// An open group; the first one is the whole pattern.
 #[derive(Default)]
 struct Group {
-    /// Whether case is ignored after it.
+    /// Whether case is ignored after the group closes.
     fold_after: bool,
     alternatives: Vec<Part>,
     /// The parts of the last alternative.
@@ -136,7 +136,7 @@ impl<'a> Parser<'a> {
                 '\\' => self.backslash()?,
                 c => self.literal(c),
             }
-            // A brace that is only a literal counts too.
+            // A `{` counts as a repetition here even if it was parsed as a literal.
             self.repeated = matches!(c, '*' | '+' | '?' | '{');
         }
         if !self.outer.is_empty() {

@@ -107,7 +107,7 @@ pub enum Reply {
     Challenge(Vec<u8>),
     /// The server's last token, and the authenticated user.
     Done(Vec<u8>, User),
-    /// The login has failed. The message is for a client that may learn more than that its credentials are invalid.
+    /// The login has failed. The message, if there is one, tells the client more than that its credentials are invalid.
     Refused(Option<String>),
 }
 
@@ -134,7 +134,8 @@ pub enum Exchange {
 }
 
 impl Server {
-    /// `modules` is the listener's JAAS configuration. `users` may log in as well as the users that it lists.
+    /// `modules` is the listener's JAAS configuration. `users` may log in too, in addition to the users in that
+    /// configuration.
     pub fn new(
         mechanism: Mechanism,
         settings: &Settings,
@@ -150,7 +151,7 @@ impl Server {
         let mut server =
             Server { mechanism, passwords: BTreeMap::new(), credentials: BTreeMap::new(), validator: None };
         match mechanism {
-            // The first entry with a name counts.
+            // If several JAAS entries list the same user, the first entry wins.
             Mechanism::Plain => {
                 server.passwords.extend(own.rev().flat_map(|module| &module.users).chain(users).cloned())
             }
@@ -210,7 +211,7 @@ impl Server {
         let [acts_as, name, password] = parts[..] else {
             return Err(format!("Invalid SASL/PLAIN response: expected 3 tokens, got {}", parts.len()));
         };
-        // An unknown user takes as long as a known one.
+        // The check takes as long for an unknown user as for a known one.
         let (known, nobody) = (self.passwords.get(name), Secret::new(""));
         let why = match known.unwrap_or(&nobody).matches(password.as_bytes()) {
             _ if name.is_empty() => "Authentication failed: username not specified",

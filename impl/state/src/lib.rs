@@ -1,7 +1,8 @@
 //! What is known of a partition's log without reading it: where each leader epoch begins, what each idempotent producer
 //! has written, which transactions are open or aborted, and how large its segments are.
 //!
-//! These are plain values without IO. The log recovers them, and the state machines of the core decide by them.
+//! These are plain values without IO. The log recovers them, and the state machines of the core base their decisions on
+//! them.
 
 // Input from a socket or a file must never cause a panic.
 #![cfg_attr(

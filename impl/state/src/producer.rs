@@ -1,4 +1,4 @@
-//! The log's state of each idempotent producer, which tells a retry from a new batch (KIP-98, KAFKA-5494).
+//! The log's state of each idempotent producer, which distinguishes a retry from a new batch (KIP-98, KAFKA-5494).
 //!
 //! A producer that gets no response cannot know whether its batch was appended, so it sends the batch again. An
 //! idempotent producer has an id and an epoch, and numbers its records in each partition. The log remembers the epoch
@@ -284,7 +284,7 @@ impl ProducerStates {
     }
 
     /// Completes a state that was read from a snapshot, which has only each producer's last batch. `others` was built
-    /// from the log's last batches up to the same offset, and supplies the earlier ones.
+    /// from the log's last batches up to the same offset, and supplies each producer's earlier batches.
     pub fn add_earlier_batches(&mut self, others: &ProducerStates) {
         for (id, state) in &mut self.producers {
             if let Some(other) = others.producers.get(id)

@@ -51,8 +51,8 @@ impl Budget {
         Charge { budget: self.clone(), bytes, overdraws: false }
     }
 
-    /// Wakes all waiting tasks if one of them may continue. Waking only one is not enough, because it may have been
-    /// dropped in the meantime.
+    /// Wakes all waiting tasks if one of them may continue. Waking only one is not enough, because that task may have
+    /// been dropped in the meantime.
     fn wake(&self, mut state: impl std::ops::DerefMut<Target = State>) {
         if state.waiting.is_empty() || (state.used >= self.limit && state.overdrawn) {
             return;

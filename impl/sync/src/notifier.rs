@@ -75,8 +75,8 @@ impl Future for Notified<'_> {
 
 /// The notifiers of all tasks that wait for the same thing, such as more data in a partition. Each has a name.
 ///
-/// The lock of that thing must also guard this list. A task that finds nothing to do then adds its notifier in the same
-/// critical section, so it cannot miss a change.
+/// This list must be guarded by the same lock as the state that the tasks wait on. A task that finds nothing to do then
+/// adds its notifier in the same critical section, so it cannot miss a change.
 #[derive(Debug)]
 pub struct Notifiers<Name>(Vec<(Name, Arc<Notifier>)>);
 

@@ -31,7 +31,7 @@ macro_rules! numbered {
             /// All of them, by number.
             pub const ALL: &[$name] = &[$($name::$variant),*];
 
-            /// The one with Kafka's number.
+            /// The variant that has this number in Kafka.
             pub fn of(code: i8) -> Option<$name> {
                 $name::ALL.iter().copied().find(|one| *one as i8 == code)
             }
@@ -60,7 +60,7 @@ numbered! {
 }
 
 impl Operation {
-    /// Whether allowing this also allows `other`.
+    /// Whether an ACL that allows this operation also allows `other`.
     pub fn implies(self, other: Operation) -> bool {
         use Operation::*;
         matches!((self, other), (Read | Write | Delete | Alter, Describe) | (AlterConfigs, DescribeConfigs))
@@ -79,7 +79,7 @@ impl ResourceKind {
         }
     }
 
-    /// The operations that apply to it (`AclEntry.supportedOperations`).
+    /// The operations that apply to this kind of resource (`AclEntry.supportedOperations`).
     pub fn operations(self) -> &'static [Operation] {
         use Operation::*;
         match self {

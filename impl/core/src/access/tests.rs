@@ -1,4 +1,4 @@
-//! Compares the decision with a plain statement of it, for every pair of ACLs of a small world.
+//! Compares the authorizer with a simple reference implementation, for every pair of ACLs from a small set.
 
 use super::Operation::*;
 use super::*;

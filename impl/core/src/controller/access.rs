@@ -34,7 +34,7 @@ impl Controller {
         }
     }
 
-    /// Deletes ACLs, and returns those that each filter selected. INVALID_REQUEST for too many.
+    /// Deletes ACLs, and returns the ACLs that each filter selected. INVALID_REQUEST if the filters select too many.
     pub fn delete_acls(&mut self, filters: &[AclFilter<'_>]) -> Decision<Result<Vec<Vec<Acl>>, ResponseError>> {
         let (mut doomed, mut selected, mut count) = (BTreeSet::new(), Vec::new(), 0);
         for filter in filters {

@@ -123,8 +123,8 @@ impl Controller {
     /// INVALID_REQUEST for a configuration that is named twice; INVALID_CONFIG; the table's own errors.
     ///
     /// A cluster-wide change of min.insync.replicas or unclean.leader.election.enable affects each topic without its
-    /// own value as if it were set there: an event `configure` with the new partition epochs, after a record for the
-    /// topic.
+    /// own value as if it were set on the topic. Each such topic gets a record, and then an event `configure` with the
+    /// new partition epochs.
     pub fn alter_resource(
         &mut self,
         resource: &ConfigResource,
@@ -254,9 +254,9 @@ impl Controller {
                 (Vec::new(), None)
             };
             let same = elr == state.elr && last_known_leader == state.last_known_leader;
-            // A leader that still has a lower value commits with an ISR that the controller considers too small, and
-            // the ELR would lack those records. The new partition epoch makes the controller refuse any ISR that was
-            // proposed under the old value.
+            // A leader that still has a lower min.insync.replicas can commit records with an ISR that the controller
+            // considers too small. The replicas in the ELR would lack those records. The new partition epoch makes the
+            // controller refuse any ISR that was proposed under the old value.
             if !same || self.rules.on(Rule::ConfigNewPartitionEpoch) {
                 let partition_epoch = state.partition_epoch.saturating_add(1);
                 let tp = TopicPartition { topic: topic.id, partition: *partition };
@@ -288,8 +288,8 @@ fn replacing(set: Option<&BTreeMap<String, String>>, configs: &[(String, String)
     dropped.chain(configs.iter().map(|(name, value)| (name.clone(), ConfigChange::Set(value.clone())))).collect()
 }
 
-/// The new value of each changed configuration, given the values `set` so far; none if it is unset. `list` returns the
-/// default of a list configuration. Fails if Kafka would refuse the change.
+/// The new value of each changed configuration, or `None` if the change unsets it. `set` has the current values, and
+/// `list` returns the default of a list configuration. Fails if Kafka would refuse the change.
 fn altered(
     set: &BTreeMap<String, String>,
     changes: &[(String, ConfigChange)],

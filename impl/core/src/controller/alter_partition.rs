@@ -105,7 +105,7 @@ impl Controller {
         if self.image.broker(broker).is_none_or(|b| b.broker_epoch != broker_epoch) {
             return Err(ErrorCode::StaleBrokerEpoch);
         }
-        // The leader knows of decisions that this controller lacks, so this one has been deposed (KAFKA-14154).
+        // The leader knows of decisions that this controller lacks, so this controller has been deposed (KAFKA-14154).
         if leader_epoch > state.leader_epoch || partition_epoch > state.partition_epoch {
             return Err(ErrorCode::NotController);
         }

@@ -14,8 +14,8 @@ use crate::{Feature, MetadataRecord};
 /// it is told not to.
 const FEATURES_ON_BY_DEFAULT: i16 = 25;
 
-/// Checks the record values of a `bootstrap.checkpoint`. Only damage is an error: a new cluster ignores records,
-/// features and levels that it does not support, so the tool of any Kafka release can format its directories.
+/// Checks the record values of a `bootstrap.checkpoint`. Only a corrupt value is an error: a new cluster ignores
+/// records, features and levels that it does not support, so the tool of any Kafka release can format its directories.
 pub fn check_bootstrap(values: &[Bytes]) -> Result<(), String> {
     values.iter().enumerate().try_for_each(|(index, value)| match KafkaRecord::decode(value) {
         Ok(_) | Err(KafkaRecordError::Unsupported(..)) => Ok(()),

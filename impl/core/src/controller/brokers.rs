@@ -62,8 +62,8 @@ impl Controller {
     /// repeated request from the same process gets the same response. Another process with the id of a broker whose
     /// session is alive gets DUPLICATE_BROKER_REGISTRATION, until that session times out (ClusterControlManager.java).
     ///
-    /// A broker that names its last known broker epoch has stopped cleanly: it leaves the ISRs as if it were fenced.
-    /// Any other may have lost records, and leaves the ELRs as well.
+    /// If the request has the epoch of the broker's previous registration, the broker has stopped cleanly: it leaves
+    /// the ISRs as if it were fenced. Any other broker may have lost records, and leaves the ELRs as well.
     pub fn register(&mut self, now: Millis, request: Registration) -> Decision<Result<i64, ResponseError>> {
         let Registration { cluster, broker, incarnation, listeners, rack, previous_broker_epoch } = request;
         if !cluster.is_empty() && cluster != self.image.cluster_id() {
@@ -83,7 +83,8 @@ impl Controller {
                 return self.reply(Err(ResponseError::DuplicateBrokerRegistration));
             }
         }
-        // A clean shutdown marker proves something only if the last incarnation wrote it, which its epoch shows.
+        // A clean shutdown marker counts only if the last incarnation wrote it, so the marker must have that
+        // incarnation's broker epoch.
         let known = self.image.last_epoch(broker);
         // A broker that was never registered has not stopped at all.
         let proven = self.rules.holds(Rule::RegistrationCleanProof, known == Some(previous_broker_epoch));
@@ -103,12 +104,12 @@ impl Controller {
     }
 
     /// BrokerHeartbeat: keeps the session alive. Unfences the broker once it has applied its own registration, and
-    /// elects it for partitions that wait for it. STALE_BROKER_EPOCH unless the sender is the registered incarnation;
-    /// BROKER_ID_NOT_REGISTERED for an unregistered broker, which then does not register again by itself.
+    /// elects it for leaderless partitions where it is eligible. STALE_BROKER_EPOCH unless the sender is the registered
+    /// incarnation; BROKER_ID_NOT_REGISTERED for an unregistered broker, which then does not register again by itself.
     ///
     /// A broker that wants to stop and leads nothing is fenced and may stop. Otherwise it first enters controlled
-    /// shutdown: it leads nothing from then on, and may stop when every active broker has applied that
-    /// (`BrokerHeartbeatManager.calculateNextBrokerState`).
+    /// shutdown: it leads nothing from then on, and may stop when every active broker has applied the record of that
+    /// shutdown (`BrokerHeartbeatManager.calculateNextBrokerState`).
     pub fn heartbeat(&mut self, now: Millis, heartbeat: Heartbeat) -> Decision<Result<HeartbeatReply, ResponseError>> {
         let Heartbeat { broker, broker_epoch, metadata_offset, want_shut_down } = heartbeat;
         let registered = self.image.broker(broker);
@@ -130,7 +131,7 @@ impl Controller {
                 return self.reply(reply(true, true));
             }
             self.touch(now, broker, metadata_offset);
-            // A broker in controlled shutdown returns only with a new registration.
+            // A broker in controlled shutdown is not unfenced until it has registered again.
             if !is_caught_up || shutting_down.is_some() {
                 return self.reply(reply(true, false));
             }
@@ -153,8 +154,9 @@ impl Controller {
         }
     }
 
-    /// Puts a broker into controlled shutdown (KIP-841). As if it were fenced, it leaves every ISR (without eligible
-    /// leader replicas, only those with more than one member) and leads nothing, but it still follows.
+    /// Puts a broker into controlled shutdown (KIP-841). Like a fenced broker, it gives up its leaderships and leaves
+    /// the ISRs, but it keeps replicating. Without eligible leader replicas, it stays in any ISR whose only member it
+    /// is.
     fn begin_shutdown(&mut self, broker: NodeId) -> Decision<()> {
         let leaves = self.rules.on(Rule::ShutdownLeavesIsr);
         let (mut records, changes) =
@@ -170,8 +172,8 @@ impl Controller {
         active.all(|(id, _)| self.sessions.get(id).is_some_and(|s| s.metadata_offset >= offset))
     }
 
-    /// Fences a broker: it leaves every ISR (without eligible leader replicas, only those with more than one member)
-    /// and leads nothing. Does nothing if it is already fenced.
+    /// Fences a broker: it gives up its leaderships and leaves the ISRs. Without eligible leader replicas, it stays in
+    /// any ISR whose only member it is. Does nothing if the broker is already fenced.
     pub fn fence(&mut self, broker: NodeId) -> Decision<()> {
         self.sessions.remove(&broker);
         if !self.image.unfenced(broker) {

@@ -41,10 +41,10 @@ impl Controller {
         target
     }
 
-    /// The ELR that goes with the ISR of `target` (`PartitionChangeBuilder.maybePopulateTargetElr`). It is empty while
-    /// the ISR has min.insync.replicas, which is capped by the number of replicas. Below that, it holds the replicas
-    /// that were in the ELR or leave the ISR, except the broker `unclean`, which may have lost records. Only assigned
-    /// replicas qualify: Kafka keeps those that a reassignment has removed.
+    /// The ELR that goes with the ISR of `target` (`PartitionChangeBuilder.maybePopulateTargetElr`). The ELR is empty
+    /// while the ISR has at least min.insync.replicas members (capped by the number of replicas). With a smaller ISR,
+    /// the ELR holds the replicas that were in the ELR or leave the ISR, except the broker `unclean`, which may have
+    /// lost records. Only assigned replicas qualify: Kafka keeps those that a reassignment has removed.
     pub(super) fn elr_below(
         &self,
         state: &PartitionState,
@@ -80,7 +80,7 @@ impl Controller {
     /// The state after a change, with its epochs. The leader epoch rises if the leader changes, even to none
     /// (`PartitionRegistration.merge`; not for a plain ISR change since KAFKA-15021), or if a replica is removed
     /// (`triggerLeaderEpochBumpForReplicaReassignmentIfNeeded`). The partition epoch always rises. When the ISR becomes
-    /// empty, its leader is remembered until there is a new one (`maybeUpdateLastKnownLeader`).
+    /// empty, the last leader is remembered until a new leader is elected (`maybeUpdateLastKnownLeader`).
     pub(super) fn successor(&self, state: &PartitionState, leader: Option<NodeId>, target: Target) -> PartitionState {
         let Target { replicas, adding, removing, isr, elr } = target;
         let elected = leader != state.leader && self.rules.on(Rule::ElectionNewEpoch);

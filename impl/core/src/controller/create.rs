@@ -213,7 +213,7 @@ impl Controller {
             return refuse(ResponseError::InvalidPartitions, message);
         }
         let (partitions, replicas) = (partitions as usize, replicas as usize);
-        // The topic's random id varies the start from topic to topic.
+        // Placement starts at a position that comes from the topic's random id, so it differs from topic to topic.
         place(&self.image, start_of(topic.id), partitions, replicas)
     }
 

@@ -100,7 +100,7 @@ impl Controller {
     }
 
     /// Elects leaders for partitions that have none and whose topic allows unclean elections, one decision each
-    /// (`maybeElectUncleanLeaders`), so that enabling them for a topic takes effect immediately.
+    /// (`maybeElectUncleanLeaders`), so that enabling unclean elections for a topic takes effect immediately.
     pub fn elect_orphans(&mut self) -> Vec<Decision<()>> {
         let orphan = |(tp, state): (TopicPartition, &PartitionState)| {
             if state.leader.is_some() || !self.image.unclean(tp.topic) {
@@ -113,7 +113,7 @@ impl Controller {
         orphans.into_iter().map(|(tp, leader)| self.lead(tp, leader, false).map_reply(|_| ())).collect()
     }
 
-    /// Returns the leadership of each partition to its first replica where that is eligible, one decision each
+    /// Returns the leadership of each partition to its first replica if that replica is eligible, one decision each
     /// (`maybeBalancePartitionLeaders`).
     pub(super) fn elect_preferred(&mut self) -> Vec<Decision<()>> {
         let not_preferred = |(tp, state): (TopicPartition, &PartitionState)| {
@@ -179,7 +179,8 @@ impl Controller {
         changes
     }
 
-    /// Leader, ISR and ELR once `gone` cannot lead: elects the first candidate in the order of the assignment.
+    /// The leader, ISR and ELR after the broker `gone` has stopped being a candidate. Elects the first remaining
+    /// candidate in the order of the assignment.
     pub(super) fn best_leader(
         &self,
         tp: TopicPartition,

@@ -3,8 +3,8 @@
 //! A request may make several decisions. They are written one after the other, each as one batch, and the request gets
 //! its response once all are committed. If one cannot be written, the later ones are discarded.
 //!
-//! In a quorum, a decision's events come before its batch: another controller may commit the batch after this one has
-//! died. On a log of its own, they come after it.
+//! In a quorum, a decision's trace events are written before its batch, because another controller may commit the batch
+//! after this one has died. A controller without a quorum writes the batch first, and then the events.
 
 use std::collections::VecDeque;
 
@@ -20,7 +20,7 @@ use crate::{Commits, HostEffect, Machine, MetadataImage, MetadataRecord, Millis,
 const RETRY_MS: Millis = 100;
 
 /// A request: it reads the metadata, makes decisions, and returns its response. If a decision cannot be written, the
-/// request runs again without being able to make any, and that response counts.
+/// request runs a second time, in which every attempt to decide fails. The response of that second run is sent.
 pub type ControllerRequest<R> = Box<dyn Fn(&mut Decisions<'_>) -> R + Send>;
 
 /// What a request can do with the controller: read the metadata, and make decisions.
@@ -138,15 +138,15 @@ impl<R> ControllerMachine<R> {
         self.controller.image()
     }
 
-    /// The time by which the next step should begin. A later step shows that the controller was too busy, or did not
-    /// run.
+    /// The time by which the next step should begin. If the step begins later, the controller was too busy, or was
+    /// paused.
     fn due_awake(&self) -> Option<Millis> {
         let awake = self.awake.filter(|_| !self.controller.sessions.is_empty())?;
         Some(awake.saturating_add((self.controller.config.session_timeout_ms / 4).max(1)))
     }
 
-    /// Extends the brokers' sessions by the time that this step is late: their heartbeats may be waiting behind it.
-    /// deviation[broker.controller-stalls]
+    /// If this step is late, extends the brokers' sessions by the delay, because their heartbeats may be queued behind
+    /// it. deviation[broker.controller-stalls]
     fn wake(&mut self, now: Millis) {
         if let Some(late) = self.due_awake().and_then(|due| now.checked_sub(due)) {
             self.controller.sessions.values_mut().for_each(|session| session.heard += late);
@@ -188,7 +188,8 @@ impl<R> ControllerMachine<R> {
         }
     }
 
-    /// The record values of the decision that was just taken from the queue: one for each offset that it takes.
+    /// The record values of the decision that was just taken from the queue: one value for each offset that the
+    /// decision occupies.
     fn values(&self, Decision { first_offset, records, .. }: &Decision<()>) -> Vec<Bytes> {
         let end = self.unwritten.front().map_or(self.image().offset() + 1, |next| next.first_offset);
         if !self.controller.in_quorum {
@@ -265,8 +266,8 @@ impl<R> Machine for ControllerMachine<R> {
                 fx.extend(events.into_iter().map(HostEffect::Trace));
             }
         } else {
-            // The controller's image already has this decision and those after it, so it is reset. The request runs
-            // again, to turn its response into a failure.
+            // The controller's image already has this decision and those after it, so the image is reset to the written
+            // state. The request runs again, to turn its response into a failure.
             self.controller.go_back_to(self.written.clone());
             self.unwritten.clear();
             self.rests_until = at.now.saturating_add(RETRY_MS);

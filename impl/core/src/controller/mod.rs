@@ -2,7 +2,7 @@
 //!
 //! The controller decides which brokers are alive, and for each partition which replica leads and which are in sync. It
 //! sends no commands to brokers. It writes each decision to the metadata log, and every broker replays that log at its
-//! own pace. So each request may be based on old metadata, and three epochs let the controller tell:
+//! own pace. So each request may be based on old metadata, and the controller detects that with three epochs:
 //!
 //! | epoch | changes with | fences |
 //! |---|---|---|
@@ -261,8 +261,8 @@ impl Controller {
     }
 
     /// Sets the candidate that elections choose if it is eligible. Otherwise they choose the first in the order of the
-    /// assignment, as Kafka does. The model leaves this choice open; code that drives the controller along a path of
-    /// the model makes it here.
+    /// assignment, as Kafka does. The model allows any eligible candidate, so model-based tests use this method to
+    /// choose the same leader as the model.
     pub fn prefer(&mut self, leader: Option<NodeId>) {
         self.preference = leader;
     }
@@ -286,8 +286,8 @@ impl Controller {
             }
         }
         if self.balanced.is_none() {
-            // The previous controller may have died after it enabled unclean elections for a topic, and before it held
-            // them.
+            // The previous controller may have died after it enabled unclean elections for a topic, but before it ran
+            // those elections.
             decisions.extend(self.elect_orphans());
         }
         let last = *self.balanced.get_or_insert(now);
@@ -336,8 +336,8 @@ impl Controller {
         Decision { first_offset: self.image.offset() + 1, records: Vec::new(), events: Vec::new(), reply }
     }
 
-    /// A reply without records that would do harm if it came from outdated metadata. In a quorum it takes one offset,
-    /// for a NoOpRecord: a deposed controller cannot commit that, and so never sends the reply.
+    /// A reply without records that would do harm if it came from outdated metadata. In a quorum, the decision is
+    /// written as a NoOpRecord. A deposed controller cannot commit that record, and so never sends the reply.
     fn confirmed_reply<R>(&mut self, reply: R) -> Decision<R> {
         let decision = self.reply(reply);
         if self.in_quorum {
@@ -346,8 +346,8 @@ impl Controller {
         decision
     }
 
-    /// Splits a record with several configurations if the log has Kafka's schemas, in which each takes an offset of its
-    /// own.
+    /// Splits a record with several configurations if the log has Kafka's schemas, where each configuration is a
+    /// separate record.
     fn one_per_offset(&self, record: MetadataRecord) -> Vec<MetadataRecord> {
         if self.in_quorum { split(record) } else { vec![record] }
     }

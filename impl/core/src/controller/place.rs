@@ -8,12 +8,12 @@ use bellwether_wire::ResponseError;
 use super::create::{TopicError, refuse};
 use crate::MetadataImage;
 
-/// The brokers of one rack, or those without one.
+/// The brokers of one rack, or the brokers that have no rack.
 #[derive(Default)]
 struct Rack {
     unfenced: Vec<NodeId>,
     fenced: Vec<NodeId>,
-    /// The index of the rack's first broker; it advances with each partition that uses the rack.
+    /// The index of the broker to use first in this rack. It advances with each partition that uses the rack.
     turn: usize,
 }
 
@@ -38,9 +38,8 @@ impl Place<'_> {
 
 /// Places `replicas` replicas for each partition. Partition p starts at rack and broker number `start` + p; each
 /// further replica goes to the next rack, and no rack gets a second replica before all have one. The first replica is
-/// unfenced; fenced brokers are used when a rack has no others, brokers in controlled shutdown only once they
-/// are fenced.
-/// INVALID_REPLICATION_FACTOR if there are too few brokers.
+/// unfenced; fenced brokers are used when a rack has no others. Brokers in controlled shutdown are not used until they
+/// are fenced. INVALID_REPLICATION_FACTOR if there are too few brokers.
 ///
 /// Kafka shuffles the brokers again once each has been a first replica. Here the same assignments repeat.
 pub(super) fn place(
@@ -77,7 +76,7 @@ fn row(racks: &mut [Rack], offset: usize, replicas: usize) -> Vec<NodeId> {
     let from_offset = |nth: usize| (offset + nth) % count;
     let first = (0..count).map(from_offset).find(|at| places.get(*at).is_some_and(|p| !p.rack.unfenced.is_empty()));
     let mut row: Vec<_> = first.and_then(|at| places.get_mut(at)?.next()).into_iter().collect();
-    // There are at least as many brokers as replicas, so each round over all racks finds one.
+    // There are at least as many brokers as replicas, so each round over all racks finds an unused broker.
     for nth in 0.. {
         if row.len() >= replicas {
             break;

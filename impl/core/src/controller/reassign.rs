@@ -18,8 +18,8 @@ impl Controller {
     /// with the AlterPartition that completes the ISR. A further request starts from the current replicas. A mere
     /// reordering of the replicas is a record without an event.
     ///
-    /// UNKNOWN_TOPIC_OR_PARTITION; INVALID_REPLICA_ASSIGNMENT; INVALID_REPLICATION_FACTOR if it changes without
-    /// permission (KIP-860); NO_REASSIGNMENT_IN_PROGRESS.
+    /// UNKNOWN_TOPIC_OR_PARTITION; INVALID_REPLICA_ASSIGNMENT; INVALID_REPLICATION_FACTOR if the replication factor
+    /// would change and the request does not allow that (KIP-860); NO_REASSIGNMENT_IN_PROGRESS.
     pub fn reassign(
         &mut self,
         tp: TopicPartition,
@@ -44,8 +44,8 @@ impl Controller {
         }
         let reordered = PartitionState { replicas: target.replicas.clone(), ..state.clone() };
         if state.leader == leader && Target::of(&reordered) == target && only_reordered(&reordered, state) {
-            // The order matters only to later elections. Replicas need not hear of it, so no epoch rises and there is
-            // no event.
+            // The order matters only to later elections. Replicas need not learn the new order, so no epoch rises and
+            // there is no event.
             return self.commit(vec![record(tp, reordered)], |_| (Vec::new(), Ok(())));
         }
         let next = self.successor(state, leader, target);
@@ -85,8 +85,8 @@ impl Controller {
         let rest: Vec<_> = isr.iter().copied().filter(stays).collect();
         let staying: Vec<_> = replicas.iter().copied().filter(stays).collect();
         let under_way = !adding.is_empty() || !removing.is_empty();
-        // Old replicas are removed only when all remaining ones are in sync. Otherwise copies that acks=all has counted
-        // would go before others have replaced them.
+        // Old replicas are removed only when all remaining ones are in sync. Otherwise copies of records that were
+        // acknowledged with acks=all would be deleted before the new replicas had those records.
         let all_in = staying.iter().all(|r| rest.contains(r));
         let added_in = adding.iter().all(|r| rest.contains(r));
         if !under_way || rest.is_empty() || !added_in || !self.rules.holds(Rule::ReassignmentInSync, all_in) {

@@ -47,7 +47,7 @@ impl Controller {
         let mut users: BTreeMap<String, Result<MetadataRecord, TopicError>> = BTreeMap::new();
         for (change, keys) in changes {
             let outcome = match users.get(&change.user) {
-                // The first error is reported.
+                // If a user has several errors, the first is reported.
                 Some(Err(_)) => continue,
                 Some(Ok(_)) => {
                     let message = "A user credential cannot be altered twice in the same request";
@@ -78,7 +78,7 @@ impl Controller {
             Some(iterations) if iterations > MAX_ITERATIONS => {
                 return refuse(ResponseError::UnacceptableCredential, "Too many iterations");
             }
-            // Kafka's response, since Java cannot make a key from an empty array.
+            // Kafka responds with this error, because Java cannot make a key from an empty array.
             Some(_) if !change.has_password => {
                 return refuse(ResponseError::UnknownServerError, "");
             }

@@ -108,7 +108,7 @@ fn invalid_session_ids_and_epochs_are_refused() {
     // A full fetch, whether or not it starts a session, ends the one that it names.
     assert_eq!(sessions.open(0, request(7, -1, all()), 9).unwrap().id, 0);
     assert_eq!(sessions.size(), (0, 0));
-    // So does a fetch that removes all partitions.
+    // A fetch that removes all partitions also ends its session.
     sessions.open(0, request(0, 0, all()), 7).unwrap();
     let mut forgets = request(7, 1, vec![]);
     forgets.forgotten = vec![(SessionTopic::Name("t".into()), 0)];
@@ -134,7 +134,7 @@ fn a_full_cache_evicts_only_idle_or_smaller_old_sessions() {
     assert_eq!(sessions.open(later, request(0, 0, of(3)), 3).unwrap().id, 3);
     assert_eq!(sessions.sessions.keys().copied().collect::<Vec<_>>(), [2, 3]);
     assert_eq!(sessions.open(later, request(0, 0, of(4)), 4).unwrap().id, 0, "2 is larger, 3 is too new");
-    // Session 2 has been idle since.
+    // Session 2 has been idle since `later`, so even a smaller session evicts it.
     sessions.open(2 * later, request(3, 1, vec![]), 9).unwrap();
     assert_eq!(sessions.open(2 * later + 1, request(0, 0, of(1)), 4).unwrap().id, 4);
     assert_eq!((sessions.sessions.keys().copied().collect::<Vec<_>>(), sessions.size()), (vec![3, 4], (2, 4)));

@@ -10,7 +10,8 @@ use bellwether_wire::coordinator::Assignment;
 /// The names of the assignors, in the order of Kafka's default configuration.
 pub(super) const ASSIGNORS: [&str; 2] = ["uniform", "range"];
 
-/// The assignor that an entry of group.consumer.assignors stands for: its name, or that of Kafka's class.
+/// The assignor that an entry of group.consumer.assignors selects. The entry is the assignor's name, or the name of
+/// Kafka's class.
 pub(super) fn named(entry: &str) -> Option<&'static str> {
     match entry.strip_prefix("org.apache.kafka.coordinator.group.assignor.") {
         Some("UniformAssignor") => Some("uniform"),
@@ -64,8 +65,9 @@ fn range(members: &[Subscriber], partitions: &BTreeMap<Uuid, i32>) -> BTreeMap<S
     targets
 }
 
-/// Each member first keeps its partitions up to its share. The rest go to the members with the fewest. Then single
-/// partitions move to a subscriber with at least two fewer, until there is no such move.
+/// Each member first keeps its partitions up to its share. The rest go to the members with the fewest partitions. Then
+/// partitions move one at a time to a subscriber that has at least two fewer than their owner, until no such move is
+/// left.
 fn uniform(members: &[Subscriber], partitions: &BTreeMap<Uuid, i32>) -> BTreeMap<String, Assignment> {
     let mut targets: BTreeMap<&str, BTreeSet<(Uuid, i32)>> = BTreeMap::new();
     let mut free: BTreeSet<(Uuid, i32)> = BTreeSet::new();
@@ -113,7 +115,8 @@ fn uniform(members: &[Subscriber], partitions: &BTreeMap<Uuid, i32>) -> BTreeMap
     targets.into_iter().map(|(id, partitions)| (id.to_string(), by_topic(&partitions))).into_map()
 }
 
-/// Moves one partition to a member that has at least two fewer. Each move makes the counts more even, so this ends.
+/// Moves one partition to a member that has at least two fewer than its owner. Each move makes the counts more even, so
+/// the balancing terminates.
 fn balance(members: &[Subscriber], targets: &mut BTreeMap<&str, BTreeSet<(Uuid, i32)>>) -> bool {
     for to in members {
         let has = targets.get(to.id.as_str()).map_or(0, BTreeSet::len);

@@ -39,8 +39,8 @@
 //! - **The members change while the assignment is being replicated.** That assignment is discarded
 //!   (`group.stable-same-generation`). A static member that returns with a new id in that time is such a change
 //!   (`group.static-join-rebalances`).
-//! - **A new coordinator finds an assignment that is not committed.** It does not hand that out before the commit
-//!   (`group.sync-committed`).
+//! - **A new coordinator finds an assignment that is not committed.** It sends that assignment to no member before the
+//!   commit (`group.sync-committed`).
 //! - **Two processes have the same instance id.** The later one replaces the earlier one, which is fenced
 //!   (`member.instance-fenced`).
 

@@ -38,8 +38,8 @@
 //! - **A former owner's commit arrives late.** A member leaves its epoch when it gives up a partition
 //!   (`assignment.old-epoch`), and a commit from an earlier epoch counts only for partitions that the member has had
 //!   ever since (`offsets.commit-epoch`).
-//! - **A response is lost.** The member then repeats its previous epoch. That is accepted if it owns nothing that was
-//!   taken from it (`member.previous-owned`). Any other stale epoch is fenced (`member.epoch`).
+//! - **A response is lost.** The member then repeats its previous epoch. The heartbeat is accepted if the member owns
+//!   nothing that was taken from it (`member.previous-owned`). Any other stale epoch is fenced (`member.epoch`).
 //! - **A member never gives up a partition.** It is removed after its rebalance timeout.
 //! - **Two processes have the same instance id.** Unlike in a classic group, the later one is refused until the earlier
 //!   one has left (`member.instance-unreleased`).
@@ -213,14 +213,15 @@ impl ConsumerGroup {
         self.members.values().find(|m| m.about.instance_id.as_deref() == Some(instance))
     }
 
-    /// Whether the sender of a request has a place in the group, or fits in below `max_size`.
+    /// Whether the sender of a request is already in the group, or the group has fewer than `max_size` members.
     pub(super) fn has_room(&self, max_size: usize, id: &str, instance: Option<&str>) -> bool {
         self.members.len() < max_size
             || self.members.contains_key(id)
             || instance.is_some_and(|instance| self.static_member(instance).is_some())
     }
 
-    /// The id of the member with this id, instance, or both: UNKNOWN_MEMBER_ID, FENCED_INSTANCE_ID.
+    /// Finds a member by its member id, its instance id, or both, and returns its member id. Fails with
+    /// UNKNOWN_MEMBER_ID or FENCED_INSTANCE_ID.
     pub(super) fn find(&self, id: &str, instance: Option<&str>) -> Result<&str, ResponseError> {
         match instance {
             None => self.members.get(id).map(|m| m.id.as_str()).ok_or(ResponseError::UnknownMemberId),

@@ -143,14 +143,15 @@ impl GroupCoordinator {
             fx.insert(place, GroupEffect::Trace(self.upgrade_event(&id, &group)));
             self.upgrades(at, &id, &group, fx);
         }
-        // The assignment is left out unless it has changed, or the member may not know it. A full request is what a
-        // client sends after an error.
+        // The assignment is left out unless it has changed, or the member may not know it. After an error, a client
+        // sends a request with all fields, and gets the assignment again.
         let tells = joins || is_full(request) || member.assigned != had;
         Ok((records, self.heartbeat_response(at, &id, &member, tells)))
     }
 
     /// Handles a member's report: it may start a new group epoch, a new epoch gets a new target assignment, and the
-    /// member moves towards its target as far as it can. Returns the records of all that, and the member afterwards.
+    /// member moves towards its target as far as it can. Returns the records of these changes, and the member's new
+    /// state.
     pub(super) fn advance(
         &mut self,
         at: &StepContext<'_>,
@@ -322,7 +323,7 @@ impl GroupCoordinator {
         response.member_id = Some(StrBytes::from(member_id.clone()));
         response.member_epoch = request.member_epoch;
         let records = match (request.member_epoch, group.members.get(&member_id)) {
-            // Its partitions are kept for it until its session ends.
+            // A static member that leaves temporarily keeps its partitions until its session ends.
             (LEFT_STATIC, Some(member)) => {
                 let mut left = ConsumerMember { epoch: LEFT_STATIC, ..member.clone() };
                 left.pending_revocation.clear();
@@ -558,8 +559,8 @@ fn about(
     }
 }
 
-/// Checks the epoch that a heartbeat names. A member that has missed a response names its previous epoch. That is
-/// accepted if it owns no partition that was taken from it.
+/// Checks the epoch that a heartbeat names. A member that has missed a response names its previous epoch. That epoch is
+/// accepted if the member owns no partition that was taken from it.
 fn check_epoch(
     member: &ConsumerMember,
     received: i32,

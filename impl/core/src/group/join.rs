@@ -15,7 +15,8 @@ use crate::{Millis, Token};
 /// A member that joins for the first time is dropped if the rebalance takes longer than this (KAFKA-7610).
 const NEW_MEMBER_JOIN_TIMEOUT: Millis = 5 * 60_000;
 
-/// The minimum interval at which the group waits again for absent static members, whatever their rebalance timeout.
+/// The minimum time for which the group keeps waiting for absent static members before it checks again, even if their
+/// rebalance timeout is shorter.
 const WAIT_AGAIN: Millis = 1_000;
 
 /// A static member has returned with another member id, and the record for that is being written.
@@ -100,7 +101,7 @@ impl GroupCoordinator {
         } else {
             self.join_known(at, &id, waiter, caller, request, fx);
         }
-        // The new group exists in memory already. If its record cannot be appended, `not_created` takes it back.
+        // The new group exists in memory already. If its record cannot be appended, `not_created` undoes the creation.
         if is_new {
             self.write(at, records, false, Continuation::NewGroup { group: id, joining: waiter, before }, fx);
         }
@@ -192,10 +193,10 @@ impl GroupCoordinator {
         let same = group.members.get(member_id).is_some_and(|m| m.protocols == protocols(request));
         let is_leader = group.is_leader(member_id);
         match group.state {
-            // The member has missed the response, so it gets the same one again.
+            // The member has missed the response, so it gets the same response again.
             ClassicState::CompletingRebalance if same => waiter.joined(group.joined(member_id, is_leader), fx),
-            // A follower with unchanged protocols needs no rebalance. The leader joins again to ask for one, for
-            // example because the topics have changed.
+            // A follower with unchanged protocols needs no rebalance. The leader joins again to request a rebalance,
+            // for example because the topics have changed.
             ClassicState::Stable if same && !is_leader => waiter.joined(group.joined(member_id, false), fx),
             ClassicState::Empty => waiter.not_joined(member_id, ResponseError::UnknownMemberId, fx),
             _ => {
@@ -267,7 +268,7 @@ impl GroupCoordinator {
         let Some(Group::Classic(group)) = self.groups.get_mut(id) else { return };
         match group.state {
             ClassicState::Stable if stored => {
-                // Nothing changes for the others, so there is no rebalance: only the new id is stored (KIP-345,
+                // Nothing changes for the other members, so there is no rebalance: only the new id is stored (KIP-345,
                 // KIP-814).
                 let record = group.record(id, |m| m.assignment.clone());
                 (before.joining, before.syncing) = (None, None);
@@ -287,9 +288,9 @@ impl GroupCoordinator {
                     waiter.joined(response, fx);
                 }
             }
-            // A stable group gets here if the returning member's protocols make the group select another one. In a
-            // group that is completing a rebalance, the leader is assigning partitions to the old member id, and the
-            // new id would get none (KAFKA-9801).
+            // A stable group gets here if the returning member's protocols make the group select a different protocol.
+            // In a group that is completing a rebalance, the leader is assigning partitions to the old member id, and
+            // the new id would get none (KAFKA-9801).
             ClassicState::Stable | ClassicState::CompletingRebalance => self.prepare_rebalance(at, id, fx),
             _ => self.complete_if_all_joined(at, id, fx),
         }
@@ -441,7 +442,8 @@ impl GroupCoordinator {
             let again = at.now + group.rebalance_timeout().max(WAIT_AGAIN);
             self.timers.set(Timer::Join { group: id.to_string() }, again);
             if !late.is_empty() {
-                // A new generation's event would imply these removals. None starts, so they need their own event.
+                // These removals are normally implied by the event of the new generation. No generation starts here, so
+                // they need their own event.
                 self.removed(id, &late, None, fx);
             }
             return;
@@ -537,7 +539,8 @@ impl ClassicGroup {
         }
     }
 
-    /// Whether a member's JoinGroup still waits under this token. If so, it is taken.
+    /// Removes this JoinGroup request from the member that waits with it. Returns whether the request was still
+    /// waiting.
     fn take_joining(&mut self, waiter: &Waiter) -> bool {
         let mut members = self.members.values_mut();
         members.find_map(|m| m.joining.take_if(|joining| joining == waiter)).is_some()

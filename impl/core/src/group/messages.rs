@@ -111,13 +111,13 @@ impl GroupConfig {
 /// Which groups may change their protocol while they have members (`group.consumer.migration.policy`).
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum MigrationPolicy {
-    /// None.
+    /// No group may change its protocol.
     Disabled,
     /// Classic groups, when the first member of the newer protocol joins.
     Upgrade,
     /// KIP-848 groups, when the last member of that protocol leaves.
     Downgrade,
-    /// Both.
+    /// Both upgrades and downgrades are allowed.
     Bidirectional,
 }
 

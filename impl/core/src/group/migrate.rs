@@ -95,8 +95,9 @@ impl ConsumerGroup {
 
 impl ClassicGroup {
     /// Converts a consumer group whose members are all classic. The result must rebalance, because a member has left
-    /// and no leader watches for new topics yet. Until then each member keeps what it has, including partitions that it
-    /// should give up. (Kafka stores the members' targets instead, which others may still be reading.)
+    /// and no leader watches for new topics yet. Until then each member keeps its partitions, including those that it
+    /// should give up. (Kafka stores the members' target assignments instead, although other members may still be
+    /// reading those partitions.)
     pub(super) fn of_consumer(at: &StepContext<'_>, consumer: &ConsumerGroup) -> ClassicGroup {
         let mut group = ClassicGroup {
             state: ClassicState::Stable,
@@ -188,7 +189,7 @@ impl GroupCoordinator {
         Event::GroupUpgrade(GroupUpgrade { tp: self.tp, group: id.to_string(), epoch: group.epoch, members })
     }
 
-    /// Whether a consumer group should become a classic one when only `rest` is left of it
+    /// Whether a consumer group should become a classic one when only the members of `rest` remain
     /// (`validateOnlineDowngradeWithFencedMembers`).
     pub(super) fn would_downgrade(&self, group: &ConsumerGroup, rest: &ConsumerGroup) -> bool {
         let turns = rest.is_classic() && !group.is_classic();

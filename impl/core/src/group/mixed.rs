@@ -121,8 +121,8 @@ impl GroupCoordinator {
             return Err(ResponseError::InconsistentGroupProtocol);
         }
         let turn = Timer::turn(id, &member.id);
-        // A member behind the group epoch must join again. The exception is one that has partitions to give up: it
-        // stays in its old epoch, and learns of them from this response.
+        // A member behind the group epoch must join again. The exception is a member that has partitions to give up: it
+        // stays in its old epoch, and this response tells it which.
         if group.epoch > member.epoch && member.state != MemberState::UnrevokedPartitions {
             let until = at.now + millis(member.about.rebalance_timeout_ms);
             self.timers.set_if_absent(turn, until);

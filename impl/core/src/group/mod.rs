@@ -36,11 +36,11 @@
 //! `specs/groups.md` has all the rules, each with the failure that it prevents. These apply to groups in general, and
 //! to their offsets:
 //!
-//! - **The coordinator fails over.** Its successor is sure to have only the committed records, so no client is told
-//!   anything that rests on other records (`coordinator.reply-committed`). OffsetFetch returns the offsets as of the
-//!   high watermark (`offsets.fetch-committed`).
-//! - **A new coordinator has not read its whole log.** It would take members and offsets for missing, so it refuses
-//!   requests until it has (`coordinator.load-first`).
+//! - **The coordinator fails over.** Its successor is sure to have only the committed records, so no response may
+//!   depend on uncommitted records (`coordinator.reply-committed`). OffsetFetch returns the offsets as of the high
+//!   watermark (`offsets.fetch-committed`).
+//! - **A new coordinator has not read its whole log.** Members and offsets would seem to be missing, so it refuses
+//!   requests until it has read everything (`coordinator.load-first`).
 //! - **A zombie commits an offset.** A client that was removed may not know it, and keeps reading. Nothing can stop
 //!   that, but a commit must name a current member (`offsets.commit-member`) and its generation or epoch
 //!   (`offsets.commit-generation`, `offsets.commit-epoch`).
@@ -150,7 +150,7 @@ pub struct GroupCoordinator {
     groups: BTreeMap<String, Group>,
     /// The share groups. No name is both here and in `groups`.
     shares: BTreeMap<String, ShareGroup>,
-    /// By share group: the token of its pending operation, and when to stop waiting for that.
+    /// By share group: the token of its pending operation, and when to stop waiting for the operation.
     operations: BTreeMap<String, (Token, Millis)>,
     offsets: Offsets,
     pending: PendingOffsets,
@@ -199,9 +199,9 @@ impl GroupCoordinator {
                         let session = Timer::session(id, &member.id);
                         self.timers.set(session, at.now + millis(member.session_timeout));
                     }
-                    // Two kinds of groups need a rebalance. One has more members than group.max.size, and the rebalance
-                    // admits only as many as allowed (GroupMetadataManager.onLoaded). The other was downgraded from a
-                    // consumer group, and its coordinator failed before the rebalance.
+                    // A loaded group needs a rebalance in two cases. Either it has more members than group.max.size,
+                    // and the rebalance admits only as many as allowed (GroupMetadataManager.onLoaded). Or it was
+                    // downgraded from a consumer group, and its coordinator failed before the rebalance.
                     let unsettled = group.since.is_none() && !group.members.is_empty();
                     if group.members.len() > self.config.max_size || unsettled {
                         rebalances.push(id.clone());
@@ -289,7 +289,7 @@ impl GroupCoordinator {
         [self.commits.deadline(), self.timers.next()].into_iter().flatten().min()
     }
 
-    /// Makes a timer due, if it is set. In the model any timeout may come first, and tests replay its paths.
+    /// Makes a timer due, if it is set. Model-based tests need this, because the model lets timeouts fire in any order.
     #[doc(hidden)]
     pub fn make_due(&mut self, timer: Timer) {
         self.timers.make_due(timer);

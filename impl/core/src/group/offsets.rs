@@ -88,7 +88,8 @@ impl Offsets {
         topics.flat_map(|(topic, partitions)| partitions.iter().map(|(p, value)| (topic.as_str(), *p, value)))
     }
 
-    /// Looks up missing topic ids by name: Kafka's records of commits with their own retention have none.
+    /// Looks up missing topic ids by name. Kafka's record of a commit has no topic id if the commit sets its own
+    /// retention time.
     pub(super) fn name_topics(&mut self, at: &StepContext<'_>) {
         for (topic, partitions) in self.0.values_mut().flatten() {
             let Some((id, _)) = at.topics.topic(topic) else { continue };
@@ -262,8 +263,8 @@ impl GroupCoordinator {
         }
     }
 
-    /// Whether the sender of an OffsetFetch has the epoch that it names, at the point of the log whose offsets it gets
-    /// (ConsumerGroup.validateOffsetFetch). It need not be a member.
+    /// Checks the member id and epoch of an OffsetFetch, if it has them (ConsumerGroup.validateOffsetFetch). They are
+    /// compared with the group as of the high watermark, or with the latest state if `stable` is set.
     fn check_fetch(&self, asked: &OffsetFetchRequestGroup, stable: bool) -> Result<(), ResponseError> {
         let Some(group) = self.consumer(&asked.group_id) else { return Ok(()) };
         let member = match asked.member_id.as_deref() {
@@ -420,8 +421,8 @@ impl GroupCoordinator {
     }
 
     /// Tombstones for offsets that are past their retention or belong to deleted topics, and for empty groups without
-    /// offsets (GroupCoordinatorShard.cleanupGroupMetadata): as many as fit in one append, and whether there may be
-    /// more.
+    /// offsets (GroupCoordinatorShard.cleanupGroupMetadata). Returns as many as fit in one append, and whether there
+    /// may be more.
     pub(super) fn expired(&self, at: &StepContext<'_>, fx: &mut Vec<GroupEffect>) -> (Vec<GroupRecord>, bool) {
         let mut records = Vec::new();
         let mut bytes = 0;
@@ -452,7 +453,7 @@ impl GroupCoordinator {
                 Some(_) if value.expire_timestamp >= 0 => at.wall >= value.expire_timestamp,
                 Some(since) => at.wall.saturating_sub(since) >= self.config.offsets_retention_ms,
             };
-            // A group with pending offsets stays, and so does an offset that a pending one is about to replace.
+            // A group with pending offsets is not deleted. Nor is an offset that a pending offset is about to replace.
             let mut none_left = self.pending.of(id).next().is_none();
             let mut gone = BTreeSet::new();
             for (topic, partition, value) in self.offsets.of(id) {

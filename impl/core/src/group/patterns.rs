@@ -9,9 +9,9 @@ use super::messages::StepContext;
 use crate::topic_pattern::TopicPattern;
 
 /// Updates the topics of the group's patterns, and removes unused patterns. `checked` is the metadata offset at which
-/// the patterns were last found unchanged, and they are not matched again at that offset. The error says what is wrong
-/// with `new`, the pattern of a new subscription. Any other invalid pattern, which an older broker may have accepted,
-/// matches no topic.
+/// the patterns were last found unchanged, so matching is skipped while the metadata is still at that offset. The error
+/// says what is wrong with `new`, the pattern of a new subscription. Any other invalid pattern, which an older broker
+/// may have accepted, matches no topic.
 pub(super) fn resolve_patterns(
     at: &StepContext<'_>,
     id: &str,

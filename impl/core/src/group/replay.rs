@@ -1,4 +1,4 @@
-//! Applies records to the state: those that a new coordinator reads, and those that this one has just written.
+//! Applies records to the state, both when a new coordinator loads its log and after the coordinator has appended them.
 
 use bellwether_wire::coordinator::GroupRecord;
 

@@ -20,7 +20,7 @@
 //! 3. The coordinator records those as initialized. The next heartbeat assigns them.
 //!
 //! A reset of start offsets and a deletion take the same three steps. The group epoch serves as the **state epoch** of
-//! an initialisation, by which share coordinators refuse older writes.
+//! an initialisation. Share coordinators refuse writes with an older state epoch.
 //!
 //! # What can go wrong
 //!
@@ -98,7 +98,7 @@ impl States {
     }
 
     /// Whether a partition without a state was added to a topic that the group already reads (KAFKA-20742). If the
-    /// topic's first initialisation has failed altogether, the next one is still the first.
+    /// topic's first initialisation has failed altogether, the retry still counts as the first initialisation.
     fn is_added(&self, topic: &Uuid, partition: i32) -> bool {
         let lacks = |partitions: &BTreeSet<i32>| !partitions.contains(&partition);
         self.initialized.get(topic).or(self.initializing.get(topic)).is_some_and(lacks)
@@ -164,8 +164,9 @@ struct Step {
 }
 
 impl GroupCoordinator {
-    /// Handles a request about a share group. The returned reply is provisional. The host may use it only after `token`
-    /// has had a heartbeat response without an error, which comes once everything that the reply shows is committed.
+    /// Handles a request about a share group. The returned reply is provisional. The host may use it only after the
+    /// coordinator has responded to `token` with a heartbeat response without an error. That response is sent once all
+    /// state that the reply shows is committed.
     #[doc(hidden)]
     pub fn share_request(
         &mut self,

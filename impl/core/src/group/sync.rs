@@ -37,8 +37,8 @@ impl GroupCoordinator {
         }
         let checked = self.check_sync(caller, &request);
         let known = self.classic(&id).map(|group| (group.generation, group.is_leader(&member_id), group.state));
-        // The trace has an event for the leader's assignment, for a wrong generation, and for the refusals that the
-        // model has.
+        // A SyncGroup gets a trace event if it has the leader's assignment, names a wrong generation, or is refused
+        // with an error that the model covers.
         let shows = |(generation, leads, state)| match checked {
             Ok(()) => (leads && state == ClassicState::CompletingRebalance) || generation != request.generation_id,
             Err(error) => refusal(error).is_some(),
@@ -68,7 +68,7 @@ impl GroupCoordinator {
         if group.state == ClassicState::Stable {
             let response = group.members.get(&member_id).map(|m| group.assigned(m)).unwrap_or_default();
             // A stable group's assignment is committed, unless it comes from the loaded log: the next coordinator may
-            // lack that record, and use its generation again for another assignment.
+            // lack that record, and could reuse the same generation for another assignment.
             let Some(end) = self.commits.uncommitted_load() else { return waiter.synced(response, fx) };
             let assignment = GroupStable { tp: self.tp, group: id, generation: group.generation, end };
             let then = Continuation::Loaded { token, response: GroupResponse::Sync(response), assignment };
@@ -161,8 +161,8 @@ impl GroupCoordinator {
     }
 
     /// The assignment of this generation has failed: responds to the members that wait for it with the error. The
-    /// members' previous assignments are kept, because cooperative consumers (KIP-429) still read them and an upgrade
-    /// needs to know that.
+    /// members' previous assignments are kept, because cooperative consumers (KIP-429) still read those partitions, and
+    /// an upgrade to a consumer group needs to know who reads what.
     pub(super) fn refuse_syncs(
         &mut self,
         at: &StepContext<'_>,
@@ -211,7 +211,8 @@ impl GroupCoordinator {
             return respond(self.heartbeat_in_consumer_group(at, request).err());
         }
         let error = self.check_heartbeat(request).err();
-        // A heartbeat in the current generation needs no event: it reveals nothing beyond the group's own steps.
+        // A valid heartbeat in the current generation needs no trace event, because it adds nothing to the group's
+        // other events.
         let tells = |group: &ClassicGroup| match error {
             None | Some(ResponseError::RebalanceInProgress) => group.generation != request.generation_id,
             Some(error) => refusal(error).is_some(),

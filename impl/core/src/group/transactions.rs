@@ -86,7 +86,7 @@ impl PendingOffsets {
             let Some(all) = self.by_key.get_mut(&key) else { continue };
             let Some(place) = all.iter().position(|pending| pending.producer == producer) else { continue };
             let ended = all.remove(place);
-            // The order of the offsets' records decides, not that of the markers.
+            // The order of the offset records in the log decides which offset wins, not the order of the markers.
             all.iter_mut().take(place).for_each(|earlier| earlier.superseded |= commit);
             if all.is_empty() {
                 self.by_key.remove(&key);

@@ -10,7 +10,7 @@ use super::GroupCoordinator;
 use super::consumer::ConsumerMember;
 use super::offsets::Offsets;
 
-/// What the records above the high watermark have replaced.
+/// The previous values of the offsets and members that records above the high watermark have changed.
 #[derive(Default, Debug)]
 pub(super) struct Uncommitted {
     /// The end of the log when the coordinator loaded it. The values that earlier records have replaced are unknown.
@@ -23,7 +23,7 @@ pub(super) struct Uncommitted {
 
 #[derive(Debug)]
 struct ReplacedMember {
-    /// The end of the append that has changed it.
+    /// The end offset of the append that changed the member.
     end: i64,
     group: String,
     id: String,
@@ -33,7 +33,7 @@ struct ReplacedMember {
 
 #[derive(Debug)]
 struct Replaced {
-    /// The end of the append that has replaced it.
+    /// The end offset of the append that replaced the value.
     end: i64,
     group: String,
     topic: String,
@@ -42,7 +42,7 @@ struct Replaced {
 }
 
 impl Uncommitted {
-    /// Whether only records above the offset `committed` still have their replaced values here.
+    /// Whether every previous value that is kept here was replaced by a record above the offset `committed`.
     pub(super) fn keeps_invariant(&self, committed: i64) -> bool {
         let ends = [self.replaced.front().map(|first| first.end), self.members.front().map(|first| first.end)];
         ends.into_iter().flatten().all(|end| end > committed)
@@ -89,9 +89,9 @@ impl GroupCoordinator {
         self.offsets.set(group, topic, partition, value);
     }
 
-    /// The offsets of this group as of the high watermark, possibly among those of other groups, and that position in
-    /// the log. `None` until all that this coordinator has loaded is committed, because a new leader's high watermark
-    /// may be below acknowledged commits.
+    /// Returns the offsets of this group as of the high watermark, and that position in the log. The result may include
+    /// other groups' offsets. `None` until every record that this coordinator has loaded is committed, because a new
+    /// leader's high watermark may be below acknowledged commits.
     pub(super) fn committed_offsets(&self, group: &str) -> Option<(Cow<'_, Offsets>, i64)> {
         let end = self.commits.committed_end();
         if end < self.uncommitted.since || !self.rules.on(Rule::OffsetsFetchCommitted) {

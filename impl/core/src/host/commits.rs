@@ -1,7 +1,7 @@
 //! Pending requests: the records that a replicated machine has appended, and what continues once they are committed.
 //!
-//! A machine may respond only when the records behind the response are committed, because the next leader may lack all
-//! others. [`Commits`] holds the rest of each request, its **continuation**, in the meantime:
+//! A machine may respond only when the records behind the response are committed, because the next leader may lack
+//! uncommitted records. [`Commits`] holds the rest of each request, its **continuation**, in the meantime:
 //!
 //! ```text
 //! append ──▶ appending ── appended, wait ──▶ waiting ──┬── next_committed: the high watermark has passed it
@@ -82,7 +82,7 @@ impl<R, T> Commits<R, T> {
         self.appending.push_back((replay, vec![then]));
     }
 
-    /// Attaches a continuation to the append in flight. Returns it if no append is in flight.
+    /// Attaches a continuation to the append in flight. Returns the continuation if no append is in flight.
     pub fn after_append(&mut self, then: T) -> Option<T> {
         match self.appending.back_mut() {
             Some((_, all)) => {

@@ -88,8 +88,9 @@ impl MetadataImage {
                 (self.startup_defaults.elr, self.defaults.elr) = (*level > 0, *level > 0);
                 touched.resources.insert(ConfigResource::Brokers);
             }
-            // A level of ELRs that is written before the cluster's id is only for Kafka's tools: the configuration
-            // decides. Other features are stored only if they differ from those of a new cluster.
+            // An ELR feature record that comes before the cluster's id is only for Kafka's tools: the node's
+            // configuration decides whether ELRs are on. The levels of other features are stored only if they differ
+            // from the levels of a new cluster.
             MetadataRecord::Feature { name, level } if name == ELR || *level == Feature::initial_level(name) => {
                 self.features.remove(name);
             }

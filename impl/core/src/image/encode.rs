@@ -19,7 +19,8 @@ pub(super) const BROKER: i8 = 4;
 pub(super) const CLIENT_METRICS: i8 = 16;
 pub(super) const GROUP: i8 = 32;
 
-/// The leader of a partition without one, and of a PartitionChangeRecord that keeps the leader epoch.
+/// Special values of the leader field: the partition has no leader, or a PartitionChangeRecord keeps the leader and its
+/// epoch.
 const NO_LEADER: NodeId = -1;
 pub(super) const SAME_LEADER: NodeId = -2;
 
@@ -43,7 +44,7 @@ pub(crate) fn split(record: MetadataRecord) -> Vec<MetadataRecord> {
             [topic].into_iter().chain(configs.map(|configs| MetadataRecord::TopicConfigs { id, configs })).collect()
         }
         MetadataRecord::TopicConfigs { id, configs } if configs.len() > 1 => {
-            // A partition reports the offset of the last record that affects it, and that must be the last of the
+            // A partition reports the offset of the last record that affects it, which must be the last record of the
             // decision. A change of unclean.leader.election.enable affects partitions but has no partition records
             // after it, so it goes last.
             let mut configs: Vec<_> = singly(configs).collect();
@@ -128,7 +129,7 @@ impl Encoder<'_> {
             MetadataRecord::Partition { topic, partition, state } => {
                 self.partition(TopicPartition { topic: *topic, partition: *partition }, state)?
             }
-            // Without the broker that got the block, as in Kafka's snapshots.
+            // As in Kafka's snapshots, the record does not name the broker that got the block.
             MetadataRecord::ProducerIds { next } => {
                 KafkaRecord::ProducerIds(ProducerIdsRecord { broker_id: -1, broker_epoch: -1, next_producer_id: *next })
             }
@@ -311,7 +312,7 @@ fn only(configs: &Changes) -> Option<(&String, &Option<String>)> {
     configs.first_key_value().filter(|_| configs.len() == 1)
 }
 
-/// The number in `text`, if replay would format it as exactly that text again.
+/// Parses `text` as a number, but only if replay would format that number as exactly the same text.
 fn number<N: std::str::FromStr + ToString>(text: &str) -> Option<N> {
     text.parse().ok().filter(|number: &N| number.to_string() == text)
 }

@@ -1,5 +1,5 @@
-//! What consumers see: the log of a leader or follower up to the high watermark (KIP-392), and only if it continues
-//! what they have read (KIP-320).
+//! What consumers see: the log of a leader or follower, up to the high watermark (KIP-392). A consumer gets records
+//! only if the log agrees with what it has already read (KIP-320).
 
 use bellwether_trace::{Event, NodeId, Rule};
 use bellwether_wire::ResponseError;
@@ -45,8 +45,8 @@ impl Partition {
     /// Whether this replica serves the fetch. Checks in Kafka's order (Partition.fetchRecords, readRecords): the leader
     /// epoch (FENCED_LEADER_EPOCH, UNKNOWN_LEADER_EPOCH), leadership (NOT_LEADER_OR_FOLLOWER), divergence if the
     /// consumer names its last epoch (Fetch 12), the offset (OFFSET_OUT_OF_RANGE outside the log). Unlike Kafka, a
-    /// follower that has not heard from the leader of this epoch returns NOT_LEADER_OR_FOLLOWER. The leader may lack
-    /// the end of the follower's log, and this error makes every client turn to the leader.
+    /// follower that has accepted no fetch response from the leader of this epoch returns NOT_LEADER_OR_FOLLOWER. The
+    /// leader may lack the end of the follower's log, and this error makes every client turn to the leader.
     pub fn check_consumer(&self, fetch: &ConsumerFetch) -> Result<ConsumerFetchResult, ResponseError> {
         if self.applied.is_none() {
             return Err(ResponseError::NotLeaderOrFollower);

@@ -75,7 +75,7 @@ impl Partition {
                 return error(ErrorCode::OffsetOutOfRange);
             };
             // An epoch has one leader, so two logs agree up to any offset at which they have the same epoch. They
-            // diverge if this log lacks the follower's last epoch, or has less of it.
+            // diverge if this log lacks the follower's last epoch, or if that epoch ends here before the fetch offset.
             if epoch < fetch.last_fetched_epoch || end < fetch.fetch_offset {
                 return FetchResult::Diverging { epoch, end };
             }

@@ -75,7 +75,7 @@ impl Partition {
             FetchEffect::Ignored
         } else if response.error == ErrorCode::OffsetOutOfRange.code() && response.log_start > self.log_end {
             epochs_changed = self.reset_log(response.log_start, fx);
-            // Consumers that wait below the new start must be told.
+            // Consumer fetches that wait below the new log start must be woken.
             shown = true;
             FetchEffect::BegunAnew
         } else if response.error != 0 {
@@ -110,7 +110,8 @@ impl Partition {
                 &mut self.high_watermark,
                 response.high_watermark.clamp(self.log_start, self.log_end),
             );
-            // Consumers may wait here for the high watermark, or for this replica to be in step.
+            // Consumers may wait here for the high watermark, or for this follower to accept its first response in this
+            // leader epoch.
             shown = self.high_watermark > before || !self.in_step;
             self.in_step = true;
             FetchEffect::Appended
@@ -206,8 +207,8 @@ impl Partition {
         self.epochs.latest().filter(|_| due).unwrap_or(-1)
     }
 
-    /// Whether `request` is the one that this follower would send now. The response to any other was meant for another
-    /// log or another leader.
+    /// Whether `request` is the one that this follower would send now. The response to any other request was meant for
+    /// another log or another leader.
     fn expects(&self, request: &OutgoingFetch, from: NodeId) -> bool {
         let same_epoch = self.leader == Some(from) && self.leader_epoch == request.leader_epoch;
         self.applied.is_some()
@@ -240,7 +241,8 @@ impl Partition {
             // A leader that has lost its leadership may send records of the next leader's epoch.
             let epoch_known = self.rules.holds(Rule::FetchRecordsEpoch, batch.leader_epoch <= request.leader_epoch);
             let end = end_of(batch, batch.base_offset)?;
-            // In an empty log, a first batch that begins below the log start counts only from there on.
+            // An empty log accepts a first batch that begins below the log start. Only its records from the log start
+            // on count.
             let first = self.is_empty() && theirs == request.fetch_offset && self.log_end == theirs;
             let follows = batch.base_offset >= theirs || (first && batch.base_offset >= 0 && end > theirs);
             if !follows || !epoch_known || batch.leader_epoch < 0 {

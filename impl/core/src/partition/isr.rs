@@ -34,7 +34,8 @@ pub enum IsrProposalError {
 
 impl Partition {
     /// Proposes another ISR to the controller: event `propose-isr` and the request. Until the outcome is known, the
-    /// members of both count. A proposal either adds one member or removes some, and only one is in flight at a time.
+    /// members of both the old and the new ISR count for the high watermark. A proposal either adds one member or
+    /// removes some, and only one is in flight at a time.
     pub fn propose_isr(&mut self, now: Millis, mut isr: Vec<NodeId>, fx: &mut Effects) -> Result<(), IsrProposalError> {
         self.touch(now);
         let Some(leading) = &self.leading else { return Err(IsrProposalError::NotLeader) };
@@ -55,8 +56,8 @@ impl Partition {
             isr.iter().map(|id| IsrMember { broker: *id, broker_epoch: self.known_broker_epoch(*id) }).collect();
         let (tp, leader_epoch, partition_epoch) = (self.tp, self.leader_epoch, self.partition_epoch);
         self.alter = Some(AlterInFlight { leader_epoch, partition_epoch });
-        // The committed ISR stays as it is. The controller may elect a leaving member until it has accepted the
-        // proposal, and a joining member as soon as it has.
+        // The committed ISR stays as it is. Until the controller accepts the proposal, it may elect a leaving member.
+        // As soon as it accepts, it may elect a joining member.
         self.pending = Some(isr);
         fx.trace(Event::ProposeIsr { tp, leader_epoch, partition_epoch, isr: members.clone() });
         fx.push(Effect::SendAlterPartition { tp, leader_epoch, partition_epoch, isr: members });
@@ -65,8 +66,8 @@ impl Partition {
 
     /// Handles the outcome of the proposal: event `learn-isr`. False, without an event, if none is in flight.
     ///
-    /// If the proposal was accepted, its ISR becomes the committed one. The exceptions are that newer metadata has
-    /// arrived first, or that the response has another leader epoch because it completed a reassignment. After
+    /// If the proposal was accepted, its ISR becomes the committed one. That does not happen if newer metadata has
+    /// arrived first, or if the response has another leader epoch because it completed a reassignment. After
     /// INELIGIBLE_REPLICA, the proposal was certainly not accepted, and is dropped. Any other error leaves it pending
     /// until newer metadata comes, since another copy of the request may have been accepted
     /// (Partition.handleAlterPartitionError).
@@ -132,7 +133,7 @@ impl Partition {
         open && leading.remote(follower).is_some_and(|r| self.may_join(r).is_ok())
     }
 
-    /// Kafka's `isFollowerInSync` and `isReplicaIsrEligible`. An unknown log end reaches no offset.
+    /// Kafka's `isFollowerInSync` and `isReplicaIsrEligible`. A follower whose log end is unknown may not join.
     fn may_join(&self, remote: &Remote) -> Result<(), IsrProposalError> {
         let Some(leading) = &self.leading else { return Err(IsrProposalError::NotLeader) };
         let reaches = |offset: i64| remote.log_end.is_some_and(|end| end >= offset);
@@ -167,8 +168,9 @@ impl Partition {
         registered.is_some() && registered == remote.broker_epoch
     }
 
-    /// The broker epoch of this broker's registration, or of the follower's last valid fetch; -1, which the controller
-    /// does not check, if the follower has not fetched in this leader epoch (Partition.addBrokerEpochToIsr).
+    /// The broker epoch to send for a member of the ISR. For this broker it is the epoch of its registration, and for a
+    /// follower the epoch in its last valid fetch. If the follower has not fetched in this leader epoch it is -1, which
+    /// the controller does not check (Partition.addBrokerEpochToIsr).
     fn known_broker_epoch(&self, id: NodeId) -> i64 {
         let known = if id == self.node {
             self.brokers.get(&id).map(|b| b.broker_epoch)

@@ -99,8 +99,8 @@ impl Partition {
         Ok(self.append(token, acks, batch, end, sequenced.then(|| named(batch)), fx))
     }
 
-    /// A log that has never held a record has forgotten no producer. So a batch that does not begin at sequence number
-    /// 0 has overtaken others, which could never be appended after it (KAFKA-15591).
+    /// A log that has never held a record cannot have lost a producer's state. So a batch that does not begin at
+    /// sequence number 0 has overtaken earlier batches, which could never be appended after it (KAFKA-15591).
     fn check_first_sequence(&self, batch: &BatchHeader, fx: &mut Effects) -> Result<(), ResponseError> {
         if self.rules.holds(Rule::IdempotenceFirstSequence, self.log_end > 0 || batch.base_sequence == 0) {
             return Ok(());
@@ -228,8 +228,7 @@ impl Partition {
         true
     }
 
-    /// Raises the high watermark as far as the replicas that count allow: event `high-watermark`. False if it does not
-    /// move.
+    /// Raises the high watermark as far as the replicas' logs allow: event `high-watermark`. False if it does not move.
     ///
     /// All members of the maximal ISR count, and a member that has not fetched in this leader epoch blocks it. It does
     /// not move while the committed ISR is smaller than min.insync.replicas (KIP-966, KAFKA-15583).
@@ -244,7 +243,8 @@ impl Partition {
         true
     }
 
-    /// The offset up to which all replicas that count have the log. `None` if the high watermark must not move.
+    /// The lowest log end among the replicas that the high watermark waits for. `None` if the high watermark must not
+    /// move.
     fn replicated_to(&self) -> Option<i64> {
         let leading = self.leading.as_ref()?;
         // Nothing is committed while the ISR is below min.insync.replicas. The controller relies on that when it keeps

@@ -244,7 +244,7 @@ impl Partition {
         self.log_end
     }
 
-    /// Records below it are committed. A leader's only grows; a follower's may go back.
+    /// Records below this offset are committed. A leader's high watermark only rises; a follower's may go back.
     pub fn high_watermark(&self) -> i64 {
         self.high_watermark
     }

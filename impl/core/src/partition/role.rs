@@ -28,7 +28,7 @@ pub(super) struct Remote {
     pub log_start: Option<i64>,
     /// The broker epoch of its last valid fetch.
     pub broker_epoch: Option<i64>,
-    /// When it last had all of the leader's log, judging by its fetches.
+    /// When it last had all of the leader's log, according to its fetches.
     pub caught_up: Option<Millis>,
     /// The time of its last valid fetch, and the leader's log end at that time.
     pub last_fetch: Option<(Millis, i64)>,
@@ -95,7 +95,7 @@ impl Partition {
         }
         self.removed = !self.replicas.contains(&self.node);
         // An AlterPartition response may have brought this partition epoch already, or a later one. The metadata must
-        // not take the ISR back.
+        // not replace that ISR with an older one.
         let newer = state.partition_epoch > self.partition_epoch;
         let moved = newer && (self.leader != state.leader || self.leader_epoch != state.leader_epoch);
         let mut epochs_changed = false;

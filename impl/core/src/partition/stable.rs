@@ -15,8 +15,8 @@ pub(super) struct UnreplicatedTxn {
     pub marker_offset: i64,
 }
 
-/// What a fetch with `read_committed` found when it arrived. The fetch may then wait, and its response must not depend
-/// on these values. Only the mutants without `txn.read-one-bound` and `txn.read-aborted-list` use them.
+/// The state of the log when a fetch with `read_committed` arrived. The fetch may then wait, and its response must not
+/// depend on these values. Only the mutants without `txn.read-one-bound` and `txn.read-aborted-list` use them.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct ReadCommitted {
     found_open: bool,

@@ -23,8 +23,8 @@ impl Partition {
         if self.epochs.truncate_start(to) {
             fx.push(Effect::WriteEpochs);
         }
-        // Wakes followers waiting here, so that they learn of it immediately, and DeleteRecords requests that wait for
-        // those followers.
+        // Wakes the followers' waiting fetches, so that they learn the new log start immediately. Also wakes the
+        // DeleteRecords requests that wait for those followers.
         fx.push(Effect::LogGrew);
         fx.push(Effect::LowWatermarkMoved);
         true

@@ -60,7 +60,7 @@ struct VerificationGuard {
     number: u64,
     /// The highest producer epoch in which the coordinator was asked to add the partition.
     added: Option<i16>,
-    /// The highest epoch among the requests, and their lowest sequence number in it.
+    /// The highest producer epoch among the requests, and the lowest sequence number that they have in that epoch.
     first: (i16, i32),
     /// The time of the last request, in ms since 1970.
     asked_ms: i64,
@@ -123,8 +123,8 @@ impl Partition {
         if verification == Verification::Off {
             return Ok(permit);
         }
-        // A late record could otherwise open a transaction that the coordinator does not know. Nobody would end that,
-        // and the last stable offset would stop for good (KAFKA-14402).
+        // A late record could otherwise open a transaction that the coordinator does not know. Nobody would end that
+        // transaction, and the last stable offset would stop for good (KAFKA-14402).
         if !self.rules.holds(Rule::TxnVerifyFirst, self.is_open_for(producer)?) {
             let guard = self.guards.issue(wall, producer, sequence.unwrap_or(0), verification);
             let older = verification != Verification::Add;
@@ -141,7 +141,7 @@ impl Partition {
             return Err(ResponseError::InvalidProducerEpoch);
         }
         // With KIP-890, a record of the next epoch can arrive before the marker of the open transaction, and must not
-        // join that one (KAFKA-18575).
+        // join that transaction (KAFKA-18575).
         Ok(known.txn_first_offset >= 0 && self.rules.holds(Rule::TxnOpenSameEpoch, producer.epoch == known.epoch))
     }
 
@@ -250,9 +250,9 @@ impl Partition {
         let known = self.producers.producer(marker.producer.id);
         let (epoch, coordinator_epoch) = known.map_or((-1, -1), |known| (known.epoch, known.coordinator_epoch));
         let fits = match known {
-            // With KIP-890 a marker has a higher epoch than its transaction, so one with the current epoch is a second
-            // copy. It must not end the next transaction (KAFKA-19446). If none is open it must succeed, or the
-            // coordinator would never complete (KAFKA-19999).
+            // With KIP-890 a marker has a higher epoch than its transaction, so a marker with the producer's current
+            // epoch is a duplicate. The duplicate must not end the next transaction (KAFKA-19446). If no transaction is
+            // open, the duplicate must succeed, or the coordinator would never complete the transaction (KAFKA-19999).
             Some(known) if marker.source == MarkerSource::Coordinator && marker.producer.epoch == epoch => {
                 let open = known.txn_first_offset >= 0;
                 self.rules.holds(Rule::TxnMarkerNewer, !open) && (open || self.rules.on(Rule::TxnMarkerAgain))
@@ -268,8 +268,8 @@ impl Partition {
         }
     }
 
-    /// Notes the coordinator epoch of an appended marker. It is in the marker's record, so on a follower the shell
-    /// reads it and passes it in.
+    /// Notes the coordinator epoch of an appended marker. The epoch is in the marker's record, not in the batch header,
+    /// so on a follower the shell reads it and passes it in.
     pub fn note_coordinator(&mut self, producer_id: i64, coordinator_epoch: i32) {
         self.producers.set_coordinator_epoch(producer_id, coordinator_epoch);
     }

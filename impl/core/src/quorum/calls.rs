@@ -90,7 +90,7 @@ impl Quorum {
         }
     }
 
-    /// The next address at which to look for the leader. A node tries all that it knows, in turn.
+    /// The next address at which to look for the leader. A node tries all known addresses in turn.
     fn next_to_ask(&mut self) -> Option<Endpoint> {
         let unlisted = self.config.configured.keys().map(|voter| voter.id).chain(self.election.leader);
         let unlisted = unlisted.filter(|id| *id != self.config.me.id && self.log.voters().key(*id).is_none());

@@ -74,8 +74,8 @@ impl Quorum {
         self.log.last_change() <= self.high_watermark
     }
 
-    /// The change that this node wants from the leader: to be added as a voter, to have its entry with a lost disk
-    /// removed, or to have its listeners corrected.
+    /// The change that this node requests from the leader: add this node as a voter, remove its old entry after it has
+    /// lost its disk, or correct its listeners.
     pub(super) fn own_change(&self) -> Option<VoterChange> {
         let (me, endpoints, voters) = (self.config.me, &self.config.endpoints, self.log.voters());
         // The node's set of voters could be outdated unless it has caught up.
@@ -109,8 +109,8 @@ impl Quorum {
     }
 
     /// Checks that no earlier change is still open. Two uncommitted changes could leave majorities that do not overlap.
-    /// A former leader may hold a change that this one has never seen, and only a commit in this epoch keeps that
-    /// leader from winning with it.
+    /// A former leader may have an uncommitted change that this leader has never seen. Only a commit in the current
+    /// epoch keeps the former leader from winning an election with that set of voters.
     fn check_settled(&self) -> Result<(), VoterChangeError> {
         if self.role != QuorumRole::Leader {
             Err((ResponseError::NotLeaderOrFollower, "This controller is not the leader".to_owned()))

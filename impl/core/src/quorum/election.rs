@@ -59,8 +59,8 @@ impl Quorum {
         self.response(outcome.map(|()| QuorumReply::Done))
     }
 
-    /// Handles EndQuorumEpoch, with which a leader resigns. Its first choice of successor stands at once. The others
-    /// wait longer the later they are named, so that they do not split the vote.
+    /// Handles EndQuorumEpoch, with which a leader resigns. The first of its preferred successors starts an election at
+    /// once. The others wait longer the later they are in the list, so that they do not split the vote.
     pub fn end_epoch(
         &mut self,
         now: Millis,
@@ -78,8 +78,7 @@ impl Quorum {
                 Some(place) => self.config.election_backoff >> (successors.len() - place).min(32),
                 None => self.config.election_backoff,
             };
-            // A new round forgets that this follower has heard from the leader, so it grants the successor's pre-vote
-            // (KAFKA-20895).
+            // Starting a new round clears `heard`, so this follower will grant the successor's pre-vote (KAFKA-20895).
             let deadline = self.round.deadline.min(now + backoff);
             self.enter(now, Follower);
             self.round.deadline = deadline;
@@ -93,7 +92,8 @@ impl Quorum {
         } else if sender < 0 || epoch > LAST_EPOCH.min(self.election.epoch.saturating_add(LONGEST_JUMP)) {
             Err(ResponseError::InvalidRequest)
         } else if epoch > self.election.epoch && self.is_alone() && self.voters_are_committed() {
-            // The sender takes itself for a voter by mistake. Following it could replace committed records.
+            // This node is the only voter, so the sender is wrong to consider itself a voter. Following the sender
+            // could replace committed records.
             Err(ResponseError::InconsistentVoterSet)
         } else {
             Ok(())
@@ -131,8 +131,8 @@ impl Quorum {
         let granted = is_free && up_to_date && (self.config.may_found || log.offset > 0);
         if granted {
             if !pre_vote {
-                // A prospective that knows the leader becomes a follower without a `quorum-give-up` event. With one,
-                // the trace would show a follower that votes.
+                // A prospective that knows the leader becomes a follower without a `quorum-give-up` event. With that
+                // event, the trace would show a follower that votes.
                 if self.role == Prospective && leader.is_none() {
                     self.give_up(now, fx);
                 }
@@ -141,8 +141,8 @@ impl Quorum {
             }
             fx.push(Trace(Event::QuorumVote(request.clone())));
         } else if is_free && pre_vote && (leader.is_some() || voted.is_none()) && self.may_stand() {
-            // Neither node hears from a leader or waits for an election, and this one has the better log. So it stands
-            // at once, without waiting for its timeout. deviation[broker.early-elections]
+            // Neither node is in contact with a leader or waits for an election, and this node has the more up-to-date
+            // log. So it starts an election at once, without waiting for its timeout. deviation[broker.early-elections]
             self.prospect(now, false, fx);
         }
         Ok(granted)
@@ -150,8 +150,8 @@ impl Quorum {
 
     /// Takes note of a later epoch, or of the leader of this one.
     pub(super) fn learn(&mut self, now: Millis, told: &Leadership, fx: &mut Effects) {
-        // If this node is named as a leader that it does not know of, it has lost its disk since. It cannot follow
-        // itself.
+        // If the message names this node as leader and the node has no record of that, it has lost its disk since it
+        // was elected. It cannot follow itself, so the leader is treated as unknown.
         let (epoch, leader) = (told.epoch, told.leader.filter(|leader| *leader != self.config.me.id));
         let is_current = epoch == self.election.epoch;
         if epoch > self.election.epoch || is_current && leader.is_some() && self.election.leader.is_none() {
@@ -184,7 +184,8 @@ impl Quorum {
         if !granted {
             self.learn(now, &response.known, fx);
         }
-        // The node has started with an old epoch. It asks again in the current one, still without a timeout.
+        // The node started with an old epoch. It requests pre-votes again in the current epoch, still without waiting
+        // for a timeout.
         if early && self.election.epoch > epoch && self.may_stand() {
             return self.prospect(now, true, fx);
         }
@@ -236,7 +237,8 @@ impl Quorum {
         }
         let (votes, voters) = (self.granting(), self.log.voters());
         let has_majority = votes.len() >= voters.majority();
-        // A node that stands at its start with an empty log waits for every voter, because one of them may have a log.
+        // A node that requests pre-votes right at startup, with an empty log, needs them from every voter, because one
+        // of the voters may have a log.
         let waits = self.round.early && self.log.end().offset == 0 && votes.len() < voters.count();
         if self.role == Prospective && self.rules.holds(Rule::QuorumPreVote, has_majority && !waits) {
             self.election = Election { epoch: self.election.epoch + 1, leader: None, voted: Some(me) };

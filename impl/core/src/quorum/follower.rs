@@ -70,7 +70,7 @@ impl Quorum {
             request => *request == self.next_fetch(),
         };
         let is_current = self.rules.holds(Rule::QuorumResponseEpoch, epoch == self.election.epoch);
-        // A node that has only just learned of its leader stores that first, and asks again.
+        // A node that has only just learned of its leader must store its election state first, and then fetches again.
         if self.role != QuorumRole::Follower || !fits || !is_current || self.unstored().is_some() {
             return;
         }
@@ -121,8 +121,8 @@ impl Quorum {
         is_whole
     }
 
-    /// Truncates the log to the end of the epoch that the leader names: its end in this log or in the leader's,
-    /// whichever is lower. Returns whether anything was removed.
+    /// Truncates the log to the end of the epoch that the leader names. That epoch may end at different offsets in the
+    /// two logs, and the lower offset is used. Returns whether anything was removed.
     fn truncate(&mut self, epoch: i32, leaders: LogEnd, fx: &mut Effects) -> bool {
         let Some(own) = self.log.end_of(leaders.epoch) else { return false };
         // If this log lacks that epoch, it is cut at the end of the epoch before. The next fetch compares the logs

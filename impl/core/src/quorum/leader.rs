@@ -34,7 +34,8 @@ impl Quorum {
     /// Activates the controller, if this node leads and the host has replayed its whole log up to `replayed`. Returns
     /// the epoch in which the controller may make decisions.
     pub fn activate(&mut self, replayed: i64, fx: &mut Effects) -> Option<i32> {
-        // A new leader's high watermark may lag. Only its own first commit settles all earlier records in its log.
+        // A new leader's high watermark may lag. It knows that all earlier records in its log are committed only once
+        // it has committed a record of its own epoch.
         let is_complete = self.has_committed() && replayed == self.log.end().offset;
         let epoch = self.leading().filter(|_| self.rules.holds(Rule::QuorumActiveAfterReplay, is_complete))?;
         fx.push(QuorumEffect::Trace(Event::QuorumActivate(QuorumPrefix { log: self.log.prefix(replayed) })));
@@ -73,7 +74,7 @@ impl Quorum {
             known.last_caught_up = Some(previous);
         }
         known.end_then = end;
-        // A late copy of an earlier fetch does not lower what the leader knows.
+        // A late copy of an earlier fetch does not lower the log end that the leader has recorded.
         if log.offset > known.log_end {
             known.log_end = log.offset;
             fx.push(accepted);
@@ -163,8 +164,8 @@ impl Quorum {
         self.round.replicas.values().filter(observes)
     }
 
-    /// Checks a fetch, and compares the sender's log with this one. `None` if it is a prefix of this one. Otherwise
-    /// returns the reply that tells the sender to truncate, or to fetch the snapshot.
+    /// Checks a fetch, and compares the sender's log with this one. `None` if the sender's log is a prefix of the
+    /// leader's. Otherwise returns the reply that tells the sender to truncate, or to fetch the snapshot.
     fn compare(&self, fetch: &LogFetch) -> Result<Option<QuorumReply>, ResponseError> {
         let LogEnd { epoch, offset } = fetch.log;
         let current = if fetch.is_brokers() && fetch.epoch == -1 { self.election.epoch } else { fetch.epoch };
@@ -172,7 +173,7 @@ impl Quorum {
             return Err(ResponseError::InvalidRequest);
         }
         self.check_leader(current)?;
-        // A log that differs below the start of this one needs records that only the snapshot has.
+        // If the logs diverge below the leader's log start, the sender needs records that only the snapshot has.
         let start = self.log.prefix(self.log.start);
         let reaches_start = epoch >= start.epoch && offset > start.offset || fetch.log == start;
         Ok(match self.log.end_of(epoch).filter(|_| offset > 0 && reaches_start) {
@@ -187,14 +188,14 @@ impl Quorum {
         fetch.log.offset..if fetch.is_brokers() { self.committed() } else { self.own_end() }
     }
 
-    /// How much of its own log the leader counts and sends.
+    /// The offset up to which the leader sends its records, and counts its own copy towards a commit.
     fn own_end(&self) -> i64 {
         if self.rules.on(Rule::QuorumFlushBeforeSend) { self.log.flushed } else { self.log.end().offset }
     }
 
     /// The leader's entry for a controller that fetches, created if necessary. `None` for a broker, and if there are
-    /// too many observers. There is one entry per node id: a new disk replaces the old one, unless the old one is a
-    /// voter and still fetches.
+    /// too many observers. There is one entry per node id: a replica with a new directory id replaces the entry, unless
+    /// the old replica is a voter and still fetches.
     fn track(&mut self, now: Millis, replica: ReplicaKey) -> Option<&mut Progress> {
         if replica.directory == 0 || replica.id < 0 || replica.id == self.config.me.id {
             return None;
@@ -232,7 +233,7 @@ impl Quorum {
         let Some(reached) = reached_by(needed, ends.chain(own)) else { return };
         let log = self.log.prefix(reached);
         // A record of an earlier epoch is not safe even on a majority, because a candidate with a later last epoch
-        // would still win their votes (KAFKA-12619).
+        // would still win the votes of that majority (KAFKA-12619).
         let past_start = self.rules.holds(Rule::QuorumOwnEpochFirst, log.offset > self.round.start);
         if log.offset > self.high_watermark && log.offset >= self.round.start && past_start {
             self.high_watermark = log.offset;
@@ -248,7 +249,7 @@ impl Quorum {
         if !self.rules.on(Rule::QuorumResignWithoutMajority) {
             return Millis::MAX;
         }
-        // A voter that has not fetched yet counts as heard at the start of the leadership.
+        // A voter that has not fetched yet counts as having fetched when this leadership began.
         let heard = self.other_voters().map(|voter| self.progress_of(voter).map_or(self.round.since, |p| p.last_fetch));
         let own = self.is_voter(self.config.me).then_some(Millis::MAX);
         let last = reached_by(self.log.voters().majority(), heard.chain(own)).unwrap_or(self.round.since);

@@ -17,7 +17,7 @@
 //! | follower | fetches from the leader | prospective after a timeout |
 //! | resigned | tells the voters that its epoch is over | unattached in the next epoch |
 //!
-//! In any role, a node that hears of a later epoch moves to it, as a follower or unattached. There are two exceptions:
+//! In any role, a node that learns of a later epoch moves to it, as a follower or unattached. There are two exceptions:
 //! a fetch never raises the epoch of its receiver, and the only voter of a quorum ignores the elections of others. The
 //! epoch, its leader and the node's vote are the **election state**, which is kept on disk.
 //!
@@ -59,8 +59,8 @@
 //! - **Logs diverge.** The leader does not count a follower whose log is no prefix of its own, and tells it where to
 //!   truncate (`quorum.divergence`). A follower never truncates committed records (`quorum.keep-committed`), and drops
 //!   responses from earlier epochs (`quorum.response-epoch`).
-//! - **One voter with a bad connection deposes a good leader.** It gets no pre-votes from nodes that hear from the
-//!   leader, so it cannot raise the epoch (`quorum.pre-vote`).
+//! - **One voter with a bad connection deposes a good leader.** It gets no pre-votes from nodes that are in contact
+//!   with the leader, so it cannot raise the epoch (`quorum.pre-vote`).
 //! - **A leader that cannot commit blocks its successor.** It resigns when no majority fetches from it
 //!   (`quorum.resign-without-majority`), and then refuses fetches (`quorum.leader-answers`).
 //! - **The majorities of two voter sets do not overlap.** A change waits until the previous one is committed
@@ -368,7 +368,7 @@ impl Quorum {
         // A follower pauses, or it would fetch the same records again at once.
         self.round.busy.insert(Channel::Fetch, now + self.config.fetch_timeout / 4);
         // The only voter has no successor, so it stays leader. If it has lost the first record of its epoch, it needs a
-        // new epoch to write another.
+        // new epoch to write that record again.
         if self.role == QuorumRole::Leader && (!self.is_alone() || offset <= self.round.start) {
             self.resign(now, fx);
         }

@@ -115,7 +115,8 @@ impl Meters {
         allowance.rate * ((self.windows - 1) * self.window) as f64 / 1000.0
     }
 
-    /// Adds to a rate, or takes a refused amount back. Returns the delay in ms that brings it down to its quota.
+    /// Adds `amount` to the measured rate. A negative amount takes back what a refused request has added. Returns the
+    /// delay in ms that brings the rate down to the quota.
     pub fn record(&mut self, now: Millis, allowance: &ClientQuota, amount: f64) -> Millis {
         let (windows, window) = (self.windows, self.window);
         let meter = self.meter(now, allowance);

@@ -13,8 +13,8 @@ use super::{Acknowledgement, CallId, RecordState, SharePartition, ShareSettings,
 use crate::Millis;
 
 impl SharePartition {
-    /// Applies all of a request's acknowledgements, or none. If the write `call` fails, they are undone, except
-    /// renewals.
+    /// Applies all of a request's acknowledgements, or none. If the write `call` fails, the acknowledgements are
+    /// undone, except for lock renewals.
     pub(super) fn acknowledge(
         &mut self,
         settings: &ShareSettings,
@@ -107,8 +107,8 @@ impl SharePartition {
         runs
     }
 
-    /// The state of records that lose their holder. A locked record below the start offset has been deleted from the
-    /// log, so it is archived.
+    /// The state of records whose member no longer holds their lock. A locked record below the start offset has been
+    /// deleted from the log, so it is archived.
     fn abandoned(&self, settings: &ShareSettings, offsets: &Range<i64>, deliveries: i16) -> RecordState {
         if offsets.start < self.start { RecordState::Archived } else { self.released(settings, deliveries) }
     }

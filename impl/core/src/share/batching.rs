@@ -1,4 +1,4 @@
-//! How much one fetch takes, and the ranges in which its member is told of it.
+//! How many records one fetch acquires, and how they are split into ranges in the response.
 //!
 //! A *delivery batch* is a range of records that were first delivered together (Kafka's `InFlightBatch`). It is
 //! delivered again as a whole, until it nears the delivery limit. Then it comes in smaller parts, and at last record by
@@ -7,7 +7,8 @@
 use super::{Acquired, FetchLimit, LogBatch, RecordState, SharePartition, ShareSettings, StateRange};
 
 impl SharePartition {
-    /// The offset up to which a fetch that begins at `from` reads, and the limit with which it acquires.
+    /// For a fetch that begins at `from`, returns the offset up to which to read the log, and the limit for acquiring
+    /// records.
     pub(super) fn plan(&self, settings: &ShareSettings, from: i64, limit: FetchLimit) -> (i64, FetchLimit) {
         let exactly = |records| FetchLimit { records, exact: true, ..limit };
         let (mut count, mut until) = (0, from);
@@ -32,7 +33,8 @@ impl SharePartition {
         (self.end.saturating_add((limit.records - count).min(room).max(0)), limit)
     }
 
-    /// The ranges for the member that has acquired these records. New records become delivery batches.
+    /// Splits the records that a member has acquired into the ranges for its response. Records that are delivered for
+    /// the first time become delivery batches.
     pub(super) fn report(&mut self, changes: &[StateRange], batches: &[LogBatch], limit: FetchLimit) -> Vec<Acquired> {
         let mut reported = Vec::new();
         let mut bases = batches.iter().map(|batch| batch.offsets.start).filter(|_| !limit.exact).peekable();

@@ -82,14 +82,15 @@ impl ShareCoordinator {
         ShareCoordinator { config, rules, tp, is_loaded: false, states, commits }
     }
 
-    /// The end of its log. Once [`Self::snapshots`] has passed all states, no record below it is needed.
+    /// The end of the coordinator's log. Once [`Self::snapshots`] has written every state again from here on, no record
+    /// below this offset is needed.
     pub fn log_end(&self) -> i64 {
         self.commits.end()
     }
 
     /// Appends snapshots of the next states after the key `after`, as many as fit in one append. A state whose topic is
-    /// deleted gets a tombstone instead. Returns their keys, which are empty when all are done. `token` gets its
-    /// response once the records are committed.
+    /// deleted gets a tombstone instead. Returns the keys of these states, or an empty list if none are left. `token`
+    /// gets its response once the records are committed.
     pub fn snapshots(
         &mut self,
         at: &StepContext<'_>,
@@ -190,7 +191,7 @@ impl ShareCoordinator {
     }
 
     /// Stores the reader's leader epoch, which fences earlier leaders (KAFKA-17796). A read appends even if that epoch
-    /// is stored already: only a commit shows that no newer coordinator has stored more.
+    /// is stored already: only the commit of that record proves that no newer coordinator has stored a later state.
     fn read(&self, at: &StepContext<'_>, key: ShareKey, stored: &Stored, leader_epoch: i32) -> Decision {
         self.check_leader(stored, leader_epoch)?;
         let leader_epoch = if self.rules.on(Rule::ShareReadStoresEpoch) { leader_epoch } else { stored.leader_epoch };

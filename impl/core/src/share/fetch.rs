@@ -80,8 +80,8 @@ impl SharePartition {
                 add(&mut changes, StateRange { offsets, state: RecordState::Acquired, deliveries });
             }
         }
-        // The records that this fetch has archived get no write, whose response would move the start offset past them.
-        // Without this call they could fill the window for good.
+        // Normally the start offset moves when a write completes. Records that this fetch has archived are not written,
+        // so without this call they could fill the window for good.
         if changes.iter().any(|change| change.state == RecordState::Archived) {
             self.advance_unwritten();
         }
@@ -106,7 +106,7 @@ impl SharePartition {
     }
 
     /// Whether a fetch may acquire the record. A released record is not free until its write has succeeded, because a
-    /// failure gives it back to its holder.
+    /// failure gives it back to the member that had locked it.
     pub(super) fn is_free(&self, record: &Record) -> bool {
         !is_final(record.state)
             && self.rules.holds(Rule::ShareAcquireAvailable, record.state == RecordState::Available)

@@ -90,8 +90,8 @@ struct WriteInFlight {
     /// A range that covers all records that the write changes.
     offsets: Range<i64>,
     cause: Cause,
-    /// The records for the dead-letter topic, which the write archives unprocessed. Each has whether a member rejected
-    /// it.
+    /// The records that this write archives unprocessed, for the dead-letter topic. The flag says whether a member
+    /// rejected them.
     dead: Vec<(StateRange, bool)>,
 }
 
@@ -332,7 +332,7 @@ impl ShareLeader {
         }
     }
 
-    /// Ends a lock for these of its offsets, whatever its deadline.
+    /// Ends a lock on these offsets, whatever its deadline.
     pub fn expire(&mut self, tp: TopicPartition, lock: LockId, offsets: Range<i64>, fx: &mut Vec<ShareEffect>) {
         let call = self.next_call();
         let write = self.change(tp, |state, settings| state.expire(settings, lock, offsets.clone())).flatten();
@@ -436,14 +436,14 @@ impl ShareLeader {
     }
 }
 
-/// Whether the share coordinator's error means that the state which the leader has loaded is outdated. INVALID_REQUEST
-/// is the error for a state that was deleted.
+/// Whether this error from the share coordinator means that the leader's loaded state is outdated. INVALID_REQUEST is
+/// the error for a state that was deleted.
 pub(super) fn is_outdated(error: ResponseError) -> bool {
     use ResponseError::*;
     matches!(error, FencedLeaderEpoch | FencedStateEpoch | UnknownTopicOrPartition | InvalidRequest)
 }
 
-/// What a member is told of the share coordinator's error (`SharePartition.fetchPersisterError`).
+/// The error that a member gets for an error of the share coordinator (`SharePartition.fetchPersisterError`).
 pub(super) fn for_member(error: ResponseError) -> ResponseError {
     use ResponseError::*;
     match error {

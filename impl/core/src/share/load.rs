@@ -5,7 +5,8 @@
 //!   └─ no start offset yet ──▶ Choose ──▶ Write ──▶ Read
 //! ```
 //!
-//! A leader that has a state reads too when a session opens, to see whether the group was reset.
+//! A leader that has already loaded the state reads it again when a session opens, to check whether the group was
+//! reset.
 
 use bellwether_trace::{Event, Rule, ShareLoad, TopicPartition};
 use bellwether_wire::ResponseError;
@@ -18,9 +19,9 @@ use super::{CallId, ShareEffect, ShareLeader, SharePartition, ShareState, ShareW
 pub(super) struct LedPartition {
     pub(super) leader_epoch: i32,
     pub(super) state: Option<SharePartition>,
-    /// The last read that agreed with `state`.
+    /// The last read of the stored state that confirmed that `state` is current.
     pub(super) last_read: CallId,
-    /// The call that loading waits for. The response to any other is stale.
+    /// The call that loading waits for. The response to any other call is stale.
     awaited: Option<CallId>,
     /// The stored state, while the host chooses a start offset for it.
     unstarted: Option<ShareState>,
@@ -118,8 +119,8 @@ impl ShareLeader {
         let Some(led) = self.take_awaited(tp, call) else { return };
         match outcome {
             Ok(()) => {
-                // The start offset is stored, and need not be remembered. If a later read finds none, that is a new
-                // group of the same name.
+                // The start offset is stored, and need not be remembered. If a later read finds no start offset, the
+                // state belongs to a new group of the same name.
                 led.first_start = None;
                 self.start_reading(tp, fx);
             }

@@ -1,4 +1,4 @@
-//! What the machines of share groups are given, and what they ask of their host.
+//! The inputs of the share leader and the share coordinator, and the effects that their host carries out.
 
 use std::ops::Range;
 
@@ -139,7 +139,7 @@ pub type ShareResponse = Result<Option<ShareState>, ResponseError>;
 /// The number of a leader's call to its host. Later calls have higher numbers.
 pub type CallId = u64;
 
-/// What a leader asks of its host. Each call must get one response, if only an error.
+/// An effect that a leader's host must carry out. Each call must get exactly one response, which may be an error.
 #[derive(Clone, PartialEq, Eq, Debug)]
 #[allow(clippy::large_enum_variant, reason = "a step has few effects, and they live for that step")]
 pub enum ShareEffect {

@@ -137,7 +137,7 @@ impl SharePartition {
         self.advance_unwritten();
     }
 
-    /// The state of a record that its holder has not finished.
+    /// The next state of a record that is released without having been accepted or rejected.
     pub(super) fn released(&self, settings: &ShareSettings, deliveries: i16) -> RecordState {
         match self.rules.holds(Rule::ShareDeliveryLimit, deliveries < settings.delivery_limit) {
             true => RecordState::Available,
@@ -168,7 +168,8 @@ impl SharePartition {
         self.forget_passed();
     }
 
-    /// Moves the start offset after a change that has no write, and so no response that would move it.
+    /// Moves the start offset after a change that is not written. For other changes, the response to the write moves
+    /// it.
     pub(super) fn advance_unwritten(&mut self) {
         if self.rules.on(Rule::ShareArchiveAdvances) {
             self.advance(self.start);

@@ -126,7 +126,8 @@ impl Records {
         Some((deadline, id, self.locks.get(&id)?.offsets.clone()))
     }
 
-    /// The number of final records from this offset on. Few are kept below the start offset, so this is cheap there.
+    /// The number of records in a final state from this offset on. It visits the records below `start`, so it is cheap
+    /// if `start` is the start offset.
     pub(super) fn finished_from(&self, start: i64) -> i64 {
         let below = self.within(0..start).filter(|(_, record)| is_final(record.state));
         self.finished - below.map(|(offsets, _)| offsets.end - offsets.start).sum::<i64>()

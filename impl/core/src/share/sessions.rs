@@ -14,9 +14,9 @@ pub(super) const FINAL: i32 = -1;
 pub(super) struct Session {
     /// The epoch of its last request.
     pub(super) epoch: i32,
-    /// The last call before it was opened.
+    /// The number of the leader's last call before the session was opened.
     pub(super) opened_after: CallId,
-    /// The partitions, each with whether the next response must list it even without records.
+    /// The session's partitions. The flag says whether the next response must list the partition even without records.
     partitions: BTreeMap<TopicPartition, bool>,
 }
 
@@ -33,7 +33,8 @@ impl ShareLeader {
         fx.push(ShareEffect::Trace(Event::ShareOpen(self.session_event(member))));
     }
 
-    /// Admits a further request of a share session. After the epoch -1 the host must [close](Self::close) it.
+    /// Checks the epoch of the next request in a share session. After a request with epoch -1, the host must
+    /// [close](Self::close) the session.
     pub fn admit(&mut self, member: &str, epoch: i32) -> Result<(), ResponseError> {
         let session = self.sessions.get_mut(member).ok_or(ResponseError::ShareSessionNotFound)?;
         // 0 opens a session and -1 closes it, so the epoch wraps to 1.
@@ -45,8 +46,8 @@ impl ShareLeader {
         Ok(())
     }
 
-    /// Changes the partitions of a session, and returns them. Each request gets them in another rotation, so that none
-    /// starves.
+    /// Changes the partitions of a session, and returns them. Their order rotates with each request, so that no
+    /// partition starves.
     pub fn follow(
         &mut self,
         member: &str,
@@ -66,7 +67,8 @@ impl ShareLeader {
         partitions
     }
 
-    /// Whether a response lists a partition that has no records: if it is new, has an error, or had one the last time.
+    /// Whether a response lists a partition that has no records. It does if the partition is new, has an error, or had
+    /// an error in the previous response.
     pub fn lists(&mut self, member: &str, tp: TopicPartition, has_error: bool) -> bool {
         let is_due = self.sessions.get_mut(member).and_then(|session| session.partitions.get_mut(&tp));
         is_due.is_some_and(|is_due| std::mem::replace(is_due, has_error)) || has_error

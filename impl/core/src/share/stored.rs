@@ -96,7 +96,7 @@ impl Stored {
         let batches = write.ranges.iter().map(batch_of).collect::<Option<_>>()?;
         let stored = self.unchanged();
         // Writes arrive in any order, so the higher start offset wins. The count of finished records is relative to a
-        // start offset, and goes with it.
+        // start offset, so the count is taken from the same write.
         let newer = (write.start, write.finished) > (stored.start, stored.finished);
         let keeps_start = !newer && rules.on(Rule::ShareStoredStart);
         let (start, finished) =

@@ -43,7 +43,7 @@ impl Transaction {
         epoch == self.producer.epoch && epoch <= LAST_EPOCH
     }
 
-    /// Whether this producer's id was replaced by the last change, because it had no epochs left.
+    /// Whether the last change replaced this producer's id, because that id had run out of epochs.
     fn has_replaced(&self, producer: Producer) -> bool {
         self.previous_id == Some(producer.id) && producer.epoch >= LAST_EPOCH
     }
@@ -142,8 +142,8 @@ impl Situation<'_> {
         if txn.producer.id != producer.id && !replaced {
             return RequestDecision::Refuse(TxnError::InvalidProducerIdMapping);
         }
-        // With KIP-890 the first EndTxn has raised the epoch, so a repeated one has the previous epoch. It is accepted
-        // only until the next transaction begins, and so cannot end that one (KAFKA-17754).
+        // With KIP-890 the first EndTxn has raised the epoch, so a retry has the previous epoch. The retry is accepted
+        // only until the next transaction begins, and so cannot end that transaction (KAFKA-17754).
         let previous = replaced || txn.has_epoch(producer.epoch.saturating_add(1));
         let repeated = raises && previous && txn.outcome().is_some() && self.rules.on(Rule::TxnEndRetry);
         if !self.rules.holds(Rule::TxnEndEpoch, repeated || txn.has_epoch(producer.epoch)) {

@@ -61,9 +61,9 @@
 //! - **A partition gets no marker.** Its consumers would wait for ever. No partition is added after the decision
 //!   (`txn.add-waits`), and the transaction is complete only when all have their marker (`txn.complete-marked`,
 //!   `txn.complete-once`).
-//! - **The coordinator fails over.** Nobody hears of a decision before it is committed (`txn.decision-committed`). The
-//!   next coordinator reads the whole log first (`txn.load-first`), and sends the markers of decided transactions again
-//!   (`txn.resume-markers`).
+//! - **The coordinator fails over.** No response or marker reveals a decision before it is committed
+//!   (`txn.decision-committed`). The next coordinator reads the whole log first (`txn.load-first`), and sends the
+//!   markers of decided transactions again (`txn.resume-markers`).
 //! - **A producer id runs out of epochs.** Epochs have 16 bits. The highest is kept for the markers that fence the last
 //!   producer, and the transactional id continues with a new producer id.
 //!

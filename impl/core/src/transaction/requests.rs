@@ -41,8 +41,9 @@ impl TransactionCoordinator {
                 let event = |outcome| Event::TxnEnd(TxnEnd { tp, id: id.clone(), producer, commit, older, outcome });
                 self.carry_out(at, token, &id, decision, event, fx)
             }
-            // A pending decision need not block this. If its marker reaches the partition first, it invalidates the
-            // leader's permit (`txn.verify-guard`). Otherwise it follows the record, and ends the transaction with it.
+            // A decision that is not committed yet need not block the verification. If the decision's marker reaches
+            // the partition before the record, it invalidates the leader's permit (`txn.verify-guard`). Otherwise the
+            // marker follows the record, and ends the transaction that includes it.
             TxnRequest::Verify { id, producer, partitions } => {
                 let situation = self.situation(at, &id, unused_id)?;
                 let txn = situation.owned_by(producer).map_err(response_error)?;
@@ -108,7 +109,7 @@ impl TransactionCoordinator {
             RequestDecision::NeedsProducerId => return Ok(Some(TxnReply::NeedsProducerId)),
         };
         let event = event(TxnOutcome::Stores(next.traced()));
-        // The request waits for the commit for as long as the transaction's timeout.
+        // The request waits for the commit, but no longer than the transaction's timeout.
         let waiter = Waiter { token, response, deadline: at.now + Millis::try_from(next.timeout_ms).unwrap_or(0) };
         self.store(at, id, Pending { next: Some(next), waiter: Some(waiter) }, event, fx);
         Ok(None)

@@ -12,14 +12,14 @@ use super::bearer::decode;
 use crate::http::Url;
 use crate::settings::{Result, text_of, wrong};
 
-/// Tokens with unknown keys cannot make a node ask the provider more often than this.
+/// The minimum time between two requests to the provider, so that tokens with unknown keys cannot flood it.
 const PAUSE: Duration = Duration::from_secs(1);
 
-/// The keys at a URL. They are read again after `refresh`, and when a token names one that is missing.
+/// The keys at a URL. They are read again after `refresh`, and when a token names an unknown key.
 pub(super) struct KeySet {
     url: Url,
     refresh: Duration,
-    /// Held while they are read.
+    /// The lock is held while the keys are being fetched.
     known: Mutex<Known>,
 }
 
@@ -31,7 +31,7 @@ struct Known {
 }
 
 impl KeySet {
-    /// A file must be valid from the start. A server may come up later.
+    /// A key file must be valid at startup. A server is not contacted yet, so it may come up later.
     pub(super) fn new(url: Url, refresh_ms: i64) -> Result<KeySet> {
         url.read_file().map(|bytes| parse(&url, &bytes?)).transpose()?;
         let refresh = Duration::from_millis(refresh_ms.try_into().unwrap_or(0));

@@ -33,7 +33,7 @@ pub(super) fn read(text: &str, key_password: Option<&str>) -> Result<Store, Stri
 }
 
 fn decode(body: &str) -> Result<Vec<u8>, &'static str> {
-    // In a variable of a container, a line break is often written as in a properties file.
+    // In a container's environment variable, a line break is often written as `\n`, as in a properties file.
     let letters = body.replace("\\n", "").replace("\\r", "").replace(|c: char| c.is_whitespace() || c == '\\', "");
     BASE64_STANDARD.decode(letters).map_err(|_| "a PEM block is not base64")
 }

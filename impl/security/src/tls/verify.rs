@@ -14,7 +14,7 @@ use x509_parser::prelude::{GeneralName, X509Certificate};
 use super::chain::{self, Purpose};
 use super::refusal::{Refusal, has_unsupported_key};
 
-/// A larger list of issuers does not fit into the message that asks for a certificate.
+/// With more trusted issuers than this, a CertificateRequest lists none, because they might not fit into the message.
 const MAX_HINTS: usize = 64;
 
 /// What a verifier checks.

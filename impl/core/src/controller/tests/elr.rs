@@ -96,7 +96,8 @@ fn the_last_known_leader_is_elected_when_the_elr_becomes_empty() {
     let mut fixture = Fixture::new(Rules::all());
     fixture.restart(3, 2, false).reply.unwrap();
     fence(&mut fixture, &[2]);
-    // 1 restarts uncleanly. 2 is the last candidate, and 1, the last leader, returns first.
+    // Broker 1 restarts uncleanly, which leaves broker 2 as the only candidate. Broker 1, the last leader, returns
+    // first.
     fixture.restart(1, 2, false).reply.unwrap();
     fixture.heartbeat(1).unwrap();
     assert_eq!(fixture.candidates(), (None, vec![], vec![2], Some(1)));
@@ -116,7 +117,7 @@ fn an_unclean_topic_elects_any_replica_if_isr_and_elr_are_inactive() {
     assert_eq!(fixture.candidates(), (Some(3), vec![3], vec![], None));
 }
 
-/// The state after the leader fails, in a controller without one rule: the ELR and the leader.
+/// Runs each scenario with and without one rule, and compares the leader, ISR, ELR and last known leader.
 #[cfg(feature = "mutants")]
 #[test]
 fn each_rule_of_the_elr_makes_a_difference() {
@@ -164,7 +165,7 @@ fn switch(fixture: &mut Fixture, level: i16) {
     assert!(decision.reply.is_ok() && matches!(decision.events[..], [Event::SwitchElr { .. }]), "{decision:?}");
 }
 
-/// Only a cluster with an id takes the feature's record as a switch.
+/// Gives the cluster an id. Until it has one, the feature's record does not switch ELRs on or off.
 fn founded(mut fixture: Fixture) -> Fixture {
     let record = MetadataRecord::Cluster { id: "cluster".into() };
     fixture.controller.image.apply_batch(fixture.log.len() as i64, std::slice::from_ref(&record)).unwrap();

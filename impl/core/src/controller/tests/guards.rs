@@ -29,7 +29,7 @@ fn propose(fixture: &mut Fixture, isr: &[NodeId]) -> AlterResult {
     alter(fixture, request)
 }
 
-/// The same request to a controller with all rules, and to one without `rule`.
+/// Sends the same request to a controller with all rules, and to a controller without `rule`.
 fn refused_by_rule(rule: Rule, error: ErrorCode, scenario: impl Fn(&mut Fixture) -> AlterPartition) {
     let mut fixture = Fixture::new(Rules::all());
     let request = scenario(&mut fixture);
@@ -152,7 +152,8 @@ fn an_isr_with_an_older_incarnation_is_refused() {
     });
 }
 
-/// The leader retried after a timeout, and ends its proposal on the response to the second copy.
+/// The leader has sent its request twice because of a timeout. It drops the proposal when one copy is refused, so the
+/// other copy must fail too.
 #[test]
 fn a_late_copy_of_a_refused_request_is_refused_after_the_member_returns() {
     let refused = |rules| {

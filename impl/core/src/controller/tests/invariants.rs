@@ -11,13 +11,13 @@ use super::*;
 use crate::image::only_reordered;
 use crate::{ConfigResource, MetadataImage};
 
-/// An input to the controller. Epochs are the current ones, less `behind`.
+/// An input to the controller. Its epoch is the current epoch minus `behind`.
 #[derive(Clone, Debug)]
 enum Input {
     Register {
         broker: NodeId,
         incarnation: u128,
-        /// It names the broker epoch of its previous incarnation.
+        /// The request has the broker epoch of the previous incarnation, which proves a clean shutdown.
         clean: bool,
     },
     Heartbeat {
@@ -118,7 +118,7 @@ fn input() -> impl Strategy<Value = Input> {
     ]
 }
 
-/// A run of the controller, with the history needed to judge it.
+/// A run of the controller, with the history needed to check it.
 struct Run {
     fixture: Fixture,
     /// The leader of each leader epoch.
@@ -268,7 +268,7 @@ impl Run {
         self.judge(&before, true)
     }
 
-    /// Judges several decisions in a row, each by its records and events.
+    /// Checks several decisions in a row, each by its records and events.
     fn judge_all(&mut self, before: MetadataImage, decisions: Vec<Decision<()>>) -> CheckResult {
         for decision in &decisions {
             demand(decision.first_offset == self.fixture.log.len() as i64, || "a gap in the log".into())?;

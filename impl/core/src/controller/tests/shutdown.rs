@@ -1,4 +1,5 @@
-//! Controlled shutdown (KIP-841): a broker may stop only once it leads nothing and all active brokers know.
+//! Controlled shutdown (KIP-841): a broker may stop only once it leads nothing and all active brokers know the new
+//! leaders.
 
 use super::*;
 

@@ -129,7 +129,8 @@ impl ShareGroup {
         existing.collect()
     }
 
-    /// The records of a member's report, the group epoch, and the member's state afterwards.
+    /// Handles what a member reports in a heartbeat. Returns the records to write, the new group epoch, and the
+    /// member's new state.
     fn advance(
         &self,
         id: &str,
@@ -196,7 +197,7 @@ fn check(request: &ShareGroupHeartbeatRequest) -> Result<(), ShareRefusal> {
     refuse(ResponseError::InvalidRequest, why)
 }
 
-/// What a member reports about itself. What it leaves out is unchanged.
+/// What a member reports about itself. Fields that the request omits keep their values.
 fn about(before: &ShareMemberValue, caller: &Caller, request: &ShareGroupHeartbeatRequest) -> ShareMemberValue {
     let sorted =
         |names: &Vec<TopicName>| Vec::from_iter(BTreeSet::from_iter(names.iter().map(|name| name.to_string())));

@@ -22,7 +22,7 @@ fn only_the_leader_gets_the_member_list() {
     let two = w.joined(second);
     assert_eq!((two.generation_id, two.members.len()), (2, 0));
     assert_eq!(two.protocol_name.as_deref(), Some("range"));
-    // The response was lost: it is sent again, to the leader with the members.
+    // The response was lost, so it is sent again. The leader's response includes the member list.
     let again = w.join(&a);
     assert_eq!((w.joined(again).generation_id, w.joined(again).members.len()), (2, 2));
     let again = w.join(&b);

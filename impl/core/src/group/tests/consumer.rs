@@ -397,7 +397,7 @@ fn patterns_are_resolved_once_after_a_change_of_metadata() {
     w.topics.put("x", 7, 1);
     let end = w.log.len();
     assert_eq!((listed(&mut w, &mut clients), w.log.len()), (1, end));
-    // A topic that a member reads, but whose record is refused: it is found again later.
+    // A new topic matches a member's subscription, but the append fails. A later heartbeat detects the topic again.
     w.topics.put("tt", 8, 1);
     w.broken = Some(NotEnoughReplicas);
     assert_eq!(clients[1].heartbeat(&mut w), Some(CoordinatorNotAvailable));

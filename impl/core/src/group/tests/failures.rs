@@ -73,7 +73,7 @@ fn a_loaded_assignment_is_sent_once_it_is_committed() {
     assert_eq!(w.heartbeat(&a, 1), None, "heartbeats do not wait");
     w.replicate();
     assert_eq!(&*w.synced(token).assignment, b"a");
-    // Later records do not hold it back.
+    // Later uncommitted records do not delay the SyncGroup response.
     let commit = w.commit(&a, 1, "t", 7);
     let again = w.sync(&a, 1, &[]);
     assert!(w.waits(commit));
@@ -223,7 +223,7 @@ fn a_failed_leave_keeps_the_members_session() {
     let refused = w.consumer_heartbeat(consumer("a", Some("i"), -1));
     assert_eq!(error(refused.error_code), Some(CoordinatorNotAvailable));
     w.broken = None;
-    // The same holds for a member that another was to replace.
+    // A static member also times out if the append that would have replaced it fails.
     assert_eq!(w.consumer_heartbeat(consumer("a", Some("i"), -2)).error_code, 0);
     w.broken = Some(NotEnoughReplicas);
     let refused = w.consumer_heartbeat(consumer("b", Some("i"), 0));
@@ -231,7 +231,7 @@ fn a_failed_leave_keeps_the_members_session() {
     w.broken = None;
     w.pass(46_000);
     assert_eq!(w.state(), "Empty");
-    // And for one where only the leave failed.
+    // A member also times out if the append of its leave fails.
     w.consumer_heartbeat(consumer("a", None, 0));
     w.broken = Some(NotEnoughReplicas);
     w.consumer_heartbeat(consumer("a", None, -1));
@@ -370,7 +370,7 @@ fn a_static_member_that_leaves_while_revoking_keeps_its_place_until_its_session_
     assert_eq!(w.consumer_heartbeat(keeps).error_code, 0);
     assert_eq!(w.consumer_heartbeat(consumer("a", Some("i"), -2)).error_code, 0);
     w.pass(31_000);
-    // The membership has not changed since, or the group would have another epoch.
+    // The member has kept its place: if it had been removed, the group would have a higher epoch.
     let back = w.consumer_heartbeat(consumer("c", Some("i"), 0));
     assert_eq!((error(back.error_code), back.member_epoch), (None, 2));
 }
@@ -391,7 +391,7 @@ fn members_that_do_not_contact_the_new_coordinator_are_removed() {
     assert_eq!(w.state(), "Stable");
     w.pass(1_000);
     assert_eq!(w.state(), "Empty");
-    // A member that contacts the new coordinator, but gives nothing up, has no more than its rebalance timeout.
+    // A member that contacts the new coordinator, but gives nothing up, is still removed after its rebalance timeout.
     let mut w = world();
     let has = given(&w.consumer_heartbeat(consumer("a", None, 0))).expect("all of it");
     w.consumer_heartbeat(consumer("b", None, 0));

@@ -125,7 +125,7 @@ fn members_migrate_one_by_one_to_the_newer_protocol_and_back() {
     assert_eq!(w.committed(token), [None]);
     let mut c = Client::new("c");
     assert_eq!((c.join(&mut w, &["t"]), c.epoch, c.count()), (None, 3, 0));
-    // The others keep reading until they learn of the newcomer, and then give up its partitions.
+    // The others keep reading until they learn of the newcomer, and then give up the partitions that it is to get.
     for _ in 0..4 {
         all(&[&a, &b], &[&c]);
         a.heartbeat(&mut w);
@@ -152,7 +152,8 @@ fn members_migrate_one_by_one_to_the_newer_protocol_and_back() {
         assert_eq!((c.heartbeat(&mut w), d.heartbeat(&mut w)), (None, None));
     }
     assert_eq!(all(&[&b], &[&c, &d]), [0, 1, 2, 3]);
-    // And back: they leave, and the remaining members form a classic group again.
+    // The migration in reverse: the members of the newer protocol leave, and the remaining members form a classic group
+    // again.
     assert_eq!((c.leave(&mut w, -1), w.state()), (None, "Assigning".into()));
     b.heartbeat(&mut w);
     let generation = b.generation;
@@ -355,7 +356,7 @@ fn a_failed_downgrade_is_retried() {
     w.broken = None;
     w.pass(1_000);
     assert_eq!((w.state(), w.heartbeat(&a.id, a.generation)), ("PreparingRebalance".into(), Some(RebalanceInProgress)));
-    // All that it reported is kept, even what its record lacks.
+    // The member keeps both of its protocols, although the group's record has only one.
     let Some(Group::Classic(group)) = w.coordinator.groups.get("g") else { panic!("a classic group") };
     assert_eq!(group.members.values().map(|m| m.protocols.len()).collect::<Vec<_>>(), [2]);
 }
@@ -379,7 +380,8 @@ fn a_static_member_migrates_under_its_instance_id() {
     assert_eq!(error(w.joined(token).error_code), Some(FencedInstanceId));
     let mut other = Old::new(None);
     assert_eq!(other.join(&mut w), None);
-    // And back: it was the last member of the newer protocol, so the group is classic when it joins again.
+    // The instance goes back to the classic protocol. It was the last member of the newer protocol, so the group
+    // becomes classic.
     let mut back = Old::new(Some("i"));
     let token = back.ask(&mut w);
     assert_eq!((back.take(&w, token), w.state()), (Some(RebalanceInProgress), "PreparingRebalance".into()));

@@ -178,7 +178,7 @@ impl World {
         self.fail_over_with(if self.held { 0 } else { self.log.len() as i64 });
     }
 
-    /// The same, if the new leader has this high watermark.
+    /// Like `fail_over`, but the new leader has this high watermark.
     fn fail_over_with(&mut self, high_watermark: i64) {
         let mut next = GroupCoordinator::new(self.config.clone(), Rules::all(), TopicPartition::default(), 0);
         for (key, value) in &self.log {

@@ -159,7 +159,7 @@ fn step(p: &mut Partition, op: &Op, fx: &mut Effects) {
         }
         Op::Fetch(broker_epoch) => drop(p.fetch(*broker_epoch, fx)),
         Op::Fetched { request, from, error, diverging, hw, start, batches } => {
-            // Half of them respond to the replica's next request, with batches that continue its log.
+            // Half of the generated responses match the replica's next request, and have batches that continue its log.
             let asked = p.fetch(20, fx);
             let (request, from, batches) = match (request, asked) {
                 (None, Some(asked)) => {

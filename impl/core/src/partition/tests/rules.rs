@@ -83,7 +83,7 @@ fn a_leader_answers_where_the_logs_diverge() {
 fn a_new_leader_epoch_does_not_truncate_to_the_high_watermark() {
     guards(Rule::TruncateByEpoch, 5, 2, |rules| {
         let mut p = follower(rules, 5, 2);
-        // The first metadata was a new epoch too, so extend the log again.
+        // The first metadata also began a new epoch, so the mutant has already truncated. Refill the log.
         let request = p.fetch(20, &mut Effects::default()).expect("a follower fetches");
         let missing = 5 - p.log_end();
         if missing > 0 {

@@ -268,7 +268,8 @@ fn clients_are_fenced_by_leader_epoch() {
     assert_eq!(p.check_client(4), Err(ResponseError::NotLeaderOrFollower));
 }
 
-/// It must be in the consumer's rack, in sync, and have the position; the one with the most records wins.
+/// The follower must be in the consumer's rack, be in the ISR, and have the consumer's offset. Among such followers,
+/// the one with the most records wins.
 #[test]
 fn a_leader_prefers_a_follower_in_the_consumers_rack() {
     let mut p = leader(Rules::all(), &[1, 2, 3]);
@@ -299,8 +300,8 @@ fn the_latest_offset_is_not_available_below_the_start_of_the_leader_epoch() {
     assert_eq!(p.latest_offset(), Ok(2));
 }
 
-/// A lookup by timestamp finds committed records even while the latest offset is not available. Only for records above
-/// the high watermark, or for none, is the response uncertain.
+/// A lookup by timestamp finds committed records even while the latest offset is not available. The result is uncertain
+/// only if the record is above the high watermark, or if no record is found.
 #[test]
 fn timestamp_lookups_find_committed_records_while_the_latest_offset_is_unavailable() {
     let mut p = Partition::new(TP, 1, recovered(3, 1, &[(0, 0)]), Rules::all());

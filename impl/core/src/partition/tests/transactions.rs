@@ -93,7 +93,7 @@ fn a_permit_of_an_earlier_leader_epoch_gets_an_error_that_producers_retry() {
 #[test]
 fn a_second_batch_cannot_overtake_one_that_the_coordinator_has_delayed() {
     let mut p = leader(Rules::all(), &[1, 2, 3]);
-    // An empty log would refuse both.
+    // An empty log would refuse both batches, because neither starts at sequence number 0.
     produce(&mut p, 1, 1);
     let (first, second) = (ask(&mut p, 0, 5, Verification::Confirm), ask(&mut p, 0, 6, Verification::Confirm));
     assert_eq!(append(&mut p, &second, 6), Some(OutOfOrderSequenceNumber));

@@ -1,5 +1,5 @@
-//! Three partitions, a toy controller and a lossy, slow network: each step's event and effects are compared with the
-//! state.
+//! Three partitions, a toy controller and a network that drops and delays messages: each step's event and effects are
+//! compared with the state.
 
 use super::cluster::Op;
 use super::*;

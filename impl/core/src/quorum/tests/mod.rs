@@ -18,7 +18,7 @@ use ResponseError::*;
 
 const OBSERVER: NodeId = 4;
 
-/// The time between two looks at the requests that a node wants to send.
+/// The interval at which a test polls a node for the requests that it wants to send.
 const PAUSE: Millis = 100;
 
 const EMPTY: LogEnd = LogEnd { epoch: 0, offset: 0 };
@@ -188,7 +188,7 @@ impl World {
         self.handle(request.voter.id, &QuorumRequest::Vote(request)).answer
     }
 
-    /// Advances the clock to a node's deadline, and lets that node alone notice.
+    /// Advances the clock to a node's deadline, and runs the timeout of that node only.
     fn time_out(&mut self, id: NodeId) {
         self.now = self.now.max(self.nodes[&id].deadline());
         self.step(id, Quorum::tick);
