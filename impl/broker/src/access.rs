@@ -15,7 +15,7 @@ use bellwether_wire::ApiKey;
 pub(crate) use screen::{Limit, Refusals, Screened};
 use table::Check;
 
-/// Who has opened a connection.
+/// The identity of the client that opened a connection.
 #[derive(Clone, Debug)]
 pub(crate) struct Principal {
     /// Such as `User:alice`.
@@ -69,10 +69,10 @@ pub struct Need<'a> {
     pub operation: Operation,
     /// The kind of the resource.
     pub kind: ResourceKind,
-    /// Its name.
+    /// The name of the resource.
     pub name: &'a str,
-    /// Whether the request fails without the permission. If not, the response only shows less, or another permission is
-    /// enough.
+    /// Whether the request fails without the permission. If false, a denial only hides part of the response, or another
+    /// permission can take this one's place.
     pub is_required: bool,
 }
 

@@ -56,7 +56,7 @@ pub(crate) struct Api {
     pub(crate) groups: Arc<Groups>,
     pub(crate) transactions: Arc<Transactions>,
     pub(crate) shares: Arc<Shares>,
-    /// For the lag of share groups.
+    /// Connections to partition leaders, whose high watermarks are needed to compute the lag of share groups.
     to_leaders: BrokerLinks,
     fetch_sessions: Mutex<FetchSessions>,
     /// Memory for records in responses that consumers have not read yet: bellwether.answers.max.bytes without the

@@ -263,7 +263,7 @@ impl Config {
     }
 
     /// The preset for a broker without a configuration file: new groups do not wait for further members. Kafka's sample
-    /// configuration has the same, but its defaults do not.
+    /// configuration also turns this delay off, although Kafka's default is to wait.
     pub fn without_file(&mut self) {
         self.given.insert(REBALANCE_DELAY, "0".to_owned());
     }
@@ -312,8 +312,8 @@ impl Config {
         Ok(())
     }
 
-    /// The effective value of a topic's configuration: its own, or that of the first synonym set on the broker,
-    /// converted to the topic's unit, or the default. Empty for an unknown name.
+    /// The effective value of a topic's configuration. In order of precedence: the topic's own value, the first synonym
+    /// that is set on the broker (converted to the topic's unit), and the default. Empty for an unknown name.
     pub fn topic_value(&self, own: &BTreeMap<String, String>, name: &str) -> String {
         let Some(config) = TopicConfig::named(name) else { return String::new() };
         if let Some(value) = own.get(name) {

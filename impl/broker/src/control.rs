@@ -91,7 +91,7 @@ impl ControlledCluster {
         Ok(cluster)
     }
 
-    /// Opens all listeners first, so that no node has to wait for another one's.
+    /// Starts all nodes. Opens their listeners first, so that no node has to wait for another node to listen.
     async fn start_all(&self) -> Result<(), ControlError> {
         let mut opened = Vec::with_capacity(self.nodes.len());
         for node in &self.nodes {
@@ -122,14 +122,14 @@ impl ControlledCluster {
         self.is_whole.fetch_and(!has_others, Ordering::Relaxed) && !has_others
     }
 
-    /// The registered brokers that are not in this program. `None` if no running node can tell at the moment.
+    /// The registered brokers that are not in this program. `None` if no running node can list them at the moment.
     pub fn other_brokers(&self) -> Option<Vec<OtherBroker>> {
         let mut brokers = self.nodes.iter().find_map(|node| node.registered())?;
         brokers.retain(|broker| self.nodes.binary_search_by_key(&broker.id, |node| node.id()).is_err());
         Some(brokers)
     }
 
-    /// How its nodes log in to other brokers.
+    /// How the cluster's nodes log in to other brokers.
     #[doc(hidden)]
     pub fn client_security(&self) -> ClientSecurity {
         self.nodes.iter().find_map(|node| node.client_security()).unwrap_or_default()

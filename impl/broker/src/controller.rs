@@ -115,7 +115,7 @@ impl ControllerNode {
         }
     }
 
-    /// Waits until the image has all that is committed now, or this node has left the quorum.
+    /// Waits until the image has every record that is committed now, or this node has left the quorum.
     async fn caught_up(&self) {
         let (goal, mut replayed) = (self.quorum.look(Quorum::replayable).unwrap_or(0), self.replayed.subscribe());
         tokio::select! {

@@ -43,7 +43,7 @@ pub(crate) use versions::{api_versions_response, misrouted};
 
 /// The id of the directory for lost logs (DirectoryId.LOST).
 pub(crate) const LOST_DIRECTORY: u128 = 1;
-/// How long a response waits until this broker knows what the controller has decided.
+/// The longest that a response is delayed for the controller's decision to reach this broker's image.
 const KNOWN_WITHIN: Duration = Duration::from_millis(1000);
 
 pub(crate) struct Metadata {

@@ -227,7 +227,7 @@ impl Node {
         decode_response(key, version, after_length).ok().map(|(.., response)| response)
     }
 
-    /// Removes what has expired in a jump in time.
+    /// Removes everything that has expired because a test advanced the clock.
     pub(crate) async fn expire(&self) {
         let Some(api) = self.broker.clone() else { return };
         host::expire(&api.groups, &api.transactions, &api.shares);

@@ -59,7 +59,7 @@ pub(crate) struct QuorumNode {
 struct State {
     machine: Quorum,
     folder: Folder,
-    /// Rung together with `changes`.
+    /// Notified together with `changes`.
     notifiers: Notifiers<()>,
     /// When the timer task wakes up.
     wakes: Millis,
@@ -219,7 +219,7 @@ impl QuorumNode {
         outcome
     }
 
-    /// Waits until `so` returns something. `None` if the machine has stopped.
+    /// Waits until the closure `so` returns `Some`. `None` if the machine has stopped.
     pub(crate) async fn until<T>(&self, so: impl Fn(&Quorum) -> Option<T>) -> Option<T> {
         let mut changes = self.changes.subscribe();
         loop {

@@ -120,7 +120,7 @@ struct Inner {
     fx: Effects,
 }
 
-/// The name of all consumers' notifiers. They are never notified individually.
+/// The key under which all consumers' notifiers are registered. They are never notified individually.
 const CONSUMER: NodeId = -1;
 
 static TOKENS: AtomicU64 = AtomicU64::new(1);

@@ -48,7 +48,7 @@ impl Access {
             }
             ResponseKind::OffsetFetch(r) => {
                 r.topics.retain(|topic| self.lists(Topic, &topic.name));
-                // A row without a name says only that an id is unknown.
+                // A topic without a name reveals only that its id is unknown, so it stays in the response.
                 r.groups.iter_mut().for_each(|group| {
                     group.topics.retain(|topic| topic.name.is_empty() || self.lists(Topic, &topic.name))
                 });
@@ -73,7 +73,7 @@ impl Access {
         }
     }
 
-    /// Whether the API's row lets the response list a resource.
+    /// Whether the response may list this resource, according to the API's row in the permission table.
     fn lists(&self, kind: ResourceKind, name: &str) -> bool {
         self.0.iter().flat_map(|checker| checker.row).flatten().any(|check| match *check {
             Check::Unless(operation) => self.has_for_all(operation),

@@ -44,7 +44,7 @@ const WITH_MESSAGE: &[ApiKey] = &[
     ApiKey::ReadShareGroupStateSummary,
 ];
 
-/// Refuses parts that are authorized, for example because of a quota.
+/// A further check that can refuse authorized parts of a request, for example because of a quota.
 pub(crate) type Limit<'a> = &'a mut dyn FnMut(&Part) -> Option<ResponseError>;
 
 /// The parts that were taken out of a request, each with its error.
@@ -55,7 +55,7 @@ pub(crate) struct Refusals(Vec<(Part, i16)>);
 pub(crate) enum Screened {
     /// The whole request is allowed.
     Whole,
-    /// This, without the refused parts.
+    /// The request without its refused parts, and those parts with their errors.
     Partly(Box<RequestKind>, Refusals),
     /// Nothing is allowed, and this is the response. `None` closes the connection.
     Denied(Option<ResponseTree>),
@@ -200,8 +200,8 @@ impl Checker {
     }
 }
 
-/// Adds the name of a topic that a request for offsets gives by id. An unknown id must not reach the handler, which may
-/// know it a moment later.
+/// Adds the topic's name to a part of an offsets request that has only the topic id. An unknown id fails here: the
+/// handler might know the topic a moment later, and would then use it without authorization.
 fn name_topic(part: &mut Part, api: ApiKey, image: &RwLock<MetadataImage>) -> Result<(), ResponseError> {
     // A heartbeat also has topic ids, for the partitions that its member owns. They need no permission.
     if let Some(id) = part.topic_id().filter(|id| !id.is_nil() && api != ApiKey::ConsumerGroupHeartbeat) {

@@ -20,7 +20,7 @@ pub(super) enum Check {
     /// The handler checks each resource itself, because the request does not name the resource, or must not be parsed
     /// twice.
     Within(Operation, ResourceKind),
-    /// Each topic needs Delete. The response reveals whether a topic exists only with Describe.
+    /// Each topic needs Delete. The response reveals whether a topic exists only if the client has Describe.
     TopicDeletion,
     /// Without a transactional id: IdempotentWrite on the cluster, or Write on any topic (KIP-679).
     Idempotence,

@@ -31,7 +31,7 @@ pub(crate) async fn forward(metadata: &Metadata, version: i16, body: RequestKind
         _ => false,
     };
     let response = split(metadata, version, body).await;
-    // A store's file may have changed although its name has not (KAFKA-14136).
+    // A key store or trust store may have new contents under the same file name (KAFKA-14136).
     if alters_us {
         metadata.runtime.reload_stores();
     }
@@ -107,7 +107,7 @@ fn replace(metadata: &Metadata, resource: &Replaced) -> LocalResult {
     if resource.resource_type != BROKER {
         return None;
     }
-    // The controller rejects null.
+    // A resource with a null value is left to the controller, which rejects it.
     let value = |(name, value): (&StrBytes, &Option<StrBytes>)| Some((name.to_string(), value.as_ref()?.to_string()));
     let configs: BTreeMap<_, _> =
         resource.configs.iter().map(|config| value((&config.name, &config.value))).collect::<Option<_>>()?;
@@ -124,7 +124,7 @@ fn change(metadata: &Metadata, resource: &Changed, validate_only: bool) -> Local
                 Err((ResponseError::UnknownServerError, _)) => {
                     return Some(Err((ResponseError::InvalidRequest, Some("Unknown operation type".to_owned()))));
                 }
-                // The controller rejects it.
+                // Leave the resource to the controller, which rejects the change.
                 Err(_) => return None,
             };
             check(metadata, name, |set, table| changed_configs(set, &changes, table))

@@ -13,9 +13,9 @@ use crate::host::CoordinatorTopic;
 /// Timeout for the controller.
 const TIMEOUT_MS: i32 = 1_000;
 
-/// Starts to create topics whose metadata a client has requested. As in Kafka, the client does not wait: it is told
-/// that they are unknown, and retries. The defaults are the controller's, unless this broker sets its own
-/// (`AutoTopicCreationManager`).
+/// Starts to create topics whose metadata a client has requested. As in Kafka, the client does not wait: the response
+/// reports the topics as unknown, and the client retries. The defaults are the controller's, unless this broker sets
+/// its own (`AutoTopicCreationManager`).
 pub(super) fn auto_create(api: &Arc<Api>, names: BTreeSet<TopicName>) {
     if names.is_empty() {
         return;
@@ -42,7 +42,7 @@ pub(super) fn auto_create(api: &Arc<Api>, names: BTreeSet<TopicName>) {
         request.topics = names.iter().filter(|name| CoordinatorTopic::named(name).is_none()).map(topic).collect();
         request.timeout_ms = TIMEOUT_MS;
         for name in &names {
-            // These need their own configuration: a coordinator's state must not expire with its records.
+            // The coordinators' topics need their own configuration, or retention would delete the coordinators' state.
             if let Some(topic) = CoordinatorTopic::named(name) {
                 topic.create(&creator.metadata).await;
             }

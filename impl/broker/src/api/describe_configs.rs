@@ -40,7 +40,7 @@ pub(crate) fn describe_configs(metadata: &Metadata, request: &DescribeConfigsReq
         return response;
     }
     // Describe each resource once, even if it is named repeatedly, so that a small request cannot cause a huge
-    // response. It gets the keys of all its mentions, and `None` stands for every key.
+    // response. The keys requested for a resource are merged, and `None` stands for every key.
     let mut wanted = BTreeMap::new();
     for resource in &request.resources {
         let keys = wanted.entry(identity(resource)).or_insert_with(|| Some(BTreeSet::new()));

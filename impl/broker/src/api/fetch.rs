@@ -41,8 +41,8 @@ struct Requested {
 }
 
 impl Requested {
-    /// Whether the partition does not exist, or is denied. The response says so, but the fetch neither waits for it nor
-    /// ends early because of it (`KafkaApis.handleFetchRequest`).
+    /// Whether the partition does not exist, or access to it is denied. The response has the error, but such a
+    /// partition neither delays the fetch nor ends its wait (`KafkaApis.handleFetchRequest`).
     fn is_missing(&self) -> bool {
         use ResponseError::*;
         matches!(self.replica, Err(UnknownTopicId | UnknownTopicOrPartition | TopicAuthorizationFailed))

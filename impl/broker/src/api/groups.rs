@@ -320,7 +320,8 @@ fn fetched(version: i16, asked: &[OffsetFetchRequestTopic], groups: Vec<OffsetFe
         if version >= FETCH_ERROR {
             body.error_code = group.error_code;
         } else if group.error_code != 0 {
-            // Without a row, a client would assume that nothing is committed, and start over (OffsetFetchResponse).
+            // Repeat the error for each partition. If a partition were missing, the client would assume that it has no
+            // committed offset, and start over (OffsetFetchResponse).
             body.topics.extend(asked.iter().map(|topic| refused(topic, group.error_code)));
         }
         for found in group.topics {

@@ -54,7 +54,7 @@ impl Drop for Deletions<'_> {
 }
 
 impl Deletions<'_> {
-    /// Updates the pending deletions. Returns true if there are none.
+    /// Updates the pending deletions. Returns true if none is still pending.
     fn update(&mut self) -> bool {
         for deletion in &mut self.all {
             let Some((replica, wanted)) = &deletion.wanted else { continue };

@@ -53,7 +53,7 @@ pub(crate) fn metadata(api: &Arc<Api>, context: &RequestContext, request: &Metad
         return unusable(request, ResponseError::InvalidRequest);
     }
     if version >= 12 && asked.iter().any(|t| t.name.is_none() && t.topic_id.is_nil()) {
-        // Kafka does not expect this.
+        // A topic with neither a name nor an id is an unexpected error in Kafka.
         return unusable(request, ResponseError::UnknownServerError);
     }
     let ids: BTreeSet<u128> = asked.iter().map(|t| t.topic_id.as_u128()).filter(|id| *id != 0).collect();
@@ -191,7 +191,8 @@ fn describe(image: &MetadataImage, listener: &str, topic: &Topic, version: i16) 
         let (replicas, isr) = (ids(&state.replicas), in_replica_order(state, &state.isr));
         partition.offline_replicas = offline(image, listener, state);
         if version == 0 {
-            // The earliest clients reject replicas that are not among the brokers, so they get an error instead.
+            // Version 0 clients reject replicas that are not in the list of brokers. So leave those replicas out, and
+            // report REPLICA_NOT_AVAILABLE.
             let live = |nodes: &[BrokerId]| -> Vec<BrokerId> {
                 nodes.iter().copied().filter(|id| image.endpoint(id.0, listener).is_some()).collect()
             };
@@ -232,7 +233,7 @@ fn offline(image: &MetadataImage, listener: &str, state: &PartitionState) -> Vec
     state.replicas.iter().filter(|r| image.endpoint(**r, listener).is_none()).copied().map(BrokerId).collect()
 }
 
-/// DescribeCluster, as answered by a broker: the brokers with this listener, but no controllers (KIP-919).
+/// DescribeCluster on a broker: lists the brokers that have this listener, but no controllers (KIP-919).
 pub(crate) fn describe_cluster(
     metadata: &Metadata,
     context: &RequestContext,

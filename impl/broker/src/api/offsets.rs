@@ -26,15 +26,16 @@ const DEBUGGING: i32 = -2;
 /// The isolation level of consumers that see nothing beyond the last stable offset.
 const READ_COMMITTED: i8 = 1;
 
-/// Whether a ListOffsets request searches records by time. All others are answered from memory.
+/// Whether a ListOffsets request searches records by time. Other ListOffsets requests are served from memory.
 pub(crate) fn searches_by_time(request: &ListOffsetsRequest) -> bool {
     let mut asked = request.topics.iter().flat_map(|t| &t.partitions);
     asked.any(|partition| partition.timestamp >= 0 || partition.timestamp == MAX_TIMESTAMP)
 }
 
-/// ListOffsets: the latest offset, the earliest, the first at or after a time, or that of the largest timestamp. Also
-/// the start of the local log and the end of the remote one, answered as without tiered storage. UNSUPPORTED_VERSION
-/// for a special timestamp that the version lacks, INVALID_REQUEST for a repeated partition.
+/// ListOffsets: the latest offset, the earliest, the first at or after a time, or the offset of the largest timestamp.
+/// Requests for the start of the local log or the end of the remote log get the response of a broker without tiered
+/// storage. UNSUPPORTED_VERSION for a special timestamp that the version lacks, INVALID_REQUEST for a repeated
+/// partition.
 pub(crate) fn list_offsets(metadata: &Metadata, version: i16, request: &ListOffsetsRequest) -> ListOffsetsResponse {
     use messages::list_offsets_response::{ListOffsetsPartitionResponse, ListOffsetsTopicResponse};
     // One result for each partition, and whether it was repeated.

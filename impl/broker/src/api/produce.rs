@@ -223,7 +223,8 @@ fn refused(replica: &Replica, acks: i16, mut why: NotAdmitted) -> Refused {
         tracing::debug!(topic = &*replica.topic, tp = %replica.tp, error = ?why.error, "{}", why.message);
     }
     if why.records.is_empty() && why.error != ResponseError::PolicyViolation {
-        // Kafka has messages only for single records. The memory limit, which Kafka lacks, keeps its message.
+        // Kafka sends an error message only if it rejects individual records. The error for the memory limit, which
+        // Kafka lacks, keeps its message.
         why.message.clear();
     }
     let leads = replica.ask(-1, true, |partition, _| Ok((partition.log_start(), partition.has_enough_replicas(acks))));

@@ -62,7 +62,7 @@ pub(super) async fn add_offsets(api: &Api, version: i16, request: &AddOffsetsToT
     AddOffsetsToTxnResponse::default().with_error_code(error.map_or(0, |error| fenced_as(version >= 2, error).code()))
 }
 
-/// EndTxn: answered when the decision is committed, before the markers are written.
+/// EndTxn. Responds when the decision is committed, before the markers are written.
 pub(super) async fn end(api: &Api, version: i16, request: &EndTxnRequest) -> EndTxnResponse {
     let (id, older) = (request.transactional_id.to_string(), version < END_RAISES);
     let producer = Producer { id: request.producer_id.0, epoch: request.producer_epoch };
@@ -88,7 +88,8 @@ pub(super) fn list(api: &Api, request: &ListTransactionsRequest) -> ListTransact
 
 /// DescribeTransactions (KIP-664).
 pub(super) fn describe(api: &Api, request: &DescribeTransactionsRequest) -> DescribeTransactionsResponse {
-    // A list of partitions appears once: a small request must not cause a response of gigabytes.
+    // Describe a transaction that has partitions only once, even if its id is repeated: a small request must not cause
+    // a response of gigabytes.
     let mut listed = BTreeSet::new();
     let state = |id: &TransactionalId| {
         if listed.contains(id) {

@@ -34,7 +34,7 @@ impl Described {
         self.sources.first().and_then(|(_, value)| value.as_deref())
     }
 
-    /// Its purpose.
+    /// The description of this configuration, for DescribeConfigs.
     pub(crate) fn documentation(&self) -> &'static str {
         let name = &*self.name;
         let words = documentation::words(of_listener(name).map_or(name, |base| base.name));
@@ -48,14 +48,15 @@ impl Described {
     }
 }
 
-/// The documentation of a broker, topic or group configuration: `words`, if it has any effect.
+/// The documentation of a broker, topic or group configuration: `words` if the configuration has an effect, and
+/// otherwise a note that it has none.
 pub(crate) fn documentation_of<'a>(name: &str, words: &'a str) -> &'a str {
     if has_effect(name) { words } else { "Accepted for compatibility with Kafka; has no effect on this broker." }
 }
 
 impl Config {
-    /// All configurations that Kafka documents, and any others that are set. `self` has the values from the start,
-    /// `dynamic` those set since.
+    /// All configurations that Kafka documents, and any others that are set. `self` has the static values, and
+    /// `dynamic` has the values set at run time.
     pub(crate) fn described(&self, dynamic: &Dynamic) -> Vec<Described> {
         let mut names: BTreeSet<&str> = BROKER_CONFIGS.iter().map(|row| row.name).collect();
         names.extend(self.given.keys());
@@ -91,7 +92,8 @@ impl Config {
         let started = started.or_else(|| self.others.get(name).cloned());
         sources.extend(started.map(|value| (STATIC_BROKER_CONFIG, Some(value))));
         let default = match name {
-            // Kafka's default, if the directory is set by the other name. Without either there is none.
+            // Report Kafka's default if the directory is set as `log.dirs`. If neither name is set, there is no
+            // default.
             "log.dir" if self.log_dir.is_some() => Some(concat!("/tmp", "/kafka-logs")),
             _ if RATES.contains(&name) => None,
             _ => row.and_then(|row| row.default),

@@ -1,6 +1,7 @@
 //! Documentation of the broker configurations.
 
-/// The sentence about a configuration, unless it shares its meaning and unit with a topic configuration.
+/// The description of a broker configuration. `None` if it shares its meaning and unit with a topic configuration,
+/// whose description then applies.
 pub(super) fn words(name: &str) -> Option<&'static str> {
     DOCUMENTATION
         .iter()

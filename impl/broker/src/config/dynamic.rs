@@ -162,7 +162,7 @@ impl Dynamic {
 }
 
 impl Config {
-    /// The effective configuration: `self`, from the start, overridden by `dynamic`.
+    /// The effective configuration: the static values in `self`, overridden by `dynamic`.
     pub(crate) fn under(&self, dynamic: &Dynamic) -> Config {
         let mut config = self.clone();
         let mut set: Vec<_> = dynamic.all.iter().chain(&dynamic.own).filter(|(name, _)| is_known(name)).collect();

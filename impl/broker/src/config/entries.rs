@@ -85,8 +85,8 @@ pub(crate) fn shared_entry(config: &Described, all: &[Described]) -> DescribeCon
     shared
 }
 
-/// The synonyms of a configuration in order of precedence: sorted by source, then by name, starting with the first for
-/// the requested name (`ConfigHelper.configSynonyms`).
+/// The synonyms of a configuration in order of precedence: sorted by source, then by name. Synonyms before the first
+/// entry for the requested name are dropped (`ConfigHelper.configSynonyms`).
 fn broker_synonyms(names: &[&str], asked: &str, all: &[Described]) -> Vec<DescribeConfigsSynonym> {
     let described = names.iter().filter_map(|name| all.iter().find(|d| d.name == *name));
     let shown = |d: &Described, (source, value): &(i8, Option<String>)| {

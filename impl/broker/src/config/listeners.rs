@@ -149,7 +149,7 @@ impl Config {
         Ok(Listeners { broker, controller, inter_broker })
     }
 
-    /// The listener to add to a controller-only node that listens at the address for clients, but not at its port in
+    /// An extra listener for a controller-only node that listens at the address for clients, but not at its own port in
     /// controller.quorum.voters. `None` if the configuration names its listeners explicitly.
     pub(crate) fn missing_voter_listener(&self) -> Option<Listener> {
         let own = self.voters.iter().find(|voter| voter.id == self.node_id && voter.address.port != 0)?;

@@ -65,7 +65,7 @@ fn of_brokers() -> String {
             name if RATES.contains(&name) => "only",
             // `check_change` refuses a new value for these.
             "listeners" | PROTOCOLS => "",
-            // Only TLS is read again.
+            // At run time only the TLS settings are reloaded, not those of SASL.
             name if name.starts_with("sasl.") => "",
             name if is_dynamic(name) => "yes",
             _ => "",

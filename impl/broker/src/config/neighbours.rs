@@ -19,8 +19,9 @@ impl Config {
             Listener { address: HostPort { port, ..listener.address.clone() }, ..listener.clone() }
         };
         let published = |published: &Listener| match self.listeners.iter().find(|l| l.name == published.name) {
-            // Ports that do not count up by one are not published as a range. Testcontainers publishes a single port,
-            // and the next ports may belong to other containers.
+            // If the nodes' ports are not consecutive, assume that they are not published as a range, and advertise the
+            // node's direct address. Testcontainers publishes a single port, and the next ports may belong to other
+            // containers.
             Some(own) if step > 1 && ![0, own.address.port].contains(&published.address.port) => {
                 let direct = direct(moved(own));
                 tracing::warn!(
@@ -54,7 +55,8 @@ impl Config {
     }
 }
 
-/// The listener at this machine's address. The name of a container means nothing outside it.
+/// Replaces a wildcard host with this machine's address. A host name would not do, because a container's name cannot be
+/// resolved outside the container.
 fn direct(mut listener: Listener) -> Listener {
     if listener.address.is_wildcard() {
         listener.address.host = net::host_address().unwrap_or_else(|_| "localhost".to_owned());

@@ -56,8 +56,8 @@ pub fn decode(bytes: &[u8]) -> Result<String, Malformed> {
     }
 }
 
-/// A value as Java reads it after `key=`. A line that does not end with a backslash would end the value in Java. Here
-/// the next line belongs to it too, so that a certificate can be pasted.
+/// Unescapes a value as Java does with the text after `key=`. In Java, the value ends at the first line without a
+/// trailing backslash. Here the following lines belong to the value too, so that a certificate can be pasted.
 #[doc(hidden)]
 pub fn unescape_value(value: &str) -> Result<String, String> {
     let (mut joined, mut continues) = (String::new(), false);
@@ -186,7 +186,7 @@ mod tests {
         for Case { file, java } in cases {
             let bytes: Vec<u8> = file.chars().map(|c| u8::try_from(c).expect("a byte")).collect();
             let ours = read(&bytes).ok().map(|entries| entries.into_iter().map(|e| (e.key, e.value)).collect());
-            // For some files that end with a lone backslash Java returns such a key, for others it does not.
+            // Ignore empty keys. Java returns one for some files that end with a lone backslash, but not for others.
             let [ours, java] = [ours, java].map(|read: Option<BTreeMap<String, String>>| {
                 read.map(|all| all.into_iter().filter(|(key, _)| !key.is_empty()).collect())
             });

@@ -8,7 +8,7 @@ use regex_automata::util::syntax;
 
 use super::{Config, ConfigError, properties};
 
-/// The configuration that lists the providers. Their own configurations begin with it.
+/// The configuration that lists the providers. It is also the prefix of each provider's own configurations.
 pub(super) const PROVIDERS: &str = "config.providers";
 const PACKAGE: &str = "org.apache.kafka.common.config.provider.";
 /// The largest file that a provider reads.

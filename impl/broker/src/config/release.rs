@@ -118,13 +118,13 @@ impl Release {
         matches!(self, V4_1 | V4_2)
     }
 
-    /// Whether a listener that checks signed tokens must be told their issuer and audience.
+    /// Whether a listener that checks signed tokens must be configured with their issuer and audience.
     pub(crate) fn demands_token_claims(self) -> bool {
         self >= V4_4
     }
 
-    /// The highest level of a feature that both we and the release have. Tools take `metadata.version` for the
-    /// version of a cluster, so that is the release's own. deviation[broker.bootstrap-features]
+    /// The highest level of a feature that both we and the release support. For `metadata.version` it is the release's
+    /// own level, because tools derive a cluster's version from it. deviation[broker.bootstrap-features]
     pub(crate) fn highest_level(self, feature: &Feature) -> i16 {
         match (feature.name, self) {
             (METADATA_VERSION, V3_9) => 21,
@@ -139,7 +139,7 @@ impl Release {
         }
     }
 
-    /// The level of a feature that clients are told.
+    /// The level of a feature as reported to clients.
     pub(crate) fn level(self, feature: &Feature, image: &MetadataImage) -> i16 {
         let highest = self.highest_level(feature);
         if feature.name == METADATA_VERSION { highest } else { image.level_of(feature).min(highest) }

@@ -41,7 +41,8 @@ pub struct ControlledNode {
 }
 
 struct State {
-    /// As configured. The voters of a cluster in one program are known only once they listen.
+    /// The configuration as given. It lacks the voters of a cluster in one program, because their addresses are known
+    /// only once they listen.
     config: Config,
     voters: Option<Vec<Voter>>,
     resets: i32,
@@ -188,7 +189,7 @@ impl ControlledNode {
         self.state.lock().running.as_ref()?.node.upgrade()?.client_security()
     }
 
-    /// Records that the node has been seen ready, which its own task may not have noticed yet.
+    /// Records that the caller has seen the node ready. The node's own task may not have noticed that yet.
     pub(super) fn set_ready(&self) {
         self.state.lock().running.iter().for_each(|running| running.was_ready.store(true, Ordering::Release));
     }

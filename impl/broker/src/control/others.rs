@@ -21,11 +21,13 @@ pub struct OtherBroker {
     pub for_nodes: HostPort,
 }
 
-/// The brokers of an image. `clients` and `nodes` name the listeners that this node has for them.
+/// The brokers in a metadata image. `clients` and `nodes` are the names of this node's listeners for clients and for
+/// other nodes.
 pub(crate) fn brokers_in(image: &MetadataImage, clients: &str, nodes: Option<&str>) -> Vec<OtherBroker> {
     let is_loopback = |host: &str| host == "localhost" || host.parse().is_ok_and(|ip: IpAddr| ip.is_loopback());
     let brokers = image.brokers().iter().filter_map(|(id, broker)| {
-        // A controller need not be told which listener the brokers use among themselves.
+        // A controller's configuration may not name the inter-broker listener. Then guess, preferring a listener that
+        // is not on the loopback interface.
         let likely = || broker.listeners.values().min_by_key(|endpoint| is_loopback(&endpoint.host));
         let for_nodes = nodes.and_then(|name| broker.listeners.get(name)).or_else(likely)?;
         let for_clients = broker.listeners.get(clients).unwrap_or(for_nodes).clone().into();

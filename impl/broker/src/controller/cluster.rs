@@ -12,8 +12,8 @@ use super::{Active, ControllerNode};
 use crate::config::release::METADATA_VERSION;
 
 impl ControllerNode {
-    /// Carries out the upgrade of `kraft.version`, if a valid UpdateFeatures asks for it. The quorum keeps that level,
-    /// so this comes before the controller's own step. Returns the response if it fails.
+    /// Upgrades `kraft.version`, if a valid UpdateFeatures requests it. The quorum stores this feature's level, so the
+    /// upgrade runs before the controller's own step. Returns the error response if the upgrade fails.
     pub(super) fn upgrade_quorum(
         &self,
         active: &Active,
@@ -67,7 +67,7 @@ impl ControllerNode {
                     "Invalid update version {level} for feature {name}. Local controller {node} {why}"
                 ));
             }
-            // Clients were told that the cluster has this level, so asking for it changes nothing.
+            // This is the level that the cluster reports to clients, so a request for it changes nothing.
             if name == METADATA_VERSION && *level == most {
                 *level = ours;
             }

@@ -142,7 +142,7 @@ impl ControllerNode {
                     let unknown = refuse(ResponseError::UnknownTopicOrPartition, "There is no topic with this name.");
                     reply(Some(name), Uuid::nil(), unknown);
                 }
-                // This result covers both entries.
+                // The request has this topic both by name and by id. One result covers both entries.
                 Some(id) if ids.contains_key(&id) => {
                     doomed.remove(&id);
                     reply(Some(name), id, invalid("The provided topic name maps to an ID that was already supplied."));

@@ -25,7 +25,7 @@ fn not_leader() -> VoterChangeError {
 }
 
 impl ControllerNode {
-    /// AddRaftVoter, RemoveRaftVoter and UpdateRaftVoter (KIP-853), answered once the change is committed, unless the
+    /// AddRaftVoter, RemoveRaftVoter and UpdateRaftVoter (KIP-853). Responds once the change is committed, unless the
     /// request says otherwise. `mismatch` is the message for a request from another cluster.
     pub(super) fn change_voters(
         self: &Arc<Self>,

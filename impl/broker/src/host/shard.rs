@@ -131,7 +131,7 @@ where
         }
     }
 
-    /// Completes when the machine has seen a high watermark or the time after this call.
+    /// Completes the next time that the background task feeds the machine the high watermark and the time.
     pub(super) fn changed(&self) -> impl Future<Output = ()> {
         self.caught_up.notified()
     }
@@ -164,8 +164,9 @@ where
 
     /// Loads the machine and runs it until it ends.
     pub(super) async fn run(self: Arc<Self>) {
-        // If the log is damaged, the partition has another leader by now. An intact but unreadable record is in every
-        // replica's log, so its groups wait for a broker that can read it (CoordinatorRuntime, FAILED).
+        // Loading can fail in two ways. If the log is damaged, the partition has another leader by now. If a record is
+        // intact but cannot be parsed, every replica has it, so the partition's groups wait for a broker that can parse
+        // it (CoordinatorRuntime, FAILED).
         let loaded = self.load_while_leading().await.inspect_err(|error| {
             tracing::error!(tp = %self.log.tp(), error, "cannot load the state that is kept in this partition");
         });
@@ -177,8 +178,8 @@ where
         self.follow().await;
     }
 
-    /// Returns false if the leadership ends first. That is no error: leadership moves whenever a broker stops, and a
-    /// log that fails reports the failure itself.
+    /// Loads the machine. Returns false if the leadership ends first, which is not an error: leadership moves whenever
+    /// a broker stops, and a log that fails reports the failure itself.
     pub(super) async fn load_while_leading(&self) -> Result<bool, String> {
         match self.load().await {
             Ok(()) => Ok(true),
@@ -245,7 +246,7 @@ where
         let now = self.now();
         while stepped != Err(ResponseError::KafkaStorageError) && machine.next_timer().is_some_and(|due| due <= now) {
             stepped = self.step(machine, waiting, None, |machine, at, fx| machine.tick(at, fx));
-            // The controller's log reports NOT_CONTROLLER itself, once.
+            // Do not warn of NOT_CONTROLLER: the controller's log has already logged the cause, once.
             if let Err(error) = stepped
                 && error != ResponseError::NotController
             {

@@ -53,7 +53,8 @@ impl Transactions {
         }
     }
 
-    /// Sends a request to the coordinator of its transactional id, with a producer id if that needs one.
+    /// Sends a request to the coordinator of its transactional id. If the coordinator needs a new producer id, gets one
+    /// and sends the request again.
     pub(crate) async fn ask(&self, request: &TxnRequest) -> TxnResponse {
         let coordinator = self.coordinator_for(request)?;
         match ask(&coordinator, None, request.clone()).await? {
@@ -111,7 +112,7 @@ impl Transactions {
     }
 }
 
-/// Passes the request to the coordinator before it returns.
+/// Passes the request to the coordinator immediately, not when the returned future is first polled.
 fn ask(
     coordinator: &Coordinator,
     unused_id: Option<i64>,

@@ -88,8 +88,8 @@ impl Peers {
         let are_peers: Vec<_> = all.iter().map(|address| is_peer(config, address)).collect();
         let wait = match are_peers.iter().position(|is_peer| !is_peer) {
             Some(place) => TURN * u32::try_from(place).ok()?,
-            // An unlisted node comes after all listed ones. The id separates the turns of nodes that list only each
-            // other.
+            // An unlisted node's turn comes after those of all listed nodes. Adding the node id gives different turns
+            // to nodes that each list the others but not themselves.
             None if from_env => TURN * u32::try_from(all.len()).ok()? + CONNECT * (config.node_id.unsigned_abs() % 10),
             None => return None,
         };

@@ -62,7 +62,7 @@ fn apply(config: &mut Config, settings: Settings) -> anyhow::Result<()> {
             "there is no ZooKeeper, so this broker is a cluster of its own: it shares no topics with other containers, \
              unless all have KAFKA_PROCESS_ROLES and KAFKA_CONTROLLER_QUORUM_VOTERS"
         );
-        // Kafka ignores the quorum in this mode, and generates an id for -1.
+        // In ZooKeeper mode, Kafka ignores the quorum's settings, and generates an id if broker.id is -1.
         settings.retain(|key, (_, value)| !key.starts_with("controller.") && (key != "broker.id" || value != "-1"));
     } else if let Some((_, (variable, _))) = settings.iter().find(|(key, _)| key.starts_with("zookeeper.")) {
         tracing::warn!("{variable}: there is no ZooKeeper, so nothing is read from it or migrated");

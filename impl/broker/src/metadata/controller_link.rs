@@ -55,14 +55,14 @@ impl ControllerLink {
             .unwrap_or(Err(PeerError::Lost))
     }
 
-    /// The leader of this epoch has answered a fetch.
+    /// Records that the leader of this epoch has responded to a fetch.
     pub(super) fn found(&self, epoch: i32, address: &HostPort) {
         if !self.leader.borrow().as_ref().is_ok_and(|(known, _)| *known == epoch) {
             self.leader.send_modify(|leader| *leader = Ok((epoch, address.clone())));
         }
     }
 
-    /// A fetch has failed.
+    /// Records that a fetch from the leader has failed.
     pub(super) fn lost(&self) {
         if self.leader.borrow().is_ok() {
             self.leader.send_modify(|leader| *leader = Err(time::now()));

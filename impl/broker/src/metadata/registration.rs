@@ -60,8 +60,8 @@ impl Registration {
         *self.serving.borrow()
     }
 
-    /// Waits until clients are served: before the first registration the image is empty, and clients would be told that
-    /// their topics do not exist.
+    /// Waits until the broker may serve clients. Before the first registration the image is empty, so responses would
+    /// report existing topics as unknown.
     pub(crate) async fn serving(&self) {
         // Cannot fail: the sender lives as long as `self`.
         let _ = self.serving.subscribe().wait_for(|serving| *serving).await;

@@ -43,7 +43,7 @@ impl Metadata {
         Some(tokens::in_version(context.version, response))
     }
 
-    /// Whether the image has what the response reports.
+    /// Whether the image already has the changes that the response reports.
     fn shows(&self, image: &MetadataImage, request: &RequestKind, response: &ResponseKind) -> bool {
         use {RequestKind as Asked, ResponseKind as Answered};
         let expiry = |hmac: &[u8]| {

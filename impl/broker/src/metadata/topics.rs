@@ -32,7 +32,7 @@ impl Metadata {
 
     /// DeleteTopics. Older versions use names, version 6 uses names or ids.
     pub(crate) async fn delete_topics(&self, version: i16, request: DeleteTopicsRequest) -> DeleteTopicsResponse {
-        // The controller gets a single form.
+        // Move the names of older versions into the list of topics, so that the controller gets a single format.
         let mut request = request;
         for name in std::mem::take(&mut request.topic_names) {
             let mut topic = messages::delete_topics_request::DeleteTopicState::default();
@@ -55,7 +55,7 @@ impl Metadata {
         }
         for result in &mut response.responses {
             if version < 3 && result.error_code == ResponseError::TopicDeletionDisabled.code() {
-                // These clients do not know that error.
+                // Clients before version 3 do not know TOPIC_DELETION_DISABLED.
                 result.error_code = ResponseError::InvalidRequest.code();
             }
             if version < 6 {
@@ -76,7 +76,7 @@ impl Metadata {
         let grown: Vec<_> = request.topics.iter().filter(|t| done.contains(&t.name)).collect();
         if !request.validate_only && !grown.is_empty() {
             let has = |image: &MetadataImage, name: &TopicName, count: i32| {
-                // The topic may have been deleted meanwhile: do not wait for that.
+                // The topic may have been deleted meanwhile. Then there are no new partitions to wait for.
                 image.topic_named(name).is_none_or(|topic| topic.partitions.contains_key(&(count - 1)))
             };
             self.known(|image| grown.iter().all(|t| has(image, &t.name, t.count))).await;

@@ -54,7 +54,7 @@ struct Listener {
     /// Each open connection has a clone.
     open: Arc<()>,
     rate: Rate,
-    /// Until when its latest connection is held back.
+    /// The time until which the listener's latest connection is delayed.
     held: Option<Instant>,
 }
 
@@ -91,7 +91,8 @@ impl Admission {
     }
 }
 
-/// The time by which the connections so far would have come at the allowed rate.
+/// A rate limiter. It holds the time by which all connections so far would have arrived, had they kept to the allowed
+/// rate.
 #[derive(Default)]
 struct Rate(Option<Instant>);
 

@@ -81,8 +81,8 @@ pub(crate) struct FrameReader<R> {
     from: R,
     buffer: BytesMut,
     large: Option<Large>,
-    /// The length of the last frame, with its prefix. After a longer frame it shrinks only a little, because frames
-    /// that differ by a few bytes tend to alternate.
+    /// The expected length of the next frame, with its prefix. This is the last frame's length, except that the value
+    /// drops by at most an eighth for each frame, because frames that differ by a few bytes tend to alternate.
     last: usize,
     max: usize,
     pace: Option<(Pace, Arc<Active>)>,

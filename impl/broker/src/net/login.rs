@@ -40,7 +40,7 @@ pub(super) struct Login {
 }
 
 enum State {
-    /// ApiVersions is answered once.
+    /// Before the handshake. The client may send one successful ApiVersions request.
     Begun {
         has_versions: bool,
     },
@@ -215,7 +215,7 @@ impl Login {
         Err(why)
     }
 
-    /// Clients' tests look for Kafka's words.
+    /// The error message for a failed login. It has Kafka's wording, because clients' tests look for that text.
     fn invalid_credentials(&self, server: &Server) -> String {
         let during = if self.last.is_some() { "re-authentication" } else { "authentication" };
         format!(

@@ -165,7 +165,8 @@ impl RequestContext {
         }
     }
 
-    /// Whether the sender is a node, which has authorized what it forwards. Only after [`RequestContext::authorize`].
+    /// Whether the sender is a node, which has already authorized the requests that it forwards. Call this only after
+    /// [`RequestContext::authorize`].
     pub(crate) fn is_from_node(&self) -> bool {
         self.lamport.is_some() && self.access.is_node()
     }
@@ -202,7 +203,7 @@ impl RequestContext {
         self.throttle_ms
     }
 
-    /// Whether the client is told to wait.
+    /// Whether the response has a throttle time.
     pub(crate) fn is_throttled(&self) -> bool {
         self.throttle_ms > 0
     }

@@ -53,7 +53,7 @@ pub enum Forward {
     Unchanged,
     /// This frame instead, without a length prefix.
     Changed(Bytes),
-    /// Nothing. Its reply counts as [`Reply::Nothing`].
+    /// The broker does not get the request, and its reply counts as [`Reply::Nothing`].
     Nothing,
 }
 

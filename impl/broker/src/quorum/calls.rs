@@ -54,7 +54,8 @@ impl QuorumNode {
         });
         let knows_leader = self.look(|machine| machine.known().leader.is_some());
         match &response {
-            // A follower still names its leader for a moment after it has lost it.
+            // A follower still names its leader for a moment after it has lost contact. So the outage ends only if a
+            // request has also succeeded.
             Ok(_) if knows_leader == Some(true) => self.connections.outage.lock().end(),
             // On a node with both roles, the broker logs the outage itself.
             Err(error) if knows_leader == Some(false) && !self.runtime.config.broker => {
@@ -97,7 +98,8 @@ impl QuorumNode {
         sender: &Sender,
         request: &QuorumRequest,
     ) -> Result<QuorumResponse, PeerError> {
-        // A voter's directory id must be on disk, where it is written with the cluster id.
+        // Send no change of voters before this node has a cluster id. A voter's directory id must be on disk first, and
+        // it is written together with the cluster id.
         if matches!(request, QuorumRequest::Change(..)) && sender.cluster.is_none() {
             return Err(PeerError::Lost);
         }

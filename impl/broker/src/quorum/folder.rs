@@ -97,8 +97,8 @@ impl Folder {
         })
     }
 
-    /// Starts a new segment before a snapshot. Returns the job that flushes the earlier segments. It must run first,
-    /// because a start trusts their indexes once the snapshot exists.
+    /// Starts a new segment before a snapshot. Returns the job that flushes the earlier segments. The job must run
+    /// before the snapshot is written, because recovery trusts the indexes of those segments once the snapshot exists.
     pub(super) fn roll(&mut self) -> Result<Option<FlushJob>, LogError> {
         self.log.roll()?;
         self.log.reserve(RESERVE);
@@ -122,7 +122,8 @@ impl Folder {
         if self.dir.is_some() { task::block_in_place(|| work(self)) } else { work(self) }
     }
 
-    /// Logs the first of a series of failures, and its end.
+    /// Logs the first of a series of failed writes, and the success that ends the series. Returns whether this write
+    /// succeeded.
     fn report(&mut self, outcome: Result<(), impl Display>) -> bool {
         match (std::mem::replace(&mut self.failing, outcome.is_err()), &outcome) {
             (false, Err(error)) => {

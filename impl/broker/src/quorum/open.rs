@@ -66,7 +66,7 @@ impl Recovered {
         recovered.folder = Folder::new(Some(dir), log);
         recovered.read_tail(config, store)?;
         recovered.bootstrap = match bootstrap {
-            // A cluster that has a log may not need the file at all.
+            // Ignore an unreadable bootstrap file if the log has records: the cluster may not need the file at all.
             Err(_) if recovered.log.end().offset > 0 => None,
             other => other?,
         };

@@ -21,7 +21,7 @@ struct Content {
     leader_id: NodeId,
     leader_epoch: i32,
     voted_id: NodeId,
-    /// Version 0 has none.
+    /// Version 0 of the file lacks this field.
     #[serde(default)]
     voted_directory_id: TopicId,
     #[serde(rename = "data_version")]
@@ -40,7 +40,7 @@ pub(super) fn read(dir: &Path) -> Result<Election, StartError> {
     if !(0..=1).contains(&content.version) {
         return Err(bad(format!("data_version {} is not supported, only 0 and 1", content.version)));
     }
-    // A killed process may not have synced it, and a vote must be durable before it is repeated.
+    // A killed process may not have synced the file, and a vote must be durable before the node repeats it.
     [path.as_path(), dir]
         .into_iter()
         .try_for_each(|at| File::open(at)?.sync_all())

@@ -9,8 +9,8 @@ use bellwether_wire::{Batch, batch};
 use super::{Replica, Throttle};
 
 impl Replica {
-    /// The next fetch of this replica from `leader` and its known high watermark, or `None` if it does not follow that
-    /// node.
+    /// This replica's next fetch from `leader`, and the high watermark that the replica knows. `None` if it does not
+    /// follow that node.
     pub(crate) fn fetch(self: &Arc<Self>, leader: NodeId, broker_epoch: i64) -> Option<(OutgoingFetch, i64)> {
         let inner = &mut *self.lock();
         if inner.closed.is_some() || inner.partition.leader() != Some(leader) {

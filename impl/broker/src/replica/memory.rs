@@ -23,7 +23,7 @@ use super::{Replica, plain};
 use crate::config::Config;
 
 const CONFIG: &str = "bellwether.memory.max.bytes";
-/// The default where the system does not tell how much memory there is.
+/// The default limit if the system does not report how much memory it has.
 const FALLBACK: u64 = 4 << 30;
 /// A segment of this size is worth freeing even if there is plenty of room.
 const LARGE_SEGMENT: u64 = 1 << 20;
@@ -38,8 +38,8 @@ const RECHECK: Duration = Duration::from_millis(10);
 /// The claims of all nodes in one process or simulation.
 #[derive(Default)]
 pub(super) struct Claims {
-    /// Each partition's claim, with the node that made it. There is only one, so a deposed leader that has not noticed
-    /// yet does not count twice.
+    /// Each partition's claim, with the node that made it. A partition has only one claim, so it is not counted twice
+    /// while a deposed leader still believes that it leads.
     by_partition: Mutex<BTreeMap<TopicPartition, (NodeId, u64)>>,
     sum: AtomicU64,
     /// Whether the warning that the limit is reached has been logged.
@@ -134,7 +134,7 @@ impl Replica {
     /// timeout, but report POLICY_VIOLATION immediately.
     pub(crate) fn check_memory(&self, limit: Option<MemoryLimit>, batch: Batch) -> Result<Batch, NotAdmitted> {
         let Some(MemoryLimit(bytes)) = limit.filter(|limit| limit.is_reached(&self.claims)) else { return Ok(batch) };
-        // A retry of a batch that is in the log must not be told that it has failed.
+        // Do not refuse the retry of a batch that is already in the log: the producer would think that it failed.
         if matches!(self.lock().partition.producers().check(&batch.header), ProducerCheck::Duplicate { .. }) {
             return Ok(batch);
         }
@@ -168,7 +168,7 @@ impl Claim {
         Claim { claims: memory::shared(), tp, node, copies: 0, start: 0, end: 0, size: 0, published: 0 }
     }
 
-    /// Follows a step of the partition, whose input had these batches.
+    /// Updates the claim after a step of the partition. `input` has the step's batches.
     pub(super) fn follow(&mut self, partition: &Partition, log: &Log, input: &[Batch]) {
         let copies = if partition.is_leader() { partition.replicas().len() as u64 } else { 0 };
         if copies != self.copies || log.start_offset() != self.start || log.end_offset() < self.end {

@@ -92,7 +92,7 @@ impl Outbox {
         let _ = self.maintenance.send(maintenance);
     }
 
-    /// Only coordinators follow leadership, and only of internal topics.
+    /// Reports a possible change of leadership. Only coordinators need to know, so only internal topics are reported.
     pub(super) fn leadership(&self, replica: &Arc<Replica>) {
         if INTERNAL_TOPICS.contains(&&*replica.topic) {
             let _ = self.leadership.send(replica.clone());

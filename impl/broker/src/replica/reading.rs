@@ -26,7 +26,7 @@ pub(crate) struct Consumed {
 
 /// What a share fetch has found.
 pub(crate) enum Shared {
-    /// Its offset is below this start of the log.
+    /// The fetch offset is below the log start offset, which is the value here.
     Deleted(i64),
     /// Whole batches in their pieces, the aborted transactions among them, and the offset below which the group may
     /// read.
@@ -198,7 +198,7 @@ impl Replica {
             .collect())
     }
 
-    /// A fetch with `read_committed` arrives.
+    /// Notes the state of the log when a fetch with `read_committed` arrives.
     pub(crate) fn look(&self) -> ReadCommitted {
         self.lock().partition.look()
     }

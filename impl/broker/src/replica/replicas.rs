@@ -212,8 +212,8 @@ impl Replicas {
         settings
     }
 
-    /// Moves a stray log out of a new partition's folder. A log is stray if the metadata log never mentions it, as
-    /// after the controller has lost its data. Otherwise the partition would stay offline.
+    /// Moves a stray log out of a new partition's folder, since the partition would otherwise stay offline. A log is
+    /// stray if the metadata log never mentions it, for example after the controller has lost its data.
     fn set_stray_aside(&self, image: &RwLock<MetadataImage>, topic: &str, tp: TopicPartition) {
         let Some(other) = self.get(tp).is_none().then(|| self.store.occupant(topic, tp.partition)).flatten() else {
             return;

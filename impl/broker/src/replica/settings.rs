@@ -40,7 +40,7 @@ impl TopicSettings {
     /// The settings of a topic with these configurations of its own, which were validated when they were set.
     pub(crate) fn of(config: &Config, own: &BTreeMap<String, String>) -> TopicSettings {
         let text = |name: &str| config.topic_value(own, name);
-        // Invalid values are rejected when they are set, so this default means no limit.
+        // Invalid values are rejected when they are set, so a value that does not parse can only mean no limit.
         let number = |name: &str| text(name).parse::<i64>().unwrap_or(i64::MAX);
         let unsigned = |name: &str| text(name).parse::<u64>().unwrap_or(u64::MAX);
         let level = |name: &str, default: i32| text(name).parse().unwrap_or(default);
@@ -49,7 +49,7 @@ impl TopicSettings {
         let (compacted, delete) = (has("compact"), has("delete"));
         let mut segment_ms = number("segment.ms");
         if compacted {
-            // Nothing in the active segment is compacted (LogConfig.maxSegmentMs).
+            // The active segment is never compacted, so it must roll within the maximum lag (LogConfig.maxSegmentMs).
             segment_ms = segment_ms.min(number("max.compaction.lag.ms"));
         }
         let memory = MemoryLimit::of(config);

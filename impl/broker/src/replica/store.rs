@@ -153,8 +153,8 @@ impl Store {
         let Some(dir) = &self.data.path else { return Ok(Vec::new()) };
         let [high_watermarks, recovery_points, log_starts, cleaned] = CHECKPOINTS.map(|name| dir.join(name));
         let high_watermarks = text::read_offsets(&high_watermarks)?;
-        // Like Kafka's LogManager, continue without an unreadable checkpoint. More is then scanned and cleaned, and
-        // records that retention or DeleteRecords removed from a segment reappear.
+        // Like Kafka's LogManager, ignore an unreadable checkpoint. Recovery and the cleaner then process more of the
+        // log, and records that retention or DeleteRecords removed from a segment reappear.
         let or_none = |path: PathBuf| {
             text::read_offsets(&path).unwrap_or_else(|error| {
                 tracing::warn!(%error, "ignoring an unreadable checkpoint");

@@ -55,7 +55,7 @@ async fn a_waiting_follower_is_caught_up_while_the_last_request_of_its_session_w
     write(60_100);
     assert_eq!(watch.take_changed(), [tp]);
     assert!(!shrinks(61_100));
-    // Requests that leave it behind do not count.
+    // Requests do not keep a follower in the ISR while its fetch is behind the end of the log.
     watch.requested_at(61_100, 500);
     write(61_100);
     assert!(shrinks(61_101));

@@ -128,7 +128,7 @@ fn longest_backoff(metadata: &Metadata) -> Duration {
     Duration::from_millis(metadata.runtime.config.replica_fetch_backoff_ms)
 }
 
-/// The wait of a request without partitions. deviation[broker.follower-sessions]
+/// The maximum wait of a fetch request without partitions. deviation[broker.follower-sessions]
 fn idle_wait_ms(metadata: &Metadata) -> u64 {
     let config = &metadata.runtime.config;
     IDLE_WAIT_MS.min(config.replica_lag_ms / 2).max(config.replica_fetch_wait_ms)

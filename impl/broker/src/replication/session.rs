@@ -63,7 +63,7 @@ impl Session {
             let id = TopicId(topic.topic_id.as_u128());
             topic.partitions.iter().for_each(|&partition| self.forget(TopicPartition { topic: id, partition }));
         }
-        // Followers are told the leader's id, but not its endpoint.
+        // The response has the leader's id for followers, but not its endpoint.
         let mut leaders = Leaders::default();
         for topic in request.topics {
             let named = match version {
@@ -86,7 +86,7 @@ impl Session {
                 let asked = FollowerFetch { fetch, high_watermark: partition.high_watermark, max_bytes };
                 let received = metadata.fetched_replica(&named, index).and_then(|replica| {
                     if fetch.leader_epoch < 0 {
-                        // Not sent by our brokers: their followers always know their leader
+                        // Our brokers never fetch without a leader epoch: their followers always know their leader
                         // (`Partition.followerReplicaOrThrow`).
                         return Err(ResponseError::NotLeaderOrFollower);
                     }

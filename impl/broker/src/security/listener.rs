@@ -107,7 +107,7 @@ impl ListenerSecurity {
     }
 }
 
-/// The enabled mechanisms that are supported. There must be one.
+/// The enabled mechanisms that are supported. Fails if there is none.
 fn enabled(listener: &str, settings: &Settings) -> Result<Vec<Mechanism>, String> {
     let names = settings.list(MECHANISMS).chain(settings.get(MECHANISMS).is_none().then_some("GSSAPI"));
     let (mut supported, mut others) = (Vec::new(), Vec::new());

@@ -92,7 +92,7 @@ async fn the_last_committed_offsets_survive_cleaning() {
         let group = ["g", "h", "i"][round % 3];
         assert_eq!(commit(&client, group, &[(0, round as i64)]).await, 0);
     }
-    // All but the active segment.
+    // The cleaner's checkpoint. Every segment but the active one gets cleaned.
     let cleaned = || {
         let checkpoint = std::fs::read_to_string(dir.path().join("cleaner-offset-checkpoint")).unwrap_or_default();
         checkpoint.strip_prefix("0\n1\n__consumer_offsets 0 ").and_then(|n| n.trim().parse::<i64>().ok())

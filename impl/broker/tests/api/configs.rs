@@ -60,7 +60,6 @@ async fn configurations_are_changed_described_and_applied() {
     let synonyms = vec![("log.segment.bytes".into(), 4), ("log.segment.bytes".into(), 5)];
     assert_eq!(all["segment.bytes"], (Some("5242880".into()), 4, synonyms));
     assert_eq!(all["remote.storage.enable"], (Some("false".into()), 5, vec![]));
-    // Like Kafka, lists only the first of the broker's synonyms.
 
     const TOPIC: (i8, &str) = (2, "t");
     let leader = Client::to_leader(&cluster, "t", 0).await;

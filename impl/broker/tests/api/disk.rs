@@ -86,7 +86,8 @@ async fn records_are_acknowledged_only_if_they_can_be_flushed() {
         panic!("wrong response")
     };
     assert_eq!(response.responses[0].error_code, 0);
-    // Metadata is applied in order. Without the setting, the next records would begin a segment with files of its own.
+    // Metadata is applied in order, so once this later topic works, the broker has flush.messages too. Without that
+    // setting, the next records would begin a segment with files of its own.
     assert_eq!(client.create("later", 1, 1).await, 0);
     assert_eq!(Client::to_leader(&cluster, "later", 0).await.produce("later", 0, -1, values(&["a"])).await.0, 0);
     // The first flush must open this file.

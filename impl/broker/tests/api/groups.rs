@@ -297,7 +297,7 @@ async fn every_request_works_in_every_version() {
 }
 
 /// Measures from the last JoinGroup request to the last SyncGroup response of two members, and prints the median of
-/// several rebalances. The fastest must be below the cost of a timer or a lost wake-up.
+/// several rebalances. The fastest rebalance must take less time than a timer or a lost wake-up would add.
 #[tokio::test(flavor = "multi_thread")]
 async fn a_rebalance_of_two_members_takes_milliseconds() {
     let cluster = start(3, &config()).await;
@@ -321,7 +321,7 @@ async fn a_rebalance_of_two_members_takes_milliseconds() {
         // The leader triggers a rebalance, and waits for the other member.
         let leader = join(&a, 9, "fast", &first);
         let last = async {
-            // A member that rejoins before the rebalance has begun is only told its generation again.
+            // A member that rejoins before the rebalance has begun only gets its current generation again.
             let mut beat = HeartbeatRequest::default();
             (beat.group_id, beat.member_id, beat.generation_id) = (text("fast").into(), text(&second), generation);
             while matches!(b.call(4, beat.clone()).await, ResponseKind::Heartbeat(response) if response.error_code == 0)

@@ -13,7 +13,7 @@ use crate::common::{Client, config, start_node, start_traced, until, values};
 
 const IDLE: i32 = 30;
 
-/// Timeouts that fence no broker on a busy machine, and many rounds of fetches.
+/// Timeouts so long that a busy machine gets no broker fenced, and a short fetch wait, for many rounds of fetches.
 fn steady() -> Config {
     Config { session_timeout_ms: 60_000, replica_lag_ms: 60_000, replica_fetch_wait_ms: 5, ..config() }
 }

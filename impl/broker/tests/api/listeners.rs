@@ -97,7 +97,7 @@ async fn clients_get_the_addresses_of_the_listener_that_they_use() {
     assert!(host.host == "localhost" && host.port != one.address().port);
     let outside = Client::connect(&host).await;
     assert_eq!(told(&outside).await, [(1, host.host.clone(), i32::from(host.port))]);
-    // Partitions led by the second node are unreachable from there.
+    // Partitions led by the second node are unreachable through the host's listener.
     let partitions = &outside.metadata("t", false).await.topics[0].partitions;
     let mut leaders: Vec<_> = partitions.iter().map(|p| (p.error_code, p.leader_id.0)).collect();
     leaders.sort_unstable();

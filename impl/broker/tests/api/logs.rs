@@ -195,8 +195,8 @@ async fn delete_records_waits_for_every_replica() {
         assert_eq!(below.error, ResponseError::OffsetOutOfRange.code(), "node {}", node.id());
     }
     assert_eq!(leader.list("t", 0, -2).await, (0, 4), "in the middle of a batch");
-    // Followers have practically no time: either all have deleted the records, or the response has the initial low
-    // watermark.
+    // With a timeout of 0 there are two outcomes: either all followers have already deleted the records, or the request
+    // times out with the initial low watermark.
     let timed_out = ResponseError::RequestTimedOut.code();
     let outcome = delete(&leader, "t", 0, &[(0, 5)]).await;
     assert!([[(4, timed_out)], [(5, 0)]].iter().any(|expected| outcome == expected), "{outcome:?}");

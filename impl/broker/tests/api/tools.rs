@@ -31,7 +31,7 @@ macro_rules! errors {
     }};
 }
 
-/// Requests, the errors in their responses, and those that Kafka returns.
+/// Each request, a function that extracts the errors from its response, and the errors that Kafka returns.
 fn questions() -> Vec<(RequestKind, Errors, Vec<ResponseError>)> {
     use ResponseError::*;
     let everything = DescribeAclsRequest::default().with_resource_type_filter(1).with_pattern_type_filter(1);

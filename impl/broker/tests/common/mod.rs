@@ -19,12 +19,13 @@ use bellwether_wire::messages::{
 use bellwether_wire::{RequestKind, ResponseError, ResponseKind, StrBytes, batch};
 use bytes::Bytes;
 
-/// No broker is fenced or leaves an ISR because the machine is busy.
+/// A configuration with timeouts so long that a busy machine gets no broker fenced or removed from an ISR.
 pub fn config() -> Config {
     let anywhere = Listener::plaintext(HostPort { host: "127.0.0.1".into(), port: 0 });
     let mut config = Config { listeners: vec![anywhere], ..Config::default() };
     config.test_timeouts();
-    // A broker that loses sight of the controller repeats its request, and a new topic then exists already.
+    // Use a long timeout. A broker that loses contact with the controller repeats its request, and a repeated
+    // CreateTopics finds that the topic already exists.
     config.set("controller.quorum.fetch.timeout.ms", "5000").unwrap();
     Config { session_timeout_ms: 10_000, replica_lag_ms: 10_000, ..config }
 }

@@ -15,8 +15,8 @@ fn is_known(image: &MetadataImage, topic: &TopicName, partition: i32) -> bool {
     image.topic_named(topic).is_some_and(|topic| topic.partitions.contains_key(&partition))
 }
 
-/// Removes the unknown partitions from the request, and topics that have none left. Returns the response for what it
-/// removed. If the request gives its topics `by_id`, they get their names.
+/// Removes the unknown partitions from the request, and topics that have no partitions left. Returns a response with
+/// the errors for the removed partitions. With `by_id`, also fills in the name of each topic from its id.
 pub(super) fn of_commit(image: &MetadataImage, by_id: bool, request: &mut OffsetCommitRequest) -> OffsetCommitResponse {
     let mut response = OffsetCommitResponse::default();
     for asked in &mut request.topics {

@@ -16,8 +16,9 @@ use crate::replica::{NOWHERE, Refused, plain};
 /// For each batch of a transaction, by its place in the request: its permit, or why it has none.
 pub(super) type Permits = BTreeMap<usize, Result<Permit, Refused>>;
 
-/// Asks the partitions, and the coordinator if necessary. The errors are for the whole request: those of
-/// [`batch::check_transactional_request`], and INVALID_PRODUCER_ID_MAPPING for batches of different producers.
+/// Gets the permits from the partitions, and from the coordinator if necessary. An error fails the whole request. It
+/// comes from [`batch::check_transactional_request`], or is INVALID_PRODUCER_ID_MAPPING for batches of different
+/// producers.
 pub(super) async fn permits(
     api: &Api,
     version: i16,

@@ -49,14 +49,14 @@ impl Acknowledged {
             (None, Some(ranges)) => Ok(api.shares.acknowledge(queue, member, tp, &ranges)),
         };
         let mut applied = Vec::from_iter(partitions.into_iter().map(|(tp, batches)| (tp, apply(tp, &batches))));
-        // Kafka lists a partition without acknowledgements only next to one that has some.
+        // As in Kafka, the response lists partitions without acknowledgements only if another partition has some.
         if applied.iter().all(|(_, applied)| matches!(applied, Err(_) | Ok(Reply::Now(Ok(()))))) {
             applied.retain(|(_, applied)| applied.is_err());
         }
         Acknowledged(applied)
     }
 
-    /// Waits until each is stored, or has failed.
+    /// Waits until each partition's acknowledgements are stored, or have failed.
     pub(super) async fn outcomes(self) -> Vec<(TopicPartition, Option<ShareRefusal>)> {
         let mut outcomes = Vec::with_capacity(self.0.len());
         for (tp, reply) in self.0 {

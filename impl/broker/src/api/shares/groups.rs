@@ -49,7 +49,7 @@ pub(super) fn describe(api: &Api, request: &ShareGroupDescribeRequest) -> ShareG
     ShareGroupDescribeResponse::default().with_groups(request.group_ids.iter().map(describe).collect())
 }
 
-/// Deletes a group of any kind. A share group is deleted only after its states are.
+/// Deletes a group of any kind. For a share group, the states of its partitions are deleted first.
 pub(in crate::api) fn delete_group(api: &Api, context: &RequestContext, id: &GroupId) -> Reply<GroupResponse> {
     let caller = caller_of(context);
     if !api.shares.has_group(id) {

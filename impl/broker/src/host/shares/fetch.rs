@@ -36,7 +36,7 @@ pub(crate) struct Taken {
     pub(crate) records: Vec<Bytes>,
 }
 
-/// The part of a waiting fetch through which its group's steps wake it.
+/// The handle through which a share group's steps wake a waiting fetch.
 pub(super) struct Waiter {
     notifier: Arc<Notifier>,
     /// The fetch's partitions, each with the error from loading its state, if any.
@@ -174,7 +174,7 @@ impl ShareFetch {
         Ok(state.leader.prepare(&self.member, tp, fx)?.map(|offset| (replica, fetch(offset))))
     }
 
-    /// Whether the partitions have `min_bytes` from where they would be read.
+    /// Whether the partitions have `min_bytes` available, counted from the offsets at which they would be read.
     fn has_enough(
         &self,
         state: &State,
@@ -248,7 +248,7 @@ fn outline(batches: &[(BatchHeader, Vec<Bytes>)], mut later: Vec<AbortedTransact
     outline.collect()
 }
 
-/// The pieces of the batches from the first to the last that has any of these records.
+/// The bytes of the batches that span the acquired records, from the first such record to the last.
 fn records_of(batches: Vec<(BatchHeader, Vec<Bytes>)>, acquired: &[Acquired]) -> Vec<Bytes> {
     let Some((first, last)) = acquired.first().zip(acquired.last()) else { return Vec::new() };
     let is_wanted =

@@ -27,7 +27,7 @@ macro_rules! nest {
     };
 }
 
-/// The reverse.
+/// The reverse of `nest!`: turns a message's list of topics into pairs of a partition and a value.
 macro_rules! flat {
     ($topics:expr, |$row:ident| $value:expr) => {
         Vec::from_iter($topics.iter().flat_map(|topic| {
@@ -48,7 +48,7 @@ macro_rules! put_ranges {
     };
 }
 
-/// The reverse.
+/// The reverse of `put_ranges!`: reads and checks a list of state batches.
 macro_rules! ranges {
     ($batches:expr) => {
         checked($batches.iter().map(|b| StateBatch {

@@ -25,7 +25,7 @@ use crate::replica::{Replica, token};
 pub(crate) struct Queue {
     pub(super) group: String,
     pub(super) state: Mutex<State>,
-    /// Notified when the task has something to do before the time that it has planned.
+    /// Notified when the queue's task must run before its planned wake-up time.
     sooner: Notify,
 }
 
@@ -38,14 +38,14 @@ pub(super) struct State {
     pub(super) fetching: Vec<Arc<Waiter>>,
     /// For each member, a sender whose drop ends the task that waits for the session's connection to close.
     connections: BTreeMap<String, oneshot::Sender<()>>,
-    /// When the task will look next.
+    /// When the queue's task plans to wake up next.
     planned: Millis,
 }
 
 type Effects = Vec<ShareEffect>;
 
 impl Queue {
-    /// The group's settings, as of its last request.
+    /// The group's record lock duration, from the settings as of the group's last request.
     pub(crate) fn lock_duration_ms(&self) -> i32 {
         self.state.lock().settings.machine.lock_duration as i32
     }

@@ -100,8 +100,8 @@ async fn send(transactions: &Transactions, node: NodeId, markers: &Markers) -> O
     }
 }
 
-/// Removes the partitions that have their marker, and returns them. Like Kafka, also gives up on those that know a
-/// later producer or coordinator (`TransactionMarkerRequestCompletionHandler`).
+/// Removes the partitions that have their marker, and returns them. Like Kafka, also gives up on partitions that have
+/// seen a later producer epoch or coordinator epoch (`TransactionMarkerRequestCompletionHandler`).
 fn take_done(markers: &mut Markers, response: WriteTxnMarkersResponse) -> Vec<TxnPartition> {
     let mut done = Vec::new();
     for topic in response.markers.into_iter().flat_map(|marker| marker.topics) {

@@ -58,7 +58,7 @@ impl Transactions {
     pub(crate) async fn write_markers(&self, request: &WriteTxnMarkersRequest) -> WriteTxnMarkersResponse {
         let deadline = time::now() + self.metadata.request_timeout();
         let mut codes: BTreeMap<i64, BTreeMap<&TopicName, BTreeMap<i32, i16>>> = BTreeMap::new();
-        // Kafka cannot build such a marker, and fails the whole request.
+        // Kafka cannot build a marker whose producer id or epoch is -1, and fails the whole request.
         let nobody = request.markers.iter().any(|asked| asked.producer_id.0 == -1 || asked.producer_epoch == -1);
         let valid = if nobody { Err(ResponseError::UnknownServerError) } else { Ok(()) };
         for asked in &request.markers {

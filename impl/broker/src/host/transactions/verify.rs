@@ -22,7 +22,7 @@ use crate::replica::Replica;
 /// The version of AddPartitionsToTxn that leaders send.
 const VERSION: i16 = 5;
 
-/// How much of KIP-890 a producer knows, judging by the version of its request.
+/// How much of KIP-890 a producer supports, according to the version of its request.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum TxnProtocol {
     Older,

@@ -111,8 +111,8 @@ impl<'a> Variables<'a> {
         Ok(names.into_iter().zip(passwords).collect())
     }
 
-    /// Gives a listener its users: the clients, except on the controllers' listener, and the user as whom nodes log in
-    /// there.
+    /// Adds a listener's users: the user that nodes log in as on this listener and, except on the controllers'
+    /// listener, the clients' users.
     fn add_users(self, config: &mut Config, listener: &str, writes_jaas: bool) -> anyhow::Result<()> {
         let own_mechanisms = format!("{PREFIX}{listener}.{MECHANISMS}");
         let is_for_controllers = listeners::of_controllers(config).any(|name| name == listener);

@@ -70,7 +70,7 @@ pub(in crate::launch) fn choose_directory(config: &mut Config, is_whole: bool, h
     config.log_dir = config.log_dir.take().or_else(|| value("BELLWETHER_VOLUME_DIR").map(PathBuf::from));
     let Some(dir) = value("BELLWETHER_NODE_DIR").filter(|_| config.log_dir.is_none() && !is_whole) else { return };
     let has_quorum = !config.voters.is_empty() || !config.bootstrap_servers.is_empty();
-    // A replication factor is the only sign for a sole voter that other brokers will join it.
+    // For a sole voter, a replication factor above 1 is the only sign that other brokers will join it.
     let is_above_one = |name| config.given.get(name).is_some_and(|count| count.parse().is_ok_and(|n: i32| n > 1));
     let expects_brokers = has_quorum && REPLICAS.into_iter().any(is_above_one);
     if !config.broker || !config.controller || config.voters.len() > 1 || has_peers || expects_brokers {

@@ -140,7 +140,7 @@ fn key(variable: &str) -> Option<String> {
     if let Some((_, key)) = ALIASES.iter().find(|(alias, _)| *alias == variable) {
         return Some((*key).to_owned());
     }
-    // Every node uses KRaft, and formats its directory only if nothing else has.
+    // These variables are not needed: every node uses KRaft, and formats its directory only if it is unformatted.
     let name =
         without_prefix(variable).filter(|n| !["ENABLE_KRAFT", "SKIP_KRAFT_STORAGE_INIT", "VERSION"].contains(n))?;
     Some(name.to_ascii_lowercase().replace('_', ".").replace("...", "-").replace("..", "_"))

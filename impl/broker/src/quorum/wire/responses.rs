@@ -136,7 +136,8 @@ pub(crate) fn encode_refusal(body: &RequestKind, error: ResponseError) -> Option
     })
 }
 
-/// Reads a response's only partition `$p`: the struct that names the leader, and the result if there is no error.
+/// Reads a response's only partition, bound to `$p`. `$leader` is the struct that names the leader, and `$answer` is
+/// the result if there is no error.
 macro_rules! decoded {
     ($body:expr, $topics:ident, |$p:ident| $leader:expr, $answer:expr) => {{
         let $p =

@@ -88,7 +88,8 @@ impl<R: Clone> Schedule<R> {
         }
     }
 
-    /// The replicas for the next request, which count as sent, and the partitions that were removed after being sent.
+    /// Returns the replicas for the next request, and marks them as sent. Also returns the partitions that were removed
+    /// after being sent.
     pub(super) fn take_due(&mut self, now: Instant) -> (Vec<R>, BTreeSet<TopicPartition>) {
         let mut due = Vec::new();
         while self.queue.first().is_some_and(|(state, _)| *state <= State::NotBefore(now))
