@@ -92,7 +92,7 @@ impl Batches {
         (sequence_check, forgotten)
     }
 
-    /// Whether a broker has reported a producer as forgotten since its last batch.
+    /// Whether a broker has reported that it forgot a producer, after that producer's last batch.
     pub(super) fn has_forgotten(&self, broker: BrokerId, producer: i64) -> bool {
         self.logs.get(usize::from(broker)).is_some_and(|known| known.forgotten.contains(&producer))
     }
@@ -127,7 +127,7 @@ impl Batches {
         self.settle(state);
     }
 
-    /// Updates the logs to those in `state`.
+    /// Brings each broker's producer state up to date with its log in `state`, which may have grown or shrunk.
     pub fn settle<L: Log>(&mut self, state: &State<L>) {
         self.logs.resize_with(state.brokers.len(), Known::default);
         for (b, known) in state.brokers.iter().zip(&mut self.logs) {

@@ -76,14 +76,14 @@ pub fn check<L: Log>(
             guard(guards::may_confirm(rules, *producer, found), why)
         }
         Event::OutOfOrder { producer, .. } => match sequence_check(producer).0 {
-            // A producer that is known only from its marker must begin at 0.
+            // If the broker may know a producer only from its marker, it may reject a batch whose sequence is not 0.
             _ if sequence_check(producer).1
                 && producer.base_sequence != 0
                 && marked(transactions.at_most(producer.id)) =>
             {
                 Ok(())
             }
-            // After a restart, and in a compacted log, only the last batch is certain to be known.
+            // After a restart, and in a compacted log, the broker may know only the producer's last batch.
             SequenceCheck::Duplicate(_) => {
                 let is_certain = recognised(producer) == Some(view.leader_epoch);
                 guard(guards::may_refuse(rules, is_certain), "the batch is among the last five of its producer")

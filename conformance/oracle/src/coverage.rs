@@ -443,7 +443,7 @@ fn listed(lists: &[&[&'static str]], step: &str, what: &str) -> Option<&'static 
     lists.iter().find_map(|list| list.iter().copied().find(is_it))
 }
 
-/// Facts besides the event that determine an outcome.
+/// The facts, other than the event itself, that determine the event's outcome.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub(super) struct Seen {
     /// A rule of the model is switched off, so unlisted outcomes can occur.

@@ -18,7 +18,7 @@ use super::names::{Names, Nodes};
 pub fn action_of<L: Log>(names: &Names, state: &State<L>, node: NodeId, event: &Event) -> Result<Vec<Action>, String> {
     let at = |node: NodeId| names.replica(node).ok_or_else(|| format!("node {node} has no replica of the partition"));
     let leader_of = |b: BrokerId, changes: &[Change]| -> Result<Option<BrokerId>, String> {
-        // The newly elected leader, if this broker was the leader or the partition had none.
+        // The newly elected leader, if the broker `b` was the leader or the partition had no leader.
         let due = state.controller().leader.is_none_or(|l| l == b);
         changes.first().and_then(|c| c.state.leader).filter(|_| due).map(at).transpose()
     };

@@ -10,8 +10,8 @@ use super::partition::{PartitionOracle, Reason};
 
 /// Maximum number of abandoned fetches to keep, for each sender and receiver.
 const MAX_ABANDONED: usize = 4;
-/// Maximum number of forgotten AlterPartition requests to keep for each sender. The limit is high because requests to
-/// other controllers may overtake one for a long time.
+/// Maximum number of forgotten AlterPartition requests to keep for each sender. The limit is high because a request may
+/// be delayed for a long time, while later requests to other controllers overtake it.
 const MAX_FORGOTTEN: usize = 64;
 
 impl PartitionOracle {

@@ -610,7 +610,7 @@ impl Oracle {
         }
     }
 
-    /// Whether two oracles accept the same future events. Ignores coverage and what they would report.
+    /// Whether two oracles accept the same future events. Ignores coverage, and the data that is kept only for reports.
     pub fn explains_the_same(&self, other: &Oracle) -> bool {
         (&self.partitions, &self.nodes, &self.replicas, &self.groups)
             == (&other.partitions, &other.nodes, &other.replicas, &other.groups)

@@ -98,8 +98,8 @@ fn unflushed(run: &Run) -> BTreeSet<usize> {
             _ => None,
         };
         if let (Some(end), Some(decided)) = (found, decided.get_mut(&line.n)) {
-            // A decision that wrote no record may depend on earlier ones, and is announced only after those are
-            // flushed. So it is lost with them.
+            // A decision that wrote no record may depend on earlier decisions, and is announced only after their
+            // records are flushed. If an earlier decision is lost, this one is lost too.
             let first = decided.iter().position(|(_, last)| last.is_some_and(|last| last >= end));
             lost.extend(decided.drain(first.unwrap_or(decided.len())..).map(|(nth, _)| nth));
         }

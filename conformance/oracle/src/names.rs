@@ -364,7 +364,7 @@ impl Names {
         &self.created
     }
 
-    /// The replicas on these nodes, in any order. None if a node has no replica or is listed twice.
+    /// The replicas on these nodes, which may be listed in any order. None if a node has no replica or is listed twice.
     #[doc(hidden)]
     pub fn among(&self, nodes: &[NodeId]) -> Option<BrokerSet> {
         let mut ascending = nodes.to_vec();

@@ -74,8 +74,8 @@ pub struct PartitionOracle {
     highest: Vec<Offset>,
     /// The metadata offset applied by each replica since its start, or -1 for none.
     pub(super) applied: Vec<i64>,
-    /// The incarnation of each broker when it got its slot, or last started without a log. Such a broker learns that it
-    /// is a replica only after its registration, if at all.
+    /// The incarnation of each broker when it got its slot, or when it last started without a log. That incarnation may
+    /// catch up with its registration before it learns that it is a replica, and may never learn it.
     pub(super) joined: Vec<u16>,
     /// Batch boundaries and producers.
     pub(super) batches: Batches,
@@ -226,7 +226,7 @@ impl PartitionOracle {
 
     fn restore(&mut self, before: Known) {
         let Known { state, abandoned, forgotten_alters, unaware, highest, applied, joined, starts, replicas } = before;
-        // Entries written by the step are gone.
+        // Forget the metadata entries that the failed step wrote.
         self.names.offsets.truncate(state.metadata.last_index() as usize + 1);
         self.names.replicas = replicas;
         self.state.copy_from(&state);
@@ -316,8 +316,8 @@ impl PartitionOracle {
         self.check_batches(action)?;
         let requests = match *action {
             Action::Crash { broker, high_watermark, .. } | Action::Stop { broker, high_watermark } => {
-                // A log that a crash has cut back to where it was last reset recovers that offset as its high
-                // watermark.
+                // If a crash cuts a log back to an offset at which it was reset, the broker may recover that offset as
+                // its high watermark.
                 let resets = matches!(*action, Action::Crash { keep, .. } if keep == high_watermark)
                     && self.starts.was_reset_at(high_watermark);
                 if self.highest.get(usize::from(broker)).is_some_and(|h| high_watermark > *h) && !resets {
@@ -607,7 +607,7 @@ pub(super) fn as_compared(names: &Names, due: &Event, event: &Event) -> Event {
         ) => (*position, *knows, *read) = (*fetch_offset, *leader_epoch, *last_fetched_epoch),
         // The model ignores the order of the assignment.
         (Event::Reassign { target: Some(is), .. }, _) => is.sort_unstable(),
-        // All offsets up to the next entry are equivalent.
+        // Metadata offsets that map to the same entry of the model are equivalent.
         (Event::Apply { metadata_offset: is, .. }, Event::Apply { metadata_offset: due, .. })
             if names.index(*is) == names.index(*due) =>
         {
@@ -640,7 +640,8 @@ pub fn assignments(event: &mut Event) -> Vec<&mut PartitionState> {
     }
 }
 
-/// Unifies the order of the replicas, which the model does not know. The original assignment may be left out.
+/// Gives `is` the replica order of `due` if both have the same replicas, because the model does not track the order. An
+/// empty list in `is` stands for the original assignment.
 fn same_order(names: &Names, is: &mut PartitionState, due: &PartitionState) {
     let ascending = |nodes: &[NodeId]| {
         let mut nodes = nodes.to_vec();

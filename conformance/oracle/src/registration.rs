@@ -10,8 +10,8 @@ use super::names::Nodes;
 use super::partition::{PartitionOracle, Reason, as_compared};
 
 impl PartitionOracle {
-    /// Advances a broker to a repeated registration once the broker or the controller uses its broker epoch, which
-    /// shows that the process knows of it.
+    /// Moves a broker to the incarnation of a repeated registration, once an event of the broker or the controller uses
+    /// that registration's broker epoch. Such an event shows that the process knows its new epoch.
     pub(super) fn learn_registration(&mut self, nodes: &Nodes, node: NodeId, event: &Event) {
         let (sender, epoch) = match event {
             Event::Fetch { broker_epoch, .. } => (node, Some(*broker_epoch)),
@@ -111,7 +111,7 @@ impl PartitionOracle {
         if !self.is_unaware(b) {
             return None;
         }
-        // Treat it as if it had applied the oldest entry and its registration.
+        // For this step, treat the broker as if it had applied the oldest metadata entry and its own registration.
         let (oldest, entry) = (self.state.metadata.base, *self.state.metadata.entries.first()?);
         let registered = self.state.controller().incarnations[usize::from(b)];
         let broker = self.state.brokers.get_mut(usize::from(b))?;

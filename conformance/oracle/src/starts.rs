@@ -18,8 +18,8 @@ use super::partition::Reason;
 pub(super) struct LogStarts {
     /// The log start of each broker.
     at: Vec<Offset>,
-    /// Followers (the first field) whose leader (the second) has responded that the fetch offset is deleted, each with
-    /// the part of the leader's log that was below its log start at that time.
+    /// The fetches that got OFFSET_OUT_OF_RANGE because the fetch offset was deleted. Each entry has the follower, the
+    /// leader, and the part of the leader's log that was below its log start at that time.
     out_of_range: Vec<(BrokerId, BrokerId, EpochRuns)>,
     /// The offsets to which followers have reset their logs. A log that loses everything copied since the reset ends
     /// there.
@@ -219,7 +219,7 @@ impl LogStarts {
     }
 
     /// Handles the restart of a replica. Its log start checkpoint may be older than the last log start in the trace,
-    /// and its epoch cache anything in between.
+    /// and its epoch cache may begin anywhere between these two offsets.
     pub fn recovered(
         &mut self,
         state: &mut State<EpochRuns>,

@@ -34,7 +34,7 @@ const NOT_BY_NAME: &str = "Which fields a follower leaves out depends on earlier
 const KAFKA_TOO: &str = "A rejection that writes nothing is valid. The harm comes from another copy of the request \
      that is accepted later, and that breaks an invariant.";
 
-/// Kafka's brokers do this, ours do not.
+/// Kafka's brokers can read the records of a response late. Bellwether's broker does not.
 const LATE_READS: &str =
     "This happens only if a deposed leader reads the records of a response late, which no trace shows.";
 

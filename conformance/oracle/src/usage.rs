@@ -42,11 +42,11 @@ pub struct PartitionUsage {
 #[derive(Clone, Debug, Default)]
 pub(super) struct Usage {
     existing: BTreeMap<TopicPartition, Written>,
-    /// The partitions of deleted topics that had lost records by then.
+    /// The partitions of deleted topics that had lost records before the deletion.
     deleted: Vec<(TopicPartition, Losses)>,
 }
 
-/// A partition's usage, and the acknowledged records that it lacks, each run with its acks and epoch.
+/// A partition's usage, and the runs of acknowledged records that it lacks. Each run has its acks and leader epoch.
 #[derive(Clone, Debug)]
 struct Losses {
     usage: PartitionUsage,

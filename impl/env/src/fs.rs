@@ -244,7 +244,7 @@ impl File {
         }
     }
 
-    /// Locks the file, until this is dropped or the process ends.
+    /// Locks the file until this handle is dropped or the process ends.
     pub fn try_lock(&self) -> Result<(), TryLockError> {
         match &self.0 {
             Handle::Real(file) => file.try_lock(),

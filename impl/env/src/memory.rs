@@ -67,7 +67,7 @@ pub fn held() -> u64 {
     World::with(|world| world.held.load(Ordering::Relaxed)).unwrap_or_else(|| HELD.load(Ordering::Relaxed))
 }
 
-/// At most one value of each type.
+/// The values that [`shared`] returns, at most one of each type.
 #[derive(Default, Debug)]
 pub(crate) struct Shared(Mutex<Vec<Arc<dyn Any + Send + Sync>>>);
 
@@ -89,7 +89,7 @@ pub fn shared<T: Any + Default + Send + Sync>() -> Arc<T> {
     World::with(|world| world.shared.get()).unwrap_or_else(|| SHARED.get())
 }
 
-/// Bytes that count towards [`held`], until this is dropped.
+/// A number of bytes that count towards [`held`] until this value is dropped.
 #[derive(Debug)]
 pub struct Held {
     bytes: u64,

@@ -173,7 +173,7 @@ fn turn_away(socket: &tokio::net::TcpListener, context: &Context<'_>) -> Poll<()
     closed.unwrap_or(Poll::Ready(()))
 }
 
-/// How many connections the system accepts ahead of the broker, as in Tokio's own listeners.
+/// How many connections the system queues until the broker accepts them, as in Tokio's own listeners.
 const BACKLOG: u32 = 1024;
 
 /// One socket for IPv4 and IPv6, as in Java.
@@ -194,7 +194,7 @@ async fn everywhere(port: u16) -> io::Result<tokio::net::TcpListener> {
     }
 }
 
-/// For a connection that a program has accepted itself, outside any node.
+/// Wraps a connection that a program has accepted itself, outside any node.
 impl From<tokio::net::TcpStream> for TcpStream {
     fn from(stream: tokio::net::TcpStream) -> TcpStream {
         TcpStream(Stream::Real(stream, None))

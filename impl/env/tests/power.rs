@@ -27,7 +27,7 @@ async fn run(world: &Arc<World>, work: impl FnOnce() + Send + 'static) {
     wait.await.expect("done");
 }
 
-/// What is on the disk after `work` and a power cut, in all worlds.
+/// The distinct results of `look` after `work` and a power cut, over all seeds.
 fn outcomes<T: Ord>(work: fn(), look: fn() -> T) -> BTreeSet<T> {
     let outcome = |seed| {
         world(seed, async |world| {
@@ -73,7 +73,7 @@ fn a_killed_process_loses_its_locks_and_nothing_else() {
         })
         .await;
         world.kill(HOST);
-        // The file is still there, but the process is not.
+        // The file handle still exists, but its process has ended.
         let open = hold.recv().expect("open");
         assert!(open.sync_all().is_err());
         run(&world, || {

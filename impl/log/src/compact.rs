@@ -242,8 +242,8 @@ impl CompactionRun {
     pub fn next(&mut self, step: Step<'_>) -> Result<Option<Cleaned>, CleanError> {
         while let Some(group) = self.groups.pop_front() {
             self.at = group.start;
-            // An error ends the run. Otherwise it might remove a later marker whose transaction has batches that it has
-            // not seen.
+            // An error ends the run. If the run continued, it could remove a later marker although the failed group
+            // still has batches of that marker's transaction.
             if let Some(cleaned) = self.clean(group, step).inspect_err(|_| self.groups.clear())? {
                 return Ok(Some(cleaned));
             }
@@ -314,7 +314,8 @@ impl CompactionRun {
         Ok(Some(cleaned))
     }
 
-    /// Whether a batch has its producer's last sequence number, or is a marker with an epoch in which it wrote nothing.
+    /// Whether a batch has its producer's last sequence number. If the producer has written no data in its current
+    /// epoch, a marker with that epoch counts instead.
     fn is_last_of_producer(&self, header: &BatchHeader) -> bool {
         self.producers.get(&header.producer_id).is_some_and(|producer| match producer.last_offset {
             ..0 => header.is_control() && header.producer_epoch == producer.epoch,
@@ -363,7 +364,8 @@ fn failed(dir: &Option<PathBuf>, error: io::Error) -> LogError {
 }
 
 impl Sink {
-    /// Adds a batch, and its pieces if it is in memory already. `base` is the segment's base offset.
+    /// Adds a batch to the new segment, whose base offset is `base`. A batch from a log in memory comes with its
+    /// pieces.
     fn put(&mut self, (batch, place): Found, base: i64) -> Result<(), CleanError> {
         match self {
             Sink::Files(writer) => {

@@ -40,7 +40,8 @@ pub(crate) struct Files {
     pub producers: ProducerStates,
     /// Everything below this offset is on disk.
     recovery_point: i64,
-    /// The number of files created or deleted so far, and (next field) that number when the directory was last flushed.
+    /// `dir_changes` counts the files created or deleted so far. `dir_synced` is that count at the last flush of the
+    /// directory.
     dir_changes: u64,
     dir_synced: u64,
     /// The epoch checkpoint was written since the last flush.
@@ -363,8 +364,8 @@ impl Files {
         pairs.map(source).take_while(|source| source.next <= below).collect()
     }
 
-    /// Replaces the segments that a cleaned one was made of; `None` if they are gone. After an error, the log
-    /// refuses all writes.
+    /// Replaces the original segments with their cleaned segment. Returns `None` if the originals are gone. After an
+    /// error, the log refuses all writes.
     pub fn swap(&mut self, cleaned: &Cleaned) -> Result<Option<Leftovers>, LogError> {
         if self.failed {
             return Err(LogError::Failed);
@@ -411,7 +412,7 @@ impl Files {
         self.segments.iter().take(grown).skip(begin).map(first).collect()
     }
 
-    /// `start` is the start of the log.
+    /// Writes the epoch checkpoint. `start` is the log start offset.
     pub fn write_epochs(&mut self, entries: &[(i32, i64)], start: i64) -> Result<(), LogError> {
         self.epochs_dirty = true;
         // If compaction has left a gap at the start, the gap's epoch cannot be recovered from the batches, so the
@@ -550,8 +551,8 @@ pub fn delete_folder(dir: &Path) -> Result<Leftovers, LogError> {
     Ok(Leftovers(vec![aside]))
 }
 
-/// How many bytes at the front are whole batches that end at `below` or before it, and where the last one ends.
-/// Cuts the bytes off at the first hidden batch.
+/// Returns the length of the whole batches at the front of `bytes` that end at or below `below`, and the end offset of
+/// the last such batch. Truncates `bytes` at the first hidden batch.
 fn whole_batches(bytes: &mut Vec<u8>, below: i64, limit: Limit<'_>) -> Result<(usize, Option<i64>), LogError> {
     let (mut at, mut end) = (0, None);
     while let Some(rest) = bytes.get(at..).filter(|rest| rest.len() >= HEADER_LEN) {

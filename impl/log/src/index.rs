@@ -251,7 +251,7 @@ impl<E: IndexEntry> Index<E> {
         Ok(())
     }
 
-    /// Runs `look` on the file, which is opened only once for it.
+    /// Runs `look` on the index file. If the file is closed, opens it once for the whole call.
     fn look<T>(&self, look: impl Fn(&File) -> io::Result<T>) -> io::Result<T> {
         match &self.file {
             Some(file) => look(file),

@@ -527,7 +527,8 @@ impl Log {
     }
 
     /// The aborted transactions that began below `below` and ended at `from` or above, in the order of their markers
-    /// (`LocalLog.collectAbortedTransactions`). Reads no batches, and of the index only what can overlap the range.
+    /// (`LocalLog.collectAbortedTransactions`). Reads no batches, and only the index entries that can overlap the
+    /// range.
     pub fn aborted(&self, from: i64, below: i64) -> Result<Vec<AbortedTransaction>, LogError> {
         let mut search = Search { from, below, found: Vec::new() };
         match &self.storage {
@@ -574,9 +575,9 @@ impl Log {
         Some(run.with_aborted(self.aborted(i64::MIN, end)))
     }
 
-    /// Replaces the segments that a cleaned one was made of: the same offsets, with fewer records. The caller removes
-    /// the old files when convenient. Returns `None` and changes nothing if the log was truncated in the meantime, or
-    /// some of the segments were deleted. After an error the log must be reopened, which loses nothing.
+    /// Replaces the original segments with their cleaned segment, which has the same offsets but fewer records. The
+    /// caller removes the old files when convenient. Returns `None` and changes nothing if the log was truncated in the
+    /// meantime, or some of the segments were deleted. After an error the log must be reopened, which loses nothing.
     pub fn swap(&mut self, cleaned: Cleaned) -> Result<Option<Leftovers>, LogError> {
         if cleaned.generation != self.generation {
             return Ok(None);

@@ -33,7 +33,7 @@ struct Entry {
     next_offset: i64,
     max_timestamp: i64,
     size: u32,
-    /// Other batches do not change the producer state.
+    /// Whether the batch has a producer id. Batches without one do not change the producer state.
     has_producer: bool,
 }
 
@@ -44,8 +44,8 @@ impl Entry {
     }
 }
 
-/// The storage of a log in memory, batch by batch. Its segments are only boundaries, so that retention deletes what it
-/// would delete from files.
+/// The storage of a log in memory, batch by batch. Segments are only boundaries between batches. They exist so that
+/// retention deletes the same batches as in a log in files.
 #[derive(Debug)]
 pub(crate) struct Memory {
     entries: Vec<Entry>,
@@ -209,7 +209,7 @@ impl Memory {
         ends.map(source).collect()
     }
 
-    /// Replaces the segments that a cleaned one was made of with its batches. False if they are gone.
+    /// Replaces the original segments of `cleaned` with these batches. Returns false if the originals are gone.
     pub fn swap(&mut self, cleaned: &Cleaned, batches: &[([Bytes; 2], BatchHeader)]) -> bool {
         let replaces = &cleaned.replaces;
         let looks = |(_, extent): &(usize, Extent)| (extent.base_offset, extent.size);

@@ -142,8 +142,8 @@ impl Scan {
     }
 }
 
-/// Opens the segments up to the first bad batch, where the last segment's `size` then ends. For segments that end at
-/// `trusted_below` or before it, the indexes are trusted if they exist and fit; the others are read in full.
+/// Opens the segments up to the first bad batch, and ends the last segment's `size` before that batch. A segment that
+/// ends at or below `trusted_below` keeps its indexes if they exist and match it. All other segments are read in full.
 fn read(
     dir: &Path,
     bases: &[i64],
@@ -306,9 +306,9 @@ fn epochs(
         // A batch below the start may be all that compaction has left of the oldest epoch.
         for header in files.headers(files.start_offset()) {
             let header = header?;
-            // Compaction keeps the first batch of each epoch, but retention may since have deleted that of the oldest
-            // epoch. Starting that epoch too early is safe, because a follower only fetches more again. Starting it too
-            // late could make a follower keep diverging records.
+            // Compaction keeps the first batch of each epoch, but retention may since have deleted the first batch of
+            // the oldest epoch. Starting that epoch too early is safe, because a follower then only fetches more
+            // records again. Starting it too late could make a follower keep diverging records.
             let begins =
                 if cache.latest().is_none() && start > 0 { start.min(header.base_offset) } else { header.base_offset };
             cache.assign(header.leader_epoch, begins);

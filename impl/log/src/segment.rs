@@ -241,7 +241,7 @@ impl Segment {
 
     /// An offset of this segment below which every batch is earlier than `timestamp`.
     pub fn offset_before(&self, timestamp: i64) -> io::Result<i64> {
-        // Everything up to the entry's batch is earlier.
+        // All batches up to and including the entry's batch have earlier timestamps.
         let below = self.times.last_where(|e| e.timestamp < timestamp)?;
         Ok(below.map_or(self.base_offset, |e| e.offset.saturating_add(1)))
     }

@@ -17,7 +17,7 @@ fn small() -> LogConfig {
 
 #[derive(Clone, Debug)]
 enum Step {
-    /// Number of records, their size in bytes, a gap before them, and how much later their epoch is.
+    /// The number of records, their size in bytes, the offset gap before them, and the increase of the leader epoch.
     Append(usize, usize, i64, i32),
     Truncate(i64),
     Reset(i64),
@@ -60,7 +60,7 @@ struct Kept {
 struct Reference {
     start: i64,
     batches: Vec<Kept>,
-    /// How many of them are safely on disk.
+    /// How many of the batches are safely on disk.
     flushed: usize,
 }
 

@@ -12,7 +12,7 @@ use bytes::Bytes;
 const HOST: HostId = HostId(1);
 const DIR: &str = "/data/t-0";
 const SEEDS: u64 = 200;
-/// How often the power is cut in each of them.
+/// How often the power is cut for each seed.
 const CUTS: usize = 6;
 
 #[derive(Clone, Debug)]
@@ -29,7 +29,7 @@ struct Reference {
     batches: Vec<Kept>,
     /// The leader epoch of the next batch. An offset is never used twice in the same epoch.
     epoch: i32,
-    /// How many of them are on disk.
+    /// How many of the batches are on disk.
     flushed: usize,
     /// Contents before truncations that may not have reached the disk.
     before: Vec<Vec<Kept>>,

@@ -31,11 +31,11 @@ fn batch_of(records: usize, codec: Codec) -> Vec<u8> {
         bytes.extend_from_slice(&packed);
         bytes[22] = codec.id();
     }
-    // The target fixes length and CRC.
+    // The fuzz target corrects the length and the CRC.
     bytes
 }
 
-/// A file of the log target: its number, its size, its content.
+/// Appends a file in the input format of the fuzz target `log`: its number, its size and its content.
 fn file(out: &mut Vec<u8>, number: u8, content: &[u8]) {
     out.push(number);
     out.extend_from_slice(&(content.len() as u16).to_be_bytes());

@@ -221,7 +221,7 @@ fn fields(head: &[u8; HEADER_LEN]) -> BatchHeader {
 
 #[allow(clippy::indexing_slicing, reason = "each caller names a field of the header")]
 fn at<const N: usize>(head: &[u8; HEADER_LEN], from: usize) -> [u8; N] {
-    // `from` is one of the constants above, each with its field inside the header.
+    // `from` is always the fixed position of a field, so the range lies inside the header.
     let mut out = [0; N];
     out.copy_from_slice(&head[from..from + N]);
     out

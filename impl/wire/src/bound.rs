@@ -26,7 +26,8 @@ pub const LONGEST_STRING: usize = i16::MAX as usize;
 
 /// Memory for a string or bytes, in addition to the frame that they are a slice of.
 const HANDLE: usize = 32;
-/// Memory for an unknown tagged field: an entry of a map. The first one of a struct also takes the node of that map.
+/// Memory for an unknown tagged field, which is an entry in a map. A struct's first such field also allocates a node of
+/// the map (`TAG_NODE`).
 const UNKNOWN_TAG: usize = 96;
 const TAG_NODE: usize = 416;
 
@@ -169,7 +170,8 @@ impl Walker<'_> {
         }
         self.count(NAME, count, UNKNOWN_TAG)?;
         for _ in 0..count {
-            // Kafka's tags are positive 32-bit numbers; `kafka-protocol` counts others but does not write them again.
+            // Kafka's tags are positive 32-bit numbers. When `kafka-protocol` encodes a body again, it counts a larger
+            // tag but does not write it.
             let tag = take_u32(&mut self.rest).filter(|tag| i32::try_from(*tag).is_ok());
             let tag = tag.ok_or(BoundError::Length(NAME))?;
             let size = take_u32(&mut self.rest).ok_or(BoundError::Length(NAME))? as usize;

@@ -79,7 +79,7 @@ pub(crate) struct Place {
     first: i16,
     last: i16,
     tag: Option<i32>,
-    /// Other versions may leave it out even if it is set.
+    /// If the field is set, a version that lacks it leaves it out instead of failing.
     is_ignorable: bool,
 }
 
@@ -111,7 +111,7 @@ pub(crate) struct Output<'a> {
 }
 
 impl Output<'_> {
-    /// Continues after `bytes`.
+    /// An output that appends to `bytes`.
     pub(crate) fn new(version: i16, flexible: bool, bytes: Vec<u8>) -> Self {
         Output { version, flexible, bytes, records: [].iter(), cuts: Vec::new() }
     }

@@ -52,8 +52,8 @@ pub struct FetchPartition {
     pub last_stable_offset: i64,
     /// The first offset of the log.
     pub log_start_offset: i64,
-    /// (epoch, end offset): the largest epoch that the leader knows up to the one that the follower fetched last, and
-    /// its end (KIP-595), from version 12.
+    /// The diverging epoch and its end offset (KIP-595), from version 12. It is the leader's largest epoch that is not
+    /// above the follower's last fetched epoch.
     pub diverging: Option<(i32, i64)>,
     /// (node id, epoch) of the leader, if the client had the wrong one, from version 12.
     pub current_leader: Option<(i32, i32)>,

@@ -61,7 +61,7 @@ pub struct ResponseTree {
     /// Its fields.
     pub body: Struct,
     exchange: Exchange,
-    /// With four bytes for the length.
+    /// The response header, preceded by four bytes for the length prefix.
     header: Vec<u8>,
 }
 
@@ -211,7 +211,7 @@ impl Struct {
         }
     }
 
-    /// Sets a string that is not null, to at most [`crate::LONGEST_STRING`] bytes.
+    /// Sets a string field, unless it is null. The caller must keep `text` within [`crate::LONGEST_STRING`] bytes.
     pub fn set_text(&mut self, name: &str, text: &str) {
         if let Some(Value::Text(place)) = self.get_mut(name) {
             *place = Bytes::copy_from_slice(text.as_bytes());

@@ -87,7 +87,8 @@ fn removable(group: &Group, members: &[String]) -> Checked {
     }
 }
 
-/// Checks the group epoch after members have joined or left, or something else has changed.
+/// Checks the new group epoch of an event, if it has one. `due` says that members have joined or left, which requires a
+/// new epoch.
 fn new_epoch(group: &Group, epoch: Option<i32>, due: bool, rules: Rules) -> Checked {
     match epoch {
         // Changes of subscriptions and topics also start an epoch, and the trace does not show them.
@@ -279,7 +280,8 @@ fn joins(group: &Group, e: &GroupJoin, rules: Rules) -> Checked {
 
 // Offsets.
 
-/// TxnOffsetCommit names its member only since KIP-447, and is accepted while a rebalance completes.
+/// Checks a TxnOffsetCommit. The request names its member only since KIP-447, and it is accepted even while a rebalance
+/// is completing.
 fn commit_in_transaction(group: Option<&Group>, e: &OffsetCommit, rules: Rules) -> Checked {
     let no_epoch = if group.is_some_and(|g| g.consumer) { e.epoch == -1 } else { e.epoch < 0 };
     if no_epoch && e.member.is_empty() && e.instance.is_none() {

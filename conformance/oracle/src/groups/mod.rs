@@ -39,7 +39,7 @@ struct Write {
     changes: Vec<(String, Change)>,
 }
 
-/// What is committed on any node.
+/// The committed part of the log: the groups that it stores, and its end offset.
 #[derive(Clone, Copy)]
 struct CommittedLog<'a> {
     groups: &'a Groups,
@@ -63,10 +63,12 @@ struct Coordinator {
     before: Option<(String, Option<Group>)>,
     /// The high watermark on its node.
     high_watermark: i64,
-    /// The end offsets of the appends whose responses are still due, each with the assignment that it stores, if any.
-    /// Responses are sent in this order. The first entry is the last append that already has its response.
+    /// The end offsets of the appends whose responses are not sent yet, each with the assignment that the append
+    /// stores, if any. Responses are sent in this order. The first entry is an exception: it is the last append whose
+    /// response was already sent.
     ends: VecDeque<(i64, Option<(String, i32)>)>,
-    /// By group and partition: the committed offset before each append, kept while a response may still return it.
+    /// By group and partition: the end offset of each append, and the committed offset before that append. An entry is
+    /// kept while an OffsetFetch response may still return the old offset.
     were: BTreeMap<(String, TopicPartition), VecDeque<(i64, i64)>>,
     /// By producer id: the groups for which its open transaction has offsets.
     open: BTreeMap<i64, BTreeSet<String>>,
@@ -133,8 +135,8 @@ impl Coordinators {
         self.nodes.clear();
     }
 
-    /// Handles the partition's own events: what a coordinator has appended, and what is committed. `entry` is what
-    /// the event appends for a transaction.
+    /// Handles the partition's replication events, which show a coordinator's appends and the high watermark. `entry`
+    /// is the batch that the event appends for a transactional producer, if any.
     pub(super) fn replicated(
         &mut self,
         partition: &PartitionOracle,
@@ -227,7 +229,7 @@ impl Coordinators {
         let judge = |rules| coordinator.judge(event, log, &deleted, rules);
         if let Err(why) = judge(rules) {
             let explains = |rule: &&Rule| rule.model() == "groups" && judge(rules.without(**rule)).is_ok();
-            // Search from the end, because later rules are more specific: they say what an epoch permits, not only that
+            // Try the last rules first, because they are more specific: they say what an epoch permits, not only that
             // the epoch is wrong.
             let id = why.id.or_else(|| Rule::ALL.iter().rev().find(explains).map(|rule| rule.id()));
             return Err(Reason { id, ..why });
@@ -333,7 +335,7 @@ fn compare(groups: &Groups, load: &GroupLoad, deleted: impl Fn(TopicId) -> bool,
 }
 
 impl Coordinator {
-    /// The changes that an appended batch of this many records makes.
+    /// The changes that a newly appended batch of `count` records makes to the groups.
     fn changes_in(&mut self, count: i64, entry: Option<Entry>) -> Result<Vec<(String, Change)>, Reason> {
         let changes = std::mem::take(&mut self.due);
         let (group, producer) = match (changes.last(), entry) {
@@ -443,8 +445,8 @@ impl Coordinator {
         deleted: impl Fn(TopicId) -> bool,
         rules: Rules,
     ) -> Result<(), Reason> {
-        // A new leader's high watermark may lag. So within the loaded log, only the end of the committed part is
-        // acceptable.
+        // A new leader's high watermark may lag behind the log that its coordinator has loaded. A response may then
+        // show an earlier state than the loaded one, but only the state at the end of the committed log.
         let early = e.end < self.loaded_end && e.end == log.end;
         if !early && !self.ends.iter().any(|(end, _)| *end == e.end) {
             return Err(Reason::new("no append ends at that offset"));
@@ -487,7 +489,7 @@ impl Coordinator {
         }
     }
 
-    /// Marks all appends up to this offset as answered.
+    /// Records that the responses for all appends up to this offset have been sent.
     fn answered(&mut self, end: i64) {
         while self.ends.get(1).is_some_and(|(next, _)| *next <= end) {
             self.ends.pop_front();
@@ -550,7 +552,7 @@ impl Coordinator {
             }
             Event::OffsetFetch(e) => self.shown(e.end),
             Event::ShareGroup(_) => self.due.push((name, Change::Share)),
-            // The group has been stable since it was loaded, or has moved on.
+            // The coordinator loaded this assignment from the log. The group has been stable since, or has moved on.
             Event::GroupStable(e) if self.has_loaded(e) => {}
             Event::OffsetDelete(e) => self.due.push((name, Change::Forgotten(e.partitions.clone()))),
             Event::GroupDelete(e) => self.due.push((name, Change::Deleted(e.records))),
@@ -598,7 +600,7 @@ impl Coordinator {
 
     /// Notes that a response has returned the offsets as of `end`. Later responses must not return older ones.
     fn shown(&mut self, end: i64) {
-        // Requests waiting for a response at the same end offset remain.
+        // Keep the append that ends exactly at `end`: its request may still be waiting for a response.
         while self.ends.get(1).is_some_and(|(next, _)| *next < end) {
             self.ends.pop_front();
         }

@@ -6,8 +6,8 @@ use bellwether_trace::TopicPartition;
 
 use super::state::Committed;
 
-/// By partition, in the order of their records: the producer id and its offset. An offset is dropped when a later
-/// record takes effect, but the partition stays pending until the marker.
+/// For each partition, the pending commits in log order, each as a producer id and an offset. The offset becomes `None`
+/// when a later record takes effect, but the partition stays pending until the marker.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub(super) struct Pending(BTreeMap<TopicPartition, Vec<(i64, Option<Committed>)>>);
 

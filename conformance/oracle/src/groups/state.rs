@@ -1,5 +1,5 @@
-//! A group of any size, with the names of the model `groups`: either as stored in the log, or as in the memory of its
-//! coordinator.
+//! A consumer group of any size, either as stored in the log or as held in its coordinator's memory. The names follow
+//! those of the model `groups`.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write as _;
@@ -71,7 +71,7 @@ pub(super) enum Change {
         generation: i32,
         members: Vec<(String, Option<String>)>,
         topics: BTreeSet<TopicId>,
-        /// The group was converted from KIP-848, and its first rebalance is due under any coordinator.
+        /// The group was converted from KIP-848, so any coordinator that has it must begin a rebalance.
         unsettled: bool,
     },
     /// A member of a KIP-848 group, possibly replacing another one.
@@ -87,7 +87,7 @@ pub(super) enum Change {
         members: Vec<LoadedMember>,
     },
     Epoch(i32),
-    /// The member's own data, which is not traced.
+    /// A change of a member's metadata, whose content the trace does not show.
     About,
     Target(Vec<Target>),
     Removed(Vec<String>),
@@ -95,7 +95,7 @@ pub(super) enum Change {
         by: String,
         epoch: i32,
         offsets: Vec<GroupOffset>,
-        /// The producer id, if they belong to a transaction.
+        /// The producer id, if the offsets belong to a transaction.
         producer: Option<i64>,
     },
     /// The marker of a transaction with offsets of this group.

@@ -87,10 +87,10 @@ pub struct View {
     pub open: BTreeMap<i64, Span>,
     pub ended: Spans,
     pub aborted: Spans,
-    /// The highest log start so far. State that is rebuilt from the log may lack what was below it.
+    /// The highest log start so far. State that is rebuilt from the log may lack the batches below this offset.
     pub deleted: i64,
-    /// The replica may treat markers below this offset as committed: either they were, or it found them during
-    /// recovery.
+    /// The replica may treat markers below this offset as committed: either they were committed, or the replica found
+    /// them during recovery.
     pub settled: i64,
 }
 
@@ -149,13 +149,13 @@ impl Ledger {
 }
 
 impl View {
-    /// The most that the replica can know about a producer.
+    /// The upper bound of the replica's state of a producer: the state if the replica has forgotten nothing.
     pub fn at_most(&self, id: i64) -> Option<History> {
         self.producers.get(&id).copied()
     }
 
-    /// The least that the replica must know about a producer. It may have lost anything else through expiry or
-    /// retention, and may or may not have recovered it from its log or a snapshot.
+    /// The lower bound of the replica's state of a producer: the part that the replica cannot have forgotten. It may
+    /// have lost the rest through expiry or retention, and may or may not have recovered it from its log or a snapshot.
     pub fn at_least(&self, id: i64) -> Option<History> {
         let from = self.forgotten.get(&id).map_or(self.deleted, |end| self.deleted.max(*end));
         let history = self.at_most(id).filter(|history| history.last.0 >= from)?;

@@ -22,7 +22,8 @@ pub(super) struct Disk {
     pub flushed: LogEnd,
     /// The end of the log before the last write, while that write may still fail.
     before_write: Option<LogEnd>,
-    /// The logs that were cut or replaced since the last flush, each as its flushed part and its end.
+    /// The earlier versions of the log that were truncated or replaced since the last flush. Each is a pair: the end of
+    /// its flushed part, and its end.
     undone: Vec<(LogEnd, LogEnd)>,
     /// The end offsets of the node's snapshots, beginning with the one that it started with.
     snapshots: BTreeSet<i64>,
@@ -151,7 +152,7 @@ pub(super) fn recover(
         all.inherited_commit = all.inherited_commit.max(high_watermark);
         all.inherited_epoch = all.inherited_epoch.max(log.epoch);
     }
-    // A node that takes its epoch from its log may still store it.
+    // If the node took its epoch from its log, that election state may not be on disk yet, and may be stored later.
     let is_from_log = election == Election { epoch: log.epoch, leader: None, voted: None };
     let unstored = Vec::from_iter(is_from_log.then_some(election));
     let mut member = Member {

@@ -90,7 +90,7 @@ impl Step<'_> {
             let voter = self.voters().iter().find(|voter| voter.id == *id);
             let voter = *voter.ok_or_else(|| Reason::new(format!("node {id} is not a voter")))?;
             let grant = |pre_vote| self.all.messages.find(Message::Grant { candidate, voter, epoch, pre_vote });
-            // A candidate that has timed out may take a late vote for a pre-vote.
+            // A candidate that has timed out may count a late vote as a pre-vote.
             let Some(may_leave) = grant(pre_vote).or(grant(false)) else {
                 let why = format!("voter {voter} has granted nothing in this round");
                 if let Some((epoch, pre_vote)) = self.all.messages.last_grant(candidate, voter) {

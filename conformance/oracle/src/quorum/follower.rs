@@ -15,8 +15,8 @@ impl Step<'_> {
         if log != before {
             guard(guards::may_send(self.rules, log.offset, term.flushed), "the leader has not flushed these records")?;
         }
-        // If any of the leader's high watermarks explains the follower's, then so does the lowest one that is at least
-        // as high.
+        // Only one of the leader's high watermarks needs checking: the lowest that is not below the follower's. If any
+        // of them explains the follower's high watermark, this one does.
         let leaders = term.high_watermarks.range(high_watermark..).next();
         // A follower may keep its high watermark below the new records, because their write can still fail.
         let explains = |leaders: &i64| {

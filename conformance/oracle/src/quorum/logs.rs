@@ -1,5 +1,5 @@
-//! All metadata logs of a run, as one tree. Only the leader of an epoch writes batches of that epoch, so the end of a
-//! log identifies all of it, and copying or truncating it takes no work.
+//! All metadata logs of a run, as one tree. Only the leader of an epoch writes batches of that epoch, so a log's last
+//! epoch and end offset identify its whole content. Copying or truncating a log therefore takes no work.
 
 use std::collections::BTreeMap;
 
@@ -11,7 +11,8 @@ pub(super) struct Logs {
     branches: BTreeMap<i32, Branch>,
     /// The batches that name voters, by their end.
     changes: BTreeMap<LogEnd, Change>,
-    /// The logs that are older than the run, by the end of their snapshot and their own, with their changes of voters.
+    /// The changes of voters in each log that is older than the run. The key is the end offset of the log's snapshot,
+    /// and the end of the log.
     inherited: BTreeMap<(i64, LogEnd), Vec<Change>>,
 }
 
@@ -49,7 +50,7 @@ impl Logs {
         self.branches.insert(epoch, branch);
     }
 
-    /// Adds a batch that leads from one end to another.
+    /// Adds a batch that extends a log from the end `from` to the end `to`.
     pub fn append(&mut self, from: LogEnd, to: LogEnd, change: Option<Change>) {
         let last_change = if change.is_some() { Some(to) } else { self.last_change_at(from) };
         self.changes.extend(change.map(|change| (to, change)));
@@ -112,8 +113,8 @@ impl Logs {
         if offset == 0 { LogEnd::default() } else { LogEnd { epoch: log.epoch, offset } }
     }
 
-    /// Whether `prefix` is the end of a batch in `log`, or the end of the empty log. Within an inherited part, whose
-    /// batches are unknown, whether that is possible.
+    /// Whether `prefix` is the end of a batch in `log`, or the end of the empty log. The batches of an inherited part
+    /// are unknown, so there the result is true if a batch could end at `prefix`.
     pub fn contains(&self, log: LogEnd, prefix: LogEnd) -> bool {
         let end = self.epoch_end(log, prefix.epoch);
         let is_end = match self.branches.get(&prefix.epoch) {

@@ -13,7 +13,7 @@ pub(super) enum Message {
     Epoch { epoch: i32, leader: Option<NodeId> },
     /// A request for votes or pre-votes.
     Ask { candidate: ReplicaKey, epoch: i32, log: LogEnd, pre_vote: bool },
-    /// A vote or pre-vote. It is noted both with the voter's directory and without.
+    /// A granted vote or pre-vote. It is recorded twice: with the voter's directory id, and without it.
     Grant { candidate: NodeId, voter: ReplicaKey, epoch: i32, pre_vote: bool },
     /// A fetch.
     Fetch { replica: ReplicaKey, epoch: i32, log: LogEnd },
@@ -21,7 +21,7 @@ pub(super) enum Message {
     Snapshot { node: NodeId, offset: i64 },
 }
 
-/// The messages so far. If a sender had to hold a message back, the entry names the rule that requires this.
+/// The messages so far. If a rule forbade the sender to send a message yet, the message's entry names that rule.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub(super) struct Messages(BTreeMap<Message, GuardResult>);
 

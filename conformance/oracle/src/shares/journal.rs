@@ -76,7 +76,7 @@ impl<K: Ord + Clone, V: Clone, N> Journal<K, V, N> {
         self.nodes.insert(node, Coordinator { values, due: None });
     }
 
-    /// A coordinator changes a value, if its next append succeeds.
+    /// Records a coordinator's change of a value. The change takes effect if the coordinator's next append succeeds.
     pub(super) fn step(
         &mut self,
         node: NodeId,

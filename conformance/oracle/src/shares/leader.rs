@@ -84,7 +84,7 @@ impl Leader {
         Leader { leader_epoch, state_epoch, start, end, records: records.collect(), writes: BTreeMap::new() }
     }
 
-    /// The leader that a `share-load` shows.
+    /// The leader's state according to a `share-load` event.
     pub(super) fn shown(view: &ShareView) -> Result<Leader, Reason> {
         need(view.start >= 0, "the start offset is negative")?;
         Ok(Leader::new(view, view.start, &entries(&view.ranges)?))
@@ -107,7 +107,8 @@ impl Leader {
         self.writes.values_mut().for_each(|sent| sent.is_committed |= *sent.content == *write);
     }
 
-    /// The leader after a step. With `knows_stored`, a confirmed write must have been seen committed.
+    /// The leader's state after a step. If `knows_stored` is true, a write may succeed only after the oracle has seen a
+    /// share coordinator commit it.
     pub(super) fn next(
         &self,
         rules: Rules,
@@ -179,7 +180,7 @@ impl Leader {
         over.for_each(|(offsets, _)| self.records.remove(offsets));
     }
 
-    /// The records in a range, divided at the start offset.
+    /// The known records in a range, as runs with the same state. No run crosses the start offset.
     fn known(&self, range: Range<i64>) -> impl Iterator<Item = (Range<i64>, Record)> + use<> {
         let sides = [range.start..range.end.min(self.start), range.start.max(self.start)..range.end];
         let pieces = sides.map(|side| pieces(&self.records, side)).into_iter().flatten();
@@ -212,7 +213,8 @@ impl Step<'_> {
         }
     }
 
-    /// Like the next two methods, returns whether the leader must send a write to the share coordinator.
+    /// Applies a member's acknowledgements. Returns whether the leader must send a write to the share coordinator, as
+    /// `close` and `expire` do.
     fn acknowledge(
         &mut self,
         member: &str,

@@ -74,9 +74,9 @@ pub(super) struct Shares {
     leaders: BTreeMap<Key, BTreeMap<NodeId, Leader>>,
     /// By node, group and member.
     sessions: BTreeMap<(NodeId, String, String), Session>,
-    /// By leader epoch: what reads have found, each with its time.
+    /// By key and leader epoch: the states that reads have returned, each with the value of `steps` at the read.
     reads: BTreeMap<(Key, i32), VecDeque<(u64, Stored)>>,
-    /// The time and the state epoch of the last initialisation.
+    /// For the last initialisation of each key: the value of `steps` at that time, and the state epoch.
     initialized: BTreeMap<Key, (u64, i32)>,
     /// The number of sessions, reads and initialisations so far.
     steps: u64,

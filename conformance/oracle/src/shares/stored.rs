@@ -46,7 +46,7 @@ pub(super) fn entry(range: &StateRange) -> Result<(Range<i64>, Entry), Reason> {
     Ok((offsets(&range.offsets)?, (stage, count)))
 }
 
-/// The ranges of an event, however they are divided.
+/// The state ranges of an event as a map, which does not depend on how the event splits them.
 pub(super) fn entries(ranges: &[StateRange]) -> Result<Entries, Reason> {
     need(ranges.is_sorted_by(|a, b| a.offsets.end <= b.offsets.start), "the ranges must ascend")?;
     ranges.iter().map(entry).collect()

@@ -15,7 +15,7 @@ use super::{Checked, guard, invariant, need};
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub(super) struct Decisions(BTreeMap<(Producer, i32, bool), Sent>);
 
-/// Before KIP-890, several transactions send the same marker.
+/// A marker that was sent. Before KIP-890, several transactions of a producer can send identical markers.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 struct Sent {
     /// Whether the marker may belong to KIP-890's protocol (`raised`), and whether to the older protocol (`older`).

@@ -24,12 +24,13 @@ pub(super) struct Verifications {
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 struct Verification {
     guard: u64,
-    /// The producer epochs that the leader has asked about, and those that a coordinator has confirmed since.
+    /// `asked` has the producer epochs that the leader has sent to the coordinator, each with the kind of request.
+    /// `agreed` has the epochs that a coordinator has confirmed since.
     asked: BTreeSet<(Asked, i16)>,
     agreed: BTreeSet<i16>,
 }
 
-/// What a leader wants from the coordinator.
+/// The leader's request to the coordinator: verify that the partition is in the transaction, or add it.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub(super) enum Asked {
     Verify,
@@ -111,7 +112,8 @@ impl Verifications {
         invariant(Invariant::TxnOpenIsKnown, agreed, "no coordinator has agreed since the leader asked")
     }
 
-    /// `written` is the epoch of the producer's last batch, which need not belong to a transaction.
+    /// Checks how the leader handles a marker. `written` is the epoch of the producer's last batch, which need not
+    /// belong to a transaction.
     pub(super) fn mark(&mut self, rules: Rules, view: &View, written: Option<i16>, e: &TxnMarker) -> Checked {
         let id = e.producer.id;
         let marker = Marker { epoch: e.producer.epoch.into(), coordinator: e.coordinator_epoch, raised: e.raised };

@@ -42,7 +42,7 @@ pub(super) struct Transactions {
     decisions: Decisions,
     /// The id of each topic name: coordinators know only names.
     topics: BTreeMap<String, TopicId>,
-    /// The names of deleted topics. A coordinator may miss such a topic even after it was created again.
+    /// The names of deleted topics. A coordinator may treat such a topic as missing even after it was created again.
     deleted: BTreeSet<String>,
     /// The transactional id that each producer id was given to.
     owners: BTreeMap<i64, String>,

@@ -21,12 +21,13 @@ pub(super) struct Read {
 }
 
 impl Read {
-    /// `compacted`: aborted transactions may have been removed from the log.
+    /// Checks the last stable offset and the aborted transactions of a read. If `compacted` is true, compaction may
+    /// have removed aborted transactions from the log.
     pub(super) fn check(&self, rules: Rules, view: &View, e: &TxnRead, compacted: bool) -> Checked {
         let (lowest, mut highest) = self.last_stable(view);
         if compacted && !self.leads {
-            // A follower may have copied a part of the log from which compaction has removed a transaction, and not yet
-            // have its marker.
+            // A follower may have copied a part of the log from which compaction has removed a transaction's records.
+            // Until it also copies the marker, it does not know of the transaction.
             highest = self.high_watermark;
         }
         // The arrival of a fetch has no event. A fetch that finds no stable records waits, and then reads the log a
@@ -43,8 +44,8 @@ impl Read {
         self.check_aborted(rules, view, &e.aborted, compacted)
     }
 
-    /// The range of valid last stable offsets: the lowest follows from all that the replica can know, the highest from
-    /// what it must know.
+    /// The lowest and the highest valid last stable offset. The lowest applies if the replica remembers every
+    /// transaction, and the highest if it remembers only the transactions that it cannot have lost.
     fn last_stable(&self, view: &View) -> (i64, i64) {
         let ending = view.ended.overlapping(self.high_watermark, self.high_watermark);
         let possible = ending.iter().map(|(span, _)| span.first).chain(view.open.keys().next().copied());
@@ -56,7 +57,8 @@ impl Read {
         (bound(possible.min()), bound(certain.min()))
     }
 
-    /// As in Kafka, the list may go on with transactions that begin after the records.
+    /// Checks the list of aborted transactions. As in Kafka, the list may also include transactions that begin after
+    /// the returned records.
     fn check_aborted(&self, rules: Rules, view: &View, listed: &[AbortedTxn], compacted: bool) -> Checked {
         let below = listed.iter().map(|txn| txn.first_offset.saturating_add(1)).fold(self.end, i64::max);
         let aborted = view.aborted.overlapping(self.from, below).into_iter();

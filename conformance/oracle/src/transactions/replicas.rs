@@ -31,7 +31,8 @@ pub(super) struct Replicas {
     compacted: bool,
 }
 
-/// Ignores the last reads until a transaction has written here, so that they commute with other events.
+/// Equality ignores `reads` until a transaction has written to the partition. Until then, the order of a read and other
+/// events makes no difference.
 impl PartialEq for Replicas {
     fn eq(&self, other: &Self) -> bool {
         (&self.name, &self.verifications, &self.announced, &self.committed, self.compacted)
@@ -40,7 +41,7 @@ impl PartialEq for Replicas {
     }
 }
 
-/// The first event of a step that has two.
+/// Some steps have two events. This holds the content of the first event until the second one arrives.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 enum Announced {
     Batch(Entry),
@@ -182,8 +183,8 @@ fn check_forgotten(rules: Rules, view: &View, producers: &[i64], since: Option<i
     for history in producers.iter().filter_map(|id| view.at_least(*id)) {
         invariant(Invariant::TxnOpenIsKnown, history.open.is_none(), "a producer has an open transaction")?;
         if let (_, Content::Marker { timestamp, coordinator_epoch, .. }) = history.last {
-            // An administrator's marker may have no coordinator epoch, and then leaves no trace in the producer's
-            // state.
+            // An administrator's marker may have no coordinator epoch. The producer's state does not record such a
+            // marker, so the marker does not delay the expiry.
             let since = since.or((coordinator_epoch < 0).then_some(timestamp));
             guard(guards::may_forget(rules, timestamp, since), "the last marker of a producer is too recent")?;
         }

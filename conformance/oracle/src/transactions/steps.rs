@@ -137,7 +137,7 @@ impl Before<'_> {
                 (changed(state, next.ok_or_else(|| Reason::new("no transaction is open"))?), &e.state)
             }
             Event::TxnComplete(e) => {
-                // A trace does not tell which decision has prompted a completion.
+                // A trace does not show which decision caused a completion.
                 let awaited = guards::may_complete(self.rules, state.phase.into(), false);
                 guard(awaited, "no transaction waits for its completion")?;
                 let phase = guards::completed(decision(state) == Some(true)).into();
@@ -163,7 +163,8 @@ impl Before<'_> {
         self.own_id && producer.id != state.producer.id && producer.epoch >= EXHAUSTED - 1 && state.producer.epoch == 0
     }
 
-    /// The outcome that stands for a guard's reply. `store` makes the new state from what the guard has chosen.
+    /// Converts a guard's reply to the expected outcome, or to `None` if the request must wait. `store` builds the new
+    /// state from the phase and epoch that the guard has chosen.
     fn outcome(self, reply: Reply, store: impl FnOnce(Stored) -> TxnState) -> Option<TxnOutcome> {
         match reply {
             Reply::Fenced => Some(Refuses(TxnError::ProducerFenced)),

@@ -108,7 +108,7 @@ impl Link {
         let addresses @ [local, remote] = addresses(stream, stream.peer_addr()?)?;
         let mut state = process.host.hosts.network.state.lock();
         state.opened.insert(addresses);
-        // Until now, the other end may have mistaken this for a client's connection, and held it back.
+        // Until now, the accepting host may have mistaken this connection for a client's, and held back its reads.
         state.held.remove(&([remote, local], Direction::In)).into_iter().for_each(Waker::wake);
         drop(state);
         Ok(Some(Arc::new(Link { process, addresses, is_accepted: false })))

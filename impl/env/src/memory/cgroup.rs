@@ -37,7 +37,7 @@ fn folders(mount: &str, groups: &str) -> Option<(PathBuf, PathBuf)> {
 
 fn limit_in(folder: &Path, read: Read<'_>) -> Option<u64> {
     let version_2 = || read(&folder.join("memory.max"));
-    // Unlike `memory.limit_in_bytes`, this includes the groups above that are not mounted.
+    // Unlike `memory.limit_in_bytes`, the hierarchical limit includes ancestor groups that are not mounted.
     let inherited = || {
         let statistics = read(&folder.join("memory.stat"))?;
         statistics.lines().find_map(|line| line.strip_prefix("hierarchical_memory_limit ")).map(str::to_owned)

@@ -120,7 +120,7 @@ impl State {
         self.root.find(path)
     }
 
-    /// The directory that a path ends in, and the last name of the path, whether that exists or not.
+    /// Splits a path into its parent directory and its last component. Only the parent has to exist.
     fn place(&self, path: &Path) -> io::Result<(Arc<Mutex<Folder>>, OsString)> {
         let parent = self.root.find(path.parent().unwrap_or(Path::new("")))?;
         let folder = parent.folder()?.clone();

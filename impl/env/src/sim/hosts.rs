@@ -12,7 +12,7 @@ use super::{World, process};
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub struct HostId(pub u32);
 
-/// A process: its machine, and how many ran there before.
+/// A process: its machine, and its number among the processes of that machine, counted from 1.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub struct Process {
     /// The host that it runs on.
@@ -81,8 +81,8 @@ impl Hosts {
 
 /// Processes and clocks.
 impl World {
-    /// Starts a process on a host, in place of the one that ran there. `main` and the tasks that it spawns belong to
-    /// it.
+    /// Starts a process on a host, after killing the host's previous process. `main` and the tasks that it spawns
+    /// belong to the new process.
     pub fn start<F: Future<Output: Send + 'static> + Send + 'static>(
         &self,
         host: HostId,

@@ -198,8 +198,8 @@ impl World {
         });
     }
 
-    /// Resets connections that other hosts still have to this host from before a power cut. What a killed process had
-    /// written is still in transit.
+    /// Resets the connections that other hosts still have to this host from before a power cut. The connections of a
+    /// process that was only killed are left alone, because the data that it wrote is still in transit.
     pub(super) fn reset_old(&self, process: Process) {
         self.each_pipe(|pipe| {
             let is_old = [pipe.from, pipe.to].iter().any(|end| end.host == process.host && *end != process);

@@ -107,7 +107,7 @@ impl Tasks {
         Tasks { ready, main, waiting: Mutex::default(), last: AtomicU64::new(MAIN), polls: AtomicU64::new(0) }
     }
 
-    /// Sets the waker for when a task becomes ready while none runs.
+    /// Sets the waker of the runtime, which is woken if a task becomes ready while no task is running.
     pub(super) fn wakes(&self, runtime: &Waker) {
         *self.ready.runtime.lock() = Some(runtime.clone());
     }

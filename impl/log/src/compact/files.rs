@@ -125,8 +125,8 @@ pub(crate) fn discard(dir: &Path, base: i64, run: u64) {
 pub(crate) fn swap(dir: &Path, bases: &[i64], run: u64, removes_markers: bool) -> io::Result<(Segment, Leftovers)> {
     let Some(&base) = bases.first() else { return Err(io::ErrorKind::InvalidInput.into()) };
     if removes_markers {
-        // Delete earlier snapshots first. A transaction that is open in one of them would never end once its marker is
-        // gone.
+        // Delete earlier snapshots first. If a transaction is open in such a snapshot and its marker is removed, a log
+        // that loads the snapshot would never end the transaction.
         snapshot::invalidate(dir, ..=base)?;
     }
     let swap = name(dir, base, segment::SUFFIX, SWAP);

@@ -17,7 +17,7 @@ const BUFFER: usize = 512 * 1024;
 #[derive(Debug)]
 pub(crate) enum Content {
     File(PathBuf),
-    /// Each batch as its stamp and the rest.
+    /// Each batch in two pieces: its first 16 bytes (the stamp), and the rest.
     Memory(Vec<[Bytes; 2]>),
 }
 

@@ -105,7 +105,8 @@ fn clean(log: &mut Log, from: i64, below: i64, how: Compaction) -> Result<i64, C
     Ok(cleaning.end())
 }
 
-/// Checks what is true of every log that was cleaned up to `cleaned` at most, with keys read up to `read` at most.
+/// Checks the invariants of a compacted log. The cleaner has removed records only below `cleaned`, and has read keys
+/// only below `read`.
 fn sound(log: &Log, reference: &Reference, cleaned: i64, read: i64, now: i64) -> Result<(), TestCaseError> {
     prop_assert_eq!(log.end_offset(), reference.end);
     let batches = content(log);
@@ -163,12 +164,14 @@ fn reopen(dir: &Path, recovery_point: i64) -> (Log, Recovery) {
 
 #[derive(Clone, Debug)]
 enum Step {
-    /// Keys, some of them deleted; a codec; perhaps a producer; a gap before the batch; how much later its epoch is.
+    /// Appends a batch. The fields are its keys (each with whether it is a tombstone), its codec, its producer if any,
+    /// the offset gap before it, and the increase of the leader epoch.
     Append(Vec<(u8, bool)>, u8, Option<i64>, i64, i32),
     Roll,
-    /// Up to this offset, with room for this many keys, this many ms after the previous step.
+    /// Runs the cleaner. The fields are the offset to clean up to, the number of keys that fit into memory, and the
+    /// time in ms since the previous step.
     Clean(prop::sample::Index, u64, i64),
-    /// Perhaps without a clean shutdown, and perhaps with the epoch checkpoint lost.
+    /// Reopens the log, with or without a clean shutdown, and with or without the epoch checkpoint.
     Reopen(bool, bool),
 }
 
@@ -478,8 +481,8 @@ fn lookups_by_timestamp_work_after_cleaning() {
     let dir = TempDir::new().expect("a folder");
     for mut log in [Log::memory(SMALL), reopen(dir.path(), 0).0] {
         let mut reference = Reference::default();
-        // The latest record of all is superseded by one with an earlier timestamp, and its batch stays for its
-        // producer.
+        // The record with the largest timestamp is superseded by a record with an earlier timestamp. The emptied batch
+        // stays, because it is its producer's last batch.
         for (key, time, producer) in
             [(1, 100, None), (2, 900, Some((7, 0))), (2, 300, None), (1, 200, None), (3, 10, None)]
         {

@@ -11,9 +11,9 @@ use crate::segment::Segment;
 use crate::{aborted, snapshot};
 
 impl Files {
-    /// Loads the producer state at the end of the log, after it was opened or truncated. Deletes snapshots above the
-    /// end. Batches below the log start that are still in the files count too: a producer that has written nothing
-    /// since continues from there.
+    /// Loads the producer state at the end of the log, after the log was opened or truncated. Deletes snapshots above
+    /// the end. Batches below the log start count too if they are still in the files, because a producer whose last
+    /// batch is among them continues with the next sequence number.
     pub fn load_producers(&mut self, end: i64) -> Result<(), LogError> {
         let start = self.start_offset();
         snapshot::invalidate(&self.dir, end.saturating_add(1)..).map_err(LogError::io(&self.dir))?;
@@ -32,9 +32,9 @@ impl Files {
         Ok(())
     }
 
-    /// Prepares the deletion of the first `gone` segments. If an open transaction began in them, the snapshot after
-    /// them becomes its only record. That snapshot is written again, because it was never flushed and a power failure
-    /// may have destroyed it.
+    /// Prepares the deletion of the first `gone` segments. If an open transaction began in these segments, only the
+    /// snapshot at their end will still know of it. This writes that snapshot again, because it was never flushed and a
+    /// power failure may have destroyed it.
     pub(super) fn save_open_transactions(&self, gone: usize) -> Result<(), LogError> {
         let Some((deleted @ [_, ..], [kept, ..])) = self.segments.split_at_checked(gone) else { return Ok(()) };
         if self.producers.first_open_offset().is_none_or(|open| open >= kept.base_offset) {
@@ -61,7 +61,8 @@ impl Files {
     }
 }
 
-/// The producer state after these segments, which end at `end`. A producer may lack batches before its last one.
+/// The producer state after these segments, which end at `end`. The state has each producer's last batch, but may lack
+/// the earlier ones.
 pub(crate) fn producers_after(dir: &Path, segments: &[Segment], end: i64) -> Result<ProducerStates, LogError> {
     let (mut states, from) = newest_snapshot(dir, segments.first().map_or(end, |first| first.base_offset), end)?;
     replay(&mut states, segments, from)?;

@@ -7,7 +7,7 @@ use bytes::Bytes;
 use super::Files;
 use crate::log::Slice;
 
-/// Fewer bytes are cheaper to copy.
+/// The minimum size of a read for `sendfile`. Smaller reads are cheaper to copy.
 const LEAST: u64 = 64 << 10;
 /// Reading a header costs as much as copying this many bytes.
 const HEADER_COST: u64 = 4 << 10;
@@ -28,7 +28,7 @@ impl Files {
             let header = parse_header(&bytes).ok()?;
             let after = at + header.size() as u64;
             cost += HEADER_COST;
-            // Consumers must not get every empty batch, so those need an ordinary read.
+            // Some empty batches must be hidden from consumers, which only an ordinary read can do.
             if header.size() == HEADER_LEN || after > segment.size || cost > at - start + LEAST {
                 return None;
             }

@@ -168,8 +168,8 @@ pub fn admit(batch: Batch, topic: &Admission, now: i64) -> Result<Batch, NotAdmi
     Ok(rebuilt)
 }
 
-/// Kafka lets the difference overflow, so we do too: a topic that allows any time also accepts the most extreme
-/// timestamps.
+/// Whether a timestamp is further from `now` than the topic allows. Kafka lets the difference overflow, and so does
+/// this check: a topic that allows any time also accepts the most extreme timestamps.
 fn is_out_of_range(topic: &Admission, timestamp: i64, now: i64) -> bool {
     let age = now.wrapping_sub(timestamp);
     age > topic.before_max_ms || age.wrapping_neg() > topic.after_max_ms

@@ -172,7 +172,7 @@ pub struct SnapshotFile {
 }
 
 impl SnapshotFile {
-    /// The file's bytes. Epoch and timestamp are those of the last record of the log that it stands for.
+    /// Encodes the file. `epoch` and `timestamp` are those of the last log record that the snapshot covers.
     pub fn encode(&self, epoch: i32, timestamp: i64) -> Result<Bytes, BatchError> {
         let mut head = vec![Control::SnapshotHeader(timestamp)];
         head.extend(self.voters.iter().flat_map(|voters| [Control::KRaftVersion(1), Control::Voters(voters)]));

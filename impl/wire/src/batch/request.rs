@@ -9,7 +9,8 @@ use super::{COMPRESSION_MASK, LOG_OVERHEAD, MAGIC, TRANSACTIONAL};
 use crate::ResponseError;
 use crate::compression::Codec;
 
-/// The smallest length in any format: the rest of an empty message of v0 (`LegacyRecord.RECORD_OVERHEAD_V0`).
+/// The smallest value of the length field in any format: that of an empty v0 message
+/// (`LegacyRecord.RECORD_OVERHEAD_V0`).
 const SMALLEST: i32 = 14;
 /// The first Produce version that supports zstd (KIP-110).
 const ZSTD_SINCE: i16 = 7;
@@ -41,7 +42,7 @@ fn front(data: &[u8]) -> Result<Option<Front>, ResponseError> {
     if !(0..=MAGIC).contains(&magic) {
         return Err(ResponseError::CorruptMessage);
     }
-    // Kafka's 32-bit sum overflows, and it fails.
+    // If this 32-bit sum overflows, Kafka fails too.
     let size = length.checked_add(LOG_OVERHEAD as i32).ok_or(ResponseError::UnknownServerError)? as usize;
     if data.len() < size {
         return Ok(None);

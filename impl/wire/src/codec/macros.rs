@@ -81,7 +81,7 @@ macro_rules! structure {
     };
 }
 
-/// The message of a file, with its versions and the first flexible one.
+/// Declares the top-level message of a generated file, with its versions and its first flexible version.
 macro_rules! message {
     ($name:ident, $first:literal..=$last:literal, $flexible:expr) => {
         const VERSIONS: kafka_protocol::protocol::VersionRange =

@@ -92,7 +92,7 @@ impl<'a> Frame<'a> {
                 0 => decompress_into_with_dict(data, place, &self.window),
                 _ => decompress_into(data, place),
             };
-            // If the limit is why there is too little room, report the limit.
+            // If `limit` has reduced the room for this block, report a failure as exceeding the limit.
             let why = if room < most { BatchError::Expands } else { BAD };
             out.truncate(from + written.map_err(|_| why)?);
         }

@@ -181,7 +181,7 @@ fn older_and_newer_versions_are_read() {
     assert_eq!(GroupRecord::decode(&key, Some(&bytes("0005"))), Err(GroupRecordError::Version(2, 5)));
 }
 
-/// Only these two values have several versions. The only version of the others is in `written`.
+/// Only `OffsetCommitValue` and `GroupMetadataValue` have several versions. `written` covers the other values.
 #[test]
 fn every_version_is_read_and_written() {
     let all = OffsetValue { leader_epoch: 7, metadata: "m".into(), expire_timestamp: 2000, topic_id: id(), ..plain() };

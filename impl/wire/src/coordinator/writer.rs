@@ -22,12 +22,12 @@ pub(crate) struct Writer {
 }
 
 impl Writer {
-    /// For fields in this version.
+    /// A writer for the fields of this version.
     pub(crate) fn new(version: i16) -> Writer {
         Writer { out: Vec::with_capacity(ROOM), version, flexible: false, too_long: None }
     }
 
-    /// For fields with compact lengths and tags.
+    /// A writer for fields with compact lengths and tags.
     pub(crate) fn flexible() -> Writer {
         Writer { flexible: true, ..Writer::new(0) }
     }

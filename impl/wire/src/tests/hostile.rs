@@ -56,7 +56,8 @@ fn mutated(seed: u64) {
     }
 }
 
-/// As in Kafka's readers: other formats have only 15 bits for the length of a string.
+/// Kafka's readers have the same limit, because versions that are not flexible have only 15 bits for the length of a
+/// string.
 #[test]
 fn compact_strings_have_a_15_bit_limit_and_bytes_do_not() {
     let text = |body: &mut Vec<u8>, size: usize| {
@@ -81,7 +82,7 @@ fn compact_strings_have_a_15_bit_limit_and_bytes_do_not() {
 #[test]
 fn a_short_frame_is_an_error_and_not_a_panic() {
     for length in 0..10 {
-        // From 8 bytes on there is an API and a version: 0 and 0 are those of a Produce request that is not served.
+        // A frame of 8 bytes or more has an API key and a version. All zeros mean Produce v0, which is not served.
         let expected = match length {
             0..8 => WireError::Header,
             _ => WireError::UnsupportedVersion { api_key: ApiKey::Produce, version: 0, correlation_id: 0 },
@@ -172,7 +173,7 @@ fn a_body_of_too_many_small_elements_is_refused() {
         bytes.push(0);
         bound::request_body(ApiKey::FindCoordinator, 4, &bytes).map(|walk| walk.memory)
     };
-    // Empty strings, each a byte; names that a client would send; and more of these than any cluster has.
+    // Three cases: empty strings of one byte each, realistic names, and more such names than any cluster has.
     assert_eq!(keys(20_000, b"\x01"), Err(BoundError::Memory("coordinator_keys")));
     assert_eq!(keys(20_000, b"\x06group"), Ok(20_000 * 32));
     assert_eq!(keys(2_000_000, b"\x06group"), Err(BoundError::Memory("coordinator_keys")));
@@ -180,7 +181,7 @@ fn a_body_of_too_many_small_elements_is_refused() {
 
 #[test]
 fn a_tagged_field_must_match_its_size() {
-    // BrokerHeartbeat v1: 22 bytes, then offline_log_dirs (tag 0) with no id, which is one byte and not two.
+    // BrokerHeartbeat v1: 22 bytes, then an empty offline_log_dirs (tag 0). It takes one byte, but its size says two.
     let mut bytes = vec![0; 22];
     bytes.extend_from_slice(&[1, 0, 2, 1, 0]);
     let error = bound::request_body(ApiKey::BrokerHeartbeat, 1, &bytes);

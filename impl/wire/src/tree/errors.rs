@@ -22,7 +22,8 @@ impl Exchange {
         self.response.body.fields.iter().any(|field| self.results(field).is_some())
     }
 
-    /// The widest part that an error of a group covers: the whole group, if the response has a code for each.
+    /// Widens a part to its whole group if the response has an error code for each group. Otherwise returns the part
+    /// unchanged.
     pub fn widest(self, part: Part) -> Part {
         match (self.api, self.version) {
             (ApiKey::OffsetFetch, 8..) | (ApiKey::DescribeShareGroupOffsets, _) => {
@@ -153,8 +154,8 @@ fn is_error(field: &Field) -> bool {
     matches!(field.name, "error_code" | "partition_error_code" | "acknowledge_error_code")
 }
 
-/// Passes each failure down to the result that it names. Returns a failure that names nothing below this struct, if
-/// any.
+/// Passes each failure down to the nested result that its part names. Returns the first failure that names no nested
+/// result, and so applies to this struct itself.
 fn fail_within<'a>(exchange: Exchange, fields: &mut Struct, failures: Vec<&'a (Part, i16)>) -> Option<&'a (Part, i16)> {
     let below = fields.0.iter_mut().find_map(|slot| Some((exchange.results(slot.field)?, &mut slot.value)));
     let Some(((schema, roles), Value::Array(results))) = below else { return failures.first().copied() };
@@ -206,7 +207,7 @@ fn identity(part: &Part, roles: &[Role]) -> Option<Vec<Name>> {
         .filter(|names| !names.is_empty())
 }
 
-/// A result that only names the part.
+/// A blank result in which only the fields that identify the part are set.
 fn result_for(exchange: Exchange, schema: &'static Schema, part: &Part) -> Struct {
     let mut result = Struct::blank(schema, exchange.version);
     for slot in &mut result.0 {

@@ -27,11 +27,12 @@ pub enum Role {
     KeyType,
 }
 
-/// An innermost element of a message, with everything that it and the structs around it name.
+/// An innermost element of a message, such as a partition. It is identified by the names in its own fields and in the
+/// structs around it, such as the topic and the group.
 #[derive(Clone, PartialEq, Eq, Default, Debug)]
 pub struct Part {
     names: Vec<(Role, Name)>,
-    /// What the request asks for without listing it.
+    /// The roles for which the request means "all", such as all topics, instead of listing names.
     every: &'static [Role],
 }
 
@@ -81,7 +82,7 @@ impl Part {
         self.set(Role::Topic, Name::Text(name));
     }
 
-    /// What remains without these names.
+    /// The same part without the names that have these roles.
     pub fn without(mut self, roles: &[Role]) -> Part {
         self.names.retain(|(role, _)| !roles.contains(role));
         self
@@ -91,7 +92,7 @@ impl Part {
         self.names.iter().find(|(of, _)| *of == role).map(|(_, name)| name)
     }
 
-    /// Adds what the struct's own fields name.
+    /// Adds the names that are in the struct's own fields.
     pub(super) fn with_fields(self, api: ApiKey, fields: &Struct) -> Part {
         fields.0.iter().fold(self, |part, slot| part.with(role(api, slot.field), &slot.value))
     }

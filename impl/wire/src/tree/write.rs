@@ -63,7 +63,7 @@ impl Writer {
                 self.structure(fields);
             }
             (Value::Struct(fields), _) => self.structure(fields),
-            // What remains is null.
+            // Any other value is null.
             (_, Kind::NullableStruct(_)) => self.open.put_i8(-1),
             (_, Kind::Str) => self.length(-1, 2),
             _ => self.length(-1, 4),

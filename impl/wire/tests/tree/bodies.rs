@@ -43,7 +43,7 @@ fn compare<Ours: Decodable + Encodable + PartialEq + Debug, Theirs: Decodable + 
             "{api:?} {version}"
         );
         if version <= Theirs::VERSIONS.max {
-            // Ours have more fields, so their lines are among ours.
+            // Our types have more fields, so each line that `kafka-protocol`'s type prints must also be in our output.
             let (all, fewer) =
                 (format!("{decoded:#?}"), format!("{:#?}", Theirs::decode(&mut bytes.clone(), version).unwrap()));
             let mut lines = all.lines();

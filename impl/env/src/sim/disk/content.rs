@@ -1,4 +1,4 @@
-//! The bytes of a file, and which of them a power cut may take.
+//! The bytes of a file, and which of them a power cut may lose.
 
 use std::collections::BTreeMap;
 use std::io::IoSlice;
@@ -36,7 +36,7 @@ struct Span {
     /// The numbers of the first and the last write, among all operations on the disk.
     first: u64,
     last: u64,
-    /// The length of the file before.
+    /// The length of the file before these writes.
     from: usize,
 }
 
@@ -202,7 +202,7 @@ impl Content {
         }
     }
 
-    /// The new length is on disk, but some of the new blocks are not.
+    /// Zeroes random blocks from `from` on: the file's new length reached the disk, but these blocks did not.
     fn lose_blocks(&mut self, from: usize, rng: &mut Rng) {
         let mut at = from;
         while at < self.bytes.len() {

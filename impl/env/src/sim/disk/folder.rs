@@ -58,7 +58,7 @@ impl Node {
         }
     }
 
-    /// Resolves a path from this directory on. Returns the directories above the target first.
+    /// Resolves a path relative to this directory. Returns the directories that lead to the target, then the target.
     pub(super) fn walk(&self, path: &Path) -> io::Result<Vec<Node>> {
         let mut found = vec![self.clone()];
         for part in path.components() {
@@ -99,7 +99,7 @@ impl Folder {
         Ok(self.names.get(name).cloned())
     }
 
-    /// Lets a name refer to a node, or removes it. Returns what it referred to.
+    /// Points a name at a node, or removes the name if `node` is `None`. Returns the name's previous node.
     pub(super) fn set(&mut self, name: &OsStr, node: Option<Node>, operation: u64) -> Option<Node> {
         self.last_change = operation;
         self.modified = crate::time::wall();

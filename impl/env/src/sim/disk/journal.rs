@@ -55,7 +55,7 @@ impl Change {
     }
 }
 
-/// Lets a name refer to a node, or removes it. Returns what it referred to.
+/// Points a name at a node, or removes the name if `node` is `None`. Returns the name with its previous node.
 fn set((folder, name, node): Name, operation: u64) -> Name {
     let before = folder.lock().set(&name, node, operation);
     (folder, name, before)
@@ -80,7 +80,7 @@ impl Journal {
         content.touch(self.operations, self);
     }
 
-    /// Lets names refer to something else, in one atomic step.
+    /// Sets or removes several names in one atomic step.
     pub(super) fn change(&mut self, names: impl IntoIterator<Item = Name>) {
         self.operations += 1;
         let before = names.into_iter().map(|name| set(name, self.operations)).collect();

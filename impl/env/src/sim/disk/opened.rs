@@ -23,7 +23,7 @@ pub(crate) struct Opened {
     writes: bool,
     appends: bool,
     position: Mutex<u64>,
-    /// Alive as long as this holds the file's lock.
+    /// A token that is alive as long as this handle holds the file's lock.
     lock: OnceLock<Arc<()>>,
 }
 
@@ -69,8 +69,8 @@ impl Opened {
         Ok(read)
     }
 
-    /// Writes as much as there is room for. Returns where it ends and how many bytes it is. A file that is opened for
-    /// appending is always written at its end, as on Linux.
+    /// Writes as much as there is room for. Returns the position after the write, and the number of bytes written. A
+    /// file that is opened for appending is always written at its end, as on Linux.
     fn put(&self, slices: &[IoSlice<'_>], at: u64) -> io::Result<(u64, usize)> {
         if !self.writes {
             return Err(Errno::BADF.into());

@@ -104,7 +104,7 @@ impl Pages {
         self.count();
     }
 
-    /// Truncates the file, and returns what it has lost, in pieces.
+    /// Truncates the file, and returns the removed bytes in pieces.
     pub(super) fn split_off(&mut self, len: usize) -> Vec<Vec<u8>> {
         let lost = self.slices(len, usize::MAX).map(<[u8]>::to_vec).collect();
         self.resize(len.min(self.len));

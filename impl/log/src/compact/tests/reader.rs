@@ -56,8 +56,8 @@ impl History {
         })
     }
 
-    /// Appends a batch to both. Producers with an even id get a new epoch with each marker (KIP-890). The keys 0 and 1
-    /// have the same bytes as those of markers.
+    /// Appends a batch to the history and to the log. Producers with an even id get a new epoch with each marker
+    /// (KIP-890). The record keys 0 and 1 have the same bytes as the keys of markers.
     pub fn append(&mut self, log: &mut Log, written: Written) -> Result<(), LogError> {
         let offset = self.end();
         self.0.push(written);

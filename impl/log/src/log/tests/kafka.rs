@@ -90,7 +90,8 @@ fn missing_or_damaged_indexes_are_rebuilt() {
         let short = &bytes[..bytes.len().saturating_sub(1)];
         let elsewhere: Vec<u8> = bytes.iter().map(|b| b ^ 1).collect();
         for bad in [None, Some(&wrong[..]), Some(short), Some(&elsewhere)] {
-            // A wrong time index cannot be detected, and an empty index has nothing to change.
+            // Skip wrong values in a time index, which cannot be detected, and damage that leaves an empty index
+            // unchanged.
             let times = *suffix == "timeindex" && bad == Some(&elsewhere[..]);
             if times || bad == Some(&bytes[..]) {
                 continue;

@@ -7,7 +7,7 @@ type Model = Vec<(i64, i64, i32, Bytes)>;
 
 #[derive(Clone, Debug)]
 enum Step {
-    /// Number of records, their size, a gap before them, and how much later their epoch is.
+    /// The number of records, their size, the offset gap before them, and the increase of the leader epoch.
     Append(usize, usize, i64, i32),
     Truncate(i64),
     Read(i64, i64, usize, bool),
@@ -76,8 +76,8 @@ fn run(steps: &[Step], files: Option<&TempDir>) -> Result<(), TestCaseError> {
                 }
                 prop_assert_eq!(slice.bytes.concat(), expected.clone());
                 prop_assert_eq!(slice.end, last);
-                // Reads for consumers return the same and the beginning of the next batch, but nothing of the next
-                // segment.
+                // A read for consumers returns the same batches plus the beginning of the next batch, but nothing from
+                // the next segment.
                 let exact = log.read_bytes(from, below, max, one).expect("reads");
                 let bytes = exact.bytes.concat();
                 let first = model.iter().find(|b| b.1 > from).map_or(from, |b| b.0);
@@ -154,8 +154,8 @@ proptest! {
             bytes.truncate(cut.saturating_sub(before) as usize);
             if before + length > cut && before <= cut {
                 let mut garbage = garbage.clone().unwrap_or_default();
-                // The clean-shutdown marker identifies a log by its length: it would accept exactly as many bytes as
-                // were cut off.
+                // The clean-shutdown marker identifies a log by its length, so garbage that restores the original
+                // length would go unnoticed.
                 if closed && (bytes.len() + garbage.len()) as u64 == length {
                     garbage.pop();
                 }
