@@ -123,7 +123,7 @@ fn the_report_opens_with_the_result_and_the_worst_problem() {
     assert!(stopped.starts_with("INCOMPLETE: "), "{stopped}");
 }
 
-/// This mutant violates other invariants in this bound.
+/// In this bound, the mutant violates other invariants than the one that `--breaks` names.
 #[test]
 fn with_breaks_the_result_speaks_only_of_that_invariant() {
     let (rule, invariant) = ("acks.all-high-watermark", "replication.log-matching");
@@ -149,7 +149,8 @@ fn a_counterexample_marks_its_faults_the_steps_of_the_missing_rule_and_the_viola
     assert_eq!(marks(ALONE), ["4 fault", "9 violation"]);
 }
 
-/// A failure to recover is exempt: its rule may add a step that the path lacks, which leaves nothing to mark.
+/// Counterexamples to convergence are exempt. The disabled rule may only add a step, so the path has no step of that
+/// rule to mark.
 #[test]
 fn the_counterexample_of_every_mutant_marks_a_step_of_its_rule() {
     let (report, _) = json(&["--mutant", "all"]);

@@ -231,8 +231,8 @@ fn a_listener_without_a_host_listens_on_every_interface() {
     assert!(messages.contains("told to connect to localhost"), "{messages}");
 }
 
-/// A new group reads its first record without delay, as with Kafka's sample configuration. With a file, Kafka's
-/// defaults apply.
+/// Without a file, a new group has no initial rebalance delay, as with Kafka's sample configuration. With a file,
+/// Kafka's defaults apply.
 #[test]
 fn groups_start_without_delay_unless_there_is_a_configuration_file() {
     let dir = tempfile::tempdir().unwrap();

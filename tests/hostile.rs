@@ -487,7 +487,8 @@ async fn attacks_that_once_stopped_a_broker_do_no_harm() {
     attack.over.store(true, Ordering::Relaxed);
     let good = good.await.expect("the good client was served");
     println!("{good:?}; {told}; peak {} KiB", broker.memory("VmHWM:"));
-    // A busy machine slows down both sides. A request that stops the broker takes most of the time by itself.
+    // A busy machine slows down attackers and the good client alike, so the limit grows with the elapsed time. A
+    // request that stalls the broker would take most of that time by itself.
     assert!(good.slowest < Duration::from_secs(3).max(began.elapsed() / 2), "{good:?}; {told}");
     let log = broker.log();
     assert!(!log.contains("panicked"), "{log}");
@@ -537,7 +538,7 @@ async fn logs_that_use_up_all_file_descriptors_keep_working() {
             assert_eq!(sent.outcome().await.unwrap().base_offset, Some(n), "{topic}");
         }
     }
-    // Logs leave a few descriptors to connections. Further ones are closed, and do not wait for a response.
+    // Logs leave a few file descriptors free for connections. Further connections are closed, not left waiting.
     let mut crowd = Vec::new();
     for _ in 0..30 {
         crowd.extend(served(broker.process.bootstrap()));

@@ -26,7 +26,7 @@ fn every_response_matches_apache_kafka_or_is_declared_and_the_readme_has_the_fig
 fn every_api_is_recorded_without_rights_and_with_the_least() {
     let scripts = scripts(&[]).unwrap();
     let has = |name: &str, api: &str| {
-        // A token's rights depend on its owner, so one script has both cases.
+        // A token's rights depend on its owner, so `secured_tokens` covers both cases: no rights, and the least rights.
         let chosen =
             scripts.iter().filter(|script| [name, "secured_tokens"].iter().any(|end| script.name.ends_with(end)));
         chosen.flat_map(|script| script.asks()).any(|ask| ask.api == api && ask.connection != "main")

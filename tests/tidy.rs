@@ -170,7 +170,7 @@ fn links_resolve(path: &str, text: &str) -> Vec<String> {
     wrong
 }
 
-/// Imports that lead up, or to a module that has no place in [`LAYERS`].
+/// Imports from a higher layer, or from a module that is not listed in [`LAYERS`].
 fn imports_that_lead_up(path: &str, text: &str) -> Vec<String> {
     let within = LAYERS.iter().find_map(|(folder, layers)| Some((path.strip_prefix(folder)?, layers)));
     let Some((file, layers)) = within.filter(|(file, _)| *file != "lib.rs") else { return vec![] };
@@ -182,7 +182,7 @@ fn imports_that_lead_up(path: &str, text: &str) -> Vec<String> {
             let end = rest.find(|c: char| !c.is_alphanumeric() && c != '_').unwrap_or(rest.len());
             &rest[..end]
         });
-        // Unit tests put a whole broker together.
+        // `testing` is exempt, because unit tests put a whole broker together.
         let mut up = imported.filter(|name| *name != "testing" && place(name).is_none_or(|at| at > own));
         up.next().map(|name| format!("an import of '{name}', which is above {module}"))
     })

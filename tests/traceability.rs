@@ -279,7 +279,7 @@ fn unread_rules_are_reported() {
     }
     let longer = of_models(|model| steps[model].replace("AckMinIsr", "AckMinIsrs"));
     assert_eq!(unread_rules(&longer, &broker).len(), 1);
-    // Each rule is only in the other model.
+    // Give each model the code of another model, so that none of its own rules is found.
     let elsewhere = of_models(|model| steps[if model == "groups" { "replication" } else { "groups" }].clone());
     assert_eq!(unread_rules(&elsewhere, &broker).len(), Rule::ALL.iter().filter(|r| r.judge() != Judge::Test).count());
     assert_eq!(unread_rules(&steps, &broker.replace("on(Rule::AckMinIsr)", "say(Rule::AckMinIsr)")).len(), 1);

@@ -1,4 +1,5 @@
-//! The image's start script, with a folder for the container's files and an address of loopback for its network.
+//! Tests the image's start script. A folder stands in for the container's files, and a loopback address for its
+//! network.
 
 use std::fs;
 use std::path::Path;
@@ -40,7 +41,7 @@ fn mount(root: &TempDir, folder: &str, text: &str) {
     fs::write(root.path().join(folder).join("server.properties"), text).unwrap();
 }
 
-/// The first of these ports in the container with this number.
+/// The address of container number `host`, with the first of these ports.
 fn address(ports: &Ports, host: u8) -> String {
     format!("127.1.0.{host}:{}", ports.numbers().start)
 }
@@ -200,7 +201,7 @@ fn controllers_that_name_each_other_form_one_cluster_without_an_id() {
         assert!(directories.is_none_or(|ids| voters.iter().map(|voter| voter.1).eq(ids)), "{voters:?}");
         first.terminate();
         if directories.is_none() {
-            // The founder must not found another cluster when its container is replaced.
+            // The node that created the cluster must not create another one when its container is replaced.
             fs::remove_dir_all(roots[0].path().join("var")).unwrap();
         }
         let first = Broker(support::ready(node(0)));
@@ -227,7 +228,7 @@ fn without_a_controlled_shutdown_a_broker_stays_listed() {
 
 #[test]
 fn three_nodes_start_with_the_voters_and_adjacent_ports_of_testcontainers() {
-    // The other two nodes take the ports that follow.
+    // The first node has three adjacent ports, and the other two nodes take the six that follow.
     let ports = Ports::reserve(9).unwrap();
     let (root, first) = (tempdir().unwrap(), address(&ports, 7));
     let (host, port) = first.rsplit_once(':').unwrap();

@@ -24,7 +24,8 @@ const RECORDED: [(&str, &str); 6] = [
     ("4.4.0", include_str!("releases/4.4.0.txt")),
 ];
 
-/// The lowest and highest number by name: `api 3`, `supported group.version` or `finalized group.version`.
+/// Ranges of versions or feature levels, by names such as `api 3`, `supported group.version` or `finalized
+/// group.version`.
 type Offer = BTreeMap<String, (i16, i16)>;
 
 fn recorded(text: &str) -> Offer {
@@ -161,7 +162,7 @@ fn a_cluster_keeps_its_feature_levels_when_the_release_changes() {
     }
 }
 
-/// Followers and the control address use versions that clients are refused.
+/// Followers and the control address use API versions that the broker refuses to clients.
 #[test]
 fn nodes_of_an_old_release_replicate_and_serve_the_control_address() {
     let broker = start(&["--kafka-version=3.9", "--nodes=3", "--control=127.0.0.1:0", "--verify", "--topic=t:1:3"]);

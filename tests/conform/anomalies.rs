@@ -237,7 +237,7 @@ fn a_response_that_can_harm_fails_and_one_with_other_words_does_not() {
         let mut response = forward(request)?;
         match &mut response {
             ResponseKind::Produce(produce) => produce.throttle_time_ms = 7,
-            // Offset 3 is the response to a lookup by time.
+            // Kafka returns offset 3 for one of the script's lookups by timestamp. Make that response wrong.
             ResponseKind::ListOffsets(offsets) => {
                 offsets
                     .topics

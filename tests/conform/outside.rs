@@ -48,7 +48,8 @@ async fn our_cluster_passes_and_keeps_exactly_what_it_had() {
             .concat(),
     );
     let client = connect(&broker).await;
-    // The scripts use the names "t", "a" and "g" too, and the second topic has the default prefix.
+    // The suite must leave these alone, although its scripts also use the names "t", "a" and "g", and the second topic
+    // has the suite's default prefix.
     for topic in ["t", "bellwether-t"] {
         client.create_topic(topic, 1, 3, &[]).await.unwrap();
     }
@@ -69,7 +70,8 @@ async fn our_cluster_passes_and_keeps_exactly_what_it_had() {
     assert_eq!(contents(&client).await, before);
     producer.end(true).await.unwrap();
     assert_eq!(client.read_all("t", 0).await.unwrap().len(), 1);
-    // The scripts send what no client would. The exit code says whether the oracle accepts how they were handled.
+    // The scripts send requests that no client would. The broker's exit code shows whether the oracle accepts how it
+    // handled them.
     stop(broker);
 }
 

@@ -19,7 +19,8 @@ pub struct Proxied {
     _ports: Ports,
 }
 
-/// `tamper` returns the response to each request, or None to close its connection. No client of the suite's histories uses acks=0.
+/// `tamper` returns the response to each request, or None to close the connection. No client of the suite's histories
+/// uses acks=0, so every request has a response.
 pub fn start(tamper: impl Fn(RequestKind, Forward<'_>) -> Option<ResponseKind> + Send + Sync + 'static) -> Proxied {
     let (listener, ports) = (TcpListener::bind("127.0.0.1:0").unwrap(), Ports::reserve(1).unwrap());
     let (address, behind) =

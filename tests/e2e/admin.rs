@@ -208,7 +208,8 @@ mod deep {
                 }
                 let node = 1 + (round % 3) as i32;
                 match round % 4 {
-                    // The node is killed while min.insync.replicas is 2, or 3, when writes have to wait.
+                    // Kill the node while min.insync.replicas is 2 or 3. With 3, writes have to wait until the node is
+                    // back.
                     1 => {
                         operator.min_isr(if round % 8 == 1 { "3" } else { "2" }).await;
                         cluster.kill(node).unwrap();

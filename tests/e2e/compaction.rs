@@ -39,7 +39,7 @@ fn bytes(dir: &Path, node: i32) -> Vec<u8> {
     let entries = std::fs::read_dir(folder(dir, node)).unwrap().map(|e| e.unwrap().path());
     let mut logs: Vec<PathBuf> = entries.filter(|p| p.extension().is_some_and(|e| e == "log")).collect();
     logs.sort();
-    // A segment that is being swapped is read the next time.
+    // A segment that is being swapped may be missing. The next call reads it.
     logs.iter().flat_map(|log| std::fs::read(log).unwrap_or_default()).collect()
 }
 
@@ -162,7 +162,8 @@ fn a_log_truncated_in_a_gap_is_copied_completely() {
         cluster.kill(short).unwrap();
         write(&client, producer, 20..60).await;
         until("the log is cleaned", || bytes(dir.path(), long).len() < 60 * 3 * 80 / 3).await;
-        // The shorter log leads, and the other is truncated at an offset whose records are all gone.
+        // The replica with the shorter log becomes the leader. The other replica must truncate at an offset in a gap
+        // that compaction has left.
         cluster.kill(long).unwrap();
         cluster.restart(short).await.unwrap();
         client.wait_for_topic(TOPIC, WITHIN, |t| t.partitions[&0].leader == Some(short)).await.unwrap();

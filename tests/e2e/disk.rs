@@ -172,7 +172,7 @@ async fn retention_frees_space_on_a_full_disk() {
     for size in [100_000, 1] {
         while other.write_all(&vec![0; size]).is_ok() {}
     }
-    // More than fits into the rest of a file's last page.
+    // Write more metadata than fits into the rest of a file's last page.
     for n in 0..50 {
         client.alter_config("t", "max.message.bytes", Some(&(1_000_000 + n).to_string())).await.unwrap();
     }

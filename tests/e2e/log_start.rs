@@ -111,14 +111,15 @@ fn a_new_replica_starts_where_its_leaders_log_does() {
     });
     stop(broker);
     let (events, moved, anew) = assert_accepted(std::slice::from_ref(&trace));
-    // Two replicas for the first deletion, three for the second.
+    // The log start moves on two replicas for the first deletion, and on three for the second.
     assert_eq!((moved, anew), (5, 1), "{events} events");
     if let Some(keep) = std::env::var_os("BELLWETHER_KEEP") {
         std::fs::copy(&trace, keep).unwrap();
     }
 }
 
-/// Asserts that the oracle accepts the traces. Returns the number of events, log starts and followers that were reset.
+/// Asserts that the oracle accepts the traces. Returns three counts: all events, moves of a log start, and resets of a
+/// follower's log.
 fn assert_accepted(traces: &[PathBuf]) -> (u64, usize, usize) {
     let verdicts = validate_files(traces).unwrap();
     assert_eq!(verdicts.iter().map(|v| v.rejected_at.clone()).collect::<Vec<_>>(), [None]);

@@ -41,7 +41,7 @@ fn assert_caught(rule: Rule) {
     println!("{rule}: {}", if by.is_empty() { "NOT CAUGHT".into() } else { by.join("\n    and ") });
     assert!(!by.is_empty(), "nobody noticed that {rule} is disabled");
     let named = by[0].contains(&format!("[{rule}]"))
-        // A broker that recognises no batch does not recognise copied ones either.
+        // A broker that detects no duplicates also misses those of batches that it copied as a follower.
         || rule == Rule::IdempotenceWindow && by[0].contains("[idempotence.follower-state]");
     let by_oracle = by[0].starts_with("the oracle") && named;
     assert!(by_oracle || rule.judge() == Judge::Test, "the oracle does not name {rule}, only {by:?}");

@@ -39,8 +39,9 @@ async fn kill_active(cluster: &mut Cluster, client: &Client) -> NodeId {
     active
 }
 
-/// Waits until every partition of a topic is led by a live broker, and exactly its live replicas are in sync. A last
-/// live replica that was killed itself may wait for an eligible one instead (KIP-966).
+/// Waits until every partition of a topic is led by a live broker, and exactly its live replicas are in sync. A
+/// partition with two dead replicas may have no leader instead: if its last live replica was killed earlier, the
+/// partition waits for an eligible replica (KIP-966).
 async fn settled(client: &Client, topic: &str, dead: &[NodeId]) -> BTreeMap<i32, Partition> {
     let is_settled = |p: &Partition| match p.leader {
         Some(_) => p.replicas.iter().all(|node| p.isr.contains(node) != dead.contains(node)),

@@ -83,7 +83,8 @@ impl Writers {
     /// Checks that every record acknowledged so far is in the log at its offset, and only once if its writer is
     /// idempotent.
     async fn check(&self, client: &Client) -> usize {
-        // Copied before the log is read, which may lack records acknowledged later.
+        // Copy the acknowledgements before reading the partitions, because the read may miss records that are
+        // acknowledged later.
         let (known, errors) = {
             let log = self.log.lock().unwrap();
             (log.sent.clone(), log.errors.clone())
@@ -100,7 +101,7 @@ impl Writers {
         let promises =
             WRITERS.map(|idempotent| if idempotent { Guarantee::IDEMPOTENT } else { Guarantee::AT_LEAST_ONCE });
         let producers = promises.map(|promise| history.producer(promise));
-        // Includes records sent since then, which the log may contain.
+        // This second copy includes the records sent since the first copy, which the partitions may contain.
         let all = self.log.lock().unwrap().sent.clone();
         let mut checked = 0;
         for (i, (writer, partition, value, _)) in all.iter().enumerate() {
@@ -222,7 +223,7 @@ fn start(listen: &str, dir: &Path) -> Process {
     launch_broker(&args)
 }
 
-/// `cargo xtask deep sigkill` asks for 1,000.
+/// The default number of kills. `cargo xtask deep sigkill` sets 1,000.
 const KILLS: u64 = 20;
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]

@@ -6,7 +6,7 @@ use std::process::Command;
 use crate::common::{Dump, python};
 use crate::support::{BELLWETHER, launch, run, stop};
 
-/// Each round fills a segment, which takes a file descriptor. The broker may open only this many files, too.
+/// Each round fills a segment, which takes a file descriptor. This number is also the broker's limit of open files.
 const ROUNDS: usize = 40;
 
 #[test]

@@ -1,4 +1,4 @@
-//! Answers for a user's own files and cluster.
+//! `bellwether guarantees` on a user's own configuration files and cluster.
 
 use std::process::{Command, Output};
 

@@ -19,8 +19,8 @@ async fn connect(broker: &Broker) -> Client {
     Client::connect(&broker.process.addresses(), config).await.unwrap()
 }
 
-/// Writes until there is room for a batch, and then until there is none. Returns how many were accepted, at most
-/// `most`.
+/// Retries until a batch is accepted, and then writes until memory is full. Returns the number of accepted batches, at
+/// most `most`.
 async fn fill(client: &Client, topic: &str, most: usize) -> usize {
     let (batch, deadline, mut accepted) = (one_record(-1, -1, -1), Instant::now() + 3 * TIMEOUT, 0);
     while accepted < most {
@@ -63,7 +63,8 @@ async fn producers_are_refused_at_the_limit_until_records_are_deleted() {
     for mode in [PLAIN, CONTROLLED] {
         let broker = three_nodes(mode);
         let client = connect(&broker).await;
-        // Less than 1 MiB, deleted while there is plenty of room, must not count below.
+        // These records take less than 1 MiB, and are deleted while there is plenty of room. They must not count
+        // against the limit in the steps below.
         client.create_topic("early", 1, 3, &[]).await.unwrap();
         write(&client, "early", 2).await;
         client.delete_records("early", 0, 2).await.unwrap();
@@ -79,7 +80,7 @@ async fn producers_are_refused_at_the_limit_until_records_are_deleted() {
         assert_eq!(broker.log().matches(&message).count(), 1, "{}", broker.log());
         assert_eq!(client.read_all("first", 0).await.unwrap().len(), 8);
 
-        // The active segment goes too.
+        // Deleting all records also frees the active segment.
         client.create_topic("second", 1, 3, &[]).await.unwrap();
         client.delete_records("first", 0, 8).await.unwrap();
         write(&client, "second", 8).await;

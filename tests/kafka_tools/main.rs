@@ -20,8 +20,9 @@ fn assert_has(text: &str, parts: &[&str]) {
     }
 }
 
-/// The metadata version of a file and these paths, as Kafka's shell shows them. The shell waits until the image is
-/// loaded, but not until it is published (`MetadataShell.waitUntilCaughtUp`). If it shows an empty one, it runs again.
+/// What Kafka's metadata shell prints for a file: its metadata version, and these paths. The shell waits until the
+/// image is loaded, but not until it is published (`MetadataShell.waitUntilCaughtUp`). So the shell is run again if it
+/// shows an empty image.
 fn shell_shows(nodes: &Nodes, file: &str, paths: &str) -> String {
     let command = format!("--snapshot {file} cat /image/features/metadataVersion {paths}");
     let mut outputs = (0..5).map(|_| nodes.tool(SHELL, &command).unwrap());

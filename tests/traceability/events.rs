@@ -1,4 +1,5 @@
-//! Every event is emitted, judged and documented, and the list of undetected mutations names only events.
+//! Every event is emitted by the broker, checked by the oracle, and documented. The list of undetected mutations names
+//! only events.
 
 use std::fs;
 
@@ -240,7 +241,7 @@ fn events_that_are_not_emitted_are_reported() {
     let code: String = EVENTS.iter().map(|(variant, _)| format!("Event::{variant}{{")).collect();
     let page: String = EVENTS.iter().map(|(_, wire)| format!("`{wire}`")).collect();
     assert!(orphaned_events(&code, &code, &page).is_empty());
-    // Fetch must not be found in Fetched.
+    // `Event::Fetched` must not count as a use of `Event::Fetch`.
     let without = code.replace("Event::Fetch{", "");
     assert_eq!(orphaned_events(&without, &without, &page.replace("`ack`", "")).len(), 3);
 }

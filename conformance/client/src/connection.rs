@@ -182,8 +182,9 @@ impl Connection {
 }
 
 impl Reply {
-    /// Returns the response, once. If there is none within the timeout, counted from the request, the connection is
-    /// closed, so that a late response cannot arrive. The future may be dropped and called again.
+    /// Waits for the response, which can be taken only once. If it does not arrive within `timeout` of sending the
+    /// request, the connection is closed, so that a late response cannot arrive. It is safe to drop the future and call
+    /// this method again.
     pub(super) async fn within(&mut self, timeout: Duration) -> Result<ResponseKind, ClientError> {
         match time::timeout_at(self.sent + timeout, &mut self.receiver).await {
             Ok(Ok(response)) => response,
@@ -234,7 +235,7 @@ async fn write_frames(
                 return lock(&waiting).close(&address, "cut on purpose");
             }
             Some(Fault::Orphaned(delay)) => {
-                // This task ends with the connection, so another one delivers the request.
+                // The writer task ends with the connection, so a new task delivers the request.
                 task::spawn(async move {
                     time::sleep(delay).await;
                     let _ = send(&mut write, &frame).await;

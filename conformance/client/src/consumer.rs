@@ -38,9 +38,9 @@ pub struct Consumer {
     rack: String,
     /// The id of the topic, known from the first fetch on.
     topic_id: Option<Uuid>,
-    /// The follower that the leader told it to read from.
+    /// The follower that the leader has told this consumer to read from.
     follower: Option<NodeId>,
-    /// Whether it reports the epoch of the last record it read, so that the leader can detect a diverging log.
+    /// Whether fetches carry the epoch of the last record read, so that the leader can detect a diverging log.
     validates: bool,
     /// The leader epoch of the last batch read; -1 for none.
     last_epoch: i32,
@@ -120,8 +120,8 @@ impl Consumer {
             let follower = self.follower;
             let tried = self.fetch(follower).await;
             if follower.is_some() && tried.is_err() {
-                // A follower may lag behind, and knows less than the leader about the log's start and end. Or our
-                // metadata is stale.
+                // Go back to the leader. The follower may lag behind, or know less than the leader about the log's
+                // start and end, or our metadata may be stale.
                 self.follower = None;
                 let _ = self.client.refresh(&[&self.topic]).await;
                 continue;
@@ -150,7 +150,7 @@ impl Consumer {
         let what = || format!("Fetch {}-{} at {}", self.topic, self.partition, self.position);
         let leader = self.client.leader(&self.topic, self.partition).await?;
         if *self.topic_id.get_or_insert(leader.topic_id) != leader.topic_id {
-            // Either the topic was replaced, or our metadata is still that of an older one.
+            // Either the topic was recreated, or our metadata still describes an older topic with this name.
             let _ = self.client.refresh(&[&self.topic]).await;
             return Err(ClientError::Replaced(self.topic.clone()));
         }
@@ -197,7 +197,8 @@ impl Consumer {
             .with_topics(vec![asked.with_topic_id(topic_id)])
     }
 
-    /// Decodes the records from the position on, and advances it. The batch that contains the position arrives whole.
+    /// Decodes the records at or after the consumer's position, and advances the position. The first batch arrives
+    /// whole, so it may begin before the position.
     fn take(&mut self, batches: &[Batch], mut aborted: Aborted) -> Result<Vec<Record>, ClientError> {
         let mut taken = Vec::new();
         for batch in batches {

@@ -181,7 +181,8 @@ impl Member {
         self.leave_once().await
     }
 
-    /// Like [`Member::leave`], with retries for this long. Otherwise the group may wait for the session to end.
+    /// Like [`Member::leave`], but retries until `timeout` expires. If the request never succeeds, the group may have
+    /// to wait for the member's session to expire.
     #[doc(hidden)]
     pub async fn leave_within(mut self, timeout: Duration) -> Result<(), ClientError> {
         let tries = self.client.with_retry_timeout(timeout).tries();

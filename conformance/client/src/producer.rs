@@ -212,10 +212,13 @@ impl PartitionSender {
         }
     }
 
-    /// The number of requests allowed in flight. A log with records accepts any first sequence from an unknown producer,
-    /// so the first batch of a producer id goes alone: if it were rejected, the second could be accepted in its place. A
-    /// resent batch also goes alone (`RecordAccumulator.shouldStopDrainBatchesForPartition`): it may already be in the
-    /// log, and the broker remembers only the last five.
+    /// The number of requests allowed in flight. An idempotent producer has only one in flight in two cases.
+    ///
+    /// The first batch of a producer id goes alone. A log with records accepts any first sequence from an unknown
+    /// producer, so if the first batch were rejected, the second could be accepted in its place.
+    ///
+    /// A resent batch also goes alone (`RecordAccumulator.shouldStopDrainBatchesForPartition`). It may already be in
+    /// the log, and the broker remembers only the producer's last five batches.
     fn in_flight(&self) -> usize {
         let again = self.flying.front().is_some_and(|flight| flight.batch.attempts > 1);
         if self.config.idempotent && (!self.known || again) { 1 } else { self.config.in_flight.max(1) }
@@ -348,8 +351,9 @@ impl PartitionSender {
         Ok(())
     }
 
-    /// After a failure, waits for all batches in flight, then requeues the failed ones in sequence order: the oldest,
-    /// whose response arrived; those that were in flight behind it; the newest, which could not be sent.
+    /// After a failure, waits for all batches in flight, then requeues the failed batches in sequence order. First
+    /// comes `oldest`, whose response has arrived, then the batches that were in flight behind it, and last `newest`,
+    /// which could not be sent.
     async fn recover(&mut self, oldest: Option<Failed>, newest: Option<Failed>) {
         let mut failed = Vec::from_iter(oldest);
         while let Some((batch, response)) = Self::first_response(&mut self.flying, self.config.request_timeout).await {

@@ -156,7 +156,7 @@ impl RawConnection {
     }
 }
 
-/// Connects to `address`, reports that, and copies bytes until the broker closes.
+/// Connects to `address`, signals success on `connected`, and copies bytes until the broker closes the connection.
 async fn relay(
     inner: TcpStream,
     address: &str,

@@ -1,4 +1,4 @@
-//! Share groups (KIP-932): a member, and what an operator asks about a group's start offsets.
+//! Share groups (KIP-932): a member, and an operator's requests to read and reset a group's start offsets.
 
 mod member;
 

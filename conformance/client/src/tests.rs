@@ -488,7 +488,7 @@ async fn a_version_mismatch_reports_the_versions_of_both_sides() {
 
 #[tokio::test]
 async fn an_unreachable_bootstrap_address_is_a_connection_error() {
-    // It keeps the port from others, and does not listen.
+    // This socket is bound but does not listen, so nobody else can take the port.
     let unused = tokio::net::TcpSocket::new_v4().unwrap();
     unused.bind(([127, 0, 0, 1], 0).into()).unwrap();
     let address = unused.local_addr().unwrap().to_string();

@@ -19,7 +19,7 @@ use super::{Acks, Client, ClientError, produce, topic_name};
 use request::Target;
 pub use request::{Request, Route};
 
-/// Number of requests that a producer remembers, about those of two transactions.
+/// The number of recent requests that a producer remembers: enough for about two transactions.
 const REMEMBERED: usize = 10;
 
 /// The protocol of a transactional producer. Brokers recognise it by the versions of its requests.

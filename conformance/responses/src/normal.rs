@@ -14,7 +14,7 @@ pub type Kept = BTreeMap<String, (String, Value)>;
 
 /// Timestamps within this range of the current time count as now, in ms.
 const NOW: i64 = 86_400_000;
-/// The attribute of a batch whose time is when the cleaner may remove its tombstones (KIP-534).
+/// The batch attribute that marks its timestamp as the time when the cleaner may remove its tombstones (KIP-534).
 const DELETE_HORIZON: i64 = 64;
 
 /// Replaces everything that differs between runs. Lists of structs are sorted, since Kafka's order often comes from a
@@ -128,7 +128,7 @@ fn without_times(value: &Value, kept: &Kept) -> Value {
     }
 }
 
-/// A record with its own time, instead of the difference to that of its batch.
+/// Replaces a record's timestamp delta with its absolute timestamp. `base` is the batch's timestamp.
 fn with_whole_time(record: &Value, base: i64) -> Value {
     let Value::Map(fields) = record else { return record.clone() };
     let time = base.saturating_add(record.get("time").and_then(Value::int).unwrap_or(0));

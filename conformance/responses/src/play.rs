@@ -136,7 +136,8 @@ impl<'a> Player<'a> {
         }
     }
 
-    /// Reads all pending responses on connections with this name, to any node; without a name, on all connections.
+    /// Reads all pending responses on the connections with this name, whichever node they lead to. `None` selects all
+    /// connections.
     fn collect(&mut self, connection: Option<&str>) -> anyhow::Result<()> {
         self.session.links(connection).iter().try_for_each(|link| self.read_all(link).map(drop))
     }

@@ -69,7 +69,7 @@ impl<'a> Session<'a> {
         Session { connections: BTreeMap::new(), kept, timeout, security }
     }
 
-    /// The open connections with this name, to any node; without a name, all of them.
+    /// The open connections with this name, whichever node they lead to. `None` selects all connections.
     pub fn links(&self, name: Option<&str>) -> Vec<Link> {
         self.connections.keys().filter(|(_, own)| name.is_none_or(|name| name == own)).cloned().collect()
     }
@@ -222,7 +222,8 @@ pub fn codes(response: &Value) -> Vec<(usize, i64)> {
     found
 }
 
-/// Whether any part of a response succeeded. Errors of single items take precedence over those of the whole request.
+/// Whether any part of a response succeeded. Only the most deeply nested error codes count, so the codes of single
+/// items override the code of the whole request.
 pub fn has_succeeded(response: &Value) -> bool {
     let found = codes(response);
     let deepest = found.iter().map(|(depth, _)| *depth).max();

@@ -27,7 +27,7 @@ const SECOND_PORT: u16 = 9095;
 const LOGS: &str = "/logs";
 const SNAPSHOT_BYTES: &str = "metadata.log.max.record.bytes.between.snapshots";
 
-/// The beginnings of the names of the scripts that are about records.
+/// The name prefixes of the scripts that are about records.
 const ABOUT_RECORDS: [&str; 11] = [
     "one/compaction",
     "one/delete_records",
@@ -57,7 +57,8 @@ pub trait Nodes {
     async fn act(&mut self, what: &str, node: i32);
 }
 
-/// The names of the scripts, such as `one/fetch_limits`. One is left out, because its client must be at 127.0.0.1.
+/// The names of the scripts, such as `one/fetch_limits`. The script `one/secured_networks` is left out, because its
+/// client must be at 127.0.0.1.
 pub fn scripts() -> Vec<&'static str> {
     archive::names(".yaml").filter(|name| *name != "one/secured_networks").collect()
 }

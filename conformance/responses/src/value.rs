@@ -111,7 +111,8 @@ impl Value {
         }
     }
 
-    /// Visits this value and all values within it, each with the name of its field. List elements have that of the list.
+    /// Visits this value and all values within it, each with the name of its field. A list element gets the name of its
+    /// list.
     pub(crate) fn walk_mut(&mut self, name: &str, visit: &mut impl FnMut(&str, &mut Value)) {
         visit(name, self);
         match self {

@@ -76,7 +76,7 @@ const OF_SHARES: &[(&str, &[&str])] = &[
     ("a reset of a start offset", &["share-group reset"]),
     ("share state that was pruned", &["share-prune"]),
 ];
-/// The number of simulations from which on every expected situation must occur.
+/// In a batch of at least this many simulations, every expected situation must occur.
 pub const ENOUGH: usize = 100;
 /// Like [`ENOUGH`], for the situations of transactions. Only simulations with transactional clients count.
 pub const ENOUGH_WITH_TRANSACTIONS: usize = 8;

@@ -36,14 +36,15 @@ pub(crate) const SASL_PORT: u16 = 9094;
 /// How long a controlled shutdown may take.
 const STOPS_WITHIN: Duration = Duration::from_secs(30);
 
-/// Idle followers fetch less often than with the test timeouts, and silent members time out before the simulation ends.
+/// With these settings, idle followers fetch less often than with the test timeouts, and silent group members time out
+/// before the simulation ends.
 const CONFIG: [(&str, &str); 3] = [
     ("replica.fetch.wait.max.ms", "300"),
     ("group.consumer.session.timeout.ms", "1000"),
     ("group.consumer.heartbeat.interval.ms", "200"),
 ];
 
-/// With small values, a controller that falls behind must fetch a snapshot.
+/// The settings that limit the metadata log. If they are small, a controller that falls behind must fetch a snapshot.
 const SNAPSHOT_LIMITS: [&str; 2] = ["metadata.log.max.record.bytes.between.snapshots", "metadata.max.retention.bytes"];
 
 /// Settings shared by all nodes.

@@ -141,8 +141,8 @@ impl Options {
         rules: Option<Rules>,
         stop: &AtomicBool,
     ) -> FailedSimulation {
-        // The parts of a simulation that is longer than the default are numbered by its duration. So it keeps that
-        // duration, or the numbers in the command would select other parts.
+        // In a simulation that is longer than the default, the numbers of the parts depend on its duration. So the
+        // shrunk simulation keeps that duration. Otherwise the command that reproduces it would select other parts.
         let lasts_ms = scenario.day.lasts_ms;
         let keep_numbers = |mut scenario: Scenario| {
             if lasts_ms > USUAL_MS {
@@ -198,7 +198,7 @@ pub fn run(options: &Options, stop: &AtomicBool, tick: impl Fn() + Sync) -> io::
                 return false;
             }
         }
-        // Results arrive in seed order. The scenario's own seed may be that of `--timing`.
+        // Results arrive in seed order. Do not use the scenario's own seed, which `--timing` may have replaced.
         let seed = seeds[report.seeds.len()];
         report.add(seed, &scenario, &result, &activity);
         if result.complaint().is_some() {

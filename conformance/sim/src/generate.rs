@@ -113,8 +113,8 @@ fn clients(rng: &mut Rng) -> Vec<ClientPlan> {
         reader(TEMPORARY, 1, None),
     ];
     for (group, protocol) in [("elders", Protocol::Classic), ("juniors", Protocol::Consumer)] {
-        // If `stays`, the third and the fourth member are static and have the same instance id. One replaces the other,
-        // possibly while that one is still running.
+        // If `stays`, the third and the fourth member are static and have the same instance id. The later member
+        // replaces the earlier, which may still be running.
         let stays = rng.below(2) == 0;
         for n in 0..if stays { 4 } else { 3 } {
             let joins_ms = if n == 0 { 0 } else { rng.below(USUAL_MS / 2) };
@@ -210,8 +210,8 @@ pub(crate) fn temporary_topic() -> Command {
     Command::CreateTopic { topic: TEMPORARY.to_owned(), partitions: 2, replication: 3, configs }
 }
 
-/// Like [`temporary_topic`], but a single replica can acknowledge records and any replica can lead, so records get lost
-/// and consumers must be told.
+/// Like [`temporary_topic`], but a single replica can acknowledge records and any replica can lead. So records get
+/// lost, and consumers must learn that the log was truncated.
 pub(crate) fn risky_topic() -> Command {
     let configs = [("min.insync.replicas", "1"), ("unclean.leader.election.enable", "true")];
     let configs = configs.map(|(name, value)| (name.to_owned(), value.to_owned())).into();

@@ -156,8 +156,8 @@ impl Disk<'_> {
 fn stray<'a>(names: &'a BTreeSet<String>, segments: &[i64], end: i64) -> Option<&'a String> {
     names.iter().find(|name| match name.split_once('.').map(|(digits, extension)| (digits.parse::<i64>(), extension)) {
         Some((Ok(base), "log" | "index" | "timeindex" | "txnindex")) => !segments.contains(&base),
-        // Old snapshots may remain: that of a clean stop until the next start, and others until their segment is
-        // deleted.
+        // Old producer snapshots may remain. The snapshot of a clean stop stays until the next start, and any other
+        // stays until its segment is deleted.
         Some((Ok(offset), "snapshot")) => offset > end,
         Some((Ok(_), extension)) => !extension.ends_with(".deleted"),
         _ => false,

@@ -154,9 +154,9 @@ impl<F: Fn(&[Scenario]) -> Vec<RunResult>> Search<'_, F> {
 
     /// Tries to leave out all of these parts, then halves of them, then quarters, and finally single parts.
     ///
-    /// With `tries`, each chunk size gets about that many attempts, which are spread over its chunks as different
-    /// timings. A size with more chunks than that is left to a later round: a rare race survives the removal of a small
-    /// chunk hardly more often than that of a large one.
+    /// With `tries`, each chunk size gets about that many attempts. They are divided among the chunks, and each attempt
+    /// at a chunk has another timing. A size with more chunks than `tries` is left to a later round, because removing a
+    /// small chunk hides a rare race almost as often as removing a large chunk.
     fn leave_out(&mut self, parts: fn(&Scenario) -> Vec<usize>, tries: Option<usize>) {
         let mut size = parts(&self.scenario).len();
         while size > 0 && !self.is_over() {
@@ -171,8 +171,8 @@ impl<F: Fn(&[Scenario]) -> Vec<RunResult>> Search<'_, F> {
         }
     }
 
-    /// Leaves out the first chunk of `size` parts, at index `from` or later, without which one of `timings` timings
-    /// still fails. Returns the index of that chunk.
+    /// Looks for a chunk of `size` parts, at index `from` or later, without which the simulation still fails. Each
+    /// chunk is tried with `timings` different timings. Leaves out the first such chunk, and returns its index.
     fn leave_out_some(&mut self, parts: &[usize], from: usize, size: usize, timings: usize) -> Option<usize> {
         if self.is_over() {
             return None;

@@ -17,7 +17,7 @@ pub(crate) struct Trace {
 }
 
 impl Trace {
-    /// The sink panics once, in the step that exceeds the budget. It drops all later events.
+    /// The trace panics once, in the step that exceeds the budget, and drops all later events.
     pub(crate) fn new(budget: Budget) -> Trace {
         let lines = Arc::new(Mutex::new(Vec::with_capacity(USUAL_EVENTS)));
         let all = lines.clone();

@@ -19,7 +19,7 @@ impl Evaluation {
         self.report.checks.iter().filter(|check| check.outcome == CheckStatus::Failed && !self.is_expected(check))
     }
 
-    /// The expected failures that cover a passed check, and no failed check.
+    /// The entries of `expected` that now pass: each covers at least one passed check, and no failed check.
     pub fn now_passing(&self) -> Vec<&str> {
         let has = |part: &str, status| {
             self.report.checks.iter().any(|check| covers(part, &check.id) && check.outcome == status)

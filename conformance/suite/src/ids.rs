@@ -3,7 +3,7 @@
 //! An id is permanent, because programs and files of expected failures depend on it. Its name differs only in the first
 //! word, for the parts in `RENAMED`. Users may write either form.
 
-/// The first word of the ids of a part, and the first word of their names.
+/// For each renamed part: the first word of its ids, and the first word of its displayed names.
 const RENAMED: [(&str, &str); 2] = [("answers", "responses"), ("promises", "guarantees")];
 
 /// Text that selects no check.
@@ -14,8 +14,8 @@ pub struct UnknownCheck {
     pub nearest: String,
 }
 
-/// Whether `part` is a check's id, or the beginning of it up to a dot. `responses` and `guarantees` may stand for the
-/// `answers` and `promises` with which ids begin.
+/// Whether `part` is the check's id, or a prefix of the id that ends before a dot. Ids that begin with `answers` and
+/// `promises` may also be written with `responses` and `guarantees`.
 pub fn covers(part: &str, id: &str) -> bool {
     id_of(id).strip_prefix(&id_of(part)).is_some_and(|rest| rest.is_empty() || rest.starts_with('.'))
 }
@@ -35,7 +35,8 @@ fn with_first_word(text: &str, replacements: [(&str, &str); 2]) -> String {
     format!("{replaced}{rest}")
 }
 
-/// The id, or the beginning of some of `ids`, that a user means. Case and `_` for `-` do not matter.
+/// Resolves what a user typed to one of `ids`, or to the id prefix of a group of checks. Case is ignored, and `_` may
+/// stand for `-`.
 pub fn resolve(typed: &str, ids: &[String]) -> Result<String, UnknownCheck> {
     let part = typed.trim().to_lowercase().replace('_', "-");
     if ids.iter().any(|id| covers(&part, id)) {

@@ -19,7 +19,7 @@ const STARTING: Duration = Duration::from_secs(2);
 const OFFSETS_REPLICAS: &str = "offsets.topic.replication.factor";
 const STATE_REPLICAS: &str = "transaction.state.log.replication.factor";
 
-/// The settings of brokers that tell how long a check must wait, or why a coordinator is missing.
+/// The broker settings that determine how long a check must wait, or explain why a coordinator is missing.
 const SETTINGS: [&str; 10] = [
     "group.consumer.session.timeout.ms",
     "group.min.session.timeout.ms",

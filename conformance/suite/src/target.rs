@@ -27,8 +27,8 @@ pub(crate) struct Target {
     pub versions: BTreeMap<i16, (i16, i16)>,
     /// Some settings of the cluster's first broker, if it reports them.
     pub settings: BTreeMap<String, String>,
-    /// The overrides that a topic needs to be as durable and as plain as the checks expect. Empty if the defaults
-    /// suffice.
+    /// The overrides that give a topic the durability and the default behaviour that the checks expect. Empty if the
+    /// cluster's defaults suffice.
     pub topic_configs: Vec<(String, String)>,
     /// Whether the cluster follows the replica assignment of a new topic, and whether it knows `retention.ms`.
     pub assigns_replicas: bool,
@@ -99,7 +99,7 @@ impl Target {
         name
     }
 
-    /// Creates a topic with at least this many partitions, and returns its full name once they all serve.
+    /// Creates a topic with at least this many partitions. Returns its full name once all partitions serve requests.
     pub async fn topic(&self, name: &str, partitions: i32, configs: &[(&str, &str)]) -> Result<String, NotPassed> {
         let (name, client) = (format!("{}{name}", self.prefix), self.client.sibling());
         self.created().topics.insert(name.clone());

@@ -86,7 +86,7 @@ impl Commands {
     }
 
     fn take_down(&mut self, line: &Option<String>, node: NodeId) -> Result<(), ClusterError> {
-        // If the node's start command is still running as the node, it is about to fail. That is not an error.
+        // The start command may still be running as the node's process. It is about to fail, which is not an error.
         self.starting.remove(&node);
         self.run(line, node)?;
         self.down.insert(node);

@@ -210,7 +210,8 @@ impl History {
         self.log.insert((partition, offset), value);
     }
 
-    /// Without compaction and transactions, offsets have no gaps (KIP-98 leaves gaps only for markers).
+    /// Advances a reader's position, and reports a skipped offset. Without compaction and transactions, offsets have no
+    /// gaps (KIP-98 leaves gaps only for markers).
     fn step(&mut self, reader: u32, partition: i32, offset: i64) {
         if let Some(expected) = self.positions.insert((reader, partition), offset + 1)
             && expected != offset

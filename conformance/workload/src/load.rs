@@ -238,7 +238,8 @@ impl Load {
         let had_members = !self.clients.is_empty();
         findings.extend(self.join("a member does not leave", timeout, |_| true).await);
         if had_members {
-            // A producer does not wait for acks=0: its last records may have arrived since, and members may have read them.
+            // With acks=0, a producer does not wait for its writes. Its last records may have arrived after the first
+            // read-back, and members may have read them, so read the logs again.
             self.read_back_all(&topics, &mut findings).await;
         }
         findings.extend(self.last_offsets(&topics).await);

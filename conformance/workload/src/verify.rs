@@ -311,9 +311,9 @@ impl<C: Processes> Run<'_, C> {
         Ok(Some(load))
     }
 
-    /// Kills the leader of partition 0, waits until another broker leads and accepts writes, and restarts the old
-    /// leader until all replicas are in sync. With `write_unreplicated`, the old leader has acknowledged records that no follower
-    /// has.
+    /// Kills the leader of partition 0, and waits until another broker leads and accepts writes. Then restarts the old
+    /// leader, and waits until all replicas are in sync. With `write_unreplicated`, the old leader first acknowledges
+    /// records that no follower has.
     async fn kill_leader(&mut self, client: &Client, probes: &Probes, write_unreplicated: bool) -> Result<(), Stopped> {
         let before = self.in_sync(client).await?;
         let partition =

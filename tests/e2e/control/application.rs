@@ -67,7 +67,8 @@ impl Application {
         });
     }
 
-    /// Runs a member that subscribes to `t`, and keeps committing the offset of partition 0 that it was last sent.
+    /// Runs a member that subscribes to `t`. For partition 0, it keeps committing the latest offset that the test has
+    /// put into the returned channel.
     pub fn join(&self, group: &str, protocol: Protocol, instance: Option<&str>) -> watch::Sender<Option<i64>> {
         let config = MemberConfig {
             group: group.into(),
@@ -106,7 +107,7 @@ pub async fn attempt(
     client.produce_batch(topic, partition, acks, batch).await.map(drop)
 }
 
-/// A batch of keys and values: the first one of this producer, or one without idempotence for -1.
+/// A batch of keys and values. It has the first sequence number of `producer`, or no idempotence if `producer` is -1.
 pub fn batch<'a>(records: impl IntoIterator<Item = (Option<&'a [u8]>, Option<&'a [u8]>)>, producer: i64) -> Bytes {
     let now = SystemTime::UNIX_EPOCH.elapsed().unwrap().as_millis() as i64;
     let copy = |bytes: Option<&[u8]>| bytes.map(Bytes::copy_from_slice);

@@ -5,7 +5,7 @@ use serde_json::json;
 
 use super::application::{Application, LONG, cluster};
 
-/// The events of a write with three replicas are 11. The rest is room for the last high watermark and for retries.
+/// A write to three replicas emits 11 events. The rest is a margin for the last high watermark and for retries.
 const EVENTS_OF_A_WRITE: u64 = 20;
 
 #[test]
@@ -20,7 +20,7 @@ fn the_verdict_is_complete_beside_idle_partitions_and_after_a_restart() {
     };
     let app = Application::new(&kafka, "app");
     let write = || (0..writes / 2).for_each(|_| app.write("t", Acks::All, &["a"]));
-    // By then every idle partition has had its first fetches.
+    // After this first half of the writes, every idle partition has had its first fetches.
     write();
     let before = events();
     write();

@@ -1,4 +1,4 @@
-//! Pages of other origins can do nothing at the control address, and no client can use it up.
+//! Web pages of other origins can do nothing at the control address, and no client can exhaust its capacity.
 
 use std::io::Read as _;
 use std::process::Command;
@@ -23,7 +23,7 @@ fn a_page_of_another_origin_can_do_nothing() {
         &[own, "Origin: http://localhost:9090", "Origin: http://other.example"],
         &[own, "Sec-Fetch-Site: cross-site", "Sec-Fetch-Dest: iframe"],
         &[own, "Sec-Fetch-Site: same-site", "Sec-Fetch-Dest: script"],
-        // After DNS rebinding, the browser takes the page for ours.
+        // After DNS rebinding, the browser treats the other site's page as same-origin.
         &["Host: other.example:9090", "Origin: http://other.example:9090", "Sec-Fetch-Site: same-origin"],
         &["Host: 127.0.0.1.other.example"],
         &["Host: localhost.other.example."],

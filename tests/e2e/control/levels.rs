@@ -1,4 +1,5 @@
-//! An injected error is where Kafka puts it, in every API and version, inside a broker and in a proxy.
+//! An injected error appears at the level of the response where Kafka puts it. This holds for every API and version,
+//! inside a broker and in a proxy.
 
 use std::collections::BTreeSet;
 
@@ -94,7 +95,8 @@ fn in_kafka(api: ApiKey, version: i16, error: ResponseError) -> &'static [&'stat
     }
 }
 
-/// A request without an empty list. A request that reaches the broker despite its error must be valid.
+/// Builds a request in which no list is empty. If the request reaches the broker despite the injected error, it must be
+/// valid.
 fn request(api: ApiKey, version: i16, client: &mut Client) -> Bytes {
     let written: RequestKind = match api {
         ApiKey::Fetch => fetch(client.topic_id("t"), &[0, 1]).into(),
@@ -129,7 +131,7 @@ fn is_full(frame: &Bytes) -> bool {
     let (api, body) = (request.exchange.api, &request.body);
     let names_enough = |part: &tree::Part| match api {
         ApiKey::FindCoordinator => part.text(Role::Group).is_some(),
-        // The broker would respond to a second topic with an error of its own for the group, which hides all others.
+        // With a second topic, the broker would return its own error for the group, which hides all other errors.
         ApiKey::OffsetFetch if part.text(Role::Topic) != request.parts()[0].text(Role::Topic) => false,
         _ if tree::can_name(api, Role::Partition) => part.partition().is_some(),
         ApiKey::DescribeConfigs | ApiKey::AlterConfigs | ApiKey::IncrementalAlterConfigs => {
@@ -235,7 +237,7 @@ fn an_error_fails_as_much_of_a_request_as_it_does_in_kafka() {
             assert_eq!(results.flat_map(|p| p.int("partition_error_code")).collect::<Vec<_>>(), expected);
         }
 
-        // The group's own code, and those of its partitions.
+        // Fetches offsets, and returns the error code of the group and those of its partitions.
         let mut offsets = |topics: Option<Vec<OffsetFetchRequestTopics>>| {
             let group = OffsetFetchRequestGroup::default().with_group_id(GroupId("a".into())).with_topics(topics);
             let response = client.call(8, OffsetFetchRequest::default().with_groups(vec![group]));
@@ -245,7 +247,7 @@ fn an_error_fails_as_much_of_a_request_as_it_does_in_kafka() {
         let listed = vec![OffsetFetchRequestTopics::default().with_name(name("t")).with_partition_indexes(vec![0, 1])];
         once(NotCoordinator);
         assert_eq!(offsets(Some(listed.clone())), (16, vec![]));
-        // Only partition 0 has an offset, so a request for all offsets has no place for the error.
+        // The fault is on partition 1, which has no offset. So a request for all offsets has no place for the error.
         once(UnstableOffsetCommit);
         assert_eq!(offsets(None), (0, vec![(0, 0)]));
         assert_eq!(offsets(Some(listed)), (0, vec![(0, 0), (1, 88)]));

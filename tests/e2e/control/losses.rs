@@ -1,6 +1,6 @@
-//! Each way in which `guarantees` says that a record may be lost, on a running broker and with librdkafka.
+//! Reproduces each way in which `guarantees` says that a record may be lost, on a running broker and with librdkafka.
 //!
-//! A test first asks `guarantees --bootstrap` about its cluster, and then brings about what the example shows.
+//! A test first runs `guarantees --bootstrap` on its cluster, and then causes the loss that the reported example shows.
 
 #[cfg(feature = "mutants")]
 mod findings;
@@ -22,7 +22,7 @@ const A: i32 = 4;
 const B: i32 = 5;
 const C: i32 = 6;
 
-/// The answer about losing a record of `t`, for librdkafka with this setting.
+/// What `guarantees` reports about losing a record of `t`, for a librdkafka producer with this setting.
 fn answer(bootstrap: &str, setting: &str, options: &str) -> Value {
     let producer = tempfile::NamedTempFile::new().unwrap();
     std::fs::write(&producer, setting).unwrap();
@@ -105,7 +105,7 @@ impl Scenario {
         self.kafka.fault(json!({"kind": "stop", "node": node}))
     }
 
-    /// Returns when the controller has noticed.
+    /// Kills a node, and returns the fault once the controller has fenced the node.
     fn kill(&self, node: i32, lose_unflushed: bool) -> Value {
         let fault = self.kafka.fault(json!({"kind": "kill", "node": node, "lose_unflushed": lose_unflushed}));
         eventually(|| self.kafka.get("/state"), |state| state["brokers"][node as usize - 1]["fenced"] == true);

@@ -75,7 +75,7 @@ impl Dice {
         (line, form, body)
     }
 
-    /// A well-formed call with one mistake, unless the call has no room for it.
+    /// A call that is well-formed except for this mistake. `None` if the mistake does not apply to the chosen call.
     fn case(&mut self, mistake: &str) -> Option<Case> {
         let (line, form, mut body) = self.call();
         let field = self.pick(form.fields());

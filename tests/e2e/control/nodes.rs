@@ -36,7 +36,7 @@ async fn extent(kafka: &Controlled, topic: &str) -> (i64, i64) {
     (client.list_offset(topic, 0, -2).await.unwrap(), client.list_offset(topic, 0, -1).await.unwrap())
 }
 
-/// The number of records in `t`, asked at the control address.
+/// The number of records in `t`, according to the control address.
 fn stored(kafka: &Controlled) -> usize {
     kafka.get("/records?topic=t&partition=0")["records"].as_array().unwrap().len()
 }
@@ -55,7 +55,7 @@ fn assert_good_verdict(kafka: &Controlled) {
     assert_eq!(verdict["ok"], true, "{verdict}");
 }
 
-/// One node with the topic `t`: in memory, and in this directory.
+/// Two single-node clusters with the topic `t`: one keeps its data in memory, and the other in this directory.
 fn on_both_disks(dir: &tempfile::TempDir) -> impl Iterator<Item = Controlled> {
     let disks = [vec![], vec!["--data-dir", dir.path().to_str().unwrap()]];
     // A killed node must not have to wait for its old session.

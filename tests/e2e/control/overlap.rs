@@ -13,8 +13,8 @@ use tokio::sync::Notify;
 
 use super::raw::{HttpResponse, eventually, exchange, receive, request, send};
 
-/// Three nodes that never respond. Node 3 takes a fault only when it is released, and nothing can be cut to it.
-/// Node 2 does not start after a stop.
+/// A mock of three nodes that never respond to requests. A fault on node 3 blocks until `release` is notified. Cutting
+/// a link to node 3 is refused, and so is restarting node 2 after a stop.
 #[derive(Default)]
 struct Notebook {
     notes: Mutex<Vec<String>>,

@@ -8,7 +8,7 @@ use serde_json::{Value, json};
 
 use super::{Controlled, TIMEOUT};
 
-/// Breaks out of HTML and of a Prometheus label, unless it is escaped.
+/// Text that would break out of HTML, or out of a Prometheus label, if it were not escaped.
 const HOSTILE: &str = "\"><x>&\\\\\n";
 const IN_HTML: &str = "&quot;&gt;&lt;x&gt;&amp;\\\\\n";
 const IN_URL: &str = "%22%3E%3Cx%3E%26%5C%5C%0A";

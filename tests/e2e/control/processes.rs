@@ -122,7 +122,7 @@ fn one_control_address_sees_and_steers_all_nodes_but_fails_only_its_own() {
     assert_fails(&kafka, "/faults", json!({"kind": "cut", "from": "nodes"}), 409, "all nodes in one process");
     assert!(kafka.fault(json!({"kind": "jump", "ms": 1}))["warnings"][0].is_string());
 
-    // Its own node is down, so it must ask the other brokers.
+    // The node that serves this control address is killed, so the service must query the other brokers.
     elect(1);
     kafka.fault(json!({"kind": "kill", "topic": "t"}));
     kafka.wait(json!({"until": "in-sync", "topic": "t", "replicas": 2}));

@@ -43,7 +43,8 @@ fn mock(reply: fn(&RequestTree, u16) -> Option<Bytes>) -> String {
     address.to_string()
 }
 
-/// A Kafka of the future, with one broker. A request without a client id gets a random response that names a second.
+/// A future version of Kafka, with one broker. A request without a client id gets a random response that names a second
+/// broker.
 fn future_kafka(request: &RequestTree, port: u16) -> Option<Bytes> {
     let Exchange { api, version, correlation_id, .. } = request.exchange;
     if request.client_id.is_empty() {

@@ -1,4 +1,4 @@
-//! TLS, SASL, ACLs and quotas, and what their tests share. The recorded responses cover what each API says.
+//! TLS, SASL, ACLs and quotas, and what their tests share. The recorded responses already cover each API's response.
 
 mod acls;
 mod logins;
@@ -17,13 +17,13 @@ use super::{Controlled, TIMEOUT};
 
 const STORES: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/impl/security/tests/stores");
 
-/// Starts a broker with flags that spaces separate. In them, `~` stands for a space.
+/// Starts a broker with these space-separated flags. Within a flag, `~` stands for a space.
 fn broker(flags: &str) -> Controlled {
     let flags: Vec<_> = flags.split_whitespace().map(|flag| flag.replace('~', " ")).collect();
     Controlled::broker(&flags.iter().map(String::as_str).collect::<Vec<_>>())
 }
 
-/// A client's settings, written in the same way.
+/// Parses a client's space-separated `name=value` settings. Within a value, `~` stands for a space.
 fn security(settings: &str) -> ClientSecurity {
     let pairs = settings.split_whitespace().map(|pair| pair.split_once('=').unwrap());
     ClientSecurity::new(&pairs.map(|(name, value)| (name, value.replace('~', " "))).collect()).unwrap()

@@ -13,7 +13,8 @@ use crate::support::BELLWETHER;
 const MISSPELT: &str =
     "(drop topic='ordres') was never applied: no request matched it. Did you mean the topic 'orders'?";
 
-/// Adds a fault that never applies, between two that get no warning. Returns it, and the warnings about it.
+/// Adds a fault with a misspelt topic, between two faults that cause no warning. Returns the misspelt fault, and the
+/// warnings that are expected for it.
 fn misspell(kafka: &Controlled) -> (Value, Value) {
     kafka.fault(json!({"kind": "count", "topic": "orders"}));
     let fault = kafka.fault(json!({"kind": "drop", "topic": "ordres"}));

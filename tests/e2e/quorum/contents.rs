@@ -26,7 +26,7 @@ pub fn config(brokers: NodeId) -> Vec<(String, String)> {
         ("transaction.state.log.min.isr", min_isr),
         // Archived offsets must not expire.
         ("offsets.retention.minutes", i32::MAX),
-        // A start reads a snapshot and a tail.
+        // With frequent snapshots, a starting node reads both a snapshot and the records after it.
         ("metadata.log.max.record.bytes.between.snapshots", 1_000),
     ];
     config.map(|(name, value)| (name.to_owned(), value.to_string())).into()

@@ -37,7 +37,8 @@ async fn start(program: &str, nodes: NodeId, dir: &TempDir) -> (Process, Client)
     (broker, client)
 }
 
-/// The single node is killed, and the three are stopped cleanly.
+/// Writes the archives of a one-node and a three-node cluster. The single node is killed, and the three nodes are
+/// stopped cleanly.
 async fn write_archives(program: &str) {
     for nodes in [1, 3] {
         let dir = tempfile::tempdir().unwrap();
@@ -70,7 +71,7 @@ async fn all_vote(client: &Client, nodes: NodeId) {
     settled(client, OLD.0, &[]).await;
 }
 
-/// The second start finds the converted log, and has other ports.
+/// Opens an archive twice. The second start finds the log already converted, and uses other ports.
 async fn opens_in_one_process(nodes: NodeId) {
     let dir = unpack(nodes).await;
     let (broker, client) = start(BELLWETHER, nodes, &dir).await;

@@ -107,8 +107,8 @@ impl Member {
         Ok(Change::Assigned(assigned.partitions.remove(&self.config.topic).unwrap_or_default()))
     }
 
-    /// Whether an error means that the member must rejoin. It loses its member id only if the coordinator does not know
-    /// it.
+    /// Whether an error means that the member must rejoin. The member keeps its id, unless the error is
+    /// UNKNOWN_MEMBER_ID.
     fn is_out(&mut self, error: ResponseError) -> bool {
         let out =
             [ResponseError::UnknownMemberId, ResponseError::IllegalGeneration, ResponseError::RebalanceInProgress];

@@ -40,8 +40,8 @@ pub(super) fn rows(owned: &Partitions) -> Vec<TopicPartitions> {
     owned.iter().map(row).collect()
 }
 
-/// Like librdkafka, sends an empty regular expression beside the topic names. librdkafka's mock cluster aborts without
-/// one.
+/// Like librdkafka, sends an empty regular expression beside the topic names. librdkafka's mock cluster aborts if the
+/// expression is missing.
 pub(super) fn add_empty_pattern(request: &mut ConsumerGroupHeartbeatRequest, offered: &BTreeMap<i16, (i16, i16)>) {
     let has_patterns = Client::version_for(ApiKey::ConsumerGroupHeartbeat, offered).is_ok_and(|version| version >= 1);
     if has_patterns && request.subscribed_topic_names.is_some() {
@@ -85,7 +85,7 @@ impl Member {
             };
             self.reported.target = assignment.topic_partitions.into_iter().map(row).into_map();
         }
-        // Everything from the response is stored by now: the future may be dropped while it waits.
+        // The response is fully stored by now, so it is safe to drop the future at the awaits below.
         self.repeat_epoch(before).await;
         self.reconcile().await
     }

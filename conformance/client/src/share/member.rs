@@ -52,7 +52,8 @@ pub struct Acquired {
 }
 
 impl Acquired {
-    /// Each acquired offset, with its delivery count and its record. Markers and compacted offsets have none.
+    /// Each acquired offset, with its delivery count and its record. The record is `None` if the offset holds a marker
+    /// or was compacted away.
     pub fn records(&self) -> Result<Vec<(i64, i16, Option<Record>)>, ClientError> {
         let mut records = BTreeMap::new();
         for batch in batch::split_fetched(&self.batches)?.iter().filter(|batch| !batch.header.is_control()) {
@@ -188,7 +189,7 @@ impl ShareMember {
     /// The leaders of its partitions.
     pub async fn leaders(&self) -> Vec<NodeId> {
         if self.assigned.iter().any(|partition| self.leader_of(*partition).is_none()) {
-            // If the refresh fails, those leaders are left out until the next call.
+            // If the refresh fails, partitions with an unknown leader are left out until the next call.
             let _ = self.client.refresh(&[&self.topic]).await;
         }
         let mut leaders: Vec<NodeId> =
@@ -202,12 +203,12 @@ impl ShareMember {
         self.client.metadata().topics.get(&self.topic)?.partitions.get(&partition)?.leader
     }
 
-    /// The brokers with which it has a session. Acknowledgements need one.
+    /// The brokers with which the member has a share session. It can acknowledge records only within a session.
     pub fn sessions(&self) -> Vec<NodeId> {
         self.sessions.keys().copied().collect()
     }
 
-    /// Acknowledges records, and fetches from its partitions that this broker leads.
+    /// Acknowledges records, and fetches from the member's partitions that `node` leads.
     pub async fn fetch(&mut self, node: NodeId, sent: &[Acknowledgement]) -> Result<ShareResponse, ClientError> {
         let before = self.sessions.remove(&node).unwrap_or_default();
         let led = self.assigned.iter().copied().filter(|partition| self.leader_of(*partition) == Some(node));
@@ -283,7 +284,7 @@ impl ShareMember {
         Ok(response)
     }
 
-    /// Sends its latest request to a leader once more, as if a copy had been delayed.
+    /// Resends the latest request that went to a leader, as if the network had delayed a copy of it.
     pub async fn repeat(&mut self) -> Result<ShareResponse, ClientError> {
         let (node, request) = self.latest.take().ok_or_else(|| ClientError::Incomplete("no request".into()))?;
         self.send(node, request, &[]).await

@@ -55,7 +55,7 @@ impl Request {
     }
 }
 
-/// The API, and for EndTxn what it asks for.
+/// Shows the API's name and, for EndTxn, whether the request commits or aborts.
 impl fmt::Display for Request {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match &self.body {

@@ -1,4 +1,5 @@
-//! The APIs that may be sent to someone else's cluster: who receives them, and which of their fields are names.
+//! The APIs that may be sent to someone else's cluster: which broker receives each, and which request fields hold the
+//! names of topics, groups or transactional ids.
 
 /// What a name stands for.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]

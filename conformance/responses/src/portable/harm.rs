@@ -12,7 +12,7 @@ use crate::value::Value;
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub(super) enum Effect {
     Harmless,
-    /// Harmless too, but the later steps of the script expect Kafka's choice.
+    /// Harmless to clients, but the script's later steps assume that the cluster responded as Kafka did.
     Diverges,
     Harmful,
 }
@@ -152,7 +152,7 @@ pub(super) fn is_refused_whole(response: &Value) -> bool {
     own_error(response).is_some_and(|error| !NOT_YET.contains(&error))
 }
 
-/// The error of a struct itself. A closed connection counts as one.
+/// A struct's own error, ignoring nested structs. A closed connection counts as an error.
 fn own_error(value: &Value) -> Option<&str> {
     match value {
         Value::Text(text) => (text == "closed").then_some(text),
@@ -272,7 +272,8 @@ impl Context<'_> {
             && ["name", "topic", "topicId"].iter().any(|key| item.get(key).is_some())
     }
 
-    /// An error need not repeat both the name and the id of its topic.
+    /// Whether two list elements may match although they differ in `key`. An element with an error need not repeat its
+    /// producer id, or both the name and the id of its topic.
     fn may_lack(&self, key: &str, one: &Value, other: &Value) -> bool {
         let has_name = one.get("name").and_then(Value::text).is_some();
         own_error(one).or(own_error(other)).is_some()
@@ -372,7 +373,7 @@ fn delivered(partition: &Value) -> Vec<(i64, Option<Value>)> {
                     number(batch, "time").unwrap_or(1_000).saturating_add(number(record, "time").unwrap_or(0)),
                 ),
             };
-            // With LogAppendTime, the batch's time counts.
+            // With LogAppendTime, each record has the batch's maximum timestamp.
             whole.set("time", batch.get("maxTime").filter(|_| attributes & 8 != 0).cloned().unwrap_or(time));
             if let Value::Map(fields) = &mut whole {
                 fields.retain(|(name, _)| name != "offset");

@@ -10,8 +10,8 @@ use crate::value::Value;
 
 /// Added to the producer ids that a script makes up, so that they differ from all ids that the cluster has given out.
 const UNUSED_PRODUCERS: i64 = 1 << 40;
-/// The minimum timeout of a request. The scripts give the idle, recorded cluster less than a second, but this cluster
-/// may be busy.
+/// The minimum timeout of a request. The scripts use timeouts below a second. Those were enough for the idle cluster
+/// that was recorded, but this cluster may be busy.
 const TIMEOUT_MS: i64 = 15_000;
 
 pub(super) struct Names {

@@ -12,7 +12,7 @@ use crate::value::Value;
 const LONGEST_NAME: usize = 100;
 /// The most partitions that a step may ask for.
 const MOST_PARTITIONS: i64 = 20;
-/// Stands for a value that will be kept.
+/// A placeholder for a value that the script will keep from a response when it is played.
 const KEPT: &str = "kept";
 
 /// What to do with a step in one version.

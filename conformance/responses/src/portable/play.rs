@@ -1,4 +1,4 @@
-//! Plays a script to someone else's cluster, and judges each response as it arrives.
+//! Plays a script to someone else's cluster, and compares each response with Kafka's as it arrives.
 
 use std::sync::atomic::Ordering;
 use std::time::{Duration, Instant};
@@ -123,14 +123,14 @@ impl<'a> Player<'a> {
         let has_effect = api.writes && !self.recordings[0].get(&key).is_some_and(harm::is_refused_whole);
         // New topics are known to be ready, so a script need not wait for them.
         let waits = !ask.until.is_empty() && api.name != "ListOffsets";
-        // Values of one version, such as a fetch session, matter only to steps in that version.
+        // A kept value with `$v` in its name, such as a fetch session, matters only to steps in the same version.
         let is_needed = has_effect || waits || ask.keep.iter().any(|(name, _)| !name.contains("$v"));
         let lacking = |halt: Halt| if is_needed { Err(halt) } else { Ok(None) };
         let Some(offered) = offered(self.cluster, api.name).filter(|offered| *offered.start() <= api.last_version())
         else {
             return lacking(Halt::NotOffered(api.name.to_owned()));
         };
-        // The nearest version has the same effect, which the response must confirm.
+        // If the cluster lacks this version, try the nearest one. Its response must show the same effect.
         let sent_as = version.clamp(*offered.start(), api.last_version().min(*offered.end()));
         if sent_as != version && !(is_needed && planned.safe_in.contains(&sent_as)) {
             return lacking(Halt::NotOffered(format!("{} {version}", api.name)));
@@ -187,7 +187,7 @@ impl<'a> Player<'a> {
         }
     }
 
-    /// Compares a response with the recording that it is closer to.
+    /// Compares a response with the recordings of both Kafka versions, and returns the milder difference.
     fn compare(&self, api: &Api, usage: Use, received: &Received<'_>) -> (Effect, String) {
         let Request { ask, version, body, .. } = &received.request;
         let key = Response { sentence: ask.sentence.clone(), version: *version, said: Value::Null };

@@ -15,7 +15,7 @@ pub struct PortableScript {
     pub name: &'static str,
     /// What the cluster must offer.
     pub needs: &'static [Requirement],
-    /// The beginnings of the sentences of steps that are not sent.
+    /// The steps that are not sent, each identified by the beginning of its sentence.
     pub(super) without: &'static [&'static str],
     /// The script ends before this step.
     pub(super) before: Option<&'static str>,
@@ -72,8 +72,8 @@ const KIP_890: &[Requirement] = &[Requirement::Transactions, Requirement::Kip890
 /// The scripts, with the longest waits first. Unless a comment gives another reason, a step is left out because no
 /// response to it can harm a client: no client sends that request, or no client depends on Kafka's choice.
 pub const SCRIPTS: &[PortableScript] = &[
-    // The limits of a session are settings, and Kafka does not always keep the group of a refused member. By default,
-    // each of the other steps takes 3 s to form a group.
+    // The limits on session timeouts are settings, and Kafka does not always keep the group of a refused member. The
+    // other steps are too slow: by default, each takes 3 s to form a group.
     script("join_group").needs(GROUPS).without(&[
         "A session may not be too short",
         "Nor too long",
@@ -90,7 +90,7 @@ pub const SCRIPTS: &[PortableScript] = &[
     script("fetch_waits").without(&["It wants more than its limits allow"]),
     script("classic_groups").needs(GROUPS),
     script("static_members").needs(GROUPS),
-    // The size of the metadata is a setting.
+    // The maximum size of an offset's metadata is a setting.
     script("offset_commit").needs(GROUPS).without(&[
         "Metadata of 4096",
         "One more is too",

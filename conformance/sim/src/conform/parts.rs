@@ -33,7 +33,7 @@ impl Part {
     pub const ALL: [Part; 6] =
         [Part::Responses, Part::Guarantees, Part::Timed, Part::Differential, Part::Focused, Part::Simulations];
 
-    /// The part with this name, or with this released name.
+    /// The part with this name. Both the displayed name and the permanent name in ids are accepted.
     pub fn named(name: &str) -> Option<Part> {
         Part::ALL.into_iter().find(|part| part.name() == name || part.released_name() == name)
     }

@@ -23,7 +23,7 @@ pub struct FailedSimulation {
     pub result: RunResult,
 }
 
-/// Apart from the tasks, all counts are those of the ordinary simulations.
+/// The results of a run. Except for the tasks, all fields describe only the ordinary simulations.
 pub struct Report {
     workload: Workload,
     pub wanted_simulations: usize,

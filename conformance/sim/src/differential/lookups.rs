@@ -246,8 +246,8 @@ impl DifferentialTest<'_> {
         const KNOWN: usize = 5;
         let is_kept = |from| self.reference.entries().all(|(offset, entry)| offset < from || !entry.is_obsolete);
         for (age, (bytes, offset)) in self.producer.2.iter().rev().take(KNOWN + 1).enumerate() {
-            // After a restart, the broker rebuilds all but the last batch from the log, which fails if compaction
-            // changed them.
+            // After a restart, the broker recovers the producer's batches, except the last one, from the log. It cannot
+            // do so if compaction has changed them.
             if *offset < self.reference.start || (age > 0 && !is_kept(*offset)) {
                 break;
             }

@@ -74,7 +74,7 @@ impl TimedScenario<'_> {
         let before = self.quorum().await?;
         self.cluster.world.pause(host(before.leader));
         takes("the election", 1_400..=2_500, self.next("an election", is_election)).await?;
-        // The brokers keep their sessions, although the new leader has never heard from them.
+        // The brokers keep their sessions, although the new leader has had no heartbeat from them so far.
         self.idle(20).await?;
         self.cluster.world.resume(host(before.leader));
         self.expect_elections(&before, 1).await?;

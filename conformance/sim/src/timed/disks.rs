@@ -108,7 +108,8 @@ impl TimedScenario<'_> {
         expect("the error of a log that cannot be read", error, Some(ResponseError::KafkaStorageError.code()))?;
         promptly("the election", self.until(TOPIC, |p| p.leader.is_some_and(|leader| leader != 1))).await?;
 
-        // The broker must also report a replica that it cannot create. With three partitions, node 1 is to lead one.
+        // The broker must also report a replica that it cannot create. The topic has three partitions, so that node 1
+        // is chosen to lead one of them.
         self.cluster.world.fail_disk(host(1), "unborn", Duration::MAX);
         self.client.request_topic("unborn", 3, 3, &[]).await?;
         promptly("the election", self.until("unborn", |p| p.leader.is_some_and(|leader| leader != 1))).await?;

@@ -65,7 +65,7 @@ impl TimedScenario<'_> {
         Ok(groups[0].members.len())
     }
 
-    /// An acknowledgement that is not stored is undone. The member keeps its record, until the lock expires.
+    /// If an acknowledgement cannot be stored, it is rolled back. The member keeps the record until the lock expires.
     pub(super) async fn refuse_acknowledgements(&mut self) -> Checked {
         let (mut holder, mut other) = (self.join_share_group(1).await?, self.join_share_group(2).await?);
         self.stop_third_broker().await?;

@@ -147,7 +147,8 @@ pub(super) async fn late_end(probe: Probe) -> Checked {
     writer.write(&topic, 0, "second, before").await?;
     let late = writer.begin(Kind::Late, |late| late.with("a copy of the first commit"));
     late.end(&Route::new(probe.client.sibling()).send_once(&copy).await);
-    // If the copy has ended the transaction, these two requests may fail. The log is checked below.
+    // If the late copy of the first commit has ended the second transaction, these two requests may fail. The log is
+    // checked below.
     let _ = writer.write(&topic, 1, "second, after").await;
     let aborted = writer.end(false).await;
     if probe.read_committed(&topic, 0).await?.is_empty() {

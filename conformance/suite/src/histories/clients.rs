@@ -190,7 +190,7 @@ impl Clients {
         })
     }
 
-    /// Lets the clients work for this long. On a slow cluster, waits until they have done enough to be judged.
+    /// Lets the clients work for this long. On a slow cluster, waits until they have done enough to check.
     pub async fn work(&self, duration: Duration) -> Result<(), NotPassed> {
         let place = TopicPartition { topic: self.topic.clone(), partition: 0 };
         let has_enough = || {

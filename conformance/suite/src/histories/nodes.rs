@@ -94,7 +94,7 @@ impl<'a, 'b, P: Processes> Operator<'a, 'b, P> {
             let led = topic.partitions.values().find(|partition| partition.leader == Some(node));
             let followers =
                 led.filter(|_| can_pause && *fault == NodeFault::Kill).map(|partition| &partition.replicas[..]);
-            // There are no commands for a broker that has joined since the run began.
+            // Skip brokers that have joined since the run began: there are no commands to pause them.
             let is_paused = |other: &NodeId| *other != node && self.target.brokers.contains_key(other);
             let followers: Vec<NodeId> = followers.unwrap_or_default().iter().copied().filter(is_paused).collect();
             let names = match fault {

@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use bellwether_workload::history::TopicPartition;
 use bellwether_workload::journal::{Kind, Operation};
 
-/// A witness has at most this many operations of clients.
+/// A witness, the excerpt of a history that shows an anomaly, has at most this many client operations.
 const MOST: usize = 20;
 
 /// What an anomaly is about.
@@ -59,7 +59,7 @@ impl Subject {
             }
             _ => operations.iter().filter_map(|operation| self.relevant_part(operation)).collect(),
         };
-        // Many consumers see the same thing. Keep one of these operations, and the final read.
+        // Many consumers see the same thing. Keep only one of their identical operations, and the final read.
         let mut seen = BTreeSet::new();
         kept.retain(|operation| match operation.kind {
             Kind::Poll | Kind::ReadBack | Kind::FetchOffset | Kind::Commit => {

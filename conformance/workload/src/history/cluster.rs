@@ -40,7 +40,7 @@ struct Sent {
     producer: ProducerIndex,
     place: TopicPartition,
     value: Bytes,
-    /// The topic id that acknowledged it, and the offset if known.
+    /// The id of the topic in which the record was acknowledged, and the offset if known.
     acknowledged: Option<(Uuid, Option<i64>)>,
 }
 
@@ -153,8 +153,8 @@ impl ClusterHistory {
         Ok(SentIndex(self.sent.len() - 1))
     }
 
-    /// A batch was acknowledged by the topic with this id, at an offset if the broker returned one. Without this call
-    /// its outcome is unknown.
+    /// Notes that a batch was acknowledged in the topic with this id, with its offset if the broker returned one.
+    /// Without this call the batch's outcome is unknown.
     pub fn acknowledged(&mut self, batch: &[SentIndex], topic_id: Uuid, offset: Option<i64>) {
         for (index, sent) in batch.iter().enumerate() {
             if let Some(record) = self.sent.get_mut(sent.0) {

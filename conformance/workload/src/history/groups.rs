@@ -293,8 +293,8 @@ impl GroupHistory {
         Some(GroupAnomaly::Undelivered { place: place.clone(), offset, committed })
     }
 
-    /// Finds a commit by a former owner of the partition. A member that is assigned a partition in some epoch gets it
-    /// only after it was revoked from the members of earlier epochs, in whatever order the members learn of that.
+    /// Finds a commit by a former owner of the partition. A member is assigned a partition only after it was revoked
+    /// from its owners in earlier epochs. That holds in whatever order the members learn of their assignments.
     fn taken_away(&self, place: &TopicPartition, acknowledged: &[&Commit]) -> Option<GroupAnomaly> {
         let assignments = || self.assignments.iter().filter(|assignment| assignment.place == *place);
         acknowledged.iter().find_map(|commit| {
@@ -317,8 +317,8 @@ fn shared(place: &TopicPartition, acknowledged: &[&Commit]) -> Option<GroupAnoma
     })
 }
 
-/// Checks a fetched offset. It must match a commit that no later commit had certainly replaced when the fetch was sent.
-/// Likewise, "no offset" is correct only if no commit had certainly taken effect.
+/// Checks a fetched offset. It must match a commit that may still have been the latest when the OffsetFetch was sent.
+/// Likewise, "no offset" is correct only if no commit had certainly taken effect by then.
 fn wrong_offset(told: &FetchedOffset, commits: &[&Commit]) -> Option<GroupAnomaly> {
     let known = |commit: &&&Commit| match (commit.outcome, told.by) {
         (CommitOutcome::Acknowledged(_), None) => commit.ended < told.began,

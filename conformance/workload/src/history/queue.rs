@@ -80,7 +80,7 @@ pub(crate) struct QueueHistory {
     /// For each partition, the offset below which an operator has asked to delete records. A deposed leader may delete
     /// them and move the group's start offset there, although its successor keeps the records.
     deleted: BTreeMap<i32, i64>,
-    /// The final log as `read_committed` sees it, and where each partition's part of it starts.
+    /// The final log as a `read_committed` consumer sees it. `starts` has the offset at which each partition begins.
     log: BTreeMap<Position, Bytes>,
     starts: BTreeMap<i32, i64>,
 }
@@ -107,7 +107,7 @@ impl QueueHistory {
         self.records.entry(position).or_default().tried = true;
     }
 
-    /// An accept or a reject was confirmed. The member had the record from the fetch that began at `asked`.
+    /// An accept or a reject was confirmed. The member acquired the record in the fetch that began at `asked`.
     pub(crate) fn finished(&mut self, position: Position, asked: Tick) {
         let state = self.records.entry(position).or_default();
         state.twice |= state.finished.is_some_and(|first| first < asked);

@@ -113,8 +113,8 @@ pub enum Command {
         /// Number of newest records to keep.
         keep: u64,
     },
-    /// Tries to delete all records of a partition, including ones that do not exist yet or are not committed, which no
-    /// cluster may do.
+    /// Tries to delete records up to an offset beyond the high watermark. Those records are uncommitted or do not exist
+    /// yet, so no cluster may delete them.
     DeleteTooMany {
         /// The topic.
         topic: String,

@@ -22,7 +22,7 @@ use crate::journal::Journal;
 const TOPIC: &str = QueueLoad::TOPIC;
 const PARTITIONS: i32 = QueueLoad::PARTITIONS;
 const GROUP: &str = "workers";
-/// These two must match [`QueueLoad::BROKER_CONFIG`].
+/// The delivery limit and the lock duration must match [`QueueLoad::BROKER_CONFIG`].
 const DELIVERY_LIMIT: i16 = 4;
 const LOCK: Duration = Duration::from_secs(1);
 

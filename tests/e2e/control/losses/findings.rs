@@ -35,7 +35,7 @@ fn a_leader_that_is_elected_again_acknowledges_what_only_it_remembers() {
     let producer = librdkafka(&scenario.kafka.bootstrap, &["--write", "record", "enable.idempotence=true"]);
     wait_for(&trace, &json!({"e": "receive", "n": A, "follower": B, "fetch_offset": 1}));
 
-    // A misses the epoch of C, in which B truncates the record.
+    // A misses the epoch in which C leads. In that epoch, B truncates the record.
     let from_controllers = scenario.cut(A, &[1, 2, 3]);
     scenario.cut(A, &[B]);
     elect([C, A, B], epoch + 1, B);
@@ -66,8 +66,8 @@ mod deep {
     use super::*;
     use crate::support::{BELLWETHER, ready, spawn};
 
-    /// A network between a broker and its controller that keeps the first AlterPartition request, and loses the others
-    /// until it is repaired.
+    /// A network between a broker and its controller. Until it is repaired, it delivers no AlterPartition request, and
+    /// saves a copy of the first.
     #[derive(Default)]
     struct Network {
         kept: OnceLock<Vec<u8>>,

@@ -116,7 +116,8 @@ impl Provider {
             request.push(read.read_u8().await?.into());
         }
         let (status, body) = self.body(&request).map_or(("401 No", String::new()), |body| ("200 OK", body.to_string()));
-        // The keys come with their length on a connection that stays open, and a token ends with its connection.
+        // The response with the keys has a content length, and its connection stays open. The response with a token has
+        // no length, and ends when its connection closes.
         if request.starts_with("GET") {
             write
                 .write_all(format!("HTTP/1.1 {status}\r\ncontent-length: {}\r\n\r\n{body}", body.len()).as_bytes())

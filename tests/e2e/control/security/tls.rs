@@ -97,7 +97,7 @@ fn certificates_that_java_accepts_are_accepted_and_the_log_explains_the_others()
     }
 }
 
-/// The error code.
+/// Changes the location of a keystore or a truststore of broker 1. Returns the error code.
 fn set_store(client: &mut Client, store: &str, path: &str) -> i64 {
     let config = AlterableConfig::default().with_name(format!("listener.name.plaintext.ssl.{store}.location").into());
     let resource = AlterConfigsResource::default().with_resource_type(4).with_resource_name("1".into());

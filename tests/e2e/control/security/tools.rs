@@ -41,7 +41,7 @@ fn the_proxy_serves_tls_and_passes_logins_through() {
     assert_eq!([write(&mut client), write(&mut client)], [19, 0]);
     assert!(refusal(&proxy.bootstrap, &with("other")).contains("Authentication failed"));
 
-    // A client does not get the proxy's own login.
+    // A client that has not logged in does not inherit the proxy's own login.
     let mut stranger = Client::secured(&proxy.bootstrap, &security(&tls("SSL"))).unwrap();
     stranger.send(9, super::produce(&[0]));
     assert!(stranger.is_closed());

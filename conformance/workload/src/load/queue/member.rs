@@ -150,7 +150,7 @@ impl Process<'_> {
         decided
     }
 
-    /// Adds the acknowledgements that a response confirms to the history.
+    /// Updates the history with the acknowledgements that this response confirms.
     fn confirm(&self, decided: &[(Held, AcknowledgeType)], response: &Result<ShareResponse, ClientError>) {
         let is_confirmed = |partition| response.as_ref().is_ok_and(|response| response.confirmed.contains(&partition));
         for (Held { partition, offset, asked }, kind) in decided {
@@ -167,7 +167,7 @@ impl Process<'_> {
         }
     }
 
-    /// Adds what a fetch acquired to the history, and returns it.
+    /// Adds the records that a fetch acquired to the history, and returns them.
     fn take(&self, asked: Tick, response: Result<ShareResponse, ClientError>) -> Result<Vec<Held>, ClientError> {
         let mut history = self.shared.history();
         if matches!(response, Ok(_) | Err(ClientError::Broker { .. })) {

@@ -28,7 +28,7 @@ pub(super) async fn run(client: Client, shared: Arc<Shared>, plan: QueuePlan, mu
         let partition = rng.below(PARTITIONS as u64) as i32;
         match plan {
             QueuePlan::Writer { .. } => {
-                // Two of the long batches exceed the limit of in-flight records.
+                // Two batches of 70 records together exceed the share partition's limit of in-flight records.
                 let count = if rng.below(12) == 0 { 70 } else { 1 + rng.below(5) };
                 let values = (0..count).map(|nth| format!("w{round}.{nth}").into()).collect();
                 write(&client, &shared, "writer", partition, values).await;

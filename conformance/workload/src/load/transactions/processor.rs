@@ -44,8 +44,8 @@ impl Ending {
     }
 }
 
-/// Errors that a correct process gets if it is fenced, its transaction has ended, or it asks a broker that has been
-/// replaced.
+/// Errors that a correct process gets if it is fenced, its transaction has ended, or its request reaches a broker that
+/// has been replaced.
 const REFUSALS: [ResponseError; 7] = [
     ResponseError::ProducerFenced,
     ResponseError::InvalidProducerEpoch,
@@ -223,7 +223,7 @@ impl Processor {
                 self.client = self.client.sibling();
                 self.background.spawn(async move {
                     time::sleep(asleep).await;
-                    // The history judges the outcome.
+                    // The result is ignored here: the history checks what happened to the zombie's transaction.
                     let _ = process.commit(transaction).await;
                 });
                 return Ok(None);
