@@ -52,8 +52,8 @@ fn control_address(text: &str) -> Result<HostPort, String> {
 /// Sends the log to stderr, at the level of RUST_LOG.
 pub(crate) fn start_log() {
     let filter = EnvFilter::try_from_default_env().unwrap_or_else(|_| EnvFilter::new("warn"));
-    // Log lines that cannot be written, as on a full disk, are dropped: the default reports the error to the same
-    // stderr, and panics.
+    // Drop log lines that cannot be written, as on a full disk. By default, the subscriber would report the error to
+    // the same stderr, and panic.
     let level = filter.max_level_hint().and_then(|hint| hint.into_level()).unwrap_or(tracing::Level::ERROR);
     let log = tracing_subscriber::fmt().with_env_filter(filter).with_writer(std::io::stderr).with_filter_reloading();
     let filter = log.reload_handle();

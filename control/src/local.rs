@@ -85,7 +85,7 @@ impl Local {
         self.cluster.ready().await
     }
 
-    /// Shuts the nodes that run down cleanly.
+    /// Shuts down the running nodes cleanly.
     pub async fn shutdown(&self) {
         let _changing = self.changing.lock().await;
         self.lift_faults();
@@ -100,8 +100,8 @@ impl Local {
         })
     }
 
-    /// Whether all nodes of the cluster are in this process. A node that is down has no metadata, so the remote brokers
-    /// that it last knew count too.
+    /// Whether all nodes of the cluster are in this process. A node that is down has no metadata, so this also checks
+    /// the last known list of remote brokers.
     fn is_whole(&self) -> bool {
         self.cluster.is_whole() && self.remote.is_empty()
     }
@@ -138,8 +138,8 @@ impl Target for Local {
     fn brokers(&self) -> Vec<NodeView> {
         self.remote.refresh(&self.cluster);
         let mut brokers = self.remote.views();
-        // With `--nodes`, all brokers are in this process. A fenced remote broker is then left over, as from an earlier
-        // run with more nodes.
+        // With `--nodes`, all brokers are in this process. A fenced remote broker is then a stale registration, for
+        // example from an earlier run with more nodes.
         brokers.retain(|broker| self.processes.is_some() || broker.state == NodeState::Running);
         brokers.extend(self.cluster.nodes().iter().filter(|node| node.is_broker()).map(|node| view(node)));
         brokers.sort_by_key(|broker| broker.id);

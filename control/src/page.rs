@@ -25,7 +25,8 @@ pub const STYLE: &str = include_str!("page/assets/page.css");
 pub const SCRIPT: &str = include_str!("page/assets/page.js");
 pub const ICON: &str = include_str!("page/assets/icon.svg");
 
-/// The HTML document for a URL's query. If the view cannot be shown, the document explains the error that comes with it.
+/// The HTML document for a URL's query. If the view cannot be shown, the document explains why, and the error is
+/// returned too.
 pub async fn render(service: &ControlService, query: &str) -> (String, Option<Error>) {
     let location = Location::parse(query);
     let (view, error) = match view(service, &location).await {

@@ -30,7 +30,7 @@ const CLIENT_ID: &str = "bellwether-proxy";
 #[doc(hidden)]
 #[non_exhaustive]
 pub struct ProxySecurity {
-    /// For the proxy's own requests. The connections of clients get only its TLS.
+    /// The security of the proxy's own requests. Connections on behalf of clients use only the TLS settings.
     pub to_brokers: ClientSecurity,
     /// The TLS that the proxy serves to clients.
     pub for_clients: Option<ServerTls>,
@@ -40,8 +40,8 @@ pub struct ProxySecurity {
 pub struct Proxy(Arc<Cluster>);
 
 impl Proxy {
-    /// Asks the first of the `bootstrap` servers that responds for its brokers, and opens a port for each, from `listen`
-    /// on. Clients are told to connect to the host `advertise`, or else to that of `listen`.
+    /// Gets the list of brokers from the first `bootstrap` server that responds, and opens a port for each broker,
+    /// starting at `listen`. Clients are told to connect to the host `advertise`, or else to the host of `listen`.
     pub async fn start(
         bootstrap: &[HostPort],
         listen: &HostPort,

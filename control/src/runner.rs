@@ -19,7 +19,7 @@ use job::{Ended, Job};
 
 /// The time limit of the first run, whose duration is not known yet.
 const FIRST_TIME: Duration = Duration::from_secs(600);
-/// Later runs may take `TIMES_AS_LONG` as the first, and at least `LEAST_TIME`.
+/// The time limit of later runs is `TIMES_AS_LONG` times the duration of the first run, but at least `LEAST_TIME`.
 const LEAST_TIME: Duration = Duration::from_secs(30);
 const TIMES_AS_LONG: u32 = 5;
 
@@ -66,7 +66,7 @@ pub async fn sweep(
 ) -> anyhow::Result<Report> {
     isolate(&mut setup.config);
     setup.config.check()?;
-    // A single schedule may have no run without faults, from which its limit could be derived.
+    // With `only`, the run without faults may be skipped, so the time limit cannot be derived from that run.
     let limit = setup.timeout.or(options.only.as_ref().map(|_| 4 * LEAST_TIME));
     let (setup, mut planner, mut running) = (Arc::new(setup), Planner::new(options), JoinSet::new());
     let outcome = tokio::select! {

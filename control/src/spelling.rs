@@ -28,7 +28,7 @@ fn fold(name: &str) -> String {
     name.chars().filter(|c| !"_-. /".contains(*c)).take(MAX_QUOTED).map(|c| c.to_ascii_lowercase()).collect()
 }
 
-/// Says that `typed` is not a known `what`, and what is.
+/// The error message for a word that is not a known `what`. It suggests a similar name, or lists the known names.
 pub(crate) fn unknown<'a>(what: &str, typed: &str, known: impl IntoIterator<Item = &'a str>) -> String {
     let known: Vec<&str> = known.into_iter().collect();
     let advice = match (nearest(typed, &known), known.len()) {
@@ -45,7 +45,8 @@ pub(crate) fn nearest<'a>(typed: &str, known: &[&'a str]) -> Option<&'a str> {
     let similar = known.iter().filter_map(|&name| {
         let folded = fold(name);
         let score = strsim::normalized_damerau_levenshtein(&typed, &folded);
-        // As in `delay_ms` for `ms`, `node_id` for `node`, or `for` for `for_ms`.
+        // A prefix or a suffix counts as close: `delay_ms` suggests `ms`, `node_id` suggests `node`, and `for` suggests
+        // `for_ms`.
         let extends = |long: &str, short: &str| {
             (short.len() > 2 && long.starts_with(short)) || (short.len() > 1 && long.ends_with(short))
         };

@@ -2,7 +2,7 @@
 //!
 //! Every node writes its events to one sink, also after a restart. It does so under the sink's lock, and before any
 //! effect of the step leaves the node. So causes precede their effects, and the events up to any moment are a run that
-//! the oracle can judge. A reset starts a new run.
+//! the oracle can check. A reset starts a new run.
 
 mod checker;
 mod file;
@@ -30,7 +30,7 @@ pub struct Recorder {
     run: Mutex<Run>,
 }
 
-/// The time between two resets.
+/// The recording of one run, which lasts from one reset to the next.
 struct Run {
     sink: Arc<TraceSink>,
     checker: Option<Arc<Checker>>,

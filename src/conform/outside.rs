@@ -84,7 +84,7 @@ fn prefix(text: &str) -> Result<String, String> {
     }
 }
 
-/// What both levels need before they touch a cluster.
+/// The options and the progress of a run, for both `--bootstrap` and `--level cluster`.
 pub(super) struct Run {
     pub options: Options,
     pub bar: ProgressBar,

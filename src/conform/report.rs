@@ -26,7 +26,7 @@ pub(super) fn human(report: &Report) -> String {
 
 /// The result in one sentence.
 pub(super) fn headline(report: &Report) -> String {
-    // Each count is "all", or "some of all", and is left out if nothing of its kind was wanted.
+    // Each count reads "N runs" or "M of N runs", and is left out if no run of its kind was requested.
     let counts = |simulations: Option<usize>, tasks: Option<usize>| {
         let other = if report.wanted_simulations > 0 { "other run" } else { "run" };
         let kinds = [(simulations, report.wanted_simulations, "simulation"), (tasks, report.wanted_tasks, other)];

@@ -48,7 +48,7 @@ pub(super) fn result(question: &Question, answers: &Answers, required: &[Guarant
         _ if required.is_empty() => "No problem is possible within the explored bounds".to_owned(),
         _ => format!("What is required ({names}) holds within the explored bounds"),
     };
-    // A loss that remains on Apache Kafka must not hide behind a milder problem, or behind a pass.
+    // If records can be lost on Apache Kafka, say so even if the result is a milder problem or a pass.
     let matters = |scoped: &&Scoped<'_>| match required {
         [] => possible.first().is_none_or(|worst| worst.answer.anomaly != Anomaly::Lost(Log::Topic)),
         _ => required.iter().any(|guarantee| guarantee.depends_on(**scoped)),

@@ -86,8 +86,8 @@ impl Admin {
         require(running >= expected, || format!("{running} of {expected} expected brokers are running"))
     }
 
-    /// Succeeds if the voters that are probably brokers too have joined the quorum. Then waits briefly, and at most
-    /// `limit`, for them to register as brokers.
+    /// Fails unless every voter that is probably also a broker has joined the quorum. Then waits briefly, for at most
+    /// `limit`, until these voters have registered as brokers.
     pub(super) async fn voters_have_joined(&self, limit: Duration) -> Result<(), Error> {
         let quorum = self.quorum().await?;
         let mut absent = self.voters_that_may_register(&quorum);

@@ -51,7 +51,7 @@ impl Admin {
         Ok(self.metadata(Some(&[topic])).await.partition(topic, partition)?.isr.clone())
     }
 
-    /// Asks every running node for the metadata of these topics, or of all. Never creates a topic.
+    /// Requests the metadata of these topics, or of all topics, from every running node. Never creates a topic.
     pub(super) async fn metadata(&self, topics: Option<&[&str]>) -> ClusterMetadata {
         let named = |name: &&str| MetadataRequestTopic::default().with_name(Some(text(name)));
         let request = MetadataRequest::default()

@@ -14,7 +14,7 @@ use super::{Admin, BrokerView, GroupView, PartitionView, State, TopicView, text}
 /// A number for each partition, by topic.
 pub(super) type Numbers = BTreeMap<String, BTreeMap<i32, i64>>;
 
-/// What a leader can tell about its log.
+/// An offset or a size that a leader can report about its log.
 #[derive(Clone, Copy)]
 pub(super) enum Measure {
     LogStart,
@@ -115,7 +115,7 @@ impl Admin {
     }
 }
 
-/// Asks, as a consumer, about the partitions that a node leads.
+/// A consumer's ListOffsets request for the partitions that a node leads.
 fn list_offsets(node: NodeId, topics: &[TopicView], timestamp: i64) -> ListOffsetsRequest {
     let topics = topics.iter().map(|topic| {
         let led = topic.partitions.iter().filter(|p| p.leader == Some(node));

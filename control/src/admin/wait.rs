@@ -196,7 +196,8 @@ impl Admin {
         Ok((committed, finished))
     }
 
-    /// Why a group without offsets in a topic does not count as its reader. `None` if a member has a partition of it.
+    /// Explains why a group that has no offsets in a topic does not count as a reader of the topic. `None` if a member
+    /// is assigned one of the topic's partitions.
     async fn why_no_reader(&self, id: &str, topic: &str) -> Result<Option<String>, Error> {
         let group = match self.group(id).await {
             Err(Error::NotFound(_)) => return Ok(Some(format!("there is no group {}", quote(id)))),

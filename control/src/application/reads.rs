@@ -12,8 +12,8 @@ const RANGES: usize = 100;
 
 #[derive(Default)]
 pub(super) struct Reads {
-    /// The group of each client id and topic. A fetch names no group, but a member asks for its group's offsets before
-    /// it reads. `None` if clients with this id have asked for several groups.
+    /// The group for each pair of client id and topic. A fetch names no group, but a member requests its group's
+    /// offsets before it reads. `None` if clients with this id have requested the offsets of several groups.
     groups: HashMap<(String, String), Option<String>>,
     /// By group.
     progress: HashMap<(String, TopicPartition), Progress>,

@@ -66,8 +66,8 @@ impl Writes {
                 summary.rows.values().for_each(|row| self.write(summary, row, found))
             }
             ApiKey::OffsetCommit if summary.took_effect && !summary.members.is_empty() => {
-                // In some clients, a producer and a consumer cannot have the same client id. So a failed write counts
-                // for this member unless its client id is that of another member.
+                // Some client libraries cannot give a producer and a consumer the same client id. So a failed write is
+                // attributed to the committing member, unless the write has the client id of another member.
                 let unacknowledged = self.partitions.values_mut().flat_map(|partition| &mut partition.unacknowledged);
                 let is_own = |client: &str| client == summary.client || !members.is_member(client);
                 for batch in unacknowledged.filter(|batch| batch.refusal.is_some() && is_own(&batch.client)) {

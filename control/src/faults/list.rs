@@ -106,7 +106,7 @@ impl List {
         self.entries.remove(&id).map(|_| id)
     }
 
-    /// The strongest listed part with the same effect as `part`, leaving out one fault.
+    /// The strongest listed part with the same effect as `part`, ignoring the fault with the id `except`.
     pub(super) fn cover(&self, node: NodeId, part: NodeFault, except: Option<u64>) -> Option<NodeFault> {
         let others = self.entries.iter().filter(|(id, _)| Some(**id) != except);
         let covers = others.filter_map(|(_, entry)| match &entry.effect {
@@ -116,7 +116,7 @@ impl List {
         covers.copied().reduce(stronger)
     }
 
-    /// Records that this effect on a node has ended, whichever faults asked for it.
+    /// Records that this effect on a node has ended, for all faults that include the effect.
     pub(super) fn healed(&mut self, node: NodeId, healed: NodeFault) {
         for entry in self.entries.values_mut() {
             if let Effect::Node(of, parts) = &mut entry.effect {

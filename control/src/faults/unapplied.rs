@@ -33,7 +33,8 @@ fn warning(values: &Values, armed: &Armed, log: &[LoggedRequest]) -> String {
     format!("Fault {} ({kind}{}) was never applied: {why}", armed.id(), shown.collect::<String>())
 }
 
-/// If no recent request has a name that the fault selects, suggests a similar name that one has.
+/// Looks for a misspelt topic, group, transactional id or client id. If no recent request uses the name that the fault
+/// selects, suggests a similar name from the request log.
 fn misspelling(values: &Values, log: &[LoggedRequest]) -> Option<String> {
     let suggest = |field, names: fn(&LoggedRequest) -> &[String]| {
         let typed = values.text(field)?;

@@ -80,7 +80,8 @@ pub(super) async fn serve_with(listener: TcpListener, routes: Router, guards: Gu
         };
         open.retain(|connection| !connection.task.is_finished());
         if open.len() >= MAX_CONNECTIONS {
-            // Slow clients and forgotten connection pools give way to new clients.
+            // Make room for the new client by closing the connection that has been idle longest, such as that of a slow
+            // client or a forgotten connection pool.
             let idle = open.iter().enumerate().filter_map(|(at, c)| c.idle_since.lock().map(|since| (since, at)));
             let Some((_, longest)) = idle.min() else { continue };
             open.swap_remove(longest);

@@ -60,7 +60,7 @@ impl RemoteBrokers {
         self.known.lock().is_empty()
     }
 
-    /// A broker counts as running until it is fenced: nothing else tells that its process has ended.
+    /// A broker counts as running until it is fenced, because fencing is the only sign that its process has ended.
     pub(super) fn views(&self) -> Vec<NodeView> {
         let view = |(id, other): (&NodeId, &RemoteBroker)| {
             let state = if other.fenced { NodeState::Down } else { NodeState::Running };

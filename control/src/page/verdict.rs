@@ -36,7 +36,7 @@ pub fn view(location: &Location, verdict: &Value) -> Markup {
     }
 }
 
-/// Behind the proxy, only the clients can be judged.
+/// The verdict on the clients alone. Behind the proxy, the brokers cannot be checked.
 pub fn of_application(location: &Location, verdict: &Value, why: &Error) -> Markup {
     html! {
         h1 { "Verdict" }

@@ -130,8 +130,8 @@ async fn pass_requests(
         match next {
             Next::AsUsual => {}
             Next::AfterReply => {
-                // Hold the next request until all responses are sent. Wait for its first bytes before that, to notice
-                // if the client disconnects.
+                // Hold the next request until all responses are sent. First wait for that request to begin arriving, so
+                // that we notice if the client disconnects.
                 if !from.fill_buf().await?.is_empty() {
                     drop(room(WINDOW).await);
                 }

@@ -30,7 +30,8 @@ pub(super) struct Connection {
 struct Throttled {
     /// The faults that mute the connection, and until when.
     muted: Vec<(Arc<Armed>, Instant)>,
-    /// A throttle emptied the last fetch. The client has waited since, so the next fetch passes.
+    /// Whether a throttle emptied the last fetch response. The client has waited since, so the next fetch is not
+    /// throttled.
     fetch: bool,
 }
 

@@ -38,7 +38,7 @@ impl Failures {
         let (selector, exchange) = (&armed.fault.selector, request.exchange);
         let level = Level::of(exchange, code);
         let is_taken = |at: usize, part: &Part| {
-            // Faults for different topics share a request for all topics.
+            // If a request is for all topics, several faults with different selectors can apply to it.
             let shares =
                 |older: &Failure| older.needs_response && asks_for_all(exchange, part) && older.selector() != selector;
             let is_narrow = |level| matches!(level, Level::Part | Level::Topic | Level::Described);
@@ -49,8 +49,8 @@ impl Failures {
         let has_place = has_place(request, level, parts.len());
         let indexed = || parts.iter().enumerate();
         let free = indexed().filter(|(at, part)| selector.matches(part) && has_place(part) && !is_taken(*at, part));
-        // An error of a group or a transaction fails all its parts, and an error of the request fails every part. So it
-        // cannot apply if an older fault has taken one of them.
+        // An error at the level of a group, a transaction or the request fails all parts of that unit. Such an error
+        // cannot apply if an older fault has already failed one of these parts.
         let unit = |part| unit_of(level, part);
         let blocked: BTreeSet<_> =
             indexed().filter(|(at, part)| is_taken(*at, part)).flat_map(|(_, part)| unit(part)).collect();
@@ -195,7 +195,7 @@ impl Failure {
         within.group = None;
         let mut found = response.parts();
         found.retain(|part| {
-            // A response to one group does not repeat its name.
+            // If the request is for a single group, the response does not name the group.
             let is_of_all = part.text(Role::Group).map_or(!groups.is_empty(), |group| groups.contains(&Some(group)));
             let is_named = part.text(Role::Topic).is_some_and(|topic| topics.contains(topic));
             part.partition().is_some() && (is_named || (is_of_all && within.matches(part)))
@@ -208,7 +208,8 @@ fn asks_for_all(exchange: Exchange, part: &Part) -> bool {
     part.covers_every(Role::Topic) || (exchange.api == ApiKey::DescribeTopicPartitions && *part == Part::default())
 }
 
-/// What fails together with a part: all parts with the same result. `None` if it fails alone.
+/// The unit whose parts fail together at this level: a group, a transaction, or with `Some(None)` the whole request.
+/// `None` if the part fails alone.
 fn unit_of(level: Level, part: &Part) -> Option<Option<&str>> {
     match level {
         Level::Part | Level::Topic | Level::Described => None,

@@ -45,7 +45,7 @@ pub struct LoggedRequest {
     pub duration_ms: f64,
     /// The names of the errors in its response.
     pub errors: Vec<String>,
-    /// The id of the fault that was applied to it. Of several faults, the one that changed the most.
+    /// The id of the fault that was applied to the request. If there were several, the fault with the largest effect.
     pub fault: Option<u64>,
     /// The name of the sweep's fault that was applied to it.
     pub swept: Option<&'static str>,

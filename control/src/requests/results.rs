@@ -35,7 +35,8 @@ pub(super) fn fail_directories(response: &mut Struct, code: i16) {
     }
 }
 
-/// Gives the partitions of a topic in Metadata this error. They keep their replicas, and lose an unavailable leader.
+/// Sets this error on each partition of a topic in a Metadata response. The replicas stay listed. The leader id is set
+/// to -1, unless the error is REPLICA_NOT_AVAILABLE.
 pub(super) fn fail_described(topic: &mut Struct, code: i16) {
     for partition in topic.structs_mut("partitions") {
         partition.set_int("error_code", code);

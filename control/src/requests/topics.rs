@@ -10,7 +10,8 @@ use bytes::Bytes;
 
 use crate::summary::{LONGEST_TOPIC, PartitionKey, key_in, key_of};
 
-/// Number of topic names in each of two generations. The older one is forgotten when the newer one is full.
+/// Topic names are cached in two generations of at most this many. When the newer generation is full, the older one is
+/// dropped.
 const NAMES: usize = 100_000;
 /// The most fetch sessions that are tracked, and the most partitions in all of them. The least recently used sessions
 /// are dropped.

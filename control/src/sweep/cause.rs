@@ -1,4 +1,4 @@
-//! The usual causes of a failure, told apart by the fault and by what the wire showed, each with its remedy.
+//! The usual causes of a failure, each with its remedy. The fault and the observed requests determine the cause.
 
 use bellwether_wire::ApiKey;
 

@@ -70,8 +70,8 @@ impl SweepFault {
         SweepFault::ALL.iter().find(|(own, _)| *own == self).map_or("", |(_, name)| name)
     }
 
-    /// Whether the effect depends on how far the application has come, so that later requests of a series get this
-    /// fault too. The other faults cause the same retries at any request.
+    /// Whether the fault's effect depends on the application's progress. Such a fault is also tried at later requests
+    /// of a series. The other faults cause the same retries at any request.
     pub fn depends_on_progress(self) -> bool {
         self <= SweepFault::KillAfter
     }

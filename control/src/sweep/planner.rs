@@ -241,7 +241,7 @@ impl Planner {
         self.report.tried.push(Tried::new(schedule, verdict, took));
     }
 
-    /// Whether a schedule that fails each time has been found for a cause.
+    /// Whether the report already has a failure with this cause whose schedule failed in every run.
     fn is_known(&self, cause: Cause) -> bool {
         self.report.failures.iter().any(|known| known.cause == cause && known.is_steady)
     }
@@ -285,7 +285,8 @@ impl Planner {
             return self.plan(schedule);
         }
         let mut all: Vec<_> = observed.series.iter().flat_map(|seen| self.faults_of(seen)).collect();
-        // What follows a fault at a fetch depends on the client's timing, so another schedule repeats a failure better.
+        // Try faults at fetches last. Their effect depends on the client's timing, so other schedules reproduce a
+        // failure more reliably.
         all.sort_by_key(|(point, fault)| (point.series.api() == ApiKey::Fetch, point.count > 1, *fault));
         self.report.points = observed.series.iter().map(|seen| seen.count).sum();
         for schedule in all.into_iter().map(|scheduled| Schedule(vec![scheduled])) {

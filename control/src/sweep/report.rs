@@ -106,7 +106,7 @@ pub(super) fn counted(count: usize, noun: &str) -> String {
     format!("{count} {noun}{}", if count == 1 { "" } else { "s" })
 }
 
-/// The last lines of someone else's text, indented, and without characters that a terminal would obey.
+/// The last lines of untrusted text, indented, and without control characters that a terminal would interpret.
 fn indented<'a>(lines: impl DoubleEndedIterator<Item = &'a str>) -> String {
     let mut last: Vec<&str> = lines.rev().take(LINES).collect();
     last.reverse();
@@ -147,7 +147,7 @@ impl Report {
         self.is_complete && self.failures.is_empty()
     }
 
-    /// The number of schedules with an outcome.
+    /// The number of schedules with this outcome.
     pub fn count(&self, verdict: ScheduleResult) -> usize {
         self.tried.iter().filter(|tried| tried.verdict == verdict).count()
     }
@@ -190,7 +190,7 @@ impl Report {
         if let Some((why, output)) = &self.unusable {
             return format!("{}{}", indented(why.lines()).trim_start(), indented(output.trim_end().lines()));
         }
-        // A failure that comes each time is the surer one, so it goes first.
+        // Failures that occur in every run are more certain, so they come first.
         let mut failures = Vec::from_iter(&self.failures);
         failures.sort_by_key(|failure| !failure.is_steady);
         let mut text = self.result() + "\n\n";

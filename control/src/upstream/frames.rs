@@ -10,9 +10,9 @@ use tokio::time::timeout;
 
 /// Maximum size of a response. The first bytes of TLS and of HTTP, read as a length, are above it.
 pub(crate) const MAX_RESPONSE: usize = 256 << 20;
-/// Memory that a length alone may reserve.
+/// The most bytes that are allocated for a frame on the basis of its length prefix, before its contents arrive.
 const RESERVED: usize = 8 << 20;
-/// Time to finish a frame after its length.
+/// The time limit for the rest of a frame, once its length prefix has arrived.
 const FRAME_TIME: Duration = Duration::from_secs(120);
 
 /// The next frame with its length prefix. A length above `max` is [`io::ErrorKind::InvalidData`].
@@ -20,7 +20,7 @@ pub(crate) async fn read(from: &mut (impl AsyncRead + Unpin), max: usize) -> io:
     let mut prefix = [0; 4];
     from.read_exact(&mut prefix).await?;
     let length = frame_len(prefix, max).map_err(|error| match prefix {
-        // An alert or a handshake.
+        // The start of a TLS alert or handshake record.
         [21 | 22, 3, ..] => {
             invalid("it uses TLS. For that, a cluster needs --command-config, and clients need --test-certificates")
         }

@@ -11,7 +11,8 @@ use bellwether_oracle::{Interim, LiveOracle};
 use bellwether_trace::{Event, Line, LogEnd, NodeId, TopicPartition};
 use parking_lot::{Mutex, MutexGuard};
 
-/// The most events that may wait for the oracle, and the most that may wait for the outcome of a decision.
+/// The most events that may be queued for the oracle. The same limit applies to the events that the oracle holds back
+/// while a decision of the controller is uncommitted.
 const MAX_WAITING: usize = 500_000;
 /// The most events of the kinds that the oracle remembers. An idle cluster has none of them.
 const MAX_REMEMBERED: u64 = 2_000_000;
@@ -82,7 +83,7 @@ impl Checker {
         self.retired.store(true, Ordering::Relaxed);
     }
 
-    /// Judges everything that was submitted before this call.
+    /// The oracle's result for all events that were submitted before this call.
     pub(super) fn findings(&self, unwritten: &[(TopicPartition, LogEnd)]) -> OracleResult {
         let progress = self.catch_up();
         let incomplete = progress.incomplete.clone().or_else(|| progress.controllers.is_empty().then(elsewhere));

@@ -90,7 +90,7 @@ impl Comparison<'_> {
         cases
     }
 
-    /// Measures a case as often as needed, and judges each of its figures.
+    /// Measures a case as often as needed, and compares the two binaries on each of its figures.
     fn compare(&self, case: &Case) -> anyhow::Result<Vec<Row>> {
         eprintln!("{}", case.name());
         let mut measured: Vec<(Figure, Vec<f64>)> = Vec::new();
@@ -132,7 +132,7 @@ impl Case {
             return Ok(vec![Figure::new("Start: to the `ready` line, ms", Better::Less, ms(ready))]);
         };
         cluster.create_topic()?;
-        // Many short runs tell more than a few long ones.
+        // Use the quick load: many short runs give a more reliable comparison than a few long ones.
         Ok(scenario.figures(&scenario.measure(&cluster, true)?))
     }
 }

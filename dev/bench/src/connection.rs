@@ -101,8 +101,8 @@ impl Connection {
         Ok(())
     }
 
-    /// Sends a request in this version and returns its response. Responses that nothing waits for are skipped (the
-    /// mock's to a produce with acks=0).
+    /// Sends a request in this version and returns its response. Skips unexpected responses, which the mock cluster
+    /// sends for Produce requests with acks=0.
     pub(crate) fn call(&mut self, version: i16, body: impl Into<RequestKind>) -> anyhow::Result<ResponseKind> {
         let pending = self.request(version, body)?;
         self.response(pending)
@@ -111,7 +111,7 @@ impl Connection {
     /// The first half of [`Connection::call`], for requests to several brokers at once.
     pub(crate) fn request(&mut self, version: i16, body: impl Into<RequestKind>) -> anyhow::Result<Pending> {
         let body = body.into();
-        // Far from the ids of the load.
+        // Use correlation ids far above those of the load's requests.
         self.next_id = self.next_id.max(1 << 30) + 1;
         let (api, id) = (body.api_key(), self.next_id);
         let frame = encode_request(api, version, id, Some("bench"), None, &body)?;

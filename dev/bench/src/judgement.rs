@@ -32,7 +32,8 @@ pub(crate) enum Change {
     Faster,
 }
 
-/// How the new binary compares in one figure. Ratios are speeds, whatever the figure counts: 0.9 is slower, 1.1 faster.
+/// How the new binary compares in one figure. Each ratio is a relative speed, whether the figure is a rate or a time:
+/// 0.9 means slower, and 1.1 faster.
 #[derive(Clone, Copy, PartialEq, Debug)]
 pub(crate) struct Judgement {
     /// The medians of the figure itself.
@@ -40,13 +41,13 @@ pub(crate) struct Judgement {
     pub(crate) new: f64,
     /// The median of the paired ratios.
     pub(crate) ratio: f64,
-    /// The range of the ratios of a binary to itself.
+    /// The range of the ratios between two runs of the same binary.
     pub(crate) noise: (f64, f64),
     pub(crate) verdict: Change,
 }
 
-/// Judges the values of a figure, which were measured in [`order`]. `None` if a value is missing, or cannot be divided
-/// by.
+/// Compares the binaries by the values of one figure, which were measured in [`order`]. `None` if a value is missing,
+/// or cannot be used as a divisor.
 pub(crate) fn judge(values: &[f64], better: Better) -> Option<Judgement> {
     let rounds = values.len().checked_sub(1)? / 4;
     if rounds == 0 || values.len() != order(rounds).len() || !values.iter().all(|v| v.is_finite() && *v > 0.0) {

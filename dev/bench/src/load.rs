@@ -24,14 +24,15 @@ const BATCH: usize = 16_384;
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Outcome {
     pub(crate) records: u64,
-    /// Of record values.
+    /// The total size of the record values.
     pub(crate) bytes: u64,
     pub(crate) seconds: f64,
     /// CPU seconds of the system under test.
     pub(crate) cpu: f64,
     /// CPU seconds of the load generator.
     pub(crate) own_cpu: f64,
-    /// In µs, ascending: of produce requests, of commits, or of records from end to end.
+    /// Latencies in µs, in ascending order. Depending on the load, they are those of Produce requests, of commits, or
+    /// of records from producer to consumer.
     pub(crate) latencies: Vec<u32>,
 }
 
@@ -50,8 +51,8 @@ pub(crate) struct Amount {
     pub(crate) bytes: u64,
 }
 
-/// Runs one thread for each leader and adds up the outcomes. CPU time is measured from before the first to after the
-/// last.
+/// Runs one thread for each leader and adds up the outcomes. CPU time is measured from before the first thread starts
+/// until the last one has ended.
 fn on_leaders(
     cluster: &Cluster,
     one: impl Fn(&str, &[i32]) -> anyhow::Result<Outcome> + Sync,
@@ -115,12 +116,12 @@ pub(crate) fn produce(cluster: &Cluster, acks: i16, size: usize, amount: Amount)
             outcome.latencies.push(micros(at));
         }
         if acks == 0 {
-            // Without acknowledgements, the leader is done when it responds to a later request.
+            // With acks=0, only the response to a later request shows that the leader has handled all writes.
             topic::ends(&mut connection, partitions)?;
         }
         outcome.seconds = began.elapsed().as_secs_f64();
         while (topic::ends(&mut connection, partitions)?.iter().sum::<i64>() as u64) < outcome.records {
-            // Consumers see only what the followers have.
+            // Consumers see a record only once the followers have replicated it.
             ensure!(began.elapsed() < amount.time + TIMEOUT, "records that were sent do not become visible");
             thread::sleep(Duration::from_millis(5));
         }

@@ -145,7 +145,7 @@ fn measure(args: &Args) -> anyhow::Result<()> {
     let plan = Plan::new(args.quick, args.repetitions, &args.only, &args.nodes, &without)?;
     machine::prepare(&places, &plan)?;
     let root = places.sources.ancestors().nth(2).context("no workspace")?;
-    // Before anything is written, which would count as a change.
+    // Read the revision before writing any file, which would count as an uncommitted change.
     let revision = machine::revision(root);
     for part in [Part::General, Part::Transactions, Part::Shares] {
         let began = std::time::Instant::now();

@@ -191,7 +191,7 @@ impl Plan {
         let usual = if nodes == 1 { 1 } else { -1 };
         for size in [100, 1024, 10240] {
             for acks in [0, 1, -1] {
-                // With one node acks=all is acks=1.
+                // On a single node, acks=all is the same as acks=1, so it is skipped.
                 let worth = !self.quick || acks == usual || (size == 1024 && nodes > 1);
                 if worth && (nodes > 1 || acks != -1) && self.groups.contains(&Group::Produce) {
                     out.push(Scenario::Produce { acks, size });
@@ -223,7 +223,7 @@ impl Plan {
         for repetition in 0..self.repetitions {
             for scenario in scenarios {
                 for turn in 0..systems.len() {
-                    // Another system goes first each time.
+                    // Rotate the order, so that a different system goes first in each repetition.
                     let at = (turn + repetition) % systems.len();
                     let system = *systems.get(at).context("no system")?;
                     let what = format!("{nodes} nodes, repetition {}: {}", repetition + 1, scenario.name(nodes));

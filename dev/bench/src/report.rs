@@ -163,7 +163,7 @@ mod tests {
             report.add("Rate", "1 KiB", System::Kafka, repetition, theirs);
         }
         let text = report.markdown();
-        // The ratio of the medians would be 3: it is the median of the ratios 3, 2 and 1.
+        // The table shows 2, the median of the ratios 3, 2 and 1. The ratio of the medians would be 3.
         assert!(
             text.contains("| 1 KiB | **30.0** (10.0–2000) | **10.0** (5.00–2000) | **2.00** (1.00–3.00) |"),
             "{text}"

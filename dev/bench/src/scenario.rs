@@ -88,12 +88,12 @@ impl Scenario {
         let time = |short: u64, long: u64| Duration::from_millis(if quick { short } else { long });
         match self {
             Scenario::Produce { acks, size } => {
-                // Topics stay in memory: this much, on each node.
+                // Limit the bytes, because each node keeps all of them in memory.
                 let amount = Amount { time: time(800, 3000), bytes: 1 << 30 };
                 load::produce(cluster, *acks, *size, amount)
             }
             Scenario::Consume { size } => {
-                // No more than the mock keeps.
+                // Write no more than the mock cluster retains.
                 load::fill(cluster, *size, 24 << 20)?;
                 load::consume(cluster, *size, time(700, 3000))
             }

@@ -113,7 +113,8 @@ struct Progress {
 }
 
 impl Progress {
-    /// Takes a partition's part of a response. Fails unless it continues the partition with first deliveries.
+    /// Processes one partition of a ShareFetch response. Fails unless the acquired records follow the previous ones
+    /// without a gap, and are delivered for the first time.
     fn advance(&mut self, data: &PartitionData) -> anyhow::Result<()> {
         ensure!(
             data.error_code == 0 && data.acknowledge_error_code == 0,
@@ -169,7 +170,8 @@ impl Member {
         Ok(())
     }
 
-    /// Accepts what it has, and fetches more. Returns the number of records whose accept was confirmed.
+    /// Accepts the records that the member holds, and fetches more. Returns the number of records whose acceptance the
+    /// broker confirmed.
     fn fetch(&mut self) -> anyhow::Result<u64> {
         let (mut records, mut partitions) = (0, Vec::new());
         for (index, Progress { accepted, acquired, .. }) in &mut self.partitions {

@@ -121,7 +121,8 @@ fn range_of_ratios(data: &str, title: &str, systems: [System; 2]) -> Option<Stri
     Some(format!("{} to {}", number(least), number(most)))
 }
 
-/// The page with a new summary, and the chart to which it refers as `image`. A page without marks gets them at its end.
+/// Returns the page with a new summary, and the chart, which the page links to as `image`. If the page lacks the
+/// summary's markers, they are added at its end.
 fn summarise(page: &str, data: &str, image: &str) -> (String, String) {
     let lines = lines(data);
     let mut text = table(&lines) + "\n";

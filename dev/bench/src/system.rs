@@ -20,7 +20,7 @@ pub(crate) enum System {
     Memory,
     /// The same with a control address, as the packages start it.
     Control,
-    /// The same, and the oracle judges its events while it runs.
+    /// The same, and the oracle checks the broker's events while it runs.
     Verify,
     /// Like [`System::Memory`], but keeping no more of a partition than the mock does, so that memory can be reused.
     Recent,

@@ -126,7 +126,8 @@ pub(crate) fn delete(bootstrap: &str) -> anyhow::Result<()> {
     Ok(())
 }
 
-/// The addresses of the leaders with their partitions, once all partitions have one and are in sync with `replicas`.
+/// The address of each leader, with its partitions. Waits until every partition has a leader and at least `replicas`
+/// in-sync replicas.
 pub(crate) fn leaders(bootstrap: &str, replicas: usize) -> anyhow::Result<BTreeMap<String, Vec<i32>>> {
     let began = Instant::now();
     let mut connection = Connection::open(bootstrap)?;

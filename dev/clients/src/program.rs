@@ -81,7 +81,7 @@ impl Program {
         }
     }
 
-    /// Lets the program write past its gate.
+    /// Lets the program continue writing. It waits for this signal before the record that its option `--gate` names.
     pub(crate) fn open_gate(&mut self) {
         if let Some(stdin) = &mut self.stdin {
             // Fails only if the process has exited, which is detected when waiting for it.

@@ -122,7 +122,8 @@ pub(crate) struct Refusal {
 pub(crate) struct Shared {
     /// When the member's previous poll and its latest poll began.
     pub(crate) polls: [Option<Instant>; 2],
-    /// Each record, with the start of the poll before the one that returned it: libraries fetch that far ahead.
+    /// Each delivered record, with the earliest time at which it may have been fetched. Client libraries prefetch, so
+    /// that time is the start of the poll before the poll that returned the record.
     pub(crate) delivered: Vec<(Output, Option<Instant>)>,
     /// A partition and an offset, and when the accept was confirmed.
     pub(crate) accepted: Vec<((i32, i64), Instant)>,

@@ -248,7 +248,8 @@ impl Bench<'_> {
         self.start_all("produce", Scenario::Kill, bootstrap, pairs);
         let count = self.records.count();
         self.wait_for_writers(pairs, |_, acknowledged| acknowledged >= count * 2 / 5).await;
-        // All writers are at their gates, or soon will be. After the gates, they write at the same pace.
+        // Each writer waits halfway through its records (`--gate`), or soon will. Release them together, so that they
+        // write the second half at the same pace.
         for writer in pairs.iter_mut().filter_map(|pair| pair.writer.as_mut()) {
             writer.open_gate();
         }

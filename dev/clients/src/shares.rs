@@ -126,7 +126,8 @@ impl<'a> Run<'a> {
                 Victim::GroupCoordinator => Some(admin.coordinator(GROUP).await?),
             };
             let slot = self.wait_for_delivery().await?;
-            // A member holds its records for 50 ms: early rounds kill before that, later ones around the accept.
+            // A member holds its records for 50 ms. Early rounds kill during that time, and later rounds at about the
+            // time when the member accepts the records.
             tokio::time::sleep(Duration::from_millis(12) * (1 + round as u32 % 5)).await;
             match broker {
                 Some(node) => cluster.kill(node)?,

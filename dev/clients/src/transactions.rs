@@ -111,7 +111,8 @@ impl Run<'_> {
         let end = input.stop().await?;
         processors.wait_for_commits(&admin, end).await.context("after the last input")?;
         let expected = Expected::new(self.processing, end);
-        // Kafka Streams commits an input before it has counted its words.
+        // Kafka Streams commits the offset of an input before it has counted the input's words, so wait for the output
+        // too.
         let complete = processors.wait("the output is incomplete", |_| live.report().outputs.len() >= expected.count());
         let complete = complete.await;
         processors.finish().await?;
@@ -151,7 +152,8 @@ impl Run<'_> {
         };
         let slot = round % processors::COUNT;
         processors.wait_for_transaction(slot).await?;
-        // A processor ends its transaction after 50 ms: early rounds kill before that, later ones around the commit.
+        // A processor ends its transaction after 50 ms. Early rounds kill while the transaction is open, and later
+        // rounds at about the time of the commit.
         tokio::time::sleep(Duration::from_millis(12) * (1 + round as u32 % 5)).await;
         match broker {
             Some(node) => cluster.kill(node)?,

@@ -36,7 +36,7 @@ pub fn security(data: &[u8]) {
             let users = jaas::users("", &format!("user_a={}", jaas::quoted(&text))).expect("what we quote we can read");
             return assert!(users[0].1.matches(text.as_bytes()));
         }
-        // The file chooses how long a key takes to derive, so only the parts before that are read.
+        // Skip PKCS#12 stores and encrypted keys: the input would choose how long the key derivation takes.
         1 if data.first() != Some(&0x30) && !text.contains("ENCRYPTED") => {
             return drop(stores::read(data, None, Some("secret")));
         }

@@ -221,8 +221,8 @@ fn asks(path: &mut Path, state: &Packed) {
     });
 }
 
-/// Lets a consumer read on, although it should have been told that its records are gone. First appends records beyond
-/// the consumer's position.
+/// Lets a consumer continue reading, although it should have been told that its records are gone. First appends records
+/// beyond the consumer's position.
 fn read_on(path: &mut Path, broker: BrokerId, state: &Packed) -> Result<(), String> {
     let position = state.consumer.as_ref().map_or(0, |consumer| consumer.log.end());
     let end = |path: &Path| path.state().broker(broker).map_or(0, |b| b.log.end());

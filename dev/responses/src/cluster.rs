@@ -29,8 +29,8 @@ pub struct Cluster {
     ports: BTreeMap<i32, u16>,
     _reserved: Ports,
     paused: BTreeSet<i32>,
-    /// Only for a controller without brokers: where the controllers that a script plays are said to listen. Nothing
-    /// responds there.
+    /// Only for a controller without brokers: the advertised listener of the other controllers, which a script
+    /// impersonates. Nothing responds there.
     silent: Option<TcpListener>,
 }
 

@@ -1,10 +1,12 @@
 //! The one build that the tests and the gate share, with the profile `gate`.
 //!
-//! Tests repay optimised libraries, but optimising the test programs too would take a third of the build. A Cargo
-//! profile cannot tell them apart, so this program stands between Cargo and rustc and lowers their level.
+//! Optimising the libraries pays off in the tests, but optimising the test programs too would take a third of the
+//! build. A Cargo profile cannot distinguish the two, so this program wraps rustc and lowers the optimisation level of
+//! test programs.
 //!
-//! Nor can a profile tell our assertions from those that guard the standard library's unsafe functions. These cost much,
-//! and we have no unsafe code. So the profile switches all off, and this program switches ours on again.
+//! A profile also cannot separate our debug assertions from those that guard the standard library's unsafe functions.
+//! The library's checks are expensive, and we have no unsafe code. So the profile disables all debug assertions, and
+//! this program enables ours again.
 
 use std::env;
 use std::ffi::OsString;
@@ -44,8 +46,9 @@ pub(crate) fn become_rustc_if_asked() -> Result<(), String> {
     Err(format!("{}: {}", program.display(), Command::new(&program).args(line).args(ours).exec()))
 }
 
-/// Starts this program again without the variables in which `cargo run` describes it. The build script of ring watches
-/// them, so each switch between our Cargo commands and the user's would rebuild everything above that crate.
+/// Restarts this program without the `CARGO_MANIFEST_*` and `CARGO_PKG_*` variables that `cargo run` sets. The build
+/// script of ring watches these variables, so each switch between our Cargo commands and the user's would rebuild
+/// everything that depends on ring.
 pub(crate) fn forget_own_package() -> Result<(), String> {
     let is_own = |name: &OsString| {
         ["CARGO_MANIFEST_", "CARGO_PKG_"].iter().any(|start| name.to_string_lossy().starts_with(start))
@@ -61,8 +64,8 @@ pub(crate) fn forget_own_package() -> Result<(), String> {
     Err(format!("cannot start this program again: {}", again.args(env::args_os().skip(1)).exec()))
 }
 
-/// The compiler's command line, with one level of optimisation less if it builds a test program. That leaves some to the
-/// model's tests, which compile the generic search themselves.
+/// The compiler's command line, with the optimisation lowered by one level for a test program. The model's tests keep
+/// some optimisation, because the generic search is compiled as part of them.
 fn lowered(line: impl Iterator<Item = OsString>) -> Vec<OsString> {
     let mut line: Vec<OsString> = line.collect();
     if line.iter().any(|word| word == "--test") {

@@ -8,7 +8,8 @@ use serde_json::Value;
 
 use crate::build::{BUILT, cargo};
 
-/// Only the last crate needs these, so its dependencies can come from any build.
+/// The flags for linking glibc statically. Only the final crate needs them, so its dependencies can come from any
+/// build.
 const STATIC_GLIBC: [&str; 3] =
     ["-Ctarget-feature=+crt-static", "-Clink-args=-fPIE -Wl,--wrap=dlsym", "-Clink-arg=dev/xtask/src/dist/glibc.c"];
 
@@ -56,7 +57,8 @@ fn link_flags(target: &str) -> &'static [&'static str] {
 }
 
 /// A binary that is linked and stripped like [`binary`], but from the libraries of the tests' build. It is larger and
-/// slower, and takes seconds. This calls rustc itself: `cargo rustc` would select other features, and rebuild them all.
+/// slower, but builds in seconds. This calls rustc directly, because `cargo rustc` would select other features and
+/// rebuild all libraries.
 pub(crate) fn quick(root: &Path) -> Result<PathBuf, String> {
     // Naming any test selects the features of the tests' build.
     let built = printed_json(cargo("build --quiet --test tidy --message-format json-render-diagnostics")?)?;

@@ -8,7 +8,7 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 
 /// The targets, and their shares of all inputs in per mille. Slower targets get less: a log is opened from files, a
-/// trace is judged, and a configuration is a table of hundreds of keys.
+/// trace is checked by the oracle, and a configuration is a table of hundreds of keys.
 const TARGETS: &[(&str, u64)] = &[
     ("request", 360),
     ("response", 270),

@@ -67,7 +67,7 @@ fn write_archive(root: &Path, platforms: &[(&str, &Path)], archive: &Path) -> Re
         let tar = layer::write(root, architecture, binary)?;
         let layer = blob(&layout, "layer.v1.tar+gzip", output(Command::new("gzip").arg("-nc").arg(&tar))?)?;
         let config = blob(&layout, "config.v1+json", configuration(architecture, &sha256(&tar)?).to_string())?;
-        // Docker's classic image store reads only this, and holds one architecture for each tag.
+        // Docker's classic image store reads only this entry, and holds one architecture for each tag.
         let tag = format!("bellwether:{VERSION}");
         for_docker.get_or_insert(json!({"Config": path_of(&config), "RepoTags": [tag], "Layers": [path_of(&layer)]}));
         let kind = "manifest.v1+json";

@@ -51,7 +51,7 @@ pub(crate) fn lint(root: &Path, arguments: &[&str]) -> Result<bool, String> {
     run(&Tools::new(root)?, if linters.is_empty() { &Linter::ALL } else { &linters }, &paths)
 }
 
-/// `cargo xtask packages --lint`. It has the time to build the newest staticcheck, which the gate has not.
+/// `cargo xtask packages --lint`. Unlike the gate, this command has time to build the newest staticcheck.
 pub(crate) fn packages(root: &Path, names: &[&str]) -> Result<bool, String> {
     let mut paths: Vec<String> = names.iter().map(|name| format!("packages/{name}")).collect();
     paths.extend(names.contains(&"python").then(|| python::STAND_IN.to_owned()));

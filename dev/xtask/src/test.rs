@@ -17,8 +17,8 @@ use crate::dist::printed_json;
 /// Long tests are in modules of this name. They are left to `cargo xtask deep`.
 const DEEP: &str = "deep::";
 
-/// Programs that mostly wait, and the number of their tests that run at a time for each core. They start first, and
-/// leave the cores to the others.
+/// The test programs that mostly wait, each with the number of its tests that run at a time per core. These programs
+/// start first, and leave the cores free for the other programs.
 const WAITING: [(&str, usize); 4] = [("e2e", 3), ("api", 2), ("responses", 1), ("conform", 1)];
 
 /// The folders of the tests that only compute. They get a low priority, so that they starve no broker of another test.
@@ -89,7 +89,7 @@ fn program(message: &Value, cores: usize) -> Option<Program> {
     Some(Program { name, command, waits: threads.is_some() })
 }
 
-/// Runs all programs that wait at once, and beside them one of the others on each core.
+/// Starts all programs that mostly wait at the same time. Beside them, runs the other programs, one per core.
 fn run_all(programs: Vec<Program>, cores: usize) -> Vec<Finished> {
     let (waiting, computing): (Vec<_>, Vec<_>) = programs.into_iter().partition(|program| program.waits);
     let queue = Mutex::new(computing.into_iter());

@@ -229,7 +229,7 @@ impl Broker {
         self.call("GET", "/state", None, |json| Some(json.clone()))
     }
 
-    /// Judges the time since the start or the last reset. Needs [`Builder::verify`].
+    /// The verdict on the broker since the start or the last reset. Needs [`Builder::verify`].
     pub fn verdict(&self) -> Result<Verdict, Error> {
         self.call("GET", "/verdict", None, |json| self.warn(json).and(responses::verdict(json)))
     }
@@ -342,7 +342,8 @@ async fn in_thread<T: Send + 'static>(work: impl FnOnce() -> T + Send + 'static)
 
 impl Drop for Broker {
     fn drop(&mut self) {
-        // A test that returns an error does not panic. The test harness shows this only if the test fails.
+        // Also print the time line after a timeout, because a test that returns an error does not panic. The test
+        // harness shows this output only if the test fails.
         if (std::thread::panicking() || *self.has_timed_out.get_mut())
             && let Some(lines) = self.timeline().ok().filter(|lines| !lines.is_empty())
         {

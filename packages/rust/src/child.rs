@@ -23,7 +23,7 @@ pub(crate) struct Child {
     pub(crate) token: Option<String>,
     pub(crate) log: Log,
     process: process::Child,
-    /// Receives once the log has ended. The lock only lets threads share the broker.
+    /// Receives a message once the log has ended. The mutex exists only so that threads can share the broker.
     ended: Mutex<mpsc::Receiver<io::Result<u64>>>,
 }
 

@@ -8,7 +8,7 @@ use serde_json::{Value, json};
 
 use crate::{Broker, Builder, Error, responses};
 
-/// Characters of a failure that the broker gets.
+/// The most characters of a failure's message that are sent to the broker.
 const OUTPUT: usize = 8000;
 
 /// What a sweep tries. The default is one fault in each run.

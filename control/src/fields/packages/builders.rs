@@ -72,7 +72,8 @@ impl Builder {
     }
 }
 
-/// Whether the constructor takes the field. `struck` takes its optional fields too.
+/// Whether the field is a parameter of the constructor. That holds for required fields, and for every field of the
+/// condition `struck` except its timeout.
 fn is_parameter(form: &Form, field: &Field) -> bool {
     field.required || (form.name == "struck" && field.name != "timeout_ms")
 }

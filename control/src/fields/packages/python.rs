@@ -34,7 +34,7 @@ fn typed_dict(class: &str, doc: &str, forms: &[&Form]) -> String {
 fn type_of(field: &Field) -> String {
     match (field.name, field.takes) {
         ("fault", _) => "Fault | int".into(),
-        // So that a test can pass on `Fault.node`, which may be None.
+        // `None` is allowed so that a test can pass `Fault.node`, which may be `None`, as this field.
         ("node", _) => "int | None".into(),
         (_, Type::Flag) => "bool".into(),
         (_, Type::Number(..) | Type::Millis(..)) => "int".into(),

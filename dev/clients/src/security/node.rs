@@ -37,7 +37,7 @@ const ALL: i8 = 2;
 const READ: i8 = 3;
 const ALLOW: i8 = 3;
 
-/// In the order of [`LISTENERS`].
+/// The node's listeners, in the order of [`LISTENERS`].
 #[derive(Clone, Copy, Debug)]
 pub(crate) enum Listener {
     Controller,

@@ -1,4 +1,4 @@
-//! Judges the logins and the errors of each client, and formats them as Markdown.
+//! Checks the logins and the errors of each client, and formats them as Markdown.
 
 use std::collections::BTreeMap;
 use std::fmt::Write as _;

@@ -100,7 +100,8 @@ pub(super) fn judge(expected: &Expected, readings: &Readings) -> Result<Counts, 
 mod tests {
     use super::*;
 
-    /// Judges one partition with these committed values after an aborted copy of the first, once `change` is applied.
+    /// Checks an output partition that holds an aborted copy of the first value, and then all these values, committed.
+    /// `change` modifies the readings before the check.
     fn verdict(expected: &Expected, values: &[String], change: fn(&mut Readings)) -> Result<Counts, String> {
         let log = values[..1].iter().chain(values).cloned().zip(0..);
         let uncommitted: Vec<Output> = log.map(|(value, offset)| Output { partition: 0, offset, value }).collect();

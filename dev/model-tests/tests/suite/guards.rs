@@ -31,7 +31,7 @@ fn a_bad_trace_is_rejected_for_its_rule_only_while_the_model_has_that_rule() {
     assert!(wrong.is_empty(), "\n{}", wrong.join("\n"));
 }
 
-/// The search for a root cause must not switch back on what the caller has switched off.
+/// The search for a root cause must not re-enable a rule that the caller has disabled.
 #[test]
 fn a_root_cause_is_searched_among_the_given_rules() {
     let (cause, other) = (Rule::LeaderForgetsFollowers, Rule::RegistrationCleanProof);

@@ -184,7 +184,7 @@ fn a_process_may_register_twice() {
     let mut lines = path.lines().to_vec();
     let register = Event::Register { broker: 2, broker_epoch: 51, clean: false, metadata_offset: 51, changes };
     push(&mut lines, CONTROLLER, register);
-    // Neither the broker nor the leader knows yet.
+    // Neither the broker nor the leader knows of the new registration yet.
     push(&mut lines, 2, fetch(0, 2));
     push(&mut lines, 1, receive(2, FetchResult::Ok));
     push(&mut lines, 2, apply(tp));
@@ -248,7 +248,7 @@ fn a_late_heartbeat_unfences_a_restarted_broker_only_until_it_registers() {
         );
         rejected(&lines)
     };
-    // From then on it is rejected, because the new process has not caught up yet.
+    // After the registration, the oracle rejects the unfencing, because the new process has not caught up yet.
     assert!(again(path.lines(), 3).is_some_and(|why| why.contains("registered again")));
     // The same applies when this process stops too, because it never asked to be unfenced.
     for action in [stop, Action::Restart { broker: 1 }] {

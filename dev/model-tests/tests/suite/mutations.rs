@@ -179,8 +179,8 @@ mod deep {
     #[test]
     fn exactly_the_declared_kinds_of_mutations_are_missed() {
         let tally = mutate_every(1);
-        // These kinds of mutation occur only in the trace with advancing log starts. Declaring that some are missed
-        // must not hide whether others of the same kind are detected.
+        // These kinds of mutation occur only in the trace with advancing log starts. The oracle is declared to miss
+        // some mutations of each kind, so check that it detects at least one.
         for kind in ["log-start.*:drop", "log-start.*:double", "log-start.log_start:+1", "start.logs.log_start:+1"] {
             assert!(tally.get(kind).is_some_and(|(of, accepted, _)| of > accepted), "{kind} is never detected");
         }

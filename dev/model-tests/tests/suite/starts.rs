@@ -212,7 +212,7 @@ fn invalid_events_about_log_starts_are_rejected() {
         // A log start above the high watermark.
         (vec![], (NEW, log_start(6)), Some(Rule::LogStartBelowHighWatermark), "above the high watermark, 5"),
         (vec![], (OLD, log_start(1)), Some(Rule::LogStartBelowHighWatermark), "above the high watermark, 0"),
-        // A follower that resets its log without being told, or after it has sent another fetch.
+        // A follower that resets its log although the leader has not told it to, or after it has sent another fetch.
         (vec![(NEW, log_start(4)), away.clone()], anew(4, 4), None, "the leader has not reported"),
         (
             [told(4), vec![fetch(THIRD, NEW, 1, 0, -1)]].concat(),
@@ -300,8 +300,9 @@ fn the_order_of_appends_by_two_leaders_does_not_matter_for_log_starts_told_to_fo
     assert!(a.explains_the_same_renumbered(&b));
 }
 
-/// A fetch that its follower has given up arrives late. Its response is ignored, and the follower resets its log to the
-/// start it was told before. Two identical fetches cannot be distinguished, so either may have got its response first.
+/// A fetch that its follower has abandoned arrives late. The follower ignores the response, and resets its log to the
+/// log start from an earlier response. Two identical fetches cannot be distinguished, so either may have got its
+/// response first.
 #[test]
 fn the_response_to_an_abandoned_fetch_does_not_affect_the_follower() {
     let asks = fetch(THIRD, NEW, 1, 0, -1);

@@ -34,7 +34,7 @@ fn a_history_finds_a_lost_record_through_the_released_paths() {
     assert!(history.check().anomalies.is_empty());
 }
 
-/// Stored traces, fuzz seeds and the seeds in users' reports depend on them.
+/// Stored traces, fuzz seeds and the seeds in users' reports depend on these sequences.
 #[test]
 fn the_released_random_number_generators_keep_their_sequences() {
     let mut random = Random(1_234_567);

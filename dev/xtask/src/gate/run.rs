@@ -56,8 +56,8 @@ pub(super) fn in_turn(root: &Path, steps: &[Step]) -> Result<Vec<Outcome>, Strin
     steps.iter().map(outcome).collect()
 }
 
-/// Runs each step as soon as those that it waits for have ended, and prints its output when it ends. Until then, the
-/// output is in `target/steps/`.
+/// Runs each step as soon as the steps that it waits for have ended, and prints its output when it ends. Until then,
+/// the output is in `target/steps/`.
 pub(super) fn side_by_side(root: &Path, steps: &[Step]) -> Result<Vec<Outcome>, String> {
     let folder = root.join("target/steps");
     fs::create_dir_all(&folder).map_err(at(&folder))?;
@@ -104,7 +104,7 @@ fn logged(root: &Path, step: &Step, log: &Path) -> Result<(bool, String), String
 fn command(root: &Path, step: &Step) -> Result<Command, String> {
     let mut command = Command::new("nice");
     command.args(["-n", if step.background { "19" } else { "0" }]);
-    // `cargo xtask` would wait for the lock that a build holds.
+    // Run this program directly: `cargo xtask` would wait for the lock that a running build holds.
     let arguments = step.command.strip_prefix("cargo xtask ");
     if arguments.is_some() {
         command.arg(crate::this_program()?);

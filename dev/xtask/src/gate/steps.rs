@@ -13,20 +13,20 @@ pub(super) struct Step {
     pub(super) after: Option<&'static str>,
     /// Whether it uses the programs in [`BUILT`].
     pub(super) needs_build: bool,
-    /// Whether it only computes. It then gets the lowest priority, and so the time in which other steps wait.
+    /// Whether the step is CPU-bound. It then runs at the lowest priority, and uses the time in which other steps wait.
     pub(super) background: bool,
 }
 
-/// The name of the step that builds them.
+/// The name of the step that builds the programs.
 pub(super) const BUILD_STEP: &str = "build";
 
-/// The gate must judge a change, not luck, so it draws the same inputs each time. Runs by hand draw new ones.
+/// The gate's result must not depend on luck, so its property tests use a fixed seed. Manual runs use random seeds.
 const IN_THE_GATE: Variables = &[("PROPTEST_RNG_SEED", "1")];
 
 /// The documentation is for people who work on this code, so it includes private items, which may be linked to.
 const RUSTDOC: Variables = &[("RUSTDOCFLAGS", "-D warnings -A rustdoc::private_intra_doc_links")];
 
-/// Three that are quick to sweep: a consumer, a transactional processor and a producer.
+/// Sweeps a few applications that are quick to sweep, including a consumer, a transactional processor and a producer.
 const APPLICATIONS: &str = "cargo xtask applications charge_twice slow_accept read_uncommitted batch_again";
 
 /// Quick classes of Apache Kafka's tests: one for each of its two test kits, and one of its tools.
@@ -82,7 +82,8 @@ pub(super) fn gate(readme: &str) -> Result<Vec<Step>, String> {
         ours("sim", "conform --level sim --seeds 10 --twice --lasts 4000").background(),
         ours("sim-parts", "conform --only responses,guarantees,timed,focused --seeds 1").background(),
         ours("sim-differential", "conform --only differential --seeds 8").background(),
-        // The tests keep both cores busy. These mostly wait for clusters, so two run at a time.
+        // The tests keep both cores busy, so the following steps start after them. These steps mostly wait for
+        // clusters, so two run at a time.
         step("static", "cargo xtask dist --quick").needs_build().after("test"),
         step("packages", "cargo xtask packages --quick --test python node go").needs_build().after("static"),
         step("image", "cargo xtask image --quick --test").needs_build().after("packages"),
@@ -184,7 +185,7 @@ pub(super) fn deep() -> Vec<Step> {
     ]
 }
 
-/// Tries findings on Apache Kafka. The step fails if one is refuted, or without a verdict.
+/// A step that reproduces findings on Apache Kafka. It fails if a finding is refuted, or gets no verdict.
 fn finding(name: &'static str, program: &str) -> Step {
     let maven = "mvn -q -f specs/findings/programs/pom.xml compile exec:java";
     Step::new(name, &format!("{maven} -Dexec.mainClass=bellwether.reelected.{program}"))

@@ -57,8 +57,8 @@ pub(super) enum Choice {
 pub(super) const JAVASCRIPT: [&str; 8] = ["js", "mjs", "cjs", "jsx", "ts", "mts", "cts", "tsx"];
 pub(super) const CPP: [&str; 6] = ["cc", "cpp", "cxx", "hh", "hpp", "hxx"];
 
-/// Extensions of text that is not source code. We list these and not the languages, so that a language that nobody has
-/// thought of fails.
+/// Extensions of text files that are not source code. We list these rather than the languages, so that a file in an
+/// unforeseen language fails the lint.
 const DATA: &str = "cfg conf csv dot factories golden ini json jsonl lock log md mmd mod ndjson pem properties \
     proptest-regressions sum svg toml tsv txt typed xml yaml yml";
 /// Source files that have neither an extension nor a `#!` line.
@@ -66,7 +66,8 @@ const BUILD_SCRIPTS: [&str; 7] =
     ["makefile", "gnumakefile", "cmakelists.txt", "dockerfile", "containerfile", "justfile", "rakefile"];
 /// Folders of arbitrary bytes.
 const CORPUS: &str = "dev/fuzz/corpus";
-/// `tests/recipes/install.py` compiles it with all warnings as errors, against the libraries that it installs.
+/// `tests/recipes/install.py` compiles this file with all warnings as errors, against the libraries that the script
+/// installs.
 const LINTED_WHEN_BUILT: &str = "tests/recipes/clients/Application.java";
 
 const NO_LINTER: &str = "no linter covers this kind of file. Use a language that has one, or add its usual linter to \
@@ -102,7 +103,7 @@ pub(super) fn choose(path: &str, head: &[u8], in_workspace: impl FnOnce() -> boo
         _ if ["c", "h"].contains(&extension) || CPP.contains(&extension) => Some(Choice::Run(vec![Linter::Cc])),
         _ => None,
     };
-    // A template is judged as what it becomes.
+    // A template is linted as the kind of file that it generates.
     let extension = extension(name.strip_suffix(".in").unwrap_or(&name));
     match extension.as_str() {
         "rs" if Path::new(path).starts_with(super::rust::USER) => Choice::Run(vec![Linter::Clippy]),

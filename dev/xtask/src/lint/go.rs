@@ -22,7 +22,8 @@ const EXCLUDED: &str = "{{range .IgnoredGoFiles}}{{$.Dir}}/{{.}}\n{{end}}";
 pub(super) fn vet(tools: &Tools, files: &[&str]) -> Findings {
     version(tools)?;
     let mut found = each_package(tools, files, |folder| tools.command(folder, "go", "vet"))?;
-    // gofmt's exit code does not tell in all versions. `go vet` has reported what it cannot parse.
+    // Read gofmt's output, because its exit code is not reliable in all versions. `go vet` has already reported the
+    // files that do not parse.
     let mut gofmt = tools.command("", "gofmt", "-l");
     let listed = gofmt.args(files.iter().map(|file| argument(file, ""))).output().map_err(|e| format!("gofmt: {e}"))?;
     found.extend(String::from_utf8_lossy(&listed.stdout).lines().map(|file| format!("gofmt would change {file}")));
@@ -55,8 +56,8 @@ fn install_staticcheck(tools: &Tools) -> Result<PathBuf, String> {
     Ok(tools.install("staticcheck", &format!("{SOURCE} {go}"), build)?.join("staticcheck"))
 }
 
-/// Runs a linter on the packages of these files. Go skips files without a word, so this names each folder, and gives a
-/// file with build constraints the system that they ask for. A file that no system builds is a program of its own.
+/// Runs a linter on the packages of these files. Go skips some files silently, so this names each folder explicitly,
+/// and sets `GOOS` to satisfy each file's build constraints. A file that is excluded on every system is linted alone.
 fn each_package(tools: &Tools, files: &[&str], linter: impl Fn(&str) -> Command) -> Findings {
     let mut found = Vec::new();
     let root = tools.tree.root.canonicalize().map_err(|e| e.to_string())?;

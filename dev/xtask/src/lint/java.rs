@@ -31,7 +31,7 @@ pub(super) fn javac(tools: &Tools, files: &[&str]) -> Findings {
     Ok(found)
 }
 
-/// The package's POM has its options.
+/// Lints the Java package through Maven, because its POM has the compiler's options.
 fn package(tools: &Tools) -> Result<Option<String>, String> {
     let copy = tools.folder.join("java-package");
     tools.tree.stage(PACKAGE, |_| true, &copy)?;
@@ -63,8 +63,8 @@ fn others(tools: &Tools, project: Option<&str>, files: &[&str]) -> Result<Option
         javac.arg("-d").arg(&classes).arg("-cp").arg(format!("{}:{libraries}", classes.display()));
         judge(javac.arg("-sourcepath").arg(sources).args(files.iter().map(|file| argument(file, ""))))
     };
-    // The first pass compiles the older files that these use, whose warnings do not count. `path` is about the
-    // manifests of libraries.
+    // The first pass also compiles the older files that these files use, and ignores warnings. The second pass enables
+    // all warnings except `path`, which concerns the manifests of libraries.
     match javac("-nowarn", &env::join_paths(roots).map_err(|e| e.to_string())?)? {
         None => javac("-Xlint:all,-path -Werror", &classes),
         errors => Ok(errors),
@@ -76,7 +76,8 @@ fn libraries(tools: &Tools, project: &str) -> Result<String, String> {
     let pom = without_our_package(&tools.tree.text(&Path::new(project).join("pom.xml").to_string_lossy())?);
     let folder: PathBuf = tools.install(&format!("maven-{}", project.replace('/', "-")), &pom, |folder| {
         fs::write(folder.join("pom.xml"), &pom).map_err(at(folder))?;
-        // Other projects ignore the profile of the clients, and the version for the tests with Spring Boot.
+        // Only the clients' project uses the profile `streams`, and only the Spring Boot tests use `boot.version`.
+        // Other projects ignore both options.
         let options = format!("-Pstreams -Dboot.version={} -Dmdep.outputFile=class-path", SPRING_BOOT[1]);
         maven(tools, folder, &format!("{CLASS_PATH} {options}")).run()
     })?;

@@ -14,11 +14,12 @@ use super::tree::{argument, folder_of, group};
 use crate::dist::at;
 use crate::packages::{Run as _, copy};
 
-/// Its lock file also pins the linters of the files that belong to no project.
+/// The Node.js package. Its lock file also pins the linters for the files that belong to no project.
 const PACKAGE: &str = "packages/node";
 const PAGE: &str = "tests/page";
 
-/// The rules for the files that belong to no project. `TYPED` stands for those whose globals tsc checks.
+/// ESLint's rules for the files that belong to no project. `TYPED` is replaced by the list of files whose globals tsc
+/// checks.
 const RULES: &str = r#"
 import js from "@eslint/js";
 import { defineConfig } from "eslint/config";
@@ -40,7 +41,7 @@ pub(super) fn project_of(file: &str) -> Option<&'static str> {
         Path::new(file).starts_with(folder) && extensions.iter().any(|last| file.ends_with(&format!(".{last}")))
     };
     if file.contains("/.") {
-        // Their patterns skip hidden files.
+        // The file patterns of both tools skip hidden files.
         None
     } else if below("packages/node/src", &["ts"])
         || below("packages/node/tests", &["js", "mjs", "cjs"])
@@ -70,7 +71,7 @@ pub(super) fn eslint(tools: &Tools, files: &[&str]) -> Findings {
                 ("", "other.config.mjs")
             }
         };
-        // ESLint warns of a named file that its rules do not cover, so none passes unseen.
+        // ESLint warns if its rules do not cover a file that is named explicitly, so no file is skipped silently.
         let mut eslint = tool(tools, project, folder, "eslint", &format!("--max-warnings 0 --config {rules}"));
         found.extend(judge(eslint.args(files.iter().map(|file| argument(&staged(file), folder))))?);
     }
@@ -82,7 +83,7 @@ pub(super) fn tsc(tools: &Tools, files: &[&str]) -> Findings {
     for (project, files) in group(files, project_of) {
         let copy = prepare(tools, project, &files)?;
         let configurations: &[&str] = match project {
-            // The first writes the declarations that the tests import.
+            // The first configuration writes the type declarations that the tests import.
             Some(PACKAGE) => &["packages/node", "packages/node/tests"],
             Some(_) => &["tests/page", "tests/page/tsconfig.page.json"],
             None => {

@@ -13,7 +13,8 @@ const MDBOOK: &str = "0.5.2";
 /// Security advisories are not checked: they change without a commit, so they would fail the gate at random.
 pub(super) fn cargo_deny(tools: &Tools) -> Findings {
     let program = rust_program(tools, "cargo-deny", CARGO_DENY)?;
-    // It reads the manifests of every platform's crates. A failed download must not look like a finding.
+    // cargo-deny reads the manifests of every platform's crates. Fetch them first, so that a failed download does not
+    // look like a finding.
     tools.command("", "cargo", "fetch --locked --quiet").run()?;
     Ok(Vec::from_iter(judge(&mut tools.command("", program, "--locked check licenses sources"))?))
 }

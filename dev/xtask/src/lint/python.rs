@@ -9,7 +9,7 @@ use super::tree::{Tree, argument, folder_of, group};
 use crate::packages::Run as _;
 
 const PACKAGE: &str = "packages/python";
-/// All packages test with it, and it follows the rules of the Python package.
+/// The script that replaces the broker in the tests of all packages. It is linted by the rules of the Python package.
 pub(super) const STAND_IN: &str = "packages/stand_in.py";
 /// The linters, and the libraries that typed files import.
 const REQUIREMENTS: &str = "packages/python/requirements-lint.txt";

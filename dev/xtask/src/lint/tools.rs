@@ -55,7 +55,7 @@ impl Tools {
         fill: impl FnOnce(&Path) -> Outcome,
     ) -> Result<PathBuf, String> {
         let folder = self.folder.join("tools").join(name);
-        // Some tools remember where they were installed.
+        // The stamp includes the folder, because some tools depend on the path where they were installed.
         let (stamp, wanted) = (folder.join("made-for.txt"), format!("{}\n{pins}", folder.display()));
         self.once(name, || {
             if fs::read_to_string(&stamp).is_ok_and(|found| found == wanted) {
@@ -73,13 +73,14 @@ impl Tools {
         let installed = self.install(&format!("{program}-prebuilt"), version, |folder| {
             let mut create =
                 self.command(folder, "micromamba", "create --quiet --yes --override-channels -c conda-forge");
-            // It lists each environment in the home folder, so it gets one of its own, with the user's settings.
+            // micromamba registers each environment in the home folder. So give it a separate home folder, but keep the
+            // user's settings.
             create.env("HOME", folder).env("MAMBA_ROOT_PREFIX", self.folder.join("mamba"));
             for (variable, file) in [("CONDARC", ".condarc"), ("MAMBARC", ".mambarc")] {
                 let settings = env::home_dir().map(|home| home.join(file)).filter(|path| path.exists());
                 create.envs(settings.filter(|_| env::var_os(variable).is_none()).map(|path| (variable, path)));
             }
-            // These programs run without their dependencies, and one of those is a whole Go toolchain.
+            // Skip the dependencies. These programs run without them, and one dependency is a whole Go toolchain.
             create
                 .arg("--no-deps")
                 .arg("--prefix")

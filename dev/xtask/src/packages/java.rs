@@ -45,7 +45,7 @@ fn test(job: &Job, binary: &Binary, source: Source) -> Result<Installed, String>
             job.as_user(maven(job, &test), binary, source).arg(&location).run()?;
         }
     }
-    // Without JUnit, which the plain class must not need.
+    // Leave JUnit off the class path: the plain class must work without it.
     let mut parent = job.as_user(job.command("java", "Parent"), binary, source);
     parent.env("CLASSPATH", format!("{}:target/test-classes", jar.display()));
     Ok(Installed { parent, cost: None })

@@ -47,7 +47,8 @@ impl<'a> Job<'a> {
         command
     }
 
-    /// Prepares a command that uses the installed package. Sources from git have no binary, so it is named.
+    /// Prepares a command that uses the installed package. A package from git has no binary, so `BELLWETHER_BINARY`
+    /// names one.
     pub(super) fn as_user(&self, mut command: Command, binary: &Binary, source: Source) -> Command {
         command
             .env("STAND_IN", self.root.join("packages/stand_in.py"))
@@ -131,8 +132,8 @@ pub(crate) fn copy(from: &Path, to: &Path) -> Result<(), String> {
     Ok(())
 }
 
-/// A PATH without Rust, and without a Bellwether that could hide a package's missing binary. A folder that has them may
-/// have other tools too, so links to those replace it.
+/// A PATH without Rust, and without a `bellwether` that could hide a package's missing binary. A folder with one of
+/// these programs is replaced by a folder of links to its other programs.
 fn without_rust(path: &OsStr, scratch: &Path) -> io::Result<OsString> {
     const HIDDEN: [&str; 4] = ["cargo", "rustc", "rustup", "bellwether"];
     let mut folders: Vec<PathBuf> = env::split_paths(path).collect();

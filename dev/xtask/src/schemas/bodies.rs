@@ -50,7 +50,7 @@ impl<'a> Structs<'a> {
     }
 }
 
-/// Where the field stands in which versions.
+/// The code that says which versions have the field, and its tag if it is a tagged field.
 fn place(field: &Field<'_>) -> Result<String, String> {
     let range = |versions: Versions| match versions {
         Versions::ALL => "ALL".to_owned(),
@@ -60,7 +60,7 @@ fn place(field: &Field<'_>) -> Result<String, String> {
     let place = match (field.plain, field.tagged) {
         (Some(versions), None) => range(versions),
         (None, Some((tag, versions))) => format!("{}.tagged({tag})", range(versions)),
-        // `kafka-protocol` has a field for it all the same.
+        // No version has this field, but the struct in `kafka-protocol` still does.
         (None, None) => "NEVER".to_owned(),
         (Some(_), Some(_)) => return Err(format!("{} is tagged in some versions only", field.name)),
     };
@@ -107,7 +107,7 @@ pub fn bodies(
     let mut files = BTreeMap::new();
     let (mut modules, mut uses) = (String::new(), String::new());
     for (name, definition) in definitions.iter().filter(|(_, definition)| definition["apiKey"].is_number()) {
-        // That crate leaves out a version that was not stable yet.
+        // `kafka-protocol` leaves out a version that was not stable yet, so compare the stability too.
         let versions = |of: &Value| (of["validVersions"].clone(), of["latestVersionUnstable"] == true);
         if older.get(name).is_some_and(|before| versions(before) != versions(definition)) {
             let module = snake(name);

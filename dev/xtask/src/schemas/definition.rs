@@ -58,11 +58,11 @@ pub struct Field<'a> {
     pub name: String,
     pub kind: &'a str,
     pub nullable: bool,
-    /// The versions that have it in its place.
+    /// The versions in which it is a regular, untagged field.
     pub plain: Option<Versions>,
     /// Its tag, and the versions that have it under that tag.
     pub tagged: Option<(u64, Versions)>,
-    /// As Kafka writes it.
+    /// The field's JSON in Kafka's definition.
     pub definition: &'a Value,
 }
 

@@ -124,7 +124,8 @@ fn add_struct(message: &Message<'_>, name: &str, fields: &Value, file: &mut Stri
     Ok(())
 }
 
-/// The Rust type for one of Kafka's of a fixed size. In lower case, it names the method of `Reader` and `Writer`.
+/// The Rust type for a fixed-size type of Kafka's. In lower case, it is also the name of the method of `Reader` and
+/// `Writer`.
 fn fixed(kind: &str) -> Option<&'static str> {
     Some(match kind {
         "bool" => "bool",

@@ -56,15 +56,15 @@ const OURS: &[(&str, &str, Renamed)] = &[
 struct Code {
     /// Takes the struct apart, or puts it together.
     pattern: String,
-    /// Reads the fields from `r`. The unknown tagged fields at the end are left.
+    /// Reads the fields from `r`, but not the unknown tagged fields at the end.
     read: String,
-    /// Skips these. Only needed where something follows the struct.
+    /// Skips the unknown tagged fields. Only needed where something follows the struct.
     skip: &'static str,
     /// Writes the fields to `w`.
     write: String,
 }
 
-/// What we call a message or struct, and its fields with another name.
+/// Our name for a message or struct, and the fields that we rename.
 fn ours(kafka: &str) -> Option<(&'static str, Renamed)> {
     OURS.iter().find(|(name, ..)| *name == kafka).map(|(_, ours, renamed)| (*ours, *renamed))
 }
@@ -118,7 +118,7 @@ fn code(message: &Message<'_>, kafka: &str, fields: &Value, more: Option<&str>) 
     Ok(Code { pattern, read, skip, write })
 }
 
-/// Whether a version is among these, `None` if all are.
+/// The Rust condition that the version of `of` is in this range. `None` if the range has all versions.
 pub fn condition(of: &str, versions: Versions) -> Option<String> {
     Some(match versions {
         Versions::ALL => return None,
@@ -128,7 +128,8 @@ pub fn condition(of: &str, versions: Versions) -> Option<String> {
     })
 }
 
-/// The method of `Reader` and `Writer` for a type, and how the writer's takes a reference. `None` for a struct.
+/// The method of `Reader` and `Writer` for a type, and the prefix for the writer's argument: `*` if the argument must
+/// be dereferenced. `None` for a struct.
 fn method(kind: &str, nullable: bool) -> Option<(&'static str, &'static str)> {
     Some(match (kind, nullable) {
         ("int8", _) => ("i8", "*"),
@@ -147,7 +148,7 @@ fn method(kind: &str, nullable: bool) -> Option<(&'static str, &'static str)> {
 /// An expression that reads a field, and a statement that writes it.
 fn value(message: &Message<'_>, field: &Field<'_>, name: &str) -> Result<(String, String), String> {
     let Some(element) = field.kind.strip_prefix("[]") else {
-        // `nullable_bytes` knows no compact lengths, because no message needs it to.
+        // `nullable_bytes` does not support compact lengths, because no message needs that.
         let known = method(field.kind, field.nullable)
             .filter(|(method, _)| *method != "nullable_bytes" || message.flexible == i16::MAX);
         let (method, by) = known.ok_or_else(|| format!("{name} has the type {}, which is unknown here", field.kind))?;
@@ -261,7 +262,7 @@ pub fn consumer_protocol(definitions: &BTreeMap<String, Value>) -> Result<String
     Ok(file)
 }
 
-/// The definitions of this type that we have a name for, with what [`ours`] says.
+/// The definitions of this type for which we have a name, each with its result from [`ours`].
 fn of_type<'a>(definitions: &'a BTreeMap<String, Value>, kind: &str) -> Vec<(&'a str, &'a Value, &'a str, Renamed)> {
     let wanted = definitions.iter().filter(|(_, definition)| definition["type"] == kind);
     wanted.filter_map(|(name, definition)| ours(name).map(|(ours, names)| (&**name, definition, ours, names))).collect()

@@ -107,7 +107,8 @@ fn is_replayable(path: &Path, step: &Step) -> bool {
         {
             Some(target) == uniform(state, &step.action, config)
         }
-        // A session does not end while a request of its member waits, even one that the client has given up.
+        // The core does not expire a session while a request of its member is pending, even if the client has abandoned
+        // that request.
         Action::Expire { member } => {
             let completing = path.steps.iter().rev().take_while(|s| s.before.group.phase == Phase::Completing);
             !completing.into_iter().any(|earlier| is_late_sync(earlier, member))

@@ -17,7 +17,7 @@ use super::exchange::{Request, Response};
 use super::names::{GROUP, SPARE, UNREAD, id, instance, share, topic, topic_id};
 use crate::scenarios::groups::clients::{commit_request, text};
 
-/// Shorter than the initial delay of a rebalance, so that new members do not extend that.
+/// Shorter than the initial rebalance delay, so that new members do not extend the delay.
 const REBALANCE_TIMEOUT_MS: i32 = 1_000;
 
 /// A client's request, with its version.
@@ -82,7 +82,7 @@ pub(super) fn request(member: MemberId, request: Request, config: &Config) -> (i
     }
 }
 
-/// The commit of [`UNREAD`], in the last version that has a retention time of its own.
+/// The OffsetCommit request for [`UNREAD`]. It uses version 4, the last in which a request sets its own retention time.
 pub(super) fn pin() -> (i16, GroupRequest) {
     (4, GroupRequest::Commit(commit("", -1, SPARE, UNREAD.offset).with_retention_time_ms(i64::MAX)))
 }

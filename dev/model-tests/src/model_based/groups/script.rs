@@ -185,8 +185,8 @@ impl Writer {
             _ if self.config.consumer => Request::ConsumerHeartbeat { epoch, owned: reported(sent.set) },
             _ => Request::Heartbeat { generation: epoch },
         };
-        // A coordinator keeps only the last SyncGroup of each member. The response to that request is the one in the
-        // model.
+        // A coordinator keeps only the last SyncGroup of each member. If a late SyncGroup displaces a waiting one, the
+        // model's response corresponds to the response to the late request.
         let displaces = late
             && sent.kind == RequestKind::Sync
             && error == ErrorCode::None

@@ -138,7 +138,8 @@ impl Replay {
 
     fn start(&mut self, node: u8) {
         self.core.start(id(node));
-        // In this round, a voter without a log waits for all voters instead of a majority. The round times out.
+        // In the first round after a start, a voter with an empty log waits for all voters instead of a majority. Let
+        // that round time out.
         if self.machine(node).role() == Role::Prospective && self.machine(node).log().end().offset == 0 {
             self.time_out(node);
         }
@@ -184,7 +185,7 @@ impl Replay {
                     self.rounds[usize::from(node)] += 1;
                 }
                 Event::QuorumStand(_) => self.rounds[usize::from(node)] += 1,
-                // The model's vote includes giving up.
+                // If a vote follows, giving up is not a separate step: the model's vote includes it.
                 Event::QuorumGiveUp(_) if !votes_next => self.ahead.push_back(Action::GiveUp { node }),
                 Event::QuorumResign(_) => self.ahead.push_back(Action::Resign { node }),
                 Event::QuorumRetire(_) => self.ahead.push_back(Action::Retire { node }),
@@ -204,8 +205,8 @@ impl Replay {
             same("the flushed offset", log.flushed(), names.offset(model.flushed))?;
             same("the snapshot", log.snapshot().map_or(0, |s| s.end.offset), names.offset(model.snapshot))?;
             same("the voters", log.voters().keys().collect(), names.keys(state, names.voters(&model.log)))?;
-            // A follower of the core learns of a commit later than the model's. `handle_response` checks that it does
-            // learn.
+            // A follower learns of a commit later in the core than in the model, so its high watermark may be lower.
+            // `handle_response` checks that the follower does learn of the commit.
             let inherited = model.epoch_start().min(before.node(node).high_watermark.into());
             let has_committed = model.is(Role::Leader) && i64::from(model.high_watermark) > inherited;
             let (known, due) = (core.high_watermark(), names.offset(model.high_watermark));

@@ -53,7 +53,8 @@ impl Replay {
         let (state, old, new) = (&step.before, step.before.node(to), step.handled.node(to));
         let has_response = step.response.is_some();
         if body == Body::Fetch {
-            // The core remembers the highest offset of a replica, and one disk of a node.
+            // The core's leader keeps the highest offset that a replica has reached, and tracks only one disk for each
+            // node.
             let (known, voters) = (old.matched[usize::from(from)], self.names.voters(&old.log));
             let is_other_disk = voters.nodes.contains(from) && !self.names.is_voter(state, from, &old.log);
             let forgets = new.matched[usize::from(from)] < known && new.high_watermark < known;

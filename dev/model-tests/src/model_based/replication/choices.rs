@@ -51,7 +51,8 @@ impl Path {
         let (mut names, mut state) = (names.clone(), state.clone());
         let wanted = target.as_deref().unwrap_or_default();
         let Ok(places) = self.nodes.assign(&mut names, &mut state, wanted) else { return };
-        // A trace does not show that a broker is down until it restarts, but the broker's other partitions do.
+        // A trace does not show that a broker is down until it restarts. So copy that fact from the broker's state in
+        // the other partitions.
         for place in places {
             let node = names.node(place);
             let mut known = self.partitions.iter().filter_map(|(_, names, state)| state.broker(names.replica(node)?));
@@ -82,7 +83,8 @@ impl Path {
         offset <= log.end() && !self.batches[place].end_at(log, offset)
     }
 
-    /// Whether the core's state machines never take a step, because they handle pending requests in order.
+    /// Whether the core's state machines would never take this step, because they handle requests and checks in a fixed
+    /// order.
     fn overtakes(&self, place: usize, action: &Action) -> bool {
         match *action {
             Action::Ack { broker, end, error } if self.plan.drivable && error != ErrorCode::RequestTimedOut => {

@@ -21,7 +21,7 @@ use bellwether_wire::batch::BatchHeader;
 
 use bellwether_oracle::{assignments, records};
 
-/// Time advances by this much per step, so that sessions have always expired and no replica lag is short.
+/// Time advances by this much per step, so that every session timeout and every limit on replica lag has always passed.
 const STEP_MS: u64 = 1_000_000;
 
 /// The line at which a trace could not be followed.

@@ -279,7 +279,7 @@ impl Replay {
         self.waiting.insert(self.last_token + 1, Waiting { member, confirms, state_epoch });
         let lock = self.lock_of(broker, offset);
         self.send_acknowledgement(member, offset, kind)?;
-        // Only a renewal that gives the record a new lock leaves it with the member.
+        // The member keeps the record only if the acknowledgement was a renewal that gave the record a new lock.
         if self.lock_of(broker, offset) == lock {
             let given = &mut self.members[usize::from(member)].given;
             *given = given.without(offset);
@@ -367,8 +367,8 @@ impl Replay {
         records.find(|(offsets, _)| offsets.contains(&offset.into()))?.1.lock
     }
 
-    /// Notes the locks and the unloaded states after a step. The model drops a response that nothing waits for, so the
-    /// core gets that response now, and must ignore it.
+    /// Updates the replay's record of locks and unloaded states after a step. The model drops a response to a write
+    /// that nothing waits for. The core gets such a response now, and must ignore it.
     fn settle(&mut self) {
         for broker in 0..BROKERS {
             if self.leaders[broker].partition(self.tp).is_none() {

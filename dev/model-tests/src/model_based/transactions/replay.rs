@@ -27,8 +27,8 @@ struct Replay {
     sequences: BTreeMap<usize, i32>,
     /// The markers that the coordinator has handed over last.
     markers: Option<Markers>,
-    /// The partition that got the last of those markers. The coordinator completes the transaction as soon as that is
-    /// reported.
+    /// The partition that got the last of those markers. The coordinator completes the transaction as soon as it learns
+    /// that this partition has its marker.
     unreported: Option<Topic>,
     /// The decision that each late completion is about.
     decisions: [u64; LATE],
@@ -186,8 +186,9 @@ impl Replay {
         same("the response", self.cluster.respond(PRODUCER_ID, request), Some(expected))
     }
 
-    /// While markers are written, the core tells a request to wait that the model refuses at once. It must then give the
-    /// model's response after the completion. deviation[trace.transaction-paths]
+    /// While markers are being written, the core responds with CONCURRENT_TRANSACTIONS to some requests that the model
+    /// refuses at once. After the transaction has completed, the core must give the model's response.
+    /// deviation[trace.transaction-paths]
     fn request_unless_busy(&mut self, step: &DetailedStep, request: TxnRequest, reply: Reply) -> Compared {
         let (expected, actual) = (response(step, reply), self.cluster.respond(PRODUCER_ID, request.clone()));
         let waits = step.before.txn.phase.is_prepared() && actual == Some(Err(ResponseError::ConcurrentTransactions));

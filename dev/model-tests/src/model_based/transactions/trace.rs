@@ -29,7 +29,7 @@ pub(super) struct Trace {
     output: Output,
 }
 
-/// The numbers that a leader gives its verifications: the requests in which it asks the coordinator about a producer.
+/// How a leader numbers its verifications, which are its requests to the coordinator about a producer.
 #[derive(Clone, Copy, Default)]
 struct Leader {
     /// The number of the last verification.
@@ -38,7 +38,7 @@ struct Leader {
     open: Option<u8>,
 }
 
-/// The offsets and sequence numbers in the output, of which the model has none.
+/// The offsets and sequence numbers in the output partition. The model has neither.
 #[derive(Default)]
 struct Output {
     /// The last batch, unless the partition has forgotten it.
@@ -180,7 +180,8 @@ impl Trace {
         self.logs.record(Topic::State, Event::TxnUnload { tp });
         self.logs.elect(Topic::State);
         if !loaded {
-            // The missing load shows in the response to the request that the replay sends before each load.
+            // The coordinator has not loaded its log. The trace shows this through the refusal of a request that the
+            // replay sends before each load.
             let outcome = TxnOutcome::Refuses(TxnError::InvalidProducerIdMapping);
             let add = TxnAdd { tp, id: ID.into(), producer: producer(1), partitions: Vec::new(), outcome };
             return self.logs.record(Topic::State, Event::TxnAdd(add));

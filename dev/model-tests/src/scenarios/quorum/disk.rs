@@ -28,7 +28,7 @@ impl Disk {
         self.batches.last().map_or(start, |batch| batch.header.next_offset())
     }
 
-    /// The end of the batch before this offset, unless it is in the snapshot.
+    /// The end of the batch that ends exactly at this offset. `None` if the log after the snapshot has no such batch.
     pub fn batch_end(&self, offset: i64) -> Option<LogEnd> {
         let batch = self.batches.iter().find(|batch| batch.header.next_offset() == offset)?;
         Some(LogEnd { epoch: batch.header.leader_epoch, offset })
@@ -55,7 +55,7 @@ impl Disk {
         self.flushed = self.flushed.min(offset);
     }
 
-    /// A power failure keeps at most this many records that were not flushed.
+    /// Simulates a power failure, which at most `kept` of the unflushed records survive.
     pub fn lose_power(&mut self, kept: i64) {
         self.truncate(self.flushed + kept);
     }

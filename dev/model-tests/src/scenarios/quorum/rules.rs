@@ -165,7 +165,7 @@ fn leader_keeps_one_follower(c: &mut Controllers) {
     c.cuts.extend([(1, 3), (3, 1), (1, 4), (4, 1)]);
 }
 
-/// Node 2 has not heard that it is the only voter, and node 1 refuses to vote for its shorter log.
+/// Node 2 does not know that it is the only voter, and node 1 refuses to vote for node 2, whose log is shorter.
 fn removed_leader_has_the_longest_log(c: &mut Controllers) {
     c.form(2, true);
     c.remove(1, 1);

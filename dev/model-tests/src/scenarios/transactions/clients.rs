@@ -57,7 +57,8 @@ impl Cluster {
         self.producer_after(request).unwrap_or(producer)
     }
 
-    /// A batch reaches its leader, which asks the coordinator if it must. None if either refuses.
+    /// A batch reaches its leader, which verifies the producer with the coordinator if necessary. `None` if the leader
+    /// or the coordinator refuses.
     pub(super) fn ask(&mut self, producer: Producer, topic: Topic) -> Option<Permit> {
         self.ask_for(producer, topic, if self.older { Verification::Confirm } else { Verification::Add })
     }

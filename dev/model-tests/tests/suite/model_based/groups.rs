@@ -32,7 +32,7 @@ fn paths_with_choices_that_the_core_lacks_are_accepted() {
     }));
 }
 
-/// Random paths rarely get here.
+/// Random paths rarely reach this situation.
 #[test]
 fn a_new_coordinator_may_show_committed_offsets_before_all_of_its_log_is_committed() {
     let (member, partition) = (0, 0);

@@ -112,7 +112,7 @@ fn a_repeated_marker_leaves_the_verification_of_the_next_transaction_open() {
         Action::Complete,
         Action::Begin { producer },
         Action::Delay { call: Call::Produce(producer, partition) },
-        // The leader asks, the marker comes again, and the leader appends.
+        // The leader verifies the producer, the marker arrives again, and then the leader appends.
         Action::Arrive { nth: 1 },
         Action::Arrive { nth: 0 },
         Action::Arrive { nth: 1 },
