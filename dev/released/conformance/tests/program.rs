@@ -42,7 +42,7 @@ fn a_simulation_runs_under_the_released_names() {
     assert!(result.text().contains("\"produce\""));
 }
 
-/// Stored traces, fuzz seeds and the seeds in users' reports depend on them.
+/// Stored traces, fuzz seeds and the seeds in users' reports depend on these sequences.
 #[test]
 fn the_released_random_number_generators_keep_their_sequences() {
     let mut random = Random(1_234_567);
