@@ -51,7 +51,7 @@ registry! {
         ConsumerOneHistory = "consumer.one-history", Kind::Always, "KIP-320";
         /// A record is served to consumers only if at least min.insync.replicas logs have it.
         CommittedIsReplicated = "replication.committed-is-replicated", Kind::Always, "KIP-966, KAFKA-15583";
-        /// Once faults stop, there is a leader, all replicas are in sync with it, and every write is answered.
+        /// Once faults stop, there is a leader, all replicas are in sync with it, and every write gets a response.
         Convergence = "replication.convergence", Kind::Convergence, "Vanlightly/kafka-tlaplus liveness";
         /// A record acknowledged with acks=1 is lost with its leader.
         AckedOneIsLost = "acks.one-is-lost", Kind::Sometimes, "ProducerConfig acks";
@@ -114,7 +114,7 @@ registry! {
         RecordSkipped = "offsets.record-skipped", Kind::Sometimes, "KafkaConsumer.java";
         /// The records of a transaction are committed in all its partitions or in none.
         TxnAllOrNothing = "txn.all-or-nothing", Kind::Always, "KIP-98";
-        /// No record has another fate than its producer was told.
+        /// Every record has the outcome that its producer was told.
         TxnOutcomeKept = "txn.outcome-kept", Kind::Always, "KIP-98";
         /// Every transaction that is open in a partition is known to the coordinator, or its marker is on the way.
         TxnOpenIsKnown = "txn.open-is-known", Kind::Always, "KIP-890, KAFKA-14402";
@@ -150,7 +150,7 @@ registry! {
         QuorumOneWriter = "quorum.one-writer", Kind::Always, "KIP-631";
         /// An active controller has replayed every decision of earlier epochs in its log.
         QuorumCompleteState = "quorum.complete-state", Kind::Always, "KIP-631";
-        /// No node stands against a leader while a majority follows it, unless one of them has granted a pre-vote.
+        /// No node starts an election against a leader while a majority follows it, unless one of them has granted a pre-vote.
         QuorumLeaderUndisturbed = "quorum.leader-undisturbed", Kind::Always, "KIP-996";
         /// Once faults stop, a majority that can talk has an active controller, and all of its log is committed.
         QuorumConvergence = "quorum.convergence", Kind::Convergence, "KIP-595, KIP-996";

@@ -9,7 +9,7 @@ registry! {
         FetchLeaderEpoch = "fetch.leader-epoch", Judge::Model, "KIP-320, Partition.scala";
         /// A leader refuses a fetch of an earlier incarnation of a broker.
         FetchBrokerEpoch = "fetch.broker-epoch", Judge::Model, "KIP-903, KAFKA-15221";
-        /// A leader answers a follower whose last epoch is missing, or ends before the fetch offset, in the leader's log with the point of
+        /// A leader responds to a follower whose last epoch is missing, or ends before the fetch offset, in the leader's log with the point of
         /// divergence, and the follower truncates by epoch, never by high watermark.
         TruncateByEpoch = "truncate.by-epoch", Judge::Model, "KIP-101, KAFKA-1211";
         /// The point of divergence is an epoch and its end, and the follower looks that epoch up in its own log before
@@ -99,7 +99,7 @@ registry! {
         ConfigNewPartitionEpoch = "config.new-partition-epoch", Judge::Model, "KIP-966, ConfigurationControlManager.java";
         /// A change of min.insync.replicas does not change the ELR while the ISR is below the new value.
         ConfigKeepsElr = "config.keeps-elr", Judge::Model, "KIP-966, ConfigurationControlManager.java";
-        /// A produce with acks=all is answered when the high watermark has passed it.
+        /// A produce with acks=all is acknowledged when the high watermark has passed it.
         AckHighWatermark = "acks.all-high-watermark", Judge::Model, "Partition.checkEnoughReplicasReachOffset";
         /// A produce with acks=all is refused while the ISR is smaller than min.insync.replicas.
         AckMinIsr = "acks.min-isr", Judge::Model, "Partition.appendRecordsToLeader";
@@ -130,9 +130,9 @@ registry! {
         IdempotenceFollowerState = "idempotence.follower-state", Judge::Model, "KIP-98, ProducerStateManager.java";
         /// Truncating a log also removes the truncated batches from its producer state.
         IdempotenceTruncation = "idempotence.truncation", Judge::Model, "KIP-98, UnifiedLog.truncateTo";
-        /// The coordinator answers a request only when the records written for it are committed.
+        /// The coordinator responds to a request only when the records written for it are committed.
         CoordinatorReplyCommitted = "coordinator.reply-committed", Judge::Model, "CoordinatorRuntime.java";
-        /// A coordinator answers no request before it has loaded its partition of the offsets topic.
+        /// A coordinator serves no request before it has loaded its partition of the offsets topic.
         CoordinatorLoadFirst = "coordinator.load-first", Judge::Model, "CoordinatorRuntime.java, CoordinatorLoaderImpl.scala";
         /// A heartbeat is refused if its member epoch is neither the member's current one nor the previous one.
         MemberEpoch = "member.epoch", Judge::Model, "KIP-848, GroupMetadataManager.java";
@@ -202,11 +202,11 @@ registry! {
         TxnEndEpoch = "txn.end-epoch", Judge::Model, "KAFKA-9600, TransactionCoordinator.scala";
         /// Each transaction has its own epoch: its end raises it.
         TxnNewEpoch = "txn.new-epoch", Judge::Model, "KIP-890, KAFKA-17754";
-        /// A repeated EndTxn with the previous epoch and the same outcome gets the answer of the first one.
+        /// A repeated EndTxn with the previous epoch and the same outcome gets the same response as the first request.
         TxnEndRetry = "txn.end-retry", Judge::Model, "KIP-890, TransactionCoordinator.scala";
         /// An outcome that is decided never changes.
         TxnOneOutcome = "txn.one-outcome", Judge::Model, "KIP-98, TransactionCoordinator.scala";
-        /// The coordinator answers and writes markers only after its decision is replicated.
+        /// The coordinator responds and writes markers only after its decision is replicated.
         TxnDecisionCommitted = "txn.decision-committed", Judge::Model, "KIP-98, TransactionStateManager.scala";
         /// A transaction is complete only when all its partitions have their marker.
         TxnCompleteMarked = "txn.complete-marked", Judge::Model, "KIP-98, TransactionMarkerChannelManager.scala";
@@ -214,13 +214,13 @@ registry! {
         TxnCompleteOnce = "txn.complete-once", Judge::Model, "KAFKA-10080";
         /// A new coordinator writes the markers of a decided transaction again.
         TxnResumeMarkers = "txn.resume-markers", Judge::Model, "KIP-98, TransactionStateManager.scala";
-        /// A new coordinator answers only after it has loaded its log.
+        /// A new coordinator serves requests only after it has loaded its log.
         TxnLoadFirst = "txn.load-first", Judge::Model, "KIP-98, TransactionStateManager.scala";
-        /// Before the first record of a transaction in a partition, the leader asks the coordinator.
+        /// Before the first record of a transaction in a partition, the leader verifies it with the coordinator.
         TxnVerifyFirst = "txn.verify-first", Judge::Model, "KIP-890, KAFKA-14402";
-        /// A marker that comes after the coordinator's answer makes the answer invalid.
+        /// A marker that arrives after a verification makes that verification invalid.
         TxnVerifyGuard = "txn.verify-guard", Judge::Model, "KIP-890, KAFKA-14884";
-        /// An answer of the coordinator is valid only for the request for which the leader asked.
+        /// A verification is valid only for the produce request for which the leader started it.
         TxnVerifyOnce = "txn.verify-once", Judge::Model, "KIP-890, KAFKA-14884";
         /// A transaction that is open in a partition counts only for records of its own epoch.
         TxnOpenSameEpoch = "txn.open-same-epoch", Judge::Model, "KAFKA-18575, UnifiedLog.java";
@@ -256,7 +256,7 @@ registry! {
         QuorumVoteDurable = "quorum.vote-durable", Judge::Model, "KIP-595";
         /// A leader that restarts does not vote again in the epoch that it led.
         QuorumVoteKept = "quorum.vote-kept", Judge::Model, "KAFKA-10661";
-        /// An answer counts only in the epoch that it was asked for, and a pre-vote never counts as a vote.
+        /// A vote counts only in the epoch for which it was requested, and a pre-vote never counts as a vote.
         QuorumVoteRound = "quorum.vote-round", Judge::Model, "KIP-595, KIP-996";
         /// A candidate leads only with the votes of a majority of the voters.
         QuorumMajorityElects = "quorum.majority-elects", Judge::Model, "KIP-595";
@@ -270,9 +270,9 @@ registry! {
         QuorumLeaderAnswers = "quorum.leader-answers", Judge::Model, "KafkaRaftClient.validateLeaderOnlyRequest";
         /// A leader refuses a fetch of another epoch.
         QuorumFetchEpoch = "quorum.fetch-epoch", Judge::Model, "KIP-595";
-        /// A follower drops an answer of an earlier epoch.
+        /// A follower drops a response of an earlier epoch.
         QuorumResponseEpoch = "quorum.response-epoch", Judge::Model, "KafkaRaftClient.maybeHandleCommonResponse";
-        /// A leader answers a replica whose log is no prefix of its own with the point of divergence, and does not count it.
+        /// A leader responds to a replica whose log is not a prefix of its own with the point of divergence, and does not count it.
         QuorumDivergence = "quorum.divergence", Judge::Model, "KIP-595";
         /// A follower never truncates below its high watermark.
         QuorumKeepCommitted = "quorum.keep-committed", Judge::Model, "KAFKA-12460";
@@ -310,7 +310,7 @@ registry! {
         AccessSessionExpiry = "access.session-expiry", Judge::Test, "KIP-368";
         /// A fetch acquires only records that are Available.
         ShareAcquireAvailable = "share.acquire-available", Judge::Model, "KIP-932, SharePartition.java";
-        /// A released record is not acquired until the write of its release is answered.
+        /// A released record is not acquired until the write of its release has completed.
         ShareAcquireWaits = "share.acquire-waits", Judge::Model, "SharePartition.java";
         /// A released record is fetched again, even if a fetch passed it while its release was being written.
         ShareFetchReleased = "share.fetch-released", Judge::Model, "KAFKA-19463";
