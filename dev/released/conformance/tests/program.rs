@@ -39,7 +39,7 @@ fn a_simulation_runs_under_the_released_names() {
     let simulation = bellwether_sim::Day::of(7, bellwether_sim::Size { lasts_ms: 1_000, full: false });
     let result: bellwether_sim::Outcome = bellwether_sim::run(&simulation, bellwether_core::Rules::all());
     assert_eq!(result.complaint(), None);
-    assert!(result.text().contains("\"produce\""));
+    assert!(String::from_utf8_lossy(&result.text()).contains("\"produce\""));
 }
 
 /// Stored traces, fuzz seeds and the seeds in users' reports depend on these sequences.
