@@ -131,6 +131,15 @@ fn with_breaks_the_result_speaks_only_of_that_invariant() {
     assert!(printed.starts_with(&format!("Without the rule {rule}, {invariant} is not violated ")), "{printed}");
 }
 
+#[test]
+fn convergence_is_listed_only_if_it_was_checked() {
+    let lists = |invariant| {
+        let (printed, _) = text(&["replication", "--as", "kafka-4.4", "--breaks", invariant, "--bound", "records=1"]);
+        printed.lines().any(|line| line.starts_with("  replication.convergence"))
+    };
+    assert!(lists("replication.convergence") && !lists("replication.log-matching"));
+}
+
 /// The marks of the first counterexample, each as `step kind rule`.
 fn marks(args: &[&str]) -> Vec<String> {
     let mark = |mark: &Value| {

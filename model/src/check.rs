@@ -442,6 +442,10 @@ fn check_bound<M: Checked>(bound: M::Bound, run: &mut Run<'_>) -> ModelReport {
         run.counterexamples.extend(trail.as_ref().map(|trail| Counterexample { promised, ..exchange(trail) }));
     }
 
+    let mut properties = verdicts::<M>(&bound, &outcome);
+    // Convergence that was not checked must not be listed as holding.
+    properties.retain(|property| options.convergence || property.id != M::CONVERGENCE.id());
+
     let counts = model.action_names().iter().copied().zip(outcome.actions.iter().copied());
     ModelReport {
         model: M::NAME,
@@ -457,7 +461,7 @@ fn check_bound<M: Checked>(bound: M::Bound, run: &mut Run<'_>) -> ModelReport {
         collision_probability: Some(outcome.collision_probability()),
         actions: counts.into_map(),
         levels: outcome.levels.iter().map(|Level { states, generated }| (*states, *generated).into()).collect(),
-        properties: verdicts::<M>(&bound, &outcome),
+        properties,
         deadlock: outcome.deadlock.map(|t| t.steps),
         mutants: Vec::new(),
     }

@@ -108,8 +108,9 @@ fn usage() -> String {
 /// means that a figure is slower, and 2 any failure.
 fn bench(args: &[&str]) -> Result<bool, String> {
     let compares = args.iter().any(|arg| arg.starts_with("--baseline"));
-    let broker = if args.iter().any(|arg| arg.starts_with("--bellwether")) { "" } else { "--package bellwether" };
-    if !run(&format!("cargo build --release --package bellwether-bench {broker}"))? {
+    let is_named = args.iter().any(|arg| arg.starts_with("--bellwether"));
+    // Built alone, so that the load generator does not change the features of the broker's libraries.
+    if !(is_named || run("cargo build --release")?) {
         return if compares { Err("the broker could not be built".into()) } else { Ok(false) };
     }
     let mut measure = Command::new("cargo");
