@@ -3,7 +3,7 @@
 
 rustdoc lists the public items of each released commit. From those lists, generate.py writes Rust statements that
 compile only if every item keeps its path and its shape. They are built against this checkout, in
-target/released. Then the program in conformance/tests, which calls the crates by their released names, is run.
+target/released. Then dev/released/conformance/tests/program.rs, which calls the crates by their old names, is run.
 
 A struct with a `Default` may gain fields. The lists of rules, invariants, events, records and actions may gain
 variants. Where a later release added fields or variants to another type, the later shape counts.
