@@ -126,8 +126,7 @@ fn bench(args: &[&str]) -> Result<bool, String> {
 /// Builds the broker, and compares its responses with Apache Kafka's. Exit code 1 means a difference, 2 that something is
 /// missing.
 fn responses(options: &[&str]) -> Result<bool, String> {
-    let build = "cargo build --quiet --package bellwether --package bellwether-recorder --target-dir target";
-    Ok(run(build)? && run_tool("bellwether-recorder", "target/debug", options)?)
+    Ok(build::everything()? && run_tool("bellwether-recorder", build::BUILT, options)?)
 }
 
 /// Builds the broker, and runs its conformance suite on other systems. Exit code 1 means a failure that is not known.
