@@ -28,6 +28,8 @@ pub use availability::{Availability, availability};
 pub use recorded::{RECORDED, record};
 pub use setup::{Change, Consumer, Idempotence, Log, MAX_CRASHES_WITH_DATA_LOSS, Producer, Setup, Topic};
 
+const UNLIMITED: Limits = Limits { threads: 1, max_memory: u64::MAX, max_time: Duration::MAX };
+
 /// What a user wants to rule out.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Anomaly {
@@ -150,7 +152,15 @@ struct Evidence {
 impl<'a> Advisor<'a> {
     /// An advisor that looks up the results of long searches in [`RECORDED`].
     pub fn new(limits: Limits, progress: Option<Progress<'a>>) -> Self {
-        Advisor { limits, progress, known: recorded::read(RECORDED) }
+        let mut known = recorded::read(RECORDED);
+        known.retain(|_, found| found.distinct >= recorded::LONG);
+        Advisor { limits, progress, known }
+    }
+
+    /// An advisor that also looks up the results of short searches, and so answers in milliseconds.
+    #[doc(hidden)]
+    pub fn with_all_records() -> Self {
+        Advisor { limits: UNLIMITED, progress: None, known: recorded::read(RECORDED) }
     }
 
     /// An advisor that runs every search itself.
@@ -160,13 +170,32 @@ impl<'a> Advisor<'a> {
 
     /// Answers one question.
     pub fn answer(&mut self, setup: &Setup, anomaly: Anomaly, protocol: Protocol) -> Answer {
-        let evidence = self.evidence(setup, anomaly, protocol);
+        self.answer_for_client(setup, anomaly, protocol, &|_| false)
+    }
+
+    /// Answers one question about a client that departs from the model: with the settings for which `departs` is
+    /// true, the client itself causes the anomaly. The answer is then "may", and no remedy leads to such settings.
+    #[doc(hidden)]
+    pub fn answer_for_client(
+        &mut self,
+        setup: &Setup,
+        anomaly: Anomaly,
+        protocol: Protocol,
+        departs: &dyn Fn(&Producer) -> bool,
+    ) -> Answer {
+        let is_departure = departs(&setup.producer);
+        // A defect of Kafka must not hide the client's own, which a setting may repair.
+        let protocol = if is_departure { Protocol::Design } else { protocol };
+        let mut evidence = self.evidence(setup, anomaly, protocol);
+        if is_departure {
+            evidence.possibility = Possibility::May;
+        }
         let finding = if protocol == Protocol::Design { None } else { self.finding(setup, anomaly) };
         let may = evidence.possibility == Possibility::May;
         // If the anomaly also happens in Bellwether's protocol, the settings cause it. Then propose the changes that
         // prevent it in that protocol, even if Kafka would still allow it because of a finding.
         let judge = if finding.is_some() { protocol } else { Protocol::Design };
-        let remedy = if may { self.remedy(setup, anomaly, judge) } else { None };
+        let remedy = if may { self.remedy(setup, anomaly, judge, departs) } else { None };
         let on_kafka = match &remedy {
             Some(changes) => self.finding(&setup.changed(changes), anomaly),
             None if may => None,
@@ -230,14 +259,22 @@ impl<'a> Advisor<'a> {
 
     /// Finds the smallest set of changes that rules out the anomaly. Among sets of equal size, the order of
     /// [`Setup::changes`] decides.
-    fn remedy(&mut self, setup: &Setup, anomaly: Anomaly, protocol: Protocol) -> Option<Vec<Change>> {
+    fn remedy(
+        &mut self,
+        setup: &Setup,
+        anomaly: Anomaly,
+        protocol: Protocol,
+        departs: &dyn Fn(&Producer) -> bool,
+    ) -> Option<Vec<Change>> {
         let all = setup.changes(anomaly);
         let mut sets: Vec<u32> = (1..1 << all.len()).collect();
         sets.sort_by_key(|set| set.count_ones());
         let chosen = |set: u32| (0..).zip(&all).filter(|(nth, _)| set >> nth & 1 == 1).map(|(_, c)| *c).collect();
         sets.into_iter().map(chosen).find(|changes: &Vec<Change>| {
             let changed = setup.changed(changes);
-            changed.producer.is_valid() && self.evidence(&changed, anomaly, protocol).possibility == Possibility::Never
+            changed.producer.is_valid()
+                && !departs(&changed.producer)
+                && self.evidence(&changed, anomaly, protocol).possibility == Possibility::Never
         })
     }
 }
@@ -245,7 +282,7 @@ impl<'a> Advisor<'a> {
 /// The finding that turns a "never" or "same" of the table into "may" on Apache Kafka, with three replicas.
 pub(super) fn on_kafka(setting: &Setting, question: Question) -> Option<Finding> {
     let search = plan::reelection(setting, question)?;
-    let mut advisor = Advisor::new(Limits { threads: 1, max_memory: u64::MAX, max_time: Duration::MAX }, None);
+    let mut advisor = Advisor::new(UNLIMITED, None);
     let found = advisor.found(&Search { protocol: Protocol::Kafka44, ..search });
     search.finding.filter(|_| found.choices.is_some())
 }

@@ -1,5 +1,5 @@
-//! The results of long searches, kept so that an answer takes seconds. A line has the search's key, its number of
-//! states, and `never` or the choices that lead to the anomaly.
+//! The results of all searches that an answer can need, kept so that nobody waits for them. A line has the search's key,
+//! its number of states, and `never` or the choices that lead to the anomaly.
 
 use std::collections::BTreeMap;
 
@@ -14,8 +14,8 @@ use crate::replication::Acks;
 /// What [`record`] returned for the current models.
 pub const RECORDED: &str = include_str!("recorded.txt");
 
-/// Searches with fewer states take a fraction of a second, and are run each time.
-const MIN_STATES: u64 = 10_000;
+/// Searches with fewer states take a fraction of a second.
+pub(super) const LONG: u64 = 10_000;
 
 pub(super) fn read(text: &str) -> BTreeMap<String, SearchResult> {
     let entry = |line: &str| {
@@ -30,13 +30,11 @@ pub(super) fn read(text: &str) -> BTreeMap<String, SearchResult> {
     text.lines().filter_map(entry).into_map()
 }
 
-/// Runs every search of the replication model that an answer or the table can need. Returns the results of the long
-/// searches, in the format of [`RECORDED`].
+/// Runs every search that an answer can need, and those for the table's notes on Apache Kafka. Returns the results in
+/// the format of [`RECORDED`].
 pub fn record(mut advisor: Advisor<'_>) -> String {
-    for setup in setups() {
-        for anomaly in [Anomaly::Lost(Log::Topic), Anomaly::Repeated, Anomaly::Reordered] {
-            advisor.evidence(&setup, anomaly, Protocol::Kafka44);
-        }
+    for (setup, anomaly) in questions() {
+        advisor.evidence(&setup, anomaly, Protocol::Kafka44);
     }
     for setting in Setting::all() {
         for search in Question::ALL.into_iter().filter_map(|question| plan::reelection(&setting, question)) {
@@ -51,13 +49,29 @@ pub fn record(mut advisor: Advisor<'_>) -> String {
         };
         format!("{key} | {} | {result}\n", found.distinct)
     };
-    advisor.known.iter().filter(|(_, found)| found.distinct >= MIN_STATES || !found.is_decided()).map(line).collect()
+    advisor.known.iter().map(line).collect()
 }
 
-impl SearchResult {
-    fn is_decided(&self) -> bool {
-        self.exhausted || self.choices.is_some()
+/// Every question that leads to searches of its own.
+fn questions() -> Vec<(Setup, Anomaly)> {
+    let of_logs = setups();
+    let mut all = Vec::new();
+    for setup in &of_logs {
+        all.extend([Anomaly::Lost(Log::Topic), Anomaly::Repeated, Anomaly::Reordered].map(|anomaly| (*setup, anomaly)));
     }
+    // The models of groups and transactions know six switches.
+    for switches in 0..1 << 6 {
+        let [commits_first, resets_to_latest, new_protocol, read_committed, transactional, kip_890] =
+            std::array::from_fn(|nth| switches >> nth & 1 == 1);
+        let setup = Setup {
+            consumer: Consumer { commits_first, resets_to_latest, new_protocol, read_committed },
+            producer: Producer { transactional, ..of_logs[0].producer },
+            kip_890,
+            ..of_logs[0]
+        };
+        all.extend([Anomaly::Missed, Anomaly::Twice].map(|anomaly| (setup, anomaly)));
+    }
+    all
 }
 
 /// Every combination of the settings that the replication model knows.
@@ -106,16 +120,14 @@ mod tests {
     use super::*;
     use crate::guarantees::Limits;
     use crate::guarantees::advice::Possibility;
+    use crate::guarantees::advice::search::Goal;
 
     const UNLIMITED: Limits = Limits { threads: 2, max_memory: u64::MAX, max_time: Duration::MAX };
 
     /// The recorded searches, by key.
     fn searches() -> BTreeMap<String, Search> {
-        let anomalies = [Anomaly::Lost(Log::Topic), Anomaly::Repeated, Anomaly::Reordered];
-        let mut all: Vec<Search> = Vec::new();
-        for setup in setups() {
-            all.extend(anomalies.iter().flat_map(|anomaly| plan::searches(&setup, *anomaly)));
-        }
+        let mut all: Vec<Search> =
+            questions().iter().flat_map(|(setup, anomaly)| plan::searches(setup, *anomaly)).collect();
         for setting in Setting::all() {
             all.extend(Question::ALL.into_iter().filter_map(|question| plan::reelection(&setting, question)));
         }
@@ -135,19 +147,33 @@ mod tests {
         }
     }
 
-    /// Almost any change to the model's steps changes the number of states in one of these searches. The test in `deep`
+    /// Almost any change to a model's steps changes the number of states in one of these searches. The test in `deep`
     /// checks all recorded searches.
     #[test]
-    fn the_smallest_records_of_three_kinds_are_current() {
+    fn the_records_of_groups_and_transactions_and_the_smallest_long_ones_are_current() {
         let (searches, records) = (searches(), read(RECORDED));
-        let kinds = ["crashes", "resends", "unclean"];
-        for (protocol, kind) in
-            ["Design", "Kafka44"].into_iter().flat_map(|protocol| kinds.map(|kind| (protocol, kind)))
-        {
-            let of_kind = records.iter().filter(|(key, _)| key.starts_with(protocol) && key.contains(kind));
-            let (key, known) = of_kind.min_by_key(|(_, found)| found.distinct).expect("a record of each kind");
+        let mut chosen: Vec<_> =
+            records.iter().filter(|(key, _)| !matches!(searches[*key].goal, Goal::Log(..))).collect();
+        for protocol in ["Design", "Kafka44"] {
+            for kind in ["crashes", "resends", "unclean"] {
+                let of_kind = records.iter().filter(|(key, _)| key.starts_with(protocol) && key.contains(kind));
+                let long = of_kind.filter(|(_, found)| found.distinct >= LONG);
+                chosen.push(long.min_by_key(|(_, found)| found.distinct).expect("a record of each kind"));
+            }
+        }
+        for (key, known) in chosen {
             let found = searches[key].run(&UNLIMITED, None);
             assert_eq!((found.distinct, found.possibility()), (known.distinct, known.possibility()), "{key}");
+        }
+    }
+
+    #[test]
+    fn no_question_needs_a_search_that_is_not_recorded() {
+        let mut advisor = Advisor::with_all_records();
+        advisor.limits.max_time = Duration::ZERO;
+        for (setup, anomaly) in questions() {
+            let evidence = advisor.evidence(&setup, anomaly, Protocol::Kafka44);
+            assert_ne!(evidence.possibility, Possibility::Undecided, "{anomaly:?} {setup:?}");
         }
     }
 
