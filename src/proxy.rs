@@ -62,9 +62,9 @@ pub(crate) fn run(args: Args) -> anyhow::Result<ExitCode> {
 
 impl Args {
     fn security(&self) -> anyhow::Result<ProxySecurity> {
-        let entries = self.command_config.as_deref().map(settings::file::read).transpose()?.unwrap_or_default();
+        let entries = settings::client::read(self.command_config.as_deref())?;
         let mut security = ProxySecurity::default();
-        security.to_brokers = settings::client::security(&entries.concat())?;
+        security.to_brokers = settings::client::security(&entries)?;
         if let Some(dir) = &self.test_certificates {
             let hosts = self.advertise.iter().chain([&self.listen.host]).cloned();
             let (chain, key) = Authority::open(dir)?.for_nodes(hosts)?;

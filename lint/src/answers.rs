@@ -8,8 +8,12 @@ use std::collections::BTreeMap;
 use bellwether_model::guarantees::advice::{
     Advisor, Anomaly, Answer, Availability, Log, Possibility, Setup, Topic, availability,
 };
+use bellwether_model::kafka::Protocol;
 
-use crate::question::{Question, log_of};
+use crate::clients::Client;
+use crate::clients::departures::{self, Departure};
+use crate::question::Question;
+use crate::server::log_of;
 
 /// A guarantee that a user can require.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, clap::ValueEnum)]
@@ -32,20 +36,49 @@ impl Guarantee {
         clap::ValueEnum::to_possible_value(&self).map(|value| value.get_name().to_owned()).unwrap_or_default()
     }
 
-    /// Whether the anomaly of this answer would violate the guarantee.
-    pub fn depends_on(self, answer: Scoped<'_>) -> bool {
-        let anomaly = answer.answer.anomaly;
+    /// Whether this anomaly violates the guarantee.
+    pub(crate) fn forbids(self, anomaly: Anomaly) -> bool {
         match self {
-            // An internal topic counts only if the cluster has it.
-            Guarantee::NoLoss => answer.group.is_some_and(|group| group.log == Log::Topic || !group.topics.is_empty()),
+            Guarantee::NoLoss => matches!(anomaly, Anomaly::Lost(Log::Topic | Log::Offsets)),
             Guarantee::NoDuplicate => anomaly == Anomaly::Repeated,
             Guarantee::InOrder => anomaly == Anomaly::Reordered,
-            Guarantee::AtLeastOnce => anomaly == Anomaly::Missed || Guarantee::NoLoss.depends_on(answer),
-            Guarantee::ExactlyOnce => {
-                matches!(anomaly, Anomaly::Repeated | Anomaly::Twice | Anomaly::Lost(Log::Transactions))
-                    || Guarantee::AtLeastOnce.depends_on(answer)
-            }
+            Guarantee::AtLeastOnce => anomaly == Anomaly::Missed || Guarantee::NoLoss.forbids(anomaly),
+            Guarantee::ExactlyOnce => anomaly != Anomaly::Reordered,
         }
+    }
+
+    /// Whether the anomaly of this answer would violate the guarantee.
+    pub fn depends_on(self, answer: Scoped<'_>) -> bool {
+        match answer.group {
+            // An internal topic counts like any other if the cluster has it. Otherwise only exactly-once needs
+            // `__transaction_state`, and its answer about outputs covers `__consumer_offsets`.
+            Some(group) if group.log == Log::Topic || !group.topics.is_empty() => {
+                self.forbids(Anomaly::Lost(Log::Topic))
+            }
+            Some(group) => self == Guarantee::ExactlyOnce && group.log == Log::Transactions,
+            None => self.forbids(answer.answer.anomaly),
+        }
+    }
+}
+
+/// That an anomaly cannot happen with these settings and this client.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct Claim {
+    pub client: Client,
+    pub setup: Setup,
+    pub anomaly: Anomaly,
+}
+
+impl Claim {
+    /// What the real client does that refutes the claim, whatever the models say.
+    pub fn departure(&self) -> Option<&'static Departure> {
+        departures::find(self.client, &self.setup.producer, self.anomaly)
+    }
+
+    /// The models' answer, corrected by what the real client was seen to do.
+    pub fn answer(&self, advisor: &mut Advisor<'_>, protocol: Protocol) -> Answer {
+        let departs = |producer: &_| departures::find(self.client, producer, self.anomaly).is_some();
+        advisor.answer_for_client(&self.setup, self.anomaly, protocol, &departs)
     }
 }
 
@@ -95,7 +128,9 @@ impl Answers {
             alike.insert(question.setup.topic, Vec::new());
         }
         let setups: Vec<Setup> = alike.keys().map(|&topic| Setup { topic, ..question.setup }).collect();
-        let mut answer = |setup: &Setup, anomaly| advisor.answer(setup, anomaly, question.protocol);
+        let mut answer = |&setup: &Setup, anomaly| {
+            Claim { client: question.client, setup, anomaly }.answer(advisor, question.protocol)
+        };
 
         let mut groups: Vec<TopicGroup> = Vec::new();
         for (setup, topics) in setups.iter().zip(alike.into_values()) {

@@ -3,36 +3,31 @@
 //! A client's entries are first translated to the names and values of the Java client. One reader then serves all
 //! clients.
 
-use anyhow::bail;
+pub mod departures;
+
 use bellwether_model::guarantees::advice::{Change, Consumer, Idempotence, Producer};
 use bellwether_model::replication::Acks;
 
-use crate::readers::server;
-use crate::settings::{Entry, Notes, Settings, same_name};
+use crate::server;
+use crate::settings::{Checked, Entry, Kind, Notes, Settings, same_name};
 
-const ACKS: &str = "acks";
-const IDEMPOTENCE: &str = "enable.idempotence";
-const RETRIES: &str = "retries";
-const IN_FLIGHT: &str = "max.in.flight.requests.per.connection";
-const TRANSACTIONAL_ID: &str = "transactional.id";
-const AUTO_COMMIT: &str = "enable.auto.commit";
+pub(crate) const ACKS: &str = "acks";
+pub(crate) const IDEMPOTENCE: &str = "enable.idempotence";
+pub(crate) const RETRIES: &str = "retries";
+pub(crate) const IN_FLIGHT: &str = "max.in.flight.requests.per.connection";
+pub(crate) const TRANSACTIONAL_ID: &str = "transactional.id";
+pub(crate) const AUTO_COMMIT: &str = "enable.auto.commit";
 /// The Java client lacks this setting. If it is on, an automatic commit can include a record that is not processed yet.
-const AUTO_STORE: &str = "enable.auto.offset.store";
-const RESET: &str = "auto.offset.reset";
-const ISOLATION: &str = "isolation.level";
-const PROTOCOL: &str = "group.protocol";
+pub(crate) const AUTO_STORE: &str = "enable.auto.offset.store";
+pub(crate) const RESET: &str = "auto.offset.reset";
+pub(crate) const ISOLATION: &str = "isolation.level";
+pub(crate) const PROTOCOL: &str = "group.protocol";
 
 const OF_PRODUCERS: [&str; 5] = [ACKS, IDEMPOTENCE, RETRIES, IN_FLIGHT, TRANSACTIONAL_ID];
 const OF_CONSUMERS: [&str; 5] = [AUTO_COMMIT, AUTO_STORE, RESET, ISOLATION, PROTOCOL];
 
-/// Key prefixes that reveal a framework which changes the defaults of its clients.
-const FRAMEWORKS: [(&str, &str); 5] = [
-    ("connector.class", "Kafka Connect"),
-    ("key.converter", "Kafka Connect"),
-    ("mp.messaging.", "SmallRye"),
-    ("processing.guarantee", "Kafka Streams"),
-    ("source.cluster.", "MirrorMaker"),
-];
+/// Stands for a default above 1. The clients differ in these numbers, and the answers do not depend on them.
+const SEVERAL: &str = "several";
 
 const OF_SHARE_CONSUMERS: [&str; 2] = ["share.acknowledgement.mode", "share.acquire.mode"];
 const NOT_FOR_SHARES: &str =
@@ -54,12 +49,12 @@ pub enum Client {
 
 /// A client's name for a setting, the Java client's name, and pairs of the client's value and Java's value. If several
 /// names or values mean the same, advice uses the first.
-type Spelling = (&'static str, &'static str, &'static [(&'static str, &'static str)]);
+type Translation = (&'static str, &'static str, &'static [(&'static str, &'static str)]);
 
 /// For an option whose presence turns something off.
 const DISABLES: &[(&str, &str)] = &[("true", "false"), ("", "false"), ("false", "true")];
 
-const LIBRDKAFKA: &[Spelling] = &[
+const LIBRDKAFKA: &[Translation] = &[
     (ACKS, ACKS, &[]),
     ("request.required.acks", ACKS, &[]),
     (RETRIES, RETRIES, &[]),
@@ -80,7 +75,7 @@ const LIBRDKAFKA: &[Spelling] = &[
     ),
 ];
 
-const FRANZ_GO: &[Spelling] = &[
+const FRANZ_GO: &[Translation] = &[
     ("RequiredAcks", ACKS, &[("AllISRAcks", "all"), ("LeaderAck", "1"), ("NoAck", "0")]),
     ("DisableIdempotentWrite", IDEMPOTENCE, DISABLES),
     ("RecordRetries", RETRIES, &[]),
@@ -93,7 +88,7 @@ const FRANZ_GO: &[Spelling] = &[
     ("FetchIsolationLevel", ISOLATION, &[("ReadCommitted", "read_committed"), ("ReadUncommitted", "read_uncommitted")]),
 ];
 
-const SARAMA: &[Spelling] = &[
+const SARAMA: &[Translation] = &[
     ("Producer.RequiredAcks", ACKS, &[("WaitForAll", "all"), ("WaitForLocal", "1"), ("NoResponse", "0")]),
     ("Producer.Idempotent", IDEMPOTENCE, &[]),
     ("Producer.Retry.Max", RETRIES, &[]),
@@ -112,7 +107,7 @@ const SARAMA: &[Spelling] = &[
     ),
 ];
 
-const KAFKA_PYTHON: &[Spelling] = &[
+const KAFKA_PYTHON: &[Translation] = &[
     ("enable_idempotence", IDEMPOTENCE, &[]),
     ("max_in_flight_requests_per_connection", IN_FLIGHT, &[]),
     ("transactional_id", TRANSACTIONAL_ID, &[]),
@@ -121,7 +116,7 @@ const KAFKA_PYTHON: &[Spelling] = &[
     ("isolation_level", ISOLATION, &[]),
 ];
 
-const KAFKAJS: &[Spelling] = &[
+const KAFKAJS: &[Translation] = &[
     (ACKS, ACKS, &[("-1", "all")]),
     ("idempotent", IDEMPOTENCE, &[]),
     ("retry.retries", RETRIES, &[]),
@@ -132,29 +127,29 @@ const KAFKAJS: &[Spelling] = &[
     ("readUncommitted", ISOLATION, &[("false", "read_committed"), ("true", "read_uncommitted")]),
 ];
 
-/// Whether an entry may set something that the answers depend on, in any client's spelling.
-pub(crate) fn may_matter(entry: &Entry) -> bool {
-    let spellings = <Client as clap::ValueEnum>::value_variants().iter().flat_map(|client| client.spellings());
-    let mut names = OF_PRODUCERS.into_iter().chain(OF_CONSUMERS).chain(spellings.map(|(own, ..)| *own));
-    names.any(|name| entry.resembles(name) || entry.mentions(name))
-}
-
-fn note_frameworks(entries: &[Entry], notes: &mut Notes) {
-    for (start, framework) in FRAMEWORKS {
-        let shows = |entry: &&Entry| entry.key.starts_with(start) || entry.key.contains(&format!(".{start}"));
-        // Skip the entries that may affect an answer, because each of them gets its own note later.
-        if let Some(entry) = entries.iter().filter(shows).find(|entry| !may_matter(entry)) {
-            notes.push_unread(entry.note(&format!("was not understood: it is a setting of {framework}.")));
-        }
-    }
-}
-
 impl Client {
     pub fn name(self) -> String {
         clap::ValueEnum::to_possible_value(&self).map(|value| value.get_name().to_owned()).unwrap_or_default()
     }
 
-    fn spellings(self) -> &'static [Spelling] {
+    /// What a sentence calls the client.
+    pub(crate) fn title(self) -> &'static str {
+        match self {
+            Client::Java => "the Java client",
+            Client::Librdkafka => "librdkafka",
+            Client::FranzGo => "franz-go",
+            Client::Sarama => "Sarama",
+            Client::KafkaPython => "kafka-python",
+            Client::Kafkajs => "KafkaJS",
+        }
+    }
+
+    /// The client's own names for settings, each with the Java client's name.
+    pub(crate) fn own_names(self) -> impl Iterator<Item = (&'static str, &'static str)> {
+        self.spellings().iter().map(|(own, java, _)| (*own, *java))
+    }
+
+    fn spellings(self) -> &'static [Translation] {
         match self {
             Client::Java => &[],
             Client::Librdkafka => LIBRDKAFKA,
@@ -178,8 +173,7 @@ impl Client {
         Producer { acks, idempotence, retries: true, in_flight, idempotent_in_flight, transactional: false }
     }
 
-    pub(crate) fn producer(self, entries: Vec<Entry>, notes: &mut Notes) -> anyhow::Result<Producer> {
-        note_frameworks(&entries, notes);
+    pub(crate) fn producer(self, entries: Vec<Entry>, notes: &mut Notes) -> Checked<Producer> {
         let (mut settings, mut producer) = (self.translated(entries), self.default_producer());
         let acks = [("all", Acks::All), ("-1", Acks::All), ("1", Acks::One), ("0", Acks::None)];
         producer.acks = settings.choice(ACKS, &acks)?.unwrap_or(producer.acks);
@@ -192,36 +186,45 @@ impl Client {
             None if producer.transactional => Idempotence::On,
             None => producer.idempotence,
         };
+        let in_flight = if producer.in_flight == 1 { "1" } else { SEVERAL };
+        let idempotence = producer.is_idempotent().to_string();
+        for (name, value) in
+            [(ACKS, producer.acks.name()), (IDEMPOTENCE, &idempotence), (RETRIES, SEVERAL), (IN_FLIGHT, in_flight)]
+        {
+            settings.assume(self.title(), name, value);
+        }
         self.finish(settings, &OF_PRODUCERS, notes);
-
-        // The Java client turns its default idempotence off if acks or retries conflict with it. With too many requests
-        // in flight, it refuses to start instead.
-        let too_many = producer.in_flight > producer.idempotent_in_flight && producer.idempotence != Idempotence::Off;
-        let needs = self.describe_all(&producer.conflicts());
-        if producer.idempotence == Idempotence::Off && producer.transactional {
-            bail!(
-                "the client {} would not start: transactions need {}",
-                self.name(),
-                self.describe(Change::Idempotence)
-            );
-        } else if !producer.is_valid() || self == Client::Java && too_many {
-            bail!("the client {} would not start: idempotence is on, and needs {needs}", self.name());
-        } else if producer.idempotence == Idempotence::IfPossible && !producer.is_idempotent() {
+        if producer.idempotence == Idempotence::IfPossible && !producer.is_idempotent() {
+            let needs = self.describe_all(&producer.conflicts());
             notes.push(format!("The client silently turns idempotence off, because idempotence needs {needs}."));
         }
         Ok(producer)
     }
 
-    pub(crate) fn consumer(self, entries: Vec<Entry>, notes: &mut Notes) -> anyhow::Result<Consumer> {
+    /// Why the client would refuse to start with these settings, and the changes that it needs.
+    pub(crate) fn refusal(self, producer: &Producer) -> Option<(String, Vec<Change>)> {
+        // The Java client turns its default idempotence off if acks or retries conflict with it. With too many requests
+        // in flight, it refuses to start instead.
+        let too_many = producer.in_flight > producer.idempotent_in_flight && producer.idempotence != Idempotence::Off;
+        if producer.idempotence == Idempotence::Off && producer.transactional {
+            Some((format!("transactions need {}", self.describe(Change::Idempotence)), vec![Change::Idempotence]))
+        } else if !producer.is_valid() || self == Client::Java && too_many {
+            let changes = producer.conflicts();
+            Some((format!("idempotence is on, and needs {}", self.describe_all(&changes)), changes))
+        } else {
+            None
+        }
+    }
+
+    pub(crate) fn consumer(self, entries: Vec<Entry>, notes: &mut Notes) -> Checked<Consumer> {
         // With `by_duration`, a group can miss a record, just as with `latest`.
         let by_duration = |entry: Entry| match entry.is(RESET) && entry.word().starts_with("by_duration:") {
             true => Entry { value: "latest".to_owned(), ..entry },
             false => entry,
         };
-        note_frameworks(&entries, notes);
         let mut settings = self.translated(entries.into_iter().map(by_duration).collect());
         for name in OF_SHARE_CONSUMERS {
-            settings.warn(name, |_| true, NOT_FOR_SHARES);
+            settings.warn(name, |_| true, Kind::NotModelled, NOT_FOR_SHARES);
         }
         let auto_commit = settings.switch(AUTO_COMMIT)?.unwrap_or(true);
         let stores_first = match self {
@@ -232,13 +235,25 @@ impl Client {
         let levels = [("read_committed", true), ("read_uncommitted", false)];
         let read_committed = settings.choice(ISOLATION, &levels)?;
         let new_protocol = settings.choice(PROTOCOL, &[("classic", false), ("consumer", true)])?;
-        self.finish(settings, &OF_CONSUMERS, notes);
-        Ok(Consumer {
+        let consumer = Consumer {
             commits_first: auto_commit && stores_first,
             resets_to_latest: latest.unwrap_or(self != Client::FranzGo),
             new_protocol: new_protocol.unwrap_or(false),
             read_committed: read_committed.unwrap_or(matches!(self, Client::Librdkafka | Client::Kafkajs)),
-        })
+        };
+        if stores_first {
+            settings.assume(self.title(), AUTO_STORE, "true");
+        }
+        for (name, value) in [
+            (AUTO_COMMIT, "true"),
+            (RESET, if consumer.resets_to_latest { "latest" } else { "earliest" }),
+            (ISOLATION, if consumer.read_committed { "read_committed" } else { "read_uncommitted" }),
+            (PROTOCOL, "classic"),
+        ] {
+            settings.assume(self.title(), name, value);
+        }
+        self.finish(settings, &OF_CONSUMERS, notes);
+        Ok(consumer)
     }
 
     fn translated(self, entries: Vec<Entry>) -> Settings {
@@ -249,15 +264,15 @@ impl Client {
             let last = word.rsplit('.').next().unwrap_or_default().trim_end_matches("()");
             let same = |own: &str| own.eq_ignore_ascii_case(last);
             let value = values.iter().find(|(own, _)| same(own)).map_or(entry.value, |(_, java)| (*java).to_owned());
-            Entry { place: entry.place, key: (*java).to_owned(), value }
+            Entry { origin: entry.origin, key: (*java).to_owned(), value }
         };
         Settings::new(entries.into_iter().map(translate).collect())
     }
 
     /// Adds the notes about unused entries. `java` lists the settings that were looked up, by Java's names.
     fn finish(self, settings: Settings, java: &[&str], notes: &mut Notes) {
-        let mut misplaced: Vec<_> = server::NAMES.iter().map(|name| (*name, "brokers or topics".to_owned())).collect();
-        let mut spellings = Vec::new();
+        let mut foreign: Vec<_> =
+            server::NAMES.iter().map(|name| (*name, "brokers or topics".to_owned(), Kind::Ignored)).collect();
         for client in [self].iter().chain(<Client as clap::ValueEnum>::value_variants()) {
             for (own, name, _) in
                 client.spellings().iter().filter(|(own, name, _)| !same_name(own, name) || *own == AUTO_STORE)
@@ -265,21 +280,21 @@ impl Client {
                 let is_ours = self.spellings().iter().any(|(ours, ..)| ours == own);
                 let owner = format!("another client (--client {})", client.name());
                 match java.contains(name) {
-                    true => spellings.push((*own, owner)),
-                    false if !is_ours => misplaced.push((*own, owner)),
+                    true => foreign.push((*own, owner, Kind::Unread)),
+                    false if !is_ours => foreign.push((*own, owner, Kind::Remark)),
                     false => {}
                 }
             }
         }
-        settings.finish(&misplaced, &spellings, notes);
+        settings.finish(&foreign, notes);
     }
 
     /// Translates a setting of the Java client to this client's name and value.
-    fn spell(self, name: &str, value: &str) -> String {
+    pub(crate) fn spell(self, name: &str, value: &str) -> (String, String) {
         let Some((own, _, values)) = self.spellings().iter().find(|(_, java, _)| *java == name) else {
-            return format!("{name}={value}");
+            return (name.to_owned(), value.to_owned());
         };
-        format!("{own}={}", values.iter().find(|(_, java)| *java == value).map_or(value, |(own, _)| own))
+        ((*own).to_owned(), values.iter().find(|(_, java)| *java == value).map_or(value, |(own, _)| own).to_owned())
     }
 
     fn describe_all(self, changes: &[Change]) -> String {
@@ -288,19 +303,40 @@ impl Client {
 
     /// Describes a change as this client's setting. Empty if the change is to the cluster.
     pub(crate) fn describe(self, change: Change) -> String {
+        let Some((name, value)) = setting(change) else { return String::new() };
+        let (name, value) = self.spell(name, &value);
+        format!("{name}={value}{}", self.advice_on_code(change))
+    }
+
+    /// What the application's code must do after a change, in brackets. Usually empty.
+    pub(crate) fn advice_on_code(self, change: Change) -> &'static str {
         match change {
-            Change::AcksAll => self.spell(ACKS, "all"),
-            Change::Retries => self.spell(RETRIES, "10"),
-            Change::InFlight(most) => self.spell(IN_FLIGHT, &most.to_string()),
-            Change::Idempotence => self.spell(IDEMPOTENCE, "true"),
-            Change::Transactions => self.spell(TRANSACTIONAL_ID, "ID") + " (commit the offsets in the transaction)",
-            Change::CommitAfter if self == Client::FranzGo => self.spell(AUTO_STORE, "false"),
-            Change::CommitAfter => self.spell(AUTO_STORE, "false") + " (store each offset after processing)",
-            Change::ResetToEarliest => self.spell(RESET, "earliest"),
-            Change::ReadCommitted => self.spell(ISOLATION, "read_committed"),
-            _ => String::new(),
+            Change::Transactions => " (commit the offsets in the transaction)",
+            Change::CommitAfter if self != Client::FranzGo => " (store each offset after processing)",
+            _ => "",
         }
     }
+}
+
+/// The Java client's setting that a change sets, and its value. `None` if the change is to the cluster.
+pub(crate) fn setting(change: Change) -> Option<(&'static str, String)> {
+    let (name, value) = match change {
+        Change::AcksAll => (ACKS, "all"),
+        Change::Retries => (RETRIES, "10"),
+        Change::InFlight(most) => return Some((IN_FLIGHT, most.to_string())),
+        Change::Idempotence => (IDEMPOTENCE, "true"),
+        Change::Transactions => (TRANSACTIONAL_ID, "ID"),
+        Change::CommitAfter => (AUTO_STORE, "false"),
+        Change::ResetToEarliest => (RESET, "earliest"),
+        Change::ReadCommitted => (ISOLATION, "read_committed"),
+        _ => return None,
+    };
+    Some((name, value.to_owned()))
+}
+
+/// Whether the Java client's setting `name` belongs to consumers.
+pub(crate) fn is_of_consumers(name: &str) -> bool {
+    OF_CONSUMERS.contains(&name)
 }
 
 #[cfg(test)]
@@ -308,11 +344,12 @@ mod tests {
     use clap::ValueEnum as _;
 
     use super::*;
+    use crate::source::Place;
 
     fn entries(text: &str) -> Vec<Entry> {
         let entry = |word: &str| {
             let (key, value) = word.split_once('=').unwrap_or((word, ""));
-            Entry { place: "file".into(), key: key.into(), value: value.into() }
+            Entry::at(&Place::of_file("file"), key, value)
         };
         text.split_whitespace().map(entry).collect()
     }
@@ -331,7 +368,7 @@ mod tests {
             let consumer =
                 client.consumer(written(&[Change::ResetToEarliest, Change::ReadCommitted]), &mut notes).unwrap();
             assert!(!consumer.resets_to_latest && consumer.read_committed, "{client:?}");
-            assert_eq!(notes.all, [""; 0], "{client:?}");
+            assert_eq!(notes.all, [], "{client:?}");
         }
     }
 
@@ -356,7 +393,7 @@ mod tests {
     }
 
     #[test]
-    fn a_producer_that_would_not_start_is_an_error() {
+    fn a_producer_that_would_not_start_is_told_what_it_needs() {
         for (client, text, needs) in [
             (Client::Java, "acks=1 enable.idempotence=true", "acks=all"),
             (Client::Java, "max.in.flight.requests.per.connection=6", "connection=5"),
@@ -364,8 +401,8 @@ mod tests {
             (Client::FranzGo, "RequiredAcks=LeaderAck", "RequiredAcks=AllISRAcks"),
             (Client::Sarama, "Producer.Idempotent=true", "WaitForAll and Net.MaxOpenRequests=1"),
         ] {
-            let error = client.producer(entries(text), &mut Notes::default()).unwrap_err().to_string();
-            assert!(error.contains("would not start") && error.ends_with(needs), "{error}");
+            let (why, _) = client.refusal(&client.producer(entries(text), &mut Notes::default()).unwrap()).unwrap();
+            assert!(why.ends_with(needs), "{why}");
         }
     }
 }

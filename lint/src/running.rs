@@ -7,8 +7,9 @@ use anyhow::{Context as _, bail};
 use bellwether_client::{Client, ClientConfig, ClientError, ResponseError};
 use bellwether_model::guarantees::advice::Topic;
 
-use super::server::{self, CLEANUP, COMPACTED, FEATURES, MIN_ISR, Server, UNCLEAN};
-use crate::settings::{self, Entry, Notes, abbreviated, printable};
+use crate::server::{self, CLEANUP, COMPACTED, FEATURES, MIN_ISR, Server, UNCLEAN};
+use crate::settings::{self, Entry, Notes, Origin, abbreviated, printable};
+use crate::version::Version;
 
 /// The settings of a running cluster.
 pub(crate) struct Cluster {
@@ -38,7 +39,7 @@ pub(crate) fn read(bootstrap: &[String], command_config: Vec<Entry>, notes: &mut
 }
 
 fn entries(place: &str, values: impl IntoIterator<Item = (String, String)>) -> Vec<Entry> {
-    values.into_iter().map(|(key, value)| Entry { place: place.to_owned(), key, value }).collect()
+    values.into_iter().map(|(key, value)| Entry { origin: Origin::Other(place.to_owned()), key, value }).collect()
 }
 
 async fn read_brokers(client: &Client, notes: &mut Notes) -> anyhow::Result<Server> {
@@ -52,7 +53,8 @@ async fn read_brokers(client: &Client, notes: &mut Notes) -> anyhow::Result<Serv
         }
     }
     let features = FEATURES.map(|name| (name.to_owned(), levels.get(name).copied().unwrap_or(0).to_string()));
-    server::server(entries(&format!("broker {id}"), first.clone().into_iter().chain(features)), notes)
+    let all = entries(&format!("broker {id}"), first.clone().into_iter().chain(features));
+    Ok(server::server(all, Version::NEWEST, notes)?)
 }
 
 async fn read_topics(client: &Client, server: Server, notes: &mut Notes) -> anyhow::Result<Cluster> {

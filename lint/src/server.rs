@@ -1,16 +1,21 @@
-//! Reads the settings of brokers and topics. Missing ones have Kafka's defaults.
+//! Interprets the settings of brokers and topics. Missing ones have Kafka's defaults.
 
 use bellwether_model::guarantees::advice::{Change, Log, Topic};
 
 use crate::clients;
-use crate::settings::{Entry, Notes, Settings};
+use crate::found::REPLICATION_FACTOR;
+use crate::settings::{Checked, Entry, Kind, Notes, Settings};
+use crate::version::Version;
 
-const REPLICAS: &str = "default.replication.factor";
+pub(crate) const KAFKA: &str = "Apache Kafka";
+
+pub(crate) const REPLICAS: &str = "default.replication.factor";
 pub(crate) const MIN_ISR: &str = "min.insync.replicas";
 pub(crate) const UNCLEAN: &str = "unclean.leader.election.enable";
-const OFFSETS_REPLICAS: &str = "offsets.topic.replication.factor";
-const TRANSACTIONS_REPLICAS: &str = "transaction.state.log.replication.factor";
-const TRANSACTIONS_MIN_ISR: &str = "transaction.state.log.min.isr";
+pub(crate) const OFFSETS_REPLICAS: &str = "offsets.topic.replication.factor";
+pub(crate) const TRANSACTIONS_REPLICAS: &str = "transaction.state.log.replication.factor";
+pub(crate) const TRANSACTIONS_MIN_ISR: &str = "transaction.state.log.min.isr";
+pub(crate) const ZOOKEEPER: &str = "zookeeper.connect";
 const REPLICA_SELECTOR: &str = "replica.selector.class";
 pub(crate) const CLEANUP: &str = "cleanup.policy";
 /// In Kafka these are feature levels of the cluster, not settings. We let a file set them anyway.
@@ -34,56 +39,66 @@ pub(crate) struct Server {
     pub(crate) kip_890: bool,
 }
 
-pub(crate) fn server(entries: Vec<Entry>, notes: &mut Notes) -> anyhow::Result<Server> {
+/// `version` decides the feature levels that the entries do not give.
+pub(crate) fn server(entries: Vec<Entry>, version: Version, notes: &mut Notes) -> Checked<Server> {
     let mut settings = Settings::new(entries);
     let is_set = |value: &str| !value.is_empty();
-    let zookeeper =
-        settings.warn("zookeeper.connect", is_set, "is set, but the models describe only clusters with KRaft.");
-    settings.warn(REPLICA_SELECTOR, is_set, "lets consumers read from followers, which was not explored.");
-    settings.warn("log.flush.interval.messages", |value| value == "1", FLUSHED);
-    settings.warn("log.cleanup.policy", is_compacted, &format!("was not explored: {COMPACTED}."));
-    let topic = Topic {
-        replicas: settings.number(REPLICAS, 1)?.unwrap_or(1),
-        min_isr: settings.number(MIN_ISR, 1)?.unwrap_or(1),
-        unclean: settings.switch(UNCLEAN)?.unwrap_or(false),
+    settings.warn(ZOOKEEPER, is_set, Kind::NotModelled, "is set, but the models describe only clusters with KRaft.");
+    let followers = "lets consumers read from followers, which was not explored.";
+    settings.warn(REPLICA_SELECTOR, is_set, Kind::NotModelled, followers);
+    settings.warn("log.flush.interval.messages", |value| value == "1", Kind::Remark, FLUSHED);
+    settings.warn("log.cleanup.policy", is_compacted, Kind::Remark, &format!("was not explored: {COMPACTED}."));
+    let mut number = |owner: &str, name, least, default: u32| {
+        let number = settings.number(name, least)?;
+        settings.assume(owner, name, &default.to_string());
+        Checked::Ok(number.unwrap_or(default))
     };
-    let [elr, transaction_version] = FEATURES;
-    let server = Server {
-        topic,
-        offsets: Topic { replicas: settings.number(OFFSETS_REPLICAS, 1)?.unwrap_or(3), ..topic },
-        // Kafka gives this topic its own settings (`TransactionStateManager.transactionTopicConfigs`).
-        transactions: Topic {
-            replicas: settings.number(TRANSACTIONS_REPLICAS, 1)?.unwrap_or(3),
-            min_isr: settings.number(TRANSACTIONS_MIN_ISR, 1)?.unwrap_or(2),
-            unclean: false,
-        },
-        elr: settings.number(elr, 0)?.map_or(!zookeeper, |level| level > 0),
-        kip_890: settings.number(transaction_version, 0)?.map_or(!zookeeper, |level| level > 1),
+    let (replicas, min_isr) = (number(KAFKA, REPLICAS, 1, 1)?, number(KAFKA, MIN_ISR, 1, 1)?);
+    let offsets_replicas = number(KAFKA, OFFSETS_REPLICAS, 1, 3)?;
+    // Kafka gives this topic its own settings (`TransactionStateManager.transactionTopicConfigs`).
+    let transactions = Topic {
+        replicas: number(KAFKA, TRANSACTIONS_REPLICAS, 1, 3)?,
+        min_isr: number(KAFKA, TRANSACTIONS_MIN_ISR, 1, 2)?,
+        unclean: false,
     };
-    settings.finish(&misplaced(), &[], notes);
-    Ok(server)
+    let release = format!("{KAFKA} {version}");
+    let elr = number(&release, FEATURES[0], 0, version.elr_level())? > 0;
+    let kip_890 = number(&release, FEATURES[1], 0, version.transaction_level())? > 1;
+    let topic = Topic { replicas, min_isr, unclean: settings.switch(UNCLEAN)?.unwrap_or(false) };
+    settings.assume(KAFKA, UNCLEAN, "false");
+    settings.finish(&misplaced(), notes);
+    Ok(Server { topic, offsets: Topic { replicas: offsets_replicas, ..topic }, transactions, elr, kip_890 })
 }
 
 /// Applies a topic's own settings to the brokers' defaults.
-pub(crate) fn topic(default: Topic, entries: Vec<Entry>, notes: &mut Notes) -> anyhow::Result<Topic> {
+pub(crate) fn topic(default: Topic, mut entries: Vec<Entry>, notes: &mut Notes) -> Checked<Topic> {
+    if entries.iter().rfind(|entry| entry.is(REPLICATION_FACTOR)).is_some_and(|entry| entry.word() == "-1") {
+        entries.retain(|entry| !entry.is(REPLICATION_FACTOR));
+    }
     let mut settings = Settings::new(entries);
-    settings.warn("flush.messages", |value| value == "1", FLUSHED);
-    settings.warn(CLEANUP, is_compacted, &format!("was not explored: {COMPACTED}."));
+    settings.warn("flush.messages", |value| value == "1", Kind::Remark, FLUSHED);
+    settings.warn(CLEANUP, is_compacted, Kind::Remark, &format!("was not explored: {COMPACTED}."));
+    let replicas = settings.number(REPLICATION_FACTOR, 1)?.unwrap_or(default.replicas);
     let min_isr = settings.number(MIN_ISR, 1)?.unwrap_or(default.min_isr);
     let unclean = settings.switch(UNCLEAN)?.unwrap_or(default.unclean);
     let mut misplaced = misplaced();
-    misplaced.extend(NAMES.iter().chain(&FEATURES).map(|name| (*name, "brokers (--config)".to_owned())));
-    settings.finish(&misplaced, &[], notes);
-    Ok(Topic { min_isr, unclean, ..default })
+    misplaced.extend(NAMES.iter().chain(&FEATURES).map(|name| (*name, "brokers".to_owned(), Kind::Ignored)));
+    settings.finish(&misplaced, notes);
+    Ok(Topic { replicas, min_isr, unclean })
+}
+
+/// The line that makes these brokers use ZooKeeper.
+pub(crate) fn zookeeper(entries: &[Entry]) -> Option<&Entry> {
+    entries.iter().rfind(|entry| entry.is(ZOOKEEPER)).filter(|entry| !entry.word().is_empty())
 }
 
 pub(crate) fn is_compacted(policy: &str) -> bool {
     policy.contains("compact")
 }
 
-fn misplaced() -> Vec<(&'static str, String)> {
-    let of_clients = clients::NAMES.iter().map(|name| (*name, "clients (--producer, --consumer)".to_owned()));
-    of_clients.chain([("replication.factor", "the request that creates a topic (--replicas)".to_owned())]).collect()
+fn misplaced() -> Vec<(&'static str, String, Kind)> {
+    let of_clients = clients::NAMES.iter().map(|name| (*name, "clients".to_owned(), Kind::Ignored));
+    of_clients.chain([(REPLICATION_FACTOR, "the request that creates a topic".to_owned(), Kind::Ignored)]).collect()
 }
 
 /// The name of an internal topic. `None` for the application's own topic.
@@ -95,21 +110,38 @@ pub fn internal_name(log: Log) -> Option<&'static str> {
     }
 }
 
+/// The brokers' setting that a change sets, and its value. `None` if the change is to a client.
+pub(crate) fn setting(change: Change) -> Option<(&'static str, String)> {
+    Some(match change {
+        Change::Replicas(Log::Topic, count) => (REPLICAS, count.to_string()),
+        Change::Replicas(Log::Offsets, count) => (OFFSETS_REPLICAS, count.to_string()),
+        Change::Replicas(Log::Transactions, count) => (TRANSACTIONS_REPLICAS, count.to_string()),
+        Change::MinIsr(Log::Transactions, count) => (TRANSACTIONS_MIN_ISR, count.to_string()),
+        Change::MinIsr(_, count) => (MIN_ISR, count.to_string()),
+        Change::CleanElections(_) => (UNCLEAN, "false".to_owned()),
+        Change::Elr => (FEATURES[0], "1".to_owned()),
+        Change::Kip890 => (FEATURES[1], "2".to_owned()),
+        _ => return None,
+    })
+}
+
 /// Describes a change as a setting of the cluster. `None` if the change is to a client.
 ///
 /// `exists` says whether a log is already created. Changing the brokers' defaults has no effect on such a log.
 pub(crate) fn describe(change: Change, exists: impl Fn(Log) -> bool) -> Option<String> {
     let of = |log| internal_name(log).map(|name| format!(" for {name}")).unwrap_or_default();
+    let (name, value) = setting(change)?;
     Some(match change {
         Change::Replicas(log, count) if exists(log) => format!("{count} replicas{}", of(log)),
-        Change::Replicas(Log::Topic, count) => format!("{REPLICAS}={count}"),
-        Change::Replicas(Log::Offsets, count) => format!("{OFFSETS_REPLICAS}={count}"),
-        Change::Replicas(Log::Transactions, count) => format!("{TRANSACTIONS_REPLICAS}={count}"),
-        Change::MinIsr(log @ Log::Transactions, count) if !exists(log) => format!("{TRANSACTIONS_MIN_ISR}={count}"),
-        Change::MinIsr(log, count) => format!("{MIN_ISR}={count}{}", of(log)),
-        Change::CleanElections(log) => format!("{UNCLEAN}=false{}", of(log)),
-        Change::Elr => format!("{}=1", FEATURES[0]),
-        Change::Kip890 => format!("{}=2", FEATURES[1]),
-        _ => return None,
+        Change::MinIsr(log, count) if exists(log) || log != Log::Transactions => {
+            format!("{MIN_ISR}={count}{}", of(log))
+        }
+        Change::CleanElections(log) => format!("{name}={value}{}", of(log)),
+        _ => format!("{name}={value}"),
     })
+}
+
+/// The log that a topic with this name is.
+pub(crate) fn log_of(topic: &str) -> Log {
+    [Log::Offsets, Log::Transactions].into_iter().find(|log| internal_name(*log) == Some(topic)).unwrap_or(Log::Topic)
 }

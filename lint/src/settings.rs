@@ -1,23 +1,93 @@
 //! Looks up settings by name, and reports entries that seem to matter but were not understood.
 
 pub mod client;
-pub mod file;
 
-use anyhow::anyhow;
+use std::fmt;
+
+use crate::source::Place;
 
 /// A message quotes at most this many characters of a user's text.
 const MAX_QUOTED: usize = 250;
 
-/// A setting as a user gave it.
+/// Where a setting comes from.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub enum Origin {
+    /// A line of a file, and the key as it is written there.
+    Line(Place, String),
+    /// A default of this program, such as `SmallRye` or `Apache Kafka 3.9`.
+    Default(String),
+    /// An option, or a part of a running cluster, such as `--topic-config` or `broker 1`.
+    Other(String),
+}
+
+impl fmt::Display for Origin {
+    fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Origin::Line(place, _) => write!(out, "{place}"),
+            Origin::Default(owner) => write!(out, "the default of {owner}"),
+            Origin::Other(source) => write!(out, "{source}"),
+        }
+    }
+}
+
+/// A setting, and where it comes from.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Entry {
-    /// Where the setting comes from, such as `server.properties: line 3`.
-    pub place: String,
+    pub origin: Origin,
     pub key: String,
     pub value: String,
 }
 
+/// A value that its setting cannot have.
+#[derive(Debug)]
+pub(crate) struct Invalid {
+    pub(crate) entry: Entry,
+    /// Kafka's name for the setting.
+    pub(crate) name: &'static str,
+    pub(crate) expected: String,
+}
+
+impl fmt::Display for Invalid {
+    fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let Invalid { entry, expected, .. } = self;
+        write!(out, "{}", entry.note(&format!("is '{}', but must be {expected}", printable(entry.value.trim()))))
+    }
+}
+
+impl std::error::Error for Invalid {}
+
+/// The result of looking up settings.
+pub(crate) type Checked<T> = Result<T, Box<Invalid>>;
+
 impl Entry {
+    pub(crate) fn at(place: &Place, key: &str, value: &str) -> Entry {
+        Entry { origin: Origin::Line(place.clone(), key.to_owned()), key: key.to_owned(), value: value.to_owned() }
+    }
+
+    /// A default of a framework, an image, a chart or a service. A sentence calls it "the default of `owner`".
+    pub(crate) fn default_of(owner: &str, key: &str, value: &str) -> Entry {
+        Entry { origin: Origin::Default(owner.to_owned()), key: key.to_owned(), value: value.to_owned() }
+    }
+
+    /// The same entry under Kafka's name. Messages keep the key that the user wrote.
+    pub(crate) fn renamed(&self, key: &str) -> Entry {
+        Entry { key: key.to_owned(), ..self.clone() }
+    }
+
+    pub(crate) fn with_value(&self, value: &str) -> Entry {
+        Entry { value: value.to_owned(), ..self.clone() }
+    }
+
+    pub(crate) fn place(&self) -> Option<&Place> {
+        if let Origin::Line(place, _) = &self.origin { Some(place) } else { None }
+    }
+
+    /// The key as the user wrote it.
+    pub(crate) fn written_key(&self) -> &str {
+        if let Origin::Line(_, key) = &self.origin { key } else { &self.key }
+    }
+
+    /// Whether the key is `name`, apart from letter case and punctuation.
     pub(crate) fn is(&self, name: &str) -> bool {
         same_name(&self.key, name)
     }
@@ -36,7 +106,8 @@ impl Entry {
     /// container lists the names of its variables as values.
     pub(crate) fn mentions(&self, name: &str) -> bool {
         let name: String = letters(name).collect();
-        let is_variable = self.key.ends_with("env.name") && ends_with_word(&self.value, &name);
+        let is_variable =
+            self.key.contains("env[") && self.key.ends_with(".name") && ends_with_word(&self.value, &name);
         let mut keys = self.value.split_inclusive(['=', ':']).filter(|key| key.ends_with(['=', ':']));
         is_variable || keys.any(|key| ends_with_word(key, &name))
     }
@@ -46,13 +117,10 @@ impl Entry {
         self.value.trim().trim_matches(['"', '\'']).to_lowercase()
     }
 
-    /// A message that begins with the place and the key. It leaves out the value, which may be a secret.
-    pub(crate) fn note(&self, rest: &str) -> String {
-        format!("{}: {} {rest}", self.place, printable(&self.key))
-    }
-
-    pub(crate) fn invalid(&self, expected: &str) -> anyhow::Error {
-        anyhow!(self.note(&format!("is '{}', but must be {expected}", printable(self.value.trim()))))
+    /// A message about this entry. It leaves out the value, which may be a secret.
+    pub(crate) fn note(&self, rest: &str) -> Note {
+        let text = format!("{} {rest}", printable(self.written_key()));
+        Note { kind: Kind::Remark, origin: Some(self.origin.clone()), text }
     }
 }
 
@@ -63,12 +131,6 @@ fn letters(text: &str) -> impl Iterator<Item = char> {
 /// Whether two names differ only in letter case and punctuation.
 pub(crate) fn same_name(one: &str, other: &str) -> bool {
     letters(one).eq(letters(other))
-}
-
-/// The default of one of Spring's placeholders, such as `${ACKS:all}`.
-fn placeholder_default(value: &str) -> Option<&str> {
-    let (_, default) = value.trim().strip_prefix("${")?.strip_suffix('}')?.split_once(':')?;
-    Some(default)
 }
 
 /// Makes a user's text safe for a terminal: shortens it, and escapes control characters.
@@ -87,22 +149,66 @@ pub fn abbreviated(names: &[String]) -> String {
     }
 }
 
-/// Messages for the user about how the settings were read.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(crate) enum Kind {
+    Remark,
+    /// The setting matters, but the models lack it.
+    NotModelled,
+    /// The setting probably has no effect where it stands, or in this spelling.
+    Ignored,
+    /// The key looks like a misspelling of a setting that matters.
+    Misspelt,
+    /// The entry was not read, and may change the answers.
+    Unread,
+}
+
+/// A message for the user about how a setting was read.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub(crate) struct Note {
+    pub(crate) kind: Kind,
+    pub(crate) origin: Option<Origin>,
+    pub(crate) text: String,
+}
+
+impl Note {
+    pub(crate) fn of_kind(self, kind: Kind) -> Note {
+        Note { kind, ..self }
+    }
+
+    pub(crate) fn may_change_answers(&self) -> bool {
+        matches!(self.kind, Kind::Misspelt | Kind::Unread)
+    }
+}
+
+impl fmt::Display for Note {
+    fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match &self.origin {
+            Some(Origin::Line(Place { file, line: Some(line) }, _)) => {
+                write!(out, "{}: line {line}: ", printable(file))
+            }
+            Some(origin) => write!(out, "{origin}: "),
+            None => Ok(()),
+        }?;
+        write!(out, "{}", self.text)
+    }
+}
+
+/// How the settings were read.
 #[derive(Default, Debug)]
 pub(crate) struct Notes {
-    pub(crate) all: Vec<String>,
-    /// The notes about settings that were not read and may change the answers.
-    pub(crate) unread: Vec<String>,
+    pub(crate) all: Vec<Note>,
+    /// The settings that the answers depend on, under Kafka's names. The list includes defaults.
+    pub(crate) used: Vec<Entry>,
 }
 
 impl Notes {
-    pub(crate) fn push(&mut self, note: String) {
-        self.all.push(note);
+    pub(crate) fn push(&mut self, text: String) {
+        self.all.push(Note { kind: Kind::Remark, origin: None, text });
     }
 
-    pub(crate) fn push_unread(&mut self, note: String) {
-        self.all.push(note.clone());
-        self.unread.push(note);
+    /// The entry in effect for a setting.
+    pub(crate) fn source(&self, name: &str) -> Option<&Entry> {
+        self.used.iter().rfind(|entry| entry.key == name)
     }
 }
 
@@ -110,77 +216,87 @@ impl Notes {
 pub(crate) struct Settings {
     unread: Vec<Entry>,
     asked: Vec<&'static str>,
-    notes: Vec<String>,
+    notes: Notes,
 }
 
 impl Settings {
     pub(crate) fn new(entries: Vec<Entry>) -> Settings {
-        Settings { unread: entries, asked: Vec::new(), notes: Vec::new() }
+        Settings { unread: entries, asked: Vec::new(), notes: Notes::default() }
     }
 
-    pub(crate) fn get(&mut self, name: &'static str) -> Option<Entry> {
+    fn take(&mut self, name: &'static str) -> Option<Entry> {
         self.asked.push(name);
-        let mut entry = self.unread.extract_if(.., |entry| entry.is(name)).last()?;
-        if let Some(default) = placeholder_default(&entry.value).map(str::to_owned) {
-            self.notes.push(entry.note("is a placeholder, whose default was used."));
-            entry.value = default;
-        }
+        let entry = self.unread.extract_if(.., |entry| entry.is(name)).last()?;
         if entry.key != name {
-            self.notes.push(entry.note(&format!("is read as {name}. Check that it takes effect in this spelling.")));
+            let note = entry.note(&format!("is read as {name}. Check that it takes effect in this spelling."));
+            self.notes.all.push(note.of_kind(Kind::Ignored));
         }
         Some(entry)
     }
 
-    pub(crate) fn choice<T: Copy>(&mut self, name: &'static str, choices: &[(&str, T)]) -> anyhow::Result<Option<T>> {
+    pub(crate) fn get(&mut self, name: &'static str) -> Option<Entry> {
+        let entry = self.take(name)?;
+        self.notes.used.push(entry.renamed(name));
+        Some(entry)
+    }
+
+    pub(crate) fn choice<T: Copy>(&mut self, name: &'static str, choices: &[(&str, T)]) -> Checked<Option<T>> {
         let Some(entry) = self.get(name) else { return Ok(None) };
         let chosen = choices.iter().find(|(word, _)| *word == entry.word()).map(|(_, meaning)| Some(*meaning));
         let words: Vec<&str> = choices.iter().map(|(word, _)| *word).collect();
-        chosen.ok_or_else(|| entry.invalid(&format!("one of {}", words.join(", "))))
+        chosen.ok_or_else(|| Box::new(Invalid { entry, name, expected: format!("one of {}", words.join(", ")) }))
     }
 
-    pub(crate) fn switch(&mut self, name: &'static str) -> anyhow::Result<Option<bool>> {
+    pub(crate) fn switch(&mut self, name: &'static str) -> Checked<Option<bool>> {
         self.choice(name, &[("true", true), ("false", false)])
     }
 
-    pub(crate) fn number(&mut self, name: &'static str, least: u32) -> anyhow::Result<Option<u32>> {
+    pub(crate) fn number(&mut self, name: &'static str, least: u32) -> Checked<Option<u32>> {
         let Some(entry) = self.get(name) else { return Ok(None) };
         let number = match entry.word().as_str() {
             "inf" | "infinity" => Some(u32::MAX),
             word => word.parse::<u64>().ok().map(|number| u32::try_from(number).unwrap_or(u32::MAX)),
         };
         let number = number.filter(|number| *number >= least).map(Some);
-        number.ok_or_else(|| entry.invalid(&format!("a number of at least {least}")))
+        number.ok_or_else(|| Box::new(Invalid { entry, name, expected: format!("a number of at least {least}") }))
+    }
+
+    /// Records that a setting has this default of `owner`, unless it was found among the entries.
+    pub(crate) fn assume(&mut self, owner: &str, name: &str, value: &str) {
+        if self.notes.source(name).is_none() {
+            self.notes.used.push(Entry::default_of(owner, name, value));
+        }
     }
 
     /// Adds the note `why` if the setting `name`, which the models do not cover, has a value for which `matters` is
-    /// true. Returns whether the note was added.
-    pub(crate) fn warn(&mut self, name: &'static str, matters: fn(&str) -> bool, why: &str) -> bool {
-        let entry = self.get(name).filter(|entry| matters(&entry.word()));
-        self.notes.extend(entry.iter().map(|entry| entry.note(why)));
-        entry.is_some()
+    /// true.
+    pub(crate) fn warn(&mut self, name: &'static str, matters: fn(&str) -> bool, kind: Kind, why: &str) {
+        let entry = self.take(name).filter(|entry| matters(&entry.word()));
+        self.notes.all.extend(entry.iter().map(|entry| entry.note(why).of_kind(kind)));
     }
 
     /// Moves the collected notes to `notes`, and adds a note for each unused entry that looks like a mistake.
     ///
-    /// `misplaced` lists settings that belong in another file. `spellings` lists other clients' names for the settings
-    /// that were looked up. Each name comes with a description of the component or client that the setting belongs to.
-    pub(crate) fn finish(self, misplaced: &[(&str, String)], spellings: &[(&str, String)], notes: &mut Notes) {
-        notes.all.extend(self.notes);
-        let owner = |of: &[(&str, String)], entry: &Entry| {
-            let (_, owner) = of.iter().find(|(name, _)| entry.is(name))?;
-            Some(entry.note(&format!("was not used: it is a setting of {owner}.")))
-        };
-        let names = || self.asked.iter().copied().chain(spellings.iter().map(|(name, _)| *name));
+    /// `foreign` lists settings that belong to something else, each with its owner and the kind of its note. Those of
+    /// the kind `Unread` are other clients' names for the settings that were looked up.
+    pub(crate) fn finish(mut self, foreign: &[(&str, String, Kind)], notes: &mut Notes) {
+        notes.all.append(&mut self.notes.all);
+        notes.used.append(&mut self.notes.used);
+        let spellings = foreign.iter().filter(|(.., kind)| *kind == Kind::Unread).map(|(name, ..)| *name);
+        let names: Vec<&str> = self.asked.iter().copied().chain(spellings).collect();
         for entry in &self.unread {
-            if let Some(note) = owner(misplaced, entry) {
-                notes.push(note);
-            } else if let Some(note) = owner(spellings, entry) {
-                notes.push_unread(note);
-            } else if let Some(name) = names().find(|name| entry.resembles(name)) {
-                notes.push_unread(entry.note(&format!("was not understood. Do you mean {name}?")));
-            } else if let Some(name) = names().find(|name| entry.mentions(name)) {
-                notes.push_unread(entry.note(&format!("was not understood: its value seems to set {name}.")));
-            }
+            let (text, kind) = if let Some((_, owner, kind)) = foreign.iter().find(|(name, ..)| entry.is(name)) {
+                (format!("was not used: it is a setting of {owner}."), *kind)
+            } else if let Some(name) = names.iter().find(|name| entry.resembles(name)) {
+                let [key, known] = [&entry.key, *name].map(|text| letters(text).collect::<String>());
+                let kind = if is_typo(&key, &known) { Kind::Misspelt } else { Kind::Unread };
+                (format!("was not understood. Do you mean {name}?"), kind)
+            } else if let Some(name) = names.iter().find(|name| entry.mentions(name)) {
+                (format!("was not understood: its value seems to set {name}."), Kind::Unread)
+            } else {
+                continue;
+            };
+            notes.all.push(entry.note(&text).of_kind(kind));
         }
     }
 }

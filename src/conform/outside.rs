@@ -146,8 +146,8 @@ pub(super) fn run(args: &Args, stop: Arc<AtomicBool>) -> anyhow::Result<ExitCode
         .filter(|id| !id.starts_with("histories.upgrade"))
         .collect();
     let mut run = Run::new(args, &ids, stop)?;
-    let entries = own.command_config.as_deref().map(settings::file::read).transpose()?.unwrap_or_default();
-    run.options.client = settings::client::config(entries.concat(), run.options.client)?;
+    let entries = settings::client::read(own.command_config.as_deref())?;
+    run.options.client = settings::client::config(entries, run.options.client)?;
     run.options.bootstrap = own.bootstrap.iter().map(HostPort::to_string).collect();
     run.options.prefix = own.prefix.clone().unwrap_or(run.options.prefix);
     let mut lines = CommandLines::default();

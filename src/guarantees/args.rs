@@ -6,7 +6,8 @@ use bellwether_broker::HostPort;
 use bellwether_lint::answers::Guarantee;
 use bellwether_lint::clients::Client;
 use bellwether_lint::question::Request;
-use bellwether_lint::settings::Entry;
+use bellwether_lint::settings::{Entry, Origin};
+use bellwether_lint::version::Version;
 use bellwether_model::guarantees::advice::MAX_CRASHES_WITH_DATA_LOSS;
 use bellwether_model::kafka::Protocol;
 
@@ -16,7 +17,7 @@ use crate::check::As;
 #[group(id = "own", multiple = true, conflicts_with_all = ["models", "write", "check"])]
 #[command(next_help_heading = "Your own settings")]
 pub(super) struct OwnArgs {
-    /// The brokers' server.properties [default: Kafka's defaults]
+    /// The brokers' settings, in any file that `lint` reads [default: Kafka's defaults]
     #[arg(long, value_name = "FILE", conflicts_with = "bootstrap")]
     config: Option<PathBuf>,
     /// Read the settings of every topic from this running cluster. Nothing is changed
@@ -31,7 +32,7 @@ pub(super) struct OwnArgs {
     /// The topic's replication factor [default: default.replication.factor]
     #[arg(long, value_name = "N", value_parser = clap::value_parser!(u32).range(1..=i64::from(i16::MAX)))]
     replicas: Option<u32>,
-    /// The producer's settings: properties, YAML or JSON. A Spring application's file also configures the consumer
+    /// The producer's settings, in any file that `lint` reads. A framework's file also configures the consumer
     #[arg(long, value_name = "FILE")]
     producer: Option<PathBuf>,
     /// The consumer's settings
@@ -40,6 +41,12 @@ pub(super) struct OwnArgs {
     /// The client whose defaults and spellings apply [default: java]
     #[arg(long, value_enum, ignore_case = true)]
     client: Option<Client>,
+    /// The cluster, profile or channel to answer for, if a file has several [default: the weakest]
+    #[arg(long, value_name = "NAME,…", value_delimiter = ',')]
+    select: Vec<String>,
+    /// The version of Kafka, if the file names none; it decides the feature levels [default: 4.4]
+    #[arg(long, value_name = "VERSION", conflicts_with = "bootstrap")]
+    kafka_version: Option<Version>,
     /// How many crashes may lose unflushed data, at most 2 [default: 1]
     #[arg(long, alias = "lossy-stops", value_name = "N")]
     #[arg(value_parser = clap::value_parser!(u32).range(0..=i64::from(MAX_CRASHES_WITH_DATA_LOSS)))]
@@ -50,6 +57,9 @@ pub(super) struct OwnArgs {
     /// Exit with 1 unless these guarantees hold
     #[arg(long, value_enum, value_name = "GUARANTEE,…", value_delimiter = ',')]
     pub(super) require: Vec<Guarantee>,
+    /// Also print an example for each "may", and the explored bounds for each "never"
+    #[arg(long, short)]
+    pub(super) verbose: bool,
     /// Also write the answers as a page, with a sequence diagram of each example
     #[arg(long, value_name = "FILE")]
     pub(super) html: Option<PathBuf>,
@@ -60,7 +70,11 @@ pub(super) struct OwnArgs {
 
 fn topic_entry(text: &str) -> Result<Entry, String> {
     let (key, value) = text.split_once('=').ok_or("expected KEY=VALUE")?;
-    Ok(Entry { place: "--topic-config".to_owned(), key: key.trim().to_owned(), value: value.to_owned() })
+    Ok(Entry {
+        origin: Origin::Other("--topic-config".to_owned()),
+        key: key.trim().to_owned(),
+        value: value.to_owned(),
+    })
 }
 
 impl OwnArgs {
@@ -73,7 +87,9 @@ impl OwnArgs {
             replicas: self.replicas,
             producer: self.producer.as_deref(),
             consumer: self.consumer.as_deref(),
-            client: self.client.unwrap_or(Client::Java),
+            client: self.client,
+            select: &self.select,
+            version: self.kafka_version,
             crashes_with_data_loss: self.crashes_with_data_loss.unwrap_or(1),
             protocol: self.protocol.map_or(Protocol::Design, Protocol::from),
             required: &self.require,

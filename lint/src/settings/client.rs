@@ -1,14 +1,21 @@
 //! Reads `--command-config`, the properties file with which Kafka's own tools connect to a cluster.
 
+use std::path::Path;
 use std::time::Duration;
 
 use anyhow::Context as _;
 use bellwether_client::{ClientConfig, ClientSecurity};
 
 use super::{Entry, Settings};
+use crate::repository::Repository;
 
 /// The timeout for connecting with TLS or SASL. Both take several round trips, and a login may have to fetch a token.
 const SECURED_CONNECT: Duration = Duration::from_secs(15);
+
+/// The entries of the file, or none if there is no file.
+pub fn read(path: Option<&Path>) -> anyhow::Result<Vec<Entry>> {
+    path.map_or(Ok(Vec::new()), |path| Ok(Repository::of_file(path)?.1.entries()))
+}
 
 /// Applies the entries of `--command-config` to `defaults`.
 pub fn config(entries: Vec<Entry>, defaults: ClientConfig) -> anyhow::Result<ClientConfig> {

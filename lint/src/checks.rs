@@ -1,0 +1,270 @@
+//! The kinds of findings, each with a permanent id.
+
+use bellwether_model::guarantees::advice::{Anomaly, Change, Consumer, Idempotence, Log, Producer, Setup, Topic};
+use bellwether_model::replication::Acks;
+
+use crate::answers::Claim;
+use crate::clients::Client;
+
+/// Settings with which the models find no anomaly that a setting could remove, except that a record may be processed
+/// twice. Whatever the files do not describe is assumed to be like this.
+pub(crate) const SAFE: Setup = Setup {
+    topic: SAFE_TOPIC,
+    offsets: SAFE_TOPIC,
+    transactions: SAFE_TOPIC,
+    elr: true,
+    kip_890: true,
+    crashes_with_data_loss: 1,
+    producer: Producer {
+        acks: Acks::All,
+        idempotence: Idempotence::IfPossible,
+        retries: true,
+        in_flight: 5,
+        idempotent_in_flight: 5,
+        transactional: false,
+    },
+    consumer: Consumer { commits_first: false, resets_to_latest: false, new_protocol: false, read_committed: true },
+};
+const SAFE_TOPIC: Topic = Topic { replicas: 3, min_isr: 2, unclean: false };
+
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
+pub enum Severity {
+    Error,
+    Warning,
+    Note,
+}
+
+impl Severity {
+    pub fn name(self) -> &'static str {
+        match self {
+            Severity::Error => "error",
+            Severity::Warning => "warning",
+            Severity::Note => "note",
+        }
+    }
+}
+
+/// A kind of finding. Its id is its name on the command line.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, clap::ValueEnum)]
+pub enum Check {
+    Acks,
+    ReplicationFactor,
+    MinInsyncReplicas,
+    UncleanElection,
+    OffsetsReplicationFactor,
+    ClientLoss,
+    EligibleLeaderReplicas,
+    TransactionVersion,
+    TransactionLog,
+    Duplicates,
+    Reordering,
+    EarlyCommit,
+    OffsetReset,
+    ProcessedTwice,
+    InvalidProducer,
+    IgnoredSetting,
+    SingleBroker,
+    NotModelled,
+    KafkaDefects,
+}
+
+impl Check {
+    pub fn all() -> &'static [Check] {
+        <Check as clap::ValueEnum>::value_variants()
+    }
+
+    pub fn id(self) -> String {
+        clap::ValueEnum::to_possible_value(&self).map(|value| value.get_name().to_owned()).unwrap_or_default()
+    }
+
+    /// The severity without `--require`.
+    pub fn severity(self) -> Severity {
+        match self {
+            _ if self <= Check::ClientLoss => Severity::Error,
+            _ if self <= Check::IgnoredSetting => Severity::Warning,
+            _ => Severity::Note,
+        }
+    }
+
+    /// The check that reports a change which rules out this anomaly.
+    pub(crate) fn of(anomaly: Anomaly, change: Change) -> Check {
+        match (anomaly, change) {
+            (_, Change::Elr) => Check::EligibleLeaderReplicas,
+            (_, Change::Kip890) => Check::TransactionVersion,
+            (_, Change::CommitAfter) => Check::EarlyCommit,
+            (Anomaly::Lost(Log::Transactions), _) => Check::TransactionLog,
+            (_, Change::Replicas(Log::Offsets, _)) => Check::OffsetsReplicationFactor,
+            (_, Change::Replicas(..)) => Check::ReplicationFactor,
+            (_, Change::MinIsr(..)) => Check::MinInsyncReplicas,
+            (_, Change::CleanElections(_)) => Check::UncleanElection,
+            (Anomaly::Lost(_), Change::AcksAll) => Check::Acks,
+            (Anomaly::Lost(_), _) => Check::ClientLoss,
+            (Anomaly::Repeated, _) => Check::Duplicates,
+            (Anomaly::Reordered, _) => Check::Reordering,
+            (Anomaly::Missed, _) => Check::OffsetReset,
+            (Anomaly::Twice, _) => Check::ProcessedTwice,
+        }
+    }
+
+    /// What the check reports, in one sentence.
+    pub fn title(self) -> &'static str {
+        self.text().0
+    }
+
+    /// Why it matters, and what to do.
+    pub fn explanation(self) -> &'static str {
+        self.text().1
+    }
+
+    fn text(self) -> (&'static str, &'static str) {
+        match self {
+            Check::Acks => (
+                "A producer does not wait for the in-sync replicas.",
+                "With acks=1, the leader acknowledges a record before any follower has it, so a change of leader can \
+                 lose it. With acks=0, the producer does not even learn whether the record has arrived.",
+            ),
+            Check::ReplicationFactor => (
+                "A topic has only one replica.",
+                "Kafka acknowledges a record before it is flushed to disk, and relies on other replicas. A cluster's \
+                 default.replication.factor applies to each topic that is created without a number of replicas. \
+                 Changing it does not change existing topics.",
+            ),
+            Check::MinInsyncReplicas => (
+                "One in-sync replica is enough to acknowledge a record.",
+                "acks=all waits only for the replicas that are in sync. With min.insync.replicas=1, that can be the \
+                 leader alone. A cluster's value also applies to __consumer_offsets.",
+            ),
+            Check::UncleanElection => (
+                "A replica that is not in sync may become leader.",
+                "The other replicas then delete every record that the new leader lacks, even if it was acknowledged.",
+            ),
+            Check::OffsetsReplicationFactor => (
+                "The topic __consumer_offsets has only one replica.",
+                "A group that loses its committed offsets reads records again, or skips records, as auto.offset.reset \
+                 says. The setting applies only when the topic is created; afterwards, reassign its partitions.",
+            ),
+            Check::ClientLoss => (
+                "A client library loses records with these settings.",
+                "The protocol loses nothing here, but we have seen the client do so when a request fails.",
+            ),
+            Check::EligibleLeaderReplicas => (
+                "A cluster has no eligible leader replicas (KIP-966).",
+                "Without them, the last in-sync replica becomes leader again after a crash, even if it has lost \
+                 unflushed records that another replica still has. They need Kafka 4.0 and KRaft, and are on in \
+                 clusters that were created with 4.1 or later.",
+            ),
+            Check::TransactionVersion => (
+                "Transactions run with a transaction.version below 2 (KIP-890).",
+                "A request that arrives late can then become part of the producer's next transaction. Version 2 needs \
+                 Kafka 4.0, and clients that support it.",
+            ),
+            Check::TransactionLog => (
+                "The topic __transaction_state can lose records.",
+                "This matters only if producers use transactions. The coordinator can then forget how a transaction \
+                 has ended.",
+            ),
+            Check::Duplicates => (
+                "A producer retries without idempotence.",
+                "If a response is lost, the producer sends the batch again, and the broker cannot tell that it has \
+                 the batch already.",
+            ),
+            Check::Reordering => (
+                "A producer's retries can reorder records.",
+                "If one request fails while the next succeeds, the retried batch is written after the later one.",
+            ),
+            Check::EarlyCommit => (
+                "A consumer can commit an offset before its record is processed.",
+                "The client commits in the background whatever it has handed to the application. If the application \
+                 then crashes, nobody processes those records.",
+            ),
+            Check::OffsetReset => (
+                "A group without a committed offset starts at the end of the log.",
+                "That also happens to a group that is already running: after a crash before its first commit, or \
+                 once its offsets have expired. It then skips the records in between.",
+            ),
+            Check::ProcessedTwice => (
+                "A record can be processed twice.",
+                "A consumer that crashes between processing and committing gets the record again. Only a transaction \
+                 commits output and offset together, and only readers with read_committed skip aborted output. This \
+                 is reported for applications with transactions, and for all with --require exactly-once.",
+            ),
+            Check::InvalidProducer => (
+                "A producer has settings with which its client refuses to start.",
+                "Idempotence needs acks=all, retries, and few requests in flight. Transactions need idempotence.",
+            ),
+            Check::IgnoredSetting => (
+                "A setting probably has no effect.",
+                "Its key is misspelt, or it stands where the program does not look for it.",
+            ),
+            Check::SingleBroker => (
+                "A cluster has one broker, and is taken for development.",
+                "One broker can always lose unflushed records, so the replication of its topics is not checked. Its \
+                 clients are checked, because they usually run against other clusters too.",
+            ),
+            Check::NotModelled => (
+                "The models lack something that these settings use.",
+                "The models describe Kafka 4.4 with KRaft, and consumer groups that read from leaders. Older versions \
+                 are modelled only by their feature levels. The other findings assume that nothing else differs.",
+            ),
+            Check::KafkaDefects => (
+                "Apache Kafka has defects that no sensible setting removes.",
+                "They need rare timing. The one below needs a third replica, but that is no reason to keep two: writes \
+                 then stop whenever one broker is down. `bellwether spec findings/README.md` lists them all.",
+            ),
+        }
+    }
+
+    /// Settings that are safe except for what this check reports. `None` if the check is not about an anomaly.
+    pub fn example(self) -> Option<Claim> {
+        let (mut setup, mut client, lost) = (SAFE, Client::Java, Anomaly::Lost(Log::Topic));
+        let anomaly = match self {
+            Check::OffsetsReplicationFactor => Anomaly::Lost(Log::Offsets),
+            Check::TransactionLog => Anomaly::Lost(Log::Transactions),
+            Check::Duplicates => Anomaly::Repeated,
+            Check::Reordering => Anomaly::Reordered,
+            Check::EarlyCommit | Check::OffsetReset => Anomaly::Missed,
+            Check::ProcessedTwice | Check::TransactionVersion => Anomaly::Twice,
+            Check::InvalidProducer | Check::IgnoredSetting | Check::NotModelled => return None,
+            _ => lost,
+        };
+        match self {
+            Check::Acks => setup.producer.acks = Acks::One,
+            Check::ReplicationFactor | Check::SingleBroker => setup.topic.replicas = 1,
+            Check::MinInsyncReplicas => setup.topic.min_isr = 1,
+            Check::UncleanElection => setup.topic.unclean = true,
+            Check::OffsetsReplicationFactor => setup.offsets.replicas = 1,
+            Check::ClientLoss => client = Client::Kafkajs,
+            Check::EligibleLeaderReplicas => setup.elr = false,
+            Check::TransactionVersion => (setup.kip_890, setup.producer.transactional) = (false, true),
+            Check::TransactionLog => setup.transactions.min_isr = 1,
+            Check::Duplicates | Check::Reordering => setup.producer.idempotence = Idempotence::Off,
+            Check::EarlyCommit => setup.consumer.commits_first = true,
+            Check::OffsetReset => setup.consumer.resets_to_latest = true,
+            _ => {}
+        }
+        Some(Claim { client, setup, anomaly })
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use bellwether_model::guarantees::advice::{Advisor, Possibility};
+    use bellwether_model::kafka::Protocol;
+
+    use super::*;
+
+    #[test]
+    fn the_example_of_each_check_shows_what_the_check_reports() {
+        let mut advisor = Advisor::with_all_records();
+        for (check, claim) in Check::all().iter().filter_map(|check| Some((*check, check.example()?))) {
+            let answer = claim.answer(&mut advisor, Protocol::Kafka44);
+            assert_eq!(answer.possibility, Possibility::May, "{check:?}");
+            match check {
+                Check::ClientLoss => assert!(claim.departure().is_some()),
+                Check::KafkaDefects => assert!(answer.finding.is_some() && answer.remedy.is_none()),
+                Check::SingleBroker => assert!(answer.example.is_some()),
+                _ => assert_eq!(Check::of(claim.anomaly, answer.remedy.unwrap()[0]), check),
+            }
+        }
+    }
+}

@@ -1,0 +1,181 @@
+//! What readers find in files: clusters, topics and applications, each with its settings.
+//!
+//! A reader reports what the files say, and the defaults of the image or framework that runs them. It decides nothing.
+//! A value that it cannot resolve stays as it is written. If that value matters, it is listed as unread later.
+
+use std::collections::HashSet;
+use std::sync::Arc;
+
+use crate::clients::Client;
+use crate::server;
+use crate::settings::Entry;
+use crate::source::{Document, Place};
+use crate::version::Version;
+
+/// The key of a topic's replication factor in its [`Config`]. The value -1 stands for the cluster's default.
+pub(crate) const REPLICATION_FACTOR: &str = "replication.factor";
+
+/// Something that may matter, and that could not be read.
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Debug)]
+pub struct Unread {
+    /// The line, or the whole file.
+    pub place: Place,
+    /// One sentence.
+    pub why: String,
+}
+
+/// Turns a key and a value, as Kafka and its Java client name them, into the key and value of a user's file.
+#[derive(Clone)]
+pub(crate) struct Spelling(Arc<SpellingFn>);
+
+type SpellingFn = dyn Fn(&str, &str) -> (String, String);
+
+impl Spelling {
+    pub(crate) fn new(spell: impl Fn(&str, &str) -> (String, String) + 'static) -> Spelling {
+        Spelling(Arc::new(spell))
+    }
+
+    /// Such as `producer.acks`.
+    pub(crate) fn prefixed(prefix: &str) -> Spelling {
+        let prefix = prefix.to_owned();
+        Spelling::new(move |key, value| (format!("{prefix}{key}"), value.to_owned()))
+    }
+
+    /// The same keys as the names of variables, such as `KAFKA_MIN_INSYNC_REPLICAS` for the prefix `kafka.`.
+    pub(crate) fn as_variables(&self) -> Spelling {
+        let inner = self.clone();
+        Spelling::new(move |key, value| {
+            let (key, value) = inner.spell(key, value);
+            (key.to_ascii_uppercase().replace(|c: char| !c.is_ascii_alphanumeric(), "_"), value)
+        })
+    }
+
+    pub(crate) fn spell(&self, key: &str, value: &str) -> (String, String) {
+        (self.0)(key, value)
+    }
+}
+
+/// The settings of a broker, a topic, a producer or a consumer.
+#[derive(Clone)]
+pub(crate) struct Config {
+    /// Where a missing setting would be added. A finding about a default stands here.
+    pub(crate) place: Place,
+    /// The keys are Kafka's, or the client's own. If a key occurs several times, the last entry wins. So the defaults
+    /// of a framework come first. The defaults of Kafka and of the client are left out.
+    pub(crate) entries: Vec<Entry>,
+    /// How a repair is written. If the setting has a line, the repair keeps the key of that line.
+    pub(crate) spelling: Spelling,
+    /// Whether more settings come from a source that was not read. A default is then never blamed.
+    pub(crate) is_partial: bool,
+}
+
+impl Config {
+    pub(crate) fn new(place: &Place, entries: Vec<Entry>, spelling: Spelling) -> Config {
+        Config { place: place.clone(), entries, spelling, is_partial: false }
+    }
+}
+
+/// The brokers of a cluster. If brokers have different settings, each is reported as a cluster with the same name.
+#[derive(Clone)]
+pub(crate) struct Cluster {
+    /// What a sentence calls it, such as `cluster orders`.
+    pub(crate) name: String,
+    pub(crate) config: Config,
+    /// The names by which topics and clients refer to it: `HOST:PORT`, a host, or the name of its resource.
+    pub(crate) addresses: Vec<String>,
+    /// How many brokers it has, if the files say so.
+    pub(crate) brokers: Option<u32>,
+    /// Its version of Apache Kafka, and the line that names the version.
+    pub(crate) version: Option<(Version, Place)>,
+    /// The line that shows that it runs with ZooKeeper. The setting `zookeeper.connect` counts by itself.
+    pub(crate) zookeeper: Option<Place>,
+}
+
+impl Cluster {
+    pub(crate) fn new(name: String, config: Config) -> Cluster {
+        Cluster { name, config, addresses: Vec::new(), brokers: None, version: None, zookeeper: None }
+    }
+
+    /// The version that the files name, else `fallback`, else the newest. Also the line that decides it.
+    pub(crate) fn version(&self, fallback: Option<Version>) -> (Version, Option<&Place>) {
+        let zookeeper = self.zookeeper.as_ref().or_else(|| server::zookeeper(&self.config.entries)?.place());
+        let assumed = fallback.unwrap_or(Version::NEWEST);
+        match (&self.version, zookeeper) {
+            (Some((version, place)), _) => (*version, Some(place)),
+            (None, Some(place)) => (assumed.min(Version::LAST_WITH_ZOOKEEPER), Some(place)),
+            (None, None) => (assumed, None),
+        }
+    }
+}
+
+/// A topic, or the topics that a framework creates.
+#[derive(Clone)]
+pub(crate) struct Topic {
+    /// What a sentence calls it, such as `topic invoices`. `topic __consumer_offsets` and `topic __transaction_state`
+    /// are judged as those internal topics.
+    pub(crate) name: String,
+    /// The cluster that it names: one of [`Cluster::addresses`], or a list of bootstrap servers.
+    pub(crate) cluster: Option<String>,
+    /// The topic's own settings, and [`REPLICATION_FACTOR`].
+    pub(crate) config: Config,
+}
+
+/// A producer, a consumer, or a pair that works together. Each channel and profile is an application of its own.
+#[derive(Clone)]
+pub(crate) struct Application {
+    /// What a sentence calls it, such as `channel invoices` or `the Spring application with profile prod`.
+    pub(crate) name: String,
+    /// As [`Topic::cluster`].
+    pub(crate) cluster: Option<String>,
+    pub(crate) client: Client,
+    pub(crate) producer: Option<Config>,
+    pub(crate) consumer: Option<Config>,
+}
+
+/// Everything that the readers have found.
+#[derive(Default)]
+pub(crate) struct Found {
+    pub(crate) clusters: Vec<Cluster>,
+    pub(crate) topics: Vec<Topic>,
+    pub(crate) applications: Vec<Application>,
+    pub(crate) unread: Vec<Unread>,
+    /// Settings that have no effect where they stand, each with a sentence that says why.
+    pub(crate) ignored: Vec<(Place, String)>,
+    claimed: HashSet<(Place, String)>,
+    explained: HashSet<Place>,
+}
+
+impl Found {
+    /// Reports something that may matter and cannot be read. `why` is a sentence.
+    pub(crate) fn unread(&mut self, place: &Place, why: impl Into<String>) {
+        self.unread.push(Unread { place: place.clone(), why: why.into() });
+    }
+
+    /// Keeps the readers of plain broker and client files away from a document that another reader has understood.
+    pub(crate) fn claim(&mut self, document: &Document) {
+        self.claimed.insert((document.place.clone(), document.name.clone()));
+    }
+
+    pub(crate) fn is_claimed(&self, document: &Document) -> bool {
+        self.claimed.contains(&(document.place.clone(), document.name.clone()))
+    }
+
+    /// Marks a line as understood although it is not among the entries, because it is overridden or cannot matter.
+    pub(crate) fn explain(&mut self, place: &Place) {
+        self.explained.insert(place.clone());
+    }
+
+    /// The lines that some reader has dealt with.
+    pub(crate) fn understood_lines(&self) -> HashSet<Place> {
+        let entries = self.configs().flat_map(|config| &config.entries).filter_map(Entry::place);
+        let reported =
+            self.unread.iter().map(|unread| &unread.place).chain(self.ignored.iter().map(|(place, _)| place));
+        entries.chain(reported).chain(&self.explained).cloned().collect()
+    }
+
+    pub(crate) fn configs(&self) -> impl Iterator<Item = &Config> {
+        let of_clients = self.applications.iter().flat_map(|both| both.producer.iter().chain(&both.consumer));
+        let of_topics = self.topics.iter().map(|topic| &topic.config);
+        self.clusters.iter().map(|cluster| &cluster.config).chain(of_topics).chain(of_clients)
+    }
+}

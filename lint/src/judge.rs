@@ -1,0 +1,128 @@
+//! Asks the model of Apache Kafka about each cluster, topic and application, and turns its repairs into findings.
+//!
+//! Each of them is judged by itself, with safe settings for everything else. The model names the fewest changes that
+//! rule out an anomaly. A finding stands at the line that such a change would edit.
+
+mod applications;
+mod findings;
+mod membership;
+mod replication;
+#[cfg(test)]
+mod tests;
+mod values;
+
+use std::collections::{BTreeSet, HashMap};
+use std::rc::Rc;
+
+use bellwether_model::guarantees::advice::{Advisor, Anomaly, Answer, Log, Possibility, Topic};
+use bellwether_model::kafka::Protocol;
+
+use self::findings::Findings;
+use self::membership::Membership;
+use crate::answers::Claim;
+use crate::checks::{Check, Severity};
+use crate::found::{Found, Unread};
+use crate::report::{Finding, Lines, Options};
+use crate::source::Place;
+use crate::version::Version;
+
+pub(crate) struct Judged {
+    pub(crate) findings: Vec<Finding>,
+    pub(crate) unread: Vec<Unread>,
+    pub(crate) allowed: usize,
+    pub(crate) versions: BTreeSet<Version>,
+}
+
+struct Judge<'a> {
+    options: &'a Options,
+    advisor: Advisor<'static>,
+    /// The answers so far. The key is the `Debug` form of the claim, whose parts lack `Hash`.
+    answers: HashMap<String, Rc<Answer>>,
+    findings: Findings<'a>,
+    unread: Vec<Unread>,
+    versions: BTreeSet<Version>,
+    /// Whether the one note about Kafka's own defects has been given.
+    has_noted_defects: bool,
+}
+
+pub(crate) fn judge(found: &Found, options: &Options, lines: &Lines) -> Judged {
+    let mut judge = Judge {
+        options,
+        advisor: Advisor::with_all_records(),
+        answers: HashMap::new(),
+        findings: Findings::new(lines),
+        unread: Vec::new(),
+        versions: BTreeSet::new(),
+        has_noted_defects: false,
+    };
+    for (place, message) in &found.ignored {
+        judge.findings.remark(Check::IgnoredSetting, place, message.clone(), None);
+    }
+    let clusters: Vec<_> = found.clusters.iter().map(|cluster| judge.cluster(cluster)).collect();
+    let membership = Membership::of(&found.clusters);
+    let unknown = judge.unknown_cluster(found);
+    let candidates =
+        |positions: &[usize]| positions.iter().filter_map(|nth| clusters[*nth].as_ref()).collect::<Vec<_>>();
+    let homes = |reference: &Option<String>, place, may_be_local: bool| {
+        let named = reference.as_deref().map_or(&[][..], |reference| membership.named(reference, place));
+        let mut homes = candidates(if named.is_empty() { membership.only() } else { named });
+        // What names some other cluster does not live on the developer's single broker.
+        homes.retain(|home| !home.is_single || may_be_local && (reference.is_none() || !named.is_empty()));
+        if homes.is_empty() { unknown.iter().collect() } else { homes }
+    };
+    for topic in &found.topics {
+        for home in homes(&topic.cluster, &topic.config.place, replication::fits_one_broker(topic)) {
+            judge.topic(topic, home);
+        }
+    }
+    for application in &found.applications {
+        let Some(config) = application.producer.as_ref().or(application.consumer.as_ref()) else { continue };
+        for home in homes(&application.cluster, &config.place, false) {
+            judge.application(application, home);
+        }
+    }
+    let (findings, allowed) = judge.findings.finish();
+    Judged { findings, unread: judge.unread, allowed, versions: judge.versions }
+}
+
+impl Judge<'_> {
+    /// The answer for Apache Kafka. `place` is where the claim's subject is described.
+    fn ask(&mut self, claim: &Claim, place: &Place) -> Rc<Answer> {
+        // Larger numbers give the same answers.
+        let mut same = *claim;
+        for topic in [&mut same.setup.topic, &mut same.setup.offsets, &mut same.setup.transactions] {
+            *topic = Topic { replicas: topic.replicas.min(3), min_isr: topic.min_isr.min(3), ..*topic };
+        }
+        let producer = &mut same.setup.producer;
+        producer.in_flight = producer.in_flight.min(6);
+        let answer = || Rc::new(same.answer(&mut self.advisor, Protocol::Kafka44));
+        let answer = self.answers.entry(format!("{same:?}")).or_insert_with(answer).clone();
+        if answer.possibility == Possibility::Undecided {
+            self.unread.push(Unread { place: place.clone(), why: "The models could not decide.".to_owned() });
+        }
+        let defect = answer.on_kafka.or(answer.finding.filter(|_| answer.remedy.is_none()));
+        if let Some(defect) = defect.filter(|_| !self.has_noted_defects && claim.anomaly == Anomaly::Lost(Log::Topic)) {
+            self.has_noted_defects = true;
+            let message = format!(
+                "Even with safe settings, Apache Kafka {} can lose an acknowledged record: {}.",
+                Version::NEWEST,
+                defect.cause
+            );
+            self.findings.remark(Check::KafkaDefects, &Place::of_file(&place.file), message, None);
+        }
+        answer
+    }
+
+    fn is_required(&self, anomaly: Anomaly) -> bool {
+        self.options.required.iter().any(|guarantee| guarantee.forbids(anomaly))
+    }
+
+    fn severity(&self, check: Check, anomaly: Anomaly) -> Severity {
+        if self.is_required(anomaly) { Severity::Error } else { check.severity() }
+    }
+}
+
+/// Whether settings allow the anomaly. If only a defect of Kafka does, and no setting helps, they do not count as such.
+fn is_problem(answer: &Answer) -> bool {
+    answer.possibility == Possibility::May && (answer.remedy.is_some() || answer.finding.is_none())
+}

@@ -1,0 +1,185 @@
+//! Judges producers and consumers, on a cluster that loses nothing.
+
+use bellwether_model::guarantees::advice::{Anomaly, Change, Log, Setup};
+
+use super::findings::{Problem, consequence, present, written};
+use super::replication::Home;
+use super::values::is_certain;
+use super::{Judge, is_problem};
+use crate::answers::Claim;
+use crate::checks::{Check, SAFE};
+use crate::clients;
+use crate::found::{Application, Config, Unread};
+use crate::settings::{Entry, Notes, printable};
+
+/// An application, with the sources of its settings.
+struct Subject<'a> {
+    application: &'a Application,
+    of_producer: Notes,
+    of_consumer: Notes,
+}
+
+impl<'a> Subject<'a> {
+    /// The client that a setting belongs to, and the setting's present source.
+    fn source(&self, name: &str) -> Option<(&'a Config, Option<&Entry>)> {
+        match clients::is_of_consumers(name) {
+            true => Some((self.application.consumer.as_ref()?, self.of_consumer.source(name))),
+            false => Some((self.application.producer.as_ref()?, self.of_producer.source(name))),
+        }
+    }
+
+    /// A setting with a new value, in the words of the application's file.
+    fn written(&self, name: &str, value: &str) -> String {
+        match self.source(name) {
+            Some((config, entry)) => written(config, entry, name, value),
+            None => format!("{name}={value} in its producer"),
+        }
+    }
+
+    fn fix(&self, changes: &[Change], more: &[(&str, &str)]) -> Option<String> {
+        let of_change = |change: &Change| {
+            let (name, value) = clients::setting(*change)?;
+            Some(self.written(name, &value) + self.application.client.advice_on_code(*change))
+        };
+        let more = more.iter().map(|(name, value)| self.written(name, value));
+        let all: Vec<String> = changes.iter().filter_map(of_change).chain(more).collect();
+        (!all.is_empty()).then(|| format!("set {}", all.join(" and ")))
+    }
+}
+
+impl<'a> Judge<'a> {
+    pub(super) fn application(&mut self, application: &'a Application, home: &Home<'a>) {
+        let Some((subject, mut setup)) = self.read(application) else { return };
+        let Some(config) = application.producer.as_ref().or(application.consumer.as_ref()) else { return };
+        self.versions.insert(home.version);
+        setup.kip_890 = home.setup.kip_890;
+        let (writes, reads) = (application.producer.is_some(), application.consumer.is_some());
+        let is_transactional = setup.producer.transactional;
+        let anomalies = [
+            (Anomaly::Lost(Log::Topic), writes),
+            (Anomaly::Repeated, writes),
+            (Anomaly::Reordered, writes),
+            (Anomaly::Missed, reads || is_transactional),
+            // Without transactions, every consumer can process a record twice, and everybody expects that.
+            (Anomaly::Twice, is_transactional || reads && self.is_required(Anomaly::Twice)),
+        ];
+        // A problem is left out if the repair of an earlier one removes it, and that one is at least as severe.
+        let (mut without_errors, mut without_any) = (setup, setup);
+        for anomaly in anomalies.into_iter().filter_map(|(anomaly, applies)| applies.then_some(anomaly)) {
+            let is_error = self.is_required(anomaly) || anomaly == Anomaly::Lost(Log::Topic);
+            if config.is_partial && self.is_required(anomaly) && anomaly != Anomaly::Lost(Log::Topic) {
+                let why = format!(
+                    "Only some settings of {} are known, so --require cannot be checked.",
+                    printable(&application.name)
+                );
+                self.unread.push(Unread { place: config.place.clone(), why });
+            }
+            let claim = Claim {
+                client: application.client,
+                setup: if is_error { without_errors } else { without_any },
+                anomaly,
+            };
+            let reported = self.anomaly(&subject, config, claim, home);
+            without_any = without_any.changed(&reported);
+            if is_error {
+                without_errors = without_errors.changed(&reported);
+            }
+        }
+        if let Some((why, changes)) = application.client.refusal(&setup.producer) {
+            let assumed = |name| subject.source(name).is_some_and(|(config, entry)| !is_certain(config, entry));
+            if ![clients::ACKS, clients::IDEMPOTENCE, clients::IN_FLIGHT].into_iter().any(assumed) {
+                let message = format!("The producer of {} would not start: {why}.", printable(&application.name));
+                let line = subject.of_producer.source(clients::IDEMPOTENCE).and_then(Entry::place);
+                self.findings.remark(
+                    Check::InvalidProducer,
+                    line.unwrap_or(&config.place),
+                    message,
+                    subject.fix(&changes, &[]),
+                );
+            }
+        }
+    }
+
+    fn read(&mut self, application: &'a Application) -> Option<(Subject<'a>, Setup)> {
+        let (client, mut setup) = (application.client, SAFE);
+        let mut subject = Subject { application, of_producer: Notes::default(), of_consumer: Notes::default() };
+        if let Some(config) = &application.producer {
+            (setup.producer, subject.of_producer) = self.interpret(config, |all, notes| client.producer(all, notes))?;
+        }
+        if let Some(config) = &application.consumer {
+            (setup.consumer, subject.of_consumer) = self.interpret(config, |all, notes| client.consumer(all, notes))?;
+        }
+        Some((subject, setup))
+    }
+
+    /// Reports the settings that allow an anomaly, and returns the changes that the findings ask for.
+    fn anomaly(&mut self, subject: &Subject<'a>, config: &'a Config, claim: Claim, home: &Home<'a>) -> Vec<Change> {
+        let answer = self.ask(&claim, &config.place);
+        if !is_problem(&answer) {
+            return Vec::new();
+        }
+        let (own, features): (Vec<Change>, Vec<Change>) =
+            answer.remedy.iter().flatten().partition(|change| clients::setting(**change).is_some());
+        features.into_iter().for_each(|change| self.feature(claim, change, home));
+        // The two ways to miss a record have nothing to do with each other. Other changes help only together.
+        let together = if claim.anomaly == Anomaly::Missed { 1 } else { own.len().max(1) };
+        let groups: Vec<&[Change]> = if answer.remedy.is_some() { own.chunks(together).collect() } else { vec![&[]] };
+        let mut reported = Vec::new();
+        for changes in groups {
+            if self.problem(subject, config, claim, changes).is_some_and(|problem| self.findings.add(problem)) {
+                reported.extend(changes);
+            }
+        }
+        reported
+    }
+
+    /// The finding that asks for these changes. `None` if the settings that they replace are not known for sure.
+    fn problem(
+        &mut self,
+        subject: &Subject<'a>,
+        config: &'a Config,
+        claim: Claim,
+        changes: &[Change],
+    ) -> Option<Problem<'a>> {
+        let (departure, anomaly) = (claim.departure(), claim.anomaly);
+        let changed = changes.iter().filter_map(|change| Some(clients::setting(*change)?.0));
+        let names: Vec<&str> = departure.map_or_else(|| changed.collect(), |departure| vec![departure.setting]);
+        let sources: Vec<_> = names.iter().filter_map(|name| subject.source(name)).collect();
+        let blamed = sources.iter().find(|(_, entry)| entry.is_some_and(|entry| entry.place().is_some()));
+        let (config, entry) = blamed.or(sources.last()).copied().unwrap_or((config, None));
+        if !is_certain(config, entry) {
+            return None;
+        }
+        let mut cause = match entry {
+            Some(entry) => present(config, entry),
+            None if anomaly == Anomaly::Twice => "no transactions".to_owned(),
+            None => "these settings".to_owned(),
+        };
+        if let Some(departure) = departure {
+            cause += &format!(", with which {} (bellwether spec {})", departure.cause, departure.id);
+        }
+        // No change of the model's helps against some departures, and `Check::of` then goes by the anomaly alone.
+        let check = Check::of(anomaly, changes.first().copied().unwrap_or(Change::Idempotence));
+        let reorders = Claim { anomaly: Anomaly::Reordered, ..claim };
+        let repaired = Claim { setup: claim.setup.changed(changes), ..reorders };
+        let also_reorders = anomaly == Anomaly::Repeated
+            && is_problem(&self.ask(&reorders, &config.place))
+            && !is_problem(&self.ask(&repaired, &config.place));
+        let severity = self.severity(check, anomaly);
+        Some(Problem {
+            check,
+            severity,
+            claim,
+            subject: &subject.application.name,
+            place: entry.and_then(Entry::place).unwrap_or(&config.place).clone(),
+            consequence: if also_reorders {
+                "A retry can write a record twice or out of order"
+            } else {
+                consequence(&claim)
+            },
+            cause,
+            fix: subject
+                .fix(changes, departure.filter(|_| changes.is_empty()).map_or(&[], |departure| departure.repair)),
+        })
+    }
+}

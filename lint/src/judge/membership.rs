@@ -1,0 +1,61 @@
+//! Decides which cluster a topic or a client belongs to.
+
+use std::collections::HashMap;
+
+use crate::found::Cluster;
+use crate::source::Place;
+
+/// More candidates than this are copies of an example, and say nothing about where a topic lives.
+const MAX_CANDIDATES: usize = 16;
+
+/// An index of the clusters.
+pub(super) struct Membership<'a> {
+    /// The positions of the clusters that have an address, within a file or folder and all that it holds.
+    by_address: HashMap<(String, &'a str), Vec<usize>>,
+    /// The brokers of the only cluster.
+    only: Vec<usize>,
+}
+
+impl<'a> Membership<'a> {
+    pub(super) fn of(clusters: &'a [Cluster]) -> Self {
+        let mut by_address: HashMap<_, Vec<usize>> = HashMap::new();
+        for (nth, cluster) in clusters.iter().enumerate() {
+            for address in &cluster.addresses {
+                for scope in scopes(&cluster.config.place) {
+                    by_address.entry((address.to_lowercase(), scope)).or_default().push(nth);
+                }
+            }
+        }
+        let name = |cluster: &'a Cluster| (&cluster.config.place.file, &cluster.name);
+        let is_one = clusters.iter().all(|cluster| name(cluster) == name(&clusters[0]));
+        Membership {
+            by_address,
+            only: if is_one { (0..clusters.len()).take(MAX_CANDIDATES).collect() } else { Vec::new() },
+        }
+    }
+
+    /// The clusters with this name or one of these bootstrap servers. Only the nearest to `place` count.
+    pub(super) fn named(&self, reference: &str, place: &'a Place) -> &[usize] {
+        let reference = reference.to_lowercase();
+        let mut addresses = Vec::new();
+        for server in reference.split([',', ' ']).take(MAX_CANDIDATES) {
+            let server = server.rsplit("://").next().unwrap_or_default();
+            let host = server.split(':').next().unwrap_or_default();
+            // In Kubernetes, the namespace and the domain may follow the name of a service.
+            addresses.extend([server, host, host.split('.').next().unwrap_or_default()]);
+        }
+        let within = |scope| addresses.iter().find_map(|address| self.by_address.get(&((*address).to_owned(), scope)));
+        scopes(place).find_map(within).filter(|found| found.len() <= MAX_CANDIDATES).map_or(&[], Vec::as_slice)
+    }
+
+    /// Empty if the files describe several clusters, or none.
+    pub(super) fn only(&self) -> &[usize] {
+        &self.only
+    }
+}
+
+/// The file, and then each folder above it.
+fn scopes(place: &Place) -> impl Iterator<Item = &str> {
+    let folders = place.file.rmatch_indices('/').map(|(at, _)| &place.file[..at]);
+    [&*place.file].into_iter().chain(folders).chain([""])
+}

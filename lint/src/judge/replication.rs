@@ -1,0 +1,175 @@
+//! Judges how clusters and topics replicate their records.
+
+use bellwether_model::guarantees::advice::{self, Anomaly, Change, Log, Setup, availability};
+use bellwether_model::replication::Acks;
+
+use super::findings::{Problem, consequence, present, written};
+use super::values::is_certain;
+use super::{Judge, is_problem};
+use crate::answers::Claim;
+use crate::checks::{Check, SAFE};
+use crate::clients::Client;
+use crate::found::{Cluster, Config, Found, REPLICATION_FACTOR, Topic};
+use crate::server::{self, MIN_ISR, UNCLEAN};
+use crate::settings::{Entry, Notes, printable};
+use crate::source::Place;
+use crate::version::Version;
+
+/// The cluster that topics and applications are judged against.
+pub(super) struct Home<'a> {
+    /// `None` for the safe cluster that stands in for one that the files do not describe.
+    cluster: Option<&'a Cluster>,
+    /// Whether it has one broker, and so is taken for development.
+    pub(super) is_single: bool,
+    pub(super) setup: Setup,
+    pub(super) version: Version,
+    /// Where a finding about its version stands.
+    version_place: Place,
+    notes: Notes,
+}
+
+pub(super) fn fits_one_broker(topic: &Topic) -> bool {
+    let replicas = topic.config.entries.iter().rfind(|entry| entry.is(REPLICATION_FACTOR));
+    replicas.and_then(|entry| entry.word().parse::<u32>().ok()).is_none_or(|replicas| replicas == 1)
+}
+
+impl<'a> Judge<'a> {
+    /// Judges a cluster's defaults for new topics, and its internal topics.
+    pub(super) fn cluster(&mut self, cluster: &'a Cluster) -> Option<Home<'a>> {
+        let (config, name) = (&cluster.config, printable(&cluster.name));
+        let (version, version_place) = cluster.version(self.options.version);
+        let version_place = version_place.unwrap_or(&config.place).clone();
+        let notes = Notes::default();
+        let mut home = Home { cluster: Some(cluster), is_single: false, setup: SAFE, version, version_place, notes };
+        if cluster.brokers == Some(1) {
+            let message =
+                format!("Replication is not checked for {name}: with one broker, it is taken for development.");
+            self.findings.remark(Check::SingleBroker, &config.place, message, None);
+            return Some(Home { is_single: true, ..home });
+        }
+        self.versions.insert(version);
+        if !version.is_covered() {
+            let nearest = version.clamp(Version::OLDEST, Version::NEWEST);
+            let message = format!("Kafka {version} is not modelled, so {name} is judged like {nearest}.");
+            self.findings.remark(Check::NotModelled, &home.version_place, message, None);
+        }
+        if let Some(place) = cluster.zookeeper.as_ref().filter(|_| server::zookeeper(&config.entries).is_none()) {
+            let message = format!("ZooKeeper is not modelled, so {name} is judged as if it used KRaft.");
+            self.findings.remark(Check::NotModelled, place, message, None);
+        }
+        let (server, notes) = self.interpret(config, |entries, notes| server::server(entries, version, notes))?;
+        let server::Server { topic, offsets, transactions, elr, kip_890 } = server;
+        (home.setup, home.notes) = (Setup { topic, offsets, transactions, elr, kip_890, ..SAFE }, notes);
+        for log in [Log::Topic, Log::Offsets, Log::Transactions] {
+            self.log(log, home.setup, &home, None);
+        }
+        Some(home)
+    }
+
+    /// The safe cluster for topics and applications whose own is unknown. `None` if there are none of either.
+    pub(super) fn unknown_cluster(&self, found: &Found) -> Option<Home<'a>> {
+        let version = self.options.version.unwrap_or(Version::NEWEST);
+        let setup = Setup { elr: version.elr_level() > 0, kip_890: version.transaction_level() > 1, ..SAFE };
+        let version_place = Place::of_file(&found.configs().nth(found.clusters.len())?.place.file);
+        Some(Home { cluster: None, is_single: false, setup, version, version_place, notes: Notes::default() })
+    }
+
+    pub(super) fn topic(&mut self, topic: &'a Topic, home: &Home<'a>) {
+        if home.is_single {
+            return;
+        }
+        self.versions.insert(home.version);
+        let (log, mut setup) = (server::log_of(topic.name.trim_start_matches("topic ")), home.setup);
+        let read = |entries, notes: &mut Notes| server::topic(home.setup.log(log), entries, notes);
+        let Some((own, notes)) = self.interpret(&topic.config, read) else { return };
+        (setup.topic, setup.offsets, setup.transactions) = (own, own, own);
+        self.log(log, setup, home, Some((topic, &notes)));
+    }
+
+    /// Reports each setting that must change so that a log loses nothing.
+    fn log(&mut self, log: Log, setup: Setup, home: &Home<'a>, topic: Option<(&'a Topic, &Notes)>) {
+        let Some(config) = topic.map(|(topic, _)| &topic.config).or(home.cluster.map(|cluster| &cluster.config)) else {
+            return;
+        };
+        let claim = Claim { client: Client::Java, setup, anomaly: Anomaly::Lost(log) };
+        let mut changes = self.ask(&claim, &config.place).remedy.clone().unwrap_or_default();
+        // The model proposes three replicas, which a cluster of two brokers cannot hold.
+        if home.cluster.is_some_and(|cluster| cluster.brokers == Some(2)) {
+            let two = |change: &Change| {
+                if let Change::Replicas(log, _) = *change { Change::Replicas(log, 2) } else { *change }
+            };
+            let fewer: Vec<Change> = changes.iter().map(two).collect();
+            if !is_problem(&self.ask(&Claim { setup: setup.changed(&fewer), ..claim }, &config.place)) {
+                changes = fewer;
+            }
+        }
+        let repaired = setup.changed(&changes).log(log);
+        for change in changes {
+            let own_name = match change {
+                Change::Replicas(..) => REPLICATION_FACTOR,
+                Change::MinIsr(..) => MIN_ISR,
+                Change::CleanElections(_) => UNCLEAN,
+                _ => {
+                    self.feature(claim, change, home);
+                    continue;
+                }
+            };
+            let Some((name, value)) = server::setting(change) else { continue };
+            let own = topic.and_then(|(topic, notes)| Some((&topic.name, &topic.config, notes.source(own_name)?)));
+            let inherited =
+                || home.cluster.zip(home.notes.source(name)).map(|(all, entry)| (&all.name, &all.config, entry));
+            let Some((subject, config, entry)) = own.or_else(inherited) else { continue };
+            if !is_certain(config, Some(entry)) {
+                continue;
+            }
+            let check = Check::of(claim.anomaly, change);
+            self.findings.add(Problem {
+                check,
+                severity: self.severity(check, claim.anomaly),
+                claim,
+                subject,
+                place: entry.place().unwrap_or(&config.place).clone(),
+                consequence: consequence(&claim),
+                cause: present(config, entry),
+                fix: Some(fix(config, entry, &value, own.is_some().then_some(repaired))),
+            });
+        }
+    }
+
+    /// Reports that a cluster's feature level is too low.
+    pub(super) fn feature(&mut self, claim: Claim, change: Change, home: &Home<'a>) {
+        let Some((name, level)) = server::setting(change) else { return };
+        let entry = home.notes.source(name);
+        let lacks = if change == Change::Elr { "no eligible leader replicas" } else { "a transaction.version below 2" };
+        let version = home.version;
+        let command = format!("kafka-features.sh upgrade --feature {name}={level}");
+        let check = Check::of(claim.anomaly, change);
+        self.findings.add(Problem {
+            check,
+            severity: self.severity(check, claim.anomaly),
+            claim,
+            subject: home.cluster.map_or("the cluster", |cluster| &cluster.name),
+            place: entry.and_then(Entry::place).unwrap_or(&home.version_place).clone(),
+            consequence: consequence(&claim),
+            cause: match entry.and_then(Entry::place) {
+                Some(_) => lacks.to_owned(),
+                None => format!("{lacks} (the default of Apache Kafka {version})"),
+            },
+            fix: Some(match version < Version(4, 0) {
+                true => format!("upgrade to Kafka 4.1 or later, and run `{command}`"),
+                false => format!("run `{command}`"),
+            }),
+        });
+    }
+}
+
+/// `repaired` is the topic after all repairs, if the setting is the topic's own.
+fn fix(config: &Config, entry: &Entry, value: &str, repaired: Option<advice::Topic>) -> String {
+    let setting = written(config, Some(entry), &entry.key, value);
+    match repaired {
+        Some(topic) if entry.key == MIN_ISR && availability(topic, Acks::All, true).writes == 0 => {
+            format!("set {setting}, and add a replica so that writes continue while one broker is down")
+        }
+        _ => format!("set {setting}"),
+    }
+}

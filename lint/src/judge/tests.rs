@@ -1,0 +1,122 @@
+//! Tests of which findings settings get, and where they stand.
+
+use crate::answers::Guarantee;
+use crate::checks::Severity;
+use crate::report::Options;
+use crate::testing::{NONE, errors, findings, lines, report};
+
+const SAFE: &str = "node.id=1\ndefault.replication.factor=3\nmin.insync.replicas=2\n";
+
+fn server(text: &str, least: Severity) -> Vec<String> {
+    findings(&[("server.properties", text)], least)
+}
+
+fn producer(text: &str, required: &[Guarantee]) -> Vec<String> {
+    let options = Options { required: required.to_vec(), ..Options::default() };
+    let report = report(&[("producer.properties", text)], &options);
+    let ours = report.findings.iter().filter(|finding| finding.severity != Severity::Note);
+    ours.map(|one| format!("{}[{}] {}", one.severity.name(), one.check.id(), one.fix.as_deref().unwrap())).collect()
+}
+
+#[test]
+fn safe_settings_get_only_the_note_about_kafkas_own_defects() {
+    assert_eq!(server(SAFE, Severity::Note), ["kafka-defects server.properties"]);
+}
+
+#[test]
+fn each_setting_that_must_change_gets_a_finding_at_its_line() {
+    let text = "node.id=1\nunclean.leader.election.enable=true\noffsets.topic.replication.factor=1\n\
+                transaction.state.log.min.isr=1\n";
+    assert_eq!(
+        server(text, Severity::Warning),
+        [
+            "replication-factor server.properties set default.replication.factor=3",
+            "min-insync-replicas server.properties set min.insync.replicas=2",
+            "unclean-election server.properties:2 set unclean.leader.election.enable=false",
+            "offsets-replication-factor server.properties:3 set offsets.topic.replication.factor=3",
+            "transaction-log server.properties:4 set transaction.state.log.min.isr=2",
+        ]
+    );
+}
+
+#[test]
+fn two_replicas_and_three_both_pass() {
+    assert_eq!(server(&SAFE.replace('3', "2"), Severity::Warning), NONE);
+}
+
+#[test]
+fn a_loss_that_only_an_upgrade_removes_is_a_warning_unless_it_is_required() {
+    let severities = |version: &str, required| {
+        let report = report(&[("server.properties", SAFE)], &Options { version: version.parse().ok(), required });
+        [Severity::Error, Severity::Warning].map(|severity| report.count(severity))
+    };
+    assert_eq!(severities("4.1", vec![]), [0, 0]);
+    assert_eq!(severities("4.0", vec![]), [0, 1]);
+    assert_eq!(severities("3.0", vec![Guarantee::NoLoss]), [1, 0]);
+}
+
+#[test]
+fn zookeeper_means_an_older_kafka_and_is_said_to_be_unmodelled() {
+    let found = server(&format!("{SAFE}zookeeper.connect=zk:2181\n"), Severity::Note);
+    assert!(found[0].starts_with("eligible-leader-replicas server.properties:4 upgrade to Kafka 4.1"), "{found:?}");
+    assert!(found.contains(&"not-modelled server.properties:4".to_owned()), "{found:?}");
+}
+
+#[test]
+fn a_value_that_cannot_be_used_is_unread_and_the_other_settings_are_still_judged() {
+    assert_eq!(
+        errors(&[("server.properties", "node.id=1\ndefault.replication.factor=${RF}\nmin.insync.replicas=1\n")]),
+        ["min-insync-replicas server.properties:3 set min.insync.replicas=2", "unread server.properties:2"]
+    );
+    assert_eq!(
+        findings(&[("producer.properties", "acks=some\n")], Severity::Warning),
+        ["unread producer.properties:1"]
+    );
+}
+
+#[test]
+fn a_warning_is_left_out_if_the_repair_of_an_error_removes_it() {
+    assert_eq!(producer("acks=1\n", &[]), ["error[acks] set acks=all"]);
+    assert_eq!(
+        producer("acks=1\nenable.idempotence=false\n", &[]),
+        ["error[acks] set acks=all", "warning[duplicates] set enable.idempotence=true"]
+    );
+}
+
+#[test]
+fn a_required_guarantee_fails_even_if_another_finding_has_the_same_repair() {
+    assert_eq!(
+        producer("acks=all\nenable.idempotence=false\n", &[Guarantee::InOrder]),
+        ["error[reordering] set enable.idempotence=true", "warning[duplicates] set enable.idempotence=true"]
+    );
+    assert_eq!(
+        producer("# bellwether: allow acks\nacks=1\n", &[Guarantee::NoDuplicate]),
+        ["error[duplicates] set acks=all"]
+    );
+}
+
+#[test]
+fn a_comment_accepts_a_finding_or_an_unread_line() {
+    let text = "# bellwether: allow replication-factor\nnode.id=1\n# bellwether: allow unread\nmin.insync.replicas=${X}\n\
+                unclean.leader.election.enable=true # bellwether: allow unclean-election\n";
+    let report = report(&[("server.properties", text)], &Options::default());
+    let found = lines(&report, Severity::Warning);
+    assert_eq!(found, ["ignored-setting server.properties:5 move the comment to the line above"]);
+    assert_eq!(report.allowed, 3);
+}
+
+#[test]
+fn a_misspelt_setting_leaves_the_default_in_force_and_gets_a_warning() {
+    assert_eq!(
+        server(&SAFE.replace("replicas", "replica"), Severity::Warning),
+        ["min-insync-replicas server.properties set min.insync.replicas=2", "ignored-setting server.properties:3"]
+    );
+}
+
+#[test]
+fn a_producer_that_would_not_start_gets_a_warning() {
+    assert_eq!(
+        producer("acks=all\nenable.idempotence=true\nretries=0\n", &[]),
+        ["warning[invalid-producer] set retries=10"]
+    );
+}

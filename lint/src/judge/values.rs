@@ -1,0 +1,83 @@
+//! Interprets settings whose values may be placeholders, templates or mistakes.
+
+use crate::checks::Check;
+use crate::clients::{ACKS, AUTO_COMMIT, AUTO_STORE, IDEMPOTENCE, ISOLATION, PROTOCOL, RESET};
+use crate::found::{Config, Unread};
+use crate::server::UNCLEAN;
+use crate::settings::{Checked, Entry, Invalid, Kind, Notes, Origin, printable};
+
+use super::Judge;
+
+impl Judge<'_> {
+    /// Interprets a configuration with `read`, and reports the notes that a linter's user needs.
+    ///
+    /// A value that cannot be used is listed as unread. A harmless value takes its place, so that the other settings
+    /// are still judged.
+    pub(super) fn interpret<T>(
+        &mut self,
+        config: &Config,
+        read: impl Fn(Vec<Entry>, &mut Notes) -> Checked<T>,
+    ) -> Option<(T, Notes)> {
+        let (mut entries, mut replaced) = (config.entries.clone(), Vec::new());
+        loop {
+            let mut notes = Notes::default();
+            let invalid = match read(entries.clone(), &mut notes) {
+                Ok(value) => {
+                    self.report(&notes);
+                    return Some((value, notes));
+                }
+                Err(invalid) if replaced.contains(&invalid.name) => return None,
+                Err(invalid) => invalid,
+            };
+            self.unread
+                .push(Unread { place: invalid.entry.place().unwrap_or(&config.place).clone(), why: why(&invalid) });
+            replaced.push(invalid.name);
+            let (key, value) = (invalid.name.to_owned(), harmless(invalid.name).to_owned());
+            entries.push(Entry { origin: Origin::Other("assumed".to_owned()), key, value });
+        }
+    }
+
+    fn report(&mut self, notes: &Notes) {
+        for note in &notes.all {
+            let check = match note.kind {
+                Kind::NotModelled => Check::NotModelled,
+                Kind::Ignored | Kind::Misspelt => Check::IgnoredSetting,
+                Kind::Remark | Kind::Unread => continue,
+            };
+            if let Some(Origin::Line(place, _)) = &note.origin {
+                self.findings.remark(check, place, note.text.clone(), None);
+            }
+        }
+    }
+}
+
+fn why(Invalid { entry, expected, .. }: &Invalid) -> String {
+    let (key, value) = (printable(entry.written_key()), printable(entry.value.trim()));
+    match value.contains(['$', '{', '<', '%', '@', '(', '['])
+        || value.contains(|c: char| c.is_alphabetic()) && value.contains('.')
+    {
+        true => format!("{key} is '{value}', which cannot be resolved from the files."),
+        false => format!("{key} is '{value}', but must be {expected}."),
+    }
+}
+
+fn harmless(name: &str) -> &'static str {
+    match name {
+        ACKS => "all",
+        IDEMPOTENCE => "true",
+        UNCLEAN | AUTO_COMMIT | AUTO_STORE => "false",
+        RESET => "earliest",
+        ISOLATION => "read_committed",
+        PROTOCOL => "classic",
+        _ => "3",
+    }
+}
+
+/// Whether a finding may blame this source. It may not if the value was assumed, or if unread settings may replace it.
+pub(super) fn is_certain(config: &Config, entry: Option<&Entry>) -> bool {
+    match entry.map(|entry| &entry.origin) {
+        Some(Origin::Line(..)) => true,
+        Some(Origin::Other(_)) => false,
+        Some(Origin::Default(_)) | None => !config.is_partial,
+    }
+}

@@ -1,0 +1,265 @@
+//! Finds the files that may hold Kafka's settings, and loads them.
+//!
+//! Most files of a repository have nothing to do with Kafka. A file is therefore opened only if its name suggests
+//! settings, and parsed only if its text has one of a few words.
+
+use std::cell::RefCell;
+use std::collections::{BTreeMap, HashMap};
+use std::io::Read;
+use std::path::{Component, Path, PathBuf};
+use std::sync::{Arc, LazyLock, mpsc};
+
+use anyhow::{Context as _, anyhow, ensure};
+use bellwether_broker::properties;
+use ignore::{WalkBuilder, WalkState};
+use regex_automata::meta::Regex;
+
+use crate::found::Unread;
+use crate::settings::printable;
+use crate::source::{Document, Format, Place};
+
+/// The size limit of a file.
+const MAX_BYTES: u64 = 4 << 20;
+/// A file with this name lists paths to skip, as `.gitignore` does.
+const IGNORE_FILE: &str = ".bellwetherignore";
+/// The path that stands for standard input.
+const STDIN: &str = "-";
+
+/// A file without any of these words is parsed only if another file refers to it.
+static KAFKA_WORDS: LazyLock<Regex> = LazyLock::new(|| {
+    words(
+        "kafka|acks|insync|replication.?factor|unclean|bootstrap|idempoten|messaging|binder|bindings|msk|\
+         connector|converter|clusters|offset|process.roles|broker|transactional|guarantee|autocommit|in.?flight",
+    )
+});
+/// A file that cannot be parsed is reported only if it has one of these words.
+static SETTING_WORDS: LazyLock<Regex> = LazyLock::new(|| {
+    words(
+        r#"(\b|_|required)acks["']?\s*[:=]|insync.?replicas|replication.?factor|unclean.leader|kafka\.strimzi\.io/v|
+           kafka_[a-z_]+["']?\s*[:=]|image:[^\n]*kafka|bootstrap.?servers|\bkafka["']?:\s*[\n{]|smallrye-kafka|
+           spring\.(kafka|cloud\.stream)|mp\.messaging"#,
+    )
+});
+
+/// Compiles a pattern that ignores white space in itself, and the case of ASCII letters.
+pub(crate) fn words(pattern: &str) -> Regex {
+    let syntax = regex_automata::util::syntax::Config::new().unicode(false).utf8(false);
+    let mut builder = Regex::builder();
+    builder.syntax(syntax.case_insensitive(true).ignore_whitespace(true)).configure(Regex::config().utf8_empty(false));
+    builder.build(pattern).expect("the pattern is a constant")
+}
+
+/// A file's document, or why the file could not be loaded.
+type Loaded = Result<Arc<Document>, Unread>;
+
+/// The documents that readers work on.
+#[derive(Default)]
+pub(crate) struct Repository {
+    documents: Vec<Arc<Document>>,
+    /// The files that have been loaded, including those that other files refer to.
+    files: RefCell<HashMap<PathBuf, Loaded>>,
+    /// The files that may hold Kafka's settings, but could not be loaded or parsed.
+    pub(crate) unread: Vec<Unread>,
+    /// The files that the user named, as opposed to those found in a folder.
+    pub(crate) named: Vec<Place>,
+    /// How many files there are, of any kind.
+    pub(crate) seen: usize,
+}
+
+impl Repository {
+    /// Loads these files, and the files in these folders. Fails if a path does not exist.
+    pub(crate) fn of(paths: &[PathBuf]) -> anyhow::Result<Repository> {
+        let (mut repository, mut all) = (Repository::default(), BTreeMap::new());
+        for given in paths {
+            let path = normalised(given);
+            let is_folder = || given.metadata().map(|metadata| metadata.is_dir());
+            if path != Path::new(STDIN) && is_folder().with_context(|| printable(&given.to_string_lossy()))? {
+                for (path, loaded) in walk(given) {
+                    repository.seen += 1;
+                    if let Some(loaded) = loaded {
+                        all.entry(path).or_insert(loaded);
+                    }
+                }
+            } else {
+                let loaded = load_named(given, &path);
+                repository.seen += 1;
+                repository.named.extend(loaded.iter().map(|document| document.place.clone()));
+                all.insert(path, loaded);
+            }
+        }
+        for (path, loaded) in all {
+            match &loaded {
+                Ok(document) => repository.add(document.clone()),
+                Err(unread) => repository.unread.push(unread.clone()),
+            }
+            repository.files.get_mut().insert(path, loaded);
+        }
+        Ok(repository)
+    }
+
+    /// Loads one file. Fails if it cannot be loaded or parsed.
+    pub(crate) fn of_file(path: &Path) -> anyhow::Result<(Repository, Arc<Document>)> {
+        let failure = |Unread { place, why }| {
+            let line = place.line.map(|line| format!(": line {line}")).unwrap_or_default();
+            anyhow!("{}{line}: {why}", printable(&place.file))
+        };
+        ensure!(
+            !path.is_dir(),
+            "{}: this is a folder; `bellwether lint` reads folders",
+            printable(&path.to_string_lossy())
+        );
+        let document = load_named(path, path).map_err(failure)?;
+        if let Some((place, why)) = &document.error {
+            return Err(failure(refusal(place, why)));
+        }
+        Ok((Repository { documents: vec![document.clone()], ..Repository::default() }, document))
+    }
+
+    /// Adds a document for the readers. If it is malformed and seems to hold Kafka's settings, it is listed as unread.
+    pub(crate) fn add(&mut self, document: Arc<Document>) {
+        match &document.error {
+            None => self.documents.push(document),
+            Some((place, why)) if SETTING_WORDS.is_match(&*document.text) || self.named.contains(&document.place) => {
+                self.unread.push(refusal(place, why));
+            }
+            Some(_) => {}
+        }
+    }
+
+    /// The files in order of their paths, and then the documents inside them. All of them are well-formed.
+    pub(crate) fn documents(&self) -> impl Iterator<Item = &Document> {
+        self.documents.iter().map(|document| &**document)
+    }
+
+    /// Loads a file that a document depends on, such as `.env`, even if it was not named or is ignored. `Ok(None)`
+    /// means that it does not exist. `format` applies if the file's name does not announce one.
+    pub(crate) fn load(&self, path: &Path, format: Format) -> Result<Option<Arc<Document>>, Unread> {
+        let path = normalised(path);
+        // Reading a pipe or a device could block.
+        if !path.is_file() {
+            return Ok(None);
+        }
+        let mut files = self.files.borrow_mut();
+        let loaded = files.entry(path).or_insert_with_key(|path| {
+            let text = std::fs::File::open(path).and_then(read_bytes).map_err(|error| unread(path, None, error))?;
+            parse(path, format_of(path).unwrap_or(format), &text)
+        });
+        let document = loaded.clone()?;
+        match &document.error {
+            Some((place, why)) => Err(refusal(place, why)),
+            None => Ok(Some(document)),
+        }
+    }
+
+    /// The loaded files by their names in a [`Place`].
+    pub(crate) fn files(&self) -> HashMap<Arc<str>, Arc<Document>> {
+        let files = self.files.borrow();
+        files.values().flatten().map(|document| (document.place.file.clone(), document.clone())).collect()
+    }
+}
+
+/// The paths of the files in a folder, in order.
+pub(crate) fn files_in(folder: &Path) -> Vec<PathBuf> {
+    let listed = std::fs::read_dir(Path::new(".").join(folder)).into_iter().flatten().flatten();
+    let mut paths: Vec<PathBuf> = listed.map(|entry| folder.join(entry.file_name())).collect();
+    paths.sort();
+    paths
+}
+
+/// The path without `.`, and without `..` after a folder.
+pub(crate) fn normalised(path: &Path) -> PathBuf {
+    let mut plain = PathBuf::new();
+    for part in path.components() {
+        match part {
+            Component::CurDir => {}
+            Component::ParentDir if plain.file_name().is_some() && !plain.is_symlink() => _ = plain.pop(),
+            _ => plain.push(part),
+        }
+    }
+    plain
+}
+
+fn format_of(path: &Path) -> Option<Format> {
+    Format::of(&path.file_name()?.to_string_lossy())
+}
+
+/// Every file below a folder that is not ignored, with its document if it may hold Kafka's settings.
+fn walk(folder: &Path) -> impl Iterator<Item = (PathBuf, Option<Loaded>)> {
+    let (sender, receiver) = mpsc::channel();
+    let mut builder = WalkBuilder::new(folder);
+    // Hidden files count because of `.env`. A user's global ignore file does not, so that everybody gets one result.
+    builder.hidden(false).ignore(false).git_global(false).require_git(false).add_custom_ignore_filename(IGNORE_FILE);
+    builder.filter_entry(|entry| ![".git", ".terraform", "node_modules"].iter().any(|name| entry.file_name() == *name));
+    builder.build_parallel().run(|| {
+        Box::new(|entry| {
+            let found = match entry {
+                Ok(entry) if entry.file_type().is_some_and(|kind| kind.is_dir()) => return WalkState::Continue,
+                Ok(entry) => {
+                    let path = normalised(entry.path());
+                    let loaded = load_if_relevant(&path);
+                    (path, loaded)
+                }
+                Err(error) => {
+                    let path = if let ignore::Error::WithPath { path, .. } = &error { path } else { folder };
+                    (normalised(path), Some(Err(unread(path, None, &error))))
+                }
+            };
+            if sender.send(found).is_ok() { WalkState::Continue } else { WalkState::Quit }
+        })
+    });
+    drop(sender);
+    receiver.into_iter()
+}
+
+fn load_if_relevant(path: &Path) -> Option<Loaded> {
+    let format = format_of(path).filter(|_| path.is_file())?;
+    let bytes = match std::fs::File::open(path).and_then(read_bytes) {
+        Ok(bytes) => bytes,
+        Err(error) => return Some(Err(unread(path, None, error))),
+    };
+    // Without its zero bytes, ASCII in UTF-16 or UTF-32 looks like UTF-8.
+    let narrow: Option<Vec<u8>> = bytes.contains(&0).then(|| bytes.iter().copied().filter(|byte| *byte != 0).collect());
+    let text = narrow.as_deref().unwrap_or(&bytes);
+    if bytes.len() as u64 > MAX_BYTES {
+        // The rest of the file was not searched. Large JSON and text files are usually data, unlike the other formats.
+        let is_data = matches!(format, Format::Json | Format::Text) || path.to_string_lossy().contains("lock.");
+        return (!is_data || SETTING_WORDS.is_match(text)).then(|| parse(path, format, &bytes));
+    }
+    let loaded = KAFKA_WORDS.is_match(text).then(|| parse(path, format, &bytes))?;
+    (loaded.is_ok() || SETTING_WORDS.is_match(text)).then_some(loaded)
+}
+
+/// Loads a file that the user named. Unless its name says otherwise, it is read as properties.
+fn load_named(given: &Path, path: &Path) -> Loaded {
+    let bytes = match path == Path::new(STDIN) {
+        true => read_bytes(std::io::stdin()),
+        false => std::fs::File::open(given).and_then(read_bytes),
+    };
+    let bytes = bytes.map_err(|error| unread(path, None, error))?;
+    // The output of `helm template` or `kubectl get -o yaml` has no name.
+    let is_manifest = || words("(?m)^apiVersion:").is_match(&bytes);
+    let format = format_of(path).unwrap_or_else(|| if is_manifest() { Format::Yaml } else { Format::Properties });
+    parse(path, format, &bytes)
+}
+
+/// Reads one byte more than the limit, at most.
+fn read_bytes(source: impl Read) -> std::io::Result<Vec<u8>> {
+    let mut bytes = Vec::with_capacity(16 << 10);
+    source.take(MAX_BYTES + 1).read_to_end(&mut bytes).map(|_| bytes)
+}
+
+fn parse(path: &Path, format: Format, bytes: &[u8]) -> Loaded {
+    if bytes.len() as u64 > MAX_BYTES {
+        return Err(unread(path, None, "a file of settings may have at most 4 MiB"));
+    }
+    let text = properties::decode(bytes).map_err(|(line, why)| unread(path, Some(line), why))?;
+    Ok(Arc::new(Document::of_file(path, format, &text)))
+}
+
+fn unread(path: &Path, line: Option<usize>, why: impl ToString) -> Unread {
+    refusal(&Place { line, ..Place::of_file(&path.to_string_lossy()) }, &why.to_string())
+}
+
+fn refusal(place: &Place, why: &str) -> Unread {
+    Unread { place: place.clone(), why: format!("The file cannot be read: {}.", printable(why)) }
+}

@@ -1,0 +1,278 @@
+//! Parses files into trees in which every value knows its file and line.
+//!
+//! This module knows formats, and nothing about Kafka. Properties and variables become a flat mapping, so that readers
+//! can treat them like YAML.
+
+mod properties;
+mod template;
+mod yaml;
+
+use std::fmt;
+use std::path::{Path, PathBuf};
+use std::sync::Arc;
+
+use bellwether_broker::properties::Malformed;
+
+use crate::settings::{Entry, printable};
+
+/// Endings that mark a file as a template or a sample of the file without them.
+const SAMPLE_ENDINGS: [&str; 10] =
+    [".dist", ".erb", ".example", ".gotmpl", ".j2", ".jinja", ".sample", ".template", ".tmpl", ".tpl"];
+
+/// A line of a file, or a whole file.
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
+pub struct Place {
+    /// The path, starting from the path that the user gave.
+    pub file: Arc<str>,
+    /// Counted from 1.
+    pub line: Option<usize>,
+}
+
+impl Place {
+    pub(crate) fn of_file(file: &str) -> Place {
+        Place { file: file.into(), line: None }
+    }
+
+    pub(crate) fn with_line(&self, line: usize) -> Place {
+        Place { file: self.file.clone(), line: Some(line) }
+    }
+}
+
+impl fmt::Display for Place {
+    fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(out, "{}", printable(&self.file))?;
+        self.line.map_or(Ok(()), |line| write!(out, ":{line}"))
+    }
+}
+
+/// A value in a file. Cloning is cheap.
+#[derive(Clone, Debug)]
+pub(crate) struct Node {
+    /// Where the value starts. A mapping, a list or an empty value starts at its key.
+    pub(crate) place: Place,
+    pub(crate) value: Value,
+}
+
+#[derive(Clone, Debug)]
+pub(crate) enum Value {
+    /// YAML's null, as it is written: empty, `~` or `null`.
+    Null(Arc<str>),
+    /// Any scalar, including numbers and booleans.
+    Text(Arc<str>),
+    /// Text whose lines are lines of the file, such as a YAML block after `|`.
+    Block(Arc<str>),
+    List(Arc<[Node]>),
+    /// Each key occurs once. Aliases and merge keys are resolved.
+    Map(Arc<[(String, Node)]>),
+}
+
+impl Node {
+    /// A flat mapping of these entries, such as a container's variables. Entries without a line stand at `place`.
+    pub(crate) fn of_entries(place: &Place, entries: impl IntoIterator<Item = Entry>) -> Node {
+        let field = |entry: Entry| {
+            let place = entry.place().unwrap_or(place).clone();
+            (entry.key, Node { place, value: Value::Text(entry.value.into()) })
+        };
+        Node::map(place.clone(), entries.into_iter().map(field).collect())
+    }
+
+    /// If a key occurs several times, the last value wins.
+    fn map(place: Place, mut fields: Vec<(String, Node)>) -> Node {
+        let mut seen = std::collections::HashSet::new();
+        fields.reverse();
+        fields.retain(|(key, _)| seen.insert(key.clone()));
+        fields.reverse();
+        Node { place, value: Value::Map(fields.into()) }
+    }
+
+    /// The value of a key. This searches the whole mapping, so build an index to look up many keys.
+    pub(crate) fn get(&self, key: &str) -> Option<&Node> {
+        self.fields().iter().find(|(own, _)| own == key).map(|(_, node)| node)
+    }
+
+    /// The value at a path of keys with dots between them, such as `spec.kafka.version`.
+    pub(crate) fn at(&self, path: &str) -> Option<&Node> {
+        path.split('.').try_fold(self, Node::get)
+    }
+
+    /// `None` for null, a list or a mapping.
+    pub(crate) fn text(&self) -> Option<&str> {
+        match &self.value {
+            Value::Text(text) | Value::Block(text) => Some(text),
+            _ => None,
+        }
+    }
+
+    pub(crate) fn text_at(&self, path: &str) -> Option<&str> {
+        self.at(path)?.text()
+    }
+
+    /// Empty unless this is a list.
+    pub(crate) fn items(&self) -> &[Node] {
+        if let Value::List(items) = &self.value { items } else { &[] }
+    }
+
+    /// Empty unless this is a mapping.
+    pub(crate) fn fields(&self) -> &[(String, Node)] {
+        if let Value::Map(fields) = &self.value { fields } else { &[] }
+    }
+
+    /// Every scalar in this value. Nested keys are joined with dots, and an item of a list adds `[0]`, `[1]` and so on.
+    pub(crate) fn entries(&self) -> Vec<Entry> {
+        let mut all = Vec::new();
+        self.flatten(&mut String::new(), &mut all);
+        all
+    }
+
+    fn flatten(&self, path: &mut String, all: &mut Vec<Entry>) {
+        let length = path.len();
+        if let Value::Null(text) | Value::Text(text) | Value::Block(text) = &self.value {
+            all.push(Entry::at(&self.place, path, text));
+        }
+        for (nth, item) in self.items().iter().enumerate() {
+            path.push_str(&format!("[{nth}]"));
+            item.flatten(path, all);
+            path.truncate(length);
+        }
+        for (key, node) in self.fields() {
+            path.push_str(if length == 0 { "" } else { "." });
+            path.push_str(key);
+            node.flatten(path, all);
+            path.truncate(length);
+        }
+    }
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(crate) enum Format {
+    Properties,
+    Yaml,
+    /// Also with comments and trailing commas, as .NET allows.
+    Json,
+    /// A `.env` file, or a container's variables.
+    Variables,
+    /// The reader for Terraform parses this text itself.
+    Hcl,
+    /// Text that is not parsed here, such as TOML or the output of a command.
+    Text,
+}
+
+impl Format {
+    /// The format that a file's name announces. `None` for code, prose and other files that do not hold settings.
+    pub(crate) fn of(name: &str) -> Option<Format> {
+        let name = name.to_ascii_lowercase();
+        let name = without_sample_ending(&name);
+        Some(match name.rsplit_once('.').map(|(_, extension)| extension) {
+            Some("properties" | "cfg" | "conf" | "config" | "ini") => Format::Properties,
+            Some("yaml" | "yml") => Format::Yaml,
+            Some("json" | "jsonc") => Format::Json,
+            Some("env") => Format::Variables,
+            Some("tf" | "tfvars" | "tofu" | "hcl") => Format::Hcl,
+            _ if name.starts_with(".env.") => Format::Variables,
+            Some("txt" | "out" | "toml" | "dockerfile") => Format::Text,
+            _ if name.starts_with("dockerfile") => Format::Text,
+            _ => return None,
+        })
+    }
+}
+
+/// `server.properties` for `server.properties.j2`.
+pub(crate) fn without_sample_ending(name: &str) -> &str {
+    SAMPLE_ENDINGS.iter().find_map(|ending| name.strip_suffix(ending)).unwrap_or(name)
+}
+
+/// A file, a file inside another file, or the variables of a container.
+#[derive(Debug)]
+pub(crate) struct Document {
+    /// The file's name without its folder, or its key in a ConfigMap.
+    pub(crate) name: String,
+    /// The folder of the file on disk, against which relative paths are resolved.
+    pub(crate) folder: PathBuf,
+    /// What holds the document if it is not a whole file, such as `ConfigMap billing` or `container orders`.
+    pub(crate) owner: Option<String>,
+    /// The image of the container that has these variables.
+    pub(crate) image: Option<String>,
+    /// The whole file, or the line at which an embedded document starts.
+    pub(crate) place: Place,
+    pub(crate) format: Format,
+    /// The text with `\n` as line end. Empty for a container's variables.
+    pub(crate) text: Arc<str>,
+    /// The parts that `---` or `#---` separate. Empty if the format is not parsed here, or if the text is malformed.
+    pub(crate) parts: Vec<Node>,
+    /// Where and why parsing failed.
+    pub(crate) error: Option<(Place, String)>,
+    /// False if the text is a quoted string, all of whose lines stand on one line of the file.
+    keeps_lines: bool,
+}
+
+impl Document {
+    pub(crate) fn of_file(path: &Path, format: Format, text: &str) -> Document {
+        let name = path.file_name().unwrap_or_default().to_string_lossy().into_owned();
+        let folder = path.parent().unwrap_or(Path::new("")).to_owned();
+        let place = Place::of_file(&path.to_string_lossy().replace(std::path::MAIN_SEPARATOR, "/"));
+        Document::new(name, folder, place, format).parsed(text.replace("\r\n", "\n").replace('\r', "\n").into())
+    }
+
+    /// The file that is the value of `node` in this document.
+    pub(crate) fn embedded(&self, owner: &str, name: &str, format: Format, node: &Node) -> Document {
+        let document = Document {
+            owner: Some(owner.to_owned()),
+            keeps_lines: self.keeps_lines && matches!(node.value, Value::Block(_)),
+            ..Document::new(name.to_owned(), self.folder.clone(), node.place.clone(), format)
+        };
+        document.parsed(node.text().unwrap_or_default().into())
+    }
+
+    /// The variables of a container that this document describes. `place` is where a variable would be added.
+    pub(crate) fn variables(&self, owner: &str, image: Option<&str>, place: &Place, entries: Vec<Entry>) -> Document {
+        Document {
+            owner: Some(owner.to_owned()),
+            image: image.map(str::to_owned),
+            parts: vec![Node::of_entries(place, entries)],
+            ..Document::new(String::new(), self.folder.clone(), place.clone(), Format::Variables)
+        }
+    }
+
+    fn new(name: String, folder: PathBuf, place: Place, format: Format) -> Document {
+        let (text, parts) = ("".into(), Vec::new());
+        Document { name, folder, owner: None, image: None, place, format, text, parts, error: None, keeps_lines: true }
+    }
+
+    fn parsed(mut self, text: Arc<str>) -> Document {
+        let place = |line| self.place_of(line);
+        let parts: Result<_, Malformed> = match self.format {
+            Format::Properties => properties::java(&text, &place),
+            Format::Variables => Ok(vec![properties::variables(&text, &place)]),
+            Format::Yaml => yaml::parse(&template::mask(&text), &place),
+            Format::Json => yaml::parse(&yaml::from_json(&template::mask(&text)), &place),
+            Format::Hcl | Format::Text => Ok(Vec::new()),
+        };
+        match parts {
+            Ok(parts) => self.parts = parts,
+            Err((line, why)) => self.error = Some((self.place_of(line), why)),
+        }
+        Document { text, ..self }
+    }
+
+    /// The place of a line of `text`, counted from 1.
+    pub(crate) fn place_of(&self, line: usize) -> Place {
+        let first = self.place.line.unwrap_or(1);
+        self.place.with_line(if self.keeps_lines { first + line.saturating_sub(1) } else { first })
+    }
+
+    /// The entries of all parts.
+    pub(crate) fn entries(&self) -> Vec<Entry> {
+        self.parts.iter().flat_map(Node::entries).collect()
+    }
+
+    /// Documents with the same home lie in the same folder, or in the same ConfigMap or container.
+    pub(crate) fn home(&self) -> String {
+        match &self.owner {
+            Some(owner) => format!("{}\0{owner}", self.place.file),
+            None => self.folder.to_string_lossy().into_owned(),
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests;
