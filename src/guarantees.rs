@@ -21,9 +21,9 @@ use crate::report::{counted, print};
 
 /// Say whether your settings can lose, repeat or reorder a record, or derive the table for all configurations.
 ///
-/// With any option under "Your own settings", the command answers for your settings. Each answer comes with an example
-/// or with the bounds that were explored, and with the smallest change that helps. Missing settings have Kafka's
-/// defaults.
+/// With any option under "Your own settings", the command answers for your settings. Each answer comes with the
+/// smallest change that helps; --verbose adds an example or the bounds that were explored. Missing settings have
+/// Kafka's defaults. To check a whole repository, use `bellwether lint`.
 ///
 /// Without such an option, the command derives the table, which takes minutes. The rows for replication combine acks,
 /// min.insync.replicas, the kind of election, idempotence, and crashes that lose unflushed data. The rows for consumer

@@ -7,6 +7,7 @@ mod environment;
 mod explore;
 mod fault;
 mod guarantees;
+mod lint;
 mod proxy;
 mod report;
 mod serve;
@@ -42,6 +43,7 @@ enum Command {
     Explore(explore::Args),
     Fault(fault::Args),
     Guarantees(guarantees::Args),
+    Lint(lint::Args),
     Proxy(proxy::Args),
     Spec(spec::Args),
     Sweep(sweep::Args),
@@ -57,6 +59,7 @@ fn main() -> ExitCode {
         Command::Explore(args) => explore::run(args),
         Command::Fault(args) => fault::run(args),
         Command::Guarantees(args) => guarantees::run(args),
+        Command::Lint(args) => lint::run(args),
         Command::Proxy(args) => proxy::run(args),
         Command::Spec(args) => spec::run(args),
         Command::Sweep(args) => sweep::run(args),

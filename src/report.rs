@@ -1,5 +1,6 @@
 //! How results are shown: on the terminal, as a page with sequence diagrams, and for other tools.
 
+pub(crate) mod answer;
 pub(crate) mod counterexample;
 pub(crate) mod diagram;
 pub(crate) mod itf;
@@ -45,6 +46,14 @@ pub(crate) fn counted(count: impl ToString, noun: &str) -> String {
         digits.insert(at, ',');
     }
     format!("{digits} {noun}{}", if digits == "1" { "" } else { "s" })
+}
+
+/// The items as a sentence lists them, such as "a, b and c".
+pub(crate) fn listed(items: &[String]) -> String {
+    match items {
+        [rest @ .., last] if !rest.is_empty() => format!("{} and {last}", rest.join(", ")),
+        _ => items.concat(),
+    }
 }
 
 /// The text with its first letter in upper case.

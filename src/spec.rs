@@ -26,9 +26,10 @@ use crate::report::print;
 #[command(after_help = "Examples:
   bellwether spec fetch.leader-epoch
   bellwether spec min.insync.replicas
+  bellwether spec kafka.md
   bellwether spec --html site")]
 pub struct Args {
-    /// Id of a rule, invariant or deviation, or words to search for [default: list all]
+    /// Id of a rule, invariant or deviation, the file name of a page, or words to search for [default: list all]
     #[arg(value_name = "ID|WORDS")]
     words: Vec<String>,
     /// Write all specs to this directory as linked pages, each rule with the diagram of its mutant
@@ -61,6 +62,11 @@ pub fn run(args: Args) -> anyhow::Result<ExitCode> {
         list(&sections, args.format)
     } else if let Some(section) = sections.iter().find(|section| section.id == asked) {
         explain(section, args.format)
+    } else if let Some((file, page)) = pages::find(&asked) {
+        match args.format {
+            Format::Human => page.to_owned(),
+            Format::Json => line(&json!({"command": "spec", "file": file, "page": page})),
+        }
     } else {
         let found = search::search(&sections, &args.words);
         anyhow::ensure!(

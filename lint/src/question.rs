@@ -6,7 +6,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
 
 use anyhow::{bail, ensure};
-use bellwether_model::guarantees::advice::{Anomaly, Change, Log, Setup, Topic};
+use bellwether_model::guarantees::advice::{Anomaly, Answer, Change, Log, Setup, Topic};
 use bellwether_model::kafka::Protocol;
 use bellwether_model::replication::Acks;
 
@@ -73,8 +73,17 @@ pub struct Question {
 }
 
 impl Question {
-    /// Describes changes as the settings that this user would have to write.
-    pub fn describe(&self, changes: &[Change]) -> Vec<String> {
+    /// The settings that this user would have to write to rule out the answer's anomaly.
+    pub fn repair(&self, answer: &Answer) -> Option<Vec<String>> {
+        let of_departure = || {
+            let spelled = |(name, value): &(&str, &str)| <[String; 2]>::from(self.client.spell(name, value)).join("=");
+            let repair = self.departure(answer.anomaly)?.repair;
+            (!repair.is_empty()).then(|| repair.iter().map(spelled).collect())
+        };
+        answer.remedy.as_ref().map(|changes| self.describe(changes)).or_else(of_departure)
+    }
+
+    fn describe(&self, changes: &[Change]) -> Vec<String> {
         let of_client = |change| match change {
             Change::CommitAfter | Change::ResetToEarliest | Change::ReadCommitted => {
                 self.consumer_client.describe(change)

@@ -162,7 +162,9 @@ fn protocol(found: &Examination) -> Option<String> {
             format!("The model is of Bellwether's protocol, with {rules} that Apache Kafka lacks (see --as kafka-4.4).")
         }
         _ => {
-            format!("The model is of Apache Kafka 4.4, without {rules} of Bellwether's protocol (see specs/kafka.md).")
+            format!(
+                "The model is of Apache Kafka 4.4, without {rules} of Bellwether's protocol (bellwether spec kafka.md)."
+            )
         }
     })
 }

@@ -6,7 +6,7 @@ use std::time::Instant;
 
 use bellwether_lint::answers::Answers;
 use bellwether_lint::question::Question;
-use bellwether_model::counterexample::Counterexample;
+use bellwether_lint::settings::{Entry, Origin};
 use bellwether_model::guarantees::Limits;
 use bellwether_model::guarantees::advice::{Advisor, Anomaly, Finding, Log, Possibility};
 use maud::{Markup, html};
@@ -15,7 +15,7 @@ use serde_json::{Value, json};
 use super::args::OwnArgs;
 use super::sentences::{self, Explanation};
 use crate::check::{Format, progress_bar};
-use crate::report::{counterexample, itf, page, print, save};
+use crate::report::{answer as evidence, counterexample, itf, page, print, save};
 
 pub(super) fn run(args: &OwnArgs, limits: Limits, format: Format) -> anyhow::Result<ExitCode> {
     let (start, question) = (Instant::now(), args.request().read()?);
@@ -34,7 +34,7 @@ pub(super) fn run(args: &OwnArgs, limits: Limits, format: Format) -> anyhow::Res
     let required: Vec<_> = args.require.iter().map(|guarantee| sentences::requirement(*guarantee, &answers)).collect();
     let is_violated = args.require.iter().any(|guarantee| answers.violates(*guarantee) == Possibility::May);
     print(&match format {
-        Format::Human => text(&result, &question, &worst_first, &required)?,
+        Format::Human => text(&result, &question, &worst_first, &required, args.verbose)?,
         Format::Json => {
             let required = args.require.iter().map(|guarantee| (guarantee.name(), holds(answers.violates(*guarantee))));
             let all = json!({
@@ -43,6 +43,7 @@ pub(super) fn run(args: &OwnArgs, limits: Limits, format: Format) -> anyhow::Res
                 "assumptions": sentences::assumptions(&question),
                 "answers": in_order.iter().map(|item| answer(&question, item)).collect::<Vec<_>>(),
                 "required": required.collect::<Value>(), "notes": question.notes, "unread": question.unread,
+                "sources": question.sources.iter().map(source).collect::<Value>(),
                 "summary": result, "seconds": start.elapsed().as_secs_f64(),
             });
             format!("{all}\n")
@@ -67,7 +68,7 @@ fn holds(violates: Possibility) -> Option<bool> {
 
 /// The headline of an earlier answer with the same example, or the same bounds.
 fn shown_before<'a>(all: &'a [Explanation<'_>], nth: usize) -> Option<&'a str> {
-    let shown = |item: &Explanation<'_>| (item.answer.example.clone(), item.bounds());
+    let shown = |item: &Explanation<'_>| (item.answer.example.clone(), evidence::bounds(item.answer));
     all[..nth].iter().find(|earlier| shown(earlier) == shown(&all[nth])).map(|earlier| earlier.headline.as_str())
 }
 
@@ -76,15 +77,35 @@ fn text(
     question: &Question,
     all: &[Explanation<'_>],
     required: &[String],
+    is_verbose: bool,
 ) -> Result<String, std::fmt::Error> {
     let mut out = format!("{result}\n\n");
     for item in all {
         writeln!(out, "{}", item.headline)?;
-        item.advice.iter().chain(&item.availability()).try_for_each(|sentence| writeln!(out, "    {sentence}"))?;
+        let is_own = item.group.is_some_and(|group| group.log == Log::Topic);
+        let availability = item.availability().filter(|_| is_own || is_verbose);
+        item.advice.iter().chain(&availability).try_for_each(|sentence| writeln!(out, "    {sentence}"))?;
     }
-    writeln!(out, "\n{}", sentences::protocol(question))?;
-    sentences::assumptions(question).iter().try_for_each(|line| writeln!(out, "{line}"))?;
+    writeln!(out, "\nSettings:")?;
+    sentences::sources(question).iter().try_for_each(|line| writeln!(out, "    {line}"))?;
     sentences::warnings(question).iter().try_for_each(|line| writeln!(out, "Note: {line}"))?;
+    writeln!(out, "\n{}", sentences::protocol(question))?;
+    match is_verbose {
+        true => write_evidence(&mut out, question, all)?,
+        false => writeln!(
+            out,
+            "\"Never\" holds within explored bounds. --verbose shows them, the assumptions and the examples."
+        )?,
+    }
+    if !required.is_empty() {
+        writeln!(out, "\n{}", required.join("\n"))?;
+    }
+    Ok(out)
+}
+
+/// Writes the assumptions, and each answer's example or bounds.
+fn write_evidence(out: &mut String, question: &Question, all: &[Explanation<'_>]) -> std::fmt::Result {
+    sentences::assumptions(question).iter().try_for_each(|line| writeln!(out, "{line}"))?;
     for (nth, item) in all.iter().enumerate() {
         writeln!(out, "\n== {}", item.headline)?;
         item.details.iter().try_for_each(|sentence| writeln!(out, "  {sentence}"))?;
@@ -92,19 +113,24 @@ fn text(
             (Some(_), Some(earlier)) => writeln!(out, "  The example is the same as for \"{earlier}\"")?,
             (None, Some(earlier)) => writeln!(out, "  The faults and bounds are the same as for \"{earlier}\"")?,
             (Some(example), None) => {
-                let origin = format!("A shortest example in {}:", item.bounds().concat());
-                counterexample::write(&mut out, "  ", example, &origin)?;
+                let origin = format!("A shortest example in {}:", evidence::bounds(item.answer).concat());
+                counterexample::write(out, "  ", example, &origin)?;
             }
             (None, None) => {
-                writeln!(out, "  {}", item.faults())?;
-                item.bounds().iter().try_for_each(|bound| writeln!(out, "    {bound}"))?;
+                writeln!(out, "  {}", evidence::faults(item.answer))?;
+                evidence::bounds(item.answer).iter().try_for_each(|bound| writeln!(out, "    {bound}"))?;
             }
         }
     }
-    if !required.is_empty() {
-        writeln!(out, "\n{}", required.join("\n"))?;
-    }
-    Ok(out)
+    Ok(())
+}
+
+fn source((part, entry): &(&str, Entry)) -> Value {
+    let place = if let Origin::Line(place, _) = &entry.origin { Some(place) } else { None };
+    json!({
+        "of": part, "setting": entry.key, "value": entry.value.trim(), "from": entry.origin.to_string(),
+        "file": place.map(|place| &*place.file), "line": place.and_then(|place| place.line),
+    })
 }
 
 fn answer(question: &Question, item: &Explanation<'_>) -> Value {
@@ -119,16 +145,12 @@ fn answer(question: &Question, item: &Explanation<'_>) -> Value {
         Anomaly::Twice => "twice",
     };
     let (faults, unexplored) = answer.faults();
-    let example = |example: &Counterexample| {
-        let Counterexample { model, bound, steps, wrong, marks, .. } = example;
-        json!({"model": model, "bound": bound, "steps": steps, "wrong": wrong, "marks": marks})
-    };
     json!({
         "question": name, "answer": (answer.possibility != Possibility::Undecided).then_some(answer.possibility),
         "sentence": item.headline, "topics": item.group.map(|group| &group.topics),
         "brokers_down": item.group.map(|group| group.availability),
-        "example": answer.example.as_ref().map(example),
-        "change": answer.remedy.as_ref().map(|changes| question.describe(changes)),
+        "example": answer.example.as_ref().map(evidence::example_json),
+        "change": question.repair(answer), "departure": question.departure(answer.anomaly).map(evidence::departure_json),
         "finding": answer.finding, "on_kafka": answer.on_kafka,
         "explored": answer.explored, "faults": faults, "unexplored": unexplored, "details": item.details,
     })
@@ -152,6 +174,7 @@ fn body(result: &str, question: &Question, all: &[Explanation<'_>], required: &[
             }
         }
         @for line in required { p { strong { (line) } } }
+        pre { (sentences::sources(question).join("\n")) }
         p { (sentences::protocol(question)) }
         @for line in sentences::assumptions(question) { p { (line) } }
         @for line in sentences::warnings(question) { p { mark { "Note:" } " " (line) } }
@@ -159,15 +182,15 @@ fn body(result: &str, question: &Question, all: &[Explanation<'_>], required: &[
             h2 id={ "answer-" (nth) } { (item.headline) }
             @for sentence in &item.details { p { (sentence) } }
             @if let Some(example) = &item.answer.example {
-                @let origin = html! { "A shortest example in " code { (item.bounds().concat()) } ":" };
+                @let origin = html! { "A shortest example in " code { (evidence::bounds(item.answer).concat()) } ":" };
                 (page::counterexample(example, origin, false))
             } @else {
-                p { (item.faults()) }
-                ul { @for bound in item.bounds() { li { code { (bound) } } } }
+                p { (evidence::faults(item.answer)) }
+                ul { @for bound in evidence::bounds(item.answer) { li { code { (bound) } } } }
             }
         }
         @for finding in findings {
-            h2 id=(finding.page) { "From specs/" (finding.page) }
+            h2 id=(finding.page) { "More: " code { "bellwether spec " (finding.page) } }
             @if let Some(paragraph) = crate::spec::introduction(finding.page) { p { (paragraph) } }
         }
     }

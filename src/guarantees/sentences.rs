@@ -3,13 +3,12 @@
 use bellwether_lint::answers::{Answers, Guarantee, Scoped, TopicGroup};
 use bellwether_lint::clients::Client;
 use bellwether_lint::question::{Question, internal_name};
-use bellwether_lint::settings::{abbreviated, printable};
-use bellwether_model::bound;
-use bellwether_model::guarantees::advice::{Anomaly, Answer, Availability, Explored, Finding, Log, Possibility, Topic};
+use bellwether_lint::settings::{Origin, abbreviated, printable};
+use bellwether_model::guarantees::advice::{Anomaly, Answer, Availability, Finding, Log, Possibility, Topic};
 use bellwether_model::kafka::Protocol;
 use bellwether_model::replication::{self, Acks};
 
-use crate::report::capitalised;
+use crate::report::{answer as evidence, capitalised};
 
 /// One answer, in words.
 pub(super) struct Explanation<'a> {
@@ -75,7 +74,7 @@ pub(super) fn protocol(question: &Question) -> &'static str {
         }
         _ => {
             "These answers are for the model of Apache Kafka 4.4 (--as kafka-4.4), which lacks some rules of \
-             Bellwether's protocol (specs/kafka.md)."
+             Bellwether's protocol (bellwether spec kafka.md)."
         }
     }
 }
@@ -89,7 +88,10 @@ pub(super) fn explain<'a>(question: &Question, all: Vec<Scoped<'a>>, is_complete
             answer,
             group,
             headline: topics.unwrap_or_default() + &headline(question, answer),
-            advice: advice(question, answer, is_complete, &mut explained),
+            advice: advice(question, answer, is_complete, &mut explained)
+                .into_iter()
+                .chain(group.and_then(two_replicas))
+                .collect(),
             details: details(question, answer, group),
         }
     };
@@ -144,13 +146,15 @@ fn advice(question: &Question, answer: &Answer, is_complete: bool, explained: &m
     let mut see = |finding: Finding| {
         let cause = if explained.contains(&finding) { String::new() } else { format!(": {}", finding.cause) };
         explained.push(finding);
-        format!("{cause} (specs/{})", finding.page)
+        format!("{cause} ({})", evidence::reference(&finding))
     };
-    all.extend(
-        answer.finding.map(|finding| format!("This comes from a rule that Apache Kafka lacks{}.", see(finding))),
-    );
-    match (&answer.remedy, answer.possibility) {
-        (Some(changes), _) => all.push(format!("To rule it out: {}.", question.describe(changes).join(", "))),
+    all.extend(answer.finding.map(|finding| format!("This is a defect of Apache Kafka{}.", see(finding))));
+    all.extend(question.departure(answer.anomaly).map(evidence::departure));
+    match (question.repair(answer), answer.possibility) {
+        (Some(changes), _) => all.push(format!("To rule it out: {}.", changes.join(", "))),
+        (None, Possibility::May) if answer.finding.is_some() && answer.anomaly == Anomaly::Lost(Log::Topic) => {
+            all.push("No sensible setting rules it out, so `bellwether lint` passes these settings.".to_owned());
+        }
         // A search that was stopped may have hidden a remedy.
         (None, Possibility::May) if is_complete => all.push("No setting rules it out.".to_owned()),
         (None, _) => {}
@@ -159,6 +163,16 @@ fn advice(question: &Question, answer: &Answer, is_complete: bool, explained: &m
     let on_kafka = |finding| format!("On Apache Kafka 4.4 it may happen{still}{}.", see(finding));
     all.extend(answer.on_kafka.map(on_kafka));
     all
+}
+
+/// Keeps a "never" for two replicas from looking better than the answer for three, which mentions a defect of Kafka.
+fn two_replicas(group: &TopicGroup) -> Option<String> {
+    let is_clean = group.lost.possibility == Possibility::Never && group.lost.on_kafka.is_none();
+    (is_clean && group.log == Log::Topic && group.settings[0].replicas == 2).then(|| {
+        "A rare defect of Apache Kafka needs a third replica, but three replicas are still the better choice \
+         (bellwether lint --explain kafka-defects)."
+            .to_owned()
+    })
 }
 
 fn details(question: &Question, answer: &Answer, group: Option<&TopicGroup>) -> Vec<String> {
@@ -261,6 +275,23 @@ pub(super) fn assumptions(question: &Question) -> Vec<String> {
     ]
 }
 
+/// The settings that the answers depend on, with a line for each source.
+pub(super) fn sources(question: &Question) -> Vec<String> {
+    let mut lines: Vec<(&str, &Origin, Vec<String>)> = Vec::new();
+    let mut of_defaults = std::collections::BTreeMap::new();
+    for (part, entry) in &question.sources {
+        let nth = match entry.origin {
+            Origin::Line(..) => lines.len(),
+            _ => *of_defaults.entry((part, entry.origin.to_string())).or_insert(lines.len()),
+        };
+        if nth == lines.len() {
+            lines.push((part, &entry.origin, Vec::new()));
+        }
+        lines[nth].2.push(printable(&format!("{}={}", entry.key, entry.value.trim())));
+    }
+    lines.into_iter().map(|(part, origin, settings)| format!("{part:<9} {} ({origin})", settings.join(", "))).collect()
+}
+
 /// The notes, and the topics that could not be read.
 pub(super) fn warnings(question: &Question) -> Vec<String> {
     let names: Vec<String> = question.unread.keys().cloned().collect();
@@ -276,24 +307,6 @@ impl Explanation<'_> {
     /// How many brokers may be down.
     pub(super) fn availability(&self) -> Option<String> {
         self.group.map(|group| available(group.log, group.settings[0].replicas, group.availability))
-    }
-
-    /// The kinds of faults that the bounds allow, and the kinds that they leave out.
-    pub(super) fn faults(&self) -> String {
-        let (with, without) = self.answer.faults();
-        let list = |faults: Vec<&str>| if faults.is_empty() { "none".to_owned() } else { faults.join(", ") };
-        format!("Faults in the bounds: {}. Not explored: {}.", list(with), list(without))
-    }
-
-    /// The bounds that were explored for a "never", or the bound of the example.
-    pub(super) fn bounds(&self) -> Vec<String> {
-        let explored = &self.answer.explored;
-        let shown = if self.answer.example.is_some() { &explored[explored.len() - 1..] } else { explored };
-        let line = |explored: &Explored| {
-            let recorded = if explored.recorded { ", from a recorded exploration" } else { "" };
-            format!("{} {} ({} states{recorded})", explored.model, bound::line(&explored.bound), explored.distinct)
-        };
-        shown.iter().map(line).collect()
     }
 }
 

@@ -50,10 +50,14 @@ pub(super) const PAGES: &[(&str, &str)] = pages![
     "findings/share-groups.md",
 ];
 
+/// The path and text of a page, by its path with or without `specs/`.
+pub(super) fn find(page: &str) -> Option<(&'static str, &'static str)> {
+    PAGES.iter().copied().find(|(path, _)| *path == page || path.strip_prefix("specs/") == Some(page))
+}
+
 /// The first paragraph of a page below `specs/`.
 pub(crate) fn introduction(page: &str) -> Option<&'static str> {
-    let (_, text) = PAGES.iter().find(|(path, _)| path.strip_prefix("specs/") == Some(page))?;
-    text.split("\n\n").nth(1)
+    find(page)?.1.split("\n\n").nth(1)
 }
 
 #[cfg(test)]

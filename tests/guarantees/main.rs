@@ -1,7 +1,8 @@
-//! `bellwether guarantees` from outside: explorations that are cut short, and its page options.
+//! `bellwether guarantees` and `lint` from outside. This file has explorations that are cut short, and the page options.
 //!
 //! A separate step of the gate checks that the page is up to date, because that needs an optimised build.
 
+mod lint;
 mod own;
 #[path = "../support/mod.rs"]
 mod support;

@@ -59,10 +59,10 @@ fn nothing_can_be_required_of_a_file_that_was_not_understood() {
     };
     let unread = [
         ("README.md", "# Orders\n\nThis service writes orders to Kafka, as fast as it can.\n"),
-        ("app.properties", "mp.messaging.outgoing.orders.acks=0\n"),
         ("app.properties", "KAFKA_PRODUCER_ACKS=0\n"),
         ("app.properties", "kafka.acksMode=0\n"),
-        ("app.json", r#"{"Kafka": {"Producer": {"Acks": "None"}}}"#),
+        ("app.toml", "[kafka]\nrequired_acks = 0\n"),
+        ("main.tf", "variable \"acks\" {}\n"),
     ];
     for (name, text) in unread {
         assert_eq!(code(name, text), Some(2), "{text}");
@@ -89,13 +89,18 @@ fn may_lose(server: &str, producer: &str, options: &str, change: &Value) {
 #[test]
 fn the_text_names_the_protocol_and_what_is_recorded() {
     let text = |options| String::from_utf8(run(&[("server", SAFE.as_bytes())], options).stdout).unwrap();
-    let design = text("--config server --require in-order");
+    let short = text("--config server");
+    assert!(short.lines().count() < 30 && !short.contains("states") && !short.contains("specs/"), "{short}");
+    assert!(short.contains("    brokers   min.insync.replicas=2 (server:2)\n"), "{short}");
+    let design = text("--config server --require in-order --verbose");
     assert!(design.starts_with("What is required (in-order) holds within the explored bounds.\n"), "{design}");
     assert!(design.contains("These answers are for Bellwether's protocol (--as design)"), "{design}");
-    assert!(design.contains("(specs/findings/reelected-leader.md)") && design.contains("from a recorded exploration"));
+    assert!(
+        design.contains("(bellwether spec leader.forgets-followers)") && design.contains("from a recorded exploration")
+    );
     assert!(design.ends_with("Required: in-order holds in the explored bounds.\n"), "{design}");
-    let kafka = text("--config server --as kafka-4.4");
-    assert!(kafka.contains("No setting rules it out.") && kafka.contains("29. "), "{kafka}");
+    let kafka = text("--config server --as kafka-4.4 --verbose");
+    assert!(kafka.contains("No sensible setting rules it out") && kafka.contains("29. "), "{kafka}");
 }
 
 #[test]
@@ -161,13 +166,8 @@ fn a_spring_file_configures_both_clients() {
                       spring.kafka.properties[max.in.flight.requests.per.connection]=1\n\
                       spring.kafka.producer.enable.idempotence=true\nspring.kafka.consumer.auto-offset-reset=earliest\n";
     for (name, text, option, note) in [
-        (
-            "application.YML",
-            yaml,
-            "--producer",
-            "line 12: spring.config.activate.on-profile makes its document conditional",
-        ),
-        ("application.properties", properties, "--config", "line 4: producer.enable.idempotence was not understood"),
+        ("application.YML", yaml, "--producer", "with profile prod. Choose with --select."),
+        ("application.properties", properties, "--config", "application.properties: line 4: "),
     ] {
         let (_, json) = ask_about(&[(name, text.as_bytes())], &format!("{option} {name} {ONLY_READ}"));
         let assumed = json["assumptions"].to_string();
@@ -180,16 +180,53 @@ fn a_spring_file_configures_both_clients() {
 }
 
 #[test]
+fn the_readers_of_lint_serve_too_and_each_value_names_its_source() {
+    let kafka = "apiVersion: kafka.strimzi.io/v1beta2\nkind: Kafka\nmetadata: {name: a}\nspec:\n  kafka:\n    version: 3.9.0\n    \
+                 replicas: 3\n    config:\n      default.replication.factor: 3\n      min.insync.replicas: 2\n";
+    let channels = "mp.messaging.outgoing.fast.connector=smallrye-kafka\nmp.messaging.outgoing.safe.connector=smallrye-kafka\n\
+                    mp.messaging.outgoing.safe.acks=all\n";
+    let files = [("kafka.yaml", kafka.as_bytes()), ("application.properties", channels.as_bytes())];
+    let options = "--config kafka.yaml --producer application.properties";
+    let source = |json: &Value, setting: &str| {
+        let source = json["sources"].as_array().unwrap().iter().find(|source| source["setting"] == setting).unwrap();
+        format!("{} {}", source["value"].as_str().unwrap(), source["from"].as_str().unwrap())
+    };
+    let (_, weakest) = ask_about(&files, options);
+    assert_eq!(of(&weakest, "lost")["change"], json!(["acks=all", "eligible.leader.replicas.version=1"]));
+    assert_eq!(source(&weakest, "min.insync.replicas"), "2 kafka.yaml:10");
+    assert_eq!(source(&weakest, "transaction.version"), "0 the default of Apache Kafka 3.9");
+    assert!(source(&weakest, "acks").starts_with("1 the default of SmallRye"), "{}", weakest["sources"]);
+    let (_, chosen) = ask_about(&files, &format!("{options} --select safe --require in-order"));
+    assert_eq!((source(&chosen, "acks"), &chosen["ok"]), ("all application.properties:3".to_owned(), &json!(true)));
+    for more in ["--require in-order", "--select other"] {
+        assert_eq!(run(&files, &format!("{options} {more}")).status.code(), Some(2), "{more}");
+    }
+}
+
+#[test]
+fn a_client_that_departs_from_the_model_gets_may_and_a_reproduction() {
+    for (client, settings, guarantee, question) in
+        [("kafkajs", "idempotent=true", "no-loss", "lost"), ("librdkafka", "max.in.flight=1", "in-order", "reordered")]
+    {
+        let (code, json) = ask(SAFE, settings, &format!("--client {client} --require {guarantee}"));
+        let answer = of(&json, question);
+        assert!(code == 1 && answer["answer"] == "may" && answer["change"].is_array(), "{answer}");
+        let explained = crate::support::bellwether(["spec", answer["departure"]["id"].as_str().unwrap()]);
+        assert!(explained.stdout.starts_with(b"deviation[client."), "{answer}");
+    }
+}
+
+#[test]
 fn settings_that_are_not_understood_are_named_without_their_values() {
     let clients = "min.insync.replicas=2\nrequest.required.acks=secret\nlinger.ms=5\nRETRIES=3\n\
-                   mp.messaging.outgoing.orders.acks=1\ncallbacks=2\n";
+                   orders.acks=1\ncallbacks=2\n";
     let (_, json) = ask("min.insync.replica=2\nKAFKA_DEFAULT_REPLICATION_FACTOR=3\nlog.dirs=a", clients, ONLY_READ);
     let notes: Vec<&str> = json["notes"].as_array().unwrap().iter().map(|note| note.as_str().unwrap()).collect();
     let expected = [
         "clients: line 4: RETRIES is read as retries. Check that it takes effect in this spelling.",
         "clients: line 1: min.insync.replicas was not used: it is a setting of brokers or topics.",
         "clients: line 2: request.required.acks was not used: it is a setting of another client (--client librdkafka).",
-        "clients: line 5: mp.messaging.outgoing.orders.acks was not understood. Do you mean acks?",
+        "clients: line 5: orders.acks was not understood. Do you mean acks?",
         "server: line 1: min.insync.replica was not understood. Do you mean min.insync.replicas?",
         "server: line 2: KAFKA_DEFAULT_REPLICATION_FACTOR was not understood. Do you mean default.replication.factor?",
     ];
@@ -204,13 +241,13 @@ fn a_share_consumer_is_told_that_the_answers_are_not_for_it() {
 
 #[test]
 fn bad_input_is_refused_with_its_place() {
-    let large = vec![b'#'; (1 << 20) + 1];
+    let large = vec![b'#'; (4 << 20) + 1];
     for (name, bytes, options, error) in [
         ("f", &b"\nacks=2"[..], "--producer f", "f: line 2: acks is '2', but must be one of all, -1, 1, 0"),
         ("f", b"acks=${ACKS}\x1b", "--producer f", "'${ACKS}\\u{1b}'"),
         ("f", b"min.insync.replicas=0", "--config f", "a number of at least 1"),
         ("f.yml", b"a: b\nc: [", "--consumer f.yml", "f.yml: line "),
-        ("f", &large, "--config f", "at most 1 MiB"),
+        ("f", &large, "--config f", "at most 4 MiB"),
         ("f", b"", "--config missing", "missing: No such file"),
         ("f", b"security.protocol=TLS", "--bootstrap 127.0.0.1:1 --command-config f", "is not PLAINTEXT, SSL"),
         ("f", b"", "groups --config f", "cannot be used with"),

@@ -1,0 +1,109 @@
+//! `bellwether lint`: points at the lines of a repository that can lose a record.
+
+mod annotations;
+mod explain;
+mod human;
+
+use std::path::PathBuf;
+use std::process::ExitCode;
+
+use bellwether_lint::answers::Guarantee;
+use bellwether_lint::checks::{Check, Severity};
+use bellwether_lint::report::{self, Finding, Options, Report, Unread};
+use bellwether_lint::version::Version;
+use serde_json::{Value, json};
+
+use crate::report::print;
+
+/// Find Kafka's settings in a repository, and point at the lines that can lose a record.
+///
+/// The command reads the files of brokers, Compose, Kubernetes, Strimzi, Helm and Terraform, the output of Kafka's
+/// tools, and the settings of clients and frameworks. It does not read source code. The model of Apache Kafka decides
+/// what each cluster, topic, channel and profile allows if one crash loses unflushed data.
+///
+/// A possible loss of acknowledged records or committed offsets is an error. Duplicates, reordering, missed records, and
+/// a loss that only an upgrade removes are warnings. The comment `bellwether: allow ID`, on a line or above it, accepts a
+/// finding. Paths in .gitignore and .bellwetherignore are skipped.
+///
+/// Exit codes: 0 no error was found; 1 an error was found; 2 wrong usage; 3 a setting that matters could not be read.
+#[derive(clap::Args, Debug)]
+#[command(after_help = "Examples:
+  bellwether lint
+  bellwether lint deploy/ --kafka-version 3.9 --require no-duplicate,in-order
+  bellwether lint --format sarif > bellwether.sarif
+  helm template ./chart | bellwether lint -
+  bellwether lint --explain min-insync-replicas")]
+pub struct Args {
+    /// Files and folders, or - for standard input [default: .]
+    #[arg(value_name = "PATH")]
+    paths: Vec<PathBuf>,
+    /// The version of Kafka, from 3.0 to 4.4, where the files name none [default: 4.4]
+    #[arg(long, value_name = "VERSION")]
+    kafka_version: Option<Version>,
+    /// Make the warnings that break these guarantees errors
+    #[arg(long, value_enum, value_name = "GUARANTEE,…", value_delimiter = ',')]
+    require: Vec<Guarantee>,
+    /// Explain a finding with its shortest example and the bounds. With a PATH, use the settings of its first such finding
+    #[arg(long, value_enum, value_name = "ID", ignore_case = true)]
+    explain: Option<Check>,
+    /// Output format
+    #[arg(long, value_enum, default_value_t = Format::Human)]
+    format: Format,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, Debug, clap::ValueEnum)]
+enum Format {
+    Human,
+    Json,
+    /// SARIF 2.1.0, for code scanning
+    Sarif,
+    /// Commands with which GitHub Actions annotates a pull request
+    Github,
+}
+
+/// Lints the paths, or explains a finding.
+pub fn run(args: Args) -> anyhow::Result<ExitCode> {
+    let options = Options { version: args.kafka_version, required: args.require };
+    if let Some(check) = args.explain {
+        anyhow::ensure!(matches!(args.format, Format::Human | Format::Json), "--explain prints only text or JSON");
+        let report = (!args.paths.is_empty()).then(|| report::lint(&args.paths, &options)).transpose()?;
+        let finding = report.iter().flat_map(|report| &report.findings).find(|finding| finding.check == check);
+        return print(&explain::explain(check, finding, args.format == Format::Json)?).map(|()| ExitCode::SUCCESS);
+    }
+    let paths = if args.paths.is_empty() { vec![PathBuf::from(".")] } else { args.paths };
+    let report = report::lint(&paths, &options)?;
+    let code = match (report.count(Severity::Error), report.unread.len()) {
+        (0, 0) => 0,
+        (0, _) => 3,
+        _ => 1,
+    };
+    print(&match args.format {
+        Format::Human => human::text(&report),
+        Format::Json => format!("{}\n", as_json(&report, code == 0)),
+        Format::Sarif => format!("{:#}\n", annotations::sarif(&report)),
+        Format::Github => annotations::github(&report),
+    })?;
+    Ok(ExitCode::from(code))
+}
+
+fn as_json(report: &Report, ok: bool) -> Value {
+    let finding = |Finding { check, severity, place, message, fix, .. }: &Finding| {
+        json!({
+            "id": check.id(), "severity": severity.name(), "file": &*place.file, "line": place.line,
+            "message": message, "fix": fix,
+        })
+    };
+    let unread = |Unread { place, why }: &Unread| json!({"file": &*place.file, "line": place.line, "why": why});
+    let read = &report.read;
+    json!({
+        "command": "lint", "ok": ok, "summary": human::summary(report),
+        "findings": report.findings.iter().map(finding).collect::<Value>(),
+        "unread": report.unread.iter().map(unread).collect::<Value>(),
+        "allowed": report.allowed,
+        "read": {
+            "files": read.files.iter().map(|file| &**file).collect::<Value>(),
+            "clusters": read.clusters, "topics": read.topics, "producers": read.producers, "consumers": read.consumers,
+            "kafka_versions": read.versions.iter().map(Version::to_string).collect::<Value>(),
+        },
+    })
+}

@@ -1,0 +1,84 @@
+//! The formats with which findings annotate a pull request: SARIF, and the workflow commands of GitHub Actions.
+
+use std::path::Path;
+
+use bellwether_lint::checks::{Check, Severity};
+use bellwether_lint::report::{Report, UNREAD};
+use bellwether_lint::source::Place;
+use serde_json::{Value, json};
+
+const UNREAD_TITLE: &str = "A setting that matters could not be read.";
+const UNREAD_EXPLANATION: &str = "What could not be read is never a pass. Give the value a default, lint the rendered \
+                                  file, or accept the line with the comment `bellwether: allow unread`.";
+
+/// A finding, or something that was not read.
+struct Annotation<'a> {
+    id: String,
+    severity: Severity,
+    place: &'a Place,
+    text: String,
+}
+
+fn annotations(report: &Report) -> impl Iterator<Item = Annotation<'_>> {
+    let findings = report.findings.iter().map(|finding| Annotation {
+        id: finding.check.id(),
+        severity: finding.severity,
+        place: &finding.place,
+        text: finding.message.clone()
+            + &finding.fix.as_ref().map(|fix| format!(" To repair it, {fix}.")).unwrap_or_default(),
+    });
+    findings.chain(report.unread.iter().map(|unread| Annotation {
+        id: UNREAD.to_owned(),
+        severity: Severity::Warning,
+        place: &unread.place,
+        text: unread.why.clone(),
+    }))
+}
+
+pub(super) fn sarif(report: &Report) -> Value {
+    let rule = |id: String, title: &str, explanation: &str, severity: Severity| {
+        json!({
+            "id": id, "shortDescription": {"text": title}, "fullDescription": {"text": explanation},
+            "help": {"text": explanation}, "defaultConfiguration": {"level": severity.name()},
+        })
+    };
+    let rules = Check::all().iter().map(|check| rule(check.id(), check.title(), check.explanation(), check.severity()));
+    let rules: Value =
+        rules.chain([rule(UNREAD.to_owned(), UNREAD_TITLE, UNREAD_EXPLANATION, Severity::Warning)]).collect();
+    let result = |Annotation { id, severity, place, text }| {
+        // GitHub shows a result only if it has a line.
+        let location =
+            json!({"artifactLocation": {"uri": uri(&place.file)}, "region": {"startLine": place.line.unwrap_or(1)}});
+        json!({"ruleId": id, "level": severity.name(), "message": {"text": text}, "locations": [{"physicalLocation": location}]})
+    };
+    json!({
+        "$schema": "https://docs.oasis-open.org/sarif/sarif/v2.1.0/errata01/os/schemas/sarif-schema-2.1.0.json",
+        "version": "2.1.0",
+        "runs": [{
+            "tool": {"driver": {"name": "bellwether lint", "version": env!("CARGO_PKG_VERSION"), "rules": rules}},
+            "results": annotations(report).map(result).collect::<Value>(),
+        }],
+    })
+}
+
+fn uri(file: &str) -> String {
+    let escaped = |part: &str| form_urlencoded::byte_serialize(part.as_bytes()).collect::<String>().replace('+', "%20");
+    let path = file.split('/').map(escaped).collect::<Vec<_>>().join("/");
+    if Path::new(file).is_absolute() { format!("file://{path}") } else { path }
+}
+
+pub(super) fn github(report: &Report) -> String {
+    let data = |text: &str| text.replace('%', "%25").replace('\r', "%0D").replace('\n', "%0A");
+    let command = |Annotation { id, severity, place, text }| {
+        let level = if severity == Severity::Note { "notice" } else { severity.name() };
+        let file = data(&place.file).replace(':', "%3A").replace(',', "%2C");
+        format!(
+            "::{level} file={file},line={},title=bellwether lint ({id})::{}\n",
+            place.line.unwrap_or(1),
+            data(&text)
+        )
+    };
+    // The summary has the note about Kafka's own defects, which would otherwise annotate every pull request.
+    let shown = annotations(report).filter(|annotation| annotation.id != Check::KafkaDefects.id());
+    super::human::summary(report) + "\n" + &shown.map(command).collect::<String>()
+}
