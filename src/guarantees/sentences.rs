@@ -152,8 +152,8 @@ fn advice(question: &Question, answer: &Answer, is_complete: bool, explained: &m
     all.extend(question.departure(answer.anomaly).map(evidence::departure));
     match (question.repair(answer), answer.possibility) {
         (Some(changes), _) => all.push(format!("To rule it out: {}.", changes.join(", "))),
-        (None, Possibility::May) if answer.finding.is_some() && answer.anomaly == Anomaly::Lost(Log::Topic) => {
-            all.push("No sensible setting rules it out, so `bellwether lint` passes these settings.".to_owned());
+        (None, Possibility::May) if answer.finding.is_some() && is_complete => {
+            all.push("No sensible setting rules it out, so `bellwether lint` does not fail on it.".to_owned());
         }
         // A search that was stopped may have hidden a remedy.
         (None, Possibility::May) if is_complete => all.push("No setting rules it out.".to_owned()),
