@@ -1,0 +1,297 @@
+//! Overlays profiles on a base, and finds the clients that differ between them. Micronaut calls them environments.
+
+use std::cell::RefCell;
+use std::collections::{BTreeMap, HashMap, HashSet};
+use std::rc::Rc;
+
+use crate::clients::{self, ACKS, AUTO_COMMIT, IDEMPOTENCE, IN_FLIGHT, ISOLATION, PROTOCOL, RESET, RETRIES};
+use crate::found::{Application, Config, Found, Spelling, Unread};
+use crate::placeholders;
+use crate::readers::streams;
+use crate::settings::{Entry, same_name};
+use crate::source::Place;
+
+/// Each profile costs as much as the base, so their number is limited.
+pub const MAX_PROFILES: usize = 64;
+pub const SERVERS: &str = "bootstrap.servers";
+
+const OF_PRODUCERS: [&str; 5] = [ACKS, IDEMPOTENCE, RETRIES, IN_FLIGHT, clients::TRANSACTIONAL_ID];
+const OF_CONSUMERS: [&str; 4] = [AUTO_COMMIT, RESET, ISOLATION, PROTOCOL];
+const OF_STREAMS: [&str; 6] = [
+    "application.id",
+    "processing.guarantee",
+    "replication.factor",
+    "topic.replication.factor",
+    "topic.min.insync.replicas",
+    "topic.unclean.leader.election.enable",
+];
+
+#[derive(Clone, Copy, PartialEq, Eq, Hash)]
+pub enum Role {
+    Producer,
+    Consumer,
+    Streams,
+}
+
+impl Role {
+    /// The settings that matter. A fixed list keeps the cost of a client independent of the number of shared keys.
+    pub fn settings(self) -> Vec<String> {
+        let with = |prefix: &str, names: &[&str]| names.iter().map(|name| format!("{prefix}{name}")).collect();
+        match self {
+            Role::Producer => with("", &OF_PRODUCERS),
+            Role::Consumer => with("", &OF_CONSUMERS),
+            Role::Streams => [
+                with("", &[SERVERS, "min.insync.replicas"]),
+                with("", &OF_STREAMS),
+                with("", &OF_PRODUCERS),
+                with("", &OF_CONSUMERS),
+                with("producer.", &OF_PRODUCERS),
+                with("consumer.", &OF_CONSUMERS),
+                with("main.consumer.", &OF_CONSUMERS),
+            ]
+            .concat(),
+        }
+    }
+}
+
+/// The setting that matters and that `name` equals, apart from letter case and punctuation.
+pub fn setting_like(name: &str) -> Option<&'static str> {
+    OF_PRODUCERS.into_iter().chain(OF_CONSUMERS).chain(OF_STREAMS).find(|setting| same_name(setting, name))
+}
+
+/// The name of the variable that sets a property.
+pub fn variable(name: &str) -> String {
+    name.to_ascii_uppercase().replace(|c: char| !c.is_ascii_alphanumeric(), "_")
+}
+
+pub struct Property {
+    /// The key without its profile. That of a variable is in the form that [`variable`] gives.
+    pub name: String,
+    pub entry: Entry,
+    pub place: Place,
+    /// The higher one wins, whatever the profile.
+    pub ordinal: u32,
+    pub is_variable: bool,
+    /// The framework does not find the property under its name. It still shows what the application has.
+    pub is_ignored: bool,
+}
+
+impl Property {
+    /// The rest of the name, if it starts with `prefix` or with the variable for it.
+    pub fn after(&self, prefix: &str) -> Option<&str> {
+        if self.is_variable { self.name.strip_prefix(&variable(prefix)) } else { self.name.strip_prefix(prefix) }
+    }
+
+    /// Writes a setting that starts with `prefix` as this property is written, with the same profile.
+    pub fn spelling(&self, prefix: &str) -> Spelling {
+        if self.is_variable {
+            let key = variable(&self.entry.key);
+            Spelling::prefixed(&format!("{}{prefix}", key.strip_suffix(&self.name).unwrap_or_default())).as_variables()
+        } else {
+            Spelling::prefixed(&format!("{}{prefix}", self.entry.key.strip_suffix(&self.name).unwrap_or_default()))
+        }
+    }
+}
+
+/// The properties of the base, or those of one profile.
+#[derive(Default)]
+pub struct Layer {
+    /// What follows "with" in the name of a client, such as `profile prod`.
+    pub title: String,
+    properties: Vec<Rc<Property>>,
+    /// The property that wins, for each name and for `Property::is_variable`.
+    winners: HashMap<(String, bool), Rc<Property>>,
+    places: HashSet<Place>,
+    is_wanted: bool,
+}
+
+#[derive(Default)]
+pub struct Layers {
+    base: Layer,
+    /// The keys are in the form that [`variable`] gives, because variables can name a profile too.
+    profiles: BTreeMap<String, Layer>,
+    /// The first line of a profile beyond [`MAX_PROFILES`].
+    excess: Option<Place>,
+    /// The names that were looked up. Their lines are either used or overridden.
+    asked: RefCell<HashSet<String>>,
+}
+
+impl Layers {
+    /// Adds a property to the base, or to a profile with this name and title. Between equals, the later one wins.
+    pub fn add(&mut self, profile: Option<(&str, &str)>, property: Rc<Property>, is_wanted: bool) {
+        let layer = match profile.map(|(name, title)| (variable(name), title)) {
+            None => &mut self.base,
+            Some((name, _)) if self.profiles.len() == MAX_PROFILES && !self.profiles.contains_key(&name) => {
+                self.excess.get_or_insert_with(|| property.place.clone());
+                return;
+            }
+            Some((name, title)) => {
+                self.profiles.entry(name).or_insert_with(|| Layer { title: title.to_owned(), ..Layer::default() })
+            }
+        };
+        layer.is_wanted |= is_wanted;
+        layer.places.insert(property.place.clone());
+        let winner = layer.winners.entry((property.name.clone(), property.is_variable)).or_insert(property.clone());
+        if (!property.is_ignored, property.ordinal) >= (!winner.is_ignored, winner.ordinal) {
+            *winner = property.clone();
+        }
+        layer.properties.push(property);
+    }
+
+    pub fn profiles(&self) -> impl Iterator<Item = &String> {
+        self.profiles.keys()
+    }
+
+    /// The base with these profiles. A later profile overrides an earlier one.
+    pub fn view(&self, profiles: &[String]) -> View<'_> {
+        let active = profiles.iter().filter_map(|profile| self.profiles.get(&variable(profile)));
+        View { all: self, layers: [&self.base].into_iter().chain(active).collect() }
+    }
+
+    pub fn properties(&self) -> impl Iterator<Item = &Property> {
+        [&self.base].into_iter().chain(self.profiles.values()).flat_map(|layer| &layer.properties).map(|one| &**one)
+    }
+
+    /// The properties of the files that the user asked about.
+    pub fn wanted(&self) -> impl Iterator<Item = &Property> {
+        let layers = [&self.base].into_iter().chain(self.profiles.values()).filter(|layer| layer.is_wanted);
+        layers.flat_map(|layer| &layer.properties).map(|one| &**one)
+    }
+
+    /// Accounts for the lines that were looked up, and for the profiles that were left out.
+    pub fn finish(&self, found: &mut Found) {
+        let asked = self.asked.borrow();
+        for property in self.properties().filter(|property| asked.contains(&property.name)) {
+            found.explain(&property.place);
+        }
+        if let Some(place) = &self.excess {
+            found.unread(place, format!("Only {MAX_PROFILES} profiles of an application are read."));
+        }
+    }
+}
+
+/// The properties that an application sees while some profiles are active.
+pub struct View<'a> {
+    all: &'a Layers,
+    layers: Vec<&'a Layer>,
+}
+
+impl<'a> View<'a> {
+    pub fn properties(&self) -> impl Iterator<Item = &'a Property> {
+        self.layers.iter().flat_map(|layer| &layer.properties).map(|one| &**one)
+    }
+
+    fn winner(&self, keys: &[(String, bool)]) -> Option<&'a Property> {
+        self.all.asked.borrow_mut().extend(keys.iter().map(|(name, _)| name.clone()));
+        let candidates = self.layers.iter().flat_map(|layer| keys.iter().filter_map(|key| layer.winners.get(key)));
+        candidates.max_by_key(|property| (!property.is_ignored, property.ordinal)).map(|one| &**one)
+    }
+
+    /// The line or variable that sets a property, even if the framework ignores it.
+    pub fn written(&self, name: &str) -> Option<&'a Property> {
+        self.winner(&[(name.to_owned(), false), (variable(name), true)])
+    }
+
+    /// The same without variables.
+    pub fn in_files(&self, name: &str) -> Option<&'a Property> {
+        self.winner(&[(name.to_owned(), false)])
+    }
+
+    /// The value of a property, without placeholders. `None` if it is empty.
+    pub fn get(&self, name: &str) -> Option<Entry> {
+        self.resolved(self.written(name).filter(|property| !property.is_ignored)?)
+    }
+
+    /// Resolves placeholders. If another line holds the whole value, the result is the entry of that line.
+    pub fn resolved(&self, property: &Property) -> Option<Entry> {
+        let visited = RefCell::new(Vec::new());
+        let value = placeholders::resolve(&property.entry.value, &|name| {
+            let found = self.written(name).filter(|one| !one.is_ignored && !one.entry.value.is_empty())?;
+            visited.borrow_mut().push(&found.entry);
+            Some(found.entry.value.clone())
+        });
+        let holds = |entry: &&Entry| !entry.value.contains("${") && entry.value == value;
+        let holder = visited.into_inner().into_iter().rfind(holds).unwrap_or(&property.entry);
+        (!value.trim().is_empty()).then(|| holder.with_value(value.trim()))
+    }
+
+    /// The settings under these prefixes, of which a later one overrides an earlier one.
+    pub fn entries(&self, role: Role, prefixes: &[&str]) -> Vec<Entry> {
+        let entry = |name: &String| {
+            let all: Vec<Entry> = prefixes.iter().filter_map(|prefix| self.get(&format!("{prefix}{name}"))).collect();
+            Some(all.last()?.renamed(name))
+        };
+        role.settings().iter().filter_map(entry).collect()
+    }
+
+    /// Whether a switch is plainly off. One with a placeholder is there to be turned on, so it does not count.
+    pub fn is_off(&self, name: &str) -> bool {
+        let switch = self.written(name).filter(|property| !property.is_ignored);
+        switch.is_some_and(|property| ["false", "0", "no", "n", "off"].contains(&&*property.entry.word()))
+    }
+
+    /// The last of these layers that has one of the lines.
+    fn holder(&self, places: &[&Place]) -> Option<&'a Layer> {
+        self.layers[1..].iter().rfind(|layer| places.iter().any(|place| layer.places.contains(place))).copied()
+    }
+}
+
+/// A client as one view shows it.
+pub struct Client {
+    pub name: String,
+    pub role: Role,
+    pub cluster: Option<String>,
+    pub config: Config,
+    /// The sources of its settings that cannot be read.
+    pub unread: Vec<Unread>,
+}
+
+impl Client {
+    fn lines(&self) -> Vec<&Place> {
+        self.config.entries.iter().filter_map(Entry::place).collect()
+    }
+
+    pub fn report(self, found: &mut Found) {
+        let Client { name, role, cluster, mut config, unread } = self;
+        config.is_partial |= !unread.is_empty();
+        found.unread.extend(unread);
+        let (producer, consumer) = match role {
+            Role::Producer => (Some(config), None),
+            Role::Consumer => (None, Some(config)),
+            Role::Streams => return streams::add(&name, &config, found),
+        };
+        found.applications.push(Application { name, cluster, client: clients::Client::Java, producer, consumer });
+    }
+}
+
+/// The clients of the application as it runs by default, and those that differ from them in one of the `others` views.
+pub fn distinct(default: &View, others: &[View], clients: &dyn Fn(&View) -> Vec<Client>) -> Vec<Client> {
+    let usual = if default.layers.iter().any(|layer| layer.is_wanted) { clients(default) } else { Vec::new() };
+    let by_name: HashMap<_, _> = usual.iter().map(|client| ((client.name.as_str(), client.role), client)).collect();
+    let mut different = Vec::new();
+    for view in others {
+        let Some(layer) = view.layers[1..].last().filter(|layer| layer.is_wanted) else { continue };
+        let differs = |client: &Client| {
+            let Some(usual) = by_name.get(&(client.name.as_str(), client.role)) else { return true };
+            // Settings for production alone are a repair. They must not cause findings about development and tests.
+            if ["profile dev", "profile test"].contains(&layer.title.as_str()) {
+                return client.lines().iter().any(|line| layer.places.contains(line) && !usual.lines().contains(line));
+            }
+            (&client.config.entries, &client.config.place, &client.unread)
+                != (&usual.config.entries, &usual.config.place, &usual.unread)
+        };
+        different.extend(clients(view).into_iter().filter(differs).map(|client| with(client, Some(layer))));
+    }
+    let named = |client: Client| {
+        let layer = default.holder(&[client.lines(), vec![&client.config.place]].concat());
+        with(client, layer)
+    };
+    usual.into_iter().map(named).chain(different).collect()
+}
+
+fn with(client: Client, layer: Option<&Layer>) -> Client {
+    match layer {
+        Some(layer) => Client { name: format!("{} with {}", client.name, layer.title), ..client },
+        None => client,
+    }
+}
