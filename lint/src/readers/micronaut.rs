@@ -18,13 +18,15 @@ use crate::source::{Format, Node};
 
 const LAYOUT: Layout = Layout { stems: &["application", "bootstrap"], has_config_folder: false };
 const SHARED: &str = "kafka.";
-/// The prefix of each kind of client, and what a sentence calls one.
-const KINDS: [(&str, Role, &str); 3] = [
+const KINDS: [Kind; 3] = [
     ("kafka.producers.", Role::Producer, "producer"),
     ("kafka.consumers.", Role::Consumer, "consumer"),
     ("kafka.streams.", Role::Streams, "stream"),
 ];
 const DEFAULT: &str = "default";
+
+/// The prefix of a kind of client, its role, and what a sentence calls one.
+type Kind = (&'static str, Role, &'static str);
 
 pub(super) fn read(repository: &Repository, found: &mut Found) {
     clients(repository, found).into_iter().for_each(|client| client.report(found));
@@ -50,7 +52,8 @@ fn clients(repository: &Repository, found: &mut Found) -> Vec<Client> {
     all
 }
 
-/// `AbstractPropertySourceLoader` puts the file of an environment above every base file, and variables above both.
+/// `AbstractPropertySourceLoader` puts the file of an environment above every base file, and variables above both. In a
+/// trial, YAML won over properties at the same level.
 fn layers(group: &Group) -> Layers {
     let mut layers = Layers::default();
     let has_files = group.files.iter().any(|file| file.format != Format::Variables);
@@ -66,11 +69,10 @@ fn layers(group: &Group) -> Layers {
             None => None,
         };
         for mut entry in file.parts.iter().flat_map(Node::entries) {
-            let Some(place) = entry.place().cloned() else { continue };
             // The first of a list of bootstrap servers is enough to name the cluster.
             entry.key.truncate(entry.key.strip_suffix("[0]").unwrap_or(&entry.key).len());
             let name = if is_variable { variable(&entry.key) } else { entry.key.clone() };
-            let property = Rc::new(Property { name, entry, place, ordinal, is_variable, is_ignored: false });
+            let Some(property) = Property::new(name, entry, ordinal, file.format).map(Rc::new) else { continue };
             layers.add(profile.as_ref().map(|(name, title)| (*name, title.as_str())), property, file.is_wanted);
         }
     }
@@ -85,16 +87,14 @@ fn is_micronaut(group: &Group, layers: &Layers, repository: &Repository) -> bool
     }
     let build = group.build_file(repository);
     let has_structure = has("kafka.bootstrap.servers")
-        && layers.properties().any(|property| split(property).is_some_and(|(kind, ..)| kind.1 != Role::Streams));
-    let has_default = KINDS.iter().any(|(prefix, ..)| has(&format!("{prefix}{DEFAULT}.")));
+        && layers
+            .properties()
+            .filter_map(split)
+            .any(|((_, role, _), name, _)| role != Role::Streams || name == DEFAULT);
     let is_other =
         has("spring.") || has("quarkus.") || ["springframework", "quarkus"].iter().any(|id| build.contains(id));
-    has("micronaut.")
-        || build.contains("io.micronaut")
-        || !is_other && (has_structure || has_default && has("kafka.bootstrap.servers"))
+    has("micronaut.") || build.contains("io.micronaut") || has_structure && !is_other
 }
-
-type Kind = (&'static str, Role, &'static str);
 
 /// The kind and the name of the client that a property belongs to, and the rest of its key.
 fn split(property: &Property) -> Option<(Kind, String, String)> {

@@ -9,10 +9,12 @@ use crate::found::{Application, Config, Found, Spelling, Unread};
 use crate::placeholders;
 use crate::readers::streams;
 use crate::settings::{Entry, same_name};
-use crate::source::Place;
+use crate::source::{Format, Place};
 
 /// Each profile costs as much as the base, so their number is limited.
 pub const MAX_PROFILES: usize = 64;
+/// Each client copies the shared settings, so their length is limited too. No setting that matters is this long.
+const MAX_LENGTH: usize = 5 << 10;
 pub const SERVERS: &str = "bootstrap.servers";
 
 const OF_PRODUCERS: [&str; 5] = [ACKS, IDEMPOTENCE, RETRIES, IN_FLIGHT, clients::TRANSACTIONAL_ID];
@@ -77,6 +79,15 @@ pub struct Property {
 }
 
 impl Property {
+    /// `None` if the key is too long.
+    pub fn new(name: String, mut entry: Entry, ordinal: u32, format: Format) -> Option<Property> {
+        if let Some((end, _)) = entry.value.char_indices().nth(MAX_LENGTH) {
+            entry.value.replace_range(end.., "…");
+        }
+        let place = entry.place().filter(|_| entry.key.len() <= MAX_LENGTH)?.clone();
+        Some(Property { name, entry, place, ordinal, is_variable: format == Format::Variables, is_ignored: false })
+    }
+
     /// The rest of the name, if it starts with `prefix` or with the variable for it.
     pub fn after(&self, prefix: &str) -> Option<&str> {
         if self.is_variable { self.name.strip_prefix(&variable(prefix)) } else { self.name.strip_prefix(prefix) }

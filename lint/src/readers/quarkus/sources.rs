@@ -24,15 +24,21 @@ pub fn layers(group: &Group) -> Layers {
         // `%prod.` overrides `%prod,dev.`.
         lines.sort_by_key(|line| !(line.key.starts_with('%') && line.key.contains(',')));
         for Line { place, key, value, is_quoted } in lines {
-            let is_variable = file.format == Format::Variables;
-            let (profiles, name) = if is_variable { split_variable(&key) } else { split(&key) };
-            let (entry, is_ignored) = (Entry::at(&place, &key, &value), is_quoted && quotes);
-            let property = Rc::new(Property { name, entry, place, ordinal, is_variable, is_ignored });
+            let (profiles, name) = if file.format == Format::Variables { split_variable(&key) } else { split(&key) };
+            let Some(property) = Property::new(name, Entry::at(&place, &key, &value), ordinal, file.format) else {
+                continue;
+            };
+            let property = Rc::new(Property { is_ignored: is_quoted && quotes, ..property });
             let Some(profiles) = profiles.or_else(|| file.profile.clone()) else {
                 layers.add(None, property, file.is_wanted);
                 continue;
             };
-            for profile in profiles.split(',').take(MAX_PROFILES + 1).map(str::trim) {
+            // The file of a profile is loaded only with that profile, and those of the tests never in production.
+            let is_loaded = |profile: &&str| match file.profile.as_deref() {
+                Some(own) => own == *profile || file.is_of_tests && own == "test" && *profile != "prod",
+                None => true,
+            };
+            for profile in profiles.split(',').take(MAX_PROFILES + 1).map(str::trim).filter(is_loaded) {
                 layers.add(Some((profile, &format!("profile {profile}"))), property.clone(), file.is_wanted);
             }
         }

@@ -5,6 +5,7 @@ use crate::checks::Severity;
 use crate::found::Found;
 use crate::report::{self, Options};
 use crate::repository::Repository;
+use crate::source::{Document, Format};
 use crate::testing::{NONE, errors, findings, lines, report};
 
 const FILE: &str = "application.properties";
@@ -139,6 +140,8 @@ fn the_source_with_the_higher_ordinal_wins() {
         check(&[base, (name, text)], &[&format!("acks {name}:{expected}")]);
     }
     let lower = "src/main/resources/META-INF/microprofile-config.properties";
+    let other = ("src/main/resources/application-dev.properties", "%prod.OUT.a.acks=0");
+    assert!(!messages(&[base, (other.0, &full(other.1))]).iter().any(|message| message.contains("acks=0")));
     check(&[base, (lower, "%prod.OUT.a.acks=0")], &[]);
     check(&[base, (lower, "OUT.a.acks=0\nconfig_ordinal=400")], &[&format!("acks {lower}:1 set OUT.a.acks=all")]);
 }
@@ -245,4 +248,17 @@ fn kafka_streams_gets_its_own_settings_on_top_of_the_shared_ones() {
     assert!(client.role == Role::Streams);
     assert_eq!(entries, ["replication.factor=3", "acks=1", "producer.acks=0", "application.id=sums"]);
     assert_eq!(client.config.spelling.spell("acks", "all").0, "kafka-streams.acks");
+}
+
+#[test]
+fn a_file_in_a_config_map_has_defaults_only_if_it_defines_the_channel() {
+    let text = full("file: |\n  OUT.a.connector=smallrye-kafka\n  OUT.b.retries=5\n  OUT.c.topic=t\n");
+    let outer = Document::of_file("map.yaml".as_ref(), Format::Yaml, &text);
+    let mut repository = Repository::default();
+    let node = outer.parts[0].get("file").unwrap();
+    repository.add(outer.embedded("ConfigMap shop", FILE, Format::Properties, node).into());
+    let describe =
+        |client: &super::Client| format!("{} {} {}", client.name, client.config.place, client.config.is_partial);
+    let clients: Vec<String> = super::clients(&repository, &mut Found::default()).iter().map(describe).collect();
+    assert_eq!(clients, ["channel a map.yaml:2 false", "channel b map.yaml:3 true"]);
 }
