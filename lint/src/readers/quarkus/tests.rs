@@ -262,3 +262,15 @@ fn a_file_in_a_config_map_has_defaults_only_if_it_defines_the_channel() {
     let clients: Vec<String> = super::clients(&repository, &mut Found::default()).iter().map(describe).collect();
     assert_eq!(clients, ["channel a map.yaml:2 false", "channel b map.yaml:3 true"]);
 }
+
+#[test]
+fn an_automatic_commit_includes_records_that_smallrye_has_only_fetched() {
+    let stores_first = |value: &str| {
+        let text = full(&format!("IN.a.topic=t\nIN.a.enable.auto.commit={value}"));
+        let mut repository = Repository::default();
+        repository.add(Document::of_file("shop.properties".as_ref(), Format::Properties, &text).into());
+        let clients = super::clients(&repository, &mut Found::default());
+        clients[0].config.entries.iter().any(|entry| entry.key == crate::clients::AUTO_STORE)
+    };
+    assert!(stores_first("true") && !stores_first("false"));
+}
