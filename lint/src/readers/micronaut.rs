@@ -134,7 +134,7 @@ fn clients_in(view: &View, group: &Group) -> Vec<Client> {
     let client = |((start, name), first): ((&str, String), &Property)| {
         let (_, role, noun) = KINDS.into_iter().find(|kind| kind.0 == start)?;
         let prefix = format!("{start}{name}.");
-        // `KafkaProducerConfiguration` and its siblings start from the shared settings, and not from those of `default`.
+        // `KafkaProducerConfiguration` and its siblings start from the shared settings, not from those of `default`.
         let mut entries = view.entries(role, &[SHARED]);
         for setting in role.settings() {
             let key = format!("{prefix}{setting}");

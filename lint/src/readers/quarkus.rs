@@ -1,8 +1,8 @@
 //! Reads Quarkus, and other applications that configure MicroProfile Reactive Messaging.
 //!
 //! `files` groups the documents of an application, `sources` turns them into properties, and `profiles` overlays those.
-//! `channels` then finds the clients. The classes that comments name are those of Quarkus 3.34, SmallRye Config 3.16 and
-//! SmallRye Reactive Messaging 4.34.
+//! `channels` then finds the clients. The classes that comments name are those of Quarkus 3.34, SmallRye Config 3.16
+//! and SmallRye Reactive Messaging 4.34.
 
 mod channels;
 pub(super) mod files;

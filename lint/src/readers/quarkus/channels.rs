@@ -176,9 +176,9 @@ impl<'a> Channel<'a> {
 
 /// Adds what a connector sets. Helidon's passes everything on as it is, and so does Liberty's for producers.
 ///
-/// SmallRye's defaults are those of `KafkaConnector`, and are the same from 2.9 to 4.34. Its default for `retries` is
-/// that of the Java client. `max-inflight-messages` and `waitForWriteCompletion` do not reach the client, and `KafkaSink`
-/// acknowledges a message after Kafka's response whatever their values are.
+/// SmallRye's defaults are those of `KafkaConnector`, and are the same in 2.9, 3.4, 3.22 and 4.34. For `retries` and
+/// `auto.offset.reset`, they equal the Java client's. `max-inflight-messages` and `waitForWriteCompletion` only limit
+/// how many messages are sent at once: `KafkaSink` always acknowledges a message after Kafka's response.
 fn with_defaults(connector: &str, role: Role, mut entries: Vec<Entry>) -> Vec<Entry> {
     let find = |name: &str| entries.iter().find(|entry| entry.key == name);
     let default = match (connector, role) {
