@@ -1,5 +1,7 @@
 //! The comment `bellwether: allow ID`, with which a user accepts a finding.
 
+use std::collections::HashSet;
+
 const MARKER: &str = "bellwether:";
 
 /// The ids that a line's comment lists, and the position of that comment.
@@ -20,10 +22,16 @@ fn parse(line: &str) -> Option<(usize, impl Iterator<Item = &str>)> {
     word.eq_ignore_ascii_case("allow").then_some((comment, ids))
 }
 
-/// Whether `line`, or a comment that fills the line `above` it, accepts findings with this id.
-pub(crate) fn is_allowed(id: &str, line: &str, above: &str) -> bool {
-    let lists = |line| parse(line).is_some_and(|(_, mut ids)| ids.any(|own| own.eq_ignore_ascii_case(id)));
-    lists(line) || above.trim_start().starts_with(['#', '/', '!', ';']) && lists(above)
+/// The ids that comments accept, in lower case, each with its line. A comment that fills a line also applies to the next.
+pub(crate) fn accepted(text: &str) -> HashSet<(usize, String)> {
+    let mut all = HashSet::new();
+    for (number, line) in (1..).zip(text.lines()) {
+        let last = number + usize::from(line.trim_start().starts_with(['#', '/', '!', ';']));
+        for id in parse(line).into_iter().flat_map(|(_, ids)| ids) {
+            all.extend([number, last].map(|number| (number, id.to_ascii_lowercase())));
+        }
+    }
+    all
 }
 
 /// A line of a properties file without such a comment after its value. Java would read it as part of the value.
@@ -50,7 +58,7 @@ mod tests {
             ("acks: 1 # bellwether: deny acks", "", false),
             ("note: 'bellwether: allow acks'", "", false),
         ] {
-            assert_eq!(is_allowed("acks", line, above), is_accepted, "{above} / {line}");
+            assert_eq!(accepted(&format!("{above}\n{line}")).contains(&(2, "acks".to_owned())), is_accepted, "{above} / {line}");
         }
     }
 }

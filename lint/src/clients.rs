@@ -19,6 +19,9 @@ pub(crate) const TRANSACTIONAL_ID: &str = "transactional.id";
 pub(crate) const AUTO_COMMIT: &str = "enable.auto.commit";
 /// The Java client lacks this setting. If it is on, an automatic commit can include a record that is not processed yet.
 pub(crate) const AUTO_STORE: &str = "enable.auto.offset.store";
+/// Not a setting of any client. A reader adds it for a framework that polls before the application has processed the
+/// earlier records, so that automatic commits include those records.
+pub(crate) const POLLS_AHEAD: &str = "polls ahead";
 pub(crate) const RESET: &str = "auto.offset.reset";
 pub(crate) const ISOLATION: &str = "isolation.level";
 pub(crate) const PROTOCOL: &str = "group.protocol";
@@ -222,6 +225,7 @@ impl Client {
             true => Entry { value: "latest".to_owned(), ..entry },
             false => entry,
         };
+        let polls_ahead = entries.iter().any(|entry| entry.key == POLLS_AHEAD && entry.place().is_none());
         let mut settings = self.translated(entries.into_iter().map(by_duration).collect());
         for name in OF_SHARE_CONSUMERS {
             settings.warn(name, |_| true, Kind::NotModelled, NOT_FOR_SHARES);
@@ -229,7 +233,7 @@ impl Client {
         let auto_commit = settings.switch(AUTO_COMMIT)?.unwrap_or(true);
         let stores_first = match self {
             Client::Librdkafka | Client::FranzGo => settings.switch(AUTO_STORE)?.unwrap_or(self == Client::Librdkafka),
-            _ => false,
+            _ => polls_ahead,
         };
         let latest = settings.choice(RESET, &[("earliest", false), ("latest", true), ("none", false)])?;
         let levels = [("read_committed", true), ("read_uncommitted", false)];
@@ -241,7 +245,7 @@ impl Client {
             new_protocol: new_protocol.unwrap_or(false),
             read_committed: read_committed.unwrap_or(matches!(self, Client::Librdkafka | Client::Kafkajs)),
         };
-        if stores_first {
+        if stores_first && !polls_ahead {
             settings.assume(self.title(), AUTO_STORE, "true");
         }
         for (name, value) in [
@@ -303,7 +307,7 @@ impl Client {
 
     /// Describes a change as this client's setting. Empty if the change is to the cluster.
     pub(crate) fn describe(self, change: Change) -> String {
-        let Some((name, value)) = setting(change) else { return String::new() };
+        let Some((name, value)) = self.setting(change) else { return String::new() };
         let (name, value) = self.spell(name, &value);
         format!("{name}={value}{}", self.advice_on_code(change))
     }
@@ -312,26 +316,27 @@ impl Client {
     pub(crate) fn advice_on_code(self, change: Change) -> &'static str {
         match change {
             Change::Transactions => " (commit the offsets in the transaction)",
-            Change::CommitAfter if self != Client::FranzGo => " (store each offset after processing)",
+            Change::CommitAfter if self == Client::Librdkafka => " (store each offset after processing)",
             _ => "",
         }
     }
-}
 
-/// The Java client's setting that a change sets, and its value. `None` if the change is to the cluster.
-pub(crate) fn setting(change: Change) -> Option<(&'static str, String)> {
-    let (name, value) = match change {
-        Change::AcksAll => (ACKS, "all"),
-        Change::Retries => (RETRIES, "10"),
-        Change::InFlight(most) => return Some((IN_FLIGHT, most.to_string())),
-        Change::Idempotence => (IDEMPOTENCE, "true"),
-        Change::Transactions => (TRANSACTIONAL_ID, "ID"),
-        Change::CommitAfter => (AUTO_STORE, "false"),
-        Change::ResetToEarliest => (RESET, "earliest"),
-        Change::ReadCommitted => (ISOLATION, "read_committed"),
-        _ => return None,
-    };
-    Some((name, value.to_owned()))
+    /// The setting that a change sets, by Java's name, and its value. `None` if the change is to the cluster.
+    pub(crate) fn setting(self, change: Change) -> Option<(&'static str, String)> {
+        let (name, value) = match change {
+            Change::AcksAll => (ACKS, "all"),
+            Change::Retries => (RETRIES, "10"),
+            Change::InFlight(most) => return Some((IN_FLIGHT, most.to_string())),
+            Change::Idempotence => (IDEMPOTENCE, "true"),
+            Change::Transactions => (TRANSACTIONAL_ID, "ID"),
+            Change::CommitAfter if matches!(self, Client::Librdkafka | Client::FranzGo) => (AUTO_STORE, "false"),
+            Change::CommitAfter => (AUTO_COMMIT, "false"),
+            Change::ResetToEarliest => (RESET, "earliest"),
+            Change::ReadCommitted => (ISOLATION, "read_committed"),
+            _ => return None,
+        };
+        Some((name, value.to_owned()))
+    }
 }
 
 /// Whether the Java client's setting `name` belongs to consumers.

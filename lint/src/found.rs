@@ -165,6 +165,11 @@ impl Found {
         self.explained.insert(place.clone());
     }
 
+    /// The documents that a reader has recognised, even if they describe nothing to judge.
+    pub(crate) fn claimed(&self) -> impl Iterator<Item = &Place> {
+        self.claimed.iter().map(|(place, _)| place)
+    }
+
     /// The lines that some reader has dealt with.
     pub(crate) fn understood_lines(&self) -> HashSet<Place> {
         let entries = self.configs().flat_map(|config| &config.entries).filter_map(Entry::place);

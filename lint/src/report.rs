@@ -1,6 +1,7 @@
 //! `bellwether lint`: reads the files, judges what they describe, and collects the findings.
 
-use std::collections::{BTreeSet, HashMap};
+use std::cell::OnceCell;
+use std::collections::{BTreeSet, HashMap, HashSet};
 use std::path::PathBuf;
 use std::sync::Arc;
 
@@ -69,35 +70,37 @@ impl Report {
 }
 
 /// The lines of the files that were read.
-pub struct Lines(HashMap<Arc<str>, (Arc<Document>, Vec<usize>)>);
+pub struct Lines(HashMap<Arc<str>, FileLines>);
+
+struct FileLines {
+    document: Arc<Document>,
+    /// Where each line starts, and what comments accept. Most files have no finding, and so need neither.
+    starts: OnceCell<Vec<usize>>,
+    accepted: OnceCell<HashSet<(usize, String)>>,
+}
 
 impl Lines {
     fn of(repository: &Repository) -> Lines {
-        let with_starts = |(name, document): (_, Arc<Document>)| {
-            let starts = [0].into_iter().chain(document.text.match_indices('\n').map(|(at, _)| at + 1)).collect();
-            (name, (document, starts))
-        };
-        Lines(repository.files().into_iter().map(with_starts).collect())
+        let lines = |(name, document)| (name, FileLines { document, starts: OnceCell::new(), accepted: OnceCell::new() });
+        Lines(repository.files().into_iter().map(lines).collect())
     }
 
     pub fn get(&self, place: &Place) -> Option<&str> {
-        let (document, starts) = self.0.get(&place.file)?;
-        let line = place.line?;
-        let start = *starts.get(line.checked_sub(1)?)?;
-        let end = starts.get(line).map_or(document.text.len(), |next| next - 1);
-        document.text.get(start..end)
+        let (file, line) = (self.0.get(&place.file)?, place.line?);
+        let text = &file.document.text;
+        let starts = file.starts.get_or_init(|| [0].into_iter().chain(text.match_indices('\n').map(|(at, _)| at + 1)).collect());
+        text.get(*starts.get(line.checked_sub(1)?)?..starts.get(line).map_or(text.len(), |next| next - 1))
     }
 
     /// Whether a comment accepts findings with this id here. For a whole file, the comment is on its first line.
     pub(crate) fn allow(&self, id: &str, place: &Place) -> bool {
-        let number = place.line.unwrap_or(1);
-        let line = |number| self.get(&place.with_line(number)).unwrap_or_default();
-        allow::is_allowed(id, line(number), line(number.saturating_sub(1)))
+        let accepted = self.0.get(&place.file).map(|file| file.accepted.get_or_init(|| allow::accepted(&file.document.text)));
+        accepted.is_some_and(|accepted| accepted.contains(&(place.line.unwrap_or(1), id.to_owned())))
     }
 
     /// Whether such a comment follows a value in a properties file.
     pub(crate) fn has_comment_in_value(&self, place: &Place) -> bool {
-        let is_properties = self.0.get(&place.file).is_some_and(|(document, _)| document.format == Format::Properties);
+        let is_properties = self.0.get(&place.file).is_some_and(|file| file.document.format == Format::Properties);
         is_properties && self.get(place).is_some_and(|line| allow::without_comment(line) != line)
     }
 }
@@ -129,7 +132,8 @@ pub fn lint(paths: &[PathBuf], options: &Options) -> anyhow::Result<Report> {
 }
 
 fn count(found: &Found, files_seen: usize) -> Read {
-    let places = found.configs().map(|config| config.place.clone()).chain(found.understood_lines());
+    let places =
+        found.configs().map(|config| &config.place).chain(found.claimed()).cloned().chain(found.understood_lines());
     let clusters: BTreeSet<_> = found.clusters.iter().map(|one| (&one.config.place.file, &one.name)).collect();
     Read {
         files_seen,

@@ -13,6 +13,9 @@ use crate::report::{counted, listed};
 /// A line with one of these words is not shown, because the output often ends up in a public log.
 const SECRETS: [&str; 4] = ["passw", "secret=", "token", "jaas"];
 
+/// Nor is a longer line, such as a whole file of JSON.
+const MAX_LINE: usize = 1_000;
+
 /// The result in one sentence, with what was read.
 pub(super) fn summary(report: &Report) -> String {
     let (read, count) = (&report.read, |severity| report.count(severity));
@@ -48,9 +51,10 @@ pub(super) fn summary(report: &Report) -> String {
     if report.allowed > 0 {
         scope.push(format!("{} allowed by comments", report.allowed));
     }
-    if !subjects.is_empty() {
-        sentence += &format!(" in {} ({})", listed(&subjects), scope.join("; "));
-    }
+    sentence += &match subjects.is_empty() {
+        true => format!(", and no cluster, topic or client to check ({})", scope.join("; ")),
+        false => format!(" in {} ({})", listed(&subjects), scope.join("; ")),
+    };
     if report.findings.iter().any(|finding| finding.check == Check::KafkaDefects) {
         sentence += "; Kafka has defects that no setting removes (--explain kafka-defects)";
     }
@@ -92,7 +96,7 @@ pub(super) fn text(report: &Report) -> String {
 /// Adds the file, and the line's text if it can be shown.
 fn located<'a>(report: &Report, group: Group<'a>, place: &Place) -> Group<'a> {
     let file = printable(&place.file);
-    let is_harmless = |text: &&str| !SECRETS.iter().any(|word| text.to_lowercase().contains(word));
+    let is_harmless = |text: &&str| text.len() <= MAX_LINE && !SECRETS.iter().any(|word| text.to_lowercase().contains(word));
     match (place.line, report.lines.get(place).filter(is_harmless)) {
         (Some(line), Some(text)) if !text.trim().is_empty() => {
             let text = printable(&text.trim_end().replace('\t', "    "));

@@ -38,7 +38,7 @@ impl<'a> Subject<'a> {
 
     fn fix(&self, changes: &[Change], more: &[(&str, &str)]) -> Option<String> {
         let of_change = |change: &Change| {
-            let (name, value) = clients::setting(*change)?;
+            let (name, value) = self.application.client.setting(*change)?;
             Some(self.written(name, &value) + self.application.client.advice_on_code(*change))
         };
         let more = more.iter().map(|(name, value)| self.written(name, value));
@@ -119,7 +119,7 @@ impl<'a> Judge<'a> {
             return Vec::new();
         }
         let (own, features): (Vec<Change>, Vec<Change>) =
-            answer.remedy.iter().flatten().partition(|change| clients::setting(**change).is_some());
+            answer.remedy.iter().flatten().partition(|change| claim.client.setting(**change).is_some());
         features.into_iter().for_each(|change| self.feature(claim, change, home));
         // The two ways to miss a record have nothing to do with each other. Other changes help only together.
         let together = if claim.anomaly == Anomaly::Missed { 1 } else { own.len().max(1) };
@@ -142,7 +142,7 @@ impl<'a> Judge<'a> {
         changes: &[Change],
     ) -> Option<Problem<'a>> {
         let (departure, anomaly) = (claim.departure(), claim.anomaly);
-        let changed = changes.iter().filter_map(|change| Some(clients::setting(*change)?.0));
+        let changed = changes.iter().filter_map(|change| Some(claim.client.setting(*change)?.0));
         let names: Vec<&str> = departure.map_or_else(|| changed.collect(), |departure| vec![departure.setting]);
         let sources: Vec<_> = names.iter().filter_map(|name| subject.source(name)).collect();
         let blamed = sources.iter().find(|(_, entry)| entry.is_some_and(|entry| entry.place().is_some()));

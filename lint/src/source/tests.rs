@@ -28,6 +28,12 @@ fn own_keys_win_over_merged_ones_and_earlier_mappings_over_later_ones() {
 }
 
 #[test]
+fn brackets_and_quotes_may_close_below_their_key() {
+    let text = "a:\n  s: |\n    it's: [\n  b: [\n    \"x]\", # it's\n  y\n  ]\n  c: \"one\n  two\"\n  d: 1\n";
+    assert_eq!(flat(&parse("a.yml", text)), ["3:a.s=it's: [\n 5:a.b[0]=x] 6:a.b[1]=y 8:a.c=one two 10:a.d=1"]);
+}
+
+#[test]
 fn parts_of_a_properties_file_keep_their_line_numbers() {
     assert_eq!(flat(&parse("a.properties", "a=1\r\n#---\r\n\ra=2")), ["1:a=1", "4:a=2"]);
     assert_eq!(parse("a.properties", "#---\na=\\u1").error.unwrap().0.line, Some(2));

@@ -44,6 +44,13 @@ struct Builder<'a> {
 }
 
 pub(super) fn parse(text: &str, place: &dyn Fn(usize) -> Place) -> Result<Vec<Node>, Malformed> {
+    strictly(text, place).or_else(|error| match indented(text) {
+        Some(indented) => strictly(&indented, place).map_err(|_| error),
+        None => Err(error),
+    })
+}
+
+fn strictly(text: &str, place: &dyn Fn(usize) -> Place) -> Result<Vec<Node>, Malformed> {
     let mut builder = Builder { place, open: Vec::new(), anchors: HashMap::new(), parts: Vec::new(), expanded: 0 };
     for event in Parser::new_from_str(text) {
         let (event, span) = event.map_err(|error| (error.marker().line(), error.info().to_owned()))?;
@@ -142,6 +149,58 @@ fn merged(fields: Vec<(String, Node)>) -> Vec<(String, Node)> {
     let (merges, own): (Vec<_>, Vec<_>) = fields.into_iter().partition(|(key, _)| key == "<<");
     let mappings = merges.iter().flat_map(|(_, node)| node.items().iter().rev().chain([node]));
     mappings.flat_map(|mapping| mapping.fields().iter().cloned()).chain(own).collect()
+}
+
+/// Indents the later lines of each value in brackets or quotes. YAML demands that, but the parsers of Compose,
+/// Kubernetes and Spring do not, and people often close a list below its key. `None` if there is no such value.
+fn indented(text: &str) -> Option<String> {
+    /// Keeps the result small.
+    const MAX_INDENT: usize = 100;
+    let (mut result, mut open, mut indent, mut block) = (String::new(), Open::default(), 0, None);
+    for line in text.split_inclusive('\n') {
+        let own = line.len() - line.trim_start_matches([' ', '-']).len();
+        if open != Open::default() {
+            result += &" ".repeat(indent.min(MAX_INDENT) + 1);
+            open.scan(line);
+        } else if !line.trim().is_empty() && block.is_none_or(|outer| line.len() - line.trim_start().len() <= outer) {
+            let content = line[own..].split(" #").next().unwrap_or_default();
+            let key = content.find(": ").filter(|_| !content.starts_with(['[', '{', '#']));
+            let value = line[own + key.map_or(0, |end| end + 2)..].trim_start();
+            (indent, block) = (own, None);
+            if value.starts_with(['[', '{', '"', '\'']) {
+                open.scan(value);
+            } else if value.starts_with(['|', '>']) {
+                block = Some(if key.is_some() { own } else { own.saturating_sub(2) });
+            }
+        }
+        result += line;
+    }
+    (result.len() > text.len()).then_some(result)
+}
+
+/// The brackets and the quote that are open.
+#[derive(PartialEq, Default)]
+struct Open {
+    brackets: usize,
+    quote: Option<char>,
+}
+
+impl Open {
+    fn scan(&mut self, line: &str) {
+        let (mut characters, mut previous) = (line.chars(), ' ');
+        while let Some(character) = characters.next() {
+            match (self.quote, character) {
+                (Some('"'), '\\') => _ = characters.next(),
+                (Some(quote), _) => self.quote = (character != quote).then_some(quote),
+                (None, '"' | '\'') if !previous.is_alphanumeric() => self.quote = Some(character),
+                (None, '[' | '{') => self.brackets += 1,
+                (None, ']' | '}') => self.brackets = self.brackets.saturating_sub(1),
+                (None, '#') if previous.is_whitespace() => return,
+                _ => {}
+            }
+            previous = character;
+        }
+    }
 }
 
 /// Rewrites JSON as YAML with the same lines: removes comments and tabs, and the escapes of UTF-16 surrogates.

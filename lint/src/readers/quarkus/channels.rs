@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, HashSet};
 
 use super::profiles::{Client, Property, Role, SERVERS, View, variable};
-use crate::clients::{ACKS, AUTO_COMMIT, AUTO_STORE, TRANSACTIONAL_ID};
+use crate::clients::{ACKS, AUTO_COMMIT, POLLS_AHEAD, TRANSACTIONAL_ID};
 use crate::found::{Config, Unread};
 use crate::settings::{Entry, printable};
 
@@ -187,9 +187,7 @@ fn with_defaults(connector: &str, role: Role, mut entries: Vec<Entry>) -> Vec<En
         (SMALLRYE, Role::Producer) if find(TRANSACTIONAL_ID).is_some() => Entry::default_of("Quarkus", ACKS, "all"),
         (SMALLRYE, Role::Producer) => Entry::default_of("SmallRye", ACKS, "1"),
         (SMALLRYE, _) => {
-            // The connector polls ahead of the application, so an automatic commit includes records that still wait.
-            let automatic = find(AUTO_COMMIT).filter(|entry| entry.word() == "true");
-            entries.extend(automatic.map(|entry| entry.renamed(AUTO_STORE)));
+            entries.push(Entry::default_of("SmallRye", POLLS_AHEAD, "true"));
             Entry::default_of("SmallRye", AUTO_COMMIT, "false")
         }
         // From `KafkaIncomingConnector`.
