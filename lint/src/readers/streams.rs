@@ -1,9 +1,157 @@
 //! Reads the settings of Kafka Streams.
+//!
+//! The defaults and the precedence are those of `StreamsConfig` and `InternalTopicManager` in Kafka 4.4. Kafka 3.x also
+//! accepts `exactly_once` and `exactly_once_beta`.
 
-use crate::found::{Config, Found};
+#[cfg(test)]
+mod tests;
+
+use std::collections::{BTreeMap, HashSet};
+
+use super::connect::keys::{self, Keys, OF_CONSUMERS, OF_PRODUCERS, SERVERS};
+use crate::clients::{AUTO_COMMIT, Client, IDEMPOTENCE, ISOLATION, PROTOCOL, RESET, TRANSACTIONAL_ID};
+use crate::found::{Application, Config, Found, REPLICATION_FACTOR, Spelling};
 use crate::repository::Repository;
+use crate::server::{MIN_ISR, UNCLEAN};
+use crate::settings::{Entry, printable};
+use crate::source::{Document, Format};
 
-pub(super) fn read(_: &Repository, _: &mut Found) {}
+const STREAMS: &str = "Kafka Streams";
+const WITH_TRANSACTIONS: &str = "Kafka Streams with exactly-once processing";
+
+const ID: &str = "application.id";
+const GUARANTEE: &str = "processing.guarantee";
+const EXACTLY_ONCE: [&str; 3] = ["exactly_once_v2", "exactly_once", "exactly_once_beta"];
+
+/// Settings that only Kafka Streams has.
+const OWN_KEYS: [&str; 12] = [
+    GUARANTEE,
+    "cache.max.bytes.buffering",
+    "default.deserialization.exception.handler",
+    "default.key.serde",
+    "default.production.exception.handler",
+    "default.timestamp.extractor",
+    "default.value.serde",
+    "main.consumer.auto.offset.reset",
+    "num.standby.replicas",
+    "num.stream.threads",
+    "statestore.cache.max.bytes",
+    "topology.optimization",
+];
+/// Settings that show Kafka Streams beside an `application.id`.
+const WITH_ID: [&str; 4] = [SERVERS, REPLICATION_FACTOR, "commit.interval.ms", "state.dir"];
+/// Settings that a plain client needs, and for which Kafka Streams has no use.
+const OF_PLAIN_CLIENTS: [&str; 5] =
+    ["group.id", "key.serializer", "value.serializer", "key.deserializer", "value.deserializer"];
+/// What may follow a prefix that ends with `streams`, such as ksqlDB's `ksql.streams`.
+const AFTER_STREAMS: [&str; 6] = [REPLICATION_FACTOR, RESET, "acks", "producer.", "consumer.", "topic.min.insync."];
+/// The most parts that a prefix may have.
+const MAX_PREFIX: usize = 8;
+
+pub(super) fn read(repository: &Repository, found: &mut Found) {
+    for document in repository.documents() {
+        if found.is_claimed(document) {
+            continue;
+        }
+        let size = if document.format == Format::Properties { usize::MAX } else { 1 };
+        for parts in document.parts.chunks(size) {
+            read_part(document, &keys::config_of(document, parts), found);
+        }
+    }
+}
+
+fn read_part(document: &Document, all: &Config, found: &mut Found) {
+    let prefixes = prefixes(&all.entries);
+    if prefixes.is_empty() {
+        return;
+    }
+    let mut groups: BTreeMap<&str, Vec<Entry>> = BTreeMap::new();
+    for entry in &all.entries {
+        if let Some(prefix) = starts(&entry.key).filter(|start| prefixes.contains(start)).last() {
+            groups.entry(prefix).or_default().push(entry.renamed(&entry.key[prefix.len()..]));
+        }
+    }
+    let whole = Keys::of(all.clone());
+    for (prefix, mut entries) in groups {
+        let id = entries.iter().rfind(|entry| entry.key == ID).map(|entry| printable(entry.value.trim()));
+        let is_open = entries.iter().find(|entry| entry.key.split('.').next().is_some_and(keys::is_template));
+        let is_open = is_open.and_then(Entry::place).inspect(|place| keys::unread_template(place, found)).is_some();
+        // With a prefix, the application's code decides what else it passes on.
+        let is_partial = is_open || id.is_none() || !prefix.is_empty();
+        let name = match (id.filter(|id| !id.contains(['$', '{'])), &document.owner) {
+            (Some(id), _) => format!("the Streams application {id}"),
+            (None, Some(owner)) => format!("the Streams application of {owner}"),
+            (None, None) => "the Streams application".to_owned(),
+        };
+        // The servers are often shared with other clients, and then stand further out.
+        entries.extend(whole.under(&starts(prefix).collect::<Vec<_>>(), &[SERVERS]));
+        let spelling = keys::with_prefix(&all.spelling, prefix);
+        add(&name, &Config { place: all.place.clone(), entries, spelling, is_partial }, found);
+        // Under a prefix, the rest of the document may be for other clients.
+        if prefix.is_empty() {
+            found.claim(document);
+        }
+    }
+}
+
+/// The prefixes under which keys are evidently those of `StreamsConfig`. Each is empty or ends with a dot.
+fn prefixes(entries: &[Entry]) -> HashSet<&str> {
+    let known: HashSet<&str> = entries.iter().map(|entry| entry.key.as_str()).collect();
+    let is_evidence = |prefix: &str, rest: &str| {
+        let has = |names: &[&str]| names.iter().any(|name| known.contains(format!("{prefix}{name}").as_str()));
+        OWN_KEYS.contains(&rest)
+            || rest == ID && has(&WITH_ID) && !has(&OF_PLAIN_CLIENTS)
+            || prefix.ends_with("streams.") && AFTER_STREAMS.iter().any(|start| rest.starts_with(start))
+    };
+    known.iter().filter_map(|key| starts(key).find(|prefix| is_evidence(prefix, &key[prefix.len()..]))).collect()
+}
+
+/// The prefixes of a key, shortest first: nothing, `a.` and `a.b.` for `a.b.c`.
+fn starts(key: &str) -> impl Iterator<Item = &str> {
+    [""].into_iter().chain(key.match_indices('.').take(MAX_PREFIX).map(|(at, _)| &key[..=at]))
+}
 
 /// Reports the clients and the internal topics of a Streams application. `config` has the keys of `StreamsConfig`.
-pub(super) fn add(_name: &str, _config: &Config, _found: &mut Found) {}
+pub(super) fn add(name: &str, config: &Config, found: &mut Found) {
+    let keys = Keys::of(config.clone());
+    let mut producer = keys.under(&["", "producer."], &OF_PRODUCERS);
+    let mut consumer = vec![Entry::default_of(STREAMS, RESET, "earliest")];
+    consumer.extend(keys.under(&["", "consumer."], &OF_CONSUMERS));
+    let own_ids = keys.under(&["", "producer."], &[TRANSACTIONAL_ID]);
+    if keys::is_on(&keys, GUARANTEE, &EXACTLY_ONCE, &["at_least_once"], found) {
+        producer.extend(own_ids);
+        keys::force(&mut producer, WITH_TRANSACTIONS, IDEMPOTENCE, "true", found);
+        keys::force(&mut producer, WITH_TRANSACTIONS, TRANSACTIONAL_ID, "generated", found);
+        keys::force(&mut consumer, WITH_TRANSACTIONS, ISOLATION, "read_committed", found);
+    } else {
+        let why = format!("does not make {STREAMS} use transactions. Set {GUARANTEE}={} instead", EXACTLY_ONCE[0]);
+        own_ids.iter().for_each(|entry| keys::ignore(entry, &why, found));
+    }
+    // `getMainConsumerConfigs` does not protect the isolation level from this prefix.
+    consumer.extend(keys.under(&["main.consumer."], &OF_CONSUMERS));
+    keys::force(&mut consumer, STREAMS, AUTO_COMMIT, "false", found);
+    // These consumers belong to no group, and only fill state stores.
+    keys.skip(&["restore.consumer.", "global.consumer."], &OF_CONSUMERS);
+    // Streams chooses between the classic protocol and its own, and does not pass the setting on.
+    keys.skip(&["", "consumer.", "main.consumer."], &[PROTOCOL]);
+
+    let (cluster, mut producer) = (keys.servers(&[""]), keys.config("producer.", producer));
+    let (outer, inner) = (keys.spelling.clone(), producer.spelling);
+    producer.spelling = Spelling::new(move |key, value| match key {
+        TRANSACTIONAL_ID => outer.spell(GUARANTEE, EXACTLY_ONCE[0]),
+        _ => inner.spell(key, value),
+    });
+    found.applications.push(Application {
+        name: name.to_owned(),
+        cluster: cluster.clone(),
+        client: Client::Java,
+        producer: Some(producer),
+        consumer: Some(keys.config("consumer.", consumer)),
+    });
+
+    // The default replication factor is -1, which leaves it to the cluster.
+    let own = [keys.under(&[""], &[REPLICATION_FACTOR]), keys.under(&["topic."], &[MIN_ISR, UNCLEAN])].concat();
+    keys::add_topic(format!("the topics that {name} creates"), cluster, keys.config("", own), found);
+    keys.misplaced(&[""], &[MIN_ISR, UNCLEAN], "the topics that Kafka Streams creates", "topic.", found);
+    keys.explain(found);
+}
