@@ -74,10 +74,8 @@ fn read_part(document: &Document, all: &Config, found: &mut Found) {
     let whole = Keys::of(all.clone());
     for (prefix, mut entries) in groups {
         let id = entries.iter().rfind(|entry| entry.key == ID).map(|entry| printable(entry.value.trim()));
-        let is_open = entries.iter().find(|entry| entry.key.split('.').next().is_some_and(keys::is_template));
-        let is_open = is_open.and_then(Entry::place).inspect(|place| keys::unread_template(place, found)).is_some();
         // With a prefix, the application's code decides what else it passes on.
-        let is_partial = is_open || id.is_none() || !prefix.is_empty();
+        let is_partial = keys::has_template(&entries, found) || id.is_none() || !prefix.is_empty();
         let name = match (id.filter(|id| !id.contains(['$', '{'])), &document.owner) {
             (Some(id), _) => format!("the Streams application {id}"),
             (None, Some(owner)) => format!("the Streams application of {owner}"),
@@ -99,7 +97,8 @@ fn prefixes(entries: &[Entry]) -> HashSet<&str> {
     let known: HashSet<&str> = entries.iter().map(|entry| entry.key.as_str()).collect();
     let is_evidence = |prefix: &str, rest: &str| {
         let has = |names: &[&str]| names.iter().any(|name| known.contains(format!("{prefix}{name}").as_str()));
-        OWN_KEYS.contains(&rest)
+        // Brokers have settings for the groups of Streams applications, with the same names.
+        OWN_KEYS.contains(&rest) && !prefix.ends_with("group.streams.")
             || rest == ID && has(&WITH_ID) && !has(&OF_PLAIN_CLIENTS)
             || prefix.ends_with("streams.") && AFTER_STREAMS.iter().any(|start| rest.starts_with(start))
     };

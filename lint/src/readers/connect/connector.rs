@@ -24,7 +24,7 @@ pub(super) fn name(name: Option<&str>) -> String {
 
 pub(super) fn add(name: &str, keys: &Keys, worker: &Worker, found: &mut Found) {
     let class = keys.get(CLASS).map(Entry::word).unwrap_or_default();
-    let is_sink = is_sink(&class, keys);
+    let is_sink = is_sink(&class);
     let servers = keys.servers(&["admin.override."]).or_else(|| worker.servers.clone());
     if let Some(part) = mirror::Part::of(&class) {
         return mirror::add_connector(part, name, keys, worker, found);
@@ -57,16 +57,13 @@ pub(super) fn add(name: &str, keys: &Keys, worker: &Worker, found: &mut Found) {
     keys.explain(found);
 }
 
-/// `None` if the settings do not show it. `class` is in lower case.
-fn is_sink(class: &str, keys: &Keys) -> Option<bool> {
+/// `None` if the name does not show it. `class` is in lower case.
+fn is_sink(class: &str) -> Option<bool> {
     let short = class.rsplit('.').next().unwrap_or_default();
     if short.contains("sink") {
         Some(true)
-    } else if short.contains("source") || class.starts_with("io.debezium.") {
-        Some(false)
     } else {
-        // Connect requires one of these of a sink, but a source may have a setting with the same name.
-        (class.contains(".sink.") && (keys.has("topics") || keys.has("topics.regex"))).then_some(true)
+        (short.contains("source") || class.starts_with("io.debezium.")).then_some(false)
     }
 }
 

@@ -16,11 +16,11 @@ const SINK: &str = "debezium.sink.kafka.producer.";
 /// a worker with the same variables after `KSQL_`.
 pub(super) fn workers(document: &Document, found: &mut Found) -> Vec<Keys> {
     let all = keys::config_of(document, &document.parts);
-    let has = |key: &str| all.entries.iter().any(|entry| entry.key == key);
+    let has = |key: &str| all.entries.iter().any(|entry| entry.written_key() == key);
     let image = document.image.as_deref().unwrap_or_default();
     // Debezium's image does not start without these two, so they also show an image that is built on it.
-    let has_topics = has("config.storage.topic") && has("offset.storage.topic");
-    if image.contains("debezium/connect") || has_topics && !has("connect.config.storage.topic") {
+    let has_topics = has("CONFIG_STORAGE_TOPIC") && has("OFFSET_STORAGE_TOPIC");
+    if image.contains("debezium/connect") || has_topics && !has("CONNECT_CONFIG_STORAGE_TOPIC") {
         return vec![debezium(&all, has_topics, found)];
     }
     let is_evidence = |entry: &Entry| {

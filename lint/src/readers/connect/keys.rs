@@ -42,9 +42,7 @@ impl Keys {
 
     /// Settings that a file spells as Kafka does. If a template adds more, they are reported as unread.
     pub(crate) fn of_entries(place: &Place, entries: Vec<Entry>, found: &mut Found) -> Keys {
-        let included = entries.iter().find(|entry| entry.key.split('.').next().is_some_and(is_template));
-        let included = included.and_then(Entry::place).inspect(|place| unread_template(place, found));
-        let is_partial = included.is_some();
+        let is_partial = has_template(&entries, found);
         Keys::of(Config { is_partial, ..Config::new(place, entries, Spelling::prefixed("")) })
     }
 
@@ -124,7 +122,7 @@ pub(crate) fn is_default(entry: &Entry) -> bool {
 /// Sets a value that `owner` does not let its users change, and reports the lines that try to.
 pub(crate) fn force(entries: &mut Vec<Entry>, owner: &str, name: &str, value: &str, found: &mut Found) {
     for entry in entries.extract_if(.., |entry| entry.key == name).filter(|entry| entry.word() != value) {
-        ignore(&entry, &format!("has no effect, because {owner} sets {name} itself"), found);
+        ignore(&entry, &format!("has no effect on {owner}, which sets {name} itself"), found);
     }
     entries.push(Entry::default_of(owner, name, value));
 }
@@ -186,6 +184,16 @@ pub(crate) fn below(config: &Config, prefix: &str) -> Config {
 pub(crate) fn with_prefix(spelling: &Spelling, prefix: &str) -> Spelling {
     let (outer, prefix) = (spelling.clone(), prefix.to_owned());
     Spelling::new(move |key, value| outer.spell(&format!("{prefix}{key}"), value))
+}
+
+/// Whether a template may add settings that matter to these. If so, it is reported as unread.
+pub(crate) fn has_template(entries: &[Entry], found: &mut Found) -> bool {
+    let may_matter = |entry: &&Entry| {
+        let start = entry.key.split('{').next().unwrap_or_default();
+        let words = ["producer", "consumer", "topic.", "storage", "->"];
+        is_template(&entry.key) && (!start.contains('.') || words.iter().any(|word| start.contains(word)))
+    };
+    entries.iter().find(may_matter).and_then(Entry::place).inspect(|place| unread_template(place, found)).is_some()
 }
 
 pub(crate) fn is_template(text: &str) -> bool {

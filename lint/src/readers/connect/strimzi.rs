@@ -87,17 +87,25 @@ impl<'a> Reader<'a, '_> {
 /// The field `config` of a node.
 fn config(parent: &Node, found: &mut Found) -> Keys {
     let node = parent.get("config");
-    let is_open = node.is_none_or(|node| node.text().is_some()) && is_open(node.unwrap_or(parent), found);
+    let is_open = node.is_none_or(|node| node.text().is_some()) && is_open(node.unwrap_or(parent), found)
+        || has_branches(parent, "config", found);
     let entries = node.filter(|node| node.text().is_none()).map(Node::entries).unwrap_or_default();
     let mut keys = Keys::of_entries(&node.unwrap_or(parent).place, entries, found);
     keys.is_partial |= is_open;
     keys
 }
 
-/// Whether a template or a placeholder stands for a mapping or for some of its fields. If so, it is reported as unread.
+/// Whether a field has another value in a branch of a template. If so, that value is reported as unread.
+fn has_branches(parent: &Node, field: &str, found: &mut Found) -> bool {
+    let other =
+        parent.fields().iter().find(|(key, _)| key.strip_prefix(field).is_some_and(|rest| rest.starts_with(" {")));
+    other.inspect(|(_, node)| keys::unread_template(&node.place, found)).is_some()
+}
+
+/// Whether a template or a placeholder stands for all or part of a mapping or list. If so, it is reported as unread.
 fn is_open(node: &Node, found: &mut Found) -> bool {
     let included = node.fields().iter().find(|(key, _)| keys::is_template(key)).map(|(_, node)| node);
-    let open = included.or(node.text().map(|_| node));
+    let open = included.or_else(|| node.items().iter().chain([node]).find(|node| node.text().is_some()));
     open.inspect(|node| keys::unread_template(&node.place, found)).is_some()
 }
 

@@ -92,6 +92,7 @@ fn an_application_id_is_no_evidence_alone_or_in_the_file_of_a_plain_client() {
         !prefixes(&entries).is_empty()
     };
     assert!(has("application.id bootstrap.servers") && has("a.processing.guarantee"));
+    assert!(!has("group.streams.num.standby.replicas"));
     assert!(!has("application.id acks") && !has("application.id bootstrap.servers group.id"));
     assert!(!has("application.id auto.commit.interval.ms") && !has("a.application.id b.bootstrap.servers"));
 }

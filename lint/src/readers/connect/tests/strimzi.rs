@@ -98,6 +98,9 @@ fn settings_that_a_template_provides_are_unread_and_no_default_is_blamed() {
         ("KafkaConnect", "config:\n  '{{ include }}': ''", 7),
         ("KafkaConnect", "config: '{{ toYaml }}'", 6),
         ("KafkaConnect", "'{{ include }}': ''", 6),
+        ("KafkaConnect", "config: {a: b}\nconfig {{ else }}: {c: d}", 7),
+        ("KafkaConnect", "config:\n  producer.{{ $key }}: 1", 7),
+        ("KafkaMirrorMaker2", "clusters:\n- '{{ toYaml }}'", 7),
         ("KafkaBridge", "producer: '{{ toYaml }}'", 6),
         ("KafkaMirrorMaker2", "mirrors: '{{ toYaml }}'", 6),
     ] {
