@@ -104,7 +104,7 @@ fn add_created_topics(name: &str, keys: &Keys, servers: Option<&String>, is_acti
     }
 }
 
-/// Reports the topics that a plugin creates for itself, with a setting such as `reporter.error.topic.replication.factor`.
+/// Reports the topics that a plugin creates for itself, with keys such as `reporter.error.topic.replication.factor`.
 pub(super) fn add_own_topics(name: &str, keys: &Keys, servers: Option<&String>, found: &mut Found) {
     let is_own = |start: &&str| !format!("{start}.topic.").starts_with(DEAD_LETTERS) && !start.contains("creation.");
     let starts = keys.names().filter_map(|key| key.strip_suffix(".topic.replication.factor")).filter(is_own);

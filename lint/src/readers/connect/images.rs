@@ -31,8 +31,8 @@ pub(super) fn workers(document: &Document, found: &mut Found) -> Vec<Keys> {
     configs.into_iter().filter(|config| config.entries.iter().any(is_evidence)).map(Keys::of).collect()
 }
 
-/// `docker-entrypoint.sh` of `connect-base` 3.6 writes the variables into Kafka's sample `connect-distributed.properties`,
-/// which gives each storage topic one replica.
+/// `docker-entrypoint.sh` of `connect-base` 3.6 writes the variables into Kafka's sample
+/// `connect-distributed.properties`, which gives each storage topic one replica.
 fn debezium(all: &Config, has_topics: bool, found: &mut Found) -> Keys {
     let plain = Keys::of(all.clone());
     for store in STORES {

@@ -1,7 +1,7 @@
 //! Reads a Connect worker: the clients that it gives to connectors, and its three storage topics.
 //!
-//! The defaults are those of `Worker` and `DistributedConfig` in Kafka 4.4. Connect switches idempotence off since 3.0.2
-//! and 3.1.1, and has exactly-once source connectors since 3.3.
+//! The defaults are those of `Worker` and `DistributedConfig` in Kafka 4.4. Connect switches idempotence off since
+//! 3.0.2 and 3.1.1, and has exactly-once source connectors since 3.3.
 
 use super::keys::{self, Keys, OF_CONSUMERS, OF_PRODUCERS, OF_TOPICS};
 use crate::clients::{ACKS, AUTO_COMMIT, IDEMPOTENCE, IN_FLIGHT, ISOLATION, RESET, RETRIES, TRANSACTIONAL_ID};

@@ -49,7 +49,10 @@ fn mirrors(worker: &str, connector: &str) -> [String; 2] {
         ("{alias: a, bootstrapServers: 'a:9092'}", format!("sourceConnector: {{config: {{{connector}}}}}"));
     [
         format!("replicas: 1\ntarget: {target}\nmirrors:\n- source: {source}\n  {rest}"),
-        format!("connectCluster: b\nclusters: [{source}, {target}]\nmirrors:\n- {{sourceCluster: a, targetCluster: b,\n  {rest}}}"),
+        format!(
+            "connectCluster: b\nclusters: [{source}, {target}]\nmirrors:\n\
+                 - {{sourceCluster: a, targetCluster: b,\n  {rest}}}"
+        ),
     ]
     .map(|spec| resource("KafkaMirrorMaker2", &spec))
 }
