@@ -58,7 +58,11 @@ mod tests {
             ("acks: 1 # bellwether: deny acks", "", false),
             ("note: 'bellwether: allow acks'", "", false),
         ] {
-            assert_eq!(accepted(&format!("{above}\n{line}")).contains(&(2, "acks".to_owned())), is_accepted, "{above} / {line}");
+            assert_eq!(
+                accepted(&format!("{above}\n{line}")).contains(&(2, "acks".to_owned())),
+                is_accepted,
+                "{above} / {line}"
+            );
         }
     }
 }

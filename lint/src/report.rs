@@ -81,20 +81,23 @@ struct FileLines {
 
 impl Lines {
     fn of(repository: &Repository) -> Lines {
-        let lines = |(name, document)| (name, FileLines { document, starts: OnceCell::new(), accepted: OnceCell::new() });
+        let lines =
+            |(name, document)| (name, FileLines { document, starts: OnceCell::new(), accepted: OnceCell::new() });
         Lines(repository.files().into_iter().map(lines).collect())
     }
 
     pub fn get(&self, place: &Place) -> Option<&str> {
         let (file, line) = (self.0.get(&place.file)?, place.line?);
         let text = &file.document.text;
-        let starts = file.starts.get_or_init(|| [0].into_iter().chain(text.match_indices('\n').map(|(at, _)| at + 1)).collect());
+        let starts =
+            file.starts.get_or_init(|| [0].into_iter().chain(text.match_indices('\n').map(|(at, _)| at + 1)).collect());
         text.get(*starts.get(line.checked_sub(1)?)?..starts.get(line).map_or(text.len(), |next| next - 1))
     }
 
     /// Whether a comment accepts findings with this id here. For a whole file, the comment is on its first line.
     pub(crate) fn allow(&self, id: &str, place: &Place) -> bool {
-        let accepted = self.0.get(&place.file).map(|file| file.accepted.get_or_init(|| allow::accepted(&file.document.text)));
+        let accepted =
+            self.0.get(&place.file).map(|file| file.accepted.get_or_init(|| allow::accepted(&file.document.text)));
         accepted.is_some_and(|accepted| accepted.contains(&(place.line.unwrap_or(1), id.to_owned())))
     }
 

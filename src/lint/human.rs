@@ -96,7 +96,8 @@ pub(super) fn text(report: &Report) -> String {
 /// Adds the file, and the line's text if it can be shown.
 fn located<'a>(report: &Report, group: Group<'a>, place: &Place) -> Group<'a> {
     let file = printable(&place.file);
-    let is_harmless = |text: &&str| text.len() <= MAX_LINE && !SECRETS.iter().any(|word| text.to_lowercase().contains(word));
+    let is_harmless =
+        |text: &&str| text.len() <= MAX_LINE && !SECRETS.iter().any(|word| text.to_lowercase().contains(word));
     match (place.line, report.lines.get(place).filter(is_harmless)) {
         (Some(line), Some(text)) if !text.trim().is_empty() => {
             let text = printable(&text.trim_end().replace('\t', "    "));

@@ -265,12 +265,13 @@ fn a_file_in_a_config_map_has_defaults_only_if_it_defines_the_channel() {
 
 #[test]
 fn an_automatic_commit_includes_records_that_smallrye_has_only_fetched() {
-    let stores_first = |value: &str| {
-        let text = full(&format!("IN.a.topic=t\nIN.a.enable.auto.commit={value}"));
-        let mut repository = Repository::default();
-        repository.add(Document::of_file("shop.properties".as_ref(), Format::Properties, &text).into());
-        let clients = super::clients(&repository, &mut Found::default());
-        clients[0].config.entries.iter().any(|entry| entry.key == crate::clients::AUTO_STORE)
+    let warnings = |value: &str| {
+        let text = full(&format!("IN.a.topic=t\nIN.a.auto.offset.reset=earliest\nIN.a.enable.auto.commit={value}"));
+        crate::testing::findings(&[("shop.properties", &text)], crate::checks::Severity::Warning)
     };
-    assert!(stores_first("true") && !stores_first("false"));
+    assert_eq!(
+        warnings("true"),
+        ["early-commit shop.properties:3 set mp.messaging.incoming.a.enable.auto.commit=false"]
+    );
+    assert_eq!(warnings("false"), NONE);
 }
