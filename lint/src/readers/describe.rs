@@ -93,6 +93,7 @@ impl<'a> Output<'a> {
                 Line::Command { servers, uses_zookeeper, entity: named } => {
                     output.servers = servers.or(output.servers);
                     (output.uses_zookeeper, entity) = (uses_zookeeper, named);
+                    continue;
                 }
                 Line::Topic { name, id, partitions, replicas, configs, is_old } => {
                     // Before Kafka 2.4, `--zookeeper` was the usual way.
@@ -146,9 +147,7 @@ impl<'a> Output<'a> {
                 Line::Setting { .. } | Line::Other => continue,
             }
             let next = lines.get(nth + 1).map_or(number + 1, |(next, _)| *next);
-            if !matches!(output::parse(text), Line::Command { .. }) {
-                (*number..next).for_each(|number| found.explain(&document.place_of(number)));
-            }
+            (*number..next).for_each(|number| found.explain(&document.place_of(number)));
         }
         output
     }

@@ -19,7 +19,7 @@ mod topics;
 mod value;
 
 use std::collections::{HashMap, HashSet};
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 use std::sync::{Arc, LazyLock};
 
 use regex_automata::meta::Regex;
@@ -29,7 +29,7 @@ use self::evaluator::{Evaluator, Modules};
 use self::module::{Module, is_in_module};
 use self::resources::{Selection, append, is_relevant, seems_to_create_cluster};
 use crate::found::Found;
-use crate::repository::{Repository, words};
+use crate::repository::{Repository, normalised, words};
 use crate::source::{Format, Place};
 
 /// Under how many paths one module is loaded.
@@ -38,13 +38,13 @@ const MAX_ALIASES: usize = 100;
 /// Matches a file that may create a cluster or a topic.
 static RESOURCES: LazyLock<Regex> = LazyLock::new(|| {
     words(
-        r#"(resource\s+"?|")(aws_msk_(cluster|configuration|serverless_cluster|topic)|[a-z_]*kafka_topic)("\s*[:"a-z]|\s)|
-           source\s*=\s*"[^"\n]*(msk|kafka)|kafka_version"#,
+        r#"(resource\s+"?|")(aws_msk_(cluster|configuration|serverless_cluster|topic)|[a-z_]*kafka_topic)
+           ("\s*[:"a-z]|\s)|source\s*=\s*"[^"\n]*(msk|kafka)|kafka_version"#,
     )
 });
 static LOCAL_CALL: LazyLock<Regex> = LazyLock::new(|| words(r#"source\s*=\s*"\."#));
-/// Matches the lines that evaluation accounts for. A map can also hold a client's settings, which are not read here.
-static SERVER_WORDS: LazyLock<Regex> = LazyLock::new(|| words("replica|unclean|isr|kafka|msk|bootstrap"));
+/// A map or a file that was evaluated can also hold a client's settings, which are not read here.
+static CLIENT_WORDS: LazyLock<Regex> = LazyLock::new(|| words("acks|idempoten|auto.?commit|offset.?reset|in.?flight"));
 
 struct Reader<'a> {
     repository: &'a Repository,
@@ -57,15 +57,20 @@ pub(super) fn read(repository: &Repository, found: &mut Found) {
     let (mut files, mut pending) = (HashSet::new(), Vec::new());
     let named: HashSet<&Place> = repository.named.iter().collect();
     for document in repository.documents().filter(|document| document.owner.is_none()) {
-        files.insert(document.place.file.clone());
-        let (path, text) = (document.folder.join(&document.name), &*document.text);
+        // `Repository::load` names a file by its normalised path.
+        let folder = normalised(&document.folder);
+        let (path, text) = (folder.join(&document.name), &*document.text);
+        files.insert(path.to_string_lossy().replace(std::path::MAIN_SEPARATOR, "/").into());
         if document.name.ends_with(".tf.json") && RESOURCES.is_match(text) {
             found.unread(&document.place, "Terraform's JSON syntax is not read.");
         } else if document.format != Format::Hcl {
             continue;
-        } else if is_in_module(&path) || document.name.contains(".tfvars") {
+        } else if document.name.contains(".tfvars") {
+            let owners = folder.ancestors().take(environments::MAX_FOLDERS + 1);
+            pending.extend(owners.filter(|_| named.contains(&document.place)).map(Path::to_owned));
+        } else if is_in_module(&path) {
             let is_wanted = named.contains(&document.place) || RESOURCES.is_match(text) || LOCAL_CALL.is_match(text);
-            pending.extend(is_wanted.then(|| document.folder.clone()));
+            pending.extend(is_wanted.then_some(folder));
         } else if RESOURCES.is_match(text) {
             pending.push(path);
         }
@@ -177,8 +182,8 @@ impl Reader<'_> {
         let mut evaluator = Evaluator::new(self.repository, self.modules, root, files, self.evaluations);
         evaluator.enables_all = enables_all;
         let mut part = evaluator.read(&self.selection);
-        for place in &evaluator.overrides {
-            part.unread(place, "Override files are not read.");
+        for (place, why) in &evaluator.unread {
+            part.unread(place, *why);
         }
         let places = part.configs().flat_map(|config| config.entries.iter().filter_map(|entry| entry.place()));
         let with_settings: HashSet<&Arc<str>> = places.map(|place| &place.file).collect();
@@ -187,10 +192,8 @@ impl Reader<'_> {
                 found.claim(&source.document);
             }
             if self.selection.files.contains(file) {
-                let lines = source.lines(range.clone()).enumerate();
-                // An argument's key stands before its expression.
-                let lines = lines.filter(|(nth, (_, line))| *nth == 0 || SERVER_WORDS.is_match(*line));
-                lines.for_each(|(_, (place, _))| found.explain(&place));
+                let lines = source.lines(range.clone()).filter(|(_, line)| !CLIENT_WORDS.is_match(*line));
+                lines.for_each(|(place, _)| found.explain(&place));
             }
         }
         if evaluator.is_exhausted() {

@@ -1,7 +1,7 @@
 //! Recognises the lines that `kafka-topics --describe` and `kafka-configs --describe` print.
 //!
-//! The layouts are those of `TopicCommand` and `ConfigCommand` from Kafka 2.0 to 4.4. Tabs may have become spaces, and a
-//! line may have a prefix, as in a container's log.
+//! The layouts are those of `TopicCommand` and `ConfigCommand` from Kafka 2.0 to 4.4. Tabs may have become spaces, and
+//! a line may have a prefix, as in a container's log.
 
 /// A key and its value.
 pub(super) type Setting<'a> = (&'a str, &'a str);
@@ -126,8 +126,8 @@ fn setting(line: &str) -> Option<Line<'_>> {
 pub(super) fn settings(list: &str) -> Vec<Setting<'_>> {
     let (mut all, mut end) = (Vec::new(), list.len());
     for start in list.rmatch_indices([',', ' ', '\t']).map(|(at, _)| at + 1).chain([0]) {
-        if let Some(setting) = key_and_value(list[start..end].trim_end_matches([',', ' ', '\t'])) {
-            all.push(setting);
+        if let Some((key, value)) = key_and_value(&list[start..end]) {
+            all.push((key, value.trim_end_matches([',', ' ', '\t'])));
             end = start;
         }
     }
@@ -160,7 +160,7 @@ fn word_after<'a>(line: &'a str, label: &str) -> Option<&'a str> {
     after(line, label)?.split_whitespace().next()
 }
 
-/// The lines with their numbers. A topic's first line is joined with its rest, if a terminal has wrapped it.
+/// The lines with their numbers. A command, or the first line of a topic, is joined with the lines that continue it.
 pub(super) fn unwrapped(text: &str) -> Vec<(usize, String)> {
     let (mut lines, mut is_open) = (Vec::<(usize, String)>::new(), false);
     let mut all = (1..).zip(text.lines().map(|line| line.replace('\u{a0}', " "))).peekable();
@@ -168,10 +168,12 @@ pub(super) fn unwrapped(text: &str) -> Vec<(usize, String)> {
         let rest = line.trim();
         let is_last = all.peek().is_some_and(|(_, next)| next.contains("Partition:"));
         let is_list = !rest.contains(char::is_whitespace)
-            && (rest.contains('=') || is_last && rest.contains(char::is_alphanumeric));
-        match lines.last_mut().filter(|_| is_open) {
-            Some((_, first)) if is_list => *first += rest,
-            Some((_, first)) if rest.starts_with("Configs:") || rest.starts_with("ReplicationFactor:") => {
+            && rest.contains(char::is_alphanumeric)
+            && (rest.contains('=') || is_last);
+        let is_column = rest.starts_with("Configs:") || rest.starts_with("ReplicationFactor:");
+        match lines.last_mut() {
+            Some((_, first)) if is_open && is_list => *first += rest,
+            Some((_, first)) if is_open && is_column || first.ends_with('\\') && rest.starts_with("--") => {
                 *first += &format!(" {rest}");
             }
             _ => {

@@ -8,7 +8,7 @@ use crate::repository::{Repository, files_in};
 use crate::source::{Place, without_sample_ending};
 
 /// How far below a module its files of variables may lie, as in `environments/prod/eu/kafka.tfvars`.
-const MAX_FOLDERS: usize = 3;
+pub(super) const MAX_FOLDERS: usize = 3;
 const MAX_ENVIRONMENTS: usize = 200;
 
 /// The files of variables of a root module.

@@ -105,8 +105,8 @@ pub(super) struct Evaluator<'a> {
     pub(super) used: HashMap<(Arc<str>, Range<usize>), Rc<Source>>,
     /// Where objects are written.
     pub(super) objects: HashSet<Place>,
-    /// The lines of override files that change something that was evaluated.
-    pub(super) overrides: Vec<Place>,
+    /// What was needed and could not be read, each with a sentence.
+    pub(super) unread: Vec<(Place, &'static str)>,
 }
 
 impl<'a> Evaluator<'a> {
@@ -132,7 +132,7 @@ impl<'a> Evaluator<'a> {
             has_met_disabled: false,
             used: HashMap::new(),
             objects: HashSet::new(),
-            overrides: Vec::new(),
+            unread: Vec::new(),
         }
     }
 
@@ -181,7 +181,7 @@ impl<'a> Evaluator<'a> {
         let module = self.calls[call].module;
         let Definition { source, structure } = &module.definitions[position];
         let (scope, unknown) = (Scope::new(call, source), Value::unknown(&source.place(structure)));
-        self.overrides.extend(module.overridden.get(address).cloned());
+        self.unread.extend(module.overridden.get(address).map(|place| (place.clone(), "Override files are not read.")));
         // A definition that refers to itself finds this value.
         self.known.insert((call, position), unknown.clone());
         let value = match structure {
@@ -278,6 +278,7 @@ impl<'a> Evaluator<'a> {
                 return Some(Value::list(place, all?));
             }
         } else if let Some(collection) = self.argument(&block.body, "for_each", scope) {
+            self.spend(collection.size)?;
             // Terraform accepts no list here, but a function that returns a set may be known only as a list.
             let collection = collection.items().map_or(collection.clone(), |items| Value::set(place, items));
             let pairs = collection.pairs().filter(|pairs| !pairs.is_empty() || !self.is_enabled(false));
@@ -353,6 +354,7 @@ impl<'a> Evaluator<'a> {
     pub(super) fn get(&mut self, instance: usize, path: &str) -> Value {
         let (name, rest) = path.split_once('.').map_or((path, None), |(name, rest)| (name, Some(rest)));
         let Some(value) = self.member(instance, name) else { return Value::null(&self.instances[instance].place) };
+        self.spend(value.size);
         let first = value.items().and_then(<[Value]>::first).filter(|first| matches!(first.kind, Kind::Block(_)));
         match (first.unwrap_or(&value), rest) {
             (Value { kind: Kind::Block(nested), .. }, Some(rest)) => self.get(*nested, rest),

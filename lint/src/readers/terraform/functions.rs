@@ -15,6 +15,9 @@ use super::value::{BYTES_PER_VALUE, Kind, MAX_SIZE, Value};
 use crate::repository::files_in;
 use crate::source::{Format, Place};
 
+/// Parsing so many bytes of a file counts as handling one value.
+const BYTES_PER_PARSED_VALUE: usize = 4;
+
 impl Evaluator<'_> {
     pub(super) fn call(&mut self, call: &FuncCall, scope: &Scope, place: &Place) -> Option<Value> {
         let mut arguments: Vec<Value> = call.args.iter().map(|argument| self.evaluate(argument, scope)).collect();
@@ -25,6 +28,10 @@ impl Evaluator<'_> {
         }
         let name = Some(call.name.name.as_str()).filter(|_| !call.name.is_namespaced())?;
         let valid = arguments.iter().find(|argument| !argument.is_error());
+        // These functions take no longer for a large collection.
+        let is_quick = matches!(name, "try" | "can" | "lookup" | "length" | "element");
+        let counted = arguments.iter().filter(|one| !is_quick || one.items().is_none() && one.fields().is_none());
+        self.spend(counted.map(|argument| argument.size).sum())?;
         match (name, &arguments[..]) {
             ("try", _) => Some(valid.map_or_else(|| Value::error(place), Value::clone)),
             ("can", [_]) => valid.is_none_or(|valid| !valid.is_unknown()).then(|| Value::of(place, valid.is_some())),
@@ -47,7 +54,6 @@ impl Evaluator<'_> {
                 self.template_file(&file, names, scope)
             }
             _ => {
-                self.spend(arguments.iter().map(|argument| argument.size).sum())?;
                 let result = of_collections(name, &arguments, place).or_else(|| of_strings(name, &arguments, place));
                 self.spend(result.as_ref().map_or(0, |result| result.size))?;
                 result
@@ -63,7 +69,7 @@ impl Evaluator<'_> {
 
     fn load(&mut self, path: &Path) -> Option<Rc<Source>> {
         let document = self.repository.load(path, Format::Text).ok()??;
-        self.spend(document.text.len())?;
+        self.spend(document.text.len() / BYTES_PER_PARSED_VALUE)?;
         let source = Rc::new(Source::new(document));
         self.mark_used(&source, Some(0..source.document.text.len()));
         Some(source)
@@ -89,7 +95,7 @@ impl Evaluator<'_> {
         let is_plain = !start.contains(['?', '[', '{']) && !end.contains(['?', '[', '{', '*', '/']);
         let inner = &start[..start.rfind('/').map_or(0, |at| at + 1)];
         let files = files_in(&self.path(folder)?.join(inner));
-        self.spend(files.len() * BYTES_PER_VALUE).filter(|_| is_plain && !inner.starts_with('/'))?;
+        self.spend(files.len()).filter(|_| is_plain && !inner.starts_with('/'))?;
         let names = files.iter().filter(|file| file.is_file()).filter_map(|file| file.file_name()?.to_str());
         let paths = names.map(|name| format!("{inner}{name}"));
         let paths = paths.filter(|path| path.strip_prefix(start).is_some_and(|rest| rest.ends_with(end)));
@@ -103,9 +109,10 @@ fn of_collections(name: &str, arguments: &[Value], place: &Place) -> Option<Valu
     let present = || arguments.iter().filter(|argument| !argument.is_null());
     Some(match (name, arguments) {
         ("tostring" | "tonumber" | "tobool" | "tolist" | "toset" | "tomap", [null]) if null.is_null() => null.clone(),
-        // The one use of encoded JSON is to be decoded again, by us.
+        // Encoded JSON matters only where it is decoded again.
         ("sensitive" | "nonsensitive" | "jsonencode", [value]) => value.clone(),
         ("tomap", [map]) => map.fields().map(|_| map.clone())?,
+        ("list", _) => Value::list(place, arguments.to_vec()),
         ("tolist", [all]) => Value::list(&all.place, all.items()?.to_vec()),
         ("toset", [all]) => Value::set(&all.place, all.items()?),
         ("sort", [all]) => {
@@ -219,8 +226,8 @@ fn of_strings(name: &str, arguments: &[Value], place: &Place) -> Option<Value> {
         ("format", [pattern, values @ ..]) => formatted(pattern, values)?,
         ("formatlist", [pattern, values @ ..]) if !values.iter().any(Value::is_unknown) => {
             let first = values.iter().find(|value| value.items().is_some())?;
-            let rows =
-                first.items().filter(|rows| rows.len().saturating_mul(pattern.size + values.len()) < MAX_SIZE)?;
+            let repeated: usize = values.iter().map(|value| value.items().map_or(value.size, |_| 1)).sum();
+            let rows = first.items().filter(|rows| rows.len().saturating_mul(pattern.size + repeated) < MAX_SIZE)?;
             let row = |nth| {
                 let cell = |value: &Value| value.items().map_or(Some(value), |items| items.get(nth)).cloned();
                 formatted(pattern, &values.iter().map(cell).collect::<Option<Vec<_>>>()?)
@@ -244,7 +251,7 @@ fn trimmed(string: &Value, is_both: bool, is_blank: fn(char) -> bool) -> Option<
         let text = if Some(nth) == last { text.trim_end_matches(is_blank) } else { text };
         Value::of(&part.place, text).with_key_of(part)
     });
-    if Some(first) == last && parts.len() == 1 { kept.next() } else { Some(Value::joined(&string.place, kept)) }
+    if Some(first) == last { kept.next() } else { Some(Value::joined(&string.place, kept)) }
 }
 
 /// Supports the verbs that print a value as it is.

@@ -134,7 +134,7 @@ impl Evaluator<'_> {
 
     fn server_properties(&mut self, configuration: usize, found: &mut Found) -> Config {
         let properties = self.get(configuration, "server_properties");
-        self.spend(properties.size);
+
         let is_from_map = self.objects.contains(&properties.place);
         config(&properties, if is_from_map { quoted() } else { Spelling::prefixed("") }, found)
     }
@@ -148,7 +148,7 @@ pub(super) fn quoted() -> Spelling {
 /// Adds the defaults of Standard brokers. `subnets` is the line that decides the number of zones.
 fn add_defaults(config: &mut Config, zones: Option<usize>, is_tiered: bool, subnets: &Place, found: &mut Found) {
     if zones.is_none() && !config.is_partial && !config.entries.iter().any(|entry| entry.is(MIN_ISR)) {
-        let why = "is not set. MSK's default is 2 in three zones and 1 in two, and the files do not show the number of zones.";
+        let why = "is not set. MSK's default is 2 in three zones and 1 in two, and the number of zones is unknown.";
         found.unread(subnets, format!("{MIN_ISR} {why}"));
     }
     let zones = zones.unwrap_or(3);

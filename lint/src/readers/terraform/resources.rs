@@ -129,6 +129,9 @@ impl Evaluator<'_> {
             self.mark_used(&definition.source, header.map(|(first, last)| first.start..last.end));
             let is_selected = is_selected || selection.files.contains(&definition.source.document.place.file);
             let all = self.definition(call, position, &address(block));
+            if all.is_unknown() && !self.is_exhausted() {
+                self.unread.push((definition.source.place(block), "The instances of this block cannot be resolved."));
+            }
             for (_, one) in all.pairs().unwrap_or_else(|| vec![(Value::null(&all.place), all.clone())]) {
                 let Kind::Block(instance) = one.kind else { continue };
                 match self.callee(instance).filter(|callee| !self.calls[*callee].module.definitions.is_empty()) {
@@ -141,10 +144,12 @@ impl Evaluator<'_> {
 
     /// The value of the argument that names an instance, or else the label of its block.
     pub(super) fn name(&mut self, instance: usize, argument: &str) -> String {
-        let label = self.instances[instance].block.labels.last().map_or("", |label| label.as_str());
-        let name = self.get(instance, argument);
-        self.spend(name.size);
-        name.text().filter(|name| !name.is_empty()).unwrap_or_else(|| label.to_owned())
+        let name = self.get(instance, argument).text().filter(|name| !name.is_empty());
+        let label = |instance: usize| self.instances[instance].block.labels.last().map_or("", |label| label.as_str());
+        // In a module, a label such as `this` says less than the label of the call.
+        let caller = self.calls[self.instances[instance].scope.call].caller;
+        let caller = caller.filter(|_| ["this", "default", "main"].contains(&label(instance)));
+        name.unwrap_or_else(|| label(caller.unwrap_or(instance)).to_owned())
     }
 }
 

@@ -22,7 +22,7 @@ const fn topic(resource: &'static str, name: &'static str, replicas: &'static st
     Arguments { resource, name, replicas, config }
 }
 
-/// All but the first two are on services whose defaults we do not know.
+/// The first is from the provider `Mongey/kafka`. The last four are on services whose defaults are not known here.
 pub(super) const TOPICS: [Arguments; 6] = [
     topic("kafka_topic", "name", "replication_factor", "config"),
     topic("aws_msk_topic", "name", "replication_factor", "configs"),
@@ -35,7 +35,7 @@ pub(super) const TOPICS: [Arguments; 6] = [
 impl Evaluator<'_> {
     pub(super) fn topic(&mut self, instance: usize, arguments: &Arguments, found: &mut Found) {
         let mut settings = self.get(instance, arguments.config);
-        self.spend(settings.size);
+
         if let Kind::Block(nested) = settings.kind {
             let names = self.instances[nested].block.body.attributes().map(|attribute| attribute.key.as_str());
             settings = Value::map(&settings.place, names.map(|name| (name.replace('_', "."), self.get(nested, name))));
@@ -67,7 +67,7 @@ impl Evaluator<'_> {
                 self.resolve(call, &format!("provider.{name}"), None).map(|one| one.kind)
             {
                 let servers = self.get(provider, "bootstrap_servers");
-                self.spend(servers.size)?;
+
                 if !servers.is_null() {
                     return Some(servers.items()?.iter().map(Value::text).collect::<Option<Vec<_>>>()?.join(","));
                 }

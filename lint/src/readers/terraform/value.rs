@@ -2,12 +2,15 @@
 
 use std::collections::BTreeMap;
 use std::rc::Rc;
+use std::str::FromStr;
 
 use crate::source::Place;
 
 /// A larger or deeper value counts as unknown. Values share their parts, so a few lines can describe a huge one.
 pub(super) const MAX_SIZE: usize = 250_000;
 const MAX_DEPTH: usize = 32;
+/// A larger string is neither a number nor a boolean.
+const MAX_SCALAR_SIZE: usize = 32;
 /// So many bytes of text count as one value.
 pub(super) const BYTES_PER_VALUE: usize = 16;
 
@@ -151,16 +154,20 @@ impl Value {
         self.parts().iter().map(written).collect()
     }
 
+    fn parsed<T: FromStr>(&self) -> Option<T> {
+        Some(self).filter(|value| value.size <= MAX_SCALAR_SIZE)?.text()?.parse().ok()
+    }
+
     pub(super) fn number(&self) -> Option<f64> {
-        self.text()?.parse().ok().filter(|number: &f64| number.is_finite())
+        self.parsed().filter(|number: &f64| number.is_finite())
     }
 
     pub(super) fn count(&self) -> Option<usize> {
-        self.text()?.parse().ok()
+        self.parsed()
     }
 
     pub(super) fn truth(&self) -> Option<bool> {
-        self.text()?.parse().ok()
+        self.parsed()
     }
 
     pub(super) fn items(&self) -> Option<&[Value]> {
