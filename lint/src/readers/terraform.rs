@@ -187,14 +187,14 @@ impl Reader<'_> {
         }
         let places = part.configs().flat_map(|config| config.entries.iter().filter_map(|entry| entry.place()));
         let with_settings: HashSet<&Arc<str>> = places.map(|place| &place.file).collect();
-        for ((file, range), source) in &evaluator.used {
+        for ((file, range), source) in
+            evaluator.used.iter().filter(|((file, _), _)| self.selection.files.contains(file))
+        {
             if source.document.format == Format::Hcl || with_settings.contains(file) {
                 found.claim(&source.document);
             }
-            if self.selection.files.contains(file) {
-                let lines = source.lines(range.clone()).filter(|(_, line)| !CLIENT_WORDS.is_match(*line));
-                lines.for_each(|(place, _)| found.explain(&place));
-            }
+            let lines = source.lines(range.clone()).filter(|(_, line)| !CLIENT_WORDS.is_match(*line));
+            lines.for_each(|(place, _)| found.explain(&place));
         }
         if evaluator.is_exhausted() {
             let first = root.definitions.iter().find(|definition| {
