@@ -28,8 +28,9 @@ const STDIN: &str = "-";
 /// A file without any of these words is parsed only if another file refers to it.
 static KAFKA_WORDS: LazyLock<Regex> = LazyLock::new(|| {
     words(
-        "kafka|acks|insync|replication.?factor|unclean|bootstrap|idempoten|messaging|binder|bindings|msk|\
-         connector|converter|clusters|offset|process.roles|broker|transactional|guarantee|autocommit|in.?flight",
+        r#"kafka|acks|insync|replication.?factor|unclean|bootstrap|idempoten|messaging|binder|bindings|msk|connector|
+           converter|clusters|offset|process.roles|broker|transactional|guarantee|autocommit|in.?flight|\sisr:|
+           source\s*=\s*"\."#,
     )
 });
 /// A file that cannot be parsed is reported only if it has one of these words.
@@ -108,7 +109,7 @@ impl Repository {
             "{}: this is a folder; `bellwether lint` reads folders",
             printable(&path.to_string_lossy())
         );
-        let document = load_named(path, path).map_err(failure)?;
+        let document = load_named(path, &normalised(path)).map_err(failure)?;
         if let Some((place, why)) = &document.error {
             return Err(failure(refusal(place, why)));
         }
