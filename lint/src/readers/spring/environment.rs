@@ -1,0 +1,300 @@
+//! Looks up properties as Spring Boot's `Binder` does: in any spelling, through layers, and with placeholders.
+
+use std::cell::{Cell, Ref, RefCell};
+use std::collections::{BTreeMap, BTreeSet, HashSet};
+use std::rc::Rc;
+
+use super::{KAFKA, STREAM};
+use crate::placeholders;
+use crate::settings::{Entry, same_name};
+use crate::source::Place;
+
+/// Profiles, imports and bindings multiply. So the work is limited to this many steps, and some more for each property.
+const FREE_STEPS: usize = 1 << 20;
+const STEPS_PER_PROPERTY: usize = 256;
+/// Copying this much text counts as a step.
+const BYTES_PER_STEP: usize = 8;
+/// The longest chain of placeholders that is followed to the line with the value.
+const MAX_REFERENCES: usize = 16;
+
+/// What all lookups have used and cost.
+#[derive(Default)]
+pub(super) struct Ledger {
+    used: RefCell<HashSet<Place>>,
+    /// Lines that were looked up and have no effect, each with a sentence that says why.
+    pub(super) ignored: RefCell<BTreeSet<(Place, String)>>,
+    properties: Cell<usize>,
+    steps: Cell<usize>,
+    is_spent: Cell<bool>,
+}
+
+impl Ledger {
+    pub(super) fn spend(&self, steps: usize) {
+        self.steps.set(self.steps.get().saturating_add(steps));
+        if self.steps.get() > FREE_STEPS + self.properties.get().saturating_mul(STEPS_PER_PROPERTY) {
+            self.is_spent.set(true);
+        }
+    }
+
+    /// Allows the work that the properties of another layer need.
+    pub(super) fn allow_for(&self, layer: &Layer) {
+        self.properties.set(self.properties.get() + layer.properties.len());
+    }
+
+    pub(super) fn is_spent(&self) -> bool {
+        self.is_spent.get()
+    }
+
+    /// The lines whose settings were passed on or overridden.
+    pub(super) fn used(&self) -> Ref<'_, HashSet<Place>> {
+        self.used.borrow()
+    }
+}
+
+/// A line of a file, or a variable.
+pub(super) struct Property {
+    /// The elements of the key. Those of a variable are in lower case.
+    pub(super) path: Vec<String>,
+    pub(super) is_variable: bool,
+    pub(super) entry: Entry,
+}
+
+impl Property {
+    pub(super) fn dotted(entry: Entry) -> Property {
+        Property { path: elements(&entry.key), is_variable: false, entry }
+    }
+
+    /// See `SystemEnvironmentPropertyMapper`.
+    pub(super) fn variable(entry: Entry) -> Property {
+        let path = entry.key.split('_').filter(|word| !word.is_empty()).map(str::to_lowercase).collect();
+        Property { path, is_variable: true, entry }
+    }
+
+    /// The elements after `prefix`. A variable may have an underscore where a name has a dash.
+    pub(super) fn after(&self, prefix: &[String]) -> Option<&[String]> {
+        prefix.iter().try_fold(&self.path[..], |rest, wanted| {
+            let most = if self.is_variable { wanted.matches('-').count() + 1 } else { 1 };
+            let length = (1..=most.min(rest.len())).find(|length| same_name(&rest[..*length].concat(), wanted))?;
+            Some(&rest[length..])
+        })
+    }
+}
+
+/// Splits a key at its dots. Brackets enclose one element.
+pub(super) fn elements(key: &str) -> Vec<String> {
+    let (mut all, mut rest) = (Vec::new(), key);
+    while !rest.is_empty() {
+        let (element, after) = match rest.strip_prefix('[') {
+            Some(inside) => inside.split_once(']').unwrap_or((inside, "")),
+            None => rest.split_at(rest.find(['.', '[']).unwrap_or(rest.len())),
+        };
+        all.extend((!element.is_empty()).then(|| element.to_owned()));
+        rest = after.trim_start_matches('.');
+    }
+    all
+}
+
+/// What all spellings of a name have in common.
+pub(super) fn letters(name: &str) -> String {
+    name.chars().filter(|c| c.is_alphanumeric()).map(|c| c.to_ascii_lowercase()).collect()
+}
+
+/// One property source, such as a part of a file.
+pub(super) struct Layer {
+    pub(super) properties: Vec<Property>,
+    /// The positions of the properties, by the letters of their keys.
+    index: BTreeMap<String, Vec<usize>>,
+}
+
+impl Layer {
+    pub(super) fn new(properties: Vec<Property>) -> Layer {
+        let mut index: BTreeMap<_, Vec<usize>> = BTreeMap::new();
+        for (nth, property) in properties.iter().enumerate() {
+            index.entry(letters(&property.path.concat())).or_default().push(nth);
+        }
+        Layer { properties, index }
+    }
+
+    fn starting_with<'a>(&'a self, start: &'a str) -> impl Iterator<Item = usize> {
+        let keys = self.index.range(start.to_owned()..).take_while(move |(key, _)| key.starts_with(start));
+        keys.flat_map(|(_, positions)| positions).copied()
+    }
+
+    fn has(&self, prefix: &str) -> bool {
+        let path = elements(prefix);
+        self.starting_with(&letters(prefix)).any(|nth| self.properties[nth].after(&path).is_some())
+    }
+
+    /// Whether it has a property of Spring for Kafka, or of Spring Cloud Stream.
+    pub(super) fn is_relevant(&self) -> bool {
+        self.has(KAFKA) || self.has(STREAM)
+    }
+}
+
+/// A property whose key starts with a prefix.
+pub(super) struct Match<'a> {
+    /// The position of its layer.
+    pub(super) layer: usize,
+    pub(super) property: &'a Property,
+    /// The elements after the prefix.
+    pub(super) rest: &'a [String],
+}
+
+/// Layers of properties. Later layers override earlier ones.
+#[derive(Clone)]
+pub(super) struct Environment<'a> {
+    layers: Vec<Rc<Layer>>,
+    /// The number of layers at the start that only placeholders can refer to.
+    hidden: usize,
+    pub(super) ledger: &'a Ledger,
+}
+
+impl<'a> Environment<'a> {
+    pub(super) fn new(layers: Vec<Rc<Layer>>, ledger: &'a Ledger) -> Self {
+        ledger.spend(layers.len());
+        Environment { layers, hidden: 0, ledger }
+    }
+
+    /// An environment with one more layer, which holds the properties below `prefix` without that prefix.
+    pub(super) fn nested(&self, prefix: &str, inherits: bool) -> Self {
+        let inner = |Match { property, rest, .. }| Property {
+            path: rest.iter().flat_map(|element| elements(element)).collect(),
+            is_variable: property.is_variable,
+            entry: property.entry.clone(),
+        };
+        let layer = Rc::new(Layer::new(self.below(prefix).into_iter().map(inner).collect()));
+        let hidden = if inherits || layer.properties.is_empty() { 0 } else { self.layers.len() };
+        Environment { hidden, ..Environment::new(self.layers.iter().cloned().chain([layer]).collect(), self.ledger) }
+    }
+
+    pub(super) fn is_spent(&self) -> bool {
+        self.ledger.is_spent()
+    }
+
+    /// The properties with this name, or also those below it, in order of precedence. Nothing once the work is spent.
+    fn find(&self, name: &str, first_layer: usize, is_prefix: bool) -> Vec<Match<'_>> {
+        let (path, key, mut all) = (elements(name), letters(name), Vec::new());
+        self.ledger.spend(name.len() / BYTES_PER_STEP);
+        for (nth, layer) in self.layers.iter().enumerate().skip(first_layer).take_while(|_| !self.is_spent()) {
+            let mut positions: Vec<usize> = match is_prefix {
+                true => layer.starting_with(&key).collect(),
+                false => layer.index.get(&key).cloned().unwrap_or_default(),
+            };
+            positions.sort_unstable();
+            self.ledger.spend(1 + positions.len());
+            for property in positions.into_iter().map(|position| &layer.properties[position]) {
+                let rest = property.after(&path).filter(|rest| is_prefix || rest.is_empty());
+                all.extend(rest.map(|rest| Match { layer: nth, property, rest }));
+            }
+        }
+        all
+    }
+
+    pub(super) fn below(&self, prefix: &str) -> Vec<Match<'_>> {
+        self.find(prefix, self.hidden, true)
+    }
+
+    /// The first line below a prefix, in the lowest layer that has one.
+    pub(super) fn place(&self, prefix: &str) -> Option<&Place> {
+        self.below(prefix).first()?.property.entry.place()
+    }
+
+    pub(super) fn has(&self, prefix: &str) -> bool {
+        self.ledger.spend(self.layers.len());
+        self.layers[self.hidden..].iter().any(|layer| layer.has(prefix))
+    }
+
+    /// The value of a property that is not itself a setting of Kafka. `None` if it is empty.
+    pub(super) fn text(&self, name: &str) -> Option<String> {
+        let value = self.value(&self.find(name, self.hidden, false).last()?.property.entry, false);
+        Some(value.trim().to_owned()).filter(|value| !value.is_empty())
+    }
+
+    /// Whether a property has this value. Spring's `StringToBooleanConverter` accepts four words for each.
+    pub(super) fn is(&self, name: &str, value: bool) -> bool {
+        let words = if value { ["true", "on", "yes", "1"] } else { ["false", "off", "no", "0"] };
+        self.text(name).is_some_and(|text| words.contains(&&*text.to_lowercase()))
+    }
+
+    /// The items of a list, or of a value with commas. A list is never merged with that of a lower layer.
+    pub(super) fn list(&self, name: &str) -> Vec<String> {
+        let mut items = self.below(name);
+        items.retain(|item| item.rest.iter().all(|index| index.parse::<usize>().is_ok()));
+        let top = items.last().map(|item| item.layer);
+        let values = items.iter().filter(|item| Some(item.layer) == top);
+        let values: Vec<String> = values.map(|item| self.value(&item.property.entry, false)).collect();
+        let items = values.iter().flat_map(|value| value.split(',')).map(str::trim);
+        items.filter(|item| !item.is_empty()).map(str::to_owned).collect()
+    }
+
+    /// The property `name`, as Kafka's setting `key`.
+    pub(super) fn setting(&self, name: &str, key: &str) -> Option<Entry> {
+        let all = self.find(name, self.hidden, false);
+        all.iter().for_each(|one| self.mark(&one.property.entry));
+        Some(self.resolved(&all.last()?.property.entry).renamed(key))
+    }
+
+    /// The entries of a map whose keys are `wanted`. `MapBinder` keeps the keys as they are written.
+    pub(super) fn map(&self, name: &str, wanted: impl Fn(&Entry) -> bool) -> Vec<Entry> {
+        let (length, mut last) = (elements(name).len(), BTreeMap::new());
+        for Match { property, rest, .. } in self.below(name) {
+            let entry = Entry { origin: property.entry.origin.clone(), key: rest.join("."), value: String::new() };
+            self.ledger.spend(entry.written_key().len() / BYTES_PER_STEP);
+            // `MapBinder` does not find a variable that has an underscore for a dash of the map's name.
+            if property.path.len() == length + rest.len() && wanted(&entry) {
+                self.mark(&entry);
+                last.insert(entry.key, &property.entry);
+            }
+        }
+        last.into_iter().map(|(key, entry)| self.resolved(entry).renamed(&key)).collect()
+    }
+
+    /// Records that a line has no effect. `why` is a sentence without its subject, which is the key.
+    pub(super) fn ignore(&self, entry: &Entry, why: &str) {
+        self.ledger.ignored.borrow_mut().extend(entry.place().map(|place| (place.clone(), entry.note(why).text)));
+    }
+
+    fn mark(&self, entry: &Entry) {
+        self.ledger.used.borrow_mut().extend(entry.place().cloned());
+    }
+
+    /// The lines that a placeholder refers to. Only a name in canonical form matches other spellings.
+    fn referred(&self, name: &str) -> Vec<&Entry> {
+        let is_canonical = !name.contains(|c: char| c.is_uppercase() || c == '_');
+        let all = self.find(name, 0, false).into_iter().map(|one| &one.property.entry);
+        match is_canonical {
+            true => all.collect(),
+            false => {
+                let variables = self.find(&name.replace('_', "."), 0, false).into_iter();
+                let variables = variables.filter(|one| one.property.is_variable).map(|one| &one.property.entry);
+                all.filter(|entry| entry.key == name).chain(variables).collect()
+            }
+        }
+    }
+
+    fn value(&self, entry: &Entry, marks: bool) -> String {
+        self.ledger.spend(entry.value.len() / BYTES_PER_STEP);
+        placeholders::resolve(&entry.value, &|name| {
+            let all = self.referred(name);
+            all.iter().filter(|_| marks).for_each(|entry| self.mark(entry));
+            self.ledger.spend(all.last()?.value.len() / BYTES_PER_STEP);
+            Some(all.last()?.value.clone())
+        })
+    }
+
+    /// The entry with its placeholders resolved. If another line holds the whole value, the entry moves there.
+    fn resolved(&self, entry: &Entry) -> Entry {
+        let value = self.value(entry, true);
+        let (mut holder, mut text) = (entry, entry.value.trim());
+        for _ in (0..MAX_REFERENCES).take_while(|_| value != entry.value) {
+            let Some(inside) = text.strip_prefix("${").and_then(|rest| rest.strip_suffix('}')) else { break };
+            let (name, default) = inside.split_once(':').unwrap_or((inside, ""));
+            (holder, text) = match self.referred(name).last() {
+                Some(other) if self.value(other, false) == value => (*other, other.value.trim()),
+                Some(_) => break,
+                None => (holder, default),
+            };
+        }
+        holder.with_value(&value)
+    }
+}

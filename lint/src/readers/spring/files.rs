@@ -1,0 +1,497 @@
+//! Collects the files of each application, as Spring Boot's `ConfigDataEnvironment` and a config server do.
+
+use std::collections::{BTreeMap, HashMap, HashSet};
+use std::path::{Path, PathBuf};
+use std::rc::Rc;
+
+use super::environment::{Environment, Layer, Ledger, Property};
+use crate::found::{Found, Unread};
+use crate::repository::{Repository, files_in, normalised};
+use crate::settings::{Entry, printable, same_name};
+use crate::source::{Document, Format, Place, without_sample_ending};
+
+const APPLICATION: &str = "application";
+const BOOTSTRAP: &str = "bootstrap";
+/// In order of precedence (`StandardConfigDataLocationResolver`).
+const EXTENSIONS: [&str; 3] = ["yaml", "yml", "properties"];
+/// Imports from these sources hold secrets. A setting that refers to one stays unresolved, and is reported then.
+const SECRET_STORES: [&str; 4] = ["vault", "configtree", "aws-secretsmanager", "sm"];
+/// How deeply imports may nest.
+const MAX_IMPORTS: usize = 16;
+
+/// How much of an application's settings its files show.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum Kind {
+    Complete,
+    /// A ConfigMap, or the file of a profile without its base.
+    Detached,
+    Variables,
+}
+
+/// A document, as Spring's property sources.
+pub(super) struct File {
+    pub(super) place: Place,
+    pub(super) folder: PathBuf,
+    pub(super) owner: Option<String>,
+    pub(super) layers: Vec<Rc<Layer>>,
+    /// False if it was loaded only because another file depends on it.
+    pub(super) is_listed: bool,
+    name: String,
+    home: String,
+    is_variables: bool,
+}
+
+impl File {
+    fn of(document: &Document, is_listed: bool, as_variables: bool, found: &mut Found) -> File {
+        let properties = |entries: Vec<Entry>| {
+            let is_null = |entry: &Entry| document.format == Format::Yaml && ["~", "null"].contains(&&*entry.value);
+            let plain = entries.into_iter().map(|entry| if is_null(&entry) { entry.with_value("") } else { entry });
+            plain.map(Property::dotted).collect()
+        };
+        let layers: Vec<Vec<Property>> = match as_variables {
+            true => variables(document, found).into(),
+            false => document.parts.iter().map(|part| properties(part.entries())).collect(),
+        };
+        File {
+            place: document.place.clone(),
+            folder: document.folder.clone(),
+            owner: document.owner.clone(),
+            layers: layers.into_iter().map(|properties| Rc::new(Layer::new(properties))).collect(),
+            is_listed,
+            name: document.name.clone(),
+            home: document.home(),
+            is_variables: as_variables,
+        }
+    }
+
+    pub(super) fn whole(&self) -> Place {
+        Place::of_file(&self.place.file)
+    }
+
+    fn is_relevant(&self) -> bool {
+        self.layers.iter().any(|layer| layer.is_relevant())
+    }
+
+    fn id(&self) -> (Place, String) {
+        (self.place.clone(), self.name.clone())
+    }
+}
+
+/// The variables, then `SPRING_APPLICATION_JSON`, then the options of the command line.
+fn variables(document: &Document, found: &mut Found) -> [Vec<Property>; 3] {
+    let [mut plain, mut json, mut options] = [Vec::new(), Vec::new(), Vec::new()];
+    for (key, node) in document.parts.iter().flat_map(|part| part.fields()) {
+        let key = key.strip_prefix("--").or(key.strip_prefix("-D")).unwrap_or(key);
+        let mut entry = Entry::at(&node.place, key, node.text().unwrap_or_default());
+        if document.owner.is_none() {
+            // In a `.env` file, the default of `${ACKS:-1}` is 1. Spring would take it for -1.
+            entry.value = entry.value.replace(":-", ":");
+        }
+        if same_name(key, "spring.application.json") {
+            let inner = document.embedded(key, key, Format::Json, node);
+            if inner.error.is_some() || inner.parts.iter().any(|part| part.text().is_some()) {
+                found.unread(&node.place, format!("{} cannot be read as JSON.", printable(key)));
+            }
+            json.extend(inner.entries().into_iter().map(Property::dotted));
+        } else if key.contains('.') {
+            options.push(Property::dotted(entry));
+        } else {
+            plain.push(Property::variable(entry));
+        }
+    }
+    [plain, json, options]
+}
+
+/// Settings that an application imports, and that the files do not show.
+pub(super) struct Missing {
+    pub(super) unread: Unread,
+    is_config_server: bool,
+}
+
+impl Missing {
+    pub(super) fn applies(&self, environment: &Environment) -> bool {
+        !(self.is_config_server && environment.is("spring.cloud.config.enabled", false))
+    }
+}
+
+/// Where a file stands in the order of precedence, and when it applies.
+#[derive(Clone, Default)]
+pub(super) struct Position {
+    /// `bootstrap.*` is 0, an application's own files are 1, and those of a config server are 2.
+    pub(super) tier: u8,
+    /// The profile in the file's name.
+    pub(super) profile: Option<String>,
+    /// In each list of profile expressions, one must hold.
+    pub(super) conditions: Vec<Rc<[String]>>,
+}
+
+/// A layer of an application's file.
+pub(super) struct Part {
+    pub(super) file: Rc<File>,
+    pub(super) layer: Rc<Layer>,
+    pub(super) position: Position,
+    pub(super) missing: Vec<Missing>,
+}
+
+/// The files of one application.
+pub(super) struct Family {
+    /// The file by which it was found.
+    pub(super) start: Rc<File>,
+    pub(super) kind: Kind,
+    /// Whether it is the `application.*` that a config server's other files inherit from.
+    pub(super) is_shared: bool,
+    pub(super) parts: Vec<Part>,
+}
+
+impl Family {
+    /// All properties, whatever their profile.
+    pub(super) fn all_parts<'a>(&self, ledger: &'a Ledger) -> Environment<'a> {
+        Environment::new(self.parts.iter().map(|part| part.layer.clone()).collect(), ledger)
+    }
+}
+
+/// The name of a file without its extension, the precedence of that extension, and an ending such as `.example`.
+fn split_name(name: &str) -> Option<(&str, usize, &str)> {
+    let plain = without_sample_ending(name);
+    let (stem, extension) = plain.rsplit_once('.')?;
+    Some((stem, EXTENSIONS.iter().position(|known| known.eq_ignore_ascii_case(extension))?, &name[plain.len()..]))
+}
+
+/// A file and the profile in its name, or why it cannot be loaded.
+type Variant = (Option<String>, Result<Rc<File>, Unread>);
+
+/// The files that may be Spring's.
+pub(super) struct Files<'a> {
+    repository: &'a Repository,
+    ledger: &'a Ledger,
+    listed: Vec<Rc<File>>,
+    /// The positions in `listed`, by the name without its extension.
+    by_stem: HashMap<String, Vec<usize>>,
+    loaded: HashMap<Place, Rc<File>>,
+    /// The names in each folder or ConfigMap. A file of a folder is loaded when it is needed.
+    homes: HashMap<String, BTreeMap<String, Option<Rc<File>>>>,
+    imported: HashSet<(Place, String)>,
+}
+
+impl<'a> Files<'a> {
+    pub(super) fn of(repository: &'a Repository, ledger: &'a Ledger, found: &mut Found) -> Self {
+        let (by_stem, loaded, homes, imported) = Default::default();
+        let mut files = Files { repository, ledger, listed: Vec::new(), by_stem, loaded, homes, imported };
+        for document in repository.documents() {
+            let is_spring = |key: &str| {
+                key.trim_start_matches("-D")
+                    .trim_start_matches('-')
+                    .get(..6)
+                    .is_some_and(|key| same_name(key, "spring"))
+            };
+            if !document.parts.iter().flat_map(|part| part.fields()).any(|(key, _)| is_spring(key)) {
+                continue;
+            }
+            let file = Rc::new(File::of(document, true, document.format == Format::Variables, found));
+            file.layers.iter().for_each(|layer| ledger.allow_for(layer));
+            if file.is_relevant() {
+                found.claim(document);
+            }
+            if let Some((stem, ..)) = split_name(&file.name) {
+                files.by_stem.entry(stem.to_owned()).or_default().push(files.listed.len());
+            }
+            if file.owner.is_some() {
+                files.homes.entry(file.home.clone()).or_default().insert(file.name.clone(), Some(file.clone()));
+            } else if !file.is_variables {
+                files.loaded.insert(file.place.clone(), file.clone());
+            }
+            files.listed.push(file);
+        }
+        files
+    }
+
+    pub(super) fn listed(&self) -> Vec<Rc<File>> {
+        self.listed.clone()
+    }
+
+    /// The applications that have settings for Kafka. A file that another one imports is not an application itself.
+    pub(super) fn families(&mut self, found: &mut Found) -> Vec<Family> {
+        let mut starts: Vec<_> = self.listed().into_iter().map(|file| (self.base_name(&file), file)).collect();
+        starts.retain(|(name, file)| name.as_deref() == Some(APPLICATION) || file.is_relevant());
+        starts.sort_by_key(|(name, file)| {
+            (name.as_deref() != Some(APPLICATION), split_name(&file.name).map(|(stem, ..)| stem) != name.as_deref())
+        });
+        let has_services = starts.iter().filter(|(name, _)| name.as_ref().is_some_and(|name| inherits(name)));
+        let has_services: HashSet<String> = has_services.map(|(_, file)| file.home.clone()).collect();
+        let (mut families, mut done) = (Vec::new(), HashSet::new());
+        for (name, start) in starts {
+            let ending = split_name(&start.name).map_or("", |(.., ending)| ending).to_owned();
+            if self.imported.contains(&start.id())
+                || name.is_some() && !done.insert((start.home.clone(), name.clone(), ending.clone()))
+            {
+                continue;
+            }
+            let mut family = Family { start: start.clone(), kind: Kind::Complete, is_shared: false, parts: Vec::new() };
+            let members = match &name {
+                Some(name) => self.members(&start, name, &ending, found),
+                None => vec![(1, (None, Ok(start.clone())))],
+            };
+            let has_base = members.iter().any(|(tier, (profile, _))| *tier == 1 && profile.is_none());
+            family.kind = match start.is_variables {
+                true => Kind::Variables,
+                false if start.owner.is_some() || !has_base => Kind::Detached,
+                false => Kind::Complete,
+            };
+            for (tier, variant) in members {
+                self.add(variant, Position { tier, ..Position::default() }, &mut family, &mut Vec::new(), found);
+            }
+            self.add_config_server(&mut family, found);
+            let imports_neighbour = family.parts.iter().any(|part| self.imported.contains(&part.file.id()));
+            family.is_shared =
+                name.as_deref() == Some(APPLICATION) && has_services.contains(&start.home) && !imports_neighbour;
+            if family.parts.iter().any(|part| part.layer.is_relevant()) || self.ledger.is_spent() && start.is_relevant()
+            {
+                families.push(family);
+            }
+        }
+        families
+    }
+
+    /// `orders` for `orders-prod.yml`, if there is an `orders.yml`. `None` if Spring would not find it by its name.
+    fn base_name(&mut self, file: &File) -> Option<String> {
+        let (stem, _, ending) = split_name(&file.name).filter(|_| !file.is_variables)?;
+        if [APPLICATION, BOOTSTRAP].contains(&stem.split('-').next()?) {
+            return Some(APPLICATION.to_owned());
+        }
+        let own_name = Environment::new(file.layers.clone(), self.ledger).text("spring.application.name");
+        let names = self.names(&file.home);
+        let exists = |base: &&str| EXTENSIONS.iter().any(|kind| names.contains_key(&format!("{base}.{kind}{ending}")));
+        let mut bases = stem.match_indices('-').map(|(at, _)| &stem[..at]).take(MAX_IMPORTS);
+        Some(bases.find(exists).filter(|_| own_name.as_deref() != Some(stem)).unwrap_or(stem).to_owned())
+    }
+
+    /// The files of the application `name`, each with its tier.
+    fn members(&mut self, start: &File, name: &str, ending: &str, found: &mut Found) -> Vec<(u8, Variant)> {
+        let (mut homes, folder) = (vec![start.home.clone()], &start.folder);
+        let home = |folder: &Path| folder.to_string_lossy().into_owned();
+        if name == APPLICATION && start.owner.is_none() {
+            // Both `classpath:/` and `classpath:/config/` are searched.
+            let root = folder.parent().filter(|_| folder.ends_with("resources/config")).unwrap_or(folder);
+            if root.ends_with("resources") && !self.is_config_server(&home(root), found) {
+                homes = vec![home(root), home(&root.join("config"))];
+            }
+            // A test sees the main files, unless it has a file with the same name.
+            let has_base = self.variants(&start.home, APPLICATION, ending, found).iter().any(|one| one.0.is_none());
+            if root.ends_with("test/resources") && !has_base {
+                homes.insert(0, home(&normalised(&root.join("../../main/resources"))));
+            }
+        }
+        let names = match name {
+            APPLICATION => vec![(0, BOOTSTRAP), (1, APPLICATION)],
+            _ if inherits(name) => vec![(1, APPLICATION), (1, name)],
+            _ => vec![(1, name)],
+        };
+        let mut members = Vec::new();
+        for ((tier, name), home) in names.into_iter().flat_map(|name| homes.iter().map(move |home| (name, home))) {
+            members.extend(self.variants(home, name, ending, found).into_iter().map(|variant| (tier, variant)));
+        }
+        members
+    }
+
+    /// A config server keeps other applications' files in its folder `config`.
+    fn is_config_server(&mut self, home: &str, found: &mut Found) -> bool {
+        let files = self.variants(home, APPLICATION, "", found).into_iter().filter_map(|(_, file)| file.ok());
+        let all = Environment::new(files.flat_map(|file| file.layers.clone()).collect(), self.ledger);
+        all.has("spring.cloud.config.server") || all.list("spring.profiles.active").iter().any(|one| one == "native")
+    }
+
+    fn names(&mut self, home: &str) -> &BTreeMap<String, Option<Rc<File>>> {
+        self.homes.entry(home.to_owned()).or_insert_with(|| {
+            let name = |path: PathBuf| Some((path.file_name()?.to_string_lossy().into_owned(), None));
+            files_in(Path::new(home)).into_iter().filter_map(name).collect()
+        })
+    }
+
+    /// The files `BASE.*` and `BASE-PROFILE.*`, in order of precedence.
+    fn variants(&mut self, home: &str, base: &str, ending: &str, found: &mut Found) -> Vec<Variant> {
+        let (ledger, mut chosen) = (self.ledger, Vec::new());
+        let names = self.names(home).range(base.to_owned()..);
+        for (name, file) in names.take_while(|(name, _)| name.starts_with(base) && !ledger.is_spent()) {
+            ledger.spend(1);
+            let Some((stem, rank, _)) = split_name(name).filter(|(.., own)| *own == ending) else { continue };
+            let profile = stem.strip_prefix(base).and_then(|rest| rest.strip_prefix('-')).map(str::to_owned);
+            if stem == base || profile.is_some() {
+                chosen.push((rank, profile, name.clone(), file.clone()));
+            }
+        }
+        chosen.sort_by_key(|(rank, ..)| *rank);
+        let load = |(_, profile, name, file): (_, _, String, Option<Rc<File>>)| {
+            Some((profile, file.map(Ok).or_else(|| self.load(&Path::new(home).join(name), found))?))
+        };
+        chosen.into_iter().filter_map(load).collect()
+    }
+
+    fn load(&mut self, path: &Path, found: &mut Found) -> Option<Result<Rc<File>, Unread>> {
+        let document = self.repository.load(path, Format::Properties).transpose()?;
+        Some(document.map(|document| {
+            let new = || {
+                let file = File::of(&document, false, false, found);
+                file.layers.iter().for_each(|layer| self.ledger.allow_for(layer));
+                Rc::new(file)
+            };
+            self.loaded.entry(document.place.clone()).or_insert_with(new).clone()
+        }))
+    }
+
+    /// Adds the parts of a file. An imported file overrides the part that imports it. `importers` stops cycles.
+    fn add(
+        &mut self,
+        (profile, file): Variant,
+        outer: Position,
+        family: &mut Family,
+        importers: &mut Vec<(Place, String)>,
+        found: &mut Found,
+    ) {
+        let mut outer = outer;
+        outer.conditions.extend(profile.iter().map(|profile| Rc::from([profile.clone()])));
+        outer.profile = profile.or(outer.profile);
+        let file = match file {
+            Ok(file) if importers.contains(&file.id()) => return,
+            Ok(file) if importers.len() < MAX_IMPORTS => file,
+            Ok(file) => {
+                let why = format!("Imports are nested more than {MAX_IMPORTS} levels deep.");
+                return add_missing(family, outer, Unread { place: file.place.clone(), why }, false);
+            }
+            Err(unread) => return add_missing(family, outer, unread, false),
+        };
+        if !importers.is_empty() {
+            self.imported.insert(file.id());
+        }
+        importers.push(file.id());
+        let ledger = self.ledger;
+        for layer in file.layers.iter().take_while(|_| !ledger.is_spent()) {
+            let (own, mut position) = (Environment::new(vec![layer.clone()], ledger), outer.clone());
+            // Spring Boot before 2.4 has `spring.profiles`. A cloud platform is treated like a profile of its name.
+            for key in
+                ["spring.config.activate.on-profile", "spring.config.activate.on-cloud-platform", "spring.profiles"]
+            {
+                position.conditions.extend(Some(own.list(key)).filter(|list| !list.is_empty()).map(Rc::from));
+            }
+            let part =
+                Part { file: file.clone(), layer: layer.clone(), position: position.clone(), missing: Vec::new() };
+            family.parts.push(part);
+            let Some(place) = own.place("spring.config.import") else { continue };
+            for location in own.list("spring.config.import").iter().flat_map(|group| group.split(';')) {
+                let variants = self.import(&file, location.trim(), found).unwrap_or_else(|| {
+                    let why =
+                        format!("The settings of the import '{}' are not among the files.", without_url(location));
+                    vec![(None, Err(Unread { place: place.clone(), why }))]
+                });
+                variants.into_iter().for_each(|variant| self.add(variant, position.clone(), family, importers, found));
+            }
+        }
+        importers.pop();
+    }
+
+    /// The files of an import. `None` if it may have settings that cannot be read.
+    fn import(&mut self, importer: &File, location: &str, found: &mut Found) -> Option<Vec<Variant>> {
+        let required = location.trim_start_matches("optional:");
+        let (scheme, path) = required.split_once(':').unwrap_or(("", required));
+        if scheme == "configserver" || SECRET_STORES.contains(&scheme.split('@').next()?) || self.ledger.is_spent() {
+            return Some(Vec::new());
+        }
+        // A hint such as `[.properties]` may follow the name.
+        let (path, folder) = (path.split('[').next()?, &importer.folder);
+        let root = folder.ancestors().find(|folder| folder.ends_with("resources"));
+        let project = root.and_then(|root| root.ancestors().nth(3));
+        let (path, mut folders) = match scheme {
+            "classpath" | "classpath*" => (path.trim_start_matches('/'), vec![root.unwrap_or(folder)]),
+            "" => (path, vec![folder.as_path()]),
+            // The working directory is usually that of the project, or of its parent.
+            "file" => (path, project.into_iter().chain(project.and_then(Path::parent)).chain([&**folder]).collect()),
+            _ => return None,
+        };
+        let (parent, name) = path.rsplit_once('/').unwrap_or(("", path));
+        // An absolute path is one of the machine on which the application runs.
+        folders.retain(|_| !path.starts_with('/') && importer.owner.is_none());
+        let mut homes: Vec<String> =
+            folders.iter().map(|folder| normalised(&folder.join(parent)).to_string_lossy().into_owned()).collect();
+        let split = if name.is_empty() { Some((APPLICATION, 0, "")) } else { split_name(name) };
+        if importer.owner.is_some() {
+            homes.push(importer.home.clone());
+        } else if scheme.starts_with("classpath") {
+            // The class path also has the resources of other modules.
+            homes.extend(split.and_then(|(stem, ..)| self.only_home_of(stem, &importer.home)));
+        }
+        for home in homes {
+            let variants = match split {
+                Some((stem, ..)) => self.variants(&home, stem, "", found),
+                None => Vec::from_iter(self.load(&Path::new(&home).join(name), found).map(|file| (None, file))),
+            };
+            let has_extension = |(_, file): &Variant| {
+                let rank = |name| split_name(name).map(|(_, rank, _)| rank);
+                name.is_empty() || file.as_ref().map_or(true, |file| rank(&file.name) == rank(name))
+            };
+            let variants: Vec<Variant> = variants.into_iter().filter(has_extension).collect();
+            if !variants.is_empty() {
+                return Some(variants);
+            }
+        }
+        (required != location).then(Vec::new)
+    }
+
+    /// The folder of the files with this name, if only one folder besides `own` has any.
+    fn only_home_of(&self, stem: &str, own: &str) -> Option<String> {
+        let files = self.by_stem.get(stem)?.iter().map(|nth| &self.listed[*nth]).inspect(|_| self.ledger.spend(1));
+        let mut homes = files.filter(|file| file.owner.is_none() && file.home != own).map(|file| &file.home);
+        let first = homes.next()?;
+        homes.all(|home| home == first).then(|| first.clone())
+    }
+
+    /// Adds the files that a config server has for the application, which override its own.
+    fn add_config_server(&mut self, family: &mut Family, found: &mut Found) {
+        let mut clients = Vec::new();
+        for part in &family.parts {
+            let own = Environment::new(vec![part.layer.clone()], self.ledger);
+            let imports = own.list("spring.config.import").iter().any(|location| location.contains("configserver:"));
+            let mut keys = ["spring.cloud.config.uri", "spring.cloud.config.discovery"].iter();
+            let place = match imports {
+                true => own.place("spring.config.import"),
+                false => keys.find_map(|key| own.place(key)).filter(|_| part.position.tier == 0),
+            };
+            clients.extend(
+                place.map(|place| (place.clone(), Position { tier: 2, profile: None, ..part.position.clone() })),
+            );
+        }
+        if clients.is_empty() {
+            return;
+        }
+        let all = family.all_parts(self.ledger);
+        let name = all.text("spring.cloud.config.name").or_else(|| all.text("spring.application.name"));
+        let served = name.and_then(|name| Some((self.only_home_of(&name, &family.start.home)?, name)));
+        for (place, position) in clients {
+            let Some((home, name)) = &served else {
+                let why = "The settings that the config server has for this application are not among the files.";
+                add_missing(family, position, Unread { place, why: why.to_owned() }, true);
+                continue;
+            };
+            for variant in [APPLICATION, name]
+                .into_iter()
+                .flat_map(|name| self.variants(home, name, "", found))
+                .collect::<Vec<_>>()
+            {
+                self.add(variant, position.clone(), family, &mut vec![family.start.id()], found);
+            }
+        }
+    }
+}
+
+/// Whether a file with this name gets the settings of `application.*` in its folder, as on a config server.
+fn inherits(name: &str) -> bool {
+    !name.contains(APPLICATION)
+}
+
+fn add_missing(family: &mut Family, position: Position, unread: Unread, is_config_server: bool) {
+    let (layer, missing) = (Rc::new(Layer::new(Vec::new())), vec![Missing { unread, is_config_server }]);
+    family.parts.push(Part { file: family.start.clone(), layer, position, missing });
+}
+
+/// A URL may hold a password.
+fn without_url(location: &str) -> String {
+    printable(location.split("//").next().unwrap_or_default().trim())
+}
