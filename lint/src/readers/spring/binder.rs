@@ -73,7 +73,7 @@ pub(super) fn read(environment: &Environment, context: &Context, found: &mut Fou
         }
         served.extend([(&binding.binder.name, Some(binding.role.word())), (&binding.binder.name, None)]);
         subjects.extend(scope.topics(binding, destination, found));
-        if matches!(binding.kind, Type::Streams | Type::KafkaOrStreams) {
+        if binding.kind == Type::Streams || binding.kind == Type::KafkaOrStreams && environment.has(STREAMS) {
             of_streams.push(Scope { root: STREAMS, ..scope });
         }
     }
@@ -85,7 +85,7 @@ pub(super) fn read(environment: &Environment, context: &Context, found: &mut Fou
         if has_streams && of_streams.is_empty() {
             subjects.extend(streams::of_bindings(&[Scope { root: STREAMS, ..scope }]));
         }
-        if *kind == Type::Kafka {
+        if *kind == Type::Kafka && (context.build.binders.kafka || !context.build.binders.streams) {
             let is_only_use = bindings.is_empty() && !has_streams && binder.environment.has(PLAIN);
             subjects.extend(scope.unnamed(is_only_use, |role| served.contains(&(&binder.name, role.map(Role::word)))));
         }

@@ -272,8 +272,9 @@ fn choose_between_kafkas_binders(
     let with_input = functions(&|binding| binding.role == Role::Consumer);
     let has_streams = built.streams || environment.has(STREAMS) || !of_streams.is_empty();
     let has_kafka = built.kafka || !built.streams && environment.has(&format!("{PLAIN}.binder"));
-    // Some function uses Kafka Streams, so a single candidate must be that function.
-    let is_clear = !has_kafka || of_streams.is_empty() && with_input.difference(&of_kafka).count() <= 1;
+    // If Kafka Streams has settings, some function uses it. A single candidate must be that function.
+    let is_only_one = of_streams.is_empty() && with_input.difference(&of_kafka).count() <= 1;
+    let is_clear = is_only_one && (environment.has(STREAMS) || environment.has(&format!("{KAFKA}.streams")));
     for binding in bindings.iter_mut().filter(|binding| binding.kind == Type::KafkaOrStreams) {
         let is_in = |set: &HashSet<String>| binding.function.as_ref().is_some_and(|function| set.contains(function));
         binding.kind = match () {
@@ -281,9 +282,8 @@ fn choose_between_kafkas_binders(
             _ if is_streams(binding) || is_in(&of_streams) || built.streams && !built.kafka => Type::Streams,
             // A topology always has an input.
             _ if has_functions && !is_in(&with_input) => Type::Kafka,
-            _ if is_clear && !has_kafka => Type::Streams,
             _ if is_below(PLAIN, binding) || is_in(&of_kafka) => Type::Kafka,
-            _ if is_clear => Type::Streams,
+            _ if is_clear || !has_kafka => Type::Streams,
             _ => Type::KafkaOrStreams,
         };
     }

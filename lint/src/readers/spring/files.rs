@@ -1,5 +1,7 @@
 //! Collects the files of each application, as Spring Boot's `ConfigDataEnvironment` and a config server do.
 
+mod imports;
+
 use std::collections::{BTreeMap, HashMap, HashSet};
 use std::path::{Path, PathBuf};
 use std::rc::Rc;
@@ -14,10 +16,25 @@ const APPLICATION: &str = "application";
 const BOOTSTRAP: &str = "bootstrap";
 /// In order of precedence (`StandardConfigDataLocationResolver`).
 const EXTENSIONS: [&str; 3] = ["yaml", "yml", "properties"];
-/// Imports from these sources hold secrets. A setting that refers to one stays unresolved, and is reported then.
-const SECRET_STORES: [&str; 4] = ["vault", "configtree", "aws-secretsmanager", "sm"];
-/// How deeply imports may nest.
-const MAX_IMPORTS: usize = 16;
+/// A file `NAME-WORD.yml` with one of these words is taken for a profile of `NAME.yml`, whatever it holds.
+const USUAL_PROFILES: [&str; 14] = [
+    "default",
+    "dev",
+    "development",
+    "docker",
+    "k8s",
+    "kubernetes",
+    "local",
+    "prd",
+    "prod",
+    "production",
+    "qa",
+    "staging",
+    "test",
+    "uat",
+];
+/// How many of the dashes in a file's name are tried as the start of a profile.
+const MAX_DASHES: usize = 16;
 
 /// How much of an application's settings its files show.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -170,13 +187,16 @@ pub(super) struct Files<'a> {
     loaded: HashMap<Place, Rc<File>>,
     /// The names in each folder or ConfigMap. A file of a folder is loaded when it is needed.
     homes: HashMap<String, BTreeMap<String, Option<Rc<File>>>>,
+    /// The folders below a folder from which a config server may serve files.
+    config_folders: HashMap<PathBuf, Rc<[String]>>,
     imported: HashSet<(Place, String)>,
 }
 
 impl<'a> Files<'a> {
     pub(super) fn of(repository: &'a Repository, ledger: &'a Ledger, found: &mut Found) -> Self {
-        let (by_stem, loaded, homes, imported) = Default::default();
-        let mut files = Files { repository, ledger, listed: Vec::new(), by_stem, loaded, homes, imported };
+        let (by_stem, loaded, homes, config_folders, imported) = Default::default();
+        let mut files =
+            Files { repository, ledger, listed: Vec::new(), by_stem, loaded, homes, config_folders, imported };
         for document in repository.documents() {
             let is_spring = |key: &str| {
                 key.trim_start_matches("-D")
@@ -258,11 +278,15 @@ impl<'a> Files<'a> {
         if [APPLICATION, BOOTSTRAP].contains(&stem.split('-').next()?) {
             return Some(APPLICATION.to_owned());
         }
-        let own_name = Environment::new(file.layers.clone(), self.ledger).text("spring.application.name");
+        // `orders-archive.yml` may also be for an application of its own.
+        let own = Environment::new(file.layers.clone(), self.ledger);
+        let is_application = own.has("spring.application.name") || own.has("spring.cloud.stream.bindings");
         let names = self.names(&file.home);
-        let exists = |base: &&str| EXTENSIONS.iter().any(|kind| names.contains_key(&format!("{base}.{kind}{ending}")));
-        let mut bases = stem.match_indices('-').map(|(at, _)| &stem[..at]).take(MAX_IMPORTS);
-        Some(bases.find(exists).filter(|_| own_name.as_deref() != Some(stem)).unwrap_or(stem).to_owned())
+        let exists = |base: &str| EXTENSIONS.iter().any(|kind| names.contains_key(&format!("{base}.{kind}{ending}")));
+        let is_profile =
+            |word: &str| !is_application || USUAL_PROFILES.contains(&word) || exists(&format!("{APPLICATION}-{word}"));
+        let mut splits = stem.rmatch_indices('-').take(MAX_DASHES).map(|(at, _)| (&stem[..at], &stem[at + 1..]));
+        Some(splits.find(|(base, word)| exists(base) && is_profile(word)).map_or(stem, |(base, _)| base).to_owned())
     }
 
     /// The files of the application `name`, each with its tier.
@@ -337,161 +361,9 @@ impl<'a> Files<'a> {
             self.loaded.entry(document.place.clone()).or_insert_with(new).clone()
         }))
     }
-
-    /// Adds the parts of a file. An imported file overrides the part that imports it. `importers` stops cycles.
-    fn add(
-        &mut self,
-        (profile, file): Variant,
-        outer: Position,
-        family: &mut Family,
-        importers: &mut Vec<(Place, String)>,
-        found: &mut Found,
-    ) {
-        let mut outer = outer;
-        outer.conditions.extend(profile.iter().map(|profile| Rc::from([profile.clone()])));
-        outer.profile = profile.or(outer.profile);
-        let file = match file {
-            Ok(file) if importers.contains(&file.id()) => return,
-            Ok(file) if importers.len() < MAX_IMPORTS => file,
-            Ok(file) => {
-                let why = format!("Imports are nested more than {MAX_IMPORTS} levels deep.");
-                return add_missing(family, outer, Unread { place: file.place.clone(), why }, false);
-            }
-            Err(unread) => return add_missing(family, outer, unread, false),
-        };
-        if !importers.is_empty() {
-            self.imported.insert(file.id());
-        }
-        importers.push(file.id());
-        let ledger = self.ledger;
-        for layer in file.layers.iter().take_while(|_| !ledger.is_spent()) {
-            let (own, mut position) = (Environment::new(vec![layer.clone()], ledger), outer.clone());
-            // Spring Boot before 2.4 has `spring.profiles`. A cloud platform is treated like a profile of its name.
-            for key in
-                ["spring.config.activate.on-profile", "spring.config.activate.on-cloud-platform", "spring.profiles"]
-            {
-                position.conditions.extend(Some(own.list(key)).filter(|list| !list.is_empty()).map(Rc::from));
-            }
-            let part =
-                Part { file: file.clone(), layer: layer.clone(), position: position.clone(), missing: Vec::new() };
-            family.parts.push(part);
-            let Some(place) = own.place("spring.config.import") else { continue };
-            for location in own.list("spring.config.import").iter().flat_map(|group| group.split(';')) {
-                let variants = self.import(&file, location.trim(), found).unwrap_or_else(|| {
-                    let why =
-                        format!("The settings of the import '{}' are not among the files.", without_url(location));
-                    vec![(None, Err(Unread { place: place.clone(), why }))]
-                });
-                variants.into_iter().for_each(|variant| self.add(variant, position.clone(), family, importers, found));
-            }
-        }
-        importers.pop();
-    }
-
-    /// The files of an import. `None` if it may have settings that cannot be read.
-    fn import(&mut self, importer: &File, location: &str, found: &mut Found) -> Option<Vec<Variant>> {
-        let required = location.trim_start_matches("optional:");
-        let (scheme, path) = required.split_once(':').unwrap_or(("", required));
-        if scheme == "configserver" || SECRET_STORES.contains(&scheme.split('@').next()?) || self.ledger.is_spent() {
-            return Some(Vec::new());
-        }
-        // A hint such as `[.properties]` may follow the name.
-        let (path, folder) = (path.split('[').next()?, &importer.folder);
-        let root = folder.ancestors().find(|folder| folder.ends_with("resources"));
-        let project = root.and_then(|root| root.ancestors().nth(3));
-        let (path, mut folders) = match scheme {
-            "classpath" | "classpath*" => (path.trim_start_matches('/'), vec![root.unwrap_or(folder)]),
-            "" => (path, vec![folder.as_path()]),
-            // The working directory is usually that of the project, or of its parent.
-            "file" => (path, project.into_iter().chain(project.and_then(Path::parent)).chain([&**folder]).collect()),
-            _ => return None,
-        };
-        let (parent, name) = path.rsplit_once('/').unwrap_or(("", path));
-        // An absolute path is one of the machine on which the application runs.
-        folders.retain(|_| !path.starts_with('/') && importer.owner.is_none());
-        let mut homes: Vec<String> =
-            folders.iter().map(|folder| normalised(&folder.join(parent)).to_string_lossy().into_owned()).collect();
-        let split = if name.is_empty() { Some((APPLICATION, 0, "")) } else { split_name(name) };
-        if importer.owner.is_some() {
-            homes.push(importer.home.clone());
-        } else if scheme.starts_with("classpath") {
-            // The class path also has the resources of other modules.
-            homes.extend(split.and_then(|(stem, ..)| self.only_home_of(stem, &importer.home)));
-        }
-        for home in homes {
-            let variants = match split {
-                Some((stem, ..)) => self.variants(&home, stem, "", found),
-                None => Vec::from_iter(self.load(&Path::new(&home).join(name), found).map(|file| (None, file))),
-            };
-            let has_extension = |(_, file): &Variant| {
-                let rank = |name| split_name(name).map(|(_, rank, _)| rank);
-                name.is_empty() || file.as_ref().map_or(true, |file| rank(&file.name) == rank(name))
-            };
-            let variants: Vec<Variant> = variants.into_iter().filter(has_extension).collect();
-            if !variants.is_empty() {
-                return Some(variants);
-            }
-        }
-        (required != location).then(Vec::new)
-    }
-
-    /// The folder of the files with this name, if only one folder besides `own` has any.
-    fn only_home_of(&self, stem: &str, own: &str) -> Option<String> {
-        let files = self.by_stem.get(stem)?.iter().map(|nth| &self.listed[*nth]).inspect(|_| self.ledger.spend(1));
-        let mut homes = files.filter(|file| file.owner.is_none() && file.home != own).map(|file| &file.home);
-        let first = homes.next()?;
-        homes.all(|home| home == first).then(|| first.clone())
-    }
-
-    /// Adds the files that a config server has for the application, which override its own.
-    fn add_config_server(&mut self, family: &mut Family, found: &mut Found) {
-        let mut clients = Vec::new();
-        for part in &family.parts {
-            let own = Environment::new(vec![part.layer.clone()], self.ledger);
-            let imports = own.list("spring.config.import").iter().any(|location| location.contains("configserver:"));
-            let mut keys = ["spring.cloud.config.uri", "spring.cloud.config.discovery"].iter();
-            let place = match imports {
-                true => own.place("spring.config.import"),
-                false => keys.find_map(|key| own.place(key)).filter(|_| part.position.tier == 0),
-            };
-            clients.extend(
-                place.map(|place| (place.clone(), Position { tier: 2, profile: None, ..part.position.clone() })),
-            );
-        }
-        if clients.is_empty() {
-            return;
-        }
-        let all = family.all_parts(self.ledger);
-        let name = all.text("spring.cloud.config.name").or_else(|| all.text("spring.application.name"));
-        let served = name.and_then(|name| Some((self.only_home_of(&name, &family.start.home)?, name)));
-        for (place, position) in clients {
-            let Some((home, name)) = &served else {
-                let why = "The settings that the config server has for this application are not among the files.";
-                add_missing(family, position, Unread { place, why: why.to_owned() }, true);
-                continue;
-            };
-            for variant in [APPLICATION, name]
-                .into_iter()
-                .flat_map(|name| self.variants(home, name, "", found))
-                .collect::<Vec<_>>()
-            {
-                self.add(variant, position.clone(), family, &mut vec![family.start.id()], found);
-            }
-        }
-    }
 }
 
 /// Whether a file with this name gets the settings of `application.*` in its folder, as on a config server.
 fn inherits(name: &str) -> bool {
     !name.contains(APPLICATION)
-}
-
-fn add_missing(family: &mut Family, position: Position, unread: Unread, is_config_server: bool) {
-    let (layer, missing) = (Rc::new(Layer::new(Vec::new())), vec![Missing { unread, is_config_server }]);
-    family.parts.push(Part { file: family.start.clone(), layer, position, missing });
-}
-
-/// A URL may hold a password.
-fn without_url(location: &str) -> String {
-    printable(location.split("//").next().unwrap_or_default().trim())
 }

@@ -14,6 +14,10 @@ use crate::settings::same_name;
 
 /// Below `spring.cloud.stream`, these prefixes belong to Spring Cloud Stream and its Kafka binder.
 const OF_BINDER: [&str; 5] = ["bindings", "default", "kafka.binder", "kafka.bindings", "kafka.default"];
+/// The Kafka binder reads these. If they were not used, the application uses another binder.
+const READ: [&str; 4] = ["required-acks", "configuration", "producer-properties", "consumer-properties"];
+/// The most words in the name of a setting.
+const MAX_ELEMENTS: usize = 6;
 
 pub(super) fn report(files: &[Rc<File>], ledger: &Ledger, found: &mut Found) {
     let names: HashSet<_> = files.iter().map(|file| &file.place.file).collect();
@@ -48,10 +52,13 @@ fn by_boot(rest: &[String]) -> Option<String> {
 
 /// A value that could lose records stays unread, in case the binder does see it.
 fn by_binder(property: &Property, rest: &[String]) -> Option<String> {
-    let (entry, key) = (&property.entry, rest.join("."));
+    let entry = &property.entry;
     let mut names = Role::BOTH.into_iter().flat_map(|role| role.names().iter().map(move |name| (role, *name)));
-    let (role, name) = names.find(|(_, name)| entry.renamed(&key).resembles(name))?;
-    let is_certain = !property.is_variable && (name != ACKS || ["all", "-1"].contains(&&*entry.word()));
+    let ends_with =
+        |name| (1..=rest.len().min(MAX_ELEMENTS)).any(|n| same_name(&rest[rest.len() - n..].concat(), name));
+    let (role, name) = names.find(|(_, name)| ends_with(*name) || *name == ACKS && ends_with("required-acks"))?;
+    let is_read = rest.first().is_some_and(|first| READ.iter().any(|key| same_name(key, first)));
+    let is_certain = !property.is_variable && !is_read && (name != ACKS || ["all", "-1"].contains(&&*entry.word()));
     is_certain.then(|| {
         format!(
             "is ignored by the Kafka binder here. It reads {STREAM}.kafka.binder.{}-properties.{name}.",

@@ -16,7 +16,7 @@ const MAX_DEPTH: usize = 32;
 
 /// One way to start an application.
 pub(super) struct Run<'a> {
-    /// The active profiles that some part asks for.
+    /// The chosen profiles that change something. They may activate others.
     pub(super) profiles: Vec<String>,
     /// The active parts, in order of precedence.
     pub(super) parts: Vec<&'a Part>,
@@ -50,10 +50,10 @@ pub(super) fn runs<'a>(family: &'a Family, ledger: &'a Ledger, found: &mut Found
     let mut others: Vec<_> = known.map(|name| (profiles.expanded(std::slice::from_ref(&name)), name)).collect();
     // A profile that another one activates is judged together with that one.
     others.sort_by_key(|(active, _)| std::cmp::Reverse(active.len()));
-    let (mut runs, mut covered) = (vec![profiles.run(&first)], HashSet::<String>::from_iter(first));
+    let (mut runs, mut covered) = (vec![profiles.run(&chosen, &first)], HashSet::<String>::from_iter(first));
     for (active, name) in others.into_iter().take_while(|_| !ledger.is_spent()) {
         if !covered.contains(&name) {
-            runs.push(profiles.run(&active));
+            runs.push(profiles.run(&[name], &active));
             covered.extend(active);
         }
     }
@@ -64,8 +64,8 @@ pub(super) fn runs<'a>(family: &'a Family, ledger: &'a Ledger, found: &mut Found
     for part in family.parts.iter().take_while(|_| !ledger.is_spent()) {
         if reached.contains(&address(part)) {
             continue;
-        } else if let Some(active) = profiles.activating(part) {
-            runs.push(profiles.run(&active));
+        } else if let Some((chosen, active)) = profiles.activating(part) {
+            runs.push(profiles.run(&chosen, &active));
             reached.extend(runs.iter().last().into_iter().flat_map(|run| &run.parts).map(|part| address(part)));
         } else if let Some(place) = part.layer.properties.first().and_then(|first| first.entry.place())
             && part.layer.is_relevant()
@@ -117,7 +117,7 @@ impl<'a> Profiles<'a> {
         active
     }
 
-    fn run(&self, active: &[String]) -> Run<'a> {
+    fn run(&self, chosen: &[String], active: &[String]) -> Run<'a> {
         let ranks: HashMap<&str, usize> = active.iter().map(String::as_str).zip(0..).collect();
         let is_active = |part: &&Part| self.is_active(part, &|name| ranks.contains_key(name));
         let mut parts: Vec<&Part> = self.family.parts.iter().filter(is_active).collect();
@@ -125,8 +125,10 @@ impl<'a> Profiles<'a> {
         let asked: HashSet<&str> = parts.iter().flat_map(|part| names(part)).collect();
         let above = parts.iter().rev().take_while(|part| !part.file.is_listed);
         let siblings = above.filter(|part| part.position.profile.is_some() && part.layer.is_relevant());
+        let changes_something =
+            |name: &&String| asked.contains(name.as_str()) || self.base.has(&format!("spring.profiles.group[{name}]"));
         Run {
-            profiles: active.iter().filter(|name| asked.contains(name.as_str())).cloned().collect(),
+            profiles: chosen.iter().filter(changes_something).cloned().collect(),
             environment: Environment::new(parts.iter().map(|part| part.layer.clone()).collect(), self.ledger),
             is_doubtful: self.family.is_shared,
             siblings: siblings.map(|part| part.file.place.file.clone()).collect(),
@@ -144,16 +146,18 @@ impl<'a> Profiles<'a> {
         part.position.conditions.iter().all(|any| any.iter().any(holds))
     }
 
-    /// Profiles with which a part is active.
-    fn activating(&self, part: &Part) -> Option<Vec<String>> {
+    /// A choice of profiles with which a part is active, and all profiles that are active then.
+    fn activating(&self, part: &Part) -> Option<(Vec<String>, Vec<String>)> {
         let mut seen = HashSet::new();
         let names: Vec<&str> = names(part).filter(|name| seen.insert(*name)).take(MAX_COMBINED).collect();
         let subset = |bits: usize| {
             let chosen = names.iter().enumerate().filter(|(nth, _)| bits >> nth & 1 == 1);
-            self.expanded(&chosen.map(|(_, name)| (*name).to_owned()).collect::<Vec<_>>())
+            let chosen: Vec<String> = chosen.map(|(_, name)| (*name).to_owned()).collect();
+            let active = self.expanded(&chosen);
+            (chosen, active)
         };
         let mut subsets = (0..1 << names.len()).take_while(|_| !self.ledger.is_spent()).map(subset);
-        subsets.find(|active| self.is_active(part, &|name| active.iter().any(|own| own == name)))
+        subsets.find(|(_, active)| self.is_active(part, &|name| active.iter().any(|own| own == name)))
     }
 }
 

@@ -1,0 +1,177 @@
+//! Tests of profiles, imports and the precedence of files.
+
+use super::*;
+
+const PROD: &str = "application-prod.properties";
+const DEV: &str = "application-dev.properties";
+const ONE: &str = "K.producer.acks=1\n";
+const ALL: &str = "K.producer.acks=all\n";
+const OUTPUT: &str = "S.kafka.binder.min-partition-count=2\nS.bindings.a-out-0.destination=a\n";
+
+/// The places of the errors, and of what was not read.
+#[track_caller]
+fn places(files: &[(&str, &str)]) -> Vec<String> {
+    let place = |line: String| line.split(" set ").next().unwrap().trim_start_matches("acks ").to_owned();
+    of_files(files, Severity::Error).into_iter().map(place).collect()
+}
+
+#[test]
+fn each_profile_is_judged_on_top_of_the_base() {
+    let yaml = long("K.producer.acks: all\n---\nspring.config.activate.on-profile: prod\nK.producer.acks: 1\n");
+    let report = report(&[("application.yml", &yaml)], &Options::default());
+    assert_eq!(short(lines(&report, Severity::Error)), ["acks application.yml:4 set K.producer.acks=all"]);
+    assert!(report.findings[0].message.contains("the Spring application with profile prod has"));
+    assert_eq!(places(&[(FILE, ONE), (PROD, ALL)]), ["1"]);
+    assert_eq!(places(&[(FILE, "K.producer.acks=${level}\nlevel=all"), (PROD, "level=0")]), [format!("{PROD}:1")]);
+}
+
+#[test]
+fn a_profile_that_changes_nothing_is_not_reported_again() {
+    assert_eq!(
+        counts(&format!("{ALL}#---\nspring.profiles=a\nK.producer.batch-size=9\nK.bootstrap-servers=k")),
+        [1, 0, 0]
+    );
+    assert_eq!(counts(&format!("{ALL}#---\nspring.profiles=a\nK.producer.retries=9")), [2, 0, 0]);
+}
+
+#[test]
+fn a_base_that_cannot_run_by_itself_is_not_judged() {
+    let active = format!("{ONE}spring.profiles.active=${{PROFILE:prod}}");
+    assert_eq!(places(&[(FILE, &active), (PROD, ALL)]), NONE);
+    // This profile inherits the line, although its file has nothing about Kafka.
+    assert_eq!(places(&[(FILE, &active), (PROD, ALL), (DEV, "server.port=1")]), ["1"]);
+
+    let brokers = format!("{ALL}K.bootstrap-servers=k:9092");
+    assert_eq!(places(&[(FILE, OUTPUT), (PROD, ALL)]), ["1"]);
+    assert_eq!(places(&[(FILE, OUTPUT), (PROD, &brokers)]), NONE);
+    assert_eq!(places(&[(FILE, &format!("{OUTPUT}spring.profiles.active=@profile@")), (PROD, ALL)]), NONE);
+    // The brokers may come from a variable, so a line that somebody wrote still counts.
+    assert_eq!(places(&[(FILE, ONE), (PROD, &brokers)]), ["1"]);
+
+    assert_eq!(places(&[(FILE, "K.producer.acks=${app.level}"), (PROD, "app.level=all")]), NONE);
+    assert_eq!(places(&[(FILE, "K.producer.acks=${LEVEL}"), (PROD, "LEVEL=all")]), ["unread 1"]);
+}
+
+#[test]
+fn later_profiles_override_earlier_ones() {
+    for (choice, expected) in [
+        ("spring.profiles.active=dev,prod", 0),
+        ("spring.profiles.active[0]=prod\nspring.profiles.active[1]=dev", 1),
+        ("spring.profiles.include=dev\nspring.profiles.active=prod", 0),
+        ("spring.profiles.include=prod\nspring.profiles.active=dev", 1),
+        ("spring.profiles.group.live=dev,prod", 0),
+        ("spring.profiles.group.prod=dev", 1),
+    ] {
+        assert_eq!(places(&[(FILE, choice), (DEV, ONE), (PROD, ALL)]).len(), expected, "{choice}");
+    }
+    assert_eq!(places(&[(DEV, &format!("{ONE}spring.profiles.include=prod")), (PROD, ALL)]), NONE);
+    assert_eq!(places(&[(FILE, ONE), ("application-default.properties", ALL)]), NONE);
+}
+
+#[test]
+fn a_part_with_an_expression_is_judged_with_profiles_that_satisfy_it() {
+    let file = |base, condition: &str, own| format!("{base}#---\nspring.config.activate.{condition}\n{own}");
+    for condition in ["on-profile=a,b", "on-profile=a & (b | c) & !d", "on-profile=!a", "on-cloud-platform=kubernetes"]
+    {
+        assert_eq!(places(&[(FILE, &file(ALL, condition, ONE))]), ["4"], "{condition}");
+    }
+    assert_eq!(places(&[(FILE, &file(ONE, "on-profile=!a", ALL))]), ["1"]);
+    assert_eq!(places(&[(FILE, &file(ONE, "on-profile=a | !a", ALL))]), NONE);
+    assert_eq!(places(&[(FILE, &file(ALL, "on-profile=a & !a", ONE))]), ["unread 3"]);
+}
+
+#[test]
+fn files_override_each_other_in_springs_order() {
+    let order = ["bootstrap.yml", "application.yaml", "application.yml", FILE, "config/application.yml"];
+    for pair in order.windows(2) {
+        let [low, high] = [pair[0], pair[1]].map(|name| format!("src/main/resources/{name}"));
+        let [one, all] = ["K.producer.acks: 1", "K.producer.acks: all"];
+        assert_eq!(places(&[(&low, one), (&high, all)]), NONE, "{high}");
+        assert_eq!(places(&[(&low, all), (&high, one)]), [format!("{high}:1")]);
+    }
+    let sample = "application.properties.example";
+    assert_eq!(places(&[(FILE, ALL), (sample, ONE)]), [format!("{sample}:1")]);
+}
+
+#[test]
+fn a_profile_for_tests_inherits_from_the_main_files() {
+    let main = ("src/main/resources/application.properties", &*format!("{OUTPUT}{ALL}"));
+    let test = (
+        "src/test/resources/application-test.properties",
+        "S.kafka.binder.brokers=t\nS.bindings.b-out-0.destination=b",
+    );
+    assert_eq!(places(&[main, test]), NONE);
+    assert_eq!(places(&[test]).len(), 1);
+}
+
+#[test]
+fn an_imported_file_overrides_the_file_that_imports_it() {
+    let importing = |location: &str| format!("{ONE}spring.config.import={location}");
+    assert_eq!(places(&[(FILE, &importing("classpath:more/k.properties")), ("more/k.properties", ALL)]), NONE);
+    let cycle = format!("{ALL}spring.config.import=application.properties");
+    assert_eq!(places(&[(FILE, &importing("k.properties")), ("k.properties", &cycle)]), NONE);
+    let variant = [(FILE, &*importing("k.properties")), ("k.properties", ALL), ("k-eu.properties", ONE)];
+    assert_eq!(places(&variant), ["k-eu.properties:1"]);
+
+    let with_env = "K.producer.acks=${LEVEL}\nspring.config.import=optional:file:.env[.properties]";
+    assert_eq!(places(&[("src/main/resources/application.properties", with_env), (".env", "LEVEL=0")]), [".env:1"]);
+}
+
+#[test]
+fn an_import_that_is_not_among_the_files_is_unread() {
+    let with = |location: &str| places(&[(FILE, &format!("{OUTPUT}spring.config.import={location}"))]);
+    for location in ["classpath:gone.yml", "file:/etc/app.yml", "optional:configserver:http://c", "optional:consul:"] {
+        assert_eq!(with(location), ["unread 3"], "{location}");
+    }
+    for location in ["optional:gone.yml", "vault://secret/app", "configserver:\nspring.cloud.config.enabled=false"] {
+        assert_eq!(with(location), ["1"], "{location}");
+    }
+}
+
+#[test]
+fn the_files_of_a_config_server_inherit_from_its_shared_file() {
+    let shared = ("repo/application.properties", "S.kafka.binder.brokers=k");
+    let orders = ("repo/orders.properties", "S.bindings.a-out-0.destination=a\nS.kafka.binder.required-acks=all");
+    assert_eq!(places(&[shared, orders, ("repo/orders-prod.properties", "S.bindings.b-out-0.destination=b")]), NONE);
+    assert_eq!(places(&[shared, orders, ("repo/orders-eu.properties", ONE)]), ["repo/orders-eu.properties:1"]);
+    let archive = ("repo/orders-archive.properties", "S.bindings.b-out-0.destination=b");
+    assert_eq!(places(&[shared, orders, archive]), ["repo/application.properties:1"]);
+}
+
+#[test]
+fn a_config_server_in_the_repository_overrides_its_client() {
+    let own = format!("{ONE}spring.application.name=orders\nspring.config.import=configserver:");
+    let client = ("orders/src/main/resources/application.properties", &*own);
+    assert_eq!(places(&[client, ("elsewhere/orders.properties", ALL)]), NONE);
+    let without_kafka = ("config-server/src/main/resources/shared/orders.yml", "server.port: 1");
+    assert_eq!(places(&[client, without_kafka]), [format!("{}:1", client.0)]);
+}
+
+#[test]
+fn a_named_file_gets_what_it_inherits_but_not_its_siblings() {
+    let files = [(FILE, ALL), (DEV, ONE), (PROD, "K.producer.retries=3")];
+    assert_eq!(of_one_file(&files, FILE), NONE);
+    assert_eq!(of_one_file(&files, PROD), NONE);
+    assert_eq!(of_one_file(&files, DEV), [format!("acks {DEV}:1 set K.producer.acks=all")]);
+    let files = [(FILE, ONE), (DEV, ALL), (PROD, "K.producer.retries=3")];
+    assert_eq!(of_one_file(&files, PROD), ["acks 1 set K.producer.acks=all"]);
+    assert_eq!(of_one_file(&files, DEV), NONE);
+}
+
+#[test]
+fn the_files_of_a_config_map_belong_together() {
+    use crate::source::{Document, Format};
+    let text = long(&format!("{FILE}: |\n  K.producer.acks=0\n  K.producer.retries=3\n{PROD}: |\n  {ALL}"));
+    let outer = Document::of_file("map.yaml".as_ref(), Format::Yaml, &text);
+    let mut repository = crate::repository::Repository::default();
+    for (name, node) in outer.parts[0].fields() {
+        repository.add(outer.embedded("ConfigMap billing", name, Format::Properties, node).into());
+    }
+    let found = crate::readers::read_tools(&mut repository);
+    let described = found.applications.iter().map(|application| {
+        let entries = &application.producer.as_ref().unwrap().entries;
+        (application.name.as_str(), entries.iter().filter_map(|entry| entry.place()?.line).collect::<Vec<_>>())
+    });
+    let name = "the Spring application in ConfigMap billing";
+    assert_eq!(Vec::from_iter(described), [(name, vec![2, 3]), (&format!("{name} with profile prod"), vec![5, 3])]);
+}
