@@ -32,7 +32,8 @@ use crate::source::Place;
 const KAFKA: &str = "spring.kafka";
 const STREAM: &str = "spring.cloud.stream";
 
-const TOO_LARGE: &str = "The Spring application has too many profiles, imports or bindings to be read completely.";
+const TOO_LARGE: &str =
+    "This application was not read, because Spring's files have too many profiles, imports or bindings.";
 
 /// Something that a run starts or creates.
 enum Subject {
@@ -123,11 +124,15 @@ pub(super) fn read(repository: &Repository, found: &mut Found) {
     let declared = complete.flat_map(|family| bindings::names(&family.all_parts(&ledger))).collect();
     let (mut builds, mut reported) = (Builds::new(repository), Reported::default());
     for family in &families {
+        if ledger.is_spent() {
+            found.unread(&family.start.place, TOO_LARGE);
+            continue;
+        }
         let (build, all) = (builds.above(&family.start.folder), family.all_parts(&ledger));
         let shows_a_broker = bindings::evidence(&all).is_some();
         let context = Context { kind: family.kind, build: &build, shows_a_broker, declared: &declared };
-        for run in profiles::runs(family, &ledger, found) {
-            read_run(family, &run, &context, &mut reported, found);
+        for run in profiles::runs(family, &ledger, found).iter().take_while(|_| !ledger.is_spent()) {
+            read_run(family, run, &context, &mut reported, found);
         }
         if ledger.is_spent() {
             found.unread(&family.start.place, TOO_LARGE);
@@ -140,22 +145,23 @@ pub(super) fn read(repository: &Repository, found: &mut Found) {
 }
 
 fn read_run(family: &Family, run: &Run, context: &Context, reported: &mut Reported, found: &mut Found) {
+    let mut subjects = binder::read(&run.environment, context, found);
+    subjects.extend(boot::read(&run.environment, context, &subjects));
+    // Lookups find nothing once the work is spent, so defaults would be blamed by mistake.
     if run.environment.is_spent() {
         return;
     }
-    let mut subjects = binder::read(&run.environment, context, found);
-    subjects.extend(boot::read(&run.environment, context, &subjects));
     let missing = run.parts.iter().flat_map(|part| &part.missing);
     let missing: Vec<_> = missing.filter(|missing| missing.applies(&run.environment)).collect();
     if !subjects.is_empty() {
         missing.iter().for_each(|missing| found.unread(&missing.unread.place, &missing.unread.why));
         // A file with nothing but addresses or serializers has been read too.
-        run.parts.iter().filter(|part| part.layer.is_relevant()).for_each(|part| found.explain(&part.file.whole()));
+        run.parts.iter().filter(|part| part.layer.is_relevant).for_each(|part| found.explain(&part.file.whole()));
     }
     for mut subject in subjects {
         let is_doubtful = leave_out_siblings(&mut subject, run) || run.is_doubtful;
         let entries = subject.effective();
-        let mut lines = entries.iter().filter_map(Entry::place);
+        let lines = entries.iter().filter_map(Entry::place);
         if is_doubtful && lines.clone().all(|line| reported.lines.contains(line))
             || run.profiles.is_empty() && entries.iter().any(|entry| needs_a_profile(entry, family, &run.environment))
             || subject.configs().iter().any(|config| run.siblings.contains(&config.place.file))
@@ -166,7 +172,7 @@ fn read_run(family: &Family, run: &Run, context: &Context, reported: &mut Report
         if !reported.signatures.insert(subject.signature()) {
             continue;
         }
-        reported.lines.extend(lines.by_ref().cloned());
+        reported.lines.extend(lines.cloned());
         *subject.name() += &suffix(family, run);
         match subject {
             Subject::Clients(application) => found.applications.push(application),

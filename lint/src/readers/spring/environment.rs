@@ -9,9 +9,12 @@ use crate::placeholders;
 use crate::settings::{Entry, same_name};
 use crate::source::Place;
 
-/// Profiles, imports and bindings multiply. So the work is limited to this many steps, and some more for each property.
-const FREE_STEPS: usize = 1 << 20;
+/// Profiles, imports and bindings multiply. So the work is limited to this many steps, and more for a larger input.
+const FREE_STEPS: usize = 1 << 19;
+const STEPS_PER_FILE: usize = 1 << 16;
 const STEPS_PER_PROPERTY: usize = 256;
+/// What a lookup costs besides its layers and its results.
+const STEPS_PER_LOOKUP: usize = 8;
 /// Copying this much text counts as a step.
 const BYTES_PER_STEP: usize = 8;
 /// The longest chain of placeholders that is followed to the line with the value.
@@ -23,7 +26,7 @@ pub(super) struct Ledger {
     used: RefCell<HashSet<Place>>,
     /// Lines that were looked up and have no effect, each with a sentence that says why.
     pub(super) ignored: RefCell<BTreeSet<(Place, String)>>,
-    properties: Cell<usize>,
+    allowed: Cell<usize>,
     steps: Cell<usize>,
     is_spent: Cell<bool>,
 }
@@ -31,14 +34,15 @@ pub(super) struct Ledger {
 impl Ledger {
     pub(super) fn spend(&self, steps: usize) {
         self.steps.set(self.steps.get().saturating_add(steps));
-        if self.steps.get() > FREE_STEPS + self.properties.get().saturating_mul(STEPS_PER_PROPERTY) {
+        if self.steps.get() > FREE_STEPS + self.allowed.get() {
             self.is_spent.set(true);
         }
     }
 
-    /// Allows the work that the properties of another layer need.
-    pub(super) fn allow_for(&self, layer: &Layer) {
-        self.properties.set(self.properties.get() + layer.properties.len());
+    /// Allows the work that the layers of another file need.
+    pub(super) fn allow_for(&self, layers: &[Rc<Layer>]) {
+        let properties: usize = layers.iter().map(|layer| layer.properties.len()).sum();
+        self.allowed.set(self.allowed.get() + STEPS_PER_FILE + properties * STEPS_PER_PROPERTY);
     }
 
     pub(super) fn is_spent(&self) -> bool {
@@ -104,6 +108,8 @@ pub(super) struct Layer {
     pub(super) properties: Vec<Property>,
     /// The positions of the properties, by the letters of their keys.
     index: BTreeMap<String, Vec<usize>>,
+    /// Whether it has a property of Spring for Kafka, or of Spring Cloud Stream.
+    pub(super) is_relevant: bool,
 }
 
 impl Layer {
@@ -112,22 +118,14 @@ impl Layer {
         for (nth, property) in properties.iter().enumerate() {
             index.entry(letters(&property.path.concat())).or_default().push(nth);
         }
-        Layer { properties, index }
+        let prefixes = [KAFKA, STREAM].map(elements);
+        let is_relevant = properties.iter().any(|one| prefixes.iter().any(|prefix| one.after(prefix).is_some()));
+        Layer { properties, index, is_relevant }
     }
 
     fn starting_with<'a>(&'a self, start: &'a str) -> impl Iterator<Item = usize> {
         let keys = self.index.range(start.to_owned()..).take_while(move |(key, _)| key.starts_with(start));
         keys.flat_map(|(_, positions)| positions).copied()
-    }
-
-    fn has(&self, prefix: &str) -> bool {
-        let path = elements(prefix);
-        self.starting_with(&letters(prefix)).any(|nth| self.properties[nth].after(&path).is_some())
-    }
-
-    /// Whether it has a property of Spring for Kafka, or of Spring Cloud Stream.
-    pub(super) fn is_relevant(&self) -> bool {
-        self.has(KAFKA) || self.has(STREAM)
     }
 }
 
@@ -174,7 +172,7 @@ impl<'a> Environment<'a> {
     /// The properties with this name, or also those below it, in order of precedence. Nothing once the work is spent.
     fn find(&self, name: &str, first_layer: usize, is_prefix: bool) -> Vec<Match<'_>> {
         let (path, key, mut all) = (elements(name), letters(name), Vec::new());
-        self.ledger.spend(name.len() / BYTES_PER_STEP);
+        self.ledger.spend(STEPS_PER_LOOKUP + name.len() / BYTES_PER_STEP);
         for (nth, layer) in self.layers.iter().enumerate().skip(first_layer).take_while(|_| !self.is_spent()) {
             let mut positions: Vec<usize> = match is_prefix {
                 true => layer.starting_with(&key).collect(),
@@ -200,8 +198,12 @@ impl<'a> Environment<'a> {
     }
 
     pub(super) fn has(&self, prefix: &str) -> bool {
-        self.ledger.spend(self.layers.len());
-        self.layers[self.hidden..].iter().any(|layer| layer.has(prefix))
+        self.ledger.spend(STEPS_PER_LOOKUP + self.layers.len());
+        let (path, start) = (elements(prefix), letters(prefix));
+        let mut candidates = self.layers[self.hidden..].iter().flat_map(|layer| {
+            layer.starting_with(&start).map(|nth| &layer.properties[nth]).inspect(|_| self.ledger.spend(1))
+        });
+        candidates.any(|property| property.after(&path).is_some())
     }
 
     /// The value of a property that is not itself a setting of Kafka. `None` if it is empty.

@@ -86,7 +86,7 @@ impl File {
     }
 
     fn is_relevant(&self) -> bool {
-        self.layers.iter().any(|layer| layer.is_relevant())
+        self.layers.iter().any(|layer| layer.is_relevant)
     }
 
     fn id(&self) -> (Place, String) {
@@ -208,7 +208,7 @@ impl<'a> Files<'a> {
                 continue;
             }
             let file = Rc::new(File::of(document, true, document.format == Format::Variables, found));
-            file.layers.iter().for_each(|layer| ledger.allow_for(layer));
+            ledger.allow_for(&file.layers);
             if file.is_relevant() {
                 found.claim(document);
             }
@@ -264,8 +264,7 @@ impl<'a> Files<'a> {
             let imports_neighbour = family.parts.iter().any(|part| self.imported.contains(&part.file.id()));
             family.is_shared =
                 name.as_deref() == Some(APPLICATION) && has_services.contains(&start.home) && !imports_neighbour;
-            if family.parts.iter().any(|part| part.layer.is_relevant()) || self.ledger.is_spent() && start.is_relevant()
-            {
+            if family.parts.iter().any(|part| part.layer.is_relevant) || self.ledger.is_spent() && start.is_relevant() {
                 families.push(family);
             }
         }
@@ -355,7 +354,7 @@ impl<'a> Files<'a> {
         Some(document.map(|document| {
             let new = || {
                 let file = File::of(&document, false, false, found);
-                file.layers.iter().for_each(|layer| self.ledger.allow_for(layer));
+                self.ledger.allow_for(&file.layers);
                 Rc::new(file)
             };
             self.loaded.entry(document.place.clone()).or_insert_with(new).clone()

@@ -68,7 +68,7 @@ pub(super) fn runs<'a>(family: &'a Family, ledger: &'a Ledger, found: &mut Found
             runs.push(profiles.run(&chosen, &active));
             reached.extend(runs.iter().last().into_iter().flat_map(|run| &run.parts).map(|part| address(part)));
         } else if let Some(place) = part.layer.properties.first().and_then(|first| first.entry.place())
-            && part.layer.is_relevant()
+            && part.layer.is_relevant
         {
             found.unread(place, "No profiles were found that activate this part of the file.");
         }
@@ -124,7 +124,7 @@ impl<'a> Profiles<'a> {
         parts.sort_by_key(|part| (part.position.tier, part.position.profile.as_deref().and_then(|own| ranks.get(own))));
         let asked: HashSet<&str> = parts.iter().flat_map(|part| names(part)).collect();
         let above = parts.iter().rev().take_while(|part| !part.file.is_listed);
-        let siblings = above.filter(|part| part.position.profile.is_some() && part.layer.is_relevant());
+        let siblings = above.filter(|part| part.position.profile.is_some() && part.layer.is_relevant);
         let changes_something =
             |name: &&String| asked.contains(name.as_str()) || self.base.has(&format!("spring.profiles.group[{name}]"));
         Run {

@@ -154,7 +154,7 @@ fn variables_set_properties_and_repairs_are_variables() {
 
 #[test]
 fn what_multiplies_is_refused() {
-    let profiles: String = (0..3000).map(|n| format!("#---\nspring.profiles=p{n}\nK.producer.retries={n}\n")).collect();
+    let profiles: String = (0..1500).map(|n| format!("#---\nspring.profiles=p{n}\nK.producer.retries={n}\n")).collect();
     assert!(errors_in(&profiles).contains(&format!("unread {FILE}")));
 
     let imports = |n: usize| {

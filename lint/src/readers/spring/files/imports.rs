@@ -14,6 +14,8 @@ use crate::source::Place;
 const SECRET_STORES: [&str; 4] = ["vault", "configtree", "aws-secretsmanager", "sm"];
 /// How deeply imports may nest.
 const MAX_IMPORTS: usize = 16;
+/// What it costs to look for a file.
+const STEPS_PER_IMPORT: usize = 256;
 
 impl Files<'_> {
     /// Adds the parts of a file. An imported file overrides the part that imports it. `importers` stops cycles.
@@ -67,6 +69,7 @@ impl Files<'_> {
 
     /// The files of an import. `None` if it may have settings that cannot be read.
     fn import(&mut self, importer: &File, location: &str, found: &mut Found) -> Option<Vec<Variant>> {
+        self.ledger.spend(STEPS_PER_IMPORT);
         let required = location.trim_start_matches("optional:");
         let (scheme, path) = required.split_once(':').unwrap_or(("", required));
         if scheme == "configserver" || SECRET_STORES.contains(&scheme.split('@').next()?) || self.ledger.is_spent() {
