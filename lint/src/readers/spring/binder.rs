@@ -119,9 +119,11 @@ impl Scope<'_> {
         self.keys(key).flat_map(|key| role.map(self.environment(), &key)).collect()
     }
 
-    fn is_on(&self, key: &str) -> bool {
-        let last = self.keys(key).rfind(|key| self.environment().text(key).is_some());
-        last.is_some_and(|key| self.environment().is(&key, true))
+    /// Whether a switch that is off by default is on. `if_unresolved` is the result for a placeholder.
+    fn is_on(&self, key: &str, if_unresolved: bool) -> bool {
+        let environment = self.environment();
+        let last = self.keys(key).rfind(|key| environment.text(key).is_some());
+        last.is_some_and(|key| environment.is(&key, true) || if_unresolved && !environment.is(&key, false))
     }
 
     /// `key` gives the property for one of Kafka's settings, as it is written outside a binder's environment.
@@ -201,7 +203,7 @@ impl Scope<'_> {
         let consumer = self.consumer(bindings::property(outer, &binding.name, "group").is_some());
         // With transactions, the binder's producer commits the consumer's offsets.
         let producer = self.transaction_prefix().map(|_| self.producer("producer"));
-        let dead_letters = self.is_on("consumer.enable-dlq").then(|| {
+        let dead_letters = self.is_on("consumer.enable-dlq", true).then(|| {
             let producer = self.producer("consumer.dlq-producer-properties");
             Subject::clients(format!("the dead-letter queue of {name}"), cluster.clone(), Some(producer), None)
         });
@@ -237,13 +239,13 @@ impl Scope<'_> {
             found.unread(place, "A topic whose replicas are assigned to brokers is not read.");
         }
         let mut names = vec![(format!("topic {}", destination.as_ref().unwrap_or(&binding.name)), own.as_str())];
-        if binding.role == Role::Consumer && self.is_on("consumer.enable-dlq") {
+        if binding.role == Role::Consumer && self.is_on("consumer.enable-dlq", true) {
             names.push((
                 format!("the dead-letter topic of binding {}", binding.name),
                 "consumer.dlq-producer-properties.topic",
             ));
         }
-        let is_pattern = binding.role == Role::Consumer && self.is_on("consumer.destination-is-pattern");
+        let is_pattern = binding.role == Role::Consumer && self.is_on("consumer.destination-is-pattern", false);
         let topics = names.into_iter().filter_map(|(name, own)| self.topic(name, own));
         topics.filter(|_| !is_pattern && assignments.is_none()).collect()
     }

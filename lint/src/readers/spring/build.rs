@@ -1,4 +1,4 @@
-//! Finds out from the files of Maven and Gradle which binders an application has, and which defaults its libraries have.
+//! Reads the files of Maven and Gradle, for an application's binders and the versions that decide its defaults.
 
 use std::collections::HashMap;
 use std::path::{Path, PathBuf};

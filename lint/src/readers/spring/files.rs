@@ -262,8 +262,10 @@ impl<'a> Files<'a> {
             }
             self.add_config_server(&mut family, found);
             let imports_neighbour = family.parts.iter().any(|part| self.imported.contains(&part.file.id()));
-            family.is_shared =
-                name.as_deref() == Some(APPLICATION) && has_services.contains(&start.home) && !imports_neighbour;
+            family.is_shared = name.as_deref() == Some(APPLICATION)
+                && has_services.contains(&start.home)
+                && !imports_neighbour
+                && !family.all_parts(self.ledger).has("spring.cloud.stream.bindings");
             if family.parts.iter().any(|part| part.layer.is_relevant) || self.ledger.is_spent() && start.is_relevant() {
                 families.push(family);
             }

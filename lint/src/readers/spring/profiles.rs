@@ -43,7 +43,7 @@ pub(super) fn runs<'a>(family: &'a Family, ledger: &'a Ledger, found: &mut Found
     let is_chosen_elsewhere = chosen.extract_if(.., |name| name.contains(['$', '@', '#', '{'])).count() > 0;
     let first = profiles.expanded(&chosen);
 
-    let named = family.parts.iter().flat_map(|part| names(part)).map(str::to_owned);
+    let named = family.parts.iter().flat_map(names).map(str::to_owned);
     let groups = profiles.base.below("spring.profiles.group");
     let known: BTreeSet<String> = named.chain(groups.iter().filter_map(|group| group.rest.first().cloned())).collect();
     let known = known.into_iter().take_while(|_| !ledger.is_spent());

@@ -98,6 +98,8 @@ fn a_consumer_starts_at_the_earliest_offset_if_it_has_a_group() {
 fn a_dead_letter_queue_has_a_producer() {
     let text = format!("S.kafka.default.consumer.enable-dlq=true\n{INPUT}");
     assert_eq!(errors_in(&text), DEFAULT);
+    assert_eq!(errors_in(&text.replace("true", "${DLQ}")), DEFAULT);
+    assert_eq!(errors_in(&format!("{text}S.kafka.bindings.a-in-0.consumer.enableDlq=false")), NONE);
     let own = "S.kafka.bindings.a-in-0.consumer.dlq-producer-properties.configuration.acks=all";
     assert_eq!(errors_in(&format!("{text}{own}")), NONE);
 }

@@ -134,6 +134,8 @@ fn the_files_of_a_config_server_inherit_from_its_shared_file() {
     let orders = ("repo/orders.properties", "S.bindings.a-out-0.destination=a\nS.kafka.binder.required-acks=all");
     assert_eq!(places(&[shared, orders, ("repo/orders-prod.properties", "S.bindings.b-out-0.destination=b")]), NONE);
     assert_eq!(places(&[shared, orders, ("repo/orders-eu.properties", ONE)]), ["repo/orders-eu.properties:1"]);
+    // A file with bindings is an application itself.
+    assert_eq!(places(&[(FILE, OUTPUT), ("other.properties", ALL)]), ["1"]);
     let archive = ("repo/orders-archive.properties", "S.bindings.b-out-0.destination=b");
     assert_eq!(places(&[shared, orders, archive]), ["repo/application.properties:1"]);
 }
