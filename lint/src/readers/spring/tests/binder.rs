@@ -72,7 +72,8 @@ fn a_setting_that_lacks_the_binders_prefix_has_no_effect() {
 #[test]
 fn transactions_use_one_producer_for_all_bindings() {
     let text = format!(
-        "S.kafka.binder.transaction.transaction-id-prefix=tx-\n{OUTPUT}S.kafka.default.producer.configuration.acks=all\n"
+        "S.kafka.binder.transaction.transaction-id-prefix=tx-\n{OUTPUT}\
+         S.kafka.default.producer.configuration.acks=all\n"
     );
     assert_eq!(errors_in(&text), DEFAULT);
     let text = format!("{text}S.kafka.binder.transaction.producer.configuration.acks=all\n{INPUT}");
