@@ -1,9 +1,240 @@
-//! To be written.
+//! Reads Compose files, Kubernetes manifests, Dockerfiles and `.env` files.
+//!
+//! `compose`, `kubernetes`, `dockerfile` and `lists` each describe a [`Container`]: its image, its `variables`, its
+//! `command` and its `mounts`. If it is a `broker`, the rules of its image (`images`) turn these into Kafka's settings.
+//! The variables of any other container, and the files in `config_maps`, become documents for the other readers.
 
-use crate::found::Found;
+mod broker;
+mod command;
+mod compose;
+mod config_maps;
+mod dockerfile;
+mod images;
+mod kubernetes;
+mod lists;
+mod mounts;
+#[cfg(test)]
+mod tests;
+mod topics;
+mod variables;
+
+use std::collections::{HashMap, HashSet};
+use std::path::{Path, PathBuf};
+use std::rc::Rc;
+use std::sync::Arc;
+
+use self::mounts::Mount;
+use self::variables::Variables;
+use super::server_properties::cluster;
+use super::server_properties::node::Copies;
+use crate::found::{Found, Unread};
 use crate::repository::Repository;
-use crate::source::Document;
+use crate::settings::{Entry, printable};
+use crate::source::{Document, Format, Place, without_sample_ending};
 
-pub(super) fn read(_: &Repository, _: &mut Found) -> Vec<Document> {
-    Vec::new()
+/// The size limit of all containers of one file, after they have inherited and imported their variables.
+const MAX_EXPANDED: usize = 64 << 20;
+
+/// A file that describes containers.
+struct Source {
+    /// An empty document in the file's folder, from which the documents inside the file are made.
+    parent: Document,
+    place: Place,
+    text: Arc<str>,
+    /// The position of each line in `text`.
+    starts: Vec<usize>,
+}
+
+impl Source {
+    fn of(document: &Document) -> Rc<Source> {
+        let (place, text) = (document.place.clone(), document.text.clone());
+        let starts = [0].into_iter().chain(text.match_indices('\n').map(|(at, _)| at + 1)).collect();
+        Rc::new(Source { parent: document.variables("", None, &place, Vec::new()), place, text, starts })
+    }
+
+    fn folder(&self) -> &Path {
+        &self.parent.folder
+    }
+
+    /// The position in `text` at which a line starts. `None` if the line is in another file.
+    fn start(&self, place: &Place) -> Option<usize> {
+        self.starts.get(place.line?.checked_sub(1)?).copied().filter(|_| place.file == self.place.file)
+    }
+}
+
+/// What runs before a container: the init containers of its pod, or the `RUN` lines of its Dockerfile.
+#[derive(Default)]
+struct Setup {
+    words: Vec<Entry>,
+    mounts: Vec<Mount>,
+}
+
+struct Container {
+    source: Rc<Source>,
+    /// The name of its service or workload.
+    name: String,
+    /// What a sentence calls it, such as `container orders`.
+    owner: String,
+    /// Where a variable would be added.
+    place: Place,
+    image: Option<Entry>,
+    variables: Variables,
+    /// The words of its entrypoint and its arguments. Empty if the image's own command runs.
+    words: Vec<Entry>,
+    mounts: Vec<Mount>,
+    setup: Rc<Setup>,
+    copies: Copies,
+    /// The names by which other containers reach it.
+    hosts: Vec<String>,
+    /// Containers with the same machine mean the same thing by `localhost`.
+    machine: String,
+    /// The sources of variables that cannot be read.
+    missing: Vec<Unread>,
+    /// Whether a chart or a file that was not found defines the rest of it.
+    is_partial: bool,
+    /// Whether other services extend it, so that it may never run itself.
+    is_extended: bool,
+    /// Whether it is reported with another file, which the file at hand only adds to.
+    is_inherited: bool,
+    is_init: bool,
+}
+
+impl Container {
+    fn new(source: &Rc<Source>, name: &str, place: &Place) -> Container {
+        Container {
+            source: source.clone(),
+            name: name.to_owned(),
+            owner: format!("container {name}"),
+            place: place.clone(),
+            image: None,
+            variables: Variables::default(),
+            words: Vec::new(),
+            mounts: Vec::new(),
+            setup: Rc::default(),
+            copies: Copies::Unknown,
+            hosts: Vec::new(),
+            machine: String::new(),
+            missing: Vec::new(),
+            is_partial: false,
+            is_extended: false,
+            is_inherited: false,
+            is_init: false,
+        }
+    }
+
+    /// Records that settings may come from `what`, which the files do not show.
+    fn misses(&mut self, place: &Place, what: &str) {
+        let why = format!("Settings of the broker may come from {}, which cannot be read.", printable(what));
+        self.missing.push(Unread { place: place.clone(), why });
+    }
+}
+
+struct Reader<'a> {
+    repository: &'a Repository,
+    found: &'a mut Found,
+    /// The documents for the other readers.
+    documents: Vec<Document>,
+    /// How large the containers of each file have become.
+    expanded: HashMap<Arc<str>, usize>,
+    /// For each folder that deploys brokers, whether each of its clusters has only one.
+    folders: HashMap<PathBuf, bool>,
+    /// The `.env` files of Compose files that have brokers.
+    interpolated: HashSet<Place>,
+}
+
+/// Reports the brokers. Returns the variables of the other containers, and the files inside other files.
+pub(super) fn read(repository: &Repository, found: &mut Found) -> Vec<Document> {
+    let (documents, expanded, folders, interpolated) = Default::default();
+    let mut reader = Reader { repository, found, documents, expanded, folders, interpolated };
+    compose::read(&mut reader);
+    kubernetes::read(&mut reader);
+    dockerfile::read(&mut reader);
+    lists::read(&mut reader);
+    reader.documents
+}
+
+impl Reader<'_> {
+    /// Loads a file of variables. A sample such as `.env.example` stands in for a file that is not committed.
+    fn variables_file(&self, path: &Path) -> Option<Arc<Document>> {
+        let with = |ending: &str| {
+            let mut path = path.as_os_str().to_owned();
+            path.push(ending);
+            Some(self.repository.load(Path::new(&path), Format::Variables).transpose()?.ok())
+        };
+        let document = ["", ".example", ".sample", ".template", ".dist"].into_iter().find_map(with)??;
+        // Compose reads such a file as variables, whatever its name announces.
+        let is_flat =
+            document.format == Format::Variables || without_sample_ending(&document.name).ends_with("properties");
+        let path = Path::new(&*document.place.file);
+        Some(if is_flat { document } else { Document::of_file(path, Format::Variables, &document.text).into() })
+    }
+
+    /// Counts a container towards the size limit of its file. Returns false, and says so, once that is exceeded.
+    fn has_room_for(&mut self, container: &Container) -> bool {
+        let words: usize = container.words.iter().chain(&container.setup.words).map(variables::size).sum();
+        let total = self.expanded.entry(container.source.place.file.clone()).or_default();
+        *total += container.variables.size() + words + 64 * (container.mounts.len() + container.hosts.len());
+        let has_room = *total <= MAX_EXPANDED && !container.variables.is_full();
+        if !has_room {
+            self.found.unread(&container.source.place, "The file's containers have too many variables to be read.");
+        }
+        has_room
+    }
+
+    /// Reports containers that run together. Returns whether a broker is among them.
+    fn deploy(&mut self, containers: &[Container]) -> bool {
+        let hosts: HashSet<String> = containers.iter().flat_map(|container| container.hosts.iter().cloned()).collect();
+        let (mut nodes, mut others) = (Vec::new(), Vec::new());
+        let mut has_own_broker = false;
+        for container in containers {
+            container.variables.replaced().iter().for_each(|place| self.found.explain(place));
+            match broker::read(self, container) {
+                Some(node) if broker::is_template(container, &node) => {}
+                Some(node) => {
+                    has_own_broker |= !container.is_inherited;
+                    nodes.push(node);
+                }
+                None => others.extend(Some(container).filter(|container| !container.is_inherited)),
+            }
+        }
+        let first_broker = nodes.iter().find_map(|node| node.hosts.first().cloned());
+        for container in others {
+            topics::of_commands(container, &hosts, first_broker.as_deref(), self.found);
+            self.pass_on(container);
+        }
+        let before = self.found.clusters.len();
+        if has_own_broker {
+            cluster::report(nodes, &hosts, self.found);
+        }
+        let clusters = &self.found.clusters[before..];
+        if let Some(container) = containers.first().filter(|one| one.copies != Copies::Unknown && !clusters.is_empty())
+        {
+            let are_single = clusters.iter().all(|cluster| cluster.brokers == Some(1));
+            *self.folders.entry(container.source.folder().to_owned()).or_insert(true) &= are_single;
+        }
+        !clusters.is_empty()
+    }
+
+    /// Reports variables that no container takes. Beside the files that deploy brokers, they can only be a variant of
+    /// the variables of these brokers.
+    fn deploy_alone(&mut self, mut container: Container) {
+        if let Some(are_single) = self.folders.get(container.source.folder()) {
+            container.is_partial = true;
+            if *are_single && broker::is_one(self.repository, &container) {
+                container.variables.with_lines().flat_map(|(_, lines)| lines).for_each(|line| self.found.explain(line));
+                return self.pass_on(&container);
+            }
+        }
+        self.deploy(&[container]);
+    }
+
+    /// Hands a container's variables and options to the other readers.
+    fn pass_on(&mut self, container: &Container) {
+        let mut entries = container.variables.at_their_names(self.found);
+        entries.extend(command::options(container));
+        if !entries.is_empty() {
+            let image = container.image.as_ref().map(|image| &*image.value);
+            self.documents.push(container.source.parent.variables(&container.owner, image, &container.place, entries));
+        }
+    }
 }

@@ -1,0 +1,131 @@
+//! Reads the last stage of a Dockerfile: its base image, its variables, the files that it copies, and its command.
+
+use std::path::Path;
+use std::rc::Rc;
+
+use super::mounts::{Content, Mount};
+use super::variables::{Variables, interpolate};
+use super::{Container, Reader, Setup, Source, command};
+use crate::repository::normalised;
+use crate::settings::Entry;
+use crate::source::{Document, Format};
+
+/// Reads the Dockerfiles that no Compose file builds.
+pub(super) fn read(reader: &mut Reader<'_>) {
+    for document in reader.repository.documents().filter(|document| document.format == Format::Text) {
+        if document.name.to_ascii_lowercase().contains("dockerfile") && !reader.found.is_claimed(document) {
+            let mut container = Container::new(&Source::of(document), &document.name, &document.place);
+            let (entrypoint, command) = apply(document, &document.folder, &Variables::default(), &mut container);
+            container.words = [entrypoint, command].concat();
+            container.owner = "the image".to_owned();
+            if reader.has_room_for(&container) && container.image.is_some() {
+                reader.found.claim(document);
+                reader.deploy(&[container]);
+            }
+        }
+    }
+}
+
+/// Gives a container what its image has. Returns the words of `ENTRYPOINT` and of `CMD`.
+pub(super) fn apply(
+    document: &Document,
+    context: &Path,
+    arguments: &Variables,
+    container: &mut Container,
+) -> (Vec<Entry>, Vec<Entry>) {
+    let (mut known, mut stage, mut setup) = (Variables::default(), None, Setup::default());
+    let (mut entrypoint, mut command, mut directory) = (Vec::new(), Vec::new(), "/".to_owned());
+    for words in instructions(document) {
+        let [keyword, rest @ ..] = &words[..] else { continue };
+        let rest: Vec<&Entry> = rest.iter().skip_while(|word| word.value.starts_with("--")).collect();
+        let resolve = |entry: &Entry| interpolate(entry, &|name| known.get(name));
+        let as_command = || {
+            rest.iter()
+                .flat_map(|word| command::of_word(&word.with_value(word.value.trim_matches(['[', ']', ',']))))
+                .collect()
+        };
+        match &*keyword.value.to_ascii_uppercase() {
+            "FROM" => {
+                let Some(image) = rest.first().map(|image| resolve(image)) else { continue };
+                // A stage may continue the one before it.
+                if stage.as_ref() != Some(&image.value) {
+                    container.image = Some(image);
+                    (container.variables, container.mounts, setup) = Default::default();
+                    (entrypoint, command) = Default::default();
+                }
+                stage = rest.get(2).map(|name| name.value.clone());
+            }
+            keyword @ ("ARG" | "ENV") => {
+                for variable in assignments(&rest) {
+                    let given = arguments.get(&variable.key).filter(|_| keyword == "ARG").cloned();
+                    let resolved = given.unwrap_or_else(|| interpolate(&variable, &|name| known.get(name)));
+                    if keyword == "ENV" {
+                        container.variables.set(&variable, resolved.clone());
+                    }
+                    known.set(&variable, resolved);
+                }
+            }
+            "WORKDIR" => directory = rest.first().map_or(directory, |path| resolve(path).value),
+            "COPY" | "ADD" if !words.iter().any(|word| word.value.starts_with("--from")) => {
+                let [sources @ .., target] = &rest[..] else { continue };
+                let target = Path::new(&directory).join(resolve(target).value);
+                for source in sources.iter().filter_map(|source| Some((resolve(source).value, source.place()?))) {
+                    let path = normalised(&context.join(&source.0));
+                    let is_into_folder =
+                        target.as_os_str().to_string_lossy().ends_with('/') || target.extension().is_none();
+                    let name = path.file_name().filter(|_| is_into_folder && !path.is_dir()).unwrap_or_default();
+                    let target = normalised(&target.join(name)).to_string_lossy().into_owned();
+                    container.mounts.push(Mount { target, content: Content::Disk(path), place: source.1.clone() });
+                }
+            }
+            "RUN" => setup.words.extend::<Vec<Entry>>(as_command()),
+            "ENTRYPOINT" => entrypoint = as_command(),
+            "CMD" => command = as_command(),
+            _ => {}
+        }
+    }
+    container.setup = Rc::new(setup);
+    (entrypoint, command)
+}
+
+/// The variables of `NAME=VALUE …`, or of the older form `NAME VALUE`.
+fn assignments(words: &[&Entry]) -> Vec<Entry> {
+    match words {
+        [name, value @ ..] if !name.value.contains('=') && !value.is_empty() => {
+            let value: Vec<&str> = value.iter().map(|word| &*word.value).collect();
+            name.place().map(|place| Entry::at(place, &name.value, &value.join(" "))).into_iter().collect()
+        }
+        _ => words.iter().filter_map(|word| command::assignment(word, &word.value)).collect(),
+    }
+}
+
+/// The words of each instruction. A quoted text is part of one word, and loses its quotes.
+fn instructions(document: &Document) -> Vec<Vec<Entry>> {
+    let (mut all, mut words) = (Vec::new(), Vec::<Entry>::new());
+    let (mut quote, mut is_open) = (None, false);
+    let lines = document.text.lines().map(str::trim_end).enumerate();
+    for (nth, line) in lines.filter(|(_, line)| !line.is_empty() && !line.trim_start().starts_with('#')) {
+        for letter in line.trim_end_matches('\\').chars() {
+            if quote.is_none()
+                && (letter.is_whitespace()
+                    || letter == ',' && words.get(1).is_some_and(|word| word.value.starts_with('[')))
+            {
+                is_open = false;
+                continue;
+            }
+            if !std::mem::replace(&mut is_open, true) {
+                words.push(Entry::at(&document.place_of(nth + 1), "", ""));
+            }
+            match letter {
+                '"' | '\'' if quote.is_none() => quote = Some(letter),
+                _ if quote == Some(letter) => quote = None,
+                _ => words.last_mut().into_iter().for_each(|word| word.value.push(letter)),
+            }
+        }
+        if !line.ends_with('\\') {
+            (quote, is_open) = (None, false);
+            all.push(std::mem::take(&mut words));
+        }
+    }
+    all
+}

@@ -1,0 +1,221 @@
+//! A container's variables, and the references to variables that Compose, Kubernetes and the shell resolve.
+
+use std::collections::HashMap;
+
+use crate::found::Found;
+use crate::settings::{Entry, Origin};
+use crate::source::{Node, Place, Value};
+
+/// The size limit of one container's variables. Linux allows a process less than this.
+const MAX_SIZE: usize = 4 << 20;
+/// A value that would grow by more than this stays as it is written. This stops values that multiply.
+const MAX_GROWTH: usize = 1 << 10;
+/// How deeply defaults may nest.
+const MAX_DEPTH: usize = 16;
+
+/// The key of an entry is the variable's name. Its origin is the line that holds the value, with that line's key.
+#[derive(Clone, Default)]
+pub(super) struct Variables {
+    /// Each variable, and the line that has its name.
+    entries: Vec<(Entry, Option<Place>)>,
+    positions: HashMap<String, usize>,
+    replaced: Vec<Place>,
+    size: usize,
+}
+
+impl Variables {
+    /// The variables of a file, in which a value may refer to `outer` and to earlier lines.
+    pub(super) fn of_file(entries: Vec<Entry>, outer: &Variables) -> Variables {
+        let mut all = Variables::default();
+        for entry in entries {
+            let resolved = interpolate(&entry, &|name| outer.get(name).or(all.get(name)));
+            all.set(&entry, resolved);
+        }
+        all
+    }
+
+    /// Adds or replaces a variable. `written` is its own line, and `resolved` has its value.
+    pub(super) fn set(&mut self, written: &Entry, resolved: Entry) {
+        self.size += size(&resolved);
+        if self.is_full() {
+            return;
+        }
+        let variable = (resolved.renamed(&written.key), written.place().cloned());
+        match self.positions.get(&written.key) {
+            Some(nth) => {
+                let (old, place) = std::mem::replace(&mut self.entries[*nth], variable);
+                // The same line may be set again, by a service that extends another.
+                let new = &self.entries[*nth];
+                let is_gone = |place: &Place| Some(place) != new.0.place() && Some(place) != new.1.as_ref();
+                self.replaced.extend(old.place().cloned().into_iter().chain(place).filter(is_gone));
+            }
+            None => {
+                self.positions.insert(written.key.clone(), self.entries.len());
+                self.entries.push(variable);
+            }
+        }
+    }
+
+    /// Adds all variables of a file or a ConfigMap.
+    pub(super) fn import<'a>(&mut self, prefix: &str, entries: impl IntoIterator<Item = &'a Entry>) {
+        for entry in entries {
+            if self.is_full() {
+                break;
+            }
+            self.set(&entry.renamed(&format!("{prefix}{}", entry.key)), entry.clone());
+        }
+    }
+
+    pub(super) fn get(&self, name: &str) -> Option<&Entry> {
+        self.positions.get(name).map(|nth| &self.entries[*nth].0)
+    }
+
+    pub(super) fn iter(&self) -> impl Iterator<Item = &Entry> {
+        self.entries.iter().map(|(entry, _)| entry)
+    }
+
+    /// Each variable, with the lines that hold its name and its value.
+    pub(super) fn with_lines(&self) -> impl Iterator<Item = (&Entry, impl Iterator<Item = &Place>)> {
+        self.entries.iter().map(|(entry, own)| (entry, own.iter().chain(entry.place())))
+    }
+
+    /// The variables for a document, which has only one key for each value. A value that stands under another key is
+    /// therefore moved to the line with the variable's name, where a repair with that name takes effect.
+    pub(super) fn at_their_names(&self, found: &mut Found) -> Vec<Entry> {
+        let placed = |(entry, own): &(Entry, Option<Place>)| {
+            let (Some(own), Some(holder)) = (own, entry.place()) else { return entry.clone() };
+            let (kept, other) = if entry.written_key() == entry.key { (holder, own) } else { (own, holder) };
+            if kept != other {
+                found.explain(other);
+            }
+            Entry::at(kept, &entry.key, &entry.value)
+        };
+        self.entries.iter().map(placed).collect()
+    }
+
+    /// The lines whose values were overridden.
+    pub(super) fn replaced(&self) -> &[Place] {
+        &self.replaced
+    }
+
+    pub(super) fn size(&self) -> usize {
+        self.size
+    }
+
+    pub(super) fn is_full(&self) -> bool {
+        self.size > MAX_SIZE
+    }
+}
+
+/// What an entry counts towards the size limits.
+pub(super) fn size(entry: &Entry) -> usize {
+    64 + entry.key.len() + entry.value.len()
+}
+
+/// The variables of a mapping, or of a list of `NAME=VALUE`. A name without a value takes its value from outside, and
+/// is returned as `${NAME}`.
+pub(super) fn listed(node: &Node) -> Vec<Entry> {
+    let passed = |place: &Place, name: &str| Entry::at(place, name, &format!("${{{name}}}"));
+    let of_field = |(name, node): &(String, Node)| match &node.value {
+        Value::Null(_) => Some(passed(&node.place, name)),
+        _ => Some(Entry::at(&node.place, name, node.text()?)),
+    };
+    let mut all: Vec<Entry> = node.fields().iter().filter_map(of_field).collect();
+    for item in node.items() {
+        all.extend(item.text().map(|text| match text.split_once('=') {
+            Some((name, value)) => Entry::at(&item.place, name.trim(), value),
+            None => passed(&item.place, text.trim()),
+        }));
+    }
+    all
+}
+
+type Lookup<'a, 'b> = &'a dyn Fn(&str) -> Option<&'b Entry>;
+
+/// Resolves `$NAME`, `${NAME}`, `${NAME:-DEFAULT}` and their like, as the package `template` of compose-go does. A
+/// reference to an unknown variable stays as it is written.
+pub(super) fn interpolate(entry: &Entry, lookup: Lookup<'_, '_>) -> Entry {
+    let mut source = None;
+    let value = substitute(&entry.value, lookup, &mut source, entry.value.len() + MAX_GROWTH, 0);
+    value.map_or_else(|| entry.clone(), |value| with_source(entry, value, source))
+}
+
+/// If a variable supplies the whole value, the entry stands at that variable's line.
+fn with_source(entry: &Entry, value: String, source: Option<&Entry>) -> Entry {
+    let source = source.filter(|source| source.value == value && matches!(source.origin, Origin::Line(..)));
+    Entry { origin: source.unwrap_or(entry).origin.clone(), key: entry.key.clone(), value }
+}
+
+fn substitute<'b>(
+    mut rest: &str,
+    lookup: Lookup<'_, 'b>,
+    source: &mut Option<&'b Entry>,
+    limit: usize,
+    depth: usize,
+) -> Option<String> {
+    let mut text = String::new();
+    while let Some((before, after)) = rest.split_once('$') {
+        text += before;
+        let (inside, length) = match after.as_bytes().first() {
+            Some(b'{') => closing_brace(after).map(|end| (&after[1..end], end + 1))?,
+            Some(b'$') => ("", 1),
+            _ => (name_at(after), name_at(after).len()),
+        };
+        let name = name_at(inside);
+        let (is_strict, operation) =
+            inside[name.len()..].strip_prefix(':').map_or((false, &inside[name.len()..]), |rest| (true, rest));
+        let variable = lookup(name).filter(|variable| !is_strict || !variable.value.is_empty());
+        match (operation.as_bytes().first(), variable) {
+            _ if name.is_empty() && length == 1 => text.push('$'),
+            (Some(b'-'), None) | (Some(b'+'), Some(_)) if depth < MAX_DEPTH => {
+                text += &substitute(&operation[1..], lookup, source, limit, depth + 1)?;
+            }
+            (Some(b'+'), None) => {}
+            (None | Some(b'-' | b'?'), Some(variable)) if variable.value.len() <= limit => {
+                text += &variable.value;
+                *source = Some(variable);
+            }
+            _ => text.extend(["$", &after[..length]]),
+        }
+        if text.len() > limit {
+            return None;
+        }
+        rest = &after[length..];
+    }
+    Some(text + rest)
+}
+
+fn name_at(text: &str) -> &str {
+    &text[..text.find(|c: char| !c.is_ascii_alphanumeric() && c != '_').unwrap_or(text.len())]
+}
+
+pub(super) fn is_name(text: &str) -> bool {
+    name_at(text) == text && text.starts_with(|c: char| !c.is_ascii_digit())
+}
+
+fn closing_brace(text: &str) -> Option<usize> {
+    let mut depth = 0;
+    text.find(|c| {
+        depth += i32::from(c == '{') - i32::from(c == '}');
+        depth == 0
+    })
+}
+
+/// Resolves references between `open` and `close`, such as Kubernetes' `$(NAME)`. Unknown ones stay as they are.
+pub(super) fn expand(entry: &Entry, (open, close): (&str, &str), variables: &Variables) -> Entry {
+    let mut pieces = entry.value.split(open);
+    let (mut text, mut source) = (pieces.next().unwrap_or_default().to_owned(), None);
+    for piece in pieces {
+        let known = piece.split_once(close).and_then(|(name, rest)| Some((variables.get(name)?, rest)));
+        match known.filter(|(variable, _)| text.len() + variable.value.len() <= entry.value.len() + MAX_GROWTH) {
+            // Two dollar signs stand for one.
+            _ if text.ends_with('$') => text.extend([&open[1..], piece]),
+            Some((variable, rest)) => {
+                text.extend([&variable.value, rest]);
+                source = Some(variable);
+            }
+            None => text.extend([open, piece]),
+        }
+    }
+    with_source(entry, text, source)
+}
