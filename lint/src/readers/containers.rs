@@ -198,10 +198,10 @@ impl Reader<'_> {
             }
         }
         let first_broker = nodes.iter().find_map(|node| node.hosts.first().cloned());
-        for container in others {
+        for container in containers.iter().filter(|container| !container.is_inherited) {
             topics::of_commands(container, &hosts, first_broker.as_deref(), self.found);
-            self.pass_on(container);
         }
+        others.into_iter().for_each(|container| self.pass_on(container));
         let before = self.found.clusters.len();
         if has_own_broker {
             cluster::report(nodes, &hosts, self.found);

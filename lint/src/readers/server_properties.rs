@@ -113,7 +113,9 @@ pub(super) fn generated(entries: &[Entry]) -> Option<Unread> {
     let entry = entries.iter().find(|entry| {
         let line = format!("{} {}", entry.key, entry.value);
         let inside = line.strip_prefix("{{").or(line.strip_prefix("<%"));
-        inside.is_some_and(|inside| !is_control(inside.trim_start_matches(['-', ' '])))
+        // A line that has several expressions and no `=` continues a value.
+        let is_setting = line.contains('=') || line.matches("{{").count() < 2;
+        is_setting && inside.is_some_and(|inside| !is_control(inside.trim_start_matches(['-', ' '])))
     })?;
     Some(Unread { place: entry.place()?.clone(), why: "A template adds settings of the broker here.".to_owned() })
 }

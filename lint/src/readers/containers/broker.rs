@@ -15,6 +15,7 @@ use crate::repository::Repository;
 use crate::server::{self, OFFSETS_REPLICAS};
 use crate::settings::{Entry, printable};
 use crate::source::{Document, Format, Place};
+use crate::version::Version;
 
 /// The ends of the paths of the scripts with which the images turn variables into settings.
 const IMAGE_SCRIPTS: [&str; 7] =
@@ -39,6 +40,7 @@ const SHIPPED_FILES: [&str; 4] =
     ["config/server.properties", "config/broker.properties", "kraft/server.properties", "/etc/kafka/server.properties"];
 /// At most this many words of a command are looked up as mounted scripts.
 const MAX_SCRIPTS: usize = 4;
+const MAX_SCRIPT_BYTES: usize = 64 << 10;
 
 /// How a container starts.
 struct Start<'a> {
@@ -57,12 +59,8 @@ pub(super) fn read(reader: &mut Reader<'_>, container: &Container) -> Option<Kaf
     let start = Start::of(reader.repository, container);
     if container.is_init || !start.is_broker(reader.repository) {
         // Kafka's tools need some of a broker's variables, or share them.
-        let is_of_brokers =
-            |name: &str| start.settings.iter().any(|one| one.written_key() == name && is_broker_key(&one.key));
-        if start.image != Image::Other && start.variables.iter().count() < 256 {
-            let lines = container.variables.with_lines().filter(|(variable, _)| is_of_brokers(&variable.key));
-            lines.flat_map(|(_, lines)| lines).for_each(|line| reader.found.explain(line));
-        }
+        let known = start.settings.iter().filter(|entry| start.image != Image::Other && is_broker_key(&entry.key));
+        known.filter_map(Entry::place).for_each(|line| reader.found.explain(line));
         return None;
     }
     let node = start.node(reader.repository, reader.found);
@@ -97,9 +95,13 @@ fn are_complete(settings: &[Entry]) -> bool {
 impl<'a> Start<'a> {
     fn of(repository: &Repository, container: &'a Container) -> Start<'a> {
         let mut words = container.words.clone();
-        let scripts = container.words.iter().filter(|word| word.value.ends_with(".sh")).take(MAX_SCRIPTS);
-        for word in scripts.filter(|word| program(word) != "kafka-server-start") {
-            if let File::Known(script) = file_at(repository, &container.mounts, &word.value, Format::Text) {
+        let is_script = |word: &Entry| word.value.ends_with(".sh") && program(word) != "kafka-server-start";
+        for (nth, word) in container.words.iter().enumerate().filter(|(_, word)| is_script(word)).take(MAX_SCRIPTS) {
+            if let File::Known(script) = file_at(repository, &container.mounts, &word.value, Format::Text)
+                && script.text.len() <= MAX_SCRIPT_BYTES
+            {
+                // Its name may be that of an image's script, which it hides.
+                words[nth].value = command::END.to_owned();
                 words.extend(command::of_script(&script));
             }
         }
@@ -132,34 +134,39 @@ impl<'a> Start<'a> {
     fn is_broker(&self, repository: &Repository) -> bool {
         let Start { container, settings, .. } = self;
         let has_file = || !broker_files(repository, container.mounts.iter()).is_empty();
+        let has_key = |is_wanted: fn(&str) -> bool| settings.iter().any(|entry| is_wanted(&entry.key));
         let is_tool = self.words.iter().any(|word| TOOLS.iter().any(|tool| program(word).starts_with(tool)));
-        let image = name_and_tag(self.image_name()).0;
-        if self.server.is_none()
-            && (is_tool && !self.runs_image_script() || !self.is_known_image() && has_word(&image, OTHER_PRODUCTS))
-        {
+        let is_template = self.image_name().contains("{{");
+        let product = self.image_name().rsplit('/').next().and_then(|name| name.split(':').next()).unwrap_or_default();
+        let is_other_product = !is_template && has_word(product, OTHER_PRODUCTS);
+        if self.server.is_none() && (is_tool && !self.runs_image_script() || is_other_product) {
             return false;
         }
-        let has_keys = || settings.iter().any(|entry| matters(&entry.key));
         if container.copies == Copies::Unknown {
-            let is_evident = self.is_known_image() || self.server.is_some();
-            let has_settings = has_keys() && (is_evident || are_a_brokers(settings)) || are_complete(settings);
-            return has_settings || is_evident && has_file();
+            let is_evident = self.is_known_image() || self.server.is_some() || are_a_brokers(settings);
+            return has_key(matters) && is_evident || are_complete(settings) || self.is_known_image() && has_file();
         }
-        if self.server.is_some() || self.is_known_image() {
-            return self.server.is_some() || self.runs_image_script() || are_complete(settings) || has_file();
+        if self.server.is_some() {
+            return true;
+        }
+        if self.is_known_image() {
+            let has_settings = !container.is_partial || has_key(is_broker_key);
+            return self.runs_image_script() && has_settings || are_complete(settings) || has_file();
         }
         // An application may share a file of variables with the broker, so the variables alone prove nothing.
-        let has_name = has_word(&image, "kafka")
-            || has_word(&container.name, "kafka broker controller") && !has_word(&container.name, OTHER_PRODUCTS);
+        let may_be_one = !has_word(&container.name, OTHER_PRODUCTS);
+        let has_name = has_word(product, "kafka") || may_be_one && has_word(&container.name, "kafka broker controller");
         let advertised = settings.iter().filter(|entry| entry.key == "advertised.listeners");
-        let mut hosts = advertised.flat_map(|entry| entry.value.split(',')).filter_map(|one| one.split("://").nth(1));
-        let is_advertised = hosts.any(|address| container.hosts.iter().any(|own| own == host_of(address)));
+        let mut addresses =
+            advertised.flat_map(|entry| entry.value.split(',')).filter_map(|one| one.split("://").nth(1));
+        let hosts: HashSet<&str> = container.hosts.iter().map(String::as_str).collect();
+        let is_advertised = addresses.any(|address| hosts.contains(host_of(address)));
         let is_open = container.is_partial || !container.missing.is_empty();
-        (has_name || is_advertised) && are_complete(settings)
-            || has_name
-                && (are_a_brokers(settings)
-                    || is_open && settings.iter().any(|entry| is_broker_key(&entry.key))
-                    || has_file())
+        let mounts_file =
+            may_be_one && container.mounts.iter().any(|mount| mount.target.ends_with("/server.properties"));
+        (has_name || is_advertised || is_template) && are_complete(settings)
+            || has_name && (are_a_brokers(settings) || is_open && has_key(is_broker_key))
+            || (has_name || mounts_file) && has_file()
     }
 
     /// The file that the command passes to `kafka-server-start.sh`, if the image's script does not write it.
@@ -284,7 +291,9 @@ impl<'a> Start<'a> {
         unread.extend(generated(&entries));
         let (place, spelling) =
             match (&file, lines.first().and_then(Entry::place), given.as_ref().and_then(Entry::place)) {
-                _ if reads_variables && (!has_file || !settings.is_empty()) => (&container.place, image.spelling()),
+                _ if reads_variables && (!has_file || settings.iter().any(|entry| is_broker_key(&entry.key))) => {
+                    (&container.place, image.spelling())
+                }
                 (Some(file), ..) => (&file.place, Spelling::prefixed("")),
                 (None, Some(line), _) => (line, Spelling::prefixed("")),
                 (None, None, given) => (given.unwrap_or(&container.place), Spelling::prefixed("--override ")),
@@ -304,6 +313,11 @@ impl<'a> Start<'a> {
             let version = Image::named(&name.value).version(name_and_tag(&name.value).1)?;
             Some((version, name.place()?.clone()))
         });
+        // A Dockerfile that downloads Kafka usually names the version in this variable.
+        let downloaded = self.variables.get("KAFKA_VERSION").filter(|_| !self.is_known_image());
+        let downloaded =
+            downloaded.and_then(|entry| Some((Version::at_start_of(&entry.value)?, entry.place()?.clone())));
+        node.version = downloaded.or(node.version);
         unread.into_iter().for_each(|unread| node.lacks(unread));
         if *image == Image::Other && !has_file && given.is_none() && !node.config.is_partial {
             self.doubt_defaults(&mut node);

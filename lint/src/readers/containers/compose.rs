@@ -5,6 +5,7 @@ use std::path::{Path, PathBuf};
 use std::rc::Rc;
 use std::sync::Arc;
 
+use super::images::Image;
 use super::mounts::{Content, Mount};
 use super::variables::{Variables, interpolate, listed};
 use super::{Container, Reader, Source, command, config_maps, dockerfile};
@@ -155,22 +156,25 @@ impl Compose<'_, '_> {
 
     /// The file that this one is merged into, if it cannot run by itself.
     fn base_of(&mut self, file: &File) -> Option<Rc<File>> {
-        let is_incomplete = |service: &Node| {
+        let is_fragment = |service: &Node| SERVICE_KEYS[..3].iter().all(|key| service.get(key).is_none());
+        let mut lacking: Vec<&str> = Vec::new();
+        for (name, service) in &file.services {
             let needed = service.get("depends_on");
             let names = needed.iter().flat_map(|needed| needed.fields()).map(|(name, _)| &**name);
-            let lacks_service =
-                names.chain(one_or_more(needed).filter_map(Node::text)).any(|name| !file.services.contains_key(name));
-            SERVICE_KEYS[..3].iter().all(|key| service.get(key).is_none())
-                || lacks_service && file.root.get("include").is_none()
-        };
-        if !file.name.contains("override") && !file.services.values().any(is_incomplete) {
+            let names = names.chain(one_or_more(needed).filter_map(Node::text));
+            lacking.extend(names.filter(|name| !file.services.contains_key(*name)));
+            lacking.extend(is_fragment(service).then_some(&**name));
+        }
+        let is_override = file.name.contains("override");
+        if !is_override && (lacking.is_empty() || file.root.get("include").is_some()) {
             return None;
         }
         let stem = file.name.split('.').next().unwrap_or_default();
         let (yml, yaml) = (format!("{stem}.yml"), format!("{stem}.yaml"));
         let mut names: Vec<&str> = [&*yml, &*yaml].into_iter().chain(DEFAULT_NAMES).collect();
         names.retain(|name| *name != file.name && !DEFAULT_NAMES.contains(&&*file.name));
-        self.first_of(file.source.folder(), &names)
+        let base = self.first_of(file.source.folder(), &names)?;
+        (is_override || lacking.iter().any(|name| base.services.contains_key(*name))).then_some(base)
     }
 
     /// Reads the project that `docker compose` runs for a file. Returns the files of the project.
@@ -185,9 +189,7 @@ impl Compose<'_, '_> {
         for (name, layers) in &project.services {
             let mut container = self.container(&project, name, layers, &file.source);
             // The other services of the base are reported with the base. They only count as brokers and hosts here.
-            if base.is_some() && !file.services.contains_key(name) && !container.is_extended {
-                container.is_inherited = true;
-            }
+            container.is_inherited = base.is_some() && !file.services.contains_key(name) && !container.is_extended;
             if !self.reader.has_room_for(&container) {
                 break;
             }
@@ -374,7 +376,13 @@ impl Compose<'_, '_> {
             .flatten()
             .for_each(|argument| arguments.set(argument, layer.resolve(argument)));
         self.reader.found.claim(&document);
-        dockerfile::apply(&document, &context, &arguments, container)
+        let own_name = container.image.take();
+        let start = dockerfile::apply(&document, &context, &arguments, container);
+        // The name of the result says more than that of a base such as a JDK.
+        if container.image.as_ref().is_none_or(|base| Image::named(&base.value) == Image::Other) {
+            container.image = own_name.or(container.image.take());
+        }
+        start
     }
 
     fn env_file(&mut self, layer: &Layer, item: &Node, container: &mut Container) {

@@ -220,13 +220,14 @@ pub(super) fn embedded(source: &Source, owner: &str, name: &str, node: &Node) ->
             None => yaml += usize::from(line.starts_with('-')),
         }
     }
-    let format = Format::of(name).unwrap_or(match () {
-        () if name.ends_with(".sh") || text.starts_with("#!") => Format::Text,
-        () if text.starts_with('{') && !text.starts_with("{{") => Format::Json,
-        () if variables * 2 > count => Format::Variables,
-        () if (variables + properties) * 2 > count => Format::Properties,
-        () if yaml * 2 > count => Format::Yaml,
-        () => Format::Text,
-    });
+    let signs = [
+        (name.ends_with(".sh") || text.starts_with("#!"), Format::Text),
+        (text.starts_with('{') && !text.starts_with("{{"), Format::Json),
+        (variables * 2 > count, Format::Variables),
+        ((variables + properties) * 2 > count, Format::Properties),
+        (yaml * 2 > count, Format::Yaml),
+    ];
+    let detected = signs.into_iter().find_map(|(is_shown, format)| is_shown.then_some(format));
+    let format = Format::of(name).or(detected).unwrap_or(Format::Text);
     source.parent.embedded(owner, name, format, node)
 }

@@ -11,7 +11,7 @@ use super::{Container, Reader, Setup, Source, command};
 use crate::readers::server_properties::node::Copies;
 use crate::repository::files_in;
 use crate::settings::Entry;
-use crate::source::{Document, Format, Node};
+use crate::source::{Document, Format, Node, Value};
 
 /// Where a workload has the specification of its pods.
 const POD_PATHS: [&str; 2] = ["spec.template.spec", "spec.jobTemplate.spec.template.spec"];
@@ -116,8 +116,7 @@ fn inline_patches(object: &Object) -> Vec<(String, Object)> {
     let scaled = |name: Option<&str>, count: &Node| {
         let entry = Entry::at(&count.place, "replicas", count.text()?);
         let spec = Node::of_entries(&count.place, [entry]);
-        let node =
-            Node { place: count.place.clone(), value: crate::source::Value::Map([("spec".to_owned(), spec)].into()) };
+        let node = Node { place: count.place.clone(), value: Value::Map([("spec".to_owned(), spec)].into()) };
         Some((name?.to_owned(), Object { node, ..object.clone() }))
     };
     let list = |key| items(Some(&object.node), key).iter();
@@ -256,14 +255,11 @@ impl Kubernetes<'_, '_> {
                 }
                 (container.copies, container.hosts, container.machine) = (copies, hosts.clone(), name.clone());
                 (container.is_init, container.is_partial) = (key == "initContainers", first.is_patch());
-                if container.is_init {
-                    let setup = Rc::get_mut(&mut setup).into_iter();
-                    setup.for_each(|setup| {
-                        setup.words.extend(container.words.iter().cloned());
-                        setup.mounts.extend(container.mounts.iter().cloned());
-                    });
-                } else {
+                if !container.is_init {
                     container.setup = setup.clone();
+                } else if let Some(setup) = Rc::get_mut(&mut setup) {
+                    setup.words.extend(container.words.iter().cloned());
+                    setup.mounts.extend(container.mounts.iter().cloned());
                 }
                 if !self.reader.has_room_for(&container) {
                     return all;
@@ -341,7 +337,10 @@ impl Kubernetes<'_, '_> {
             }
         }
         for (layer, node) in parts {
-            let generated = node.fields().iter().filter(|(key, _)| key.contains("{{") && node.get("env").is_none());
+            let generated = node
+                .fields()
+                .iter()
+                .filter(|(key, _)| key.contains("{{") && (key.starts_with("env") || node.get("env").is_none()));
             generated.for_each(|(_, node)| container.misses(&node.place, "this template"));
             for variable in node
                 .get("env")

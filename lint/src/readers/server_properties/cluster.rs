@@ -39,10 +39,11 @@ pub(in crate::readers) fn report(mut nodes: Vec<KafkaNode>, hosts: &HashSet<Stri
         if brokers == Some(1) {
             nodes.retain(KafkaNode::is_broker);
         } else {
-            controllers::apply(&mut nodes, found);
             found.unread.extend(nodes.iter_mut().flat_map(|node| node.unread.drain(..)));
         }
-        for KafkaNode { config, version, .. } in distinct(nodes) {
+        let mut nodes = distinct(nodes);
+        controllers::apply(&mut nodes, found);
+        for KafkaNode { config, version, .. } in nodes {
             let addresses = addresses.clone();
             found.clusters.push(Cluster { addresses, brokers, version, ..Cluster::new(name.clone(), config) });
         }
@@ -51,11 +52,12 @@ pub(in crate::readers) fn report(mut nodes: Vec<KafkaNode>, hosts: &HashSet<Stri
 
 /// Nodes are in one cluster if they name the same controller, or the same ZooKeeper server and path.
 fn grouped(nodes: Vec<KafkaNode>) -> Vec<Vec<KafkaNode>> {
-    let dedicated: HashSet<u32> = nodes.iter().filter(|node| !node.is_broker()).filter_map(KafkaNode::id).collect();
+    let of_others: HashSet<u32> = nodes.iter().filter(|node| !node.is_sole_voter()).filter_map(KafkaNode::id).collect();
     let (mut leaders, mut first_with): (Vec<usize>, _) = ((0..nodes.len()).collect(), HashMap::new());
     for (nth, node) in nodes.iter().enumerate() {
-        // Kafka ships the file of a combined node beside those of a broker and a controller, as an alternative.
-        if node.is_sole_voter() && node.id().is_some_and(|id| dedicated.contains(&id)) {
+        // A file for one node is often an alternative to the files of a larger cluster, whose first id it has too.
+        if node.copies == Copies::Unknown && node.is_sole_voter() && node.id().is_some_and(|id| of_others.contains(&id))
+        {
             continue;
         }
         let mut peers: Vec<String> = node.voters().into_iter().chain(node.zookeepers()).collect();
@@ -152,7 +154,10 @@ fn distinct(nodes: Vec<KafkaNode>) -> Vec<KafkaNode> {
             kept.push(node);
             continue;
         };
-        let signature = format!("{:?}", (&shared, spelling.spell(MIN_ISR, ""), is_partial, version, node.is_broker()));
+        let signature = format!(
+            "{:?}",
+            (&shared, spelling.spell(MIN_ISR, ""), is_partial, version, node.is_broker(), node.is_controller())
+        );
         match positions.entry(signature) {
             Slot::Occupied(first) => {
                 let first: &mut KafkaNode = &mut kept[*first.get()];

@@ -62,6 +62,8 @@ fn another_broker_of_the_same_quorum_makes_a_cluster() {
     assert!(!is_single(&[("a.properties", ALONE), ("b.properties", BROKER)]));
     assert!(!is_single(&[("a/server.properties", ALONE), ("b/server.properties", BROKER)]));
     assert!(is_single(&[("a.properties", ALONE), ("copy.properties", ALONE)]));
+    let larger = format!("{}{SAFE}", ALONE.replace(":9093", ":9093,2@kafka-2:9093"));
+    assert_eq!(errors(&[("a.properties", ALONE), ("b.properties", &larger)]), NONE);
     let elsewhere = format!("{}{SAFE}", BROKER.replace("kafka-1", "other"));
     assert_eq!(errors(&[("a.properties", ALONE), ("b.properties", &elsewhere)]), NONE);
 }

@@ -212,3 +212,20 @@ fn a_cluster_is_known_by_its_services_and_advertised_listeners() {
         ["127.0.0.1:2", "inner", "inner:1", "kafka", "localhost:2", "queue"]
     );
 }
+
+#[test]
+fn a_setting_that_controllers_lack_is_added_to_their_own_lines() {
+    let node =
+        |name, role: &str, rest| format!("{name} PROCESS_ROLES={role} CONTROLLER_QUORUM_VOTERS=1@c1:1,2@c2:1 {rest}");
+    let safe = "DEFAULT_REPLICATION_FACTOR=3 MIN_INSYNC_REPLICAS=2 OFFSETS_TOPIC_REPLICATION_FACTOR=3";
+    let nodes = [
+        ("b1", "broker", safe),
+        ("b2", "broker", safe),
+        ("c1", "controller", "NODE_ID=1"),
+        ("c2", "controller", "NODE_ID=2"),
+    ];
+    let nodes = nodes.map(|(name, role, rest)| node(name, role, rest));
+    let found = errors(&[("c.yml", &services(&nodes.each_ref().map(String::as_str)))]);
+    let places: Vec<_> = found.iter().filter_map(|line| line.split(' ').nth(1)).collect();
+    assert_eq!(places, ["c.yml:4", "c.yml:4", "c.yml:5", "c.yml:5"]);
+}

@@ -181,3 +181,15 @@ fn the_topics_that_containers_create_are_judged() {
         ["replication-factor c.yml:9 set REPLICAS=3"]
     );
 }
+
+#[test]
+fn an_image_that_was_built_from_a_jdk_runs_its_mounted_file() {
+    let compose =
+        "services:\n  one:\n    build: .\n    scale: 3\n    volumes: [./a.properties:/kafka/server.properties]\n";
+    let dockerfile = "FROM eclipse-temurin\nENV KAFKA_VERSION=3.8.1 KAFKA_HOME=/kafka\n";
+    let files =
+        [("c.yml", compose), ("Dockerfile", dockerfile), ("a.properties", "node.id=1\ndefault.replication.factor=3")];
+    assert_eq!(errors(&files), ["min-insync-replicas a.properties set min.insync.replicas=2"]);
+    assert_eq!(sizes(&files), ["cluster one 3"]);
+    assert_eq!(read(&files).0.clusters[0].version(None).0.to_string(), "3.8");
+}
