@@ -162,11 +162,13 @@ impl<'a> Start<'a> {
         let hosts: HashSet<&str> = container.hosts.iter().map(String::as_str).collect();
         let is_advertised = addresses.any(|address| hosts.contains(host_of(address)));
         let is_open = container.is_partial || !container.missing.is_empty();
+        let is_kafka = product == "kafka" || product.contains(".kafka.image") || has_name && container.is_partial;
         let mounts_file =
             may_be_one && container.mounts.iter().any(|mount| mount.target.ends_with("/server.properties"));
         (has_name || is_advertised || is_template) && are_complete(settings)
             || has_name && (are_a_brokers(settings) || is_open && has_key(is_broker_key))
             || (has_name || mounts_file) && has_file()
+            || is_kafka && !container.missing.is_empty()
     }
 
     /// The file that the command passes to `kafka-server-start.sh`, if the image's script does not write it.
@@ -251,13 +253,14 @@ impl<'a> Start<'a> {
         let (mut lines, mut overrides, mut before) = (Vec::new(), Vec::new(), "");
         for word in self.writing_words() {
             let joined = word.value.strip_prefix("--override=");
+            let is_override = joined.is_some() || before == "--override";
             let setting = assignment(word, joined.unwrap_or(&word.value));
             match setting.map(|setting| interpolate(&setting, &|name| self.variables.get(name))) {
-                Some(setting) if joined.is_some() || before == "--override" => overrides.push(setting),
+                Some(setting) if is_override && !setting.key.contains(['{', '$']) => overrides.push(setting),
                 // These are settings of a topic.
                 _ if ["--config", "--add-config"].contains(&before) => {}
                 Some(setting) if is_broker_key(&setting.key) => lines.push(setting),
-                _ if server::NAMES.iter().any(|name| word.value.contains(name)) => {
+                _ if is_override || server::NAMES.iter().any(|name| word.value.contains(name)) => {
                     let why = "This command seems to change a setting of the broker.".to_owned();
                     unread.extend(word.place().map(|place| Unread { place: place.clone(), why }));
                 }
@@ -289,6 +292,12 @@ impl<'a> Start<'a> {
             entries = entries.iter().map(|entry| interpolate(entry, &|name| self.variables.get(name))).collect();
         }
         unread.extend(generated(&entries));
+        // Some images take a script or more arguments from a variable.
+        let has_setting = |variable: &&Entry| server::NAMES.iter().any(|name| variable.value.contains(name));
+        unread.extend(container.variables.iter().filter(has_setting).filter_map(|variable| {
+            let why = format!("{} seems to change a setting of the broker.", printable(&variable.key));
+            Some(Unread { place: variable.place()?.clone(), why })
+        }));
         let (place, spelling) =
             match (&file, lines.first().and_then(Entry::place), given.as_ref().and_then(Entry::place)) {
                 _ if reads_variables && (!has_file || settings.iter().any(|entry| is_broker_key(&entry.key))) => {
@@ -356,7 +365,7 @@ impl<'a> Start<'a> {
             let name = server::NAMES.iter().find(|name| bare.is(name));
             let effective = name.and_then(|name| in_effect.iter().find(|entry| entry.key == *name));
             let is_used = effective.is_some_and(|entry| entry.word() == variable.word() && entry.place().is_some());
-            let Some(name) = name.filter(|_| !is_used && !(reads_variables && is_read(variable))) else {
+            let Some(name) = name.filter(|_| !(is_used || reads_variables && is_read(variable))) else {
                 lines.iter().for_each(|line| found.explain(line));
                 continue;
             };

@@ -20,7 +20,7 @@ pub(super) fn of_node(source: &Source, node: &Node) -> Vec<Entry> {
     texts.flat_map(|(place, text)| of_text(source, place, text)).collect()
 }
 
-/// The words of a text that starts at `place`. YAML joins the lines of most texts, so each word is looked up in the file.
+/// The words of a text that starts at `place`. YAML often joins lines, so each word is looked up in the file.
 pub(super) fn of_text(source: &Source, place: &Place, text: &str) -> Vec<Entry> {
     let (mut cursor, mut place, mut misses) = (source.start(place), place.clone(), 0);
     split(text, |_, token| {

@@ -103,8 +103,11 @@ impl ConfigMap {
         }
         map.generated = plain.filter(|plain| plain.text().is_some()).map(|plain| plain.place.clone());
         for (key, node) in plain.map_or(&[][..], Node::fields) {
-            let entry = Entry::at(&node.place, key, node.text().unwrap_or_default());
-            if key.contains("{{") {
+            // A file in a branch of a template has the condition after its name.
+            let (name, condition) =
+                key.split_once("{{").map_or((&**key, None), |(name, rest)| (name.trim(), Some(rest)));
+            let (key, entry) = (&name.to_owned(), Entry::at(&node.place, name, node.text().unwrap_or_default()));
+            if condition.is_some() && (name.is_empty() || !is_file(name, node)) {
                 map.generated = Some(node.place.clone());
                 continue;
             }

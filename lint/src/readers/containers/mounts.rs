@@ -81,10 +81,12 @@ pub(super) fn file_at<'a>(repository: &Repository, mounts: &'a [Mount], path: &s
         Content::Disk(folder) => folder.is_dir(),
         content => matches!(content, Content::Folder(_)),
     };
-    match mount.content.below(rest).and_then(|content| content.load(repository, format)) {
+    let content = mount.content.below(rest);
+    let exists = content.as_ref().is_some_and(|content| !matches!(content, Content::Disk(path) if !path.exists()));
+    match content.and_then(|content| content.load(repository, format)) {
         Some(document) => File::Known(document),
         // A volume further up holds the broker's data.
-        None if rest.is_empty() || !rest.contains('/') && !is_listed => File::Unknown(mount),
+        None if exists || rest.is_empty() || !rest.contains('/') && !is_listed => File::Unknown(mount),
         None => File::NotMounted,
     }
 }

@@ -48,7 +48,8 @@ const SAFE: &str = "KAFKA_DEFAULT_REPLICATION_FACTOR=3 KAFKA_MIN_INSYNC_REPLICAS
 
 #[test]
 fn a_file_of_broker_variables_is_a_cluster_by_itself() {
-    let whole = "KAFKA_CFG_NODE_ID=1\nKAFKA_CFG_LISTENERS=A://:9092\nKAFKA_CFG_DEFAULT_REPLICATION_FACTOR=3\nKAFKA_CFG_MIN_INSYNC_REPLICAS=2\n";
+    let whole = "KAFKA_CFG_NODE_ID=1\nKAFKA_CFG_LISTENERS=A://:9092\nKAFKA_CFG_DEFAULT_REPLICATION_FACTOR=3\n\
+                 KAFKA_CFG_MIN_INSYNC_REPLICAS=2\n";
     assert_eq!(
         errors(&[("broker.env", whole)]),
         ["offsets-replication-factor broker.env set KAFKA_CFG_OFFSETS_TOPIC_REPLICATION_FACTOR=3"]
@@ -71,7 +72,8 @@ fn a_sample_beside_a_single_broker_is_not_taken_for_a_cluster() {
 #[test]
 fn a_dockerfile_sets_variables_for_its_last_stage() {
     let text = "ARG TAG=7.9.1\nFROM apache/kafka AS first\nENV KAFKA_DEFAULT_REPLICATION_FACTOR 1\n\
-                FROM confluentinc/cp-kafka:${TAG}\nENV KAFKA_OPTS=\"-Da=b -Dc=d\" \\\n  # why\n  KAFKA_MIN_INSYNC_REPLICAS=\"1\"\n";
+                FROM confluentinc/cp-kafka:${TAG}\nENV KAFKA_OPTS=\"-Da=b -Dc=d\" \\\n  # why\n  \
+                KAFKA_MIN_INSYNC_REPLICAS=\"1\"\n";
     assert_eq!(errors(&[("Dockerfile", text)]), ["min-insync-replicas Dockerfile:7 set KAFKA_MIN_INSYNC_REPLICAS=2"]);
     assert_eq!(read(&[("Dockerfile", text)]).0.clusters[0].version(None).0.to_string(), "3.9");
     assert_eq!(sizes(&[("Dockerfile", "FROM apache/kafka\nCOPY agent.jar /opt/\n")]), NONE);
@@ -79,7 +81,8 @@ fn a_dockerfile_sets_variables_for_its_last_stage() {
 
 #[test]
 fn a_charts_values_hand_on_their_variables() {
-    let text = "orders:\n  env:\n    KAFKA_ACKS: 1\n  extraEnv:\n    - name: A\n      value: b\n    - name: C\n      valueFrom: {}\n";
+    let text = "orders:\n  env:\n    KAFKA_ACKS: 1\n  extraEnv:\n    - name: A\n      value: b\n    \
+                - name: C\n      valueFrom: {}\n";
     assert_eq!(
         read(&[("values.yaml", text)]).1,
         [

@@ -41,7 +41,8 @@ pub(super) fn of_commands(container: &Container, hosts: &HashSet<String>, broker
                 if key == REPLICATION_FACTOR { "--replication-factor".to_owned() } else { format!("--config {key}") };
             (key, value.to_owned())
         });
-        let name = format!("topic {}", name.unwrap_or_default());
+        let name = name.filter(|name| !name.contains(['{', '$']));
+        let name = name.map_or_else(|| format!("the topics of {}", container.owner), |name| format!("topic {name}"));
         found.topics.push(Topic { name, cluster, config: Config::new(place, entries, spelling) });
     }
 }

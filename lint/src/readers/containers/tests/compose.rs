@@ -94,7 +94,8 @@ fn a_missing_env_file_is_unread_only_for_several_brokers() {
 #[test]
 fn a_service_inherits_from_the_one_that_it_extends() {
     let base = format!("services:\n  base:\n    image: {APACHE}\n    env_file: base.env\n");
-    let compose = "services:\n  kafka:\n    extends: {file: common/base.yml, service: base}\n    deploy: {replicas: 3}\n    \
+    let compose = "services:\n  kafka:\n    extends: {file: common/base.yml, service: base}\n    \
+                   deploy: {replicas: 3}\n    \
                    environment: {KAFKA_DEFAULT_REPLICATION_FACTOR: 3}\n";
     let variables = "KAFKA_DEFAULT_REPLICATION_FACTOR=1\nKAFKA_MIN_INSYNC_REPLICAS=1\n";
     let files = [("c.yml", compose), ("common/base.yml", &base), ("common/base.env", variables)];
@@ -166,7 +167,8 @@ fn the_version_decides_whether_brokers_or_controllers_set_min_insync_replicas() 
 
 #[test]
 fn a_built_service_has_the_variables_and_files_of_its_dockerfile() {
-    let dockerfile = "FROM apache/kafka\nARG ISR=2\nENV KAFKA_MIN_INSYNC_REPLICAS=$ISR\nCOPY server.properties /mnt/shared/config/\n";
+    let dockerfile = "FROM apache/kafka\nARG ISR=2\nENV KAFKA_MIN_INSYNC_REPLICAS=$ISR\n\
+                      COPY server.properties /mnt/shared/config/\n";
     let compose = "services:\n  queue:\n    scale: 3\n    build:\n      context: image\n      args: [ISR=1]\n";
     let file = "node.id=1\ndefault.replication.factor=3\n";
     assert_eq!(
@@ -181,7 +183,8 @@ fn a_built_service_has_the_variables_and_files_of_its_dockerfile() {
 
 #[test]
 fn a_config_may_hold_the_brokers_file() {
-    let rest = "configs: [{source: own, target: /mnt/shared/config/server.properties}]\nconfigs:\n  own:\n    content: |\n      \
+    let rest = "configs: [{source: own, target: /mnt/shared/config/server.properties}]\nconfigs:\n  own:\n    \
+                content: |\n      \
                 default.replication.factor=3\n      min.insync.replicas=${ISR:-1}";
     assert_eq!(
         errors(&[("c.yml", &three(APACHE, "A=b", rest))]),
@@ -191,7 +194,8 @@ fn a_config_may_hold_the_brokers_file() {
 
 #[test]
 fn other_services_hand_on_their_variables_and_options() {
-    let compose = "services:\n  shop:\n    image: shop\n    command: --spring.kafka.a=3 --verbose=1\n    environment:\n      \
+    let compose = "services:\n  shop:\n    image: shop\n    command: --spring.kafka.a=3 --verbose=1\n    \
+                   environment:\n      \
                    ACKS: $SHOP_ACKS\n      JAVA_OPTS: >-\n        -Xmx1g\n        -Dspring.kafka.b=2\n";
     assert_eq!(
         read(&[("c.yml", compose), (".env", "SHOP_ACKS=1")]).1,

@@ -118,6 +118,8 @@ fn a_command_that_starts_kafka_itself_bypasses_the_variables() {
             "min-insync-replicas c.yml:11 set min.insync.replicas=2"
         ]
     );
+    let open = "command: kafka-server-start.sh config/server.properties --override $$MORE";
+    assert_eq!(warnings(APACHE, "A=b", open), ["unread c.yml:7"]);
     assert_eq!(warnings(APACHE, "A=b", "command: kafka-server-start.sh /own.properties"), ["unread c.yml:7"]);
 }
 
@@ -162,8 +164,10 @@ fn an_unknown_image_is_a_broker_if_its_name_and_variables_say_so() {
 
 #[test]
 fn the_topics_that_containers_create_are_judged() {
-    let job = "\n  init:\n    image: apache/kafka\n    command: >\n      kafka-topics.sh --bootstrap-server localhost:9092 --create\n      \
-               --topic a --replication-factor 1;\n      kafka-topics.sh --create --topic b --config min.insync.replicas=1";
+    let job = "\n  init:\n    image: apache/kafka\n    command: >\n      \
+               kafka-topics.sh --bootstrap-server localhost:9092 --create\n      \
+               --topic a --replication-factor 1;\n      \
+               kafka-topics.sh --create --topic b --config min.insync.replicas=1";
     assert_eq!(
         warnings(APACHE, SAFE, job),
         [
@@ -192,4 +196,9 @@ fn an_image_that_was_built_from_a_jdk_runs_its_mounted_file() {
     assert_eq!(errors(&files), ["min-insync-replicas a.properties set min.insync.replicas=2"]);
     assert_eq!(sizes(&files), ["cluster one 3"]);
     assert_eq!(read(&files).0.clusters[0].version(None).0.to_string(), "3.8");
+}
+
+#[test]
+fn a_variable_whose_value_holds_a_setting_is_unread() {
+    assert_eq!(warnings(APACHE, &format!("{SAFE} MORE=min.insync.replicas=1"), ""), ["unread c.yml:8"]);
 }

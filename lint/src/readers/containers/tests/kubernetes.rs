@@ -7,7 +7,8 @@ const FROM_MAP: &str = "envFrom: [{configMapRef: {name: settings}}]";
 /// A StatefulSet whose container continues with `rest` on line 11.
 fn workload(image: &str, rest: &str) -> String {
     format!(
-        "kind: StatefulSet\nmetadata: {{name: kafka}}\nspec:\n  replicas: 3\n  template:\n    metadata: {{labels: {{app: k}}}}\n    \
+        "kind: StatefulSet\nmetadata: {{name: kafka}}\nspec:\n  replicas: 3\n  template:\n    \
+         metadata: {{labels: {{app: k}}}}\n    \
          spec:\n      containers:\n      - name: main\n        image: {image}\n        {rest}\n"
     )
 }
@@ -57,7 +58,8 @@ fn a_mounted_configmap_is_the_brokers_file_even_if_an_init_container_copies_it()
     let volumes = "\n      volumes: [{name: v, configMap: {name: settings}}]";
     for rest in [
         "volumeMounts: [{name: v, mountPath: /mnt/shared/config}]",
-        "command: [kafka-server-start.sh, /a]\n        volumeMounts: [{name: v, mountPath: /a, subPath: server.properties}]",
+        "command: [kafka-server-start.sh, /a]\n        \
+         volumeMounts: [{name: v, mountPath: /a, subPath: server.properties}]",
         "command: [kafka-server-start.sh, /copy/server.properties]\n      \
          initContainers: [{name: copy, image: apache/kafka, volumeMounts: [{name: v, mountPath: /from}]}]",
     ] {
@@ -96,7 +98,8 @@ fn a_service_that_selects_the_pods_is_an_address() {
 #[test]
 fn an_overlay_may_scale_a_single_broker_and_change_its_variables() {
     let base = workload(APACHE, FROM_MAP).replace("replicas: 3", "replicas: 1");
-    let generator = "configMapGenerator:\n- name: settings\n  literals:\n  - KAFKA_MIN_INSYNC_REPLICAS=1\n  - KAFKA_DEFAULT_REPLICATION_FACTOR=3\n";
+    let generator = "configMapGenerator:\n- name: settings\n  literals:\n  - KAFKA_MIN_INSYNC_REPLICAS=1\n  \
+                     - KAFKA_DEFAULT_REPLICATION_FACTOR=3\n";
     let with = |name, overlay: &str| {
         errors(&[("base/k.yaml", &base), ("base/kustomization.yaml", generator), (name, overlay)])
     };
@@ -130,6 +133,17 @@ fn a_template_that_adds_variables_is_unread() {
 }
 
 #[test]
+fn a_mirrored_image_whose_variables_are_all_missing_is_unread() {
+    assert_eq!(errors(&[("k.yaml", &workload("mirror.example.com/kafka", FROM_MAP))]), ["unread k.yaml:11"]);
+}
+
+#[test]
+fn a_file_in_a_branch_of_a_template_is_still_read() {
+    let text = map("'server.properties {{ if .a }}': |\n  default.replication.factor=3\n  min.insync.replicas=1");
+    assert_eq!(errors(&[("m.yaml", &text)]), ["min-insync-replicas m.yaml:6 set min.insync.replicas=2"]);
+}
+
+#[test]
 fn lists_cronjobs_and_openshifts_templates_hand_on_their_variables() {
     let pod = "{containers: [{name: c, image: a, env: [{name: ACKS, value: '${ACKS}'}]}]}";
     let text = format!(
@@ -155,4 +169,12 @@ fn files_and_keys_that_no_container_takes_are_handed_on() {
     );
     let files = [("k.yaml", &*workload("shop", FROM_MAP)), ("m.yaml", &map("ACKS: '1'"))];
     assert_eq!(read(&files).1, ["container kafka m.yaml:4 ACKS=1"]);
+}
+
+#[test]
+fn a_file_in_an_encoded_secret_is_unread() {
+    let rest = "volumeMounts: [{name: v, mountPath: /mnt/shared/config}]\n      \
+                volumes: [{name: v, secret: {secretName: s}}]";
+    let secret = "---\nkind: Secret\nmetadata: {name: s}\ndata: {server.properties: YT1i}\n";
+    assert_eq!(errors(&[("k.yaml", &(workload(APACHE, rest) + secret))]), ["unread k.yaml:11"]);
 }
