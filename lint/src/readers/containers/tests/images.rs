@@ -129,7 +129,7 @@ fn a_script_may_export_variables_or_write_the_file() {
         format!("command:\n      - sh\n      - -c\n      - |\n        {}", lines.replace('\n', "\n        "))
     };
     let exports =
-        "# export KAFKA_MIN_INSYNC_REPLICAS=1\nexport KAFKA_MIN_INSYNC_REPLICAS=1\nexec /etc/kafka/docker/run";
+        "# export KAFKA_MIN_INSYNC_REPLICAS=3\nexport KAFKA_MIN_INSYNC_REPLICAS=1\nexec /etc/kafka/docker/run";
     assert_eq!(
         warnings(APACHE, SAFE, &script(exports)),
         ["min-insync-replicas c.yml:13 set KAFKA_MIN_INSYNC_REPLICAS=2"]
