@@ -96,6 +96,13 @@ impl Cluster {
         Cluster { name, config, addresses: Vec::new(), brokers: None, version: None, zookeeper: None }
     }
 
+    /// Equal for the brokers of one cluster, which may be described in several files of a folder.
+    pub(crate) fn identity(&self) -> (&str, &[String], &str) {
+        let file = &*self.config.place.file;
+        let folder = file.rsplit_once('/').map_or("", |(folder, _)| folder);
+        (&self.name, &self.addresses, if self.addresses.is_empty() { file } else { folder })
+    }
+
     /// The version that the files name, else `fallback`, else the newest. Also the line that decides it.
     pub(crate) fn version(&self, fallback: Option<Version>) -> (Version, Option<&Place>) {
         let zookeeper = self.zookeeper.as_ref().or_else(|| server::zookeeper(&self.config.entries)?.place());

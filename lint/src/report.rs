@@ -7,8 +7,8 @@ use std::sync::Arc;
 
 use crate::answers::{Claim, Guarantee};
 use crate::checks::{Check, Severity};
-use crate::found::Found;
 pub use crate::found::Unread;
+use crate::found::{Cluster, Found};
 use crate::repository::Repository;
 use crate::source::{Document, Format, Place};
 use crate::version::Version;
@@ -137,7 +137,7 @@ pub fn lint(paths: &[PathBuf], options: &Options) -> anyhow::Result<Report> {
 fn count(found: &Found, files_seen: usize) -> Read {
     let places =
         found.configs().map(|config| &config.place).chain(found.claimed()).cloned().chain(found.understood_lines());
-    let clusters: BTreeSet<_> = found.clusters.iter().map(|one| (&one.config.place.file, &one.name)).collect();
+    let clusters: BTreeSet<_> = found.clusters.iter().map(Cluster::identity).collect();
     Read {
         files_seen,
         files: places.map(|place| place.file).collect(),

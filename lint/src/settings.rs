@@ -217,16 +217,23 @@ pub(crate) struct Settings {
     unread: Vec<Entry>,
     asked: Vec<&'static str>,
     notes: Notes,
+    /// Whether a key is the name of a setting.
+    is_name: fn(&str, &str) -> bool,
 }
 
 impl Settings {
     pub(crate) fn new(entries: Vec<Entry>) -> Settings {
-        Settings { unread: entries, asked: Vec::new(), notes: Notes::default() }
+        Settings { unread: entries, asked: Vec::new(), notes: Notes::default(), is_name: same_name }
+    }
+
+    /// For brokers and topics. Unlike clients they have one spelling, so `min.in.sync.replicas` is a misspelling.
+    pub(crate) fn with_exact_punctuation(entries: Vec<Entry>) -> Settings {
+        Settings { is_name: str::eq_ignore_ascii_case, ..Settings::new(entries) }
     }
 
     fn take(&mut self, name: &'static str) -> Option<Entry> {
         self.asked.push(name);
-        let entry = self.unread.extract_if(.., |entry| entry.is(name)).last()?;
+        let entry = self.unread.extract_if(.., |entry| (self.is_name)(&entry.key, name)).last()?;
         if entry.key != name {
             let note = entry.note(&format!("is read as {name}. Check that it takes effect in this spelling."));
             self.notes.all.push(note.of_kind(Kind::Ignored));

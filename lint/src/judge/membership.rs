@@ -26,8 +26,7 @@ impl<'a> Membership<'a> {
                 }
             }
         }
-        let name = |cluster: &'a Cluster| (&cluster.config.place.file, &cluster.name);
-        let is_one = clusters.iter().all(|cluster| name(cluster) == name(&clusters[0]));
+        let is_one = clusters.iter().all(|cluster| cluster.identity() == clusters[0].identity());
         Membership {
             by_address,
             only: if is_one { (0..clusters.len()).take(MAX_CANDIDATES).collect() } else { Vec::new() },

@@ -107,10 +107,12 @@ fn a_comment_accepts_a_finding_or_an_unread_line() {
 
 #[test]
 fn a_misspelt_setting_leaves_the_default_in_force_and_gets_a_warning() {
-    assert_eq!(
-        server(&SAFE.replace("replicas", "replica"), Severity::Warning),
-        ["min-insync-replicas server.properties set min.insync.replicas=2", "ignored-setting server.properties:3"]
-    );
+    for (right, wrong) in [("replicas", "replica"), ("insync", "in.sync")] {
+        assert_eq!(
+            server(&SAFE.replace(right, wrong), Severity::Warning),
+            ["min-insync-replicas server.properties set min.insync.replicas=2", "ignored-setting server.properties:3"]
+        );
+    }
 }
 
 #[test]
