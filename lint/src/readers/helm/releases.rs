@@ -1,0 +1,269 @@
+//! Reads the resources and files that install a chart: Flux, Argo CD, helmfile, Kustomize and k3s.
+
+use std::path::{Path, PathBuf};
+
+use super::bitnami::ChartVersion;
+use super::charts::{CHART_FILE, Chart, VALUES_FILES, is_bitnamis, is_kafka};
+use super::trees::{MAX_PATH, TEMPLATE, explain_all, given, is_template, mapping, nested, template_at};
+use super::{Reader, Values};
+use crate::repository::normalised;
+use crate::settings::printable;
+use crate::source::{Document, Format, Node, Value};
+
+/// Merging takes a pass over the values for each file and parameter, so their number has a limit.
+const MAX_LAYERS: usize = 256;
+
+/// How a tool gives values.
+#[derive(Clone, Copy)]
+enum Source {
+    /// A mapping, or YAML in a string.
+    Inline,
+    /// As `Inline`, unless this other key is given.
+    InlineUnless(&'static str),
+    /// A path, or a list of paths and mappings.
+    Files,
+    /// Paths in the chart's folder. `/` and `$NAME/` stand for the root of a repository.
+    FilesOfChart,
+    /// Like Helm's `--set`: a list of names and values, or a mapping.
+    Parameters,
+    /// References to ConfigMaps, Secrets or encrypted files.
+    Elsewhere,
+}
+
+/// Where a tool describes a release. If a field has several paths, the first that is given counts.
+struct Tool {
+    /// The kind of its resource, or nothing for a file of its own.
+    kind: &'static str,
+    /// Each leads to a release, or to a list of them.
+    releases: &'static [&'static str],
+    name: &'static str,
+    chart: &'static [&'static str],
+    repository: &'static [&'static str],
+    version: &'static [&'static str],
+    /// Later ones win.
+    values: &'static [(&'static str, Source)],
+}
+
+const ARGO: Tool = Tool {
+    kind: "Application",
+    releases: &["spec.source", "spec.sources", "spec.template.spec.source", "spec.template.spec.sources"],
+    name: "helm.releaseName",
+    chart: &["chart", "path"],
+    repository: &["repoURL"],
+    version: &["targetRevision"],
+    // `valuesObject` replaces `values` as a whole (`ApplicationSourceHelm.ValuesYAML`).
+    values: &[
+        ("helm.valueFiles", Source::FilesOfChart),
+        ("helm.values", Source::InlineUnless("helm.valuesObject")),
+        ("helm.valuesObject", Source::Inline),
+        ("helm.parameters", Source::Parameters),
+    ],
+};
+
+const TOOLS: [Tool; 6] = [
+    ARGO,
+    Tool { kind: "ApplicationSet", ..ARGO },
+    Tool {
+        kind: "HelmRelease",
+        releases: &["spec"],
+        name: "releaseName",
+        chart: &["chart.spec.chart", "chart.name", "chart.path", "chartRef.name"],
+        repository: &["chart.spec.sourceRef.name", "chart.repository"],
+        version: &["chart.spec.version", "chart.version"],
+        values: &[("valuesFrom", Source::Elsewhere), ("values", Source::Inline)],
+    },
+    Tool {
+        kind: "HelmChart",
+        releases: &["spec"],
+        name: "releaseName",
+        chart: &["chart"],
+        repository: &["repo"],
+        version: &["version"],
+        values: &[("valuesContent", Source::Inline), ("valuesSecrets", Source::Elsewhere), ("set", Source::Parameters)],
+    },
+    Tool {
+        kind: "",
+        releases: &["releases"],
+        name: "name",
+        chart: &["chart"],
+        repository: &[],
+        version: &["version"],
+        values: &[("values", Source::Files), ("secrets", Source::Elsewhere), ("set", Source::Parameters)],
+    },
+    Tool {
+        kind: "",
+        releases: &["helmCharts"],
+        name: "releaseName",
+        chart: &["name"],
+        repository: &["repo"],
+        version: &["version"],
+        values: &[
+            ("valuesFile", Source::Files),
+            ("valuesInline", Source::Inline),
+            ("additionalValuesFiles", Source::Files),
+        ],
+    },
+];
+
+fn first<'a>(release: &'a Node, paths: &[&str]) -> Option<&'a Node> {
+    paths.iter().find_map(|path| given(release, path).filter(|node| node.text().is_some()))
+}
+
+/// The items of a list, or else the value itself.
+fn one_or_more(node: &Node) -> &[Node] {
+    if let Value::List(items) = &node.value { items } else { std::slice::from_ref(node) }
+}
+
+impl Reader<'_> {
+    pub(super) fn releases(&mut self, document: &Document) {
+        let listed = |part| Node::get(part, "items").map_or(std::slice::from_ref(part), Node::items);
+        for resource in document.parts.iter().flat_map(listed) {
+            let kind = resource.text_at("kind");
+            for tool in TOOLS.iter().filter(|tool| tool.kind.is_empty() || kind == Some(tool.kind)) {
+                for release in tool.releases.iter().filter_map(|path| resource.at(path)).flat_map(one_or_more) {
+                    self.release(document, tool, release, resource.text_at("metadata.name"));
+                }
+            }
+        }
+    }
+
+    fn release(&mut self, document: &Document, tool: &Tool, release: &Node, name: Option<&str>) {
+        let text = |paths| first(release, paths).and_then(Node::text).unwrap_or_default();
+        let (chart, repository) = (text(tool.chart), text(tool.repository));
+        let may_be_local = chart.starts_with('.') || chart.contains('/') || release.get("path").is_some();
+        let folder = may_be_local.then(|| find(&document.folder, &format!("{chart}/{CHART_FILE}"))).flatten();
+        let folder = folder.and_then(|file| file.parent().map(Path::to_owned));
+
+        let mut values = Values::new(&release.place, Vec::new());
+        values.name = release.text_at(tool.name).or(name).map(str::to_owned);
+        values.is_patch = chart.is_empty();
+        values.layers.extend(folder.as_deref().and_then(|folder| self.own_values(folder)));
+        for (path, source) in tool.values {
+            values.unread.extend(template_at(release, path).map(|place| (place.clone(), TEMPLATE.to_owned())));
+            if let Some(node) = given(release, path) {
+                self.add(document, folder.as_deref(), release, node, *source, &mut values);
+            }
+        }
+        if values.layers.len() > MAX_LAYERS {
+            values.layers.truncate(MAX_LAYERS);
+            values.unread.push((
+                release.place.clone(),
+                format!("Only {MAX_LAYERS} files and parameters of a release are read."),
+            ));
+        }
+        let files: Vec<_> = values.layers.iter().map(|layer| layer.place.file.clone()).collect();
+        let version = first(release, tool.version).and_then(ChartVersion::of);
+        let chart = match folder {
+            Some(folder) => Chart::Local(folder),
+            None if is_bitnamis(chart, repository) => Chart::Bitnami(version),
+            // The repository may be a mirror of Bitnami's.
+            None if is_kafka(chart) && super::signs::are_bitnamis(&values.merged(), true) => Chart::Bitnami(version),
+            None if chart.is_empty() || is_template(chart) || chart.contains("kafka") => {
+                Chart::Unknown(values.name.as_deref().is_some_and(|name| name.ends_with("kafka")))
+            }
+            None => Chart::Other,
+        };
+        if release.text_at("installed") == Some("false") {
+            values.layers.iter().for_each(|layer| explain_all(layer, self.found));
+            self.used.extend(files);
+        } else if self.install(&chart, values) {
+            self.used.extend(files);
+        }
+    }
+
+    /// `chart` is the folder of the chart, if it was found.
+    fn add(
+        &self,
+        document: &Document,
+        chart: Option<&Path>,
+        release: &Node,
+        node: &Node,
+        source: Source,
+        values: &mut Values,
+    ) {
+        let mut unread = |node: &Node, why: String| values.unread.push((node.place.clone(), why));
+        match source {
+            Source::InlineUnless(other) if given(release, other).is_some() => {}
+            Source::Inline | Source::InlineUnless(_) if node.text().is_some() => {
+                let inner = document.embedded("a release", "", Format::Yaml, node);
+                match inner.parts.first().filter(|part| !part.fields().is_empty()) {
+                    Some(part) if matches!(node.value, Value::Block(_)) => values.layers.push(part.clone()),
+                    Some(part) => values.layers.push(on_one_line(part)),
+                    None if inner.parts.is_empty() && inner.error.is_none() => {}
+                    None => unread(node, "These values cannot be read as a mapping in YAML.".to_owned()),
+                }
+            }
+            Source::Inline | Source::InlineUnless(_) => values.layers.push(node.clone()),
+            Source::Files | Source::FilesOfChart => {
+                for item in one_or_more(node) {
+                    let Some(path) = item.text() else {
+                        values.layers.push(item.clone());
+                        continue;
+                    };
+                    let in_root =
+                        path.strip_prefix('$').unwrap_or(path).split_once('/').filter(|_| path.starts_with(['$', '/']));
+                    let file = match (source, in_root) {
+                        (Source::Files, _) => Some(document.folder.join(path)),
+                        (_, Some((_, path))) => find(&document.folder, path),
+                        // Every chart gets its own values anyway.
+                        _ if path == VALUES_FILES[0] && chart.is_none() && release.get("chart").is_some() => continue,
+                        _ => chart.map(|folder| folder.join(path)),
+                    };
+                    let is_optional =
+                        release.text_at("helm.ignoreMissingValueFiles") == Some("true") && !is_template(path);
+                    match file.map_or(Ok(None), |file| self.repository.load(&file, Format::Yaml)) {
+                        Ok(Some(file)) => values.layers.extend(file.parts.iter().cloned()),
+                        Ok(None) if is_optional && chart.is_some() => {}
+                        Ok(None) => unread(item, format!("The values in {} were not found.", printable(path))),
+                        Err(_) => unread(item, format!("The values in {} cannot be parsed.", printable(path))),
+                    }
+                    if values.layers.len() > MAX_LAYERS {
+                        break;
+                    }
+                }
+            }
+            Source::Parameters => {
+                let listed = node
+                    .items()
+                    .iter()
+                    .filter_map(|item| Some((item.text_at("name")?, item.get("value").unwrap_or(item))));
+                let mut parameters = Vec::new();
+                for (name, value) in listed.chain(node.fields().iter().map(|(name, value)| (name.as_str(), value))) {
+                    let path: Vec<String> =
+                        name.replace("\\.", "\0").split('.').map(|key| key.replace('\0', ".")).take(MAX_PATH).collect();
+                    let is_in_list = ["topics[", "extraEnvVars["].iter().any(|list| name.contains(list));
+                    match is_in_list || is_template(name) {
+                        true => unread(value, format!("The parameter {} was not read.", printable(name))),
+                        false => parameters.push(nested(&path, value.clone())),
+                    }
+                }
+                values.layers.extend(parameters);
+            }
+            Source::Elsewhere => {
+                // A reference with a `targetPath` sets one value, such as a password.
+                let matters = |item: &&Node| item.text_at("targetPath").is_none_or(super::bitnami::may_matter);
+                for item in one_or_more(node).iter().filter(matters) {
+                    unread(item, "More values come from a source that was not read.".to_owned());
+                }
+            }
+        }
+    }
+}
+
+/// A path may be relative to the root of a repository, so each folder above `start` is tried.
+fn find(start: &Path, path: &str) -> Option<PathBuf> {
+    let root = start.ancestors().position(|folder| folder.join(".git").exists());
+    let folders = start.ancestors().take(root.map_or(usize::MAX, |root| root + 1));
+    folders.map(|folder| normalised(&folder.join(path))).find(|path| path.is_file())
+}
+
+/// A tree from a quoted string, in which no block has lines of its own in the file.
+fn on_one_line(node: &Node) -> Node {
+    match &node.value {
+        Value::Block(text) => Node { place: node.place.clone(), value: Value::Text(text.clone()) },
+        Value::Map(fields) => {
+            mapping(&node.place, fields.iter().map(|(key, node)| (key.clone(), on_one_line(node))).collect())
+        }
+        _ => node.clone(),
+    }
+}

@@ -1,0 +1,157 @@
+//! What the readers of Helm's values and of Strimzi's resources both do with YAML: merge it, and notice templates.
+
+use std::collections::HashMap;
+
+use crate::found::{Found, REPLICATION_FACTOR};
+use crate::server;
+use crate::settings::{Entry, printable};
+use crate::source::{Node, Place, Value};
+
+/// A longer path is not one that matters, and a deeper tree could exhaust the stack.
+pub(in crate::readers) const MAX_PATH: usize = 16;
+pub(super) const TEMPLATE: &str = "A template decides what stands here. Render it, and check the result.";
+
+pub(in crate::readers) fn mapping(place: &Place, fields: Vec<(String, Node)>) -> Node {
+    Node { place: place.clone(), value: Value::Map(fields.into()) }
+}
+
+/// `value` inside mappings with these keys.
+pub(in crate::readers) fn nested(path: &[String], value: Node) -> Node {
+    path.iter().rfold(value, |inner, key| mapping(&inner.place.clone(), vec![(key.clone(), inner)]))
+}
+
+/// Merges as Helm and Kustomize do: mappings key by key. Any other value replaces the old one, and null removes it.
+pub(in crate::readers) fn merged(base: &Node, over: &Node) -> Node {
+    let (Value::Map(old), Value::Map(new)) = (&base.value, &over.value) else { return over.clone() };
+    let mut added: HashMap<&str, &Node> = new.iter().map(|(key, node)| (key.as_str(), node)).collect();
+    let merge = |(key, node): &(String, Node)| {
+        (key.clone(), added.remove(key.as_str()).map_or_else(|| node.clone(), |over| merged(node, over)))
+    };
+    let mut fields: Vec<_> = old.iter().map(merge).collect();
+    fields.extend(new.iter().filter(|(key, _)| added.contains_key(key.as_str())).cloned());
+    mapping(&over.place, fields)
+}
+
+/// The value at a path, unless Helm's `if` takes it for false because it is empty.
+pub(in crate::readers) fn given<'a>(node: &'a Node, path: &str) -> Option<&'a Node> {
+    node.at(path).filter(|node| match &node.value {
+        Value::Null(_) => false,
+        Value::Text(text) | Value::Block(text) => !text.trim().is_empty(),
+        Value::List(items) => !items.is_empty(),
+        Value::Map(fields) => !fields.is_empty(),
+    })
+}
+
+pub(in crate::readers) fn is_template(text: &str) -> bool {
+    ["{{", "{%", "${"].iter().any(|opening| text.contains(opening))
+}
+
+/// The line at which a template may add or replace the value at a path.
+pub(in crate::readers) fn template_at<'a>(mut node: &'a Node, path: &str) -> Option<&'a Place> {
+    for wanted in path.split('.') {
+        if node.items().iter().chain([node]).any(|node| node.text().is_some_and(is_template)) {
+            return Some(&node.place);
+        }
+        let present = node.get(wanted);
+        let may_be_wanted = |key: &str| {
+            let start = key.split_once("{{").map(|(start, _)| start.trim_end());
+            start.is_some_and(|start| start == wanted || present.is_none() && wanted.starts_with(start))
+        };
+        if let Some((_, marker)) = node.fields().iter().find(|(key, _)| may_be_wanted(key)) {
+            return Some(&marker.place);
+        }
+        node = present?;
+    }
+    None
+}
+
+/// An entry for a value that should be a scalar. Anything else has a value that no setting accepts.
+pub(in crate::readers) fn entry(key: &str, node: &Node) -> Entry {
+    let inside = || node.entries().into_iter().map(|entry| entry.value).find(|value| is_template(value));
+    let value = node.text().map(str::to_owned).or_else(inside).unwrap_or_else(|| "{…}".to_owned());
+    Entry::at(&node.place, key, &value)
+}
+
+/// The settings that the judge looks at.
+fn names() -> impl Iterator<Item = &'static str> {
+    server::NAMES.into_iter().chain([REPLICATION_FACTOR])
+}
+
+/// Whether a key looks like a setting that matters.
+pub(in crate::readers) fn matters(entry: &Entry) -> bool {
+    names().any(|name| entry.resembles(name))
+}
+
+/// Settings for a broker or a topic, as they are collected from several places.
+#[derive(Default)]
+pub(in crate::readers) struct Collected {
+    pub(in crate::readers) entries: Vec<Entry>,
+    /// The sources that could not be read, each with a sentence that says why.
+    pub(in crate::readers) unread: Vec<(Place, String)>,
+}
+
+impl Collected {
+    pub(in crate::readers) fn add_template(&mut self, place: Option<&Place>) {
+        self.unread.extend(place.map(|place| (place.clone(), TEMPLATE.to_owned())));
+    }
+
+    /// Adds a mapping whose keys reach Kafka as they are written.
+    pub(in crate::readers) fn add(&mut self, settings: &Node, found: &mut Found) {
+        if !matches!(settings.value, Value::Map(_) | Value::Null(_)) {
+            match settings.entries().iter().any(|entry| is_template(&entry.value)) {
+                true => self.add_template(Some(&settings.place)),
+                false => self.unread.push((settings.place.clone(), "Settings must be a mapping here.".to_owned())),
+            }
+        }
+        for (key, node) in settings.fields().iter().filter(|(_, node)| !matches!(node.value, Value::Null(_))) {
+            let own = entry(key, node);
+            let is_exact = |name| *key == name && name != REPLICATION_FACTOR;
+            if is_template(key) {
+                self.add_template(Some(&node.place));
+            } else if names().any(is_exact) || node.text().is_some() && !matters(&own) {
+                self.entries.push(own);
+            } else {
+                let unknown = mapping(&node.place, vec![(key.clone(), node.clone())]);
+                ignore_all(&unknown, "Kafka has no setting with this name", found);
+            }
+        }
+    }
+
+    /// Reports the sources that could not be read, and returns whether there are any.
+    pub(in crate::readers) fn report(&self, found: &mut Found) -> bool {
+        self.unread.iter().for_each(|(place, why)| found.unread(place, why));
+        !self.unread.is_empty()
+    }
+}
+
+/// Reports each value in a tree that looks like a setting that matters. `why` is a clause.
+pub(in crate::readers) fn ignore_all(node: &Node, why: &str, found: &mut Found) {
+    for entry in node.entries().iter().filter(|entry| matters(entry) && !is_template(&entry.key)) {
+        ignore(entry, why, found);
+    }
+}
+
+pub(in crate::readers) fn ignore(entry: &Entry, why: &str, found: &mut Found) {
+    let message = format!("{} has no effect: {why}.", printable(entry.written_key()));
+    found.ignored.extend(entry.place().map(|place| (place.clone(), message)));
+}
+
+/// A mapping without the values at these paths.
+pub(in crate::readers) fn without(node: &Node, paths: &[&str]) -> Node {
+    let field = |(key, node): &(String, Node)| {
+        let below: Vec<&str> =
+            paths.iter().filter_map(|path| path.strip_prefix(key.as_str())?.strip_prefix('.')).collect();
+        let rest = || if below.is_empty() { node.clone() } else { without(node, &below) };
+        (!paths.contains(&key.as_str())).then(|| (key.clone(), rest()))
+    };
+    mapping(&node.place, node.fields().iter().filter_map(field).collect())
+}
+
+/// Marks every line of a tree as understood.
+pub(in crate::readers) fn explain_all(node: &Node, found: &mut Found) {
+    found.explain(&node.place);
+    if let (Value::Block(text), Some(first)) = (&node.value, node.place.line) {
+        (first..first + text.lines().count()).for_each(|line| found.explain(&node.place.with_line(line)));
+    }
+    node.items().iter().chain(node.fields().iter().map(|(_, node)| node)).for_each(|node| explain_all(node, found));
+}

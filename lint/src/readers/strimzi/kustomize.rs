@@ -1,0 +1,242 @@
+//! Applies the patches of Kustomize overlays to Strimzi's resources.
+//!
+//! Kustomize has no schema for them, so a strategic merge patch merges mappings and replaces lists.
+
+use std::collections::{BTreeSet, HashSet};
+use std::path::{Path, PathBuf};
+use std::sync::Arc;
+
+use regex_automata::meta::Regex;
+
+use super::{Kind, Resource, resources};
+use crate::found::Found;
+use crate::readers::helm::trees::{MAX_PATH, explain_all, mapping, merged, nested};
+use crate::repository::{Repository, normalised};
+use crate::source::{Document, Format, Node, Place, Value};
+
+const FILE_NAMES: [&str; 3] = ["kustomization.yaml", "kustomization.yml", "Kustomization"];
+/// The lists of patches, in the order in which Kustomize applies them. The last is that of Flux's Kustomization.
+const PATCH_LISTS: [&str; 4] = ["patchesStrategicMerge", "patches", "patchesJson6902", "spec.patches"];
+/// How many folders below its kustomization a patch may lie.
+const MAX_DISTANCE: usize = 3;
+/// How deep kustomizations may include each other.
+const MAX_DEPTH: usize = 32;
+/// Overlays multiply their bases. This limits the files, resources and values that all of them may visit.
+const MAX_STEPS: usize = 2_000_000;
+
+#[derive(Default)]
+pub(super) struct Overlays {
+    /// Where the documents start that are patches, and so are no resources by themselves.
+    pub(super) patches: HashSet<Place>,
+    /// The folder of each overlay that changes something, and the resources on which that has an effect.
+    pub(super) results: Vec<(PathBuf, Vec<Resource>)>,
+}
+
+/// A resource in a kustomization, and whether a patch has changed it.
+type Built = (Resource, bool);
+
+struct Builder<'a> {
+    repository: &'a Repository,
+    found: &'a mut Found,
+    /// The files that the user asked about.
+    wanted: HashSet<&'a str>,
+    patches: HashSet<Place>,
+    /// The kustomizations that the current overlay has included.
+    included: HashSet<Place>,
+    /// Whether the current overlay has a patch in a file that the user asked about.
+    is_wanted: bool,
+    steps: usize,
+}
+
+/// `documents` are those with Strimzi's resources.
+pub(super) fn overlays<'a>(
+    repository: &'a Repository,
+    documents: impl Iterator<Item = &'a Document>,
+    found: &mut Found,
+) -> Overlays {
+    // A kustomization that only lists files has none of Kafka's words, so it is not among the documents.
+    let folders: BTreeSet<&Path> = documents.flat_map(|one| one.folder.ancestors().take(MAX_DISTANCE)).collect();
+    let loaded: Vec<_> = folders.into_iter().filter_map(|folder| kustomization(repository, folder)).collect();
+    let wanted = repository.documents().map(|document| &*document.place.file).collect();
+    let (patches, included) = (HashSet::new(), HashSet::new());
+    let mut builder = Builder { repository, found, wanted, patches, included, is_wanted: false, steps: 0 };
+    let (mut seen, mut results) = (HashSet::new(), Vec::new());
+    for document in loaded.iter().map(|document| &**document).chain(repository.documents()) {
+        for part in document.parts.iter().filter(|part| is_overlay(document, part) && seen.insert(part.place.clone())) {
+            (builder.included, builder.is_wanted) = (HashSet::from([document.place.clone()]), false);
+            let mut built = Vec::new();
+            builder.build(document, part, &mut built, 0);
+            if builder.steps > MAX_STEPS {
+                builder.found.unread(&part.place, "The overlays are too large to apply their patches.");
+            } else if builder.is_wanted {
+                results.push((document.folder.clone(), builder.affected(built)));
+            }
+        }
+    }
+    Overlays { patches: builder.patches, results }
+}
+
+fn kustomization(repository: &Repository, folder: &Path) -> Option<Arc<Document>> {
+    FILE_NAMES.iter().find_map(|name| repository.load(&folder.join(name), Format::Yaml).ok().flatten())
+}
+
+fn is_overlay(document: &Document, part: &Node) -> bool {
+    let is_kustomization = FILE_NAMES.contains(&&*document.name) || part.text_at("kind") == Some("Kustomization");
+    is_kustomization && PATCH_LISTS.iter().chain(&["components"]).any(|path| part.at(path).is_some())
+}
+
+fn list<'a>(node: &'a Node, path: &str) -> &'a [Node] {
+    node.at(path).map(Node::items).unwrap_or_default()
+}
+
+impl Builder<'_> {
+    fn may_spend(&mut self, steps: usize) -> bool {
+        self.steps = self.steps.saturating_add(steps);
+        self.steps <= MAX_STEPS
+    }
+
+    /// The clusters and their pools, and the topics that have changed or whose cluster may have.
+    fn affected(&self, built: Vec<Built>) -> Vec<Resource> {
+        let is_changed = built.iter().any(|(resource, is_patched)| *is_patched && resource.kind != Kind::Topic);
+        let is_wanted = |resource: &Resource| self.wanted.contains(&*resource.node.place.file);
+        let is_affected = |(resource, is_patched): &Built| match resource.kind {
+            Kind::Topic => *is_patched || is_changed && is_wanted(resource),
+            _ => is_changed,
+        };
+        built.into_iter().filter(is_affected).map(|(resource, _)| resource).collect()
+    }
+
+    /// Adds the resources of a kustomization to `built`, and patches all of them.
+    fn build(&mut self, document: &Document, part: &Node, built: &mut Vec<Built>, depth: usize) {
+        for key in ["bases", "resources", "components"] {
+            for path in list(part, key).iter().filter_map(Node::text) {
+                if !self.may_spend(1) || depth == MAX_DEPTH {
+                    return;
+                }
+                let path = normalised(&document.folder.join(path));
+                if let Ok(Some(file)) = self.repository.load(&path, Format::Yaml) {
+                    let own = if self.may_spend(file.text.len() / 64) { resources(&file) } else { Vec::new() };
+                    built.extend(own.into_iter().map(|resource| (resource, false)));
+                } else if let Some(inner) = kustomization(self.repository, &path) {
+                    let Some(part) = inner.parts.first().filter(|_| self.included.insert(inner.place.clone())) else {
+                        continue;
+                    };
+                    // A component patches what was there before it. A base patches only its own resources.
+                    let mut own = if key == "components" { std::mem::take(built) } else { Vec::new() };
+                    self.build(&inner, part, &mut own, depth + 1);
+                    built.append(&mut own);
+                    self.included.remove(&inner.place);
+                }
+            }
+        }
+        for item in PATCH_LISTS.iter().flat_map(|path| list(part, path)) {
+            let source = item.get("path").or(item.get("patch")).unwrap_or(item);
+            let Some(text) = source.text().filter(|text| self.may_spend(1 + text.len() / 64)) else { continue };
+            let patches = match item.get("patch").is_some() || text.contains('\n') {
+                true => Ok(Some(Arc::new(document.embedded("a patch", "", Format::Yaml, source)))),
+                false => self.repository.load(&document.folder.join(text), Format::Yaml),
+            };
+            let patches = patches.ok().flatten().filter(|patches| patches.error.is_none());
+            let target = item.get("target");
+            if patches.is_none() && target.and_then(|target| Kind::of(target.text_at("kind")?)).is_some() {
+                self.found.unread(&source.place, "This patch cannot be read.");
+            }
+            for patch in patches.iter().flat_map(|patches| &patches.parts) {
+                if self.apply(patch, target, built) {
+                    self.is_wanted |=
+                        [&patch.place, &item.place].iter().any(|place| self.wanted.contains(&*place.file));
+                    self.patches.insert(patch.place.clone());
+                    [patch, source].into_iter().for_each(|node| explain_all(node, self.found));
+                }
+            }
+        }
+    }
+
+    /// Returns whether the patch is for one of Strimzi's resources.
+    fn apply(&mut self, patch: &Node, target: Option<&Node>, built: &mut Vec<Built>) -> bool {
+        let kind = target.unwrap_or(patch).text_at("kind");
+        let name = target.map_or(patch.text_at("metadata.name"), |target| target.text_at("name"));
+        let group = target.map_or(patch.text_at("apiVersion"), |target| target.text_at("group"));
+        let is_other =
+            kind.is_some_and(|kind| Kind::of(kind).is_none()) || group.is_some_and(|group| !group.contains("strimzi"));
+        if is_other || !self.may_spend(built.len()) {
+            return false;
+        }
+        // A target's name is a regular expression.
+        let is_pattern = |name: &&str| name.contains(['*', '+', '?', '[', '(', '|', '^', '$']) && self.may_spend(1_000);
+        let pattern = name.filter(is_pattern).and_then(|name| Regex::new(&format!("^(?:{name})$")).ok());
+        let is_target = |resource: &Resource| {
+            kind.is_none_or(|kind| Kind::of(kind) == Some(resource.kind))
+                && pattern
+                    .as_ref()
+                    .map_or(name.is_none_or(|name| name == resource.name()), |p| p.is_match(resource.name()))
+                && target.is_none_or(|target| is_selected(resource, target))
+        };
+        let mut targets: Vec<usize> = (0..built.len()).filter(|nth| is_target(&built[*nth].0)).collect();
+        if let Some(kind) = kind.and_then(Kind::of).filter(|_| targets.is_empty()) {
+            // The resource comes from a remote base or a chart, so the patch is all that is known of it.
+            let name =
+                Node { place: patch.place.clone(), value: Value::Text(name.unwrap_or("with this patch").into()) };
+            let node = nested(&["metadata".to_owned(), "name".to_owned()], name);
+            targets.push(built.len());
+            built.push((Resource { kind, node, is_patch: true }, true));
+        }
+        let changes = changes(patch);
+        for nth in &targets {
+            let (resource, is_patched) = &mut built[*nth];
+            for change in &changes {
+                if self.may_spend(size(&resource.node) + size(change)) {
+                    resource.node = merged(&resource.node, change);
+                }
+            }
+            *is_patched = true;
+        }
+        if patch.text_at("$patch") == Some("delete") {
+            built.retain(|(resource, _)| resource.node.get("$patch").is_none());
+        }
+        !targets.is_empty()
+    }
+}
+
+fn size(node: &Node) -> usize {
+    1 + node.fields().iter().map(|(_, node)| size(node)).sum::<usize>()
+}
+
+/// Whether a resource has the labels and annotations that a target asks for. Only `KEY=VALUE` is understood.
+fn is_selected(resource: &Resource, target: &Node) -> bool {
+    [("labelSelector", "labels"), ("annotationSelector", "annotations")].into_iter().all(|(selector, group)| {
+        let has =
+            |(key, value): (&str, &str)| resource.metadata(group, key.trim()) == Some(value.trim_matches(['=', ' ']));
+        target.text_at(selector).is_none_or(|all| all.split(',').all(|one| one.split_once('=').is_some_and(has)))
+    })
+}
+
+/// A patch as mappings to merge, one after the other.
+fn changes(patch: &Node) -> Vec<Node> {
+    if !matches!(patch.value, Value::List(_)) {
+        // With a target, the patch's own name does not count.
+        let metadata =
+            patch.get("metadata").map(Node::fields).unwrap_or_default().iter().filter(|(key, _)| key != "name");
+        let metadata = ("metadata".to_owned(), mapping(&patch.place, metadata.cloned().collect()));
+        let fields = patch.fields().iter().filter(|(key, _)| key != "metadata").cloned();
+        return vec![mapping(&patch.place, fields.chain([metadata]).collect())];
+    }
+    let mut changes = Vec::new();
+    for operation in patch.items() {
+        let steps = operation.text_at("path").unwrap_or_default().split('/').skip(1);
+        let mut path: Vec<String> = steps.map(|key| key.replace("~1", "/").replace("~0", "~")).collect();
+        // The only list that matters is a pool's roles. Changing an item makes them unknown.
+        let item = path.iter().position(|key| key == "-" || key.parse::<usize>().is_ok());
+        let text = |text: &str| Node { place: operation.place.clone(), value: Value::Text(text.into()) };
+        path.truncate(item.unwrap_or(MAX_PATH).min(MAX_PATH));
+        let new = match operation.text_at("op") {
+            Some("test") => continue,
+            _ if item.is_some() => Some(text("")),
+            Some("remove") => None,
+            _ => Some(operation.get("value").cloned().unwrap_or_else(|| text("(a value from elsewhere)"))),
+        };
+        let removed = Node { place: operation.place.clone(), value: Value::Null("".into()) };
+        changes.extend([removed].into_iter().chain(new).map(|value| nested(&path, value)));
+    }
+    changes
+}

@@ -1,0 +1,90 @@
+//! Counts the brokers in the node pools of a cluster.
+//!
+//! A pool names its cluster in a label, but many clusters have the same name. A pool therefore belongs to the cluster in
+//! its own file, if there is one. A cluster takes the other pools from the nearest folder that has any.
+
+use std::collections::{HashMap, HashSet};
+
+use super::{Kind, Resource};
+use crate::readers::helm::trees::is_template;
+use crate::source::Node;
+
+/// Stands for a number of brokers that a template decides.
+const UNKNOWN: u64 = u64::MAX;
+
+/// The pools of one cluster within a file or folder.
+#[derive(Default)]
+struct Group {
+    /// Pools with the same name are alternatives. The largest counts, because a single broker is not checked.
+    sizes: HashMap<String, u64>,
+    total: u64,
+    /// How many clusters with this name there are.
+    clusters: usize,
+}
+
+#[derive(Default)]
+pub(super) struct Pools {
+    /// By the name of the cluster, and the file or folder.
+    groups: HashMap<(String, String), Group>,
+}
+
+impl Pools {
+    pub(super) fn add_file(&mut self, resources: &[Resource]) {
+        let own: HashSet<_> = resources.iter().filter(|one| one.kind == Kind::Kafka).map(Resource::cluster).collect();
+        for resource in resources {
+            let is_taken = resource.kind == Kind::Pool && own.contains(&resource.cluster());
+            for scope in scopes(&resource.node.place.file).take(if is_taken { 1 } else { usize::MAX }) {
+                self.add(resource, scope);
+            }
+        }
+    }
+
+    /// The pools of an overlay belong to its clusters, wherever their files are.
+    pub(super) fn add_overlay(&mut self, resources: &[Resource]) {
+        resources.iter().for_each(|resource| self.add(resource, ""));
+    }
+
+    fn add(&mut self, resource: &Resource, scope: &str) {
+        let Some(cluster) = resource.cluster().filter(|_| resource.kind != Kind::Topic) else { return };
+        let group = self.groups.entry((cluster, scope.to_owned())).or_default();
+        group.clusters += usize::from(resource.kind == Kind::Kafka);
+        if let Some(size) = size(resource).filter(|_| resource.kind == Kind::Pool) {
+            let largest = group.sizes.entry(resource.name().to_owned()).or_default();
+            group.total =
+                if size == UNKNOWN { UNKNOWN } else { group.total.saturating_add(size.saturating_sub(*largest)) };
+            *largest = size.max(*largest);
+        }
+    }
+
+    /// `None` if the cluster has no pool with brokers, and `Some(None)` if their number is unknown.
+    pub(super) fn brokers_near(&self, cluster: &Resource) -> Option<Option<u32>> {
+        let name = cluster.cluster()?;
+        let group =
+            |scope: &str| self.groups.get(&(name.clone(), scope.to_owned())).filter(|group| !group.sizes.is_empty());
+        let mut scopes = scopes(&cluster.node.place.file);
+        let total = match (scopes.next().and_then(group), scopes.find_map(group)) {
+            // A pool in a file of its own extends such a cluster only if it has no other cluster to belong to.
+            (Some(own), Some(near)) if near.clusters == 1 => own.total.saturating_add(near.total),
+            (own, near) => own.or(near)?.total,
+        };
+        Some(total.try_into().ok())
+    }
+}
+
+/// How many brokers a pool has. `None` if it has only controllers.
+fn size(pool: &Resource) -> Option<u64> {
+    let roles: Option<Vec<&str>> =
+        pool.node.at("spec.roles").and_then(|roles| roles.items().iter().map(Node::text).collect());
+    let roles = roles.filter(|roles| !roles.is_empty() && !is_template(pool.name()));
+    let count = pool.node.text_at("spec.replicas").and_then(|count| count.parse::<u32>().ok());
+    match roles {
+        Some(roles) if roles.contains(&"broker") => Some(count.map_or(UNKNOWN, u64::from)),
+        Some(roles) if !roles.iter().any(|role| is_template(role)) => None,
+        _ => Some(UNKNOWN),
+    }
+}
+
+/// A file, and then each folder above it.
+fn scopes(file: &str) -> impl Iterator<Item = &str> {
+    [file].into_iter().chain(file.rmatch_indices('/').map(|(at, _)| &file[..at])).chain([""])
+}
