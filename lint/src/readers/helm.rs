@@ -60,12 +60,14 @@ struct Reader<'a> {
 pub(super) fn read(repository: &Repository, found: &mut Found) {
     let mut reader = Reader { repository, found, used: HashSet::new(), read: Vec::new() };
     let is_yaml = |document: &&Document| matches!(document.format, Format::Yaml | Format::Json);
-    repository.documents().filter(is_yaml).for_each(|document| reader.releases(document));
-    reader.files(repository.documents().filter(is_yaml).collect());
+    let documents: Vec<&Document> = repository.documents().filter(is_yaml).collect();
+    reader.releases(&documents);
+    reader.files(documents);
 
     // The chart's `extraEnvVars` may also have been unpacked as a container's variables.
     let files: HashSet<&str> = reader.read.iter().map(|values| &*values.place.file).collect();
-    let variables: HashSet<Place> = reader.read.iter().flat_map(bitnami::lines_of_variables).collect();
+    let lists = reader.read.iter().flat_map(|values| bitnami::in_any_role(values, "extraEnvVars"));
+    let variables: HashSet<Place> = lists.flat_map(Node::entries).filter_map(|entry| entry.place().cloned()).collect();
     for document in repository.documents().filter(|document| files.contains(&*document.place.file)) {
         let is_read = || document.entries().iter().any(|entry| entry.place().is_some_and(|at| variables.contains(at)));
         if document.owner.is_none() || is_read() {

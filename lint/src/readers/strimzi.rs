@@ -221,10 +221,7 @@ fn cluster(resource: &Resource, pooled: Option<Option<u32>>, suffix: &str, found
     Cluster {
         brokers,
         version: version(node),
-        // A template may decide whether there is a ZooKeeper.
-        zookeeper: zookeeper
-            .filter(|node| !node.text_at("replicas").is_some_and(|count| count.contains("{{ end }}")))
-            .map(|node| node.place.clone()),
+        zookeeper: zookeeper.map(|node| node.place.clone()),
         ..Cluster::new(format!("cluster {}{suffix}", resource.name()), config)
     }
 }

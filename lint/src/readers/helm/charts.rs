@@ -62,6 +62,7 @@ impl Reader<'_> {
             Chart::Bitnami(version) => self.kafka(values, version.clone()),
             Chart::Local(folder) => match self.copy_in(folder) {
                 Some(version) => self.kafka(values, version),
+                None if signs::are_of_a_copy(&values.merged()) => self.kafka(values, None),
                 None => self.dependencies(folder, &values),
             },
             Chart::Unknown(is_named_kafka) if signs::are_bitnamis(&values.merged(), *is_named_kafka) => {
@@ -76,6 +77,18 @@ impl Reader<'_> {
         self.read.extend(values.layers.iter().cloned());
         bitnami::read(&values, version, self.found);
         true
+    }
+
+    /// Notes values that are not installed.
+    pub(super) fn skip(&mut self, values: Values) {
+        values.layers.iter().for_each(|layer| explain_all(layer, self.found));
+        self.read.extend(values.layers);
+    }
+
+    /// Whether an overlay leaves a subchart's values as they are in its base, which is judged by itself.
+    fn is_unchanged(&self, values: &Values, key: &str) -> bool {
+        let is_judged = |base: &Node| !self.used.contains(&base.place.file);
+        matches!(&values.layers[..], [base, own] if values.variant.is_some() && own.get(key).is_none() && is_judged(base))
     }
 
     /// Reads the values for the dependencies that `Chart.yaml` lists.
@@ -107,9 +120,10 @@ impl Reader<'_> {
             }
             is_any = true;
             self.found.explain(&dependency.place);
-            match is_enabled(dependency, &all) {
-                true => _ = self.kafka(own, version),
-                false => own.layers.iter().for_each(|layer| explain_all(layer, self.found)),
+            if !is_enabled(dependency, &all) {
+                self.skip(own);
+            } else if !(self.is_unchanged(values, key) && is_enabled(dependency, &values.layers[0])) {
+                self.kafka(own, version);
             }
         }
         // A dependency may depend on Kafka in turn.
@@ -131,8 +145,8 @@ impl Reader<'_> {
         for (key, node) in all.fields().iter().filter(is_wanted).take(MAX_SUBCHARTS) {
             let mut own = below(values, key);
             is_any = true;
-            if node.text_at("enabled") == Some("false") {
-                own.layers.iter().for_each(|layer| explain_all(layer, self.found));
+            if node.text_at("enabled") == Some("false") || self.is_unchanged(values, key) {
+                self.skip(own);
             } else if is_kafka(key, node) {
                 let why = "The chart that includes Kafka has values of its own, which were not found.";
                 own.unread.extend(has_own_values.then(|| (node.place.clone(), why.to_owned())));

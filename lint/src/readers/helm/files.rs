@@ -6,6 +6,7 @@ use std::collections::{BTreeMap, HashSet};
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
+use super::bitnami::may_matter;
 use super::charts::{CHART_FILE, Chart, REQUIREMENTS_FILE, VALUES_FILES};
 use super::{Reader, Values, signs};
 use crate::repository::files_in;
@@ -21,11 +22,14 @@ impl Reader<'_> {
         let mut folders: BTreeMap<&Path, Vec<&Document>> = BTreeMap::new();
         for document in documents {
             match document.owner {
-                Some(_) => _ = self.by_content(document),
+                Some(_) if self.by_content(document) => self.found.claim(document),
+                Some(_) => {}
                 None => folders.entry(&document.folder).or_default().push(document),
             }
         }
-        for (folder, documents) in folders {
+        for (folder, mut documents) in folders {
+            // A finding is named after the first values that have it.
+            documents.sort_by_key(|document| !VALUES_FILES.contains(&&*document.name));
             // Values that only change a number have none of Kafka's words, so they are not among the documents.
             let is_searched = documents.iter().any(|document| !named.contains(&document.place));
             let has_values = documents.iter().any(|one| one.name.contains("values") || is_manifest(&one.name));
@@ -134,7 +138,7 @@ fn base_name(name: &str) -> Option<String> {
 fn fits(own: &Node, base: &Node) -> bool {
     let keys: HashSet<&str> = base.fields().iter().map(|(key, _)| key.as_str()).collect();
     let is_shared = own.fields().iter().any(|(key, _)| keys.contains(key.as_str()) || key.contains("kafka"));
-    is_shared || signs::are_bitnamis(own, true) || super::bitnami::has_keys_that_matter(own)
+    is_shared || signs::are_bitnamis(own, true) || own.fields().iter().any(|(key, _)| may_matter(key))
 }
 
 fn overlay(document: &Document, own: &Node, base: Option<Node>) -> Values {

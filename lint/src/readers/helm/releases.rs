@@ -1,11 +1,12 @@
 //! Reads the resources and files that install a chart: Flux, Argo CD, helmfile, Kustomize and k3s.
 
+use std::collections::HashMap;
 use std::path::{Path, PathBuf};
 
-use super::bitnami::ChartVersion;
+use super::bitnami::{ChartVersion, may_matter};
 use super::charts::{CHART_FILE, Chart, VALUES_FILES, is_bitnamis, is_kafka};
-use super::trees::{MAX_PATH, TEMPLATE, explain_all, given, is_template, mapping, nested, template_at};
-use super::{Reader, Values};
+use super::trees::{MAX_PATH, TEMPLATE, given, is_template, mapping, merged, nested, template_at};
+use super::{Reader, Values, signs};
 use crate::repository::normalised;
 use crate::settings::printable;
 use crate::source::{Document, Format, Node, Value};
@@ -34,7 +35,7 @@ enum Source {
 struct Tool {
     /// The kind of its resource, or nothing for a file of its own.
     kind: &'static str,
-    /// Each leads to a release, or to a list of them.
+    /// A release, or a list of them.
     releases: &'static [&'static str],
     name: &'static str,
     chart: &'static [&'static str],
@@ -46,7 +47,7 @@ struct Tool {
 
 const ARGO: Tool = Tool {
     kind: "Application",
-    releases: &["spec.source", "spec.sources", "spec.template.spec.source", "spec.template.spec.sources"],
+    releases: &["spec.sources", "spec.source", "spec.template.spec.sources", "spec.template.spec.source"],
     name: "helm.releaseName",
     chart: &["chart", "path"],
     repository: &["repoURL"],
@@ -115,14 +116,29 @@ fn one_or_more(node: &Node) -> &[Node] {
 }
 
 impl Reader<'_> {
-    pub(super) fn releases(&mut self, document: &Document) {
-        let listed = |part| Node::get(part, "items").map_or(std::slice::from_ref(part), Node::items);
-        for resource in document.parts.iter().flat_map(listed) {
-            let kind = resource.text_at("kind");
-            for tool in TOOLS.iter().filter(|tool| tool.kind.is_empty() || kind == Some(tool.kind)) {
-                for release in tool.releases.iter().filter_map(|path| resource.at(path)).flat_map(one_or_more) {
-                    self.release(document, tool, release, resource.text_at("metadata.name"));
+    pub(super) fn releases(&mut self, documents: &[&Document]) {
+        let mut all = Vec::new();
+        for document in documents {
+            let listed = |part| Node::get(part, "items").map_or(std::slice::from_ref(part), Node::items);
+            for resource in document.parts.iter().flat_map(listed) {
+                let (kind, name) = (resource.text_at("kind"), resource.text_at("metadata.name"));
+                for tool in TOOLS.iter().filter(|tool| tool.kind.is_empty() || kind == Some(tool.kind)) {
+                    let releases = tool.releases.iter().find_map(|path| given(resource, path)).map(one_or_more);
+                    all.extend(releases.unwrap_or_default().iter().map(|release| (*document, tool, release, name)));
                 }
+            }
+        }
+        // A resource without a chart is a Kustomize patch for the resource with its name.
+        let mut bases: HashMap<_, Vec<&Node>> = HashMap::new();
+        for (_, tool, release, name) in all.iter().filter(|(_, tool, release, _)| first(release, tool.chart).is_some())
+        {
+            bases.entry((tool.kind, *name)).or_default().push(release);
+        }
+        for (document, tool, release, name) in all {
+            let is_patch = name.is_some() && release.get("ref").is_none() && first(release, tool.chart).is_none();
+            match bases.get(&(tool.kind, name)).map(Vec::as_slice) {
+                Some([base]) if is_patch => self.release(document, tool, &merged(base, release), name),
+                _ => self.release(document, tool, release, name),
             }
         }
     }
@@ -157,14 +173,14 @@ impl Reader<'_> {
             Some(folder) => Chart::Local(folder),
             None if is_bitnamis(chart, repository) => Chart::Bitnami(version),
             // The repository may be a mirror of Bitnami's.
-            None if is_kafka(chart) && super::signs::are_bitnamis(&values.merged(), true) => Chart::Bitnami(version),
+            None if is_kafka(chart) && signs::are_bitnamis(&values.merged(), true) => Chart::Bitnami(version),
             None if chart.is_empty() || is_template(chart) || chart.contains("kafka") => {
                 Chart::Unknown(values.name.as_deref().is_some_and(|name| name.ends_with("kafka")))
             }
             None => Chart::Other,
         };
         if release.text_at("installed") == Some("false") {
-            values.layers.iter().for_each(|layer| explain_all(layer, self.found));
+            self.skip(values);
             self.used.extend(files);
         } else if self.install(&chart, values) {
             self.used.extend(files);
@@ -241,7 +257,7 @@ impl Reader<'_> {
             }
             Source::Elsewhere => {
                 // A reference with a `targetPath` sets one value, such as a password.
-                let matters = |item: &&Node| item.text_at("targetPath").is_none_or(super::bitnami::may_matter);
+                let matters = |item: &&Node| item.text_at("targetPath").is_none_or(may_matter);
                 for item in one_or_more(node).iter().filter(matters) {
                     unread(item, "More values come from a source that was not read.".to_owned());
                 }

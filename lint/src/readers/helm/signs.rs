@@ -6,8 +6,7 @@ use std::sync::LazyLock;
 
 use regex_automata::meta::Regex;
 
-use super::bitnami::{NAMED_SETTINGS, ROLES};
-use super::trees::given;
+use super::bitnami::{NAMED_SETTINGS, in_any_role};
 use crate::repository::words;
 use crate::source::Node;
 
@@ -27,14 +26,7 @@ const DISTINCTIVE: [&str; 12] = [
     "externalAccess.controller",
 ];
 /// These show that the values are for Kafka's brokers.
-const OF_KAFKA: [&str; 6] = [
-    "kraft.enabled",
-    "autoCreateTopicsEnable",
-    "deleteTopicEnable",
-    "logRetentionHours",
-    "maxMessageBytes",
-    "numPartitions",
-];
+const OF_KAFKA: [&str; 3] = ["autoCreateTopicsEnable", "deleteTopicEnable", "logRetentionHours"];
 /// These show that the values are for a chart that runs servers.
 const OF_CHARTS: [&str; 7] = [
     "replicaCount",
@@ -67,12 +59,16 @@ static BROKER_SETTINGS: LazyLock<Regex> = LazyLock::new(|| {
     )
 });
 
+/// Whether these are all the values of the chart, as in a copy that was renamed.
+pub(super) fn are_of_a_copy(values: &Node) -> bool {
+    DISTINCTIVE.iter().filter(|path| values.at(path).is_some()).count() > 3
+}
+
 /// `is_named_kafka` says whether the key or the file that holds these values has Kafka in its name.
 pub(super) fn are_bitnamis(values: &Node, is_named_kafka: bool) -> bool {
     let count = |paths: &[&str]| paths.iter().filter(|path| values.at(path).is_some()).count();
     let mentions = |keys: &[&str], pattern: &dyn Fn(&str) -> bool| {
-        let scopes = ROLES.iter().filter_map(|role| values.get(role)).chain([values]);
-        let sections = scopes.flat_map(|scope| keys.iter().filter_map(|key| given(scope, key)));
+        let sections = keys.iter().flat_map(|key| in_any_role(values, key));
         sections.flat_map(Node::entries).any(|entry| pattern(&entry.key) || pattern(&entry.value))
     };
     let has_settings = |keys| mentions(keys, &|text| BROKER_SETTINGS.is_match(text));
@@ -85,15 +81,13 @@ pub(super) fn are_bitnamis(values: &Node, is_named_kafka: bool) -> bool {
     if count(&FOREIGN) > 0 || is_other_image || values.text_at("image").is_some() {
         return false;
     }
-    let of_kafka = count(&OF_KAFKA)
-        + count(&NAMED_SETTINGS.map(|(key, _)| key))
-        + usize::from(image.is_some_and(|image| image.contains("bitnami")))
-        + usize::from(mentions(&["extraEnvVars"], &|text| text.starts_with("KAFKA_CFG_")));
-    let of_charts = count(&OF_CHARTS);
+    let has_variables = mentions(&["extraEnvVars"], &|text| text.starts_with("KAFKA_CFG_"));
+    let is_for_brokers = has_variables || count(&["kraft.enabled", "offsetsTopicReplicationFactor"]) > 0;
+    let may_be_for_brokers = count(&OF_KAFKA) + count(&NAMED_SETTINGS.map(|(key, _)| key)) > 0
+        || image.is_some_and(|image| image.contains("bitnami"))
+        || has_settings(&["config"]);
     let has_roles = count(&["controller.replicaCount", "broker.replicaCount"]) > 0;
-    match (of_kafka, of_charts) {
-        (0, _) => has_roles && has_settings(&["config"]) || is_named_kafka && (of_charts > 1 || has_roles),
-        (_, 0) => count(&["offsetsTopicReplicationFactor", "kraft.enabled", "extraEnvVars", "image.repository"]) > 0,
-        _ => true,
-    }
+    is_for_brokers
+        || may_be_for_brokers && count(&OF_CHARTS) > 0
+        || is_named_kafka && (count(&OF_CHARTS) > 1 || has_roles)
 }

@@ -103,11 +103,13 @@ impl Collected {
                 false => self.unread.push((settings.place.clone(), "Settings must be a mapping here.".to_owned())),
             }
         }
-        for (key, node) in settings.fields().iter().filter(|(_, node)| !matches!(node.value, Value::Null(_))) {
+        for (key, node) in settings.fields() {
             let own = entry(key, node);
             let is_exact = |name| *key == name && name != REPLICATION_FACTOR;
             if is_template(key) {
                 self.add_template(Some(&node.place));
+            } else if matches!(node.value, Value::Null(_)) {
+                // Helm and Kubernetes drop such a key.
             } else if names().any(is_exact) || node.text().is_some() && !matters(&own) {
                 self.entries.push(own);
             } else {

@@ -2,7 +2,7 @@
 //!
 //! Kustomize has no schema for them, so a strategic merge patch merges mappings and replaces lists.
 
-use std::collections::{BTreeSet, HashSet};
+use std::collections::{BTreeSet, HashMap, HashSet};
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
@@ -23,6 +23,9 @@ const MAX_DISTANCE: usize = 3;
 const MAX_DEPTH: usize = 32;
 /// Overlays multiply their bases. This limits the files, resources and values that all of them may visit.
 const MAX_STEPS: usize = 2_000_000;
+/// What following a path and compiling a pattern count towards that limit.
+const STEPS_PER_PATH: usize = 10;
+const STEPS_PER_PATTERN: usize = 1_000;
 
 #[derive(Default)]
 pub(super) struct Overlays {
@@ -41,8 +44,12 @@ struct Builder<'a> {
     /// The files that the user asked about.
     wanted: HashSet<&'a str>,
     patches: HashSet<Place>,
-    /// The kustomizations that the current overlay has included.
-    included: HashSet<Place>,
+    /// For each path, the resources in the file or the kustomization in the folder.
+    contents: HashMap<PathBuf, (Vec<Resource>, Option<Arc<Document>>)>,
+    /// The kustomizations that are being built, which must not include themselves.
+    open: HashSet<Place>,
+    /// The overlays that have been built, and the components that they include.
+    done: HashSet<Place>,
     /// Whether the current overlay has a patch in a file that the user asked about.
     is_wanted: bool,
     steps: usize,
@@ -58,19 +65,28 @@ pub(super) fn overlays<'a>(
     let folders: BTreeSet<&Path> = documents.flat_map(|one| one.folder.ancestors().take(MAX_DISTANCE)).collect();
     let loaded: Vec<_> = folders.into_iter().filter_map(|folder| kustomization(repository, folder)).collect();
     let wanted = repository.documents().map(|document| &*document.place.file).collect();
-    let (patches, included) = (HashSet::new(), HashSet::new());
-    let mut builder = Builder { repository, found, wanted, patches, included, is_wanted: false, steps: 0 };
-    let (mut seen, mut results) = (HashSet::new(), Vec::new());
-    for document in loaded.iter().map(|document| &**document).chain(repository.documents()) {
-        for part in document.parts.iter().filter(|part| is_overlay(document, part) && seen.insert(part.place.clone())) {
-            (builder.included, builder.is_wanted) = (HashSet::from([document.place.clone()]), false);
-            let mut built = Vec::new();
-            builder.build(document, part, &mut built, 0);
-            if builder.steps > MAX_STEPS {
-                builder.found.unread(&part.place, "The overlays are too large to apply their patches.");
-            } else if builder.is_wanted {
-                results.push((document.folder.clone(), builder.affected(built)));
-            }
+    let mut all: Vec<(&Document, &Node)> = Vec::new();
+    for document in
+        loaded.iter().map(|one| &**one).chain(repository.documents().filter(|one| one.text.contains("Kafka")))
+    {
+        all.extend(document.parts.iter().filter(|part| is_overlay(document, part)).map(|part| (document, part)));
+    }
+    // A component is judged by itself only if no overlay includes it.
+    all.sort_by_key(|(_, part)| part.text_at("kind") == Some("Component"));
+    let (patches, contents, open, done) = Default::default();
+    let mut builder = Builder { repository, found, wanted, patches, contents, open, done, is_wanted: false, steps: 0 };
+    let mut results = Vec::new();
+    for (document, part) in all {
+        if !builder.done.insert(part.place.clone()) {
+            continue;
+        }
+        builder.is_wanted = false;
+        let mut built = Vec::new();
+        builder.build(document, part, &mut built);
+        if builder.steps > MAX_STEPS {
+            builder.found.unread(&part.place, "The overlays are too large to apply their patches.");
+        } else if builder.is_wanted {
+            results.push((document.folder.clone(), builder.affected(built)));
         }
     }
     Overlays { patches: builder.patches, results }
@@ -107,31 +123,45 @@ impl Builder<'_> {
     }
 
     /// Adds the resources of a kustomization to `built`, and patches all of them.
-    fn build(&mut self, document: &Document, part: &Node, built: &mut Vec<Built>, depth: usize) {
+    fn build(&mut self, document: &Document, part: &Node, built: &mut Vec<Built>) {
+        if self.open.len() == MAX_DEPTH || !self.open.insert(part.place.clone()) {
+            return;
+        }
         for key in ["bases", "resources", "components"] {
             for path in list(part, key).iter().filter_map(Node::text) {
-                if !self.may_spend(1) || depth == MAX_DEPTH {
-                    return;
-                }
-                let path = normalised(&document.folder.join(path));
-                if let Ok(Some(file)) = self.repository.load(&path, Format::Yaml) {
-                    let own = if self.may_spend(file.text.len() / 64) { resources(&file) } else { Vec::new() };
-                    built.extend(own.into_iter().map(|resource| (resource, false)));
-                } else if let Some(inner) = kustomization(self.repository, &path) {
-                    let Some(part) = inner.parts.first().filter(|_| self.included.insert(inner.place.clone())) else {
-                        continue;
-                    };
-                    // A component patches what was there before it. A base patches only its own resources.
-                    let mut own = if key == "components" { std::mem::take(built) } else { Vec::new() };
-                    self.build(&inner, part, &mut own, depth + 1);
-                    built.append(&mut own);
-                    self.included.remove(&inner.place);
+                if self.may_spend(STEPS_PER_PATH) {
+                    self.include(normalised(&document.folder.join(path)), key == "components", built);
                 }
             }
         }
+        self.open.remove(&part.place);
+        self.patch(document, part, built);
+    }
+
+    fn include(&mut self, path: PathBuf, is_component: bool, built: &mut Vec<Built>) {
+        let (own, inner) = self.contents.entry(path).or_insert_with_key(|path| {
+            let file = self.repository.load(path, Format::Yaml).ok().flatten();
+            (file.map(|file| resources(&file)).unwrap_or_default(), kustomization(self.repository, path))
+        });
+        self.steps += own.len();
+        built.extend(own.iter().map(|resource| (resource.clone(), false)));
+        let Some(inner) = inner.clone() else { return };
+        for part in inner.parts.iter().take(1) {
+            // A component patches what was there before it. A base patches only its own resources.
+            let mut own = if is_component { std::mem::take(built) } else { Vec::new() };
+            self.done.extend(is_component.then(|| part.place.clone()));
+            self.build(&inner, part, &mut own);
+            self.steps += own.len();
+            built.append(&mut own);
+        }
+    }
+
+    fn patch(&mut self, document: &Document, part: &Node, built: &mut Vec<Built>) {
         for item in PATCH_LISTS.iter().flat_map(|path| list(part, path)) {
             let source = item.get("path").or(item.get("patch")).unwrap_or(item);
-            let Some(text) = source.text().filter(|text| self.may_spend(1 + text.len() / 64)) else { continue };
+            let Some(text) = source.text().filter(|text| self.may_spend(STEPS_PER_PATH + text.len() / 16)) else {
+                continue;
+            };
             let patches = match item.get("patch").is_some() || text.contains('\n') {
                 true => Ok(Some(Arc::new(document.embedded("a patch", "", Format::Yaml, source)))),
                 false => self.repository.load(&document.folder.join(text), Format::Yaml),
@@ -159,11 +189,12 @@ impl Builder<'_> {
         let group = target.map_or(patch.text_at("apiVersion"), |target| target.text_at("group"));
         let is_other =
             kind.is_some_and(|kind| Kind::of(kind).is_none()) || group.is_some_and(|group| !group.contains("strimzi"));
-        if is_other || !self.may_spend(built.len()) {
+        if is_other || !self.may_spend(built.len() + size(patch)) {
             return false;
         }
         // A target's name is a regular expression.
-        let is_pattern = |name: &&str| name.contains(['*', '+', '?', '[', '(', '|', '^', '$']) && self.may_spend(1_000);
+        let is_pattern =
+            |name: &&str| name.contains(['*', '+', '?', '[', '(', '|', '^', '$']) && self.may_spend(STEPS_PER_PATTERN);
         let pattern = name.filter(is_pattern).and_then(|name| Regex::new(&format!("^(?:{name})$")).ok());
         let is_target = |resource: &Resource| {
             kind.is_none_or(|kind| Kind::of(kind) == Some(resource.kind))
@@ -199,7 +230,7 @@ impl Builder<'_> {
 }
 
 fn size(node: &Node) -> usize {
-    1 + node.fields().iter().map(|(_, node)| size(node)).sum::<usize>()
+    1 + node.items().len() + node.fields().iter().map(|(_, node)| size(node)).sum::<usize>()
 }
 
 /// Whether a resource has the labels and annotations that a target asks for. Only `KEY=VALUE` is understood.

@@ -32,10 +32,9 @@ impl Pools {
     pub(super) fn add_file(&mut self, resources: &[Resource]) {
         let own: HashSet<_> = resources.iter().filter(|one| one.kind == Kind::Kafka).map(Resource::cluster).collect();
         for resource in resources {
-            let is_taken = resource.kind == Kind::Pool && own.contains(&resource.cluster());
-            for scope in scopes(&resource.node.place.file).take(if is_taken { 1 } else { usize::MAX }) {
-                self.add(resource, scope);
-            }
+            let is_taken = own.contains(&resource.cluster()) || resource.cluster().is_none() && !own.is_empty();
+            let count = if is_taken && resource.kind == Kind::Pool { 1 } else { usize::MAX };
+            scopes(&resource.node.place.file).take(count).for_each(|scope| self.add(resource, scope));
         }
     }
 
@@ -45,7 +44,10 @@ impl Pools {
     }
 
     fn add(&mut self, resource: &Resource, scope: &str) {
-        let Some(cluster) = resource.cluster().filter(|_| resource.kind != Kind::Topic) else { return };
+        if resource.kind == Kind::Topic {
+            return;
+        }
+        let cluster = resource.cluster().unwrap_or_default();
         let group = self.groups.entry((cluster, scope.to_owned())).or_default();
         group.clusters += usize::from(resource.kind == Kind::Kafka);
         if let Some(size) = size(resource).filter(|_| resource.kind == Kind::Pool) {
@@ -58,10 +60,15 @@ impl Pools {
 
     /// `None` if the cluster has no pool with brokers, and `Some(None)` if their number is unknown.
     pub(super) fn brokers_near(&self, cluster: &Resource) -> Option<Option<u32>> {
-        let name = cluster.cluster()?;
+        // Kustomize or a template may add the label.
+        let file = &cluster.node.place.file;
+        self.brokers_of(&cluster.cluster()?, file).or_else(|| self.brokers_of("", file))
+    }
+
+    fn brokers_of(&self, name: &str, file: &str) -> Option<Option<u32>> {
         let group =
-            |scope: &str| self.groups.get(&(name.clone(), scope.to_owned())).filter(|group| !group.sizes.is_empty());
-        let mut scopes = scopes(&cluster.node.place.file);
+            |scope: &str| self.groups.get(&(name.to_owned(), scope.to_owned())).filter(|group| !group.sizes.is_empty());
+        let mut scopes = scopes(file);
         let total = match (scopes.next().and_then(group), scopes.find_map(group)) {
             // A pool in a file of its own extends such a cluster only if it has no other cluster to belong to.
             (Some(own), Some(near)) if near.clusters == 1 => own.total.saturating_add(near.total),
@@ -75,7 +82,9 @@ impl Pools {
 fn size(pool: &Resource) -> Option<u64> {
     let roles: Option<Vec<&str>> =
         pool.node.at("spec.roles").and_then(|roles| roles.items().iter().map(Node::text).collect());
-    let roles = roles.filter(|roles| !roles.is_empty() && !is_template(pool.name()));
+    // A name that depends on neither the release nor its values may come from a loop that makes several pools.
+    let is_fixed = |action: &str| ["Release.", "Values.", "include "].iter().any(|word| action.contains(word));
+    let roles = roles.filter(|roles| !roles.is_empty() && pool.name().split("{{").skip(1).all(is_fixed));
     let count = pool.node.text_at("spec.replicas").and_then(|count| count.parse::<u32>().ok());
     match roles {
         Some(roles) if roles.contains(&"broker") => Some(count.map_or(UNKNOWN, u64::from)),

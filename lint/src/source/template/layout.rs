@@ -1,8 +1,8 @@
 //! Rewrites a template line by line. Indentation shows which mapping or list each action belongs to.
 
-use std::collections::HashMap;
+use std::collections::{HashMap, HashSet};
 
-use super::actions::{self, Action, Actions, HOLE, Kind, Line};
+use super::actions::{self, Action, Actions, HOLE, Kind, Line, shortened};
 use super::syntax::{
     END, IDENTIFYING, after_dash, closing_quote, escaped, indent_of, key_and_value, marker, opening_quote, quoted,
     spaces, unquoted, without_comment,
@@ -67,6 +67,7 @@ pub(super) struct Masker<'a> {
     /// For each line, how the next line with text of its own starts, unless the document ends first.
     next: Vec<Option<(Column, Start)>>,
     pub(super) actions: Actions<'a>,
+    anchors: HashSet<&'a str>,
     /// One string for each line, up to the current one.
     output: Vec<String>,
     levels: Vec<Level>,
@@ -94,6 +95,7 @@ pub(super) fn mask(text: &str) -> String {
         lines: &lines,
         next,
         actions: Actions::new(&actions),
+        anchors: text.split('&').skip(1).filter_map(|rest| rest.split([' ', '\n']).next()).collect(),
         output: Vec::new(),
         levels: Vec::new(),
         owner: None,
@@ -141,6 +143,8 @@ impl<'a> Masker<'a> {
             Start::Nothing if !starts_definition && !ends_definition => self.spare = Some(self.output.len() - 1),
             Start::Nothing | Start::Separator => self.separate(self.output.len() - 1),
             Start::Inclusion => self.include(line),
+            // Another branch has the entries.
+            Start::Value if ["[]", "{}"].contains(&line.text.trim()) && self.actions.branch() > self.outer() => {}
             Start::Entry | Start::Value => self.entry(line),
         }
     }
@@ -231,7 +235,10 @@ impl<'a> Masker<'a> {
             |(next, start): (Column, Start)| start == Start::Entry && owner.is_some_and(|o| next.is_below(o));
         let is_open = plain.is_empty() || !is_flow && plain.contains(HOLE) && self.next().is_some_and(is_extended);
         let is_scalar = !(is_block || is_alias || is_flow || is_open);
-        let condition = self.actions.condition(self.outer());
+        // The anchor may be in an included file.
+        let missing = plain.strip_prefix('*').filter(|anchor| !self.anchors.contains(anchor));
+        let missing = missing.map(|anchor| shortened(&format!("{{{{ *{anchor} }}}}")).replace(HOLE, ""));
+        let condition = missing.clone().or_else(|| self.actions.condition(self.outer()));
 
         let mut head = String::new();
         if let Some(key) = key {
@@ -240,6 +247,8 @@ impl<'a> Masker<'a> {
             let must_differ = is_block || is_alias || before.is_some_and(|was_scalar| !(was_scalar && is_scalar));
             let name = self.actions.fill(unquoted(key), str::to_owned);
             head = match condition.as_ref().filter(|_| must_differ) {
+                // A merge key may bring any key.
+                Some(condition) if key == "<<" => quoted(condition),
                 Some(condition) => quoted(&format!("{name} {condition}")),
                 None if key.contains(HOLE) || self.homeless.is_some() && key != "<<" => quoted(&name),
                 None => key.to_owned(),
@@ -259,7 +268,7 @@ impl<'a> Masker<'a> {
         } else if is_flow {
             self.flow(value, owner.map_or(0, |owner| owner.indent + 1), self.outer());
         } else {
-            self.write(&plain.replace(HOLE, ""));
+            self.write(&missing.map_or_else(|| plain.replace(HOLE, ""), |missing| quoted(&missing)));
             if is_block {
                 self.block(owner.map_or(0, |owner| owner.indent + 1));
             }
