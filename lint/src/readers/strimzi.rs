@@ -27,8 +27,8 @@ const CLUSTER_CONFIG: &str = "spec.kafka.config";
 const TOPIC_CONFIG: &str = "spec.config";
 /// The services of a cluster are its name with these endings (`KafkaResources`).
 const SERVICES: [&str; 4] = ["", "-kafka-bootstrap", "-kafka-brokers", "-kafka-external-bootstrap"];
-/// The operator drops options that start like this. These are the prefixes in `KafkaClusterSpec.FORBIDDEN_PREFIXES` that
-/// can hide a setting that matters.
+/// The operator drops options that start like this. These are the prefixes in `KafkaClusterSpec.FORBIDDEN_PREFIXES`
+/// that can hide a setting that matters.
 const FORBIDDEN: [&str; 4] = [ZOOKEEPER, "broker.", "controller.", "listener."];
 
 #[derive(Clone, Copy, PartialEq, Eq, Hash)]

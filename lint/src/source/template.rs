@@ -5,7 +5,7 @@
 //! | in the template | after parsing |
 //! |---|---|
 //! | `replicas: {{ .replicas }}` | the text `{{ .replicas }}` |
-//! | a line `{{ toYaml .config \| nindent 4 }}` | a key or item with that text, in the mapping or list that it extends |
+//! | a line `{{ toYaml .config \| nindent 4 }}` | a key or item with that text, in what it extends |
 //! | `replicas: 3` in a branch or a loop | the text `{{ if .large }}3{{ end }}` |
 //! | a block of text in a branch, or a second mapping for the same key | a key such as `config {{ if .large }}` |
 //!

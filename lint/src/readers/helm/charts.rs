@@ -36,6 +36,11 @@ pub(super) fn is_kafka(chart: &str) -> bool {
     chart.rsplit('/').next() == Some("kafka")
 }
 
+/// Whether a version belongs to some other chart called Kafka. Bitnami's reached 1.0 in 2018.
+pub(super) fn is_young(version: &str) -> bool {
+    version.trim_start_matches(['~', '^', 'v']).starts_with("0.")
+}
+
 impl Reader<'_> {
     /// The first document of a file.
     pub(super) fn load(&self, path: &Path) -> Option<Node> {
@@ -88,7 +93,8 @@ impl Reader<'_> {
     /// Whether an overlay leaves a subchart's values as they are in its base, which is judged by itself.
     fn is_unchanged(&self, values: &Values, key: &str) -> bool {
         let is_judged = |base: &Node| !self.used.contains(&base.place.file);
-        matches!(&values.layers[..], [base, own] if values.variant.is_some() && own.get(key).is_none() && is_judged(base))
+        values.variant.is_some()
+            && matches!(&values.layers[..], [base, own] if own.get(key).is_none() && is_judged(base))
     }
 
     /// Reads the values for the dependencies that `Chart.yaml` lists.
@@ -115,7 +121,10 @@ impl Reader<'_> {
                 self.used.extend(defaults.iter().map(|defaults| defaults.place.file.clone()));
                 own.layers.splice(..0, defaults);
                 version = copied;
-            } else if copy.is_dir() || !source.contains("bitnami") && !signs::are_bitnamis(&own.merged(), true) {
+            } else if copy.is_dir()
+                || dependency.text_at("version").is_some_and(is_young)
+                || !source.contains("bitnami") && !signs::are_bitnamis(&own.merged(), true)
+            {
                 continue;
             }
             is_any = true;

@@ -122,8 +122,8 @@ fn is_named_kafka(document: &Document) -> bool {
     document.name.to_lowercase().contains("kafka") || folder.to_lowercase().ends_with("kafka")
 }
 
-/// The file that a file with this name overlays: `kafka-values.yaml` for `kafka-values-prod.yaml`, and `values.yaml` for
-/// `prod-values.yaml`.
+/// The file that a file with this name overlays: `kafka-values.yaml` for `kafka-values-prod.yaml`, and `values.yaml`
+/// for `prod-values.yaml`.
 fn base_name(name: &str) -> Option<String> {
     let (stem, extension) = without_sample_ending(name).rsplit_once('.')?;
     let (before, after) = stem.split_once("values")?;

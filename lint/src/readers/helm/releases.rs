@@ -4,7 +4,7 @@ use std::collections::HashMap;
 use std::path::{Path, PathBuf};
 
 use super::bitnami::{ChartVersion, may_matter};
-use super::charts::{CHART_FILE, Chart, VALUES_FILES, is_bitnamis, is_kafka};
+use super::charts::{CHART_FILE, Chart, VALUES_FILES, is_bitnamis, is_kafka, is_young};
 use super::trees::{MAX_PATH, TEMPLATE, given, is_template, mapping, merged, nested, template_at};
 use super::{Reader, Values, signs};
 use crate::repository::normalised;
@@ -121,6 +121,7 @@ impl Reader<'_> {
         for document in documents {
             let listed = |part| Node::get(part, "items").map_or(std::slice::from_ref(part), Node::items);
             for resource in document.parts.iter().flat_map(listed) {
+                self.inline_patches(resource);
                 let (kind, name) = (resource.text_at("kind"), resource.text_at("metadata.name"));
                 for tool in TOOLS.iter().filter(|tool| tool.kind.is_empty() || kind == Some(tool.kind)) {
                     let releases = tool.releases.iter().find_map(|path| given(resource, path)).map(one_or_more);
@@ -139,6 +140,17 @@ impl Reader<'_> {
             match bases.get(&(tool.kind, name)).map(Vec::as_slice) {
                 Some([base]) if is_patch => self.release(document, tool, &merged(base, release), name),
                 _ => self.release(document, tool, release, name),
+            }
+        }
+    }
+
+    /// Reports the patches inside a kustomization that change the values of a release of Kafka.
+    fn inline_patches(&mut self, kustomization: &Node) {
+        for item in ["patches", "spec.patches"].iter().filter_map(|path| kustomization.at(path)).flat_map(Node::items) {
+            let text: String = item.entries().into_iter().map(|entry| entry.value).collect();
+            let is_for_kafka = ["HelmRelease", "kafka", "values"].iter().all(|word| text.contains(word));
+            if let Some(patch) = item.get("patch").filter(|_| is_for_kafka && may_matter(&text)) {
+                self.found.unread(&patch.place, "This patch changes the values of a release, and was not applied.");
             }
         }
     }
@@ -172,6 +184,7 @@ impl Reader<'_> {
         let chart = match folder {
             Some(folder) => Chart::Local(folder),
             None if is_bitnamis(chart, repository) => Chart::Bitnami(version),
+            None if is_kafka(chart) && is_young(text(tool.version)) => return self.used.extend(files),
             // The repository may be a mirror of Bitnami's.
             None if is_kafka(chart) && signs::are_bitnamis(&values.merged(), true) => Chart::Bitnami(version),
             None if chart.is_empty() || is_template(chart) || chart.contains("kafka") => {

@@ -55,7 +55,8 @@ const FOREIGN: [&str; 12] = [
 
 static BROKER_SETTINGS: LazyLock<Regex> = LazyLock::new(|| {
     words(
-        r"replication\.factor|insync\.replicas|unclean\.leader|num\.partitions|topics?\.enable|log\.retention|message\.max",
+        r"replication\.factor|insync\.replicas|unclean\.leader|num\.partitions|topics?\.enable|
+          log\.retention|message\.max",
     )
 });
 

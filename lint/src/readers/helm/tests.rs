@@ -259,14 +259,15 @@ fn other_blocks_called_kafka_are_not_the_charts_values() {
     }
     let own = "kafka:\n  replicaCount: 3\n  offsetsTopicReplicationFactor: 1\n";
     assert_not_recognised(&[("Chart.yaml", "name: mine"), ("values.yaml", own)]);
+    let release = "releases:\n- {chart: other/kafka, version: 0.3.1, values: [kafka.yaml]}";
+    assert_not_recognised(&[("helmfile.yaml", release), ("kafka.yaml", "replicaCount: 3\nheapOpts: a # Kafka")]);
 }
 
 const FLUX: &str =
     "kind: HelmRelease\nmetadata: {name: bus}\nspec:\n  chart: {spec: {chart: kafka, sourceRef: {name: bitnami}}}\n";
-const ARGO: &str = "kind: Application\nspec:\n  source:\n    {chart: kafka, repoURL: bitnami, helm: {}}\n";
 
 fn argo(helm: &str) -> String {
-    ARGO.replace("{chart: kafka, repoURL: bitnami, helm: {}}", "chart: kafka\n    repoURL: bitnami\n    helm:")
+    "kind: Application\nspec:\n  source:\n    chart: kafka\n    repoURL: bitnami\n    helm:\n".to_owned()
         + &indented(helm, 6)
 }
 
@@ -289,7 +290,7 @@ fn each_tool_that_installs_the_chart_passes_its_values() {
         );
         assert_eq!(values(&(head + &indented(SAFE, indent))), NONE);
     }
-    assert_eq!(values(ARGO).len(), 2);
+    assert_eq!(values(&argo("")).len(), 2);
 }
 
 #[test]
@@ -329,6 +330,8 @@ fn a_flux_release_may_be_patched_or_take_values_from_elsewhere() {
     assert_eq!(errors(&[("base.yaml", &base)]), NONE);
     assert_eq!(errors(&[("base.yaml", &base), ("prod.yaml", patch)]), min_isr("base.yaml:9"));
     assert_eq!(values(&format!("{FLUX}  valuesFrom: [{{kind: ConfigMap, name: more}}]")), ["unread v.yaml:5"]);
+    let inline = "patches:\n- target: {kind: HelmRelease, name: kafka}\n  patch: '[{path: /spec/values/replicaCount}]'";
+    assert_eq!(values(inline), ["unread v.yaml:3"]);
     let password = "  valuesFrom: [{kind: Secret, targetPath: sasl.client.passwords}]\n  values:\n";
     assert_eq!(values(&format!("{FLUX}{password}{}", indented(SAFE, 4))), NONE);
 }

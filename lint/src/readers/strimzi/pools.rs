@@ -1,7 +1,7 @@
 //! Counts the brokers in the node pools of a cluster.
 //!
-//! A pool names its cluster in a label, but many clusters have the same name. A pool therefore belongs to the cluster in
-//! its own file, if there is one. A cluster takes the other pools from the nearest folder that has any.
+//! A pool names its cluster in a label, but many clusters have the same name. A pool therefore belongs to the cluster
+//! in its own file, if there is one. A cluster takes the other pools from the nearest folder that has any.
 
 use std::collections::{HashMap, HashSet};
 

@@ -34,7 +34,8 @@ fn one_replica(place: &str, count: u32) -> String {
 fn a_topic_is_blamed_at_the_line_of_its_setting() {
     let lint = |replicas, unclean| {
         let spec = format!(
-            "  replicas: {replicas}\n  config:\n    min.insync.replicas: 2\n    unclean.leader.election.enable: {unclean}"
+            "  replicas: {replicas}\n  config:\n    min.insync.replicas: 2\n    \
+             unclean.leader.election.enable: {unclean}"
         );
         errors(&[("t.yaml", &(head("KafkaTopic", "name: orders") + &spec))])
     };
@@ -156,7 +157,8 @@ fn resources_are_found_in_lists_and_only_if_they_are_strimzis() {
 
 #[test]
 fn a_definition_of_a_resource_sets_nothing() {
-    let text = "kind: CustomResourceDefinition\nspec:\n  group: kafka.strimzi.io\n  description: |\n    a\n    min.insync.replicas: 1\n";
+    let text = "kind: CustomResourceDefinition\nspec:\n  group: kafka.strimzi.io\n  \
+                description: |\n    a\n    min.insync.replicas: 1\n";
     assert_eq!(findings(&[("crd.yaml", text)], Severity::Note), NONE);
 }
 

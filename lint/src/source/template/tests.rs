@@ -94,8 +94,8 @@ fn an_inclusion_marks_the_mapping_or_list_that_it_extends() {
 
 #[test]
 fn a_value_in_a_branch_shows_its_condition() {
-    let text = "{{ if .a }}\nb: 1\n{{ else }}\nb: '2'\n{{ end }}\nc: 3\n{% for x in y %}\nd: [4]\nname: e\n{% endfor %}\n\
-                {{ if .f }}g: 5 # {{ h }}{{ end }}\ni:\n{{ with .j }}- K=6{{ end }}\n- 7";
+    let text = "{{ if .a }}\nb: 1\n{{ else }}\nb: '2'\n{{ end }}\nc: 3\n{% for x in y %}\nd: [4]\nname: e\n\
+                {% endfor %}\n{{ if .f }}g: 5 # {{ h }}{{ end }}\ni:\n{{ with .j }}- K=6{{ end }}\n- 7";
     let expected = [
         "4:b={{ if .a }}…{{ else }}2{{ end }}",
         "6:c=3",
@@ -110,7 +110,8 @@ fn a_value_in_a_branch_shows_its_condition() {
 
 #[test]
 fn no_branch_hides_the_entries_of_another() {
-    let text = "{{ if .a }}\nb:\n  c: 1\n{{ else }}\nb: {}\nd: |\n  e=2\n{{ end }}\nf:\n{{ if .g }}\n  []\n{{ else }}\n  - h\n{{ end }}";
+    let text = "{{ if .a }}\nb:\n  c: 1\n{{ else }}\nb: {}\nd: |\n  e=2\n{{ end }}\n\
+                f:\n{{ if .g }}\n  []\n{{ else }}\n  - h\n{{ end }}";
     let expected =
         ["3:b.c={{ if .a }}1{{ end }}", "7:d {{ if .a }}…{{ else }}=e=2\n", "13:f[0]={{ if .g }}…{{ else }}h{{ end }}"];
     assert_eq!(yaml(text), expected);
@@ -144,8 +145,8 @@ fn a_named_template_is_a_part_of_its_own() {
 
 #[test]
 fn a_block_keeps_its_actions_for_the_file_inside_it() {
-    let text = "data:\n  inner: |\n    a:\n      b: {{ .b }}\n{{- if .c }}\n      c: 1\n{{- end }}\n{{ x | indent 4 }}\n\
-                {{ y | indent 2 }}\nd: 2";
+    let text = "data:\n  inner: |\n    a:\n      b: {{ .b }}\n{{- if .c }}\n      c: 1\n{{- end }}\n\
+                {{ x | indent 4 }}\n{{ y | indent 2 }}\nd: 2";
     let outer = parse("a.yaml", text);
     let inner = outer.embedded("", "", Format::Yaml, outer.parts[0].at("data.inner").unwrap());
     assert_eq!(
