@@ -38,7 +38,7 @@ export function readArguments() {
   for (const number of ['partitions', 'records', 'size', 'gate', 'seconds', 'session', 'timeout']) {
     values[number] = Number(values[number])
   }
-  values.bootstrap = values.bootstrap.split(',')
+  values.bootstrap = values.bootstrap?.split(',')
   return values
 }
 

@@ -23,11 +23,11 @@ def tell(*what):
 
 def arguments():
     parser = argparse.ArgumentParser()
-    modes = ["produce", "consume", "member", "transform", "follow", "share", "attempt"]
+    modes = ["produce", "consume", "member", "transform", "follow", "share", "attempt", "producers"]
     parser.add_argument("--mode", choices=modes, required=True)
-    parser.add_argument("--bootstrap", required=True)
-    parser.add_argument("--topic", required=True)
-    parser.add_argument("--partitions", type=int, required=True)
+    parser.add_argument("--bootstrap")
+    parser.add_argument("--topic")
+    parser.add_argument("--partitions", type=int)
     parser.add_argument("--records", type=int, default=0)
     parser.add_argument("--values", help="file with the concatenated values")
     parser.add_argument("--size", type=int, default=1024)

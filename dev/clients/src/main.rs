@@ -1,10 +1,12 @@
 //! `cargo xtask clients`: tests all known Kafka clients against a cluster of real processes: alone, in consumer
-//! groups and share groups, with transactions, and with TLS and SASL.
+//! groups and share groups, with transactions, and with TLS and SASL. It also tries the answers of
+//! `bellwether guarantees` on them.
 
 mod catalog;
 mod franz_tests;
 mod group_judge;
 mod groups;
+mod guarantees;
 mod install;
 mod judge;
 mod plan;
@@ -76,8 +78,8 @@ fn run(args: &Args) -> anyhow::Result<bool> {
     if clients.is_empty() && !plan.franz_tests {
         bail!("nothing to run: these clients have no such tests");
     }
-    if args.kafka && plan.security.is_empty() {
-        bail!("--kafka is for the tests of TLS, SASL and ACLs, and none is selected");
+    if args.kafka && plan.security.is_empty() && plan.guarantees.is_empty() {
+        bail!("--kafka is for the tests of guarantees and of TLS, SASL and ACLs, and none is selected");
     }
     let installed = install_all(&clients, &places)?;
     let needs_suite = plan.franz_tests || plan.franz_shares || plan.franz_logins;
@@ -92,6 +94,9 @@ fn run(args: &Args) -> anyhow::Result<bool> {
         installed: &installed,
         dir: args.keep.as_ref().map_or(scratch.path(), PathBuf::as_path),
     };
+    if let Some(id) = &args.departure {
+        return harness.reproduce(id, kafka.as_ref());
+    }
     let count = if args.ci { 5_000 } else { args.records };
     let rows = if plan.alone.is_empty() { Vec::new() } else { harness.rows(&plan.alone, count)? };
     let groups = if plan.groups.is_empty() { Vec::new() } else { harness.group_rows(plan.groups)? };
@@ -103,12 +108,14 @@ fn run(args: &Args) -> anyhow::Result<bool> {
     let logins = suite.as_ref().filter(|_| plan.franz_logins);
     let (secured, logins) = harness.security_rows(&plan.security, kafka.as_ref(), logins)?;
     franz.extend(logins);
+    let claims = harness.guarantee_rows(&plan.guarantees, kafka.as_ref())?;
     let others: Vec<Summary> = transactions
         .iter()
         .map(transactions::Row::summary)
         .chain(shares.iter().map(|row| row.summary.clone()))
         .chain(secured.iter().map(security::Row::summary))
         .chain(franz.iter().map(|row| row.summary.clone()))
+        .chain(claims.iter().map(|row| row.summary.clone()))
         .collect();
     let table = markdown(&rows)
         + &markdown_of_groups(&groups)
@@ -116,6 +123,7 @@ fn run(args: &Args) -> anyhow::Result<bool> {
         + &shares::markdown(&shares)
         + &security::markdown(&secured)
         + &franz_tests::markdown(&franz)
+        + &guarantees::markdown(&claims)
         + &versions_and_faults(&rows, &groups, &others);
     println!("{table}");
     if let Some(out) = &args.out {

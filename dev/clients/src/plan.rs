@@ -4,7 +4,9 @@ use std::path::PathBuf;
 
 use crate::catalog::{
     CLIENTS, CLIENTS_GATE, COMPRESSIONS, Client, GATE, Processing, Protocol, SECURITY_GATE, SHARING, TRANSACTIONS_GATE,
+    named,
 };
+use crate::guarantees::{EXAMPLES, LIBRARIES, Library};
 use crate::scenario::Scenario;
 
 /// Test every client with records of 1 KiB: acks=all, 6 partitions, replication factor 3, min.insync.replicas 2.
@@ -28,7 +30,8 @@ pub(crate) struct Args {
     #[arg(long, default_value_t = 100_000)]
     pub(crate) records: usize,
     /// Run what CI runs: 5,000 records, 4,500 for groups, 2 kills in transactions and, unless clients are named, only
-    /// five clients, only while a leader is killed, some of their groups, and one client's transactions and logins
+    /// five clients, only while a leader is killed, some of their groups, one client's transactions and logins, and
+    /// a few of the runs of --guarantees
     #[arg(long, conflicts_with_all = ["records", "kills"])]
     pub(crate) ci: bool,
     /// Test only these clients
@@ -49,7 +52,14 @@ pub(crate) struct Args {
     /// Test only TLS, SASL and ACLs, with franz-go's own tests of SASL
     #[arg(long, conflicts_with_all = ["scenarios", "compressions", "records"])]
     security: bool,
-    /// Run the tests of TLS, SASL and ACLs against Apache Kafka too: each client must get the same errors from both
+    /// Try the answers of `bellwether guarantees` on the six clients that it knows: no "never" may be refuted
+    #[arg(long, conflicts_with_all = ["scenarios", "compressions", "records"])]
+    guarantees: bool,
+    /// Reproduce one section of specs/clients.md, and print what was sent, acknowledged and stored
+    #[arg(long, value_name = "ID", value_parser = departures(), conflicts_with_all = ["clients", "ci", "out"])]
+    pub(crate) departure: Option<String>,
+    /// Run the tests of TLS, SASL and ACLs against Apache Kafka too: each client must get the same errors from both.
+    /// With --guarantees or --departure, reproduce the departures on Apache Kafka instead of our broker
     #[arg(long, conflicts_with_all = ["ci", "scenarios", "compressions"])]
     pub(crate) kafka: bool,
     /// Number of processes killed in each test of transactions or of a share group
@@ -73,6 +83,12 @@ pub(crate) struct Args {
     /// Keep data, logs and traces in this directory
     #[arg(long, value_name = "DIR")]
     pub(crate) keep: Option<PathBuf>,
+}
+
+fn departures() -> Vec<&'static str> {
+    let mut ids: Vec<_> = EXAMPLES.iter().map(|example| example.id).collect();
+    ids.dedup();
+    ids
 }
 
 impl Args {
@@ -105,11 +121,18 @@ pub(crate) struct Plan {
     pub(crate) security: Vec<&'static Client>,
     /// Whether franz-go's own tests of SASL are run.
     pub(crate) franz_logins: bool,
+    /// The clients on which the answers of `bellwether guarantees` are tried.
+    pub(crate) guarantees: Vec<&'static Library>,
 }
 
 impl Plan {
     pub(crate) fn new(args: &Args) -> Plan {
-        let tables_named = args.groups || args.transactions || args.shares || args.franz_tests || args.security;
+        if let Some(id) = &args.departure {
+            let has_it = |library: &&Library| library.examples().any(|example| example.id == id);
+            return Plan { guarantees: LIBRARIES.iter().filter(has_it).collect(), ..Plan::default() };
+        }
+        let tables_named =
+            args.groups || args.transactions || args.shares || args.franz_tests || args.security || args.guarantees;
         let all_tables = !tables_named && args.scenarios.is_empty() && args.compressions.is_empty();
         let gate = args.is_gate();
         let wanted = |name: &str| args.clients.is_empty() || args.clients.iter().any(|named| named == name);
@@ -135,6 +158,9 @@ impl Plan {
             if (all_tables || args.security) && logs_in {
                 plan.security.push(client);
             }
+            if args.guarantees || all_tables && gate {
+                plan.guarantees.extend(LIBRARIES.iter().find(|library| library.program == client.name));
+            }
         }
         plan.franz_shares = !args.ci && plan.shares.iter().any(|client| client.name == "franz-go");
         plan.franz_logins = !args.ci && plan.security.iter().any(|client| client.name == "franz-go");
@@ -148,6 +174,7 @@ impl Plan {
         used.extend(self.transactions.iter().map(|(client, _)| client));
         used.extend(&self.shares);
         used.extend(&self.security);
+        used.extend(self.guarantees.iter().filter_map(|library| named(library.program)));
         CLIENTS.iter().filter(|client| used.iter().any(|other| other.name == client.name)).collect()
     }
 }
@@ -211,6 +238,21 @@ mod tests {
         }
         assert!(plan("--security").alone.is_empty());
         assert!(Args::try_parse_from(["clients", "--ci", "--kafka"]).is_err());
+    }
+
+    #[test]
+    fn flags_select_the_clients_whose_guarantees_are_tried() {
+        for (flags, guarantees, others) in [
+            ("", 0, true),
+            ("--ci", 4, true),
+            ("--guarantees", 6, false),
+            ("--guarantees --ci", 4, false),
+            ("--guarantees --client confluent-kafka", 1, false),
+            ("--departure client.kafkajs-idempotence", 1, false),
+        ] {
+            let plan = plan(flags);
+            assert_eq!((plan.guarantees.len(), !plan.groups.is_empty()), (guarantees, others), "{flags}");
+        }
     }
 
     #[test]

@@ -13,6 +13,7 @@ import confluent_kafka
 from confluent_kafka import Consumer, KafkaError, KafkaException, Message, Producer, TopicPartition
 
 import contract
+import scripted
 
 PATIENT = {"reconnect.backoff.ms": 10, "reconnect.backoff.max.ms": 200, "retry.backoff.ms": 20}
 
@@ -71,6 +72,30 @@ def produce(args):
         producer.poll(0)
     if producer.flush(90) != 0:
         sys.exit("records were neither acknowledged nor refused")
+
+
+class Scripted:
+    """A producer of the mode `producers`."""
+
+    def __init__(self, name: str, bootstrap: str, timeout_ms: int, settings: dict[str, str]) -> None:
+        self.topic = name
+        timing = {**PATIENT, "retry.backoff.max.ms": 20, "linger.ms": 0, "socket.timeout.ms": timeout_ms}
+        self.producer = Producer({**timing, **settings, "bootstrap.servers": bootstrap, "log_level": 0})
+
+    def send(self, number: int, partition: int) -> None:
+        self.producer.produce(self.topic, str(number).encode(), partition=partition,
+                              on_delivery=lambda error, _: scripted.settled(self.topic, number, error))
+
+    def poll(self) -> None:
+        self.producer.poll(0)
+
+    def close(self) -> None:
+        self.producer.purge()
+        self.producer.close()
+
+
+def producers(_: Namespace) -> None:
+    scripted.serve(Scripted)
 
 
 def consume(args):
@@ -289,7 +314,7 @@ def main():
     args = contract.arguments()
     contract.tell("versions", f"confluent-kafka {confluent_kafka.__version__}, "
                               f"librdkafka {confluent_kafka.libversion()[0]}")
-    modes = [produce, consume, member, transform, follow, share, attempt]
+    modes = [produce, consume, member, transform, follow, share, attempt, producers]
     {mode.__name__: mode for mode in modes}[args.mode](args)
     contract.finish()
 

@@ -15,6 +15,7 @@ from kafka.consumer.fetcher import ConsumerRecord
 from kafka.errors import KafkaError, KafkaTimeoutError
 
 import contract
+import scripted
 
 NEW = int(kafka.__version__.split(".")[0]) >= 3
 PATIENT = {"reconnect_backoff_ms": 10, "reconnect_backoff_max_ms": 200, "retry_backoff_ms": 50}
@@ -75,6 +76,32 @@ def produce(args):
         sent.add_errback(lambda error, number=record.number: contract.failed(number, error))
     producer.flush(timeout=90)
     producer.close(timeout=30)
+
+
+class Scripted:
+    """A producer of the mode `producers`."""
+
+    def __init__(self, name: str, bootstrap: str, timeout_ms: int, settings: dict[str, str]) -> None:
+        self.topic = name
+        words = {"true": True, "false": False, "all": "all"}
+        typed = {key: words[value] if value in words else int(value) for key, value in settings.items()}
+        self.producer = KafkaProducer(**PATIENT, **typed, bootstrap_servers=bootstrap.split(","), linger_ms=0,
+                                      request_timeout_ms=timeout_ms)
+
+    def send(self, number: int, partition: int) -> None:
+        sent = self.producer.send(self.topic, str(number).encode(), partition=partition)
+        sent.add_callback(lambda _: scripted.settled(self.topic, number, None))
+        sent.add_errback(lambda error: scripted.settled(self.topic, number, error))
+
+    def poll(self) -> None:
+        """The library's own thread runs the callbacks."""
+
+    def close(self) -> None:
+        self.producer.close(timeout=1)
+
+
+def producers(_: Namespace) -> None:
+    scripted.serve(Scripted)
 
 
 def asked(consumer, what, partitions):
@@ -232,7 +259,7 @@ def main():
     if os.environ.get("CLIENT_LOG"):
         logging.basicConfig(level=logging.DEBUG, format="%(asctime)s %(threadName)s %(name)s %(message)s")
     contract.tell("versions", f"kafka-python {kafka.__version__}")
-    {mode.__name__: mode for mode in [produce, consume, member, transform, attempt]}[args.mode](args)
+    {mode.__name__: mode for mode in [produce, consume, member, transform, attempt, producers]}[args.mode](args)
     contract.finish()
 
 

@@ -8,6 +8,7 @@ import SnappyCodec from 'kafkajs-snappy'
 import {
   acknowledged, assigned, committed, flush, groups, lag, main, read, tell, tls, untilTold, work
 } from '../contract.mjs'
+import { producers } from './producers.mjs'
 
 const { CompressionCodecs, CompressionTypes, Kafka, Partitioners, logLevel } = kafkajs
 CompressionCodecs[CompressionTypes.Snappy] = SnappyCodec
@@ -140,4 +141,4 @@ async function member(args) {
 }
 
 const version = createRequire(import.meta.url)('kafkajs/package.json').version
-await main(`kafkajs ${version}, Node.js ${process.version}`, { produce, consume, member, attempt })
+await main(`kafkajs ${version}, Node.js ${process.version}`, { produce, consume, member, attempt, producers })

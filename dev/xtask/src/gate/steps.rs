@@ -166,6 +166,8 @@ pub(super) fn deep() -> Vec<Step> {
             .with(&[("BELLWETHER_GROWTH", "full")]),
         step("tools", "cargo test --release --test kafka_tools"),
         step("clients", "cargo xtask clients --kafka"),
+        step("client-guarantees", "cargo xtask clients --guarantees"),
+        step("client-guarantees-kafka", "cargo xtask clients --guarantees --kafka"),
         step("kafka-tests", "cargo xtask kafka-tests"),
         step("kafka-go", "sh tests/clients/kafka_go/run.sh"),
         step("kafka-python", "sh tests/clients/kafka_python/own_tests/run.sh"),

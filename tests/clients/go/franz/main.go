@@ -232,6 +232,7 @@ func committed(_ *kgo.Client, asked *kmsg.OffsetCommitRequest, answer *kmsg.Offs
 func main() {
 	contract.Run("franz-go "+contract.Version("github.com/twmb/franz-go"), contract.Modes{
 		"produce": produce, "consume": consume, "member": member, "transform": transform, "attempt": attempt, "share": share,
+		"producers": contract.Producers(openScripted),
 	})
 }
 

@@ -270,5 +270,6 @@ func lag(a contract.Arguments, client sarama.Client) error {
 func main() {
 	contract.Run("sarama "+contract.Version("github.com/IBM/sarama"), contract.Modes{
 		"produce": produce, "consume": consume, "member": member, "transform": transform, "attempt": attempt,
+		"producers": contract.Producers(openScripted),
 	})
 }

@@ -41,6 +41,7 @@ public final class Client {
             case "transform" -> Transform.run(contract);
             case "share" -> Share.run(contract);
             case "attempt" -> Login.attempt(contract);
+            case "producers" -> Producers.run(contract);
             default -> throw new IllegalArgumentException("--mode " + contract.text("mode"));
         }
         contract.done();

@@ -106,6 +106,16 @@ final class Contract {
         out.println("[\"refused\"," + quoted(kind) + "," + quoted(message) + "]");
     }
 
+    /** Prints a line about one of several producers. Each detail is a number, a text or null. */
+    synchronized void about(String word, String producer, Object... details) {
+        StringJoiner line = new StringJoiner(",", "[", "]").add(quoted(word)).add(quoted(producer));
+        for (Object detail : details) {
+            line.add(detail instanceof String text ? quoted(text) : String.valueOf(detail));
+        }
+        out.println(line);
+        out.flush();
+    }
+
     synchronized void inRange(int partition, long beginning, long end) {
         out.println("[\"range\"," + partition + "," + beginning + "," + end + "]");
         out.flush();

@@ -1,0 +1,125 @@
+//! One combination of settings: what was claimed about it, which scenarios it meets, and what they show.
+
+use std::collections::BTreeSet;
+
+use super::answers::{Answers, Claim};
+use super::examples::{EXAMPLES, Example};
+use super::history::{Anomaly, History};
+use super::run::Outcome;
+use super::scenario::{Point, Scenario};
+use super::settings::{Key, Library, Settings};
+
+/// The scenarios of every combination. With the wrong idea of a producer's settings, the first shows a repeat and the
+/// second a change of order.
+const BASIC: [&str; 2] = ["response-lost/once", "not-leader/once"];
+
+pub(super) struct Trial {
+    pub(super) library: &'static Library,
+    pub(super) settings: Settings,
+    /// `None` if the claim is that the client does not start.
+    pub(super) answers: Option<Answers>,
+    /// An error means that the run did not finish.
+    pub(super) runs: Vec<(Scenario, anyhow::Result<Outcome>)>,
+}
+
+impl Trial {
+    /// What the combinations share that get the same answers for the same reasons.
+    pub(super) fn kind(&self) -> impl Ord + use<> {
+        let get = |key| self.settings.get(&key).cloned();
+        let claims = self.answers.as_ref().map(|answers| answers.claims.clone());
+        (get(Key::Acks), get(Key::Retries), get(Key::InFlight).is_some_and(|most| most == "1"), claims)
+    }
+
+    /// The basic scenarios and those of this combination's examples, and of the others those that are `wanted`.
+    pub(super) fn scenarios(&self, wanted: impl Fn(Scenario) -> bool) -> Vec<Scenario> {
+        if self.answers.is_none() {
+            return Scenario::all().take(1).collect();
+        }
+        let can_be_refuted = self.settings.is_empty() || self.claims().any(|(_, claim)| *claim != Claim::May);
+        let needed: Vec<_> = self.examples().map(|example| example.scenario).chain(BASIC).collect();
+        let retries = self.settings.get(&Key::Retries).is_none_or(|retries| retries != "0");
+        Scenario::all()
+            .filter(|scenario| scenario.suits(self.library.acks(&self.settings), retries))
+            .filter(|scenario| needed.contains(&scenario.to_string().as_str()) || can_be_refuted && wanted(*scenario))
+            .collect()
+    }
+
+    pub(super) fn claims(&self) -> impl Iterator<Item = (Anomaly, &Claim)> {
+        Anomaly::ALL.into_iter().zip(self.answers.iter().flat_map(|answers| &answers.claims))
+    }
+
+    pub(super) fn examples(&self) -> impl Iterator<Item = &'static Example> {
+        let words = self.library.spell(&self.settings).join(" ");
+        self.library.examples().filter(move |example| example.settings == words)
+    }
+
+    /// The runs that show an anomaly.
+    pub(super) fn showing(&self, anomaly: Anomaly) -> impl Iterator<Item = (Scenario, &History)> {
+        self.runs.iter().filter_map(move |(scenario, outcome)| match outcome {
+            Ok(Outcome::Finished(history)) if history.shows(anomaly) => Some((*scenario, history)),
+            _ => None,
+        })
+    }
+
+    /// Whether the anomaly is this client's known reaction to a partition that takes its second batch first. Our
+    /// broker does that only in a log with other records, and Apache Kafka 4.4 in any log.
+    fn is_due_to_unknown_producer(&self, scenario: Scenario, anomaly: Anomaly, on_kafka: bool) -> bool {
+        let is_known = |example: &Example| example.needs_unknown_producer && example.anomaly == anomaly;
+        let is_unknown = scenario.point == Point::FirstBatchInUsedLog || on_kafka && scenario.is_at_first_batch();
+        is_unknown && scenario.refuses_a_request() && self.library.examples().any(is_known)
+    }
+
+    /// Everything that contradicts the claims, or leaves them untested.
+    pub(super) fn problems(&self, on_kafka: bool) -> Vec<String> {
+        let (who, mut problems) = (self.library.describe(&self.settings), Vec::new());
+        for (scenario, outcome) in &self.runs {
+            problems.extend(match (outcome, &self.answers) {
+                (Err(error), _) => Some(format!("{who} did not finish {scenario}: {error:#}")),
+                (Ok(Outcome::Rejected(why)), Some(_)) => Some(format!("{who} gets answers, but does not start: {why}")),
+                (Ok(Outcome::Finished(_)), None) => Some(format!("{who} starts, but `guarantees` says it does not")),
+                _ => None,
+            });
+        }
+        problems.dedup();
+        for (anomaly, _) in self.claims().filter(|(_, claim)| **claim == Claim::Never) {
+            let runs = self.showing(anomaly).filter(|(at, _)| !self.is_due_to_unknown_producer(*at, anomaly, on_kafka));
+            let (scenarios, histories): (Vec<_>, Vec<_>) = runs.map(|(at, history)| (at.to_string(), history)).unzip();
+            if let Some(history) = histories.first() {
+                let (name, scenarios) = (anomaly.name(), scenarios.join(", "));
+                problems.push(format!("{who}: \"never {name}\" is refuted by {scenarios}. The first:\n{history}"));
+            }
+        }
+        for Example { id, scenario, anomaly, needs_unknown_producer, .. } in self.examples() {
+            if !self.showing(*anomaly).any(|(at, _)| at.to_string() == *scenario) {
+                problems.push(format!("{id} was not reproduced: no record is {} in {scenario}", anomaly.name()));
+            }
+            let expected = if *needs_unknown_producer { Claim::Never } else { Claim::Departure((*id).to_owned()) };
+            if !self.claims().any(|claim| claim == (*anomaly, &expected)) {
+                problems.push(format!("{who}: the answer to '{}' is not {expected:?}", anomaly.name()));
+            }
+        }
+        problems
+    }
+
+    /// A "may" that no run shows. With nothing set, it means that the client's defaults are safer than claimed.
+    pub(super) fn unconfirmed(&self) -> impl Iterator<Item = String> {
+        let unseen =
+            self.claims().filter(|(anomaly, claim)| **claim == Claim::May && self.showing(*anomaly).count() == 0);
+        let who = self.library.describe(&self.settings);
+        unseen.map(move |(anomaly, _)| {
+            format!("{who}: the answer to '{}' is \"may\", but no run shows it", anomaly.name())
+        })
+    }
+}
+
+/// The departures that the answers name, and the anomalies of each, that have no example.
+pub(super) fn without_example(trials: &[Trial]) -> BTreeSet<String> {
+    let has_example = |id: &str, anomaly| EXAMPLES.iter().any(|one| one.id == id && one.anomaly == anomaly);
+    let missing = trials.iter().flat_map(Trial::claims).filter_map(|(anomaly, claim)| match claim {
+        Claim::Departure(id) if !has_example(id, anomaly) => {
+            Some(format!("{id} is never reproduced: it has no example in which a record is {}", anomaly.name()))
+        }
+        _ => None,
+    });
+    missing.collect()
+}
