@@ -25,7 +25,7 @@ async function open(topic, [bootstrap = '', timeout, ...pairs]) {
     logLevel: logLevel.NOTHING,
     connectionTimeout: 10000,
     requestTimeout: Number(timeout),
-    retry: { initialRetryTime: 20, maxRetryTime: 20 }
+    retry: { initialRetryTime: 20, maxRetryTime: 500 }
   }).producer({
     idempotent,
     maxInFlightRequests,

@@ -27,7 +27,22 @@ const fn example(
 }
 
 pub(crate) const EXAMPLES: &[Example] = &[
-    example("client.kafkajs-idempotence", "kafkajs", "idempotent=true", "response-lost/once", Lost),
-    example("client.librdkafka-in-flight", "librdkafka", "max.in.flight=1", "not-enough-replicas/once", Reordered),
-    example("client.librdkafka-no-retries", "librdkafka", "retries=0", "leader-changes-after-append/once", Repeated),
+    example(
+        "x",
+        "librdkafka",
+        "enable.idempotence=true max.in.flight=1",
+        "response-lost-and-invalid-record-elsewhere/six-partitions",
+        Repeated,
+    ),
+    example("x", "java", "", "response-lost-and-invalid-record-elsewhere/six-partitions", Repeated),
+    example("x", "franz-go", "", "response-lost-and-invalid-record-elsewhere/six-partitions", Repeated),
+    example("x", "kafka-python", "", "response-lost-and-invalid-record-elsewhere/six-partitions", Repeated),
+    example(
+        "x",
+        "sarama",
+        "Producer.RequiredAcks=WaitForAll Producer.Idempotent=true Net.MaxOpenRequests=1",
+        "response-lost-and-invalid-record-elsewhere/six-partitions",
+        Repeated,
+    ),
+    example("x", "kafkajs", "acks=0 retry.retries=10", "leader-killed-after-append/once", Reordered),
 ];

@@ -5,8 +5,8 @@
 
 use std::time::Duration;
 
-use anyhow::{Context as _, bail};
-use bellwether_testing::{Broker, Error, Fault, Injected, NewRecord, Topic, Until};
+use anyhow::{anyhow, bail};
+use bellwether_testing::{Broker, Fault, Injected, NewRecord, Topic, Until};
 
 use super::history::History;
 use super::producers::{Producer, Producers, TIMEOUT};
@@ -14,10 +14,11 @@ use super::scenario::{Effect, Leader, Point, Scenario, When};
 
 /// Time for a library to turn a queued record into a request, which cannot be seen from outside.
 const PAUSE: Duration = Duration::from_millis(60);
+const REQUEST_TIMEOUT: Duration = Duration::from_secs(10);
 /// The request timeout if a response is to come late, and its delay. librdkafka looks for timeouts once a second.
 const SHORT_TIMEOUT: Duration = Duration::from_secs(1);
 const LATE: Duration = Duration::from_millis(2_500);
-/// How often a persistent error repeats, if the client retries for ever.
+/// How often a persistent error repeats at most. It is enough to use up the retries of three batches.
 const PERSISTENCE: u32 = 40;
 /// The value of the records that the harness writes itself.
 const OTHER: &str = "other";
@@ -59,7 +60,7 @@ impl<'a> Run<'a> {
             self.write_to_each_partition()?;
         }
         let is_late = self.scenario.fault.effects.iter().any(|(effect, _)| *effect == Effect::Late);
-        let timeout = if is_late { SHORT_TIMEOUT } else { TIMEOUT };
+        let timeout = if is_late { SHORT_TIMEOUT } else { REQUEST_TIMEOUT };
         if let Some(error) = self.producer.open(self.cluster.address(), timeout, settings)? {
             return Ok(Outcome::Rejected(error));
         }
@@ -73,7 +74,7 @@ impl<'a> Run<'a> {
             self.cluster.records(self.topic(), self.partitions as usize, TIMEOUT)?;
         }
         let finished = self.disturb().and_then(|()| self.finish());
-        finished.with_context(|| format!("so far:\n{}", self.producer.history))?;
+        finished.map_err(|error| anyhow!("{error:#}. Before the log was read:\n{}", self.producer.history))?;
         Ok(Outcome::Finished(std::mem::take(&mut self.producer.history)))
     }
 
@@ -86,51 +87,62 @@ impl<'a> Run<'a> {
             _ => None,
         };
         // An isolated leader holds a request with acks=all by itself, and must be free to acknowledge any other.
-        let mut held = if isolated.is_some() { self.inject(Fault::count(), When::Before, 1)? } else { self.hold()? };
+        let mut held = match isolated {
+            Some(_) => self.inject(Fault::count().times(1), When::Before, 0)?,
+            None => self.hold(fault.held, 0)?,
+        };
         let mut effects = Vec::new();
         for (effect, when) in fault.effects {
-            let kind = match effect {
-                Effect::Disconnect => Fault::drop(),
-                Effect::Error(name) => Fault::error(name),
-                Effect::Late => Fault::delay(LATE),
-            };
-            effects.push(self.inject(kind, *when, if fault.persists { PERSISTENCE } else { times })?);
+            effects.push(self.inject(
+                kind_of(*effect).times(if fault.persists { PERSISTENCE } else { times }),
+                *when,
+                0,
+            )?);
         }
+        let elsewhere = match fault.elsewhere {
+            Some((effect, when)) => Some((self.hold(when, 1)?, self.inject(kind_of(effect).times(1), when, 1)?)),
+            None => None,
+        };
+
         self.send()?;
-        self.cluster.wait(Until::struck(&held, 1).within(TIMEOUT))?;
-        for _ in 0..2 {
-            self.send()?;
-            std::thread::sleep(PAUSE);
+        for hold in [&held].into_iter().chain(elsewhere.iter().map(|(hold, _)| hold)) {
+            self.cluster.wait(Until::struck(hold, 1).within(TIMEOUT))?;
+        }
+        self.send_twice()?;
+        if let Some((hold, effect)) = &elsewhere {
+            self.cluster.clear(hold)?;
+            self.cluster.wait(Until::struck(effect, 1).within(TIMEOUT))?;
+            std::thread::sleep(2 * PAUSE);
         }
         match fault.leader {
             Leader::Stays => {}
             Leader::Changes => {
                 self.cluster.fault(Fault::elect(self.topic()))?;
                 if times == 2 {
-                    let next = self.hold()?;
+                    let next = self.hold(fault.held, 0)?;
                     self.cluster.clear(&std::mem::replace(&mut held, next))?;
                     self.send_until_applied(&held, 1)?;
                     self.cluster.fault(Fault::elect(self.topic()))?;
                 }
             }
             Leader::IsKilled | Leader::IsIsolatedAndKilled => {
-                let kill = Fault::kill();
-                self.cluster.fault(if let Some(node) = isolated {
-                    kill.node(node)
-                } else {
-                    kill.topic(self.topic())
-                })?;
+                let kill = isolated.map_or(Fault::kill().topic(self.topic()), |node| Fault::kill().node(node));
+                self.cluster.fault(kill)?;
+                // These records find no leader, and the next ones can overtake them.
+                self.send_twice()?;
                 self.cluster.wait(Until::leader(self.topic()).within(TIMEOUT))?;
+                self.send_twice()?;
             }
         }
         self.cluster.clear(&held)?;
-        match fault.persists {
-            true => self.producer.settle(first + 1)?,
-            false => self.producer.settle_all()?,
+
+        if fault.persists {
+            self.producer.settle(first + 1)?;
         }
         for effect in &effects {
             self.send_until_applied(effect, times)?;
         }
+        // Clearing a delay would end it early.
         if fault.persists { Ok(()) } else { self.producer.settle_all() }
     }
 
@@ -161,24 +173,31 @@ impl<'a> Run<'a> {
         self.producer.send(self.partitions)
     }
 
+    fn send_twice(&mut self) -> anyhow::Result<()> {
+        (0..2).try_for_each(|_| self.send().map(|()| std::thread::sleep(PAUSE)))
+    }
+
     /// A client that does not retry needs new records to meet a fault again.
     fn send_until_applied(&mut self, fault: &Injected, times: u32) -> anyhow::Result<()> {
-        for _ in 0..50 {
-            match self.cluster.wait(Until::struck(fault, times).within(4 * PAUSE)) {
-                Err(Error::Control { status: 504, .. }) => self.send()?,
-                other => return Ok(other?),
+        for poll in 1..=200 {
+            if self.cluster.faults()?.iter().any(|listed| listed.id == fault.id && listed.struck >= times.into()) {
+                return Ok(());
+            }
+            std::thread::sleep(PAUSE);
+            if poll % 8 == 0 {
+                self.send()?;
             }
         }
         bail!("the fault '{}' was not applied {times} times", fault.kind)
     }
 
-    /// Holds the next request until the returned fault is cleared.
-    fn hold(&mut self) -> anyhow::Result<Injected> {
-        self.inject(Fault::delay(10 * TIMEOUT), self.scenario.fault.held, 1)
+    /// Holds a partition's next request until the returned fault is cleared.
+    fn hold(&mut self, when: When, partition: i32) -> anyhow::Result<Injected> {
+        self.inject(Fault::delay(10 * TIMEOUT).times(1), when, partition)
     }
 
-    fn inject(&mut self, fault: Fault, when: When, times: u32) -> anyhow::Result<Injected> {
-        let fault = fault.api("Produce").topic(self.topic()).partition(0).times(times);
+    fn inject(&mut self, fault: Fault, when: When, partition: i32) -> anyhow::Result<Injected> {
+        let fault = fault.api("Produce").topic(self.topic()).partition(partition);
         let injected = self.cluster.fault(if when == When::After { fault.after() } else { fault })?;
         self.injected.push(injected.clone());
         Ok(injected)
@@ -191,5 +210,13 @@ impl<'a> Run<'a> {
     fn write_to_each_partition(&self) -> anyhow::Result<()> {
         let records = (0..self.partitions).map(|partition| NewRecord::from(OTHER).partition(partition));
         Ok(self.cluster.produce(self.topic(), records)?)
+    }
+}
+
+fn kind_of(effect: Effect) -> Fault {
+    match effect {
+        Effect::Disconnect => Fault::drop(),
+        Effect::Error(name) => Fault::error(name),
+        Effect::Late => Fault::delay(LATE),
     }
 }

@@ -40,6 +40,8 @@ pub(super) struct Fault {
     pub(super) held: When,
     /// The first effect applies to the held request, and the second to a later one.
     pub(super) effects: &'static [(Effect, When)],
+    /// What happens first to a request for partition 1, which is on another broker.
+    pub(super) elsewhere: Option<(Effect, When)>,
     pub(super) leader: Leader,
     /// Whether the effect repeats until the client runs out of retries.
     pub(super) persists: bool,
@@ -53,17 +55,19 @@ const RESPONSE_LOST: (Effect, When) = (Effect::Disconnect, When::After);
 const NO_REPLICAS: (Effect, When) = (Effect::Error("NOT_ENOUGH_REPLICAS"), When::Before);
 /// A client can learn of a new leader before that broker does, so the broker refuses one request and takes the next.
 const NOT_LEADER: (Effect, When) = (Effect::Error("NOT_LEADER_OR_FOLLOWER"), When::Before);
+/// An error that no client retries.
+const INVALID: (Effect, When) = (Effect::Error("INVALID_RECORD"), When::Before);
 const NO_REPLICAS_AFTER: (Effect, When) = (Effect::Error("NOT_ENOUGH_REPLICAS_AFTER_APPEND"), When::After);
 const TIMED_OUT: (Effect, When) = (Effect::Error("REQUEST_TIMED_OUT"), When::After);
 /// The response of a leader that is replaced while it waits for its followers.
 const DEPOSED: (Effect, When) = (Effect::Error("NOT_LEADER_OR_FOLLOWER"), When::After);
 
 const fn on_request(name: &'static str, acks: &'static [&'static str], effects: &'static [(Effect, When)]) -> Fault {
-    Fault { name, acks, held: effects[0].1, effects, leader: Leader::Stays, persists: false }
+    Fault { name, acks, held: effects[0].1, effects, elsewhere: None, leader: Leader::Stays, persists: false }
 }
 
 const fn on_leader(name: &'static str, acks: &'static [&'static str], held: When, leader: Leader) -> Fault {
-    Fault { name, acks, held, effects: &[], leader, persists: false }
+    Fault { name, acks, held, effects: &[], elsewhere: None, leader, persists: false }
 }
 
 const FAULTS: &[Fault] = &[
@@ -75,6 +79,11 @@ const FAULTS: &[Fault] = &[
     on_request("not-enough-replicas-after-append", ALL, &[NO_REPLICAS_AFTER]),
     on_request("timed-out", ALL, &[TIMED_OUT]),
     on_request("response-lost-then-not-leader", WITH_RESPONSE, &[RESPONSE_LOST, NOT_LEADER]),
+    Fault { elsewhere: Some(NO_REPLICAS), ..on_request("response-lost-and-error-elsewhere", ALL, &[RESPONSE_LOST]) },
+    Fault {
+        elsewhere: Some(INVALID),
+        ..on_request("response-lost-and-invalid-record-elsewhere", ALL, &[RESPONSE_LOST])
+    },
     Fault { persists: true, ..on_request("not-enough-replicas-persists", ALL, &[NO_REPLICAS]) },
     Fault { persists: true, ..on_request("timed-out-persists", ALL, &[TIMED_OUT]) },
     on_leader("leader-changes", ANY, When::Before, Leader::Changes),
@@ -115,15 +124,24 @@ pub(super) struct Scenario {
 impl Scenario {
     pub(super) fn all() -> impl Iterator<Item = Scenario> {
         let all = FAULTS.iter().flat_map(|fault| POINTS.map(|(point, _)| Scenario { fault, point }));
-        // Three nodes elect no leader after two kills, and a persistent error repeats anyway.
-        all.filter(|scenario| scenario.point != Point::Twice || !(scenario.kills() || scenario.fault.persists))
+        all.filter(|scenario| match scenario.point {
+            Point::SixPartitions => true,
+            _ if scenario.fault.elsewhere.is_some() => false,
+            Point::Once => true,
+            // Three nodes elect no leader after two kills, and a persistent error repeats anyway.
+            Point::Twice => !scenario.kills() && !scenario.fault.persists,
+            // A new producer may not find an isolated leader before it is replaced.
+            Point::FirstBatch | Point::FirstBatchInUsedLog => scenario.fault.leader != Leader::IsIsolatedAndKilled,
+        })
     }
 
     /// Whether the scenario can happen to a producer with these settings, and differs from the others.
-    pub(super) fn suits(self, acks: &str, retries: bool) -> bool {
+    pub(super) fn suits(self, acks: &str, retries: Option<&str>) -> bool {
         // Other records in the log matter only for sequence numbers, which need acks=all and retries.
-        let needs_retries = self.fault.persists || self.point == Point::FirstBatchInUsedLog;
-        self.fault.acks.contains(&acks) && (!needs_retries || retries && acks == "all")
+        let may_have_sequences = acks == "all" && retries != Some("0");
+        self.fault.acks.contains(&acks)
+            && (self.point != Point::FirstBatchInUsedLog || may_have_sequences)
+            && (!self.fault.persists || retries.is_some_and(|retries| retries != "0"))
     }
 
     pub(super) fn kills(self) -> bool {
@@ -156,7 +174,7 @@ mod tests {
             scenario.fault.effects.iter().any(|effect| matches!(effect, (Effect::Error(_), When::After)))
         };
         for (acks, expected) in [("0", false), ("1", false), ("all", true)] {
-            assert_eq!(Scenario::all().filter(fails_late).any(|scenario| scenario.suits(acks, true)), expected);
+            assert_eq!(Scenario::all().filter(fails_late).any(|scenario| scenario.suits(acks, None)), expected);
         }
     }
 }

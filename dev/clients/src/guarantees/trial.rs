@@ -13,6 +13,9 @@ use super::settings::{Key, Library, Settings};
 /// second a change of order.
 const BASIC: [&str; 2] = ["response-lost/once", "not-leader/once"];
 
+/// sarama allows five open requests by default, but sends only one batch of a partition at a time (`partitionMuter`).
+const SAFER_THAN_ITS_DEFAULTS: (&str, Anomaly) = ("sarama", Anomaly::Reordered);
+
 pub(super) struct Trial {
     pub(super) library: &'static Library,
     pub(super) settings: Settings,
@@ -37,7 +40,7 @@ impl Trial {
         }
         let can_be_refuted = self.settings.is_empty() || self.claims().any(|(_, claim)| *claim != Claim::May);
         let needed: Vec<_> = self.examples().map(|example| example.scenario).chain(BASIC).collect();
-        let retries = self.settings.get(&Key::Retries).is_none_or(|retries| retries != "0");
+        let retries = self.settings.get(&Key::Retries).map(String::as_str);
         Scenario::all()
             .filter(|scenario| scenario.suits(self.library.acks(&self.settings), retries))
             .filter(|scenario| needed.contains(&scenario.to_string().as_str()) || can_be_refuted && wanted(*scenario))
@@ -103,12 +106,15 @@ impl Trial {
 
     /// A "may" that no run shows. With nothing set, it means that the client's defaults are safer than claimed.
     pub(super) fn unconfirmed(&self) -> impl Iterator<Item = String> {
-        let unseen =
-            self.claims().filter(|(anomaly, claim)| **claim == Claim::May && self.showing(*anomaly).count() == 0);
         let who = self.library.describe(&self.settings);
-        unseen.map(move |(anomaly, _)| {
-            format!("{who}: the answer to '{}' is \"may\", but no run shows it", anomaly.name())
-        })
+        self.claims()
+            .filter(|(anomaly, claim)| {
+                **claim == Claim::May && (self.library.name, *anomaly) != SAFER_THAN_ITS_DEFAULTS
+            })
+            .filter(|(anomaly, _)| self.showing(*anomaly).count() == 0)
+            .map(move |(anomaly, _)| {
+                format!("{who}: the answer to '{}' is \"may\", but no run shows it", anomaly.name())
+            })
     }
 }
 

@@ -53,6 +53,8 @@ final class Producers {
             Map<String, Object> settings = new HashMap<>(Map.of(
                     "bootstrap.servers", words.get(0),
                     "request.timeout.ms", words.get(1),
+                    // A batch that a later one has overtaken is retried for this long.
+                    "delivery.timeout.ms", 12_000,
                     "linger.ms", 0,
                     "retry.backoff.ms", 20,
                     "retry.backoff.max.ms", 20,
