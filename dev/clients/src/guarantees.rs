@@ -79,8 +79,8 @@ impl Harness<'_> {
     /// Runs the examples of one departure, prints their histories, and returns whether each shows its anomaly.
     pub(crate) fn reproduce(&self, id: &str, kafka: Option<&Kafka>) -> anyhow::Result<bool> {
         let (apache, mut reproduced) = (self.apache(kafka)?, true);
-        for example in EXAMPLES.iter().filter(|example| example.id == id) {
-            let library = LIBRARIES.iter().find(|library| library.name == example.library).context("no such client")?;
+        let all = LIBRARIES.iter().flat_map(|library| library.examples().map(move |example| (library, example)));
+        for (library, example) in all.filter(|(_, example)| example.id == id) {
             let scenario = Scenario::all().find(|at| at.to_string() == example.scenario).context("no such scenario")?;
             let settings = library.read(example.settings.split_whitespace())?;
             let bench = self.bench(library, apache.as_ref())?;
@@ -155,7 +155,7 @@ impl Harness<'_> {
             trials[nth].runs.extend(outcomes.into_iter().map(|outcome| (scenario, outcome)));
         }
 
-        let mut faults: Vec<String> = trials.iter().flat_map(|trial| trial.problems(on_kafka)).collect();
+        let mut faults: Vec<String> = trials.iter().flat_map(|trial| trial.problems()).collect();
         faults.extend(trial::without_example(&trials));
         faults.extend(trials[0].unconfirmed().filter(|_| is_full));
         let (name, seconds) = (format!("{} (guarantees)", library.name), begun.elapsed().as_secs_f64());

@@ -1,48 +1,46 @@
-//! One reproduction for each section of specs/clients.md.
+//! The reproductions of the departures in specs/clients.md: one for each anomaly that a departure causes.
 
 use super::history::Anomaly::{self, Lost, Reordered, Repeated};
 
 #[derive(Debug)]
 pub(crate) struct Example {
-    /// The section's id. A section with several anomalies has an example for each.
+    /// The departure's id, which is `client.`, the client's name, a hyphen and more words.
     pub(crate) id: &'static str,
-    pub(super) library: &'static str,
-    /// In the client's own words.
+    /// In the client's own words, and in the order of `settings::Key`.
     pub(super) settings: &'static str,
     pub(super) scenario: &'static str,
     pub(super) anomaly: Anomaly,
-    /// Whether the cause is that Kafka lets an unknown producer begin with any sequence number. The answers of
-    /// `bellwether guarantees` leave that defect out, and say so in their details.
-    pub(super) needs_unknown_producer: bool,
 }
 
-const fn example(
-    id: &'static str,
-    library: &'static str,
-    settings: &'static str,
-    scenario: &'static str,
-    anomaly: Anomaly,
-) -> Example {
-    Example { id, library, settings, scenario, anomaly, needs_unknown_producer: false }
+const fn example(id: &'static str, settings: &'static str, scenario: &'static str, anomaly: Anomaly) -> Example {
+    Example { id, settings, scenario, anomaly }
 }
 
 pub(crate) const EXAMPLES: &[Example] = &[
+    example("client.kafkajs-idempotence", "idempotent=true", "response-lost/once", Lost),
+    example("client.kafkajs-idempotence", "idempotent=true", "timed-out/once", Repeated),
+    example("client.kafkajs-idempotence", "idempotent=true", "not-enough-replicas/once", Reordered),
+    example("client.kafkajs-several-partitions", "", "leader-changes/six-partitions", Lost),
+    example("client.kafkajs-concurrent-sends", "maxInFlightRequests=1", "not-enough-replicas/once", Reordered),
+    example("client.librdkafka-one-in-flight", "max.in.flight=1", "not-enough-replicas/once", Reordered),
+    example("client.librdkafka-no-retries", "retries=0", "leader-changes-after-append/once", Repeated),
+    example("client.librdkafka-no-retries", "retries=0", "not-leader/once", Reordered),
     example(
-        "x",
-        "librdkafka",
+        "client.librdkafka-new-epoch",
+        "enable.idempotence=true",
+        "response-lost-and-error-elsewhere/six-partitions",
+        Repeated,
+    ),
+    example(
+        "client.librdkafka-new-epoch",
         "enable.idempotence=true max.in.flight=1",
         "response-lost-and-invalid-record-elsewhere/six-partitions",
         Repeated,
     ),
-    example("x", "java", "", "response-lost-and-invalid-record-elsewhere/six-partitions", Repeated),
-    example("x", "franz-go", "", "response-lost-and-invalid-record-elsewhere/six-partitions", Repeated),
-    example("x", "kafka-python", "", "response-lost-and-invalid-record-elsewhere/six-partitions", Repeated),
     example(
-        "x",
-        "sarama",
-        "Producer.RequiredAcks=WaitForAll Producer.Idempotent=true Net.MaxOpenRequests=1",
-        "response-lost-and-invalid-record-elsewhere/six-partitions",
-        Repeated,
+        "client.librdkafka-first-batch",
+        "enable.idempotence=true",
+        "not-enough-replicas/first-batch-in-used-log",
+        Lost,
     ),
-    example("x", "kafkajs", "acks=0 retry.retries=10", "leader-killed-after-append/once", Reordered),
 ];

@@ -88,7 +88,7 @@ pub(crate) const LIBRARIES: &[Library] = &[
 
 impl Library {
     pub(crate) fn examples(&self) -> impl Iterator<Item = &'static Example> {
-        EXAMPLES.iter().filter(|example| example.library == self.name)
+        EXAMPLES.iter().filter(|example| example.id.starts_with(&format!("client.{}-", self.name)))
     }
 
     /// The settings in this client's words. `bellwether guarantees` and the client get the same words.

@@ -6,7 +6,7 @@ use super::answers::{Answers, Claim};
 use super::examples::{EXAMPLES, Example};
 use super::history::{Anomaly, History};
 use super::run::Outcome;
-use super::scenario::{Point, Scenario};
+use super::scenario::Scenario;
 use super::settings::{Key, Library, Settings};
 
 /// The scenarios of every combination. With the wrong idea of a producer's settings, the first shows a repeat and the
@@ -64,16 +64,8 @@ impl Trial {
         })
     }
 
-    /// Whether the anomaly is this client's known reaction to a partition that takes its second batch first. Our
-    /// broker does that only in a log with other records, and Apache Kafka 4.4 in any log.
-    fn is_due_to_unknown_producer(&self, scenario: Scenario, anomaly: Anomaly, on_kafka: bool) -> bool {
-        let is_known = |example: &Example| example.needs_unknown_producer && example.anomaly == anomaly;
-        let is_unknown = scenario.point == Point::FirstBatchInUsedLog || on_kafka && scenario.is_at_first_batch();
-        is_unknown && scenario.refuses_a_request() && self.library.examples().any(is_known)
-    }
-
     /// Everything that contradicts the claims, or leaves them untested.
-    pub(super) fn problems(&self, on_kafka: bool) -> Vec<String> {
+    pub(super) fn problems(&self) -> Vec<String> {
         let (who, mut problems) = (self.library.describe(&self.settings), Vec::new());
         for (scenario, outcome) in &self.runs {
             problems.extend(match (outcome, &self.answers) {
@@ -85,20 +77,20 @@ impl Trial {
         }
         problems.dedup();
         for (anomaly, _) in self.claims().filter(|(_, claim)| **claim == Claim::Never) {
-            let runs = self.showing(anomaly).filter(|(at, _)| !self.is_due_to_unknown_producer(*at, anomaly, on_kafka));
-            let (scenarios, histories): (Vec<_>, Vec<_>) = runs.map(|(at, history)| (at.to_string(), history)).unzip();
+            let (scenarios, histories): (Vec<_>, Vec<_>) =
+                self.showing(anomaly).map(|(at, history)| (at.to_string(), history)).unzip();
             if let Some(history) = histories.first() {
                 let (name, scenarios) = (anomaly.name(), scenarios.join(", "));
                 problems.push(format!("{who}: \"never {name}\" is refuted by {scenarios}. The first:\n{history}"));
             }
         }
-        for Example { id, scenario, anomaly, needs_unknown_producer, .. } in self.examples() {
+        for Example { id, scenario, anomaly, .. } in self.examples() {
             if !self.showing(*anomaly).any(|(at, _)| at.to_string() == *scenario) {
                 problems.push(format!("{id} was not reproduced: no record is {} in {scenario}", anomaly.name()));
             }
-            let expected = if *needs_unknown_producer { Claim::Never } else { Claim::Departure((*id).to_owned()) };
+            let expected = Claim::Departure((*id).to_owned());
             if !self.claims().any(|claim| claim == (*anomaly, &expected)) {
-                problems.push(format!("{who}: the answer to '{}' is not {expected:?}", anomaly.name()));
+                problems.push(format!("{who}: the answer to '{}' does not name {id}", anomaly.name()));
             }
         }
         problems
@@ -128,4 +120,69 @@ pub(super) fn without_example(trials: &[Trial]) -> BTreeSet<String> {
         _ => None,
     });
     missing.collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::super::settings::LIBRARIES;
+    use super::Claim::{May, Never};
+    use super::*;
+
+    /// A trial of librdkafka with one run.
+    fn trial(settings: &str, claims: Option<[Claim; 3]>, outcome: anyhow::Result<Outcome>) -> Trial {
+        let library = &LIBRARIES[1];
+        let scenario = Scenario::all().find(|at| at.to_string() == "not-enough-replicas/once").unwrap();
+        Trial {
+            library,
+            settings: library.read(settings.split_whitespace()).unwrap(),
+            answers: claims.map(|claims| Answers { claims: claims.into(), repaired: Vec::new() }),
+            runs: vec![(scenario, outcome)],
+        }
+    }
+
+    /// A run in which records 0 and 1 were acknowledged.
+    fn stored(log: &[usize]) -> anyhow::Result<Outcome> {
+        let (sent, acknowledged, stored) = (vec![0, 0], [0, 1].into(), [(0, log.to_vec())].into());
+        Ok(Outcome::Finished(History { sent, acknowledged, stored, ..History::default() }))
+    }
+
+    #[test]
+    fn a_trial_passes_only_if_its_runs_finish_and_agree_with_the_claims() {
+        let departs = || Some([Never, May, Claim::Departure("client.librdkafka-one-in-flight".into())]);
+        let rejected = || Ok(Outcome::Rejected("no".into()));
+        for (settings, claims, outcome, problem) in [
+            ("", Some([Never, May, May]), stored(&[1, 0, 0]), ""),
+            ("", Some([Never, May, May]), stored(&[1]), "\"never lost\" is refuted"),
+            ("", Some([May, Never, May]), stored(&[0, 0, 1]), "\"never repeated\" is refuted"),
+            ("", Some([May, May, May]), Err(anyhow::anyhow!("stuck")), "did not finish"),
+            ("", Some([May, May, May]), rejected(), "does not start"),
+            ("", None, rejected(), ""),
+            ("", None, stored(&[0, 1]), "says it does not"),
+            ("max.in.flight=1", departs(), stored(&[1, 0]), ""),
+            ("max.in.flight=1", departs(), stored(&[0, 1]), "was not reproduced"),
+            ("max.in.flight=1", Some([Never, May, May]), stored(&[1, 0]), "does not name"),
+        ] {
+            let problems = trial(settings, claims, outcome).problems().concat();
+            assert!(problems.contains(problem) && problems.is_empty() == problem.is_empty(), "{problem}: {problems}");
+        }
+    }
+
+    #[test]
+    fn a_may_that_no_run_shows_and_a_departure_without_an_example_are_reported() {
+        let trial = trial("", Some([Claim::Departure("client.new".into()), May, May]), stored(&[0, 0, 1]));
+        assert!(matches!(&Vec::from_iter(trial.unconfirmed())[..], [one] if one.contains("'reordered'")));
+        assert_eq!(without_example(&[trial]).len(), 1);
+    }
+
+    #[test]
+    fn every_example_is_among_the_scenarios_of_its_settings() {
+        let mut count = 0;
+        for (library, example) in LIBRARIES.iter().flat_map(|one| one.examples().map(move |example| (one, example))) {
+            let settings = library.read(example.settings.split_whitespace()).unwrap();
+            let trial = Trial { library, settings, ..trial("", Some([May, May, May]), stored(&[])) };
+            assert!(trial.scenarios(|_| false).iter().any(|at| at.to_string() == example.scenario), "{example:?}");
+            count += 1;
+        }
+        assert_eq!(count, EXAMPLES.len());
+    }
 }
