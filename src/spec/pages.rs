@@ -48,6 +48,7 @@ pub(super) const PAGES: &[(&str, &str)] = pages![
     "kafka.md",
     "findings/split-fetch.md",
     "findings/share-groups.md",
+    "clients.md",
 ];
 
 /// The path and text of a page, by its path with or without `specs/`.
