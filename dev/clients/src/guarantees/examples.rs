@@ -44,3 +44,17 @@ pub(crate) const EXAMPLES: &[Example] = &[
         Lost,
     ),
 ];
+
+#[cfg(test)]
+mod tests {
+    use std::collections::BTreeSet;
+
+    use super::*;
+
+    #[test]
+    fn the_page_has_a_section_for_each_example_and_no_other() {
+        let page = include_str!("../../../../specs/clients.md");
+        let sections = page.lines().filter_map(|line| line.strip_prefix("### deviation[")?.strip_suffix(']'));
+        assert_eq!(BTreeSet::from_iter(sections), EXAMPLES.iter().map(|example| example.id).collect());
+    }
+}
