@@ -140,7 +140,7 @@ mod tests {
     fn each_departure_applies_to_its_settings_and_its_repair_escapes_all_departures() {
         const ON: (&str, &str) = (IDEMPOTENCE, "true");
         // The settings, and the departure for a lost, a repeated and a reordered record.
-        let cases: [(Client, &[(&str, &str)], &str); 13] = [
+        let cases: [(Client, &[_], &str); 13] = [
             (Client::Kafkajs, &[], "several-partitions - concurrent-sends"),
             (Client::Kafkajs, &[(ACKS, "0"), (IN_FLIGHT, "1")], "several-partitions - concurrent-sends"),
             (Client::Kafkajs, &[ON], "idempotence idempotence idempotence"),

@@ -18,7 +18,8 @@ function tellNow(...what) {
  * @param {string[]} words
  */
 async function open(topic, [bootstrap = '', timeout, ...pairs]) {
-  const settings = Object.fromEntries(pairs.map(pair => pair.split('=')).map(([key, value = '']) => [key, JSON.parse(value)]))
+  const split = pairs.map(pair => pair.split('='))
+  const settings = Object.fromEntries(split.map(([key, value = '']) => [key, JSON.parse(value)]))
   const { acks, idempotent, maxInFlightRequests, 'retry.retries': retries } = settings
   const producer = new Kafka({
     brokers: bootstrap.split(','),
