@@ -133,7 +133,7 @@ fn gaps_in_specs(sections: &[Section]) -> Vec<String> {
         let known = match section.what.as_str() {
             "rule" => id.parse::<Rule>().is_ok(),
             "invariant" => id.parse::<Invariant>().is_ok(),
-            "deviation" => section.file == "deviations.md",
+            "deviation" => ["deviations.md", "clients.md"].contains(&section.file.as_str()),
             _ => false,
         };
         if !known {

@@ -6,9 +6,10 @@ use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
 use bellwether_model::guarantees::advice::{
-    Advisor, Anomaly, Answer, Availability, Log, Possibility, Setup, Topic, availability,
+    Advisor, Anomaly, Answer, Availability, Change, Log, Possibility, Producer, Setup, Topic, availability,
 };
 use bellwether_model::kafka::Protocol;
+use bellwether_model::replication::Acks;
 
 use crate::clients::Client;
 use crate::clients::departures::{self, Departure};
@@ -70,15 +71,39 @@ pub struct Claim {
 }
 
 impl Claim {
-    /// What the real client does that refutes the claim, whatever the models say.
-    pub fn departure(&self) -> Option<&'static Departure> {
-        departures::find(self.client, &self.setup.producer, self.anomaly)
+    /// The models' answer, corrected by what the real client was seen to do.
+    ///
+    /// A remedy never makes the client lose records in a new way. It also avoids the client's own ways to cause the
+    /// anomaly, unless nothing does and the model allows the anomaly too.
+    pub fn answer(&self, advisor: &mut Advisor<'_>, protocol: Protocol) -> Answer {
+        let Claim { client, setup, anomaly } = *self;
+        let loss =
+            |producer: &Producer| departures::find(client, producer, Anomaly::Lost(Log::Topic)).map(|one| one.id);
+        let has_new_loss = |producer: &Producer| loss(producer).is_some_and(|id| Some(id) != loss(&setup.producer));
+        let departs =
+            |producer: &Producer| departures::find(client, producer, anomaly).is_some() || has_new_loss(producer);
+        let mut answer = advisor.answer_for_client(&setup, anomaly, protocol, &departs);
+        if answer.remedy.is_none() && answer.finding.is_none() && self.is_allowed_by_model(&answer) {
+            let plain = advisor.answer(&setup, anomaly, Protocol::Design).remedy;
+            let both =
+                plain.into_iter().flat_map(|changes| [changes.clone(), [changes, vec![Change::InFlight(1)]].concat()]);
+            answer.remedy = both.into_iter().find(|changes| !has_new_loss(&setup.changed(changes).producer));
+        }
+        answer
     }
 
-    /// The models' answer, corrected by what the real client was seen to do.
-    pub fn answer(&self, advisor: &mut Advisor<'_>, protocol: Protocol) -> Answer {
-        let departs = |producer: &_| departures::find(self.client, producer, self.anomaly).is_some();
-        advisor.answer_for_client(&self.setup, self.anomaly, protocol, &departs)
+    fn is_allowed_by_model(&self, answer: &Answer) -> bool {
+        answer.example.is_some() || self.anomaly == Anomaly::Lost(Log::Topic) && self.setup.producer.acks == Acks::None
+    }
+
+    /// What the real client does that causes the anomaly, although the model rules it out.
+    pub fn departure(&self, answer: &Answer) -> Option<&'static Departure> {
+        departures::find(self.client, &self.setup.producer, self.anomaly).filter(|_| !self.is_allowed_by_model(answer))
+    }
+
+    /// What the real client does that causes the anomaly even after the answer's remedy.
+    pub fn departure_after_remedy(&self, answer: &Answer) -> Option<&'static Departure> {
+        departures::find(self.client, &self.setup.changed(answer.remedy.as_ref()?).producer, self.anomaly)
     }
 }
 

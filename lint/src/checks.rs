@@ -53,6 +53,7 @@ pub enum Check {
     UncleanElection,
     OffsetsReplicationFactor,
     ClientLoss,
+    ClientDefect,
     EligibleLeaderReplicas,
     TransactionVersion,
     TransactionLog,
@@ -97,8 +98,7 @@ impl Check {
             (_, Change::Replicas(..)) => Check::ReplicationFactor,
             (_, Change::MinIsr(..)) => Check::MinInsyncReplicas,
             (_, Change::CleanElections(_)) => Check::UncleanElection,
-            (Anomaly::Lost(_), Change::AcksAll) => Check::Acks,
-            (Anomaly::Lost(_), _) => Check::ClientLoss,
+            (Anomaly::Lost(_), _) => Check::Acks,
             (Anomaly::Repeated, _) => Check::Duplicates,
             (Anomaly::Reordered, _) => Check::Reordering,
             (Anomaly::Missed, _) => Check::OffsetReset,
@@ -146,6 +146,11 @@ impl Check {
             Check::ClientLoss => (
                 "A client library loses records with these settings.",
                 "The protocol loses nothing here, but we have seen the client do so when a request fails.",
+            ),
+            Check::ClientDefect => (
+                "A client library can lose records with these settings, in special cases.",
+                "We have seen the loss, but it also takes certain calls in the application, or a defect of Kafka. The \
+                 setting that prevents it has a price, so read the reproduction before you change it.",
             ),
             Check::EligibleLeaderReplicas => (
                 "A cluster has no eligible leader replicas (KIP-966).",
@@ -234,6 +239,7 @@ impl Check {
             Check::UncleanElection => setup.topic.unclean = true,
             Check::OffsetsReplicationFactor => setup.offsets.replicas = 1,
             Check::ClientLoss => client = Client::Kafkajs,
+            Check::ClientDefect => client = Client::Librdkafka,
             Check::EligibleLeaderReplicas => setup.elr = false,
             Check::TransactionVersion => (setup.kip_890, setup.producer.transactional) = (false, true),
             Check::TransactionLog => setup.transactions.min_isr = 1,
@@ -260,7 +266,9 @@ mod tests {
             let answer = claim.answer(&mut advisor, Protocol::Kafka44);
             assert_eq!(answer.possibility, Possibility::May, "{check:?}");
             match check {
-                Check::ClientLoss => assert!(claim.departure().is_some()),
+                Check::ClientLoss | Check::ClientDefect => {
+                    assert_eq!(claim.departure(&answer).unwrap().needs_more, check == Check::ClientDefect);
+                }
                 Check::KafkaDefects => assert!(answer.finding.is_some() && answer.remedy.is_none()),
                 Check::SingleBroker => assert!(answer.example.is_some()),
                 _ => assert_eq!(Check::of(claim.anomaly, answer.remedy.unwrap()[0]), check),

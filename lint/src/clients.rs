@@ -169,7 +169,7 @@ impl Client {
         let (acks, idempotence, in_flight, idempotent_in_flight) = match self {
             Client::Java | Client::KafkaPython => (Acks::All, Idempotence::IfPossible, 5, 5),
             Client::Librdkafka => (Acks::All, Idempotence::Off, 5, 5),
-            Client::FranzGo => (Acks::All, Idempotence::On, 1, 5),
+            Client::FranzGo => (Acks::All, Idempotence::On, 1, 1),
             Client::Sarama => (Acks::One, Idempotence::Off, 5, 1),
             Client::Kafkajs => (Acks::All, Idempotence::Off, 5, u32::MAX),
         };
@@ -189,6 +189,8 @@ impl Client {
             None if producer.transactional => Idempotence::On,
             None => producer.idempotence,
         };
+        // With idempotence, franz-go retries a batch that may have been written, whatever `RecordRetries` says.
+        producer.retries |= self == Client::FranzGo && producer.idempotence == Idempotence::On;
         let in_flight = if producer.in_flight == 1 { "1" } else { SEVERAL };
         let idempotence = producer.is_idempotent().to_string();
         for (name, value) in

@@ -13,7 +13,6 @@ use bellwether_model::replication::Acks;
 use self::files::{Candidate, File, weakest};
 use crate::answers::{Claim, Guarantee};
 use crate::clients::Client;
-use crate::clients::departures::Departure;
 use crate::found::{Application, Cluster, Config, REPLICATION_FACTOR, Spelling};
 use crate::running;
 pub use crate::server::internal_name;
@@ -77,7 +76,7 @@ impl Question {
     pub fn repair(&self, answer: &Answer) -> Option<Vec<String>> {
         let of_departure = || {
             let spelled = |(name, value): &(&str, &str)| <[String; 2]>::from(self.client.spell(name, value)).join("=");
-            let repair = self.departure(answer.anomaly)?.repair;
+            let repair = self.claim(answer.anomaly).departure(answer)?.repair;
             (!repair.is_empty()).then(|| repair.iter().map(spelled).collect())
         };
         answer.remedy.as_ref().map(|changes| self.describe(changes)).or_else(of_departure)
@@ -94,9 +93,9 @@ impl Question {
         changes.iter().map(|&change| of_cluster(change).unwrap_or_else(|| of_client(change))).collect()
     }
 
-    /// How the real client departs from the model with these settings, and so causes the anomaly.
-    pub fn departure(&self, anomaly: Anomaly) -> Option<&'static Departure> {
-        Claim { client: self.client, setup: self.setup, anomaly }.departure()
+    /// The claim that the anomaly cannot happen with these settings.
+    pub fn claim(&self, anomaly: Anomaly) -> Claim {
+        Claim { client: self.client, setup: self.setup, anomaly }
     }
 
     /// Whether the cluster has this log, or the request describes it. The brokers' defaults then do not apply to it.

@@ -29,8 +29,8 @@ const STDIN: &str = "-";
 static KAFKA_WORDS: LazyLock<Regex> = LazyLock::new(|| {
     words(
         r#"kafka|acks|insync|replication.?factor|unclean|bootstrap|idempoten|messaging|binder|bindings|msk|connector|
-           converter|clusters|offset|process.roles|broker|transactional|guarantee|autocommit|in.?flight|\sisr:|
-           source\s*=\s*"\."#,
+           converter|clusters|offset|process.roles|broker|transactional|guarantee|autocommit|in.?flight|\sisr:|kraft|
+           controllerOnly|extraConfig|overrideConfiguration|source\s*=\s*"\."#,
     )
 });
 /// A file that cannot be parsed is reported only if it has one of these words.

@@ -150,7 +150,7 @@ fn answer(question: &Question, item: &Explanation<'_>) -> Value {
         "sentence": item.headline, "topics": item.group.map(|group| &group.topics),
         "brokers_down": item.group.map(|group| group.availability),
         "example": answer.example.as_ref().map(evidence::example_json),
-        "change": question.repair(answer), "departure": question.departure(answer.anomaly).map(evidence::departure_json),
+        "change": question.repair(answer), "departure": question.claim(answer.anomaly).departure(answer).map(evidence::departure_json),
         "finding": answer.finding, "on_kafka": answer.on_kafka,
         "explored": answer.explored, "faults": faults, "unexplored": unexplored, "details": item.details,
     })

@@ -1,7 +1,6 @@
 //! Turns the answers into sentences, for the terminal, the page and the JSON.
 
 use bellwether_lint::answers::{Answers, Guarantee, Scoped, TopicGroup};
-use bellwether_lint::clients::Client;
 use bellwether_lint::question::{Question, internal_name};
 use bellwether_lint::settings::{Origin, abbreviated, printable};
 use bellwether_model::guarantees::advice::{Anomaly, Answer, Availability, Finding, Log, Possibility, Topic};
@@ -149,8 +148,11 @@ fn advice(question: &Question, answer: &Answer, is_complete: bool, explained: &m
         format!("{cause} ({})", evidence::reference(&finding))
     };
     all.extend(answer.finding.map(|finding| format!("This is a defect of Apache Kafka{}.", see(finding))));
-    all.extend(question.departure(answer.anomaly).map(evidence::departure));
+    let claim = question.claim(answer.anomaly);
+    all.extend(claim.departure(answer).map(evidence::departure));
+    let remaining = claim.departure_after_remedy(answer);
     match (question.repair(answer), answer.possibility) {
+        (Some(changes), _) if remaining.is_some() => all.push(format!("To make it rarer: {}.", changes.join(", "))),
         (Some(changes), _) => all.push(format!("To rule it out: {}.", changes.join(", "))),
         (None, Possibility::May) if answer.finding.is_some() && is_complete => {
             all.push("No sensible setting rules it out, so `bellwether lint` does not fail on it.".to_owned());
@@ -159,6 +161,7 @@ fn advice(question: &Question, answer: &Answer, is_complete: bool, explained: &m
         (None, Possibility::May) if is_complete => all.push("No setting rules it out.".to_owned()),
         (None, _) => {}
     }
+    all.extend(remaining.map(evidence::departure));
     let still = if answer.remedy.is_some() { " even then" } else { "" };
     let on_kafka = |finding| format!("On Apache Kafka 4.4 it may happen{still}{}.", see(finding));
     all.extend(answer.on_kafka.map(on_kafka));
@@ -181,12 +184,6 @@ fn details(question: &Question, answer: &Answer, group: Option<&TopicGroup>) -> 
         all.extend(about_topics(question, group));
     }
     let limit = match answer.anomaly {
-        Anomaly::Lost(Log::Topic)
-            if question.client == Client::Librdkafka && question.setup.producer.is_idempotent() =>
-        {
-            "librdkafka can also report a producer's first batch as delivered although no broker took it \
-             (bellwether spec idempotence.first-sequence)."
-        }
         Anomaly::Lost(_) if answer.example.is_none() && answer.possibility == Possibility::May => {
             "Nothing is acknowledged, so nobody notices a record that does not arrive."
         }
@@ -195,8 +192,8 @@ fn details(question: &Question, answer: &Answer, group: Option<&TopicGroup>) -> 
         }
         Anomaly::Reordered if question.setup.producer.is_idempotent() && question.setup.producer.in_flight > 1 => {
             "A partition that does not know the producer may take its second batch, and then refuse the first. \
-             Kafka 4.4 does so even if the log is empty (bellwether spec idempotence.first-sequence). What the \
-             client does next was not explored."
+             Kafka 4.4 does so even if the log is empty (bellwether spec idempotence.first-sequence). For \
+             what clients do next, see `bellwether spec clients.md`."
         }
         Anomaly::Reordered => "This assumes that no request arrives after the producer has given up on it.",
         Anomaly::Twice if answer.example.as_ref().is_some_and(|example| example.model == replication::NAME) => {

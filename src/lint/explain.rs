@@ -2,7 +2,6 @@
 
 use std::fmt::Write as _;
 
-use bellwether_lint::answers::Claim;
 use bellwether_lint::checks::Check;
 use bellwether_lint::report::Finding;
 use bellwether_model::guarantees::advice::{Advisor, Answer};
@@ -18,10 +17,11 @@ pub(super) fn explain(check: Check, finding: Option<&Finding>, as_json: bool) ->
     let before = claim.map(|claim| claim.answer(&mut advisor, Protocol::Kafka44));
     // Kafka's own defects remain after any repair, so the repair is shown to hold without them.
     let repair = claim.zip(before.as_ref().and_then(|answer| answer.remedy.as_ref()));
-    let after = repair.map(|(claim, changes)| {
-        Claim { setup: claim.setup.changed(changes), ..claim }.answer(&mut advisor, Protocol::Design)
-    });
-    let departure = claim.and_then(|claim| claim.departure());
+    let after =
+        repair.map(|(claim, changes)| advisor.answer(&claim.setup.changed(changes), claim.anomaly, Protocol::Design));
+    let departure = claim
+        .zip(before.as_ref())
+        .and_then(|(claim, answer)| claim.departure(answer).or(claim.departure_after_remedy(answer)));
     if as_json {
         let all = json!({
             "command": "lint", "id": check.id(), "severity": check.severity().name(), "title": check.title(),
@@ -50,7 +50,7 @@ pub(super) fn explain(check: Check, finding: Option<&Finding>, as_json: bool) ->
     if let Some(answer) = &after {
         let defects =
             if answer.on_kafka.is_some() { ", apart from Kafka's own defects (--explain kafka-defects)" } else { "" };
-        writeln!(out, "\nAfter the repair, it happens in none of these bounds{defects}:")?;
+        writeln!(out, "\nAfter the repair, the model shows it in none of these bounds{defects}:")?;
         answer::bounds(answer).iter().try_for_each(|bound| writeln!(out, "  {bound}"))?;
         writeln!(out, "{}", answer::faults(answer))?;
     }

@@ -326,7 +326,7 @@ mod deep {
             ("kafka-python", "never never never may", "auto_offset_reset=earliest"),
             ("franz-go", "never never never never", "TransactionalID=ID"),
             ("librdkafka", "never may may may", "enable.idempotence=true"),
-            ("kafkajs", "never may may may", "idempotent=true"),
+            ("kafkajs", "may may may may", "acks=-1"),
             ("sarama", "may may may may", "Producer.RequiredAcks=WaitForAll"),
         ] {
             let (_, json) = ask(SAFE, "", &format!("--client {client}"));

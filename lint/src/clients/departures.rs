@@ -17,6 +17,8 @@ pub struct Departure {
     pub setting: &'static str,
     /// Settings with which the check saw no such anomaly, for when no change of the model's list helps.
     pub repair: &'static [(&'static str, &'static str)],
+    /// Whether the settings alone are not enough: it also takes certain calls in the application, or a defect of Kafka.
+    pub needs_more: bool,
     applies: fn(&Producer) -> bool,
 }
 
@@ -30,6 +32,7 @@ const UNCOUNTED_RETRY: Departure = Departure {
     cause: "librdkafka retries after a change of leader even with retries=0",
     setting: RETRIES,
     repair: &[],
+    needs_more: false,
     applies: |producer| !producer.retries && producer.acks != Acks::None,
 };
 
@@ -43,6 +46,7 @@ pub const ALL: &[Departure] = &[
         cause: "KafkaJS gives the sequence number of a failed request to another record",
         setting: IDEMPOTENCE,
         repair: &[(IDEMPOTENCE, "false"), (RETRIES, "0")],
+        needs_more: false,
         applies: Producer::is_idempotent,
     },
     Departure {
@@ -52,6 +56,7 @@ pub const ALL: &[Departure] = &[
         cause: "KafkaJS can skip a partition whose leader has moved when it retries a send() to several partitions",
         setting: RETRIES,
         repair: &[(ACKS, "all"), (RETRIES, "0")],
+        needs_more: true,
         applies: |producer| producer.retries,
     },
     Departure {
@@ -61,6 +66,7 @@ pub const ALL: &[Departure] = &[
         cause: "KafkaJS lets a later send() overtake one that waits for its retry",
         setting: RETRIES,
         repair: &[(RETRIES, "0")],
+        needs_more: false,
         applies: |producer| producer.retries,
     },
     // Only an idempotent producer takes its queued request back (`rd_kafka_toppar_producer_serve`).
@@ -71,6 +77,7 @@ pub const ALL: &[Departure] = &[
         cause: "librdkafka has already queued the next request when the one in flight fails",
         setting: IN_FLIGHT,
         repair: &[],
+        needs_more: false,
         applies: |producer| {
             producer.retries && producer.acks != Acks::None && !producer.is_idempotent() && producer.in_flight == 1
         },
@@ -90,6 +97,7 @@ pub const ALL: &[Departure] = &[
         cause: "librdkafka starts a new epoch after some errors, and resends batches that a broker may already have",
         setting: IDEMPOTENCE,
         repair: &[],
+        needs_more: false,
         applies: |producer| producer.is_idempotent() && !producer.transactional,
     },
     // In a transaction, Kafka refuses a batch that overtakes the first (`ProducerAppendInfo.checkSequence`).
@@ -100,12 +108,15 @@ pub const ALL: &[Departure] = &[
         cause: "librdkafka reports a partition's first batch as delivered if a broker refuses it and takes the second",
         setting: IDEMPOTENCE,
         repair: &[(IN_FLIGHT, "1")],
+        needs_more: true,
         applies: |producer| producer.is_idempotent() && !producer.transactional && producer.in_flight > 1,
     },
 ];
 
 /// The departure that lets this client cause the anomaly with these settings, if there is one.
 pub fn find(client: Client, producer: &Producer, anomaly: Anomaly) -> Option<&'static Departure> {
+    // A transaction's output appears twice if its producer repeats a record.
+    let anomaly = if anomaly == Anomaly::Twice && producer.transactional { Anomaly::Repeated } else { anomaly };
     ALL.iter().find(|one| one.client == client && one.anomalies.contains(&anomaly) && (one.applies)(producer))
 }
 

@@ -1,13 +1,13 @@
 //! Judges producers and consumers, on a cluster that loses nothing.
 
-use bellwether_model::guarantees::advice::{Anomaly, Change, Log, Setup};
+use bellwether_model::guarantees::advice::{Anomaly, Answer, Change, Log, Setup};
 
 use super::findings::{Problem, consequence, present, written};
 use super::replication::Home;
 use super::values::is_certain;
 use super::{Judge, is_problem};
 use crate::answers::Claim;
-use crate::checks::{Check, SAFE};
+use crate::checks::{Check, SAFE, Severity};
 use crate::clients;
 use crate::found::{Application, Config, Unread};
 use crate::settings::{Entry, Notes, printable};
@@ -126,7 +126,10 @@ impl<'a> Judge<'a> {
         let groups: Vec<&[Change]> = if answer.remedy.is_some() { own.chunks(together).collect() } else { vec![&[]] };
         let mut reported = Vec::new();
         for changes in groups {
-            if self.problem(subject, config, claim, changes).is_some_and(|problem| self.findings.add(problem)) {
+            if self
+                .problem(subject, config, (claim, &answer), changes)
+                .is_some_and(|problem| self.findings.add(problem))
+            {
                 reported.extend(changes);
             }
         }
@@ -138,10 +141,10 @@ impl<'a> Judge<'a> {
         &mut self,
         subject: &Subject<'a>,
         config: &'a Config,
-        claim: Claim,
+        (claim, answer): (Claim, &Answer),
         changes: &[Change],
     ) -> Option<Problem<'a>> {
-        let (departure, anomaly) = (claim.departure(), claim.anomaly);
+        let (departure, anomaly) = (claim.departure(answer), claim.anomaly);
         let changed = changes.iter().filter_map(|change| Some(claim.client.setting(*change)?.0));
         let names: Vec<&str> = departure.map_or_else(|| changed.collect(), |departure| vec![departure.setting]);
         let sources: Vec<_> = names.iter().filter_map(|name| subject.source(name)).collect();
@@ -158,14 +161,23 @@ impl<'a> Judge<'a> {
         if let Some(departure) = departure {
             cause += &format!(", with which {} (bellwether spec {})", departure.cause, departure.id);
         }
-        // No change of the model's helps against some departures, and `Check::of` then goes by the anomaly alone.
-        let check = Check::of(anomaly, changes.first().copied().unwrap_or(Change::Idempotence));
+        let check = match (departure, anomaly) {
+            (Some(departure), Anomaly::Lost(_)) if departure.needs_more => Check::ClientDefect,
+            (Some(_), Anomaly::Lost(_)) => Check::ClientLoss,
+            // Without a change, `Check::of` goes by the anomaly alone.
+            _ => Check::of(anomaly, changes.first().copied().unwrap_or(Change::Idempotence)),
+        };
         let reorders = Claim { anomaly: Anomaly::Reordered, ..claim };
         let repaired = Claim { setup: claim.setup.changed(changes), ..reorders };
         let also_reorders = anomaly == Anomaly::Repeated
             && is_problem(&self.ask(&reorders, &config.place))
             && !is_problem(&self.ask(&repaired, &config.place));
-        let severity = self.severity(check, anomaly);
+        let fix = subject.fix(changes, departure.filter(|_| changes.is_empty()).map_or(&[], |one| one.repair));
+        // A warning that nobody can act on would stay forever.
+        let severity = match self.severity(check, anomaly) {
+            Severity::Warning if fix.is_none() => Severity::Note,
+            severity => severity,
+        };
         Some(Problem {
             check,
             severity,
@@ -178,8 +190,7 @@ impl<'a> Judge<'a> {
                 consequence(&claim)
             },
             cause,
-            fix: subject
-                .fix(changes, departure.filter(|_| changes.is_empty()).map_or(&[], |departure| departure.repair)),
+            fix,
         })
     }
 }

@@ -122,3 +122,23 @@ fn a_producer_that_would_not_start_gets_a_warning() {
         ["warning[invalid-producer] set retries=10"]
     );
 }
+
+#[test]
+fn a_clients_own_defects_neither_hide_its_settings_nor_come_from_a_repair() {
+    let librdkafka =
+        |more: &str, required: &[Guarantee]| producer(&format!("metadata.broker.list=k\n{more}"), required);
+    assert_eq!(librdkafka("acks=all", &[]), ["warning[duplicates] set enable.idempotence=true and max.in.flight=1"]);
+    assert_eq!(librdkafka("enable.idempotence=true", &[]), ["warning[client-defect] set max.in.flight=1"]);
+    assert_eq!(
+        librdkafka("enable.idempotence=true", &[Guarantee::NoLoss]),
+        ["error[client-defect] set max.in.flight=1"]
+    );
+    assert_eq!(librdkafka("enable.idempotence=true\nmax.in.flight=1", &[]), NONE);
+
+    let kafkajs = |text: &str| errors(&[("producer.properties", text)]);
+    assert_eq!(kafkajs("maxInFlightRequests=1\nacks=1"), ["acks producer.properties:2 set acks=-1"]);
+    assert_eq!(
+        kafkajs("idempotent=true"),
+        ["client-loss producer.properties:1 set idempotent=false and retry.retries=0"]
+    );
+}
