@@ -1,6 +1,74 @@
-//! To be written.
+//! Reports the lines that can lose a record and that no other reader has understood.
+//!
+//! Many programs have their own keys for acks and for replication, and their own formats. `outline` and `text` list the
+//! keys of any document, and `signs` decides which of them are Kafka's. A program's defaults are not known here, so
+//! everything that is reported is partial.
 
-use crate::found::Found;
-use crate::repository::Repository;
+pub(super) mod keys;
+mod outline;
+pub(super) mod part;
+pub(super) mod signs;
+#[cfg(test)]
+mod tests;
+mod text;
+mod topics;
+pub(super) mod values;
 
-pub(super) fn read(_: &Repository, _: &mut Found) {}
+use std::sync::LazyLock;
+
+use regex_automata::meta::Regex;
+
+use self::keys::{before_any, has_word};
+use self::part::{Hit, Part, title, visit};
+use self::signs::About;
+use crate::clients::{ACKS, Client};
+use crate::found::{Application, Config, Found, Spelling};
+use crate::repository::{Repository, words};
+use crate::settings::Entry;
+
+const REQUIRED_ACKS: &str = "request.required.acks required.acks required.ack require.acks";
+
+static WORDS: LazyLock<Regex> = LazyLock::new(|| words(r"acks|(required|producer|kafka)\W*_?ack\b|\back\W?\s*[:=]"));
+
+pub(super) fn read(repository: &Repository, found: &mut Found) {
+    visit(repository, &WORDS, &found.understood_lines(), classify, |part, hits| {
+        found.applications.extend(hits.iter().filter_map(|hit| producer(part, hit)));
+    });
+    topics::read(repository, found);
+}
+
+/// Also says whether the name alone shows that the key is a producer's.
+fn classify(key: &str) -> Option<(&str, bool)> {
+    let of_producer = before_any(key, REQUIRED_ACKS).or_else(|| before_any(key, "producer.ack kafka.ack").map(|_| key));
+    of_producer.map(|prefix| (prefix, true)).or_else(|| Some((before_any(key, "acks acks.config")?, false)))
+}
+
+fn producer(part: &Part<'_>, hit: &Hit<'_, bool>) -> Option<Application> {
+    let (entry, words) = values::translated(&part.resolver.resolved(hit.entry, ACKS));
+    // A switch turns on some other kind of acknowledgement.
+    if ["true", "false"].contains(&&*entry.word()) || !is_of_kafka(part, hit.prefix, &entry, hit.kind) {
+        return None;
+    }
+    let spelling = Spelling::new(move |key, value| {
+        let own = words.iter().find(|(java, _)| *java == value).map_or(value, |(_, own)| own);
+        (key.to_owned(), own.to_owned())
+    });
+    let config = Config { is_partial: true, ..Config::new(entry.place()?, vec![entry.clone()], spelling) };
+    Some(Application {
+        name: format!("the producer in {}", title(part.document, hit.prefix)),
+        cluster: part.cluster(hit.prefix),
+        client: Client::Java,
+        producer: Some(config),
+        consumer: None,
+    })
+}
+
+/// Whether a client's setting with a name that other systems have too is Kafka's. `entry` has Java's name and value.
+pub(super) fn is_of_kafka(part: &Part<'_>, prefix: &str, entry: &Entry, is_of_producer: bool) -> bool {
+    let is_of_client = is_of_producer || has_word(prefix, "producer") || has_word(prefix, "consumer");
+    let is_acks = entry.key == ACKS && ["0", "1", "-1", "all"].contains(&&*entry.word());
+    part.signs.nearby(prefix, About::Client).unwrap_or_else(|| match part.signs.anywhere(About::Client) {
+        Some(is_named) => is_named && (is_of_client || is_acks),
+        None => is_of_client && is_acks,
+    })
+}

@@ -1,0 +1,192 @@
+//! Reports the settings of replication that no reader has understood: as topics if they are a topic's, else as unread.
+
+use std::cell::LazyCell;
+use std::collections::{HashMap, HashSet};
+use std::sync::LazyLock;
+
+use regex_automata::meta::Regex;
+
+use super::keys::{before, before_any, has_word, listed, scope, split_last};
+use super::part::{Hit, Part, title, visit};
+use super::signs::About;
+use super::text::COMMAND;
+use crate::checks::SAFE;
+use crate::clients;
+use crate::found::{Cluster, Config, Found, REPLICATION_FACTOR, Spelling, Topic};
+use crate::repository::{Repository, words};
+use crate::server::{MIN_ISR, UNCLEAN};
+use crate::settings::{Entry, printable};
+use crate::source::Place;
+
+/// How sure it is that a key with some name is Kafka's setting.
+#[derive(Clone, Copy, PartialEq)]
+enum Name {
+    /// Only Kafka has it.
+    Unique,
+    Common,
+    /// It counts only next to a topic's partitions.
+    Vague,
+}
+
+const NAMES: [(&str, &str, Name); 4] = [
+    ("min.insync.replicas min.insync.replica min.isr", MIN_ISR, Name::Unique),
+    ("unclean.leader.election.enable unclean.leader.election.enabled unclean.leader.election", UNCLEAN, Name::Unique),
+    ("replication.factor replica.factor", REPLICATION_FACTOR, Name::Common),
+    ("replication replicas replica.count replication.count", REPLICATION_FACTOR, Name::Vague),
+];
+/// With one of these before its name, a setting is the brokers'. How many brokers there are is not known here.
+const OF_BROKERS: &str = "offsets.topic transaction.state.log coordinator.state.topic";
+
+static WORDS: LazyLock<Regex> =
+    LazyLock::new(|| words("in.?sync|min.?isr|unclean|replication|replica.?factor|partition"));
+/// The topics in which Confluent's products keep licences, metrics and their own state, and no application's records.
+static HOUSEKEEPING: LazyLock<Regex> = LazyLock::new(|| {
+    words(
+        r"(confluent.(topic|license|balancer|command|metrics|monitoring|telemetry|support|reporters|metadata|tier|
+          cluster.link|durability)|control.?center|timestamps.topic|logging.processing|metrics?.(reporter|topic)|sample.store)[\w.-]{0,40}$",
+    )
+});
+static REDPANDA_IMAGE: LazyLock<Regex> = LazyLock::new(|| words(r"(redpandadata|vectorized)/redpanda\b"));
+
+/// What the other keys of a scope say about it.
+#[derive(Default, Clone, Copy)]
+struct Neighbours<'a> {
+    name: Option<&'a Entry>,
+    names_topic: bool,
+    has_partitions: bool,
+    /// Brokers have `num.partitions` too.
+    has_num_partitions: bool,
+}
+
+pub(super) fn read(repository: &Repository, found: &mut Found) {
+    let mut clusters: HashMap<_, Option<Cluster>> = HashMap::new();
+    for cluster in &found.clusters {
+        let only = clusters.entry(cluster.config.place.file.clone()).or_insert_with(|| Some(cluster.clone()));
+        only.take_if(|only| only.name != cluster.name);
+    }
+    // One line can hold a client's setting and a topic's, as in JSON without line breaks.
+    let mut understood = found.understood_lines();
+    let of_clients = found.applications.iter().flat_map(|both| both.producer.iter().chain(&both.consumer));
+    let of_clients =
+        of_clients.flat_map(|config| &config.entries).filter(|entry| clients::NAMES.contains(&&*entry.key));
+    of_clients.filter_map(Entry::place).for_each(|place| _ = understood.remove(place));
+    let of_others = found.configs().flat_map(|config| &config.entries).filter(|entry| classify(&entry.key).is_some());
+    understood.extend(of_others.filter_map(Entry::place).cloned());
+
+    let on_redpanda = repository.documents().filter(|document| REDPANDA_IMAGE.is_match(&*document.text));
+    let on_redpanda = LazyCell::new(|| on_redpanda.map(|document| &document.place.file).collect::<HashSet<_>>());
+    let (first, mut unread) = (found.topics.len(), Vec::new());
+    visit(repository, &WORDS, &understood, classify, |part, hits| match clusters.get(&part.document.place.file) {
+        None if on_redpanda.contains(&part.document.place.file) => {}
+        only => report(part, hits, only.and_then(Option::as_ref), found, &mut unread),
+    });
+    // A variable needs no report of its own if a topic takes its value.
+    let entries = found.topics[first..].iter().flat_map(|topic| &topic.config.entries);
+    let judged: HashSet<Place> = entries.filter_map(Entry::place).cloned().collect();
+    for entry in unread {
+        if let Some(place) = entry.place().filter(|place| !judged.contains(place)) {
+            let (key, value) = (printable(entry.written_key()), printable(entry.value.trim()));
+            found.unread(place, format!("{key} is '{value}', but its cluster or topic was not recognised."));
+        }
+    }
+}
+
+fn classify(key: &str) -> Option<(&str, (&'static str, Name))> {
+    let found = NAMES.iter().find_map(|(names, name, kind)| Some((before_any(key, names)?, (*name, *kind))));
+    found.filter(|(prefix, _)| !HOUSEKEEPING.is_match(prefix))
+}
+
+/// `only` is the only cluster of the part's file.
+fn report(
+    part: &Part<'_>,
+    hits: Vec<Hit<'_, (&'static str, Name)>>,
+    only: Option<&Cluster>,
+    found: &mut Found,
+    unread: &mut Vec<Entry>,
+) {
+    let (neighbours, mut positions) = (neighbours(part.entries), HashMap::<&str, usize>::new());
+    let with_replicas = hits.iter().filter(|hit| hit.kind.0 == REPLICATION_FACTOR);
+    let with_replicas: HashSet<&str> = with_replicas.map(|hit| scope(hit.prefix)).collect();
+    for Hit { entry, prefix, kind: (name, kind) } in hits {
+        let own = neighbours.get(scope(prefix)).copied().unwrap_or_default();
+        let of_brokers = before_any(prefix, OF_BROKERS).is_some();
+        let has_partitions = own.has_partitions || own.has_num_partitions && with_replicas.contains(scope(prefix));
+        let names_topic = own.names_topic || has_word(prefix, "topic") || has_word(&part.document.name, "topic");
+        let about = if names_topic { About::Topic } else { About::Replication };
+        let is_kafkas = part.signs.nearby(prefix, about).unwrap_or_else(|| match part.signs.anywhere(about) {
+            _ if kind == Name::Unique || of_brokers => true,
+            Some(true) => names_topic || has_partitions || scope(prefix).is_empty(),
+            Some(false) => false,
+            None => names_topic,
+        });
+        if !is_kafkas || kind == Name::Vague && !(names_topic && has_partitions) {
+            continue;
+        }
+        let entry = part.resolver.resolved(entry, name);
+        let is_single = only.is_some_and(|cluster| cluster.brokers == Some(1));
+        if of_brokers || !names_topic && !has_partitions {
+            unread.extend((!is_single && !is_harmless(&entry)).then_some(entry));
+            continue;
+        }
+        // A second value starts another topic, so that it cannot hide the first.
+        let earlier = positions.get(scope(prefix)).map(|nth| &mut found.topics[*nth].config.entries);
+        if let Some(entries) = earlier.filter(|entries| entries.iter().all(|other| other.key != name)) {
+            entries.push(entry);
+            continue;
+        }
+        // Next to a cluster, a command that names no other host runs against that cluster.
+        let is_local = |address: &String| ["localhost", "127.0.0.1", "$"].iter().any(|host| address.starts_with(host));
+        let cluster = match part.cluster(prefix).filter(|address| only.is_none() || !is_local(address)) {
+            None if is_single => continue,
+            named => named.or_else(|| only?.addresses.first().cloned()),
+        };
+        let named = own.name.map(|name| part.resolver.resolved(name, "").value).or_else(|| name_in(scope(prefix)));
+        let name = named
+            .map_or_else(|| format!("the topics in {}", title(part.document, prefix)), |name| format!("topic {name}"));
+        let place = entry.place().unwrap_or(&part.document.place).clone();
+        let config = Config { is_partial: true, ..Config::new(&place, vec![entry], Spelling::prefixed("")) };
+        positions.insert(scope(prefix), found.topics.len());
+        found.topics.push(Topic { name, cluster, config });
+    }
+}
+
+fn neighbours(entries: &[Entry]) -> HashMap<&str, Neighbours<'_>> {
+    let mut all: HashMap<&str, Neighbours<'_>> = HashMap::new();
+    for entry in entries {
+        let key = &entry.key;
+        if let Some(prefix) = before_any(key, "topic topic.name") {
+            let own = all.entry(scope(prefix)).or_default();
+            (own.names_topic, own.name) = (true, Some(entry));
+        }
+        if let Some(prefix) = before_any(key, "entity.name name") {
+            all.entry(scope(prefix)).or_default().name.get_or_insert(entry);
+        }
+        let kind = before_any(key, "entity.type kind type").or_else(|| before(key, COMMAND));
+        if let Some(prefix) = kind.filter(|_| !entry.value.contains(' ') && has_word(&entry.value, "topic")) {
+            all.entry(scope(prefix)).or_default().names_topic = true;
+        }
+        if let Some(prefix) = before(key, "num.partitions") {
+            all.entry(scope(prefix)).or_default().has_num_partitions = true;
+        } else if let Some(prefix) = before_any(key, "partitions partition.count partitions.count partition") {
+            all.entry(scope(prefix)).or_default().has_partitions = true;
+        }
+    }
+    all
+}
+
+/// `orders` for the scope `kafka.topics.orders`.
+fn name_in(scope: &str) -> Option<String> {
+    let (list, name) = split_last(scope);
+    let is_name = before_any(list, "topics topic").is_some() && !scope.ends_with(']');
+    (is_name && !listed("default defaults", name)).then(|| name.to_owned())
+}
+
+/// Whether the value is at least as strong as that of the safe cluster, or leaves the choice to the cluster.
+fn is_harmless(entry: &Entry) -> bool {
+    let at_least = |least| entry.word().parse::<u32>().is_ok_and(|number| number >= least);
+    match entry.key.as_str() {
+        REPLICATION_FACTOR => at_least(SAFE.topic.replicas) || entry.word() == "-1",
+        MIN_ISR => at_least(SAFE.topic.min_isr),
+        _ => entry.word() == SAFE.topic.unclean.to_string(),
+    }
+}
