@@ -3,11 +3,14 @@
 //! Many systems have a replication factor, and some have acks. The nearest sign counts.
 
 use std::collections::{BTreeSet, HashMap};
+use std::sync::LazyLock;
 
 use super::keys::{ancestors, before, before_any, listed, scope, split_last, words_of};
 use crate::settings::Entry;
 use crate::source::{Document, Format};
 
+/// Words that stand for Kafka, besides those that contain its name.
+const KAFKA: &str = "msk strimzi confluent confluentinc ksql ksqldb sarama kcat";
 /// Other message brokers and protocols, which may have topics and acks of their own.
 const BROKERS: &str = "pulsar bookkeeper nats jetstream rabbit rabbitmq amqp activemq artemis jms mqtt rocketmq nsq \
                        celery fluvio iggy pubsub tcp";
@@ -46,10 +49,16 @@ enum System {
 
 impl System {
     fn of(word: &str) -> Option<System> {
-        let others = [(BROKERS, System::Broker), (REDPANDA, System::Redpanda), (STORES, System::Store)];
-        let is_kafka =
-            word.contains("kafka") || listed("msk strimzi confluent confluentinc ksql ksqldb sarama kcat", word);
-        if is_kafka { Some(System::Kafka) } else { others.iter().find(|(list, _)| listed(list, word)).map(|row| row.1) }
+        static ALL: LazyLock<HashMap<&str, System>> = LazyLock::new(|| {
+            let lists = [
+                (KAFKA, System::Kafka),
+                (BROKERS, System::Broker),
+                (REDPANDA, System::Redpanda),
+                (STORES, System::Store),
+            ];
+            lists.into_iter().flat_map(|(list, system)| list.split(' ').map(move |word| (word, system))).collect()
+        });
+        if word.contains("kafka") { Some(System::Kafka) } else { ALL.get(word).copied() }
     }
 
     fn all_in(text: &str) -> impl Iterator<Item = System> {

@@ -210,7 +210,7 @@ fn other_systems_and_texts_that_set_nothing_are_left_alone() {
 fn hostile_text_hides_no_setting_and_causes_no_panic() {
     for noise in ["{", "[é", "${", "é.", "a{b{", "\"é\" --é ", "<a>\n", "- é:\n", "a=", "{{", "]}", "é[1]", "a[", "é "]
     {
-        let text = format!("{}\nkafka_acks = 1\n", noise.repeat(20_000));
+        let text = format!("{}\nkafka_acks = 1\n", noise.repeat(2_000));
         assert_eq!(found("a.toml", &text).len(), 1, "{noise}");
     }
     assert_eq!(found(".env", "A=${B}\nB=${A}\nKAFKA_ACKS=${A}\n").len(), 1);

@@ -109,7 +109,8 @@ impl<'a> Scanner<'a> {
                     self.count += 1;
                     self.command = Some(self.count);
                 }
-                let is_message = ["echo ", "printf "].iter().any(|name| statement.trim_start().starts_with(name));
+                let is_message =
+                    statement.split_whitespace().take(4).any(|word| listed("echo printf", word.trim_matches(QUOTES)));
                 if !is_message || statement.contains(['>', '|']) || statement.contains(" --") {
                     self.statement(statement, start);
                 }
@@ -170,7 +171,18 @@ impl<'a> Scanner<'a> {
                         let end = value.strip_prefix('"').and_then(|inside| inside.find('"'));
                         length = rest.len() - end.map_or(0, |end| value.len() - end - 2);
                     }
-                    Some(value) => self.emit(word, first_value(value), offset + at + length),
+                    Some(value) => {
+                        self.emit(word, first_value(value), offset + at + length);
+                        // A name holds no pairs, even if it has a colon.
+                        if listed("name key", word) && value.starts_with(QUOTES) {
+                            length = rest.len()
+                                - value
+                                    .trim_start_matches(QUOTES)
+                                    .strip_prefix(first_value(value))
+                                    .unwrap_or(value)
+                                    .len();
+                        }
+                    }
                     None if self.command.is_some() => self.emit(COMMAND, word, offset + at + length),
                     None => {}
                 }
