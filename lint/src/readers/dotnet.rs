@@ -18,8 +18,8 @@ use crate::settings::{Entry, printable};
 use crate::source::{Document, Format, Node, Place, without_sample_ending};
 
 const BASE: &str = "appsettings.json";
-/// `AspireKafkaProducerExtensions` binds `Producer:Config` below this section, and then `Producer:NAME:Config`. The same
-/// goes for consumers.
+/// `AspireKafkaProducerExtensions` binds `Producer:Config` below this section, and then `Producer:NAME:Config`. The
+/// same goes for consumers.
 const ASPIRE: &str = "aspire:confluent:kafka:";
 /// How many sections above a section are searched.
 const MAX_ANCESTORS: usize = 8;
@@ -81,7 +81,10 @@ fn is_dotnet(document: &Document) -> bool {
         // Other frameworks nest variables with `__` too, but write them in capitals with `_` between words.
         Format::Variables => keys().any(|key| {
             let name = key.rsplit_once("__").or(key.rsplit_once(':')).map(|(_, name)| name.to_ascii_lowercase());
-            let is_ours = |name: String| Property::of(&name).is_some() && (name != "acks" || key.ends_with("Acks"));
+            let is_ours = |name: String| {
+                let has_role = Property::of(&name).is_some_and(|property| property.role.is_some());
+                has_role && (name != "acks" || key.ends_with("Acks")) || name == "bootstrapservers"
+            };
             name.is_some_and(is_ours) || key.starts_with("ASPNETCORE_") || key == "DOTNET_ENVIRONMENT"
         }),
         _ => false,
@@ -142,7 +145,8 @@ fn address<'a>(sections: &'a Sections, path: &str) -> Option<&'a Entry> {
 fn roles(sections: &Sections) -> BTreeMap<&str, Vec<Role>> {
     let of_section = |path: &str, section: &Section| {
         let properties: Vec<Property> = section.values.keys().filter_map(|name| Property::of(name)).collect();
-        let name = path.rsplit(':').find(|name| name.contains("producer") || name.contains("consumer"));
+        let nearest = || path.rsplit(':').find(|name| name.contains("producer") || name.contains("consumer"));
+        let name = path.strip_prefix(ASPIRE).map_or_else(nearest, |rest| rest.split(':').next());
         let named: Vec<Role> =
             Role::BOTH.into_iter().filter(|role| name.is_some_and(|name| name.contains(role.name()))).collect();
         let is_kafkas = path.contains("kafka")
@@ -155,14 +159,15 @@ fn roles(sections: &Sections) -> BTreeMap<&str, Vec<Role>> {
         let shown: Vec<Role> =
             Role::BOTH.into_iter().filter(|role| properties.iter().any(|one| one.role == Some(*role))).collect();
         // `ConsumerConfig` inherits `Acks` from `ClientConfig`, and librdkafka's consumer does not use it.
-        let is_bound = path.starts_with(ASPIRE) || named == [Role::Consumer] && is_config(section);
+        let is_bound =
+            path.starts_with(ASPIRE) || named == [Role::Consumer] && shown == Role::BOTH && is_config(section);
         Some(if shown.is_empty() || is_bound { named } else { shown })
     };
     sections.iter().filter_map(|(path, section)| Some((path.as_str(), of_section(path, section)?))).collect()
 }
 
-/// Whether all keys are Confluent.Kafka's. If not, the section is bound to a class of the application, whose code builds
-/// the client's settings.
+/// Whether all keys are Confluent.Kafka's. If not, the section is bound to a class of the application, whose code
+/// builds the client's settings.
 fn is_config(section: &Section) -> bool {
     section.values.keys().all(|name| Property::of(name).is_some())
 }

@@ -69,6 +69,6 @@ pub(super) fn is_of_kafka(part: &Part<'_>, prefix: &str, entry: &Entry, is_of_pr
     let is_acks = entry.key == ACKS && ["0", "1", "-1", "all"].contains(&&*entry.word());
     part.signs.nearby(prefix, About::Client).unwrap_or_else(|| match part.signs.anywhere(About::Client) {
         Some(is_named) => is_named && (is_of_client || is_acks),
-        None => is_of_client && is_acks,
+        None => is_acks && (is_of_client || part.signs.address(prefix).is_some()),
     })
 }

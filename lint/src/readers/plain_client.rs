@@ -187,7 +187,8 @@ fn read_list(repository: &Repository, document: &Document, found: &mut Found) {
             entry.place().inspect(|place| found.explain(place));
             resolver.resolved(entry, &entry.key)
         };
-        let entries = of_role.chain(misplaced).map(resolve).collect();
+        let is_unset = |entry: &Entry| entry.is(TRANSACTIONAL_ID) && listed("null none ~", &entry.word());
+        let entries = of_role.chain(misplaced).map(resolve).filter(|entry| !is_unset(entry)).collect();
         // A container's variables are for a program whose code may add settings.
         Config { is_partial: document.text.is_empty(), ..Config::new(&document.place, entries, spelling.clone()) }
     };

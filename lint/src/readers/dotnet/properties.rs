@@ -33,9 +33,10 @@ const JUDGED: [(&str, &str, &[Member]); 10] = [
 /// librdkafka's other keys for these settings, which only a dictionary can have.
 const ALIASES: [(&str, &str); 3] = [("request.required.acks", ACKS), (RETRIES, RETRIES), (IN_FLIGHT, IN_FLIGHT)];
 
-const OF_PRODUCERS: &str = "EnableBackgroundPoll EnableDeliveryReports DeliveryReportFields MessageTimeoutMs Partitioner \
-    CompressionLevel CompressionType TransactionTimeoutMs EnableGaplessGuarantee QueueBufferingMaxMessages \
-    QueueBufferingMaxKbytes QueueBufferingBackpressureThreshold LingerMs BatchNumMessages StickyPartitioningLingerMs";
+const OF_PRODUCERS: &str = "EnableBackgroundPoll EnableDeliveryReports DeliveryReportFields MessageTimeoutMs \
+    Partitioner CompressionLevel CompressionType TransactionTimeoutMs EnableGaplessGuarantee \
+    QueueBufferingMaxMessages QueueBufferingMaxKbytes QueueBufferingBackpressureThreshold \
+    LingerMs BatchNumMessages StickyPartitioningLingerMs";
 const OF_CONSUMERS: &str = "GroupId GroupInstanceId GroupProtocolType GroupRemoteAssignor ConsumeResultFields \
     PartitionAssignmentStrategy SessionTimeoutMs HeartbeatIntervalMs CoordinatorQueryIntervalMs MaxPollIntervalMs \
     AutoCommitIntervalMs QueuedMinMessages QueuedMaxMessagesKbytes FetchWaitMaxMs FetchQueueBackoffMs FetchMaxBytes \

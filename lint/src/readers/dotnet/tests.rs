@@ -51,13 +51,14 @@ fn librdkafkas_defaults_apply_and_the_repairs_remove_the_warnings() {
         consumer(&[r#""EnableAutoCommit": false"#, r#""AutoOffsetReset": 0"#]),
         ["offset-reset:5 set In:AutoOffsetReset=1"]
     );
-    assert_eq!(consumer(&[r#""EnableAutoCommit": false"#, r#""AutoOffsetReset": 1"#, r#""Acks": 0"#]).len(), 2);
+    assert_eq!(consumer(&[r#""EnableAutoCommit": false"#, r#""AutoOffsetReset": 1"#]), NONE);
 }
 
 #[test]
 fn a_consumers_section_has_no_producer_although_it_can_have_acks() {
     let members = [r#""Acks": "Leader""#, r#""EnableAutoCommit": false"#, r#""AutoOffsetReset": "Error""#];
     assert_eq!(warnings(&json("Kafka:Consumer", &members)), NONE);
+    assert_eq!(warnings(&json("Kafka:Consumer:Retry", &members[..1]))[0], "acks:2 set Kafka:Consumer:Retry:Acks=All");
 }
 
 #[test]
@@ -108,10 +109,7 @@ fn variables_override_settings_that_live_elsewhere() {
         findings(&[(".env", "PORT=1\nKafka__Producer__Acks=Leader\n")], Severity::Warning),
         ["acks .env:2 set Kafka__Producer__Acks=All"]
     );
-    assert_eq!(
-        findings(&[(".env", "Out__BootstrapServers=a\nOut__Acks=All\nOut__MaxInFlight=1\n")], Severity::Warning).len(),
-        1
-    );
+    assert_eq!(findings(&[(".env", "In__BootstrapServers=a\nIn__GroupId=g\n")], Severity::Warning), NONE);
 }
 
 #[test]
@@ -123,6 +121,7 @@ fn aspire_binds_the_shared_section_before_that_of_a_connection() {
         aspire(&[r#""DisableMetrics": true"#, named]),
         ["duplicates:3 set Aspire:Confluent:Kafka:Producer:orders:Config:EnableIdempotence=true"]
     );
+    assert!(aspire(&[r#""consumer-log": {"Config": {"Acks": "None"}}"#])[0].starts_with("acks:2"));
     assert_eq!(aspire(&[r#""Acks": "Leader""#]), ["ignored-setting:2"]);
 }
 

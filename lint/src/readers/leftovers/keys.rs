@@ -32,8 +32,8 @@ pub(in crate::readers) fn before_any<'a>(key: &'a str, names: &str) -> Option<&'
 
 /// `topics[0]` for the prefix `topics[0].config.`.
 pub(in crate::readers) fn scope(prefix: &str) -> &str {
-    let unwrapped = |prefix: &_| before_any(*prefix, WRAPPERS);
-    trimmed(std::iter::successors(Some(prefix), unwrapped).take(4).last().unwrap_or(prefix))
+    let unwrapped = std::iter::successors(Some(prefix), |prefix| before_any(prefix, WRAPPERS));
+    trimmed(unwrapped.take(4).last().unwrap_or(prefix))
 }
 
 fn trimmed(prefix: &str) -> &str {

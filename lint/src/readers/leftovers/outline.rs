@@ -11,8 +11,7 @@ use crate::repository::Repository;
 use crate::settings::Entry;
 use crate::source::{Document, Format, Node, Place, Value, without_sample_ending};
 
-/// Top-level keys of documents that describe settings instead of setting them: APIs, schemas and dashboards.
-const DESCRIPTIONS: &str = "openapi swagger asyncapi definitions $defs panels dashboard __inputs";
+/// Names of files and folders that hold translations.
 const TRANSLATIONS: &str = "i18n l10n locale locales lang langs translation translations";
 /// How far the next word of a value may be from the last one in the file.
 const MAX_GAP: usize = 1 << 10;
@@ -82,22 +81,26 @@ fn is_text(document: &Document) -> bool {
     }
 }
 
-/// Whether the document holds notes, a log or translations.
+/// Whether the document holds notes or a log.
 fn is_prose(document: &Document) -> bool {
     let is_setting = |line: &str| {
         let key = line.split_once('=').map(|(key, _)| key.trim_end());
         line.trim().is_empty() || line.starts_with('#') || key.is_some_and(|key| !key.contains(char::is_whitespace))
     };
     let name = without_sample_ending(&document.name).to_ascii_lowercase();
-    let folder = document.folder.file_name().unwrap_or_default().to_string_lossy();
     [".txt", ".out", ".log"].iter().any(|ending| name.ends_with(ending)) && !document.text.lines().all(is_setting)
-        || listed(TRANSLATIONS, &folder)
-        || words_of(&name).first().is_some_and(|word| listed(TRANSLATIONS, word))
 }
 
+/// A service can have such a name too, so this rules out only values that look like labels.
+fn may_be_translation(document: &Document) -> bool {
+    let folder = document.folder.file_name().unwrap_or_default().to_string_lossy();
+    listed(TRANSLATIONS, &folder) || words_of(&document.name).first().is_some_and(|word| listed(TRANSLATIONS, word))
+}
+
+/// Whether the part describes settings instead of setting them, as an API, a schema or a dashboard does.
 fn is_description(part: &Node) -> bool {
-    part.fields().iter().any(|(key, node)| listed(DESCRIPTIONS, key) && (key.ends_with("api") || node.text().is_none()))
-        || part.get("swagger").is_some() && part.get("paths").is_some()
+    ["openapi", "swagger", "asyncapi"].iter().any(|key| part.text_at(key).is_some_and(|version| version.contains('.')))
+        || ["panels", "dashboard.panels"].iter().any(|path| part.at(path).is_some_and(|list| !list.items().is_empty()))
         || part.text_at("$schema").is_some_and(|address| address.contains("json-schema.org"))
         || part.text_at("type") == Some("object") && part.get("properties").is_some()
         || part.text_at("kind").is_some_and(|kind| listed("CustomResourceDefinition PrometheusRule", kind))
@@ -194,6 +197,8 @@ impl Walk<'_> {
             rest = &rest[1 + usize::from(pair.is_some())..];
             pairs.extend(pair);
         }
-        self.entries.drain(..).chain(pairs).collect()
+        let has_labels = may_be_translation(self.document);
+        let is_label = |value: &str| has_labels && value.starts_with(char::is_uppercase);
+        self.entries.drain(..).chain(pairs).filter(|entry| !is_label(&entry.value)).collect()
     }
 }

@@ -17,11 +17,11 @@ const BROKERS: &str = "pulsar bookkeeper nats jetstream rabbit rabbitmq amqp act
 /// Redpanda has Kafka's clients, but replicates in its own way.
 const REDPANDA: &str = "redpanda redpandadata rpk";
 /// Systems that have a replication factor and no topics, and words from their settings.
-const STORES: &str = "cassandra scylla scylladb cql cqlsh keyspace strategy hdfs dfs hadoop hbase ozone kudu loki mimir \
-                      cortex tempo pyroscope thanos ring ingester distributor alertmanager victoria victoriametrics \
-                      vmcluster vminsert vmselect solr qdrant weaviate yugabyte yb arangodb aerospike influx influxdb \
-                      zeebe camunda pinot druid garage ipfs hazelcast ignite nebula janusgraph clickhouse doris \
-                      starrocks tarantool rethinkdb ravendb portworx longhorn ceph";
+const STORES: &str = "cassandra scylla scylladb cql cqlsh keyspace strategy hdfs dfs hadoop hbase ozone kudu loki \
+                      mimir cortex tempo pyroscope thanos ring ingester distributor alertmanager victoria \
+                      victoriametrics vmcluster vminsert vmselect solr qdrant weaviate yugabyte yb arangodb \
+                      aerospike influx influxdb zeebe camunda pinot druid garage ipfs hazelcast ignite nebula \
+                      janusgraph clickhouse doris starrocks tarantool rethinkdb ravendb portworx longhorn ceph";
 /// Keys whose values say which program is meant.
 const IDENTITIES: &str = "image repository type kind class driver provider plugin chart apiversion command";
 /// Keys whose values say where a cluster is. The first ones are Kafka's own.

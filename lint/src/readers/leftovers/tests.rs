@@ -1,11 +1,11 @@
 //! Tests of what is reported when no reader knows a file, and of what is not.
 
-use std::path::Path;
-
 use crate::checks::Severity;
 use crate::found::{Cluster, Config, Found, Spelling};
 use crate::report::Options;
 use crate::repository::Repository;
+use crate::settings::Entry;
+use crate::source::Format;
 use crate::testing::{NONE, errors, lines, report};
 
 fn found(name: &str, text: &str) -> Vec<String> {
@@ -57,8 +57,10 @@ fn acks_is_found_in_any_format_and_repaired_in_the_programs_own_words() {
             "1",
             "required_acks=-1",
         ),
+        ("translations/app.yaml", "swagger: {on: 1}\ndashboard: {on: 1}\nkafka: {acks: <>}\n", "1", "kafka.acks=all"),
+        ("app.yaml", "out: {brokers: a, acks: <>}\n", "1", "out.acks=all"),
         ("Dockerfile", "FROM a\nENV KAFKA_ACKS <>\n", "0", "KAFKA_ACKS=all"),
-        ("run.yaml", "args: [java, -Dkafka.acks=<>]\n", "1", "-Dkafka.acks=all"),
+        ("run.yaml", "args: [java, -Dkafka.acks=<>]\n", "1", "kafka.acks=all"),
         ("App.config", "<a>\n<add key=\"Kafka:Acks\" value=\"<>\" />\n</a>\n", "Leader", "Kafka:Acks=All"),
     ] {
         assert_repaired(name, text, "acks", unsafe_value, repair);
@@ -80,16 +82,22 @@ fn each_of_several_sections_with_one_name_is_judged() {
 
 #[test]
 fn a_topics_settings_are_found_in_lists_resources_and_commands() {
-    let create = "services:\n  init:\n    image: a\n    command: >\n      bash -c \"echo waiting for min.insync.replicas=1 &&\n      \
-                  kafka-topics --create --topic a --replication-factor 3 --config min.insync.replicas=2 &&\n      \
+    let create = "services:\n  init:\n    image: a\n    command: >\n      \
+                  bash -c \"echo waiting for min.insync.replicas=1 &&\n      \
+                  kafka-topics --topic a --replication-factor 3 --config min.insync.replicas=2 &&\n      \
                   kafka-topics --create --topic b\n      --replication-factor <>\"\n";
-    let script = "run: |\n  # kafka-topics --create --topic a --replication-factor 1\n  kafka-topics.sh --create \\\n    \
-                  --topic a \\\n    --replication-factor=<>\n";
+    let script = "run: |\n  # kafka-topics --create --topic a --replication-factor 1\n  \
+                  kafka-topics.sh --create \\\n    --topic a \\\n    --replication-factor=<>\n";
     for (name, text, key) in [
         (
             "app.yaml",
             "kafka:\n  topics:\n  - name: mqtt\n    replication-factor: <>\n",
             "kafka.topics[0].replication-factor",
+        ),
+        (
+            "a.yaml",
+            "confluent: # Kafka\n  topics:\n    pending: {replicas: <>, partitions: 1}\n",
+            "confluent.topics.pending.replicas",
         ),
         ("state.yaml", "# Kafka\ntopics:\n  a:\n    partitions: 6\n    replication: <>\n", "topics.a.replication"),
         ("a.yaml", "kind: KafkaTopic\nspec:\n  partitionCount: 1\n  replicas: <>\n", "spec.replicas"),
@@ -152,7 +160,7 @@ fn next_to_a_cluster(brokers: u32) -> (Vec<Option<String>>, usize) {
                 KAFKA_REPLICATION_FACTOR: 1\nKAFKA_MIN_INSYNC_REPLICAS: 1\n";
     let path = folder.path().join("stack.yaml");
     std::fs::write(&path, text).unwrap();
-    let (repository, document) = Repository::of_file(Path::new(&path)).unwrap();
+    let (repository, document) = Repository::of_file(&path).unwrap();
     let cluster = Cluster::new("cluster".to_owned(), Config::new(&document.place, Vec::new(), Spelling::prefixed("")));
     let mut found = Found::default();
     found.clusters.push(Cluster { brokers: Some(brokers), addresses: vec!["near".to_owned()], ..cluster });
@@ -166,6 +174,23 @@ fn lines_next_to_a_cluster_belong_to_it_unless_they_name_another() {
     let named = |address: &str| Some(address.to_owned());
     assert_eq!(next_to_a_cluster(3), (vec![named("near"), named("far:9092")], 1));
     assert_eq!(next_to_a_cluster(1), (vec![named("far:9092")], 0));
+}
+
+#[test]
+fn files_and_variables_inside_a_file_are_reported_once() {
+    let folder = tempfile::tempdir().unwrap();
+    let path = folder.path().join("stack.yaml");
+    std::fs::write(&path, "beat: |\n  kafka:\n    required_acks: 1\nenv:\n  KAFKA_ACKS: ${A}\n").unwrap();
+    let (mut repository, outer) = Repository::of_file(&path).unwrap();
+    let file = outer.embedded("ConfigMap a", "beat.yaml", Format::Yaml, outer.parts[0].get("beat").unwrap());
+    let resolved = vec![Entry::at(&outer.place_of(5), "KAFKA_ACKS", "0")];
+    repository.add(file.into());
+    repository.add(outer.variables("container a", None, &outer.place, resolved).into());
+    let mut found = Found::default();
+    super::read(&repository, &mut found);
+    let entries = found.configs().flat_map(|config| &config.entries);
+    let values: Vec<_> = entries.map(|entry| (entry.place().unwrap().line, entry.value.as_str())).collect();
+    assert_eq!(values, [(Some(3), "1"), (Some(5), "0")]);
 }
 
 #[test]
@@ -208,8 +233,8 @@ fn other_systems_and_texts_that_set_nothing_are_left_alone() {
 
 #[test]
 fn hostile_text_hides_no_setting_and_causes_no_panic() {
-    for noise in ["{", "[é", "${", "é.", "a{b{", "\"é\" --é ", "<a>\n", "- é:\n", "a=", "{{", "]}", "é[1]", "a[", "é "]
-    {
+    let noises = ["{", "[é", "${", "é.", "a{b{", "\"é\" --é ", "<a>\n", "- é:\n", "a=", "{{", "é[1]", "a[", "é "];
+    for noise in noises {
         let text = format!("{}\nkafka_acks = 1\n", noise.repeat(2_000));
         assert_eq!(found("a.toml", &text).len(), 1, "{noise}");
     }

@@ -193,6 +193,7 @@ impl<'a> Scanner<'a> {
     }
 
     fn emit(&mut self, key: &'a str, value: &'a str, end: usize) {
+        let key = key.strip_prefix("-D").unwrap_or(key);
         let command = self.command.map(|number| format!("[{number}]")).unwrap_or_default();
         self.pairs.push(Pair { path: joined(&(self.path.clone() + &command), key), key, value, end });
     }

@@ -42,8 +42,9 @@ static WORDS: LazyLock<Regex> =
 /// The topics in which Confluent's products keep licences, metrics and their own state, and no application's records.
 static HOUSEKEEPING: LazyLock<Regex> = LazyLock::new(|| {
     words(
-        r"(confluent.(topic|license|balancer|command|metrics|monitoring|telemetry|support|reporters|metadata|tier|
-          cluster.link|durability)|control.?center|timestamps.topic|logging.processing|metrics?.(reporter|topic)|sample.store)[\w.-]{0,40}$",
+        r"(confluent.(license|balancer|command|metrics|monitoring|telemetry|support|reporters|metadata|tier|durability|
+          cluster.link)|control.?center|timestamps.topic|logging.processing|metrics?.reporter|
+          sample.store)[\w.-]{0,40}$|confluent.topic.$",
     )
 });
 static REDPANDA_IMAGE: LazyLock<Regex> = LazyLock::new(|| words(r"(redpandadata|vectorized)/redpanda\b"));

@@ -16,8 +16,10 @@ const MAX_STEPS: usize = 8;
 /// Words that declare a setting or leave it unset.
 const NO_VALUES: &str = "null nil string str int integer number long short bool boolean optional any list map object";
 
+type Values = &'static [&'static str];
+
 /// Each setting's values in the Java client, and the words that other programs have for them.
-const VOCABULARIES: [(&str, &[&str], &[&[&str]]); 2] = [
+const VOCABULARIES: [(&str, Values, &[Values]); 2] = [
     (
         ACKS,
         &["0", "1", "all"],

@@ -54,7 +54,7 @@ fn the_keys_or_the_name_of_the_file_decide_whose_defaults_apply() {
         ["client-loss producer.json:2 set idempotent=false"]
     );
     assert_eq!(
-        warnings("c.yaml", "bootstrap_servers: a:9092\ngroup_id: g\n"),
+        warnings("c.yaml", "bootstrap_servers: a:9092\ngroup_id: g\ntransactional_id: null\n"),
         ["offset-reset c.yaml set auto_offset_reset=earliest"]
     );
     assert_eq!(
@@ -99,8 +99,9 @@ fn minus_one_as_a_default_is_read_as_the_rest_of_the_file_shows() {
 
 #[test]
 fn blocks_in_an_applications_file_are_judged_one_by_one() {
-    let text = "app:\n  kafka:\n    producers:\n      orders:\n        acks: all\n        enable.idempotence: false\n      \
-                mqtt:\n        acks: 1\n    consumer:\n      auto-offset-reset: newest\n      retries: ${N}\n";
+    let text = "app:\n  kafka:\n    producers:\n      orders:\n        acks: all\n        \
+                enable.idempotence: false\n      mqtt:\n        acks: 1\n    \
+                consumer:\n      auto-offset-reset: newest\n      retries: ${N}\n";
     assert_eq!(
         warnings("app.yaml", text),
         [
