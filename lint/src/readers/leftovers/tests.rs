@@ -75,8 +75,8 @@ fn a_value_of_acks_whose_meaning_is_not_certain_is_unread() {
 }
 
 #[test]
-fn each_of_several_sections_with_one_name_is_judged() {
-    let text = "[[outputs.kafka]]\nacks = 1\n[[outputs.kafka]]\nacks = -1\n[[outputs.nats]]\nacks = 0\n";
+fn each_of_several_sections_with_one_name_has_its_own_neighbours() {
+    let text = "[[out]]\nacks = 1\ntype = kafka\n[[out]]\nacks = -1\ntype = kafka\n[[out]]\nacks = 0\ntype = nats\n";
     assert_eq!(found("agent.conf", text), ["acks agent.conf:2 set acks=all"]);
 }
 
