@@ -28,9 +28,9 @@ const STDIN: &str = "-";
 /// A file without any of these words is parsed only if another file refers to it.
 static KAFKA_WORDS: LazyLock<Regex> = LazyLock::new(|| {
     words(
-        r#"kafka|acks|insync|replication.?factor|unclean|bootstrap|idempoten|messaging|binder|bindings|msk|connector|
-           converter|clusters|offset|process.roles|broker|transactional|guarantee|autocommit|in.?flight|\sisr:|kraft|
-           controllerOnly|extraConfig|overrideConfiguration|source\s*=\s*"\."#,
+        r#"kafka|acks|in.?sync|min.?isr|replica(tion|.?factor)|partitions|unclean|bootstrap|idempoten|messaging|binder|
+           bindings|msk|connector|converter|clusters|offset|process.roles|broker|transactional|guarantee|autocommit|
+           in.?flight|\sisr:|kraft|controllerOnly|extraConfig|overrideConfiguration|source\s*=\s*"\."#,
     )
 });
 /// A file that cannot be parsed is reported only if it has one of these words.

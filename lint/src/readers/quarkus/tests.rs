@@ -267,7 +267,7 @@ fn a_file_in_a_config_map_has_defaults_only_if_it_defines_the_channel() {
 fn an_automatic_commit_includes_records_that_smallrye_has_only_fetched() {
     let warnings = |value: &str| {
         let text = full(&format!("IN.a.topic=t\nIN.a.auto.offset.reset=earliest\nIN.a.enable.auto.commit={value}"));
-        crate::testing::findings(&[("shop.properties", &text)], crate::checks::Severity::Warning)
+        findings(&[("shop.properties", &text)], Severity::Warning)
     };
     assert_eq!(
         warnings("true"),
