@@ -7,6 +7,7 @@
 mod bitnami;
 mod charts;
 mod files;
+pub(super) mod paths;
 mod releases;
 mod signs;
 #[cfg(test)]
@@ -29,6 +30,8 @@ struct Values {
     variant: Option<String>,
     /// Where values would be added.
     place: Place,
+    /// The keys below `place` under which the first value would be added, such as `values.` in a release of Flux.
+    path: String,
     /// Later ones win.
     layers: Vec<Node>,
     /// Sources of more values that could not be read, each with a sentence that says why.
@@ -39,7 +42,8 @@ struct Values {
 
 impl Values {
     fn new(place: &Place, layers: Vec<Node>) -> Values {
-        Values { name: None, variant: None, place: place.clone(), layers, unread: Vec::new(), is_patch: false }
+        let (place, path) = (place.clone(), String::new());
+        Values { name: None, variant: None, place, path, layers, unread: Vec::new(), is_patch: false }
     }
 
     fn merged(&self) -> Node {

@@ -10,6 +10,7 @@ mod tests;
 
 use std::collections::HashSet;
 use std::path::Path;
+use std::sync::Arc;
 
 use self::pools::Pools;
 use super::helm::trees::{
@@ -49,6 +50,8 @@ impl Kind {
 struct Resource {
     kind: Kind,
     node: Node,
+    /// The file that defines it. A patch moves the places in `node`.
+    file: Arc<str>,
     /// Whether this is a patch for a resource that was not found.
     is_patch: bool,
 }
@@ -56,7 +59,7 @@ struct Resource {
 impl Resource {
     fn of(node: &Node) -> Option<Resource> {
         let kind = Kind::of(node.text_at("kind")?)?;
-        let resource = Resource { kind, node: node.clone(), is_patch: false };
+        let resource = Resource { kind, node: node.clone(), file: node.place.file.clone(), is_patch: false };
         // Other operators use the same kinds.
         let version = node.text_at("apiVersion")?;
         let looks_right = kind == Kind::Pool || node.at("spec.kafka").is_some() || resource.cluster().is_some();
@@ -74,7 +77,7 @@ impl Resource {
         self.node.get("metadata")?.get(group)?.get(key)?.text()
     }
 
-    /// The cluster that this is, or belongs to. Without its spaces, the same template gives the same address.
+    /// The name of the cluster that this is, or belongs to. `{{ .name }}` and `{{$.name}}` give the same result.
     fn cluster(&self) -> Option<String> {
         let name = if self.kind == Kind::Kafka { self.name() } else { self.metadata("labels", "strimzi.io/cluster")? };
         Some(name.replace([' ', ','], "").replace("$.", "."))
@@ -109,12 +112,12 @@ pub(super) fn read(repository: &Repository, found: &mut Found) {
             files.push((document, own));
         }
     }
-    let overlays = kustomize::overlays(repository, files.iter().map(|(document, _)| *document), found);
+    let overlays = kustomize::overlays(repository, found);
     for (_, own) in &mut files {
         own.retain(|resource| !overlays.patches.contains(&resource.node.place));
     }
 
-    let mut pools = Pools::default();
+    let (mut pools, before) = (Pools::default(), found.clusters.len());
     files.iter().for_each(|(_, own)| pools.add_file(own));
     add_pools_beside_named_files(repository, &files, &overlays.patches, &mut pools);
     for resource in files.iter().flat_map(|(_, own)| own) {
@@ -131,6 +134,12 @@ pub(super) fn read(repository: &Repository, found: &mut Found) {
     }
     for (nth, (folder, own)) in overlays.results.iter().enumerate() {
         read_overlay(nth, folder, own, found);
+    }
+    // The size matters only to a cluster that is taken for development.
+    if found.clusters[before..].iter().any(|cluster| cluster.brokers == Some(1)) {
+        for place in &overlays.stray_sizes {
+            found.unread(place, "This patch resizes a node pool that was not found.");
+        }
     }
 }
 
@@ -175,7 +184,7 @@ fn add_pools_beside_named_files(
     }
 }
 
-/// Definitions of resources describe settings, and a package of the operator shows examples. Neither sets any.
+/// The operator's CRDs and its OLM package mention settings, in descriptions and examples, but set none.
 fn is_installation(part: &Node) -> bool {
     match part.text_at("kind") {
         Some("CustomResourceDefinition") => {
@@ -206,12 +215,11 @@ fn cluster(resource: &Resource, pooled: Option<Option<u32>>, suffix: &str, found
     let place = &node.at(CLUSTER_CONFIG).or(node.at("spec.kafka")).unwrap_or(node).place;
     // Kubernetes rejects a cluster without listeners, so this is a part of one.
     let is_part = node.at("spec.kafka.listeners").is_none() && template_at(node, "spec.kafka.listeners").is_none();
-    let is_patch = resource.is_patch || ["patch", "overlay"].iter().any(|word| node.place.file.contains(word));
     let zookeeper = given(node, "spec.zookeeper")
         .filter(|_| resource.metadata("annotations", "strimzi.io/kraft") != Some("enabled"));
     let brokers = brokers(resource, pooled, zookeeper.is_some());
     let has = |name| settings.entries.iter().any(|entry| entry.key == name && entry.place().is_some());
-    if is_part && !is_patch && !(has(MIN_ISR) && has(REPLICAS)) && settings.unread.is_empty() {
+    if is_part && !resource.is_patch && !(has(MIN_ISR) && has(REPLICAS)) && settings.unread.is_empty() {
         let why = "This is only a part of a Kafka resource, since it has no listeners. The rest was not found.";
         settings.unread.push((place.clone(), why.to_owned()));
     }

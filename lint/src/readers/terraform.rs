@@ -39,8 +39,12 @@ const MAX_ALIASES: usize = 100;
 static RESOURCES: LazyLock<Regex> = LazyLock::new(|| {
     words(
         r#"(resource\s+"?|")(aws_msk_(cluster|configuration|serverless_cluster|topic)|[a-z_]*kafka_topic)
-           ("\s*[:"a-z]|\s)|source\s*=\s*"[^"\n]*(msk|kafka)|kafka_version"#,
+           ("\s*[:"a-z]|\s)|source\s*=\s*"[^"\n]*(msk|kafka)|kafka_version|kafka\.strimzi\.io|chart\s*=\s*"[^"\n]*kafka""#,
     )
+});
+/// Matches a `terragrunt.hcl` whose module seems to create a cluster or a topic.
+static TERRAGRUNT: LazyLock<Regex> = LazyLock::new(|| {
+    words(r#"source\s*=\s*"[^"\n]*(msk|kafka)([-_](cluster|topics?))?(\.git)?["/?]|kafka_version|broker_nodes"#)
 });
 static LOCAL_CALL: LazyLock<Regex> = LazyLock::new(|| words(r#"source\s*=\s*"\."#));
 /// A map or a file that was evaluated can also hold a client's settings, which are not read here.
@@ -63,6 +67,8 @@ pub(super) fn read(repository: &Repository, found: &mut Found) {
         files.insert(path.to_string_lossy().replace(std::path::MAIN_SEPARATOR, "/").into());
         if document.name.ends_with(".tf.json") && RESOURCES.is_match(text) {
             found.unread(&document.place, "Terraform's JSON syntax is not read.");
+        } else if document.name == "terragrunt.hcl" && TERRAGRUNT.is_match(text) {
+            found.unread(&document.place, "Terragrunt's inputs are not applied to the module.");
         } else if document.format != Format::Hcl {
             continue;
         } else if document.name.contains(".tfvars") {

@@ -18,7 +18,7 @@ use super::Values;
 use super::trees::{Collected, entry, explain_all, given, ignore, ignore_all, is_template, template_at, without};
 use crate::found::{Cluster, Config, Found, REPLICATION_FACTOR, Spelling, Topic};
 use crate::server::{MIN_ISR, OFFSETS_REPLICAS, REPLICAS, TRANSACTIONS_MIN_ISR, TRANSACTIONS_REPLICAS, UNCLEAN};
-use crate::settings::Entry;
+use crate::settings::{Entry, Origin};
 use crate::source::{Node, Place};
 use crate::version::Version;
 
@@ -62,6 +62,8 @@ fn path_of(role: &str, key: &str) -> String {
 /// One installation of the chart.
 struct Installation<'a> {
     values: Node,
+    /// What a repair writes before the chart's keys. Empty unless there are no values to add them to.
+    path: &'a str,
     version: Option<ChartVersion>,
     /// The version that the files name. Without one, the newest that has the keys in use.
     release: Release,
@@ -73,7 +75,8 @@ pub(super) fn read(source: &Values, version: Option<ChartVersion>, found: &mut F
     source.unread.iter().for_each(|(place, why)| found.unread(place, why));
     let values = source.merged();
     let release = version.as_ref().map_or_else(|| versions::newest_for(&values), |version| version.release);
-    let mut chart = Installation { values, version, release, found };
+    let path = if values.fields().is_empty() { &*source.path } else { "" };
+    let mut chart = Installation { values, path, version, release, found };
     chart.ignore_unknown_values();
 
     let (roles, brokers) = chart.brokers();
@@ -86,13 +89,16 @@ pub(super) fn read(source: &Values, version: Option<ChartVersion>, found: &mut F
     // Other values for the same release make other clusters, so its topics need an address that only this one has.
     let address = format!("helm/{}", chart.found.clusters.len());
 
-    let mut configs = Vec::new();
-    for role in roles {
+    let config_of = |chart: &mut Installation, role| {
         let (settings, place, spelling) = chart.settings(role);
         let is_partial = brokers != Some(1) && settings.report(chart.found) || !is_complete;
-        configs.push(Config { is_partial, ..Config::new(&place, settings.entries, spelling) });
+        Config { is_partial, ..Config::new(&place, settings.entries, spelling) }
+    };
+    let mut configs: Vec<Config> = roles.into_iter().map(|role| config_of(&mut chart, role)).collect();
+    if brokers != Some(1) && chart.has_controllers() && chart.text("controller.controllerOnly") == Some("true") {
+        let own = config_of(&mut chart, CONTROLLER);
+        configs.push(chart.decided_by_controllers(own, &configs[0]));
     }
-    configs.extend(configs.first().and_then(|of_brokers| chart.with_separate_controllers(of_brokers)));
     for config in configs {
         let addresses = chart.addresses(source.name.as_deref()).into_iter().chain([address.clone()]).collect();
         let (version, zookeeper) = (chart.kafka_version(), chart.zookeeper());
@@ -108,6 +114,10 @@ impl Installation<'_> {
 
     fn has_roles(&self) -> bool {
         self.release >= WITH_ROLES
+    }
+
+    fn has_controllers(&self) -> bool {
+        self.has_roles() && (self.release >= WITHOUT_ZOOKEEPER || self.text("kraft.enabled") != Some("false"))
     }
 
     /// What a sentence calls the chart.
@@ -128,9 +138,8 @@ impl Installation<'_> {
         known.extend(NAMED_SETTINGS.iter().filter(|_| !self.has_roles()).map(|(key, _)| key));
         ignore_all(&without(&self.values, &known), &format!("{} has no such value", self.name()), self.found);
 
-        let mut counts = ["replicaCount", "controller.replicaCount"];
-        counts.rotate_left(usize::from(self.has_roles()));
-        let [used, unused] = counts;
+        let (old, new) = ("replicaCount", "controller.replicaCount");
+        let (used, unused) = if self.has_roles() { (new, old) } else { (old, new) };
         if let Some(count) = given(&self.values, unused).filter(|_| self.text(used).is_none()) {
             ignore(&entry(unused, count), &format!("{} counts its brokers with {used}", self.name()), self.found);
         }
@@ -145,13 +154,12 @@ impl Installation<'_> {
             count.filter(|_| !is_scaled && template_at(&self.values, &path).is_none())
         };
         if !self.has_roles() {
-            // Values that ask for more replicas get their number of brokers when the chart is installed.
+            // If the values ask for several replicas, the number of brokers must come from somewhere else.
             let needs_more = NAMED_SETTINGS.iter().any(|(key, _)| self.text(key).is_some_and(|text| text != "1"));
             return (vec![NO_ROLE], count(NO_ROLE, (!needs_more).then_some(1)));
         }
-        let has_controllers = self.release >= WITHOUT_ZOOKEEPER || self.text("kraft.enabled") != Some("false");
         let combined = match self.text("controller.controllerOnly") {
-            _ if !has_controllers => Some(0),
+            _ if !self.has_controllers() => Some(0),
             Some("true") => Some(0),
             Some(text) if is_template(text) => None,
             _ => count(CONTROLLER, Some(3)),
@@ -165,17 +173,21 @@ impl Installation<'_> {
         (roles, combined.zip(separate).map(|(one, other)| one.saturating_add(other)).filter(|count| *count > 0))
     }
 
-    /// The brokers' settings, changed by what only the controllers are given. Controllers elect leaders and create
-    /// topics with their own settings (`ConfigurationControlManager` and `ControllerServer` in Kafka).
-    fn with_separate_controllers(&mut self, of_brokers: &Config) -> Option<Config> {
-        (self.has_roles() && self.text("controller.controllerOnly") == Some("true")).then_some(())?;
-        let (settings, ..) = self.settings(CONTROLLER);
-        let last = |entries: &[Entry], name| entries.iter().rfind(|entry| entry.key == name).cloned();
-        let own = [UNCLEAN, REPLICAS, MIN_ISR].into_iter().filter_map(|name| {
-            last(&settings.entries, name).filter(|own| Some(own) != last(&of_brokers.entries, name).as_ref())
-        });
-        let entries = [of_brokers.entries.clone(), own.collect()].concat();
-        (entries.len() > of_brokers.entries.len()).then(|| Config { entries, ..of_brokers.clone() })
+    /// The brokers' settings, except for those that dedicated controllers decide (see `server_properties::controllers`).
+    fn decided_by_controllers(&self, own: Config, of_brokers: &Config) -> Config {
+        let has_elr = self.kafka_version().is_none_or(|(version, _)| version.elr_level() > 0);
+        let defaults = [(REPLICAS, "1"), (UNCLEAN, "false"), (MIN_ISR, "1")];
+        let is_decided = |key: &str| [REPLICAS, UNCLEAN].contains(&key) || key == MIN_ISR && has_elr;
+        let mut entries = of_brokers.entries.clone();
+        for (key, value) in defaults.into_iter().filter(|(key, _)| is_decided(key)) {
+            entries.push(Entry::default_of("a controller, which decides this setting", key, value));
+        }
+        entries.extend(own.entries.iter().filter(|entry| is_decided(&entry.key)).cloned());
+        if !has_elr && !entries.iter().any(|entry| entry.key == MIN_ISR) {
+            // The brokers are blamed for this default.
+            entries.push(Entry { origin: Origin::Other(BROKER.to_owned()), ..Entry::default_of(OWNER, MIN_ISR, "1") });
+        }
+        Config { entries, ..own }
     }
 
     /// The names of its services (`common.names.fullname`).

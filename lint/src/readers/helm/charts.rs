@@ -36,8 +36,8 @@ pub(super) fn is_kafka(chart: &str) -> bool {
     chart.rsplit('/').next() == Some("kafka")
 }
 
-/// Whether a version belongs to some other chart called Kafka. Bitnami's reached 1.0 in 2018.
-pub(super) fn is_young(version: &str) -> bool {
+/// Such a version belongs to some other chart called Kafka, because Bitnami's reached 1.0 in 2018.
+pub(super) fn is_before_1_0(version: &str) -> bool {
     version.trim_start_matches(['~', '^', 'v']).starts_with("0.")
 }
 
@@ -51,7 +51,7 @@ impl Reader<'_> {
         VALUES_FILES.iter().find_map(|name| self.load(&folder.join(name)))
     }
 
-    /// `Some` if the folder holds a copy of Bitnami's chart.
+    /// `Some` if the folder holds a copy of Bitnami's chart, with its version if that is known.
     fn copy_in(&self, folder: &Path) -> Option<Option<ChartVersion>> {
         let chart = self.load(&folder.join(CHART_FILE))?;
         let origin = ["home", "icon", "sources", "maintainers"].into_iter().filter_map(|key| chart.get(key));
@@ -115,6 +115,9 @@ impl Reader<'_> {
             let copy = normalised(&folder.join(source.strip_prefix("file://").unwrap_or("charts/kafka")));
             let mut own = below(values, key);
             own.place = all.get(key).map_or(&dependency.place, |node| &node.place).clone();
+            if all.get(key).is_some() {
+                own.path.clear();
+            }
             let mut version = dependency.get("version").and_then(ChartVersion::of);
             if let Some(copied) = self.copy_in(&copy) {
                 let defaults = self.own_values(&copy);
@@ -122,7 +125,7 @@ impl Reader<'_> {
                 own.layers.splice(..0, defaults);
                 version = copied;
             } else if copy.is_dir()
-                || dependency.text_at("version").is_some_and(is_young)
+                || dependency.text_at("version").is_some_and(is_before_1_0)
                 || !source.contains("bitnami") && !signs::are_bitnamis(&own.merged(), true)
             {
                 continue;
@@ -172,6 +175,7 @@ impl Reader<'_> {
 /// The values for a subchart.
 fn below(values: &Values, key: &str) -> Values {
     let mut own = values.clone();
+    own.path = format!("{key}.");
     own.layers = values.layers.iter().filter_map(|layer| layer.get(key)).cloned().collect();
     let whole = own.layers.iter().filter(|layer| layer.text().is_some_and(is_template)).map(|layer| &layer.place);
     let templates = values.layers.iter().filter_map(|layer| template_at(layer, key)).chain(whole);

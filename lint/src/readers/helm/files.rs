@@ -8,6 +8,7 @@ use std::sync::Arc;
 
 use super::bitnami::may_matter;
 use super::charts::{CHART_FILE, Chart, REQUIREMENTS_FILE, VALUES_FILES};
+use super::paths::is_ignored;
 use super::{Reader, Values, signs};
 use crate::repository::files_in;
 use crate::source::{Document, Format, Node, without_sample_ending};
@@ -32,17 +33,18 @@ impl Reader<'_> {
             documents.sort_by_key(|document| !VALUES_FILES.contains(&&*document.name));
             // Values that only change a number have none of Kafka's words, so they are not among the documents.
             let is_searched = documents.iter().any(|document| !named.contains(&document.place));
-            let has_values = documents.iter().any(|one| one.name.contains("values") || is_manifest(&one.name));
+            let has_values = documents.iter().any(|one| one.name.contains("values") || is_chart_file(&one.name));
             let known: HashSet<&str> = documents.iter().map(|document| document.name.as_str()).collect();
             let is_more = |path: &PathBuf| {
                 let name = path.file_name().unwrap_or_default().to_string_lossy();
-                name.contains("values") && Format::of(&name) == Some(Format::Yaml) && !known.contains(&*name)
+                Format::of(&name) == Some(Format::Yaml) && !known.contains(&*name) && !is_ignored(path)
             };
             let more = if is_searched && has_values { files_in(folder) } else { Vec::new() };
             let more: Vec<Arc<Document>> = more
                 .into_iter()
                 .filter(is_more)
                 .filter_map(|path| self.repository.load(&path, Format::Yaml).ok()?)
+                .filter(|document| document.name.contains("values") || document.text.contains("replicaCount"))
                 .collect();
             let chart = self.chart_above(folder);
             for document in documents.iter().copied().chain(more.iter().map(|document| &**document)) {
@@ -60,7 +62,7 @@ impl Reader<'_> {
 
     fn file(&mut self, document: &Document, chart: Option<&Path>) {
         let is_beside = chart == Some(&*document.folder);
-        if is_beside && is_manifest(&document.name) {
+        if is_beside && is_chart_file(&document.name) {
             // A chart without values installs its dependencies with their defaults.
             if !VALUES_FILES.iter().any(|name| document.folder.join(name).is_file()) {
                 self.install(&Chart::Local(document.folder.clone()), Values::new(&document.place, Vec::new()));
@@ -94,8 +96,15 @@ impl Reader<'_> {
         };
         match base.filter(is_ours) {
             Some(base) => self.install(&Chart::Unknown(is_named_kafka), overlay(document, own, Some(base))),
-            None => self.by_content(document),
+            None => self.by_content(document) || self.resizing(document, own),
         };
+    }
+
+    /// A file of any name that sets the number of Kafka's nodes is judged on top of the `values.yaml` beside it.
+    fn resizing(&mut self, document: &Document, own: &Node) -> bool {
+        let base = signs::counts_roles(own).then(|| self.own_values(&document.folder)).flatten();
+        let base = base.filter(|base| signs::are_bitnamis(base, false) && !document.name.contains("values"));
+        base.is_some() && self.install(&Chart::Unknown(false), overlay(document, own, base))
     }
 
     fn by_content(&mut self, document: &Document) -> bool {
@@ -104,7 +113,7 @@ impl Reader<'_> {
     }
 }
 
-fn is_manifest(name: &str) -> bool {
+fn is_chart_file(name: &str) -> bool {
     [CHART_FILE, REQUIREMENTS_FILE].contains(&name)
 }
 

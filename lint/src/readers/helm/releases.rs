@@ -1,13 +1,13 @@
 //! Reads the resources and files that install a chart: Flux, Argo CD, helmfile, Kustomize and k3s.
 
 use std::collections::HashMap;
-use std::path::{Path, PathBuf};
+use std::path::Path;
 
 use super::bitnami::{ChartVersion, may_matter};
-use super::charts::{CHART_FILE, Chart, VALUES_FILES, is_bitnamis, is_kafka, is_young};
+use super::charts::{CHART_FILE, Chart, VALUES_FILES, is_before_1_0, is_bitnamis, is_kafka};
+use super::paths::find;
 use super::trees::{MAX_PATH, TEMPLATE, given, is_template, mapping, merged, nested, template_at};
 use super::{Reader, Values, signs};
-use crate::repository::normalised;
 use crate::settings::printable;
 use crate::source::{Document, Format, Node, Value};
 
@@ -27,7 +27,7 @@ enum Source {
     FilesOfChart,
     /// Like Helm's `--set`: a list of names and values, or a mapping.
     Parameters,
-    /// References to ConfigMaps, Secrets or encrypted files.
+    /// References to ConfigMaps, Secrets, encrypted files or helmfile's templates.
     Elsewhere,
 }
 
@@ -89,7 +89,14 @@ const TOOLS: [Tool; 6] = [
         chart: &["chart"],
         repository: &[],
         version: &["version"],
-        values: &[("values", Source::Files), ("secrets", Source::Elsewhere), ("set", Source::Parameters)],
+        values: &[
+            ("inherit", Source::Elsewhere),
+            ("valuesTemplate", Source::Files),
+            ("values", Source::Files),
+            ("secrets", Source::Elsewhere),
+            ("set", Source::Parameters),
+            ("setString", Source::Parameters),
+        ],
     },
     Tool {
         kind: "",
@@ -165,6 +172,8 @@ impl Reader<'_> {
         let mut values = Values::new(&release.place, Vec::new());
         values.name = release.text_at(tool.name).or(name).map(str::to_owned);
         values.is_patch = chart.is_empty();
+        let inline = tool.values.iter().find(|(_, source)| matches!(source, Source::Inline));
+        values.path = inline.map(|(path, _)| format!("{path}.")).unwrap_or_default();
         values.layers.extend(folder.as_deref().and_then(|folder| self.own_values(folder)));
         for (path, source) in tool.values {
             values.unread.extend(template_at(release, path).map(|place| (place.clone(), TEMPLATE.to_owned())));
@@ -184,7 +193,7 @@ impl Reader<'_> {
         let chart = match folder {
             Some(folder) => Chart::Local(folder),
             None if is_bitnamis(chart, repository) => Chart::Bitnami(version),
-            None if is_kafka(chart) && is_young(text(tool.version)) => return self.used.extend(files),
+            None if is_kafka(chart) && is_before_1_0(text(tool.version)) => return self.used.extend(files),
             // The repository may be a mirror of Bitnami's.
             None if is_kafka(chart) && signs::are_bitnamis(&values.merged(), true) => Chart::Bitnami(version),
             None if chart.is_empty() || is_template(chart) || chart.contains("kafka") => {
@@ -277,13 +286,6 @@ impl Reader<'_> {
             }
         }
     }
-}
-
-/// A path may be relative to the root of a repository, so each folder above `start` is tried.
-fn find(start: &Path, path: &str) -> Option<PathBuf> {
-    let root = start.ancestors().position(|folder| folder.join(".git").exists());
-    let folders = start.ancestors().take(root.map_or(usize::MAX, |root| root + 1));
-    folders.map(|folder| normalised(&folder.join(path))).find(|path| path.is_file())
 }
 
 /// A tree from a quoted string, in which no block has lines of its own in the file.

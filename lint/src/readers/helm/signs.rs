@@ -87,8 +87,11 @@ pub(super) fn are_bitnamis(values: &Node, is_named_kafka: bool) -> bool {
     let may_be_for_brokers = count(&OF_KAFKA) + count(&NAMED_SETTINGS.map(|(key, _)| key)) > 0
         || image.is_some_and(|image| image.contains("bitnami"))
         || has_settings(&["config"]);
-    let has_roles = count(&["controller.replicaCount", "broker.replicaCount"]) > 0;
     is_for_brokers
         || may_be_for_brokers && count(&OF_CHARTS) > 0
-        || is_named_kafka && (count(&OF_CHARTS) > 1 || has_roles)
+        || is_named_kafka && (count(&OF_CHARTS) > 1 || counts_roles(values))
+}
+
+pub(super) fn counts_roles(values: &Node) -> bool {
+    values.at("controller.replicaCount").or(values.at("broker.replicaCount")).is_some()
 }

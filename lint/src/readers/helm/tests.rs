@@ -130,6 +130,21 @@ fn separate_controllers_decide_elections() {
     };
     assert!(values(&text("unclean.leader.election.enable=true"))[0].contains("v.yaml:5"));
     assert_eq!(values(&text("offsets.topic.replication.factor=1")), NONE);
+    assert_eq!(values(&text("a=b, existingConfigmap: mine")), ["unread v.yaml:5"]);
+}
+
+#[test]
+fn separate_controllers_do_not_get_the_settings_of_the_brokers() {
+    let lint = |tag| {
+        let brokers = format!("broker:\n  replicaCount: 3\n  {OVERRIDES}");
+        values(&format!("controller: {{controllerOnly: true}}\nimage: {{tag: {tag}}}\n{brokers}"))
+    };
+    let replicas = "replication-factor v.yaml:1 set overrideConfiguration.default.replication.factor=3";
+    assert_eq!(lint("4.0.0"), [replicas]);
+    assert_eq!(
+        lint("4.1.0"),
+        [replicas, "min-insync-replicas v.yaml:1 set overrideConfiguration.min.insync.replicas=2"]
+    );
 }
 
 #[test]
@@ -205,7 +220,12 @@ fn an_overlay_is_judged_on_top_of_its_base() {
     let topics = "replication-factor values.yaml:5 set provisioning.replicationFactor=3";
     assert_eq!(lint("values-prod.yaml", large), [&min_isr("values.yaml:4")[0], topics]);
     assert_eq!(lint("values.prod.yaml", &format!("{large}{SAFE}provisioning: {{replicationFactor: 3}}")), NONE);
+    assert_eq!(lint("prod.yaml", large), lint("values-prod.yaml", large));
     assert_eq!(lint("ingress-values.yaml", large), NONE);
+    assert_eq!(
+        errors(&[("values.yaml", &base), ("values-prod.yaml", large), (".bellwetherignore", "*-prod.yaml")]),
+        NONE
+    );
 }
 
 #[test]
@@ -291,6 +311,7 @@ fn each_tool_that_installs_the_chart_passes_its_values() {
         assert_eq!(values(&(head + &indented(SAFE, indent))), NONE);
     }
     assert_eq!(values(&argo("")).len(), 2);
+    assert_eq!(values(FLUX)[1], "min-insync-replicas v.yaml:3 set values.overrideConfiguration.min.insync.replicas=2");
 }
 
 #[test]
@@ -320,6 +341,8 @@ fn a_helmfile_finds_its_files_and_may_leave_a_release_out() {
     };
     assert_eq!(lint("name: bus"), min_isr("b.yaml:3"));
     assert_eq!(lint("installed: false"), NONE);
+    assert_eq!(lint("setString: [{name: controller.replicaCount, value: 1}]"), NONE);
+    assert_eq!(values("releases:\n- chart: bitnami/kafka\n  inherit: [template: common]"), ["unread v.yaml:3"]);
 }
 
 #[test]

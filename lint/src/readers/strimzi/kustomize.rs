@@ -4,19 +4,21 @@
 
 use std::collections::{BTreeSet, HashMap, HashSet};
 use std::path::{Path, PathBuf};
-use std::sync::Arc;
+use std::sync::{Arc, LazyLock};
 
 use regex_automata::meta::Regex;
 
 use super::{Kind, Resource, resources};
 use crate::found::Found;
+use crate::readers::helm::paths::find;
 use crate::readers::helm::trees::{MAX_PATH, explain_all, mapping, merged, nested};
-use crate::repository::{Repository, normalised};
+use crate::repository::{Repository, files_in, normalised, words};
 use crate::source::{Document, Format, Node, Place, Value};
 
 const FILE_NAMES: [&str; 3] = ["kustomization.yaml", "kustomization.yml", "Kustomization"];
-/// The lists of patches, in the order in which Kustomize applies them. The last is that of Flux's Kustomization.
-const PATCH_LISTS: [&str; 4] = ["patchesStrategicMerge", "patches", "patchesJson6902", "spec.patches"];
+/// The lists of patches, in the order in which Kustomize applies them. The last two are Flux's and Argo CD's.
+const PATCH_LISTS: [&str; 5] =
+    ["patchesStrategicMerge", "patches", "patchesJson6902", "spec.patches", "spec.source.kustomize.patches"];
 /// How many folders below its kustomization a patch may lie.
 const MAX_DISTANCE: usize = 3;
 /// How deep kustomizations may include each other.
@@ -27,12 +29,18 @@ const MAX_STEPS: usize = 2_000_000;
 const STEPS_PER_PATH: usize = 10;
 const STEPS_PER_PATTERN: usize = 1_000;
 
+/// The paths of the fields that matter, as a replacement writes them.
+static REPLACED: LazyLock<Regex> =
+    LazyLock::new(|| words(r"^spec(\.kafka)?(\.replicas|\.roles.*|\.config(.*(replica|isr|unclean).*)?)?$"));
+
 #[derive(Default)]
 pub(super) struct Overlays {
     /// Where the documents start that are patches, and so are no resources by themselves.
     pub(super) patches: HashSet<Place>,
     /// The folder of each overlay that changes something, and the resources on which that has an effect.
     pub(super) results: Vec<(PathBuf, Vec<Resource>)>,
+    /// The patches that resize a node pool that was not found, such as those of a component whose overlay is unknown.
+    pub(super) stray_sizes: Vec<Place>,
 }
 
 /// A resource in a kustomization, and whether a patch has changed it.
@@ -52,44 +60,58 @@ struct Builder<'a> {
     done: HashSet<Place>,
     /// Whether the current overlay has a patch in a file that the user asked about.
     is_wanted: bool,
+    /// The first base or chart of the current overlay that is not among the files.
+    missing: Option<Place>,
     steps: usize,
 }
 
-/// `documents` are those with Strimzi's resources.
-pub(super) fn overlays<'a>(
-    repository: &'a Repository,
-    documents: impl Iterator<Item = &'a Document>,
-    found: &mut Found,
-) -> Overlays {
+pub(super) fn overlays(repository: &Repository, found: &mut Found) -> Overlays {
+    let documents = || {
+        let may_patch = |text: &str| text.contains("Kafka") || text.contains("/spec/kafka/");
+        repository
+            .documents()
+            .filter(move |one| matches!(one.format, Format::Yaml | Format::Json) && may_patch(&one.text))
+    };
     // A kustomization that only lists files has none of Kafka's words, so it is not among the documents.
-    let folders: BTreeSet<&Path> = documents.flat_map(|one| one.folder.ancestors().take(MAX_DISTANCE)).collect();
+    let folders: BTreeSet<&Path> = documents().flat_map(|one| one.folder.ancestors().take(MAX_DISTANCE)).collect();
     let loaded: Vec<_> = folders.into_iter().filter_map(|folder| kustomization(repository, folder)).collect();
     let wanted = repository.documents().map(|document| &*document.place.file).collect();
     let mut all: Vec<(&Document, &Node)> = Vec::new();
-    for document in
-        loaded.iter().map(|one| &**one).chain(repository.documents().filter(|one| one.text.contains("Kafka")))
-    {
+    for document in loaded.iter().map(|one| &**one).chain(documents()) {
         all.extend(document.parts.iter().filter(|part| is_overlay(document, part)).map(|part| (document, part)));
     }
     // A component is judged by itself only if no overlay includes it.
     all.sort_by_key(|(_, part)| part.text_at("kind") == Some("Component"));
     let (patches, contents, open, done) = Default::default();
-    let mut builder = Builder { repository, found, wanted, patches, contents, open, done, is_wanted: false, steps: 0 };
-    let mut results = Vec::new();
+    let mut builder =
+        Builder { repository, found, wanted, patches, contents, open, done, is_wanted: false, missing: None, steps: 0 };
+    let (mut results, mut stray_sizes) = (Vec::new(), Vec::new());
+    let is_folder_searched = repository.seen > repository.named.len();
     for (document, part) in all {
         if !builder.done.insert(part.place.clone()) {
             continue;
         }
-        builder.is_wanted = false;
+        (builder.is_wanted, builder.missing) = (false, None);
         let mut built = Vec::new();
         builder.build(document, part, &mut built);
+        // A patch may lack Kafka's words, and then only its resource is among the documents.
+        let patches_wanted = |(resource, is_patched): &Built| *is_patched && builder.wanted.contains(&*resource.file);
+        builder.is_wanted |= is_folder_searched && built.iter().any(patches_wanted);
         if builder.steps > MAX_STEPS {
             builder.found.unread(&part.place, "The overlays are too large to apply their patches.");
         } else if builder.is_wanted {
+            let strays = || built.iter().map(|(resource, _)| resource).filter(|resource| resource.is_patch);
+            if let Some(base) = builder.missing.as_ref().filter(|_| strays().next().is_some()) {
+                builder
+                    .found
+                    .unread(base, "The overlay patches Strimzi's resources, but this base is not among the files.");
+            }
+            let pools = strays().filter(|resource| resource.kind == Kind::Pool);
+            stray_sizes.extend(pools.filter_map(|pool| Some(pool.node.at("spec.replicas")?.place.clone())));
             results.push((document.folder.clone(), builder.affected(built)));
         }
     }
-    Overlays { patches: builder.patches, results }
+    Overlays { patches: builder.patches, results, stray_sizes }
 }
 
 fn kustomization(repository: &Repository, folder: &Path) -> Option<Arc<Document>> {
@@ -97,8 +119,9 @@ fn kustomization(repository: &Repository, folder: &Path) -> Option<Arc<Document>
 }
 
 fn is_overlay(document: &Document, part: &Node) -> bool {
-    let is_kustomization = FILE_NAMES.contains(&&*document.name) || part.text_at("kind") == Some("Kustomization");
-    is_kustomization && PATCH_LISTS.iter().chain(&["components"]).any(|path| part.at(path).is_some())
+    let is_kustomization =
+        FILE_NAMES.contains(&&*document.name) || matches!(part.text_at("kind"), Some("Kustomization" | "Application"));
+    is_kustomization && PATCH_LISTS.iter().chain(&["components", "replacements"]).any(|path| part.at(path).is_some())
 }
 
 fn list<'a>(node: &'a Node, path: &str) -> &'a [Node] {
@@ -114,7 +137,7 @@ impl Builder<'_> {
     /// The clusters and their pools, and the topics that have changed or whose cluster may have.
     fn affected(&self, built: Vec<Built>) -> Vec<Resource> {
         let is_changed = built.iter().any(|(resource, is_patched)| *is_patched && resource.kind != Kind::Topic);
-        let is_wanted = |resource: &Resource| self.wanted.contains(&*resource.node.place.file);
+        let is_wanted = |resource: &Resource| self.wanted.contains(&*resource.file);
         let is_affected = |(resource, is_patched): &Built| match resource.kind {
             Kind::Topic => *is_patched || is_changed && is_wanted(resource),
             _ => is_changed,
@@ -128,17 +151,71 @@ impl Builder<'_> {
             return;
         }
         for key in ["bases", "resources", "components"] {
-            for path in list(part, key).iter().filter_map(Node::text) {
-                if self.may_spend(STEPS_PER_PATH) {
-                    self.include(normalised(&document.folder.join(path)), key == "components", built);
+            for item in list(part, key) {
+                let path = normalised(&document.folder.join(item.text().unwrap_or_default()));
+                self.include(path, &item.place, key == "components", built);
+            }
+        }
+        // Flux and Argo CD name a folder. Without a kustomization, they take the files in it.
+        if let Some(source) = part.at("spec.path").or(part.at("spec.source.path")) {
+            let paths = match source.text().and_then(|path| find(&document.folder, path)) {
+                Some(folder) if kustomization(self.repository, &folder).is_some() => vec![folder],
+                Some(folder) => files_in(&folder),
+                None => Vec::new(),
+            };
+            self.note_missing(paths.is_empty().then_some(&source.place));
+            paths.into_iter().for_each(|path| self.include(path, &source.place, false, built));
+        }
+        self.note_missing(part.get("helmCharts").map(|charts| &charts.place));
+        self.open.remove(&part.place);
+        self.patch(document, part, built);
+        self.report_replacements(document, part, built);
+    }
+
+    fn note_missing(&mut self, place: Option<&Place>) {
+        self.missing = self.missing.take().or(place.cloned());
+    }
+
+    /// Reports the replacements that can change a setting or the number of brokers.
+    fn report_replacements(&mut self, document: &Document, part: &Node, built: &[Built]) {
+        for item in list(part, "replacements") {
+            let file = item
+                .text_at("path")
+                .and_then(|path| self.repository.load(&document.folder.join(path), Format::Yaml).ok()?);
+            let parts = file.as_ref().map_or(std::slice::from_ref(item), |file| &file.parts);
+            let replacements = parts.iter().flat_map(|part| part.items().iter().chain([part]));
+            for target in replacements.flat_map(|replacement| list(replacement, "targets")) {
+                if !self.may_spend(built.len() + size(target)) {
+                    return;
+                }
+                let (kind, name) = (target.text_at("select.kind"), target.text_at("select.name"));
+                let is_target = |(resource, _): &Built| match kind {
+                    Some(kind) => Kind::of(kind) == Some(resource.kind),
+                    None => name.is_none_or(|name| name == resource.name()),
+                };
+                let is_wanted = built.iter().filter(|one| is_target(one)).any(|(resource, _)| {
+                    [&resource.file, &target.place.file].iter().any(|file| self.wanted.contains(&***file))
+                });
+                for path in list(target, "fieldPaths").iter().filter(|_| is_wanted) {
+                    if path.text().is_some_and(|path| REPLACED.is_match(path)) {
+                        self.found.unread(
+                            &path.place,
+                            "This replacement is not applied. Check the output of `kustomize build`.",
+                        );
+                    }
                 }
             }
         }
-        self.open.remove(&part.place);
-        self.patch(document, part, built);
     }
 
-    fn include(&mut self, path: PathBuf, is_component: bool, built: &mut Vec<Built>) {
+    /// `place` is the line that names the path.
+    fn include(&mut self, path: PathBuf, place: &Place, is_component: bool, built: &mut Vec<Built>) {
+        if !self.may_spend(STEPS_PER_PATH) {
+            return;
+        }
+        if !self.contents.contains_key(&path) && !path.exists() {
+            return self.note_missing(Some(place));
+        }
         let (own, inner) = self.contents.entry(path).or_insert_with_key(|path| {
             let file = self.repository.load(path, Format::Yaml).ok().flatten();
             (file.map(|file| resources(&file)).unwrap_or_default(), kustomization(self.repository, path))
@@ -210,7 +287,7 @@ impl Builder<'_> {
                 Node { place: patch.place.clone(), value: Value::Text(name.unwrap_or("with this patch").into()) };
             let node = nested(&["metadata".to_owned(), "name".to_owned()], name);
             targets.push(built.len());
-            built.push((Resource { kind, node, is_patch: true }, true));
+            built.push((Resource { kind, node, file: patch.place.file.clone(), is_patch: true }, true));
         }
         let changes = changes(patch);
         for nth in &targets {
@@ -233,13 +310,30 @@ fn size(node: &Node) -> usize {
     1 + node.items().len() + node.fields().iter().map(|(_, node)| size(node)).sum::<usize>()
 }
 
-/// Whether a resource has the labels and annotations that a target asks for. Only `KEY=VALUE` is understood.
+/// Whether a resource has the labels and annotations that a target asks for. A condition without `=` counts as met.
 fn is_selected(resource: &Resource, target: &Node) -> bool {
     [("labelSelector", "labels"), ("annotationSelector", "annotations")].into_iter().all(|(selector, group)| {
-        let has =
-            |(key, value): (&str, &str)| resource.metadata(group, key.trim()) == Some(value.trim_matches(['=', ' ']));
-        target.text_at(selector).is_none_or(|all| all.split(',').all(|one| one.split_once('=').is_some_and(has)))
+        let is_met = |(key, value): (&str, &str)| {
+            let is_equal =
+                resource.metadata(group, key.trim_matches(['!', ' '])) == Some(value.trim_matches(['=', ' ']));
+            is_equal != key.ends_with('!')
+        };
+        target.text_at(selector).unwrap_or_default().split(',').filter_map(|one| one.split_once('=')).all(is_met)
     })
+}
+
+/// A patch that removes each mapping that has one of these directives in its `$patch`.
+fn nulls(patch: &Node, directives: &[&str]) -> Node {
+    let field = |(key, node): &(String, Node)| {
+        let is_removed = node.text_at("$patch").is_some_and(|directive| directives.contains(&directive));
+        let inner = if is_removed { null(&node.place) } else { nulls(node, directives) };
+        (is_removed || !inner.fields().is_empty()).then(|| (key.clone(), inner))
+    };
+    mapping(&patch.place, patch.fields().iter().filter_map(field).collect())
+}
+
+fn null(place: &Place) -> Node {
+    Node { place: place.clone(), value: Value::Null("".into()) }
 }
 
 /// A patch as mappings to merge, one after the other.
@@ -250,7 +344,8 @@ fn changes(patch: &Node) -> Vec<Node> {
             patch.get("metadata").map(Node::fields).unwrap_or_default().iter().filter(|(key, _)| key != "name");
         let metadata = ("metadata".to_owned(), mapping(&patch.place, metadata.cloned().collect()));
         let fields = patch.fields().iter().filter(|(key, _)| key != "metadata").cloned();
-        return vec![mapping(&patch.place, fields.chain([metadata]).collect())];
+        let patch = mapping(&patch.place, fields.chain([metadata]).collect());
+        return vec![nulls(&patch, &["replace", "delete"]), patch.clone(), nulls(&patch, &["delete"])];
     }
     let mut changes = Vec::new();
     for operation in patch.items() {
@@ -266,8 +361,7 @@ fn changes(patch: &Node) -> Vec<Node> {
             Some("remove") => None,
             _ => Some(operation.get("value").cloned().unwrap_or_else(|| text("(a value from elsewhere)"))),
         };
-        let removed = Node { place: operation.place.clone(), value: Value::Null("".into()) };
-        changes.extend([removed].into_iter().chain(new).map(|value| nested(&path, value)));
+        changes.extend([null(&operation.place)].into_iter().chain(new).map(|value| nested(&path, value)));
     }
     changes
 }

@@ -1,7 +1,8 @@
 //! Counts the brokers in the node pools of a cluster.
 //!
 //! A pool names its cluster in a label, but many clusters have the same name. A pool therefore belongs to the cluster
-//! in its own file, if there is one. A cluster takes the other pools from the nearest folder that has any.
+//! in its own file, if there is one. A cluster takes the other pools from the widest folder in which no other cluster
+//! has its name, or else from the nearest folder that has any.
 
 use std::collections::{HashMap, HashSet};
 
@@ -69,10 +70,11 @@ impl Pools {
         let group =
             |scope: &str| self.groups.get(&(name.to_owned(), scope.to_owned())).filter(|group| !group.sizes.is_empty());
         let mut scopes = scopes(file);
-        let total = match (scopes.next().and_then(group), scopes.find_map(group)) {
-            // A pool in a file of its own extends such a cluster only if it has no other cluster to belong to.
-            (Some(own), Some(near)) if near.clusters == 1 => own.total.saturating_add(near.total),
-            (own, near) => own.or(near)?.total,
+        let own = scopes.next().and_then(group);
+        let folders: Vec<&Group> = scopes.filter_map(group).collect();
+        let total = match folders.iter().rfind(|folder| folder.clusters == 1) {
+            Some(widest) => widest.total.saturating_add(own.map_or(0, |own| own.total)),
+            None => own.or(folders.first().copied())?.total,
         };
         Some(total.try_into().ok())
     }

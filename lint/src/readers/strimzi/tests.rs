@@ -186,27 +186,22 @@ fn what_a_template_decides_is_unread_and_the_rest_is_judged() {
 fn a_part_of_a_cluster_is_not_blamed_for_what_it_leaves_out() {
     let part = |config| head("Kafka", "name: shop") + &format!("  kafka:\n    config: {{{config}}}\n");
     let kustomization = "resources: [https://example.org/base]\npatches: [{path: k.yaml}]";
-    assert_eq!(errors(&[("kustomization.yaml", kustomization), ("k.yaml", &part("num.partitions: 3"))]), NONE);
-    assert_eq!(
-        errors(&[("kustomization.yaml", kustomization), ("k.yaml", &part(UNSAFE))]),
-        [one_replica("k.yaml:6", 3)]
-    );
-    assert_eq!(errors(&[("patch.yaml", &part("num.partitions: 3"))]), NONE);
-    assert_eq!(errors(&[("k.yaml", &part("num.partitions: 3"))]), ["unread k.yaml:6"]);
+    let lint = |config| errors(&[("kustomization.yaml", kustomization), ("k.yaml", &part(config))]);
+    assert_eq!(lint("num.partitions: 3"), ["unread kustomization.yaml:1"]);
+    assert_eq!(lint(UNSAFE), [&one_replica("k.yaml:6", 3), "unread kustomization.yaml:1"]);
+    assert_eq!(errors(&[("dispatch.yaml", &part("num.partitions: 3"))]), ["unread dispatch.yaml:6"]);
 }
 
 /// Lints an overlay on a cluster of one broker, whose settings suit only that size.
 fn overlay(kustomization: &str, patch: &str) -> Vec<String> {
+    let component = format!("kind: Component\npatches:\n{}", operation("KafkaNodePool", "replicas", "3"));
     errors(&[
         ("base/kustomization.yaml", "resources: [k.yaml, t.yaml]"),
         ("base/k.yaml", &(kafka(UNSAFE, "") + &pool("a", "broker", "1"))),
         ("base/t.yaml", &topic("  replicas: 1")),
         ("prod/kustomization.yaml", &format!("resources: [../base]\n{kustomization}")),
         ("prod/changes/p.yaml", patch),
-        (
-            "large/kustomization.yaml",
-            &format!("kind: Component\npatches:\n{}", operation("KafkaNodePool", "replicas", "3")),
-        ),
+        ("large/kustomization.yaml", if kustomization.contains("large") { &component } else { "" }),
     ])
 }
 
@@ -223,9 +218,10 @@ fn an_overlay_is_judged_with_its_base() {
     let large = head("KafkaNodePool", "name: a") + "  replicas: 3\n---\n";
     assert_eq!(overlay("patches: [{path: changes/p.yaml}]", &large), in_base);
     assert_eq!(overlay("components: [../large]\n# Kafka", ""), in_base);
+    assert_eq!(overlay("components: [../large]", ""), ["unread large/kustomization.yaml:5"]);
     assert_eq!(
-        overlay("patches: [{path: changes/p.yaml}]", &large.replace("name: a", "name: b").replace('3', "0")).len(),
-        0
+        overlay("patches: [{path: changes/p.yaml}]", &large.replace("name: a", "name: b")),
+        ["unread prod/changes/p.yaml:5"]
     );
 
     let safe = large + &head("Kafka", "name: shop") + "  kafka: {config: {default.replication.factor: 3}}";
@@ -245,6 +241,9 @@ fn an_operation_can_remove_a_setting_and_a_missing_patch_is_unread() {
     let removed = lint("patch: '[{op: remove, path: /spec/kafka/config/min.insync.replicas}]'");
     assert_eq!(removed, ["min-insync-replicas kustomization.yaml:4 set spec.kafka.config.min.insync.replicas=2"]);
     assert_eq!(lint("patch: '[{op: replace, path: /spec/kafka/config, value: {}}]'").len(), 2);
+    for directive in ["replace", "delete"] {
+        assert_eq!(lint(&format!("patch: 'spec: {{kafka: {{config: {{$patch: {directive}}}}}}}'")).len(), 2);
+    }
     assert_eq!(lint("path: missing.yaml"), ["unread kustomization.yaml:4"]);
 }
 
@@ -263,4 +262,58 @@ fn kustomizations_that_include_themselves_or_multiply_are_given_up() {
     files.push(("a/".repeat(8) + "t.yaml", (topic("  replicas: 3") + "---\n").repeat(20)));
     let files: Vec<_> = files.iter().map(|(name, text)| (name.as_str(), text.as_str())).collect();
     assert_eq!(errors(&files), ["unread kustomization.yaml:1"]);
+}
+
+#[test]
+fn a_pool_in_another_folder_extends_the_only_cluster_with_its_name() {
+    let files = [
+        ("base/k.yaml", &*kafka(UNSAFE, "")),
+        ("base/p.yaml", &pool("a", "broker", "1")),
+        ("prod/p.yaml", &pool("b", "broker", "2")),
+    ];
+    assert_eq!(errors(&files), [one_replica("base/k.yaml:7", 3)]);
+}
+
+#[test]
+fn a_patch_applies_unless_a_selector_rules_it_out() {
+    for (selector, count) in
+        [("strimzi.io/cluster in (shop)", 1), ("a!=b", 1), ("strimzi.io/cluster!=shop", 0), ("a=b", 0)]
+    {
+        let patches = operation("KafkaTopic", "replicas", "1")
+            .replace("kind: KafkaTopic", &format!("labelSelector: '{selector}'"));
+        let kustomization = format!("resources: [t.yaml]\npatches:\n{patches}");
+        assert_eq!(
+            errors(&[("t.yaml", &topic("  replicas: 3")), ("kustomization.yaml", &kustomization)]).len(),
+            count,
+            "{selector}"
+        );
+    }
+}
+
+#[test]
+fn flux_and_argo_cd_patch_the_folder_that_they_name() {
+    let patches =
+        "patches: [{target: {kind: KafkaNodePool}, patch: '[{op: replace, path: /spec/replicas, value: 3}]'}]";
+    for text in [
+        format!("kind: Kustomization\nspec: {{path: ./apps, {patches}}}"),
+        format!("kind: Application\nspec: {{source: {{path: apps, kustomize: {{{patches}}}}}}}"),
+    ] {
+        let cluster = kafka(UNSAFE, "") + &pool("a", "broker", "1");
+        assert_eq!(errors(&[("apps/k.yaml", &cluster), ("prod/all.yaml", &text)]), [one_replica("apps/k.yaml:7", 3)]);
+        let mut missing = errors(&[("other/k.yaml", &cluster), ("prod/all.yaml", &text)]);
+        missing.dedup();
+        assert_eq!(missing, ["unread prod/all.yaml:2"]);
+    }
+}
+
+#[test]
+fn a_replacement_is_unread_if_its_field_matters() {
+    let replacement = |kind, path| format!("{{targets: [{{select: {{kind: {kind}}}, fieldPaths: ['{path}']}}]}}");
+    let inline = |kind, path| overlay(&format!("replacements: [{}]", replacement(kind, path)), "");
+    assert_eq!(inline("KafkaNodePool", "spec.replicas"), ["unread prod/kustomization.yaml:2"]);
+    assert_eq!(inline("Kafka", "spec.kafka.config.[min.insync.replicas]"), ["unread prod/kustomization.yaml:2"]);
+    assert_eq!(inline("Kafka", "spec.kafka.listeners.0.port"), NONE);
+    assert_eq!(inline("Deployment # Kafka\n  ", "spec.replicas"), NONE);
+    let in_file = overlay("replacements: [path: changes/p.yaml]", &replacement("KafkaTopic", "spec.replicas"));
+    assert_eq!(in_file, ["unread prod/changes/p.yaml:1"]);
 }

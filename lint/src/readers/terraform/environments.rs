@@ -4,6 +4,7 @@ use std::path::{Path, PathBuf};
 
 use super::module::{Module, is_in_module};
 use crate::found::Found;
+use crate::readers::helm::paths::is_ignored;
 use crate::repository::{Repository, files_in};
 use crate::source::{Place, without_sample_ending};
 
@@ -28,6 +29,11 @@ impl Environments {
         list(&root.folder, 0, &mut paths);
         let name = |path: &Path| path.strip_prefix(&root.folder).unwrap_or(path).to_string_lossy().replace('\\', "/");
         let is_first = |name: &str| name.trim_end_matches(".json") == "terraform.tfvars";
+        let is_automatic = |name: &str| {
+            is_first(name) || !name.contains('/') && name.trim_end_matches(".json").ends_with(".auto.tfvars")
+        };
+        let is_named = |path: &Path| repository.named.iter().any(|place| Path::new(&*place.file) == path);
+        paths.retain(|path| is_automatic(&name(path)) || !is_ignored(path) || is_named(path));
         paths.sort_by_key(|path| !is_first(&name(path)));
         if let Some(path) = paths.get(MAX_ENVIRONMENTS) {
             let why = format!("A module may have at most {MAX_ENVIRONMENTS} files of variables.");
@@ -39,7 +45,7 @@ impl Environments {
             if !is_sample(&name) {
                 found.unread.extend(file.broken.iter().map(|(unread, _)| unread.clone()));
             }
-            if is_first(&name) || !name.contains('/') && name.trim_end_matches(".json").ends_with(".auto.tfvars") {
+            if is_automatic(&name) {
                 all.automatic.push(file);
             } else if file.addresses().any(|address| root.get(address).is_some()) {
                 all.chosen.push((name, file));

@@ -19,7 +19,8 @@ use super::value::{Kind, Value};
 use crate::repository::{Repository, normalised};
 use crate::source::Place;
 
-const MAX_STEPS: usize = 1_000_000;
+/// Tests have a lower limit, so that they reach it quickly.
+const MAX_STEPS: usize = if cfg!(test) { 100_000 } else { 1_000_000 };
 /// Handling so many values at once counts as one step.
 const VALUES_PER_STEP: usize = 4;
 /// The longest chain of expressions, each of which needs the next.
@@ -358,7 +359,11 @@ impl<'a> Evaluator<'a> {
         let first = value.items().and_then(<[Value]>::first).filter(|first| matches!(first.kind, Kind::Block(_)));
         match (first.unwrap_or(&value), rest) {
             (Value { kind: Kind::Block(nested), .. }, Some(rest)) => self.get(*nested, rest),
-            (other, Some(_)) => Value::unknown(&other.place),
+            (value, Some(rest)) => rest.split('.').fold(value.clone(), |value, key| match &value.kind {
+                Kind::Map(fields) => fields.get(key).cloned().unwrap_or_else(|| Value::null(&value.place)),
+                Kind::Null => value,
+                _ => Value::unknown(&value.place),
+            }),
             (value, None) => value.clone(),
         }
     }

@@ -127,7 +127,7 @@ pub(super) fn address(block: &Block) -> String {
     prefix.into_iter().chain(labels).chain(alias).collect::<Vec<_>>().join(".")
 }
 
-fn literal<'a>(block: &'a Block, name: &str) -> Option<&'a str> {
+pub(super) fn literal<'a>(block: &'a Block, name: &str) -> Option<&'a str> {
     block.body.get_attribute(name)?.value.as_str()
 }
 

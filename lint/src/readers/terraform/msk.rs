@@ -73,7 +73,8 @@ impl Evaluator<'_> {
         let subnet_count = subnets.items().map(<[Value]>::len).filter(|count| matches!(count, 2 | 3));
         let per_zone = self.get(instance, "broker_per_zone").count();
         let brokers = self.get(instance, "number_of_broker_nodes").count();
-        let brokers = brokers.or_else(|| per_zone?.checked_mul(subnet_count?));
+        // MSK has no clusters of one broker, so that number is a default that every caller replaces.
+        let brokers = brokers.or_else(|| per_zone?.checked_mul(subnet_count?)).filter(|brokers| *brokers > 1);
         // A cluster has two or three zones, and the same number of brokers in each.
         let zones = subnet_count.or_else(|| match brokers? % 6 {
             2 | 4 => Some(2),
@@ -84,7 +85,6 @@ impl Evaluator<'_> {
             fix_for_express(&mut config, found);
         } else {
             let is_tiered = self.get(instance, "storage_mode").written() == "TIERED";
-            let zones = zones.or((brokers == Some(1)).then_some(2));
             add_defaults(&mut config, zones, is_tiered, &subnets.place, found);
         }
         let name = format!("cluster {}", self.name(instance, arguments.name));
@@ -134,7 +134,6 @@ impl Evaluator<'_> {
 
     fn server_properties(&mut self, configuration: usize, found: &mut Found) -> Config {
         let properties = self.get(configuration, "server_properties");
-
         let is_from_map = self.objects.contains(&properties.place);
         config(&properties, if is_from_map { quoted() } else { Spelling::prefixed("") }, found)
     }

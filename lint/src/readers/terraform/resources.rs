@@ -2,16 +2,18 @@
 
 use std::collections::HashSet;
 use std::path::PathBuf;
-use std::sync::Arc;
+use std::sync::{Arc, LazyLock};
 
 use hcl_edit::Span;
 use hcl_edit::structure::Block;
+use regex_automata::meta::Regex;
 
-use super::evaluator::Evaluator;
-use super::module::{address, first_label, module_source};
+use super::evaluator::{Evaluator, Instance};
+use super::module::{address, first_label, literal, module_source};
 use super::value::{Kind, Value};
 use super::{msk, topics};
 use crate::found::Found;
+use crate::repository::words;
 
 /// What the sources of well-known modules contain, as names in the registry and as Git repositories.
 const MODULES: [(&str, &msk::Arguments); 4] = [
@@ -21,6 +23,8 @@ const MODULES: [(&str, &msk::Arguments); 4] = [
     ("cloudposse/terraform-aws-msk-apache-kafka-cluster", &msk::CLOUD_POSSE),
 ];
 
+static STRIMZI_KIND: LazyLock<Regex> = LazyLock::new(|| words(r#"kind"?\s*[:=]\s*"?Kafka(Topic)?\b"#));
+
 /// What a block creates.
 #[derive(Clone, Copy)]
 enum Creates {
@@ -29,6 +33,8 @@ enum Creates {
     /// A cluster of MSK Serverless. It has no settings.
     Serverless,
     Topic(&'static topics::Arguments),
+    /// A release of a chart called Kafka, or one of Strimzi's resources in a form that is not read.
+    InKubernetes,
 }
 
 fn creates(block: &Block) -> Option<Creates> {
@@ -40,6 +46,19 @@ fn creates(block: &Block) -> Option<Creates> {
         "aws_msk_cluster" => Some(Creates::Cluster(&msk::RESOURCE)),
         "aws_msk_configuration" => Some(Creates::Configuration),
         "aws_msk_serverless_cluster" => Some(Creates::Serverless),
+        "helm_release" => literal(block, "chart")
+            .filter(|chart| chart.rsplit('/').next() == Some("kafka"))
+            .map(|_| Creates::InKubernetes),
+        "kubernetes_manifest" | "kubectl_manifest" => {
+            let manifest = &block.body.get_attribute("manifest").or(block.body.get_attribute("yaml_body"))?.value;
+            let text = manifest.to_string();
+            let kind = &text[STRIMZI_KIND.find(&text).filter(|_| text.contains("kafka.strimzi.io"))?.range()];
+            Some(if kind.ends_with("Topic") && manifest.is_object() {
+                Creates::Topic(&topics::MANIFEST)
+            } else {
+                Creates::InKubernetes
+            })
+        }
         other => topics::TOPICS.iter().find(|topic| topic.resource == other).map(Creates::Topic),
     }
 }
@@ -84,6 +103,11 @@ impl Evaluator<'_> {
                 Some(Creates::Cluster(arguments)) => in_use.extend(self.cluster(instance, arguments, &mut part)),
                 Some(Creates::Configuration) if !in_use.contains(&instance) => self.configuration(instance, &mut part),
                 Some(Creates::Topic(arguments)) => self.topic(instance, arguments, &mut part),
+                Some(Creates::InKubernetes) => {
+                    let Instance { block, scope, place, .. } = self.instances[instance].clone();
+                    self.mark_used(&scope.source, block.span());
+                    part.unread(&place, "What this block installs in Kubernetes is not read. Check it as YAML.");
+                }
                 Some(_) => {}
                 None => part.unread(
                     &self.instances[instance].place,

@@ -77,6 +77,7 @@ fn the_default_of_min_insync_replicas_depends_on_the_zones() {
                   module \"vpc\" {\nsource = \"terraform-aws-modules/vpc/aws\"\n\
                   private_subnets = [for zone in slice(data.aws_availability_zones.all.names, 0, 3) : zone]\n}\n";
     for (brokers, subnets, expected) in [
+        (1, "var.subnets", "unread main.tf:5"),
         (3, "var.subnets", ""),
         (4, "var.subnets", "min-insync-replicas main.tf:1"),
         (6, "var.subnets", "unread main.tf:5"),
@@ -271,7 +272,7 @@ fn topics_of_other_providers_are_read_under_kafkas_names() {
 
 #[test]
 fn a_topic_belongs_to_the_cluster_of_its_provider() {
-    let clusters = cluster("number_of_broker_nodes = 1")
+    let clusters = cluster("number_of_broker_nodes = 2\nbroker_node_group_info { instance_type = \"express.a\" }")
         + &cluster("number_of_broker_nodes = 3\nstorage_mode = \"TIERED\"")
             .replace("main", "big")
             .replace("orders", "big");
@@ -285,7 +286,22 @@ fn a_topic_belongs_to_the_cluster_of_its_provider() {
         errors(&[("msk.tf", &clusters), ("providers.tf", providers), ("main.tf", &call), ("topics/main.tf", &topic)])
     };
     let error = ["replication-factor topics/main.tf:2 set replication_factor=3"];
-    assert_eq!(with("", ""), NONE);
+    assert_eq!(with("", ""), ["replication-factor topics/main.tf:2 set replication_factor=2"]);
     assert_eq!(with("providers = { kafka = kafka.big }", ""), error);
     assert_eq!(with("providers = { kafka.own = kafka.big }", "provider = kafka.own"), error);
+}
+
+#[test]
+fn a_kafka_topic_in_a_manifest_is_judged_and_other_forms_are_unread() {
+    let manifest = |kind: &str, spec: &str| {
+        let fields = format!("apiVersion = \"kafka.strimzi.io/v1\"\nkind = \"{kind}\"\nspec = {spec}");
+        of(&format!("resource \"kubernetes_manifest\" \"a\" {{\nmanifest = {{\n{fields}\n}}\n}}\n"))
+    };
+    assert_eq!(manifest("KafkaTopic", "{ replicas = 1 }"), ["replication-factor main.tf:5 set replicas=3"]);
+    assert_eq!(manifest("KafkaTopic", "{ replicas = 3 }"), NONE);
+    assert_eq!(manifest("KafkaTopic", "var.spec"), ["unread main.tf:5"; 2]);
+    assert_eq!(manifest("Kafka", "{ kafka = { config = { \"min.insync.replicas\" = 1 } } }"), ["unread main.tf:1"]);
+    assert_eq!(of("resource \"helm_release\" \"a\" {\nchart = \"kafka\"\n}\n"), ["unread main.tf:1"]);
+    let terragrunt = "terraform {\nsource = \"../modules//msk\"\n}\ninputs = { size = 2 }\n";
+    assert_eq!(errors(&[("terragrunt.hcl", terragrunt)]), ["unread terragrunt.hcl"]);
 }

@@ -32,10 +32,13 @@ pub(super) const TOPICS: [Arguments; 6] = [
     topic("yandex_mdb_kafka_topic", "name", "replication_factor", "topic_config"),
 ];
 
+/// Strimzi's `KafkaTopic`.
+pub(super) const MANIFEST: Arguments =
+    topic("kubernetes_manifest", "manifest.metadata.name", "manifest.spec.replicas", "manifest.spec.config");
+
 impl Evaluator<'_> {
     pub(super) fn topic(&mut self, instance: usize, arguments: &Arguments, found: &mut Found) {
         let mut settings = self.get(instance, arguments.config);
-
         if let Kind::Block(nested) = settings.kind {
             let names = self.instances[nested].block.body.attributes().map(|attribute| attribute.key.as_str());
             settings = Value::map(&settings.place, names.map(|name| (name.replace('_', "."), self.get(nested, name))));
@@ -49,6 +52,10 @@ impl Evaluator<'_> {
         let cluster = match arguments.resource {
             "kafka_topic" => self.bootstrap_servers(instance),
             "aws_msk_topic" => self.get(instance, "cluster_arn").text(),
+            "kubernetes_manifest" => {
+                let labels = self.get(instance, "manifest.metadata.labels");
+                labels.fields().and_then(|labels| labels.get("strimzi.io/cluster")?.text())
+            }
             service => {
                 config.is_partial = true;
                 Some(service.to_owned())
@@ -67,7 +74,6 @@ impl Evaluator<'_> {
                 self.resolve(call, &format!("provider.{name}"), None).map(|one| one.kind)
             {
                 let servers = self.get(provider, "bootstrap_servers");
-
                 if !servers.is_null() {
                     return Some(servers.items()?.iter().map(Value::text).collect::<Option<Vec<_>>>()?.join(","));
                 }

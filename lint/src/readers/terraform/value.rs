@@ -7,7 +7,7 @@ use std::str::FromStr;
 use crate::source::Place;
 
 /// A larger or deeper value counts as unknown. Values share their parts, so a few lines can describe a huge one.
-pub(super) const MAX_SIZE: usize = 250_000;
+pub(super) const MAX_SIZE: usize = if cfg!(test) { 25_000 } else { 250_000 };
 const MAX_DEPTH: usize = 32;
 /// A larger string is neither a number nor a boolean.
 const MAX_SCALAR_SIZE: usize = 32;

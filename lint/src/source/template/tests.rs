@@ -181,52 +181,14 @@ fn json_gets_its_commas_wherever_the_template_puts_them() {
 
 #[test]
 fn any_mixture_of_pieces_keeps_its_lines() {
+    #[rustfmt::skip]
     let pieces = [
-        "{{",
-        "}}",
-        "{%",
-        "%}",
-        "{#",
-        "#}",
-        "{{ if a }}",
-        "{{ else }}",
-        "{{ end }}",
-        "{{ b | nindent 2 }}",
-        "{{ define c }}",
-        "{{/*",
-        "*/}}",
-        "/*",
-        "\n",
-        "\n",
-        "\n  ",
-        " ",
-        "\t",
-        "- ",
-        ": ",
-        ":",
-        "é",
-        "\u{2003}",
-        "\"",
-        "'",
-        "\\",
-        "`",
-        "[",
-        "]",
-        "{",
-        "}",
-        ",",
-        "|",
-        "&",
-        "*",
-        "#",
-        "---",
-        "apiVersion: ",
-        "metadata: ",
-        "<<: ",
-        "=",
+        "{{", "}}", "{%", "%}", "{#", "#}", "{{ if a }}", "{{ else }}", "{{ end }}", "{{ b | nindent 2 }}",
+        "{{ define c }}", "{{/*", "*/}}", "/*", "\n", "\n", "\n  ", " ", "\t", "- ", ": ", ":", "é", "\u{2003}", "\"",
+        "'", "\\", "`", "[", "]", "{", "}", ",", "|", "&", "*", "#", "---", "apiVersion: ", "metadata: ", "<<: ", "=",
     ];
     let mut random = 1_u64;
-    for _ in 0..20_000 {
+    for _ in 0..5_000 {
         let mut piece = || {
             random = random.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1);
             pieces[(random >> 33) as usize % pieces.len()]

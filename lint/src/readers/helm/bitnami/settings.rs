@@ -147,15 +147,16 @@ impl Installation<'_> {
         let in_file: HashMap<_, _> = settings.entries.iter().map(|own| (own.key.clone(), own.value.clone())).collect();
         for variable in variables {
             let key = variable.key.strip_prefix(VARIABLE_PREFIX).map(|key| key.to_lowercase().replace('_', "."));
-            let is_news = matters(&variable) && key.as_ref().and_then(|key| in_file.get(key)) != Some(&variable.value);
+            let is_different =
+                matters(&variable) && key.as_ref().and_then(|key| in_file.get(key)) != Some(&variable.value);
             match (key, &why_ignored) {
                 (Some(key), None) if !has_roles => settings.entries.push(variable.renamed(&key)),
-                _ if !is_news => {}
+                _ if !is_different => {}
                 (_, Some(why)) => ignore(&variable, why, self.found),
                 (None, _) => {
                     ignore(&variable, &format!("Bitnami's image needs the prefix {VARIABLE_PREFIX}"), self.found)
                 }
-                // Only the keys suggest such a chart, so the variable is neither trusted nor dropped.
+                // The chart's version is only a guess here, so the variable is both judged and listed as unread.
                 (Some(key), None) => {
                     let name = printable(&variable.key);
                     let why = format!("{name} probably has no effect with {}. Move it to {section}.", self.name());
@@ -172,7 +173,7 @@ impl Installation<'_> {
         let usual = self.usual_section();
         let (place, path, is_text) = match last {
             Some((path, node)) => (node.place.clone(), path, node.text().is_some()),
-            None if self.has_roles() => (place_of(usual), usual.to_owned(), usual == EXTRA),
+            None if self.has_roles() => (place_of(usual), format!("{}{usual}", self.path), usual == EXTRA),
             None => {
                 let variables = Spelling::prefixed(VARIABLE_PREFIX).as_variables();
                 let spell = move |name: &str, value: &str| match NAMED_SETTINGS.iter().find(|(_, own)| *own == name) {

@@ -83,6 +83,10 @@ fn cycles_long_chains_and_values_that_multiply_are_unread() {
     {
         assert_unread(&(topic(&format!("replication_factor = local.l{length}")) + &chain(first, next, length)));
     }
+}
+
+#[test]
+fn huge_counts_and_loops_and_a_resource_that_refers_to_itself_are_unread() {
     assert_unread(&topic("replication_factor = 3\ncount = 1000000000000"));
     assert_unread(&topic(
         "replication_factor = max(kafka_topic.invoices.replication_factor, kafka_topic.invoices.replication_factor)",
@@ -101,8 +105,16 @@ fn deep_nesting_is_refused_before_it_is_parsed() {
     }
     // The parser would read the mistake 2 to the power of 30 times.
     assert_unread(&nested("1 + 1 + (", "a & b", ")", 30));
+}
+
+#[test]
+fn an_object_with_too_many_keys_is_refused() {
     let keys: String = (0..20_000).map(|nth| format!("k{nth} = 1,")).collect();
     assert_unread(&topic(&format!("config = {{ {keys} }}")));
+}
+
+#[test]
+fn brackets_in_comments_and_strings_are_not_nesting() {
     let brackets = "(".repeat(100);
     let text = format!(
         "# {brackets}\n/* {brackets} */\nname = \"{brackets}\"\nnote = <<A\n{brackets}\nA\nreplication_factor = 1"

@@ -37,6 +37,7 @@ fn each_other_file_of_variables_is_an_environment() {
     assert_eq!(with(REQUIRED, &[safe, backend]), NONE);
     assert_eq!(with(REQUIRED, &[safe, ("env/dev/terraform.tfvars", "copies = 1")]), at("env/dev/terraform.tfvars:1"));
     assert_eq!(with(REQUIRED, &[safe, ("other/x.tfvars", "copies = 1"), ("other/main.tf", "")]), NONE);
+    assert_eq!(with(REQUIRED, &[safe, ("dev.tfvars", "copies = 1"), (".bellwetherignore", "dev.tfvars")]), NONE);
     assert_eq!(with(VARIABLE, &[safe]), at("variables.tf:2"));
     assert_eq!(with(REQUIRED, &[("terraform.tfvars.example", "copies = 3")]), ["unread topics.tf:2"]);
 }
@@ -54,7 +55,7 @@ fn files_that_may_change_a_value_and_are_not_read_are_listed() {
 #[test]
 fn a_local_module_is_judged_with_the_arguments_of_each_caller() {
     let topic = topic("replication_factor = var.copies") + VARIABLE;
-    let call = |arguments: &str| format!("module \"kafka\" {{\nsource = \"../shared\"\n{arguments}\n}}\n");
+    let call = |arguments: &str| format!("module \"a\" {{\nsource = \"../shared\"\n{arguments}\n}}\n");
     let both = |dev: &str, prod: &str| {
         errors(&[("shared/main.tf", &topic), ("dev/main.tf", &call(dev)), ("prod/main.tf", &call(prod))])
     };
