@@ -3,14 +3,24 @@
 use std::collections::HashSet;
 
 const MARKER: &str = "bellwether:";
+const OPENINGS: [&str; 5] = ["#", "//", "/*", "!", ";"];
+
+fn is_comment(text: &str) -> bool {
+    OPENINGS.iter().any(|opening| text.starts_with(opening))
+}
 
 /// The ids that a line's comment lists, and the position of that comment.
 fn parse(line: &str) -> Option<(usize, impl Iterator<Item = &str>)> {
     let marker =
         line.as_bytes().windows(MARKER.len()).rposition(|text| text.eq_ignore_ascii_case(MARKER.as_bytes()))?;
-    let (word, ids) = line[marker + MARKER.len()..].trim_start().split_once(' ')?;
-    let before = &line[..marker];
-    let comment = ["#", "//", "/*", "!", ";"].iter().filter_map(|opening| before.rfind(opening)).max()?;
+    let (word, ids) = line[marker + MARKER.len()..].trim_start().split_once(char::is_whitespace)?;
+    // The `//` of a URL opens no comment.
+    let before = line[..marker].trim_end();
+    let opens = |at: &usize| {
+        let (code, rest) = before.split_at(*at);
+        is_comment(rest) && (code.is_empty() || code.ends_with([' ', '\t', ',']) || OPENINGS.contains(&rest))
+    };
+    let comment = before.char_indices().map(|(at, _)| at).find(opens)?;
     // The list ends at the first word that no comma precedes, so that a reason can follow.
     let mut is_open = true;
     let ids = ids.split(',').map_while(move |item| {
@@ -22,13 +32,17 @@ fn parse(line: &str) -> Option<(usize, impl Iterator<Item = &str>)> {
     word.eq_ignore_ascii_case("allow").then_some((comment, ids))
 }
 
-/// The ids that comments accept, in lower case, each with its line. A comment that fills a line also applies to the next.
+/// The ids that comments accept, in lower case, each with its line. Comments that fill their lines apply to the line
+/// below them. Those at the top also apply to line 1, which stands for the whole file.
 pub(crate) fn accepted(text: &str) -> HashSet<(usize, String)> {
-    let mut all = HashSet::new();
-    for (number, line) in (1..).zip(text.lines()) {
-        let last = number + usize::from(line.trim_start().starts_with(['#', '/', '!', ';']));
-        for id in parse(line).into_iter().flat_map(|(_, ids)| ids) {
-            all.extend([number, last].map(|number| (number, id.to_ascii_lowercase())));
+    let (mut all, mut above, mut is_top) = (HashSet::new(), Vec::new(), true);
+    for (number, line) in (1..).zip(text.lines().map(str::trim)) {
+        let ids: Vec<String> = parse(line).into_iter().flat_map(|(_, ids)| ids).map(str::to_ascii_lowercase).collect();
+        is_top &= line.is_empty() || is_comment(line);
+        all.extend(ids.iter().map(|id| (if is_top { 1 } else { number }, id.clone())));
+        match is_comment(line) {
+            true => above.extend(ids),
+            false => all.extend(above.drain(..).map(|id| (number, id))),
         }
     }
     all
@@ -57,6 +71,9 @@ mod tests {
             ("acks: 1 # bellwether: allow acks-2", "", false),
             ("acks: 1 # bellwether: deny acks", "", false),
             ("note: 'bellwether: allow acks'", "", false),
+            ("{url: 'http://a bellwether: allow acks ', acks: 0}", "", false),
+            ("acks: 1", "/path: 1 # bellwether: allow acks", false),
+            ("acks=1#bellwether: allow\tacks", "", true),
         ] {
             assert_eq!(
                 accepted(&format!("{above}\n{line}")).contains(&(2, "acks".to_owned())),
@@ -64,5 +81,14 @@ mod tests {
                 "{above} / {line}"
             );
         }
+    }
+
+    #[test]
+    fn comments_add_up_and_those_at_the_top_apply_to_the_file() {
+        let text =
+            "# Licence\n\n# bellwether: allow a\n\nx=1\n# bellwether: allow b\n# Why\n# bellwether: allow c\ny=1\nz=1";
+        let all = accepted(text);
+        let at = |line| ["a", "b", "c"].into_iter().filter(|id| all.contains(&(line, (*id).to_owned()))).collect();
+        assert_eq!([1, 5, 9, 10].map::<_, String>(at), ["a", "", "bc", ""]);
     }
 }

@@ -149,8 +149,8 @@ impl Answers {
                 _ => internal.push(name.clone()),
             }
         }
-        if alike.is_empty() {
-            alike.insert(question.setup.topic, Vec::new());
+        if alike.is_empty() || question.has_new_topic {
+            alike.entry(question.setup.topic).or_default();
         }
         let setups: Vec<Setup> = alike.keys().map(|&topic| Setup { topic, ..question.setup }).collect();
         let mut answer = |&setup: &Setup, anomaly| {

@@ -30,7 +30,7 @@ const OF_PRODUCERS: [&str; 5] = [ACKS, IDEMPOTENCE, RETRIES, IN_FLIGHT, TRANSACT
 const OF_CONSUMERS: [&str; 5] = [AUTO_COMMIT, AUTO_STORE, RESET, ISOLATION, PROTOCOL];
 
 /// Stands for a default above 1. The clients differ in these numbers, and the answers do not depend on them.
-const SEVERAL: &str = "several";
+pub(crate) const SEVERAL: &str = "several";
 
 const OF_SHARE_CONSUMERS: [&str; 2] = ["share.acknowledgement.mode", "share.acquire.mode"];
 const NOT_FOR_SHARES: &str =
@@ -71,6 +71,7 @@ const LIBRDKAFKA: &[Translation] = &[
             ("earliest", "earliest"),
             ("smallest", "earliest"),
             ("beginning", "earliest"),
+            ("latest", "latest"),
             ("largest", "latest"),
             ("end", "latest"),
             ("error", "none"),
@@ -182,7 +183,8 @@ impl Client {
         producer.acks = settings.choice(ACKS, &acks)?.unwrap_or(producer.acks);
         producer.retries = settings.number(RETRIES, 0)? != Some(0);
         producer.in_flight = settings.number(IN_FLIGHT, 1)?.unwrap_or(producer.in_flight);
-        producer.transactional = settings.get(TRANSACTIONAL_ID).is_some_and(|id| !id.word().is_empty());
+        let is_id = |id: Entry| !["", "null", "none", "nil", "~"].contains(&&*id.word());
+        producer.transactional = settings.get(TRANSACTIONAL_ID).is_some_and(is_id);
         producer.idempotence = match settings.switch(IDEMPOTENCE)? {
             Some(true) => Idempotence::On,
             Some(false) => Idempotence::Off,
@@ -386,6 +388,7 @@ mod tests {
         assert_eq!(producer(Client::Kafkajs, "acks=1").acks, Acks::One);
         assert_eq!(producer(Client::FranzGo, "RequiredAcks=kgo.LeaderAck() DisableIdempotentWrite()").acks, Acks::One);
         assert!(!producer(Client::KafkaPython, "enable_idempotence=False acks='all'").is_idempotent());
+        assert!(!producer(Client::KafkaPython, "transactional_id=None").transactional);
         assert!(!producer(Client::Librdkafka, "message.send.max.retries=0").retries);
 
         let consumer = |client: Client, text| client.consumer(entries(text), &mut Notes::default()).unwrap();

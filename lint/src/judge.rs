@@ -5,7 +5,7 @@
 
 mod applications;
 mod findings;
-mod membership;
+pub(crate) mod membership;
 mod replication;
 #[cfg(test)]
 mod tests;

@@ -10,16 +10,23 @@ use bellwether_model::guarantees::advice::{Anomaly, Answer, Change, Log, Setup, 
 use bellwether_model::kafka::Protocol;
 use bellwether_model::replication::Acks;
 
-use self::files::{Candidate, File, weakest};
+use self::files::{Candidate, File, PARTIAL, is_called, note, selected, weakest};
 use crate::answers::{Claim, Guarantee};
-use crate::clients::Client;
-use crate::found::{Application, Cluster, Config, REPLICATION_FACTOR, Spelling};
+use crate::clients::{ACKS, Client};
+use crate::found::{self, Application, Cluster, Config, REPLICATION_FACTOR, Spelling};
+use crate::judge::membership::Membership;
+use crate::repository::STDIN;
 use crate::running;
 pub use crate::server::internal_name;
 use crate::server::{self, Server, log_of};
-use crate::settings::{self, Checked, Entry, Note, Notes, Origin, abbreviated, printable};
+use crate::settings::{self, Checked, Entry, Kind, Note, Notes, Origin, abbreviated, printable};
 use crate::source::Place;
 use crate::version::Version;
+
+/// Picks an application's producer or its consumer.
+type Role = fn(&Application) -> &Option<Config>;
+const PRODUCER: Role = |both| &both.producer;
+const CONSUMER: Role = |both| &both.consumer;
 
 /// Where the settings come from, and what to assume. A missing file stands for the defaults.
 pub struct Request<'a> {
@@ -35,7 +42,7 @@ pub struct Request<'a> {
     pub replicas: Option<u32>,
     pub producer: Option<&'a Path>,
     pub consumer: Option<&'a Path>,
-    /// The client of a plain list of settings. A framework's file names its own.
+    /// The client of a plain list of settings. Without it, the keys decide. A framework's file names its own.
     pub client: Option<Client>,
     /// Words that choose among the clusters, profiles or channels of a file.
     pub select: &'a [String],
@@ -59,6 +66,8 @@ pub struct Question {
     pub setup: Setup,
     /// Whether the request overrides the replication factor.
     has_replicas: bool,
+    /// Whether a topic with the brokers' defaults gets an answer even if there are `topics`. Files may list only some.
+    pub(crate) has_new_topic: bool,
     /// The topics of a running cluster or of a file, including the internal ones. `None` if neither lists any.
     pub topics: Option<BTreeMap<String, Topic>>,
     /// The topics whose settings could not be read, each with the error.
@@ -109,36 +118,42 @@ impl Request<'_> {
     /// Reads the files and the cluster.
     pub fn read(&self) -> anyhow::Result<Question> {
         let [mut of_brokers, mut of_topic, mut of_producer, mut of_consumer] = <[Notes; 4]>::default();
-        let config = File::read(self.config, &mut of_brokers)?;
-        let producer = File::read(self.producer, &mut of_producer)?;
-        let consumer = File::read(self.consumer, &mut of_consumer)?;
-        self.check_selection([&config, &producer, &consumer])?;
+        let paths = [self.config, self.producer, self.consumer];
+        let from_stdin = paths.into_iter().filter(|path| *path == Some(Path::new(STDIN)));
+        ensure!(from_stdin.count() < 2, "only one file can be standard input");
+        let files @ [config, producer, consumer] =
+            [&File::read(self.config)?, &File::read(self.producer)?, &File::read(self.consumer)?];
+        self.check_selection(files)?;
+        of_brokers.all.clone_from(&config.notes);
+        check_role(producer, PRODUCER, "producer", &mut of_producer);
+        check_role(consumer, CONSUMER, "consumer", &mut of_consumer);
 
         // A framework's file configures each client that has no file of its own.
-        let shared = [&producer, &consumer, &config].into_iter().find(|file| !file.applications.is_empty());
-        let [producer, consumer] = [(&producer, self.producer), (&consumer, self.consumer)]
+        let shared = [producer, consumer, config].into_iter().find(|file| !file.applications.is_empty());
+        let [producer, consumer] = [(producer, self.producer), (consumer, self.consumer)]
             .map(|(own, path)| shared.filter(|_| path.is_none()).unwrap_or(own));
-        let (client, producer) = self.client(
-            producer,
-            |both| &both.producer,
-            Client::producer,
-            &mut of_producer,
-            |one| (one.acks != Acks::None, one.acks == Acks::All, one.is_idempotent(), one.transactional),
-        )?;
+        let (client, producer) = self.client(producer, PRODUCER, Client::producer, &mut of_producer, |one| {
+            (one.acks != Acks::None, one.acks == Acks::All, one.is_idempotent(), one.transactional)
+        })?;
         if let Some((why, _)) = client.refusal(&producer) {
             bail!("the client {} would not start: {why}", client.name());
         }
-        let (consumer_client, consumer) = self.client(
-            consumer,
-            |both| &both.consumer,
-            Client::consumer,
-            &mut of_consumer,
-            |one| (!one.commits_first, !one.resets_to_latest, one.read_committed),
-        )?;
+        let (consumer_client, consumer) =
+            self.client(consumer, CONSUMER, Client::consumer, &mut of_consumer, |one| {
+                (!one.commits_first, !one.resets_to_latest, one.read_committed)
+            })?;
 
+        let clusters = selected(self.select, config.clusters.iter(), |cluster| &cluster.name);
         let (server, mut topics, unread) = if self.bootstrap.is_empty() {
-            let server = self.server(&config, &mut of_brokers)?;
-            (server, topics_of(&config, &server, &mut of_topic)?, BTreeMap::new())
+            let server = self.server(config, &clusters, &mut of_brokers)?;
+            let membership = Membership::of(&config.clusters);
+            let is_selected = |nth: &usize| clusters.iter().any(|one| std::ptr::eq(*one, &config.clusters[*nth]));
+            let mut topics: Vec<_> = files.iter().flat_map(|file| &file.topics).collect();
+            topics.retain(|topic| {
+                let homes = topic.cluster.as_ref().map_or(&[][..], |name| membership.named(name, &topic.config.place));
+                homes.is_empty() || homes.iter().any(is_selected)
+            });
+            (server, topics_of(&topics, &server, &mut of_topic)?, BTreeMap::new())
         } else {
             let cluster =
                 running::read(&self.bootstrap, settings::client::read(self.command_config)?, &mut of_brokers)?;
@@ -161,6 +176,17 @@ impl Request<'_> {
                 Log::Transactions => setup.transactions = *topic,
             }
         }
+        let own = topics.iter().flatten().filter(|(name, _)| log_of(name) == Log::Topic).map(|(_, topic)| topic);
+        let most = own.fold(setup.topic.replicas, |most, topic| most.max(topic.replicas));
+        for cluster in clusters.iter().filter(|cluster| cluster.brokers.is_some_and(|brokers| brokers < most)) {
+            let text = format!("The cluster has too few brokers for {most} replicas.");
+            of_brokers.all.push(note(Kind::Unread, &cluster.config.place, text));
+        }
+        for notes in [&mut of_producer, &mut of_consumer, &mut of_brokers] {
+            let used =
+                notes.used.iter().filter(|used| files.iter().any(|file| file.placeholders.contains(&used.origin)));
+            notes.all.extend(used.map(|used| used.note("is a placeholder, whose default was used.")));
+        }
 
         let needs_consumer = self.required.iter().any(|guarantee| guarantee.forbids(Anomaly::Missed));
         let needed = [&of_producer, &of_brokers, &of_topic].into_iter().chain(needs_consumer.then_some(&of_consumer));
@@ -179,6 +205,7 @@ impl Request<'_> {
             consumer_client,
             setup,
             has_replicas: self.replicas.is_some(),
+            has_new_topic: self.bootstrap.is_empty() && (config.topics.is_empty() || !clusters.is_empty()),
             topics,
             unread,
             sources: parts
@@ -201,27 +228,19 @@ impl Request<'_> {
         }
     }
 
-    /// The items that `--select` names. If it names none of them, all of them.
-    fn selected<'a, T>(&self, all: impl Iterator<Item = &'a T>, name: fn(&T) -> &str) -> Vec<&'a T> {
-        let matches = |item: &T| self.select.iter().filter(|word| is_called(name(item), word)).count();
-        let mut all: Vec<&T> = all.collect();
-        let most = all.iter().map(|item| matches(item)).max();
-        all.retain(|item| Some(matches(item)) == most);
-        all
-    }
-
     /// Reads the producer or the consumer of a file, as `role` chooses.
     fn client<T: PartialEq, S: Ord>(
         &self,
         file: &File,
-        role: fn(&Application) -> &Option<Config>,
+        role: Role,
         read: fn(Client, Vec<Entry>, &mut Notes) -> Checked<T>,
         notes: &mut Notes,
         strength: fn(&T) -> S,
     ) -> anyhow::Result<(Client, T)> {
+        notes.all.extend(file.notes.iter().cloned());
         let mut candidates = Vec::new();
         let with_role = file.applications.iter().filter(|application| role(application).is_some());
-        for application in self.selected(with_role, |application| &application.name) {
+        for application in selected(self.select, with_role, |application| &application.name) {
             let (Some(config), client) = (role(application), application.client) else { continue };
             let (name, mut notes) = (&application.name, Notes::default());
             ensure!(
@@ -231,25 +250,32 @@ impl Request<'_> {
                 client.name()
             );
             let meaning = (client, read(client, config.entries.clone(), &mut notes)?);
-            candidates.push(Candidate { name, config, meaning, notes });
+            // Of the Java producer's settings, only acks can lose a record.
+            let has_acks = client == Client::Java && notes.source(ACKS).and_then(Entry::place).is_some();
+            let needs_only_acks = !self.required.is_empty()
+                && self.required.iter().all(|one| matches!(one, Guarantee::NoLoss | Guarantee::AtLeastOnce));
+            let is_partial = config.is_partial && !(has_acks && needs_only_acks);
+            candidates.push(Candidate { name, config, is_partial, meaning, notes });
         }
         if let Some(chosen) = weakest(candidates, |(_, meaning)| strength(meaning), notes) {
             return Ok(chosen);
         }
-        let client = self.client.or(file.applications.first().map(|application| application.client));
-        let client = client.unwrap_or(Client::Java);
+        let shown = file.client.or(file.applications.first().map(|application| application.client));
+        let client = self.client.or(shown).unwrap_or(Client::Java);
+        if self.client.is_none() && file.client.is_some_and(|shown| shown != Client::Java) {
+            notes.push(format!("The settings seem to be those of {}. Choose another with --client.", client.title()));
+        }
         Ok((client, read(client, file.plain.clone(), notes)?))
     }
 
-    fn server(&self, file: &File, notes: &mut Notes) -> anyhow::Result<Server> {
+    fn server(&self, file: &File, clusters: &[&Cluster], notes: &mut Notes) -> anyhow::Result<Server> {
         let plain = Config::new(&Place::of_file(""), file.plain.clone(), Spelling::prefixed(""));
-        let plain = [Cluster::new(String::new(), plain)];
-        let clusters = if file.clusters.is_empty() { &plain[..] } else { &file.clusters };
+        let plain = Cluster::new(String::new(), plain);
         let mut candidates = Vec::new();
-        for cluster in self.selected(clusters.iter(), |cluster| &cluster.name) {
+        for cluster in clusters.iter().copied().chain(clusters.is_empty().then_some(&plain)) {
             let (config, mut notes) = (&cluster.config, Notes::default());
             let meaning = server::server(config.entries.clone(), cluster.version(self.version).0, &mut notes)?;
-            candidates.push(Candidate { name: &cluster.name, config, meaning, notes });
+            candidates.push(Candidate { name: &cluster.name, config, is_partial: config.is_partial, meaning, notes });
         }
         let strength = |Server { topic, elr, .. }: &Server| (!topic.unclean, topic.effective_min_isr(), *elr);
         weakest(candidates, strength, notes).ok_or_else(|| anyhow::anyhow!("--select chooses no cluster"))
@@ -263,27 +289,33 @@ impl Request<'_> {
     }
 }
 
-/// The topics that a file lists, on a cluster with these defaults.
-fn topics_of(file: &File, server: &Server, notes: &mut Notes) -> Checked<Option<BTreeMap<String, Topic>>> {
+/// The settings of these topics, on a cluster with these defaults.
+fn topics_of(all: &[&found::Topic], server: &Server, notes: &mut Notes) -> Checked<Option<BTreeMap<String, Topic>>> {
     let mut topics = BTreeMap::new();
-    for topic in &file.topics {
+    for topic in all {
         let mut name = topic.name.trim_start_matches("topic ").to_owned();
         let default = match log_of(&name) {
             Log::Topic => server.topic,
             Log::Offsets => server.offsets,
             Log::Transactions => server.transactions,
         };
-        if topics.contains_key(&name) {
+        let own = server::topic(default, topic.config.entries.clone(), notes)?;
+        while topics.get(&name).is_some_and(|other| *other != own) {
             name = format!("{name} ({})", topic.config.place);
         }
-        topics.insert(name, server::topic(default, topic.config.entries.clone(), notes)?);
+        topics.insert(name, own);
+        notes.all.extend(topic.config.is_partial.then(|| note(Kind::Unread, &topic.config.place, PARTIAL)));
     }
     Ok((!topics.is_empty()).then_some(topics))
 }
 
-/// Whether `word` is the name, or one of its words.
-fn is_called(name: &str, word: &str) -> bool {
-    name == word || name.split([' ', '(', ')', ',']).any(|own| own == word)
+/// Adds a note if a file was given for a client, and a reader found only other things in it.
+fn check_role(file: &File, role: Role, word: &str, notes: &mut Notes) {
+    // Without any settings, Spring Boot's clients have the defaults of the Java client.
+    let has_role = |one: &Application| role(one).is_some() || one.name.starts_with("the Spring application");
+    if let Some(place) = file.recognised.as_ref().filter(|_| !file.applications.iter().any(has_role)) {
+        notes.all.push(note(Kind::Unread, place, format!("No {word} was recognised in this file.")));
+    }
 }
 
 /// A file that serves both clients is read twice, so its notes come twice.

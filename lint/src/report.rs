@@ -120,12 +120,13 @@ pub fn lint(paths: &[PathBuf], options: &Options) -> anyhow::Result<Report> {
             found.unread(named, "No cluster, topic or client was recognised in this file.");
         }
     }
-    if !options.required.is_empty() && read.files.is_empty() && found.unread.is_empty() {
-        let place = Place::of_file(&paths.first().map(|path| path.to_string_lossy()).unwrap_or_default());
-        found.unread(&place, "No settings of Kafka were found, so --require cannot be checked.");
-    }
-
     let judged = judge::judge(&found, options, &lines);
+    // Whatever is judged adds its version.
+    if !options.required.is_empty() && judged.versions.is_empty() && found.unread.is_empty() && judged.unread.is_empty()
+    {
+        let place = Place::of_file(&paths.first().map(|path| path.to_string_lossy()).unwrap_or_default());
+        found.unread(&place, "No cluster, topic or client was judged, so --require cannot be checked.");
+    }
     let mut unread: Vec<Unread> = found.unread.into_iter().chain(judged.unread).collect();
     unread.sort();
     unread.dedup();

@@ -4,7 +4,7 @@
 //! settings, and parsed only if its text has one of a few words.
 
 use std::cell::RefCell;
-use std::collections::{BTreeMap, HashMap};
+use std::collections::{BTreeMap, HashMap, HashSet};
 use std::io::Read;
 use std::path::{Component, Path, PathBuf};
 use std::sync::{Arc, LazyLock, mpsc};
@@ -23,7 +23,8 @@ const MAX_BYTES: u64 = 4 << 20;
 /// A file with this name lists paths to skip, as `.gitignore` does.
 const IGNORE_FILE: &str = ".bellwetherignore";
 /// The path that stands for standard input.
-const STDIN: &str = "-";
+pub(crate) const STDIN: &str = "-";
+const UNREADABLE: &str = "The file cannot be read: ";
 
 /// A file without any of these words is parsed only if another file refers to it.
 static KAFKA_WORDS: LazyLock<Regex> = LazyLock::new(|| {
@@ -70,24 +71,25 @@ pub(crate) struct Repository {
 impl Repository {
     /// Loads these files, and the files in these folders. Fails if a path does not exist.
     pub(crate) fn of(paths: &[PathBuf]) -> anyhow::Result<Repository> {
-        let (mut repository, mut all) = (Repository::default(), BTreeMap::new());
+        let (mut repository, mut all, mut seen) = (Repository::default(), BTreeMap::new(), HashSet::new());
         for given in paths {
             let path = normalised(given);
             let is_folder = || given.metadata().map(|metadata| metadata.is_dir());
             if path != Path::new(STDIN) && is_folder().with_context(|| printable(&given.to_string_lossy()))? {
                 for (path, loaded) in walk(given) {
-                    repository.seen += 1;
                     if let Some(loaded) = loaded {
-                        all.entry(path).or_insert(loaded);
+                        all.entry(path.clone()).or_insert(loaded);
                     }
+                    seen.insert(path.into_os_string());
                 }
             } else {
                 let loaded = load_named(given, &path);
-                repository.seen += 1;
+                seen.insert(path.clone().into_os_string());
                 repository.named.extend(loaded.iter().map(|document| document.place.clone()));
                 all.insert(path, loaded);
             }
         }
+        repository.seen = seen.len();
         for (path, loaded) in all {
             match &loaded {
                 Ok(document) => repository.add(document.clone()),
@@ -102,7 +104,7 @@ impl Repository {
     pub(crate) fn of_file(path: &Path) -> anyhow::Result<(Repository, Arc<Document>)> {
         let failure = |Unread { place, why }| {
             let line = place.line.map(|line| format!(": line {line}")).unwrap_or_default();
-            anyhow!("{}{line}: {why}", printable(&place.file))
+            anyhow!("{}{line}: {}", printable(&place.file), why.trim_start_matches(UNREADABLE).trim_end_matches('.'))
         };
         ensure!(
             !path.is_dir(),
@@ -188,8 +190,11 @@ fn format_of(path: &Path) -> Option<Format> {
 fn walk(folder: &Path) -> impl Iterator<Item = (PathBuf, Option<Loaded>)> {
     let (sender, receiver) = mpsc::channel();
     let mut builder = WalkBuilder::new(folder);
-    // Hidden files count because of `.env`. A user's global ignore file does not, so that everybody gets one result.
-    builder.hidden(false).ignore(false).git_global(false).require_git(false).add_custom_ignore_filename(IGNORE_FILE);
+    // Hidden files count because of `.env`. A user's private ignore files do not, so that everybody gets one result.
+    builder.hidden(false).ignore(false).git_global(false).git_exclude(false).add_custom_ignore_filename(IGNORE_FILE);
+    // Nor does a `.gitignore` above the repository, such as one with `*` in a home folder.
+    let is_in_git = folder.canonicalize().is_ok_and(|path| path.ancestors().any(|above| above.join(".git").exists()));
+    builder.require_git(is_in_git).parents(is_in_git);
     builder.filter_entry(|entry| ![".git", ".terraform", "node_modules"].iter().any(|name| entry.file_name() == *name));
     builder.build_parallel().run(|| {
         Box::new(|entry| {
@@ -201,8 +206,12 @@ fn walk(folder: &Path) -> impl Iterator<Item = (PathBuf, Option<Loaded>)> {
                     (path, loaded)
                 }
                 Err(error) => {
-                    let path = if let ignore::Error::WithPath { path, .. } = &error { path } else { folder };
-                    (normalised(path), Some(Err(unread(path, None, &error))))
+                    // Other errors are malformed patterns in an ignore file. Such a pattern hides nothing.
+                    let Some(cause) = error.io_error() else { return WalkState::Continue };
+                    let path = path_of(&error).unwrap_or(folder);
+                    let why = format!("The folder cannot be read: {}.", cause.kind());
+                    let place = Place::of_file(path.to_string_lossy().trim_start_matches("./"));
+                    (normalised(path), Some(Err(Unread { place, why })))
                 }
             };
             if sender.send(found).is_ok() { WalkState::Continue } else { WalkState::Quit }
@@ -210,6 +219,14 @@ fn walk(folder: &Path) -> impl Iterator<Item = (PathBuf, Option<Loaded>)> {
     });
     drop(sender);
     receiver.into_iter()
+}
+
+fn path_of(error: &ignore::Error) -> Option<&Path> {
+    match error {
+        ignore::Error::WithPath { path, .. } => Some(path),
+        ignore::Error::WithDepth { err, .. } => path_of(err),
+        _ => None,
+    }
 }
 
 fn load_if_relevant(path: &Path) -> Option<Loaded> {
@@ -237,10 +254,10 @@ fn load_named(given: &Path, path: &Path) -> Loaded {
         false => std::fs::File::open(given).and_then(read_bytes),
     };
     let bytes = bytes.map_err(|error| unread(path, None, error))?;
-    // The output of `helm template` or `kubectl get -o yaml` has no name.
-    let is_manifest = || words("(?m)^apiVersion:").is_match(&bytes);
-    let format = format_of(path).unwrap_or_else(|| if is_manifest() { Format::Yaml } else { Format::Properties });
-    parse(path, format, &bytes)
+    // The output of `helm template`, `kubectl get` or `docker compose config` has no name.
+    let signs = [(r#"\A\s*\{\s*""#, Format::Json), ("(?m)^(apiVersion|services):", Format::Yaml)];
+    let by_content = || signs.into_iter().find(|(sign, _)| words(sign).is_match(&bytes)).map(|(_, format)| format);
+    parse(path, format_of(path).or_else(by_content).unwrap_or(Format::Properties), &bytes)
 }
 
 /// Reads one byte more than the limit, at most.
@@ -262,5 +279,5 @@ fn unread(path: &Path, line: Option<usize>, why: impl ToString) -> Unread {
 }
 
 fn refusal(place: &Place, why: &str) -> Unread {
-    Unread { place: place.clone(), why: format!("The file cannot be read: {}.", printable(why)) }
+    Unread { place: place.clone(), why: format!("{UNREADABLE}{}.", printable(why)) }
 }

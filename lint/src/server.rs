@@ -41,7 +41,7 @@ pub(crate) struct Server {
 
 /// `version` decides the feature levels that the entries do not give.
 pub(crate) fn server(entries: Vec<Entry>, version: Version, notes: &mut Notes) -> Checked<Server> {
-    let mut settings = Settings::with_exact_punctuation(entries);
+    let mut settings = Settings::with_exact_names(entries);
     let is_set = |value: &str| !value.is_empty();
     settings.warn(ZOOKEEPER, is_set, Kind::NotModelled, "is set, but the models describe only clusters with KRaft.");
     let followers = "lets consumers read from followers, which was not explored.";
@@ -75,7 +75,7 @@ pub(crate) fn topic(default: Topic, mut entries: Vec<Entry>, notes: &mut Notes) 
     if entries.iter().rfind(|entry| entry.is(REPLICATION_FACTOR)).is_some_and(|entry| entry.word() == "-1") {
         entries.retain(|entry| !entry.is(REPLICATION_FACTOR));
     }
-    let mut settings = Settings::with_exact_punctuation(entries);
+    let mut settings = Settings::with_exact_names(entries);
     settings.warn("flush.messages", |value| value == "1", Kind::Remark, FLUSHED);
     settings.warn(CLEANUP, is_compacted, Kind::Remark, &format!("was not explored: {COMPACTED}."));
     let replicas = settings.number(REPLICATION_FACTOR, 1)?.unwrap_or(default.replicas);

@@ -10,7 +10,7 @@ use crate::source::Place;
 const MAX_QUOTED: usize = 250;
 
 /// Where a setting comes from.
-#[derive(Clone, PartialEq, Eq, Debug)]
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub enum Origin {
     /// A line of a file, and the key as it is written there.
     Line(Place, String),
@@ -227,8 +227,8 @@ impl Settings {
     }
 
     /// For brokers and topics. Unlike clients they have one spelling, so `min.in.sync.replicas` is a misspelling.
-    pub(crate) fn with_exact_punctuation(entries: Vec<Entry>) -> Settings {
-        Settings { is_name: str::eq_ignore_ascii_case, ..Settings::new(entries) }
+    pub(crate) fn with_exact_names(entries: Vec<Entry>) -> Settings {
+        Settings { is_name: |key, name| key == name, ..Settings::new(entries) }
     }
 
     fn take(&mut self, name: &'static str) -> Option<Entry> {

@@ -265,6 +265,14 @@ impl Document {
         self.parts.iter().flat_map(Node::entries).collect()
     }
 
+    /// The same file as Java's properties, unless it is YAML or JSON. Kafka's tools take a file of any name that way.
+    pub(crate) fn as_list(self: Arc<Self>) -> Arc<Document> {
+        match self.format {
+            Format::Properties | Format::Yaml | Format::Json => self,
+            _ => Document::of_file(Path::new(&*self.place.file), Format::Properties, &self.text).into(),
+        }
+    }
+
     /// Documents with the same home lie in the same folder, or in the same ConfigMap or container.
     pub(crate) fn home(&self) -> String {
         match &self.owner {

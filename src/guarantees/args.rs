@@ -38,7 +38,7 @@ pub(super) struct OwnArgs {
     /// The consumer's settings
     #[arg(long, value_name = "FILE")]
     consumer: Option<PathBuf>,
-    /// The client whose defaults and spellings apply [default: java]
+    /// The client whose defaults and spellings apply [default: java, unless the keys show another]
     #[arg(long, value_enum, ignore_case = true)]
     client: Option<Client>,
     /// The cluster, profile or channel to answer for, if a file has several [default: the weakest]

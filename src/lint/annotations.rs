@@ -45,7 +45,9 @@ pub(super) fn sarif(report: &Report) -> Value {
     let rules = Check::all().iter().map(|check| rule(check.id(), check.title(), check.explanation(), check.severity()));
     let rules: Value =
         rules.chain([rule(UNREAD.to_owned(), UNREAD_TITLE, UNREAD_EXPLANATION, Severity::Warning)]).collect();
-    let result = |Annotation { id, severity, place, text }| {
+    let result = |Annotation { id, severity, place, text }: Annotation<'_>| {
+        // In a message of SARIF, single braces mark a placeholder.
+        let text = text.replace('{', "{{").replace('}', "}}");
         // GitHub shows a result only if it has a line.
         let location =
             json!({"artifactLocation": {"uri": uri(&place.file)}, "region": {"startLine": place.line.unwrap_or(1)}});
@@ -71,7 +73,7 @@ pub(super) fn github(report: &Report) -> String {
     let data = |text: &str| text.replace('%', "%25").replace('\r', "%0D").replace('\n', "%0A");
     let command = |Annotation { id, severity, place, text }| {
         let level = if severity == Severity::Note { "notice" } else { severity.name() };
-        let file = data(&place.file).replace(':', "%3A").replace(',', "%2C");
+        let file = data(&place.file).replace(':', "%3A").replace(',', "%2C").replace(char::is_control, "?");
         format!(
             "::{level} file={file},line={},title=bellwether lint ({id})::{}\n",
             place.line.unwrap_or(1),

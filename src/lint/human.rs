@@ -11,7 +11,7 @@ use bellwether_lint::source::Place;
 use crate::report::{counted, listed};
 
 /// A line with one of these words is not shown, because the output often ends up in a public log.
-const SECRETS: [&str; 4] = ["passw", "secret=", "token", "jaas"];
+const SECRETS: [&str; 8] = ["passw", "secret", "token", "jaas", "apikey", "api_key", "api.key", "user.info"];
 
 /// Nor is a longer line, such as a whole file of JSON.
 const MAX_LINE: usize = 1_000;
@@ -80,15 +80,15 @@ pub(super) fn text(report: &Report) -> String {
             &finding.place,
         );
         parts.push(renderer.render(&[group.elements(finding.fix.iter().map(|fix| Level::HELP.message(fix)))]));
-        to_explain = to_explain.or((finding.severity != Severity::Note).then_some(finding.check));
+        to_explain = to_explain.or((finding.severity != Severity::Note).then_some(finding));
     }
     for unread in &report.unread {
         let title = Level::WARNING.with_name(UNREAD).primary_title(&unread.why);
         parts.push(renderer.render(&[located(report, Group::with_title(title), &unread.place)]));
     }
-    parts.extend(to_explain.map(|check| {
-        let id = check.id();
-        format!("To see how it happens, run `bellwether lint --explain {id}`. To accept a line, put the comment `bellwether: allow {id}` above it.")
+    parts.extend(to_explain.map(|finding| {
+        let (id, place) = (finding.check.id(), if finding.place.line.is_some() { "above its line" } else { "at the top of its file" });
+        format!("To see how it happens, run `bellwether lint --explain {id}`. To accept a finding, put the comment `bellwether: allow {id}` {place}.")
     }));
     parts.join("\n\n") + "\n"
 }

@@ -22,7 +22,7 @@ fn lint<T: AsRef<[u8]>>(files: &[(&str, T)], options: &str) -> (i32, String) {
     }
     let mut command = Command::new(BELLWETHER);
     command.current_dir(&folder).arg("lint").args(options.split_whitespace());
-    let mut child = command.stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped()).spawn().unwrap();
+    let child = command.stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped()).spawn().unwrap();
     input.iter().for_each(|(_, text)| child.stdin.as_ref().unwrap().write_all(text.as_ref()).unwrap());
     let output = child.wait_with_output().unwrap();
     (output.status.code().unwrap(), String::from_utf8([output.stdout, output.stderr].concat()).unwrap())
@@ -118,6 +118,14 @@ fn ignored_files_are_skipped_unless_they_are_named() {
 }
 
 #[test]
+fn an_ignore_file_above_the_repository_hides_nothing() {
+    for (git, code) in [("clone/.git/HEAD", 1), ("no-repository", 1), (".git/HEAD", 0)] {
+        let files = [(".gitignore", "*.properties\n[z-a]\n"), (git, ""), ("clone/server.properties", UNSAFE)];
+        assert_eq!(lint(&files, "clone").0, code, "{git}");
+    }
+}
+
+#[test]
 fn files_as_people_save_them_read_like_clean_ones() {
     let wide = |text: &str, bytes: fn(u16) -> [u8; 2]| {
         [0xfeff].into_iter().chain(text.encode_utf16()).flat_map(bytes).collect()
@@ -160,6 +168,8 @@ fn rendered_manifests_can_be_piped_in() {
     let topic = "apiVersion: kafka.strimzi.io/v1\nkind: KafkaTopic\nmetadata: {name: orders}\nspec:\n  replicas: 1\n";
     let (code, json) = as_json(&[("-", topic)], "- --format json");
     assert_eq!((code, &json["findings"][0]["file"], &json["findings"][0]["line"]), (1, &json!("-"), &json!(5)));
+    let topic = json!({"apiVersion": "kafka.strimzi.io/v1", "kind": "KafkaTopic", "spec": {"replicas": 1}});
+    assert_eq!(lint(&[("-", format!("{topic:#}"))], "-").0, 1);
 }
 
 #[test]

@@ -62,13 +62,20 @@ fn nothing_can_be_required_of_a_file_that_was_not_understood() {
         ("app.properties", "KAFKA_PRODUCER_ACKS=0\n"),
         ("app.properties", "kafka.acksMode=0\n"),
         ("app.toml", "[kafka]\nrequired_acks = 0\n"),
+        ("app.properties", "mp.messaging.incoming.orders.connector=smallrye-kafka\n"),
+        ("topic.yaml", "apiVersion: kafka.strimzi.io/v1\nkind: KafkaTopic\nspec: {replicas: 3}\n"),
         ("main.tf", "variable \"acks\" {}\n"),
     ];
     for (name, text) in unread {
         assert_eq!(code(name, text), Some(2), "{text}");
     }
     // These files are accepted. The exit code is 3 only because the searches have no time.
-    for text in ["", "client.id=orders\nlinger.ms=5\n"] {
+    for text in [
+        "",
+        "client.id=orders\nlinger.ms=5\n",
+        "spring.application.name=a\nhttp.retries=0\n",
+        "spring.kafka.consumer.group-id=a\n",
+    ] {
         assert_eq!(code("app.properties", text), Some(3), "{text}");
     }
 }
@@ -182,7 +189,7 @@ fn a_spring_file_configures_both_clients() {
 #[test]
 fn the_readers_of_lint_serve_too_and_each_value_names_its_source() {
     let kafka = "apiVersion: kafka.strimzi.io/v1beta2\nkind: Kafka\nmetadata: {name: a}\nspec:\n  kafka:\n    version: 3.9.0\n    \
-                 replicas: 3\n    config:\n      default.replication.factor: 3\n      min.insync.replicas: 2\n";
+                 replicas: 3\n    config:\n      default.replication.factor: 3\n      min.insync.replicas: 2\n    listeners: []\n";
     let channels = "mp.messaging.outgoing.fast.connector=smallrye-kafka\nmp.messaging.outgoing.safe.connector=smallrye-kafka\n\
                     mp.messaging.outgoing.safe.acks=all\n";
     let files = [("kafka.yaml", kafka.as_bytes()), ("application.properties", channels.as_bytes())];
@@ -201,6 +208,65 @@ fn the_readers_of_lint_serve_too_and_each_value_names_its_source() {
     for more in ["--require in-order", "--select other"] {
         assert_eq!(run(&files, &format!("{options} {more}")).status.code(), Some(2), "{more}");
     }
+}
+
+/// The exit code of `--require no-loss` with these files, of which `server` is safe.
+fn no_loss(files: &[(&str, &str)], options: &str) -> i32 {
+    let files: Vec<_> = files.iter().chain(&[("server", SAFE)]).map(|(name, text)| (*name, text.as_bytes())).collect();
+    run(&files, &format!("--require no-loss {options}")).status.code().unwrap()
+}
+
+#[test]
+fn every_topic_of_the_files_counts_on_its_own_cluster() {
+    let resource = |kind: &str, metadata: &str, spec: String| {
+        format!("---\napiVersion: kafka.strimzi.io/v1beta2\nkind: {kind}\nmetadata: {{{metadata}}}\nspec: {{{spec}}}\n")
+    };
+    let cluster = |name: &str, brokers: u32, min_isr: u32| {
+        let config = format!("default.replication.factor: 3, min.insync.replicas: {min_isr}");
+        let spec = format!("kafka: {{replicas: {brokers}, listeners: [], config: {{{config}}}}}");
+        resource("Kafka", &format!("name: {name}"), spec)
+    };
+    let topic = |spec: &str| resource("KafkaTopic", "name: t, labels: {strimzi.io/cluster: a}", spec.to_owned());
+    let safe = topic("replicas: 3, config: {min.insync.replicas: 2}");
+    let two = cluster("a", 3, 2) + &cluster("b", 3, 2) + &topic("replicas: 1");
+    for (text, options, code) in [
+        (safe.clone(), "", 0),
+        (cluster("a", 3, 1) + &safe, "", 1),
+        (cluster("a", 1, 2), "", 2),
+        (two.clone(), "--select a", 1),
+        (two, "--select b", 0),
+    ] {
+        assert_eq!(no_loss(&[("k.yaml", &text)], &format!("--config k.yaml {options}")), code, "{options} {text}");
+    }
+    let streams = "application.id=a\nbootstrap.servers=k:9092\nreplication.factor=1\n";
+    assert_eq!(no_loss(&[("app.properties", streams)], "--config server --producer app.properties"), 1);
+}
+
+#[test]
+fn a_selected_profile_includes_the_channels_that_it_does_not_change() {
+    let channels = "mp.messaging.outgoing.a.connector=smallrye-kafka\nmp.messaging.outgoing.b.connector=smallrye-kafka\n\
+                    %dev.mp.messaging.outgoing.b.acks=all\n";
+    let code = |select: &str| {
+        let options = format!("--config server --producer application.properties --select {select}");
+        no_loss(&[("application.properties", channels)], &options)
+    };
+    assert_eq!(["dev", "b,dev", "a,dev"].map(code), [2, 0, 1]);
+}
+
+#[test]
+fn a_profile_without_its_base_decides_only_what_its_own_lines_decide() {
+    let code = |text: &str, more: &str| {
+        let options = format!("--config server --producer application-prod.properties {more} {ONLY_READ}");
+        no_loss(&[("application-prod.properties", &format!("spring.kafka.producer.{text}\n"))], &options)
+    };
+    assert_eq!([code("acks=all", ""), code("acks=all", "--require in-order"), code("retries=5", "")], [3, 2, 2]);
+}
+
+#[test]
+fn a_plain_list_may_have_any_name_and_its_keys_show_the_client() {
+    assert_eq!(no_loss(&[("producer.env", "acks 0\n")], "--config server --producer producer.env"), 1);
+    let (_, json) = ask(SAFE, "metadata.broker.list=k:9092\nacks=${ACKS:all}\n", ONLY_READ);
+    assert!(json["client"] == "librdkafka" && json["notes"].to_string().contains("acks is a placeholder"), "{json}");
 }
 
 #[test]
@@ -250,6 +316,8 @@ fn bad_input_is_refused_with_its_place() {
         ("f", &large, "--config f", "at most 4 MiB"),
         ("f", b"", "--config missing", "missing: No such file"),
         ("f", b"security.protocol=TLS", "--bootstrap 127.0.0.1:1 --command-config f", "is not PLAINTEXT, SSL"),
+        ("f.txt", b"security.protocol=TLS", "--bootstrap 127.0.0.1:1 --command-config f.txt", "is not PLAINTEXT, SSL"),
+        ("f", b"", "--producer - --consumer -", "only one file can be standard input"),
         ("f", b"", "groups --config f", "cannot be used with"),
     ] {
         let output = run(&[(name, bytes)], options);

@@ -1,15 +1,15 @@
 //! Judges producers and consumers, on a cluster that loses nothing.
 
-use bellwether_model::guarantees::advice::{Anomaly, Answer, Change, Log, Setup};
+use bellwether_model::guarantees::advice::{Anomaly, Answer, Change, Log, Producer, Setup};
 
 use super::findings::{Problem, consequence, present, written};
 use super::replication::Home;
-use super::values::is_certain;
+use super::values::{is_certain, variants};
 use super::{Judge, is_problem};
 use crate::answers::Claim;
 use crate::checks::{Check, SAFE, Severity};
 use crate::clients;
-use crate::found::{Application, Config, Unread};
+use crate::found::{Application, Config};
 use crate::settings::{Entry, Notes, printable};
 
 /// An application, with the sources of its settings.
@@ -17,6 +17,8 @@ struct Subject<'a> {
     application: &'a Application,
     of_producer: Notes,
     of_consumer: Notes,
+    /// The other producers that it may have, because a value could not be read.
+    variants: Vec<Producer>,
 }
 
 impl<'a> Subject<'a> {
@@ -67,20 +69,24 @@ impl<'a> Judge<'a> {
         let (mut without_errors, mut without_any) = (setup, setup);
         for anomaly in anomalies.into_iter().filter_map(|(anomaly, applies)| applies.then_some(anomaly)) {
             let is_error = self.is_required(anomaly) || anomaly == Anomaly::Lost(Log::Topic);
-            if config.is_partial && self.is_required(anomaly) && anomaly != Anomaly::Lost(Log::Topic) {
-                let why = format!(
-                    "Only some settings of {} are known, so --require cannot be checked.",
-                    printable(&application.name)
-                );
-                self.unread.push(Unread { place: config.place.clone(), why });
+            // A line with acks overrides whatever else there is.
+            let has_acks = subject.of_producer.source(clients::ACKS).is_some_and(|entry| entry.place().is_some());
+            let of_consumer = matches!(anomaly, Anomaly::Missed | Anomaly::Twice);
+            let of_producer = anomaly != Anomaly::Missed && !(has_acks && anomaly == Anomaly::Lost(Log::Topic));
+            for (config, matters) in [(&application.producer, of_producer), (&application.consumer, of_consumer)] {
+                config.iter().filter(|_| matters).for_each(|own| self.require_all(anomaly, &application.name, own));
             }
             let claim = Claim {
                 client: application.client,
                 setup: if is_error { without_errors } else { without_any },
                 anomaly,
             };
-            let reported = self.anomaly(&subject, config, claim, home);
+            let (reported, accepted) = self.anomaly(&subject, config, claim, home);
             without_any = without_any.changed(&reported);
+            // The finding about duplicates also speaks of reordering, so one comment accepts both.
+            if anomaly == Anomaly::Repeated {
+                without_any = without_any.changed(&accepted);
+            }
             if is_error {
                 without_errors = without_errors.changed(&reported);
             }
@@ -88,7 +94,9 @@ impl<'a> Judge<'a> {
         if let Some((why, changes)) = application.client.refusal(&setup.producer) {
             let assumed = |name| subject.source(name).is_some_and(|(config, entry)| !is_certain(config, entry));
             if ![clients::ACKS, clients::IDEMPOTENCE, clients::IN_FLIGHT].into_iter().any(assumed) {
-                let message = format!("The producer of {} would not start: {why}.", printable(&application.name));
+                let name = printable(&application.name);
+                let rest = name.strip_prefix("the producer ").map_or_else(|| format!("of {name}"), str::to_owned);
+                let message = format!("The producer {rest} would not start: {why}.");
                 let line = subject.of_producer.source(clients::IDEMPOTENCE).and_then(Entry::place);
                 self.findings.remark(
                     Check::InvalidProducer,
@@ -102,9 +110,15 @@ impl<'a> Judge<'a> {
 
     fn read(&mut self, application: &'a Application) -> Option<(Subject<'a>, Setup)> {
         let (client, mut setup) = (application.client, SAFE);
-        let mut subject = Subject { application, of_producer: Notes::default(), of_consumer: Notes::default() };
+        let mut subject =
+            Subject { application, of_producer: Notes::default(), of_consumer: Notes::default(), variants: Vec::new() };
         if let Some(config) = &application.producer {
             (setup.producer, subject.of_producer) = self.interpret(config, |all, notes| client.producer(all, notes))?;
+            let mut starting = variants(setup.producer, &subject.of_producer);
+            starting.retain(|producer| client.refusal(producer).is_none());
+            if let Some((first, others)) = starting.split_first() {
+                (setup.producer, subject.variants) = (*first, others.to_vec());
+            }
         }
         if let Some(config) = &application.consumer {
             (setup.consumer, subject.of_consumer) = self.interpret(config, |all, notes| client.consumer(all, notes))?;
@@ -112,11 +126,22 @@ impl<'a> Judge<'a> {
         Some((subject, setup))
     }
 
-    /// Reports the settings that allow an anomaly, and returns the changes that the findings ask for.
-    fn anomaly(&mut self, subject: &Subject<'a>, config: &'a Config, claim: Claim, home: &Home<'a>) -> Vec<Change> {
+    /// Reports the settings that allow an anomaly. Returns the changes that the findings ask for, and the changes of
+    /// the findings that a comment accepts.
+    fn anomaly(
+        &mut self,
+        subject: &Subject<'a>,
+        config: &'a Config,
+        claim: Claim,
+        home: &Home<'a>,
+    ) -> (Vec<Change>, Vec<Change>) {
+        let (mut reported, mut accepted) = (Vec::new(), Vec::new());
         let answer = self.ask(&claim, &config.place);
-        if !is_problem(&answer) {
-            return Vec::new();
+        let with = |producer: &Producer| Claim { setup: Setup { producer: *producer, ..claim.setup }, ..claim };
+        if !is_problem(&answer)
+            || !subject.variants.iter().all(|other| is_problem(&self.ask(&with(other), &config.place)))
+        {
+            return (reported, accepted);
         }
         let (own, features): (Vec<Change>, Vec<Change>) =
             answer.remedy.iter().flatten().partition(|change| claim.client.setting(**change).is_some());
@@ -124,16 +149,13 @@ impl<'a> Judge<'a> {
         // The two ways to miss a record have nothing to do with each other. Other changes help only together.
         let together = if claim.anomaly == Anomaly::Missed { 1 } else { own.len().max(1) };
         let groups: Vec<&[Change]> = if answer.remedy.is_some() { own.chunks(together).collect() } else { vec![&[]] };
-        let mut reported = Vec::new();
         for changes in groups {
-            if self
-                .problem(subject, config, (claim, &answer), changes)
-                .is_some_and(|problem| self.findings.add(problem))
-            {
-                reported.extend(changes);
+            if let Some(problem) = self.problem(subject, config, (claim, &answer), changes) {
+                let list = if self.findings.add(problem) { &mut reported } else { &mut accepted };
+                list.extend(changes);
             }
         }
-        reported
+        (reported, accepted)
     }
 
     /// The finding that asks for these changes. `None` if the settings that they replace are not known for sure.
@@ -156,6 +178,7 @@ impl<'a> Judge<'a> {
         let mut cause = match entry {
             Some(entry) => present(config, entry),
             None if anomaly == Anomaly::Twice => "no transactions".to_owned(),
+            None if anomaly == Anomaly::Repeated => "retries without idempotence".to_owned(),
             None => "these settings".to_owned(),
         };
         if let Some(departure) = departure {

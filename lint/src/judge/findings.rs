@@ -7,6 +7,7 @@ use bellwether_model::replication::Acks;
 
 use crate::answers::Claim;
 use crate::checks::{Check, Severity};
+use crate::clients::SEVERAL;
 use crate::found::Config;
 use crate::report::{Finding, Lines};
 use crate::settings::{Entry, Origin, printable};
@@ -132,6 +133,7 @@ pub(super) fn present(config: &Config, entry: &Entry) -> String {
     let setting = written(config, Some(entry), &entry.key, entry.value.trim());
     match &entry.origin {
         Origin::Line(..) => setting,
+        origin if entry.value == SEVERAL => format!("{} above 1 ({origin})", entry.key),
         // Kafka's own name is shorter, and is the one to look up.
         origin => format!("{}={} ({origin})", entry.key, printable(&entry.value)),
     }

@@ -9,7 +9,7 @@ use crate::source::Place;
 const MAX_CANDIDATES: usize = 16;
 
 /// An index of the clusters.
-pub(super) struct Membership<'a> {
+pub(crate) struct Membership<'a> {
     /// The positions of the clusters that have an address, within a file or folder and all that it holds.
     by_address: HashMap<(String, &'a str), Vec<usize>>,
     /// The brokers of the only cluster.
@@ -17,7 +17,7 @@ pub(super) struct Membership<'a> {
 }
 
 impl<'a> Membership<'a> {
-    pub(super) fn of(clusters: &'a [Cluster]) -> Self {
+    pub(crate) fn of(clusters: &'a [Cluster]) -> Self {
         let mut by_address: HashMap<_, Vec<usize>> = HashMap::new();
         for (nth, cluster) in clusters.iter().enumerate() {
             for address in &cluster.addresses {
@@ -34,14 +34,16 @@ impl<'a> Membership<'a> {
     }
 
     /// The clusters with this name or one of these bootstrap servers. Only the nearest to `place` count.
-    pub(super) fn named(&self, reference: &str, place: &'a Place) -> &[usize] {
+    pub(crate) fn named(&self, reference: &str, place: &'a Place) -> &[usize] {
         let reference = reference.to_lowercase();
         let mut addresses = Vec::new();
         for server in reference.split([',', ' ']).take(MAX_CANDIDATES) {
             let server = server.rsplit("://").next().unwrap_or_default();
             let host = server.split(':').next().unwrap_or_default();
             // In Kubernetes, the namespace and the domain may follow the name of a service.
-            addresses.extend([server, host, host.split('.').next().unwrap_or_default()]);
+            let mut labels = host.split('.');
+            let service = labels.next().filter(|_| labels.nth(1).is_none_or(|third| third == "svc"));
+            addresses.extend([server, host].into_iter().chain(service));
         }
         let within = |scope| addresses.iter().find_map(|address| self.by_address.get(&((*address).to_owned(), scope)));
         scopes(place).find_map(within).filter(|found| found.len() <= MAX_CANDIDATES).map_or(&[], Vec::as_slice)

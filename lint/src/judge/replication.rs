@@ -28,9 +28,10 @@ pub(super) struct Home<'a> {
     notes: Notes,
 }
 
+/// A replication factor that cannot be read may be above 1, so such a topic must name the broker.
 pub(super) fn fits_one_broker(topic: &Topic) -> bool {
     let replicas = topic.config.entries.iter().rfind(|entry| entry.is(REPLICATION_FACTOR));
-    replicas.and_then(|entry| entry.word().parse::<u32>().ok()).is_none_or(|replicas| replicas == 1)
+    replicas.is_none_or(|entry| entry.word().parse::<i64>().map_or(topic.cluster.is_some(), |replicas| replicas <= 1))
 }
 
 impl<'a> Judge<'a> {
@@ -59,6 +60,7 @@ impl<'a> Judge<'a> {
         }
         let (server, notes) = self.interpret(config, |entries, notes| server::server(entries, version, notes))?;
         let server::Server { topic, offsets, transactions, elr, kip_890 } = server;
+        self.require_all(Anomaly::Lost(Log::Topic), &cluster.name, config);
         (home.setup, home.notes) = (Setup { topic, offsets, transactions, elr, kip_890, ..SAFE }, notes);
         for log in [Log::Topic, Log::Offsets, Log::Transactions] {
             self.log(log, home.setup, &home, None);
@@ -82,6 +84,7 @@ impl<'a> Judge<'a> {
         let (log, mut setup) = (server::log_of(topic.name.trim_start_matches("topic ")), home.setup);
         let read = |entries, notes: &mut Notes| server::topic(home.setup.log(log), entries, notes);
         let Some((own, notes)) = self.interpret(&topic.config, read) else { return };
+        self.require_all(Anomaly::Lost(log), &topic.name, &topic.config);
         (setup.topic, setup.offsets, setup.transactions) = (own, own, own);
         self.log(log, setup, home, Some((topic, &notes)));
     }

@@ -6,6 +6,8 @@ use crate::report::Options;
 use crate::testing::{NONE, errors, findings, lines, report};
 
 const SAFE: &str = "node.id=1\ndefault.replication.factor=3\nmin.insync.replicas=2\n";
+const ONE_BROKER: &str = "node.id=1\nprocess.roles=broker,controller\ncontroller.quorum.voters=1@localhost:9093\n\
+                          offsets.topic.replication.factor=1\n";
 
 fn server(text: &str, least: Severity) -> Vec<String> {
     findings(&[("server.properties", text)], least)
@@ -107,7 +109,7 @@ fn a_comment_accepts_a_finding_or_an_unread_line() {
 
 #[test]
 fn a_misspelt_setting_leaves_the_default_in_force_and_gets_a_warning() {
-    for (right, wrong) in [("replicas", "replica"), ("insync", "in.sync")] {
+    for (right, wrong) in [("replicas", "replica"), ("insync", "in.sync"), ("insync", "inSync")] {
         assert_eq!(
             server(&SAFE.replace(right, wrong), Severity::Warning),
             ["min-insync-replicas server.properties set min.insync.replicas=2", "ignored-setting server.properties:3"]
@@ -141,4 +143,55 @@ fn a_clients_own_defects_neither_hide_its_settings_nor_come_from_a_repair() {
         kafkajs("idempotent=true"),
         ["client-loss producer.properties:1 set idempotent=false and retry.retries=0"]
     );
+}
+
+#[test]
+fn a_value_that_cannot_be_read_causes_no_finding_and_hides_none() {
+    for (text, expected) in [
+        ("Producer.RequiredAcks=WaitForAll\nProducer.Idempotent=true\nNet.MaxOpenRequests=${X}", &[][..]),
+        ("metadata.broker.list=k\nenable.idempotence=true\nmax.in.flight=${X}", &[]),
+        ("enable.idempotence=false\nretries=${X}", &[]),
+        ("acks=1\nenable.idempotence=${X}", &["error[acks] set acks=all"]),
+        (
+            "enable.idempotence=false\nmax.in.flight.requests.per.connection=${X}",
+            &["warning[duplicates] set enable.idempotence=true"],
+        ),
+    ] {
+        assert_eq!(producer(text, &[]), expected, "{text}");
+    }
+}
+
+#[test]
+fn accepting_duplicates_accepts_reordering_unless_order_is_required() {
+    let text = "# bellwether: allow duplicates\nenable.idempotence=false\n";
+    assert_eq!(producer(text, &[]), NONE);
+    assert_eq!(producer(text, &[Guarantee::InOrder]), ["error[reordering] set enable.idempotence=true"]);
+}
+
+#[test]
+fn nothing_can_be_required_of_settings_that_are_partly_known_or_not_judged() {
+    let unread = |name, text| {
+        report(&[(name, text)], &Options { required: vec![Guarantee::NoLoss], ..Options::default() }).unread.len()
+    };
+    assert_eq!(unread("app.yml", "kafka:\n  producer:\n    enable.idempotence: false\n    linger.ms: 1\n"), 1);
+    assert_eq!(unread("app.yml", "kafka:\n  producer:\n    acks: all\n"), 0);
+    assert_eq!(unread("app.yml", "kafka:\n  topics:\n    - {name: a, replicationFactor: 3}\n"), 1);
+    assert_eq!(unread("server.properties", ONE_BROKER), 1);
+    assert_eq!(unread("server.properties", SAFE), 0);
+}
+
+#[test]
+fn a_developers_broker_takes_only_the_topics_that_can_be_its_own() {
+    let topic = |replicas: &str| {
+        let text = format!("apiVersion: kafka.strimzi.io/v1\nkind: KafkaTopic\nspec:\n  replicas: {replicas}\n");
+        errors(&[("server.properties", ONE_BROKER), ("topic.yaml", &text)])
+    };
+    assert_eq!(topic("1"), NONE);
+    assert_eq!(topic("${REPLICAS}"), ["unread topic.yaml:4"]);
+
+    let streams = |server: &str| {
+        let text = format!("application.id=a\nbootstrap.servers={server}:9092\nreplication.factor=1\n");
+        errors(&[("compose.yaml", "services:\n  kafka:\n    image: apache/kafka\n"), ("app.properties", &text)]).len()
+    };
+    assert_eq!(["kafka", "kafka.dev.svc.cluster.local", "kafka.prod.example.com"].map(streams), [0, 0, 1]);
 }

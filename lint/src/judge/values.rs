@@ -1,7 +1,9 @@
 //! Interprets settings whose values may be placeholders, templates or mistakes.
 
+use bellwether_model::guarantees::advice::{Anomaly, Idempotence, Producer};
+
 use crate::checks::Check;
-use crate::clients::{ACKS, AUTO_COMMIT, AUTO_STORE, IDEMPOTENCE, ISOLATION, PROTOCOL, RESET};
+use crate::clients::{ACKS, AUTO_COMMIT, AUTO_STORE, IDEMPOTENCE, IN_FLIGHT, ISOLATION, PROTOCOL, RESET, RETRIES};
 use crate::found::{Config, Unread};
 use crate::server::UNCLEAN;
 use crate::settings::{Checked, Entry, Invalid, Kind, Notes, Origin, printable};
@@ -37,6 +39,14 @@ impl Judge<'_> {
         }
     }
 
+    /// Lists a partial configuration as unread if a required guarantee depends on it.
+    pub(super) fn require_all(&mut self, anomaly: Anomaly, name: &str, config: &Config) {
+        if config.is_partial && self.is_required(anomaly) {
+            let why = format!("Only some settings of {} are known, so --require cannot be checked.", printable(name));
+            self.unread.push(Unread { place: config.place.clone(), why });
+        }
+    }
+
     fn report(&mut self, notes: &Notes) {
         for note in &notes.all {
             let check = match note.kind {
@@ -66,11 +76,29 @@ fn harmless(name: &str) -> &'static str {
         ACKS => "all",
         IDEMPOTENCE => "true",
         UNCLEAN | AUTO_COMMIT | AUTO_STORE => "false",
+        IN_FLIGHT => "1",
         RESET => "earliest",
         ISOLATION => "read_committed",
         PROTOCOL => "classic",
         _ => "3",
     }
+}
+
+/// What a producer may really be, if some of its values were assumed. The first is `producer` itself.
+pub(super) fn variants(producer: Producer, notes: &Notes) -> Vec<Producer> {
+    type Other = fn(Producer) -> Producer;
+    let others: [(&str, Other); 3] = [
+        (IDEMPOTENCE, |one| Producer { idempotence: Idempotence::Off, ..one }),
+        (RETRIES, |one| Producer { retries: false, ..one }),
+        (IN_FLIGHT, |one| Producer { in_flight: 5, ..one }),
+    ];
+    let mut all = vec![producer];
+    for (name, other) in others {
+        if notes.source(name).is_some_and(|entry| matches!(entry.origin, Origin::Other(_))) {
+            all.extend(all.clone().into_iter().map(other));
+        }
+    }
+    all
 }
 
 /// Whether a finding may blame this source. It may not if the value was assumed, or if unread settings may replace it.

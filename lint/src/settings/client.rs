@@ -3,7 +3,7 @@
 use std::path::Path;
 use std::time::Duration;
 
-use anyhow::Context as _;
+use anyhow::{Context as _, bail};
 use bellwether_client::{ClientConfig, ClientSecurity};
 
 use super::{Entry, Settings};
@@ -14,7 +14,12 @@ const SECURED_CONNECT: Duration = Duration::from_secs(15);
 
 /// The entries of the file, or none if there is no file.
 pub fn read(path: Option<&Path>) -> anyhow::Result<Vec<Entry>> {
-    path.map_or(Ok(Vec::new()), |path| Ok(Repository::of_file(path)?.1.entries()))
+    let Some(path) = path else { return Ok(Vec::new()) };
+    let document = Repository::of_file(path)?.1.as_list();
+    match &document.error {
+        Some((place, why)) => bail!("{place}: {why}"),
+        None => Ok(document.entries()),
+    }
 }
 
 /// Applies the entries of `--command-config` to `defaults`.
