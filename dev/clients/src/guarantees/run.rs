@@ -5,7 +5,7 @@
 
 use std::time::Duration;
 
-use anyhow::{anyhow, bail};
+use anyhow::{anyhow, bail, ensure};
 use bellwether_testing::{Broker, Fault, Injected, NewRecord, Topic, Until};
 
 use super::history::History;
@@ -75,6 +75,12 @@ impl<'a> Run<'a> {
         }
         let finished = self.disturb().and_then(|()| self.finish());
         finished.map_err(|error| anyhow!("{error:#}. Before the log was read:\n{}", self.producer.history))?;
+        // Such a run could refute nothing.
+        ensure!(
+            !self.producer.history.acknowledged.is_empty(),
+            "no record was acknowledged:\n{}",
+            self.producer.history
+        );
         Ok(Outcome::Finished(std::mem::take(&mut self.producer.history)))
     }
 
