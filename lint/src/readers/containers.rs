@@ -30,10 +30,12 @@ use super::server_properties::node::Copies;
 use crate::found::{Found, Unread};
 use crate::repository::Repository;
 use crate::settings::{Entry, printable};
-use crate::source::{Document, Format, Place, without_sample_ending};
+use crate::source::{Document, Format, Node, Place, without_sample_ending};
 
-/// The size limit of all containers of one file, after they have inherited and imported their variables.
-const MAX_EXPANDED: usize = 64 << 20;
+/// After they have inherited and imported their variables, the containers of a file may have this size, plus
+/// [`MAX_GROWTH`] times the size of the file. Every other reader goes through the variables of each container.
+const MAX_EXPANDED: usize = 4 << 20;
+const MAX_GROWTH: usize = 8;
 
 /// A file that describes containers.
 struct Source {
@@ -140,17 +142,29 @@ struct Reader<'a> {
     folders: HashMap<PathBuf, bool>,
     /// The `.env` files of Compose files that have brokers.
     interpolated: HashSet<Place>,
+    /// The lines of variables that some container overrides or has no use for. Another container may still use them.
+    unused: HashSet<Place>,
 }
 
 /// Reports the brokers. Returns the variables of the other containers, and the files inside other files.
 pub(super) fn read(repository: &Repository, found: &mut Found) -> Vec<Document> {
-    let (documents, expanded, folders, interpolated) = Default::default();
-    let mut reader = Reader { repository, found, documents, expanded, folders, interpolated };
+    let (documents, expanded, folders, interpolated, unused) = Default::default();
+    let mut reader = Reader { repository, found, documents, expanded, folders, interpolated, unused };
     compose::read(&mut reader);
     kubernetes::read(&mut reader);
     dockerfile::read(&mut reader);
     lists::read(&mut reader);
+    let variables = reader.documents.iter().filter(|document| document.text.is_empty());
+    for (_, used) in variables.flat_map(|document| &document.parts).flat_map(Node::fields) {
+        reader.unused.remove(&used.place);
+    }
+    reader.unused.iter().for_each(|line| reader.found.explain(line));
     reader.documents
+}
+
+/// Programs that run outside any container read a `.env` file too.
+fn is_in_dot_env(line: &Place) -> bool {
+    line.file.rsplit('/').next().is_some_and(|name| name.starts_with(".env"))
 }
 
 impl Reader<'_> {
@@ -174,7 +188,8 @@ impl Reader<'_> {
         let words: usize = container.words.iter().chain(&container.setup.words).map(variables::size).sum();
         let total = self.expanded.entry(container.source.place.file.clone()).or_default();
         *total += container.variables.size() + words + 64 * (container.mounts.len() + container.hosts.len());
-        let has_room = *total <= MAX_EXPANDED && !container.variables.is_full();
+        let has_room =
+            *total <= MAX_EXPANDED + MAX_GROWTH * container.source.text.len() && !container.variables.is_full();
         if !has_room {
             self.found.unread(&container.source.place, "The file's containers have too many variables to be read.");
         }
@@ -187,12 +202,14 @@ impl Reader<'_> {
         let (mut nodes, mut others) = (Vec::new(), Vec::new());
         let mut has_own_broker = false;
         for container in containers {
-            container.variables.replaced().iter().for_each(|place| self.found.explain(place));
+            self.unused.extend(container.variables.replaced().iter().cloned());
             match broker::read(self, container) {
                 Some(node) if broker::is_template(container, &node) => {}
                 Some(node) => {
                     has_own_broker |= !container.is_inherited;
                     nodes.push(node);
+                    // A list of variables without an image may serve applications too.
+                    others.extend(Some(container).filter(|one| one.image.is_none() && one.copies == Copies::Unknown));
                 }
                 None => others.extend(Some(container).filter(|container| !container.is_inherited)),
             }
@@ -200,6 +217,13 @@ impl Reader<'_> {
         let first_broker = nodes.iter().find_map(|node| node.hosts.first().cloned());
         for container in containers.iter().filter(|container| !container.is_inherited) {
             topics::of_commands(container, &hosts, first_broker.as_deref(), self.found);
+        }
+        // A broker's entries count as understood, which must not hide the variables that it shares with applications.
+        let shared: HashSet<&Place> =
+            others.iter().flat_map(|one| one.variables.iter()).filter_map(Entry::place).collect();
+        let is_shared = |entry: &Entry| entry.place().is_some_and(|line| shared.contains(line) || is_in_dot_env(line));
+        for node in &mut nodes {
+            node.config.entries.retain(|entry| broker::is_for_brokers(entry) || !is_shared(entry));
         }
         others.into_iter().for_each(|container| self.pass_on(container));
         let before = self.found.clusters.len();
@@ -221,7 +245,9 @@ impl Reader<'_> {
         if let Some(are_single) = self.folders.get(container.source.folder()) {
             container.is_partial = true;
             if *are_single && broker::is_one(self.repository, &container) {
-                container.variables.with_lines().flat_map(|(_, lines)| lines).for_each(|line| self.found.explain(line));
+                let of_broker =
+                    container.variables.with_lines().filter(|(variable, _)| broker::is_for_brokers(variable));
+                of_broker.flat_map(|(_, lines)| lines).for_each(|line| self.found.explain(line));
                 return self.pass_on(&container);
             }
         }
@@ -230,7 +256,7 @@ impl Reader<'_> {
 
     /// Hands a container's variables and options to the other readers.
     fn pass_on(&mut self, container: &Container) {
-        let mut entries = container.variables.at_their_names(self.found);
+        let mut entries = container.variables.at_their_names(&mut self.unused);
         entries.extend(command::options(container));
         if !entries.is_empty() {
             let image = container.image.as_ref().map(|image| &*image.value);

@@ -6,13 +6,14 @@
 pub(super) mod cluster;
 mod controllers;
 pub(super) mod node;
+pub(super) mod template;
 #[cfg(test)]
 mod tests;
 
 use std::collections::{BTreeMap, HashSet};
 
 use self::node::KafkaNode;
-use crate::found::{Config, Found, Spelling, Unread};
+use crate::found::{Config, Found, Spelling};
 use crate::repository::{Repository, files_in};
 use crate::server;
 use crate::settings::Entry;
@@ -83,41 +84,25 @@ fn siblings(repository: &Repository, document: &Document) -> impl Iterator<Item 
 }
 
 fn node_of(document: &Document) -> Option<KafkaNode> {
-    let entries = entries_of(document)?;
+    let (entries, unread) = describes_a_node(document).then(|| template::settings(document))?;
     let is_whole = has_usual_name(document) || entries.iter().any(|entry| IDENTITY.contains(&&*entry.key));
     let config = Config { is_partial: !is_whole, ..Config::new(&document.place, entries, Spelling::prefixed("")) };
     let name = document.owner.as_ref().unwrap_or(&document.name);
     let mut node = KafkaNode::new(name, config);
-    if let Some(unread) = generated(&node.config.entries) {
-        node.lacks(unread);
-    }
+    unread.into_iter().for_each(|unread| node.lacks(unread));
     Some(node)
 }
 
-/// The settings of a document, if they are those of a broker or a controller.
-pub(super) fn entries_of(document: &Document) -> Option<Vec<Entry>> {
+/// Whether a document has the settings of a broker or a controller.
+pub(super) fn describes_a_node(document: &Document) -> bool {
     // The keys of a ConfigMap may be the settings themselves.
     let is_flat = document.format == Format::Properties || document.format == Format::Variables;
-    let entries = (is_flat && document.image.is_none()).then(|| document.entries())?;
-    let is_hinted = has_usual_name(document) && entries.iter().any(|entry| matters(&entry.key));
-    (is_hinted || are_a_brokers(&entries)).then_some(entries)
+    let entries = if is_flat && document.image.is_none() { document.entries() } else { Vec::new() };
+    has_usual_name(document) && entries.iter().any(|entry| matters(&entry.key)) || are_a_brokers(&entries)
 }
 
 fn has_usual_name(document: &Document) -> bool {
     document.name.starts_with("server.properties")
-}
-
-/// A line of a template that stands for any number of settings.
-pub(super) fn generated(entries: &[Entry]) -> Option<Unread> {
-    let is_control = |word: &str| ["if", "else", "end", "/*"].iter().any(|start| word.starts_with(start));
-    let entry = entries.iter().find(|entry| {
-        let line = format!("{} {}", entry.key, entry.value);
-        let inside = line.strip_prefix("{{").or(line.strip_prefix("<%"));
-        // A line that has several expressions and no `=` continues a value.
-        let is_setting = line.contains('=') || line.matches("{{").count() < 2;
-        is_setting && inside.is_some_and(|inside| !is_control(inside.trim_start_matches(['-', ' '])))
-    })?;
-    Some(Unread { place: entry.place()?.clone(), why: "A template adds settings of the broker here.".to_owned() })
 }
 
 pub(super) fn is_broker_key(key: &str) -> bool {
@@ -129,7 +114,7 @@ pub(super) fn matters(key: &str) -> bool {
     server::NAMES.contains(&key)
 }
 
-/// One key is not enough: a data directory's `meta.properties` has an id too.
+/// Whether these are a broker's settings. One key is not enough: a data directory's `meta.properties` has an id too.
 pub(super) fn are_a_brokers(entries: &[Entry]) -> bool {
     let has = |keys: &[&str]| entries.iter().any(|entry| keys.contains(&&*entry.key));
     let keys: HashSet<&str> = entries.iter().map(|entry| &*entry.key).filter(|key| is_broker_key(key)).collect();

@@ -7,10 +7,10 @@ use super::command::{self, assignment, program};
 use super::images::{Image, SHIPPED, name_and_tag};
 use super::mounts::{File, broker_files, file_at};
 use super::variables::{Variables, interpolate};
-use super::{Container, Reader, topics};
+use super::{Container, Reader, is_in_dot_env, topics};
 use crate::found::{Config, Found, Spelling, Unread};
 use crate::readers::server_properties::node::{Copies, KafkaNode, host_of};
-use crate::readers::server_properties::{IDENTITY, are_a_brokers, generated, is_broker_key, matters};
+use crate::readers::server_properties::{IDENTITY, are_a_brokers, is_broker_key, matters, template};
 use crate::repository::Repository;
 use crate::server::{self, OFFSETS_REPLICAS};
 use crate::settings::{Entry, printable};
@@ -42,7 +42,7 @@ const SHIPPED_FILES: [&str; 4] =
 const MAX_SCRIPTS: usize = 4;
 const MAX_SCRIPT_BYTES: usize = 64 << 10;
 
-/// How a container starts.
+/// What a container runs when it starts, and with which variables.
 struct Start<'a> {
     container: &'a Container,
     image: Image,
@@ -55,6 +55,17 @@ struct Start<'a> {
     server: Option<usize>,
 }
 
+/// The settings in a container's commands.
+#[derive(Default)]
+struct Written {
+    /// What the commands write into the broker's file.
+    lines: Vec<Entry>,
+    /// What follows `--override`.
+    overrides: Vec<Entry>,
+    /// Where the commands have these settings, even if a value stands elsewhere.
+    places: Vec<Place>,
+}
+
 pub(super) fn read(reader: &mut Reader<'_>, container: &Container) -> Option<KafkaNode> {
     let start = Start::of(reader.repository, container);
     if container.is_init || !start.is_broker(reader.repository) {
@@ -63,13 +74,30 @@ pub(super) fn read(reader: &mut Reader<'_>, container: &Container) -> Option<Kaf
         known.filter_map(Entry::place).for_each(|line| reader.found.explain(line));
         return None;
     }
-    let node = start.node(reader.repository, reader.found);
+    let node = start.node(reader);
     topics::of_variables(start.image, &start.variables, container.hosts.first(), reader.found);
     Some(node)
 }
 
 pub(super) fn is_one(repository: &Repository, container: &Container) -> bool {
     Start::of(repository, container).is_broker(repository)
+}
+
+/// Whether a variable or a setting is one that only brokers have.
+pub(super) fn is_for_brokers(entry: &Entry) -> bool {
+    let key = without_prefix(entry).key.to_ascii_lowercase().replace('_', ".");
+    is_broker_key(&key) || key.starts_with("share.coordinator.")
+}
+
+fn without_prefix(variable: &Entry) -> Entry {
+    variable.renamed(variable.key.trim_start_matches("KAFKA_").trim_start_matches("CFG_"))
+}
+
+/// Whether a name has a template's variable in it, as the name of a service in a loop does.
+fn is_repeated(name: &str) -> bool {
+    let is_fixed =
+        |tag: &str| ["include ", "template ", ".Release.", ".Chart.", ".Values."].iter().any(|word| tag.contains(word));
+    !name.split("{{").skip(1).all(is_fixed)
 }
 
 /// Whether a service only holds what other services have in common.
@@ -100,7 +128,7 @@ impl<'a> Start<'a> {
             if let File::Known(script) = file_at(repository, &container.mounts, &word.value, Format::Text)
                 && script.text.len() <= MAX_SCRIPT_BYTES
             {
-                // Its name may be that of an image's script, which it hides.
+                // A mounted script may have the name of the image's own script, and then replaces it.
                 words[nth].value = command::END.to_owned();
                 words.extend(command::of_script(&script));
             }
@@ -245,21 +273,26 @@ impl<'a> Start<'a> {
             };
             target.is_some_and(|target| !target.starts_with('>') && target.contains(".properties"))
         };
-        words.windows(2).any(is_written) && are_a_brokers(&self.written(&mut Vec::new()).0)
+        words.windows(2).any(is_written) && are_a_brokers(&self.written(&mut Vec::new()).lines)
     }
 
-    /// The settings that commands write into the broker's file, and those after `--override`.
-    fn written(&self, unread: &mut Vec<Unread>) -> (Vec<Entry>, Vec<Entry>) {
-        let (mut lines, mut overrides, mut before) = (Vec::new(), Vec::new(), "");
+    fn written(&self, unread: &mut Vec<Unread>) -> Written {
+        let (mut written, mut before) = (Written::default(), "");
         for word in self.writing_words() {
             let joined = word.value.strip_prefix("--override=");
             let is_override = joined.is_some() || before == "--override";
             let setting = assignment(word, joined.unwrap_or(&word.value));
             match setting.map(|setting| interpolate(&setting, &|name| self.variables.get(name))) {
-                Some(setting) if is_override && !setting.key.contains(['{', '$']) => overrides.push(setting),
+                Some(setting) if is_override && !setting.key.contains(['{', '$']) => {
+                    written.overrides.push(setting);
+                    written.places.extend(word.place().cloned());
+                }
                 // These are settings of a topic.
                 _ if ["--config", "--add-config"].contains(&before) => {}
-                Some(setting) if is_broker_key(&setting.key) => lines.push(setting),
+                Some(setting) if is_broker_key(&setting.key) => {
+                    written.lines.push(setting);
+                    written.places.extend(word.place().cloned());
+                }
                 _ if is_override || server::NAMES.iter().any(|name| word.value.contains(name)) => {
                     let why = "This command seems to change a setting of the broker.".to_owned();
                     unread.extend(word.place().map(|place| Unread { place: place.clone(), why }));
@@ -268,30 +301,36 @@ impl<'a> Start<'a> {
             }
             before = &word.value;
         }
-        (lines, overrides)
+        written
     }
 
-    fn node(&self, repository: &Repository, found: &mut Found) -> KafkaNode {
+    fn node(&self, reader: &mut Reader<'_>) -> KafkaNode {
+        let repository = reader.repository;
         let Start { container, image, settings, .. } = self;
         let mut unread = container.missing.clone();
         let (file, given) = (self.file(repository, &mut unread), self.given_path());
-        let (lines, overrides) = self.written(&mut unread);
+        let Written { lines, overrides, places } = self.written(&mut unread);
         let has_file = file.is_some() || self.writes_file();
         // An unknown image may have an entrypoint that applies the variables before it runs the command.
         let reads_variables = (given.is_none() || !self.is_known_image() && are_complete(settings))
             && !(*image == Image::Bitnami && has_file);
 
         let mut entries = match &file {
-            Some(file) => file.entries(),
+            Some(file) => {
+                let (entries, generated) = template::settings(file);
+                unread.extend(generated);
+                entries
+            }
             None if has_file => Vec::new(),
             None if given.is_none() => image.defaults(!settings.is_empty()),
             None if !self.uses_shipped_file() => Vec::new(),
             None => SHIPPED.map(|(key, value)| Entry::default_of("the file that Kafka ships", key, value)).to_vec(),
         };
+        // An entry may move to the line of a variable. The line that refers to the variable is understood too.
+        entries.iter().filter_map(Entry::place).chain(&places).for_each(|line| reader.found.explain(line));
         if self.writing_words().any(|word| word.value == "envsubst") {
             entries = entries.iter().map(|entry| interpolate(entry, &|name| self.variables.get(name))).collect();
         }
-        unread.extend(generated(&entries));
         // Some images take a script or more arguments from a variable.
         let has_setting = |variable: &&Entry| server::NAMES.iter().any(|name| variable.value.contains(name));
         unread.extend(container.variables.iter().filter(has_setting).filter_map(|variable| {
@@ -316,8 +355,9 @@ impl<'a> Start<'a> {
             container.is_partial || container.copies == Copies::Unknown && !has_file && !are_complete(&entries);
         let config = Config { is_partial: is_open, ..Config::new(&place, entries, spelling) };
         let mut node = KafkaNode::new(&container.name, config);
-        (node.copies, node.hosts, node.machine) =
-            (container.copies, container.hosts.clone(), container.machine.clone());
+        (node.hosts, node.machine) = (container.hosts.clone(), container.machine.clone());
+        let is_repeated = container.copies != Copies::Unknown && is_repeated(&container.name);
+        node.copies = if is_repeated { Copies::Stated(None) } else { container.copies };
         node.version = container.image.as_ref().and_then(|name| {
             let version = Image::named(&name.value).version(name_and_tag(&name.value).1)?;
             Some((version, name.place()?.clone()))
@@ -331,10 +371,10 @@ impl<'a> Start<'a> {
         if *image == Image::Other && !has_file && given.is_none() && !node.config.is_partial {
             self.doubt_defaults(&mut node);
         }
-        file.iter().for_each(|file| found.claim(file));
-        self.account_for_variables(&node, reads_variables, found);
+        file.iter().for_each(|file| reader.found.claim(file));
+        self.account_for_variables(&node, reads_variables, reader);
         if file.is_none() && self.words.is_empty() && self.is_known_image() {
-            self.account_for_files(repository, found);
+            self.account_for_files(repository, reader.found);
         }
         node
     }
@@ -351,18 +391,22 @@ impl<'a> Start<'a> {
     }
 
     /// Reports the variables that name a setting that matters, but do not reach the broker.
-    fn account_for_variables(&self, node: &KafkaNode, reads_variables: bool, found: &mut Found) {
+    fn account_for_variables(&self, node: &KafkaNode, reads_variables: bool, reader: &mut Reader<'_>) {
+        let Reader { found, unused, .. } = reader;
         let in_effect = |name: &&str| node.config.entries.iter().rfind(|entry| entry.key == *name);
         let in_effect: Vec<&Entry> = server::NAMES.iter().filter_map(in_effect).collect();
         let is_read = |variable: &Entry| {
             self.settings.iter().any(|one| one.origin == variable.origin && !one.key.starts_with("cfg."))
         };
         let mut reported = HashSet::new();
-        self.variables.replaced().iter().for_each(|line| found.explain(line));
+        unused.extend(self.variables.replaced().iter().cloned());
         for (variable, lines) in self.variables.with_lines() {
             let lines: Vec<&Place> = lines.collect();
-            let bare = variable.renamed(variable.key.trim_start_matches("KAFKA_").trim_start_matches("CFG_"));
-            let name = server::NAMES.iter().find(|name| bare.is(name));
+            let name = server::NAMES.iter().find(|name| without_prefix(variable).is(name));
+            if name.is_none() && !is_for_brokers(variable) {
+                unused.extend(lines.into_iter().filter(|line| !is_in_dot_env(line)).cloned());
+                continue;
+            }
             let effective = name.and_then(|name| in_effect.iter().find(|entry| entry.key == *name));
             let is_used = effective.is_some_and(|entry| entry.word() == variable.word() && entry.place().is_some());
             let Some(name) = name.filter(|_| !(is_used || reads_variables && is_read(variable))) else {
@@ -370,7 +414,7 @@ impl<'a> Start<'a> {
                 continue;
             };
             let why = match (reads_variables, self.given_path()) {
-                // Nobody knows what an unknown image does with it, so the line stays unexplained.
+                // An unknown image may read the variable, so the line is left to be reported as unread.
                 _ if self.image == Image::Other => continue,
                 (true, _) => format!("{} reads {}", self.image.owner(), self.image.spelling().spell(name, "").0),
                 (false, Some(_)) => "the command bypasses the script that reads the variables".to_owned(),

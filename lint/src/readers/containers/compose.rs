@@ -191,7 +191,8 @@ impl Compose<'_, '_> {
             // The other services of the base are reported with the base. They only count as brokers and hosts here.
             container.is_inherited = base.is_some() && !file.services.contains_key(name) && !container.is_extended;
             if !self.reader.has_room_for(&container) {
-                break;
+                // Some of a cluster's brokers would be taken for all of them.
+                return project.files;
             }
             containers.push(container);
         }
@@ -339,6 +340,10 @@ impl Compose<'_, '_> {
                 container.variables.set(&variable.renamed(&name), layer.resolve(&variable));
             }
         }
+        // The tag `!override` drops the variables of earlier files.
+        let dropped =
+            layers.iter().filter_map(|layer| layer.node.get("environment")).rev().skip(all("environment").len());
+        container.variables.note_dropped(&dropped.flat_map(listed).collect::<Vec<_>>());
         for (key, folder) in [("volumes", ""), ("configs", "/"), ("secrets", "/run/secrets/")] {
             for (layer, list) in all(key) {
                 container.mounts.extend(list.items().iter().filter_map(|item| mount(project, layer, item, folder)));
@@ -369,15 +374,12 @@ impl Compose<'_, '_> {
         let path = context.join(layer.text(build.get("dockerfile")).unwrap_or_else(|| "Dockerfile".to_owned()));
         let Ok(Some(document)) = self.reader.repository.load(&path, Format::Text) else { return Default::default() };
         let mut arguments = Variables::default();
-        build
-            .get("args")
-            .map(listed)
-            .iter()
-            .flatten()
-            .for_each(|argument| arguments.set(argument, layer.resolve(argument)));
+        for argument in build.get("args").map(listed).unwrap_or_default() {
+            arguments.set(&argument, layer.resolve(&argument));
+        }
         self.reader.found.claim(&document);
         let own_name = container.image.take();
-        let start = dockerfile::apply(&document, &context, &arguments, container);
+        let start = dockerfile::apply(&document, &context, &arguments, layer.text(build.get("target")), container);
         // The name of the result says more than that of a base such as a JDK.
         if container.image.as_ref().is_none_or(|base| Image::named(&base.value) == Image::Other) {
             container.image = own_name.or(container.image.take());

@@ -13,7 +13,7 @@ use crate::repository::normalised;
 use crate::settings::Entry;
 use crate::source::{Document, Format, Node, Place, Value};
 
-/// More objects than this with one name are copies, of which none is the right one.
+/// At most this many objects with one name are compared.
 const MAX_CANDIDATES: usize = 16;
 
 /// An index of things by their names, which prefers those in the same file, and then those in the nearest folder.

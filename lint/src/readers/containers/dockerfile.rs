@@ -1,4 +1,4 @@
-//! Reads the last stage of a Dockerfile: its base image, its variables, the files that it copies, and its command.
+//! Reads the stage of a Dockerfile that is built: its base image, its variables, the files that it copies, and its command.
 
 use std::path::Path;
 use std::rc::Rc;
@@ -10,12 +10,27 @@ use crate::repository::normalised;
 use crate::settings::Entry;
 use crate::source::{Document, Format};
 
+/// Only this many stages can continue an earlier one.
+const MAX_STAGES: usize = 32;
+
+#[derive(Clone, Default)]
+struct Stage {
+    name: Option<String>,
+    image: Option<Entry>,
+    variables: Variables,
+    mounts: Vec<Mount>,
+    /// The words of `RUN`, `ENTRYPOINT` and `CMD`.
+    run: Vec<Entry>,
+    entrypoint: Vec<Entry>,
+    command: Vec<Entry>,
+}
+
 /// Reads the Dockerfiles that no Compose file builds.
 pub(super) fn read(reader: &mut Reader<'_>) {
     for document in reader.repository.documents().filter(|document| document.format == Format::Text) {
         if document.name.to_ascii_lowercase().contains("dockerfile") && !reader.found.is_claimed(document) {
             let mut container = Container::new(&Source::of(document), &document.name, &document.place);
-            let (entrypoint, command) = apply(document, &document.folder, &Variables::default(), &mut container);
+            let (entrypoint, command) = apply(document, &document.folder, &Variables::default(), None, &mut container);
             container.words = [entrypoint, command].concat();
             container.owner = "the image".to_owned();
             if reader.has_room_for(&container) && container.image.is_some() {
@@ -26,15 +41,16 @@ pub(super) fn read(reader: &mut Reader<'_>) {
     }
 }
 
-/// Gives a container what its image has. Returns the words of `ENTRYPOINT` and of `CMD`.
+/// Gives a container what the stage `target` has, or else the last stage. Returns the words of `ENTRYPOINT` and `CMD`.
 pub(super) fn apply(
     document: &Document,
     context: &Path,
     arguments: &Variables,
+    target: Option<String>,
     container: &mut Container,
 ) -> (Vec<Entry>, Vec<Entry>) {
-    let (mut known, mut stage, mut setup) = (Variables::default(), None, Setup::default());
-    let (mut entrypoint, mut command, mut directory) = (Vec::new(), Vec::new(), "/".to_owned());
+    let (mut known, mut directory) = (Variables::default(), "/".to_owned());
+    let (mut stage, mut earlier) = (Stage::default(), Vec::<Stage>::new());
     for words in instructions(document) {
         let [keyword, rest @ ..] = &words[..] else { continue };
         let rest: Vec<&Entry> = rest.iter().skip_while(|word| word.value.starts_with("--")).collect();
@@ -47,20 +63,21 @@ pub(super) fn apply(
         match &*keyword.value.to_ascii_uppercase() {
             "FROM" => {
                 let Some(image) = rest.first().map(|image| resolve(image)) else { continue };
-                // A stage may continue the one before it.
-                if stage.as_ref() != Some(&image.value) {
-                    container.image = Some(image);
-                    (container.variables, container.mounts, setup) = Default::default();
-                    (entrypoint, command) = Default::default();
+                if target.is_some() && stage.name == target {
+                    break;
                 }
-                stage = rest.get(2).map(|name| name.value.clone());
+                let has_room = earlier.len() < MAX_STAGES;
+                earlier.extend(has_room.then_some(stage));
+                let base = earlier.iter().find(|stage| has_room && stage.name.as_ref() == Some(&image.value));
+                stage = base.cloned().unwrap_or(Stage { image: Some(image), ..Stage::default() });
+                stage.name = rest.get(2).map(|name| name.value.clone());
             }
             keyword @ ("ARG" | "ENV") => {
                 for variable in assignments(&rest) {
                     let given = arguments.get(&variable.key).filter(|_| keyword == "ARG").cloned();
                     let resolved = given.unwrap_or_else(|| interpolate(&variable, &|name| known.get(name)));
                     if keyword == "ENV" {
-                        container.variables.set(&variable, resolved.clone());
+                        stage.variables.set(&variable, resolved.clone());
                     }
                     known.set(&variable, resolved);
                 }
@@ -75,17 +92,21 @@ pub(super) fn apply(
                         target.as_os_str().to_string_lossy().ends_with('/') || target.extension().is_none();
                     let name = path.file_name().filter(|_| is_into_folder && !path.is_dir()).unwrap_or_default();
                     let target = normalised(&target.join(name)).to_string_lossy().into_owned();
-                    container.mounts.push(Mount { target, content: Content::Disk(path), place: source.1.clone() });
+                    stage.mounts.push(Mount { target, content: Content::Disk(path), place: source.1.clone() });
                 }
             }
-            "RUN" => setup.words.extend::<Vec<Entry>>(as_command()),
-            "ENTRYPOINT" => entrypoint = as_command(),
-            "CMD" => command = as_command(),
+            "RUN" => stage.run.extend::<Vec<Entry>>(as_command()),
+            "ENTRYPOINT" => stage.entrypoint = as_command(),
+            "CMD" => stage.command = as_command(),
             _ => {}
         }
     }
-    container.setup = Rc::new(setup);
-    (entrypoint, command)
+    for other in &earlier {
+        stage.variables.note_dropped(&other.variables.iter().cloned().collect::<Vec<_>>());
+    }
+    (container.image, container.variables, container.mounts) = (stage.image, stage.variables, stage.mounts);
+    container.setup = Rc::new(Setup { words: stage.run, mounts: Vec::new() });
+    (stage.entrypoint, stage.command)
 }
 
 /// The variables of `NAME=VALUE …`, or of the older form `NAME VALUE`.

@@ -173,7 +173,7 @@ pub(super) fn read(reader: &mut Reader<'_>) {
     for ((_, name), own) in patches {
         let base = bases.get(&name, &own[0].source.place, |_| true).into_iter().take(1).map(|base| (*base).clone());
         let layers: Vec<Object> = base.collect();
-        // Without a base, a name that several patches share says nothing.
+        // Without a base, patches with the same name may be for different workloads.
         match layers.is_empty() {
             true => workloads.extend(own.into_iter().map(|patch| vec![patch])),
             false => workloads.extend(own.chunks(MAX_RELATED).map(|own| [&layers[..], own].concat())),

@@ -4,7 +4,7 @@ use std::path::{Path, PathBuf};
 use std::rc::Rc;
 use std::sync::Arc;
 
-use crate::readers::server_properties::entries_of;
+use crate::readers::server_properties::describes_a_node;
 use crate::repository::{Repository, files_in};
 use crate::source::{Document, Format, Place};
 
@@ -102,7 +102,7 @@ pub(super) fn broker_files<'a>(repository: &Repository, mounts: impl Iterator<It
         content => vec![content.clone()],
     });
     let loaded = files.take(MAX_SEARCHED).filter_map(|content| content.load(repository, Format::Properties));
-    let mut all: Vec<_> = loaded.filter(|document| entries_of(document).is_some()).collect();
+    let mut all: Vec<_> = loaded.filter(|document| describes_a_node(document)).collect();
     all.sort_by(|one, other| one.place.cmp(&other.place));
     all.dedup_by(|one, other| one.place == other.place);
     all

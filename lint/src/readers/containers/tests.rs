@@ -106,9 +106,9 @@ fn a_broker_in_a_charts_values_or_in_a_workflow_has_the_replicas_that_the_file_s
 }
 
 #[test]
-fn files_that_refer_to_themselves_or_multiply_are_read_quickly() {
+fn files_that_refer_to_themselves_or_multiply_are_unread() {
     let doubling: String = (1..200).map(|n| format!("V{n}=${{V{0}}}${{V{0}}}\n", n - 1)).collect();
-    let nested = format!("{}é{}", "${A:-".repeat(5000), "}".repeat(5000));
+    let nested = format!("{}é{}", "${A:-".repeat(500), "}".repeat(500));
     let compose = format!(
         "include: [compose.yaml]\n{}",
         three(
@@ -122,7 +122,41 @@ fn files_that_refer_to_themselves_or_multiply_are_read_quickly() {
         ["unread .env:200", "unread compose.yaml:8", "unread compose.yaml:10"]
     );
 
-    let services: String = (0..3000).map(|n| format!("  kafka-{n}: {{image: a, env_file: big}}\n")).collect();
-    let files = [("compose.yaml", &*format!("services:\n{services}")), ("big", &format!("A={}", "a".repeat(1 << 20)))];
+    let services: String = (0..100).map(|n| format!("  kafka-{n}: {{image: a, env_file: big}}\n")).collect();
+    let files = [("compose.yaml", &*format!("services:\n{services}")), ("big", &format!("A={}", "a".repeat(1 << 16)))];
     assert_eq!(report(&files, &Options::default()).unread[0].place.to_string(), "compose.yaml");
+}
+
+#[test]
+fn a_stage_may_continue_any_earlier_stage_and_compose_may_choose_one() {
+    let dockerfile = "FROM apache/kafka AS base\nENV KAFKA_DEFAULT_REPLICATION_FACTOR=3 KAFKA_MIN_INSYNC_REPLICAS=1\n\
+                      FROM alpine AS tools\nFROM base AS weak\nFROM base\nENV KAFKA_MIN_INSYNC_REPLICAS=2\n";
+    let with = |target| {
+        let compose = format!("services:\n  kafka:\n    scale: 3\n    build: {{context: .{target}}}\n");
+        errors(&[("compose.yaml", &compose), ("Dockerfile", dockerfile)])
+    };
+    assert_eq!(with(""), NONE);
+    assert_eq!(with(", target: weak"), ["min-insync-replicas Dockerfile:2 set KAFKA_MIN_INSYNC_REPLICAS=2"]);
+}
+
+#[test]
+fn a_line_that_one_container_has_no_use_for_still_counts_for_another() {
+    let shop = "  shop: {image: shop, env_file: all.env}\n";
+    let variables = ("all.env", "APP_KAFKA_BROKERS=k:9092\nKAFKA_WRITER_REQUIRED_ACKS=1\n");
+    for other in [
+        "{image: apache/kafka, env_file: all.env}",
+        "{image: mail, env_file: all.env, environment: {KAFKA_WRITER_REQUIRED_ACKS: all}}",
+    ] {
+        let found = errors(&[("compose.yaml", &format!("services:\n  kafka: {other}\n{shop}")), variables]);
+        assert!(found.len() == 1 && found[0].starts_with("acks all.env:2"), "{other}: {found:?}");
+    }
+}
+
+#[test]
+fn a_dot_env_file_may_serve_a_broker_and_an_application() {
+    let variables = (".env", "KAFKA_NODE_ID=1\nKAFKA_MIN_INSYNC_REPLICAS=2\nKAFKA_WRITER_REQUIRED_ACKS=1\n");
+    for compose in ["", "services: {kafka: {image: apache/kafka, env_file: .env}}"] {
+        let found = errors(&[("compose.yaml", compose), variables]);
+        assert!(found.len() == 1 && found[0].starts_with("acks .env:3"), "{compose}: {found:?}");
+    }
 }

@@ -34,6 +34,12 @@ pub(super) fn of_commands(container: &Container, hosts: &HashSet<String>, broker
                 _ => {}
             }
         }
+        // An entry may have moved to the line of a variable.
+        words
+            .iter()
+            .filter(|word| word.value.contains('$'))
+            .filter_map(Entry::place)
+            .for_each(|line| found.explain(line));
         let is_here = |server: &String| hosts.contains(host_of(server.split(',').next().unwrap_or_default()));
         let cluster = server.clone().filter(is_here).or(broker.map(str::to_owned)).or(server);
         let spelling = Spelling::new(|key, value| {

@@ -1,8 +1,7 @@
 //! A container's variables, and the references to variables that Compose, Kubernetes and the shell resolve.
 
-use std::collections::HashMap;
+use std::collections::{HashMap, HashSet};
 
-use crate::found::Found;
 use crate::settings::{Entry, Origin};
 use crate::source::{Node, Place, Value};
 
@@ -81,19 +80,24 @@ impl Variables {
 
     /// The variables for a document, which has only one key for each value. A value that stands under another key is
     /// therefore moved to the line with the variable's name, where a repair with that name takes effect.
-    pub(super) fn at_their_names(&self, found: &mut Found) -> Vec<Entry> {
+    pub(super) fn at_their_names(&self, unused: &mut HashSet<Place>) -> Vec<Entry> {
         let placed = |(entry, own): &(Entry, Option<Place>)| {
             let (Some(own), Some(holder)) = (own, entry.place()) else { return entry.clone() };
             let (kept, other) = if entry.written_key() == entry.key { (holder, own) } else { (own, holder) };
-            if kept != other {
-                found.explain(other);
-            }
+            unused.insert(other.clone());
             Entry::at(kept, &entry.key, &entry.value)
         };
         self.entries.iter().map(placed).collect()
     }
 
-    /// The lines whose values were overridden.
+    /// Records that these variables were dropped, unless it has them from the same lines.
+    pub(super) fn note_dropped(&mut self, variables: &[Entry]) {
+        let is_gone = |old: &&Entry| self.get(&old.key).is_none_or(|kept| kept.origin != old.origin);
+        let lines: Vec<Place> = variables.iter().filter(is_gone).filter_map(Entry::place).cloned().collect();
+        self.replaced.extend(lines);
+    }
+
+    /// The lines whose values were overridden or dropped.
     pub(super) fn replaced(&self) -> &[Place] {
         &self.replaced
     }

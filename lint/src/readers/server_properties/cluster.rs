@@ -7,7 +7,7 @@ use super::node::{Copies, KafkaNode, host_of, is_local};
 use super::{IDENTITY, controllers};
 use crate::found::{Cluster, Config, Found};
 use crate::server::MIN_ISR;
-use crate::settings::Entry;
+use crate::settings::{Entry, printable};
 
 /// A cluster is known by at most this many addresses.
 const MAX_ADDRESSES: usize = 256;
@@ -24,11 +24,12 @@ pub(in crate::readers) fn report(mut nodes: Vec<KafkaNode>, hosts: &HashSet<Stri
         let brokers = size(&nodes, hosts);
         nodes.retain(|node| node.is_reported);
         let Some(first) = nodes.iter().find(|node| node.is_broker()).or(nodes.first()) else { continue };
-        let name = match first.copies {
-            Copies::Unknown if is_only => "the cluster".to_owned(),
-            Copies::Unknown if first.name.contains('.') => format!("the cluster of {}", first.config.place.file),
-            Copies::Unknown => format!("the cluster of {}", first.name),
-            _ => {
+        let is_template = first.name.contains("{{");
+        let name = match first.copies == Copies::Unknown || is_template {
+            true if is_only => "the cluster".to_owned(),
+            true if is_template || first.name.contains('.') => format!("the cluster of {}", first.config.place.file),
+            true => format!("the cluster of {}", first.name),
+            false => {
                 let stem = Some(common_stem(&nodes)).filter(|stem| !stem.is_empty() && names.insert(stem.clone()));
                 format!("cluster {}", stem.as_ref().unwrap_or(&first.name))
             }
@@ -38,11 +39,20 @@ pub(in crate::readers) fn report(mut nodes: Vec<KafkaNode>, hosts: &HashSet<Stri
         let addresses: Vec<String> = addresses.into_iter().take(MAX_ADDRESSES).collect();
         if brokers == Some(1) {
             nodes.retain(KafkaNode::is_broker);
+            if let Some(peers) = nodes.iter().find_map(|node| node.peers_from("$")) {
+                let key = printable(peers.written_key());
+                let why = format!("{key} cannot be resolved from the files, so the cluster may have more brokers.");
+                found.unread(peers.place().unwrap_or(&nodes[0].config.place), why);
+            }
         } else {
             found.unread.extend(nodes.iter_mut().flat_map(|node| node.unread.drain(..)));
         }
         let mut nodes = distinct(nodes);
         controllers::apply(&mut nodes, found);
+        if nodes.len() > 1 {
+            let brokers = nodes.iter_mut().filter(|node| node.is_broker() && !node.name.is_empty());
+            brokers.for_each(KafkaNode::name_in_defaults);
+        }
         for KafkaNode { config, version, .. } in nodes {
             let addresses = addresses.clone();
             found.clusters.push(Cluster { addresses, brokers, version, ..Cluster::new(name.clone(), config) });
@@ -55,7 +65,7 @@ fn grouped(nodes: Vec<KafkaNode>) -> Vec<Vec<KafkaNode>> {
     let of_others: HashSet<u32> = nodes.iter().filter(|node| !node.is_sole_voter()).filter_map(KafkaNode::id).collect();
     let (mut leaders, mut first_with): (Vec<usize>, _) = ((0..nodes.len()).collect(), HashMap::new());
     for (nth, node) in nodes.iter().enumerate() {
-        // A file for one node is often an alternative to the files of a larger cluster, whose first id it has too.
+        // A file for a single node is often an alternative to the files of a larger cluster, and reuses one of its ids.
         if node.copies == Copies::Unknown && node.is_sole_voter() && node.id().is_some_and(|id| of_others.contains(&id))
         {
             continue;
@@ -103,7 +113,7 @@ fn size(nodes: &[KafkaNode], hosts: &HashSet<String>) -> Option<u32> {
     let count = |has_role: fn(&KafkaNode) -> bool| {
         let mut with_role = nodes.iter().filter(|node| has_role(node));
         with_role.try_fold(0_u32, |sum, node| match node.copies {
-            // Two processes cannot have the same id.
+            // An unknown number of replicas with a fixed id is one, because two nodes cannot have the same id.
             Copies::Stated(count) => Some(sum.saturating_add(count.or(node.id().map(|_| 1))?)),
             _ => Some(sum.saturating_add(1)),
         })
@@ -114,6 +124,9 @@ fn size(nodes: &[KafkaNode], hosts: &HashSet<String>) -> Option<u32> {
         is_local(host) || host.split('.').any(|label| hosts.contains(label))
     };
     let has_peers_elsewhere = |node: &KafkaNode| {
+        if node.peers_from("{{").is_some() {
+            return true;
+        }
         let zookeepers = node.zookeepers();
         if zookeepers.is_empty() {
             let lacks_voters = node.voters().len() > controllers && node.entry("process.roles").is_some();
@@ -139,8 +152,8 @@ fn common_stem(nodes: &[KafkaNode]) -> String {
     if rest.is_empty() { stem } else { stem.trim_end_matches(|c: char| !c.is_alphabetic()) }.to_owned()
 }
 
-/// Leaves one of the nodes that get their settings from the same lines, such as those of an anchor. A missing setting
-/// is then added to these lines, once.
+/// Merges nodes whose settings come from the same lines, such as those of an anchor, so that a missing setting is
+/// reported once, at these lines. A merged node has no name.
 fn distinct(nodes: Vec<KafkaNode>) -> Vec<KafkaNode> {
     let is_shared = |entry: &&Entry| {
         !IDENTITY.contains(&&*entry.key) && !["broker.rack", "jmx."].iter().any(|start| entry.key.starts_with(start))
@@ -161,6 +174,7 @@ fn distinct(nodes: Vec<KafkaNode>) -> Vec<KafkaNode> {
         match positions.entry(signature) {
             Slot::Occupied(first) => {
                 let first: &mut KafkaNode = &mut kept[*first.get()];
+                first.name.clear();
                 // The place of a mounted file is shared already.
                 if first.config.place != node.config.place {
                     first.config.place = line.clone();

@@ -14,16 +14,20 @@ use crate::server::{KAFKA, MIN_ISR, REPLICAS, UNCLEAN};
 use crate::settings::{Entry, Origin, printable};
 use crate::version::Version;
 
-/// The settings that a controller may decide, with Kafka's defaults.
-const DECIDED: [(&str, &str); 3] = [(REPLICAS, "1"), (MIN_ISR, "1"), (UNCLEAN, "false")];
+/// The settings that a controller may decide, each with Kafka's default and with why the controller's value matters.
+const DECIDED: [(&str, &str, &str); 3] = [
+    (REPLICAS, "1", "applies to the topics that clients create"),
+    (MIN_ISR, "1", "overrides the brokers' from Kafka 4.1 on"),
+    (UNCLEAN, "false", "decides elections"),
+];
 
-/// Afterwards each node has the settings that are in effect, and can be blamed only for those that it decides.
+/// Gives each node the settings that are in effect. A node can be blamed only for the settings that it decides.
 pub(super) fn apply(nodes: &mut Vec<KafkaNode>, found: &mut Found) {
     let Some(controller) = nodes.iter().find(|node| !node.is_broker()) else { return };
     // If the version is unknown, both kinds of node must be safe.
     let version = controller.version.as_ref().map(|(version, _)| *version);
     let is_used = |key: &str| key != MIN_ISR || version.is_none_or(|version| version.elr_level() > 0);
-    let of_controller = DECIDED.map(|(key, default)| inherited(controller, key, default));
+    let of_controller = DECIDED.map(|(key, default, _)| inherited(controller, key, default));
     let is_known = !controller.config.is_partial;
 
     // During a migration, brokers that still use ZooKeeper elect a controller among themselves.
@@ -54,12 +58,15 @@ pub(super) fn apply(nodes: &mut Vec<KafkaNode>, found: &mut Found) {
         others.map(|entry| inherited(broker, &entry.key, "")).chain([inherited(broker, MIN_ISR, "1")]).collect()
     });
     let has_brokers = broker.is_some();
-    let own_keys = || DECIDED.into_iter().filter(|(key, _)| is_used(key));
-    of_broker.retain(|entry| own_keys().all(|(key, _)| entry.key != key));
-    nodes.retain(|node| has_brokers || own_keys().any(|(key, _)| node.entry(key).is_some()));
+    let own_keys = || DECIDED.into_iter().filter(|(key, ..)| is_used(key));
+    of_broker.retain(|entry| own_keys().all(|(key, ..)| entry.key != key));
+    nodes.retain(|node| has_brokers || own_keys().any(|(key, ..)| node.entry(key).is_some()));
     for controller in nodes.iter_mut().filter(|node| !node.is_broker()) {
-        let default = |key, value| Entry::default_of("a controller, which decides this setting", key, value);
-        let own = own_keys().map(|(key, value)| controller.entry(key).cloned().unwrap_or_else(|| default(key, value)));
+        let name = if controller.name.is_empty() { "this controller".to_owned() } else { printable(&controller.name) };
+        let own = own_keys().map(|(key, value, effect)| {
+            let owner = format!("{KAFKA}; {name} does not set it, and a controller's value {effect}");
+            controller.entry(key).cloned().unwrap_or_else(|| Entry::default_of(&owner, key, value))
+        });
         let roles = controller.entry("process.roles").cloned();
         controller.config.entries = own.chain(roles).chain(of_broker.iter().cloned()).collect();
         controller.config.is_partial |= !has_brokers;

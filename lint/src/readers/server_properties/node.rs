@@ -1,8 +1,8 @@
 //! A broker or a controller, and what its settings say about its roles, its addresses and its peers.
 
 use crate::found::{Config, Found, Unread};
-use crate::server::{self, OFFSETS_REPLICAS, REPLICAS, TRANSACTIONS_REPLICAS};
-use crate::settings::{Entry, printable};
+use crate::server::{self, KAFKA, MIN_ISR, OFFSETS_REPLICAS, REPLICAS, TRANSACTIONS_REPLICAS};
+use crate::settings::{Entry, Origin, printable};
 use crate::source::Place;
 use crate::version::Version;
 
@@ -107,6 +107,28 @@ impl KafkaNode {
             }
         };
         is_itself && self.is_broker() && self.is_controller()
+    }
+
+    /// A container's list of controllers or ZooKeeper servers, if it is unresolved: it begins with `start`, such as
+    /// `$`, and does not end in a port.
+    pub(super) fn peers_from(&self, start: &str) -> Option<&Entry> {
+        let keys = ["controller.quorum.voters", "controller.quorum.bootstrap.servers", server::ZOOKEEPER];
+        let mut lists = keys.into_iter().filter_map(|key| self.entry(key));
+        lists.find(|list| {
+            self.copies == Copies::One && list.word().starts_with(start) && !list.value.ends_with(char::is_numeric)
+        })
+    }
+
+    /// Makes the defaults that apply to it name the node, so that the findings for several brokers differ.
+    pub(super) fn name_in_defaults(&mut self) {
+        let lacking = [REPLICAS, MIN_ISR].into_iter().filter(|key| self.entry(key).is_none());
+        let of_kafka: Vec<Entry> = lacking.map(|key| Entry::default_of(KAFKA, key, "1")).collect();
+        self.config.entries.extend(of_kafka);
+        for entry in &mut self.config.entries {
+            if let Origin::Default(owner) = &mut entry.origin {
+                *owner += &format!("; {} does not set it", printable(&self.name));
+            }
+        }
     }
 
     /// Whether it asks for more replicas than one broker can hold.

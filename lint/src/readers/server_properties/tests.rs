@@ -118,10 +118,26 @@ fn a_key_with_other_punctuation_has_no_effect() {
 }
 
 #[test]
-fn a_template_that_adds_settings_is_unread() {
-    let text =
-        "broker.id={{ id }}\nlog.dirs=/data\n{% for key, value in more %}\n{{ key }}={{ value }}\n{% endfor %}\n";
-    assert_eq!(errors(&[("server.properties.j2", text)]), ["unread server.properties.j2:4"]);
+fn what_a_template_decides_is_unread() {
+    for (lines, unread) in [
+        ("{% for key, value in more %}\n{{ key }}={{ value }}\n{% endfor %}", Some(6)),
+        ("{% if a %}\nmin.insync.replicas=1\n{% else %}\nmin.insync.replicas=2\n{% endif %}", Some(8)),
+        ("{{- if .a }}\nmin.insync.replicas=2\n{{- end }}", Some(6)),
+        ("<% if @a -%>\nmin.insync.replicas=2\n<% end -%>", Some(6)),
+        ("{#\nmin.insync.replicas=2\n#}", Some(6)),
+        ("{% if a %}unclean.leader.election.enable=true{% endif %}", Some(5)),
+        ("{% include 'more' %}", Some(5)),
+        ("${MORE}", Some(5)),
+        ("{% if a %}\nssl.é={{ a }}\n{% endif %}\nmin.insync.replicas=2", None),
+        ("{{ ansible_managed | comment }}\n{{ name }}.ssl.protocol=TLS", None),
+        ("listeners={% for a in all %}\n{{- a.name }}://\n{{- a.port }}{% endfor %}", None),
+    ] {
+        let text = format!("broker.id={{{{ id }}}}\nlog.dirs=/data\n{SAFE}{lines}\n");
+        let expected = unread.map(|line| format!("unread server.properties.j2:{line}"));
+        assert_eq!(errors(&[("server.properties.j2", &text)]), Vec::from_iter(expected), "{lines}");
+    }
+    let quorum = "{% if small %}\ncontroller.quorum.voters=1@kafka-1:9093\n{% endif %}\n";
+    assert!(!is_single(&[("server.properties.j2", &format!("{ALONE}{quorum}"))]));
 }
 
 #[test]

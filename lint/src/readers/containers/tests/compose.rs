@@ -233,3 +233,32 @@ fn a_setting_that_controllers_lack_is_added_to_their_own_lines() {
     let places: Vec<_> = found.iter().filter_map(|line| line.split(' ').nth(1)).collect();
     assert_eq!(places, ["c.yml:4", "c.yml:4", "c.yml:5", "c.yml:5"]);
 }
+
+#[test]
+fn a_service_is_not_one_broker_if_a_template_or_a_missing_variable_may_add_more() {
+    let with = |name: &str, voters: &str| {
+        format!(
+            "services:\n  {name}:\n    image: {APACHE}\n    environment:\n      KAFKA_CONTROLLER_QUORUM_VOTERS: {voters}\n"
+        )
+    };
+    assert_eq!(sizes(&[("c.yml.j2", &with("kafka-{{ i }}", "1@kafka:9093"))]), ["the cluster ?"]);
+    assert_eq!(sizes(&[("c.yml.j2", &with("kafka", "{{ voters }}"))]), ["cluster kafka ?"]);
+    assert_eq!(errors(&[("c.yml", &with("kafka", "$VOTERS"))]), ["unread c.yml:5"]);
+    assert_eq!(errors(&[("c.yml", &with("kafka", "${ID}@kafka:9093"))]), NONE);
+}
+
+#[test]
+fn a_finding_about_a_default_names_the_node_that_lacks_the_setting() {
+    let node = |name, role| format!("{name} PROCESS_ROLES={role} CONTROLLER_QUORUM_VOTERS=1@c:1 MIN_INSYNC_REPLICAS=2");
+    let compose = services(&[&node("b1", "broker"), &node("b2", "broker"), &node("c", "controller")]);
+    let found = report(&[("c.yml", &compose.replace("4.4.0", "4.2.0"))], &Options::default()).findings;
+    let errors = found.iter().filter(|finding| finding.severity == Severity::Error);
+    assert_eq!(
+        errors.filter_map(|finding| finding.message.split("; ").nth(1)).collect::<Vec<_>>(),
+        [
+            "b1 does not set it).",
+            "b2 does not set it).",
+            "c does not set it, and a controller's value applies to the topics that clients create)."
+        ]
+    );
+}

@@ -202,3 +202,11 @@ fn an_image_that_was_built_from_a_jdk_runs_its_mounted_file() {
 fn a_variable_whose_value_holds_a_setting_is_unread() {
     assert_eq!(warnings(APACHE, &format!("{SAFE} MORE=min.insync.replicas=1"), ""), ["unread c.yml:8"]);
 }
+
+#[test]
+fn a_brokers_command_does_not_hide_what_it_sets_for_a_topic() {
+    let command = "command: >\n      /etc/kafka/docker/run &\n      \
+                   kafka-configs.sh --alter --entity-type topics --entity-name a --add-config min.insync.replicas=1";
+    let found = warnings(APACHE, SAFE, command);
+    assert!(found.len() == 1 && found[0].contains("c.yml:10"), "{found:?}");
+}
