@@ -1,7 +1,11 @@
 //! Finds clusters, topics and applications in documents. Each reader knows one tool or framework.
 //!
 //! Readers know formats, precedence and the defaults of their tool. They know no rule about Kafka.
+//!
+//! Four modules are not readers: `application_files` and `profile_layers` serve Quarkus and Micronaut, `prefixed` serves
+//! Connect and Streams, and `templates` serves these and Spring.
 
+mod application_files;
 mod connect;
 mod containers;
 mod describe;
@@ -10,11 +14,14 @@ mod helm;
 mod leftovers;
 mod micronaut;
 mod plain_client;
+mod prefixed;
+mod profile_layers;
 mod quarkus;
 mod server_properties;
 mod spring;
 mod streams;
 mod strimzi;
+mod templates;
 mod terraform;
 
 use crate::found::Found;

@@ -6,7 +6,6 @@
 
 mod connector;
 mod images;
-pub(super) mod keys;
 mod mirror;
 mod strimzi;
 #[cfg(test)]
@@ -15,8 +14,8 @@ mod worker;
 
 use std::collections::HashMap;
 
-use self::keys::{Keys, SERVERS};
 use self::worker::Worker;
+use super::prefixed::{Keys, SERVERS};
 use crate::found::Found;
 use crate::repository::Repository;
 use crate::source::{Document, Format, Node};

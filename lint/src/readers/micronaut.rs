@@ -9,14 +9,15 @@ mod tests;
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-use super::quarkus::files::{self, Group, Layout};
-use super::quarkus::profiles::{self, Client, Layers, Property, Role, SERVERS, View, setting_like, variable};
+use super::application_files::{self, Group, Layout};
+use super::prefixed::SERVERS;
+use super::profile_layers::{self, Client, Layers, Property, Role, View, setting_like, variable};
 use crate::found::{Config, Found, Unread};
 use crate::repository::Repository;
 use crate::settings::printable;
 use crate::source::{Format, Node};
 
-const LAYOUT: Layout = Layout { stems: &["application", "bootstrap"], has_config_folder: false };
+const LAYOUT: Layout = Layout { stems: &["application", "bootstrap"], prefixes: &[SHARED], has_config_folder: false };
 const SHARED: &str = "kafka.";
 const KINDS: [Kind; 3] = [
     ("kafka.producers.", Role::Producer, "producer"),
@@ -34,13 +35,13 @@ pub(super) fn read(repository: &Repository, found: &mut Found) {
 
 fn clients(repository: &Repository, found: &mut Found) -> Vec<Client> {
     let mut all = Vec::new();
-    for group in files::groups(repository, &LAYOUT) {
+    for group in application_files::groups(repository, &LAYOUT) {
         let layers = layers(&group);
         if !is_micronaut(&group, &layers, repository) {
             continue;
         }
         let others: Vec<View> = layers.profiles().map(|name| layers.view(std::slice::from_ref(name))).collect();
-        all.extend(profiles::distinct(&layers.view(&[]), &others, &|view| clients_in(view, &group)));
+        all.extend(profile_layers::distinct(&layers.view(&[]), &others, &|view| clients_in(view, &group)));
         group.documents.iter().for_each(|document| found.claim(document));
         found.unread.extend(group.unread.iter().cloned());
         found.ignored.extend(layers.wanted().filter_map(|property| {
@@ -150,7 +151,7 @@ fn clients_in(view: &View, group: &Group) -> Vec<Client> {
         let spelling = first.spelling(if first.is_variable && role != Role::Streams { SHARED } else { &prefix });
         let name = if name == DEFAULT { format!("the default {noun}") } else { format!("{noun} {name}") };
         let config = Config { is_partial, ..Config::new(&first.place, entries, spelling) };
-        let unread = remote.iter().chain(&group.unread).cloned().collect();
+        let unread = remote.iter().chain(group.gaps()).cloned().collect();
         Some(Client { name, role, cluster: cluster.map(|entry| entry.value), config, unread })
     };
     first_lines.into_iter().filter_map(client).collect()

@@ -1,12 +1,9 @@
 //! Reads Quarkus, and other applications that configure MicroProfile Reactive Messaging.
 //!
-//! `files` groups the documents of an application, `sources` turns them into properties, and `profiles` overlays those.
-//! `channels` then finds the clients. The classes that comments name are those of Quarkus 3.34, SmallRye Config 3.16
-//! and SmallRye Reactive Messaging 4.34.
+//! `sources` turns the files of an application into properties, and `channels` finds the clients. The classes that
+//! comments name are those of Quarkus 3.34, SmallRye Config 3.16 and SmallRye Reactive Messaging 4.34.
 
 mod channels;
-pub(super) mod files;
-pub(super) mod profiles;
 mod sources;
 #[cfg(test)]
 mod tests;
@@ -14,14 +11,19 @@ mod tests;
 use std::collections::HashSet;
 
 use self::channels::{Context, DEAD_LETTERS, DIRECTIONS, HELIDON, LIBERTY, SMALLRYE, channels};
-use self::files::{Group, Layout};
-use self::profiles::{Client, Layers, Property, Role, View, setting_like};
+use super::application_files::{self, Group, Layout};
+use super::prefixed::SERVERS;
+use super::profile_layers::{self, Client, Layers, Property, Role, View, setting_like};
 use crate::clients::ACKS;
 use crate::found::{Config, Found, Unread};
 use crate::repository::Repository;
 use crate::settings::printable;
 
-const LAYOUT: Layout = Layout { stems: &["application", "microprofile-config"], has_config_folder: true };
+const LAYOUT: Layout = Layout {
+    stems: &["application", "microprofile-config"],
+    prefixes: &[MESSAGING, "kafka.", OF_STREAMS[0], OF_STREAMS[1]],
+    has_config_folder: true,
+};
 const MESSAGING: &str = "mp.messaging.";
 const OF_SMALLRYE: &str = "mp.messaging.connector.smallrye-kafka.";
 /// `KafkaStreamsProducer` applies these in this order, on top of `kafka.*`.
@@ -42,7 +44,7 @@ pub(super) fn read(repository: &Repository, found: &mut Found) {
 }
 
 fn clients(repository: &Repository, found: &mut Found) -> Vec<Client> {
-    let groups = files::groups(repository, &LAYOUT);
+    let groups = application_files::groups(repository, &LAYOUT);
     let groups: Vec<(&Group, Layers)> = groups.iter().map(|group| (group, sources::layers(group))).collect();
     let complete = groups.iter().filter(|(group, _)| !group.is_overlay());
     let defined: HashSet<String> =
@@ -51,7 +53,7 @@ fn clients(repository: &Repository, found: &mut Found) -> Vec<Client> {
     for (group, layers) in &groups {
         let Some(context) = recognise(group, layers, &group.build_file(repository), &defined) else { continue };
         let (default, others) = sources::views(layers, context.is_quarkus);
-        all.extend(profiles::distinct(&default, &others, &|view| clients_in(view, group, &context)));
+        all.extend(profile_layers::distinct(&default, &others, &|view| clients_in(view, group, &context)));
         group.documents.iter().for_each(|document| found.claim(document));
         found.unread.extend(group.unread.iter().cloned());
         layers.wanted().for_each(|property| account_for(property, &context, found));
@@ -120,7 +122,7 @@ fn clients_in(view: &View, group: &Group, context: &Context) -> Vec<Client> {
     };
     let unread: Vec<Unread> = sources.filter_map(|name| view.written(name)).map(unread).collect();
     for client in &mut all {
-        client.unread.extend(unread.iter().chain(&group.unread).cloned());
+        client.unread.extend(unread.iter().chain(group.gaps()).cloned());
     }
     all
 }
@@ -133,7 +135,7 @@ fn streams(view: &View, context: &Context) -> Option<Client> {
     }
     let mut entries = view.entries(Role::Streams, &["kafka.", OF_STREAMS[0], OF_STREAMS[1]]);
     let id = view.get("quarkus.kafka-streams.application-id").map(|entry| entry.renamed("application.id"));
-    let servers = view.get("quarkus.kafka-streams.bootstrap-servers").map(|entry| entry.renamed(profiles::SERVERS));
+    let servers = view.get("quarkus.kafka-streams.bootstrap-servers").map(|entry| entry.renamed(SERVERS));
     let is_partial = context.is_overlay && id.is_none();
     entries.extend(id.into_iter().chain(servers));
     let config = Config { is_partial, ..Config::new(&first.place, entries, first.spelling(OF_STREAMS[1])) };

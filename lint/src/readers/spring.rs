@@ -20,7 +20,7 @@ mod tests;
 use std::collections::{BTreeMap, HashSet};
 
 use self::build::{Build, Builds};
-use self::environment::{Environment, Ledger};
+use self::environment::Ledger;
 use self::files::{Family, Files, Kind};
 use self::profiles::Run;
 use crate::clients::{Client, TRANSACTIONAL_ID};
@@ -32,8 +32,7 @@ use crate::source::Place;
 const KAFKA: &str = "spring.kafka";
 const STREAM: &str = "spring.cloud.stream";
 
-const TOO_LARGE: &str =
-    "This application was not read, because Spring's files have too many profiles, imports or bindings.";
+const TOO_LARGE: &str = "This Spring application has too many profiles, imports or bindings to be read.";
 
 /// Something that a run starts or creates.
 enum Subject {
@@ -121,26 +120,30 @@ pub(super) fn read(repository: &Repository, found: &mut Found) {
     let mut files = Files::of(repository, &ledger, found);
     let families = files.families(found);
     let complete = families.iter().filter(|family| family.kind == Kind::Complete);
-    let declared = complete.flat_map(|family| bindings::names(&family.all_parts(&ledger))).collect();
-    let (mut builds, mut reported) = (Builds::new(repository), Reported::default());
+    let names = |family: &Family| {
+        ledger.start(family.properties());
+        bindings::names(&family.all_parts(&ledger))
+    };
+    let declared = complete.flat_map(names).collect();
+    let (mut builds, mut reported, mut unread_homes) = (Builds::new(repository), Reported::default(), HashSet::new());
     for family in &families {
-        if ledger.is_spent() {
-            found.unread(&family.start.place, TOO_LARGE);
-            continue;
+        ledger.start(family.properties());
+        if !family.is_too_large {
+            let (build, all) = (builds.above(&family.start.folder), family.all_parts(&ledger));
+            let shows_a_broker = bindings::evidence(&all).is_some();
+            let context = Context { kind: family.kind, build: &build, shows_a_broker, declared: &declared };
+            for run in profiles::runs(family, &ledger, found).iter().take_while(|_| !ledger.is_spent()) {
+                read_run(family, run, &context, &mut reported, found);
+            }
         }
-        let (build, all) = (builds.above(&family.start.folder), family.all_parts(&ledger));
-        let shows_a_broker = bindings::evidence(&all).is_some();
-        let context = Context { kind: family.kind, build: &build, shows_a_broker, declared: &declared };
-        for run in profiles::runs(family, &ledger, found).iter().take_while(|_| !ledger.is_spent()) {
-            read_run(family, run, &context, &mut reported, found);
-        }
-        if ledger.is_spent() {
+        if family.is_too_large || ledger.is_spent() {
             found.unread(&family.start.place, TOO_LARGE);
+            unread_homes.extend(family.parts.iter().map(|part| &part.file.home).chain([&family.start.home]));
         }
     }
-    if !ledger.is_spent() {
-        ignored::report(&files.listed(), &ledger, found);
-    }
+    // A key would look ignored if its application was not read.
+    let read: Vec<_> = files.listed().into_iter().filter(|file| !unread_homes.contains(&file.home)).collect();
+    ignored::report(&read, &ledger, found);
     ledger.used().iter().for_each(|place| found.explain(place));
 }
 
@@ -159,11 +162,14 @@ fn read_run(family: &Family, run: &Run, context: &Context, reported: &mut Report
         run.parts.iter().filter(|part| part.layer.is_relevant).for_each(|part| found.explain(&part.file.whole()));
     }
     for mut subject in subjects {
-        let is_doubtful = leave_out_siblings(&mut subject, run) || run.is_doubtful;
+        let is_unwanted = |entry: &Entry| {
+            entry.place().is_some_and(|place| run.siblings.contains(&place.file))
+                || run.profiles.is_empty() && profiles::needs_a_profile(entry, family, &run.environment)
+        };
+        let is_doubtful = leave_out(&mut subject, is_unwanted) || run.is_doubtful;
         let entries = subject.effective();
         let lines = entries.iter().filter_map(Entry::place);
         if is_doubtful && lines.clone().all(|line| reported.lines.contains(line))
-            || run.profiles.is_empty() && entries.iter().any(|entry| needs_a_profile(entry, family, &run.environment))
             || subject.configs().iter().any(|config| run.siblings.contains(&config.place.file))
         {
             continue;
@@ -182,25 +188,14 @@ fn read_run(family: &Family, run: &Run, context: &Context, reported: &mut Report
     }
 }
 
-/// Removes the settings that come from files which the user did not ask about. Returns whether there were any.
-fn leave_out_siblings(subject: &mut Subject, run: &Run) -> bool {
-    let is_of_sibling = |entry: &Entry| entry.place().is_some_and(|place| run.siblings.contains(&place.file));
-    let keys: HashSet<String> = subject.effective().into_iter().filter(is_of_sibling).map(|entry| entry.key).collect();
+/// Removes the settings that are unwanted. Returns whether there were any.
+fn leave_out(subject: &mut Subject, is_unwanted: impl Fn(&Entry) -> bool) -> bool {
+    let keys: HashSet<String> = subject.effective().into_iter().filter(is_unwanted).map(|entry| entry.key).collect();
     for config in subject.configs().into_iter().filter(|_| !keys.is_empty()) {
         config.entries.retain(|entry| !keys.contains(&entry.key));
         config.is_partial = true;
     }
     !keys.is_empty()
-}
-
-/// Whether a value refers to a property that only profiles define. A variable could still come from outside.
-fn needs_a_profile(entry: &Entry, family: &Family, environment: &Environment) -> bool {
-    let name = entry.value.trim().strip_prefix("${").and_then(|rest| rest.strip_suffix('}'));
-    name.is_some_and(|name| {
-        name.contains(char::is_lowercase)
-            && environment.text(name).is_none()
-            && family.all_parts(environment.ledger).text(name).is_some()
-    })
 }
 
 /// Tells the subjects of one run from those of other runs and files.

@@ -8,7 +8,8 @@ mod tests;
 
 use std::collections::{BTreeMap, HashSet};
 
-use super::connect::keys::{self, Keys, OF_CONSUMERS, OF_PRODUCERS, SERVERS};
+use super::prefixed::{self, Keys, OF_CONSUMERS, OF_PRODUCERS, SERVERS};
+use super::templates;
 use crate::clients::{AUTO_COMMIT, Client, IDEMPOTENCE, ISOLATION, PROTOCOL, RESET, TRANSACTIONAL_ID};
 use crate::found::{Application, Config, Found, REPLICATION_FACTOR, Spelling};
 use crate::repository::Repository;
@@ -55,7 +56,7 @@ pub(super) fn read(repository: &Repository, found: &mut Found) {
         }
         let size = if document.format == Format::Properties { usize::MAX } else { 1 };
         for parts in document.parts.chunks(size) {
-            read_part(document, &keys::config_of(document, parts), found);
+            read_part(document, &prefixed::config_of(document, parts), found);
         }
     }
 }
@@ -75,7 +76,7 @@ fn read_part(document: &Document, all: &Config, found: &mut Found) {
     for (prefix, mut entries) in groups {
         let id = entries.iter().rfind(|entry| entry.key == ID).map(|entry| printable(entry.value.trim()));
         // With a prefix, the application's code decides what else it passes on.
-        let is_partial = keys::has_template(&entries, found) || id.is_none() || !prefix.is_empty();
+        let is_partial = templates::has_template(&entries, found) || id.is_none() || !prefix.is_empty();
         let name = match (id.filter(|id| !id.contains(['$', '{'])), &document.owner) {
             (Some(id), _) => format!("the Streams application {id}"),
             (None, Some(owner)) => format!("the Streams application of {owner}"),
@@ -83,7 +84,7 @@ fn read_part(document: &Document, all: &Config, found: &mut Found) {
         };
         // The servers are often shared with other clients, and then stand further out.
         entries.extend(whole.under(&starts(prefix).collect::<Vec<_>>(), &[SERVERS]));
-        let spelling = keys::with_prefix(&all.spelling, prefix);
+        let spelling = prefixed::with_prefix(&all.spelling, prefix);
         add(&name, &Config { place: all.place.clone(), entries, spelling, is_partial }, found);
         // Under a prefix, the rest of the document may be for other clients.
         if prefix.is_empty() {
@@ -102,7 +103,9 @@ fn prefixes(entries: &[Entry]) -> HashSet<&str> {
             || rest == ID && has(&WITH_ID) && !has(&OF_PLAIN_CLIENTS)
             || prefix.ends_with("streams.") && AFTER_STREAMS.iter().any(|start| rest.starts_with(start))
     };
-    known.iter().filter_map(|key| starts(key).find(|prefix| is_evidence(prefix, &key[prefix.len()..]))).collect()
+    // Spring's reader finds its keys below a prefix too.
+    let keys = known.iter().filter(|key| !key.contains("spring.kafka.") && !key.contains("spring.cloud.stream."));
+    keys.filter_map(|key| starts(key).find(|prefix| is_evidence(prefix, &key[prefix.len()..]))).collect()
 }
 
 /// The prefixes of a key, shortest first: nothing, `a.` and `a.b.` for `a.b.c`.
@@ -117,18 +120,18 @@ pub(super) fn add(name: &str, config: &Config, found: &mut Found) {
     let mut consumer = vec![Entry::default_of(STREAMS, RESET, "earliest")];
     consumer.extend(keys.under(&["", "consumer."], &OF_CONSUMERS));
     let own_ids = keys.under(&["", "producer."], &[TRANSACTIONAL_ID]);
-    if keys::is_on(&keys, GUARANTEE, &EXACTLY_ONCE, &["at_least_once"], found) {
+    if prefixed::is_on(&keys, GUARANTEE, &EXACTLY_ONCE, &["at_least_once"], found) {
         producer.extend(own_ids);
-        keys::force(&mut producer, WITH_TRANSACTIONS, IDEMPOTENCE, "true", found);
-        keys::force(&mut producer, WITH_TRANSACTIONS, TRANSACTIONAL_ID, "generated", found);
-        keys::force(&mut consumer, WITH_TRANSACTIONS, ISOLATION, "read_committed", found);
+        prefixed::force(&mut producer, WITH_TRANSACTIONS, IDEMPOTENCE, "true", found);
+        prefixed::force(&mut producer, WITH_TRANSACTIONS, TRANSACTIONAL_ID, "generated", found);
+        prefixed::force(&mut consumer, WITH_TRANSACTIONS, ISOLATION, "read_committed", found);
     } else {
         let why = format!("does not make {STREAMS} use transactions. Set {GUARANTEE}={} instead", EXACTLY_ONCE[0]);
-        own_ids.iter().for_each(|entry| keys::ignore(entry, &why, found));
+        own_ids.iter().for_each(|entry| prefixed::ignore(entry, &why, found));
     }
     // `getMainConsumerConfigs` does not protect the isolation level from this prefix.
     consumer.extend(keys.under(&["main.consumer."], &OF_CONSUMERS));
-    keys::force(&mut consumer, STREAMS, AUTO_COMMIT, "false", found);
+    prefixed::force(&mut consumer, STREAMS, AUTO_COMMIT, "false", found);
     // These consumers belong to no group, and only fill state stores.
     keys.skip(&["restore.consumer.", "global.consumer."], &OF_CONSUMERS);
     // Streams chooses between the classic protocol and its own, and does not pass the setting on.
@@ -150,7 +153,7 @@ pub(super) fn add(name: &str, config: &Config, found: &mut Found) {
 
     // The default replication factor is -1, which leaves it to the cluster.
     let own = [keys.under(&[""], &[REPLICATION_FACTOR]), keys.under(&["topic."], &[MIN_ISR, UNCLEAN])].concat();
-    keys::add_topic(format!("the topics that {name} creates"), cluster, keys.config("", own), found);
+    prefixed::add_topic(format!("the topics that {name} creates"), cluster, keys.config("", own), found);
     keys.misplaced(&[""], &[MIN_ISR, UNCLEAN], "the topics that Kafka Streams creates", "topic.", found);
     keys.explain(found);
 }

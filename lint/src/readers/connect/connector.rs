@@ -5,11 +5,11 @@
 
 use std::collections::BTreeSet;
 
-use super::keys::{self, Keys, OF_CONSUMERS, OF_PRODUCERS, OF_TOPICS};
 use super::mirror;
 use super::worker::{CONNECT, Inherited, Worker};
 use crate::clients::TRANSACTIONAL_ID;
 use crate::found::{Config, Found, REPLICATION_FACTOR};
+use crate::readers::prefixed::{self, Keys, OF_CONSUMERS, OF_PRODUCERS, OF_TOPICS};
 use crate::settings::{Entry, printable};
 
 pub(super) const CLASS: &str = "connector.class";
@@ -38,7 +38,7 @@ pub(super) fn add(name: &str, keys: &Keys, worker: &Worker, found: &mut Found) {
     if has_dead_letters {
         let entries = [vec![Entry::default_of(CONNECT, REPLICATION_FACTOR, "3")], replicas].concat();
         let config = keys.config(DEAD_LETTERS, entries);
-        keys::add_topic(format!("the dead-letter topic of {name}"), servers.clone(), config, found);
+        prefixed::add_topic(format!("the dead-letter topic of {name}"), servers.clone(), config, found);
     }
     if is_sink != Some(true) || has_dead_letters {
         add_producer(name, keys, worker, is_sink != Some(true), found);
@@ -47,7 +47,7 @@ pub(super) fn add(name: &str, keys: &Keys, worker: &Worker, found: &mut Found) {
     let overrides = consumer.entries.len() > worker.consumer.entries.len();
     if is_sink == Some(true) && !worker.is_reported || is_sink != Some(false) && overrides {
         let (cluster, config) = client(keys, CONSUMER, consumer, worker);
-        keys::add_consumer(name.to_owned(), cluster, config, found);
+        prefixed::add_consumer(name.to_owned(), cluster, config, found);
     }
     add_created_topics(name, keys, servers.as_ref(), is_sink != Some(true) && worker.creates_topics, found);
     keys.skip(&[PRODUCER], &OF_PRODUCERS);
@@ -78,7 +78,7 @@ pub(super) fn add_producer(name: &str, keys: &Keys, worker: &Worker, is_source: 
     }
     if differs || !worker.is_reported {
         let (cluster, config) = client(keys, PRODUCER, producer, worker);
-        keys::add_producer(name.to_owned(), cluster, config, found);
+        prefixed::add_producer(name.to_owned(), cluster, config, found);
     }
 }
 
@@ -99,7 +99,7 @@ fn add_created_topics(name: &str, keys: &Keys, servers: Option<&String>, is_acti
             let inherited = keys.under(&["topic.creation.default."], &[REPLICATION_FACTOR]);
             let of_group = if group == "default" { String::new() } else { format!(" in group {}", printable(group)) };
             let config = keys.config(&prefix, [inherited, own].concat());
-            keys::add_topic(format!("the topics that {name} creates{of_group}"), servers.cloned(), config, found);
+            prefixed::add_topic(format!("the topics that {name} creates{of_group}"), servers.cloned(), config, found);
         }
     }
 }
@@ -112,6 +112,6 @@ pub(super) fn add_own_topics(name: &str, keys: &Keys, servers: Option<&String>, 
         let prefix = format!("{start}.topic.");
         let config = keys.config(&prefix, keys.under(&[&prefix], &[REPLICATION_FACTOR]));
         let cluster = keys.servers(&[&prefix]).or_else(|| servers.cloned());
-        keys::add_topic(format!("the {} topic of {name}", printable(start)), cluster, config, found);
+        prefixed::add_topic(format!("the {} topic of {name}", printable(start)), cluster, config, found);
     }
 }

@@ -1,9 +1,9 @@
 //! Reads the variables of Confluent's and Debezium's Connect images, and the settings of Debezium Server.
 
-use super::keys::{self, Keys, OF_CONSUMERS, OF_PRODUCERS, SERVERS};
 use super::worker::{self, STORES};
 use crate::found::{Config, Found, REPLICATION_FACTOR};
 use crate::placeholders;
+use crate::readers::prefixed::{self, Keys, OF_CONSUMERS, OF_PRODUCERS, SERVERS};
 use crate::settings::Entry;
 use crate::source::{Document, Format};
 
@@ -15,7 +15,7 @@ const SINK: &str = "debezium.sink.kafka.producer.";
 /// Confluent's image has no defaults that matter (`kafka-connect.properties.template` in 8.3). The image of ksqlDB runs
 /// a worker with the same variables after `KSQL_`.
 pub(super) fn workers(document: &Document, found: &mut Found) -> Vec<Keys> {
-    let all = keys::config_of(document, &document.parts);
+    let all = prefixed::config_of(document, &document.parts);
     let has = |key: &str| all.entries.iter().any(|entry| entry.written_key() == key);
     let image = document.image.as_deref().unwrap_or_default();
     // Debezium's image does not start without these two, so they also show an image that is built on it.
@@ -27,7 +27,7 @@ pub(super) fn workers(document: &Document, found: &mut Found) -> Vec<Keys> {
         let is_of = |prefix, names: &[&str]| entry.key.strip_prefix(prefix).is_some_and(|name| names.contains(&name));
         worker::is_evidence(&entry.key) || is_of("producer.", &OF_PRODUCERS) || is_of("consumer.", &OF_CONSUMERS)
     };
-    let configs = ["connect.", "ksql.connect."].map(|prefix| keys::below(&all, prefix));
+    let configs = ["connect.", "ksql.connect."].map(|prefix| prefixed::below(&all, prefix));
     configs.into_iter().filter(|config| config.entries.iter().any(is_evidence)).map(Keys::of).collect()
 }
 
@@ -38,7 +38,7 @@ fn debezium(all: &Config, has_topics: bool, found: &mut Found) -> Keys {
     for store in STORES {
         plain.misplaced(&[store], &[REPLICATION_FACTOR], "the worker", &format!("connect.{store}"), found);
     }
-    let mut config = keys::below(all, "connect.");
+    let mut config = prefixed::below(all, "connect.");
     let replicas = STORES.map(|store| Entry::default_of(DEBEZIUM, &format!("{store}{REPLICATION_FACTOR}"), "1"));
     let converter = Entry::default_of(DEBEZIUM, "key.converter", "org.apache.kafka.connect.json.JsonConverter");
     // The script replaces `CONNECT_BOOTSTRAP_SERVERS` with `BOOTSTRAP_SERVERS`, or else with the servers of a link.
@@ -53,7 +53,7 @@ pub(super) fn debezium_server(document: &Document, found: &mut Found) {
     if document.format != Format::Variables && !document.text.contains("debezium") {
         return;
     }
-    let all = Keys::of(keys::config_of(document, &document.parts));
+    let all = Keys::of(prefixed::config_of(document, &document.parts));
     // The server is a Quarkus application, which runs with the profile prod.
     let prefixes = [SINK, &format!("%prod.{SINK}")];
     let lookup = |name: &str| all.get(name).map(|entry| entry.value.clone());
@@ -67,11 +67,11 @@ pub(super) fn debezium_server(document: &Document, found: &mut Found) {
     let sink = all.under(&["", "%prod."], &["debezium.sink.type"]).last().map(|entry| resolved(entry).word());
     if sink.is_none_or(|sink| sink == "kafka" || sink.contains(['$', '{'])) {
         let config = Config { is_partial: servers.is_none(), ..all.config(SINK, entries) };
-        keys::add_producer("Debezium Server".to_owned(), servers, config, found);
+        prefixed::add_producer("Debezium Server".to_owned(), servers, config, found);
     }
     let store = "debezium.source.offset.storage.";
     let config = all.config(store, all.under(&[store], &[REPLICATION_FACTOR]).iter().map(resolved).collect());
     let servers = all.servers(&[SINK, "debezium.source."]);
-    keys::add_topic("the offset storage topic of Debezium Server".to_owned(), servers, config, found);
+    prefixed::add_topic("the offset storage topic of Debezium Server".to_owned(), servers, config, found);
     all.explain(found);
 }

@@ -8,10 +8,10 @@
 use std::collections::BTreeSet;
 
 use super::connector::{self, PRODUCER};
-use super::keys::{self, Keys, OF_CONSUMERS, OF_PRODUCERS, OF_TOPICS, SERVERS};
 use super::worker::{self, EXACTLY_ONCE, STORES, Worker};
 use crate::clients::{AUTO_COMMIT, RESET};
 use crate::found::{Found, REPLICATION_FACTOR};
+use crate::readers::prefixed::{self, Keys, OF_CONSUMERS, OF_PRODUCERS, OF_TOPICS, SERVERS};
 use crate::settings::{Entry, printable};
 
 pub(super) const CLUSTERS: &str = "clusters";
@@ -73,7 +73,7 @@ fn add_part(part: Part, name: &str, keys: &Keys, found: &mut Found) {
     let mut add_topic = |name: String, cluster: &Option<String>, prefix: &str, default: &str| {
         let default = vec![Entry::default_of(MIRROR_MAKER, REPLICATION_FACTOR, default)];
         let entries = [default, keys.under(&[prefix], &[REPLICATION_FACTOR])].concat();
-        keys::add_topic(name, cluster.clone(), keys.config(prefix, entries), found);
+        prefixed::add_topic(name, cluster.clone(), keys.config(prefix, entries), found);
     };
     let emits = |topic: &str| !keys.is(&format!("emit.{topic}.enabled"), "false");
     for (topic, _) in INTERNAL.into_iter().filter(|(topic, of)| *of == part && emits(topic)) {
@@ -88,14 +88,14 @@ fn add_part(part: Part, name: &str, keys: &Keys, found: &mut Found) {
 
     let mut consumer = vec![Entry::default_of(MIRROR_MAKER, RESET, "earliest")];
     consumer.extend(keys.under(&["consumer.", "source.consumer."], &OF_CONSUMERS));
-    keys::force(&mut consumer, MIRROR_MAKER, AUTO_COMMIT, "false", found);
-    keys::add_consumer(name.to_owned(), source.clone(), keys.config("source.consumer.", consumer), found);
+    prefixed::force(&mut consumer, MIRROR_MAKER, AUTO_COMMIT, "false", found);
+    prefixed::add_consumer(name.to_owned(), source.clone(), keys.config("source.consumer.", consumer), found);
 
     // This producer has the defaults of the Java client, which are safe.
     let producer = keys.under(&["producer.", side], &OF_PRODUCERS);
     if emits("offset-syncs") && !producer.is_empty() {
         let name = format!("the offset-syncs producer of {name}");
-        keys::add_producer(name, syncs.clone(), keys.config(side, producer), found);
+        prefixed::add_producer(name, syncs.clone(), keys.config(side, producer), found);
     }
 }
 

@@ -7,11 +7,12 @@ use std::collections::HashMap;
 use std::rc::Rc;
 
 use super::connector::{self, CLASS};
-use super::keys::{self, Keys, OF_CONSUMERS, OF_PRODUCERS, OF_TOPICS, SERVERS};
 use super::mirror::{self, Part};
 use super::worker::{self, CONNECT, STORES, Worker};
 use super::{Pending, Reader};
 use crate::found::{Config, Found, Spelling};
+use crate::readers::prefixed::{self, Keys, OF_CONSUMERS, OF_PRODUCERS, OF_TOPICS, SERVERS};
+use crate::readers::templates;
 use crate::settings::{Entry, printable};
 use crate::source::{Document, Node};
 
@@ -56,7 +57,7 @@ impl<'a> Reader<'a, '_> {
     /// Reads the node if it is one of these resources.
     pub(super) fn resource(&mut self, document: &'a Document, node: &Node) -> bool {
         let is_strimzi =
-            node.text_at("apiVersion").is_some_and(|api| api.contains("strimzi") || keys::is_template(api));
+            node.text_at("apiVersion").is_some_and(|api| api.contains("strimzi") || templates::is_template(api));
         let (true, Some(kind), Some(spec)) = (is_strimzi, node.get("kind"), node.get("spec")) else { return false };
         let id = node.text_at("metadata.name").unwrap_or_default();
         let name = format!("{} {}", kind.text().unwrap_or_default(), printable(id)).trim_end().to_owned();
@@ -99,14 +100,14 @@ fn config(parent: &Node, found: &mut Found) -> Keys {
 fn has_branches(parent: &Node, field: &str, found: &mut Found) -> bool {
     let other =
         parent.fields().iter().find(|(key, _)| key.strip_prefix(field).is_some_and(|rest| rest.starts_with(" {")));
-    other.inspect(|(_, node)| keys::unread_template(&node.place, found)).is_some()
+    other.inspect(|(_, node)| templates::unread_template(&node.place, found)).is_some()
 }
 
 /// Whether a template or a placeholder stands for all or part of a mapping or list. If so, it is reported as unread.
 fn is_open(node: &Node, found: &mut Found) -> bool {
-    let included = node.fields().iter().find(|(key, _)| keys::is_template(key)).map(|(_, node)| node);
+    let included = node.fields().iter().find(|(key, _)| templates::is_template(key)).map(|(_, node)| node);
     let open = included.or_else(|| node.items().iter().chain([node]).find(|node| node.text().is_some()));
-    open.inspect(|node| keys::unread_template(&node.place, found)).is_some()
+    open.inspect(|node| templates::unread_template(&node.place, found)).is_some()
 }
 
 /// Adds a field of the resource as the setting `key`. Returns false if there is no such field.
@@ -144,8 +145,8 @@ fn mirror_maker(name: &str, spec: &Node, found: &mut Found) {
         }
         worker::add_stores(name, &keys, found);
         let why = format!("does not reach {}. Set it in the config of sourceConnector instead", mirror::READER);
-        let of_sinks = worker.consumer.entries.iter().filter(|entry| !keys::is_default(entry));
-        of_sinks.for_each(|entry| keys::ignore(entry, &why, found));
+        let of_sinks = worker.consumer.entries.iter().filter(|entry| !prefixed::is_default(entry));
+        of_sinks.for_each(|entry| prefixed::ignore(entry, &why, found));
         worker::finish(&keys, found);
         worker
     };
@@ -206,9 +207,9 @@ fn other_cluster(cluster: &Node, found: &mut Found) {
     let keys = Keys::of(Config::new(&node.place, node.entries(), Spelling::prefixed("")));
     keys.skip(&STORES, &OF_TOPICS);
     keys.skip(&["", "producer."], &OF_PRODUCERS);
-    for entry in keys.under(&["", "consumer."], &OF_CONSUMERS).iter().filter(|entry| !keys::is_default(entry)) {
+    for entry in keys.under(&["", "consumer."], &OF_CONSUMERS).iter().filter(|entry| !prefixed::is_default(entry)) {
         let instead = format!("Set consumer.{} in the config of sourceConnector instead", entry.key);
-        keys::ignore(entry, &format!("does not reach {}. {instead}", mirror::READER), found);
+        prefixed::ignore(entry, &format!("does not reach {}. {instead}", mirror::READER), found);
     }
     keys.explain(found);
 }
@@ -222,10 +223,10 @@ fn bridge(name: &str, spec: &Node, found: &mut Found) {
         let mut config = keys.config("", keys.under(&[""], names));
         config.is_partial |= servers.is_none() || node.is_none() && is_open(spec, found);
         match field {
-            "producer" if is_enabled => keys::add_producer(name.to_owned(), servers.clone(), config, found),
+            "producer" if is_enabled => prefixed::add_producer(name.to_owned(), servers.clone(), config, found),
             // The request that creates a consumer can replace each of these settings (`HttpSinkBridgeEndpoint`).
             "consumer" if is_enabled && !config.entries.is_empty() => {
-                keys::add_consumer(name.to_owned(), servers.clone(), Config { is_partial: true, ..config }, found);
+                prefixed::add_consumer(name.to_owned(), servers.clone(), Config { is_partial: true, ..config }, found);
             }
             _ => {}
         }

@@ -3,9 +3,9 @@
 //! The defaults are those of `Worker` and `DistributedConfig` in Kafka 4.4. Connect switches idempotence off since
 //! 3.0.2 and 3.1.1, and has exactly-once source connectors since 3.3.
 
-use super::keys::{self, Keys, OF_CONSUMERS, OF_PRODUCERS, OF_TOPICS};
 use crate::clients::{ACKS, AUTO_COMMIT, IDEMPOTENCE, IN_FLIGHT, ISOLATION, RESET, RETRIES, TRANSACTIONAL_ID};
 use crate::found::{Found, REPLICATION_FACTOR};
+use crate::readers::prefixed::{self, Keys, OF_CONSUMERS, OF_PRODUCERS, OF_TOPICS};
 use crate::settings::Entry;
 
 pub(super) const CONNECT: &str = "Kafka Connect";
@@ -56,7 +56,7 @@ impl Worker {
 
     pub(super) fn of(keys: &Keys, found: &mut Found) -> Worker {
         let mut worker = Worker {
-            has_transactions: keys::is_on(keys, EXACTLY_ONCE, &["enabled"], &["disabled", "preparing"], found),
+            has_transactions: prefixed::is_on(keys, EXACTLY_ONCE, &["enabled"], &["disabled", "preparing"], found),
             creates_topics: !keys.is("topic.creation.enable", "false"),
             is_partial: keys.is_partial,
             ..Worker::unknown(keys.servers(&[""]))
@@ -73,8 +73,8 @@ impl Worker {
     pub(super) fn impose(&self, producer: &mut Vec<Entry>, found: &mut Found) {
         if self.has_transactions {
             let owner = "Kafka Connect with exactly-once source connectors";
-            keys::force(producer, owner, IDEMPOTENCE, "true", found);
-            keys::force(producer, owner, TRANSACTIONAL_ID, "generated", found);
+            prefixed::force(producer, owner, IDEMPOTENCE, "true", found);
+            prefixed::force(producer, owner, TRANSACTIONAL_ID, "generated", found);
         }
     }
 
@@ -82,7 +82,12 @@ impl Worker {
     pub(super) fn add_producer(&self, name: &str, keys: &Keys, found: &mut Found) {
         let mut entries = self.producer.entries.clone();
         self.impose(&mut entries, found);
-        keys::add_producer(name.to_owned(), self.producer.servers.clone(), keys.config("producer.", entries), found);
+        prefixed::add_producer(
+            name.to_owned(),
+            self.producer.servers.clone(),
+            keys.config("producer.", entries),
+            found,
+        );
     }
 }
 
@@ -109,7 +114,7 @@ pub(super) fn add(name: &str, keys: &Keys, found: &mut Found) -> Worker {
     // A source's producer and a sink's consumer do not work together, so each is an application of its own.
     worker.add_producer(name, keys, found);
     let consumer = keys.config("consumer.", worker.consumer.entries.clone());
-    keys::add_consumer(name.to_owned(), worker.consumer.servers.clone(), consumer, found);
+    prefixed::add_consumer(name.to_owned(), worker.consumer.servers.clone(), consumer, found);
     if keys.names().any(is_of_stores) {
         add_stores(name, keys, found);
     }
@@ -123,7 +128,7 @@ pub(super) fn add_stores(name: &str, keys: &Keys, found: &mut Found) {
     for store in STORES {
         let entries = [vec![Entry::default_of(CONNECT, REPLICATION_FACTOR, "3")], keys.under(&[store], &OF_TOPICS)];
         let name = format!("the {}topic of {name}", store.replace('.', " "));
-        keys::add_topic(name, keys.servers(&[""]), keys.config(store, entries.concat()), found);
+        prefixed::add_topic(name, keys.servers(&[""]), keys.config(store, entries.concat()), found);
     }
 }
 
@@ -136,7 +141,7 @@ pub(super) fn finish(keys: &Keys, found: &mut Found) {
     keys.misplaced(&["", "producer.override."], &OF_PRODUCERS, &of_connectors("producer"), "producer.", found);
     keys.misplaced(&["", "consumer.override."], &OF_CONSUMERS, &of_connectors("consumer"), "consumer.", found);
     for entry in keys.under(&[""], &OF_TOPICS) {
-        keys::ignore(&entry, "has no effect: a Connect worker has this setting only for each storage topic", found);
+        prefixed::ignore(&entry, "has no effect: a Connect worker has this setting only for each storage topic", found);
     }
     keys.explain(found);
 }

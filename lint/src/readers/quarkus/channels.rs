@@ -2,9 +2,10 @@
 
 use std::collections::{BTreeMap, HashSet};
 
-use super::profiles::{Client, Property, Role, SERVERS, View, variable};
 use crate::clients::{ACKS, AUTO_COMMIT, POLLS_AHEAD, TRANSACTIONAL_ID};
 use crate::found::{Config, Unread};
+use crate::readers::prefixed::SERVERS;
+use crate::readers::profile_layers::{Client, Property, Role, View, variable};
 use crate::settings::{Entry, printable};
 
 pub const DIRECTIONS: [(&str, Role); 2] =

@@ -2,8 +2,8 @@
 
 use std::rc::Rc;
 
-use super::files::{File, Group};
-use super::profiles::{Layers, MAX_PROFILES, Property, View, variable};
+use crate::readers::application_files::{File, Group};
+use crate::readers::profile_layers::{Layers, MAX_PROFILES, Property, View, variable};
 use crate::settings::Entry;
 use crate::source::{Format, Node, Place, Value};
 

@@ -1,8 +1,8 @@
 //! Tests of channels, profiles and the order of sources.
 
-use super::profiles::Role;
 use crate::checks::Severity;
 use crate::found::Found;
+use crate::readers::profile_layers::Role;
 use crate::report::{self, Options};
 use crate::repository::Repository;
 use crate::source::{Document, Format};
@@ -181,7 +181,8 @@ fn variables_override_a_channel_or_define_one() {
     check(&[defines, ("app/application.properties", "OUT.new-orders.acks=all")], &[]);
     check(&[(".env", "MP_MESSAGING_OUTGOING_A_RETRIES=5")], &[]);
     check(&[(".env", "QUARKUS_HTTP_PORT=80\nKAFKA_ACKS=0")], &["acks .env:2 set KAFKA_ACKS=all"]);
-    assert_eq!(producers(&[(".env", "KAFKA_ACKS=0")]), 0);
+    // Without a sign of Quarkus, the variable is that of some other program.
+    assert!(messages(&[(".env", "KAFKA_ACKS=0")]).iter().all(|message| !message.contains("Quarkus")));
 }
 
 #[test]

@@ -9,10 +9,10 @@ use crate::placeholders;
 use crate::settings::{Entry, same_name};
 use crate::source::Place;
 
-/// Profiles, imports and bindings multiply. So the work is limited to this many steps, and more for a larger input.
-const FREE_STEPS: usize = 1 << 19;
-const STEPS_PER_FILE: usize = 1 << 16;
-const STEPS_PER_PROPERTY: usize = 256;
+/// Profiles, imports and bindings multiply. So the work for an application is limited, by the number of its properties.
+const FREE_STEPS: usize = 1 << 17;
+const STEPS_PER_PROPERTY: usize = 1 << 12;
+const MAX_STEPS: usize = 1 << 24;
 /// What a lookup costs besides its layers and its results.
 const STEPS_PER_LOOKUP: usize = 8;
 /// Copying this much text counts as a step.
@@ -20,33 +20,28 @@ const BYTES_PER_STEP: usize = 8;
 /// The longest chain of placeholders that is followed to the line with the value.
 const MAX_REFERENCES: usize = 16;
 
-/// What all lookups have used and cost.
+/// The lines that lookups have used, and the work that is left.
 #[derive(Default)]
 pub(super) struct Ledger {
     used: RefCell<HashSet<Place>>,
     /// Lines that were looked up and have no effect, each with a sentence that says why.
     pub(super) ignored: RefCell<BTreeSet<(Place, String)>>,
-    allowed: Cell<usize>,
+    /// What the current application may still spend.
     steps: Cell<usize>,
-    is_spent: Cell<bool>,
 }
 
 impl Ledger {
-    pub(super) fn spend(&self, steps: usize) {
-        self.steps.set(self.steps.get().saturating_add(steps));
-        if self.steps.get() > FREE_STEPS + self.allowed.get() {
-            self.is_spent.set(true);
-        }
+    /// Starts the work on an application with this many properties.
+    pub(super) fn start(&self, properties: usize) {
+        self.steps.set(properties.saturating_mul(STEPS_PER_PROPERTY).saturating_add(FREE_STEPS).min(MAX_STEPS));
     }
 
-    /// Allows the work that the layers of another file need.
-    pub(super) fn allow_for(&self, layers: &[Rc<Layer>]) {
-        let properties: usize = layers.iter().map(|layer| layer.properties.len()).sum();
-        self.allowed.set(self.allowed.get() + STEPS_PER_FILE + properties * STEPS_PER_PROPERTY);
+    pub(super) fn spend(&self, steps: usize) {
+        self.steps.set(self.steps.get().saturating_sub(steps));
     }
 
     pub(super) fn is_spent(&self) -> bool {
-        self.is_spent.get()
+        self.steps.get() == 0
     }
 
     /// The lines whose settings were passed on or overridden.

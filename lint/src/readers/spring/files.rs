@@ -1,13 +1,17 @@
 //! Collects the files of each application, as Spring Boot's `ConfigDataEnvironment` and a config server do.
 
 mod imports;
+mod nested;
 
 use std::collections::{BTreeMap, HashMap, HashSet};
 use std::path::{Path, PathBuf};
 use std::rc::Rc;
 
+use self::nested::Nested;
 use super::environment::{Environment, Layer, Ledger, Property};
+use super::{KAFKA, STREAM};
 use crate::found::{Found, Unread};
+use crate::readers::templates;
 use crate::repository::{Repository, files_in, normalised};
 use crate::settings::{Entry, printable, same_name};
 use crate::source::{Document, Format, Place, without_sample_ending};
@@ -53,9 +57,12 @@ pub(super) struct File {
     pub(super) layers: Vec<Rc<Layer>>,
     /// False if it was loaded only because another file depends on it.
     pub(super) is_listed: bool,
+    /// See [`Document::home`].
+    pub(super) home: String,
     name: String,
-    home: String,
     is_variables: bool,
+    /// The line at which a template may change its settings.
+    template: Option<Unread>,
 }
 
 impl File {
@@ -78,6 +85,7 @@ impl File {
             name: document.name.clone(),
             home: document.home(),
             is_variables: as_variables,
+            template: templates::in_file(document, &[KAFKA, STREAM]),
         }
     }
 
@@ -119,7 +127,7 @@ fn variables(document: &Document, found: &mut Found) -> [Vec<Property>; 3] {
     [plain, json, options]
 }
 
-/// Settings that an application imports, and that the files do not show.
+/// Settings that an import, a config server or a template adds, and that the files do not show.
 pub(super) struct Missing {
     pub(super) unread: Unread,
     is_config_server: bool,
@@ -147,7 +155,8 @@ pub(super) struct Part {
     pub(super) file: Rc<File>,
     pub(super) layer: Rc<Layer>,
     pub(super) position: Position,
-    pub(super) missing: Vec<Missing>,
+    /// If this is set, the layer is empty.
+    pub(super) missing: Option<Missing>,
 }
 
 /// The files of one application.
@@ -157,10 +166,19 @@ pub(super) struct Family {
     pub(super) kind: Kind,
     /// Whether it is the `application.*` that a config server's other files inherit from.
     pub(super) is_shared: bool,
+    /// Whether the limit on work was reached before all parts were found.
+    pub(super) is_too_large: bool,
     pub(super) parts: Vec<Part>,
 }
 
 impl Family {
+    /// Counts a file only once, even if it is imported several times.
+    pub(super) fn properties(&self) -> usize {
+        let mut seen = HashSet::new();
+        let layers = self.parts.iter().map(|part| &part.layer).filter(|layer| seen.insert(Rc::as_ptr(layer)));
+        layers.map(|layer| layer.properties.len()).sum()
+    }
+
     /// All properties, whatever their profile.
     pub(super) fn all_parts<'a>(&self, ledger: &'a Ledger) -> Environment<'a> {
         Environment::new(self.parts.iter().map(|part| part.layer.clone()).collect(), ledger)
@@ -197,32 +215,38 @@ impl<'a> Files<'a> {
         let (by_stem, loaded, homes, config_folders, imported) = Default::default();
         let mut files =
             Files { repository, ledger, listed: Vec::new(), by_stem, loaded, homes, config_folders, imported };
+        let mut nested = Nested::of(repository);
         for document in repository.documents() {
             let is_spring = |key: &str| {
-                key.trim_start_matches("-D")
-                    .trim_start_matches('-')
-                    .get(..6)
-                    .is_some_and(|key| same_name(key, "spring"))
+                let key = key.trim_start_matches("-D").trim_start_matches('-');
+                key.get(..6).is_some_and(|start| same_name(start, "spring"))
             };
-            if !document.parts.iter().flat_map(|part| part.fields()).any(|(key, _)| is_spring(key)) {
-                continue;
+            if document.parts.iter().flat_map(|part| part.fields()).any(|(key, _)| is_spring(key)) {
+                let file = Rc::new(File::of(document, true, document.format == Format::Variables, found));
+                files.list(file.clone());
+                if file.is_relevant() {
+                    found.claim(document);
+                    continue;
+                }
             }
-            let file = Rc::new(File::of(document, true, document.format == Format::Variables, found));
-            ledger.allow_for(&file.layers);
-            if file.is_relevant() {
-                found.claim(document);
+            // In an application's own file, only its code would read such keys.
+            if !document.name.starts_with(APPLICATION) || document.parts.iter().any(|part| part.get("kind").is_some()) {
+                nested.files(document, found).into_iter().for_each(|file| files.list(file));
             }
-            if let Some((stem, ..)) = split_name(&file.name) {
-                files.by_stem.entry(stem.to_owned()).or_default().push(files.listed.len());
-            }
-            if file.owner.is_some() {
-                files.homes.entry(file.home.clone()).or_default().insert(file.name.clone(), Some(file.clone()));
-            } else if !file.is_variables {
-                files.loaded.insert(file.place.clone(), file.clone());
-            }
-            files.listed.push(file);
         }
         files
+    }
+
+    fn list(&mut self, file: Rc<File>) {
+        if let Some((stem, ..)) = split_name(&file.name) {
+            self.by_stem.entry(stem.to_owned()).or_default().push(self.listed.len());
+        }
+        if file.owner.is_some() {
+            self.homes.entry(file.home.clone()).or_default().insert(file.name.clone(), Some(file.clone()));
+        } else if !file.is_variables {
+            self.loaded.insert(file.place.clone(), file.clone());
+        }
+        self.listed.push(file);
     }
 
     pub(super) fn listed(&self) -> Vec<Rc<File>> {
@@ -246,17 +270,19 @@ impl<'a> Files<'a> {
             {
                 continue;
             }
-            let mut family = Family { start: start.clone(), kind: Kind::Complete, is_shared: false, parts: Vec::new() };
+            self.ledger.start(0);
             let members = match &name {
                 Some(name) => self.members(&start, name, &ending, found),
                 None => vec![(1, (None, Ok(start.clone())))],
             };
             let has_base = members.iter().any(|(tier, (profile, _))| *tier == 1 && profile.is_none());
-            family.kind = match start.is_variables {
+            let kind = match start.is_variables {
                 true => Kind::Variables,
                 false if start.owner.is_some() || !has_base => Kind::Detached,
                 false => Kind::Complete,
             };
+            let mut family =
+                Family { start: start.clone(), kind, is_shared: false, is_too_large: false, parts: Vec::new() };
             for (tier, variant) in members {
                 self.add(variant, Position { tier, ..Position::default() }, &mut family, &mut Vec::new(), found);
             }
@@ -266,7 +292,8 @@ impl<'a> Files<'a> {
                 && has_services.contains(&start.home)
                 && !imports_neighbour
                 && !family.all_parts(self.ledger).has("spring.cloud.stream.bindings");
-            if family.parts.iter().any(|part| part.layer.is_relevant) || self.ledger.is_spent() && start.is_relevant() {
+            family.is_too_large = self.ledger.is_spent();
+            if family.parts.iter().any(|part| part.layer.is_relevant) || family.is_too_large && start.is_relevant() {
                 families.push(family);
             }
         }
@@ -354,11 +381,7 @@ impl<'a> Files<'a> {
     fn load(&mut self, path: &Path, found: &mut Found) -> Option<Result<Rc<File>, Unread>> {
         let document = self.repository.load(path, Format::Properties).transpose()?;
         Some(document.map(|document| {
-            let new = || {
-                let file = File::of(&document, false, false, found);
-                self.ledger.allow_for(&file.layers);
-                Rc::new(file)
-            };
+            let new = || Rc::new(File::of(&document, false, false, found));
             self.loaded.entry(document.place.clone()).or_insert_with(new).clone()
         }))
     }

@@ -8,9 +8,12 @@ use super::environment::{Environment, Ledger};
 use super::files::{Family, Part};
 use super::{KAFKA, STREAM};
 use crate::found::Found;
+use crate::settings::Entry;
 
 /// The most profiles of one expression whose combinations are tried.
 const MAX_COMBINED: usize = 8;
+/// The profiles that are not for production.
+const DEVELOPMENT: [&str; 4] = ["dev", "development", "local", "test"];
 /// How deeply an expression may nest.
 const MAX_DEPTH: usize = 32;
 
@@ -46,6 +49,7 @@ pub(super) fn runs<'a>(family: &'a Family, ledger: &'a Ledger, found: &mut Found
     let named = family.parts.iter().flat_map(names).map(str::to_owned);
     let groups = profiles.base.below("spring.profiles.group");
     let known: BTreeSet<String> = named.chain(groups.iter().filter_map(|group| group.rest.first().cloned())).collect();
+    let has_only_development = known.iter().all(|name| DEVELOPMENT.contains(&name.as_str()));
     let known = known.into_iter().take_while(|_| !ledger.is_spent());
     let mut others: Vec<_> = known.map(|name| (profiles.expanded(std::slice::from_ref(&name)), name)).collect();
     // A profile that another one activates is judged together with that one.
@@ -76,12 +80,33 @@ pub(super) fn runs<'a>(family: &'a Family, ledger: &'a Ledger, found: &mut Found
 
     runs[0].siblings.clear();
     let lacks_brokers = !names_brokers(&runs[0].environment) && runs.iter().any(|run| names_brokers(&run.environment));
-    if runs.len() > 1 && runs[0].profiles.is_empty() && (is_chosen_elsewhere || lacks_brokers) {
-        runs[0].is_doubtful = true;
-        runs.rotate_left(1);
+    if runs.len() > 1 && runs[0].profiles.is_empty() {
+        let base = &runs[0].environment;
+        let lacks_value =
+            |prefix| base.below(prefix).iter().any(|one| needs_a_profile(&one.property.entry, family, base));
+        if is_chosen_elsewhere || lacks_brokers || lacks_value(KAFKA) || lacks_value(STREAM) {
+            runs[0].is_doubtful = true;
+            runs.rotate_left(1);
+        }
+    } else if has_only_development && !runs[0].profiles.is_empty() {
+        // Production chooses another profile, and then has only the base.
+        let base = profiles.run(&[], &[]);
+        runs.push(Run { is_doubtful: base.is_doubtful || !names_brokers(&base.environment), ..base });
     }
-    runs.retain(|run| run.parts.iter().any(|part| part.file.is_listed && part.missing.is_empty()));
+    runs.retain(|run| run.parts.iter().any(|part| part.file.is_listed && part.missing.is_none()));
     runs
+}
+
+/// Whether a value refers to a property that only profiles define. A variable could still come from outside.
+pub(super) fn needs_a_profile(entry: &Entry, family: &Family, environment: &Environment) -> bool {
+    let name = entry.value.trim().strip_prefix("${").and_then(|rest| rest.strip_suffix('}'));
+    name.is_some_and(|name| {
+        name.contains(char::is_lowercase)
+            && !name.contains(':')
+            && !environment.is_spent()
+            && environment.text(name).is_none()
+            && family.all_parts(environment.ledger).text(name).is_some()
+    })
 }
 
 fn names_brokers(environment: &Environment) -> bool {

@@ -153,10 +153,20 @@ fn variables_set_properties_and_repairs_are_variables() {
 }
 
 #[test]
-fn what_multiplies_is_refused() {
-    let profiles: String = (0..1500).map(|n| format!("#---\nspring.profiles=p{n}\nK.producer.retries={n}\n")).collect();
-    assert!(errors_in(&profiles).contains(&format!("unread {FILE}")));
+fn too_many_profiles_leave_only_their_own_application_unread() {
+    let names: Vec<String> = (0..1000).map(|n| format!("p{n}")).collect();
+    let profiles = format!("spring.profiles={}\nK.producer.retries=1", names.join(","));
+    let other = ("other/application.properties", "S.kafka.binder.brokers=k\nK.producer.enable.idempotence=true");
+    let expected = [
+        format!("acks {}:1 set S.kafka.binder.required-acks=all", other.0),
+        format!("ignored-setting {}:2", other.0),
+        format!("unread {FILE}"),
+    ];
+    assert_eq!(of_files(&[(FILE, &profiles), other], Severity::Warning), expected);
+}
 
+#[test]
+fn imports_that_multiply_are_unread() {
     let imports = |n: usize| {
         format!("K.producer.acks=all\nspring.config.import={}", vec![format!("{n}.properties"); 9].join(","))
     };
@@ -169,7 +179,7 @@ fn what_multiplies_is_refused() {
 #[test]
 fn odd_keys_and_expressions_do_no_harm() {
     let deep = format!("spring.profiles={}a{}\nK.producer.acks=0", "(".repeat(2000), ")".repeat(2000));
-    assert_eq!(errors_in(&deep), ["unread 1"]);
+    assert_eq!(errors_in(&deep), ["acks 2 set K.producer.acks=all", "unread 1"]);
     let odd = "K.[=1\nK.producer.é]].[=1\nS.bindings=1\nS.bindings[].x=1\nS.function.bindings=é\nS.binders.é=1\n\
                spring.profiles.group=a\nspring.profiles.group.a=b\nspring.profiles.group.b=a\nS=1\n\
                spring.config.import=optional:,optional:file:é[,;\nspring.cloud.stream=1\nK.producer.acks=0";

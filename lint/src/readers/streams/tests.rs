@@ -78,7 +78,11 @@ fn internal_topics_have_the_replication_factor_and_the_settings_after_topic() {
 #[test]
 fn settings_are_found_below_a_prefix_in_yaml_and_among_variables() {
     let yaml = "app:\n  acks: 0\n  kafka:\n    num.stream.threads: 2\n    producer:\n      acks: 1\n";
-    assert_eq!(errors(&[("app.yaml", yaml)]), ["acks app.yaml:6 set app.kafka.producer.acks=all"]);
+    // Line 2 is outside the prefix, so it belongs to another producer.
+    assert_eq!(
+        errors(&[("app.yaml", yaml)]),
+        ["acks app.yaml:2 set app.acks=all", "acks app.yaml:6 set app.kafka.producer.acks=all"]
+    );
     assert_eq!(
         errors(&[(".env", "KSQL_KSQL_STREAMS_REPLICATION_FACTOR=1\n")]),
         ["replication-factor .env:1 set KSQL_KSQL_STREAMS_REPLICATION_FACTOR=3"]

@@ -3,7 +3,7 @@
 use std::path::{Path, PathBuf};
 use std::rc::Rc;
 
-use super::{APPLICATION, Family, File, Files, Missing, Part, Position, Variant, split_name};
+use super::{APPLICATION, Family, File, Files, Kind, Missing, Part, Position, Variant, split_name};
 use crate::found::{Found, Unread};
 use crate::readers::spring::environment::{Environment, Layer};
 use crate::repository::{files_in, normalised};
@@ -51,9 +51,12 @@ impl Files<'_> {
             {
                 position.conditions.extend(Some(own.list(key)).filter(|list| !list.is_empty()).map(Rc::from));
             }
-            let part =
-                Part { file: file.clone(), layer: layer.clone(), position: position.clone(), missing: Vec::new() };
-            family.parts.push(part);
+            family.parts.push(Part {
+                file: file.clone(),
+                layer: layer.clone(),
+                position: position.clone(),
+                missing: None,
+            });
             let Some(place) = own.place("spring.config.import") else { continue };
             for location in own.list("spring.config.import").iter().flat_map(|group| group.split(';')) {
                 let variants = self.import(&file, location.trim(), found).unwrap_or_else(|| {
@@ -63,6 +66,9 @@ impl Files<'_> {
                 });
                 variants.into_iter().for_each(|variant| self.add(variant, position.clone(), family, importers, found));
             }
+        }
+        if let Some(unread) = &file.template {
+            add_missing(family, outer, unread.clone(), false);
         }
         importers.pop();
     }
@@ -150,6 +156,10 @@ impl Files<'_> {
                 add_missing(family, position, Unread { place, why: why.to_owned() }, true);
                 continue;
             };
+            // A container's variables are judged apart from the files of its application.
+            if family.kind == Kind::Variables {
+                continue;
+            }
             let variants = [APPLICATION, name].map(|name| self.variants(home, name, "", found));
             for variant in variants.into_iter().flatten() {
                 self.add(variant, position.clone(), family, &mut vec![family.start.id()], found);
@@ -161,7 +171,9 @@ impl Files<'_> {
     fn served_from(&mut self, name: &str, client: &File, found: &mut Found) -> Option<String> {
         // These files need not mention Kafka, so they are looked for next to the application's project.
         let project = client.folder.ancestors().find(|folder| folder.ends_with("src")).and_then(Path::parent);
-        for folder in project.into_iter().flat_map(|project| project.ancestors().skip(1).take(2)) {
+        // A container is described in or below the folder of the projects.
+        let of_container = client.folder.ancestors().take(3).filter(|_| client.is_variables);
+        for folder in project.into_iter().flat_map(|project| project.ancestors().skip(1).take(2)).chain(of_container) {
             let homes = self.config_folders.entry(folder.to_owned()).or_insert_with(|| config_folders(folder)).clone();
             self.ledger.spend(homes.len());
             let has_base = |home: &&String| self.variants(home, name, "", found).iter().any(|one| one.0.is_none());
@@ -182,7 +194,7 @@ fn config_folders(parent: &Path) -> Rc<[String]> {
 }
 
 fn add_missing(family: &mut Family, position: Position, unread: Unread, is_config_server: bool) {
-    let (layer, missing) = (Rc::new(Layer::new(Vec::new())), vec![Missing { unread, is_config_server }]);
+    let (layer, missing) = (Rc::new(Layer::new(Vec::new())), Some(Missing { unread, is_config_server }));
     family.parts.push(Part { file: family.start.clone(), layer, position, missing });
 }
 

@@ -191,6 +191,7 @@ fn variables_define_a_binding_only_if_no_file_does() {
 fn subjects(text: &str) -> Vec<String> {
     let entries = Document::of_file(FILE.as_ref(), Format::Properties, &long(text)).entries();
     let (ledger, build, declared) = <(Ledger, _, _)>::default();
+    ledger.start(entries.len());
     let layer = Layer::new(entries.into_iter().map(Property::dotted).collect());
     let environment = Environment::new(vec![layer.into()], &ledger);
     let context = Context { kind: Kind::Complete, build: &build, shows_a_broker: true, declared: &declared };

@@ -49,7 +49,16 @@ fn a_base_that_cannot_run_by_itself_is_not_judged() {
     assert_eq!(places(&[(FILE, ONE), (PROD, &brokers)]), ["1"]);
 
     assert_eq!(places(&[(FILE, "K.producer.acks=${app.level}"), (PROD, "app.level=all")]), NONE);
+    let rest = "K.producer.acks=${app.level:0}\nK.producer.retries=${app.retries}";
+    assert_eq!(places(&[(FILE, rest), (DEV, "app.level=all\napp.retries=3")]), ["1"]);
     assert_eq!(places(&[(FILE, "K.producer.acks=${LEVEL}"), (PROD, "LEVEL=all")]), ["unread 1"]);
+}
+
+#[test]
+fn a_profile_for_development_does_not_hide_the_base() {
+    let base = format!("{ONE}spring.profiles.active=dev");
+    assert_eq!(places(&[(FILE, &base), (DEV, ALL)]), ["1"]);
+    assert_eq!(places(&[(FILE, &base), (DEV, ALL), (PROD, ALL)]), NONE);
 }
 
 #[test]
@@ -77,7 +86,8 @@ fn a_part_with_an_expression_is_judged_with_profiles_that_satisfy_it() {
     }
     assert_eq!(places(&[(FILE, &file(ONE, "on-profile=!a", ALL))]), ["1"]);
     assert_eq!(places(&[(FILE, &file(ONE, "on-profile=a | !a", ALL))]), NONE);
-    assert_eq!(places(&[(FILE, &file(ALL, "on-profile=a & !a", ONE))]), ["unread 3"]);
+    // A part that is unread hides no unsafe line.
+    assert_eq!(places(&[(FILE, &file(ALL, "on-profile=a & !a", ONE))]), ["4", "unread 3"]);
 }
 
 #[test]
@@ -147,6 +157,42 @@ fn a_config_server_in_the_repository_overrides_its_client() {
     assert_eq!(places(&[client, ("elsewhere/orders.properties", ALL)]), NONE);
     let without_kafka = ("config-server/src/main/resources/shared/orders.yml", "server.port: 1");
     assert_eq!(places(&[client, without_kafka]), [format!("{}:1", client.0)]);
+}
+
+#[test]
+fn a_container_leaves_the_files_of_its_config_server_to_their_application() {
+    let compose = "services:\n  orders:\n    image: orders\n    environment:\n      SPRING_APPLICATION_NAME: orders\n      \
+                   SPRING_CONFIG_IMPORT: configserver:http://c\n      SPRING_CLOUD_STREAM_KAFKA_BINDER_BROKERS: k\n";
+    let with = |text| of_files(&[("a/compose.yml", compose), ("config/orders.properties", text)], Severity::Error);
+    assert_eq!(with(OUTPUT), ["acks config/orders.properties:1 set S.kafka.binder.required-acks=all"]);
+    assert_eq!(with("server.port=1"), NONE);
+    assert_eq!(places(&[("a/compose.yml", compose)]), ["unread a/compose.yml:6"]);
+}
+
+#[test]
+fn settings_below_a_key_of_a_charts_values_are_read() {
+    let lines = "    S.kafka.binder.brokers: k\n    S.bindings.a-out-0.destination: a\n";
+    let (mapping, block) = (format!("app:\n  config:\n{lines}"), format!("app:\n  applicationYaml: |\n{lines}"));
+    for text in [&mapping, &block, &block.replace(": k", "=k").replace(": a", "=a")] {
+        assert_eq!(places(&[("values.yaml", text)]), ["values.yaml:3"], "{text}");
+    }
+    // Helm merges mappings, and replaces blocks.
+    let safe = "    S.kafka.binder.required-acks: all\n";
+    assert_eq!(places(&[("values.yaml", &format!("{mapping}{safe}")), ("values-eu.yaml", &mapping)]), NONE);
+    assert_eq!(places(&[("values.yaml", &format!("{block}{safe}")), ("values-eu.yaml", &block)]), ["values-eu.yaml:3"]);
+}
+
+#[test]
+fn a_nested_client_is_reported_once() {
+    for text in [
+        "apiVersion: v1\nkind: ConfigMap\ndata:\n  application.yml: |\n    K.producer.acks: 1\n",
+        "apiVersion: v1\nkind: ConfigMap\ndata:\n  K.producer.acks: '1'\n",
+        "services:\n  a:\n    image: a\n    environment:\n      K.producer.acks: 1\n",
+        "app:\n  spring:\n    kafka.streams.properties: {num.stream.threads: 2, acks: 1}\n",
+    ] {
+        let report = report(&[("a.yaml", &long(text))], &Options::default());
+        assert_eq!((report.read.producers, lines(&report, Severity::Error).len()), (1, 1), "{text}");
+    }
 }
 
 #[test]

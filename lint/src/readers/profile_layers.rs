@@ -1,13 +1,14 @@
-//! Overlays profiles on a base, and finds the clients that differ between them. Micronaut calls them environments.
+//! Overlays Quarkus's profiles or Micronaut's environments on a base, and finds the clients that differ between them.
 
 use std::cell::RefCell;
 use std::collections::{BTreeMap, HashMap, HashSet};
 use std::rc::Rc;
 
+use super::prefixed::SERVERS;
+use super::streams;
 use crate::clients::{self, ACKS, AUTO_COMMIT, IDEMPOTENCE, IN_FLIGHT, ISOLATION, PROTOCOL, RESET, RETRIES};
 use crate::found::{Application, Config, Found, Spelling, Unread};
 use crate::placeholders;
-use crate::readers::streams;
 use crate::settings::{Entry, same_name};
 use crate::source::{Format, Place};
 
@@ -15,7 +16,6 @@ use crate::source::{Format, Place};
 pub const MAX_PROFILES: usize = 64;
 /// Each client copies the shared settings, so their length is limited too. No setting that matters is this long.
 const MAX_LENGTH: usize = 5 << 10;
-pub const SERVERS: &str = "bootstrap.servers";
 
 const OF_PRODUCERS: [&str; 5] = [ACKS, IDEMPOTENCE, RETRIES, IN_FLIGHT, clients::TRANSACTIONAL_ID];
 const OF_CONSUMERS: [&str; 4] = [AUTO_COMMIT, RESET, ISOLATION, PROTOCOL];

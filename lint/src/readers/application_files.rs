@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, HashSet};
 use std::path::{Path, PathBuf};
 
+use super::templates;
 use crate::found::Unread;
 use crate::repository::{Repository, files_in, normalised};
 use crate::source::{Document, Format, Node, Place};
@@ -15,6 +16,8 @@ const BUILD_FILES: [&str; 3] = ["pom.xml", "build.gradle", "build.gradle.kts"];
 pub struct Layout {
     /// The names of its files, without a profile and an extension.
     pub stems: &'static [&'static str],
+    /// What its keys for Kafka start with.
+    pub prefixes: &'static [&'static str],
     /// Whether the files in the project's folder `config` override those among its resources.
     pub has_config_folder: bool,
 }
@@ -40,6 +43,8 @@ pub struct Group<'a> {
     pub files: Vec<File>,
     /// Its files that could not be loaded.
     pub unread: Vec<Unread>,
+    /// The lines at which a template may change its settings.
+    templates: Vec<Unread>,
     /// The folder of its base file, if it has files that the framework finds by their names.
     folder: Option<PathBuf>,
 }
@@ -67,7 +72,8 @@ pub fn groups<'a>(repository: &'a Repository, layout: &Layout) -> Vec<Group<'a>>
     let named: HashSet<&Place> = repository.named.iter().collect();
     let group = |(home, documents): (Home, Vec<&'a Document>)| {
         let files = documents.iter().map(|document| layout.file(document)).collect();
-        let mut group = Group { documents, files, ..Group::default() };
+        let templates = documents.iter().filter_map(|document| templates::in_file(document, layout.prefixes)).collect();
+        let mut group = Group { documents, files, templates, ..Group::default() };
         if let Home::Folder(folder) = home {
             let is_walked = group.documents.iter().any(|document| !named.contains(&document.place));
             group.load_the_rest(repository, layout, &folder, is_walked);
@@ -153,6 +159,11 @@ impl Group<'_> {
                 _ => {}
             }
         }
+    }
+
+    /// Why its clients may have settings that were not read.
+    pub fn gaps(&self) -> impl Iterator<Item = &Unread> {
+        self.unread.iter().chain(&self.templates)
     }
 
     /// Whether these documents lack a base file, so that they probably override one that lies elsewhere.

@@ -3,6 +3,7 @@
 use std::cell::Cell;
 use std::collections::HashMap;
 
+use super::templates::has_template;
 use crate::clients::{ACKS, AUTO_COMMIT, Client, IDEMPOTENCE, IN_FLIGHT, ISOLATION, RESET, RETRIES};
 use crate::found::{Application, Config, Found, REPLICATION_FACTOR, Spelling, Topic};
 use crate::server::{MIN_ISR, UNCLEAN};
@@ -184,22 +185,4 @@ pub(crate) fn below(config: &Config, prefix: &str) -> Config {
 pub(crate) fn with_prefix(spelling: &Spelling, prefix: &str) -> Spelling {
     let (outer, prefix) = (spelling.clone(), prefix.to_owned());
     Spelling::new(move |key, value| outer.spell(&format!("{prefix}{key}"), value))
-}
-
-/// Whether a template may add settings that matter to these. If so, it is reported as unread.
-pub(crate) fn has_template(entries: &[Entry], found: &mut Found) -> bool {
-    let may_matter = |entry: &&Entry| {
-        let start = entry.key.split('{').next().unwrap_or_default();
-        let words = ["producer", "consumer", "topic.", "storage", "->"];
-        is_template(&entry.key) && (!start.contains('.') || words.iter().any(|word| start.contains(word)))
-    };
-    entries.iter().find(may_matter).and_then(Entry::place).inspect(|place| unread_template(place, found)).is_some()
-}
-
-pub(crate) fn is_template(text: &str) -> bool {
-    text.contains("{{") || text.starts_with("{%")
-}
-
-pub(crate) fn unread_template(place: &Place, found: &mut Found) {
-    found.unread(place, "A template adds settings here, which cannot be resolved from the files.");
 }
