@@ -56,7 +56,7 @@ fn in_key(entry: &Entry, prefixes: &[&str]) -> Option<&'static str> {
     // In Quarkus, a key may start with its profile.
     let key = entry.key.strip_prefix('%').and_then(|rest| rest.split_once('.')).map_or(&*entry.key, |(_, rest)| rest);
     let (start, why) = match key.split_once("{{").or(key.split_once("{%")) {
-        Some((start, _)) if entry.value.is_empty() && key.ends_with('}') => (start, ADDS),
+        Some((start, _)) if key.ends_with('}') && (start.is_empty() || start.ends_with('.')) => (start, ADDS),
         Some((start, _)) if SETTINGS.is_match(key) => (start, DECIDES),
         None if is_template(&entry.value) && MAPPINGS.is_match(key) => (key, ADDS),
         _ => return None,

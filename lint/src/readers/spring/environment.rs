@@ -11,7 +11,7 @@ use crate::source::Place;
 
 /// Profiles, imports and bindings multiply. So the work for an application is limited, by the number of its properties.
 const FREE_STEPS: usize = 1 << 17;
-const STEPS_PER_PROPERTY: usize = 1 << 12;
+const STEPS_PER_PROPERTY: usize = 1 << 13;
 const MAX_STEPS: usize = 1 << 24;
 /// What a lookup costs besides its layers and its results.
 const STEPS_PER_LOOKUP: usize = 8;
