@@ -198,10 +198,14 @@ impl Reader<'_> {
         for (path, roles) in &self.roles {
             let (section, shared) = (&self.sections[*path], self.shared(path));
             let Some(written) = own.get(*path).or_else(|| own.get(shared?.0)) else { continue };
-            if self.document.format == Format::Json {
+            let is_json = self.document.format == Format::Json;
+            if is_json {
                 found.claim(self.document);
             }
-            let known = written.values.values().filter(|entry| Property::of(&entry.key).is_some());
+            // In JSON, the application's own settings can stand on the same line as an address.
+            let is_known =
+                |name: &str| Property::of(name).is_some() && (!is_json || properties::judged(name).is_some());
+            let known = written.values.values().filter(|entry| is_known(&entry.key));
             known.filter_map(Entry::place).for_each(|place| found.explain(place));
             if path.starts_with(ASPIRE) && !path.ends_with(":config:") {
                 for entry in written.values.values().filter(|entry| properties::translated(entry).is_some()) {

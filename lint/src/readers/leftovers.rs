@@ -4,6 +4,8 @@
 //! keys of any document, and `signs` decides which of them are Kafka's. A program's defaults are not known here, so
 //! everything that is reported is partial.
 
+mod clusters;
+mod frameworks;
 pub(super) mod keys;
 mod outline;
 pub(super) mod part;
@@ -14,6 +16,7 @@ mod text;
 mod topics;
 pub(super) mod values;
 
+use std::collections::HashSet;
 use std::sync::LazyLock;
 
 use regex_automata::meta::Regex;
@@ -31,13 +34,23 @@ const REQUIRED_ACKS: &str = "request.required.acks required.acks required.ack re
 static WORDS: LazyLock<Regex> = LazyLock::new(|| words(r"acks|(required|producer|kafka)\W*_?ack\b|\back\W?\s*[:=]"));
 
 pub(super) fn read(repository: &Repository, found: &mut Found) {
-    visit(repository, &WORDS, &found.understood_lines(), classify, |part, hits| {
-        found.applications.extend(hits.iter().filter_map(|hit| producer(part, hit)));
+    // In JSON without line breaks, `required_acks` can share its line with an `acks` that has been read.
+    let (mut understood, mut shared) = (found.understood_lines(), HashSet::new());
+    let entries = || found.applications.iter().flat_map(|both| &both.producer).flat_map(|config| &config.entries);
+    let is_required = |entry: &&Entry| before_any(entry.written_key(), REQUIRED_ACKS).is_some();
+    shared.extend(entries().filter(|entry| entry.key == ACKS).filter_map(Entry::place).cloned());
+    entries().filter(is_required).filter_map(Entry::place).for_each(|place| _ = shared.remove(place));
+    understood.retain(|place| !shared.contains(place));
+    visit(repository, &WORDS, &understood, classify, |part, hits| {
+        let is_new = |entry: &Entry| is_required(&entry) || entry.place().is_some_and(|place| !shared.contains(place));
+        found.applications.extend(hits.iter().filter(|hit| is_new(hit.entry)).filter_map(|hit| producer(part, hit)));
     });
+    frameworks::read(repository, found);
+    clusters::read(repository, found);
     topics::read(repository, found);
 }
 
-/// Also says whether the name alone shows that the key is a producer's.
+/// The prefix of a key that sets acks, and whether the name alone shows that the key is a producer's.
 fn classify(key: &str) -> Option<(&str, bool)> {
     let of_producer = before_any(key, REQUIRED_ACKS).or_else(|| before_any(key, "producer.ack kafka.ack").map(|_| key));
     of_producer.map(|prefix| (prefix, true)).or_else(|| Some((before_any(key, "acks acks.config")?, false)))
@@ -55,7 +68,7 @@ fn producer(part: &Part<'_>, hit: &Hit<'_, bool>) -> Option<Application> {
     });
     let config = Config { is_partial: true, ..Config::new(entry.place()?, vec![entry.clone()], spelling) };
     Some(Application {
-        name: format!("the producer in {}", title(part.document, hit.prefix)),
+        name: format!("the producer in {}", title(part.document)),
         cluster: part.cluster(hit.prefix),
         client: Client::Java,
         producer: Some(config),
@@ -68,7 +81,8 @@ pub(super) fn is_of_kafka(part: &Part<'_>, prefix: &str, entry: &Entry, is_of_pr
     let is_of_client = is_of_producer || has_word(prefix, "producer") || has_word(prefix, "consumer");
     let is_acks = entry.key == ACKS && ["0", "1", "-1", "all"].contains(&&*entry.word());
     part.signs.nearby(prefix, About::Client).unwrap_or_else(|| match part.signs.anywhere(About::Client) {
-        Some(is_named) => is_named && (is_of_client || is_acks),
+        Some(true) => is_of_client || is_acks,
+        Some(false) => is_acks && is_of_client,
         None => is_acks && (is_of_client || part.signs.address(prefix).is_some()),
     })
 }

@@ -175,6 +175,8 @@ fn read_list(repository: &Repository, document: &Document, found: &mut Found) {
     if client == Client::Java {
         ignore_librdkafkas_names(&entries, found);
     }
+    let template = written.iter().find(|entry| adds_settings(entry) && (writes || reads)).and_then(Entry::place);
+    template.inspect(|place| found.unread(place, "A template adds settings of the client here."));
     let spelling = Spelling::new(move |key, value| client.spell(key, value));
     let is_variables =
         document.format == Format::Variables && written.iter().zip(&entries).any(|(a, b)| a.key != b.key);
@@ -190,14 +192,22 @@ fn read_list(repository: &Repository, document: &Document, found: &mut Found) {
         let is_unset = |entry: &Entry| entry.is(TRANSACTIONAL_ID) && listed("null none ~", &entry.word());
         let entries = of_role.chain(misplaced).map(resolve).filter(|entry| !is_unset(entry)).collect();
         // A container's variables are for a program whose code may add settings.
-        Config { is_partial: document.text.is_empty(), ..Config::new(&document.place, entries, spelling.clone()) }
+        let is_partial = document.text.is_empty() || template.is_some();
+        Config { is_partial, ..Config::new(&document.place, entries, spelling.clone()) }
     };
     let (producer, consumer) = (writes.then(|| config(false)), reads.then(|| config(true)));
     if writes || reads {
-        let name = format!("{} in {}", role(&producer, &consumer), title(document, ""));
+        let name = format!("{} in {}", role(&producer, &consumer), title(document));
         let cluster = address.map(|entry| resolver.resolved(entry, "").value);
         found.applications.push(Application { name, cluster, client, producer, consumer });
     }
+}
+
+/// Whether the line is a template's expression that stands for any number of settings.
+fn adds_settings(entry: &Entry) -> bool {
+    let line = format!("{} {}", entry.key, entry.value);
+    let inside = line.strip_prefix("{{").or(line.strip_prefix("<%")).map(|rest| rest.trim_start_matches(['-', ' ']));
+    inside.is_some_and(|inside| !["if", "else", "end", "/*"].iter().any(|control| inside.starts_with(control)))
 }
 
 fn ignore_librdkafkas_names(entries: &[Entry], found: &mut Found) {

@@ -91,7 +91,7 @@ impl Property {
 }
 
 /// Java's name for a property that is judged, and the members of its enum.
-fn judged(name: &str) -> Option<(&'static str, &'static [Member])> {
+pub(super) fn judged(name: &str) -> Option<(&'static str, &'static [Member])> {
     let plain = name.replace('.', "");
     let property = JUDGED.iter().find(|(own, ..)| own.eq_ignore_ascii_case(&plain));
     let alias = || ALIASES.iter().find(|(own, _)| *own == name).map(|(_, java)| (*java, &[][..]));

@@ -17,6 +17,8 @@ fn warnings(text: &str) -> Vec<String> {
 }
 
 const SERVERS: &str = r#""BootstrapServers": "a:9092""#;
+/// With several requests in flight, librdkafka's idempotent producer gets a warning.
+const IDEMPOTENT: &str = r#""EnableIdempotence": "True", "MaxInFlight": 1"#;
 
 #[test]
 fn acks_is_read_as_a_name_in_any_case_or_as_a_number() {
@@ -31,13 +33,33 @@ fn acks_is_read_as_a_name_in_any_case_or_as_a_number() {
         let expected = repair.map(|repair| format!("acks appsettings.json:3 set Bus:Orders:{repair}"));
         assert_eq!(errors(&[("appsettings.json", &json("Bus:Orders", &[SERVERS, member]))]), expected.as_slice());
     }
-    assert_eq!(warnings(&json("Kafka", &[r#""EnableIdempotence": true"#, r##""Acks": "#{Acks}#""##])), ["unread:3"]);
+}
+
+#[test]
+fn a_value_that_cannot_be_resolved_is_unread_and_causes_no_finding() {
+    assert_eq!(warnings(&json("Kafka", &[IDEMPOTENT, r##""Acks": "#{Acks}#""##])), ["unread:3"]);
+    assert_eq!(warnings(&json("Kafka", &[r#""EnableIdempotence": "${ON}""#])), ["unread:2"]);
+}
+
+#[test]
+fn the_applications_own_settings_are_read_in_a_file_of_one_line() {
+    for other in [SERVERS, r#""Acks": "All""#] {
+        let text = json("Kafka", &[other, r#""Out": {"RequiredAcks": "Leader"}"#]).replace('\n', "");
+        assert_eq!(errors(&[("appsettings.json", &text)]), ["acks appsettings.json:1 set Kafka.Out.RequiredAcks=All"]);
+    }
 }
 
 #[test]
 fn librdkafkas_defaults_apply_and_the_repairs_remove_the_warnings() {
-    assert_eq!(warnings(&json("Producer", &[SERVERS])), ["duplicates:1 set Producer:EnableIdempotence=true"]);
-    assert_eq!(warnings(&json("Producer", &[SERVERS, r#""EnableIdempotence": "True""#])), NONE);
+    assert_eq!(
+        warnings(&json("Producer", &[SERVERS])),
+        ["duplicates:1 set Producer:EnableIdempotence=true and Producer:MaxInFlight=1"]
+    );
+    assert_eq!(warnings(&json("Producer", &[SERVERS, IDEMPOTENT])), NONE);
+    assert_eq!(
+        warnings(&json("Producer", &[SERVERS, r#""EnableIdempotence": true"#])),
+        ["client-defect:3 set Producer:MaxInFlight=1"]
+    );
     let consumer = |more: &[&str]| warnings(&json("In", &[&[SERVERS, r#""GroupId": "g""#], more].concat()));
     assert_eq!(
         consumer(&[]),
@@ -65,7 +87,10 @@ fn a_consumers_section_has_no_producer_although_it_can_have_acks() {
 fn a_dictionary_has_librdkafkas_keys_and_values() {
     assert_eq!(
         warnings(&json("Out", &[r#""bootstrap.servers": "a""#, r#""request.required.acks": "1""#])),
-        ["acks:3 set Out:request.required.acks=all", "duplicates:1 set Out:enable.idempotence=true"]
+        [
+            "acks:3 set Out:request.required.acks=all",
+            "duplicates:1 set Out:enable.idempotence=true and Out:max.in.flight.requests.per.connection=1"
+        ]
     );
 }
 
@@ -80,7 +105,7 @@ fn defaults_are_not_blamed_if_code_builds_the_settings() {
 
 #[test]
 fn an_environment_inherits_from_the_base_and_overrides_it() {
-    let base = json("Kafka:Producer", &[SERVERS, r#""Acks": "All""#, r#""EnableIdempotence": true"#]);
+    let base = json("Kafka:Producer", &[SERVERS, r#""Acks": "All""#, IDEMPOTENT]);
     let production = "{\n\"kafka:producer:acks\": \"Leader\"}";
     let files = [("appsettings.json", &*base), ("appsettings.Production.json", production)];
     assert_eq!(errors(&files), ["acks appsettings.Production.json:2 set kafka:producer:acks=All"]);
@@ -116,10 +141,11 @@ fn variables_override_settings_that_live_elsewhere() {
 fn aspire_binds_the_shared_section_before_that_of_a_connection() {
     let aspire = |members: &[&str]| warnings(&json("Aspire:Confluent:Kafka:Producer", members));
     let named = r#""orders": {"Config": {"Acks": "All"}}"#;
-    assert_eq!(aspire(&[r#""Config": {"EnableIdempotence": true}"#, named]), NONE);
+    assert_eq!(aspire(&[&format!(r#""Config": {{{IDEMPOTENT}}}"#), named]), NONE);
+    let section = "Aspire:Confluent:Kafka:Producer:orders:Config";
     assert_eq!(
         aspire(&[r#""DisableMetrics": true"#, named]),
-        ["duplicates:3 set Aspire:Confluent:Kafka:Producer:orders:Config:EnableIdempotence=true"]
+        [format!("duplicates:3 set {section}:EnableIdempotence=true and {section}:MaxInFlight=1")]
     );
     assert!(aspire(&[r#""consumer-log": {"Config": {"Acks": "None"}}"#])[0].starts_with("acks:2"));
     assert_eq!(aspire(&[r#""Acks": "Leader""#]), ["ignored-setting:2"]);

@@ -50,7 +50,9 @@ impl<'a> Outliner<'a> {
             return Vec::new();
         }
         let starts = [0].into_iter().chain(document.text.match_indices('\n').map(|(at, _)| at + 1)).collect();
-        let mut walk = Walk { outliner: self, document, starts, entries: Vec::new() };
+        let references =
+            document.text.split("!Ref ").skip(1).filter_map(|rest| rest.split([' ', ',', '}', '\n']).next());
+        let mut walk = Walk { outliner: self, document, starts, references: references.collect(), entries: Vec::new() };
         if is_text(document) {
             for pair in text::scan(&document.text, "") {
                 let place = document.place_of(walk.starts.partition_point(|start| *start <= pair.end));
@@ -111,6 +113,8 @@ struct Walk<'a> {
     document: &'a Document,
     /// Where each line of the document's text starts.
     starts: Vec<usize>,
+    /// The names that follow CloudFormation's `!Ref`. The parser drops that tag.
+    references: HashSet<&'a str>,
     entries: Vec<Entry>,
 }
 
@@ -145,7 +149,10 @@ impl Walk<'_> {
         if is_file || is_variable && self.outliner.words.is_match(text) {
             return;
         }
-        self.entries.push(Entry::at(&node.place, path, text));
+        // In a file that is one list, such as a playbook, the numbers of the items only make a key hard to read.
+        let written = path.rsplit_once("].").filter(|_| path.starts_with('[')).map_or(path, |(_, rest)| rest);
+        let value = if self.references.contains(text) { format!("${{{text}}}") } else { text.to_owned() };
+        self.entries.push(Entry::at(&node.place, written, &value).renamed(path));
         let key = split_last(path).1.to_ascii_lowercase();
         if self.outliner.words.is_match(text)
             && key != "name"

@@ -5,7 +5,7 @@ use std::collections::HashSet;
 
 use regex_automata::meta::Regex;
 
-use super::keys::{before_any, listed, scope};
+use super::keys::before_any;
 use super::outline::Outliner;
 use super::signs::{Background, Signs};
 use super::values::{Resolver, Surroundings, is_value};
@@ -15,11 +15,8 @@ use crate::source::{Document, Place};
 
 /// Words that make a key a limit, a count or a metric, if they stand before the name of a setting.
 const LIMITS: &str = "min max minimum maximum avg average under at below expected allowed supported";
-/// The same for acks alone, because a topic can have such a name.
-const COUNTS: &str = "num.acks pending.acks delayed.acks total.acks";
-
-/// A longer path makes a sentence hard to read.
-const MAX_TITLE: usize = 40;
+/// Counts of acknowledgements. These are whole names, because a topic can be called `pending`.
+const COUNTS: &str = "num.acks pending.acks delayed.acks total.acks tcp.acks";
 
 /// One part of a document, and what is known about its keys.
 pub(in crate::readers) struct Part<'a> {
@@ -44,15 +41,9 @@ impl Part<'_> {
     }
 }
 
-/// What a sentence calls the document, or the scope in it that has this prefix.
-pub(in crate::readers) fn title(document: &Document, prefix: &str) -> String {
-    let is_name = |scope: &&str| {
-        (1..=MAX_TITLE).contains(&scope.len())
-            && !scope.contains('[')
-            && !listed("producer consumer topic topics", scope)
-    };
-    let of_file = || document.owner.as_deref().filter(|_| document.name.is_empty()).unwrap_or(&document.name);
-    Some(scope(prefix)).filter(|scope| is_name(scope) && !document.name.is_empty()).unwrap_or_else(of_file).to_owned()
+/// What a sentence calls the document.
+pub(in crate::readers) fn title(document: &Document) -> &str {
+    document.owner.as_deref().filter(|_| document.name.is_empty()).unwrap_or(&document.name)
 }
 
 /// Calls `report` for each part with the entries that `classify` recognises, except for those on `understood` lines.

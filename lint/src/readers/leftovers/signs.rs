@@ -13,7 +13,7 @@ use crate::source::{Document, Format};
 const KAFKA: &str = "msk strimzi confluent confluentinc ksql ksqldb sarama kcat";
 /// Other message brokers and protocols, which may have topics and acks of their own.
 const BROKERS: &str = "pulsar bookkeeper nats jetstream rabbit rabbitmq amqp activemq artemis jms mqtt rocketmq nsq \
-                       celery fluvio iggy pubsub tcp";
+                       celery fluvio iggy pubsub";
 /// Redpanda has Kafka's clients, but replicates in its own way.
 const REDPANDA: &str = "redpanda redpandadata rpk";
 /// Systems that have a replication factor and no topics, and words from their settings.

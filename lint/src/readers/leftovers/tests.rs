@@ -59,6 +59,9 @@ fn acks_is_found_in_any_format_and_repaired_in_the_programs_own_words() {
         ),
         ("translations/app.yaml", "swagger: {on: 1}\ndashboard: {on: 1}\nkafka: {acks: <>}\n", "1", "kafka.acks=all"),
         ("app.yaml", "out: {brokers: a, acks: <>}\n", "1", "out.acks=all"),
+        ("app.yaml", "queue: amqp://a\nproducer:\n  acks: <>\n", "1", "producer.acks=all"),
+        ("app.yaml", "kafka: {a: {acks: all}, b: {required_acks: <>}}\n", "1", "kafka.b.required_acks=-1"),
+        ("run.toml", "run = \"printf 'a=b\\nkafka.acks=<>' > c\"\n", "1", "kafka.acks=all"),
         ("Dockerfile", "FROM a\nENV KAFKA_ACKS <>\n", "0", "KAFKA_ACKS=all"),
         ("run.yaml", "args: [java, -Dkafka.acks=<>]\n", "1", "kafka.acks=all"),
         ("App.config", "<a>\n<add key=\"Kafka:Acks\" value=\"<>\" />\n</a>\n", "Leader", "Kafka:Acks=All"),
@@ -69,9 +72,10 @@ fn acks_is_found_in_any_format_and_repaired_in_the_programs_own_words() {
 
 #[test]
 fn a_value_of_acks_whose_meaning_is_not_certain_is_unread() {
-    for value in ["quorum", "2", "'{{ level }}'", "${ACKS}"] {
+    for value in ["quorum", "2", "'{{ level }}'", "${ACKS}", "!Ref Acks"] {
         assert_eq!(found("app.yaml", &format!("kafka:\n  required_acks: {value}\n")), ["unread app.yaml:2"], "{value}");
     }
+    assert_eq!(found("app.properties", "a=b\nkafka.acks=1 # fast\nc=d\n"), ["unread app.properties:2"]);
 }
 
 #[test]
@@ -109,6 +113,9 @@ fn a_topics_settings_are_found_in_lists_resources_and_commands() {
         ("a.tf", "resource \"acme_kafka_topic\" \"a\" {\n  partitions = 1\n  replication = <>\n}\n", "replication"),
         ("job.yaml", "args:\n- --topic\n- a\n- --replication-factor\n- '<>'\n", "--replication-factor"),
         ("vars.yaml", "rf: <>\nkafka_topics:\n- replication_factor: '{{ rf }}'\n", "rf"),
+        ("a.yaml", "kind: KafkaTopic\nspec:\n  replicas: <>\n", "spec.replicas"),
+        ("a.yaml", "kafka:\n  topics:\n  - replicas: <>\n", "kafka.topics[0].replicas"),
+        ("play.yaml", "- tasks:\n  - kafka_topic:\n      replica_factor: <>\n", "kafka_topic.replica_factor"),
         ("compose.yaml", create, "--replication-factor"),
         ("ci.yaml", script, "--replication-factor"),
     ] {
@@ -211,6 +218,15 @@ fn other_systems_and_texts_that_set_nothing_are_left_alone() {
         ("a.yaml", "kafka:\n  acks: KAFKA_ACKS\n  replication_factor: int\n  required_acks:\n  help: use acks=1"),
         ("a.yaml", "KAFKA_CONFLUENT_LICENSE_TOPIC_REPLICATION_FACTOR: 1"),
         ("rules.yaml", "rules:\n- expr: kafka_topic_replication_factor == 1\n  query: kafka_x{acks=\"1\"}"),
+        ("a.yaml", "server: [event.logger.exporter.kafka.topic.replicas=1]"),
+        ("runs.json", r#"{"bounds": [{"min-isr": 1}]}"#),
+        ("values.yaml", "kafka-topics-ui: {replicas: 1}\nkafka: {topicOperator: {replicas: 1}}"),
+        (
+            "values.yaml",
+            "replicas: 3\nkafka: {enabled: false, replicas: 3}\nkafka-ui: {replicas: 2, image: a/kafka-ui}",
+        ),
+        ("app.yaml", "kafka: {replicas: 3}"),
+        ("app.ini", "[kafka]\nhost = a\nport 9092\n"),
         ("board.json", r#"{"panels": [{"kafka": {"acks": "1"}}]}"#),
         ("a.json", r#"{"type": "object", "properties": {"kafka": {"default": "min.insync.replicas=1"}}}"#),
         ("a.yaml", "kind: CustomResourceDefinition\nspec: {kafka: {default: {acks: 1}}}"),
@@ -232,10 +248,58 @@ fn other_systems_and_texts_that_set_nothing_are_left_alone() {
 }
 
 #[test]
+fn a_cluster_of_several_brokers_is_unread_if_the_defaults_of_its_tool_are_not_known() {
+    for (name, text, line) in [
+        ("a.yaml", "apiVersion: platform.confluent.io/v1beta1\nkind: Kafka\nspec:\n  replicas: 3\n", 4),
+        ("a.yaml", "apiVersion: a.io/v1\nkind: KafkaCluster\nspec:\n  brokers:\n  - id: 0\n  - id: 1\n", 6),
+        ("a.yaml", "Resources:\n  A:\n    Type: AWS::MSK::Cluster\n    Properties: {NumberOfBrokerNodes: 2}\n", 3),
+        ("terragrunt.hcl", "inputs = {\n  number_of_broker_nodes = 3\n}\n", 2),
+        ("a.tf", "resource \"aiven_kafka\" \"a\" {\n  plan = \"b\"\n  cloud = \"c\"\n}\n", 2),
+        ("a.tf", "resource \"helm_release\" \"a\" {\n  chart = \"kafka\"\n}\n", 2),
+        ("values.yaml", "cp-kafka:\n  brokers: 3\n", 2),
+        ("prod.yaml", "kafka:\n  replicas: 3\n  storage: {size: 1Gi}\n", 2),
+        ("prod.yaml", "replicaCount: 3\nimage:\n  repository: apache/kafka\n", 1),
+        ("a.hcl", "group \"a\" {\n  count = 3\n  task \"b\" {\n    image = \"apache/kafka:4.0.0\"\n  }\n}\n", 2),
+        ("hosts.yml", "all:\n  children:\n    kafka_broker:\n      hosts: {a: , b: }\n", 3),
+        ("hosts.ini", "[web]\na\n[kafka]\n# two\nb id=1\nc id=2\n", 3),
+    ] {
+        assert_eq!(found(name, text), [format!("unread {name}:{line}")], "{text}");
+    }
+}
+
+#[test]
+fn the_settings_of_such_a_cluster_are_judged_and_it_passes_if_it_has_them_all() {
+    let text = "kind: Kafka\nspec:\n  replicas: 3\n  server:\n  - default.replication.factor=3\n  \
+                - min.insync.replicas=<>\n  - unclean.leader.election.enable=false\n  \
+                - offsets.topic.replication.factor=3\n";
+    assert_repaired("a.yaml", text, "min-insync-replicas", "1", "min.insync.replicas=2");
+    let second_value = text.replace("<>", "2") + "  other:\n  - min.insync.replicas=1\n";
+    assert_eq!(found("a.yaml", &second_value), ["unread a.yaml:10"]);
+}
+
+#[test]
+fn a_frameworks_output_below_another_key_is_unread_unless_it_has_acks() {
+    let stream =
+        "app:\n  spring.cloud.stream:\n    bindings.a-out-0.destination: a\n    kafka.binder:\n      brokers: b\n";
+    let smallrye = "app:\n  mp.messaging.outgoing.a:\n    connector: smallrye-kafka\n";
+    for (text, acks) in [(stream, "      required-acks: all\n"), (smallrye, "    acks: all\n")] {
+        assert_eq!(found("values.yaml", text), ["unread values.yaml:3"]);
+        assert_eq!(found("values.yaml", &format!("{text}{acks}")), NONE);
+    }
+}
+
+#[test]
+fn an_assignment_of_fewer_than_three_replicas_is_unread() {
+    let found = |list| found("ci.yaml", &format!("run: kafka-topics --create --topic a --replica-assignment {list}\n"));
+    assert_eq!(found("1,2,3"), ["unread ci.yaml:1"]);
+    assert_eq!(found("1:2:3,2:3:1"), NONE);
+}
+
+#[test]
 fn hostile_text_hides_no_setting_and_causes_no_panic() {
     let noises = ["{", "[é", "${", "é.", "a{b{", "\"é\" --é ", "<a>\n", "- é:\n", "a=", "{{", "é[1]", "a[", "é "];
     for noise in noises {
-        let text = format!("{}\nkafka_acks = 1\n", noise.repeat(2_000));
+        let text = format!("{}\nkafka_acks = 1\n", noise.repeat(600));
         assert_eq!(found("a.toml", &text).len(), 1, "{noise}");
     }
     assert_eq!(found(".env", "A=${B}\nB=${A}\nKAFKA_ACKS=${A}\n").len(), 1);

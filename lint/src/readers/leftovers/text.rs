@@ -154,7 +154,7 @@ impl<'a> Scanner<'a> {
             let (rest, word) = (&text[at..], &text[at..at + key_length(&text[at..])]);
             let mut length = template_length(rest).unwrap_or(word.len());
             if length == 0 {
-                length = first.len_utf8();
+                length = if rest.starts_with("\\n") { 2 } else { first.len_utf8() };
                 match first {
                     '{' | '[' => self.enter(&names[names.len().saturating_sub(6)..].join("."), End::Bracket),
                     '}' | ']' => self.close_bracket(),

@@ -24,12 +24,15 @@ enum Name {
     /// Only Kafka has it.
     Unique,
     Common,
-    /// It counts only next to a topic's partitions.
+    /// Deployments have it too, so it counts only if it is evidently a topic's.
     Vague,
 }
 
-const NAMES: [(&str, &str, Name); 4] = [
-    ("min.insync.replicas min.insync.replica min.isr", MIN_ISR, Name::Unique),
+const ASSIGNMENT: &str = "replica.assignment";
+const NAMES: [(&str, &str, Name); 6] = [
+    ("min.insync.replicas min.insync.replica", MIN_ISR, Name::Unique),
+    ("min.isr", MIN_ISR, Name::Common),
+    (ASSIGNMENT, ASSIGNMENT, Name::Common),
     ("unclean.leader.election.enable unclean.leader.election.enabled unclean.leader.election", UNCLEAN, Name::Unique),
     ("replication.factor replica.factor", REPLICATION_FACTOR, Name::Common),
     ("replication replicas replica.count replication.count", REPLICATION_FACTOR, Name::Vague),
@@ -38,13 +41,13 @@ const NAMES: [(&str, &str, Name); 4] = [
 const OF_BROKERS: &str = "offsets.topic transaction.state.log coordinator.state.topic";
 
 static WORDS: LazyLock<Regex> =
-    LazyLock::new(|| words("in.?sync|min.?isr|unclean|replication|replica.?factor|partition"));
+    LazyLock::new(|| words("in.?sync|min.?isr|unclean|replication|replica.?(factor|assignment)|partition|topic"));
 /// The topics in which Confluent's products keep licences, metrics and their own state, and no application's records.
 static HOUSEKEEPING: LazyLock<Regex> = LazyLock::new(|| {
     words(
         r"(confluent.(license|balancer|command|metrics|monitoring|telemetry|support|reporters|metadata|tier|durability|
           cluster.link)|control.?center|timestamps.topic|logging.processing|metrics?.reporter|
-          sample.store)[\w.-]{0,40}$|confluent.topic.$",
+          event.logger|sample.store)[\w.-]{0,40}$|confluent.topic.$",
     )
 });
 static REDPANDA_IMAGE: LazyLock<Regex> = LazyLock::new(|| words(r"(redpandadata|vectorized)/redpanda\b"));
@@ -54,6 +57,8 @@ static REDPANDA_IMAGE: LazyLock<Regex> = LazyLock::new(|| words(r"(redpandadata|
 struct Neighbours<'a> {
     name: Option<&'a Entry>,
     names_topic: bool,
+    /// Whether its `kind` or `type` is a topic.
+    is_topic: bool,
     has_partitions: bool,
     /// Brokers have `num.partitions` too.
     has_num_partitions: bool,
@@ -120,11 +125,20 @@ fn report(
             Some(false) => false,
             None => names_topic,
         });
-        if !is_kafkas || kind == Name::Vague && !(names_topic && has_partitions) {
+        let is_topic =
+            || (own.is_topic || is_of_topic(scope(prefix))) && part.signs.nearby(prefix, about) == Some(true);
+        if !is_kafkas || kind == Name::Vague && !(names_topic && has_partitions || is_topic()) {
             continue;
         }
         let entry = part.resolver.resolved(entry, name);
         let is_single = only.is_some_and(|cluster| cluster.brokers == Some(1));
+        if name == ASSIGNMENT {
+            // `1:2:3,2:3:1` gives each of two partitions three replicas.
+            let is_small = !is_single && entry.value.split(':').count() < SAFE.topic.replicas as usize;
+            let place = entry.place().filter(|_| is_small && entry.written_key().starts_with("--"));
+            place.inspect(|place| found.unread(place, "This assignment of replicas is not judged."));
+            continue;
+        }
         if of_brokers || !names_topic && !has_partitions {
             unread.extend((!is_single && !is_harmless(&entry)).then_some(entry));
             continue;
@@ -142,8 +156,9 @@ fn report(
             named => named.or_else(|| only?.addresses.first().cloned()),
         };
         let named = own.name.map(|name| part.resolver.resolved(name, "").value).or_else(|| name_in(scope(prefix)));
-        let name = named
-            .map_or_else(|| format!("the topics in {}", title(part.document, prefix)), |name| format!("topic {name}"));
+        let named = named.filter(|name| !name.contains(['$', '{']));
+        let name =
+            named.map_or_else(|| format!("the topics in {}", title(part.document)), |name| format!("topic {name}"));
         let place = entry.place().unwrap_or(&part.document.place).clone();
         let config = Config { is_partial: true, ..Config::new(&place, vec![entry], Spelling::prefixed("")) };
         positions.insert(scope(prefix), found.topics.len());
@@ -164,7 +179,9 @@ fn neighbours(entries: &[Entry]) -> HashMap<&str, Neighbours<'_>> {
         }
         let kind = before_any(key, "entity.type kind type").or_else(|| before(key, COMMAND));
         if let Some(prefix) = kind.filter(|_| !entry.value.contains(' ') && has_word(&entry.value, "topic")) {
-            all.entry(scope(prefix)).or_default().names_topic = true;
+            let own = all.entry(scope(prefix)).or_default();
+            own.names_topic = true;
+            own.is_topic |= before(&entry.value, "topic").is_some() && before(key, COMMAND).is_none();
         }
         if let Some(prefix) = before(key, "num.partitions") {
             all.entry(scope(prefix)).or_default().has_num_partitions = true;
@@ -173,6 +190,12 @@ fn neighbours(entries: &[Entry]) -> HashMap<&str, Neighbours<'_>> {
         }
     }
     all
+}
+
+/// True for `KAFKA_TOPIC`, `kafka.topics[0]` and `kafka.topics.orders`.
+fn is_of_topic(scope: &str) -> bool {
+    let (mapping, last) = split_last(scope);
+    before(scope, "topic").is_some() || last == "topics" || split_last(mapping).1 == "topics"
 }
 
 /// `orders` for the scope `kafka.topics.orders`.

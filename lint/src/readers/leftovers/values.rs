@@ -51,7 +51,8 @@ static PLAIN_DEFAULT: LazyLock<Regex> = LazyLock::new(|| words(r"\$\{[\w.-]+:[^-
 
 /// Whether the value can set something, unlike prose, the name of a type or the name of a variable.
 pub(in crate::readers) fn is_value(entry: &Entry) -> bool {
-    let value = entry.value.trim().trim_matches(['"', '\'']);
+    // In a properties file, a comment after a value is part of the value. The judge reports that.
+    let value = entry.value.split(" #").next().unwrap_or_default().trim().trim_matches(['"', '\'']);
     let is_template = value.starts_with(['$', '<', '%', '@', '#', '_']) || value.contains("${") || value.contains("{{");
     let words = words_of(value);
     let names_setting =

@@ -63,14 +63,15 @@ pub(super) fn read(repository: &Repository, found: &mut Found) {
             for hit in hits.iter().filter(|hit| is_kafkajs || hit.kind.client != Some(Client::Kafkajs)) {
                 blocks.entry(scope(hit.prefix)).or_default().push(hit);
             }
-            for hits in blocks.values() {
+            for (scope, hits) in &blocks {
                 let is_rdkafka = hits.iter().any(|hit| {
                     hit.prefix.to_ascii_lowercase().contains("rdkafka")
                         || rdkafka.contains(hit.prefix)
                         || hit.kind.java == AUTO_STORE
                 });
                 let client = hits.iter().find_map(|hit| hit.kind.client).or(is_rdkafka.then_some(Client::Librdkafka));
-                found.applications.extend(application(part, hits, client.unwrap_or(Client::Java)));
+                let title = if blocks.len() > 1 && !scope.is_empty() { scope } else { title(part.document) };
+                found.applications.extend(application(part, title, hits, client.unwrap_or(Client::Java)));
             }
         },
     );
@@ -98,7 +99,7 @@ fn depends_on_kafkajs(repository: &Repository, document: &Document) -> bool {
     document.text.contains("kafkajs") || package.is_some_and(|package| package.text.contains("\"kafkajs\""))
 }
 
-fn application(part: &Part<'_>, hits: &[&Hit<'_, Name>], client: Client) -> Option<Application> {
+fn application(part: &Part<'_>, title: &str, hits: &[&Hit<'_, Name>], client: Client) -> Option<Application> {
     let (mut entries, mut words, mut is_kafkas) = (Vec::<Entry>::new(), Vec::new(), false);
     for hit in hits {
         let Name { own, java, .. } = hit.kind;
@@ -143,6 +144,6 @@ fn application(part: &Part<'_>, hits: &[&Hit<'_, Name>], client: Client) -> Opti
         Some(Config { is_partial: true, ..Config::new(&place, entries, spelling.clone()) })
     };
     let (producer, consumer) = (config(writing).filter(|_| writes), config(reading));
-    let name = format!("{} in {}", super::role(&producer, &consumer), title(part.document, first.prefix));
+    let name = format!("{} in {title}", super::role(&producer, &consumer));
     Some(Application { name, cluster: part.cluster(first.prefix), client, producer, consumer })
 }

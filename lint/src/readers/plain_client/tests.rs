@@ -39,11 +39,11 @@ fn the_keys_or_the_name_of_the_file_decide_whose_defaults_apply() {
     assert_eq!(warnings("producer.properties", servers), NONE);
     assert_eq!(
         warnings("producer.properties", &format!("{servers}sasl.username=me\n")),
-        ["duplicates producer.properties set enable.idempotence=true"]
+        ["duplicates producer.properties set enable.idempotence=true and max.in.flight=1"]
     );
     assert_eq!(
         warnings("rdkafka-producer.conf", servers),
-        ["duplicates rdkafka-producer.conf set enable.idempotence=true"]
+        ["duplicates rdkafka-producer.conf set enable.idempotence=true and max.in.flight=1"]
     );
     assert_eq!(
         errors(&[("kafka.yaml", "Producer:\n  Idempotent: false\n")]),
@@ -51,7 +51,7 @@ fn the_keys_or_the_name_of_the_file_decide_whose_defaults_apply() {
     );
     assert_eq!(
         errors(&[("producer.json", "{\"brokers\": [\"a:9092\"],\n \"idempotent\": true}")]),
-        ["client-loss producer.json:2 set idempotent=false"]
+        ["client-loss producer.json:2 set idempotent=false and retry.retries=0"]
     );
     assert_eq!(
         warnings("c.yaml", "bootstrap_servers: a:9092\ngroup_id: g\ntransactional_id: null\n"),
@@ -88,6 +88,14 @@ fn a_placeholder_takes_the_value_of_another_key_or_its_default() {
     for unresolved in ["${A}", "${acks}", "${file:/secrets:acks}", "${A:-1}"] {
         assert_eq!(found(unresolved), ["unread p.properties:2"], "{unresolved}");
     }
+}
+
+#[test]
+fn a_template_that_adds_settings_is_unread_and_no_default_is_blamed() {
+    assert_eq!(
+        warnings("c.properties", "group.id=g\nbootstrap.servers=a\n{{ .Values.more }}\n"),
+        ["unread c.properties:3"]
+    );
 }
 
 #[test]
@@ -128,13 +136,16 @@ fn a_block_is_never_blamed_for_a_default_and_cannot_prove_a_guarantee() {
 fn a_block_is_judged_as_its_own_client() {
     let text =
         |block: &str| format!("{block}:\n  enable.idempotence: true\n  retries: 0\n  acks: all\n  max.in.flight: 1\n");
-    assert_eq!(warnings("app.yaml", &text("rdkafka")), ["invalid-producer app.yaml:2 set rdkafka.retries=10"]);
+    assert_eq!(
+        warnings("app.yaml", &text("rdkafka")),
+        ["invalid-producer app.yaml:2 set rdkafka.retries=10", "reordering app.yaml:3 set rdkafka.retries=10"]
+    );
 
     let config = ("config/default.yaml", "kafka:\n  producer:\n    idempotent: true\n    acks: -1\n");
     assert_eq!(errors(&[config]), NONE);
     assert_eq!(
         errors(&[config, ("package.json", r#"{"dependencies": {"kafkajs": "2"}}"#)]),
-        ["client-loss config/default.yaml:3 set kafka.producer.idempotent=false"]
+        ["client-loss config/default.yaml:3 set kafka.producer.idempotent=false and kafka.producer.retry.retries=0"]
     );
 }
 
