@@ -26,7 +26,7 @@ pub(crate) const RESET: &str = "auto.offset.reset";
 pub(crate) const ISOLATION: &str = "isolation.level";
 pub(crate) const PROTOCOL: &str = "group.protocol";
 
-const OF_PRODUCERS: [&str; 5] = [ACKS, IDEMPOTENCE, RETRIES, IN_FLIGHT, TRANSACTIONAL_ID];
+pub(crate) const OF_PRODUCERS: [&str; 5] = [ACKS, IDEMPOTENCE, RETRIES, IN_FLIGHT, TRANSACTIONAL_ID];
 const OF_CONSUMERS: [&str; 5] = [AUTO_COMMIT, AUTO_STORE, RESET, ISOLATION, PROTOCOL];
 
 /// Stands for a default above 1. The clients differ in these numbers, and the answers do not depend on them.

@@ -3,12 +3,12 @@
 //! A reader reports what the files say, and the defaults of the image or framework that runs them. It decides nothing.
 //! A value that it cannot resolve stays as it is written. If that value matters, it is listed as unread later.
 
-use std::collections::HashSet;
+use std::collections::{HashMap, HashSet};
 use std::sync::Arc;
 
 use crate::clients::Client;
 use crate::server;
-use crate::settings::Entry;
+use crate::settings::{Entry, Origin};
 use crate::source::{Document, Place};
 use crate::version::Version;
 
@@ -148,6 +148,8 @@ pub(crate) struct Found {
     pub(crate) unread: Vec<Unread>,
     /// Settings that have no effect where they stand, each with a sentence that says why.
     pub(crate) ignored: Vec<(Place, String)>,
+    /// For the line and name of a container's variable, the line and key under which its value stands.
+    pub(crate) holders: HashMap<(Place, String), Origin>,
     claimed: HashSet<(Place, String)>,
     explained: HashSet<Place>,
 }
@@ -183,6 +185,19 @@ impl Found {
         let reported =
             self.unread.iter().map(|unread| &unread.place).chain(self.ignored.iter().map(|(place, _)| place));
         entries.chain(reported).chain(&self.explained).cloned().collect()
+    }
+
+    /// Moves the settings that come from a container's variables to the lines that hold their values.
+    pub(crate) fn move_to_holders(&mut self) {
+        let of_clients =
+            self.applications.iter_mut().flat_map(|both| both.producer.iter_mut().chain(&mut both.consumer));
+        let configs = of_clients.chain(self.topics.iter_mut().map(|topic| &mut topic.config));
+        for entry in configs.flat_map(|config| &mut config.entries) {
+            let Origin::Line(place, key) = &entry.origin else { continue };
+            if let Some(holder) = self.holders.get(&(place.clone(), key.clone())) {
+                entry.origin = holder.clone();
+            }
+        }
     }
 
     pub(crate) fn configs(&self) -> impl Iterator<Item = &Config> {

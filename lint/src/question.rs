@@ -85,7 +85,7 @@ impl Question {
     pub fn repair(&self, answer: &Answer) -> Option<Vec<String>> {
         let of_departure = || {
             let spelled = |(name, value): &(&str, &str)| <[String; 2]>::from(self.client.spell(name, value)).join("=");
-            let repair = self.claim(answer.anomaly).departure(answer)?.repair;
+            let repair = self.claim(answer.anomaly).departure(answer)?.repair(&self.setup.producer);
             (!repair.is_empty()).then(|| repair.iter().map(spelled).collect())
         };
         answer.remedy.as_ref().map(|changes| self.describe(changes)).or_else(of_departure)

@@ -31,6 +31,7 @@ use crate::repository::Repository;
 pub(crate) fn read(repository: &mut Repository) -> Found {
     let mut found = read_tools(repository);
     read_the_rest(repository, &mut found);
+    found.move_to_holders();
     found
 }
 

@@ -3,6 +3,8 @@
 //! Most files of a repository have nothing to do with Kafka. A file is therefore opened only if its name suggests
 //! settings, and parsed only if its text has one of a few words.
 
+pub(crate) mod paths;
+
 use std::cell::RefCell;
 use std::collections::{BTreeMap, HashMap, HashSet};
 use std::io::Read;
@@ -31,7 +33,7 @@ static KAFKA_WORDS: LazyLock<Regex> = LazyLock::new(|| {
     words(
         r#"kafka|acks|in.?sync|min.?isr|replica(tion|.?factor)|partitions|unclean|bootstrap|idempoten|messaging|binder|
            bindings|msk|connector|converter|clusters|offset|process.roles|broker|transactional|guarantee|autocommit|
-           in.?flight|\sisr:|kraft|controllerOnly|extraConfig|overrideConfiguration|source\s*=\s*"\."#,
+           in.?flight|\sisr:|kraft|controllerOnly|replicaCount|extraConfig|overrideConfiguration|source\s*=\s*"\."#,
     )
 });
 /// A file that cannot be parsed is reported only if it has one of these words.
@@ -255,7 +257,8 @@ fn load_named(given: &Path, path: &Path) -> Loaded {
     };
     let bytes = bytes.map_err(|error| unread(path, None, error))?;
     // The output of `helm template`, `kubectl get` or `docker compose config` has no name.
-    let signs = [(r#"\A\s*\{\s*""#, Format::Json), ("(?m)^(apiVersion|services):", Format::Yaml)];
+    let signs =
+        [(r#"\A\s*\{\s*""#, Format::Json), ("(?m)^(apiVersion|services):", Format::Yaml), (r"\A\#!", Format::Text)];
     let by_content = || signs.into_iter().find(|(sign, _)| words(sign).is_match(&bytes)).map(|(_, format)| format);
     parse(path, format_of(path).or_else(by_content).unwrap_or(Format::Properties), &bytes)
 }

@@ -38,6 +38,11 @@ impl Place {
     }
 }
 
+/// A file, and then each folder above it.
+pub(crate) fn scopes(file: &str) -> impl Iterator<Item = &str> {
+    [file].into_iter().chain(file.rmatch_indices('/').map(|(at, _)| &file[..at])).chain([""])
+}
+
 impl fmt::Display for Place {
     fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(out, "{}", printable(&self.file))?;
@@ -170,7 +175,7 @@ impl Format {
             Some("tf" | "tfvars" | "tofu" | "hcl") => Format::Hcl,
             _ if name.starts_with(".env.") => Format::Variables,
             Some("txt" | "out" | "toml" | "dockerfile") => Format::Text,
-            _ if name.starts_with("dockerfile") => Format::Text,
+            _ if name.starts_with("dockerfile") || name.starts_with("containerfile") => Format::Text,
             _ => return None,
         })
     }

@@ -16,10 +16,17 @@ pub struct Departure {
     /// The setting that switches the behaviour on, by Java's name.
     pub setting: &'static str,
     /// Settings with which the check saw no such anomaly, for when no change of the model's list helps.
-    pub repair: &'static [(&'static str, &'static str)],
+    repair: &'static [(&'static str, &'static str)],
     /// Whether the settings alone are not enough: it also takes certain calls in the application, or a defect of Kafka.
     pub needs_more: bool,
     applies: fn(&Producer) -> bool,
+}
+
+impl Departure {
+    /// The settings that avoid the departure. A producer with transactions could not start with any of them.
+    pub(crate) fn repair(&self, producer: &Producer) -> &'static [(&'static str, &'static str)] {
+        if producer.transactional { &[] } else { self.repair }
+    }
 }
 
 const LOST: Anomaly = Anomaly::Lost(Log::Topic);

@@ -171,7 +171,10 @@ impl<'a> Judge<'a> {
         let names: Vec<&str> = departure.map_or_else(|| changed.collect(), |departure| vec![departure.setting]);
         let sources: Vec<_> = names.iter().filter_map(|name| subject.source(name)).collect();
         let blamed = sources.iter().find(|(_, entry)| entry.is_some_and(|entry| entry.place().is_some()));
-        let (config, entry) = blamed.or(sources.last()).copied().unwrap_or((config, None));
+        // Among defaults, the lack of idempotence is the cause, and the other changes only make it possible.
+        let idempotence =
+            sources.iter().find(|(_, entry)| entry.is_some_and(|entry| entry.key == clients::IDEMPOTENCE));
+        let (config, entry) = blamed.or(idempotence).or(sources.last()).copied().unwrap_or((config, None));
         if !is_certain(config, entry) {
             return None;
         }
@@ -195,7 +198,10 @@ impl<'a> Judge<'a> {
         let also_reorders = anomaly == Anomaly::Repeated
             && is_problem(&self.ask(&reorders, &config.place))
             && !is_problem(&self.ask(&repaired, &config.place));
-        let fix = subject.fix(changes, departure.filter(|_| changes.is_empty()).map_or(&[], |one| one.repair));
+        let fix = subject.fix(
+            changes,
+            departure.filter(|_| changes.is_empty()).map_or(&[], |one| one.repair(&claim.setup.producer)),
+        );
         // A warning that nobody can act on would stay forever.
         let severity = match self.severity(check, anomaly) {
             Severity::Warning if fix.is_none() => Severity::Note,

@@ -3,7 +3,7 @@
 use std::collections::HashMap;
 
 use crate::found::Cluster;
-use crate::source::Place;
+use crate::source::{Place, scopes};
 
 /// More candidates than this are copies of an example, and say nothing about where a topic lives.
 const MAX_CANDIDATES: usize = 16;
@@ -21,7 +21,7 @@ impl<'a> Membership<'a> {
         let mut by_address: HashMap<_, Vec<usize>> = HashMap::new();
         for (nth, cluster) in clusters.iter().enumerate() {
             for address in &cluster.addresses {
-                for scope in scopes(&cluster.config.place) {
+                for scope in scopes(&cluster.config.place.file) {
                     by_address.entry((address.to_lowercase(), scope)).or_default().push(nth);
                 }
             }
@@ -46,17 +46,11 @@ impl<'a> Membership<'a> {
             addresses.extend([server, host].into_iter().chain(service));
         }
         let within = |scope| addresses.iter().find_map(|address| self.by_address.get(&((*address).to_owned(), scope)));
-        scopes(place).find_map(within).filter(|found| found.len() <= MAX_CANDIDATES).map_or(&[], Vec::as_slice)
+        scopes(&place.file).find_map(within).filter(|found| found.len() <= MAX_CANDIDATES).map_or(&[], Vec::as_slice)
     }
 
     /// Empty if the files describe several clusters, or none.
     pub(super) fn only(&self) -> &[usize] {
         &self.only
     }
-}
-
-/// The file, and then each folder above it.
-fn scopes(place: &Place) -> impl Iterator<Item = &str> {
-    let folders = place.file.rmatch_indices('/').map(|(at, _)| &place.file[..at]);
-    [&*place.file].into_iter().chain(folders).chain([""])
 }

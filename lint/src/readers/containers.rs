@@ -257,6 +257,12 @@ impl Reader<'_> {
     /// Hands a container's variables and options to the other readers.
     fn pass_on(&mut self, container: &Container) {
         let mut entries = container.variables.at_their_names(&mut self.unused);
+        for (named, variable) in entries.iter().zip(container.variables.iter()) {
+            // A value inside a longer text, such as JSON, has a key of its own and is not moved.
+            if let Some(line) = named.place().filter(|_| named.origin != variable.origin) {
+                self.found.holders.insert((line.clone(), named.key.clone()), variable.origin.clone());
+            }
+        }
         entries.extend(command::options(container));
         if !entries.is_empty() {
             let image = container.image.as_ref().map(|image| &*image.value);

@@ -7,7 +7,6 @@
 mod bitnami;
 mod charts;
 mod files;
-pub(super) mod paths;
 mod releases;
 mod signs;
 #[cfg(test)]

@@ -6,7 +6,7 @@ use std::rc::Rc;
 
 use super::prefixed::SERVERS;
 use super::streams;
-use crate::clients::{self, ACKS, AUTO_COMMIT, IDEMPOTENCE, IN_FLIGHT, ISOLATION, PROTOCOL, RESET, RETRIES};
+use crate::clients::{self, AUTO_COMMIT, ISOLATION, OF_PRODUCERS, PROTOCOL, RESET};
 use crate::found::{Application, Config, Found, Spelling, Unread};
 use crate::placeholders;
 use crate::settings::{Entry, same_name};
@@ -17,7 +17,6 @@ pub const MAX_PROFILES: usize = 64;
 /// Each client copies the shared settings, so their length is limited too. No setting that matters is this long.
 const MAX_LENGTH: usize = 5 << 10;
 
-const OF_PRODUCERS: [&str; 5] = [ACKS, IDEMPOTENCE, RETRIES, IN_FLIGHT, clients::TRANSACTIONAL_ID];
 const OF_CONSUMERS: [&str; 4] = [AUTO_COMMIT, RESET, ISOLATION, PROTOCOL];
 const OF_STREAMS: [&str; 6] = [
     "application.id",

@@ -79,7 +79,7 @@ impl Variables {
     }
 
     /// The variables for a document, which has only one key for each value. A value that stands under another key is
-    /// therefore moved to the line with the variable's name, where a repair with that name takes effect.
+    /// therefore moved to the line with the variable's name, until `Found::move_to_holders` moves it back.
     pub(super) fn at_their_names(&self, unused: &mut HashSet<Place>) -> Vec<Entry> {
         let placed = |(entry, own): &(Entry, Option<Place>)| {
             let (Some(own), Some(holder)) = (own, entry.place()) else { return entry.clone() };

@@ -8,9 +8,9 @@ use std::sync::Arc;
 
 use super::bitnami::may_matter;
 use super::charts::{CHART_FILE, Chart, REQUIREMENTS_FILE, VALUES_FILES};
-use super::paths::is_ignored;
 use super::{Reader, Values, signs};
 use crate::repository::files_in;
+use crate::repository::paths::is_ignored;
 use crate::source::{Document, Format, Node, without_sample_ending};
 
 /// How many folders below its chart a file of values may lie, as in `environments/prod/values.yaml`.

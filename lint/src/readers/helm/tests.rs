@@ -36,7 +36,8 @@ fn with_version(version: &str, text: &str) -> Vec<String> {
 
 #[track_caller]
 fn assert_not_recognised(files: &[(&str, &str)]) {
-    assert_eq!(testing::report(files, &Options::default()).read.clusters, 0, "{files:?}");
+    let findings = testing::report(files, &Options::default()).findings;
+    assert!(findings.iter().all(|one| !one.message.contains("default of")), "{files:?}");
 }
 
 #[test]

@@ -217,6 +217,10 @@ impl<'a> Files<'a> {
             Files { repository, ledger, listed: Vec::new(), by_stem, loaded, homes, config_folders, imported };
         let mut nested = Nested::of(repository);
         for document in repository.documents() {
+            // A container has these variables, and may override them.
+            if document.format == Format::Variables && document.owner.is_none() && found.is_claimed(document) {
+                continue;
+            }
             let is_spring = |key: &str| {
                 let key = key.trim_start_matches("-D").trim_start_matches('-');
                 key.get(..6).is_some_and(|start| same_name(start, "spring"))

@@ -10,8 +10,8 @@ use regex_automata::meta::Regex;
 
 use super::{Kind, Resource, resources};
 use crate::found::Found;
-use crate::readers::helm::paths::find;
 use crate::readers::helm::trees::{MAX_PATH, explain_all, mapping, merged, nested};
+use crate::repository::paths::find;
 use crate::repository::{Repository, files_in, normalised, words};
 use crate::source::{Document, Format, Node, Place, Value};
 

@@ -9,6 +9,7 @@ use std::collections::{HashMap, HashSet};
 use super::{Kind, Resource};
 use crate::readers::helm::trees::is_template;
 use crate::source::Node;
+use crate::source::scopes;
 
 /// Stands for a number of brokers that a template decides.
 const UNKNOWN: u64 = u64::MAX;
@@ -93,9 +94,4 @@ fn size(pool: &Resource) -> Option<u64> {
         Some(roles) if !roles.iter().any(|role| is_template(role)) => None,
         _ => Some(UNKNOWN),
     }
-}
-
-/// A file, and then each folder above it.
-fn scopes(file: &str) -> impl Iterator<Item = &str> {
-    [file].into_iter().chain(file.rmatch_indices('/').map(|(at, _)| &file[..at])).chain([""])
 }

@@ -149,10 +149,13 @@ fn settings_that_do_not_reach_kafka_are_not_trusted() {
 }
 
 #[test]
-fn resources_are_found_in_lists_and_only_if_they_are_strimzis() {
+fn resources_are_found_in_lists_and_those_of_other_operators_are_left_to_the_last_reader() {
     let item = |group| format!(r#"{{"apiVersion": "{group}/v1", "kind": "KafkaTopic", "spec": {{"replicas": 1}}}}"#);
     let list = format!("{{\"kind\": \"List\", \"items\": [\n{},\n{}]}}", item("example.org"), item("kafka.strimzi.io"));
-    assert_eq!(errors(&[("all.json", &list)]), ["replication-factor all.json:3 set replicas=3"]);
+    assert_eq!(
+        errors(&[("all.json", &list)]),
+        ["replication-factor all.json:2 set items[0].spec.replicas=3", "replication-factor all.json:3 set replicas=3"]
+    );
 }
 
 #[test]

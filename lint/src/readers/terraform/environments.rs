@@ -4,7 +4,7 @@ use std::path::{Path, PathBuf};
 
 use super::module::{Module, is_in_module};
 use crate::found::Found;
-use crate::readers::helm::paths::is_ignored;
+use crate::repository::paths::is_ignored;
 use crate::repository::{Repository, files_in};
 use crate::source::{Place, without_sample_ending};
 

@@ -262,3 +262,15 @@ fn a_finding_about_a_default_names_the_node_that_lacks_the_setting() {
         ]
     );
 }
+
+#[test]
+fn an_applications_variable_is_reported_where_its_value_stands() {
+    let compose = |value| {
+        format!(
+            "services:\n  shop:\n    image: shop\n    env_file: .env\n    environment:\n      SPRING_KAFKA_PRODUCER_ACKS: {value}\n"
+        )
+    };
+    let variables = (".env", "LEVEL=1\nSPRING_KAFKA_PRODUCER_ACKS=0\n");
+    assert_eq!(errors(&[("c.yml", &compose("$LEVEL")), variables]), ["acks .env:1 set LEVEL=all"]);
+    assert_eq!(errors(&[("c.yml", &compose("all")), variables]), NONE);
+}
