@@ -3,7 +3,7 @@
 //! The broker holds the producer's request while the application sends twice more, so that later requests are in
 //! flight or queued when the fault happens. Afterwards the application sends once more, and the log is read.
 
-use std::time::Duration;
+use std::time::{Duration, Instant};
 
 use anyhow::{anyhow, bail, ensure};
 use bellwether_testing::{Broker, Fault, Injected, NewRecord, Topic, Until};
@@ -75,12 +75,6 @@ impl<'a> Run<'a> {
         }
         let finished = self.disturb().and_then(|()| self.finish());
         finished.map_err(|error| anyhow!("{error:#}. Before the log was read:\n{}", self.producer.history))?;
-        // Such a run could refute nothing.
-        ensure!(
-            !self.producer.history.acknowledged.is_empty(),
-            "no record was acknowledged:\n{}",
-            self.producer.history
-        );
         Ok(Outcome::Finished(std::mem::take(&mut self.producer.history)))
     }
 
@@ -158,6 +152,15 @@ impl<'a> Run<'a> {
         self.producer.settle_all()?;
         self.send()?;
         self.producer.settle_all()?;
+        // A client without retries may need a while to find a new leader. Without an acknowledged record, the run
+        // could refute nothing.
+        let deadline = Instant::now() + TIMEOUT;
+        while self.producer.history.acknowledged.is_empty() {
+            ensure!(Instant::now() < deadline, "no record was acknowledged");
+            std::thread::sleep(8 * PAUSE);
+            self.send()?;
+            self.producer.settle_all()?;
+        }
         // Once these are acknowledged, everything before them is committed and can be read.
         self.write_to_each_partition()?;
         let records = self.cluster.records(self.topic(), self.partitions as usize, TIMEOUT)?;

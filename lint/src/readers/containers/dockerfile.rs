@@ -28,7 +28,8 @@ struct Stage {
 /// Reads the Dockerfiles that no Compose file builds.
 pub(super) fn read(reader: &mut Reader<'_>) {
     for document in reader.repository.documents().filter(|document| document.format == Format::Text) {
-        if document.name.to_ascii_lowercase().contains("dockerfile") && !reader.found.is_claimed(document) {
+        let name = document.name.to_ascii_lowercase();
+        if (name.contains("dockerfile") || name.contains("containerfile")) && !reader.found.is_claimed(document) {
             let mut container = Container::new(&Source::of(document), &document.name, &document.place);
             let (entrypoint, command) = apply(document, &document.folder, &Variables::default(), None, &mut container);
             container.words = [entrypoint, command].concat();

@@ -1,7 +1,7 @@
 //! Reports the channels of frameworks that write with acks=1 by default, if they stand below some other key.
 //!
-//! A chart can copy such a block from its values into an application's configuration. The framework's reader does not
-//! see it there.
+//! A chart can copy such a block from its values into an application's configuration. Spring's reader finds most such
+//! blocks, and the reader of Quarkus none.
 
 use std::collections::HashSet;
 use std::sync::LazyLock;
@@ -19,8 +19,12 @@ const SMALLRYE: &str = ".mp.messaging.outgoing.";
 static WORDS: LazyLock<Regex> = LazyLock::new(|| words("bindings|smallrye-kafka"));
 
 pub(super) fn read(repository: &Repository, found: &mut Found) {
+    let producers = found.applications.iter().filter_map(|application| application.producer.as_ref());
+    let read: HashSet<_> =
+        producers.filter(|config| !config.is_partial).map(|config| config.place.file.clone()).collect();
     visit(repository, &WORDS, &found.understood_lines(), classify, |part, hits| {
-        let has_binder = part.entries.iter().any(|entry| entry.key.contains(&format!("{STREAM}kafka.")));
+        let has_binder = !read.contains(&part.document.place.file)
+            && part.entries.iter().any(|entry| entry.key.contains(&format!("{STREAM}kafka.")));
         let acks = part.entries.iter().map(|entry| &*entry.key).filter(|key| before(key, "acks").is_some());
         let with_acks: HashSet<_> = acks.filter_map(channel).collect();
         let first = hits.iter().find(|hit| {

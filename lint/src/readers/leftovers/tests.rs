@@ -253,7 +253,7 @@ fn a_cluster_of_several_brokers_is_unread_if_the_defaults_of_its_tool_are_not_kn
         ("a.yaml", "apiVersion: platform.confluent.io/v1beta1\nkind: Kafka\nspec:\n  replicas: 3\n", 4),
         ("a.yaml", "apiVersion: a.io/v1\nkind: KafkaCluster\nspec:\n  brokers:\n  - id: 0\n  - id: 1\n", 6),
         ("a.yaml", "Resources:\n  A:\n    Type: AWS::MSK::Cluster\n    Properties: {NumberOfBrokerNodes: 2}\n", 3),
-        ("terragrunt.hcl", "inputs = {\n  number_of_broker_nodes = 3\n}\n", 2),
+        ("prod.hcl", "inputs = {\n  number_of_broker_nodes = 3\n}\n", 2),
         ("a.tf", "resource \"aiven_kafka\" \"a\" {\n  plan = \"b\"\n  cloud = \"c\"\n}\n", 2),
         ("a.tf", "resource \"helm_release\" \"a\" {\n  chart = \"kafka\"\n}\n", 2),
         ("values.yaml", "cp-kafka:\n  brokers: 3\n", 2),
@@ -282,10 +282,13 @@ fn a_frameworks_output_below_another_key_is_unread_unless_it_has_acks() {
     let stream =
         "app:\n  spring.cloud.stream:\n    bindings.a-out-0.destination: a\n    kafka.binder:\n      brokers: b\n";
     let smallrye = "app:\n  mp.messaging.outgoing.a:\n    connector: smallrye-kafka\n";
-    for (text, acks) in [(stream, "      required-acks: all\n"), (smallrye, "    acks: all\n")] {
-        assert_eq!(found("values.yaml", text), ["unread values.yaml:3"]);
-        assert_eq!(found("values.yaml", &format!("{text}{acks}")), NONE);
-    }
+    assert_eq!(found("values.yaml", smallrye), ["unread values.yaml:3"]);
+    assert_eq!(found("values.yaml", &format!("{smallrye}    acks: all\n")), NONE);
+    // Spring's reader has this one, so it is not reported twice.
+    assert_eq!(
+        found("values.yaml", stream),
+        ["acks values.yaml:5 set spring.cloud.stream.kafka.binder.required-acks=all"]
+    );
 }
 
 #[test]
