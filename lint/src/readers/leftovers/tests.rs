@@ -255,7 +255,7 @@ fn a_cluster_of_several_brokers_is_unread_if_the_defaults_of_its_tool_are_not_kn
         ("a.yaml", "Resources:\n  A:\n    Type: AWS::MSK::Cluster\n    Properties: {NumberOfBrokerNodes: 2}\n", 3),
         ("prod.hcl", "inputs = {\n  number_of_broker_nodes = 3\n}\n", 2),
         ("a.tf", "resource \"aiven_kafka\" \"a\" {\n  plan = \"b\"\n  cloud = \"c\"\n}\n", 2),
-        ("a.tf", "resource \"helm_release\" \"a\" {\n  chart = \"kafka\"\n}\n", 2),
+        ("a.tf", "resource \"helm_release\" \"a\" {\n  chart = \"kafka\"\n}\n", 1),
         ("values.yaml", "cp-kafka:\n  brokers: 3\n", 2),
         ("prod.yaml", "kafka:\n  replicas: 3\n  storage: {size: 1Gi}\n", 2),
         ("prod.yaml", "replicaCount: 3\nimage:\n  repository: apache/kafka\n", 1),
