@@ -283,7 +283,8 @@ fn choose_between_kafkas_binders(
             // A topology always has an input.
             _ if has_functions && !is_in(&with_input) => Type::Kafka,
             _ if is_below(PLAIN, binding) || is_in(&of_kafka) => Type::Kafka,
-            _ if is_clear || !has_kafka => Type::Streams,
+            // Without functions, nothing shows which bindings work together.
+            _ if is_clear && binding.function.is_some() || !has_kafka => Type::Streams,
             _ => Type::KafkaOrStreams,
         };
     }

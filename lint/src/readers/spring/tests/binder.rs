@@ -229,3 +229,10 @@ fn only_a_function_with_an_input_can_use_the_streams_binder() {
     assert_eq!(with_pom("spring-cloud-stream-binder-kafka-streams", &two), NONE);
     assert_eq!(errors_in(&format!("{two}{SAFE}")), NONE);
 }
+
+#[test]
+fn an_output_without_a_function_is_unread_if_both_of_kafkas_binders_have_settings() {
+    let text =
+        "S.kafka.binder.brokers=k\nS.kafka.streams.binder.application-id=a\nS.bindings.orders-out.destination=o\n";
+    assert_eq!(errors_in(text), ["unread 3"]);
+}
