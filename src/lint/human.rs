@@ -41,7 +41,7 @@ pub(super) fn summary(report: &Report) -> String {
         (read.producers, "producer"),
         (read.consumers, "consumer"),
     ]);
-    let mut scope = vec![format!("{} of {}", read.files.len(), counted(read.files_seen, "file"))];
+    let mut scope = vec![format!("{} of {}", read.files.len(), counted(read.files_seen.max(read.files.len()), "file"))];
     if !read.versions.is_empty() {
         scope.push(format!(
             "Apache Kafka {}",

@@ -21,7 +21,9 @@ fn a_leader_that_is_elected_again_acknowledges_what_only_it_remembers() {
     let trace = dir.path().join("trace.ndjson");
     let flags = format!("-c min.insync.replicas=2 --mutant leader.forgets-followers --trace {}", trace.display());
     let scenario = Scenario::new(LONG, &flags);
-    let result = answer(&scenario.kafka.bootstrap, "enable.idempotence=true", "--as kafka-4.4");
+    // With several requests in flight, the answer would name librdkafka's own way to lose a record.
+    let [idempotent, one_in_flight] = ["enable.idempotence=true", "max.in.flight=1"];
+    let result = answer(&scenario.kafka.bootstrap, &format!("{idempotent}\n{one_in_flight}"), "--as kafka-4.4");
     assert_eq!((&result["answer"], &result["finding"]["rule"]), (&json!("may"), &json!("leader.forgets-followers")));
     let epoch = scenario.partition()["leader_epoch"].as_i64().unwrap();
     let elect = |replicas: [i32; 3], epoch: i64, told: i32| {
@@ -32,7 +34,7 @@ fn a_leader_that_is_elected_again_acknowledges_what_only_it_remembers() {
 
     // A learns that B has the record. C lacks it, so the producer waits.
     let from_c = scenario.cut(A, &[C]);
-    let producer = librdkafka(&scenario.kafka.bootstrap, &["--write", "record", "enable.idempotence=true"]);
+    let producer = librdkafka(&scenario.kafka.bootstrap, &["--write", "record", idempotent, one_in_flight]);
     wait_for(&trace, &json!({"e": "receive", "n": A, "follower": B, "fetch_offset": 1}));
 
     // A misses the epoch in which C leads. In that epoch, B truncates the record.

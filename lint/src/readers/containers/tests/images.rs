@@ -137,7 +137,7 @@ fn a_script_may_export_variables_or_write_the_file() {
     let branches =
         "if [ -f x ]; then KAFKA_MIN_INSYNC_REPLICAS=1; else KAFKA_MIN_INSYNC_REPLICAS=2; fi\n/etc/kafka/docker/run";
     assert_eq!(warnings(APACHE, SAFE, &script(branches)), ["unread c.yml:12"]);
-    let writes = format!("cat > /tmp/a.properties <<END\n{FILE}END\nkafka-server-start.sh /tmp/a.properties");
+    let writes = format!("cat > /etc/a.properties <<END\n{FILE}END\nkafka-server-start.sh /etc/a.properties");
     assert_eq!(warnings(APACHE, "A=b", &script(&writes)), ["min-insync-replicas c.yml:14 set min.insync.replicas=2"]);
     let edits = "sed -i s/min.insync.replicas=2/min.insync.replicas=1/ file\n/etc/kafka/docker/run";
     assert_eq!(warnings(APACHE, SAFE, &script(edits)), ["unread c.yml:12"]);
