@@ -3,6 +3,7 @@ package main
 import (
 	"context"
 	"fmt"
+	"time"
 
 	"github.com/twmb/franz-go/pkg/kgo"
 
@@ -32,6 +33,10 @@ func openScripted(o contract.Opening) (contract.Scripted, error) {
 			}
 		case "RecordRetries":
 			opts = append(opts, kgo.RecordRetries(contract.Number(value)))
+			if value == "0" {
+				// Only a retry makes the client look for a new leader. Without retries, it waits for its metadata to expire.
+				opts = append(opts, kgo.MetadataMaxAge(2*time.Second))
+			}
 		case "MaxProduceRequestsInflightPerBroker":
 			opts = append(opts, kgo.MaxProduceRequestsInflightPerBroker(contract.Number(value)))
 		default:
