@@ -9,11 +9,12 @@ mod tests;
 use super::leftovers::keys::{has_word, listed, words_of};
 use super::leftovers::part::title;
 use super::leftovers::values::{Resolver, Surroundings, is_value};
+use super::templates;
 use crate::clients::{
     self, ACKS, AUTO_COMMIT, AUTO_STORE, Client, IDEMPOTENCE, IN_FLIGHT, ISOLATION, PROTOCOL, RESET, RETRIES,
     TRANSACTIONAL_ID,
 };
-use crate::found::{Application, Config, Found, Spelling};
+use crate::found::{Application, Config, Found, Spelling, Unread};
 use crate::repository::Repository;
 use crate::server;
 use crate::settings::{Entry, printable, same_name};
@@ -175,8 +176,11 @@ fn read_list(repository: &Repository, document: &Document, found: &mut Found) {
     if client == Client::Java {
         ignore_librdkafkas_names(&entries, found);
     }
-    let template = written.iter().find(|entry| adds_settings(entry) && (writes || reads)).and_then(Entry::place);
-    template.inspect(|place| found.unread(place, "A template adds settings of the client here."));
+    let added = written.iter().find(|entry| adds_settings(entry)).and_then(Entry::place);
+    let added =
+        added.map(|place| Unread { place: place.clone(), why: "A template adds settings of the client here.".into() });
+    let template = added.or_else(|| templates::in_file(document, &[""])).filter(|_| writes || reads);
+    found.unread.extend(template.clone());
     let spelling = Spelling::new(move |key, value| client.spell(key, value));
     let is_variables =
         document.format == Format::Variables && written.iter().zip(&entries).any(|(a, b)| a.key != b.key);
@@ -203,11 +207,13 @@ fn read_list(repository: &Repository, document: &Document, found: &mut Found) {
     }
 }
 
-/// Whether the line is a template's expression that stands for any number of settings.
+/// Whether the line is a template's expression that stands for any number of settings. `templates` follows the branches
+/// of Helm and Jinja but not those of ERB, so each line of ERB counts.
 fn adds_settings(entry: &Entry) -> bool {
     let line = format!("{} {}", entry.key, entry.value);
-    let inside = line.strip_prefix("{{").or(line.strip_prefix("<%")).map(|rest| rest.trim_start_matches(['-', ' ']));
-    inside.is_some_and(|inside| !["if", "else", "end", "/*"].iter().any(|control| inside.starts_with(control)))
+    let inside = line.strip_prefix("{{").map(|rest| rest.trim_start_matches(['-', ' ']));
+    let is_control = |inside: &str| ["if", "else", "end", "/*"].iter().any(|control| inside.starts_with(control));
+    line.starts_with("<%") || inside.is_some_and(|inside| !is_control(inside))
 }
 
 fn ignore_librdkafkas_names(entries: &[Entry], found: &mut Found) {

@@ -154,3 +154,12 @@ fn the_settings_of_a_database_next_to_kafkas_are_left_alone() {
     let text = "kafka:\n  brokers: a:9092\n  retries: 0\ndb:\n  auto-commit: true\n  isolation-level: SERIALIZABLE\n";
     assert_eq!(roles("app.yaml", text), None);
 }
+
+#[test]
+fn a_value_that_a_template_chooses_is_unread() {
+    for (open, close, line) in [("{{", "}}", 3), ("{%", "%}", 3), ("<%", "%>", 4)] {
+        let text = format!("bootstrap.servers=k\n{open} if fast {close}\nacks=0\n{open} else {close}\nacks=all\n");
+        let found = errors(&[("producer.properties", &text)]);
+        assert_eq!(found, [format!("unread producer.properties:{line}")], "{text}");
+    }
+}
