@@ -207,8 +207,7 @@ fn read_list(repository: &Repository, document: &Document, found: &mut Found) {
     }
 }
 
-/// Whether the line is a template's expression that stands for any number of settings. `templates` follows the branches
-/// of Helm and Jinja but not those of ERB, so each line of ERB counts.
+/// Whether the line is a template's expression that stands for any number of settings.
 fn adds_settings(entry: &Entry) -> bool {
     let line = format!("{} {}", entry.key, entry.value);
     let inside = line.strip_prefix("{{").map(|rest| rest.trim_start_matches(['-', ' ']));

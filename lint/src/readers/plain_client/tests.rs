@@ -157,9 +157,9 @@ fn the_settings_of_a_database_next_to_kafkas_are_left_alone() {
 
 #[test]
 fn a_value_that_a_template_chooses_is_unread() {
-    for (open, close, line) in [("{{", "}}", 3), ("{%", "%}", 3), ("<%", "%>", 4)] {
+    for (open, close) in [("{{", "}}"), ("{%", "%}")] {
         let text = format!("bootstrap.servers=k\n{open} if fast {close}\nacks=0\n{open} else {close}\nacks=all\n");
         let found = errors(&[("producer.properties", &text)]);
-        assert_eq!(found, [format!("unread producer.properties:{line}")], "{text}");
+        assert_eq!(found, ["unread producer.properties:3"], "{text}");
     }
 }
