@@ -4,7 +4,7 @@
   <modelVersion>4.0.0</modelVersion>
   <groupId>bellwether</groupId>
   <artifactId>bellwether</artifactId>
-  <version>0.1.0</version>
+  <version>0.2.0</version>
   <description>A Kafka broker for your tests, which fails when you tell it to</description>
 
   <licenses>
