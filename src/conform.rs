@@ -17,6 +17,7 @@ use std::sync::atomic::{AtomicBool, Ordering};
 
 use anyhow::ensure;
 use bellwether_sim::conform::watchdog;
+use bellwether_workload::system::Interrupts;
 use serde_json::Value;
 
 use crate::check::Format;
@@ -155,13 +156,9 @@ fn stopped_by_signals(exits_at_second: bool) -> anyhow::Result<Arc<AtomicBool>> 
     let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build()?;
     std::thread::spawn(move || {
         runtime.block_on(async {
-            let terminated = tokio::signal::unix::signal(tokio::signal::unix::SignalKind::terminate());
-            let Ok(mut terminated) = terminated else { return };
+            let Ok(mut interrupts) = Interrupts::listen() else { return };
             loop {
-                tokio::select! {
-                    _ = tokio::signal::ctrl_c() => {}
-                    _ = terminated.recv() => {}
-                }
+                interrupts.next().await;
                 if flag.swap(true, Ordering::Relaxed) && exits_at_second {
                     eprintln!("stopped before the cleanup had ended");
                     std::process::exit(3);

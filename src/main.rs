@@ -52,6 +52,10 @@ enum Command {
 }
 
 fn main() -> ExitCode {
+    bellwether_workload::system::run_main(run)
+}
+
+fn run() -> ExitCode {
     let outcome = match Cli::parse().command {
         Command::Broker(args) => broker::run(args),
         Command::Check(args) => check::run(args),

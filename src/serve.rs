@@ -8,9 +8,9 @@ use std::time::Instant;
 use anyhow::Context as _;
 use bellwether_broker::HostPort;
 use bellwether_control::ControlService;
+use bellwether_workload::system::Interrupts;
 use tokio::net::TcpListener;
 use tokio::runtime::Builder;
-use tokio::signal::unix::{Signal, SignalKind, signal};
 use tokio::sync::mpsc;
 use tracing_subscriber::EnvFilter;
 use tracing_subscriber::fmt::writer::MakeWriterExt as _;
@@ -163,7 +163,7 @@ impl Options {
                 closed.send(())
             })?;
         }
-        Ok(Stop { terminate: signal(SignalKind::terminate())?, interrupt: signal(SignalKind::interrupt())?, stdin })
+        Ok(Stop { interrupts: Interrupts::listen()?, stdin })
     }
 }
 
@@ -184,8 +184,7 @@ fn next_steps(bootstrap: &str, control: Option<SocketAddr>) -> String {
 
 /// The ways to ask a server to stop.
 pub(crate) struct Stop {
-    terminate: Signal,
-    interrupt: Signal,
+    interrupts: Interrupts,
     stdin: mpsc::UnboundedReceiver<()>,
 }
 
@@ -193,8 +192,7 @@ impl Stop {
     /// Waits for SIGTERM, SIGINT or the end of standard input.
     pub(crate) async fn requested(&mut self) {
         tokio::select! {
-            _ = self.terminate.recv() => {}
-            _ = self.interrupt.recv() => {}
+            () = self.interrupts.next() => {}
             Some(()) = self.stdin.recv() => {}
         }
     }

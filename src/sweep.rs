@@ -13,7 +13,7 @@ use bellwether_control::NewTopic;
 use bellwether_control::fields::millis;
 use bellwether_control::runner::{self, Progress, Setup};
 use bellwether_control::sweep::{Expectation, Options, Schedule};
-use tokio::signal::unix::{SignalKind, signal};
+use bellwether_workload::system::Interrupts;
 
 use crate::check::Format;
 use crate::report::{check_writable, progress_bar, shard};
@@ -152,13 +152,6 @@ pub(crate) fn run(args: Args) -> anyhow::Result<ExitCode> {
 
 /// Completes at the first SIGINT, SIGTERM or SIGHUP. From this call on, these signals do not end the process.
 fn until_signal() -> std::io::Result<impl Future<Output = ()>> {
-    let [mut interrupt, mut terminate, mut hang_up] =
-        [signal(SignalKind::interrupt())?, signal(SignalKind::terminate())?, signal(SignalKind::hangup())?];
-    Ok(async move {
-        tokio::select! {
-            _ = interrupt.recv() => {}
-            _ = terminate.recv() => {}
-            _ = hang_up.recv() => {}
-        }
-    })
+    let mut interrupts = Interrupts::listen()?.with_hang_up()?;
+    Ok(async move { interrupts.next().await })
 }

@@ -7,7 +7,7 @@ use std::process::ExitCode;
 
 use anyhow::Context as _;
 use bellwether_suite::verify::{self, Conclusion, Options};
-use tokio::signal::unix::{SignalKind, signal};
+use bellwether_workload::system::Interrupts;
 
 use crate::check::{Format, progress_bar};
 
@@ -68,10 +68,6 @@ pub(crate) fn run(args: Args) -> anyhow::Result<ExitCode> {
 
 /// Waits for SIGINT or SIGTERM.
 async fn signalled() -> std::io::Result<()> {
-    let mut terminate = signal(SignalKind::terminate())?;
-    tokio::select! {
-        _ = tokio::signal::ctrl_c() => {}
-        _ = terminate.recv() => {}
-    }
+    Interrupts::listen()?.next().await;
     Ok(())
 }

@@ -3,7 +3,6 @@
 //! Each cluster serves a control address for the test, so this module lies above the HTTP server.
 
 mod job;
-mod process;
 
 use std::ffi::OsString;
 use std::num::NonZeroUsize;

@@ -8,7 +8,7 @@ pub(crate) mod paths;
 use std::cell::RefCell;
 use std::collections::{BTreeMap, HashMap, HashSet};
 use std::io::Read;
-use std::path::{Component, Path, PathBuf};
+use std::path::{Component, MAIN_SEPARATOR, Path, PathBuf};
 use std::sync::{Arc, LazyLock, mpsc};
 
 use anyhow::{Context as _, anyhow, ensure};
@@ -171,7 +171,7 @@ pub(crate) fn files_in(folder: &Path) -> Vec<PathBuf> {
     paths
 }
 
-/// The path without `.`, and without `..` after a folder.
+/// The path without `.`, without `..` after a folder, and with `/` between its parts on every system.
 pub(crate) fn normalised(path: &Path) -> PathBuf {
     let mut plain = PathBuf::new();
     for part in path.components() {
@@ -181,7 +181,11 @@ pub(crate) fn normalised(path: &Path) -> PathBuf {
             _ => plain.push(part),
         }
     }
-    plain
+    // Windows accepts `/` too, except after the prefix `\\?\`.
+    match plain.to_str().filter(|text| MAIN_SEPARATOR != '/' && !text.starts_with(r"\\?\")) {
+        Some(text) => text.replace(MAIN_SEPARATOR, "/").into(),
+        None => plain,
+    }
 }
 
 fn format_of(path: &Path) -> Option<Format> {

@@ -4,16 +4,22 @@ use std::process::ExitCode;
 use std::sync::Arc;
 use std::sync::atomic::AtomicBool;
 
-use anyhow::Context as _;
+use anyhow::{Context as _, ensure};
 use bellwether_suite::own_cluster::{self, RunDir};
 use bellwether_trace::Rule;
 use bellwether_workload::cluster::ClusterSpec;
+use bellwether_workload::system;
 
 use super::Args;
 use super::outside::{Run, runtime};
 use crate::validate;
 
 pub(super) fn run(args: &Args, stop: Arc<AtomicBool>) -> anyhow::Result<ExitCode> {
+    ensure!(
+        system::CAN_PAUSE,
+        "--level cluster pauses processes, which Windows cannot do. Start `bellwether broker --nodes 3`, and check it \
+         with --bootstrap"
+    );
     let checks = bellwether_suite::checks().into_iter().chain(own_cluster::checks());
     let run = Run::new(args, &Vec::from_iter(checks.map(|check| check.id)), stop)?;
     let dir = RunDir::new(args.out.clone())?;

@@ -10,13 +10,14 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::fs::File;
 use std::io;
 use std::path::{Path, PathBuf};
-use std::process::{Command, ExitStatus, Stdio};
+use std::process::{Command, ExitStatus};
 use std::time::{Duration, Instant};
 
 use bellwether_trace::{IntoMap as _, NodeId};
 
 use crate::launcher::{POLL, Process};
 use crate::ports::Ports;
+use crate::system;
 
 /// The node id of the first controller that is not a broker.
 pub const CONTROLLER: NodeId = 100;
@@ -285,7 +286,7 @@ impl Cluster {
         for (key, value) in &self.spec.config {
             command.args(["-c", &format!("{key}={}", value.replace("{node}", &node.to_string()))]);
         }
-        command.args(&self.spec.arguments).stdin(Stdio::null());
+        system::make_stoppable(command.args(&self.spec.arguments));
         let process = Process::spawn_with_log(&mut command, stderr);
         self.processes.insert(node, process.map_err(|source| io_error("run", &self.spec.program, source))?);
         self.traces.push(trace);
@@ -343,7 +344,7 @@ fn io_error(verb: &str, path: &Path, source: io::Error) -> ClusterError {
     ClusterError::Io { what: format!("cannot {verb} {}", path.display()), source }
 }
 
-#[cfg(test)]
+#[cfg(all(test, target_os = "linux"))]
 mod tests {
     use super::*;
 

@@ -3,8 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs::File;
 use std::io::{self, Read as _, Seek as _};
-use std::os::unix::process::CommandExt as _;
-use std::process::{Child, Command, Stdio};
+use std::process::{Child, Stdio};
 use std::time::{Duration, Instant};
 
 use bellwether_trace::NodeId;
@@ -12,6 +11,7 @@ use bellwether_trace::NodeId;
 use crate::cluster::ClusterError;
 use crate::launcher::POLL;
 use crate::processes::Processes;
+use crate::system;
 
 /// How long a command may take. The start command is exempt: it may keep running as the node's process.
 const TIMEOUT: Duration = Duration::from_secs(120);
@@ -20,7 +20,7 @@ const START: Duration = Duration::from_secs(1);
 /// How many bytes from the end of a command's output an error shows.
 const TAIL: u64 = 1_000;
 
-/// Lines for `sh -c`, in which `{node}` stands for a broker's id.
+/// Lines for `sh -c`, or `cmd /C` on Windows, in which `{node}` stands for a broker's id.
 #[derive(Clone, Debug, Default)]
 #[non_exhaustive]
 pub struct CommandLines {
@@ -66,11 +66,12 @@ impl Commands {
         let line = line.replace("{node}", &node.to_string());
         let spawn = || {
             let output = tempfile::tempfile()?;
-            let mut command = Command::new("sh");
+            let mut command = system::shell(&line);
             // The address comes from the cluster, so it is never pasted into the line.
-            command.arg("-c").arg(&line).env("BELLWETHER_NODE", node.to_string()).env("BELLWETHER_ADDRESS", address);
+            command.env("BELLWETHER_NODE", node.to_string()).env("BELLWETHER_ADDRESS", address);
             // In its own process group, a node that this command starts survives Ctrl-C.
-            command.process_group(0).stdin(Stdio::null()).stdout(output.try_clone()?).stderr(output.try_clone()?);
+            system::detach(&mut command).stdin(Stdio::null());
+            command.stdout(output.try_clone()?).stderr(output.try_clone()?);
             Ok(Running { line: line.clone(), child: command.spawn()?, output })
         };
         spawn().map_err(|source| ClusterError::Io { what: format!("cannot run `{line}`"), source })

@@ -5,13 +5,12 @@
 
 use std::fs::File;
 use std::io::{self, BufRead, BufReader};
-use std::os::unix::fs::FileExt;
 use std::process::{Child, Command, ExitStatus, Stdio};
 use std::sync::mpsc::{self, Receiver, RecvTimeoutError};
 use std::sync::{Mutex, PoisonError};
 use std::time::{Duration, Instant};
 
-use rustix::process::{Pid, Signal, WaitId, WaitIdOptions, kill_process, waitid};
+use crate::system;
 
 /// The pause between two polls of a process.
 pub(crate) const POLL: Duration = Duration::from_millis(2);
@@ -114,10 +113,8 @@ impl Process {
 
     /// All that the process has written to standard error so far.
     pub fn stderr(&self) -> String {
-        // The process shares the file's position, so reading must not move it.
-        let mut bytes = vec![0; self.stderr.metadata().map_or(0, |file| file.len() as usize)];
-        match self.stderr.read_exact_at(&mut bytes, 0) {
-            Ok(()) => String::from_utf8_lossy(&bytes).into_owned(),
+        match system::read_output(&self.stderr) {
+            Ok(bytes) => String::from_utf8_lossy(&bytes).into_owned(),
             Err(error) => format!("cannot read the standard error: {error}"),
         }
     }
@@ -153,9 +150,9 @@ impl Process {
         }
     }
 
-    /// Sends SIGTERM and does not wait.
+    /// Sends SIGTERM and does not wait. On Windows, it closes standard input instead, which must be a pipe.
     pub fn terminate(&mut self) -> io::Result<()> {
-        self.signal(Signal::TERM)
+        self.signal(system::terminate)
     }
 
     /// Sends SIGTERM and waits like [`Process::wait`].
@@ -171,26 +168,22 @@ impl Process {
         let _ = self.child.wait();
     }
 
-    /// Sends SIGSTOP: the process stays alive but does nothing until [`Process::resume`].
+    /// Sends SIGSTOP: the process stays alive but does nothing until [`Process::resume`]. Fails on Windows.
     pub fn pause(&mut self) -> io::Result<()> {
-        self.signal(Signal::STOP)?;
-        // The process's threads keep running until one of them has taken the signal, so wait until it has stopped.
-        let options = WaitIdOptions::STOPPED | WaitIdOptions::EXITED | WaitIdOptions::NOWAIT;
-        waitid(WaitId::Pid(Pid::from_child(&self.child)), options)?;
-        Ok(())
+        self.signal(system::pause)
     }
 
     /// Sends SIGCONT.
     pub fn resume(&mut self) -> io::Result<()> {
-        self.signal(Signal::CONT)
+        self.signal(system::resume)
     }
 
-    fn signal(&mut self, signal: Signal) -> io::Result<()> {
+    fn signal(&mut self, send: fn(&mut Child) -> io::Result<()>) -> io::Result<()> {
         // Once its status has been collected, the id may belong to another process.
         if let Some(status) = self.child.try_wait()? {
             return Err(io::Error::other(format!("it exited ({status})")));
         }
-        Ok(kill_process(Pid::from_child(&self.child), signal)?)
+        send(&mut self.child)
     }
 }
 
@@ -207,7 +200,7 @@ fn is_ready_line(line: &str) -> bool {
     line.starts_with("ready ")
 }
 
-#[cfg(test)]
+#[cfg(all(test, unix))]
 mod tests {
     use super::*;
 

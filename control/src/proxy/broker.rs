@@ -7,6 +7,7 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use std::task::Poll;
 
 use bellwether_broker::HostPort;
+use bellwether_env::ports::{self, Reserved, bind};
 use bellwether_trace::NodeId;
 use parking_lot::Mutex;
 use tokio::net::{TcpListener, TcpSocket, TcpStream};
@@ -27,6 +28,8 @@ pub(super) struct Broker {
     pub(super) alive: AtomicBool,
     local: SocketAddr,
     port: Mutex<Port>,
+    /// Keeps a port that the user has left to us.
+    _reserved: Option<Reserved>,
     faults: watch::Sender<Vec<NodeFault>>,
     /// Notified when the port closes.
     closed: watch::Sender<()>,
@@ -40,9 +43,10 @@ enum Port {
 
 impl Broker {
     /// Listens at `local`, which clients know as `host`, for the broker behind `upstream`.
-    pub(super) fn open(id: NodeId, upstream: Upstream, local: SocketAddr, host: &str) -> Result<Broker, Error> {
+    pub(super) fn open(id: NodeId, upstream: Upstream, mut local: SocketAddr, host: &str) -> Result<Broker, Error> {
+        let reserved = (local.port() == 0).then(ports::reserve).transpose().map_err(|e| cannot_listen(local, &e))?;
+        reserved.iter().for_each(|reserved| local.set_port(reserved.port));
         let listener = bind(local).and_then(|socket| socket.listen(BACKLOG)).map_err(|e| cannot_listen(local, &e))?;
-        let local = listener.local_addr().map_err(|e| cannot_listen(local, &e))?;
         Ok(Broker {
             id,
             advertised: HostPort { host: host.to_owned(), port: local.port() },
@@ -50,6 +54,7 @@ impl Broker {
             alive: AtomicBool::new(true),
             local,
             port: Mutex::new(Port::Open(listener)),
+            _reserved: reserved,
             faults: watch::Sender::default(),
             closed: watch::Sender::default(),
         })
@@ -72,7 +77,7 @@ impl Broker {
             Port::Open(_) if is_down(&faults) => {
                 // The listener must go before its port can be bound again.
                 *port = Port::Closed(None);
-                *port = Port::Closed(bind(self.local).ok());
+                *port = Port::Closed(ports::hold(self.local));
                 self.closed.send_replace(());
             }
             Port::Closed(socket) if !is_down(&faults) => {
@@ -113,12 +118,6 @@ impl Broker {
 
 pub(super) fn is_down(faults: &[NodeFault]) -> bool {
     faults.contains(&NodeFault::Stop) || faults.contains(&NodeFault::Kill)
-}
-
-fn bind(address: SocketAddr) -> io::Result<TcpSocket> {
-    let socket = if address.is_ipv4() { TcpSocket::new_v4() } else { TcpSocket::new_v6() }?;
-    socket.set_reuseaddr(true)?;
-    socket.bind(address).map(|()| socket)
 }
 
 fn cannot_listen(address: SocketAddr, error: &io::Error) -> Error {

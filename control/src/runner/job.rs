@@ -8,12 +8,12 @@ use std::sync::Arc;
 use std::time::{Duration, Instant};
 
 use anyhow::Context as _;
+use bellwether_workload::system::{self, Group};
 use parking_lot::Mutex;
 use tokio::net::TcpListener;
 use tokio::task::JoinSet;
 
 use super::Setup;
-use super::process::Group;
 use crate::local::Local;
 use crate::requests::Requests;
 use crate::service::ControlService;
@@ -107,13 +107,14 @@ impl Job {
         Ok(Ended { job: self, trial, failure, output, took, observed })
     }
 
-    fn spawn(&self, command: &mut Command, folder: &Path, output: &File) -> anyhow::Result<Group> {
+    fn spawn(&self, mut command: Command, folder: &Path, output: &File) -> anyhow::Result<Group> {
         command
             .envs(self.variables.clone())
             .env("BELLWETHER_DIR", folder)
             .stdout(output.try_clone()?)
             .stderr(output.try_clone()?);
-        Group::start(command).with_context(|| format!("cannot run {}", command.get_program().display()))
+        let failure = format!("cannot run {}", command.get_program().display());
+        Group::start(command).context(failure)
     }
 
     /// Runs the test to its end, and keeps the application running meanwhile. Returns why the test failed.
@@ -125,23 +126,23 @@ impl Job {
         limit: Duration,
     ) -> anyhow::Result<Option<String>> {
         let (program, arguments) = self.setup.test.split_first().context("there is no test")?;
-        let (test, began, mut failures) =
-            (self.spawn(Command::new(program).args(arguments), folder, &outputs.test)?, Instant::now(), 0);
+        let mut command = system::program(program);
+        command.args(arguments);
+        let (mut test, began, mut failures) = (self.spawn(command, folder, &outputs.test)?, Instant::now(), 0);
         while !test.has_ended() {
             if began.elapsed() > limit {
                 return Ok(Some(format!("the test did not end within {:.1} s", limit.as_secs_f64())));
             }
             if let Some(line) = &self.setup.app {
                 let app = &mut *app.lock();
+                let has_ended = if let App::Running(process) = app { process.has_ended() } else { false };
                 *app = match std::mem::take(app) {
-                    App::Due => {
-                        App::Running(self.spawn(Command::new("sh").arg("-c").arg(line), folder, &outputs.app)?)
-                    }
+                    App::Due => App::Running(self.spawn(system::shell(line), folder, &outputs.app)?),
                     App::Killed => {
                         run.note("the application is killed, and starts again");
                         App::Due
                     }
-                    App::Running(process) if process.has_ended() => {
+                    App::Running(process) if has_ended => {
                         let status = process.end()?;
                         failures += u32::from(!status.success());
                         let restarts = !status.success() && failures <= RESTARTS;

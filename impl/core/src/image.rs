@@ -126,6 +126,38 @@ fn metric_name(name: &str) -> Option<String> {
     name.contains(['.', '_']).then(|| name.replace('.', "_"))
 }
 
+/// The name in lower case, if that is another name.
+fn lower_name(name: &str) -> Option<String> {
+    name.contains(|c: char| c.is_ascii_uppercase()).then(|| name.to_ascii_lowercase())
+}
+
+/// Topic names by a form that several of them may share.
+#[derive(Clone, PartialEq, Eq, Debug, Default)]
+struct NamesByForm(BTreeMap<String, BTreeSet<String>>);
+
+impl NamesByForm {
+    fn insert(&mut self, form: Option<String>, name: &str) {
+        if let Some(form) = form {
+            self.0.entry(form).or_default().insert(name.to_owned());
+        }
+    }
+
+    fn remove(&mut self, form: Option<String>, name: &str) {
+        if let Some(form) = form
+            && let Some(names) = self.0.get_mut(&form)
+        {
+            names.remove(name);
+            if names.is_empty() {
+                self.0.remove(&form);
+            }
+        }
+    }
+
+    fn first(&self, form: &str) -> Option<&str> {
+        self.0.get(form)?.first().map(String::as_str)
+    }
+}
+
 /// Whether only the order of the replicas has changed.
 pub(crate) fn only_reordered(state: &PartitionState, before: &PartitionState) -> bool {
     let same = PartitionState { replicas: before.replicas.clone(), ..state.clone() } == *before;
@@ -200,7 +232,9 @@ pub struct MetadataImage {
     topics: BTreeMap<TopicId, Topic>,
     names: BTreeMap<String, TopicId>,
     /// The names that contain '.' or '_', by their form in metrics.
-    metric_names: BTreeMap<String, BTreeSet<String>>,
+    metric_names: NamesByForm,
+    /// The names that contain capitals, by their form in lower case.
+    lower_names: NamesByForm,
     /// Deleted topics, whose remaining data a broker may delete. A topic's absence here proves nothing.
     deleted: BTreeSet<TopicId>,
     /// The names of the most recently deleted topics, each with the next unused producer id at the time of its
@@ -234,7 +268,8 @@ impl MetadataImage {
             statuses: Arc::default(),
             topics: BTreeMap::new(),
             names: BTreeMap::new(),
-            metric_names: BTreeMap::new(),
+            metric_names: NamesByForm::default(),
+            lower_names: NamesByForm::default(),
             deleted: BTreeSet::new(),
             deleted_names: BTreeMap::new(),
             configs: BTreeMap::new(),
@@ -321,7 +356,13 @@ impl MetadataImage {
     /// The name of a topic that collides with this one in metrics, where '.' becomes '_': "a.b" and "a_b"
     /// (`Topic.hasCollision`).
     pub fn collision(&self, name: &str) -> Option<&str> {
-        self.metric_names.get(&metric_name(name)?)?.first().map(String::as_str)
+        self.metric_names.first(&metric_name(name)?)
+    }
+
+    /// The name of a topic that is this one apart from the case of its letters.
+    pub(crate) fn name_in_any_case(&self, name: &str) -> Option<&str> {
+        let lower = name.to_ascii_lowercase();
+        self.names.get_key_value(&lower).map(|(name, _)| name.as_str()).or_else(|| self.lower_names.first(&lower))
     }
 
     /// Whether a topic with this id was deleted.

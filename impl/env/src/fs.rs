@@ -6,7 +6,6 @@ mod region;
 
 use std::ffi::OsString;
 use std::io::{self, IoSlice, Read, Seek, SeekFrom, Write};
-use std::os::unix::fs::FileExt;
 use std::path::{Path, PathBuf};
 use std::sync::atomic::{AtomicU32, Ordering};
 use std::time::SystemTime;
@@ -19,6 +18,7 @@ pub use region::Region;
 use crate::hosted::{Watched, with_process};
 use crate::sim;
 use crate::spare::opening;
+use crate::system::{self, FileExt as _};
 
 /// An open file or directory.
 #[derive(Debug)]
@@ -29,7 +29,7 @@ type Resizes = AtomicU32;
 
 #[derive(Debug)]
 enum Handle {
-    Real(std::fs::File),
+    Real(system::File),
     // Boxed, to keep a real file small.
     Sim(Box<sim::Opened>),
 }
@@ -100,13 +100,15 @@ impl OpenOptions {
                 self.check()?;
                 disk.open(path, self).map(|opened| File(Handle::Sim(Box::new(opened)), None, Resizes::new(0)))
             }
-            None => {
-                let mut real = std::fs::OpenOptions::new();
-                real.read(self.read).write(self.write).append(self.append);
-                real.truncate(self.truncate).create(self.create).create_new(self.create_new);
-                opening(|| real.open(path)).map(|file| File(Handle::Real(file), None, Resizes::new(0)))
-            }
+            None => opening(|| system::open(path, self)).map(|file| File(Handle::Real(file), None, Resizes::new(0))),
         }
+    }
+
+    pub(crate) fn for_std(&self) -> std::fs::OpenOptions {
+        let mut options = std::fs::OpenOptions::new();
+        options.read(self.read).write(self.write).append(self.append);
+        options.truncate(self.truncate).create(self.create).create_new(self.create_new);
+        options
     }
 
     pub(crate) fn changes(&self) -> bool {
@@ -114,7 +116,7 @@ impl OpenOptions {
     }
 
     /// Rejects the combinations of options that `std` rejects.
-    fn check(&self) -> io::Result<()> {
+    pub(crate) fn check(&self) -> io::Result<()> {
         let makes = self.truncate || self.create || self.create_new;
         let is_wrong = match (self.write, self.append) {
             (_, true) => self.truncate && !self.create_new,
@@ -161,11 +163,7 @@ impl File {
         let mut bytes = Vec::with_capacity(len);
         match &self.0 {
             _ if len == 0 => {}
-            Handle::Real(file) => {
-                rustix::io::retry_on_intr(|| {
-                    rustix::io::pread(file, rustix::buffer::spare_capacity(&mut bytes), from)
-                })?;
-            }
+            Handle::Real(file) => system::read_into_spare(file, &mut bytes, from)?,
             Handle::Sim(file) => file.read_onto(&mut bytes, len, from)?,
         }
         let read = bytes.len().min(len);
@@ -199,15 +197,15 @@ impl File {
 
     /// Flushes the file to disk.
     pub fn sync_all(&self) -> io::Result<()> {
-        self.sync(std::fs::File::sync_all)
+        self.sync(system::File::sync_all)
     }
 
     /// Flushes its data to disk, and only the metadata that is needed to read it.
     pub fn sync_data(&self) -> io::Result<()> {
-        self.sync(std::fs::File::sync_data)
+        self.sync(system::File::sync_data)
     }
 
-    fn sync(&self, real: fn(&std::fs::File) -> io::Result<()>) -> io::Result<()> {
+    fn sync(&self, real: fn(&system::File) -> io::Result<()>) -> io::Result<()> {
         let sync = || match &self.0 {
             Handle::Real(file) => real(file),
             Handle::Sim(file) => file.sync(),
@@ -488,11 +486,12 @@ pub fn create_dir_all(path: impl AsRef<Path>) -> io::Result<()> {
     }
 }
 
-/// Renames a file or a directory. If the new name exists, it is replaced atomically.
+/// Renames a file or a directory. If the new name exists, it is replaced atomically. On Windows, the entries of a
+/// directory with open files move one by one, in the order of their names.
 pub fn rename(from: impl AsRef<Path>, to: impl AsRef<Path>) -> io::Result<()> {
     match sim::disk() {
         Some(disk) => disk.rename(from.as_ref(), to.as_ref()),
-        None => std::fs::rename(&from, &to),
+        None => system::rename(from.as_ref(), to.as_ref()),
     }
     .inspect(|()| moved(from.as_ref(), Some(to.as_ref())))
 }
@@ -560,10 +559,8 @@ pub struct Volume {
 
 /// The file system that a path is on.
 pub fn volume(path: impl AsRef<Path>) -> io::Result<Volume> {
-    if let Some(disk) = sim::disk() {
-        return disk.volume(path.as_ref());
+    match sim::disk() {
+        Some(disk) => disk.volume(path.as_ref()),
+        None => system::volume(path.as_ref()),
     }
-    let volume = rustix::fs::statvfs(path.as_ref())?;
-    let bytes = |blocks: u64| blocks.saturating_mul(volume.f_frsize);
-    Ok(Volume { total: bytes(volume.f_blocks), available: bytes(volume.f_bavail) })
 }

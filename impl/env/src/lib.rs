@@ -7,6 +7,8 @@
 //! - In a [`sim::World`], the clock, the network and the disks are simulated, and the same seed gives the same run.
 //! - In a [`hosted::Process`], the sockets are real, so real clients can connect, but a test can inject faults.
 //!
+//! The real side behaves alike on Linux, macOS and Windows. The private module `system` holds the calls that differ.
+//!
 //! The crate knows nothing about Kafka. The caller decides what runs on each host, and which faults happen when.
 //!
 //! **Architecture Invariant:** no other crate of the broker reads a clock, opens a socket or a file, starts a task or a
@@ -47,11 +49,14 @@ pub mod hosted;
 pub mod memory;
 pub mod net;
 #[doc(hidden)]
+pub mod ports;
+#[doc(hidden)]
 pub mod process;
 pub mod random;
 mod released;
 pub mod sim;
 pub mod spare;
+mod system;
 pub mod task;
 pub mod time;
 

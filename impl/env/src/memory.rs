@@ -10,11 +10,11 @@ use std::sync::atomic::{AtomicU64, Ordering};
 use std::sync::{Arc, OnceLock};
 
 use parking_lot::Mutex;
-use rustix::process::{Resource, getrlimit};
 
 use crate::hosted::with_process;
 use crate::sim::World;
 use crate::spare::with_spare_fd;
+use crate::system;
 
 static HELD: AtomicU64 = AtomicU64::new(0);
 
@@ -32,29 +32,17 @@ pub struct Capacity {
 pub fn capacity() -> Option<Capacity> {
     static CAPACITY: OnceLock<Capacity> = OnceLock::new();
     let read = |path: &std::path::Path| with_spare_fd(|| std::fs::read_to_string(path)).ok();
-    let look = || {
-        let machine = read("/proc/meminfo".as_ref()).and_then(|text| total_memory(&text));
-        Capacity {
-            resident: machine.into_iter().chain(cgroup::limit(&read)).min(),
-            address_space: [Resource::As, Resource::Data].into_iter().filter_map(|r| getrlimit(r).current).min(),
-        }
+    let look = || Capacity {
+        resident: system::memory::of_machine().into_iter().chain(cgroup::limit(&read)).min(),
+        address_space: system::address_space_limit(),
     };
     (!World::is_here()).then(|| *CAPACITY.get_or_init(look))
 }
 
-/// The resident memory of this process in bytes. `None` except on Linux.
+/// The resident memory of this process in bytes.
 #[doc(hidden)]
 pub fn resident() -> Option<u64> {
-    bytes_of("VmRSS:", &std::fs::read_to_string("/proc/self/status").ok()?)
-}
-
-fn total_memory(meminfo: &str) -> Option<u64> {
-    bytes_of("MemTotal:", meminfo)
-}
-
-fn bytes_of(name: &str, text: &str) -> Option<u64> {
-    let line = text.lines().find_map(|line| line.strip_prefix(name))?;
-    line.trim().strip_suffix(" kB")?.parse::<u64>().ok()?.checked_mul(1024)
+    system::memory::resident()
 }
 
 /// Whether this thread's files are on a [disk in memory](crate::hosted::Disk::in_memory).
@@ -144,16 +132,5 @@ impl Held {
 impl Drop for Held {
     fn drop(&mut self) {
         self.set(0);
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn the_memory_of_the_machine_is_read_in_bytes() {
-        assert_eq!(total_memory("MemTotal:        2048 kB\nMemFree:   1 kB\n"), Some(2 << 20));
-        assert_eq!(total_memory("MemFree:   1 kB\n"), None);
     }
 }

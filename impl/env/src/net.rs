@@ -180,7 +180,7 @@ const BACKLOG: u32 = 1024;
 pub(crate) fn bind_both(port: u16) -> io::Result<tokio::net::TcpSocket> {
     let socket = tokio::net::TcpSocket::new_v6()?;
     rustix::net::sockopt::set_ipv6_v6only(&socket, false)?;
-    socket.set_reuseaddr(true)?;
+    socket.set_reuseaddr(crate::system::NEEDS_REUSEADDR)?;
     socket.bind((Ipv6Addr::UNSPECIFIED, port).into())?;
     Ok(socket)
 }

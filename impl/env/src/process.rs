@@ -1,4 +1,4 @@
-//! What a node's configuration may refer to outside the node: environment variables, the host name and paths.
+//! What a node's configuration may refer to outside the node: environment variables, host name, user and paths.
 
 use std::io;
 use std::path::{Path, PathBuf};
@@ -24,7 +24,12 @@ pub fn host_name() -> String {
     if World::is_here() {
         return sim::process().host.name();
     }
-    rustix::system::uname().nodename().to_string_lossy().into_owned()
+    dns_lookup::get_hostname().unwrap_or_default()
+}
+
+/// The id of the user that this process runs as. Windows and a simulation have none.
+pub fn user_id() -> Option<u32> {
+    crate::system::user_id().filter(|_| !World::is_here())
 }
 
 /// Resolves the symbolic links in an existing path. A simulation has no links.

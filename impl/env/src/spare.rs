@@ -5,15 +5,12 @@
 use std::cell::Cell;
 use std::fs::File;
 use std::io;
-use std::os::fd::AsRawFd;
 
 use parking_lot::RwLock;
-use rustix::io::Errno;
-use rustix::process::{Resource, getrlimit};
 
 use crate::sim;
+use crate::system::{self, Errno, NULL_DEVICE};
 
-const PLACEHOLDER: &str = "/dev/null";
 /// How many descriptors logs leave free for connections, but at most an eighth of the limit.
 const FOR_CONNECTIONS: u64 = 64;
 
@@ -58,7 +55,19 @@ pub fn with_spare_fd<T>(what: impl Fn() -> io::Result<T>) -> io::Result<T> {
 
 /// Whether the process or the system has no descriptor left.
 pub fn is_exhausted(error: &io::Error) -> bool {
-    matches!(Errno::from_io_error(error), Some(Errno::MFILE | Errno::NFILE))
+    system::is_out_of_descriptors(error)
+}
+
+/// How many descriptors this process may have, if there is a limit.
+#[doc(hidden)]
+pub fn limit() -> Option<u64> {
+    system::descriptor_limit()
+}
+
+/// Raises [`limit`] as far as the system allows.
+#[doc(hidden)]
+pub fn raise_limit() -> io::Result<()> {
+    system::raise_descriptor_limit()
 }
 
 /// Fails with EMFILE if only the last few descriptors are left. Logs leave those to connections, because without a
@@ -67,10 +76,9 @@ pub fn check_room() -> io::Result<()> {
     if sim::disk().is_some() {
         return Ok(());
     }
-    let Some(limit) = getrlimit(Resource::Nofile).current else { return Ok(()) };
-    // The system hands out the lowest free number.
-    match opening(|| File::open(PLACEHOLDER)) {
-        Ok(file) if u64::from(file.as_raw_fd().unsigned_abs()) >= limit - (limit / 8).min(FOR_CONNECTIONS) => {
+    let Some(limit) = limit() else { return Ok(()) };
+    match opening(|| File::open(NULL_DEVICE)) {
+        Ok(file) if system::descriptor_number(&file) >= Some(limit - (limit / 8).min(FOR_CONNECTIONS)) => {
             Err(Errno::MFILE.into())
         }
         Err(error) if is_exhausted(&error) => Err(error),
@@ -85,5 +93,5 @@ pub(crate) fn opening<T>(open: impl FnOnce() -> T) -> T {
 }
 
 fn placeholder() -> Option<File> {
-    File::open(PLACEHOLDER).ok()
+    File::open(NULL_DEVICE).ok()
 }

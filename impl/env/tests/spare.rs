@@ -1,5 +1,7 @@
 //! The spare file descriptor. This test has a process to itself, because it uses up all descriptors.
 
+#![cfg(unix)]
+
 use bellwether_env::fs::File;
 use bellwether_env::spare;
 use rustix::process::{Resource, Rlimit, getrlimit, setrlimit};

@@ -52,7 +52,7 @@ impl LogError {
     /// Whether the process or the system has run out of file descriptors. That is not a disk failure, and a retry may
     /// work.
     pub fn is_out_of_descriptors(&self) -> bool {
-        matches!(self, LogError::Io { source, .. } if is_out_of_descriptors(source))
+        matches!(self, LogError::Io { source, .. } if bellwether_env::spare::is_exhausted(source))
     }
 
     /// Whether the disk works, but a segment contains corrupt bytes.
@@ -70,11 +70,6 @@ impl LogError {
         let path = path.to_owned();
         move |source| LogError::Io { path, source }
     }
-}
-
-/// ENFILE or EMFILE, which have the same numbers on every Unix.
-pub(crate) fn is_out_of_descriptors(error: &io::Error) -> bool {
-    matches!(error.raw_os_error(), Some(23 | 24))
 }
 
 /// Why recovery cut the tail of a log.

@@ -9,10 +9,9 @@ use std::ops::ControlFlow;
 use std::path::{Path, PathBuf};
 
 use bellwether_env::fs::{self, File, OpenOptions};
-use bellwether_env::spare::with_spare_fd;
+use bellwether_env::spare::{is_exhausted, with_spare_fd};
 use bellwether_wire::BatchHeader;
 
-use crate::error::is_out_of_descriptors;
 use crate::segment::is_due;
 
 /// Number of entries that a scan reads at a time.
@@ -237,7 +236,7 @@ impl<E: IndexEntry> Index<E> {
         let open = || OpenOptions::new().read(true).write(true).open(&self.path);
         if self.file.is_none() {
             match open() {
-                Err(e) if !is_out_of_descriptors(&e) => return Err(e),
+                Err(e) if !is_exhausted(&e) => return Err(e),
                 // If no descriptor is free, the file is opened for each write instead.
                 opened => self.file = opened.ok(),
             }

@@ -113,6 +113,7 @@ impl Standby {
             num_partitions: config.num_partitions,
             replication_factor: config.replication_factor,
             rebalance_ms: config.auto_rebalance.then_some(config.rebalance_secs.saturating_mul(1000)),
+            files_ignore_case: node.store.ignores_case(),
         };
         let (mut controller, image) =
             (Controller::new(node.node, config.rules, controller_config), node.image.read().clone());

@@ -6,12 +6,11 @@ use std::sync::Arc;
 use std::sync::atomic::{AtomicUsize, Ordering};
 use std::time::Duration;
 
-use bellwether_env::net;
 use bellwether_env::random::HashMap;
 use bellwether_env::time::{self, Instant};
+use bellwether_env::{net, spare};
 use bellwether_sync::Budget;
 use parking_lot::Mutex;
-use rustix::process::{Resource, Rlimit, getrlimit, setrlimit};
 use tokio::sync::watch;
 
 use super::admission::ListenerQuota;
@@ -92,15 +91,14 @@ static OPEN: AtomicUsize = AtomicUsize::new(0);
 
 /// Raises the file descriptor limit to the maximum, as a JVM does: each log segment and each connection needs one.
 pub fn raise_descriptors() {
-    let limit = getrlimit(Resource::Nofile);
-    if let Err(error) = setrlimit(Resource::Nofile, Rlimit { current: limit.maximum, ..limit }) {
-        tracing::warn!(%error, current = limit.current, "cannot raise the file descriptor limit");
+    if let Err(error) = spare::raise_limit() {
+        tracing::warn!(%error, current = spare::limit(), "cannot raise the file descriptor limit");
     }
 }
 
 /// What to tell the operator when file descriptors run out.
 pub(crate) fn descriptor_advice() -> String {
-    let limit = getrlimit(Resource::Nofile).current.map_or("unlimited".to_owned(), |limit| limit.to_string());
+    let limit = spare::limit().map_or("unlimited".to_owned(), |limit| limit.to_string());
     format!(
         "out of file descriptors (the limit is {limit}): raise the hard limit (ulimit -n), or use fewer connections, \
          partitions or segments"
@@ -109,7 +107,7 @@ pub(crate) fn descriptor_advice() -> String {
 
 /// Maximum number of connections of this process. Leaves a quarter of the file descriptors to logs.
 fn descriptors() -> usize {
-    let most = getrlimit(Resource::Nofile).current.unwrap_or(u64::MAX);
+    let most = spare::limit().unwrap_or(u64::MAX);
     usize::try_from(most - most / 4).unwrap_or(usize::MAX)
 }
 

@@ -123,6 +123,11 @@ impl Store {
         self.data.was_used
     }
 
+    /// Whether the data directory's file system ignores case, as those of macOS and Windows do by default.
+    pub(crate) fn ignores_case(&self) -> bool {
+        self.data.ignores_case
+    }
+
     /// Lets another node use the directories. Nothing may be written afterwards.
     pub(crate) fn unlock(&self) {
         self.metadata.iter().chain([&self.data]).for_each(Directory::unlock);
@@ -234,7 +239,8 @@ impl Store {
         let io = |source| LogError::Io { path: path.clone(), source };
         if fs::exists(&path).map_err(io)? {
             // Recovery has not assigned the folder to this topic id, so it belongs to another topic.
-            return Err(io(io::Error::other("the folder belongs to another topic")));
+            let hint = if self.ignores_case() { ", whose name may differ in case" } else { "" };
+            return Err(io(io::Error::other(format!("the folder belongs to another topic{hint}"))));
         }
         spare::check_room().map_err(|error| io(io::Error::new(error.kind(), descriptor_advice())))?;
         // Write the topic id first. A crash in between then leaves either a folder that the next start removes, or an

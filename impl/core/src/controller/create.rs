@@ -88,7 +88,7 @@ impl Controller {
         if let Err(refused) = check_room(partitions.fold(0, usize::saturating_add)) {
             return self.reply(vec![Err(refused); topics.len()]);
         }
-        let mut ids = BTreeSet::new();
+        let (mut ids, mut planned) = (BTreeSet::new(), BTreeMap::new());
         let (mut records, mut events, mut replies) = (Vec::new(), Vec::new(), Vec::new());
         for topic in topics {
             let plan = if names.get(&topic.name).is_some_and(|n| *n > 1) {
@@ -100,7 +100,7 @@ impl Controller {
             {
                 refuse(ResponseError::UnknownServerError, "The topic id is taken.")
             } else {
-                self.plan(&topic)
+                self.plan(&topic).and_then(|plan| self.check_case(&topic.name, &mut planned).map(|()| plan))
             };
             replies.push(plan.map(|plan| self.write(topic, plan, &mut records, &mut events)));
         }
@@ -135,6 +135,27 @@ impl Controller {
             configs::check(&topic.configs).or_else(|message| refuse(ResponseError::InvalidConfig, message))?;
         let placement = if topic.assignments.is_empty() { self.place(topic)? } else { self.check_assignment(topic)? };
         Ok(Plan { configs, placement })
+    }
+
+    /// Refuses a name that the file system cannot tell from another. `planned` has the earlier topics of the request,
+    /// by their names in lower case.
+    fn check_case(&self, name: &str, planned: &mut BTreeMap<String, String>) -> Result<(), TopicError> {
+        if !self.config.files_ignore_case {
+            return Ok(());
+        }
+        let lower = name.to_ascii_lowercase();
+        let metadata_log = (lower == METADATA_LOG).then_some(METADATA_LOG);
+        if let Some(other) =
+            self.image.name_in_any_case(name).or(planned.get(&lower).map(String::as_str)).or(metadata_log)
+        {
+            let message = format!(
+                "Topic '{name}' differs from topic '{other}' only in case, and the file system of the data directory \
+                 ignores case. Choose another name, or run the broker in memory."
+            );
+            return refuse(ResponseError::InvalidTopicException, message);
+        }
+        planned.insert(lower, name.to_owned());
+        Ok(())
     }
 
     /// The records and events of a topic. The events' offset is filled in when the batch is complete.

@@ -152,6 +152,9 @@ pub struct ControllerConfig {
     /// leader.imbalance.check.interval.seconds, in milliseconds: how often leadership returns to preferred leaders.
     /// None without auto.leader.rebalance.enable.
     pub rebalance_ms: Option<u64>,
+    /// Whether the file system ignores case, so that the logs of `orders` and `Orders` would share their folders.
+    #[doc(hidden)]
+    pub files_ignore_case: bool,
 }
 
 impl Default for ControllerConfig {
@@ -162,6 +165,7 @@ impl Default for ControllerConfig {
             num_partitions: 1,
             replication_factor: 1,
             rebalance_ms: Some(300_000),
+            files_ignore_case: false,
         }
     }
 }

@@ -5,7 +5,9 @@ use std::sync::Arc;
 
 use bellwether_trace::{IntoMap as _, NodeId, TopicId, TopicPartition};
 
-use super::{Broker, MetadataChanges, MetadataImage, ReplayError, Topic, metric_name, only_reordered, set_configs};
+use super::{
+    Broker, MetadataChanges, MetadataImage, ReplayError, Topic, lower_name, metric_name, only_reordered, set_configs,
+};
 use crate::features::ELR;
 use crate::{BrokerStatus, ConfigResource, Feature, MetadataRecord};
 
@@ -107,9 +109,8 @@ impl MetadataImage {
                     return Err(ReplayError::DuplicateTopic(name.clone()));
                 }
                 self.names.insert(name.clone(), *id);
-                if let Some(metric) = metric_name(name) {
-                    self.metric_names.entry(metric).or_default().insert(name.clone());
-                }
+                self.metric_names.insert(metric_name(name), name);
+                self.lower_names.insert(lower_name(name), name);
                 let topic =
                     Topic { name: name.clone(), id: *id, configs: configs.clone(), partitions: BTreeMap::new() };
                 self.topics.insert(*id, topic);
@@ -117,14 +118,8 @@ impl MetadataImage {
             MetadataRecord::RemoveTopic { id } => {
                 let removed = self.topics.remove(id).ok_or(ReplayError::UnknownTopic(*id))?;
                 self.names.remove(&removed.name);
-                if let Some(metric) = metric_name(&removed.name)
-                    && let Some(names) = self.metric_names.get_mut(&metric)
-                {
-                    names.remove(&removed.name);
-                    if names.is_empty() {
-                        self.metric_names.remove(&metric);
-                    }
-                }
+                self.metric_names.remove(metric_name(&removed.name), &removed.name);
+                self.lower_names.remove(lower_name(&removed.name), &removed.name);
                 self.deleted.insert(*id);
                 self.remember_deleted(&removed.name);
                 let tp = |partition: &i32| TopicPartition { topic: *id, partition: *partition };

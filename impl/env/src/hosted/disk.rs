@@ -9,11 +9,11 @@ use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
 use std::time::{Duration, Instant};
 
 use parking_lot::Mutex;
-use rustix::io::Errno;
 
 use super::{ProcessState, with_process};
 use crate::fs::{File, OpenOptions};
 use crate::sim::Mounted;
+use crate::system::Errno;
 
 /// A delayed operation checks this often whether the fault or its process has ended.
 const RECHECK: Duration = Duration::from_millis(10);

@@ -5,15 +5,16 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::io;
-use std::net::{IpAddr, Ipv4Addr, SocketAddr};
+use std::net::{IpAddr, SocketAddr};
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::task::{Context, Poll, Waker};
 
 use parking_lot::Mutex;
-use tokio::net::{TcpSocket, TcpStream};
+use tokio::net::TcpStream;
 
 use super::{Hosts, ProcessState, with_process};
+use crate::ports::{self, Reserved};
 use crate::sim::HostId;
 
 /// One end of a cut.
@@ -144,10 +145,10 @@ impl Drop for Link {
     }
 }
 
-/// The free ports that a host was given, in the order in which its processes ask for them. On Linux, a socket that is
-/// bound but does not listen reserves each port, so that no other program gets it while the host is down.
+/// The free ports that a host was given, in the order in which its processes ask for them. They stay reserved while the
+/// host is down.
 #[derive(Default, Debug)]
-pub(super) struct Ports(Mutex<Vec<(u16, Option<TcpSocket>)>>);
+pub(super) struct Ports(Mutex<Vec<Reserved>>);
 
 /// The port to listen on. On a host, port 0 means the port that its previous process got.
 pub(crate) fn port_for(wanted: u16) -> io::Result<u16> {
@@ -161,16 +162,12 @@ pub(crate) fn port_for(wanted: u16) -> io::Result<u16> {
 impl Ports {
     fn nth(&self, n: usize) -> io::Result<u16> {
         let mut ports = self.0.lock();
-        if let Some((port, _)) = ports.get(n) {
-            return Ok(*port);
+        if let Some(reserved) = ports.get(n) {
+            return Ok(reserved.port);
         }
-        let socket = crate::net::bind_both(0).or_else(|_| {
-            let socket = TcpSocket::new_v4()?;
-            socket.set_reuseaddr(true)?;
-            socket.bind((Ipv4Addr::UNSPECIFIED, 0).into()).map(|()| socket)
-        })?;
-        let port = socket.local_addr()?.port();
-        ports.push((port, cfg!(target_os = "linux").then_some(socket)));
+        let reserved = ports::reserve()?;
+        let port = reserved.port;
+        ports.push(reserved);
         Ok(port)
     }
 }

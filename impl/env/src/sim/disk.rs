@@ -30,10 +30,10 @@ use std::sync::{Arc, Weak};
 use std::time::UNIX_EPOCH;
 
 use parking_lot::{Mutex, MutexGuard};
-use rustix::io::Errno;
 
 use super::{HostId, Process, Rng, World, process};
 use crate::fs::{Metadata, OpenOptions, Volume};
+use crate::system::Errno;
 use content::Content;
 use faults::Faults;
 pub(super) use faults::without_delay;

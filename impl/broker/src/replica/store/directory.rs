@@ -4,7 +4,7 @@ use std::io;
 use std::path::{Path, PathBuf};
 
 use bellwether_env::fs::{self, File, TryLockError};
-use bellwether_env::task;
+use bellwether_env::{process, task};
 use bellwether_trace::NodeId;
 use bellwether_wire::Uuid;
 use parking_lot::Mutex;
@@ -24,6 +24,8 @@ pub(super) struct Directory {
     joining: Mutex<()>,
     /// Whether a process has run on the directory before.
     pub(super) was_used: bool,
+    /// Whether its file system ignores case.
+    pub(super) ignores_case: bool,
     lock: Mutex<Option<File>>,
 }
 
@@ -36,10 +38,11 @@ impl Directory {
                 meta: Mutex::new(text::Meta::new(node)),
                 joining: Mutex::default(),
                 was_used: false,
+                ignores_case: false,
                 lock: Mutex::default(),
             });
         };
-        let io = |e| StartError::DataDir(dir.clone(), e);
+        let io = |e| StartError::DataDir(dir.clone(), with_repair(e, dir));
         fs::create_dir_all(dir).map_err(io)?;
         let was_used = fs::exists(dir.join(LOCK)).map_err(io)?;
         if !was_used {
@@ -52,7 +55,8 @@ impl Directory {
             TryLockError::Error(e) => io(e),
         })?;
         let meta = Mutex::new(text::read_meta(&dir.join(META), node)?);
-        Ok(Directory { path, meta, joining: Mutex::default(), was_used, lock: Mutex::new(Some(lock)) })
+        let ignores_case = fs::exists(dir.join(LOCK.to_ascii_uppercase())).map_err(io)?;
+        Ok(Directory { path, meta, joining: Mutex::default(), was_used, ignores_case, lock: Mutex::new(Some(lock)) })
     }
 
     pub(super) fn unlock(&self) {
@@ -116,4 +120,22 @@ impl Directory {
         }
         Ok(())
     }
+}
+
+/// Adds the repair to the error of a directory that cannot be written.
+fn with_repair(error: io::Error, dir: &Path) -> io::Error {
+    let repair = match (error.kind(), process::user_id()) {
+        (io::ErrorKind::PermissionDenied, Some(user)) => format!(
+            "User {user} must be able to write to it. Create it if it is missing, and run `chown -R {user} {}` as root; \
+             for a container's bind mount, run that on the host's directory. Or run the broker as the directory's owner, \
+             for example with `docker run --user`",
+            dir.display()
+        ),
+        (io::ErrorKind::PermissionDenied, None) => "Allow your user to write to it, or choose another directory".into(),
+        (io::ErrorKind::ReadOnlyFilesystem, _) => {
+            "Choose another directory, or in a container mount a writable volume there".into()
+        }
+        _ => return error,
+    };
+    io::Error::new(error.kind(), format!("{error}. {repair}"))
 }

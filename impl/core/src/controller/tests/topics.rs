@@ -76,6 +76,25 @@ fn names_that_are_equal_or_differ_only_in_dots_and_underscores_collide() {
 }
 
 #[test]
+fn names_that_differ_only_in_case_collide_if_the_file_system_ignores_case() {
+    for files_ignore_case in [false, true] {
+        let config = ControllerConfig { files_ignore_case, ..ControllerConfig::default() };
+        let (mut fixture, mut ids) = (Fixture::with_config(Rules::all(), 1, config), (100..).map(TopicId));
+        let mut refused = |fixture: &mut Fixture, names: &[&str]| -> Vec<bool> {
+            let topics = names.iter().zip(&mut ids).map(|(name, id)| CreateTopic { id, ..topic(name) }).collect();
+            let is_refused = |error: TopicError| error.message.contains("only in case");
+            create(fixture, topics).into_iter().map(|reply| reply.is_err_and(is_refused)).collect()
+        };
+        assert_eq!(refused(&mut fixture, &["Orders", "bills", "BILLS"]), [false, false, files_ignore_case]);
+        for name in ["orders", "ORDERS", "Bills", "__Cluster_Metadata"] {
+            assert_eq!(refused(&mut fixture, &[name]), [files_ignore_case], "{name}");
+        }
+        let _ = fixture.run(|c, _| c.delete_topic(TopicId(100)));
+        assert_eq!(refused(&mut fixture, &["oRDERS"]), [false], "the other topic was deleted");
+    }
+}
+
+#[test]
 fn duplicate_names_in_a_request_are_refused_and_the_others_created() {
     let mut fixture = Fixture::with_brokers(Rules::all(), 1);
     let topics = (1..).zip(["a", "b", "a"]).map(|(id, name)| CreateTopic { id: TopicId(id), ..topic(name) });

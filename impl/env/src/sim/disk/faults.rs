@@ -5,10 +5,10 @@ use std::io;
 use std::path::Path;
 use std::time::Duration;
 
-use rustix::io::Errno;
 use tokio::time::Instant;
 
 use crate::sim::{HostId, World};
+use crate::system::Errno;
 
 thread_local! {
     /// While blocking work runs as if on its own thread: the disk delay that it has accrued.

@@ -8,12 +8,12 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use parking_lot::Mutex;
-use rustix::io::Errno;
 
 use super::Lock;
 use super::content::Content;
 use super::journal::Reached;
 use crate::sim::Rng;
+use crate::system::Errno;
 
 /// Maximum length of a file name, in bytes.
 const LONGEST_NAME: usize = 255;

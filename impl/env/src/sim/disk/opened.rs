@@ -5,12 +5,12 @@ use std::path::{Path, PathBuf};
 use std::sync::{Arc, OnceLock};
 
 use parking_lot::{Mutex, MutexGuard};
-use rustix::io::Errno;
 
 use super::content::Content;
 use super::folder::Node;
 use super::{Lock, Mounted, State, metadata};
 use crate::fs::{Metadata, OpenOptions};
+use crate::system::Errno;
 
 /// A file or a directory that a process has open.
 #[derive(Debug)]

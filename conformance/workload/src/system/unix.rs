@@ -1,0 +1,132 @@
+//! Processes on Linux and macOS.
+
+use std::ffi::OsStr;
+use std::fs::File;
+use std::io;
+use std::os::unix::fs::FileExt as _;
+use std::os::unix::process::CommandExt as _;
+use std::process::{Child, Command, ExitStatus, Stdio};
+use std::task::Poll;
+
+use rustix::process::{Pid, Signal, WaitId, WaitIdOptions, kill_process, kill_process_group, waitid};
+use tokio::signal::unix::{SignalKind, signal};
+
+/// Whether a process can be paused.
+pub const CAN_PAUSE: bool = true;
+
+/// Runs the program's main function. The main thread has a stack of 8 MiB.
+pub fn run_main<T: Send>(main: impl FnOnce() -> T + Send) -> T {
+    main()
+}
+
+/// The command that runs a line in the system's shell.
+pub fn shell(line: &str) -> Command {
+    let mut command = Command::new("sh");
+    command.arg("-c").arg(line);
+    command
+}
+
+/// The command for a program that the user has named, found as the system's shell would find it.
+pub fn program(name: impl AsRef<OsStr>) -> Command {
+    Command::new(name)
+}
+
+/// Keeps Ctrl-C at the terminal from reaching the command.
+pub(crate) fn detach(command: &mut Command) -> &mut Command {
+    command.process_group(0)
+}
+
+/// Prepares `bellwether broker` for [`terminate`].
+pub(crate) fn make_stoppable(broker: &mut Command) -> &mut Command {
+    broker.stdin(Stdio::null())
+}
+
+/// Asks a process to stop.
+pub(crate) fn terminate(child: &mut Child) -> io::Result<()> {
+    Ok(kill_process(Pid::from_child(child), Signal::TERM)?)
+}
+
+pub(crate) fn pause(child: &mut Child) -> io::Result<()> {
+    kill_process(Pid::from_child(child), Signal::STOP)?;
+    // The process's threads keep running until one of them has taken the signal, so wait until it has stopped.
+    let options = WaitIdOptions::STOPPED | WaitIdOptions::EXITED | WaitIdOptions::NOWAIT;
+    waitid(WaitId::Pid(Pid::from_child(child)), options)?;
+    Ok(())
+}
+
+pub(crate) fn resume(child: &mut Child) -> io::Result<()> {
+    Ok(kill_process(Pid::from_child(child), Signal::CONT)?)
+}
+
+/// Reads the file that a process writes its output to. The process shares the file's position, which must not move.
+pub(crate) fn read_output(file: &File) -> io::Result<Vec<u8>> {
+    let mut bytes = vec![0; file.metadata()?.len() as usize];
+    file.read_exact_at(&mut bytes, 0).map(|()| bytes)
+}
+
+/// The requests to stop this process. Once they are listened for, they do not end it by themselves.
+#[derive(Debug)]
+pub struct Interrupts(Vec<tokio::signal::unix::Signal>);
+
+impl Interrupts {
+    /// Listens for SIGINT and SIGTERM.
+    pub fn listen() -> io::Result<Interrupts> {
+        Ok(Interrupts(vec![signal(SignalKind::interrupt())?, signal(SignalKind::terminate())?]))
+    }
+
+    /// Also listens for the closing of the terminal.
+    pub fn with_hang_up(mut self) -> io::Result<Interrupts> {
+        self.0.push(signal(SignalKind::hangup())?);
+        Ok(self)
+    }
+
+    /// Waits for the next request.
+    pub async fn next(&mut self) {
+        std::future::poll_fn(|context| match self.0.iter_mut().any(|signal| signal.poll_recv(context).is_ready()) {
+            true => Poll::Ready(()),
+            false => Poll::Pending,
+        })
+        .await;
+    }
+}
+
+/// A process together with all processes that it starts. Dropping it kills them.
+#[derive(Debug)]
+pub struct Group(Child);
+
+impl Group {
+    /// Starts the command, without standard input.
+    pub fn start(mut command: Command) -> io::Result<Group> {
+        detach(&mut command).stdin(Stdio::null()).spawn().map(Group)
+    }
+
+    /// Whether the first process has ended.
+    pub fn has_ended(&mut self) -> bool {
+        !matches!(self.peek(), Ok(false))
+    }
+
+    /// Kills what is left of the group, and returns how its first process ended.
+    pub fn end(mut self) -> io::Result<ExitStatus> {
+        self.kill()
+    }
+
+    /// Whether the process has ended. It is not reaped, so the system cannot give its id to another group. Fails once
+    /// it has been reaped.
+    fn peek(&self) -> io::Result<bool> {
+        let options = WaitIdOptions::EXITED | WaitIdOptions::NOHANG | WaitIdOptions::NOWAIT;
+        Ok(waitid(WaitId::Pid(Pid::from_child(&self.0)), options)?.is_some())
+    }
+
+    fn kill(&mut self) -> io::Result<ExitStatus> {
+        if self.peek().is_ok() {
+            let _ = kill_process_group(Pid::from_child(&self.0), Signal::KILL);
+        }
+        self.0.wait()
+    }
+}
+
+impl Drop for Group {
+    fn drop(&mut self) {
+        let _ = self.kill();
+    }
+}

@@ -1,0 +1,93 @@
+//! Keeps a port from other programs while nothing listens on it, so that a node that was killed gets it back.
+//!
+//! On Linux, a socket that is bound but does not listen does that. On other systems the port is chosen below the
+//! ephemeral range instead, where neither an outgoing connection nor a listener on port 0 can take it. The UDP port
+//! with the same number is then bound as a lock, which every program that uses this module sees, and which the system
+//! releases when its holder exits.
+
+use std::io;
+use std::net::{Ipv4Addr, SocketAddr, UdpSocket};
+use std::ops::Range;
+
+use tokio::net::TcpSocket;
+
+use crate::system::{NEEDS_REUSEADDR, SHARES_BOUND_PORTS};
+
+const FIRST: u16 = 10_000;
+
+/// A port that stays reserved until this value is dropped.
+#[derive(Debug)]
+pub struct Reserved {
+    /// The port.
+    pub port: u16,
+    _bound: Option<TcpSocket>,
+    _locks: Vec<UdpSocket>,
+}
+
+/// Reserves any free port.
+pub fn reserve() -> io::Result<Reserved> {
+    if !SHARES_BOUND_PORTS {
+        let (ports, locks) = lock_adjacent(below_ephemeral(), 1).ok_or(io::ErrorKind::AddrNotAvailable)?;
+        return Ok(Reserved { port: ports.start, _bound: None, _locks: locks });
+    }
+    let socket = crate::net::bind_both(0).or_else(|_| bind((Ipv4Addr::UNSPECIFIED, 0).into()))?;
+    Ok(Reserved { port: socket.local_addr()?.port(), _bound: Some(socket), _locks: Vec::new() })
+}
+
+/// Keeps the port of a listener that has just been closed, if the system can. Connections to it are refused.
+pub fn hold(address: SocketAddr) -> Option<TcpSocket> {
+    SHARES_BOUND_PORTS.then(|| bind(address).ok()).flatten()
+}
+
+/// Binds a socket. Connections that an earlier listener has left do not prevent that, but a listener does.
+pub fn bind(address: SocketAddr) -> io::Result<TcpSocket> {
+    let socket = if address.is_ipv4() { TcpSocket::new_v4() } else { TcpSocket::new_v6() }?;
+    socket.set_reuseaddr(NEEDS_REUSEADDR)?;
+    socket.bind(address).map(|()| socket)
+}
+
+/// The ports that the system never picks by itself. The ephemeral ports of macOS and Windows start at 49,152.
+pub fn below_ephemeral() -> Range<u16> {
+    let range = std::fs::read_to_string("/proc/sys/net/ipv4/ip_local_port_range").unwrap_or_default();
+    FIRST..range.split_whitespace().next().and_then(|first| first.parse().ok()).unwrap_or(32_768)
+}
+
+/// Finds adjacent ports that are free on 127.0.0.1, and returns them with their locks.
+pub fn lock_adjacent(searched: Range<u16>, count: usize) -> Option<(Range<u16>, Vec<UdpSocket>)> {
+    let starts = (searched.len() + 1).saturating_sub(count);
+    // Start at a random port, so that a port that was just released is rarely reused: an old client may still
+    // connect to it.
+    let offset = uuid::Uuid::new_v4().as_u128() as u32 as usize;
+    (0..starts).map(|i| searched.start + ((offset + i) % starts) as u16).find_map(|first| {
+        let numbers = first..first + count as u16;
+        Some((numbers.clone(), numbers.map(lock).collect::<Option<_>>()?))
+    })
+}
+
+/// Locks a port, unless it is locked or in use.
+fn lock(port: u16) -> Option<UdpSocket> {
+    let address = (Ipv4Addr::LOCALHOST, port);
+    let lock = UdpSocket::bind(address).ok()?;
+    // The probe never listens: a child that another thread is starting holds a copy of it for a moment, and a listening
+    // copy would keep the node from binding.
+    bind(address.into()).ok().map(|_| lock)
+}
+
+#[cfg(test)]
+mod tests {
+    use std::net::{TcpListener, TcpStream};
+
+    use super::*;
+
+    #[test]
+    fn a_reserved_port_refuses_connections_and_has_one_listener_at_a_time() {
+        let reserved = reserve().unwrap();
+        let address = SocketAddr::from((Ipv4Addr::LOCALHOST, reserved.port));
+        for _ in 0..2 {
+            assert_eq!(TcpStream::connect(address).unwrap_err().kind(), io::ErrorKind::ConnectionRefused);
+            let _listener = TcpListener::bind(address).unwrap();
+            assert_eq!(bind(address).unwrap_err().kind(), io::ErrorKind::AddrInUse);
+            TcpStream::connect(address).unwrap();
+        }
+    }
+}
