@@ -13,7 +13,7 @@ pub(crate) fn report(files: &[(&str, &str)], options: &Options) -> Report {
         std::fs::write(path, text).unwrap();
     }
     let mut report = report::lint(&[folder.path().to_owned()], options).unwrap();
-    let prefix = format!("{}/", folder.path().display());
+    let prefix = format!("{}/", crate::repository::normalised(folder.path()).display());
     let places = report.findings.iter_mut().map(|finding| &mut finding.place);
     for place in places.chain(report.unread.iter_mut().map(|unread| &mut unread.place)) {
         *place = Place { file: place.file.trim_start_matches(&prefix).into(), line: place.line };

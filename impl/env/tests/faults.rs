@@ -9,7 +9,7 @@ use bellwether_env::sim::{HostId, Latency, World};
 use bellwether_env::{task, time};
 
 const HOST: HostId = HostId(1);
-const EIO: Option<i32> = Some(5);
+const EIO: Option<i32> = Some(if cfg!(windows) { 1117 } else { 5 });
 
 fn world<T>(test: impl AsyncFnOnce(Arc<World>) -> T) -> T {
     World::run(1, Latency { at_once: 1000, most_ms: 0 }, |world| async { test(world).await })

@@ -1,4 +1,7 @@
 //! Compares the simulated disk with a real one: the same random operations on both must give the same results.
+//! That includes the codes of errors, which are those of POSIX.
+
+#![cfg(unix)]
 
 use std::fmt::{Debug, Write as _};
 use std::io::{IoSlice, Read, Seek, SeekFrom, Write};

@@ -40,7 +40,7 @@ pub(crate) fn is_out_of_descriptors(error: &io::Error) -> bool {
 }
 
 /// The number of a descriptor. The system hands out the lowest free one.
-pub(crate) fn descriptor_number(file: &std::fs::File) -> Option<u64> {
+pub(crate) fn descriptor_number(file: &File) -> Option<u64> {
     Some(file.as_raw_fd().unsigned_abs().into())
 }
 

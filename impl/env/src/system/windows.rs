@@ -257,6 +257,23 @@ mod tests {
     use super::*;
 
     #[test]
+    fn files_are_appended_to_truncated_read_and_flushed_as_in_posix() {
+        let root = tempfile::tempdir().unwrap();
+        let path = root.path().join("file");
+        let file = open(&path, OpenOptions::new().read(true).append(true).create(true)).unwrap();
+        (&file).write_all(b"one two").unwrap();
+        file.set_len(4).unwrap();
+        (&file).rewind().unwrap();
+        (&file).write_all(b"three").unwrap();
+
+        let (reader, mut word) = (open(&path, OpenOptions::new().read(true)).unwrap(), [0; 5]);
+        reader.read_exact_at(&mut word, 4).unwrap();
+        assert_eq!((&word, io::read_to_string(&reader).unwrap().as_str()), (b"three", "one three"));
+        reader.sync_all().unwrap();
+        open(root.path(), OpenOptions::new().read(true)).unwrap().sync_all().unwrap();
+    }
+
+    #[test]
     fn a_directory_moves_with_its_open_files() {
         let root = tempfile::tempdir().unwrap();
         let [from, to] = ["from", "to"].map(|name| root.path().join(name));

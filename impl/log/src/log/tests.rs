@@ -517,6 +517,25 @@ fn a_deleted_log_is_empty_and_its_directory_is_gone() {
     assert_eq!((log.end_offset(), recovery.epochs.len()), (0, 0));
 }
 
+/// Windows moves the files of a deleted log one by one, and a crash can interrupt that.
+#[test]
+fn a_log_opens_after_its_files_were_removed_in_the_order_of_their_names() {
+    for removed in 0.. {
+        let dir = dir();
+        let (mut log, _) = open(&dir);
+        for i in 0..5 {
+            log.append(&batch(1, 30, 0), i, 0).expect("appends");
+        }
+        drop(log);
+        let files = fs::read_dir(dir.path()).expect("a list").map(|file| file.expect("a file").path());
+        let files = Vec::from_iter(files.collect::<BTreeSet<_>>());
+        let Some(files) = files.get(..removed) else { break };
+        files.iter().for_each(|file| fs::remove_file(file).expect("removes"));
+        let first = segments(&dir).first().copied().unwrap_or(5);
+        assert_eq!(offsets(&open(&dir).0), Vec::from_iter((first..5).map(|i| (i, i + 1))), "without {files:?}");
+    }
+}
+
 #[cfg(target_os = "linux")]
 #[test]
 fn a_lazy_read_covers_what_an_ordinary_one_returns() {

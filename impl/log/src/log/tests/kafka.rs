@@ -253,6 +253,7 @@ fn a_flush_job_moves_the_recovery_point_unless_the_log_was_truncated() {
     assert_eq!(log.recovery_point(), 4);
 }
 
+#[cfg(target_os = "linux")]
 #[test]
 #[expect(clippy::disallowed_methods, reason = "only the real disk has blocks")]
 fn reserved_space_is_allocated_on_disk_but_does_not_grow_the_file() {

@@ -1,0 +1,201 @@
+//! `cargo xtask platforms`: builds the binary for other platforms on Linux for x86-64, and tests what can run here.
+//!
+//! The toolchain comes from conda-forge, which has the standard library's source and its builds for other targets.
+
+use std::env;
+use std::fs;
+use std::path::{Path, PathBuf};
+use std::process::Command;
+
+use crate::dist::{self, at};
+use crate::lint::Tools;
+use crate::packages::Run as _;
+use crate::{build, passes};
+
+const USAGE: &str = "\
+usage: cargo xtask platforms [STEP…]
+
+The steps, of which all run by default:
+  macos     clippy for both processors
+  build     build the binaries for Linux on AArch64 and for Windows
+  units     run the tests of the crates that call the system, under qemu and wine
+  binary    test both binaries from outside. The variable TESTS selects tests by name
+  packages  test the five packages under wine";
+
+type Step = fn(&Platforms) -> Result<bool, String>;
+const STEPS: [(&str, Step); 5] = [
+    ("macos", Platforms::check_macos),
+    ("build", Platforms::build),
+    ("units", Platforms::test_units),
+    ("binary", Platforms::test_binaries),
+    ("packages", Platforms::test_packages),
+];
+
+const RUST: &str = "1.94.0";
+const ZIG: [&str; 2] = ["ziglang==0.15.2", "cargo-zigbuild==0.24.1"];
+const AARCH64: &str = "aarch64-unknown-linux-gnu";
+const WINDOWS: &str = "x86_64-pc-windows-gnu";
+const MACOS: [&str; 2] = ["aarch64-apple-darwin", "x86_64-apple-darwin"];
+
+/// Debian's packages, each with a file that shows that it is installed.
+const DEBIAN: [(&str, &str); 5] = [
+    ("gcc-aarch64-linux-gnu", "/usr/bin/aarch64-linux-gnu-gcc"),
+    ("libc6-dev-arm64-cross", "/usr/aarch64-linux-gnu/lib/libc.a"),
+    ("qemu-user-static", "/usr/bin/qemu-aarch64-static"),
+    ("gcc-mingw-w64-x86-64", "/usr/bin/x86_64-w64-mingw32-gcc"),
+    ("wine64", WINE),
+];
+const WINE: &str = "/usr/lib/wine/wine64";
+const QEMU: &str = "qemu-aarch64-static -L /usr/aarch64-linux-gnu";
+
+/// Wine runs a program at full speed, so a quick build will do.
+const UNOPTIMISED: [&str; 4] = [
+    "--config",
+    "profile.dev.package.\"*\".opt-level=0",
+    "--config",
+    "profile.dev.package.bellwether-model.opt-level=1",
+];
+
+struct Platforms {
+    root: PathBuf,
+    folder: PathBuf,
+    /// The folder of Cargo and rustc.
+    rust: PathBuf,
+    /// A Python environment with zig, which compiles the dependencies' C code for macOS.
+    zig: PathBuf,
+}
+
+/// False means that a step failed.
+pub(crate) fn platforms(root: &Path, wanted: &[&str]) -> Result<bool, String> {
+    if wanted == ["--help"] {
+        println!("{USAGE}");
+        return Ok(true);
+    }
+    if let Some(unknown) = wanted.iter().find(|name| !STEPS.iter().any(|(step, _)| step == *name)) {
+        return Err(format!("unexpected '{unknown}'\n{USAGE}"));
+    }
+    let platforms = Platforms::install(root)?;
+    let mut all = true;
+    for (name, step) in STEPS.iter().filter(|(name, _)| wanted.is_empty() || wanted.contains(name)) {
+        let ok = step(&platforms)?;
+        println!("platforms: {name}: {}", if ok { "ok" } else { "FAILED" });
+        all &= ok;
+    }
+    Ok(all)
+}
+
+impl Platforms {
+    fn install(root: &Path) -> Result<Platforms, String> {
+        if !DEBIAN.iter().all(|(_, file)| Path::new(file).exists()) {
+            return Err(format!("this needs Debian's packages: apt-get install {}", DEBIAN.map(|(name, _)| name).join(" ")));
+        }
+        let tools = Tools::in_folder(root, "target/platforms")?;
+        let libraries = MACOS.iter().chain([&AARCH64]).map(|target| format!("rust-std-{target}"));
+        let rust = ["rust", "rust-src"].map(String::from).into_iter().chain(libraries);
+        let rust = Vec::from_iter(rust.map(|package| format!("{package}={RUST}")));
+        let rust = tools.install("rust", &rust.join(" "), |folder| tools.micromamba(folder).args(&rust).run())?;
+        let zig = tools.install("zig", &ZIG.join(" "), |folder| {
+            tools.command(folder, "python3", "-m venv .").run()?;
+            tools.command(folder, folder.join("bin/pip"), "install --quiet").args(ZIG).run()
+        })?;
+        let folder = root.join("target/platforms");
+        let platforms = Platforms { root: root.to_owned(), folder, rust: rust.join("env/bin"), zig };
+        let random = "tests/platforms/random.c";
+        tools.install("wine", &fs::read_to_string(root.join(random)).map_err(at(root))?, |prefix| {
+            platforms.command(WINE, "wineboot --init").run()?;
+            let library = prefix.join("drive_c/windows/system32/bcryptprimitives.dll");
+            tools.command("", "x86_64-w64-mingw32-gcc", &format!("-shared {random} -ladvapi32 -o")).arg(library).run()
+        })?;
+        Ok(platforms)
+    }
+
+    fn command(&self, program: impl AsRef<Path>, arguments: &str) -> Command {
+        let mut command = Command::new(program.as_ref());
+        command.args(arguments.split_whitespace()).current_dir(&self.root);
+        self.with_wine(command)
+    }
+
+    fn with_wine(&self, mut command: Command) -> Command {
+        command.env("WINE", WINE).env("WINEPREFIX", self.folder.join("tools/wine")).env("WINEDEBUG", "-all");
+        // Otherwise wine offers to download .NET and a browser.
+        command.env("WINEDLLOVERRIDES", "mscoree=;mshtml=");
+        command
+    }
+
+    fn cargo(&self, program: &Path, subcommand: &str, target: &str) -> Result<Command, String> {
+        let mut cargo = self.command(program, &format!("{subcommand} --locked --target {target}"));
+        let own = env::var_os("PATH").unwrap_or_default();
+        let path = [self.rust.clone()].into_iter().chain(env::split_paths(&own)).chain([self.zig.join("bin")]);
+        cargo.env("PATH", env::join_paths(path).map_err(|e| e.to_string())?).env("CARGO", self.rust.join("cargo"));
+        cargo.env("CARGO_TARGET_DIR", self.folder.join("build")).env("CARGO_PROFILE_DEV_DEBUG", "0");
+        cargo.env("CARGO_TARGET_AARCH64_UNKNOWN_LINUX_GNU_LINKER", "aarch64-linux-gnu-gcc");
+        cargo.env("CARGO_TARGET_AARCH64_UNKNOWN_LINUX_GNU_RUNNER", QEMU);
+        cargo.env("CARGO_TARGET_X86_64_PC_WINDOWS_GNU_RUNNER", WINE);
+        cargo.env("CARGO_ZIGBUILD_PYTHON_PATH", self.zig.join("bin/python"));
+        // conda-forge has no standard library for MinGW, and building one is an unstable feature of Cargo.
+        cargo.env("RUSTC_BOOTSTRAP", "1").args((target == WINDOWS).then_some("-Zbuild-std=std,panic_unwind"));
+        cargo.args(UNOPTIMISED);
+        Ok(cargo)
+    }
+
+    fn run_cargo(&self, subcommand: &str, target: &str, after: &[&str]) -> Result<bool, String> {
+        let mut cargo = self.cargo(&self.rust.join("cargo"), subcommand, target)?;
+        cargo.arg("--").args(after);
+        passes(cargo)
+    }
+
+    fn check_macos(&self) -> Result<bool, String> {
+        MACOS.iter().try_fold(true, |all, target| {
+            let line = "clippy --quiet --package bellwether --package bellwether-testing --package xtask";
+            let mut clippy = self.cargo(&self.zig.join("bin/cargo-zigbuild"), line, target)?;
+            clippy.args(["--", "-D", "warnings"]);
+            Ok(all & passes(clippy)?)
+        })
+    }
+
+    fn windows_binary(&self) -> PathBuf {
+        self.folder.join("bellwether.exe")
+    }
+
+    /// Also writes a script for each platform that runs its binary.
+    fn build(&self) -> Result<bool, String> {
+        let line = "rustc --quiet --package bellwether --bin bellwether";
+        let flags = [dist::link_flags(AARCH64), &["-Cstrip=symbols"]].concat();
+        if !(self.run_cargo(&format!("{line} --profile gate"), AARCH64, &flags)?
+            && self.run_cargo(line, WINDOWS, &["-Cstrip=symbols"])?)
+        {
+            return Ok(false);
+        }
+        let built = self.folder.join("build");
+        crate::packages::copy(&built.join(WINDOWS).join("debug/bellwether.exe"), &self.windows_binary())?;
+        for (name, runner, binary) in [
+            ("aarch64", QEMU.to_owned(), built.join(AARCH64).join("gate/bellwether")),
+            ("windows", format!("'{}/tests/platforms/wine'", self.root.display()), self.windows_binary()),
+        ] {
+            let script = self.folder.join(name);
+            fs::write(&script, format!("#!/bin/sh\nexec {runner} '{}' \"$@\"\n", binary.display())).map_err(at(&script))?;
+            self.command("chmod", "+x").arg(script).run()?;
+        }
+        Ok(true)
+    }
+
+    fn test_units(&self) -> Result<bool, String> {
+        let test = "test --quiet --no-fail-fast --lib --tests --package bellwether-env --package bellwether-log";
+        // The code for processes and for paths is the same on both processors.
+        let more = "--package bellwether-workload --package bellwether-lint";
+        let skip = ["--skip", "deep::"];
+        Ok(self.run_cargo(test, AARCH64, &skip)? & self.run_cargo(&format!("{test} {more}"), WINDOWS, &skip)?)
+    }
+
+    fn test_binaries(&self) -> Result<bool, String> {
+        let mut test = self.with_wine(build::cargo("test --quiet --test platforms")?);
+        // One at a time: an emulated cluster needs the cores.
+        test.args(["--", "--nocapture", "--test-threads=1"]).args(env::var_os("TESTS"));
+        test.env("BELLWETHER_PLATFORMS", &self.folder);
+        Ok(self.build()? && passes(test)?)
+    }
+
+    fn test_packages(&self) -> Result<bool, String> {
+        Ok(self.build()?)
+    }
+}
