@@ -13,6 +13,7 @@ mod report;
 mod serve;
 mod spec;
 mod sweep;
+mod tool;
 mod validate;
 mod verify;
 
@@ -47,12 +48,13 @@ enum Command {
     Proxy(proxy::Args),
     Spec(spec::Args),
     Sweep(sweep::Args),
+    Tool(tool::Args),
     Validate(validate::Args),
     Verify(verify::Args),
 }
 
 fn main() -> ExitCode {
-    let outcome = match Cli::parse().command {
+    let outcome = tool::run_by_file_name().unwrap_or_else(|| match Cli::parse().command {
         Command::Broker(args) => broker::run(args),
         Command::Check(args) => check::run(args),
         Command::Conform(args) => conform::run(args),
@@ -63,9 +65,10 @@ fn main() -> ExitCode {
         Command::Proxy(args) => proxy::run(args),
         Command::Spec(args) => spec::run(args),
         Command::Sweep(args) => sweep::run(args),
+        Command::Tool(args) => tool::run(args),
         Command::Validate(args) => validate::run(args),
         Command::Verify(args) => verify::run(args),
-    };
+    });
     outcome.unwrap_or_else(|error| {
         eprintln!("error: {error:#}");
         ExitCode::from(2)

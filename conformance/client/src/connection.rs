@@ -139,9 +139,13 @@ impl Connection {
 
     /// Like [`Connection::send`], in one of these versions.
     pub(super) fn send_in(&self, versions: RangeInclusive<i16>, body: RequestKind) -> Result<Reply, ClientError> {
+        self.send_as(negotiated(body.api_key(), versions, &self.versions)?, body)
+    }
+
+    /// Like [`Connection::send`], in exactly this version.
+    pub(super) fn send_as(&self, version: i16, body: RequestKind) -> Result<Reply, ClientError> {
         let (sender, receiver) = oneshot::channel();
         let api = body.api_key();
-        let version = negotiated(api, versions, &self.versions)?;
         // Hold the lock, so that frames are queued in the order of their correlation ids.
         let mut waiting = lock(&self.waiting);
         let frame = self.frame(&mut waiting, version, body)?;
@@ -153,7 +157,11 @@ impl Connection {
 
     /// Queues a request that has no response: a produce with acks=0.
     pub(super) fn send_without_response(&self, body: RequestKind) -> Result<(), ClientError> {
-        let version = negotiated(body.api_key(), ANY_VERSION, &self.versions)?;
+        self.send_without_response_as(negotiated(body.api_key(), ANY_VERSION, &self.versions)?, body)
+    }
+
+    /// Like [`Connection::send_without_response`], in exactly this version.
+    pub(super) fn send_without_response_as(&self, version: i16, body: RequestKind) -> Result<(), ClientError> {
         let mut waiting = lock(&self.waiting);
         let frame = self.frame(&mut waiting, version, body)?;
         self.queue(&mut waiting, frame)

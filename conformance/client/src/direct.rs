@@ -1,11 +1,13 @@
-//! Sends any request to one broker, for checks that examine the response themselves.
+//! Sends any request to one broker, for checks and tools that examine the response themselves.
 
 use std::collections::BTreeMap;
+use std::ops::RangeInclusive;
+use std::time::Duration;
 
 use bellwether_trace::NodeId;
 use bellwether_wire::{ApiKey, RequestKind, ResponseKind};
 
-use super::{ANY_VERSION, Client, ClientError, negotiated};
+use super::{ANY_VERSION, Client, ClientError, highest_common, negotiated};
 
 #[doc(hidden)]
 impl Client {
@@ -20,7 +22,38 @@ impl Client {
 
     /// The first and last version of each API that a broker offers, by key.
     pub async fn versions(&self, node: NodeId) -> Result<BTreeMap<i16, (i16, i16)>, ClientError> {
-        Ok(self.connection(&self.address_of(node)?).await?.versions().clone())
+        self.versions_at(&self.address_of(node)?).await
+    }
+
+    /// Like [`Client::versions`], for the node at an address.
+    pub async fn versions_at(&self, address: &str) -> Result<BTreeMap<i16, (i16, i16)>, ClientError> {
+        Ok(self.connection(address).await?.versions().clone())
+    }
+
+    /// Sends a request of any API to an address, without retries, in the highest of these versions that the node offers.
+    /// The node may hold the request for `wait` before the request timeout begins.
+    pub async fn call_in(
+        &self,
+        address: &str,
+        versions: RangeInclusive<i16>,
+        request: RequestKind,
+        wait: Duration,
+    ) -> Result<ResponseKind, ClientError> {
+        let connection = self.connection(address).await?;
+        let version = highest_common(request.api_key(), versions.into_inner(), connection.versions())?;
+        connection.send_as(version, request)?.within(self.config().request_timeout + wait).await
+    }
+
+    /// Like [`Client::call_in`], for a request that has no response: a produce with acks=0.
+    pub async fn send_in(
+        &self,
+        address: &str,
+        versions: RangeInclusive<i16>,
+        request: RequestKind,
+    ) -> Result<(), ClientError> {
+        let connection = self.connection(address).await?;
+        let version = highest_common(request.api_key(), versions.into_inner(), connection.versions())?;
+        connection.send_without_response_as(version, request)
     }
 
     /// The version of an API that this client would use with a broker that supports the `offered` versions.

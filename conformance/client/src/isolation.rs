@@ -7,7 +7,7 @@ use bellwether_wire::{Batch, batch};
 
 /// The aborted transactions of one Fetch response. As in Kafka's consumer, nothing carries over to the next response,
 /// and the last stable offset is left to the broker.
-pub(super) struct Aborted {
+pub struct Aborted {
     /// The first offset and producer id of each aborted transaction that has not begun yet.
     ahead: BTreeSet<(i64, i64)>,
     /// The producer ids of the aborted transactions that have begun and not ended.
@@ -15,13 +15,14 @@ pub(super) struct Aborted {
 }
 
 impl Aborted {
-    pub(super) fn new(listed: &[AbortedTransaction]) -> Aborted {
+    /// Takes the list of a Fetch response.
+    pub fn new(listed: &[AbortedTransaction]) -> Aborted {
         let ahead = listed.iter().map(|aborted| (aborted.first_offset, aborted.producer_id.0)).collect();
         Aborted { ahead, open: BTreeSet::new() }
     }
 
     /// Whether a batch belongs to an aborted transaction. Call this for each batch of the response, in order.
-    pub(super) fn contains(&mut self, batch: &Batch) -> bool {
+    pub fn contains(&mut self, batch: &Batch) -> bool {
         let header = &batch.header;
         while self.ahead.first().is_some_and(|(first, _)| *first <= header.last_offset()) {
             self.open.extend(self.ahead.pop_first().map(|(_, producer)| producer));

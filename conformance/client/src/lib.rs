@@ -76,9 +76,13 @@ use connection::{Connection, REFUSED};
 pub use consumer::{Consumer, Fetched};
 #[doc(hidden)]
 pub use interference::Interference;
+#[doc(hidden)]
+pub use isolation::Aborted;
 pub use member::{Change, Member, MemberConfig, Protocol};
 pub use metadata::{Metadata, Partition, Topic};
 pub use produce::Acks;
+#[doc(hidden)]
+pub use produce::murmur2;
 pub use producer::{Delivered, Delivery, Producer, ProducerConfig};
 pub use quorum::Quorum;
 #[doc(hidden)]
@@ -191,7 +195,8 @@ impl ClientError {
 }
 
 /// The error's name in Kafka, such as `NOT_LEADER_OR_FOLLOWER` for `NotLeaderOrFollower`.
-fn error_name(error: ResponseError) -> String {
+#[doc(hidden)]
+pub fn error_name(error: ResponseError) -> String {
     let mut name = String::new();
     for c in format!("{error:?}").chars() {
         if c.is_ascii_uppercase() && !name.is_empty() {
@@ -251,14 +256,7 @@ struct Inner {
 impl Client {
     /// Connects to the first bootstrap address (`host:port`) that responds. Retries until the retry timeout expires.
     pub async fn connect(bootstrap: &[String], config: ClientConfig) -> Result<Client, ClientError> {
-        let client = Client(Arc::new(Inner {
-            config,
-            bootstrap: bootstrap.to_vec(),
-            connections: Mutex::default(),
-            metadata: Mutex::default(),
-            turn: AtomicUsize::new(0),
-            interference: None,
-        }));
+        let client = Client::unconnected(bootstrap.to_vec(), config);
         let tries = client.tries();
         loop {
             let tried = client.refresh(&[]).await;
@@ -266,6 +264,19 @@ impl Client {
                 return outcome.map(|_| client);
             }
         }
+    }
+
+    /// A client that connects with its first request.
+    #[doc(hidden)]
+    pub fn unconnected(bootstrap: Vec<String>, config: ClientConfig) -> Client {
+        Client(Arc::new(Inner {
+            config,
+            bootstrap,
+            connections: Mutex::default(),
+            metadata: Mutex::default(),
+            turn: AtomicUsize::new(0),
+            interference: None,
+        }))
     }
 
     /// A client of the same cluster with its own connections. Responses on a connection arrive in request order, so a
@@ -580,7 +591,11 @@ fn negotiated(
     theirs: &BTreeMap<i16, (i16, i16)>,
 ) -> Result<i16, ClientError> {
     let ours = supported_versions(api).ok_or(ClientError::Version { api, ours: (0, -1), theirs: None })?;
-    let ours = (ours.0.max(*wanted.start()), ours.1.min(*wanted.end()));
+    highest_common(api, (ours.0.max(*wanted.start()), ours.1.min(*wanted.end())), theirs)
+}
+
+/// The highest version of an API from the first to the last of `ours` that a broker offers.
+fn highest_common(api: ApiKey, ours: (i16, i16), theirs: &BTreeMap<i16, (i16, i16)>) -> Result<i16, ClientError> {
     let theirs = theirs.get(&(api as i16)).copied();
     match theirs.map(|(min, max)| (ours.0.max(min), ours.1.min(max))) {
         Some((min, max)) if min <= max => Ok(max),

@@ -6,18 +6,18 @@
 mod classic;
 mod consumer;
 mod late;
+mod topics;
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
 use bellwether_env::time::{self, Instant};
 use bellwether_trace::{IntoMap as _, NodeId};
-use bellwether_wire::messages::OffsetCommitRequest;
+use bellwether_wire::coordinator::Partitions;
 use bellwether_wire::messages::offset_commit_request::{OffsetCommitRequestPartition, OffsetCommitRequestTopic};
 use bellwether_wire::{RequestKind, ResponseError, ResponseKind, StrBytes};
 use serde::{Deserialize, Serialize};
 
-use super::groups::group_id;
 use super::{Client, ClientError, topic_name};
 
 /// The group protocol.
@@ -63,6 +63,11 @@ pub enum Change {
 pub struct Member {
     client: Client,
     config: MemberConfig,
+    /// Its subscription: the topic of the configuration, unless that was replaced.
+    topics: BTreeSet<String>,
+    assigned: Partitions,
+    /// The number of partitions of each topic in the assignment that it has made as the leader.
+    shared: BTreeMap<String, usize>,
     /// The member id; empty until the coordinator assigns one.
     id: String,
     /// The generation or the member epoch.
@@ -86,6 +91,9 @@ impl Member {
         };
         Member {
             client: client.with_retry_timeout(Duration::ZERO),
+            topics: [config.topic.clone()].into(),
+            assigned: Partitions::new(),
+            shared: BTreeMap::new(),
             config,
             id,
             epoch: 0,
@@ -148,12 +156,7 @@ impl Member {
         let topic = OffsetCommitRequestTopic::default()
             .with_name(topic_name(&self.config.topic))
             .with_partitions(offsets.iter().map(row).collect());
-        let request = OffsetCommitRequest::default()
-            .with_group_id(group_id(&self.config.group))
-            .with_member_id(text(&self.id))
-            .with_group_instance_id(self.config.instance.as_deref().map(text))
-            .with_generation_id_or_member_epoch(self.epoch)
-            .with_topics(vec![topic]);
+        let request = self.commit_request().with_topics(vec![topic]);
         if let Some(sent) = &mut self.sent {
             sent.commit = Some(request.clone());
         }

@@ -66,6 +66,21 @@ pub(super) fn outcome(response: ResponseKind, topic: &str, partition: i32) -> Re
     }
 }
 
+/// MurmurHash2, with the seed of Kafka's default partitioner.
+pub fn murmur2(key: &[u8]) -> i32 {
+    const M: u32 = 0x5bd1_e995;
+    let (words, tail) = key.as_chunks::<4>();
+    let mut hash = words.iter().fold(0x9747_b28c ^ key.len() as u32, |hash: u32, word| {
+        let mixed = u32::from_le_bytes(*word).wrapping_mul(M);
+        hash.wrapping_mul(M) ^ (mixed ^ mixed >> 24).wrapping_mul(M)
+    });
+    if !tail.is_empty() {
+        hash = (hash ^ tail.iter().rev().fold(0, |word, byte| word << 8 | u32::from(*byte))).wrapping_mul(M);
+    }
+    hash = (hash ^ hash >> 13).wrapping_mul(M);
+    (hash ^ hash >> 15) as i32
+}
+
 impl Client {
     /// Sends one batch unchanged (see `bellwether_wire::batch::build`) and waits for the response, without retries.
     /// Tests use it for batches that no producer of ours would send.

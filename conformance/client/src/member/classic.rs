@@ -39,7 +39,7 @@ impl Member {
         match ResponseError::try_from_code(response.error_code) {
             // Give up all partitions and rejoin.
             Some(ResponseError::RebalanceInProgress) => {
-                self.joined = false;
+                self.revoke();
                 Ok(Change::Assigned(BTreeSet::new()))
             }
             Some(error) if self.is_out(error) => Ok(Change::Lost),
@@ -50,7 +50,7 @@ impl Member {
     /// Tries once to join the next generation.
     pub(super) async fn join(&mut self) -> Result<Change, ClientError> {
         let protocol =
-            JoinGroupRequestProtocol::default().with_name(text(RANGE)).with_metadata(subscription(&self.config.topic));
+            JoinGroupRequestProtocol::default().with_name(text(RANGE)).with_metadata(subscription(&self.topics));
         let request = JoinGroupRequest::default()
             .with_group_id(group_id(&self.config.group))
             .with_session_timeout_ms(milliseconds(self.config.session_timeout))
@@ -84,7 +84,7 @@ impl Member {
     /// Sends the assignment if this member is the leader, and receives its own part.
     async fn sync(&mut self, joined: JoinGroupResponse) -> Result<Change, ClientError> {
         let leads = joined.leader == joined.member_id && !joined.skip_assignment;
-        let assignments = if leads { assignments(&self.client, &joined).await? } else { Vec::new() };
+        let assignments = if leads { assignments(&self.client, &joined, &mut self.shared).await? } else { Vec::new() };
         let request = SyncGroupRequest::default()
             .with_group_id(group_id(&self.config.group))
             .with_generation_id(self.epoch)
@@ -102,9 +102,9 @@ impl Member {
             _ => self.checked("SyncGroup", response.error_code)?,
         }
         let assigned = ConsumerAssignment::decode(&response.assignment);
-        let mut assigned = assigned.map_err(|_| ClientError::Incomplete("SyncGroup: the assignment".into()))?;
+        self.assigned = assigned.map_err(|_| ClientError::Incomplete("SyncGroup: the assignment".into()))?.partitions;
         self.joined = true;
-        Ok(Change::Assigned(assigned.partitions.remove(&self.config.topic).unwrap_or_default()))
+        Ok(Change::Assigned(self.assigned.get(&self.config.topic).cloned().unwrap_or_default()))
     }
 
     /// Whether an error means that the member must rejoin. The member keeps its id, unless the error is
@@ -115,7 +115,7 @@ impl Member {
         if !out.contains(&error) {
             return false;
         }
-        self.joined = false;
+        self.revoke();
         if error == ResponseError::UnknownMemberId {
             self.id.clear();
         }
@@ -135,20 +135,23 @@ impl Member {
 }
 
 /// `ConsumerProtocolSubscription`, version 0: the topics, and no user data.
-fn subscription(topic: &str) -> Bytes {
+fn subscription(topics: &BTreeSet<String>) -> Bytes {
     let mut bytes = BytesMut::new();
     bytes.put_i16(0);
-    bytes.put_i32(1);
-    bytes.put_i16(topic.len() as i16);
-    bytes.put_slice(topic.as_bytes());
+    bytes.put_i32(topics.len() as i32);
+    for topic in topics {
+        bytes.put_i16(topic.len() as i16);
+        bytes.put_slice(topic.as_bytes());
+    }
     bytes.put_i32(-1);
     bytes.freeze()
 }
 
-/// The leader's assignment for each member of a generation.
+/// The leader's assignment for each member of a generation. Notes in `shared` how many partitions each topic has.
 async fn assignments(
     client: &Client,
     joined: &JoinGroupResponse,
+    shared: &mut BTreeMap<String, usize>,
 ) -> Result<Vec<SyncGroupRequestAssignment>, ClientError> {
     let mut subscribed: BTreeMap<String, Vec<String>> = BTreeMap::new();
     for member in &joined.members {
@@ -162,6 +165,7 @@ async fn assignments(
     let mut assigned: BTreeMap<String, Partitions> = BTreeMap::new();
     for (topic, members) in &mut subscribed {
         members.sort();
+        shared.insert(topic.clone(), counts(topic));
         for (member, partitions) in range(counts(topic), members) {
             assigned.entry(member.clone()).or_default().insert(topic.clone(), partitions);
         }
@@ -199,7 +203,7 @@ mod tests {
 
     #[test]
     fn a_coordinator_can_decode_a_subscription() {
-        let read = Subscription::decode(&subscription("orders")).unwrap();
+        let read = Subscription::decode(&subscription(&["orders".to_owned()].into())).unwrap();
         assert_eq!(read, Subscription { topics: ["orders".to_owned()].into(), ..Subscription::default() });
     }
 }

@@ -32,6 +32,13 @@ pub(super) struct Reported {
     told: Option<Partitions>,
 }
 
+impl Reported {
+    /// Makes the next heartbeat report everything.
+    pub(super) fn forget(&mut self) {
+        self.told = None;
+    }
+}
+
 /// Partitions in the form of the heartbeat request.
 pub(super) fn rows(owned: &Partitions) -> Vec<TopicPartitions> {
     let row = |(id, partitions): (&Uuid, &BTreeSet<i32>)| {
@@ -56,7 +63,7 @@ impl Member {
         let mut request = self.consumer_request(self.epoch);
         if full {
             request.rebalance_timeout_ms = milliseconds(self.config.rebalance_timeout);
-            request.subscribed_topic_names = Some(vec![topic_name(&self.config.topic)]);
+            request.subscribed_topic_names = Some(self.topics.iter().map(|topic| topic_name(topic)).collect());
         }
         if full || self.reported.told.as_ref() != Some(&owned) {
             request.topic_partitions = Some(rows(&owned));
@@ -69,7 +76,8 @@ impl Member {
         };
         match ResponseError::try_from_code(response.error_code) {
             Some(ResponseError::FencedMemberEpoch | ResponseError::UnknownMemberId) => {
-                (self.epoch, self.joined, self.reported) = (0, false, Reported::default());
+                (self.epoch, self.reported) = (0, Reported::default());
+                self.revoke();
                 return Ok(Change::Lost);
             }
             _ => self.checked("ConsumerGroupHeartbeat", response.error_code)?,
@@ -90,15 +98,15 @@ impl Member {
         self.reconcile().await
     }
 
-    /// Adopts the coordinator's assignment, but only for the topic id in the client's metadata. The metadata may be
+    /// Adopts the coordinator's assignment, but only for the topic ids in the client's metadata. The metadata may be
     /// older than the assignment.
     async fn reconcile(&mut self) -> Result<Change, ClientError> {
         if self.reported.owned == self.reported.target {
             return Ok(Change::None);
         }
-        let metadata = self.client.refresh(&[&self.config.topic]).await?;
-        let id = metadata.topics.get(&self.config.topic).map(|topic| topic.id);
-        let known = self.reported.target.iter().filter(|(topic, _)| Some(**topic) == id);
+        let metadata = self.client.refresh(&Vec::from_iter(self.topics.iter().map(String::as_str))).await?;
+        let names = self.topics.iter().filter_map(|name| Some((metadata.topics.get(name)?.id, name))).into_map();
+        let known = self.reported.target.iter().filter(|(topic, _)| names.contains_key(topic));
         let known: Partitions = known.map(|(topic, partitions)| (*topic, partitions.clone())).into_map();
         if self.reported.owned == known {
             return Ok(Change::None);
@@ -107,7 +115,8 @@ impl Member {
         if let Some(sent) = &mut self.sent {
             sent.owned = Some(before);
         }
-        Ok(Change::Assigned(known.into_values().next().unwrap_or_default()))
+        self.assigned = known.into_iter().map(|(id, partitions)| (names[&id].clone(), partitions)).into_map();
+        Ok(Change::Assigned(self.assigned.get(&self.config.topic).cloned().unwrap_or_default()))
     }
 
     pub(super) async fn last_heartbeat(&mut self) -> Result<(), ClientError> {

@@ -1,0 +1,167 @@
+//! How a tool fails. Scripts search the output for the names and messages of Java's exceptions, so errors carry them.
+
+use std::fmt;
+
+use bellwether_client::ClientError;
+use bellwether_wire::{ResponseError, StrBytes};
+
+pub type Outcome<T = ()> = Result<T, Failure>;
+
+#[derive(Debug)]
+pub enum Failure {
+    /// Wrong or unsupported options. The exit code is always 1.
+    Usage(String),
+    /// An exception that the tool itself throws.
+    Thrown(Exception),
+    /// A failed request, which Kafka's tools see as the cause of an `ExecutionException`.
+    Call(Exception),
+    /// Everything has been printed.
+    Exit(u8),
+}
+
+impl From<Exception> for Failure {
+    fn from(exception: Exception) -> Failure {
+        Failure::Call(exception)
+    }
+}
+
+impl Failure {
+    /// The exception that a Java tool would catch, if there is one.
+    pub fn caught(self) -> Outcome<Exception> {
+        match self {
+            Failure::Thrown(exception) => Ok(exception),
+            Failure::Call(exception) => Ok(exception.in_future()),
+            other => Err(other),
+        }
+    }
+}
+
+pub const ILLEGAL_ARGUMENT: &str = "java.lang.IllegalArgumentException";
+pub const RUNTIME: &str = "java.lang.RuntimeException";
+pub const KAFKA: &str = "org.apache.kafka.common.KafkaException";
+pub const CONFIG: &str = "org.apache.kafka.common.config.ConfigException";
+
+pub fn usage<T>(message: impl Into<String>) -> Outcome<T> {
+    Err(Failure::Usage(message.into()))
+}
+
+pub fn throw<T>(class: &str, message: impl Into<String>) -> Outcome<T> {
+    Err(Failure::Thrown(Exception::new(class, message)))
+}
+
+pub fn illegal<T>(message: impl Into<String>) -> Outcome<T> {
+    throw(ILLEGAL_ARGUMENT, message)
+}
+
+/// Refuses what Kafka's tool can do and ours cannot.
+pub fn unsupported<T>(what: impl fmt::Display) -> Outcome<T> {
+    usage(format!("Bellwether's version of this tool does not support {what}."))
+}
+
+/// Fails unless a response's error code is 0. Without a message from the broker, the error has its default one.
+pub fn check(code: i16, message: &Option<StrBytes>) -> Result<(), Exception> {
+    let Some(error) = ResponseError::try_from_code(code) else { return Ok(()) };
+    Err(match message.as_deref().filter(|message| !message.is_empty()) {
+        Some(message) => Exception::of(error).saying(message),
+        None => Exception::of(error),
+    })
+}
+
+#[derive(Clone, Debug)]
+pub struct Exception {
+    pub class: String,
+    pub message: String,
+    /// Kafka's error, if it has a code.
+    pub error: Option<ResponseError>,
+    pub cause: Option<Box<Exception>>,
+}
+
+impl Exception {
+    /// A class without a package is one of Kafka's errors.
+    pub fn new(class: &str, message: impl Into<String>) -> Exception {
+        let package = if class.contains('.') { "" } else { "org.apache.kafka.common.errors." };
+        Exception { class: format!("{package}{class}"), message: message.into(), error: None, cause: None }
+    }
+
+    pub fn of(error: ResponseError) -> Exception {
+        let mut rows = include_str!("errors.txt").lines().filter_map(|row| row.split_once(' '));
+        let row = rows.find(|(code, _)| code.parse() == Ok(error.code())).and_then(|(_, rest)| rest.split_once(' '));
+        let exception = match row {
+            Some((class, message)) => Exception::new(class, message),
+            None => Exception::new("ApiException", format!("{error:?} (error code {})", error.code())),
+        };
+        Exception { error: Some(error), ..exception }
+    }
+
+    pub fn saying(self, message: impl Into<String>) -> Exception {
+        Exception { message: message.into(), ..self }
+    }
+
+    pub fn because(self, cause: Exception) -> Exception {
+        Exception { cause: Some(Box::new(cause)), ..self }
+    }
+
+    pub fn is(&self, error: ResponseError) -> bool {
+        self.error == Some(error)
+    }
+
+    /// Whether Kafka's producer and consumer try again.
+    pub fn is_retriable(&self) -> bool {
+        self.error.is_some_and(|error| error.is_retriable())
+    }
+
+    /// Whether the client's certificate or credential was refused, or the broker's certificate.
+    pub fn is_authentication(&self) -> bool {
+        ["AuthenticationException", "SaslMechanismException"].iter().any(|end| self.class.ends_with(end))
+    }
+
+    /// As `Future.get` throws it.
+    pub fn in_future(self) -> Exception {
+        Exception::new("java.util.concurrent.ExecutionException", self.to_string())
+    }
+
+    /// As code throws it that may not throw an `ExecutionException`.
+    pub fn unchecked(self) -> Failure {
+        Failure::Thrown(Exception::new(RUNTIME, self.in_future().to_string()))
+    }
+
+    /// Java's stack trace, without the stack.
+    pub fn trace(&self) -> String {
+        self.cause.as_ref().map_or(self.to_string(), |cause| format!("{self}\nCaused by: {}", cause.trace()))
+    }
+
+    /// Prints it as most tools do with an exception that they do not expect.
+    pub fn report(&self) {
+        complain!("{}\n{}", self.message, self.trace());
+    }
+}
+
+impl fmt::Display for Exception {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let separator = if self.message.is_empty() { "" } else { ": " };
+        write!(f, "{}{separator}{}", self.class, self.message)
+    }
+}
+
+impl From<ClientError> for Exception {
+    fn from(error: ClientError) -> Exception {
+        let like = |like| Exception::of(like).saying(error.to_string());
+        match &error {
+            ClientError::Connection { why, .. } if error.is_refusal() => match why.split_once("SASL: ") {
+                Some((_, why)) if why.starts_with("the listener offers") => {
+                    Exception::of(ResponseError::UnsupportedSaslMechanism).saying(why)
+                }
+                Some((_, why)) => Exception::of(ResponseError::SaslAuthenticationFailed).saying(why),
+                None => Exception::new("SslAuthenticationException", "SSL handshake failed")
+                    .because(Exception::new("javax.net.ssl.SSLHandshakeException", error.to_string())),
+            },
+            ClientError::Broker { error, .. } => Exception::of(*error),
+            ClientError::Version { .. } => like(ResponseError::UnsupportedVersion),
+            // A broker that is starting, or a port that is forwarded to none yet, may respond with anything.
+            ClientError::Connection { .. } | ClientError::Timeout { .. } | ClientError::Incomplete(_) => {
+                like(ResponseError::NetworkException)
+            }
+            _ => Exception::new(KAFKA, error.to_string()),
+        }
+    }
+}

@@ -1,0 +1,188 @@
+//! The behaviour of Java's library that shows in the tools' output: the order of maps, numbers, patterns and times.
+
+use std::fmt::{Display, LowerExp};
+use std::str::FromStr;
+
+use regex_automata::meta::Regex;
+use regex_automata::util::syntax;
+
+use crate::failure::{Outcome, throw};
+
+/// The capacity of `new HashMap<>()`.
+pub const DEFAULT_CAPACITY: usize = 16;
+
+/// `String.hashCode`.
+pub fn hash(text: &str) -> i32 {
+    text.encode_utf16().fold(0, |hash, unit| combine(hash, unit.into()))
+}
+
+/// The step with which Java's classes combine the hashes of their fields.
+pub fn combine(hash: i32, next: i32) -> i32 {
+    hash.wrapping_mul(31).wrapping_add(next)
+}
+
+/// The order in which a `HashMap` with this initial capacity returns keys that were inserted in the given order.
+pub fn map_order<T>(items: impl IntoIterator<Item = T>, capacity: usize, hash: impl Fn(&T) -> i32) -> Vec<T> {
+    let mut items = Vec::from_iter(items);
+    let mut buckets = capacity.next_power_of_two();
+    while items.len() > buckets * 3 / 4 {
+        buckets *= 2;
+    }
+    items.sort_by_cached_key(|item| {
+        let hash = hash(item) as u32;
+        (hash ^ hash >> 16) as usize % buckets
+    });
+    items
+}
+
+/// The order of a `HashSet` of strings.
+pub fn set_order<T: AsRef<str>>(items: impl IntoIterator<Item = T>) -> Vec<T> {
+    map_order(distinct(items, |a, b| a.as_ref() == b.as_ref()), DEFAULT_CAPACITY, |item| hash(item.as_ref()))
+}
+
+/// The items without repetitions, in their order.
+pub fn distinct<T>(items: impl IntoIterator<Item = T>, same: impl Fn(&T, &T) -> bool) -> Vec<T> {
+    let mut kept = Vec::new();
+    for item in items {
+        if !kept.iter().any(|other| same(other, &item)) {
+            kept.push(item);
+        }
+    }
+    kept
+}
+
+pub fn join(items: impl IntoIterator<Item: Display>, separator: &str) -> String {
+    Vec::from_iter(items.into_iter().map(|item| item.to_string())).join(separator)
+}
+
+/// `String.split`, which drops empty parts at the end.
+pub fn split(text: &str, separator: char) -> Vec<&str> {
+    match text.trim_end_matches(separator) {
+        "" if !text.is_empty() => Vec::new(),
+        trimmed => trimmed.split(separator).collect(),
+    }
+}
+
+/// `Integer.parseInt` and its like.
+pub fn number<T: FromStr>(text: &str) -> Outcome<T> {
+    text.parse().or_else(|_| throw("java.lang.NumberFormatException", format!("For input string: \"{text}\"")))
+}
+
+/// `Double.toString` and `Float.toString`.
+pub fn decimal<T: Copy + Into<f64> + Display + LowerExp>(number: T) -> String {
+    let with_point = |digits: &str| if digits.contains('.') { digits.to_owned() } else { format!("{digits}.0") };
+    let size = number.into().abs();
+    match format!("{number:e}").split_once('e') {
+        None => number.to_string().replace("inf", "Infinity"),
+        Some(_) if size == 0.0 || (1e-3..1e7).contains(&size) => with_point(&number.to_string()),
+        Some((digits, exponent)) => format!("{}E{exponent}", with_point(digits)),
+    }
+}
+
+/// Compiles a pattern. As in Java, classes such as `\w` have only ASCII. Look-around and backreferences are errors.
+pub fn pattern(text: &str) -> Result<Regex, String> {
+    let syntax = syntax::Config::new().unicode(false).utf8(false);
+    let built = Regex::builder().syntax(syntax).configure(Regex::config().utf8_empty(false)).build(text);
+    built.map_err(|error| error.syntax_error().map_or(error.to_string(), ToString::to_string))
+}
+
+/// Like [`pattern`], for one that must match a whole text.
+pub fn whole_pattern(text: &str) -> Result<Regex, String> {
+    pattern(text).and_then(|_| pattern(&format!("^(?:{text})$")))
+}
+
+/// `Duration.parse`, in ms: `PnDTnHnMnS`.
+pub fn duration(text: &str) -> Option<i64> {
+    let text = text.to_ascii_uppercase();
+    let (sign, text) = text.strip_prefix('-').map_or((1.0, text.trim_start_matches('+')), |rest| (-1.0, rest));
+    let text = text.strip_prefix('P').filter(|rest| !rest.is_empty() && !rest.ends_with('T'))?;
+    let (days, time) = text.split_once('T').unwrap_or((text, ""));
+    let mut seconds = 0.0;
+    for (mut rest, units) in [(days, &[('D', 86_400.0)][..]), (time, &[('H', 3600.0), ('M', 60.0), ('S', 1.0)])] {
+        for (unit, length) in units {
+            let Some((count, after)) = rest.split_once(*unit) else { continue };
+            let (whole, fraction) = count.split_once(['.', ',']).filter(|_| *unit == 'S').unwrap_or((count, ""));
+            whole.parse::<i64>().ok().filter(|_| fraction.bytes().all(|digit| digit.is_ascii_digit()))?;
+            seconds += format!("{whole}.{fraction}").parse::<f64>().ok()? * length;
+            rest = after;
+        }
+        rest.is_empty().then_some(())?;
+    }
+    Some((sign * seconds * 1000.0).round() as i64)
+}
+
+/// `Utils.getDateTime`, in ms since 1970: `YYYY-MM-DDThh:mm:ss.sss`, in UTC unless an offset follows.
+pub fn date_time(text: &str) -> Option<i64> {
+    let (date, time) = text.split_once('T')?;
+    let (time, zone) = time.split_at(time.find(['+', '-', 'Z']).unwrap_or(time.len()));
+    let (time, millisecond) = time.split_once('.')?;
+    let fields = date.split('-').chain(time.split(':')).chain([millisecond]);
+    let fields: Vec<i64> = fields.map(|field| field.parse::<u16>().ok().map(i64::from)).collect::<Option<_>>()?;
+    let [year, month @ 1..=12, day @ 1..=31, hour @ ..24, minute @ ..60, second @ ..60, millisecond @ ..1000] = fields[..]
+    else {
+        return None;
+    };
+    // Days from 1970 to the first of a month. The year begins in March here, so that a leap day is its last.
+    let first_of = |month: i64| {
+        let (year, month) = if month < 3 { (year - 1, month + 9) } else { (year, month - 3) };
+        year * 365 + year / 4 - year / 100 + year / 400 + (153 * month + 2) / 5 - 719_468
+    };
+    let days = Some(first_of(month) + day - 1).filter(|days| *days < first_of(month + 1))?;
+    let east = match zone {
+        "" | "Z" => 0,
+        _ => {
+            // Kafka tries the form +hh:mm, and then +hh, which ignores what follows it.
+            let minutes = zone.get(3..).and_then(|rest| rest.strip_prefix(':')?.parse::<u8>().ok()).unwrap_or(0);
+            let minutes = i64::from(zone.get(1..3)?.parse::<u8>().ok()?) * 60 + i64::from(minutes);
+            if zone.starts_with('-') { -minutes } else { minutes }
+        }
+    };
+    Some((((days * 24 + hour) * 60 + minute - east) * 60 + second) * 1000 + millisecond)
+}
+
+/// `System.currentTimeMillis`.
+pub fn now() -> i64 {
+    bellwether_env::time::wall().as_millis() as i64
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn decimals_are_written_as_in_java() {
+        let written = [0.0, 1024.0, 0.001, 0.0005, 9_999_999.5, 1e7, -10_485_760.0, f64::NAN, f64::NEG_INFINITY];
+        let expected = ["0.0", "1024.0", "0.001", "5.0E-4", "9999999.5", "1.0E7", "-1.048576E7", "NaN", "-Infinity"];
+        assert_eq!(written.map(decimal), expected);
+        assert_eq!(decimal(0.1f32), "0.1");
+    }
+
+    #[test]
+    fn durations_are_read_as_in_java() {
+        assert_eq!(
+            ["P2D", "pt1h30m", "P1DT0.25S", "-PT1M"].map(duration),
+            [172_800_000, 5_400_000, 86_400_250, -60_000].map(Some)
+        );
+        assert_eq!(["", "P", "PT", "P1H", "PT1S1M", "PT1.5M", "1h", "P1W", "PTINFS"].map(duration), [None; 9]);
+    }
+
+    #[test]
+    fn times_are_read_as_in_kafka() {
+        let same = [
+            "2024-02-29T12:00:00.005",
+            "2024-02-29T12:00:00.5Z",
+            "2024-02-29T17:30:00.005+05:30",
+            "2024-02-29T09:00:00.005-03",
+        ];
+        assert_eq!(same.map(date_time), [Some(1_709_208_000_005); 4]);
+        let wrong = ["2023-02-29T12:00:00.000", "2024-01-01T12:00:00", "2024-01-01", "2024-01-01T24:00:00.000", "T.+é"];
+        assert_eq!(wrong.map(date_time), [None; 5]);
+    }
+
+    #[test]
+    fn a_whole_pattern_cannot_escape_its_anchors() {
+        assert!(whole_pattern("a)|(b").is_err());
+        let pattern = whole_pattern(r"a|b\d").unwrap();
+        assert_eq!(["a", "b1", "ab1", "b12"].map(|text| pattern.is_match(text)), [true, true, false, false]);
+    }
+}

@@ -1,0 +1,174 @@
+//! `kafka-console-producer`: writes each line of standard input as a record.
+//!
+//! Like Kafka's tool, it reports a record that it cannot write and still exits with 0, unless `--sync` is given.
+
+mod reader;
+mod sender;
+
+use std::time::Duration;
+
+use tokio::sync::mpsc;
+
+use crate::Stop;
+use crate::admin::host_and_port;
+use crate::failure::{Exception, Failure, Outcome, unsupported, usage};
+use crate::options::Options;
+use crate::properties::Properties;
+use reader::{Reader, Record};
+use sender::Sender;
+
+const HELP: &str = "\
+Write each line of standard input to a topic, as a record.
+
+  --bootstrap-server, --broker-list HOST:PORT,…  The brokers to connect to
+  --topic NAME                    The topic
+  --command-config FILE           Properties of the producer, such as those of TLS and SASL
+  --command-property KEY=VALUE    One such property; may be repeated
+  --reader-property KEY=VALUE     How to read a line: parse.key, key.separator, parse.headers, headers.delimiter,
+                                  headers.separator, headers.key.separator, null.marker, ignore.error; may be repeated
+  --reader-config FILE            The same properties, in a file
+  --sync                          Write one record at a time, and fail at the first error
+  --compression-codec [CODEC]     none, gzip, snappy, lz4 or zstd; gzip without a value
+  --request-required-acks ACKS    acks
+  --request-timeout-ms MS         request.timeout.ms
+  --message-send-max-retries N    retries
+  --retry-backoff-ms MS           retry.backoff.ms
+  --max-block-ms MS               max.block.ms
+  --batch-size BYTES              batch.size
+  --timeout MS                    linger.ms
+  --metadata-expiry-ms MS         metadata.max.age.ms
+  --max-memory-bytes BYTES        buffer.memory
+  --socket-buffer-size BYTES      send.buffer.bytes
+  --line-reader CLASS             Only Kafka's LineMessageReader
+  --producer.config FILE          The older name of --command-config
+  --producer-property KEY=VALUE   The older name of --command-property
+  --property KEY=VALUE            The older name of --reader-property
+  --max-partition-memory-bytes N  The older name of --batch-size
+
+Example: echo id1:hello | kafka-console-producer --bootstrap-server localhost:9092 --topic orders \\
+             --reader-property parse.key=true --reader-property key.separator=:";
+
+/// The options that set a number among the producer's properties, with the tool's defaults.
+const NUMBERS: [(&str, &str, &str); 10] = [
+    ("request-timeout-ms", "request.timeout.ms", "1500"),
+    ("message-send-max-retries", "retries", "3"),
+    ("retry-backoff-ms", "retry.backoff.ms", "100"),
+    ("max-block-ms", "max.block.ms", "60000"),
+    ("batch-size", "batch.size", "16384"),
+    ("max-partition-memory-bytes", "batch.size", "16384"),
+    ("timeout", "linger.ms", "1000"),
+    ("metadata-expiry-ms", "metadata.max.age.ms", "300000"),
+    ("max-memory-bytes", "buffer.memory", "33554432"),
+    ("socket-buffer-size", "send.buffer.bytes", "102400"),
+];
+/// Deprecated options: when they go, and their successors.
+const DEPRECATED: [(&str, &str, &str); 4] = [
+    ("producer-property", "a future version", "command-property"),
+    ("producer.config", "a future version", "command-config"),
+    ("property", "a future version", "reader-property"),
+    ("max-partition-memory-bytes", "Apache Kafka 5.0", "batch-size"),
+];
+/// The names of Kafka's reader, from release to release.
+const READERS: [&str; 3] = [
+    "org.apache.kafka.tools.LineMessageReader",
+    "kafka.tools.ConsoleProducer$LineMessageReader",
+    "org.apache.kafka.tools.ConsoleProducer$LineMessageReader",
+];
+/// How many records are read ahead.
+const QUEUE: usize = 1024;
+/// How long records that were read may still be written after a signal.
+const LAST_WRITES: Duration = Duration::from_secs(5);
+
+pub async fn main(args: &[String], stop: Stop<'_>) -> Outcome {
+    let Err(failure) = run(&Options::parse(HELP, args)?, stop).await else { return Ok(()) };
+    let exception = failure.caught()?;
+    complain!("{}", if exception.class.starts_with("joptsimple") { exception.message } else { exception.trace() });
+    Err(Failure::Exit(1))
+}
+
+async fn run(options: &Options, stop: Stop<'_>) -> Outcome {
+    options.require("topic")?;
+    let config = options.either("command-config", "producer.config")?;
+    let property = options.either("command-property", "producer-property")?;
+    let reader_property = options.either("reader-property", "property")?;
+    for (old, when, new) in DEPRECATED.iter().filter(|(old, ..)| options.has(old)) {
+        say!("Warning: --{old} is deprecated and will be removed in {when}. Use --{new} instead.");
+    }
+    let servers = match options.one("bootstrap-server")?.map(str::trim) {
+        None | Some("") => return usage("Error while validating the bootstrap address\n"),
+        Some(servers) if servers.split_terminator(',').all(|url| host_and_port(url.trim()).is_some()) => servers,
+        _ => return usage("Please provide valid host:port like host1:9091,host2:9092\n"),
+    };
+    if let Some(class) = options.one("line-reader")?.filter(|class| !READERS.contains(class)) {
+        return unsupported(format_args!("--line-reader {class}"));
+    }
+    let mut of_reader = Properties::load(options.one("reader-config")?)?;
+    of_reader.set("topic", options.one("topic")?.unwrap_or_default());
+    let of_reader = of_reader.with(&options.all(reader_property));
+    let reader = Reader::new(&of_reader)?;
+    let properties = with_options(Properties::load(options.one(config)?)?.with(&options.all(property)), options)?;
+    let mut sender = Sender::new(servers, of_reader.raw("topic").unwrap_or_default(), &properties).await?;
+
+    // A thread of its own reads, because nothing can interrupt a read of standard input.
+    let (queue, mut lines) = mpsc::channel(QUEUE);
+    std::thread::spawn(move || reader.read_input(|record| queue.blocking_send(record).is_ok()));
+    let (stopping, mut stopped) = tokio::sync::oneshot::channel::<()>();
+    let write = async {
+        let (mut taken, limit) = (Vec::new(), if options.has("sync") { 1 } else { QUEUE });
+        loop {
+            tokio::select! {
+                biased;
+                _ = &mut stopped, if !lines.is_closed() => lines.close(),
+                count = lines.recv_many(&mut taken, limit) => match count {
+                    0 => return Ok(()),
+                    _ => write(&mut sender, std::mem::take(&mut taken), options.has("sync")).await?,
+                },
+            }
+        }
+    };
+    tokio::pin!(write);
+    let code = tokio::select! {
+        biased;
+        code = stop => code,
+        outcome = &mut write => return outcome,
+    };
+    drop(stopping);
+    if tokio::time::timeout(LAST_WRITES, write).await.is_err() {
+        complain!("ERROR Stopped before all records were written.");
+    }
+    Err(Failure::Exit(code))
+}
+
+/// Writes the records up to the first line that could not be read.
+async fn write(sender: &mut Sender, lines: Vec<Outcome<Record>>, is_sync: bool) -> Outcome {
+    let mut records = Vec::new();
+    let unreadable = lines.into_iter().try_for_each(|line| line.map(|record| records.push(record)));
+    let (topic, mut first) = (sender.topic.clone(), None);
+    let mut failed = |record: &Record, error: &Exception| {
+        let size =
+            |bytes: &Option<bytes::Bytes>| bytes.as_ref().map_or("null".to_owned(), |it| format!("{} bytes", it.len()));
+        let (key, value) = (size(&record.key), size(&record.value));
+        match is_sync {
+            true => first = Some(error.clone()),
+            false => complain!(
+                "ERROR Error when sending message to topic {topic} with key: {key}, value: {value} with error:\n{}",
+                error.trace()
+            ),
+        }
+    };
+    sender.send(records, &mut failed).await;
+    first.map_or(unreadable, |error| Err(error.into()))
+}
+
+/// Options replace properties, and the tool's defaults replace those of Kafka's producer.
+fn with_options(mut properties: Properties, options: &Options) -> Outcome<Properties> {
+    for (option, key, default) in NUMBERS {
+        options.number::<i64>(option)?.into_iter().for_each(|number| properties.set(key, number));
+        properties.set_default(key, default);
+    }
+    options.one("request-required-acks")?.into_iter().for_each(|acks| properties.set("acks", acks));
+    // As in Kafka, the property has no effect.
+    let codec = options.one("compression-codec")?.filter(|codec| !codec.is_empty());
+    properties.set("compression.type", codec.unwrap_or(if options.has("compression-codec") { "gzip" } else { "none" }));
+    Ok(properties)
+}

@@ -1,0 +1,170 @@
+//! The properties of a Java client, from files and options, and the connection settings that follow from them.
+//!
+//! Properties that only tune a client, and those that Kafka does not know, cannot change a result and are ignored.
+
+use std::collections::BTreeMap;
+use std::io::ErrorKind;
+use std::time::Duration;
+
+use bellwether_broker::properties::{decode, parse};
+use bellwether_client::{ClientConfig, ClientSecurity, SecuritySettings};
+use bellwether_security::{Protocol, jaas};
+
+use crate::failure::{CONFIG, Outcome, illegal, throw, unsupported};
+
+/// The properties of any client that name Java code, or a way to log in that we lack. A dot at the end marks a prefix.
+const UNSUPPORTED: [&str; 9] = [
+    "config.providers",
+    "security.providers",
+    "ssl.provider",
+    "ssl.engine.factory.class",
+    "sasl.client.callback.handler.class",
+    "sasl.login.class",
+    "sasl.login.callback.handler.class",
+    "sasl.oauthbearer.assertion.",
+    "sasl.oauthbearer.jwt.retriever.class",
+];
+/// The classes that these properties may name, because our client does what they do.
+const BUILT_IN: [&str; 3] = [
+    "org.apache.kafka.common.security.oauthbearer.OAuthBearerLoginCallbackHandler",
+    "org.apache.kafka.common.security.oauthbearer.secured.OAuthBearerLoginCallbackHandler",
+    "org.apache.kafka.common.security.oauthbearer.ClientCredentialsJwtRetriever",
+];
+const JAAS_OPTION: &str = "-Djava.security.auth.login.config=";
+
+#[derive(Clone, Default)]
+pub struct Properties(pub BTreeMap<String, String>);
+
+impl Properties {
+    /// The properties in a file, or none.
+    pub fn load(path: Option<&str>) -> Outcome<Properties> {
+        let Some(path) = path else { return Ok(Properties::default()) };
+        let entries = decode(&read(path)?).and_then(|text| parse(&text));
+        let entries = entries.or_else(|(line, why)| illegal(format!("{path}: line {line}: {why}")))?;
+        let mut properties = Properties::default();
+        properties.0.extend(entries.into_iter().map(|entry| (entry.key, entry.value)));
+        Ok(properties)
+    }
+
+    /// Adds pairs of the form `key=value`, which replace earlier ones.
+    pub fn with(mut self, pairs: &[&str]) -> Properties {
+        for (key, value) in pairs.iter().map(|pair| pair.split_once('=').unwrap_or((pair, ""))) {
+            self.set(key, value);
+        }
+        self
+    }
+
+    pub fn set(&mut self, key: &str, value: impl ToString) {
+        self.0.insert(key.to_owned(), value.to_string());
+    }
+
+    pub fn set_default(&mut self, key: &str, value: &str) {
+        self.0.entry(key.to_owned()).or_insert_with(|| value.to_owned());
+    }
+
+    /// A value exactly as it is given.
+    pub fn raw(&self, key: &str) -> Option<&str> {
+        self.0.get(key).map(String::as_str)
+    }
+
+    pub fn get(&self, key: &str) -> Option<&str> {
+        self.raw(key).map(str::trim)
+    }
+
+    /// Whether a property of a reader or a formatter is true. These take any other value for false.
+    pub fn is_true(&self, key: &str) -> bool {
+        self.get(key).is_some_and(|value| value.eq_ignore_ascii_case("true"))
+    }
+
+    pub fn flag(&self, key: &str, default: bool) -> Outcome<bool> {
+        let parse = |value: &str| value.to_ascii_lowercase().parse();
+        self.get(key)
+            .map_or(Ok(default), parse)
+            .or_else(|_| self.invalid(key, "Expected value to be either true or false"))
+    }
+
+    /// A number that is not negative. Larger ones than an `int` holds count as its maximum.
+    pub fn number(&self, key: &str, default: i32) -> Outcome<i32> {
+        match self.get(key).map_or(Ok(default.into()), str::parse::<i64>) {
+            Ok(..0) => self.invalid(key, "Value must be at least 0"),
+            Ok(number) => Ok(number.try_into().unwrap_or(i32::MAX)),
+            Err(_) => self.invalid(key, "Not a number of type INT"),
+        }
+    }
+
+    pub fn duration(&self, key: &str, default_ms: i32) -> Outcome<Duration> {
+        Ok(Duration::from_millis(self.number(key, default_ms)? as u64))
+    }
+
+    /// The position of a value among the allowed ones.
+    pub fn choice(&self, key: &str, default: &str, allowed: &[&str]) -> Outcome<usize> {
+        let position = allowed.iter().position(|word| *word == self.get(key).unwrap_or(default));
+        position.map_or_else(|| self.invalid(key, &format!("String must be one of: {}", allowed.join(", "))), Ok)
+    }
+
+    pub fn invalid<T>(&self, key: &str, why: &str) -> Outcome<T> {
+        throw(CONFIG, format!("Invalid value {} for configuration {key}: {why}", self.raw(key).unwrap_or_default()))
+    }
+
+    /// Fails if one of these properties has a value.
+    pub fn refuse(&self, keys: &[&str]) -> Outcome {
+        let is_listed =
+            |key: &str| keys.iter().any(|name| key == *name || name.ends_with('.') && key.starts_with(name));
+        let has_effect = |value: &str| !value.is_empty() && !BUILT_IN.contains(&value);
+        match self.0.iter().find(|(key, value)| is_listed(key) && has_effect(value.trim())) {
+            Some((key, _)) => unsupported(format_args!("the property {key}")),
+            None => Ok(()),
+        }
+    }
+
+    /// The client's name and timeouts, without TLS and SASL.
+    pub fn client(&self, client_id: &str) -> Outcome<ClientConfig> {
+        self.refuse(&UNSUPPORTED)?;
+        Ok(ClientConfig {
+            client_id: self.get("client.id").unwrap_or(client_id).to_owned(),
+            request_timeout: self.duration("request.timeout.ms", 30_000)?,
+            connect_timeout: self.duration("socket.connection.setup.timeout.ms", 10_000)?,
+            patience: Duration::ZERO,
+            backoff: self.duration("retry.backoff.ms", 100)?.max(Duration::from_millis(1)),
+            security: ClientSecurity::default(),
+        })
+    }
+
+    /// TLS and SASL. Without `sasl.jaas.config`, the login comes from the JAAS file that `KAFKA_OPTS` names.
+    pub fn security(&self) -> Outcome<ClientSecurity> {
+        let settings = SecuritySettings::from_iter(&self.0);
+        let protocol = self.get("security.protocol").and_then(|name| name.parse::<Protocol>().ok()).unwrap_or_default();
+        let mechanism = settings.first(&["sasl.mechanism", "sasl.mechanisms"]).unwrap_or(("sasl.mechanism", "GSSAPI"));
+        if protocol.sasl && mechanism.1 == "GSSAPI" {
+            return unsupported("sasl.mechanism=GSSAPI, which is the default");
+        }
+        let options = std::env::var("KAFKA_OPTS").unwrap_or_default();
+        let file = options
+            .split_whitespace()
+            .rev()
+            .find_map(|option| option.trim_matches(['"', '\'']).strip_prefix(JAAS_OPTION));
+        let security = match file.filter(|_| protocol.sasl && settings.get("sasl.jaas.config").is_none()) {
+            None => ClientSecurity::new(&settings),
+            Some(path) => {
+                let path = path.trim_start_matches(['=', '"', '\'']);
+                jaas::file("KAFKA_OPTS", path.strip_prefix("file:").unwrap_or(path)).and_then(|mut sections| {
+                    ClientSecurity::with(
+                        protocol,
+                        mechanism,
+                        &settings,
+                        &sections.remove("KafkaClient").unwrap_or_default(),
+                    )
+                })
+            }
+        };
+        security.or_else(|error| throw(CONFIG, error.to_string()))
+    }
+}
+
+pub fn read(path: &str) -> Outcome<Vec<u8>> {
+    std::fs::read(path).or_else(|error| match error.kind() {
+        ErrorKind::NotFound => throw("java.nio.file.NoSuchFileException", path),
+        ErrorKind::PermissionDenied => throw("java.nio.file.AccessDeniedException", path),
+        _ => throw("java.io.IOException", format!("{path}: {error}")),
+    })
+}
