@@ -54,6 +54,10 @@ enum Command {
 }
 
 fn main() -> ExitCode {
+    bellwether_workload::system::run_main(run)
+}
+
+fn run() -> ExitCode {
     let outcome = tool::run_by_file_name().unwrap_or_else(|| match Cli::parse().command {
         Command::Broker(args) => broker::run(args),
         Command::Check(args) => check::run(args),

@@ -6,6 +6,7 @@ use std::process::ExitCode;
 
 use anyhow::Context as _;
 use bellwether_tools::{TOOLS, Tool};
+use bellwether_workload::system::Interrupts;
 
 /// Run one of Kafka's command-line tools, such as kafka-topics, against any cluster.
 ///
@@ -40,9 +41,14 @@ fn start(tool: Tool, args: &[OsString]) -> anyhow::Result<ExitCode> {
     let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build()?;
     let code = runtime.block_on(async {
         // Process 1 of a container gets only the signals that it handles.
-        let mut term = tokio::signal::unix::signal(tokio::signal::unix::SignalKind::terminate())?;
+        let mut interrupts = Interrupts::listen()?;
+        // These are the exit codes of a JVM: 128 and the number of the signal.
         let stop = async move {
-            tokio::select! { _ = term.recv() => 143, _ = tokio::signal::ctrl_c() => 130 }
+            tokio::select! {
+                biased;
+                Ok(()) = tokio::signal::ctrl_c() => 130,
+                () = interrupts.next() => 143,
+            }
         };
         anyhow::Ok(tool.run(&args, Box::pin(stop)).await)
     });
