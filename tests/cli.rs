@@ -29,14 +29,24 @@ fn every_command_has_help_with_an_example_and_a_format_option() {
         assert!(output.status.success(), "{command}");
         assert!(help.contains("Example"), "{command} --help has no example:\n{help}");
         assert!(help.contains(&format!("bellwether {command}")), "{command}'s example does not run it:\n{help}");
-        // A broker prints one line when it is ready, and keeps running.
-        assert!(command == "broker" || help.contains("--format"), "{command} has no --format:\n{help}");
+        // A broker prints one line when it is ready, and keeps running. Kafka's tools have Kafka's output.
+        assert!(
+            ["broker", "tool"].contains(&command.as_str()) || help.contains("--format"),
+            "{command} has no --format:\n{help}"
+        );
     }
 }
 
 #[test]
 fn usage_errors_exit_with_2_and_suggest_a_correction() {
-    for args in [&["spec", "fetch.leader-epok"][..], &["spec", "--format", "xml"], &["nonsense"], &[]] {
+    for args in [
+        &["spec", "fetch.leader-epok"][..],
+        &["spec", "--format", "xml"],
+        &["nonsense"],
+        &["tool", "topix"],
+        &["tool"],
+        &[],
+    ] {
         let output = bellwether(args);
         assert_eq!(output.status.code(), Some(2), "{args:?}");
         assert!(!output.stderr.is_empty() && output.stdout.is_empty(), "{args:?}");

@@ -14,5 +14,6 @@ mod sigkill;
 mod sigterm;
 #[path = "../support/mod.rs"]
 mod support;
+mod tools;
 mod transaction_files;
 mod verify;

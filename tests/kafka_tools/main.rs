@@ -1,7 +1,9 @@
 //! The tools of Apache Kafka 4.4.0 set up, inspect and change our quorum: `cargo test --test kafka_tools`. Needs a JDK
-//! and Maven.
+//! and Maven. `recording` also checks that they give the results with which our own tools are compared.
 
+mod cases;
 mod nodes;
+mod recording;
 mod security;
 mod shares;
 #[path = "../support/mod.rs"]

@@ -33,6 +33,12 @@
         </exclusion>
       </exclusions>
     </dependency>
+    <!-- The tools print some errors through their logger. -->
+    <dependency>
+      <groupId>org.apache.logging.log4j</groupId>
+      <artifactId>log4j-slf4j-impl</artifactId>
+      <version>2.25.5</version>
+    </dependency>
   </dependencies>
 
   <build>

@@ -18,7 +18,7 @@ pub const SHARE_GROUPS: &str = "org.apache.kafka.tools.consumer.group.ShareGroup
 pub const SHARE_CONSUMER: &str = "org.apache.kafka.tools.consumer.ConsoleShareConsumer";
 pub const PRODUCER: &str = "org.apache.kafka.tools.VerifiableProducer";
 
-static CLASS_PATH: LazyLock<String> = LazyLock::new(class_path);
+pub static CLASS_PATH: LazyLock<String> = LazyLock::new(class_path);
 
 fn class_path() -> String {
     let pom = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/kafka_tools/pom.xml");
@@ -33,7 +33,10 @@ fn class_path() -> String {
 /// Runs a tool in a directory. Returns what it prints, with single spaces between words: as an error if it fails.
 pub fn run(dir: &Path, class: &str, arguments: &str) -> Result<String, String> {
     let mut java = Command::new("java");
-    java.args(["-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-cp", &CLASS_PATH, class]);
+    let without_logger =
+        std::env::split_paths(&*CLASS_PATH).filter(|jar| !jar.to_string_lossy().contains("slf4j-impl"));
+    java.args(["-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-cp"]);
+    java.arg(std::env::join_paths(without_logger).unwrap()).arg(class);
     let output = java.args(arguments.split_whitespace()).current_dir(dir).stdin(Stdio::null()).output().expect("java");
     let text = [output.stdout, output.stderr].concat();
     let text = String::from_utf8_lossy(&text);

@@ -118,7 +118,8 @@ pub fn date_time(text: &str) -> Option<i64> {
     let (time, millisecond) = time.split_once('.')?;
     let fields = date.split('-').chain(time.split(':')).chain([millisecond]);
     let fields: Vec<i64> = fields.map(|field| field.parse::<u16>().ok().map(i64::from)).collect::<Option<_>>()?;
-    let [year, month @ 1..=12, day @ 1..=31, hour @ ..24, minute @ ..60, second @ ..60, millisecond @ ..1000] = fields[..]
+    let [year, month @ 1..=12, day @ 1..=31, hour @ ..24, minute @ ..60, second @ ..60, millisecond @ ..1000] =
+        fields[..]
     else {
         return None;
     };

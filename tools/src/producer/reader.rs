@@ -68,7 +68,10 @@ impl Reader {
         for bytes in stdin().lock().split(b'\n') {
             let bytes = match bytes {
                 Ok(bytes) => bytes,
-                Err(error) => return drop(take(throw(KAFKA, format!("java.io.IOException: {error}")))),
+                Err(error) => {
+                    take(throw(KAFKA, format!("java.io.IOException: {error}")));
+                    return;
+                }
             };
             // In Java, a carriage return alone ends a line too.
             let text = String::from_utf8_lossy(&bytes);
