@@ -6,12 +6,12 @@
 //! | `file NAME` | a file in the working directory |
 //! | `$` | a command. `'…'` quotes, `@` is `--bootstrap-server {broker}`, and `{closed}` is an address without a server |
 //! | `~` | a command whose lines Kafka prints in no fixed order |
+//! | `%` | a command whose error we word differently: only the exit code and the streams with text are compared |
 //! | `&` | one of our tools, which runs in the background until `stop` |
 //! | `until TEXT` | one of our tools, which is repeated until it prints the text |
 //! | `do` | something that no tool can do: see [`Cluster::act`] |
 //! | `<` | a line of that file, or of that command's input |
 //! | `|`, `!`, `?` | recorded from Kafka's tool: a line of standard output or standard error, and the exit code |
-#![allow(dead_code, reason = "only one of the two test programs records")]
 
 use std::fs::{self, File};
 use std::path::{Path, PathBuf};
@@ -27,18 +27,12 @@ use crate::support::{BELLWETHER, PROCESS_TIMEOUT, launch, spawn};
 /// Runs a command in a directory, with the files `stdin`, `stdout` and `stderr` there, and returns its exit code.
 pub type Runner<'a> = &'a mut dyn FnMut(&Path, &[String]) -> i32;
 
-/// The lines of Java's stack traces and of the tools' help, which ours do not print or print in their own words.
-const NOISE: [&str; 9] = [
-    "\tat ",
-    "\t... ",
-    "Caused by: ",
-    "WARN ",
-    "See ",
-    "joptsimple.",
-    "The consumer rebalance protocol",
-    "usage: ",
-    "        ",
-];
+/// The starts of the lines of a stack trace.
+const STACK: [&str; 3] = ["\tat ", "\t... ", "Caused by: "];
+/// The starts of other lines on standard error that are not compared: warnings, an advertisement, and hints on usage.
+const NOISE: [&str; 5] = ["WARN ", "The consumer rebalance protocol", "See ", "usage: ", "        "];
+/// The starts of jopt-simple's help.
+const HELP: [&str; 2] = ["Option  ", "Option ("];
 
 /// Runs one of our tools.
 pub fn ours(dir: &Path, words: &[String]) -> i32 {
@@ -137,9 +131,17 @@ impl Cluster {
                 }
             }
             "do" => self.act(&words),
-            "$" | "~" => {
+            "$" | "~" | "%" => {
                 let code = run(&dir, &words);
-                return self.result(&read("stdout"), &read("stderr"), code, kind == "~");
+                let mut result = self.result(&read("stdout"), &read("stderr"), code, kind == "~");
+                if kind == "%" {
+                    result
+                        .iter_mut()
+                        .filter(|line| !line.starts_with('?'))
+                        .for_each(|line| line.replace_range(1.., " …"));
+                    result.dedup();
+                }
+                return result;
             }
             _ => panic!("{line}"),
         }
@@ -191,16 +193,19 @@ impl Cluster {
         if let Some((_, rest)) = stdout.rsplit_once("TopicId: ") {
             self.topic_id = rest[..22].to_owned();
         }
-        let help = ["Option  ", "Option (", "Usage: ", "  --"];
-        let is_noise = |line: &&str| NOISE.iter().any(|start| line.starts_with(start)) && !line.starts_with("WARN New");
-        let stdout =
-            stdout.split_inclusive('\n').filter(|line| !NOISE[..3].iter().any(|start| line.starts_with(start)));
+        let starts = |line: &str, starts: &[&str]| starts.iter().any(|start| line.starts_with(start));
+        let stdout = stdout.split_inclusive('\n').filter(|line| !starts(line, &STACK));
         let stdout = stdout.map(|line| line.strip_suffix('\n').map_or(format!("{line}(no end of line)"), String::from));
-        let stderr = stderr.lines().take_while(|line| !help.iter().any(|start| line.starts_with(start)));
-        let stderr = stderr.filter(|line| !line.trim().is_empty() && !is_noise(line));
-        let stderr = stderr.map(|line| line.trim_end().to_owned());
+        let stderr = stderr.lines().take_while(|line| !starts(line, &HELP));
+        let stderr =
+            stderr.filter(|line| line.starts_with("WARN New offset") || !starts(line, &STACK) && !starts(line, &NOISE));
+        // An error of the parser comes with its class, without it, or in both forms.
+        let stderr = stderr
+            .map(|line| line.strip_prefix("joptsimple.").and_then(|it| it.split_once(' ')).map_or(line, |it| it.1));
+        let mut stderr = Vec::from_iter(stderr.map(|line| line.trim_end().to_owned()).filter(|line| !line.is_empty()));
+        stderr.dedup();
         let mut lines = Vec::new();
-        for (mark, stream) in [('|', Vec::from_iter(stdout)), ('!', stderr.collect())] {
+        for (mark, stream) in [('|', Vec::from_iter(stdout)), ('!', stderr)] {
             let mut stream = Vec::from_iter(stream.iter().map(|line| self.normal(line)));
             if is_unordered {
                 stream.iter_mut().filter(|_| mark == '!').for_each(|line| *line = sorted_words(line));
@@ -221,10 +226,17 @@ impl Cluster {
         for (name, address) in self.named_addresses() {
             line = line.replace(&address, name).replace(&format!(" {} ", &address["127.0.0.1:".len()..]), " {port} ");
         }
-        for (before, length) in [("TopicId: ", 22), ("Cluster ID: ", 22), ("Time:", 13), ("member-", 36)] {
+        for (before, length) in [("TopicId: ", 22), ("Cluster ID: ", 22), ("Time:", 13)] {
             if let Some(at) = line.find(before).map(|at| at + before.len()).filter(|at| at + length <= line.len()) {
                 line.replace_range(at..at + length, &"#".repeat(length));
             }
+        }
+        let is_uuid = |text: &str| {
+            text.char_indices()
+                .all(|(at, c)| if [8, 13, 18, 23].contains(&at) { c == '-' } else { c.is_ascii_hexdigit() })
+        };
+        if let Some(at) = (0..line.len()).find(|at| line.get(*at..at + 36).is_some_and(is_uuid)) {
+            line.replace_range(at..at + 36, &"#".repeat(36));
         }
         line
     }

@@ -156,6 +156,14 @@ impl From<ClientError> for Exception {
                     .because(Exception::new("javax.net.ssl.SSLHandshakeException", error.to_string())),
             },
             ClientError::Broker { error, .. } => Exception::of(*error),
+            ClientError::Version { api, theirs: None, .. } => {
+                let name = format!("{api:?}");
+                let name = name
+                    .char_indices()
+                    .map(|(at, c)| if at > 0 && c.is_uppercase() { format!("_{c}") } else { c.into() });
+                let message = format!("The node does not support {}", String::from_iter(name).to_uppercase());
+                Exception::of(ResponseError::UnsupportedVersion).saying(message)
+            }
             ClientError::Version { .. } => like(ResponseError::UnsupportedVersion),
             // A broker that is starting, or a port that is forwarded to none yet, may respond with anything.
             ClientError::Connection { .. } | ClientError::Timeout { .. } | ClientError::Incomplete(_) => {

@@ -13,6 +13,7 @@ use bellwether_wire::{ResponseError, Uuid};
 
 use super::{Admin, Node, To, text, topic_name};
 use crate::failure::{Exception, check};
+use crate::java;
 
 /// `ConfigResource.Type`.
 pub const TOPIC: i8 = 2;
@@ -49,6 +50,14 @@ impl Topic {
             Some(ResponseError::InvalidTopicException) => error.saying(format!("Invalid topics: [{}]", self.name)),
             _ => error,
         })
+    }
+
+    /// The order in which Kafka's admin client describes topics. It passes them through three maps.
+    pub fn in_java_order(topics: Vec<Topic>) -> Vec<Topic> {
+        let capacities = [topics.len(), topics.len() * 4 / 3 + 1, topics.len()];
+        capacities
+            .into_iter()
+            .fold(topics, |topics, capacity| java::map_order(topics, capacity, |it| java::hash(&it.name)))
     }
 
     pub fn all_in(metadata: &MetadataResponse) -> Vec<Topic> {

@@ -36,6 +36,9 @@ enum Position {
     At(Committed),
 }
 
+/// A fetch in flight, which gives its broker's id and the result.
+type Fetch = LocalBoxFuture<'static, (i32, Result<Vec<Part>, Exception>)>;
+
 pub struct Reader {
     admin: Admin,
     source: Source,
@@ -60,7 +63,7 @@ pub struct Reader {
     earlier: BTreeMap<TopicPartition, Committed>,
     fetcher: Fetcher,
     /// At most one fetch for each broker, and those brokers.
-    fetches: FuturesUnordered<LocalBoxFuture<'static, (i32, Result<Vec<Part>, Exception>)>>,
+    fetches: FuturesUnordered<Fetch>,
     busy: BTreeSet<i32>,
     arrived: VecDeque<Part>,
 }

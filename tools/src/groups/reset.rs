@@ -8,7 +8,7 @@ use bellwether_wire::messages::OffsetCommitRequest;
 
 use super::describe::{Group, committed, table};
 use super::{listed_partitions, print_error};
-use crate::admin::{Admin, Committed, TopicPartition, group_id};
+use crate::admin::{Admin, Committed, Topic, TopicPartition, group_id};
 use crate::failure::{Exception, Failure, Outcome, RUNTIME, illegal, throw, usage};
 use crate::java::{self, join};
 use crate::options::Options;
@@ -34,7 +34,11 @@ pub async fn run(admin: &Admin, options: &Options, groups: Vec<String>) -> Outco
             Err(error) if error.is(ResponseError::GroupIdNotFound) => {}
             Err(error) => return Err(error.unchecked()),
         }
-        let offsets = plan(admin, options, id).await?;
+        let partitions = match options.has("all-topics") {
+            true => committed(admin, id).await.map_err(Exception::unchecked)?.into_keys().collect(),
+            false => named_partitions(admin, options).await?,
+        };
+        let offsets = plan(admin, options, id, &partitions).await?;
         if options.has("execute") {
             let request = OffsetCommitRequest::default().with_group_id(group_id(id));
             let commit = async || {
@@ -47,6 +51,8 @@ pub async fn run(admin: &Admin, options: &Options, groups: Vec<String>) -> Outco
                 )
             })?;
         }
+        let mut offsets = Vec::from_iter(offsets);
+        offsets.sort_by_cached_key(|(partition, _)| partitions.iter().position(|given| given == partition));
         let offsets = java::map_order(offsets, java::DEFAULT_CAPACITY, |(partition, _)| partition.hash());
         rows.extend(
             offsets.into_iter().map(|(it, offset)| [id.clone(), it.topic, it.index.to_string(), offset.to_string()]),
@@ -71,22 +77,18 @@ pub async fn run(admin: &Admin, options: &Options, groups: Vec<String>) -> Outco
 }
 
 /// The new offsets of a group.
-async fn plan(admin: &Admin, options: &Options, group: &str) -> Outcome<Offsets> {
+async fn plan(admin: &Admin, options: &Options, group: &str, partitions: &[TopicPartition]) -> Outcome<Offsets> {
     let current = async || committed(admin, group).await.map_err(Exception::unchecked);
-    let partitions = match options.has("all-topics") {
-        true => current().await?.into_keys().collect(),
-        false => named_partitions(admin, options).await?,
-    };
-    check_leaders(admin, &partitions).await?;
+    check_leaders(admin, partitions).await?;
     match TARGETS.into_iter().find(|target| options.has(target)) {
-        Some("to-earliest") => offsets_at(admin, &partitions, EARLIEST).await,
-        Some("to-latest") => offsets_at(admin, &partitions, LATEST).await,
+        Some("to-earliest") => offsets_at(admin, partitions, EARLIEST).await,
+        Some("to-latest") => offsets_at(admin, partitions, LATEST).await,
         Some("to-offset") => {
             let offset = options.number("to-offset")?.unwrap_or_default();
-            within_logs(admin, partitions.into_iter().map(|partition| (partition, offset))).await
+            within_logs(admin, partitions.iter().cloned().map(|partition| (partition, offset))).await
         }
         Some("to-current") => {
-            let (current, mut offsets) = (current().await?, offsets_at(admin, &partitions, LATEST).await?);
+            let (current, mut offsets) = (current().await?, offsets_at(admin, partitions, LATEST).await?);
             offsets
                 .iter_mut()
                 .for_each(|(partition, offset)| *offset = current.get(partition).map_or(*offset, |it| it.offset));
@@ -100,12 +102,12 @@ async fn plan(admin: &Admin, options: &Options, group: &str) -> Outcome<Offsets>
                     "Cannot shift offset for partition {partition} since there is no current committed offset"
                 )),
             };
-            within_logs(admin, partitions.into_iter().map(shifted).collect::<Outcome<Vec<_>>>()?).await
+            within_logs(admin, partitions.iter().cloned().map(shifted).collect::<Outcome<Vec<_>>>()?).await
         }
         Some("from-file") => within_logs(admin, from_file(options, group)?).await,
         Some(target) => {
             let mut offsets =
-                offsets_at(admin, &partitions, time(target, options.one(target)?.unwrap_or_default())?).await?;
+                offsets_at(admin, partitions, time(target, options.one(target)?.unwrap_or_default())?).await?;
             let later = offsets.iter().filter(|(_, offset)| **offset < 0).map(|(partition, _)| partition.clone());
             let later = java::map_order(later, java::DEFAULT_CAPACITY, TopicPartition::hash);
             for TopicPartition { topic, index } in &later {
@@ -143,14 +145,15 @@ async fn named_partitions(admin: &Admin, options: &Options) -> Outcome<Vec<Topic
     if options.count(&["topic", "from-file"]) == 0 {
         return usage("One of the reset scopes should be defined: --all-topics, --topic.");
     }
-    let mut partitions = Vec::new();
+    let (mut partitions, mut names) = (Vec::new(), Vec::new());
     for given in options.all("topic") {
         match listed_partitions(given)? {
             Some(listed) => partitions.extend(listed),
-            None => partitions
-                .extend(admin.topics([given]).await.map_err(Failure::Thrown)?.iter().flat_map(TopicPartition::all_of)),
+            None => names.push(given),
         }
     }
+    let topics = Topic::in_java_order(admin.topics(names).await.map_err(Failure::Thrown)?);
+    partitions.extend(topics.iter().flat_map(TopicPartition::all_of));
     Ok(partitions)
 }
 

@@ -73,12 +73,7 @@ async fn selected(admin: &Admin, options: &Options) -> Outcome<Vec<Topic>> {
         return Ok(topics);
     }
     let limit = options.number("partition-size-limit-per-response")?.unwrap_or(2000);
-    let mut topics = admin.describe_topics(&names(&topics), limit).await?;
-    // Kafka's admin client passes the topics through three maps.
-    for capacity in [topics.len(), topics.len() * 4 / 3 + 1, topics.len()] {
-        topics = java::map_order(topics, capacity, |topic| java::hash(&topic.name));
-    }
-    Ok(topics)
+    Ok(Topic::in_java_order(admin.describe_topics(&names(&topics), limit).await?))
 }
 
 /// The reassignments in progress; none if the cluster does not tell.
