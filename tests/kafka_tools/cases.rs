@@ -109,14 +109,10 @@ impl Cluster {
         fs::write(dir.join(if kind == "file" { rest } else { "stdin" }), input).unwrap();
         match kind {
             "" | "#" | "file" => {}
-            // With this variable, the cases run against another cluster, such as Apache Kafka.
-            "broker" => match std::env::var("BELLWETHER_CASES_BOOTSTRAP") {
-                Ok(addresses) => self.addresses = addresses.split(',').map(String::from).collect(),
-                Err(_) => {
-                    let broker = launch(Command::new(BELLWETHER).arg("broker").args(words).current_dir(&dir));
-                    self.addresses = self.broker.insert(broker).addresses();
-                }
-            },
+            "broker" => {
+                let broker = launch(Command::new(BELLWETHER).arg("broker").args(words).current_dir(&dir));
+                self.addresses = self.broker.insert(broker).addresses();
+            }
             "&" => self.background.push(spawn(&mut tool(&dir, &words))),
             "stop" => {
                 for mut process in self.background.drain(..) {

@@ -41,6 +41,8 @@ pub struct Sender {
     /// The topic's partitions, and when they must be asked for again.
     partitions: Vec<Partition>,
     expires: Instant,
+    /// Until when a quota holds the producer back. The broker reads no request before then (KIP-219).
+    throttled: Instant,
     /// The partition for records without a key, and how many more bytes go there (KIP-794).
     sticky: (i32, usize),
 }
@@ -77,6 +79,7 @@ impl Sender {
             sequences: BTreeMap::new(),
             partitions: Vec::new(),
             expires: Instant::now(),
+            throttled: Instant::now(),
             sticky: (0, 0),
             admin: Admin::new(servers, properties, ("console-producer", "Failed to construct kafka producer")).await?,
         })
@@ -206,6 +209,9 @@ impl Sender {
     }
 
     async fn attempt(&mut self, partition: i32, records: &[Record], attempts: &mut i32) -> Result<(), Exception> {
+        if Instant::now() < self.throttled {
+            tokio::time::sleep_until(self.throttled).await;
+        }
         self.refresh().await?;
         if self.is_idempotent && self.producer == NO_PRODUCER {
             let request =
@@ -231,6 +237,7 @@ impl Sender {
             return metadata_of([""; 0]).send(client, &leader, Duration::ZERO).await.map(drop).or(Ok(()));
         }
         let response = request.send(client, &leader, Duration::ZERO).await?;
+        self.throttled = Instant::now() + Duration::from_millis(response.throttle_time_ms.max(0) as u64);
         let result = response.responses.iter().flat_map(|topic| &topic.partition_responses).next();
         let result = result.ok_or_else(|| Exception::of(ResponseError::UnknownServerError))?;
         let message = result.record_errors.first().map_or(&result.error_message, |it| &it.batch_index_error_message);
