@@ -1,10 +1,10 @@
-//! Runs the command lines in `cases/`, with Kafka's tools or with ours, and compares the results with those in the file.
+//! Runs the command lines in `cases/` with Kafka's tools or with ours, and compares the results with the recorded ones.
 //!
 //! | a line that starts with | is |
 //! |---|---|
 //! | `broker` | the flags of the cluster, which starts anew for each file |
 //! | `file NAME` | a file in the working directory |
-//! | `$` | a command. `'…'` quotes, `@` is `--bootstrap-server {broker}`, and `{closed}` is an address without a server |
+//! | `$` | a command. `'…'` quotes, `@` is `--bootstrap-server {broker}`, and `{closed}` has no server |
 //! | `~` | a command whose lines Kafka prints in no fixed order |
 //! | `%` | a command whose error we word differently: only the exit code and the streams with text are compared |
 //! | `&` | one of our tools, which runs in the background until `stop` |

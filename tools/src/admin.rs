@@ -119,7 +119,8 @@ impl Admin {
                 && limit < config.request_timeout
                 && properties.get("default.api.timeout.ms").is_some()
             {
-                let why = "The specified value of default.api.timeout.ms must be no smaller than the value of request.timeout.ms.";
+                let why = "The specified value of default.api.timeout.ms must be no smaller than the value of \
+                    request.timeout.ms.";
                 return throw(CONFIG, why);
             }
             Ok((bootstrap, properties.security()?))

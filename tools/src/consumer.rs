@@ -163,8 +163,8 @@ fn settings(options: &Options) -> Outcome<(Source, Properties, Formatter)> {
         [group] => properties.set("group.id", String::from(group)),
         _ => {
             return usage(format!(
-                "The group ids provided in different places (directly using '--group', via '--consumer-property', or via \
-                 '--consumer.config') do not match. Detected group ids: '{}'",
+                "The group ids provided in different places (directly using '--group', via '--consumer-property', or \
+                 via '--consumer.config') do not match. Detected group ids: '{}'",
                 join(groups, "', '")
             ));
         }
@@ -197,7 +197,8 @@ fn source(options: &Options) -> Outcome<Source> {
         (_, Ok(offset @ 0..)) => offset,
         _ => {
             return usage(format!(
-                "The provided offset value '{given}' is incorrect. Valid values are 'earliest', 'latest', or a non-negative long."
+                "The provided offset value '{given}' is incorrect. Valid values are 'earliest', 'latest', or a \
+                 non-negative long."
             ));
         }
     };

@@ -100,7 +100,8 @@ fn checked(options: &Options) -> Outcome<&'static str> {
         }
         ("describe", 2) if options.has("if-exists") => {
             say!(
-                "Only topic id will be used when both --topic and --topic-id are specified and topicId is not Uuid.ZERO_UUID"
+                "Only topic id will be used when both --topic and --topic-id are specified and topicId is not \
+                 Uuid.ZERO_UUID"
             );
         }
         ("list" | "describe", _) => {}
@@ -108,8 +109,8 @@ fn checked(options: &Options) -> Outcome<&'static str> {
     }
     if action == "alter" && options.has("config") {
         return usage(
-            "Option combination \"[[bootstrap-server], [config]]\" can't be used with option \"[alter]\" (To alter topic \
-             configurations, the kafka-configs tool can be used.)",
+            "Option combination \"[[bootstrap-server], [config]]\" can't be used with option \"[alter]\" (To alter \
+             topic configurations, the kafka-configs tool can be used.)",
         );
     }
     match action {
@@ -201,8 +202,8 @@ async fn create(admin: &Admin, options: &Options) -> Outcome {
     }
     if name.contains(['.', '_']) {
         say!(
-            "WARNING: Due to limitations in metric names, topics with a period ('.') or underscore ('_') could collide. \
-             To avoid issues it is best to use either, but not both."
+            "WARNING: Due to limitations in metric names, topics with a period ('.') or underscore ('_') could \
+             collide. To avoid issues it is best to use either, but not both."
         );
     }
     if replicas.is_some_and(|replicas| !(1..=i16::MAX.into()).contains(&replicas)) {

@@ -104,7 +104,7 @@ impl Admin {
         Ok(offsets)
     }
 
-    /// A group's offsets, without retries: all of them, or for a consumer those of its partitions, which must be stable.
+    /// A group's offsets, without retries: all of them, or the stable ones of a consumer's partitions.
     pub async fn committed(
         &self,
         group: &str,

@@ -107,7 +107,8 @@ pub async fn alter(admin: &Admin, entity: &Entity<'_>, changes: &Changes) -> Out
         return match &java::set_order(keys.filter(|key| *key != "connection_creation_rate"))[..] {
             [] => alter_quotas(admin, entity, changes).await,
             unknown => illegal(format!(
-                "Only connection quota configs can be added for 'ips' using --bootstrap-server. Unexpected config names: {}",
+                "Only connection quota configs can be added for 'ips' using --bootstrap-server. Unexpected config \
+                 names: {}",
                 unknown.join(", ")
             )),
         };
@@ -129,7 +130,8 @@ pub async fn alter(admin: &Admin, entity: &Entity<'_>, changes: &Changes) -> Out
         alter_quotas(admin, entity, changes).await
     } else if entity.names.contains(&"") {
         illegal(
-            "The use of --entity-default or --user-defaults is not allowed with User SCRAM Credentials using --bootstrap-server.",
+            "The use of --entity-default or --user-defaults is not allowed with User SCRAM Credentials using \
+             --bootstrap-server.",
         )
     } else if keys.clone().any(|key| QUOTAS.contains(&key)) {
         illegal(

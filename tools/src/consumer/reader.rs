@@ -81,7 +81,8 @@ impl Reader {
             other => match other.strip_prefix("by_duration:").and_then(java::duration) {
                 Some(duration @ 0..) => Some((java::now() - duration).max(0)),
                 _ => {
-                    let why = "The value must be either 'earliest', 'latest', 'none' or of the format 'by_duration:<PnDTnHnMn.nS.>'.";
+                    let why = "The value must be either 'earliest', 'latest', 'none' or of the format \
+                        'by_duration:<PnDTnHnMn.nS.>'.";
                     return properties.invalid(
                         "auto.offset.reset",
                         &format!("Invalid value `{other}` for configuration auto.offset.reset. {why}"),

@@ -192,7 +192,8 @@ async fn within_logs(admin: &Admin, wanted: impl IntoIterator<Item = (TopicParti
             let is_beyond = |offset: &&mut i64| if end == LATEST { **offset > limit } else { **offset < limit };
             if let Some(offset) = offsets.get_mut(&partition).filter(is_beyond) {
                 complain!(
-                    "WARN New offset ({offset}) is {how} offset for topic partition {partition}. Value will be set to {limit}."
+                    "WARN New offset ({offset}) is {how} offset for topic partition {partition}. Value will be set \
+                     to {limit}."
                 );
                 *offset = limit;
             }

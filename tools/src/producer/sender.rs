@@ -59,7 +59,8 @@ impl Sender {
             if retries == 0 {
                 return throw(CONFIG, "Must set retries to non-zero when using the idempotent producer.");
             } else if acks != -1 {
-                let why = "Must set acks to all in order to use the idempotent producer. Otherwise we cannot guarantee idempotence.";
+                let why = "Must set acks to all in order to use the idempotent producer. Otherwise we cannot \
+                    guarantee idempotence.";
                 return throw(CONFIG, why);
             }
         }

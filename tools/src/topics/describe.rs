@@ -112,6 +112,7 @@ fn columns(
     let [elr, last] = [0, 1].map(|which| elr.as_ref().map_or("N/A".to_owned(), |lists| join(&lists[which], ",")));
     let (replicas, isr) = (join(replicas, ","), join(isr, ","));
     format!(
-        "\tPartition: {index}\tLeader: {leader}\tReplicas: {replicas}\tIsr: {isr}{moving}\tElr: {elr}\tLastKnownElr: {last}"
+        "\tPartition: {index}\tLeader: {leader}\tReplicas: {replicas}\tIsr: {isr}{moving}\
+         \tElr: {elr}\tLastKnownElr: {last}"
     )
 }
