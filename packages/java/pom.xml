@@ -4,7 +4,8 @@
   <modelVersion>4.0.0</modelVersion>
   <groupId>bellwether</groupId>
   <artifactId>bellwether</artifactId>
-  <version>0.2.0</version>
+  <!-- Maven cannot read the version from Cargo.toml, so `cargo xtask` writes it into a copy of this file. -->
+  <version>0.0.0</version>
   <description>A Kafka broker for your tests, which fails when you tell it to</description>
 
   <licenses>

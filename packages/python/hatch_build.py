@@ -17,7 +17,8 @@ class IncludeBinary(BuildHookInterface[Any]):
     def initialize(self, version: str, build_data: dict[str, Any]) -> None:
         binary = os.environ.get("BELLWETHER_BINARY") or build(Path(self.root).parent.parent)
         platform = os.environ.get("BELLWETHER_WHEEL_PLATFORM") or re.sub(r"\W", "_", sysconfig.get_platform())
-        build_data["force_include"][binary] = "bellwether/bin/bellwether"
+        suffix = ".exe" if platform.startswith("win") else ""
+        build_data["force_include"][binary] = f"bellwether/bin/bellwether{suffix}"
         build_data["pure_python"] = False
         build_data["tag"] = f"py3-none-{platform}"
 
@@ -29,4 +30,4 @@ def build(workspace: Path) -> str:
     command = ["cargo", "build", "--release", "--locked", "--bin", "bellwether", "--target-dir", str(target)]
     stripped = {"CARGO_PROFILE_RELEASE_DEBUG": "false", "CARGO_PROFILE_RELEASE_STRIP": "true"}
     subprocess.run(command, cwd=workspace, env={**os.environ, **stripped}, check=True)
-    return str(target / "release" / "bellwether")
+    return str(target / "release" / ("bellwether.exe" if os.name == "nt" else "bellwether"))

@@ -1,5 +1,6 @@
 package bellwether;
 
+import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.JarURLConnection;
@@ -14,9 +15,11 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.jar.JarEntry;
 
-/** Finds the program to run, and unpacks the one in the jar. */
+/** Finds the program to run, and unpacks the one on the class path. */
 final class Binary {
     private static final Set<PosixFilePermission> PRIVATE = PosixFilePermissions.fromString("rwx------");
+    private static final String PLATFORM = platform();
+    private static final String SUFFIX = PLATFORM.startsWith("windows-") ? ".exe" : "";
 
     private static Path unpacked;
 
@@ -28,9 +31,10 @@ final class Binary {
             return named;
         }
         if (unpacked == null || !Files.exists(unpacked)) {
-            URL packaged = Binary.class.getResource("bin/" + platform());
+            // Ask the class loader, because in a release the binary is in another jar, and so in another module.
+            URL packaged = Binary.class.getClassLoader().getResource("bellwether/bin/" + PLATFORM);
             if (packaged == null) {
-                return "bellwether";
+                return onPath();
             }
             try {
                 unpacked = unpack(packaged);
@@ -43,7 +47,22 @@ final class Binary {
 
     private static String platform() {
         String os = System.getProperty("os.name").toLowerCase(Locale.ROOT).replace("mac os x", "darwin");
-        return os + "-" + System.getProperty("os.arch").replace("amd64", "x86_64");
+        String arch = System.getProperty("os.arch").replace("amd64", "x86_64").replace("arm64", "aarch64");
+        return (os.startsWith("windows") ? "windows" : os) + "-" + arch;
+    }
+
+    private static String onPath() {
+        String path = System.getenv("PATH");
+        for (String folder : (path == null ? "" : path).split(File.pathSeparator)) {
+            // Windows allows quotes around a folder.
+            File program = new File(folder.replace("\"", ""), "bellwether" + SUFFIX);
+            if (program.isFile() && program.canExecute()) {
+                return program.getPath();
+            }
+        }
+        throw new BellwetherException("the class path has no binary for " + PLATFORM + ", and the PATH has none: "
+                + "add the artifact bellwether-" + PLATFORM + " if the release has it, "
+                + "or name a binary in BELLWETHER_BINARY", null);
     }
 
     private static Path unpack(URL packaged) throws IOException {
@@ -51,15 +70,23 @@ final class Binary {
         Path cache = connection instanceof JarURLConnection ? cache() : null;
         if (cache == null) {
             Path folder = Files.createTempDirectory("bellwether");
-            Path file = folder.resolve("bellwether");
+            Path file = folder.resolve("bellwether" + SUFFIX);
             folder.toFile().deleteOnExit();
             file.toFile().deleteOnExit();
             return write(connection, file);
         }
         // The jar's index tells builds apart without reading the binary. The Go module uses the same name.
         JarEntry entry = ((JarURLConnection) connection).getJarEntry();
-        Path file = cache.resolve("bellwether-" + Long.toHexString(entry.getCrc()) + "-" + entry.getSize());
-        return file.toFile().length() == entry.getSize() ? file : write(connection, file);
+        Path file = cache.resolve("bellwether-" + Long.toHexString(entry.getCrc()) + "-" + entry.getSize() + SUFFIX);
+        try {
+            return file.toFile().length() == entry.getSize() ? file : write(connection, file);
+        } catch (IOException e) {
+            // Windows cannot replace the file if another process has just written and started it.
+            if (file.toFile().length() == entry.getSize()) {
+                return file;
+            }
+            throw e;
+        }
     }
 
     /** The user's private cache folder, or null if there is none, as in some containers. */
@@ -73,10 +100,16 @@ final class Binary {
         }
         try {
             // Setting the permissions fails if the folder belongs to another user.
-            return Files.setPosixFilePermissions(Files.createDirectories(base.resolve("bellwether")), PRIVATE);
+            return makePrivate(Files.createDirectories(base.resolve("bellwether")));
         } catch (IOException e) {
             return null;
         }
+    }
+
+    /** On Windows a file inherits its permissions from the user's home folder. */
+    private static Path makePrivate(Path path) throws IOException {
+        boolean isPosix = path.getFileSystem().supportedFileAttributeViews().contains("posix");
+        return isPosix ? Files.setPosixFilePermissions(path, PRIVATE) : path;
     }
 
     /** Renames a temporary file, so that other processes see either no file or the whole file. */
@@ -84,8 +117,7 @@ final class Binary {
         Path partial = to.resolveSibling("partial-" + ProcessHandle.current().pid() + "-" + System.nanoTime());
         try (InputStream in = from.getInputStream()) {
             Files.copy(in, partial);
-            Files.setPosixFilePermissions(partial, PRIVATE);
-            return Files.move(partial, to, StandardCopyOption.ATOMIC_MOVE);
+            return Files.move(makePrivate(partial), to, StandardCopyOption.ATOMIC_MOVE);
         } finally {
             Files.deleteIfExists(partial);
         }
