@@ -12,6 +12,7 @@ use serde_json::{Value, json};
 use crate::dist::{self, at, output};
 
 const USAGE: &str = "usage: cargo xtask image [--binary FILE]… [--quick] [--test]";
+const NAME: &str = "bellwether";
 const VERSION: &str = env!("CARGO_PKG_VERSION");
 const OCI: &str = "application/vnd.oci.image";
 
@@ -34,16 +35,56 @@ pub(crate) fn image(root: &Path, options: &[&str]) -> Result<bool, String> {
     }
     let folder = root.join(if quick { "target/dist/quick" } else { "target/dist" });
     let archive = folder.join("bellwether-image.tar");
-    fs::create_dir_all(&folder).map_err(at(&folder))?;
-    write_archive(root, &platforms(&binaries)?, &archive)?;
+    write(root, &binaries, None, &archive)?;
     let megabytes = fs::metadata(&archive).map_err(at(&archive))?.len() as f64 / 1e6;
-    println!("{}: bellwether:{VERSION}, {megabytes:.1} MB, sha256:{}", archive.display(), sha256(&archive)?);
+    println!("{}: {NAME}:{VERSION}, {megabytes:.1} MB, sha256:{}", archive.display(), sha256(&archive)?);
     if !test {
         return Ok(true);
     }
     let tests = root.join("packages/image/tests/run");
     let status = Command::new(&tests).arg(archive).arg(root.join("target/image/tests")).status();
     Ok(status.map_err(at(&tests))?.success())
+}
+
+/// Writes an archive with one image for each binary. `repository` is a further name for it, without a tag.
+pub(crate) fn write(root: &Path, binaries: &[PathBuf], repository: Option<&str>, archive: &Path) -> Result<(), String> {
+    if !cfg!(target_os = "linux") {
+        return Err("the image can only be built on Linux: it needs apt-get, dpkg-deb and GNU tar".into());
+    }
+    let (platforms, names) = (platforms(binaries)?, names(repository)?);
+    // tar runs in another folder.
+    let archive = std::path::absolute(archive).map_err(at(archive))?;
+    archive.parent().map_or(Ok(()), fs::create_dir_all).map_err(at(&archive))?;
+    write_archive(root, &platforms, &names, &archive)
+}
+
+/// The image's names, each with its tag. The first is the one for tools that read only one.
+fn names(repository: Option<&str>) -> Result<Vec<(&str, &'static str)>, String> {
+    let repository = repository.filter(|repository| *repository != NAME);
+    if let Some(bad) = repository.filter(|repository| !is_repository(repository)) {
+        return Err(format!("{bad}: an image's name looks like registry.example.com/owner/name, in lower case"));
+    }
+    Ok(repository.into_iter().chain([NAME]).flat_map(|name| [(name, VERSION), (name, "latest")]).collect())
+}
+
+fn is_repository(name: &str) -> bool {
+    let path = registry(name).map_or(name, |registry| &name[registry.len() + 1..]);
+    let plain = |c: char| c.is_ascii_lowercase() || c.is_ascii_digit();
+    let inner = |c: char| plain(c) || "._-".contains(c);
+    path.split('/').all(|part| part.starts_with(plain) && part.ends_with(plain) && part.chars().all(inner))
+}
+
+/// As in Docker, the first part of a name is a registry only if it looks like a host.
+fn registry(name: &str) -> Option<&str> {
+    name.split_once('/').map(|(first, _)| first).filter(|first| first.contains(['.', ':']) || *first == "localhost")
+}
+
+/// Docker's long form of a name, which containerd needs.
+fn long_form(name: &str) -> String {
+    match registry(name) {
+        Some(_) => name.to_owned(),
+        None => format!("docker.io/{}{name}", if name.contains('/') { "" } else { "library/" }),
+    }
 }
 
 /// Each binary with its architecture.
@@ -57,10 +98,15 @@ fn platforms(binaries: &[PathBuf]) -> Result<Vec<(&'static str, &Path)>, String>
         }
         platforms.push((architecture, binary.as_path()));
     }
-    Ok(platforms)
+    if platforms.is_empty() { Err("an image needs a binary".into()) } else { Ok(platforms) }
 }
 
-fn write_archive(root: &Path, platforms: &[(&str, &Path)], archive: &Path) -> Result<(), String> {
+fn write_archive(
+    root: &Path,
+    platforms: &[(&str, &Path)],
+    names: &[(&str, &str)],
+    archive: &Path,
+) -> Result<(), String> {
     let layout = empty_folder(root.join("target/image/layout"))?;
     let (mut manifests, mut for_docker) = (Vec::new(), None);
     for (architecture, binary) in platforms {
@@ -68,8 +114,8 @@ fn write_archive(root: &Path, platforms: &[(&str, &Path)], archive: &Path) -> Re
         let layer = blob(&layout, "layer.v1.tar+gzip", output(Command::new("gzip").arg("-nc").arg(&tar))?)?;
         let config = blob(&layout, "config.v1+json", configuration(architecture, &sha256(&tar)?).to_string())?;
         // Docker's classic image store reads only this entry, and holds one architecture for each tag.
-        let tag = format!("bellwether:{VERSION}");
-        for_docker.get_or_insert(json!({"Config": path_of(&config), "RepoTags": [tag], "Layers": [path_of(&layer)]}));
+        let tags: Vec<_> = names.iter().map(|(name, tag)| format!("{name}:{tag}")).collect();
+        for_docker.get_or_insert(json!({"Config": path_of(&config), "RepoTags": tags, "Layers": [path_of(&layer)]}));
         let kind = "manifest.v1+json";
         let manifest =
             json!({"schemaVersion": 2, "mediaType": format!("{OCI}.{kind}"), "config": config, "layers": [layer]});
@@ -77,20 +123,24 @@ fn write_archive(root: &Path, platforms: &[(&str, &Path)], archive: &Path) -> Re
         manifest["platform"] = json!({"os": "linux", "architecture": architecture});
         manifests.push(manifest);
     }
-    let mut tagged = match &manifests[..] {
+    let image = match &manifests[..] {
         [one] => one.clone(),
         several => blob(&layout, "index.v1+json", index(several))?,
     };
-    tagged["annotations"] = json!({
-        "org.opencontainers.image.ref.name": VERSION,
-        // Docker's long form of a local name.
-        "io.containerd.image.name": format!("docker.io/library/bellwether:{VERSION}"),
+    // One entry for each name, as `docker save` writes them.
+    let tagged = names.iter().map(|(name, tag)| {
+        let mut tagged = image.clone();
+        tagged["annotations"] = json!({
+            "org.opencontainers.image.ref.name": tag,
+            "io.containerd.image.name": format!("{}:{tag}", long_form(name)),
+        });
+        tagged
     });
-    put(&layout.join("index.json"), index(&[tagged]))?;
+    put(&layout.join("index.json"), index(&tagged.collect::<Vec<_>>()))?;
     put(&layout.join("manifest.json"), json!([for_docker]).to_string())?;
     put(&layout.join("oci-layout"), json!({"imageLayoutVersion": "1.0.0"}).to_string())?;
-    let names = ["blobs", "index.json", "manifest.json", "oci-layout"];
-    output(tar("--create", archive, &layout, 0, "u=rwX,go=rX").args(names)).map(drop)
+    let files = ["blobs", "index.json", "manifest.json", "oci-layout"];
+    output(tar("--create", archive, &layout, 0, "u=rwX,go=rX").args(files)).map(drop)
 }
 
 /// There is no entry point, as in Kafka's images: some Testcontainers modules replace only the command.
@@ -161,4 +211,29 @@ fn empty_folder(path: PathBuf) -> Result<PathBuf, String> {
     }
     fs::create_dir_all(&path).map_err(at(&path))?;
     Ok(path)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_repository_adds_names_and_the_local_ones_stay() {
+        let local = [(NAME, VERSION), (NAME, "latest")];
+        assert_eq!(names(None).unwrap(), local);
+        assert_eq!(names(Some(NAME)).unwrap(), local);
+        let name = "registry.example.com:5000/an-owner/bellwether";
+        assert_eq!(names(Some(name)).unwrap(), [[(name, VERSION), (name, "latest")], local].concat());
+        for bad in ["", "example.com/Owner/name", "example.com/name:1", "example.com/", "https://example.com/name"] {
+            assert!(names(Some(bad)).unwrap_err().contains("in lower case"), "{bad}");
+        }
+    }
+
+    #[test]
+    fn only_a_name_without_a_registry_has_a_longer_form() {
+        assert_eq!(long_form("name"), "docker.io/library/name");
+        assert_eq!(long_form("owner/name"), "docker.io/owner/name");
+        assert_eq!(long_form("localhost/name"), "localhost/name");
+        assert_eq!(long_form("example.com/owner/name"), "example.com/owner/name");
+    }
 }

@@ -1,7 +1,6 @@
 //! The image's file system: the broker, two shells from Debian, and scripts where Kafka's images have theirs.
 
 use std::fs;
-use std::os::unix::fs::{PermissionsExt as _, symlink};
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 
@@ -86,9 +85,9 @@ fn add_shells(work: &Path, architecture: &str, files: &Path) -> Result<(), Strin
         copy(&Path::new("/").join(&licence), &files.join(&licence), 0o644)?;
     }
     // BusyBox's shell drops variables with hyphens, such as those for SCRAM-SHA-256.
-    symlink("bash", files.join("bin/sh")).map_err(at(files))?;
+    link("bash", &files.join("bin/sh"))?;
     let mut links = COMMANDS.split(' ').map(|name| files.join("bin").join(name)).chain([files.join("usr/bin/env")]);
-    links.try_for_each(|link| symlink("/bin/busybox", &link).map_err(at(&link)))
+    links.try_for_each(|path| link("/bin/busybox", &path))
 }
 
 /// Unpacks the packages into a new folder. Installs nothing, and needs no privileges.
@@ -125,5 +124,11 @@ fn download(work: &Path, architecture: &str) -> Result<PathBuf, String> {
 
 fn copy(from: &Path, to: &Path, mode: u32) -> Result<(), String> {
     put(to, fs::read(from).map_err(at(from))?)?;
-    fs::set_permissions(to, fs::Permissions::from_mode(mode)).map_err(at(to))
+    output(Command::new("chmod").arg(format!("{mode:o}")).arg(to)).map(drop)
+}
+
+/// This and [`copy`] call programs, because Rust's own functions for links and modes do not compile on Windows.
+fn link(target: &str, path: &Path) -> Result<(), String> {
+    path.parent().map_or(Ok(()), fs::create_dir_all).map_err(at(path))?;
+    output(Command::new("ln").args(["-sT", target]).arg(path)).map(drop)
 }
