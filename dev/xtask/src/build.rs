@@ -8,10 +8,9 @@
 //! The library's checks are expensive, and we have no unsafe code. So the profile disables all debug assertions, and
 //! this program enables ours again.
 
-use std::env;
 use std::ffi::OsString;
-use std::os::unix::process::CommandExt as _;
 use std::process::Command;
+use std::{env, io};
 
 /// Where the build puts its programs.
 pub(crate) const BUILT: &str = "target/gate";
@@ -43,7 +42,7 @@ pub(crate) fn become_rustc_if_asked() -> Result<(), String> {
     let mut line = [wrapper].into_iter().filter(|wrapper| !wrapper.is_empty()).chain(lowered(env::args_os().skip(1)));
     let program = line.next().ok_or("no compiler was named")?;
     let ours = env::var_os("CARGO_PRIMARY_PACKAGE").map(|_| OUR_ASSERTIONS).into_iter().flatten();
-    Err(format!("{}: {}", program.display(), Command::new(&program).args(line).args(ours).exec()))
+    Err(format!("{}: {}", program.display(), exec(Command::new(&program).args(line).args(ours))))
 }
 
 /// Restarts this program without the `CARGO_MANIFEST_*` and `CARGO_PKG_*` variables that `cargo run` sets. The build
@@ -61,7 +60,22 @@ pub(crate) fn forget_own_package() -> Result<(), String> {
     for name in own {
         again.env_remove(name);
     }
-    Err(format!("cannot start this program again: {}", again.args(env::args_os().skip(1)).exec()))
+    Err(format!("cannot start this program again: {}", exec(again.args(env::args_os().skip(1)))))
+}
+
+/// Becomes another program, and returns only if that fails.
+#[cfg(unix)]
+fn exec(command: &mut Command) -> io::Error {
+    std::os::unix::process::CommandExt::exec(command)
+}
+
+/// Windows cannot replace a process, so this one waits, and passes on the exit code.
+#[cfg(windows)]
+fn exec(command: &mut Command) -> io::Error {
+    match command.status() {
+        Ok(status) => std::process::exit(status.code().unwrap_or(2)),
+        Err(error) => error,
+    }
 }
 
 /// The compiler's command line, with the optimisation lowered by one level for a test program. The model's tests keep

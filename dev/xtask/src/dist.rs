@@ -1,17 +1,21 @@
 //! `cargo xtask dist`: the stripped, static binary that the packages and the image carry.
 
-use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
+use std::{env, fs};
 
 use serde_json::Value;
 
 use crate::build::{BUILT, cargo};
+use crate::packages::archive::{Deflated, gzip};
 
 /// The flags for linking glibc statically. Only the final crate needs them, so its dependencies can come from any
 /// build.
 const STATIC_GLIBC: [&str; 3] =
     ["-Ctarget-feature=+crt-static", "-Clink-args=-fPIE -Wl,--wrap=dlsym", "-Clink-arg=dev/xtask/src/dist/glibc.c"];
+
+/// The oldest macOS that the binary runs on, and the first for AArch64.
+const MACOS: &str = "11.0";
 
 /// Builds the binary and prints its sizes.
 pub(crate) fn dist(root: &Path, options: &[&str]) -> Result<bool, String> {
@@ -24,8 +28,8 @@ pub(crate) fn dist(root: &Path, options: &[&str]) -> Result<bool, String> {
         }
         _ => return Err("usage: cargo xtask dist [--target TARGET | --quick]".into()),
     };
-    let plain = fs::read(&path).map_err(at(&path))?.len();
-    let gzip = output(Command::new("gzip").arg("-nc").arg(&path))?.len();
+    let bytes = fs::read(&path).map_err(at(&path))?;
+    let (plain, gzip) = (bytes.len(), gzip(&[Box::new(Deflated::compressed(&bytes))]).len());
     println!("{}: {:.1} MB, {:.1} MB with gzip", path.display(), plain as f64 / 1e6, gzip as f64 / 1e6);
     Ok(true)
 }
@@ -39,20 +43,37 @@ fn build(root: &Path, target: &str) -> Result<PathBuf, String> {
     let mut cargo = Command::new("cargo");
     cargo.args("rustc --locked --profile dist --package bellwether --bin bellwether".split(' '));
     cargo.args(["--target-dir", "target/dist/build", "--target", target, "--"]).args(link_flags(target));
-    output(cargo.current_dir(root))?;
+    output(cargo.envs(variables(target, |name| env::var(name).ok())).current_dir(root))?;
 
     let dist = root.join("target/dist");
     let folder = if target == host()? { dist.clone() } else { dist.join(target) };
-    let (new, path) = (folder.join("bellwether.new"), folder.join("bellwether"));
+    let (new, path) = (folder.join("bellwether.new"), folder.join(program(target)));
     fs::create_dir_all(&folder).map_err(at(&folder))?;
     // A running program can be replaced, but not overwritten.
-    fs::copy(dist.join("build").join(target).join("dist/bellwether"), &new).map_err(at(&new))?;
+    fs::copy(dist.join("build").join(target).join("dist").join(program(target)), &new).map_err(at(&new))?;
     fs::rename(new, &path).map_err(at(&path))?;
     Ok(path)
 }
 
-/// musl targets are static by default, and macOS has no static programs.
-fn link_flags(target: &str) -> &'static [&'static str] {
+fn program(target: &str) -> &'static str {
+    if target.contains("-windows-") { "bellwether.exe" } else { "bellwether" }
+}
+
+/// Settings that the C code of the dependencies must follow too, so that flags for the final crate would not do.
+fn variables(target: &str, own: impl Fn(&str) -> Option<String>) -> Option<(&'static str, String)> {
+    let with = |name, value: fn(Option<String>) -> String| Some((name, value(own(name))));
+    if target.ends_with("-msvc") {
+        // Otherwise the program needs Visual C++'s runtime, which is not part of Windows.
+        with("RUSTFLAGS", |own| format!("{} -Ctarget-feature=+crt-static", own.unwrap_or_default()))
+    } else if target.ends_with("-darwin") {
+        with("MACOSX_DEPLOYMENT_TARGET", |own| own.unwrap_or(MACOS.into()))
+    } else {
+        None
+    }
+}
+
+/// The flags for the final crate. musl targets are static by default, and macOS has no static programs.
+pub(crate) fn link_flags(target: &str) -> &'static [&'static str] {
     if target.contains("-linux-gnu") { &STATIC_GLIBC } else { &[] }
 }
 
@@ -63,9 +84,10 @@ pub(crate) fn quick(root: &Path) -> Result<PathBuf, String> {
     // Naming any test selects the features of the tests' build.
     let built = printed_json(cargo("build --quiet --test tidy --message-format json-render-diagnostics")?)?;
     let folder = root.join("target/dist/quick");
-    let path = folder.join("bellwether");
+    let host = host()?;
+    let path = folder.join(program(&host));
     let modified = |path: &Path| fs::metadata(path).and_then(|file| file.modified()).ok();
-    let inputs = [&format!("{BUILT}/bellwether"), "dev/xtask/src/dist.rs", "dev/xtask/src/dist/glibc.c"];
+    let inputs = [&format!("{BUILT}/{}", program(&host)), "dev/xtask/src/dist.rs", "dev/xtask/src/dist/glibc.c"];
     if inputs.iter().all(|input| modified(&root.join(input)) < modified(&path)) {
         return Ok(path);
     }
@@ -75,7 +97,7 @@ pub(crate) fn quick(root: &Path) -> Result<PathBuf, String> {
     let package = packages.find(|package| package["name"] == "bellwether").ok_or("no package bellwether")?;
     let mut rustc = Command::new("rustc");
     rustc.args(["src/main.rs", "--crate-name=bellwether", "-Cstrip=symbols", &format!("-Ldependency={BUILT}/deps")]);
-    rustc.args(["--edition", package["edition"].as_str().unwrap_or_default()]).args(link_flags(&host()?));
+    rustc.args(["--edition", package["edition"].as_str().unwrap_or_default()]).args(link_flags(&host));
     rustc.env("CARGO_PKG_NAME", "bellwether").env("CARGO_PKG_VERSION", env!("CARGO_PKG_VERSION"));
     for dependency in items(&package["dependencies"]).filter(|dependency| dependency["kind"].is_null()) {
         let name = dependency["name"].as_str().unwrap_or_default().replace('-', "_");
@@ -121,4 +143,20 @@ pub(crate) fn output(command: &mut Command) -> Result<Vec<u8>, String> {
 /// Adds the path to an error.
 pub(crate) fn at(path: &Path) -> impl Fn(std::io::Error) -> String {
     move |error| format!("{}: {error}", path.display())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn windows_gets_a_static_runtime_and_macos_a_minimum_version() {
+        let set = |target, own: Option<&str>| {
+            variables(target, |_| own.map(String::from)).map(|(name, value)| format!("{name}={value}"))
+        };
+        assert_eq!(set("x86_64-pc-windows-msvc", Some("-g")).unwrap(), "RUSTFLAGS=-g -Ctarget-feature=+crt-static");
+        assert_eq!(set("x86_64-apple-darwin", None).unwrap(), "MACOSX_DEPLOYMENT_TARGET=11.0");
+        assert_eq!(set("aarch64-apple-darwin", Some("14.0")).unwrap(), "MACOSX_DEPLOYMENT_TARGET=14.0");
+        assert_eq!(set("x86_64-unknown-linux-gnu", None), None);
+    }
 }

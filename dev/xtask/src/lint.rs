@@ -22,7 +22,7 @@ use std::thread;
 use std::time::Instant;
 
 use choice::{Choice, Linter};
-use tools::Tools;
+pub(crate) use tools::Tools;
 
 const USAGE: &str = "\
 usage: cargo xtask lint [LINTER…] [PATH…]

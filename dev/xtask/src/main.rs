@@ -8,6 +8,7 @@ mod image;
 mod kafka_tests;
 mod lint;
 mod packages;
+mod release;
 mod schemas;
 mod test;
 
@@ -41,6 +42,8 @@ cargo xtask dist         build the static binary target/dist/bellwether and prin
 cargo xtask image        write the container image, from that binary, from `--quick` or from each `--binary FILE`;
                          `--test` tests it. Needs apt-get
 cargo xtask packages …   write the packages for Python, Node.js, Java, Go and Rust; `--test` tests them; see `--help`
+cargo xtask release …    write the archives, packages and image of a release, and publish nothing; `--rehearse` installs
+                         them from local registries; see `--help`
 cargo xtask lint …       run the linters and type checkers of all languages but the workspace's Rust, cargo deny and
                          actionlint, and build the book; see `--help`
 cargo xtask fix          format the code and apply clippy's suggestions
@@ -78,6 +81,7 @@ fn dispatch() -> Result<bool, String> {
         ["dist", options @ ..] => dist::dist(&root(), options),
         ["image", options @ ..] => image::image(&root(), options),
         ["packages", options @ ..] => packages::packages(&root(), options),
+        ["release", options @ ..] => release::release(&root(), options),
         ["lint", options @ ..] => lint::lint(&root(), options),
         ["fix"] => fix(),
         ["fuzz", "--build"] => fuzz::build(&root(), fuzz::Amount::Seconds(0)),

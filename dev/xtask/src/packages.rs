@@ -1,16 +1,17 @@
 //! `cargo xtask packages`: builds the packages in `packages/`, and tests them as their users install them.
 
-mod go;
-mod java;
-mod job;
-mod node;
+pub(crate) mod archive;
+pub(crate) mod go;
+pub(crate) mod java;
+pub(crate) mod job;
+pub(crate) mod node;
 mod parent;
-mod platform;
-mod python;
-mod rust;
+pub(crate) mod platform;
+pub(crate) mod python;
+pub(crate) mod rust;
 
 use std::net::TcpListener;
-use std::path::{Path, PathBuf};
+use std::path::Path;
 use std::process::Command;
 use std::time::Instant;
 use std::{env, fs, thread};
@@ -18,8 +19,8 @@ use std::{env, fs, thread};
 use crate::dist::{self, at};
 pub(crate) use java::SPRING_BOOT;
 use job::Job;
-pub(crate) use job::{Run, copy};
-use platform::Platform;
+pub(crate) use job::{Run, copy, symlink};
+use platform::Binary;
 
 const USAGE: &str = "\
 usage: cargo xtask packages [--binary FILE | --quick] [--test | --git | --lint] [NAME…]
@@ -31,7 +32,9 @@ Writes the packages to target/dist/. NAME is python, node, java, go or rust; the
   --git          instead, install the last commit from a git URL, and test that
   --lint         instead, run each language's linters";
 
-const VERSION: &str = env!("CARGO_PKG_VERSION");
+pub(crate) const VERSION: &str = env!("CARGO_PKG_VERSION");
+/// The version in the manifests that cannot read Cargo.toml, and so of an install from a clone with npm or Maven.
+const UNSTAMPED: &str = "0.0.0";
 const PACKAGES: [Package; 5] = [python::PACKAGE, node::PACKAGE, java::PACKAGE, go::PACKAGE, rust::PACKAGE];
 
 /// The steps for one language.
@@ -39,17 +42,11 @@ struct Package {
     /// Its folder in `packages/`.
     name: &'static str,
     /// The name of the file that users install.
-    file: fn(Platform) -> String,
+    file: fn(&Binary) -> String,
     /// Writes that file to the given path.
     build: fn(&Job, &Binary, &Path) -> Result<(), String>,
     /// Installs the package in a new project, and runs its tests.
     test: fn(&Job, &Binary, Source) -> Result<Installed, String>,
-}
-
-/// The program that the packages carry.
-struct Binary {
-    path: PathBuf,
-    platform: Platform,
 }
 
 /// Where a package is installed from.
@@ -90,15 +87,23 @@ pub(crate) fn packages(root: &Path, arguments: &[&str]) -> Result<bool, String> 
         return Ok(true);
     }
     let options = Options::parse(arguments)?;
+    in_scratch(|scratch| run(root, scratch, &options))
+}
+
+/// Does the work in a new folder outside the checkout, and removes the folder afterwards.
+pub(crate) fn in_scratch(work: impl FnOnce(&Path) -> Result<bool, String>) -> Result<bool, String> {
     let scratch = env::temp_dir().join(format!("bellwether-packages-{}", std::process::id()));
     fs::create_dir(&scratch).map_err(at(&scratch))?;
-    let outcome = run(root, &scratch, &options);
-    fs::remove_dir_all(&scratch).map_err(at(&scratch))?;
+    let outcome = work(&scratch);
+    // Windows refuses while a program in the folder is still ending. That does not change the outcome.
+    if let Err(error) = fs::remove_dir_all(&scratch) {
+        eprintln!("cannot remove {}: {error}", scratch.display());
+    }
     outcome
 }
 
 fn run(root: &Path, scratch: &Path, options: &Options) -> Result<bool, String> {
-    let proxy = refusing_proxy().map_err(|e| format!("cannot listen: {e}"))?;
+    let proxy = refusing_proxy()?;
     let job = |package: &Package, step| Job::new(root, package.name, scratch.join(step).join(package.name), &proxy);
     let chosen = |package: &Package| options.names.is_empty() || options.names.contains(&package.name);
     if options.mode == Mode::Lint {
@@ -108,15 +113,16 @@ fn run(root: &Path, scratch: &Path, options: &Options) -> Result<bool, String> {
 
     let binary = options.binary(root)?;
     let folder = root.join(if options.quick { "target/dist/quick" } else { "target/dist" });
-    let file = |package: &Package| folder.join((package.file)(binary.platform));
+    let file = |package: &Package| folder.join((package.file)(&binary));
     if options.mode != Mode::Git {
         fs::create_dir_all(&folder).map_err(at(&folder))?;
-        // The Go module takes its binary from the jar.
+        // This Go module takes its binary from the jar.
         let needed = |package: &Package| chosen(package) || (package.name == "java" && chosen(&go::PACKAGE));
         let build = |package: &Package| (package.build)(&job(package, "build")?, &binary, &file(package));
-        if each("build", needed, build).is_none() {
+        if each_package("build", needed, build).is_none() {
             return Ok(false);
         }
+        remove_other_versions(&folder)?;
         for path in PACKAGES.iter().filter(|package| needed(package)).map(file) {
             println!("{:>6.2} MB {}", fs::metadata(&path).map_err(at(&path))?.len() as f64 / 1e6, path.display());
         }
@@ -126,7 +132,7 @@ fn run(root: &Path, scratch: &Path, options: &Options) -> Result<bool, String> {
     }
 
     let url = format!("file://{}", root.display());
-    let installed = each("test", chosen, |package| {
+    let installed = each_package("test", chosen, |package| {
         let file = file(package);
         let source = if options.mode == Mode::Git { Source::Git(&url) } else { Source::File(&file) };
         Ok((package.name, (package.test)(&job(package, "test")?, &binary, source)?))
@@ -145,31 +151,56 @@ fn run(root: &Path, scratch: &Path, options: &Options) -> Result<bool, String> {
     Ok(ok)
 }
 
-/// Runs a step for the chosen packages in parallel, and prints each outcome. None if any fails.
-fn each<T: Send>(
+/// The manual installs files by patterns such as `bellwether-*.whl`, which must not match those of an earlier version.
+fn remove_other_versions(folder: &Path) -> Result<(), String> {
+    let names = archive::names_in(folder)?;
+    for (start, end) in names.iter().filter_map(|name| name.split_once(VERSION)) {
+        for name in &names {
+            let version = name.strip_prefix(start).and_then(|rest| rest.strip_suffix(end));
+            if version.is_some_and(|version| version != VERSION && version.starts_with(|c: char| c.is_ascii_digit())) {
+                fs::remove_file(folder.join(name)).map_err(at(folder))?;
+            }
+        }
+    }
+    Ok(())
+}
+
+/// None if the step fails for any of the chosen packages.
+fn each_package<T: Send>(
     step: &str,
     chosen: impl Fn(&Package) -> bool,
     work: impl Fn(&Package) -> Result<T, String> + Sync,
 ) -> Option<Vec<T>> {
+    let packages: Vec<_> = PACKAGES.iter().filter(|package| chosen(package)).map(|p| (p.name, p)).collect();
+    each(step, &packages, work).into_iter().collect()
+}
+
+/// Runs a step for the named items in parallel, and prints each outcome. None stands for a failure.
+pub(crate) fn each<I: Sync, T: Send>(
+    step: &str,
+    items: &[(&str, &I)],
+    work: impl Fn(&I) -> Result<T, String> + Sync,
+) -> Vec<Option<T>> {
     let began = Instant::now();
-    let report = |package: &Package| {
-        let outcome = work(package);
+    let report = |(name, item): &(&str, &I)| {
+        let outcome = work(item);
         match &outcome {
-            Ok(_) => println!("{:<6} {step}: ok after {:.1} s", package.name, began.elapsed().as_secs_f64()),
-            Err(why) => println!("{:<6} {step}: FAILED: {why}", package.name),
+            Ok(_) => println!("{name:<6} {step}: ok after {:.1} s", began.elapsed().as_secs_f64()),
+            Err(why) => println!("{name:<6} {step}: FAILED: {why}"),
         }
         outcome.ok()
     };
     thread::scope(|scope| {
-        let threads: Vec<_> = PACKAGES.iter().filter(|p| chosen(p)).map(|p| scope.spawn(|| report(p))).collect();
+        let threads: Vec<_> = items.iter().map(|item| scope.spawn(|| report(item))).collect();
         threads.into_iter().map(|thread| thread.join().ok()?).collect()
     })
 }
 
 /// The URL of a server that closes every connection. The tests get it as HTTP_PROXY, which the packages must ignore.
-fn refusing_proxy() -> std::io::Result<String> {
-    let listener = TcpListener::bind("127.0.0.1:0")?;
-    let url = format!("http://{}", listener.local_addr()?);
+pub(crate) fn refusing_proxy() -> Result<String, String> {
+    let cannot = |e| format!("cannot listen: {e}");
+    let listener = TcpListener::bind("127.0.0.1:0").map_err(cannot)?;
+    let url = format!("http://{}", listener.local_addr().map_err(cannot)?);
     thread::spawn(move || listener.incoming().for_each(drop));
     Ok(url)
 }
@@ -194,14 +225,11 @@ impl<'a> Options<'a> {
     }
 
     fn binary(&self, root: &Path) -> Result<Binary, String> {
-        let path = match self.binary.map(Path::new) {
-            Some(path) => fs::canonicalize(path).map_err(at(path))?,
+        Binary::read(&match self.binary {
+            Some(path) => path.into(),
             None if self.quick => dist::quick(root)?,
             None => dist::binary(root)?,
-        };
-        let platform = Platform::of(&fs::read(&path).map_err(at(&path))?);
-        let other = || format!("{} is not a program for Linux or macOS on x86-64 or AArch64", path.display());
-        Ok(Binary { platform: platform.ok_or_else(other)?, path })
+        })
     }
 }
 
@@ -238,10 +266,25 @@ mod tests {
     }
 
     #[test]
-    fn the_packages_have_the_version_of_the_workspace() {
-        assert!(read("python/pyproject.toml").contains(&format!("\nversion = \"{VERSION}\"")));
-        assert!(read("node/package.json").contains(&format!("\"version\": \"{VERSION}\"")));
-        assert!(read("java/pom.xml").contains(&format!("\n  <version>{VERSION}</version>")));
+    fn neither_the_manifests_nor_the_manual_repeat_the_version() {
+        assert!(read("python/pyproject.toml").contains("\ndynamic = [\"version\"]"));
+        assert!(read("node/package.json").contains(&format!("\"version\": \"{UNSTAMPED}\"")));
+        assert!(read("java/pom.xml").contains(&format!("\n  <version>{UNSTAMPED}</version>")));
+        for page in ["README.md", "../docs/installing.md", "../docs/releasing.md"] {
+            assert!(!read(page).contains(VERSION), "{page}");
+        }
+    }
+
+    #[test]
+    fn a_new_file_replaces_only_its_own_earlier_versions() {
+        let folder = tempfile::tempdir().unwrap();
+        let new = format!("bellwether-{VERSION}-linux.tgz");
+        let kept = ["bellwether-0.1.0-darwin.tgz", &new, "bellwether-other-0.1.0-linux.tgz"];
+        for name in kept.iter().chain(&["bellwether-0.1.0-linux.tgz"]) {
+            fs::write(folder.path().join(name), "").unwrap();
+        }
+        remove_other_versions(folder.path()).unwrap();
+        assert_eq!(archive::names_in(folder.path()).unwrap(), kept);
     }
 
     #[test]

@@ -1,7 +1,6 @@
 //! ESLint and tsc. Both look for modules beside the sources, so they run in a copy of the tree's scripts.
 
 use std::fs;
-use std::os::unix::fs::symlink;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
@@ -12,7 +11,7 @@ use super::choice::{JAVASCRIPT, extension, is_test};
 use super::tools::{Tools, judge};
 use super::tree::{argument, folder_of, group};
 use crate::dist::at;
-use crate::packages::{Run as _, copy};
+use crate::packages::{Run as _, copy, symlink};
 
 /// The Node.js package. Its lock file also pins the linters for the files that belong to no project.
 const PACKAGE: &str = "packages/node";

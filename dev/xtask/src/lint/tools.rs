@@ -1,4 +1,4 @@
-//! Installs the linters below `target/lint`, and runs them.
+//! Installs the linters, and the tools that check a release, below `target/lint`, and runs them.
 
 use std::collections::BTreeMap;
 use std::env;
@@ -14,7 +14,7 @@ use crate::packages::Run as _;
 
 type Outcome = Result<(), String>;
 
-pub(super) struct Tools {
+pub(crate) struct Tools {
     pub(super) tree: Tree,
     pub(super) folder: PathBuf,
     /// Whether to build staticcheck even if a prebuilt one is at hand.
@@ -25,7 +25,7 @@ pub(super) struct Tools {
 }
 
 impl Tools {
-    pub(super) fn new(root: &Path) -> Result<Tools, String> {
+    pub(crate) fn new(root: &Path) -> Result<Tools, String> {
         let folder = root.join("target/lint");
         fs::create_dir_all(&folder).map_err(at(&folder))?;
         let lock = File::create(folder.join("lock")).map_err(at(&folder))?;
@@ -35,7 +35,7 @@ impl Tools {
     }
 
     /// A command in a folder of the tree. Spaces separate the arguments.
-    pub(super) fn command(&self, folder: impl AsRef<Path>, program: impl AsRef<OsStr>, arguments: &str) -> Command {
+    pub(crate) fn command(&self, folder: impl AsRef<Path>, program: impl AsRef<OsStr>, arguments: &str) -> Command {
         let mut command = Command::new(program);
         command.args(arguments.split_whitespace()).current_dir(self.tree.root.join(folder));
         command
@@ -48,7 +48,7 @@ impl Tools {
     }
 
     /// Returns the folder of a tool. `fill` installs it there, unless an earlier run has done so for the same `pins`.
-    pub(super) fn install(
+    pub(crate) fn install(
         &self,
         name: &str,
         pins: &str,
@@ -69,7 +69,7 @@ impl Tools {
     }
 
     /// conda-forge's build of a program. None without micromamba, or if there is no such build for this platform.
-    pub(super) fn prebuilt(&self, program: &str, version: &str) -> Option<PathBuf> {
+    pub(crate) fn prebuilt(&self, program: &str, version: &str) -> Option<PathBuf> {
         let installed = self.install(&format!("{program}-prebuilt"), version, |folder| {
             let mut create =
                 self.command(folder, "micromamba", "create --quiet --yes --override-channels -c conda-forge");

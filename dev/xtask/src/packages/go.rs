@@ -2,9 +2,9 @@
 
 use std::path::Path;
 
-use super::job::{Job, Run as _, copy};
+use super::archive::{Entry, names_in, tar_gz};
+use super::job::{Job, Run as _, read};
 use super::{Binary, Installed, Package, Source, VERSION};
-use crate::dist::at;
 
 pub(super) const PACKAGE: Package =
     Package { name: "go", file: |_| format!("bellwether-go-{VERSION}.tar.gz"), build, test };
@@ -12,10 +12,20 @@ pub(super) const PACKAGE: Package =
 const FOLDER: &str = "bellwether-go";
 
 fn build(job: &Job, _: &Binary, file: &Path) -> Result<(), String> {
-    let module = job.folder.join(FOLDER);
-    copy(&job.sources, &module)?;
-    std::fs::remove_dir_all(module.join("tests")).map_err(at(&module))?;
-    job.pack(FOLDER, None, file)
+    tar_gz(file, &module(job, "bellwether", FOLDER)?)
+}
+
+/// The files of the module with this path, in a folder of an archive.
+pub(crate) fn module(job: &Job, path: &str, folder: &str) -> Result<Vec<Entry>, String> {
+    let mut entries = vec![job.licence(folder)?, Entry::new(format!("{folder}/go.mod"), manifest(job, path)?)];
+    for name in names_in(&job.sources)?.iter().filter(|name| name.ends_with(".go")) {
+        entries.extend(Entry::read(&job.sources.join(name), &format!("{folder}/{name}"))?);
+    }
+    Ok(entries)
+}
+
+pub(crate) fn manifest(job: &Job, path: &str) -> Result<String, String> {
+    Ok(read(&job.sources.join("go.mod"))?.replacen("module bellwether", &format!("module {path}"), 1))
 }
 
 fn test(job: &Job, binary: &Binary, source: Source) -> Result<Installed, String> {
@@ -23,7 +33,7 @@ fn test(job: &Job, binary: &Binary, source: Source) -> Result<Installed, String>
     let (module, binary_or_jar) = match source {
         Source::File(archive) => {
             job.unpack(archive)?;
-            (job.folder.join(FOLDER), archive.with_file_name((super::java::PACKAGE.file)(binary.platform)))
+            (job.folder.join(FOLDER), archive.with_file_name((super::java::PACKAGE.file)(binary)))
         }
         Source::Git(url) => (job.clone_packages(url)?.join("go"), binary.path.clone()),
     };

@@ -1,30 +1,37 @@
 //! A folder outside the checkout, and the commands that run in it.
 
 use std::ffi::{OsStr, OsString};
-use std::os::unix::fs::{PermissionsExt as _, symlink};
+#[cfg(unix)]
+pub(crate) use std::os::unix::fs::symlink;
+#[cfg(windows)]
+pub(crate) use std::os::windows::fs::symlink_dir as symlink;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 use std::{env, fs, io};
 
+use super::archive::{Entry, put};
 use super::{Binary, Source};
 use crate::dist::at;
 
 /// What tools leave beside the sources.
 const GENERATED: [&str; 4] = ["target", "dist", "node_modules", "__pycache__"];
 
-pub(super) struct Job<'a> {
-    pub(super) root: &'a Path,
+/// Programs that have another name on Windows.
+const ON_WINDOWS: [(&str, &str); 3] = [("python3", "python"), ("npm", "npm.cmd"), ("mvn", "mvn.cmd")];
+
+pub(crate) struct Job<'a> {
+    pub(crate) root: &'a Path,
     /// The package's folder in the checkout.
-    pub(super) sources: PathBuf,
-    pub(super) folder: PathBuf,
+    pub(crate) sources: PathBuf,
+    pub(crate) folder: PathBuf,
     /// The subfolder where commands run.
-    pub(super) project: PathBuf,
+    pub(crate) project: PathBuf,
     path: OsString,
     proxy: &'a str,
 }
 
 impl<'a> Job<'a> {
-    pub(super) fn new(root: &'a Path, name: &str, folder: PathBuf, proxy: &'a str) -> Result<Self, String> {
+    pub(crate) fn new(root: &'a Path, name: &str, folder: PathBuf, proxy: &'a str) -> Result<Self, String> {
         let project = folder.join("project");
         fs::create_dir_all(&project).map_err(at(&project))?;
         let mut path = env::var_os("PATH").unwrap_or_default();
@@ -35,21 +42,29 @@ impl<'a> Job<'a> {
     }
 
     /// Copies a folder of the package's sources into the project.
-    pub(super) fn stage(&self, folder: &str) -> Result<(), String> {
+    pub(crate) fn stage(&self, folder: &str) -> Result<(), String> {
         copy(&self.sources.join(folder), &self.project)
     }
 
     /// A command in the project. Spaces separate the arguments.
-    pub(super) fn command(&self, program: impl AsRef<OsStr>, arguments: &str) -> Command {
-        let mut command = Command::new(program);
+    pub(crate) fn command(&self, program: impl AsRef<OsStr>, arguments: &str) -> Command {
+        let mut command = Command::new(local_name(program.as_ref()));
         command.args(arguments.split_whitespace()).current_dir(&self.project);
         command.env("PATH", &self.path).env_remove("BELLWETHER_BINARY");
         command
     }
 
-    /// Prepares a command that uses the installed package. A package from git has no binary, so `BELLWETHER_BINARY`
-    /// names one.
-    pub(super) fn as_user(&self, mut command: Command, binary: &Binary, source: Source) -> Command {
+    /// Like [`Job::using`]. A package from git has no binary, so `BELLWETHER_BINARY` names one.
+    pub(super) fn as_user(&self, command: Command, binary: &Binary, source: Source) -> Command {
+        let mut command = self.using(command);
+        if let Source::Git(_) = source {
+            command.env("BELLWETHER_BINARY", &binary.path);
+        }
+        command
+    }
+
+    /// Prepares a command that uses the installed package.
+    pub(crate) fn using(&self, mut command: Command) -> Command {
         command
             .env("STAND_IN", self.root.join("packages/stand_in.py"))
             .env("XDG_CACHE_HOME", self.folder.join("cache"));
@@ -58,44 +73,46 @@ impl<'a> Job<'a> {
             .env("http_proxy", self.proxy)
             .env_remove("NO_PROXY")
             .env_remove("no_proxy");
-        if let Source::Git(_) = source {
-            command.env("BELLWETHER_BINARY", &binary.path);
-        }
         command
     }
 
     /// Clones the repository, and returns its folder `packages`.
-    pub(super) fn clone_packages(&self, url: &str) -> Result<PathBuf, String> {
+    pub(crate) fn clone_packages(&self, url: &str) -> Result<PathBuf, String> {
         self.command("git", "clone --quiet --depth 1").args([url, "../clone"]).run()?;
         Ok(self.folder.join("clone/packages"))
     }
 
     /// Unpacks an archive beside the project.
-    pub(super) fn unpack(&self, archive: impl AsRef<OsStr>) -> Result<(), String> {
+    pub(crate) fn unpack(&self, archive: impl AsRef<OsStr>) -> Result<(), String> {
         self.command("tar", "-xzf").arg(archive).args(["-C", ".."]).run()
     }
 
-    /// Packs a folder beside the project, with the licence and, if given, the binary as `bin/bellwether`.
-    pub(super) fn pack(&self, name: &str, binary: Option<&Binary>, archive: &Path) -> Result<(), String> {
-        let folder = self.folder.join(name);
-        self.add_licence(&folder)?;
-        if let Some(binary) = binary {
-            binary.copy_to(&folder.join("bin/bellwether"))?;
-        }
-        self.command("tar", "-czf").arg(archive).args(["-C", "..", name]).run()
+    pub(crate) fn add_licence(&self, folder: &Path) -> Result<(), String> {
+        copy(&self.root.join("LICENSE"), &folder.join("LICENSE"))
     }
 
-    pub(super) fn add_licence(&self, folder: &Path) -> Result<(), String> {
-        copy(&self.root.join("LICENSE"), &folder.join("LICENSE"))
+    /// The licence, for a folder of an archive.
+    pub(crate) fn licence(&self, folder: &str) -> Result<Entry, String> {
+        Ok(Entry::new(format!("{folder}/LICENSE"), read(&self.root.join("LICENSE"))?))
     }
 }
 
-impl Binary {
-    /// The copy is executable even if the original, perhaps a download, is not.
-    pub(super) fn copy_to(&self, path: &Path) -> Result<(), String> {
-        copy(&self.path, path)?;
-        fs::set_permissions(path, fs::Permissions::from_mode(0o755)).map_err(at(path))
+fn local_name(program: &OsStr) -> &OsStr {
+    let other = ON_WINDOWS.iter().find(|(name, _)| cfg!(windows) && program == *name);
+    other.map_or(program, |(_, name)| name.as_ref())
+}
+
+pub(crate) fn read(path: &Path) -> Result<String, String> {
+    fs::read_to_string(path).map_err(at(path))
+}
+
+/// Replaces the first occurrence of a text in a file, which must have it.
+pub(crate) fn replace(path: &Path, old: &str, new: &str) -> Result<(), String> {
+    let text = read(path)?;
+    if !text.contains(old) {
+        return Err(format!("{} does not contain {old}", path.display()));
     }
+    put(path, text.replacen(old, new, 1))
 }
 
 /// Runs a command that must succeed. Several run at once, so the output is shown only as part of an error.
@@ -138,10 +155,11 @@ fn without_rust(path: &OsStr, scratch: &Path) -> io::Result<OsString> {
     const HIDDEN: [&str; 4] = ["cargo", "rustc", "rustup", "bellwether"];
     let mut folders: Vec<PathBuf> = env::split_paths(path).collect();
     for (index, folder) in folders.iter_mut().enumerate() {
-        if HIDDEN.iter().any(|name| folder.join(name).exists()) {
+        if HIDDEN.iter().any(|name| folder.join(name).with_extension(env::consts::EXE_EXTENSION).exists()) {
             let links = scratch.join(format!("path-{index}"));
             fs::create_dir(&links)?;
-            for entry in fs::read_dir(&*folder)? {
+            // On Windows a link needs a privilege, so the new folder stays empty.
+            for entry in fs::read_dir(&*folder)?.filter(|_| cfg!(unix)) {
                 let name = entry?.file_name();
                 if !HIDDEN.iter().any(|hidden| name == *hidden) {
                     symlink(folder.join(&name), links.join(name))?;

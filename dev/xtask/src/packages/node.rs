@@ -3,29 +3,56 @@
 use std::path::Path;
 use std::process::Command;
 
-use super::job::{Job, Run as _, copy};
+use serde_json::{Value, json};
+
+use super::archive::{Entry, tar_gz};
+use super::job::{Job, Run as _, copy, read};
+use super::platform::Platform;
 use super::{Binary, Installed, Package, Source, VERSION};
 
 pub(super) const PACKAGE: Package =
-    Package { name: "node", file: |platform| format!("bellwether-{VERSION}-{}.tgz", platform.name()), build, test };
+    Package { name: "node", file: |binary| format!("bellwether-{VERSION}-{}.tgz", binary.platform.name), build, test };
 
 fn build(job: &Job, binary: &Binary, file: &Path) -> Result<(), String> {
-    compile(job)?;
-    let (os, cpu) = (binary.platform.os, binary.platform.npm_cpu());
+    let (mut manifest, mut entries) = compile(job)?;
     // Here the command is the binary itself, so no launcher has to pass signals on.
-    npm(job, &format!("pkg set bin.bellwether=bin/bellwether os[0]={os} cpu[0]={cpu}")).run()?;
-    npm(job, "pkg delete scripts devDependencies").run()?;
-    for name in ["package.json", "dist"] {
-        copy(&job.project.join(name), &job.folder.join("package").join(name))?;
-    }
-    job.pack("package", Some(binary), file)
+    manifest["bin"]["bellwether"] = json!(format!("bin/{}", binary.platform.program()));
+    restrict(&mut manifest, binary.platform);
+    entries.push(binary.entry("package/bin"));
+    pack(job, &manifest, entries, file)
+}
+
+/// Returns the manifest without what only a build needs, and the compiled files.
+pub(crate) fn compile(job: &Job) -> Result<(Value, Vec<Entry>), String> {
+    job.stage(".")?;
+    npm(job, "ci --include=dev --ignore-scripts").run()?;
+    npm(job, "run prepare").run()?;
+    let text = read(&job.project.join("package.json"))?;
+    let mut manifest: serde_json::Map<_, _> = serde_json::from_str(&text).map_err(|e| format!("package.json: {e}"))?;
+    manifest.retain(|key, _| !["scripts", "devDependencies"].contains(&key.as_str()));
+    manifest.insert("version".into(), json!(VERSION));
+    Ok((manifest.into(), Entry::read(&job.project.join("dist"), "package/dist")?))
+}
+
+/// Makes npm install the package only on this platform.
+pub(crate) fn restrict(manifest: &mut Value, Platform { node: [os, cpu], .. }: Platform) {
+    (manifest["os"], manifest["cpu"]) = (json!([os]), json!([cpu]));
+}
+
+pub(crate) fn pack(job: &Job, manifest: &Value, mut entries: Vec<Entry>, file: &Path) -> Result<(), String> {
+    entries.splice(..0, [Entry::new("package/package.json", format!("{manifest:#}\n")), job.licence("package")?]);
+    tar_gz(file, &entries)
+}
+
+/// Makes the project a user's, with the tests and the lock file of their Kafka client.
+pub(crate) fn stage_user(job: &Job) -> Result<(), String> {
+    job.stage("tests")?;
+    let client = job.root.join("tests/clients/kafkajs");
+    ["package.json", "package-lock.json"].iter().try_for_each(|name| copy(&client.join(name), &job.project.join(name)))
 }
 
 fn test(job: &Job, binary: &Binary, source: Source) -> Result<Installed, String> {
-    job.stage("tests")?;
-    for name in ["package.json", "package-lock.json"] {
-        copy(&job.root.join("tests/clients/kafkajs").join(name), &job.project.join(name))?;
-    }
+    stage_user(job)?;
     match source {
         Source::File(archive) => npm(job, "install --ignore-scripts").arg(archive).run()?,
         Source::Git(url) => {
@@ -39,12 +66,6 @@ fn test(job: &Job, binary: &Binary, source: Source) -> Result<Installed, String>
     Ok(Installed { parent: user("parent.cjs"), cost: None })
 }
 
-fn compile(job: &Job) -> Result<(), String> {
-    job.stage(".")?;
-    npm(job, "ci --include=dev --ignore-scripts").run()?;
-    npm(job, "run prepare").run()
-}
-
-fn npm(job: &Job, arguments: &str) -> Command {
+pub(crate) fn npm(job: &Job, arguments: &str) -> Command {
     job.command("npm", &format!("--no-audit --no-fund --prefer-offline --loglevel=error {arguments}"))
 }

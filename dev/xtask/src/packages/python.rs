@@ -1,31 +1,96 @@
 //! The wheel.
 
+use std::env::consts::EXE_EXTENSION;
+use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 use std::sync::OnceLock;
 
-use super::job::{Job, Run as _, copy};
+use super::archive::{Entry, put, zip};
+use super::job::{Job, Run as _, copy, read, replace};
 use super::{Binary, Installed, Package, Source, VERSION};
+use crate::dist::at;
 
-pub(super) const PACKAGE: Package = Package {
-    name: "python",
-    file: |platform| format!("bellwether-{VERSION}-py3-none-{}.whl", platform.wheel_tag()),
-    build,
-    test,
-};
+pub(super) const PACKAGE: Package = Package { name: "python", file: |binary| file(NAME, binary), build, test };
+
+/// The distribution.
+pub(crate) const NAME: &str = "bellwether-kafka";
+/// The released name of the distribution, which is a stranger's on PyPI. `packages` also writes a wheel of this name,
+/// so that `pip install target/dist/bellwether-*.whl` keeps working.
+const RELEASED_NAME: &str = "bellwether";
+
+/// Prints a wheel's RECORD line, without the name, for the file in its argument.
+const RECORD: &str = "import base64, hashlib, sys
+content = open(sys.argv[1], 'rb').read()
+print(f\"sha256={base64.urlsafe_b64encode(hashlib.sha256(content).digest()).decode().rstrip('=')},{len(content)}\")";
 
 fn build(job: &Job, binary: &Binary, file: &Path) -> Result<(), String> {
-    job.stage(".")?;
-    job.add_licence(&job.project)?;
-    let program = job.folder.join("bellwether");
-    binary.copy_to(&program)?;
-    let mut pip = pip(job, "wheel --no-deps .")?;
-    pip.env("BELLWETHER_BINARY", program).env("BELLWETHER_WHEEL_PLATFORM", binary.platform.wheel_tag()).run()?;
-    copy(&job.project.join((PACKAGE.file)(binary.platform)), file)
+    let (files, folder) = (compile(job, None)?, file.parent().unwrap_or(file));
+    [NAME, RELEASED_NAME].iter().try_for_each(|name| pack(job, &files, name, binary, folder))
+}
+
+fn file(name: &str, binary: &Binary) -> String {
+    format!("{}-{VERSION}-py3-none-{}.whl", name.replace('-', "_"), binary.wheel_tag)
+}
+
+fn information(name: &str) -> String {
+    format!("{}-{VERSION}.dist-info", name.replace('-', "_"))
+}
+
+/// Builds a wheel as an install from git does, but with an empty binary. Returns the folder where it is unpacked.
+pub(crate) fn compile(job: &Job, repository: Option<&str>) -> Result<PathBuf, String> {
+    let (package, empty) = (job.project.join("packages/python"), job.folder.join("empty"));
+    copy(&job.sources, &package)?;
+    copy(&job.root.join("Cargo.toml"), &job.project.join("Cargo.toml"))?;
+    job.add_licence(&package)?;
+    if let Some(url) = repository {
+        let manifest = package.join("pyproject.toml");
+        put(&manifest, format!("{}\n[project.urls]\nRepository = \"{url}\"\n", read(&manifest)?))?;
+    }
+    put(&empty, "")?;
+    let mut pip = pip(job, "wheel --no-deps")?;
+    pip.arg(package).env("BELLWETHER_BINARY", empty).env("BELLWETHER_WHEEL_PLATFORM", "any").run()?;
+    python(job, &format!("-m zipfile -e {}-{VERSION}-py3-none-any.whl ../wheel", NAME.replace('-', "_"))).run()?;
+    let empty = job.folder.join("wheel/bellwether/bin");
+    fs::remove_dir_all(&empty).map_err(at(&empty))?;
+    Ok(job.folder.join("wheel"))
+}
+
+/// Writes a wheel of this name into the folder, from the compiled files and the binary.
+pub(crate) fn pack(job: &Job, files: &Path, name: &str, binary: &Binary, folder: &Path) -> Result<(), String> {
+    let (built, information) = (information(NAME), information(name));
+    let digest = |path: &Path| Ok::<_, String>(python(job, "-c").arg(RECORD).arg(path).printed()?.trim().to_owned());
+    let mut entries = Entry::read(&files.join("bellwether"), "bellwether")?;
+    entries.push(binary.entry("bellwether/bin"));
+    let mut record = format!("bellwether/bin/{},{}\n", binary.platform.program(), digest(&binary.path)?);
+
+    let tags: Vec<_> = binary.wheel_tag.split('.').map(|tag| format!("Tag: py3-none-{tag}")).collect();
+    let changes = [
+        ("WHEEL", "Tag: py3-none-any".to_owned(), tags.join("\n")),
+        ("METADATA", format!("Name: {NAME}"), format!("Name: {name}")),
+    ];
+    let metadata = job.folder.join("metadata");
+    copy(&files.join(&built), &metadata)?;
+    for (file, old, new) in &changes {
+        replace(&metadata.join(file), old, new)?;
+        record += &format!("{information}/{file},{}\n", digest(&metadata.join(file))?);
+    }
+    let stale = [format!("{built}/WHEEL,"), format!("{built}/METADATA,"), "bellwether/bin/".into()];
+    for line in read(&metadata.join("RECORD"))?.lines().filter(|line| !stale.iter().any(|s| line.starts_with(s))) {
+        record += &format!("{}\n", line.replacen(&built, &information, 1));
+    }
+    put(&metadata.join("RECORD"), record)?;
+    entries.extend(Entry::read(&metadata, &information)?);
+    zip(&folder.join(file(name, binary)), &entries)
 }
 
 fn test(job: &Job, binary: &Binary, source: Source) -> Result<Installed, String> {
     job.stage("tests")?;
+    if let Source::File(wheel) = source {
+        // The wheel under test is installed over this one, as in an environment that is upgraded.
+        pip(job, "install --no-compile --no-index")?.arg(wheel.with_file_name(file(RELEASED_NAME, binary))).run()?;
+        python(job, "-m bellwether --version").run()?;
+    }
     let mut pip = installer(job, &job.sources.join("tests/requirements.txt"))?;
     match source {
         Source::File(wheel) => pip.arg(wheel),
@@ -58,26 +123,33 @@ fn kcat(job: &Job) -> Result<Option<PathBuf>, String> {
 }
 
 /// Creates the virtual environment `venv` beside the project, and returns the command that fills it.
-pub(super) fn installer(job: &Job, requirements: &Path) -> Result<Command, String> {
+pub(crate) fn installer(job: &Job, requirements: &Path) -> Result<Command, String> {
     let mut pip = pip(job, "install --no-compile -r")?;
     pip.arg(requirements);
     Ok(pip)
 }
 
 /// Installing pip takes seconds, so all environments share one copy.
-fn pip(job: &Job, arguments: &str) -> Result<Command, String> {
+pub(crate) fn pip(job: &Job, arguments: &str) -> Result<Command, String> {
     static SHARED: OnceLock<Result<String, String>> = OnceLock::new();
     let shared = SHARED.get_or_init(|| {
         job.command("python3", "-m venv ../pip").run()?;
-        let mut python = job.command(job.folder.join("pip/bin/python"), "-c");
+        let mut python = job.command(program(&job.folder.join("pip"), "python"), "-c");
         python.arg("import pip; print(pip.__path__[0], end='')").printed()
     });
-    job.command("python3", "-m venv --without-pip ../venv").run()?;
+    if !job.folder.join("venv").exists() {
+        job.command("python3", "-m venv --without-pip ../venv").run()?;
+    }
     let mut pip = python(job, "");
     pip.arg(shared.clone()?).args(["--quiet", "--disable-pip-version-check"]).args(arguments.split(' '));
     Ok(pip)
 }
 
-fn python(job: &Job, arguments: &str) -> Command {
-    job.command(job.folder.join("venv/bin/python"), arguments)
+pub(crate) fn python(job: &Job, arguments: &str) -> Command {
+    job.command(program(&job.folder.join("venv"), "python"), arguments)
+}
+
+/// A program of a virtual environment.
+pub(crate) fn program(environment: &Path, name: &str) -> PathBuf {
+    environment.join(if cfg!(windows) { "Scripts" } else { "bin" }).join(name).with_extension(EXE_EXTENSION)
 }
