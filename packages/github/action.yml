@@ -1,8 +1,9 @@
+# Written for Linux, macOS and Windows runners. Its script has been run only on Linux, and on none of GitHub's runners.
 name: Start Bellwether
 description: Starts a Kafka-compatible broker for the rest of the job.
 inputs:
   binary:
-    description: Path or URL of the bellwether binary, plain or compressed with gzip.
+    description: Path or URL of a release's archive for the runner's platform, or of the binary, plain or compressed with gzip.
     required: true
   sha256:
     description: SHA-256 digest that the file must have.

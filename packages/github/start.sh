@@ -20,10 +20,28 @@ if [[ $INPUT_SHA256 ]]; then
     digest=$({ sha256sum 2>/dev/null || shasum -a 256; } <"$folder/file" | cut -c 1-64)
     [[ $digest == "$(tr A-F a-f <<<"$INPUT_SHA256")" ]] || fail "the file's SHA-256 is $digest, not $INPUT_SHA256"
 fi
-# With --force, gzip passes uncompressed input through.
-gzip --decompress --force --stdout <"$folder/file" >"$folder/bellwether" || fail "cannot decompress the binary"
+
+# Git's bash on Windows would otherwise rewrite each argument of the broker that looks like a path.
+export MSYS2_ARG_CONV_EXCL='*'
+program=$folder/bellwether
+[[ ${RUNNER_OS-} == Windows ]] && program+=.exe
+# Whether the file has these bytes, in hexadecimal, at this offset.
+has() { [[ $(od -An -tx1 -j "$1" -N $((${#2} / 2)) <"$folder/file" 2>/dev/null | tr -d ' \n') == "$2" ]]; }
+if has 0 1f8b; then
+    gzip -dc <"$folder/file" >"$folder/plain" || fail "cannot decompress the binary"
+    mv "$folder/plain" "$folder/file"
+fi
+# A release's archive is a zip or a tar file, with the binary in a folder.
+if has 0 504b0304; then
+    (cd "$folder" && unzip -qj file) || fail "cannot unpack the archive"
+elif has 257 7573746172; then
+    (cd "$folder" && tar -xf file --strip-components 1) || fail "cannot unpack the archive"
+else
+    mv "$folder/file" "$program"
+fi
 rm -f "$folder/file"
-chmod +x "$folder/bellwether"
+[[ -f $program ]] || fail "the archive has no ${program##*/}: is it the one for this platform?"
+chmod +x "$program"
 
 log=$folder/broker.log
 : >"$log"
@@ -31,7 +49,7 @@ log=$folder/broker.log
 args=($INPUT_ARGS)
 [[ $INPUT_LISTEN ]] && args+=(--listen "$INPUT_LISTEN")
 [[ " ${args[*]-} " =~ \ --control[\ =] ]] || args+=(--control 127.0.0.1:0)
-nohup "$folder/bellwether" broker "${args[@]}" </dev/null >>"$log" 2>&1 &
+nohup "$program" broker "${args[@]}" </dev/null >>"$log" 2>&1 &
 pid=$!
 
 ready='ready bootstrap=([^ ]+) ms=[0-9]+ control=([^[:space:]]+)'
@@ -47,6 +65,10 @@ done
 bootstrap=${BASH_REMATCH[1]} control=${BASH_REMATCH[2]}
 
 cat "$log"
+if [[ ${RUNNER_OS-} == Windows ]]; then
+    # Later steps may run in another shell, which knows neither this one's paths nor its process ids.
+    folder=$(cygpath -w "$folder") log=$(cygpath -w "$log") pid=$(<"/proc/$pid/winpid")
+fi
 echo "$folder" >>"$GITHUB_PATH"
 printf '%s\n' "BELLWETHER_BOOTSTRAP=$bootstrap" "BELLWETHER_CONTROL=$control" >>"$GITHUB_ENV"
 printf '%s\n' "bootstrap=$bootstrap" "control=$control" "log=$log" "pid=$pid" >>"$GITHUB_OUTPUT"

@@ -46,6 +46,7 @@ pub(super) const PAGES: &[(&str, &str)] = pages![
     "decisions/0015-reduction.md",
     "decisions/0016-one-build-and-the-tree.md",
     "decisions/0017-what-fails-lint.md",
+    "decisions/0018-the-packages-of-a-release.md",
     "kafka.md",
     "findings/split-fetch.md",
     "findings/share-groups.md",

@@ -1,8 +1,11 @@
 //! An archive of each binary, and their checksums.
 
+use std::io::{BufRead as _, BufReader};
 use std::path::{Path, PathBuf};
+use std::process::Stdio;
 
 use super::{Part, Rehearsal, Release, digests};
+use crate::dist::at;
 use crate::packages::archive::{put, tar_gz, zip};
 use crate::packages::job::Job;
 use crate::packages::platform::Binary;
@@ -47,14 +50,24 @@ fn rehearse(job: &Job, release: &Release, folder: &Path, _: &Path) -> Result<(),
         let program = job.folder.join(inner(binary)).join(binary.platform.program());
         binary.compare(&program)?;
         if binary.platform.is_this_machine() {
-            // The broker ends at once, because its input is closed.
-            let printed = job.command(program, "broker --embedded").printed()?;
-            if !printed.starts_with("ready ") {
-                return Err(format!("the archive's broker did not become ready: {printed}"));
-            }
+            start(job, &program)?;
         }
     }
     Ok(())
+}
+
+/// Starts a broker, waits until it is ready, and stops it.
+fn start(job: &Job, program: &Path) -> Result<(), String> {
+    let mut command = job.command(program, "broker --embedded");
+    let mut broker = command.stdin(Stdio::piped()).stdout(Stdio::piped()).spawn().map_err(at(program))?;
+    let lines = broker.stdout.as_mut().into_iter().flat_map(|out| BufReader::new(out).lines());
+    let is_ready = lines.map_while(Result::ok).any(|line| line.starts_with("ready "));
+    // `wait` closes the broker's input, which stops it.
+    match (is_ready, broker.wait().map_err(at(program))?) {
+        (true, status) if status.success() => Ok(()),
+        (true, status) => Err(format!("the archive's broker did not stop cleanly ({status})")),
+        (false, status) => Err(format!("the archive's broker did not become ready ({status})")),
+    }
 }
 
 fn is_zip(binary: &Binary) -> bool {

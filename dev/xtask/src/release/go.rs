@@ -81,7 +81,7 @@ fn rehearse(job: &Job, release: &Release, folder: &Path, _: &Path) -> Result<(),
     go(job, "mod download").run()?;
     let go = |arguments: &str| {
         let mut go = go(job, arguments);
-        go.env("GOPROXY", file_url(folder)).env("GONOPROXY", "none").env("GOSUMDB", "off");
+        go.env("GOPROXY", file_url(folder)).env("GONOPROXY", "none").env("GONOSUMDB", &path);
         go
     };
     go(&format!("get {path}")).run()?;
