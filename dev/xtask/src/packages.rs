@@ -276,6 +276,21 @@ mod tests {
     }
 
     #[test]
+    fn each_pattern_in_a_released_manual_matches_one_file() {
+        let file = tempfile::NamedTempFile::new().unwrap();
+        fs::write(&file, [&b"\x7fELF\x02\x01"[..], &[0; 12], &[62], &[0; 45]].concat()).unwrap();
+        let binary = Binary::read(file.path()).unwrap();
+        let mut names = Vec::from(PACKAGES.map(|package| (package.file)(&binary)));
+        names.push(python::file(python::RELEASED_NAME, &binary));
+        let patterns = "bellwether-*.whl bellwether-*.tgz bellwether-*-linux-x86_64.jar bellwether-go-*.tar.gz \
+                        bellwether-testing-*.crate";
+        for (start, end) in patterns.split(' ').filter_map(|pattern| pattern.split_once('*')) {
+            let matches = names.iter().filter(|name| name.starts_with(start) && name.ends_with(end));
+            assert_eq!(matches.count(), 1, "{start}*{end} in {names:?}");
+        }
+    }
+
+    #[test]
     fn a_new_file_replaces_only_its_own_earlier_versions() {
         let folder = tempfile::tempdir().unwrap();
         let new = format!("bellwether-{VERSION}-linux.tgz");

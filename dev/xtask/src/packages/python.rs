@@ -17,7 +17,7 @@ pub(super) const PACKAGE: Package = Package { name: "python", file: |binary| fil
 pub(crate) const NAME: &str = "bellwether-kafka";
 /// The released name of the distribution, which is a stranger's on PyPI. `packages` also writes a wheel of this name,
 /// so that `pip install target/dist/bellwether-*.whl` keeps working.
-const RELEASED_NAME: &str = "bellwether";
+pub(super) const RELEASED_NAME: &str = "bellwether";
 
 /// Prints a wheel's RECORD line, without the name, for the file in its argument.
 const RECORD: &str = "import base64, hashlib, sys
@@ -29,7 +29,7 @@ fn build(job: &Job, binary: &Binary, file: &Path) -> Result<(), String> {
     [NAME, RELEASED_NAME].iter().try_for_each(|name| pack(job, &files, name, binary, folder))
 }
 
-fn file(name: &str, binary: &Binary) -> String {
+pub(super) fn file(name: &str, binary: &Binary) -> String {
     format!("{}-{VERSION}-py3-none-{}.whl", name.replace('-', "_"), binary.wheel_tag)
 }
 

@@ -82,3 +82,32 @@ fn inner(binary: &Binary) -> String {
 fn file(binary: &Binary) -> String {
     format!("{}.{}", inner(binary), if is_zip(binary) { "zip" } else { "tar.gz" })
 }
+
+#[cfg(test)]
+mod tests {
+    use std::process::Command;
+
+    use super::*;
+    use crate::packages::archive::Entry;
+    use crate::packages::job::read;
+
+    #[test]
+    fn the_github_action_starts_the_binary_of_an_archive() {
+        let folder = tempfile::tempdir().unwrap();
+        let step = |program: &str| {
+            let script = "#!/bin/sh\necho ready bootstrap=host:1 ms=0 control=host:2\nexec sleep 600\n";
+            tar_gz(&folder.path().join("archive"), &[Entry::new(format!("bellwether-1-linux/{program}"), script)])?;
+            let mut bash = Command::new("bash");
+            bash.arg(crate::root().join("packages/github/start.sh")).current_dir(&folder);
+            bash.envs(["INPUT_SHA256", "INPUT_LISTEN", "INPUT_ARGS", "RUNNER_OS"].map(|name| (name, "")));
+            bash.envs(["GITHUB_PATH", "GITHUB_ENV", "GITHUB_OUTPUT"].map(|name| (name, name)));
+            bash.env("INPUT_BINARY", "archive").env("RUNNER_TEMP", folder.path()).run()
+        };
+        assert!(step("bellwether.exe").unwrap_err().contains("is it the one for this platform?"));
+        step("bellwether").unwrap();
+        let outputs = read(&folder.path().join("GITHUB_OUTPUT")).unwrap();
+        let pid = outputs.lines().find_map(|line| line.strip_prefix("pid=")).unwrap();
+        Command::new("kill").arg(pid).run().unwrap();
+        assert!(outputs.starts_with("bootstrap=host:1\ncontrol=host:2\n"), "{outputs}");
+    }
+}

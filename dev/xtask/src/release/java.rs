@@ -170,17 +170,24 @@ file('class-path').text = configurations.testRuntimeClasspath.asPath"
 
     let machines = PLATFORMS.map(|platform| (platform.java, platform.name, release.binary(platform)));
     for ([os, arch], name, binary) in machines.into_iter().chain([(["FreeBSD", "amd64"], "freebsd-x86_64", None)]) {
-        let machine = [format!("-Dos.name={os}"), format!("-Dos.arch={arch}")];
-        maven(&format!("{CLASS_PATH} -DincludeGroupIds={group} -Dmdep.outputFile=class-path")).args(&machine).run()?;
-        let of_maven = read(&job.project.join("class-path"))?;
-        if binary.is_some() && env::split_paths(&of_maven).count() != 2 {
-            return Err(format!("for {name}, Maven chose {of_maven}"));
+        // Maven reads these properties before its own options, so they must reach its JVM.
+        let machine = [("JAVA_TOOL_OPTIONS", format!("'-Dos.name={os}' -Dos.arch={arch}"))];
+        let mut choices = vec![of_gradle.clone()];
+        // If Maven believes that it is on Windows, it calls Windows for its terminal, and fails.
+        if cfg!(windows) || !os.starts_with("Windows") {
+            let mut resolve = maven(&format!("{CLASS_PATH} -DincludeGroupIds={group} -Dmdep.outputFile=class-path"));
+            resolve.envs(machine.clone()).run()?;
+            let of_maven = read(&job.project.join("class-path"))?;
+            if binary.is_some() && env::split_paths(&of_maven).count() != 2 {
+                return Err(format!("for {name}, Maven chose {of_maven}"));
+            }
+            choices.push(of_maven);
         }
-        for jars in [&of_maven, &of_gradle] {
+        for jars in &choices {
             let class_path =
                 env::join_paths(env::split_paths(jars).chain(["find".into()])).map_err(|e| e.to_string())?;
             let mut find = job.using(job.command("java", "-XX:TieredStopAtLevel=1"));
-            find.args(&machine).arg("bellwether.Find").env("CLASSPATH", class_path);
+            find.envs(machine.clone()).arg("bellwether.Find").env("CLASSPATH", class_path);
             let Some(binary) = binary else {
                 refuses(&mut find, &format!("no binary for {name}"))?;
                 continue;
