@@ -1,6 +1,8 @@
 //! `cargo xtask image`: writes the container image as an OCI archive, without a container engine.
 
+mod debian;
 pub(crate) mod elf;
+mod engine;
 mod layer;
 
 use std::fs;
@@ -11,20 +13,21 @@ use serde_json::{Value, json};
 
 use crate::dist::{self, at, output};
 
-const USAGE: &str = "usage: cargo xtask image [--binary FILE]… [--quick] [--test]";
+const USAGE: &str = "usage: cargo xtask image [--binary FILE]… [--quick] [--test] [--engine]";
 const NAME: &str = "bellwether";
 const VERSION: &str = env!("CARGO_PKG_VERSION");
 const OCI: &str = "application/vnd.oci.image";
 
-/// Writes the archive. With `--test`, false means that a test failed.
+/// Writes the archive. With `--test` or `--engine`, false means that a test failed.
 pub(crate) fn image(root: &Path, options: &[&str]) -> Result<bool, String> {
-    let (mut binaries, mut quick, mut test) = (Vec::new(), false, false);
+    let (mut binaries, mut quick, mut test, mut engine) = (Vec::new(), false, false, false);
     let mut options = options.iter();
     while let Some(option) = options.next() {
         match *option {
             "--binary" => binaries.push(PathBuf::from(options.next().ok_or(USAGE)?)),
             "--quick" => quick = true,
             "--test" => test = true,
+            "--engine" => engine = true,
             _ => return Err(USAGE.into()),
         }
     }
@@ -38,12 +41,16 @@ pub(crate) fn image(root: &Path, options: &[&str]) -> Result<bool, String> {
     write(root, &binaries, None, &archive)?;
     let megabytes = fs::metadata(&archive).map_err(at(&archive))?.len() as f64 / 1e6;
     println!("{}: {NAME}:{VERSION}, {megabytes:.1} MB, sha256:{}", archive.display(), sha256(&archive)?);
-    if !test {
-        return Ok(true);
+    let mut passed = true;
+    if test {
+        let tests = root.join("packages/image/tests/run");
+        let status = Command::new(&tests).arg(&archive).arg(root.join("target/image/tests")).status();
+        passed &= status.map_err(at(&tests))?.success();
     }
-    let tests = root.join("packages/image/tests/run");
-    let status = Command::new(&tests).arg(archive).arg(root.join("target/image/tests")).status();
-    Ok(status.map_err(at(&tests))?.success())
+    if engine {
+        passed &= engine::test(root, &archive)?;
+    }
+    Ok(passed)
 }
 
 /// Writes an archive with one image for each binary. `repository` is a further name for it, without a tag.
@@ -143,7 +150,7 @@ fn write_archive(
     output(tar("--create", archive, &layout, 0, "u=rwX,go=rX").args(files)).map(drop)
 }
 
-/// There is no entry point, as in Kafka's images: some Testcontainers modules replace only the command.
+/// The entry point runs any command, because some Testcontainers modules replace only the command.
 fn configuration(architecture: &str, layer: &str) -> Value {
     const MS: u64 = 1_000_000;
     json!({
@@ -155,7 +162,12 @@ fn configuration(architecture: &str, layer: &str) -> Value {
         "config": {
             "User": format!("{0}:{0}", layer::USER),
             "WorkingDir": format!("/{}", layer::HOME),
-            "Env": ["PATH=/usr/sbin:/usr/bin:/bin", "BELLWETHER_READY_FILE=/dev/shm/bellwether-ready"],
+            "Env": [
+                format!("PATH=/{}/bin:/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin", layer::BITNAMI),
+                format!("KAFKA_HOME=/{}", layer::BITNAMI),
+                "BELLWETHER_READY_FILE=/dev/shm/bellwether-ready",
+            ],
+            "Entrypoint": ["/usr/bin/bellwether-entrypoint"],
             "Cmd": ["/etc/kafka/docker/run"],
             "ExposedPorts": {"9092/tcp": {}},
             "Healthcheck": {

@@ -1,40 +1,91 @@
-//! The image's file system: the broker, two shells from Debian, and scripts where Kafka's images have theirs.
+//! The image's file system: the binary, two shells from Debian, and commands where Kafka's images have theirs.
 
 use std::fs;
 use std::path::{Path, PathBuf};
-use std::process::{Command, Stdio};
+use std::process::Command;
 
-use super::{empty_folder, put, tar};
+use super::{debian, empty_folder, put, tar};
 use crate::dist::{at, output};
 
 /// The id of `appuser`, as in Apache's and Confluent's images.
 pub(super) const USER: u32 = 1000;
 pub(super) const HOME: &str = "home/appuser";
 
-/// Folders of that user. Testcontainers edits Confluent's scripts in place.
-const WRITABLE: [&str; 4] = ["bitnami/kafka", "etc/confluent/docker", HOME, "var/lib/kafka"];
+/// Bitnami's image has its tools on the PATH, and gives its scripts this folder as `KAFKA_HOME`.
+pub(super) const BITNAMI: &str = "opt/bitnami/kafka";
 
-/// The files of packages/image/scripts, and where they go.
-const SCRIPTS: [(&str, &str); 9] = [
-    ("run", "etc/kafka/docker/run"),
-    ("run", "etc/confluent/docker/run"),
-    ("run", "etc/confluent/docker/launch"),
-    ("nothing", "etc/confluent/docker/bash-config"),
-    ("nothing", "etc/confluent/docker/configure"),
-    ("nothing", "etc/confluent/docker/ensure"),
+/// Folders of that user, with all that is in them. Scripts write there, as they may in one of Kafka's images, and a new
+/// volume gets the owner of the folder that it covers. Testcontainers edits Confluent's scripts in place.
+const WRITABLE: [&str; 9] = [
+    "bitnami/kafka",
+    "etc/confluent/docker",
+    "etc/kafka",
+    HOME,
+    "mnt/shared/config",
+    BITNAMI,
+    "opt/kafka",
+    "var/lib/kafka",
+    "var/log/kafka",
+];
+
+/// Further folders that start empty.
+const EMPTY: &str = "bitnami/kafka/config bitnami/kafka/data dev etc/kafka/secrets opt/bitnami/kafka/config \
+    opt/kafka/config proc sys tmp usr/local/bin usr/sbin var/lib/kafka/data";
+
+/// The files of packages/image/scripts, and where they go. These are copies, because a file that is mounted over a link
+/// replaces the link's target.
+const SCRIPTS: [(&str, &str); 6] = [
+    ("entrypoint", "usr/bin/bellwether-entrypoint entrypoint.sh opt/bitnami/scripts/kafka/entrypoint.sh"),
+    (
+        "run",
+        "usr/bin/bellwether-run etc/kafka/docker/run etc/kafka/docker/launch etc/confluent/docker/run \
+         etc/confluent/docker/launch run.sh opt/bitnami/scripts/kafka/run.sh",
+    ),
+    (
+        "nothing",
+        "etc/kafka/docker/bash-config etc/kafka/docker/configure etc/kafka/docker/configureDefaults \
+         etc/confluent/docker/bash-config etc/confluent/docker/configure etc/confluent/docker/ensure \
+         opt/bitnami/scripts/kafka/setup.sh",
+    ),
     ("health", "usr/bin/bellwether-health"),
-    ("kafka-storage", "usr/bin/kafka-storage"),
-    ("zookeeper-server-start", "usr/bin/zookeeper-server-start"),
+    ("nc", "usr/bin/nc"),
+    ("kafka-configs", "usr/bin/kafka-configs"),
+];
+
+/// Kafka's commands that are scripts here.
+const SCRIPTED_TOOLS: [&str; 3] = ["kafka-server-start", "kafka-storage", "zookeeper-server-start"];
+
+/// Kafka's commands that the binary provides when it is started under their names.
+const TOOLS: [&str; 8] = [
+    "kafka-acls",
+    "kafka-broker-api-versions",
+    "kafka-cluster",
+    "kafka-configs",
+    "kafka-console-consumer",
+    "kafka-console-producer",
+    "kafka-consumer-groups",
+    "kafka-topics",
+];
+
+/// Other links, each with its target.
+const LINKS: [(&str, &str); 5] = [
+    ("bin", "usr/bin"),
+    ("sbin", "usr/sbin"),
+    // BusyBox's shell drops variables with hyphens, such as those for SCRAM-SHA-256.
+    ("usr/bin/sh", "bash"),
+    ("usr/bin/cub", "bellwether"),
+    // Apache's and Bitnami's containers start in the root folder, so their health checks may name `./opt/kafka/bin`.
+    ("home/appuser/opt", "/opt"),
 ];
 
 /// Debian's packages, each with its program and where that goes.
 const PACKAGES: [(&str, &str, &str); 2] =
-    [("bash-static", "bin/bash-static", "bin/bash"), ("busybox-static", "bin/busybox", "bin/busybox")];
+    [("bash-static", "bin/bash-static", "usr/bin/bash"), ("busybox-static", "bin/busybox", "usr/bin/busybox")];
 
 /// BusyBox's commands that get a link. The others run as `busybox NAME`.
 const COMMANDS: &str = "[ ash awk base64 basename bc bunzip2 bzip2 cat chgrp chmod chown cmp cp cut date dd df diff \
     dirname dos2unix du echo egrep env expr false fgrep find fold free getopt grep groups gunzip gzip head hexdump \
-    hostname id ifconfig ip kill killall less ln ls md5sum mkdir mkfifo mktemp mv nc netstat nl nproc nslookup od \
+    hostname id ifconfig ip kill killall less ln ls md5sum mkdir mkfifo mktemp mv netstat nl nproc nslookup od \
     paste pidof ping printf ps pwd readlink realpath rev rm rmdir sed seq setsid sha1sum sha256sum sha512sum shuf \
     sleep sort stat sync tac tail tar tee telnet test timeout top touch tr true truncate uname uniq unzip uptime \
     usleep vi watch wc wget which whoami xargs xxd xz yes zcat";
@@ -43,14 +94,12 @@ const COMMANDS: &str = "[ ash awk base64 basename bc bunzip2 bzip2 cat chgrp chm
 pub(super) fn write(root: &Path, architecture: &str, binary: &Path) -> Result<PathBuf, String> {
     let work = root.join("target/image").join(architecture);
     let files = empty_folder(work.join("files"))?;
-    for folder in WRITABLE.iter().chain(&["dev", "proc", "sys", "tmp", "usr/sbin", "var/lib/kafka/data"]) {
+    for folder in WRITABLE.into_iter().chain(EMPTY.split(' ')) {
         empty_folder(files.join(folder))?;
     }
     copy(binary, &files.join("usr/bin/bellwether"), 0o755)?;
     copy(&root.join("LICENSE"), &files.join("usr/share/doc/bellwether/LICENSE"), 0o644)?;
-    for (script, to) in SCRIPTS {
-        copy(&root.join("packages/image/scripts").join(script), &files.join(to), 0o755)?;
-    }
+    add_commands(&root.join("packages/image/scripts"), &files)?;
     add_shells(&work, architecture, &files)?;
     put(&files.join("etc/passwd"), format!("root:x:0:0::/:/bin/sh\nappuser:x:{USER}:{USER}::/{HOME}:/bin/sh\n"))?;
     put(&files.join("etc/group"), format!("root:x:0:\nappuser:x:{USER}:\n"))?;
@@ -59,19 +108,36 @@ pub(super) fn write(root: &Path, architecture: &str, binary: &Path) -> Result<Pa
     let layer = work.join("layer.tar");
     let mut system = tar("--create", &layer, &files, 0, "u=rwX,go=rX");
     system.args(WRITABLE.map(|folder| format!("--exclude={folder}")));
-    output(system.args(["bin", "bitnami", "dev", "etc", "home", "proc", "sys", "usr", "var"]))?;
+    output(system.args("bin bitnami dev entrypoint.sh etc home mnt opt proc run.sh sbin sys usr var".split(' ')))?;
     // A container that is given another user id runs in group 0.
     output(tar("--append", &layer, &files, USER, "ug=rwX,o=rX").args(WRITABLE))?;
     output(tar("--append", &layer, &files, 0, "a=rwxt").arg("tmp"))?;
     Ok(layer)
 }
 
+/// Adds our scripts, and the links to the binary.
+fn add_commands(scripts: &Path, files: &Path) -> Result<(), String> {
+    for (script, paths) in SCRIPTS {
+        paths.split(' ').try_for_each(|path| copy(&scripts.join(script), &files.join(path), 0o755))?;
+    }
+    // Where Confluent's, Apache's and Bitnami's images have a command.
+    let paths = |name| {
+        let paths = [format!("usr/bin/{name}"), format!("opt/kafka/bin/{name}.sh"), format!("{BITNAMI}/bin/{name}.sh")];
+        paths.map(|path| files.join(path))
+    };
+    for name in SCRIPTED_TOOLS {
+        paths(name).iter().try_for_each(|path| copy(&scripts.join(name), path, 0o755))?;
+    }
+    // A script may already stand in front of a tool.
+    for path in TOOLS.into_iter().flat_map(paths).filter(|path| !path.exists()) {
+        link("/usr/bin/bellwether", &path)?;
+    }
+    LINKS.iter().try_for_each(|(path, target)| link(target, &files.join(path)))
+}
+
 /// Adds bash and BusyBox, their licences, and Debian's records of their versions and sources.
 fn add_shells(work: &Path, architecture: &str, files: &Path) -> Result<(), String> {
-    let debian = work.join("debian");
-    if !debian.exists() {
-        fs::rename(download(work, architecture)?, &debian).map_err(at(&debian))?;
-    }
+    let debian = debian::unpack(work, architecture, &PACKAGES.map(|(package, ..)| package))?;
     for (package, program, to) in PACKAGES {
         let from = debian.join(package);
         // Newer releases keep everything below /usr.
@@ -84,42 +150,7 @@ fn add_shells(work: &Path, architecture: &str, files: &Path) -> Result<(), Strin
     for licence in ["GPL-2", "GPL-3", "LGPL-2.1"].map(|name| format!("usr/share/common-licenses/{name}")) {
         copy(&Path::new("/").join(&licence), &files.join(&licence), 0o644)?;
     }
-    // BusyBox's shell drops variables with hyphens, such as those for SCRAM-SHA-256.
-    link("bash", &files.join("bin/sh"))?;
-    let mut links = COMMANDS.split(' ').map(|name| files.join("bin").join(name)).chain([files.join("usr/bin/env")]);
-    links.try_for_each(|path| link("/bin/busybox", &path))
-}
-
-/// Unpacks the packages into a new folder. Installs nothing, and needs no privileges.
-fn download(work: &Path, architecture: &str) -> Result<PathBuf, String> {
-    let folder = empty_folder(work.join("download"))?;
-    let packages = PACKAGES.map(|(package, ..)| format!("{package}:{architecture}"));
-    let apt = |options: &[String], action: &str| {
-        let mut apt = Command::new("apt-get");
-        apt.args(options.iter().flat_map(|option| ["-o", option])).args(["-qq", action]).current_dir(&folder);
-        apt
-    };
-    if !apt(&[], "download").args(&packages).stderr(Stdio::null()).status().is_ok_and(|status| status.success()) {
-        // The machine's package lists are missing, outdated or for another architecture.
-        let lists = work.join("lists");
-        empty_folder(lists.join("partial"))?;
-        let own = [
-            format!("Dir::State::Lists={}", lists.display()),
-            format!("Dir::Cache={}", empty_folder(work.join("cache"))?.display()),
-            format!("APT::Architecture={architecture}"),
-            format!("APT::Architectures={architecture}"),
-        ];
-        // One unreachable source fails the update, but the others may have the packages.
-        apt(&own, "update").status().map_err(|e| format!("apt-get: {e}"))?;
-        output(apt(&own, "download").args(&packages))?;
-    }
-    for entry in fs::read_dir(&folder).map_err(at(&folder))? {
-        let file = entry.map_err(at(&folder))?.file_name();
-        if let Some((package, _)) = file.to_string_lossy().split_once('_') {
-            output(Command::new("dpkg-deb").arg("--raw-extract").arg(&file).arg(package).current_dir(&folder))?;
-        }
-    }
-    Ok(folder)
+    COMMANDS.split(' ').try_for_each(|name| link("/bin/busybox", &files.join("usr/bin").join(name)))
 }
 
 fn copy(from: &Path, to: &Path, mode: u32) -> Result<(), String> {

@@ -1,0 +1,28 @@
+# A script in /docker-entrypoint-initdb.d, which leaves a job behind that writes a record, once for the volume.
+services:
+  kafka:
+    image: bitnami/kafka:3.9.0
+    ports: ["9092:9092"]
+    volumes: ["data:/bitnami/kafka", "./files/write-later.sh:/docker-entrypoint-initdb.d/write-later.sh:ro"]
+    environment:
+      KAFKA_CFG_NODE_ID: 1
+      KAFKA_CFG_PROCESS_ROLES: broker,controller
+      KAFKA_CFG_CONTROLLER_LISTENER_NAMES: CONTROLLER
+      KAFKA_CFG_CONTROLLER_QUORUM_VOTERS: 1@kafka:9093
+      KAFKA_CFG_LISTENERS: INTERNAL://:29092,CONTROLLER://:9093,EXTERNAL://:9092
+      KAFKA_CFG_ADVERTISED_LISTENERS: INTERNAL://kafka:29092,EXTERNAL://localhost:9092
+      KAFKA_CFG_LISTENER_SECURITY_PROTOCOL_MAP: CONTROLLER:PLAINTEXT,INTERNAL:PLAINTEXT,EXTERNAL:PLAINTEXT
+      KAFKA_CFG_INTER_BROKER_LISTENER_NAME: INTERNAL
+      KAFKA_CFG_OFFSETS_TOPIC_REPLICATION_FACTOR: 1
+    healthcheck:
+      test: >
+        kafka-console-consumer.sh --bootstrap-server localhost:9092 --topic starts --partition 0 --offset earliest
+        --max-messages 1 --timeout-ms 5000 | grep -q started
+      interval: 2s
+      retries: 30
+volumes:
+  data:
+
+x-expected:
+  keeps: kafka
+  records: {starts: [started]}

@@ -1,0 +1,71 @@
+"""The Kafka modules of Testcontainers. Each starts the image, and a client of its language writes and reads."""
+
+import os
+from pathlib import Path
+
+import pytest
+
+from client import write_and_read
+from engine import docker, run
+
+TOOLS = Path(os.environ.get("IMAGE_TOOLS", ""))
+STORES = Path(__file__).parents[4] / "impl/security/tests/stores"
+JAVA = ["java", "-XX:TieredStopAtLevel=1", "-cp", f"{TOOLS}/java:{TOOLS}/java/target/dependency/*", "WriteAndRead"]
+
+
+@pytest.fixture
+def kraft_image(image):
+    """The README's workaround for the calls that read the tag as a version of Confluent's."""
+    docker("tag", image, "bellwether:8.0.0")
+    return "bellwether:8.0.0"
+
+
+def writes_and_reads(*command):
+    printed = run(*command).stdout
+    assert "read hello" in printed.splitlines(), printed
+
+
+@pytest.mark.parametrize("module", ["KafkaContainer", "ConfluentKafkaContainer"])
+def test_java(image, module):
+    writes_and_reads(*JAVA, image, module)
+
+
+def test_go(image):
+    writes_and_reads(TOOLS / "go/write-and-read", image)
+
+
+@pytest.mark.parametrize("call", ["default", "withSaslSslListener", "withKraft"])
+def test_node(image, kraft_image, call):
+    tagged = kraft_image if call == "withKraft" else image
+    writes_and_reads("node", TOOLS / "node/write-and-read.mjs", tagged, call, STORES)
+
+
+@pytest.mark.parametrize("call", ["default", "with_kraft"])
+def test_python(image, kraft_image, call):
+    # The library reads its settings when it is imported, and the engine's fixture sets them.
+    from testcontainers.community.kafka import KafkaContainer
+
+    with KafkaContainer(kraft_image).with_kraft() if call == "with_kraft" else KafkaContainer(image) as kafka:
+        write_and_read(kafka.get_bootstrap_server())
+
+
+def test_the_steps_of_the_module_for_apaches_image_in_rust(image):
+    """Repeats what the module's source shows: it writes its script with `docker exec`, as the image's user."""
+    script = "/opt/kafka/testcontainers_start.sh"
+    variables = [
+        "KAFKA_LISTENERS=PLAINTEXT://0.0.0.0:9092,BROKER://0.0.0.0:9093,CONTROLLER://0.0.0.0:9094",
+        "KAFKA_LISTENER_SECURITY_PROTOCOL_MAP=BROKER:PLAINTEXT,PLAINTEXT:PLAINTEXT,CONTROLLER:PLAINTEXT",
+        "KAFKA_PROCESS_ROLES=broker,controller",
+        "KAFKA_CONTROLLER_LISTENER_NAMES=CONTROLLER",
+        "KAFKA_INTER_BROKER_LISTENER_NAME=BROKER",
+        "KAFKA_BROKER_ID=1",
+        "KAFKA_CONTROLLER_QUORUM_VOTERS=1@localhost:9094",
+    ]
+    options = ["--entrypoint=bash", "--publish=29000:9092", *(f"--env={variable}" for variable in variables)]
+    waits = f"until [ -f {script} ]; do sleep 0.1; done; chmod 755 {script} && {script}"
+    kafka = docker("run", "--detach", *options, image, "-c", waits)
+    advertised = "PLAINTEXT://127.0.0.1:29000,BROKER://localhost:9093"
+    lines = f"#!/usr/bin/env bash\nexport KAFKA_ADVERTISED_LISTENERS={advertised}\n/etc/kafka/docker/run\n"
+    docker("exec", kafka, "sh", "-c", f"echo '{lines}' >{script}.new && mv {script}.new {script}")
+    write_and_read("localhost:29000")
+    assert "Kafka Server started" in docker("logs", kafka)
