@@ -75,6 +75,7 @@ class Container:
         name: str = "kafka",
         command: Sequence[str] = (),
         volume: Path | None = None,
+        entrypoint: str = "",
     ) -> None:
         self.config, self.root, self.log_file = image.config, folder / "root", folder / "log"
         self.published: list[PublishedPort] = []
@@ -84,9 +85,11 @@ class Container:
         self.enter += [f"--map-user={user}", f"--map-group={group}"] if ROOTLESS else ["-S", user, "-G", group]
         self.enter += ["/bin/env", "-i", *self.config["Env"], *(f"{key}={value}" for key, value in environment.items())]
         unshare = ["unshare", "--net", "--mount", "--uts", "--pid", "--kill-child", "sh", "-ec", SET_UP, "set-up"]
-        # An engine looks in the PATH, but BusyBox's env prefers its own shell.
-        program, *arguments = command or self.config["Cmd"]
-        command = ["/bin/sh" if program == "sh" else program, *arguments]
+        # As with an engine, another entry point drops the image's command. BusyBox's env prefers its own shell.
+        if entrypoint:
+            command = ["/bin/sh" if entrypoint == "sh" else entrypoint, *command]
+        else:
+            command = [*self.config["Entrypoint"], *(command or self.config["Cmd"])]
         with self.log_file.open("ab") as log:
             self.process = subprocess.Popen(
                 [*unshare, *self.enter, *command],
@@ -124,9 +127,15 @@ class Container:
     def publish(self, outside: int, inside: int) -> None:
         self.published.append(PublishedPort(outside, (self.address, inside)))
 
-    def succeeds(self, *command: str) -> bool:
+    def execute(self, *command: str) -> subprocess.CompletedProcess[str]:
         nsenter = ["nsenter", f"--target={self.pid}", "--net", "--mount", "--uts", "--pid"]
-        return subprocess.run([*nsenter, *self.enter, *command], timeout=PATIENCE, check=False).returncode == 0
+        command = (*nsenter, *self.enter, *command)
+        done = subprocess.run(command, capture_output=True, text=True, timeout=PATIENCE, check=False)
+        print(done.stdout, done.stderr, sep="", end="")
+        return done
+
+    def succeeds(self, *command: str) -> bool:
+        return self.execute(*command).returncode == 0
 
     def healthy(self) -> bool:
         return self.succeeds(*self.config["Healthcheck"]["Test"][1:])

@@ -10,7 +10,7 @@ from engine import docker, run
 
 TOOLS = Path(os.environ.get("IMAGE_TOOLS", ""))
 STORES = Path(__file__).parents[4] / "impl/security/tests/stores"
-JAVA = ["java", "-XX:TieredStopAtLevel=1", "-cp", f"{TOOLS}/java:{TOOLS}/java/target/dependency/*", "WriteAndRead"]
+JAVA = ["java", "-XX:TieredStopAtLevel=1", "-cp", f"{TOOLS}/java:{TOOLS}/java/target/dependency/*"]
 
 
 @pytest.fixture
@@ -27,7 +27,9 @@ def writes_and_reads(*command):
 
 @pytest.mark.parametrize("module", ["KafkaContainer", "ConfluentKafkaContainer"])
 def test_java(image, module):
-    writes_and_reads(*JAVA, image, module)
+    # The library does not negotiate, and its default is too new for Debian's engine.
+    api = docker("version", "--format", "{{.Server.APIVersion}}")
+    writes_and_reads(*JAVA, f"-Dapi.version={api}", "WriteAndRead", image, module)
 
 
 def test_go(image):
