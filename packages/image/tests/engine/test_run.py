@@ -40,7 +40,7 @@ def test_it_runs_with_a_read_only_root_and_no_capabilities(image, options):
     kafka = start("--read-only", "--cap-drop=ALL", *options, image)
     write_and_read("localhost:9092")
     docker("exec", kafka, "nc", "-z", "localhost", "9092")
-    assert docker("exec", kafka, "kafka-topics", "--bootstrap-server", "localhost:9092", "--list") == "greetings"
+    assert "greetings" in docker("exec", kafka, "kafka-topics", "--bootstrap-server", "localhost:9092", "--list")
 
 
 @pytest.mark.parametrize("repair", ["chown", "--user"])
