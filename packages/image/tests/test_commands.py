@@ -60,6 +60,13 @@ def test_nc_probes_a_port_and_still_copies_data(create: Create) -> None:
     assert nc("-l -p 7000 -e echo hello -z & until nc localhost 7000 </dev/null 2>&-; do :; done") == (0, "hello -z\n")
 
 
+def test_the_zookeeper_script_answers_only_ruok(create: Create) -> None:
+    zookeeper = create({}, command=["/opt/kafka/bin/zookeeper-server-start.sh", "zookeeper.properties"])
+    zookeeper.start()
+    zookeeper.wait_for(lambda: zookeeper.execute("/bin/sh", "-c", "echo ruok | nc localhost 2181").stdout == "imok")
+    assert zookeeper.execute("/bin/sh", "-c", "echo stat | nc localhost 2181").stdout == ""
+
+
 def test_options_without_a_command_are_for_the_broker(create: Create) -> None:
     kafka = started(create({}, command=["--nodes", "3"]))
     assert "bootstrap=localhost:9092,localhost:9093,localhost:9094 " in kafka.log()
