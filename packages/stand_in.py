@@ -2,10 +2,12 @@
 """Replaces the binary in the packages' tests. Unlike the broker, it floods its log and violates a guarantee."""
 
 import json
+import signal
 import sys
 import threading
 from http.server import BaseHTTPRequestHandler
 from socketserver import TCPServer
+from typing import TextIO
 
 VERDICT = {
     "ok": False,
@@ -33,10 +35,19 @@ class Control(BaseHTTPRequestHandler):
     do_POST = do_GET
 
 
+def write(stream: TextIO, line: str) -> None:
+    """Like the broker, and unlike `print`, it ends lines with LF on Windows too."""
+    stream.buffer.write(f"{line}\n".encode())
+    stream.buffer.flush()
+
+
 if __name__ == "__main__":
+    # Closing its input is the one way to stop it that all systems have.
+    signal.signal(signal.SIGTERM, signal.SIG_IGN)
     server = TCPServer(("127.0.0.1", 0), Control)
     threading.Thread(target=server.serve_forever, daemon=True).start()
-    print("noise\n" * 200_000 + "last line", file=sys.stderr, flush=True)
+    write(sys.stderr, "noise\n" * 200_000 + "last line")
     address = f"127.0.0.1:{server.server_address[1]}"
-    print(f"ready bootstrap={address} ms=0 control={address}", flush=True)
+    write(sys.stdout, f"ready bootstrap={address} ms=0 control={address}")
     sys.stdin.read()
+    write(sys.stderr, "stopped cleanly")

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"os"
 	"regexp"
+	"runtime"
 	"strings"
 	"testing"
 	"time"
@@ -13,6 +14,14 @@ import (
 	bw "bellwether"
 	"github.com/twmb/franz-go/pkg/kgo"
 )
+
+// otherHost is local, but not the default. Of 127.0.0.0/8, macOS has only the first address.
+func otherHost() string {
+	if runtime.GOOS == "darwin" {
+		return "[::1]"
+	}
+	return "127.0.0.2"
+}
 
 func TestAClientWritesAndReadsBehindTheProxy(t *testing.T) {
 	upstream := bw.New(t, bw.Options{Topics: []string{"orders"}, Verify: true})
@@ -95,20 +104,22 @@ func TestABadVerdictFailsTheTest(t *testing.T) {
 	// Once at the reset, and once at the stop.
 	equal(t, strings.Count(test.failures, `"é" was lost`), 2)
 	contains(t, kafka.Log(), "last line")
+	contains(t, kafka.Log(), "stopped cleanly")
 }
 
 func TestTheUsersAddressesWin(t *testing.T) {
-	configs := map[string]string{"listeners": "PLAINTEXT://127.0.0.2:0"}
-	kafka := bw.New(t, bw.Options{Nodes: 2, Configs: configs, Args: []string{"--control=127.0.0.3:0", "--test-timeouts"}})
-	equal(t, strings.Count(kafka.Address(), "127.0.0.2:"), 2)
-	contains(t, kafka.Control(), "127.0.0.3:")
+	configs := map[string]string{"listeners": "PLAINTEXT://" + otherHost() + ":0"}
+	args := []string{"--control=" + otherHost() + ":0", "--test-timeouts"}
+	kafka := bw.New(t, bw.Options{Nodes: 2, Configs: configs, Args: args})
+	equal(t, strings.Count(kafka.Address(), otherHost()+":"), 2)
+	contains(t, kafka.Control(), otherHost()+":")
 }
 
 func TestWhatChecksNothingWarnsOnceInItsTest(t *testing.T) {
 	var owner, borrower recorder
 	t.Run("", func(t *testing.T) {
 		owner.TB = t
-		configs, args := map[string]string{"listeners": "PLAINTEXT://127.0.0.2:0"}, []string{"--listen=127.0.0.1:0"}
+		configs, args := map[string]string{"listeners": "PLAINTEXT://" + otherHost() + ":0"}, []string{"--listen=127.0.0.1:0"}
 		shared := bw.New(&owner, bw.Options{Topics: []string{"orders"}, Verify: true, Configs: configs, Args: args})
 		t.Run("", func(t *testing.T) {
 			borrower.TB = t

@@ -19,7 +19,7 @@ import (
 )
 
 func TestAClientLogsInOverTLS(t *testing.T) {
-	users := []bw.User{{Name: "app", Password: "secret: 1"}, {Name: "other", Password: "secret2"}}
+	users := []bw.User{{Name: "app", Password: `secret: "1"\`}, {Name: "other", Password: "secret2"}}
 	options := bw.Options{Topics: []string{"orders"}, TLS: true, SASL: "PLAIN", Users: users}
 	kafka := bw.New(t, options)
 	equal(t, writeWith(t, kafka.ClientConfig()), nil)

@@ -32,9 +32,16 @@ export class Child {
     this.#binary = binary;
     // A pipe would fill up while the event loop is blocked.
     const path = join(tmpdir(), `bellwether-${randomUUID()}.log`);
-    this.#logFile = openSync(path, "wx+", 0o600);
+    // The child must append, because on Windows a read moves the position that both processes share.
+    this.#logFile = openSync(path, "ax+", 0o600);
     unlinkSync(path);
-    this.#process = spawn(this.#binary, args, { stdio: ["pipe", "pipe", this.#logFile] });
+    try {
+      this.#process = spawn(binary, args, { stdio: ["pipe", "pipe", this.#logFile], windowsHide: true });
+    } catch (error) {
+      closeSync(this.#logFile);
+      // Node.js throws some errors and emits others. On Windows, it throws for a script.
+      throw error instanceof Error && "syscall" in error ? this.#cannotRun(error) : error;
+    }
     this.#process.on("error", (error) => (this.#spawnError = error));
     this.#ended = new Promise((resolve) => {
       this.#process.once("close", () => {
@@ -61,11 +68,8 @@ export class Child {
       return { address, control, pid };
     }
     await this.stop();
-    throw new StartError(
-      this.#spawnError
-        ? `cannot run ${this.#binary}: ${this.#spawnError.message}; BELLWETHER_BINARY names another`
-        : `${this.#binary} did not become ready:\n${this.log()}`,
-    );
+    if (this.#spawnError) throw this.#cannotRun(this.#spawnError);
+    throw new StartError(`${this.#binary} did not become ready:\n${this.log()}`);
   }
 
   log(): string {
@@ -81,6 +85,10 @@ export class Child {
     this.#process.stdin?.destroy();
     await this.#ended;
     clearTimeout(timer);
+  }
+
+  #cannotRun({ message }: Error): StartError {
+    return new StartError(`cannot run ${this.#binary}: ${message}; BELLWETHER_BINARY names another`);
   }
 
   /** The output up to the first line that is not a warning. */

@@ -94,7 +94,11 @@ function createTemporary(): string {
 }
 
 function remove(directory: string): void {
-  if (temporary.delete(directory)) rmSync(directory, { recursive: true, force: true });
+  try {
+    if (temporary.delete(directory)) rmSync(directory, { recursive: true, force: true });
+  } catch {
+    // Windows may refuse while a client has a file open. A directory that stays behind must not fail a test.
+  }
   if (temporary.size === 0) process.off("exit", removeAll);
 }
 

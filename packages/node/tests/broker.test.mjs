@@ -1,7 +1,8 @@
 import assert from "node:assert/strict";
-import { execFileSync } from "node:child_process";
+import { execFileSync, execSync } from "node:child_process";
 import { existsSync } from "node:fs";
-import process, { env, execPath } from "node:process";
+import { join } from "node:path";
+import process, { env, execPath, platform } from "node:process";
 import { setImmediate } from "node:timers/promises";
 import { test } from "node:test";
 import { inspect } from "node:util";
@@ -9,6 +10,8 @@ import { start, StartError } from "bellwether";
 import kafkajs from "kafkajs";
 
 const timeoutMs = 60_000;
+// Of 127.0.0.0/8, macOS has only the first address. Containers often lack IPv6.
+const otherHost = platform === "darwin" ? "[::1]" : "127.0.0.2";
 
 test("a client writes and reads behind the proxy", async (t) => {
   const real = await start({ topics: ["orders"], verify: true });
@@ -69,6 +72,8 @@ test("errors have the broker's text", async () => {
 test("a failed start says why", async () => {
   await assert.rejects(start({ configs: { "num.partitons": 2 } }), /num\.partitions/);
   await assert.rejects(start({ binary: "./missing" }), StartError);
+  // Node.js refuses this one at once: on Windows because it is a script, and elsewhere because its folder is a file.
+  await assert.rejects(start({ binary: "package.json/broker.cmd" }), StartError);
   // @ts-expect-error The option is misspelt.
   await assert.rejects(start({ node: 3 }), /unknown option 'node'/);
 });
@@ -83,21 +88,22 @@ test("a bad verdict fails reset and stop", async (t) => {
   await assert.rejects(kafka.reset(), { name: "VerdictError", message: /"é" was lost/ });
   await assert.rejects(kafka.stop(), { name: "VerdictError" });
   await assert.rejects(kafka.state(), /has stopped/);
+  assert.ok(kafka.log().endsWith("stopped cleanly\n"));
 });
 
 test("the user's addresses win", async () => {
-  const configs = { listeners: "PLAINTEXT://127.0.0.2:0" };
-  const kafka = await start({ nodes: 2, configs, args: ["--control=127.0.0.3:0", "--test-timeouts"] });
+  const configs = { listeners: `PLAINTEXT://${otherHost}:0` };
+  const kafka = await start({ nodes: 2, configs, args: [`--control=${otherHost}:0`, "--test-timeouts"] });
   await kafka.stop();
-  const hosts = [...kafka.brokers, kafka.control].map((address) => address.split(":")[0]);
-  assert.deepEqual(hosts, ["127.0.0.2", "127.0.0.2", "127.0.0.3"]);
+  const hosts = [...kafka.brokers, kafka.control].map((address) => address.replace(/:\d+$/, ""));
+  assert.deepEqual(hosts, [otherHost, otherHost, otherHost]);
 });
 
 test("what checks nothing warns once", async () => {
   /** @type {string[]} */
   const seen = [];
   process.on("warning", ({ name, message }) => name === "BellwetherWarning" && seen.push(message));
-  const configs = { listeners: "PLAINTEXT://127.0.0.2:0" };
+  const configs = { listeners: `PLAINTEXT://${otherHost}:0` };
   const kafka = await start({ topics: ["orders"], verify: true, configs, args: ["--listen=127.0.0.1:0"] });
   await kafka.wait("consumed", { group: "nobody", topic: "orders" });
   await kafka.clear(await kafka.fault("drop", { topic: "cleared" }));
@@ -115,9 +121,10 @@ test("what checks nothing warns once", async () => {
 });
 
 test("the command is installed", async () => {
-  const binary = "node_modules/.bin/bellwether";
-  const kafka = await start({ binary });
-  execFileSync(binary, ["fault", "--control", kafka.control, "pause"]);
+  const command = join("node_modules", ".bin", "bellwether");
+  // On Windows the command is a script, which only a shell can run.
+  const kafka = await start(platform === "win32" ? {} : { binary: command });
+  execSync(`${command} fault --control ${kafka.control} pause`);
   assert.equal((await kafka.faults())[0]?.kind, "pause");
   await kafka.stop();
 });
@@ -128,7 +135,7 @@ test("a forgotten broker does not keep Node.js running", () => {
 
 for (const sasl of /** @type {const} */ (["SCRAM-SHA-512", "OAUTHBEARER"])) {
   test(`a client logs in over TLS with ${sasl}`, async (t) => {
-    const kafka = await start({ topics: ["orders"], tls: true, sasl, users: { admin: "secret", app: 'se"cret: 2' } });
+    const kafka = await start({ topics: ["orders"], tls: true, sasl, users: { admin: "secret", app: 'se"cret: 2\\' } });
     const logLevel = kafkajs.logLevel.NOTHING;
     const producer = new kafkajs.Kafka({ ...kafka.kafkaJSConfig("app"), connectionTimeout: timeoutMs, logLevel }).producer();
     t.after(() => producer.disconnect().finally(() => kafka.stop()));
@@ -149,7 +156,7 @@ test("the settings for librdkafka have the first user and certificates that end 
   assert.deepEqual(kafka.librdkafkaConfig(), {
     "bootstrap.servers": kafka.address,
     "security.protocol": "sasl_ssl",
-    "ssl.ca.location": `${kafka.certificates}/ca.pem`,
+    "ssl.ca.location": join(String(kafka.certificates), "ca.pem"),
     "sasl.mechanism": "PLAIN",
     "sasl.username": "app",
     "sasl.password": "one",

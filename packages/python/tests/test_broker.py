@@ -6,15 +6,18 @@ import socket
 import subprocess
 import sys
 from concurrent.futures import ThreadPoolExecutor
+from contextlib import suppress
 from pathlib import Path
 
 import pytest
+from addresses import OTHER_HOST, free_address
 from client import write_and_read
 from confluent_kafka import Producer
 
 import bellwether
 
 LONG = 60_000
+COMMAND = Path(sys.executable).with_name("bellwether.exe" if sys.platform == "win32" else "bellwether")
 
 
 def test_three_nodes_keep_a_record_when_its_leader_is_killed() -> None:
@@ -76,42 +79,56 @@ def test_a_bad_verdict_fails_reset_and_stop() -> None:
         with pytest.raises(bellwether.VerdictError, match='"é" was lost'):
             call()
     assert not kafka.running
+    assert kafka.log().endswith("stopped cleanly\n")
+
+
+def test_a_start_that_hangs_is_given_up(monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> None:
+    monkeypatch.setattr("bellwether._process._START_SECONDS", 0.1)
+    # Python takes the broker's first argument for the name of a script.
+    monkeypatch.chdir(tmp_path)
+    Path("broker").write_text("import sys; sys.stdin.read()")
+    with pytest.raises(bellwether.StartError, match="did not become ready"):
+        bellwether.start(binary=sys.executable)
+
+
+def test_a_path_may_have_spaces_and_any_letters(tmp_path: Path) -> None:
+    folder = tmp_path / "new données"
+    with bellwether.start(topics="orders", configs={"log.dirs": str(folder)}) as kafka:
+        kafka.produce("orders", "one")
+    assert list(folder.rglob("orders-0/*.log"))
 
 
 @pytest.mark.parametrize("way", ["configs", "file", "args"])
 def test_the_users_address_wins(way: str, tmp_path: Path) -> None:
-    # Any address of 127.0.0.0/8 is local on Linux.
-    listeners, file = "PLAINTEXT://127.0.0.2:0", tmp_path / "server.properties"
+    listeners, file = f"PLAINTEXT://{OTHER_HOST}:0", tmp_path / "server.properties"
     file.write_text(f"listeners={listeners}")
-    args = {"file": ["--config", str(file)], "args": ["--listen", "127.0.0.2:0"]}.get(way, [])
+    args = {"file": ["--config", str(file)], "args": ["--listen", f"{OTHER_HOST}:0"]}.get(way, [])
     with bellwether.start(nodes=2, configs={"listeners": listeners} if way == "configs" else {}, args=args) as kafka:
-        assert [address.split(":")[0] for address in kafka.address.split(",")] == ["127.0.0.2"] * 2
+        assert [address.rpartition(":")[0] for address in kafka.address.split(",")] == [OTHER_HOST] * 2
 
 
 def test_an_advertised_port_is_opened() -> None:
-    with socket.socket() as reserved:
-        # Bound but not listening, the port is free only for a server that names it.
-        reserved.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
-        reserved.bind(("127.0.0.1", 0))
-        address = f"127.0.0.1:{reserved.getsockname()[1]}"
-        with bellwether.start(configs={"advertised.listeners": f"PLAINTEXT://{address}"}) as kafka:
-            assert kafka.address == address
-            assert write_and_read(address, "one") == ["one"]
+    with (
+        free_address() as address,
+        bellwether.start(configs={"advertised.listeners": f"PLAINTEXT://{address}"}) as kafka,
+    ):
+        assert kafka.address == address
+        assert write_and_read(address, "one") == ["one"]
 
 
 def test_arguments_may_repeat_the_packages_own() -> None:
-    args = ["--control=127.0.0.2:0", "--test-timeouts", "--verify", "--until-stdin-closes"]
+    args = [f"--control={OTHER_HOST}:0", "--test-timeouts", "--verify", "--until-stdin-closes"]
     with bellwether.start(nodes=2, verify=True, configs={"node.id": 7}, args=args) as kafka:
-        assert kafka.control.startswith("127.0.0.2:")
+        assert kafka.control.startswith(f"{OTHER_HOST}:")
         assert [broker["id"] for broker in kafka.state()["brokers"]] == [7, 8]
-        with bellwether.start(proxy=kafka.address, args=["--listen=127.0.0.3:0"]) as proxy:
-            assert proxy.address.startswith("127.0.0.3:")
+        with bellwether.start(proxy=kafka.address, args=[f"--listen={OTHER_HOST}:0"]) as proxy:
+            assert proxy.address.startswith(f"{OTHER_HOST}:")
     with pytest.raises(bellwether.StartError, match="--format json"):
         bellwether.start(args=["--format=json"])
 
 
 def test_what_checks_nothing_warns_once_at_the_callers_line() -> None:
-    listeners = {"listeners": "PLAINTEXT://127.0.0.2:0"}
+    listeners = {"listeners": f"PLAINTEXT://{OTHER_HOST}:0"}
 
     def mistakes() -> None:
         with bellwether.start(topics="orders", verify=True, configs=listeners, args=["--listen=127.0.0.1:0"]) as kafka:
@@ -132,6 +149,7 @@ def test_what_checks_nothing_warns_once_at_the_callers_line() -> None:
         assert warning.filename == __file__
 
 
+@pytest.mark.skipif(sys.platform == "win32", reason="Windows has no fork")
 def test_a_forked_child_uses_the_broker_and_leaves_it_running() -> None:
     # In a new process, because a fork of this one would inherit the clients' threads.
     program = """if True:
@@ -155,10 +173,22 @@ def test_a_forked_child_uses_the_broker_and_leaves_it_running() -> None:
 
 
 def test_the_command_is_installed() -> None:
-    command = Path(sys.executable).with_name("bellwether")
-    with bellwether.start(binary=command) as kafka:
-        subprocess.run([command, "fault", "--control", kafka.control, "pause"], check=True)
+    with bellwether.start(binary=COMMAND) as kafka:
+        subprocess.run([COMMAND, "fault", "--control", kafka.control, "pause"], check=True)
         assert [fault.kind for fault in kafka.faults()] == ["pause"]
+    refused = subprocess.run([COMMAND, 'no "such" command'], capture_output=True)
+    assert refused.returncode == 2
+    assert b'no "such" command' in refused.stderr
+
+
+def test_killing_the_command_ends_its_broker() -> None:
+    with subprocess.Popen([COMMAND, "broker", "--listen=127.0.0.1:0"], stdout=subprocess.PIPE, text=True) as command:
+        assert command.stdout
+        port = int(command.stdout.readline().split()[1].rpartition(":")[2])
+        with socket.create_connection(("127.0.0.1", port), timeout=LONG / 1000) as connection:
+            command.kill()
+            with suppress(ConnectionError):
+                assert connection.recv(1) == b""
 
 
 def test_records_are_written_and_read_without_a_client() -> None:

@@ -1,9 +1,9 @@
 """The fixtures and the marker."""
 
 import os
-import socket
 
 import pytest
+from addresses import free_address
 from client import write_and_read
 
 from bellwether import BellwetherWarning, Broker
@@ -115,10 +115,7 @@ def test_two_different_brokers_get_a_warning(pytester: pytest.Pytester) -> None:
 
 
 def test_tests_with_other_options_can_have_the_same_fixed_port(pytester: pytest.Pytester) -> None:
-    with socket.socket() as reserved:
-        reserved.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
-        reserved.bind(("127.0.0.1", 0))
-        address = f"127.0.0.1:{reserved.getsockname()[1]}"
+    with free_address() as address:
         pytester.makepyfile(f"""
             import pytest
             pytestmark = pytest.mark.kafka(configs={{"listeners": "PLAINTEXT://{address}"}})

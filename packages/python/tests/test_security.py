@@ -14,7 +14,7 @@ from bellwether import Broker
 
 pytest_plugins = ["pytester"]
 
-USERS = {"app": 'se"cr\\et: 1', "other": "two"}
+USERS = {"app": 'se"cr\\et: 1\\', "other": "two"}
 
 
 def write(config: dict[str, Any]) -> list[int]:

@@ -1,6 +1,7 @@
 //! The child process.
 
 use std::collections::VecDeque;
+use std::env::consts::EXE_SUFFIX;
 use std::io::{self, BufRead as _, BufReader, Write};
 use std::path::{Path, PathBuf};
 use std::process::{self, Command, Stdio};
@@ -33,7 +34,7 @@ pub(crate) struct Log(Arc<Mutex<VecDeque<u8>>>);
 
 /// BELLWETHER_BINARY, else the binary that the packed crate has beside its sources, else the one on the PATH.
 pub(crate) fn default_binary() -> PathBuf {
-    let packaged = Path::new(env!("CARGO_MANIFEST_DIR")).join("bin/bellwether");
+    let packaged = Path::new(env!("CARGO_MANIFEST_DIR")).join("bin").join(format!("bellwether{EXE_SUFFIX}"));
     match env::var_os("BELLWETHER_BINARY") {
         Some(named) if !named.is_empty() => named.into(),
         _ if packaged.exists() => packaged,
@@ -46,9 +47,8 @@ impl Child {
     pub(crate) fn start(mut command: Command) -> Result<Child, Error> {
         let token = control_token()?;
         let program = command.get_program().display().to_string();
-        let spawned = command.stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped()).spawn();
-        let mut process =
-            spawned.map_err(|e| Error::Start(format!("cannot run {program}: {e}; BELLWETHER_BINARY names another")))?;
+        let mut process = spawn(&mut command)
+            .map_err(|e| Error::Start(format!("cannot run {program}: {e}; BELLWETHER_BINARY names another")))?;
         let (stdout, mut stderr) = process.stdout.take().zip(process.stderr.take()).expect("both are piped");
 
         let log = Log::default();
@@ -101,6 +101,13 @@ impl Write for Log {
     fn flush(&mut self) -> io::Result<()> {
         Ok(())
     }
+}
+
+/// On macOS, a new pipe can be inherited for a moment. A broker that started just then would keep another's input open.
+fn spawn(command: &mut Command) -> io::Result<process::Child> {
+    static SPAWNING: Mutex<()> = Mutex::new(());
+    let _alone = SPAWNING.lock().unwrap_or_else(PoisonError::into_inner);
+    command.stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped()).spawn()
 }
 
 fn control_token() -> Result<Option<String>, Error> {

@@ -3,7 +3,6 @@
 use std::ffi::OsString;
 use std::fs::{self, DirBuilder};
 use std::hash::{BuildHasher as _, RandomState};
-use std::os::unix::fs::DirBuilderExt as _;
 use std::path::{self, PathBuf};
 use std::{env, fmt, io};
 
@@ -119,6 +118,10 @@ impl fmt::Debug for User {
 fn create_temporary() -> io::Result<PathBuf> {
     let random = RandomState::new().hash_one(());
     let path = path::absolute(env::temp_dir().join(format!("bellwether-{random:016x}")))?;
-    DirBuilder::new().mode(0o700).create(&path)?;
+    let builder = &mut DirBuilder::new();
+    // On Windows, each user has a private temporary directory.
+    #[cfg(unix)]
+    std::os::unix::fs::DirBuilderExt::mode(builder, 0o700);
+    builder.create(&path)?;
     Ok(path)
 }

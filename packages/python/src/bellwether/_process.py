@@ -4,22 +4,28 @@ from __future__ import annotations
 
 import os
 import re
-import selectors
 import subprocess
+import sys
 import tempfile
+import threading
 from collections.abc import Callable
-from contextlib import ExitStack
+from contextlib import ExitStack, suppress
 from pathlib import Path
 
 from ._errors import StartError, warn
 
-PACKAGED = Path(__file__).parent / "bin" / "bellwether"
+PACKAGED = Path(__file__).parent / "bin" / ("bellwether.exe" if sys.platform == "win32" else "bellwether")
 
 _START_SECONDS = 60
 _STOP_SECONDS = 10
 _LOG_BYTES = 64 * 1024
 _WARNING = " WARN "
 _TOKEN_VARIABLE = "BELLWETHER_CONTROL_TOKEN"
+
+if sys.platform == "win32":
+    _OWN_CONSOLE = subprocess.CREATE_NO_WINDOW
+else:
+    _OWN_CONSOLE = 0
 
 
 class Process:
@@ -36,25 +42,27 @@ class Process:
             self.token = os.environ.get(_TOKEN_VARIABLE, "").strip()
             if not (self.token.isascii() and self.token.isprintable()):
                 raise StartError(f"{_TOKEN_VARIABLE} must be printable ASCII")
-            # A file, unlike a pipe, needs no reader.
-            self._log = cleanup.enter_context(tempfile.TemporaryFile())
+            self._log = _Log(cleanup)
             try:
-                # In a session of its own, the broker survives Ctrl-C in a debugger or an interactive shell.
+                # In a session or console of its own, the broker survives Ctrl-C in a debugger or an interactive shell.
                 self.child = subprocess.Popen(
                     [binary, *args],
                     bufsize=0,
                     stdin=subprocess.PIPE,
                     stdout=subprocess.PIPE,
-                    stderr=self._log,
+                    stderr=self._log.file,
                     start_new_session=True,
+                    creationflags=_OWN_CONSOLE,
                 )
             except OSError as error:
                 raise StartError(f"cannot run {binary}: {error.strerror}; BELLWETHER_BINARY names another") from None
             cleanup.enter_context(self.child)
             cleanup.callback(self._terminate)
-            while (line := self._next_line()).startswith(_WARNING):
-                warn(line.removeprefix(_WARNING).strip())
-            ready = re.match(r"ready bootstrap=(\S+) .*control=(\S+)", line)
+            ready = None
+            for line in self._until_ready():
+                if line.startswith(_WARNING):
+                    warn(line.removeprefix(_WARNING).strip())
+                ready = re.match(r"ready bootstrap=(\S+) .*control=(\S+)", line)
             if not ready:
                 raise StartError(f"{binary} did not become ready:\n{self.log()}")
             self.address: str = ready[1]
@@ -85,25 +93,59 @@ class Process:
         return True
 
     def log(self) -> str:
-        if self._final_log is not None:
-            return self._final_log
-        file = self._log.fileno()
-        return os.pread(file, _LOG_BYTES, max(0, os.fstat(file).st_size - _LOG_BYTES)).decode(errors="replace")
+        return self._log.tail() if self._final_log is None else self._final_log
 
     def stop(self) -> None:
         self._cleanup.close()
 
-    def _next_line(self) -> str:
-        assert self.child.stdout
-        with selectors.DefaultSelector() as selector:
-            selector.register(self.child.stdout, selectors.EVENT_READ)
-            return self.child.stdout.readline().decode(errors="replace") if selector.select(_START_SECONDS) else ""
+    def _until_ready(self) -> list[str]:
+        """The output up to the first line that is not a warning, or as much of it as arrives in time."""
+        lines: list[str] = []
+
+        def read() -> None:
+            # If the start is interrupted, the pipe is closed under this thread.
+            with suppress(OSError, ValueError):
+                for line in self.child.stdout or ():
+                    lines.append(line.decode(errors="replace"))
+                    if not lines[-1].startswith(_WARNING):
+                        return
+
+        # Windows cannot wait for a pipe with a timeout.
+        reader = threading.Thread(target=read, name="bellwether", daemon=True)
+        reader.start()
+        reader.join(_START_SECONDS)
+        return lines.copy()
 
     def _terminate(self) -> None:
-        # Closing the pipe is not enough if a forked process still holds it.
-        self.child.terminate()
+        assert self.child.stdin
+        self.child.stdin.close()
+        # A forked process may still hold the pipe. Windows has no forks, and there terminate() kills.
+        if sys.platform != "win32":
+            self.child.terminate()
         try:
             self.child.wait(_STOP_SECONDS)
         except subprocess.TimeoutExpired:
             self.child.kill()
         self._final_log = self.log()
+
+
+class _Log:
+    """The broker's log. A file, unlike a pipe, needs no reader. It disappears when both processes have closed it."""
+
+    def __init__(self, cleanup: ExitStack) -> None:
+        self.file = cleanup.enter_context(tempfile.TemporaryFile())  # noqa: SIM115
+        if sys.platform == "win32":
+            # Windows has no pread, and a seek in `file` would also move the position at which the broker writes.
+            self._reader = os.open(self.file.name, os.O_RDONLY | os.O_BINARY | os.O_TEMPORARY)
+            cleanup.callback(os.close, self._reader)
+            self._reading = threading.Lock()
+
+    def tail(self) -> str:
+        start = max(0, os.fstat(self.file.fileno()).st_size - _LOG_BYTES)
+        if sys.platform == "win32":
+            with self._reading:
+                os.lseek(self._reader, start, os.SEEK_SET)
+                data = os.read(self._reader, _LOG_BYTES)
+        else:
+            data = os.pread(self.file.fileno(), _LOG_BYTES, start)
+        return data.decode(errors="replace")

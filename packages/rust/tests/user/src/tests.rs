@@ -12,6 +12,9 @@ use std::{env, thread};
 use bellwether_testing::{Broker, Error, Fault, NewRecord, Sweep, Topic, Until};
 
 const LONG: Duration = Duration::from_secs(60);
+/// Of 127.0.0.0/8, macOS has only the first address. Containers often lack IPv6.
+const OTHER_HOST: &str = if cfg!(target_os = "macos") { "[::1]" } else { "127.0.0.2" };
+const PYTHON: &str = if cfg!(windows) { "../venv/Scripts/python.exe" } else { "../venv/bin/python" };
 /// Writes a record without idempotence.
 const WRITE: &str = "import sys, confluent_kafka as k
 p = k.Producer({'bootstrap.servers': sys.argv[1], 'log_level': 0}); p.produce('orders', b'one'); p.flush()";
@@ -21,7 +24,7 @@ p = k.Producer(dict(a.split('=', 1) for a in sys.argv[1:])); p.produce('orders',
 
 /// Uses librdkafka through Python, since building it for Rust takes minutes.
 pub(crate) fn write_and_read(address: &str, value: &str) -> String {
-    let output = Command::new("../venv/bin/python").args(["client.py", address, value]).output().unwrap();
+    let output = Command::new(PYTHON).args(["client.py", address, value]).output().unwrap();
     assert!(output.status.success(), "{output:?}");
     String::from_utf8(output.stdout).unwrap().trim().to_owned()
 }
@@ -99,7 +102,7 @@ fn records_are_written_and_read_without_a_client() -> Result<(), Error> {
 fn a_sweep_fails_only_the_test_that_a_fault_breaks() -> Result<(), Error> {
     let sweep = |most: usize| {
         Broker::builder().topic("orders").sweep(Sweep::default(), |kafka| {
-            Command::new("../venv/bin/python").args(["-c", WRITE, kafka.address()]).status().unwrap();
+            Command::new(PYTHON).args(["-c", WRITE, kafka.address()]).status().unwrap();
             assert!(kafka.records("orders", 0, LONG)?.len() <= most, "too many");
             Ok::<_, Error>(())
         })
@@ -130,10 +133,10 @@ fn a_bad_verdict_fails_reset_stop_and_drop() -> Result<(), Error> {
 
 #[test]
 fn the_users_addresses_win() -> Result<(), Error> {
-    let builder = Broker::builder().nodes(2).config("listeners", "PLAINTEXT://127.0.0.2:0");
-    let kafka = builder.arg("--control=127.0.0.3:0").arg("--test-timeouts").start()?;
-    assert_eq!(kafka.address().matches("127.0.0.2:").count(), 2);
-    assert!(kafka.control().starts_with("127.0.0.3:"));
+    let builder = Broker::builder().nodes(2).config("listeners", format!("PLAINTEXT://{OTHER_HOST}:0"));
+    let kafka = builder.arg(format!("--control={OTHER_HOST}:0")).arg("--test-timeouts").start()?;
+    assert_eq!(kafka.address().matches(OTHER_HOST).count(), 2);
+    assert!(kafka.control().starts_with(OTHER_HOST));
     Ok(())
 }
 
@@ -149,7 +152,7 @@ fn what_checks_nothing_warns_once() -> Result<(), Error> {
         assert!(stderr.lines().zip(words).all(|(line, word)| line.contains(word)), "{stderr}");
         return Ok(());
     }
-    let builder = Broker::builder().topic("orders").verify().config("listeners", "PLAINTEXT://127.0.0.2:0");
+    let builder = Broker::builder().topic("orders").verify().config("listeners", format!("PLAINTEXT://{OTHER_HOST}:0"));
     let kafka = builder.arg("--listen=127.0.0.1:0").start()?;
     kafka.wait(Until::consumed("nobody", "orders"))?;
     kafka.clear(&kafka.fault(Fault::drop().topic("cleared"))?)?;
@@ -163,12 +166,12 @@ fn what_checks_nothing_warns_once() -> Result<(), Error> {
 #[test]
 fn a_client_logs_in_over_tls() -> Result<(), Error> {
     let builder = Broker::builder().topic("orders").tls().sasl("SCRAM-SHA-512");
-    let builder = builder.user("app", "secret: 1").user("other", "secret2");
+    let builder = builder.user("app", r#"secret: "1"\"#).user("other", "secret2");
     let kafka = builder.start()?;
     let fault = kafka.fault(Fault::withdraw_permission().user("other").topic("orders").operation("Write"))?;
     for config in [kafka.client_config()?, kafka.client_config_for("other")?] {
         let settings = config.iter().map(|(name, value)| format!("{name}={value}"));
-        Command::new("../venv/bin/python").args(["-c", WRITE_WITH]).args(settings).status().unwrap();
+        Command::new(PYTHON).args(["-c", WRITE_WITH]).args(settings).status().unwrap();
     }
     kafka.wait(Until::struck(&fault, 1))?;
     assert_eq!(kafka.records("orders", 1, LONG)?.len(), 1);

@@ -2,8 +2,10 @@ package bellwether;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.concurrent.TimeUnit.SECONDS;
+import static java.util.stream.Collectors.toList;
 
 import java.io.BufferedReader;
+import java.io.File;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.Reader;
@@ -37,7 +39,7 @@ final class Child {
             throw new BellwetherException(TOKEN_VARIABLE + " must be printable ASCII", null);
         }
         try {
-            process = new ProcessBuilder(command).start();
+            process = new ProcessBuilder(escaped(command)).start();
         } catch (IOException e) {
             throw new BellwetherException(e.getMessage() + "; BELLWETHER_BINARY names another", e);
         }
@@ -56,8 +58,12 @@ final class Child {
     }
 
     void stop() {
-        // Process.destroy would also close the log before its end is read.
-        process.toHandle().destroy();
+        try {
+            // On Windows, Process.destroy would kill the broker.
+            process.getOutputStream().close();
+        } catch (IOException e) {
+            // The process has already ended.
+        }
         try {
             if (!process.waitFor(STOP_SECONDS, SECONDS)) {
                 process.destroyForcibly().waitFor();
@@ -99,6 +105,19 @@ final class Child {
         } catch (IOException e) {
             log.append("cannot read the rest of the log: ").append(e);
         }
+    }
+
+    /**
+     * On Windows, the JDK joins the arguments into one line. Unless it is told to be strict, it leaves their quotes as
+     * they are, and the broker would take those for the line's own.
+     */
+    private static List<String> escaped(List<String> command) {
+        boolean isStrict = "false".equalsIgnoreCase(System.getProperty("jdk.lang.Process.allowAmbiguousCommands"));
+        if (File.separatorChar != '\\' || isStrict) {
+            return command;
+        }
+        // A quote gets a backslash, and the backslashes before it are doubled.
+        return command.stream().map(word -> word.replaceAll("(\\\\*)\"", "$1$1\\\\\"")).collect(toList());
     }
 
     private static String field(String line, String prefix) {

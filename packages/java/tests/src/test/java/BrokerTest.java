@@ -26,10 +26,14 @@ import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledIfEnvironmentVariable;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.function.Executable;
 
 class BrokerTest {
     private static final Duration LONG = Duration.ofMinutes(1);
+    /** Of 127.0.0.0/8, macOS has only the first address. Containers often lack IPv6. */
+    private static final String OTHER_HOST = OS.MAC.isCurrentOs() ? "[::1]" : "127.0.0.2";
+    private static final String OTHER_LISTENER = "PLAINTEXT://" + OTHER_HOST + ":0";
 
     @Test
     void aClientWritesAndReadsBehindTheProxy() throws Exception {
@@ -95,16 +99,16 @@ class BrokerTest {
 
     @Test
     void theUsersAddressesWin() {
-        var builder = Broker.builder().nodes(2).config("listeners", "PLAINTEXT://127.0.0.2:0");
-        try (Broker kafka = builder.args("--control=127.0.0.3:0", "--test-timeouts").start()) {
-            assertTrue(kafka.address().matches("127.0.0.2:\\d+,127.0.0.2:\\d+"), kafka.address());
-            assertTrue(kafka.control().startsWith("127.0.0.3:"), kafka.control());
+        var builder = Broker.builder().nodes(2).config("listeners", OTHER_LISTENER);
+        try (Broker kafka = builder.args("--control=" + OTHER_HOST + ":0", "--test-timeouts").start()) {
+            String hosts = (kafka.address() + "," + kafka.control()).replaceAll(":\\d+(,|$)", " ");
+            assertEquals((OTHER_HOST + " ").repeat(3), hosts);
         }
     }
 
     @Test
     void whatChecksNothingWarnsOnce() {
-        var builder = Broker.builder().topics("orders").verify().config("listeners", "PLAINTEXT://127.0.0.2:0");
+        var builder = Broker.builder().topics("orders").verify().config("listeners", OTHER_LISTENER);
         var warnings = new Warnings();
         try (warnings; Broker kafka = builder.args("--listen=127.0.0.1:0").start()) {
             kafka.await(Until.consumed("nobody", "orders"));
@@ -140,6 +144,7 @@ class BrokerTest {
         assertTrue(assertThrows(AssertionError.class, kafka::stop).getMessage().contains("\"é\" was lost"));
         assertFalse(kafka.running());
         assertTrue(kafka.log().contains("last line"));
+        assertTrue(kafka.log().endsWith("stopped cleanly\n"));
     }
 
     @Test
@@ -147,7 +152,9 @@ class BrokerTest {
     void theBinaryIsUnpackedIntoAPrivateFolder() throws Exception {
         Broker.start().stop();
         Path cache = Path.of(System.getenv("XDG_CACHE_HOME"), "bellwether");
-        assertEquals("rwx------", PosixFilePermissions.toString(Files.getPosixFilePermissions(cache)));
+        if (!OS.WINDOWS.isCurrentOs()) {
+            assertEquals("rwx------", PosixFilePermissions.toString(Files.getPosixFilePermissions(cache)));
+        }
         assertEquals(1, cache.toFile().list().length);
     }
 

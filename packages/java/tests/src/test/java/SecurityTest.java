@@ -15,6 +15,7 @@ import java.net.Proxy;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutionException;
 import org.apache.kafka.clients.producer.KafkaProducer;
@@ -46,6 +47,20 @@ class SecurityTest {
             assertThrows(BellwetherException.class, () -> kafka.clientConfig("nobody"));
         }
         assertFalse(Files.exists(certificates));
+    }
+
+    /** Windows passes all arguments as one line, in which these characters are special. */
+    @Test
+    void quotesAndBackslashesReachTheBroker() throws Exception {
+        var passwords = List.of("a\"b", "a\\\"b c", "\"a b\"", "a b\\", "a\\\\", "%PATH% ^&<");
+        var builder = Broker.builder().topics("orders").sasl("PLAIN");
+        passwords.forEach(password -> builder.user("user" + passwords.indexOf(password), password));
+        try (Broker kafka = builder.start()) {
+            for (int i = 0; i < passwords.size(); i++) {
+                write(kafka.clientConfig("user" + i));
+            }
+            assertEquals(passwords.size(), kafka.records("orders").size());
+        }
     }
 
     @Test
