@@ -36,7 +36,9 @@ Result = tuple[str, int, list[Word]]
 def python(project: Project) -> Result:
     stage(project, "python/tests")
     program = project.folder.parent / "venv/Scripts/python.exe"
-    pip(project, project.file("*-win_amd64.whl"))
+    (pip,) = project.runtime("python").parent.glob("Lib/ensurepip/_bundled/pip-*.whl")
+    wheel = project.file("bellwether_kafka-*-win_amd64.whl")
+    project.wine(program, pip / "pip", "install", "--isolated", "--no-index", wheel)
     # test_readme.py needs Linux's namespaces.
     output = project.wine(program, "-m", "pytest", "-q", "--strict-markers", "--ignore=test_readme.py")
     return project.wine(program, "--version"), number(r"(\d+) passed", output), [program, "parent.py"]
@@ -49,9 +51,13 @@ def node(project: Project) -> Result:
     project.download("npm", "pack", "--prefer-offline", f"kafkajs@{client}")
     (project.folder / "package.json").write_text("{}")
     npm = program.with_name("node_modules") / "npm/bin/npm-cli.js"
-    files: list[Word] = [project.file("bellwether-*.tgz"), f"./kafkajs-{client}.tgz"]
+    files: list[Word] = [project.file("*-windows-x86_64.tgz"), f"./kafkajs-{client}.tgz"]
     project.wine(program, npm, "install", "--offline", "--no-audit", "--no-update-notifier", "--cache=npm", *files)
     project.env["WINEPATH"] = windows(program.parent)
+    # KafkaJS sets TCP_KEEPALIVE, which Windows has and wine 8 lacks, so each of its connections would fail.
+    without_keep_alive = "require('net').Socket.prototype.setKeepAlive = function () { return this }"
+    (project.folder / "wine.cjs").write_text(without_keep_alive)
+    project.env["NODE_OPTIONS"] = "--require ./wine.cjs"
     # command.test.mjs needs signals and symbolic links.
     tests = [path.name for path in project.folder.glob("*.test.mjs") if path.name != "command.test.mjs"]
     output = project.wine(program, "--test", "--test-reporter=tap", "--test-concurrency=1", *tests)
@@ -68,9 +74,8 @@ def java(project: Project) -> Result:
     options = ["-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"]
     command: list[Word] = [program, *options, "-cp", "target/test-classes;target/dependency/*"]
     tests = [f"--select-class={path.stem}" for path in project.folder.glob("src/test/java/*Test.java")]
-    output = project.wine(
-        *command, "org.junit.platform.console.ConsoleLauncher", "execute", "--disable-ansi-colors", *tests
-    )
+    launcher = "org.junit.platform.console.ConsoleLauncher"
+    output = project.wine(*command, launcher, "execute", "--disable-ansi-colors", *tests)
     version = project.wine(program, "--version").splitlines()[0].rsplit(" ", 2)[0]
     return version, number(r"(\d+) tests successful", output), [*command, "Parent"]
 
@@ -93,20 +98,14 @@ def rust(project: Project) -> Result:
     for file in (ROOT / "Cargo.lock", SOURCES / "python/tests/client.py"):
         shutil.copy(file, project.folder)
     (project.folder / "crate").mkdir()
-    project.here("tar", "-xzf", project.file("*.crate"), "-C", "crate", "--strip-components=1", "--touch")
+    project.here("tar", "-xzf", project.file("*-windows-x86_64.crate"), "-C", "crate", "--strip-components=1", "--touch")
     cargo = os.environ["WINDOWS_CARGO"]
     # That cargo needs the rustc beside it.
     env = {"PATH": f"{Path(cargo).parent}:{os.environ['PATH']}", "RUSTC_BOOTSTRAP": "1"}
     project.here(cargo, "add", "--path", "crate", **env)
-    options: list[Word] = [
-        "-Zbuild-std=std,panic_unwind",
-        "--target=x86_64-pc-windows-gnu",
-        "--target-dir",
-        project.cache / "rust",
-    ]
-    output = project.here(
-        cargo, "build", "--bins", "--tests", "--message-format=json-render-diagnostics", *options, **env
-    )
+    target = ["-Zbuild-std=std,panic_unwind", "--target=x86_64-pc-windows-gnu", f"--target-dir={project.cache}/rust"]
+    build = ["build", "--bins", "--tests", "--message-format=json-render-diagnostics"]
+    output = project.here(cargo, *build, *target, **env)
     built = [json.loads(line) for line in output.splitlines() if '"executable":"' in line]
     is_test = {one["profile"]["test"]: Path(one["executable"]) for one in built}
     output = project.wine(is_test[True], "--test-threads=2")
@@ -126,29 +125,14 @@ def number(pattern: str, output: str) -> int:
     return int(["0", *re.findall(pattern, output)][-1])
 
 
-def pip(project: Project, *what: Word) -> None:
-    (wheel,) = project.runtime("python").parent.glob("Lib/ensurepip/_bundled/pip-*.whl")
-    options: list[Word] = [
-        "--quiet",
-        "--isolated",
-        "--no-index",
-        "--no-compile",
-        "--find-links",
-        project.cache / "wheels",
-    ]
-    project.wine(project.folder.parent / "venv/Scripts/python.exe", wheel / "pip", "install", *options, *what)
-
-
 def prepare(project: Project) -> None:
     """Creates what the languages share: `venv`, with a Kafka client, and the stand-in for the binary as a program."""
-    requirements: list[Word] = ["-r", SOURCES / "python/tests/requirements.txt", *WINDOWS_ONLY]
+    project.wine(project.runtime("python"), "-m", "venv", "--without-pip", "../venv")
+    # This machine's pip is much quicker than the one under wine.
+    pip = [sys.executable, "-m", "pip", "install", "--no-compile", "--target=../venv/Lib/site-packages"]
     version = wine.RUNTIMES["python"][0].partition("=")[2]
     platform = ["--platform=win_amd64", f"--python-version={version}", "--only-binary=:all:"]
-    project.download(
-        sys.executable, "-m", "pip", "download", *platform, "--dest", project.cache / "wheels", *requirements
-    )
-    project.wine(project.runtime("python"), "-m", "venv", "--without-pip", "../venv")
-    pip(project, *requirements)
+    project.download(*pip, *platform, "-r", SOURCES / "python/tests/requirements.txt", *WINDOWS_ONLY)
     make = "import sys, distlib.scripts; distlib.scripts.ScriptMaker(sys.argv[1], '..').make('stand_in.py')"
     project.wine(project.folder.parent / "venv/Scripts/python.exe", "-c", make, SOURCES)
 
