@@ -141,10 +141,12 @@ def check(name: str, project: Project) -> tuple[int, int]:
     """Prints the result for a language. Returns the exit code, and the number of tests that passed."""
     began = time.monotonic()
     try:
-        version, passed, parent = LANGUAGES[name](project)
-        if not passed:
-            raise Failed("no test ran")
-        project.wine(*parent, how="kill")
+        # Wine 8's server can leak a closed connection and then spin on it, so each language gets a new server.
+        with wine.running():
+            version, passed, parent = LANGUAGES[name](project)
+            if not passed:
+                raise Failed("no test ran")
+            project.wine(*parent, how="kill")
     except (Failed, Missing) as error:
         print(f"{name:<6} {type(error).__name__.upper()}: {error}", flush=True)
         return 1 if isinstance(error, Failed) else 2, 0
@@ -174,13 +176,14 @@ def main() -> int:
 
     try:
         # The tests get a proxy that refuses connections, which the packages must ignore.
-        with socket.socket() as proxy, wine.running():
+        with socket.socket() as proxy:
             proxy.bind(("127.0.0.1", 0))
             paths = {"STAND_IN": "stand_in.exe", "XDG_CACHE_HOME": "cache", "TEMPORARY_FOLDER": "temp"}
             env = {variable: windows(home / path) for variable, path in paths.items()}
             env["HTTP_PROXY"] = env["http_proxy"] = f"http://127.0.0.1:{proxy.getsockname()[1]}"
             env["NO_PROXY"] = env["no_proxy"] = ""
-            prepare(project("temp"))
+            with wine.running():
+                prepare(project("temp"))
             codes, passed = zip(*(check(name, project(name)) for name in dict.fromkeys(options.only or LANGUAGES)))
     except (Failed, Missing, OSError) as error:
         print(f"cannot test the packages under wine: {error}")

@@ -6,7 +6,7 @@ import os
 import shutil
 import subprocess
 from collections.abc import Iterator
-from contextlib import contextmanager
+from contextlib import contextmanager, suppress
 from dataclasses import dataclass, field
 from pathlib import Path
 
@@ -62,17 +62,17 @@ def execute(*command: Word, cwd: Path, env: dict[str, str] | None = None, error:
 
 @contextmanager
 def running() -> Iterator[None]:
-    """Keeps wine's services up. Otherwise each command would start them, and they would hold its output open."""
-    quiet = subprocess.DEVNULL
-    with subprocess.Popen(
-        [os.environ["WINE"], "cmd"], stdin=subprocess.PIPE, stdout=subprocess.PIPE, stderr=quiet
-    ) as cmd:
-        # The first line shows that the services are up.
-        if not (cmd.stdout and cmd.stdout.readline()):
-            raise Missing(f"{os.environ['WINE']} cannot run cmd")
-        # Wine 8 calls itself Windows 7, which Node.js refuses.
-        execute(os.environ["WINE"], "winecfg", "-v", "win10", cwd=HERE, error=Missing)
+    """Keeps wine's server up. Otherwise each command would start it, and its services would hold the output open."""
+    wine, pipe = os.environ["WINE"], subprocess.PIPE
+    with subprocess.Popen([wine, "cmd"], stdin=pipe, stdout=pipe, stderr=subprocess.STDOUT) as cmd:
+        # The first line shows that the server is up. Wine 8 calls itself Windows 7, which Node.js refuses.
+        assert cmd.stdout
+        cmd.stdout.readline()
+        execute(wine, "winecfg", "-v", "win10", cwd=HERE, error=Missing)
         yield
+        # The output closes when the server ends, which it does unless another program uses it.
+        with suppress(subprocess.TimeoutExpired):
+            cmd.communicate(timeout=10)
 
 
 @dataclass
