@@ -98,7 +98,9 @@ def rust(project: Project) -> Result:
     for file in (ROOT / "Cargo.lock", SOURCES / "python/tests/client.py"):
         shutil.copy(file, project.folder)
     (project.folder / "crate").mkdir()
-    project.here("tar", "-xzf", project.file("*-windows-x86_64.crate"), "-C", "crate", "--strip-components=1", "--touch")
+    project.here(
+        "tar", "-xzf", project.file("*-windows-x86_64.crate"), "-C", "crate", "--strip-components=1", "--touch"
+    )
     cargo = os.environ["WINDOWS_CARGO"]
     # That cargo needs the rustc beside it.
     env = {"PATH": f"{Path(cargo).parent}:{os.environ['PATH']}", "RUSTC_BOOTSTRAP": "1"}

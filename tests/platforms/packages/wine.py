@@ -5,10 +5,12 @@ from __future__ import annotations
 import os
 import shutil
 import subprocess
+import threading
 from collections.abc import Iterator
 from contextlib import contextmanager, suppress
 from dataclasses import dataclass, field
 from pathlib import Path
+from subprocess import DEVNULL, PIPE, STDOUT
 
 HERE = Path(__file__).resolve().parent
 ROOT = HERE.parents[2]
@@ -38,36 +40,34 @@ def windows(word: Word) -> str:
 
 def execute(*command: Word, cwd: Path, env: dict[str, str] | None = None, error: type[Exception] = Failed) -> str:
     """Returns the output of a command that must succeed."""
-    line = " ".join(map(str, command))
+    env, lines = {**os.environ, **(env or {})}, list[bytes]()
     try:
-        done = subprocess.run(
-            command,
-            cwd=cwd,
-            env={**os.environ, **(env or {})},
-            input="",
-            stdout=subprocess.PIPE,
-            stderr=subprocess.STDOUT,
-            errors="replace",
-            timeout=SECONDS,
-            check=False,
-        )
+        process = subprocess.Popen(command, cwd=cwd, env=env, stdin=DEVNULL, stdout=PIPE, stderr=STDOUT)
     except FileNotFoundError:
         raise Missing(f"{command[0]} is not installed") from None
-    except subprocess.TimeoutExpired as late:
-        raise error(f"{line} did not end\n{(late.output or b'').decode(errors='replace')}") from None
-    if done.returncode:
-        raise error(f"{line}\n{done.stdout}")
-    return done.stdout
+    reader = threading.Thread(target=lines.extend, args=[process.stdout], daemon=True)
+    reader.start()
+    try:
+        outcome = f"exit code {code}" if (code := process.wait(SECONDS)) else None
+    except subprocess.TimeoutExpired:
+        process.kill()
+        outcome = f"no end after {SECONDS} s"
+    # If the command has started one of wine's services, that service holds the output open.
+    reader.join(2)
+    output = b"".join(lines).decode(errors="replace")
+    if outcome:
+        raise error(f"{' '.join(map(str, command))} ({outcome})\n{output}")
+    return output
 
 
 @contextmanager
 def running() -> Iterator[None]:
-    """Keeps wine's server up. Otherwise each command would start it, and its services would hold the output open."""
-    wine, pipe = os.environ["WINE"], subprocess.PIPE
-    with subprocess.Popen([wine, "cmd"], stdin=pipe, stdout=pipe, stderr=subprocess.STDOUT) as cmd:
-        # The first line shows that the server is up. Wine 8 calls itself Windows 7, which Node.js refuses.
+    """Keeps wine's server up, which each command would otherwise start again."""
+    wine = os.environ["WINE"]
+    with subprocess.Popen([wine, "cmd"], stdin=PIPE, stdout=PIPE, stderr=STDOUT) as cmd:
         assert cmd.stdout
         cmd.stdout.readline()
+        # Wine 8 calls itself Windows 7, which Node.js refuses.
         execute(wine, "winecfg", "-v", "win10", cwd=HERE, error=Missing)
         yield
         # The output closes when the server ends, which it does unless another program uses it.
