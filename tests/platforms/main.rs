@@ -3,7 +3,7 @@
 
 mod commands;
 #[path = "../e2e/common/mod.rs"]
-#[allow(dead_code, reason = "only the Python client is needed here")]
+#[allow(dead_code, unused_imports, reason = "only the Python client is needed here")]
 mod common;
 mod storage;
 #[path = "../support/mod.rs"]

@@ -8,6 +8,7 @@ mod image;
 mod kafka_tests;
 mod lint;
 mod packages;
+mod platforms;
 mod release;
 mod schemas;
 mod test;
@@ -40,8 +41,10 @@ cargo xtask power …      put mistakes into a copy of the broker, and count tho
 cargo xtask dist         build the static binary target/dist/bellwether and print its size; `--target TARGET` builds for
                          another platform, `--quick` links a larger one from the tests' build
 cargo xtask image        write the container image, from that binary, from `--quick` or from each `--binary FILE`;
-                         `--test` tests it. Needs apt-get
+                         `--test` tests it, and `--engine` does so under Docker. Needs apt-get
 cargo xtask packages …   write the packages for Python, Node.js, Java, Go and Rust; `--test` tests them; see `--help`
+cargo xtask platforms …  build for Linux on AArch64 and for Windows, and test that under qemu and wine; run clippy
+                         for macOS; see `--help`
 cargo xtask release …    write the archives, packages and image of a release, and publish nothing; `--rehearse` installs
                          them from local registries; see `--help`
 cargo xtask lint …       run the linters and type checkers of all languages but the workspace's Rust, cargo deny and
@@ -81,6 +84,7 @@ fn dispatch() -> Result<bool, String> {
         ["dist", options @ ..] => dist::dist(&root(), options),
         ["image", options @ ..] => image::image(&root(), options),
         ["packages", options @ ..] => packages::packages(&root(), options),
+        ["platforms", steps @ ..] => platforms::platforms(&root(), steps),
         ["release", options @ ..] => release::release(&root(), options),
         ["lint", options @ ..] => lint::lint(&root(), options),
         ["fix"] => fix(),

@@ -63,6 +63,8 @@ struct Platforms {
     rust: PathBuf,
     /// A Python environment with zig, which compiles the dependencies' C code for macOS.
     zig: PathBuf,
+    /// Wine's prefix.
+    wine: PathBuf,
 }
 
 /// False means that a step failed.
@@ -87,9 +89,12 @@ pub(crate) fn platforms(root: &Path, wanted: &[&str]) -> Result<bool, String> {
 impl Platforms {
     fn install(root: &Path) -> Result<Platforms, String> {
         if !DEBIAN.iter().all(|(_, file)| Path::new(file).exists()) {
-            return Err(format!("this needs Debian's packages: apt-get install {}", DEBIAN.map(|(name, _)| name).join(" ")));
+            return Err(format!(
+                "this needs Debian's packages: apt-get install {}",
+                DEBIAN.map(|(name, _)| name).join(" ")
+            ));
         }
-        let tools = Tools::in_folder(root, "target/platforms")?;
+        let tools = Tools::new(root)?;
         let libraries = MACOS.iter().chain([&AARCH64]).map(|target| format!("rust-std-{target}"));
         let rust = ["rust", "rust-src"].map(String::from).into_iter().chain(libraries);
         let rust = Vec::from_iter(rust.map(|package| format!("{package}={RUST}")));
@@ -98,28 +103,25 @@ impl Platforms {
             tools.command(folder, "python3", "-m venv .").run()?;
             tools.command(folder, folder.join("bin/pip"), "install --quiet").args(ZIG).run()
         })?;
-        let folder = root.join("target/platforms");
-        let platforms = Platforms { root: root.to_owned(), folder, rust: rust.join("env/bin"), zig };
         let random = "tests/platforms/random.c";
-        tools.install("wine", &fs::read_to_string(root.join(random)).map_err(at(root))?, |prefix| {
-            platforms.command(WINE, "wineboot --init").run()?;
+        let wine = tools.install("wine", &fs::read_to_string(root.join(random)).map_err(at(root))?, |prefix| {
+            with_wine(tools.command("", WINE, "wineboot --init"), prefix).run()?;
             let library = prefix.join("drive_c/windows/system32/bcryptprimitives.dll");
             tools.command("", "x86_64-w64-mingw32-gcc", &format!("-shared {random} -ladvapi32 -o")).arg(library).run()
         })?;
-        Ok(platforms)
+        Ok(Platforms {
+            root: root.to_owned(),
+            folder: root.join("target/platforms"),
+            rust: rust.join("env/bin"),
+            zig,
+            wine,
+        })
     }
 
     fn command(&self, program: impl AsRef<Path>, arguments: &str) -> Command {
         let mut command = Command::new(program.as_ref());
         command.args(arguments.split_whitespace()).current_dir(&self.root);
-        self.with_wine(command)
-    }
-
-    fn with_wine(&self, mut command: Command) -> Command {
-        command.env("WINE", WINE).env("WINEPREFIX", self.folder.join("tools/wine")).env("WINEDEBUG", "-all");
-        // Otherwise wine offers to download .NET and a browser.
-        command.env("WINEDLLOVERRIDES", "mscoree=;mshtml=");
-        command
+        with_wine(command, &self.wine)
     }
 
     fn cargo(&self, program: &Path, subcommand: &str, target: &str) -> Result<Command, String> {
@@ -173,7 +175,8 @@ impl Platforms {
             ("windows", format!("'{}/tests/platforms/wine'", self.root.display()), self.windows_binary()),
         ] {
             let script = self.folder.join(name);
-            fs::write(&script, format!("#!/bin/sh\nexec {runner} '{}' \"$@\"\n", binary.display())).map_err(at(&script))?;
+            fs::write(&script, format!("#!/bin/sh\nexec {runner} '{}' \"$@\"\n", binary.display()))
+                .map_err(at(&script))?;
             self.command("chmod", "+x").arg(script).run()?;
         }
         Ok(true)
@@ -188,7 +191,7 @@ impl Platforms {
     }
 
     fn test_binaries(&self) -> Result<bool, String> {
-        let mut test = self.with_wine(build::cargo("test --quiet --test platforms")?);
+        let mut test = with_wine(build::cargo("test --quiet --test platforms")?, &self.wine);
         // One at a time: an emulated cluster needs the cores.
         test.args(["--", "--nocapture", "--test-threads=1"]).args(env::var_os("TESTS"));
         test.env("BELLWETHER_PLATFORMS", &self.folder);
@@ -196,6 +199,16 @@ impl Platforms {
     }
 
     fn test_packages(&self) -> Result<bool, String> {
-        Ok(self.build()?)
+        let binary = self.windows_binary().display().to_string();
+        let mut test = self.command("python3", "-B tests/platforms/packages/run.py --packages target/dist --work");
+        test.arg(self.folder.join("packages")).env("WINDOWS_CARGO", self.rust.join("cargo"));
+        Ok(self.build()? && crate::packages::packages(&self.root, &["--binary", &binary])? && passes(test)?)
     }
+}
+
+fn with_wine(mut command: Command, prefix: &Path) -> Command {
+    command.env("WINE", WINE).env("WINEPREFIX", prefix).env("WINEDEBUG", "-all");
+    // Otherwise wine offers to download .NET and a browser.
+    command.env("WINEDLLOVERRIDES", "mscoree=;mshtml=");
+    command
 }

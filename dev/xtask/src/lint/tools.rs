@@ -1,4 +1,4 @@
-//! Installs the linters, and the tools that check a release, below `target/lint`, and runs them.
+//! Installs the linters, and the tools that check a release and other platforms, below `target/lint`, and runs them.
 
 use std::collections::BTreeMap;
 use std::env;
@@ -68,25 +68,25 @@ impl Tools {
         Ok(folder)
     }
 
+    /// The command that installs packages of conda-forge in the subfolder `env`.
+    pub(crate) fn micromamba(&self, folder: &Path) -> Command {
+        let mut create = self.command(folder, "micromamba", "create --quiet --yes --override-channels -c conda-forge");
+        // micromamba registers each environment in the home folder. So give it a separate home folder, but keep the
+        // user's settings.
+        create.env("HOME", folder).env("MAMBA_ROOT_PREFIX", self.folder.join("mamba"));
+        for (variable, file) in [("CONDARC", ".condarc"), ("MAMBARC", ".mambarc")] {
+            let settings = env::home_dir().map(|home| home.join(file)).filter(|path| path.exists());
+            create.envs(settings.filter(|_| env::var_os(variable).is_none()).map(|path| (variable, path)));
+        }
+        create.arg("--prefix").arg(folder.join("env"));
+        create
+    }
+
     /// conda-forge's build of a program. None without micromamba, or if there is no such build for this platform.
     pub(crate) fn prebuilt(&self, program: &str, version: &str) -> Option<PathBuf> {
         let installed = self.install(&format!("{program}-prebuilt"), version, |folder| {
-            let mut create =
-                self.command(folder, "micromamba", "create --quiet --yes --override-channels -c conda-forge");
-            // micromamba registers each environment in the home folder. So give it a separate home folder, but keep the
-            // user's settings.
-            create.env("HOME", folder).env("MAMBA_ROOT_PREFIX", self.folder.join("mamba"));
-            for (variable, file) in [("CONDARC", ".condarc"), ("MAMBARC", ".mambarc")] {
-                let settings = env::home_dir().map(|home| home.join(file)).filter(|path| path.exists());
-                create.envs(settings.filter(|_| env::var_os(variable).is_none()).map(|path| (variable, path)));
-            }
             // Skip the dependencies. These programs run without them, and one dependency is a whole Go toolchain.
-            create
-                .arg("--no-deps")
-                .arg("--prefix")
-                .arg(folder.join("env"))
-                .arg(format!("{program}={version}"))
-                .run()?;
+            self.micromamba(folder).arg("--no-deps").arg(format!("{program}={version}")).run()?;
             self.command(folder, folder.join("env/bin").join(program), "--version").run()
         });
         installed.ok().map(|folder| folder.join("env/bin").join(program))
