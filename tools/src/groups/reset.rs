@@ -152,8 +152,9 @@ async fn named_partitions(admin: &Admin, options: &Options) -> Outcome<Vec<Topic
             None => names.push(given),
         }
     }
-    let topics = Topic::in_java_order(admin.topics(names).await.map_err(Failure::Thrown)?);
-    partitions.extend(topics.iter().flat_map(TopicPartition::all_of));
+    let mut topics = admin.topics(names.iter().copied()).await.map_err(Failure::Thrown)?;
+    topics.sort_by_key(|topic| names.iter().position(|name| *name == topic.name));
+    partitions.extend(Topic::in_java_order(topics).iter().flat_map(TopicPartition::all_of));
     Ok(partitions)
 }
 
