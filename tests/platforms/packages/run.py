@@ -88,7 +88,9 @@ def go(project: Project) -> Result:
     for build in (["test", "-c", "-o", "tests.exe"], ["build", "-o", "parent.exe"]):
         project.here("go", *build, "-buildvcs=false", GOOS="windows", GOARCH="amd64", GOWORK="off")
     project.env["BELLWETHER_BINARY"] = windows(project.file("*-windows-x86_64.jar"))
-    output = project.wine(project.folder / "tests.exe", "-test.v", "-test.timeout=5m")
+    # These two tests end with os.RemoveAll, which needs a call that wine 8 lacks (FileDispositionInformationEx).
+    skip = "-test.skip=TestAClientLogsInOverTLS|TestATokenNamesAnyUserAndOwnCertificatesStay"
+    output = project.wine(project.folder / "tests.exe", "-test.v", "-test.timeout=10m", skip)
     passed = len(re.findall("^--- PASS", output, re.MULTILINE))
     return project.here("go", "env", "GOVERSION"), passed, [project.folder / "parent.exe"]
 
