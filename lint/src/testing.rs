@@ -13,12 +13,17 @@ pub(crate) fn report(files: &[(&str, &str)], options: &Options) -> Report {
         std::fs::write(path, text).unwrap();
     }
     let mut report = report::lint(&[folder.path().to_owned()], options).unwrap();
-    let prefix = format!("{}/", crate::repository::normalised(folder.path()).display());
+    let prefix = prefix(folder.path());
     let places = report.findings.iter_mut().map(|finding| &mut finding.place);
     for place in places.chain(report.unread.iter_mut().map(|unread| &mut unread.place)) {
         *place = Place { file: place.file.trim_start_matches(&prefix).into(), line: place.line };
     }
     report
+}
+
+/// How the names of a folder's files begin in a report.
+pub(crate) fn prefix(folder: &std::path::Path) -> String {
+    format!("{}/", crate::repository::normalised(folder).display())
 }
 
 /// `ID FILE:LINE FIX` for each finding that is at least this severe, and `unread FILE:LINE` for what was not read.

@@ -47,8 +47,8 @@ type Options struct {
 	Proxy string
 	// Args are further command-line arguments.
 	Args []string
-	// Binary is the path of the program, or of the Maven jar that holds it. The default is BELLWETHER_BINARY, or else
-	// bellwether on the PATH.
+	// Binary is the path of the program, or of the Maven jar that holds it. The default is BELLWETHER_BINARY, else the
+	// binary of a release's module, else bellwether on the PATH.
 	Binary string
 }
 

@@ -127,3 +127,11 @@ impl Client {
         outcome(connection.call(request.into(), timeout).await?, topic.0, partition)
     }
 }
+
+#[cfg(test)]
+mod tests {
+    #[test]
+    fn keys_have_the_hashes_that_kafka_gives_them() {
+        assert_eq!([&b"21"[..], b"foobar", b"abc"].map(super::murmur2), [-973_932_308, -790_332_482, 479_470_107]);
+    }
+}

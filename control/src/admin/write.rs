@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 use std::time::SystemTime;
 
+use bellwether_client::murmur2;
 use bellwether_wire::messages::offset_commit_request::{OffsetCommitRequestPartition, OffsetCommitRequestTopic};
 use bellwether_wire::messages::produce_request::{PartitionProduceData, TopicProduceData};
 use bellwether_wire::messages::{OffsetCommitRequest, ProduceRequest};
@@ -122,28 +123,5 @@ impl Admin {
         })
         .await?;
         Ok(offsets)
-    }
-}
-
-/// MurmurHash2, with the seed of Kafka's default partitioner.
-fn murmur2(key: &[u8]) -> i32 {
-    const M: u32 = 0x5bd1_e995;
-    let (words, tail) = key.as_chunks::<4>();
-    let mut hash = words.iter().fold(0x9747_b28c ^ key.len() as u32, |hash: u32, word| {
-        let mixed = u32::from_le_bytes(*word).wrapping_mul(M);
-        hash.wrapping_mul(M) ^ (mixed ^ mixed >> 24).wrapping_mul(M)
-    });
-    if !tail.is_empty() {
-        hash = (hash ^ tail.iter().rev().fold(0, |word, byte| word << 8 | u32::from(*byte))).wrapping_mul(M);
-    }
-    hash = (hash ^ hash >> 13).wrapping_mul(M);
-    (hash ^ hash >> 15) as i32
-}
-
-#[cfg(test)]
-mod tests {
-    #[test]
-    fn keys_have_the_hashes_that_kafka_gives_them() {
-        assert_eq!([&b"21"[..], b"foobar", b"abc"].map(super::murmur2), [-973_932_308, -790_332_482, 479_470_107]);
     }
 }

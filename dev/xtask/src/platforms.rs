@@ -136,7 +136,8 @@ impl Platforms {
         cargo.env("CARGO_ZIGBUILD_PYTHON_PATH", self.zig.join("bin/python"));
         // conda-forge has no standard library for MinGW, and building one is an unstable feature of Cargo.
         cargo.env("RUSTC_BOOTSTRAP", "1").args((target == WINDOWS).then_some("-Zbuild-std=std,panic_unwind"));
-        cargo.args(UNOPTIMISED);
+        // Files are slow under wine.
+        cargo.env("PROPTEST_CASES", "8").args(UNOPTIMISED);
         Ok(cargo)
     }
 

@@ -325,6 +325,8 @@ fn a_segment_rolls_when_relative_offsets_overflow() {
     assert_eq!(segments(&dir), [5 * far]);
 }
 
+/// Wine keeps the name of a removed file until the file is closed.
+#[cfg(unix)]
 #[test]
 fn a_partial_truncation_leaves_a_readable_log() {
     let dir = dir();

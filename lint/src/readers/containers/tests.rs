@@ -21,7 +21,7 @@ fn read(files: &[(&str, &str)]) -> (Found, Vec<String>) {
     let (mut found, mut handed) = (Found::default(), Vec::new());
     for document in super::read(&Repository::of(&[folder.path().to_owned()]).unwrap(), &mut found) {
         for entry in document.entries() {
-            let place = entry.place().unwrap().to_string().replace(&format!("{}/", folder.path().display()), "");
+            let place = entry.place().unwrap().to_string().replace(&crate::testing::prefix(folder.path()), "");
             handed.push(format!("{} {place} {}={}", document.owner.as_ref().unwrap(), entry.key, entry.value));
         }
     }

@@ -191,6 +191,6 @@ fn of_one_file(files: &[(&str, &str)], named: &str) -> Vec<String> {
     let folder = tempfile::tempdir().unwrap();
     files.iter().for_each(|(name, text)| std::fs::write(folder.path().join(name), long(text)).unwrap());
     let report = report::lint(&[folder.path().join(named)], &Options::default()).unwrap();
-    let prefix = format!("{}/", folder.path().display());
+    let prefix = crate::testing::prefix(folder.path());
     short(lines(&report, Severity::Error).iter().map(|line| line.replace(&prefix, "")).collect())
 }

@@ -102,7 +102,10 @@ fn a_named_file_gets_the_pools_beside_it_and_no_findings_of_its_siblings() {
     }
     let path = folder.path().join("k.yaml");
     let report = report::lint(std::slice::from_ref(&path), &Options::default()).unwrap();
-    assert_eq!(testing::lines(&report, Severity::Error), [one_replica(&format!("{}:7", path.display()), 2)]);
+    assert_eq!(
+        testing::lines(&report, Severity::Error),
+        [one_replica(&format!("{}k.yaml:7", testing::prefix(folder.path())), 2)]
+    );
 }
 
 #[test]

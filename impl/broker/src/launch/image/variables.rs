@@ -141,8 +141,9 @@ fn key(variable: &str) -> Option<String> {
         return Some((*key).to_owned());
     }
     // These variables are not needed: every node uses KRaft, and formats its directory only if it is unformatted.
-    let name =
-        without_prefix(variable).filter(|n| !["ENABLE_KRAFT", "SKIP_KRAFT_STORAGE_INIT", "VERSION"].contains(n))?;
+    // KAFKA_HOME and KAFKA_VERSION describe the image.
+    let name = without_prefix(variable)
+        .filter(|n| !["ENABLE_KRAFT", "HOME", "SKIP_KRAFT_STORAGE_INIT", "VERSION"].contains(n))?;
     Some(name.to_ascii_lowercase().replace('_', ".").replace("...", "-").replace("..", "_"))
 }
 
