@@ -123,11 +123,12 @@ impl Upstream {
     }
 
     fn unavailable(&self, error: &io::Error) -> Error {
+        use io::ErrorKind::{ConnectionAborted, ConnectionReset, UnexpectedEof};
         let why = match error.kind() {
-            io::ErrorKind::UnexpectedEof | io::ErrorKind::ConnectionReset if self.client_id == CONTROL_CLIENT => {
+            UnexpectedEof | ConnectionAborted | ConnectionReset if self.client_id == CONTROL_CLIENT => {
                 "it closed the connection".to_owned()
             }
-            io::ErrorKind::UnexpectedEof | io::ErrorKind::ConnectionReset => {
+            UnexpectedEof | ConnectionAborted | ConnectionReset => {
                 "it closed the connection. Does it require TLS or SASL? Give the settings with --command-config"
                     .to_owned()
             }

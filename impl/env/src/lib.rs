@@ -7,7 +7,7 @@
 //! - In a [`sim::World`], the clock, the network and the disks are simulated, and the same seed gives the same run.
 //! - In a [`hosted::Process`], the sockets are real, so real clients can connect, but a test can inject faults.
 //!
-//! The real side behaves alike on Linux, macOS and Windows. The private module `system` holds the calls that differ.
+//! The real side runs on Linux, macOS and Windows. The private module `system` holds the calls that differ.
 //!
 //! The crate knows nothing about Kafka. The caller decides what runs on each host, and which faults happen when.
 //!

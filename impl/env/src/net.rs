@@ -207,8 +207,8 @@ impl TcpStream {
         match World::here() {
             Some(world) => world.connect(host, port).await.map(|(read, write)| Stream::Sim(read, write)),
             None => {
-                let mut connect = pin!(tokio::net::TcpStream::connect((host, port)));
-                poll_fn(|context| opening(|| connect.as_mut().poll(context)))
+                let mut connecting = pin!(connect(host, port));
+                poll_fn(|context| opening(|| connecting.as_mut().poll(context)))
                     .await
                     .and_then(|stream| Link::opened(&stream).map(|link| Stream::Real(stream, link)))
             }
@@ -234,6 +234,13 @@ impl TcpStream {
             Stream::Sim(read, write) => (OwnedReadHalf(Reading::Sim(read)), OwnedWriteHalf(Writing::Sim(write))),
         }
     }
+}
+
+async fn connect(host: &str, port: u16) -> io::Result<tokio::net::TcpStream> {
+    let mut addresses = Vec::from_iter(tokio::net::lookup_host((host, port)).await?);
+    // Windows takes two seconds to report a refusal, and its first address for `localhost` is that of IPv6.
+    addresses.sort_by_key(|address| cfg!(windows) && address.is_ipv6());
+    tokio::net::TcpStream::connect(&addresses[..]).await
 }
 
 fn poll_open(link: Option<&Link>, direction: Direction, context: &Context<'_>) -> Poll<()> {

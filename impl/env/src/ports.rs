@@ -39,7 +39,8 @@ pub fn hold(address: SocketAddr) -> Option<TcpSocket> {
     SHARES_BOUND_PORTS.then(|| bind(address).ok()).flatten()
 }
 
-/// Binds a socket. Connections that an earlier listener has left do not prevent that, but a listener does.
+/// Binds a socket. Connections that an earlier listener has left do not prevent that, but a listener on the same
+/// address does.
 pub fn bind(address: SocketAddr) -> io::Result<TcpSocket> {
     let socket = if address.is_ipv4() { TcpSocket::new_v4() } else { TcpSocket::new_v6() }?;
     socket.set_reuseaddr(NEEDS_REUSEADDR)?;
@@ -66,11 +67,10 @@ pub fn lock_adjacent(searched: Range<u16>, count: usize) -> Option<(Range<u16>, 
 
 /// Locks a port, unless it is locked or in use.
 fn lock(port: u16) -> Option<UdpSocket> {
-    let address = (Ipv4Addr::LOCALHOST, port);
-    let lock = UdpSocket::bind(address).ok()?;
+    let lock = UdpSocket::bind((Ipv4Addr::LOCALHOST, port)).ok()?;
     // The probe never listens: a child that another thread is starting holds a copy of it for a moment, and a listening
-    // copy would keep the node from binding.
-    bind(address.into()).ok().map(|_| lock)
+    // copy would keep the node from binding. Outside Linux, each probe sees only a listener on its own address.
+    [Ipv4Addr::LOCALHOST, Ipv4Addr::UNSPECIFIED].iter().all(|ip| bind((*ip, port).into()).is_ok()).then_some(lock)
 }
 
 #[cfg(test)]

@@ -1,4 +1,5 @@
-//! The calls that differ between operating systems. The rest of the crate sees the behaviour of POSIX on all of them.
+//! The calls that differ between operating systems. On Windows they imitate POSIX, but cannot flush a directory, or
+//! atomically rename one that has open files.
 
 #[cfg(unix)]
 mod unix;

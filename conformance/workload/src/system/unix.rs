@@ -19,6 +19,11 @@ pub fn run_main<T: Send>(main: impl FnOnce() -> T + Send) -> T {
     main()
 }
 
+/// Whether a terminal interprets colour codes.
+pub fn terminal_has_colours() -> bool {
+    true
+}
+
 /// The command that runs a line in the system's shell.
 pub fn shell(line: &str) -> Command {
     let mut command = Command::new("sh");

@@ -27,6 +27,11 @@ pub fn run_main<T: Send>(main: impl FnOnce() -> T + Send) -> T {
     })
 }
 
+/// Whether a terminal interprets colour codes. Windows Terminal does, but the older console prints them.
+pub fn terminal_has_colours() -> bool {
+    env::var_os("WT_SESSION").is_some()
+}
+
 /// The command that runs a line in the system's shell.
 pub fn shell(line: &str) -> Command {
     let mut command = Command::new(env::var_os("ComSpec").unwrap_or_else(|| "cmd.exe".into()));
@@ -42,7 +47,8 @@ pub fn program(name: impl AsRef<OsStr>) -> Command {
     let is_bare = name.components().count() == 1;
     let folders = [PathBuf::from(".")].into_iter().chain(env::split_paths(&path).filter(|_| is_bare));
     let mut files = folders.flat_map(|folder| {
-        EXTENSIONS.map(|extension| OsString::from_iter([folder.join(name).as_os_str(), extension.as_ref()]))
+        let extensions = name.extension().map(|_| "").into_iter().chain(EXTENSIONS);
+        extensions.map(move |extension| OsString::from_iter([folder.join(name).as_os_str(), extension.as_ref()]))
     });
     Command::new(files.find(|file| Path::new(file).is_file()).unwrap_or_else(|| name.into()))
 }

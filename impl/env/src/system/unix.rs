@@ -13,8 +13,8 @@ use crate::fs::{OpenOptions, Volume};
 
 /// A file that can always be opened.
 pub(crate) const NULL_DEVICE: &str = "/dev/null";
-/// Whether a second socket can listen on a port that a bound socket keeps from other programs, and connections to
-/// the port are refused until it does. Only Linux has both.
+/// Whether a bound socket can reserve a port: connections are refused, and a second socket can still listen there.
+/// Only Linux allows that.
 pub(crate) const SHARES_BOUND_PORTS: bool = cfg!(target_os = "linux");
 /// Whether a listener needs `SO_REUSEADDR` to bind a port that still has connections in TIME_WAIT.
 pub(crate) const NEEDS_REUSEADDR: bool = true;
