@@ -190,7 +190,7 @@ fn only_committed_records_are_read_after_kills_and_power_cuts() {
                     | Stop::Cleaner(CleanError::Log(LogError::Io { source, .. })) => {
                         // EIO, or EEXIST if the disk fails while the log checks that its directory is one.
                         let is_injected = source.raw_os_error() == Some(if cfg!(windows) { 1117 } else { 5 });
-                        assert!(is_injected || source.kind() == std::io::ErrorKind::AlreadyExists, "{source}");
+                        assert!(is_injected || source.kind() == io::ErrorKind::AlreadyExists, "{source}");
                     }
                     stop => panic!("{stop}"),
                 }
