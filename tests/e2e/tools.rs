@@ -178,6 +178,21 @@ fn every_line_is_written_and_read_once_although_responses_are_lost_and_the_leade
 }
 
 #[test]
+fn the_producer_writes_again_if_the_broker_has_lost_track_of_it() {
+    let broker =
+        launch_broker(&["--listen", "127.0.0.1:0", "--nodes", "1", "--test-cluster", "--control", "0", "--topic", "t"]);
+    let common = format!("--bootstrap-server {} --topic t", broker.bootstrap());
+    for error in ["OUT_OF_ORDER_SEQUENCE_NUMBER", "UNKNOWN_PRODUCER_ID"] {
+        let mut fault = Command::new(BELLWETHER);
+        fault.args(["fault", "error", "--api", "Produce", "--times", "1", "--error", error]);
+        crate::support::run(fault.args(["--control", broker.control().unwrap()]));
+        succeed(&format!("console-producer {common} --sync --request-timeout-ms 60000"), error);
+    }
+    let read = format!("console-consumer {common} --partition 0 --offset 0 --max-messages 2 --timeout-ms 60000");
+    assert_eq!(succeed(&read, ""), "OUT_OF_ORDER_SEQUENCE_NUMBER\nUNKNOWN_PRODUCER_ID\n");
+}
+
+#[test]
 fn the_producer_writes_each_line_as_it_comes_and_ends_at_a_signal() {
     let broker = launch_broker(&["--listen", "127.0.0.1:0", "--topic", "t"]);
     let common = format!("--bootstrap-server {} --topic t", broker.bootstrap());

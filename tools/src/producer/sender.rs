@@ -21,6 +21,8 @@ use crate::properties::Properties;
 /// What a record needs besides its key, value and headers, at most (`DefaultRecord.MAX_RECORD_OVERHEAD`).
 const RECORD_OVERHEAD: usize = 21;
 const NO_PRODUCER: (i64, i16) = (-1, -1);
+/// The errors of a broker that has lost track of the producer. Kafka's producer then starts its sequence numbers anew.
+const FORGOTTEN: [ResponseError; 2] = [ResponseError::OutOfOrderSequenceNumber, ResponseError::UnknownProducerId];
 
 pub struct Sender {
     admin: Admin,
@@ -195,6 +197,10 @@ impl Sender {
         let deliver = async {
             loop {
                 match self.attempt(partition, records, &mut attempts).await {
+                    Err(error) if FORGOTTEN.iter().any(|it| error.is(*it)) && attempts <= self.retries => {
+                        self.producer = NO_PRODUCER;
+                        self.admin.back_off(&error).await;
+                    }
                     Err(error) if error.is_retriable() && attempts <= self.retries => {
                         self.expires = Instant::now();
                         self.admin.back_off(&error).await;
