@@ -74,8 +74,9 @@ const READERS: [&str; 3] = [
     "kafka.tools.ConsoleProducer$LineMessageReader",
     "org.apache.kafka.tools.ConsoleProducer$LineMessageReader",
 ];
-/// How many records are read ahead.
+/// How many records are read ahead, and about how many bytes.
 const QUEUE: usize = 1024;
+const QUEUE_BYTES: usize = 16 << 20;
 /// How long records that were read may still be written after a signal.
 const LAST_WRITES: Duration = Duration::from_secs(5);
 
@@ -111,7 +112,19 @@ async fn run(options: &Options, stop: Stop<'_>) -> Outcome {
 
     // A thread of its own reads, because nothing can interrupt a read of standard input.
     let (queue, mut lines) = mpsc::channel(QUEUE);
-    std::thread::spawn(move || reader.read_input(|record| queue.blocking_send(record).is_ok()));
+    let runtime = tokio::runtime::Handle::current();
+    std::thread::spawn(move || {
+        let mut queued = 0;
+        reader.read_input(|record| {
+            queued += record.as_ref().map_or(0, Record::size);
+            if queued > QUEUE_BYTES {
+                // All places are free only when the queue is empty.
+                drop(runtime.block_on(queue.reserve_many(QUEUE)));
+                queued = 0;
+            }
+            queue.blocking_send(record).is_ok()
+        });
+    });
     let (stopping, mut stopped) = tokio::sync::oneshot::channel::<()>();
     let write = async {
         let (mut taken, limit) = (Vec::new(), if options.has("sync") { 1 } else { QUEUE });

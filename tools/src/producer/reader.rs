@@ -17,6 +17,15 @@ pub struct Record {
     pub timestamp: i64,
 }
 
+impl Record {
+    /// The number of bytes in its key, value and headers.
+    pub fn size(&self) -> usize {
+        let length = |bytes: &Option<Bytes>| bytes.as_ref().map_or(0, Bytes::len);
+        let headers: usize = self.headers.iter().map(|(key, value)| key.len() + length(value)).sum();
+        length(&self.key) + length(&self.value) + headers
+    }
+}
+
 /// The separators, with their defaults.
 const SEPARATORS: [(&str, &str); 4] =
     [("key.separator", "\t"), ("headers.delimiter", "\t"), ("headers.separator", ","), ("headers.key.separator", ":")];
@@ -60,7 +69,7 @@ impl Reader {
     }
 
     /// Passes on each line of standard input, until one is wrong or `take` returns false.
-    pub fn read_input(&self, take: impl Fn(Outcome<Record>) -> bool) {
+    pub fn read_input(&self, mut take: impl FnMut(Outcome<Record>) -> bool) {
         let is_interactive = stdin().is_terminal() && stdout().is_terminal();
         let prompt = || is_interactive && write!(stdout(), ">").and_then(|()| stdout().flush()).is_ok();
         let mut number = 0;
