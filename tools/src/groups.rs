@@ -314,7 +314,8 @@ async fn delete_offsets(admin: &Admin, options: &Options) -> Outcome {
             print_error(&format!("Encountered some unknown error: {}", bellwether_client::error_name(error)))
         }
     }
-    let width = results.keys().map(|partition| partition.topic.len()).fold(15, usize::max);
+    // A larger width makes the formatter panic.
+    let width = results.keys().map(|partition| partition.topic.len()).fold(15, usize::max).min(usize::from(u16::MAX));
     say!("\n{:width$} {:10} {:15}", "TOPIC", "PARTITION", "STATUS");
     let mut results = Vec::from_iter(results);
     results.sort_by_key(|(partition, _)| format!("{}{}", partition.topic, partition.index));
