@@ -35,10 +35,10 @@ Write each line of standard input to a topic, as a record.
   --retry-backoff-ms MS           retry.backoff.ms
   --max-block-ms MS               max.block.ms
   --batch-size BYTES              batch.size
-  --timeout MS                    linger.ms
+  --timeout MS                    Has no effect: records are sent without delay
   --metadata-expiry-ms MS         metadata.max.age.ms
-  --max-memory-bytes BYTES        buffer.memory
-  --socket-buffer-size BYTES      send.buffer.bytes
+  --max-memory-bytes BYTES        Has no effect
+  --socket-buffer-size BYTES      Has no effect
   --line-reader CLASS             Only Kafka's LineMessageReader
   --producer.config FILE          The older name of --command-config
   --producer-property KEY=VALUE   The older name of --command-property

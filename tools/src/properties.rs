@@ -1,6 +1,6 @@
 //! The properties of a Java client, from files and options, and the connection settings that follow from them.
 //!
-//! Properties that only tune a client, and those that Kafka does not know, cannot change a result and are ignored.
+//! Some properties that only tune a client, such as `linger.ms`, are ignored. So are those that Kafka does not know.
 
 use std::collections::BTreeMap;
 use std::io::ErrorKind;
