@@ -95,6 +95,13 @@ jobs:
         with:
           pattern: binary-*
           path: target/binaries
+      - name: Add Ubuntu's packages for AArch64
+        # The image needs their bash and BusyBox, and the runner's mirrors have only those for x86-64.
+        run: |
+          options="arch=arm64 signed-by=/usr/share/keyrings/ubuntu-archive-keyring.gpg"
+          for suite in noble noble-updates; do
+            echo "deb [$options] http://ports.ubuntu.com/ubuntu-ports $suite main universe"
+          done | sudo tee /etc/apt/sources.list.d/arm64.list
       - name: Pack and rehearse the release
         run: |
           binaries=()
