@@ -6,11 +6,13 @@ from pathlib import Path
 import pytest
 
 from client import write_and_read
-from engine import docker, run
+from engine import FOLDER, docker, run
 
 TOOLS = Path(os.environ.get("IMAGE_TOOLS", ""))
 STORES = Path(__file__).parents[4] / "impl/security/tests/stores"
-JAVA = ["java", "-XX:TieredStopAtLevel=1", "-cp", f"{TOOLS}/java:{TOOLS}/java/target/dependency/*"]
+CLASS_PATH = f"{TOOLS}/java:{TOOLS}/java/target/dependency/*"
+# Java ignores HOME, and the settings in the user's real home may name the socket of another engine.
+JAVA = ["java", "-XX:TieredStopAtLevel=1", f"-Duser.home={FOLDER}", "-cp", CLASS_PATH]
 
 
 @pytest.fixture
