@@ -2,7 +2,7 @@
 # Faults and the page are at http://localhost:9090.
 services:
   kafka:
-    image: bellwether:latest
+    image: bellwether:0.2.0
     pull_policy: never
     ports:
       - 127.0.0.1:9090:9090

@@ -134,8 +134,8 @@ fn write_archive(
         [one] => one.clone(),
         several => blob(&layout, "index.v1+json", index(several))?,
     };
-    // One entry for each name, as `docker save` writes them.
-    let tagged = names.iter().map(|(name, tag)| {
+    // Tools such as skopeo read a layout without a tag only if it has one entry, so `latest` gets none.
+    let tagged = names.iter().filter(|(_, tag)| *tag == VERSION).map(|(name, tag)| {
         let mut tagged = image.clone();
         tagged["annotations"] = json!({
             "org.opencontainers.image.ref.name": tag,

@@ -48,6 +48,7 @@ class Image:
             return content
 
         manifest = json.loads(files["index.json"])
+        assert len(manifest["manifests"]) == 1, "tools could not read this layout without a tag"
         while "manifests" in manifest:
             manifest = json.loads(blob(manifest["manifests"][0]))
         config, layer = blob(manifest["config"]), blob(manifest["layers"][0])

@@ -5,7 +5,7 @@ from contextlib import ExitStack
 
 import pytest
 
-from engine import docker, engine, inspect, run
+from engine import docker, engine, run
 
 pytest.register_assert_rewrite("expected")
 
@@ -20,7 +20,8 @@ def image(pytestconfig):
             pytest.exit(f"{error}. Run these tests with `cargo xtask image --engine`", 2)
         pytestconfig.pluginmanager.get_plugin("terminalreporter").write_line(version)
         docker("load", "--input", os.environ["IMAGE_ARCHIVE"])
-        yield "bellwether:" + inspect("bellwether:latest")["Config"]["Labels"]["org.opencontainers.image.version"]
+        (name,) = set(docker("images", "--format", "{{.Repository}}:{{.Tag}}").split()) - {"bellwether:latest"}
+        yield name
 
 
 @pytest.fixture(autouse=True)
