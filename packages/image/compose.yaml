@@ -2,7 +2,8 @@
 # Faults and the page are at http://localhost:9090.
 services:
   kafka:
-    image: bellwether:0.2.0
+    # Only Docker's classic image store gets the tag `latest` from the archive. Otherwise set the variable.
+    image: bellwether:${BELLWETHER_VERSION:-latest}
     pull_policy: never
     ports:
       - 127.0.0.1:9090:9090

@@ -177,7 +177,7 @@ def test_a_bad_value_stops_it_and_names_the_variable(create: Create) -> None:
 
 def test_our_compose_file(create: Create, image: Image, record_property: Record) -> None:
     service = yaml.safe_load((PACKAGES / "image/compose.yaml").read_text())["services"]["kafka"]
-    assert service["image"] == image.tags[0]
+    assert service["image"].replace("${BELLWETHER_VERSION:-latest}", "latest") in image.tags
     kafka = create(service["environment"])
     for ports in service["ports"]:
         kafka.publish(*map(int, ports.split(":")[1:]))
