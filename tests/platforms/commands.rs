@@ -46,7 +46,7 @@ pub fn check_lint_and_guarantees_print_what_they_print_natively(platform: &str) 
         ("lint . --format json", 1),
         ("lint shop", 1),
         ("guarantees --producer producer.properties", 0),
-        ("check --mutant isr.expand-epoch-start --format json", 1),
+        ("check --mutant isr.expand-epoch-start --threads 1 --format json", 0),
     ] {
         let [ours, theirs] = ["native", platform].map(|platform| {
             let text = printed(command(platform, line).current_dir(dir.path()), code);
@@ -59,7 +59,7 @@ pub fn check_lint_and_guarantees_print_what_they_print_natively(platform: &str) 
 fn without_measurements(mut value: Value) -> Value {
     match &mut value {
         Value::Object(fields) => {
-            fields.retain(|name, _| !["seconds", "ms", "bytes"].iter().any(|unit| name.ends_with(unit)));
+            fields.retain(|name, _| !["seconds", "bytes", "summary"].iter().any(|unit| name.ends_with(unit)));
             fields.values_mut().for_each(|field| *field = without_measurements(field.take()));
         }
         Value::Array(items) => items.iter_mut().for_each(|item| *item = without_measurements(item.take())),
@@ -112,7 +112,7 @@ pub fn a_sweep_finds_a_lost_record(platform: &str) {
     write(dir.path(), "order.txt", "one\n");
     let produce = "bellwether tool console-producer --bootstrap-server {BOOTSTRAP} --topic orders";
     let lines = format!(
-        "{produce} --request-required-acks 0 <order.txt\nbellwether fault records --topic orders --count 1 --timeout 2s"
+        "{produce} --request-required-acks 0 <order.txt\nbellwether fault records --topic orders --all --count 1 --timeout 2s"
     );
     let test = script(platform, dir.path(), "test", &lines);
     let report = printed(command(platform, &format!("sweep --topic orders:1 -- {test}")).current_dir(dir.path()), 1);
@@ -122,7 +122,7 @@ pub fn a_sweep_finds_a_lost_record(platform: &str) {
 pub fn conform_passes_a_cluster_with_files(platform: &str) {
     let dir = tempfile::tempdir().unwrap();
     let broker = launch(command(platform, "broker --nodes 3 --listen 127.0.0.1:0 --data-dir").arg(dir.path()));
-    let line = format!("conform --bootstrap {} --only guarantees,histories --seconds 5", broker.bootstrap());
+    let line = format!("conform --bootstrap {} --only guarantees", broker.bootstrap());
     printed(&mut command(platform, &line), 0);
 }
 

@@ -35,8 +35,11 @@ async fn connect(bootstrap: &[String]) -> Client {
 fn the_recorded_responses_match(platform: &str) {
     let scripts = scripts(&[]).unwrap();
     let comparison = check(&program(platform), &scripts);
-    assert!(comparison.wrong.is_empty(), "{}", comparison.wrong.join("\n\n"));
-    println!("{platform}: {}", summary(&comparison, &scripts).unwrap());
+    // Kafka was recorded on a file system that tells case apart.
+    let is_about_case = |wrong: &&String| wrong.starts_with("one/create_topics: 'A name in other letters");
+    let expected = comparison.wrong.iter().filter(is_about_case).count();
+    assert_eq!([comparison.wrong.len(), expected], [usize::from(platform == "windows"); 2], "{:#?}", comparison.wrong);
+    println!("{platform}: {}; {expected} more for the case of a name", summary(&comparison, &scripts).unwrap());
 }
 
 #[tokio::main]

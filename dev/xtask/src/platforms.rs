@@ -16,7 +16,7 @@ const USAGE: &str = "\
 usage: cargo xtask platforms [STEP…]
 
 The steps, of which all run by default:
-  macos     clippy for both processors
+  clippy    run clippy for macOS on both processors, and for Windows
   build     build the binaries for Linux on AArch64 and for Windows
   units     run the tests of the crates that call the system, under qemu and wine
   binary    test both binaries from outside. The variable TESTS selects tests by name
@@ -24,7 +24,7 @@ The steps, of which all run by default:
 
 type Step = fn(&Platforms) -> Result<bool, String>;
 const STEPS: [(&str, Step); 5] = [
-    ("macos", Platforms::check_macos),
+    ("clippy", Platforms::clippy),
     ("build", Platforms::build),
     ("units", Platforms::test_units),
     ("binary", Platforms::test_binaries),
@@ -32,10 +32,10 @@ const STEPS: [(&str, Step); 5] = [
 ];
 
 const RUST: &str = "1.94.0";
-const ZIG: [&str; 2] = ["ziglang==0.15.2", "cargo-zigbuild==0.24.1"];
 const AARCH64: &str = "aarch64-unknown-linux-gnu";
 const WINDOWS: &str = "x86_64-pc-windows-gnu";
-const MACOS: [&str; 2] = ["aarch64-apple-darwin", "x86_64-apple-darwin"];
+/// The targets of a release that cannot be linked here.
+const ONLY_CHECKED: [&str; 3] = ["aarch64-apple-darwin", "x86_64-apple-darwin", "x86_64-pc-windows-msvc"];
 
 /// Debian's packages, each with a file that shows that it is installed.
 const DEBIAN: [(&str, &str); 5] = [
@@ -48,7 +48,7 @@ const DEBIAN: [(&str, &str); 5] = [
 const WINE: &str = "/usr/lib/wine/wine64";
 const QEMU: &str = "qemu-aarch64-static -L /usr/aarch64-linux-gnu";
 
-/// Wine runs a program at full speed, so a quick build will do.
+/// For clippy and the unit tests, a quick build will do.
 const UNOPTIMISED: [&str; 4] = [
     "--config",
     "profile.dev.package.\"*\".opt-level=0",
@@ -61,8 +61,6 @@ struct Platforms {
     folder: PathBuf,
     /// The folder of Cargo and rustc.
     rust: PathBuf,
-    /// A Python environment with zig, which compiles the dependencies' C code for macOS.
-    zig: PathBuf,
     /// Wine's prefix.
     wine: PathBuf,
 }
@@ -95,27 +93,17 @@ impl Platforms {
             ));
         }
         let tools = Tools::new(root)?;
-        let libraries = MACOS.iter().chain([&AARCH64]).map(|target| format!("rust-std-{target}"));
+        let libraries = ONLY_CHECKED.iter().chain([&AARCH64]).map(|target| format!("rust-std-{target}"));
         let rust = ["rust", "rust-src"].map(String::from).into_iter().chain(libraries);
         let rust = Vec::from_iter(rust.map(|package| format!("{package}={RUST}")));
         let rust = tools.install("rust", &rust.join(" "), |folder| tools.micromamba(folder).args(&rust).run())?;
-        let zig = tools.install("zig", &ZIG.join(" "), |folder| {
-            tools.command(folder, "python3", "-m venv .").run()?;
-            tools.command(folder, folder.join("bin/pip"), "install --quiet").args(ZIG).run()
-        })?;
         let random = "tests/platforms/random.c";
         let wine = tools.install("wine", &fs::read_to_string(root.join(random)).map_err(at(root))?, |prefix| {
             with_wine(tools.command("", WINE, "wineboot --init"), prefix).run()?;
             let library = prefix.join("drive_c/windows/system32/bcryptprimitives.dll");
             tools.command("", "x86_64-w64-mingw32-gcc", &format!("-shared {random} -ladvapi32 -o")).arg(library).run()
         })?;
-        Ok(Platforms {
-            root: root.to_owned(),
-            folder: root.join("target/platforms"),
-            rust: rust.join("env/bin"),
-            zig,
-            wine,
-        })
+        Ok(Platforms { root: root.to_owned(), folder: root.join("target/platforms"), rust: rust.join("env/bin"), wine })
     }
 
     fn command(&self, program: impl AsRef<Path>, arguments: &str) -> Command {
@@ -124,34 +112,35 @@ impl Platforms {
         with_wine(command, &self.wine)
     }
 
-    fn cargo(&self, program: &Path, subcommand: &str, target: &str) -> Result<Command, String> {
-        let mut cargo = self.command(program, &format!("{subcommand} --locked --target {target}"));
+    /// `after` is what follows `--`.
+    fn cargo(&self, subcommand: &str, target: &str, after: &[&str]) -> Result<Command, String> {
+        let mut cargo = self.command(self.rust.join("cargo"), &format!("{subcommand} --locked --target {target}"));
         let own = env::var_os("PATH").unwrap_or_default();
-        let path = [self.rust.clone()].into_iter().chain(env::split_paths(&own)).chain([self.zig.join("bin")]);
-        cargo.env("PATH", env::join_paths(path).map_err(|e| e.to_string())?).env("CARGO", self.rust.join("cargo"));
+        let path = env::join_paths([self.rust.clone()].into_iter().chain(env::split_paths(&own)));
+        cargo.env("PATH", path.map_err(|e| e.to_string())?).env("CARGO", self.rust.join("cargo"));
         cargo.env("CARGO_TARGET_DIR", self.folder.join("build")).env("CARGO_PROFILE_DEV_DEBUG", "0");
         cargo.env("CARGO_TARGET_AARCH64_UNKNOWN_LINUX_GNU_LINKER", "aarch64-linux-gnu-gcc");
         cargo.env("CARGO_TARGET_AARCH64_UNKNOWN_LINUX_GNU_RUNNER", QEMU);
         cargo.env("CARGO_TARGET_X86_64_PC_WINDOWS_GNU_RUNNER", WINE);
-        cargo.env("CARGO_ZIGBUILD_PYTHON_PATH", self.zig.join("bin/python"));
         // conda-forge has no standard library for MinGW, and building one is an unstable feature of Cargo.
         cargo.env("RUSTC_BOOTSTRAP", "1").args((target == WINDOWS).then_some("-Zbuild-std=std,panic_unwind"));
         // Files are slow under wine.
-        cargo.env("PROPTEST_CASES", "8").args(UNOPTIMISED);
+        cargo.env("PROPTEST_CASES", "8").args(UNOPTIMISED).arg("--").args(after);
         Ok(cargo)
     }
 
     fn run_cargo(&self, subcommand: &str, target: &str, after: &[&str]) -> Result<bool, String> {
-        let mut cargo = self.cargo(&self.rust.join("cargo"), subcommand, target)?;
-        cargo.arg("--").args(after);
-        passes(cargo)
+        passes(self.cargo(subcommand, target, after)?)
     }
 
-    fn check_macos(&self) -> Result<bool, String> {
-        MACOS.iter().try_fold(true, |all, target| {
+    fn clippy(&self) -> Result<bool, String> {
+        ONLY_CHECKED.iter().try_fold(true, |all, target| {
             let line = "clippy --quiet --package bellwether --package bellwether-testing --package xtask";
-            let mut clippy = self.cargo(&self.zig.join("bin/cargo-zigbuild"), line, target)?;
-            clippy.args(["--", "-D", "warnings"]);
+            let mut clippy = self.cargo(line, target, &["-D", "warnings"])?;
+            // The dependencies' C code needs the system's headers. Nothing is linked, so it need not be compiled.
+            clippy.envs(
+                ["CC", "AR"].map(|tool| (format!("{tool}_{target}"), self.root.join("tests/platforms/no-compiler"))),
+            );
             Ok(all & passes(clippy)?)
         })
     }
@@ -162,18 +151,18 @@ impl Platforms {
 
     /// Also writes a script for each platform that runs its binary.
     fn build(&self) -> Result<bool, String> {
-        let line = "rustc --quiet --package bellwether --bin bellwether";
+        let line = "rustc --quiet --profile gate --package bellwether --bin bellwether";
         let flags = [dist::link_flags(AARCH64), &["-Cstrip=symbols"]].concat();
-        if !(self.run_cargo(&format!("{line} --profile gate"), AARCH64, &flags)?
-            && self.run_cargo(line, WINDOWS, &["-Cstrip=symbols"])?)
-        {
+        if !(self.run_cargo(line, AARCH64, &flags)? && self.run_cargo(line, WINDOWS, &["-Cstrip=symbols"])?) {
             return Ok(false);
         }
         let built = self.folder.join("build");
-        crate::packages::copy(&built.join(WINDOWS).join("debug/bellwether.exe"), &self.windows_binary())?;
+        crate::packages::copy(&built.join(WINDOWS).join("gate/bellwether.exe"), &self.windows_binary())?;
+        let sigterm = self.folder.join("sigterm.so");
+        self.command("cc", "-shared -fPIC tests/platforms/sigterm.c -o").arg(&sigterm).run()?;
         for (name, runner, binary) in [
             ("aarch64", QEMU.to_owned(), built.join(AARCH64).join("gate/bellwether")),
-            ("windows", format!("'{}/tests/platforms/wine'", self.root.display()), self.windows_binary()),
+            ("windows", format!("env LD_PRELOAD='{}' {WINE}", sigterm.display()), self.windows_binary()),
         ] {
             let script = self.folder.join(name);
             fs::write(&script, format!("#!/bin/sh\nexec {runner} '{}' \"$@\"\n", binary.display()))

@@ -382,7 +382,8 @@ pub struct DirEntry(Entry);
 
 #[derive(Debug)]
 enum Entry {
-    Real(std::fs::DirEntry),
+    // Boxed, because it takes a kilobyte on macOS.
+    Real(Box<std::fs::DirEntry>),
     Sim(PathBuf, OsString),
 }
 
@@ -391,7 +392,9 @@ impl Iterator for ReadDir {
 
     fn next(&mut self) -> Option<Self::Item> {
         match &mut self.0 {
-            Entries::Real(entries) => entries.next().map(|entry| entry.map(|entry| DirEntry(Entry::Real(entry)))),
+            Entries::Real(entries) => {
+                entries.next().map(|entry| entry.map(|entry| DirEntry(Entry::Real(Box::new(entry)))))
+            }
             Entries::Sim(folder, names) => names.next().map(|name| Ok(DirEntry(Entry::Sim(folder.clone(), name)))),
         }
     }
