@@ -372,7 +372,8 @@ pub struct ReadDir(Entries);
 
 #[derive(Debug)]
 enum Entries {
-    Real(std::fs::ReadDir),
+    // Boxed, because it is large on Windows.
+    Real(Box<std::fs::ReadDir>),
     Sim(PathBuf, std::vec::IntoIter<OsString>),
 }
 
@@ -525,7 +526,7 @@ fn moved(from: &Path, to: Option<&Path>) {
 pub fn read_dir(path: impl AsRef<Path>) -> io::Result<ReadDir> {
     Ok(ReadDir(match sim::disk() {
         Some(disk) => Entries::Sim(path.as_ref().to_owned(), disk.read_dir(path.as_ref())?.into_iter()),
-        None => Entries::Real(opening(|| std::fs::read_dir(path))?),
+        None => Entries::Real(Box::new(opening(|| std::fs::read_dir(path))?)),
     }))
 }
 

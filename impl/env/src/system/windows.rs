@@ -10,7 +10,7 @@
 
 use std::io::{self, Read, Seek, SeekFrom, Write};
 use std::os::windows::fs::{FileExt as _, OpenOptionsExt as _};
-use std::path::{Path, PathBuf};
+use std::path::Path;
 use std::time::{Duration, Instant};
 
 use parking_lot::Mutex;
@@ -67,7 +67,7 @@ pub(crate) struct File {
 
 #[derive(Debug)]
 enum Access {
-    Read(PathBuf),
+    Read(Box<Path>),
     Write,
     Append,
 }
@@ -78,7 +78,7 @@ pub(crate) fn open(path: &Path, how: &OpenOptions) -> io::Result<File> {
     let access = match (how.append, how.write) {
         (true, _) => Access::Append,
         (false, true) => Access::Write,
-        (false, false) => Access::Read(path.to_owned()),
+        (false, false) => Access::Read(path.into()),
     };
     match access {
         Access::Read(_) => options.custom_flags(BACKUP_SEMANTICS),
@@ -162,7 +162,7 @@ impl Write for &File {
         let position = &mut *self.position.lock();
         let written = self.write_at(from, *position)?;
         *position = match self.access {
-            Access::Append => self.metadata()?.len(),
+            Access::Append => (&self.file).seek(SeekFrom::End(0))?,
             _ => *position + written as u64,
         };
         Ok(written)
