@@ -16,8 +16,8 @@ use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
 
 use anyhow::ensure;
+use bellwether_process::Interrupts;
 use bellwether_sim::conform::watchdog;
-use bellwether_workload::system::Interrupts;
 use serde_json::Value;
 
 use crate::check::Format;

@@ -54,7 +54,7 @@ enum Command {
 }
 
 fn main() -> ExitCode {
-    bellwether_workload::system::run_main(run)
+    bellwether_process::run_main(run)
 }
 
 fn run() -> ExitCode {

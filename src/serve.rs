@@ -8,7 +8,7 @@ use std::time::Instant;
 use anyhow::Context as _;
 use bellwether_broker::HostPort;
 use bellwether_control::ControlService;
-use bellwether_workload::system::Interrupts;
+use bellwether_process::Interrupts;
 use tokio::net::TcpListener;
 use tokio::runtime::Builder;
 use tokio::sync::mpsc;

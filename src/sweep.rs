@@ -13,7 +13,7 @@ use bellwether_control::NewTopic;
 use bellwether_control::fields::millis;
 use bellwether_control::runner::{self, Progress, Setup};
 use bellwether_control::sweep::{Expectation, Options, Schedule};
-use bellwether_workload::system::Interrupts;
+use bellwether_process::Interrupts;
 
 use crate::check::Format;
 use crate::report::{check_writable, progress_bar, shard};

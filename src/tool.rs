@@ -5,8 +5,8 @@ use std::path::Path;
 use std::process::ExitCode;
 
 use anyhow::Context as _;
+use bellwether_process::Interrupts;
 use bellwether_tools::{TOOLS, Tool};
-use bellwether_workload::system::Interrupts;
 
 /// Run one of Kafka's command-line tools, such as kafka-topics, against any cluster.
 ///

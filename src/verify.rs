@@ -6,8 +6,8 @@ use std::path::PathBuf;
 use std::process::ExitCode;
 
 use anyhow::Context as _;
+use bellwether_process::Interrupts;
 use bellwether_suite::verify::{self, Conclusion, Options};
-use bellwether_workload::system::Interrupts;
 
 use crate::check::{Format, progress_bar};
 

@@ -8,7 +8,6 @@ use anyhow::{Context as _, ensure};
 use bellwether_suite::own_cluster::{self, RunDir};
 use bellwether_trace::Rule;
 use bellwether_workload::cluster::ClusterSpec;
-use bellwether_workload::system;
 
 use super::Args;
 use super::outside::{Run, runtime};
@@ -16,7 +15,7 @@ use crate::validate;
 
 pub(super) fn run(args: &Args, stop: Arc<AtomicBool>) -> anyhow::Result<ExitCode> {
     ensure!(
-        system::CAN_PAUSE,
+        bellwether_process::CAN_PAUSE,
         "--level cluster pauses processes, which Windows cannot do. Start `bellwether broker --nodes 3`, and check it \
          with --bootstrap"
     );

@@ -63,7 +63,7 @@ pub(super) fn summary(report: &Report) -> String {
 
 pub(super) fn text(report: &Report) -> String {
     let has_colours = std::io::stdout().is_terminal()
-        && bellwether_workload::system::terminal_has_colours()
+        && bellwether_process::terminal_has_colours()
         && std::env::var_os("NO_COLOR").is_none_or(|value| value.is_empty());
     let renderer = if has_colours { Renderer::styled() } else { Renderer::plain() };
     let mut parts = vec![summary(report)];

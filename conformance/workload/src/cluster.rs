@@ -17,7 +17,6 @@ use bellwether_trace::{IntoMap as _, NodeId};
 
 use crate::launcher::{POLL, Process};
 use crate::ports::Ports;
-use crate::system;
 
 /// The node id of the first controller that is not a broker.
 pub const CONTROLLER: NodeId = 100;
@@ -286,7 +285,7 @@ impl Cluster {
         for (key, value) in &self.spec.config {
             command.args(["-c", &format!("{key}={}", value.replace("{node}", &node.to_string()))]);
         }
-        system::make_stoppable(command.args(&self.spec.arguments));
+        bellwether_process::make_stoppable(command.args(&self.spec.arguments));
         let process = Process::spawn_with_log(&mut command, stderr);
         self.processes.insert(node, process.map_err(|source| io_error("run", &self.spec.program, source))?);
         self.traces.push(trace);

@@ -11,7 +11,6 @@ use bellwether_trace::NodeId;
 use crate::cluster::ClusterError;
 use crate::launcher::POLL;
 use crate::processes::Processes;
-use crate::system;
 
 /// How long a command may take. The start command is exempt: it may keep running as the node's process.
 const TIMEOUT: Duration = Duration::from_secs(120);
@@ -66,11 +65,11 @@ impl Commands {
         let line = line.replace("{node}", &node.to_string());
         let spawn = || {
             let output = tempfile::tempfile()?;
-            let mut command = system::shell(&line);
+            let mut command = bellwether_process::shell(&line);
             // The address comes from the cluster, so it is never pasted into the line.
             command.env("BELLWETHER_NODE", node.to_string()).env("BELLWETHER_ADDRESS", address);
             // In its own process group, a node that this command starts survives Ctrl-C.
-            system::detach(&mut command).stdin(Stdio::null());
+            bellwether_process::detach(&mut command).stdin(Stdio::null());
             command.stdout(output.try_clone()?).stderr(output.try_clone()?);
             Ok(Running { line: line.clone(), child: command.spawn()?, output })
         };

@@ -10,8 +10,6 @@ use std::sync::mpsc::{self, Receiver, RecvTimeoutError};
 use std::sync::{Mutex, PoisonError};
 use std::time::{Duration, Instant};
 
-use crate::system;
-
 /// The pause between two polls of a process.
 pub(crate) const POLL: Duration = Duration::from_millis(2);
 /// Number of lines in [`Process::tail`].
@@ -113,7 +111,7 @@ impl Process {
 
     /// All that the process has written to standard error so far.
     pub fn stderr(&self) -> String {
-        match system::read_output(&self.stderr) {
+        match bellwether_process::read_output(&self.stderr) {
             Ok(bytes) => String::from_utf8_lossy(&bytes).into_owned(),
             Err(error) => format!("cannot read the standard error: {error}"),
         }
@@ -152,7 +150,7 @@ impl Process {
 
     /// Sends SIGTERM and does not wait. On Windows, it closes standard input instead, which must be a pipe.
     pub fn terminate(&mut self) -> io::Result<()> {
-        self.signal(system::terminate)
+        self.signal(bellwether_process::terminate)
     }
 
     /// Sends SIGTERM and waits like [`Process::wait`].
@@ -170,12 +168,12 @@ impl Process {
 
     /// Sends SIGSTOP: the process stays alive but does nothing until [`Process::resume`]. Fails on Windows.
     pub fn pause(&mut self) -> io::Result<()> {
-        self.signal(system::pause)
+        self.signal(bellwether_process::pause)
     }
 
     /// Sends SIGCONT.
     pub fn resume(&mut self) -> io::Result<()> {
-        self.signal(system::resume)
+        self.signal(bellwether_process::resume)
     }
 
     fn signal(&mut self, send: fn(&mut Child) -> io::Result<()>) -> io::Result<()> {

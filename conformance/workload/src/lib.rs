@@ -10,7 +10,6 @@
 //! | [`processes`] | the interface through which nodes are killed, paused and restarted |
 //! | [`cluster`], [`commands`] | that interface for our own processes, and for shell commands |
 //! | [`launcher`], [`ports`] | how a test starts a process, and reserves ports for it |
-//! | `system` | the calls for processes that differ between operating systems |
 //! | [`verify`] | the cluster run of `bellwether verify`, which puts these together |
 //!
 //! A history can also check the results of your own clients. Here, two records are acknowledged, and the final log has
@@ -41,6 +40,4 @@ pub mod load;
 pub mod ports;
 pub mod processes;
 mod released;
-#[doc(hidden)]
-pub mod system;
 pub mod verify;

@@ -269,7 +269,7 @@ impl<C: Processes> Run<'_, C> {
         for kill in 1..=self.plan.kills {
             self.progress().await?;
             // Records stay unreplicated only while the followers are paused.
-            let write_unreplicated = kill % 2 == 0 && crate::system::CAN_PAUSE;
+            let write_unreplicated = kill % 2 == 0 && bellwether_process::CAN_PAUSE;
             progress(&format!("killing the leader, {kill} of {}", self.plan.kills));
             self.kill_leader(&client, &probes, write_unreplicated).await?;
         }

@@ -8,7 +8,7 @@ use std::sync::Arc;
 use std::time::{Duration, Instant};
 
 use anyhow::Context as _;
-use bellwether_workload::system::{self, Group};
+use bellwether_process::Group;
 use parking_lot::Mutex;
 use tokio::net::TcpListener;
 use tokio::task::JoinSet;
@@ -126,7 +126,7 @@ impl Job {
         limit: Duration,
     ) -> anyhow::Result<Option<String>> {
         let (program, arguments) = self.setup.test.split_first().context("there is no test")?;
-        let mut command = system::program(program);
+        let mut command = bellwether_process::program(program);
         command.args(arguments);
         let (mut test, began, mut failures) = (self.spawn(command, folder, &outputs.test)?, Instant::now(), 0);
         while !test.has_ended() {
@@ -137,7 +137,7 @@ impl Job {
                 let app = &mut *app.lock();
                 let has_ended = if let App::Running(process) = app { process.has_ended() } else { false };
                 *app = match std::mem::take(app) {
-                    App::Due => App::Running(self.spawn(system::shell(line), folder, &outputs.app)?),
+                    App::Due => App::Running(self.spawn(bellwether_process::shell(line), folder, &outputs.app)?),
                     App::Killed => {
                         run.note("the application is killed, and starts again");
                         App::Due

@@ -175,7 +175,7 @@ impl Platforms {
     fn test_units(&self) -> Result<bool, String> {
         let test = "test --quiet --no-fail-fast --lib --tests --package bellwether-env --package bellwether-log";
         // The code for processes and for paths is the same on both processors.
-        let more = "--package bellwether-workload --package bellwether-lint";
+        let more = "--package bellwether-process --package bellwether-workload --package bellwether-lint";
         let skip = ["--skip", "deep::"];
         Ok(self.run_cargo(test, AARCH64, &skip)? & self.run_cargo(&format!("{test} {more}"), WINDOWS, &skip)?)
     }

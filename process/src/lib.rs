@@ -1,4 +1,5 @@
-//! Starts, signals and ends processes. This is the only module in which that differs between operating systems.
+//! Starts, signals and ends processes. This is the only crate in which that differs between operating systems. It
+//! serves the other crates of this workspace, and has no stable interface.
 //!
 //! | | Linux and macOS | Windows |
 //! |---|---|---|
@@ -14,8 +15,10 @@ mod unix;
 mod windows;
 
 #[cfg(unix)]
+#[doc(hidden)]
 pub use unix::*;
 #[cfg(windows)]
+#[doc(hidden)]
 pub use windows::*;
 
 #[cfg(test)]
@@ -40,7 +43,7 @@ mod tests {
         command.stdout(writer).stderr(Stdio::null());
         let mut group = Group::start(command).unwrap();
         while !group.has_ended() {
-            std::thread::sleep(crate::launcher::POLL);
+            std::thread::sleep(std::time::Duration::from_millis(2));
         }
         assert_eq!(group.end().unwrap().code(), Some(4));
         // The pipe ends when the last process that has it is gone.

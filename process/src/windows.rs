@@ -54,25 +54,27 @@ pub fn program(name: impl AsRef<OsStr>) -> Command {
 }
 
 /// Keeps Ctrl-C at the terminal from reaching the command.
-pub(crate) fn detach(command: &mut Command) -> &mut Command {
+pub fn detach(command: &mut Command) -> &mut Command {
     command.creation_flags(CREATE_NEW_PROCESS_GROUP)
 }
 
 /// Prepares `bellwether broker` for [`terminate`]. It then also ends with this process.
-pub(crate) fn make_stoppable(broker: &mut Command) -> &mut Command {
+pub fn make_stoppable(broker: &mut Command) -> &mut Command {
     broker.arg("--until-stdin-closes").stdin(Stdio::piped())
 }
 
 /// Asks a process to stop.
-pub(crate) fn terminate(child: &mut Child) -> io::Result<()> {
+pub fn terminate(child: &mut Child) -> io::Result<()> {
     child.stdin.take().map(drop).ok_or_else(|| unsupported("Windows has no SIGTERM"))
 }
 
-pub(crate) fn pause(_: &mut Child) -> io::Result<()> {
+/// Always fails.
+pub fn pause(_: &mut Child) -> io::Result<()> {
     Err(unsupported("Windows cannot pause a process"))
 }
 
-pub(crate) fn resume(child: &mut Child) -> io::Result<()> {
+/// Always fails.
+pub fn resume(child: &mut Child) -> io::Result<()> {
     pause(child)
 }
 
@@ -82,7 +84,7 @@ fn unsupported(why: &str) -> io::Error {
 
 /// Reads the file that a process writes its output to. The process shares the file's position, which a read moves. So
 /// this makes one read that ends at the end of the file, even if the process has written more meanwhile.
-pub(crate) fn read_output(file: &File) -> io::Result<Vec<u8>> {
+pub fn read_output(file: &File) -> io::Result<Vec<u8>> {
     let mut bytes = vec![0; file.metadata()?.len() as usize + (1 << 20)];
     let read = file.seek_read(&mut bytes, 0)?;
     bytes.truncate(read);

@@ -37,21 +37,22 @@ pub fn program(name: impl AsRef<OsStr>) -> Command {
 }
 
 /// Keeps Ctrl-C at the terminal from reaching the command.
-pub(crate) fn detach(command: &mut Command) -> &mut Command {
+pub fn detach(command: &mut Command) -> &mut Command {
     command.process_group(0)
 }
 
 /// Prepares `bellwether broker` for [`terminate`].
-pub(crate) fn make_stoppable(broker: &mut Command) -> &mut Command {
+pub fn make_stoppable(broker: &mut Command) -> &mut Command {
     broker.stdin(Stdio::null())
 }
 
 /// Asks a process to stop.
-pub(crate) fn terminate(child: &mut Child) -> io::Result<()> {
+pub fn terminate(child: &mut Child) -> io::Result<()> {
     Ok(kill_process(Pid::from_child(child), Signal::TERM)?)
 }
 
-pub(crate) fn pause(child: &mut Child) -> io::Result<()> {
+/// Pauses a process, and returns when it has stopped.
+pub fn pause(child: &mut Child) -> io::Result<()> {
     kill_process(Pid::from_child(child), Signal::STOP)?;
     // The process's threads keep running until one of them has taken the signal, so wait until it has stopped.
     let options = WaitIdOptions::STOPPED | WaitIdOptions::EXITED | WaitIdOptions::NOWAIT;
@@ -59,12 +60,13 @@ pub(crate) fn pause(child: &mut Child) -> io::Result<()> {
     Ok(())
 }
 
-pub(crate) fn resume(child: &mut Child) -> io::Result<()> {
+/// Resumes a paused process.
+pub fn resume(child: &mut Child) -> io::Result<()> {
     Ok(kill_process(Pid::from_child(child), Signal::CONT)?)
 }
 
 /// Reads the file that a process writes its output to. The process shares the file's position, which must not move.
-pub(crate) fn read_output(file: &File) -> io::Result<Vec<u8>> {
+pub fn read_output(file: &File) -> io::Result<Vec<u8>> {
     let mut bytes = vec![0; file.metadata()?.len() as usize];
     file.read_exact_at(&mut bytes, 0).map(|()| bytes)
 }
