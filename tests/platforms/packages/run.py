@@ -76,7 +76,8 @@ def java(project: Project) -> Result:
     tests = [f"--select-class={path.stem}" for path in project.folder.glob("src/test/java/*Test.java")]
     launcher = "org.junit.platform.console.ConsoleLauncher"
     output = project.wine(*command, launcher, "execute", "--disable-ansi-colors", *tests)
-    version = project.wine(program, "--version").splitlines()[0].rsplit(" ", 2)[0]
+    # Wine may print warnings first.
+    version = re.findall(r"openjdk \S+", project.wine(program, "--version"))[0]
     return version, number(r"(\d+) tests successful", output), [*command, "Parent"]
 
 
