@@ -8,12 +8,13 @@ use std::path::PathBuf;
 use std::process::ExitCode;
 use std::time::{Duration, Instant};
 
-use bellwether_broker::Config;
+use anyhow::ensure;
+use bellwether_broker::{Config, HostPort};
 use bellwether_control::NewTopic;
 use bellwether_control::fields::millis;
 use bellwether_control::runner::{self, Progress, Setup};
 use bellwether_control::sweep::{Expectation, Options, Schedule};
-use bellwether_process::Interrupts;
+use bellwether_process::{CAN_PAUSE, Interrupts};
 
 use crate::check::Format;
 use crate::report::{check_writable, progress_bar, shard};
@@ -27,22 +28,38 @@ use crate::{broker, serve};
 /// an empty directory in BELLWETHER_DIR.
 ///
 /// Exit codes: 0 the test survived every fault; 1 it failed with one; 2 wrong usage, or the test fails without faults or
-/// never talks to the broker; 3 stopped early, or no fault was injected.
+/// never talks to the broker; 3 stopped early, no fault was injected, or the application of --app was never killed.
 #[derive(clap::Args)]
 #[command(after_help = "Examples:
   bellwether sweep --topic orders -- python3 test_shop.py
-  bellwether sweep --topic orders --topic invoices --app ./billing --expect invoices=exactly-once -- ./test.sh")]
+  bellwether sweep --topic orders --topic invoices --app ./billing --expect invoices=exactly-once -- ./test.sh
+  bellwether sweep --topic orders --app ./billing --instances 2 --service db=localhost:5432 --before-each ./reset.sh -- ./test.sh")]
 pub(crate) struct Args {
     /// Also run this shell command during each test, with the same variables. It is killed at each point, and started
     /// again whenever it fails
     #[arg(long, value_name = "CMD")]
     app: Option<String>,
+    /// Run this many copies of the application. With two, one is also paused at each point, and returns after the other
+    /// has taken over
+    #[arg(long, value_name = "N", default_value_t = 1, value_parser = clap::value_parser!(u8).range(1..=10), requires = "app")]
+    instances: u8,
+    /// Also inject faults at each request to this database or other service. The application must connect to the
+    /// address in BELLWETHER_SERVICE_NAME instead. May be repeated
+    #[arg(long = "service", value_name = "NAME=HOST:PORT", value_parser = service)]
+    services: Vec<(String, String)>,
+    /// Run this shell command before each run, for example to empty a database
+    #[arg(long, value_name = "CMD")]
+    before_each: Option<String>,
     /// The number of faults in a run
     #[arg(long, value_name = "1|2", default_value_t = 1, value_parser = clap::value_parser!(u8).range(1..=2))]
     depth: u8,
     /// Also fail a run if this topic's committed records differ from those of the run without faults. May be repeated
     #[arg(long, value_name = "TOPIC=exactly-once|at-least-once", value_parser = expectation)]
     expect: Vec<(String, Expectation)>,
+    /// Compare records without this field of their JSON, such as a timestamp; @key and @value stand for a whole key or
+    /// value. May be repeated
+    #[arg(long, value_name = "FIELD")]
+    ignore: Vec<String>,
     /// Inject no faults for clients whose ids have this prefix, such as the test's own. May be repeated
     #[arg(long, value_name = "CLIENT_ID")]
     spare: Vec<String>,
@@ -65,6 +82,10 @@ pub(crate) struct Args {
     /// Fail a run that takes longer, such as 20s [default: five times the run without faults, and at least 30s]
     #[arg(long, value_name = "DURATION", value_parser = duration)]
     timeout: Option<Duration>,
+    /// Fail a run in which nothing new happens for this long [default: three times the longest silence of the run
+    /// without faults, and at least 10s]
+    #[arg(long, value_name = "DURATION", value_parser = duration)]
+    stall: Option<Duration>,
     /// Also write the results as JUnit XML
     #[arg(long, value_name = "FILE")]
     junit: Option<PathBuf>,
@@ -83,12 +104,17 @@ pub(crate) struct Args {
     /// Read a server.properties file. Its addresses and directories are not used
     #[arg(long, value_name = "FILE", help_heading = "The cluster")]
     config: Option<PathBuf>,
-    /// Set one configuration, using Kafka's name for it
+    /// Set one configuration, using Kafka's name for it. With `listeners`, the nodes have fixed ports
     #[arg(short = 'c', value_name = "KEY=VALUE", help_heading = "The cluster")]
     set: Vec<String>,
     /// Also check every step of the broker against the model
     #[arg(long, help_heading = "The cluster")]
     verify: bool,
+    /// Use this Kafka cluster through the proxy, instead of our own nodes. Faults move its leaders and coordinators, and
+    /// --before-each must empty it
+    #[arg(long, value_name = "HOST:PORT,…", value_delimiter = ',', help_heading = "The cluster", requires = "before_each",
+        conflicts_with_all = ["nodes", "config", "set", "verify", "unclean"])]
+    bootstrap: Vec<HostPort>,
     /// The test, and its arguments
     #[arg(last = true, required = true, value_name = "TEST")]
     test: Vec<OsString>,
@@ -97,6 +123,17 @@ pub(crate) struct Args {
 fn expectation(text: &str) -> Result<(String, Expectation), String> {
     let (topic, how) = text.split_once('=').ok_or("it must be TOPIC=exactly-once or TOPIC=at-least-once")?;
     Ok((topic.to_owned(), how.parse().map_err(|error| format!("{error}"))?))
+}
+
+fn service(text: &str) -> Result<(String, String), String> {
+    let (name, address) = text.split_once('=').ok_or("it must be NAME=HOST:PORT, such as db=localhost:5432")?;
+    let is_word = name.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"-_".contains(&byte));
+    if !is_word || !name.starts_with(|first: char| first.is_ascii_alphabetic()) {
+        return Err("a name begins with a letter, and has only letters, digits, - and _".into());
+    }
+    let parsed =
+        address.parse::<HostPort>().ok().filter(|parsed| !parsed.host.is_empty() && !address.contains(['/', '@']));
+    Ok((name.to_owned(), parsed.ok_or("its address must be HOST:PORT")?.to_string()))
 }
 
 fn duration(text: &str) -> Result<Duration, String> {
@@ -111,15 +148,47 @@ impl Args {
         broker::quicken_coordinators(&mut config)?;
         self.config.iter().try_for_each(|file| config.read_file(file))?;
         self.set.iter().try_for_each(|pair| config.set_pair(pair))?;
+        let sets = |key: &str| self.set.iter().any(|pair| pair.split('=').next().is_some_and(|own| own.trim() == key));
+        if !sets("listeners") {
+            if sets("advertised.listeners") {
+                eprintln!("warning: advertised.listeners is not used without -c listeners=…");
+            }
+            config.listen_on(HostPort { host: "127.0.0.1".to_owned(), port: 0 });
+        }
+        if !sets("listeners") || !sets("advertised.listeners") {
+            config.advertised.clear();
+        }
+        let has_fixed_port = sets("listeners") && config.listeners.iter().any(|listener| listener.address.port != 0);
+        let shared = [
+            ("--service", !self.services.is_empty()),
+            ("--bootstrap", !self.bootstrap.is_empty()),
+            ("-c listeners", has_fixed_port),
+        ];
+        for (option, _) in shared.into_iter().filter(|(_, is_given)| *is_given) {
+            ensure!(
+                self.jobs.get() == 1,
+                "with {option}, runs side by side would disturb each other: use --shard instead of --jobs"
+            );
+        }
+        let mut names = std::collections::BTreeSet::new();
+        for (name, _) in &self.services {
+            ensure!(names.insert(name.to_ascii_lowercase().replace('-', "_")), "two services are called {name}");
+        }
+        ensure!(self.instances == 1 || CAN_PAUSE, "--instances needs to pause a process, which this system cannot do");
         Ok(Setup {
             test: self.test.clone(),
             app: self.app.clone(),
+            instances: NonZeroUsize::new(self.instances.into()).unwrap_or(NonZeroUsize::MIN),
+            services: self.services.clone(),
+            before_each: self.before_each.clone(),
+            bootstrap: self.bootstrap.clone(),
             config,
             nodes: self.nodes,
             topics: self.topics.clone(),
             verify: self.verify,
             jobs: self.jobs,
             timeout: self.timeout,
+            stall: self.stall,
         })
     }
 
@@ -127,7 +196,7 @@ impl Args {
         let mut options = Options::default();
         (options.pairs, options.all_points, options.shard) = (self.depth == 2, self.all_points, self.shard);
         (options.expect, options.spare, options.only) = (self.expect.clone(), self.spare.clone(), self.only.clone());
-        options.unclean = self.unclean;
+        (options.unclean, options.ignore) = (self.unclean, self.ignore.clone());
         options
     }
 }

@@ -29,6 +29,7 @@ use crate::target::{NodeFault, NodeState, Target};
 
 pub use groups::Key;
 pub use records::MAX_RECORDS;
+pub(crate) use records::data;
 pub use sessions::Members;
 pub(crate) use startup_topics::StartupTopics;
 pub use topics::NewTopic;

@@ -24,6 +24,8 @@ const LISTED: usize = 20;
 const FOLLOWED: usize = 10_000;
 /// Characters that are kept of a key.
 const KEY_CHARS: usize = 80;
+/// The most bytes that a batch is decompressed to.
+const UNPACKED: usize = 32 << 20;
 
 /// A topic and a partition.
 type TopicPartition = (String, i32);
@@ -138,7 +140,8 @@ impl Application {
 
     /// The group for which a client reads a topic, if that is clear.
     pub fn group_of(&self, client: &str, topic: &str) -> Option<String> {
-        self.reads.group_of(client, topic).map(str::to_owned)
+        // A member that keeps its offsets in a database never asks for its group's.
+        self.reads.group_of(client, topic).or_else(|| self.members.only_group_of(client)).map(str::to_owned)
     }
 
     /// The offset that each log must reach to hold all acknowledged records. `None` unless records are watched.
@@ -168,9 +171,11 @@ impl Application {
 }
 
 /// The records of the batches in these buffers, without markers. Batches that cannot be read yield nothing.
-fn records(pieces: &[Bytes]) -> impl Iterator<Item = batch::Record> + use<> {
+pub(crate) fn records(pieces: &[Bytes]) -> impl Iterator<Item = batch::Record> + use<> {
     let batches = batch::split_fetched(&pieces.concat().into()).unwrap_or_default().into_iter();
-    batches.filter(|batch| !batch.header.is_control()).flat_map(|batch| batch::records(&batch).unwrap_or_default())
+    let plain =
+        batches.filter(|batch| !batch.header.is_control()).flat_map(|batch| batch::decompressed(batch, UNPACKED));
+    plain.flat_map(|batch| batch::records(&batch).unwrap_or_default())
 }
 
 fn key_of(record: &batch::Record) -> Option<String> {

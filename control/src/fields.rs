@@ -17,7 +17,7 @@ use crate::spelling::{quote, unknown};
 
 pub(crate) use json::object;
 pub(crate) use table::{Condition, KINDS, Kind, MAX_PARTITIONS, OnAccess, OnCluster, OnNode, OnRequest, WAITS};
-pub use table::{OFFSETS, RECORDS, REQUESTS, RESET, TOPIC};
+pub use table::{OFFSETS, POINT, RECORDS, REQUESTS, RESET, TOPIC};
 pub use types::{Type, millis};
 
 /// A kind of fault, a condition to wait for, or another call with fields.

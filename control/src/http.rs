@@ -7,32 +7,34 @@ mod watching;
 
 use std::sync::Arc;
 
-use axum::Router;
 use axum::body::Bytes;
 use axum::extract::{Request, State};
 use axum::http::{Method, StatusCode, Uri, header};
 use axum::middleware::map_request;
 use axum::response::{IntoResponse, Response};
 use axum::routing::{get, post};
+use axum::{Extension, Router};
 use serde_json::{Value, json};
 use tokio::net::TcpListener;
 
 use crate::error::Error;
 use crate::faults::finish;
-use crate::fields::{self, KINDS, OFFSETS, RECORDS, REQUESTS, RESET, TOPIC, WAITS};
+use crate::fields::{self, KINDS, OFFSETS, POINT, RECORDS, REQUESTS, RESET, TOPIC, WAITS};
 use crate::service::ControlService;
 use crate::spelling::{quote, unknown};
 use crate::sweep::Session;
 pub(crate) use guards::TOKEN_VARIABLE;
+use server::ClientPort;
 
 /// The paths and their methods, for error messages.
-const PATHS: [(&str, &str); 19] = [
+const PATHS: [(&str, &str); 20] = [
     ("/faults", "GET, POST or DELETE"),
     ("/faults/ID", "GET or DELETE"),
     ("/wait", "POST"),
     ("/topics", "POST"),
     ("/reset", "POST"),
     ("/offsets", "POST"),
+    ("/points", "POST"),
     ("/sweep", "POST"),
     ("/sweep/next", "POST"),
     ("/verdict", "GET"),
@@ -92,6 +94,7 @@ fn routes(service: Arc<ControlService>) -> Router {
         .route("/topics", post(create_topic))
         .route("/reset", post(reset))
         .route("/offsets", post(reset_offsets))
+        .route("/points", post(point))
         .route("/sweep", post(begin_sweep).with_state(session.clone()))
         .route("/sweep/next", post(continue_sweep).with_state(session))
         .route_layer(map_request(without_query))
@@ -173,6 +176,12 @@ async fn application(State(service): Shared) -> JsonResult {
 
 async fn timeline(State(service): Shared) -> Json {
     Json(json!({"timeline": service.requests.timeline()}))
+}
+
+async fn point(State(service): Shared, Extension(ClientPort(port)): Extension<ClientPort>, body: Bytes) -> JsonResult {
+    let name = POINT.check(fields::object(&body)?)?.need("name")?;
+    // The fault may kill the caller, and must run to its end all the same.
+    finish(async move { service.point(name, port).await }).await.map(Json)
 }
 
 async fn begin_sweep(State(session): State<Arc<Session>>, body: Bytes) -> JsonResult {

@@ -147,7 +147,11 @@ struct NodeTap {
 
 impl Tap for NodeTap {
     fn connect(&self) -> Box<dyn ConnectionTap> {
-        Box::new(Connection::new(self.requests.clone(), self.node))
+        self.connect_from(0)
+    }
+
+    fn connect_from(&self, port: u16) -> Box<dyn ConnectionTap> {
+        Box::new(Connection::new(self.requests.clone(), self.node, port))
     }
 
     fn watcher(&self) -> Option<Arc<dyn Watcher>> {

@@ -3,6 +3,7 @@
 //! Each cluster serves a control address for the test, so this module lies above the HTTP server.
 
 mod job;
+mod processes;
 
 use std::ffi::OsString;
 use std::num::NonZeroUsize;
@@ -28,7 +29,15 @@ pub struct Setup {
     pub test: Vec<OsString>,
     /// A shell command that runs beside the test, and that faults may kill.
     pub app: Option<String>,
-    /// The configuration of the nodes. Its roles, addresses and directories are not used.
+    /// The number of copies of the application.
+    pub instances: NonZeroUsize,
+    /// The name and `HOST:PORT` of each service that the application reaches through the sweep.
+    pub services: Vec<(String, String)>,
+    /// A shell command that runs before each run.
+    pub before_each: Option<String>,
+    /// The brokers of a cluster to use through the proxy, instead of our own nodes.
+    pub bootstrap: Vec<HostPort>,
+    /// The configuration of the nodes. Its roles and directories are not used.
     pub config: Config,
     /// The number of nodes.
     pub nodes: u16,
@@ -40,6 +49,8 @@ pub struct Setup {
     pub jobs: NonZeroUsize,
     /// The time limit of a run, instead of one that is derived from the first run.
     pub timeout: Option<Duration>,
+    /// The time without progress that ends a run, instead of one that is derived from the first run.
+    pub stall: Option<Duration>,
 }
 
 /// A step of the sweep, for a progress bar.
@@ -59,40 +70,40 @@ pub enum Progress<'a> {
 /// before it returns.
 pub async fn sweep(
     mut setup: Setup,
-    options: Options,
+    mut options: Options,
     stop: impl Future<Output = ()>,
     on_progress: impl FnMut(Progress<'_>),
 ) -> anyhow::Result<Report> {
-    isolate(&mut setup.config);
+    // The nodes are a whole cluster in memory.
+    (setup.config.broker, setup.config.controller, setup.config.log_dir) = (true, true, None);
+    setup.config.voters.clear();
     setup.config.check()?;
-    // With `only`, the run without faults may be skipped, so the time limit cannot be derived from that run.
-    let limit = setup.timeout.or(options.only.as_ref().map(|_| 4 * LEAST_TIME));
+    (options.always_runs_clean, options.stall) = (true, setup.stall);
+    // With `only`, one run decides, so it gets more time.
+    let least = if options.only.is_some() { 4 * LEAST_TIME } else { LEAST_TIME };
     let (setup, mut planner, mut running) = (Arc::new(setup), Planner::new(options), JoinSet::new());
     let outcome = tokio::select! {
-        outcome = run_trials(&setup, limit, &mut planner, &mut running, on_progress) => outcome,
+        outcome = run_trials(&setup, least, &mut planner, &mut running, on_progress) => outcome,
         () = stop => Ok(()),
     };
     // Dropping a run kills its processes.
     running.shutdown().await;
-    outcome.map(|()| planner.report())
-}
-
-/// Makes the nodes a whole cluster in memory on free ports, so that several clusters can run side by side.
-fn isolate(config: &mut Config) {
-    (config.broker, config.controller, config.log_dir) = (true, true, None);
-    config.voters.clear();
-    config.advertised.clear();
-    config.listen_on(HostPort { host: "127.0.0.1".to_owned(), port: 0 });
+    match outcome {
+        Err(error) if planner.progress().0 == 0 => return Err(error),
+        Err(error) => planner.abandon(format!("{error:#}")),
+        Ok(()) => {}
+    }
+    Ok(planner.report())
 }
 
 async fn run_trials(
     setup: &Arc<Setup>,
-    mut limit: Option<Duration>,
+    least: Duration,
     planner: &mut Planner,
     running: &mut JoinSet<anyhow::Result<Ended>>,
     mut on_progress: impl FnMut(Progress<'_>),
 ) -> anyhow::Result<()> {
-    let mut idle = Vec::new();
+    let (mut idle, mut limit) = (Vec::new(), setup.timeout);
     loop {
         while running.len() < setup.jobs.get()
             && let Next::Run(trial) = planner.next_trial()
@@ -106,7 +117,7 @@ async fn run_trials(
         }
         let Some(ended) = running.join_next().await else { return Ok(()) };
         let Ended { job, trial, failure, output, took, observed } = ended??;
-        limit.get_or_insert((TIMES_AS_LONG * took).max(LEAST_TIME));
+        limit.get_or_insert((TIMES_AS_LONG * took).max(least));
         planner.record(trial, failure, output, took, observed);
         idle.push(job);
         let (done, left) = planner.progress();

@@ -18,6 +18,7 @@ pub(crate) type PartitionKey = (Option<Uuid>, String, i64);
 /// A request, as far as it matters to an application.
 pub(crate) struct RequestSummary {
     pub api: ApiKey,
+    pub version: i16,
     pub client: String,
     pub group: Option<String>,
     pub transaction: Option<String>,
@@ -27,11 +28,17 @@ pub(crate) struct RequestSummary {
     pub members: Vec<String>,
     pub is_static: bool,
     pub joins: bool,
+    /// Whether it is a JoinGroup without a member id.
+    pub is_newcomer: bool,
     pub leaves: bool,
     /// Whether the request acknowledges records of a share group.
     pub acknowledges: bool,
     /// For Produce.
     pub acks: Option<i64>,
+    /// For Fetch: whether it also gets the records of open and aborted transactions.
+    pub reads_uncommitted: bool,
+    /// For ListOffsets: whether it asks for the end of a partition.
+    pub asks_for_end: bool,
     /// For EndTxn.
     pub commits: bool,
     /// For InitProducerId.
@@ -39,6 +46,8 @@ pub(crate) struct RequestSummary {
     pub rows: BTreeMap<PartitionKey, PartitionSummary>,
     /// Whether the broker has handled it without an error.
     pub took_effect: bool,
+    /// Whether the broker has got it, but its connection closed before the broker's response. It may have taken effect.
+    pub is_in_doubt: bool,
     /// The error codes in the response that the client got. `None` if it got no response.
     pub reported_errors: Option<Vec<i16>>,
     pub connection_state: ConnectionState,
@@ -60,17 +69,28 @@ pub(crate) struct PartitionSummary {
     pub reported_error: Option<i16>,
 }
 
-/// Two shared flags: whether a client's connection has closed, and whether a fault closed it.
+/// A client's connection.
 #[derive(Clone, Default, Debug)]
-pub(crate) struct ConnectionState(Arc<[AtomicBool; 2]>);
+pub(crate) struct ConnectionState {
+    /// Whether it has closed, and whether a fault closed it.
+    flags: Arc<[AtomicBool; 2]>,
+    /// The port at the client's end.
+    pub port: u16,
+}
 
 /// Marks its [`ConnectionState`] as closed when it is dropped.
 #[derive(Default)]
 pub(crate) struct ConnectionGuard(pub ConnectionState);
 
+impl ConnectionGuard {
+    pub(crate) fn of_port(port: u16) -> ConnectionGuard {
+        ConnectionGuard(ConnectionState { port, ..ConnectionState::default() })
+    }
+}
+
 impl Drop for ConnectionGuard {
     fn drop(&mut self) {
-        let [closed, _] = &*self.0.0;
+        let [closed, _] = &*self.0.flags;
         closed.store(true, Ordering::Relaxed);
     }
 }
@@ -78,18 +98,18 @@ impl Drop for ConnectionGuard {
 impl ConnectionState {
     /// Notes that a fault closes the connection, so the client will probably reconnect.
     pub(crate) fn cut_by_fault(&self) {
-        let [_, cut_by_fault] = &*self.0;
+        let [_, cut_by_fault] = &*self.flags;
         cut_by_fault.store(true, Ordering::Relaxed);
     }
 
     pub(crate) fn is_closed(&self) -> bool {
-        let [closed, _] = &*self.0;
+        let [closed, _] = &*self.flags;
         closed.load(Ordering::Relaxed)
     }
 
     /// Whether the connection has ended, and no fault on its requests was the cause.
     pub(crate) fn has_vanished(&self) -> bool {
-        let [_, cut_by_fault] = &*self.0;
+        let [_, cut_by_fault] = &*self.flags;
         self.is_closed() && !cut_by_fault.load(Ordering::Relaxed)
     }
 }
@@ -137,6 +157,7 @@ impl RequestSummary {
         let epoch = body.int("member_epoch");
         let mut summary = RequestSummary {
             api,
+            version: request.exchange.version,
             client: request.client_id.clone(),
             group: first(Role::Group),
             transaction: first(Role::TransactionalId),
@@ -145,14 +166,20 @@ impl RequestSummary {
             is_static: body.text("group_instance_id").or(body.text("instance_id")).is_some(),
             joins: api == ApiKey::JoinGroup
                 || (matches!(api, ApiKey::ConsumerGroupHeartbeat | ApiKey::ShareGroupHeartbeat) && epoch == Some(0)),
+            is_newcomer: api == ApiKey::JoinGroup && body.text("member_id").is_none_or(str::is_empty),
             leaves: api == ApiKey::LeaveGroup || epoch.is_some_and(|epoch| epoch < 0),
             acknowledges: matches!(api, ApiKey::ShareFetch | ApiKey::ShareAcknowledge)
                 && body.structs("topics").flat_map(|topic| topic.structs("partitions")).any(has_acknowledgements),
             acks: body.int("acks"),
+            reads_uncommitted: api == ApiKey::Fetch && body.int("isolation_level") != Some(1),
+            asks_for_end: api == ApiKey::ListOffsets
+                && (body.structs("topics").flat_map(|topic| topic.structs("partitions")))
+                    .any(|partition| partition.int("timestamp") == Some(-1)),
             commits: body.int("committed") == Some(1),
             timeout_ms: body.int("transaction_timeout_ms"),
             rows: BTreeMap::new(),
             took_effect: false,
+            is_in_doubt: false,
             reported_errors: None,
             connection_state,
         };
@@ -175,7 +202,7 @@ impl RequestSummary {
 
     /// Takes note of the broker's own response, before any fault has changed it.
     pub(crate) fn handled(&mut self, parts: &[Part], response: &ResponseTree) {
-        self.took_effect = response.errors().is_empty();
+        (self.took_effect, self.is_in_doubt) = (response.errors().is_empty(), false);
         if let Some(id) = response.body.text("member_id").filter(|id| self.joins && !id.is_empty()) {
             self.members = vec![id.to_owned()];
         }

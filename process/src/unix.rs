@@ -1,5 +1,7 @@
 //! Processes on Linux and macOS.
 
+mod ports;
+
 use std::ffi::OsStr;
 use std::fs::File;
 use std::io;
@@ -115,6 +117,17 @@ impl Group {
     /// Kills what is left of the group, and returns how its first process ended.
     pub fn end(mut self) -> io::Result<ExitStatus> {
         self.kill()
+    }
+
+    /// Pauses or resumes all its processes.
+    pub fn set_paused(&mut self, is_paused: bool) -> io::Result<()> {
+        self.peek()?;
+        Ok(kill_process_group(Pid::from_child(&self.0), if is_paused { Signal::STOP } else { Signal::CONT })?)
+    }
+
+    /// The local ports of its processes' TCP sockets.
+    pub fn ports(&self) -> io::Result<Vec<u16>> {
+        if cfg!(target_os = "linux") { ports::in_proc(self.0.id()) } else { ports::by_lsof(self.0.id()) }
     }
 
     /// Whether the process has ended. It is not reaped, so the system cannot give its id to another group. Fails once

@@ -139,6 +139,16 @@ impl Group {
         self.kill()
     }
 
+    /// Fails, because Windows cannot pause a process.
+    pub fn set_paused(&mut self, _: bool) -> io::Result<()> {
+        Err(io::ErrorKind::Unsupported.into())
+    }
+
+    /// Fails. The ports only serve to choose the process to pause.
+    pub fn ports(&self) -> io::Result<Vec<u16>> {
+        Err(io::ErrorKind::Unsupported.into())
+    }
+
     fn first(&mut self) -> &mut dyn ChildWrapper {
         self.0.inner_mut().inner_mut()
     }

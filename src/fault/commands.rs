@@ -2,7 +2,7 @@
 
 use anyhow::{Context as _, bail};
 use bellwether_control::client::{ADDRESS_VARIABLE, Call, DEFAULT_ADDRESS, Method};
-use bellwether_control::fields::{self, Field, Form, OFFSETS, RECORDS, REQUESTS, RESET, TOPIC, Type};
+use bellwether_control::fields::{self, Field, Form, OFFSETS, POINT, RECORDS, REQUESTS, RESET, TOPIC, Type};
 use clap::builder::{PossibleValuesParser, TypedValueParser as _};
 use clap::{Arg, ArgAction, ArgMatches, Command, value_parser};
 use serde_json::{Value, json};
@@ -43,7 +43,7 @@ pub(super) fn define(command: Command) -> Command {
         .subcommand(plain("list", "List the faults", "list --format json"))
         .subcommand(plain("clear", "End one fault, or all", "clear 2").arg(id))
         .subcommand(wait)
-        .subcommands([&TOPIC, &RESET, &RECORDS, &OFFSETS, &REQUESTS].map(|form| with_fields("", form)))
+        .subcommands([&TOPIC, &RESET, &RECORDS, &OFFSETS, &REQUESTS, &POINT].map(|form| with_fields("", form)))
         .subcommand(produce())
         .subcommand(plain("state", "Show brokers, partitions and groups", "state"))
         .subcommand(plain("verdict", "Report whether a broker with --verify has kept its guarantees", "verdict"))
@@ -151,6 +151,7 @@ pub(super) fn call(matches: &ArgMatches) -> anyhow::Result<(Call, Show)> {
         "records" => get(&with_query(&RECORDS, given), show::records),
         "produce" => post("/records", records_to_produce(given)?, show::produced),
         "offsets" => post("/offsets", body(&OFFSETS, given)?, show::done),
+        "point" => post("/points", body(&POINT, given)?, show::done),
         "application" => get("/application", show::application),
         "timeline" => get("/timeline", show::timeline),
         "requests" => get(&with_query(&REQUESTS, given), show::requests),

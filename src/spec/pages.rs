@@ -47,6 +47,7 @@ pub(super) const PAGES: &[(&str, &str)] = pages![
     "decisions/0016-one-build-and-the-tree.md",
     "decisions/0017-what-fails-lint.md",
     "decisions/0018-the-packages-of-a-release.md",
+    "decisions/0019-evidence-in-the-sweep.md",
     "kafka.md",
     "findings/split-fetch.md",
     "findings/share-groups.md",

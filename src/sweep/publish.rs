@@ -64,11 +64,14 @@ fn xml(report: &Report, took: Duration) -> String {
             (ScheduleResult::Failed, None) => {
                 CaseResult::Skipped("it failed too, most likely for a cause that is reported".into())
             }
-            (verdict, None) => CaseResult::Skipped(verdict.words().into()),
+            (verdict, None) => {
+                let once = report.failed_once.iter().rfind(|failure| failure.schedule == *schedule);
+                CaseResult::Skipped(once.map_or(verdict.words().into(), |once| once.text(&again(schedule))))
+            }
         };
         case(schedule.to_string(), *took, result)
     };
-    let why = report.unusable.as_ref().map_or("not every schedule has run and injected its faults", |(why, _)| why);
+    let why = report.unusable.as_ref().map_or(report.why_incomplete(), |(why, _)| why);
     let rest = (!report.is_complete).then(|| case("the sweep".into(), Duration::ZERO, CaseResult::Error(why.into())));
     junit("bellwether sweep", &Vec::from_iter(report.tried.iter().map(tried).chain(rest)), took)
 }
@@ -81,8 +84,11 @@ fn failure(failure: &Failure) -> Markup {
     html! {
         h2 { "The test fails when " (plain(&failure.schedule.words())) }
         p.wrong { (plain(&failure.why)) }
+        p { b { (failure.kind.words()) ": " } (plain(&failure.evidence.join(" "))) }
         @if !failure.findings.is_empty() { ul { @for finding in &failure.findings { li { (plain(&finding.why)) } } } }
-        p { b { "Usual remedy: " } (failure.cause.remedy) " See " code { (failure.cause.recipe) } "." }
+        @if !failure.cause.remedy.is_empty() {
+            p { b { "Usual remedy: " } (failure.cause.remedy) " See " code { (failure.cause.recipe) } "." }
+        }
         (lines(std::iter::once(again(&failure.schedule).as_str())))
         details open { summary { "Time line" } (lines(failure.timeline.iter().map(String::as_str))) }
         @if !failure.output.is_empty() { details open { summary { "Output" } (lines(failure.output.lines())) } }
@@ -99,6 +105,10 @@ fn body(report: &Report, took: Duration) -> Markup {
             p.verdict { (report.summary(took)) }
         }
         @for each in &report.failures { (failure(each)) }
+        @for once in &report.failed_once {
+            details { summary { "A failure that did not come again" } (lines(once.text(&again(&once.schedule)).lines())) }
+        }
+        @for line in report.limits() { p { (plain(&line)) } }
         @if !report.noticed.is_empty() {
             h2 { "What the wire showed in runs that passed" }
             ul { @for (schedule, finding) in &report.noticed { li { (plain(&finding.why)) " " code { (schedule) } } } }

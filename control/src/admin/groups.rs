@@ -101,14 +101,14 @@ impl Admin {
     }
 
     /// A group without its offsets.
-    pub(super) async fn group(&self, id: &str) -> Result<GroupView, Error> {
+    pub(crate) async fn group(&self, id: &str) -> Result<GroupView, Error> {
         let missing = || Error::NotFound(format!("there is no group {id:?}"));
         let node = self.group_coordinator(id).await?.ok_or_else(missing)?;
         self.describe(node, vec![text(id)]).await?.pop().ok_or_else(missing)
     }
 
     /// The committed offsets of a group.
-    pub(super) async fn offsets(&self, group: &str) -> Result<Numbers, Error> {
+    pub(crate) async fn offsets(&self, group: &str) -> Result<Numbers, Error> {
         let Some(node) = self.group_coordinator(group).await? else { return Ok(Numbers::new()) };
         Ok(self.committed(node, vec![text(group)]).await?.remove(group).unwrap_or_default())
     }

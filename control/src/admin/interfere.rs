@@ -1,9 +1,13 @@
 //! Ways in which another client can interfere with a group member or a producer. A sweep uses them as faults.
 
+use std::time::Duration;
+
 use bellwether_wire::ResponseError;
 use bellwether_wire::messages::join_group_request::JoinGroupRequestProtocol;
 use bellwether_wire::messages::leave_group_request::MemberIdentity;
-use bellwether_wire::messages::{DescribeGroupsRequest, InitProducerIdRequest, JoinGroupRequest, LeaveGroupRequest};
+use bellwether_wire::messages::{
+    DescribeGroupsRequest, DescribeTransactionsRequest, InitProducerIdRequest, JoinGroupRequest, LeaveGroupRequest,
+};
 
 use super::{Admin, Key, QUICK, SLOW, require, retry, succeeded, text};
 use crate::error::Error;
@@ -54,6 +58,17 @@ impl Admin {
             self.leave(group, temporary.clone()).await.map_err(|error| Error::Unavailable(error.to_string()))
         });
         tokio::join!(self.ask(node, join), leave).1
+    }
+
+    /// Waits until the coordinator has aborted a transaction that is open.
+    pub(crate) async fn until_aborted(&self, id: &str, limit: Duration) -> Result<(), Error> {
+        let request = DescribeTransactionsRequest::default().with_transactional_ids(vec![text(id)]);
+        retry(limit, || async {
+            let response = self.ask(self.coordinator(&Key::Transaction(id.into())).await?, request.clone()).await?;
+            let state = response.transaction_states.first().map_or("", |found| found.transaction_state.as_str());
+            require(state == "CompleteAbort", || format!("transaction {id:?} is in the state {state:?}"))
+        })
+        .await
     }
 
     /// Initialises a second producer with this transactional id, which fences the current producer and aborts its

@@ -246,7 +246,7 @@ fn field<'a>(input: &mut &'a [u8]) -> Option<Option<&'a [u8]>> {
     input.split_off(..size).map(Some)
 }
 
-pub(super) fn data(bytes: &[u8], limit: usize) -> Data {
+pub(crate) fn data(bytes: &[u8], limit: usize) -> Data {
     let shown = bytes.get(..limit).unwrap_or(bytes);
     let truncated = shown.len() < bytes.len();
     let text = match std::str::from_utf8(shown) {

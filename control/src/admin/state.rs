@@ -12,7 +12,7 @@ use super::metadata::ClusterMetadata;
 use super::{Admin, BrokerView, GroupView, PartitionView, State, TopicView, text};
 
 /// A number for each partition, by topic.
-pub(super) type Numbers = BTreeMap<String, BTreeMap<i32, i64>>;
+pub(crate) type Numbers = BTreeMap<String, BTreeMap<i32, i64>>;
 
 /// An offset or a size that a leader can report about its log.
 #[derive(Clone, Copy)]

@@ -69,8 +69,9 @@ impl Admin {
         while from < log.offsets.end
             && let Some((batches, next)) = log.deliverable(from, &mut fetched).await?
         {
-            for batch in &batches {
-                let records = batch::records(batch)
+            for batch in batches {
+                let records = batch::decompressed(batch, BUDGET)
+                    .and_then(|batch| batch::records(&batch))
                     .map_err(|error| Error::Refused(format!("reading {topic:?} failed: {error}")))?;
                 for record in records.into_iter().filter(|record| record.offset >= from) {
                     let mut whole = |bytes: &[u8]| {

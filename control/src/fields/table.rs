@@ -304,6 +304,15 @@ pub static OFFSETS: Form = form(
     ]],
 );
 
+/// `POST /points`.
+#[doc(hidden)]
+pub static POINT: Form = form(
+    "point",
+    "Declare a point in the application at which a sweep may kill or pause it",
+    "stored",
+    &[&[required("name", Text, "What has just happened, in the same words in each run")]],
+);
+
 /// `GET /requests`.
 pub static REQUESTS: Form = form(
     "requests",

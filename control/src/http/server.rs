@@ -50,6 +50,10 @@ impl Drop for Connection {
     }
 }
 
+/// The port at the client's end of a request's connection.
+#[derive(Clone, Copy)]
+pub(super) struct ClientPort(pub u16);
+
 struct Server {
     routes: TowerToHyperService<Router>,
     guards: Guards,
@@ -98,8 +102,11 @@ impl Server {
     /// An error only ends the connection. Hyper itself responds to input that is not HTTP.
     async fn serve_connection(self: Arc<Self>, mut stream: TcpStream, idle_since: IdleSince) {
         let _ = stream.set_nodelay(true);
-        let watched = idle_since.clone();
-        let service = service_fn(move |request| self.clone().respond(request, idle_since.clone()));
+        let (watched, port) = (idle_since.clone(), ClientPort(stream.peer_addr().map_or(0, |peer| peer.port())));
+        let service = service_fn(move |mut request: Request<Incoming>| {
+            request.extensions_mut().insert(port);
+            self.clone().respond(request, idle_since.clone())
+        });
         let http = http1::Builder::new().max_buf_size(MAX_HEAD).serve_connection(TokioIo::new(&mut stream), service);
         tokio::select! {
             _ = http => {}

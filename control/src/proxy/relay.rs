@@ -5,7 +5,7 @@ use std::pin::pin;
 use std::sync::Arc;
 use std::time::Duration;
 
-use bellwether_broker::tap::{Forward, Next, Reply, Step, Tapped};
+use bellwether_broker::tap::{ConnectionTap, Forward, Next, Reply, Step, Tapped};
 use bellwether_security::transport::{self, Reader, Writer};
 use bellwether_wire::tree::{Exchange, RequestTree};
 use bellwether_wire::{ApiKey, MAX_FRAME, WireError};
@@ -48,6 +48,7 @@ struct Awaited {
 /// Relays until either side closes the connection.
 pub(super) async fn relay(cluster: &Arc<Cluster>, broker: &Broker, client: TcpStream) {
     let _ = client.set_nodelay(true);
+    let tap = cluster.requests.tap(broker.id).connect_from(client.peer_addr().map_or(0, |peer| peer.port()));
     let (from_client, to_client) = match &cluster.security.for_clients {
         None => transport::plain(client.into()),
         Some(tls) => {
@@ -65,7 +66,7 @@ pub(super) async fn relay(cluster: &Arc<Cluster>, broker: &Broker, client: TcpSt
     let mut responding = pin!(pass_responses(cluster, broker, from_broker, to_client, awaited));
     let (side, outcome) = tokio::select! {
         biased;
-        outcome = pass_requests(cluster, broker, from_client, to_broker, queue) => {
+        outcome = pass_requests(tap, broker, from_client, to_broker, queue) => {
             let _ = timeout(LINGER, responding).await;
             ("client", outcome)
         }
@@ -80,13 +81,13 @@ pub(super) async fn relay(cluster: &Arc<Cluster>, broker: &Broker, client: TcpSt
 }
 
 async fn pass_requests(
-    cluster: &Cluster,
+    mut tap: Box<dyn ConnectionTap>,
     broker: &Broker,
     from: Reader,
     mut to: Writer,
     queue: mpsc::Sender<Awaited>,
 ) -> io::Result<()> {
-    let (mut from, mut tap) = (BufReader::new(from), cluster.requests.tap(broker.id).connect());
+    let mut from = BufReader::new(from);
     let window = Arc::new(Semaphore::new(WINDOW));
     let room = |bytes: usize| window.clone().acquire_many_owned(bytes.min(WINDOW) as u32);
     // After version 0 of SaslHandshake, the client sends bare SASL tokens, until a frame parses as a request again.

@@ -52,8 +52,8 @@ struct InFlight {
 }
 
 impl Connection {
-    pub(super) fn new(requests: Arc<Requests>, node: NodeId) -> Connection {
-        Connection { requests, node, throttled: Arc::default(), open: Arc::default() }
+    pub(super) fn new(requests: Arc<Requests>, node: NodeId, port: u16) -> Connection {
+        Connection { requests, node, throttled: Arc::default(), open: Arc::new(ConnectionGuard::of_port(port)) }
     }
 }
 
@@ -144,6 +144,10 @@ impl InFlight {
     }
 
     async fn before(mut self) -> Tapped {
+        let schedule = self.connection.requests.schedule.lock().clone();
+        if let Some(schedule) = schedule {
+            schedule.arrived(&self.record.summary).await;
+        }
         if self.request.exchange.api != ApiKey::Fetch {
             self.consult_schedule().await;
         }
@@ -156,6 +160,7 @@ impl InFlight {
             self.failures.withhold(&mut self.request, &self.parts)
         };
         self.forwarded = forward != Forward::Nothing;
+        self.record.summary.is_in_doubt = self.forwarded;
         let next = if self.ending.is_some() || (!self.failures.is_empty() && !self.request.expects_response()) {
             Next::Never
         } else if self.delays.is_empty() && self.throttles.is_empty() {

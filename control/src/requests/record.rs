@@ -133,6 +133,9 @@ impl Drop for Record {
             journal.timeline.request(&entry, &self.summary);
             journal.record(entry, take(&mut self.traffic));
             self.requests.application.lock().end(&self.summary);
+            drop(journal);
+            let schedule = self.requests.schedule.lock().clone();
+            schedule.inspect(|schedule| schedule.ended(&self.summary, self.began));
         }
     }
 }

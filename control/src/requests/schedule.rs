@@ -1,6 +1,7 @@
 //! The hook through which a sweep injects its faults. The sweep is a higher layer, so it implements these traits.
 
 use std::sync::Arc;
+use std::time::Instant;
 
 use bellwether_trace::NodeId;
 use futures_util::future::BoxFuture;
@@ -10,12 +11,21 @@ use crate::summary::RequestSummary;
 
 /// Sees every request of a client, and chooses the requests that get a fault.
 pub(crate) trait FaultSchedule: Send + Sync {
+    /// A request has arrived. It waits until this returns.
+    fn arrived(self: Arc<Self>, request: &RequestSummary) -> BoxFuture<'_, ()>;
+
     /// Counts a request. If a fault is due, prepares the cluster for the fault and returns it. The request waits meanwhile.
     fn intercept(
         self: Arc<Self>,
         node: NodeId,
         request: &RequestSummary,
     ) -> BoxFuture<'_, Option<Box<dyn ScheduledFault>>>;
+
+    /// A request that arrived at `began` has ended, with or without a response.
+    fn ended(&self, request: &RequestSummary, began: Instant);
+
+    /// The application has reached a point that it declares, and waits on a connection from this port.
+    fn point(self: Arc<Self>, name: String, port: u16) -> BoxFuture<'static, ()>;
 
     /// Stops the schedule's background tasks.
     fn cancel(&self);

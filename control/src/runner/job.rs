@@ -1,37 +1,40 @@
 //! A cluster of a sweep, and one run of the test and the application against it.
 
-use std::fs::File;
-use std::io::{Read as _, Seek as _, SeekFrom};
-use std::path::Path;
-use std::process::Command;
 use std::sync::Arc;
 use std::time::{Duration, Instant};
 
-use anyhow::Context as _;
-use bellwether_process::Group;
-use parking_lot::Mutex;
-use tokio::net::TcpListener;
+use anyhow::{Context as _, bail};
+use bellwether_broker::HostPort;
+use tokio::net::{TcpListener, TcpStream};
 use tokio::task::JoinSet;
+use tokio::time::{sleep, timeout};
 
-use super::Setup;
+use super::processes::{Output, Processes, Variables};
+use super::{FIRST_TIME, Setup};
 use crate::local::Local;
+use crate::proxy::Proxy;
 use crate::requests::Requests;
 use crate::service::ControlService;
-use crate::sweep::{Crash, Observed, Run, Trial};
-use crate::target::Target as _;
+use crate::sweep::{App, Observed, Run, Service, Trial};
+use crate::target::Target;
 use crate::verdict::Recorder;
 
 /// How often the test and the application are polled.
 const POLL: Duration = Duration::from_millis(2);
-/// An application that has failed more often than this in one run stays down.
-const RESTARTS: u32 = 5;
-/// This many bytes are kept of the end of each output.
-const OUTPUT: u64 = 16 << 10;
+/// The run that decides whether a stall is real waits this many times as long as the others.
+const TIMES_AS_PATIENT: u32 = 3;
+/// In the first run, an application of `--app` has stalled after this long without progress.
+const FIRST_STALL: Duration = Duration::from_secs(60);
+/// The time that the test gets to check its results once the application is down for good.
+const LAST_CHANCE: Duration = Duration::from_secs(2);
+const CONNECT_WITHIN: Duration = Duration::from_secs(10);
+
+const BOOTSTRAP: &str = "BELLWETHER_BOOTSTRAP";
 
 pub(super) struct Job {
     setup: Arc<Setup>,
     service: Arc<ControlService>,
-    variables: [(&'static str, String); 2],
+    variables: Variables,
     /// Serves the control address.
     _server: JoinSet<()>,
 }
@@ -46,125 +49,133 @@ pub(super) struct Ended {
     pub observed: Observed,
 }
 
-/// The files that receive standard output and standard error.
-struct Outputs {
-    test: File,
-    app: File,
-}
-
-/// The application's process.
-#[derive(Default)]
-enum App {
-    /// It is about to start.
-    #[default]
-    Due,
-    Running(Group),
-    /// A fault has killed it.
-    Killed,
-    Over,
+fn service_variable(name: &str) -> String {
+    format!("BELLWETHER_SERVICE_{}", name.to_ascii_uppercase().replace('-', "_"))
 }
 
 impl Job {
     pub async fn start(setup: Arc<Setup>) -> anyhow::Result<Job> {
-        let config = &setup.config;
-        let (nodes, requests) = (usize::from(setup.nodes), Requests::new());
-        let recorder = Recorder::new(setup.verify, None, None, Vec::new(), config.node_ids(nodes)?.collect())?;
-        let local = Local::start(Some(nodes), config, recorder, requests.clone()).await?;
-        local.ready().await?;
-        let addresses: Vec<_> = local.nodes().into_iter().map(|node| node.address).collect();
+        let (config, nodes, requests) = (&setup.config, usize::from(setup.nodes), Requests::new());
+        let target: Arc<dyn Target> = if setup.bootstrap.is_empty() {
+            let recorder = Recorder::new(setup.verify, None, None, Vec::new(), config.node_ids(nodes)?.collect())?;
+            let local = Local::start(Some(nodes), config, recorder, requests.clone()).await?;
+            local.ready().await?;
+            local
+        } else {
+            let listen = HostPort { host: "127.0.0.1".to_owned(), port: 0 };
+            Proxy::start(&setup.bootstrap, &listen, None, requests.clone()).await?
+        };
+        let addresses: Vec<_> = target.nodes().into_iter().map(|node| node.address).collect();
         let (service, listener) =
-            (ControlService::new(local, requests, setup.topics.clone()), TcpListener::bind("127.0.0.1:0").await?);
-        let variables =
-            [("BELLWETHER_BOOTSTRAP", addresses.join(",")), ("BELLWETHER_CONTROL", listener.local_addr()?.to_string())];
+            (ControlService::new(target, requests, setup.topics.clone()), TcpListener::bind("127.0.0.1:0").await?);
+        let mut variables = vec![
+            (BOOTSTRAP.to_owned(), addresses.join(",").into()),
+            ("BELLWETHER_CONTROL".to_owned(), listener.local_addr()?.to_string().into()),
+        ];
+        variables.extend(setup.services.iter().map(|(name, address)| (service_variable(name), address.into())));
         let mut server = JoinSet::new();
         server.spawn(service.clone().serve(listener));
         Ok(Job { setup, service, variables, _server: server })
     }
 
     pub async fn run(self, trial: Trial, limit: Duration) -> anyhow::Result<Ended> {
-        let (folder, app) =
-            (tempfile::tempdir().context("cannot create a temporary directory")?, Arc::<Mutex<App>>::default());
-        // The callback holds a weak reference, so that a fault that outlives the run does not keep the application
-        // alive.
-        let victim = Arc::downgrade(&app);
-        let crash: Crash = Arc::new(move || {
-            for app in victim.upgrade().iter() {
-                let app = &mut *app.lock();
-                if matches!(app, App::Running(_)) {
-                    *app = App::Killed;
-                }
-            }
-        });
-        let crash = self.setup.app.as_ref().map(|_| crash);
-        let run = self.service.begin_run(&trial, self.setup.topics.clone(), crash).await?;
-        let mut outputs = Outputs { test: tempfile::tempfile()?, app: tempfile::tempfile()? };
+        let (setup, folder) = (&*self.setup, tempfile::tempdir().context("cannot create a temporary directory")?);
+        let mut direct = self.variables.clone();
+        direct.push(("BELLWETHER_DIR".to_owned(), folder.path().into()));
+        self.prepare(direct.clone(), trial.schedule().is_clean()).await?;
+        let processes = KillOnDrop(Arc::new(Processes::new(setup.app.as_ref().map_or(0, |_| setup.instances.get()))?));
+        let app = setup.app.as_ref().map(|_| processes.0.clone() as Arc<dyn App>);
+        let run = self.service.begin_run_of(&trial, setup.topics.clone(), app).await?;
+        // Of two variables with one name, the later one counts.
+        let mut relayed = direct.clone();
+        for (name, address) in setup.services.iter().cloned() {
+            relayed.push((service_variable(&name), run.relay(Service { name, address }).await?.to_string().into()));
+        }
+        let (program, arguments) = setup.test.split_first().context("there is no test")?;
+        let (mut command, mut output) = (bellwether_process::program(program), Output::new()?);
+        command.args(arguments);
+        // A test that does not start the application itself checks the results without faults.
+        processes.0.set_test(output.spawn(command, if setup.app.is_some() { &direct } else { &relayed })?);
         let began = Instant::now();
-        let failure = self.watch(&run, &app, (folder.path(), &outputs), limit).await?;
+        let cut_short = self.watch(&run, &trial, &processes.0, &relayed, limit).await?;
+        run.test_ended(cut_short.is_some());
+        let status = processes.0.end_test()?.filter(|status| !status.success());
+        let failure = cut_short.or(status.map(|status| format!("the test ended with {status}")));
         let (took, observed) = (began.elapsed(), run.end().await?);
-        *app.lock() = App::Over;
-        let [of_test, of_app] = [tail(&mut outputs.test)?, tail(&mut outputs.app)?];
-        let output = of_app.lines().map(|line| format!("[app] {line}\n")).collect::<String>() + &of_test;
+        let output = processes.0.end_app()? + &output.tail()?;
         Ok(Ended { job: self, trial, failure, output, took, observed })
     }
 
-    fn spawn(&self, mut command: Command, folder: &Path, output: &File) -> anyhow::Result<Group> {
-        command
-            .envs(self.variables.clone())
-            .env("BELLWETHER_DIR", folder)
-            .stdout(output.try_clone()?)
-            .stderr(output.try_clone()?);
-        let failure = format!("cannot run {}", command.get_program().display());
-        Group::start(command).context(failure)
+    /// Runs the command of `--before-each`, and checks that the services are there.
+    async fn prepare(&self, mut variables: Variables, checks_services: bool) -> anyhow::Result<()> {
+        if let Some(line) = &self.setup.before_each {
+            if !self.setup.bootstrap.is_empty() {
+                let brokers = Vec::from_iter(self.setup.bootstrap.iter().map(HostPort::to_string));
+                variables.push((BOOTSTRAP.to_owned(), brokers.join(",").into()));
+            }
+            let (mut output, began) = (Output::new()?, Instant::now());
+            let mut process = output.spawn(bellwether_process::shell(line), &variables)?;
+            while !process.has_ended() && began.elapsed() < FIRST_TIME {
+                sleep(POLL).await;
+            }
+            let status = process.end()?;
+            if !status.success() {
+                bail!("the command of --before-each ended with {status}\n{}", output.tail()?.trim_end());
+            }
+        }
+        for (name, address) in self.setup.services.iter().filter(|_| checks_services) {
+            let connected =
+                timeout(CONNECT_WITHIN, TcpStream::connect(address)).await.unwrap_or_else(|late| Err(late.into()));
+            connected.with_context(|| format!("cannot connect to the service {name} at {address}"))?;
+        }
+        Ok(())
     }
 
-    /// Runs the test to its end, and keeps the application running meanwhile. Returns why the test failed.
+    /// Keeps the application running until the test ends. Returns why, if the run must be cut short instead.
     async fn watch(
         &self,
         run: &Run,
-        app: &Mutex<App>,
-        (folder, outputs): (&Path, &Outputs),
+        trial: &Trial,
+        processes: &Processes,
+        variables: &Variables,
         limit: Duration,
     ) -> anyhow::Result<Option<String>> {
-        let (program, arguments) = self.setup.test.split_first().context("there is no test")?;
-        let mut command = bellwether_process::program(program);
-        command.args(arguments);
-        let (mut test, began, mut failures) = (self.spawn(command, folder, &outputs.test)?, Instant::now(), 0);
-        while !test.has_ended() {
+        let Setup { app, timeout, .. } = &*self.setup;
+        let stall = || match run.stall_limit() {
+            Some(stall) if trial.is_patient() => (TIMES_AS_PATIENT * stall).max(timeout.unwrap_or_default()),
+            Some(stall) => stall,
+            None => timeout.or(app.as_ref().map(|_| FIRST_STALL)).unwrap_or(limit),
+        };
+        let (began, mut down_since) = (Instant::now(), None);
+        while !processes.has_test_ended() {
+            if let Some(line) = app
+                && processes.keep_running(line, variables, run)?
+                && down_since.get_or_insert_with(Instant::now).elapsed() >= LAST_CHANCE
+            {
+                let what = if run.has_points() { "keeps failing" } else { "cannot start" };
+                return Ok(Some(format!("the application {what}")));
+            }
             if began.elapsed() > limit {
                 return Ok(Some(format!("the test did not end within {:.1} s", limit.as_secs_f64())));
             }
-            if let Some(line) = &self.setup.app {
-                let app = &mut *app.lock();
-                let has_ended = if let App::Running(process) = app { process.has_ended() } else { false };
-                *app = match std::mem::take(app) {
-                    App::Due => App::Running(self.spawn(bellwether_process::shell(line), folder, &outputs.app)?),
-                    App::Killed => {
-                        run.note("the application is killed, and starts again");
-                        App::Due
-                    }
-                    App::Running(process) if has_ended => {
-                        let status = process.end()?;
-                        failures += u32::from(!status.success());
-                        let restarts = !status.success() && failures <= RESTARTS;
-                        run.note(&format!(
-                            "the application ends with {status}{}",
-                            if restarts { ", and starts again" } else { "" }
-                        ));
-                        if restarts { App::Due } else { App::Over }
-                    }
-                    unchanged => unchanged,
-                };
+            let stall = stall();
+            if run.silence() > stall && stall < limit {
+                return Ok(Some(format!(
+                    "nothing new happened for {:.1} s, the limit of --stall",
+                    stall.as_secs_f64()
+                )));
             }
-            tokio::time::sleep(POLL).await;
+            sleep(POLL).await;
         }
-        let status = test.end()?;
-        Ok((!status.success()).then(|| format!("the test ended with {status}")))
+        Ok(None)
     }
 }
 
-fn tail(file: &mut File) -> std::io::Result<String> {
-    let (length, mut bytes) = (file.metadata()?.len(), Vec::new());
-    file.seek(SeekFrom::Start(length.saturating_sub(OUTPUT)))?;
-    file.take(OUTPUT).read_to_end(&mut bytes)?;
-    Ok(String::from_utf8_lossy(&bytes).into_owned())
+/// Kills the processes when the run ends or is dropped, although a fault may still refer to them.
+struct KillOnDrop(Arc<Processes>);
+
+impl Drop for KillOnDrop {
+    fn drop(&mut self) {
+        let _ = (self.0.end_test(), self.0.end_app());
+    }
 }

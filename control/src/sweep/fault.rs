@@ -2,6 +2,7 @@
 
 use bellwether_wire::{ApiKey, ResponseError};
 
+use super::schedule::Step;
 use crate::names::error_name;
 use crate::requests::{Action, When};
 use crate::summary::RequestSummary;
@@ -14,8 +15,10 @@ pub(super) enum SweepFault {
     SessionEnds,
     LockExpires,
     TransactionTimesOut,
+    Kill,
     KillBefore,
     KillAfter,
+    Pause,
     LeaderDies,
     Rebalance,
     Fenced,
@@ -28,14 +31,18 @@ pub(super) enum SweepFault {
 }
 
 /// What a run knows when a request arrives, besides the request.
-#[derive(Clone, Copy)]
+#[derive(Clone, Copy, Default, Debug)]
 pub(super) struct Circumstances {
     /// Leaders can move and die.
     pub is_replicated: bool,
     /// The nodes are in this process, so they can be stopped and their clocks can jump.
     pub is_local: bool,
+    /// A transaction's timeout can be reached: the clocks can jump, or the user has named the schedule.
+    pub can_time_out: bool,
     /// The sweep runs the application, and can kill it.
     pub can_kill: bool,
+    /// The sweep runs several copies of the application, so one can take over from another.
+    pub can_pause: bool,
     /// The user allows unclean elections, which lose records that were acknowledged with acks=all.
     pub may_be_unclean: bool,
     /// The sender is a member of a group.
@@ -47,14 +54,16 @@ pub(super) struct Circumstances {
 impl SweepFault {
     /// The faults and their names in a schedule, in the order in which they are tried. Those that find the most bugs
     /// come first.
-    pub const ALL: [(SweepFault, &str); 16] = [
+    pub const ALL: [(SweepFault, &str); 18] = [
         (SweepFault::LostResponse, "lost-answer"),
         (SweepFault::Refused, "refused"),
         (SweepFault::SessionEnds, "session-ends"),
         (SweepFault::LockExpires, "lock-expires"),
         (SweepFault::TransactionTimesOut, "transaction-times-out"),
+        (SweepFault::Kill, "kill"),
         (SweepFault::KillBefore, "kill-before"),
         (SweepFault::KillAfter, "kill-after"),
+        (SweepFault::Pause, "pause"),
         (SweepFault::LeaderDies, "leader-dies"),
         (SweepFault::Rebalance, "rebalance"),
         (SweepFault::Fenced, "fenced"),
@@ -73,11 +82,33 @@ impl SweepFault {
     /// Whether the fault's effect depends on the application's progress. Such a fault is also tried at later requests
     /// of a series. The other faults cause the same retries at any request.
     pub fn depends_on_progress(self) -> bool {
-        self <= SweepFault::KillAfter
+        self <= SweepFault::Pause
     }
 
     pub fn kills(self) -> bool {
-        matches!(self, SweepFault::KillBefore | SweepFault::KillAfter)
+        matches!(self, SweepFault::Kill | SweepFault::KillBefore | SweepFault::KillAfter)
+    }
+
+    /// What keeps the fault from being tried at any point, if anything does.
+    pub fn obstacle(self, at: Circumstances) -> Option<&'static str> {
+        use SweepFault::*;
+        Some(match self {
+            Kill | KillBefore | KillAfter if !at.can_kill => "without --app, the sweep cannot kill the application",
+            Pause if !at.can_pause => "needs --app with --instances 2",
+            UncleanElection if !at.may_be_unclean => "needs --unclean",
+            LeaderDies | LockExpires | UncleanElection if !at.is_local => "not possible with --bootstrap",
+            TransactionTimesOut if !at.can_time_out => "with --bootstrap, only --only waits for a timeout",
+            LeaderMoves | LeaderDies | UncleanElection | CoordinatorMoves if !at.is_replicated => "needs three nodes",
+            _ => return None,
+        })
+    }
+
+    /// The faults that apply to a request to another service, or to a declared point.
+    pub fn all_outside(step: Step, at: Circumstances) -> Vec<SweepFault> {
+        use SweepFault::*;
+        let all =
+            if step == Step::Declared { &[Kill, Pause][..] } else { &[LostResponse, KillBefore, KillAfter, Pause] };
+        all.iter().copied().filter(|fault| fault.obstacle(at).is_none()).collect()
     }
 
     /// The faults that apply to a request. If there are none, the sweep skips the request.
@@ -88,7 +119,8 @@ impl SweepFault {
         let writes = is_commit || summary.acknowledges || matches!(api, Produce | EndTxn);
         let in_transaction = summary.transaction.is_some() && writes;
         let is_part = matches!(api, AddPartitionsToTxn | AddOffsetsToTxn | InitProducerId);
-        let joins = (summary.joins || api == SyncGroup) && !summary.members.is_empty();
+        // From version 4 on, a JoinGroup without a member id only asks for one (KIP-394).
+        let joins = (summary.joins || api == SyncGroup) && (!summary.members.is_empty() || summary.version < 4);
         let applies = |fault: &SweepFault| match fault {
             SweepFault::LostResponse => (writes && summary.acks != Some(0)) || is_part || joins || api == Fetch,
             SweepFault::LostRequest => writes,
@@ -99,16 +131,18 @@ impl SweepFault {
             SweepFault::ErrorAfter => api == OffsetCommit || waits_for_replicas,
             SweepFault::SessionEnds => (is_commit || api == Fetch) && at.is_member,
             SweepFault::Rebalance => (is_commit || api == Fetch) && at.is_member && at.is_classic,
-            SweepFault::LockExpires => summary.acknowledges && at.is_local,
-            SweepFault::TransactionTimesOut => in_transaction && at.is_local,
+            SweepFault::LockExpires => summary.acknowledges,
+            SweepFault::TransactionTimesOut => in_transaction,
             SweepFault::Fenced => in_transaction && api != TxnOffsetCommit,
-            SweepFault::KillBefore | SweepFault::KillAfter => writes && at.can_kill,
-            SweepFault::LeaderMoves => api == Produce && at.is_replicated,
-            SweepFault::LeaderDies => api == Produce && !waits_for_replicas && at.is_replicated && at.is_local,
-            SweepFault::UncleanElection => waits_for_replicas && at.is_replicated && at.is_local && at.may_be_unclean,
-            SweepFault::CoordinatorMoves => matches!(api, OffsetCommit | EndTxn) && at.is_replicated,
+            SweepFault::Kill => false,
+            SweepFault::KillBefore | SweepFault::KillAfter | SweepFault::Pause => writes || api == Fetch,
+            SweepFault::LeaderMoves => api == Produce,
+            SweepFault::LeaderDies => api == Produce && !waits_for_replicas,
+            SweepFault::UncleanElection => waits_for_replicas,
+            SweepFault::CoordinatorMoves => matches!(api, OffsetCommit | EndTxn),
         };
-        SweepFault::ALL.into_iter().map(|(fault, _)| fault).filter(applies).collect()
+        let possible = SweepFault::ALL.into_iter().map(|(fault, _)| fault).filter(|fault| fault.obstacle(at).is_none());
+        possible.filter(applies).collect()
     }
 
     fn error(self, api: ApiKey) -> Option<ResponseError> {
@@ -134,9 +168,13 @@ impl SweepFault {
     }
 
     /// The rest of a sentence that begins with the request.
-    pub fn words(self, api: ApiKey) -> String {
-        let error = self.error(api).map(|error| error_name(error.code())).unwrap_or_default();
-        match (self, api == ApiKey::Fetch) {
+    pub fn words(self, api: Option<ApiKey>) -> String {
+        let error = api.and_then(|api| self.error(api)).map(|error| error_name(error.code())).unwrap_or_default();
+        match (self, api == Some(ApiKey::Fetch)) {
+            (SweepFault::KillBefore, true) => "had records, but the application was killed before it got them".into(),
+            (SweepFault::KillAfter, true) => "had records, and the application was killed at its next request".into(),
+            (SweepFault::Kill, _) => "ended in a kill of the application".into(),
+            (SweepFault::Pause, _) => "was held up by a pause of its process, while another instance took over".into(),
             (SweepFault::LostResponse, true) => "had records, but its response was lost".into(),
             (SweepFault::SessionEnds, true) => {
                 "had records, and the member's session ended before they were processed".into()
@@ -146,7 +184,7 @@ impl SweepFault {
             }
             (SweepFault::LostResponse, _) => "took effect, but its response was lost".into(),
             (SweepFault::LostRequest, _) => "was lost with its connection".into(),
-            (SweepFault::Refused, _) => format!("was refused with {error}, which clients do not retry"),
+            (SweepFault::Refused, _) => format!("was refused with {error}"),
             (SweepFault::ErrorBefore, _) => format!("failed with {error}"),
             (SweepFault::ErrorAfter, _) => format!("took effect, but its response had the error {error}"),
             (SweepFault::SessionEnds, _) => "came after the member's session had ended".into(),

@@ -1,22 +1,26 @@
-//! Decides which schedule runs next, and what the outcomes mean.
+//! Decides which schedule runs next.
+
+mod outcomes;
+#[cfg(test)]
+mod tests;
 
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
-use std::str::FromStr;
 use std::sync::Arc;
 use std::time::Duration;
 
 use bellwether_wire::ApiKey;
 
-use super::cause::Cause;
+use super::contents::Expectation;
 use super::fault::SweepFault;
-use super::report::{Failure, Report, ScheduleResult, Tried, counted};
-use super::run::{Contents, Observed, SeriesCount};
-use super::schedule::{Point, Schedule, Series};
-use crate::error::Error;
+use super::progress::Pace;
+use super::report::{Report, ScheduleResult, Tried};
+use super::run::{Observed, SeriesCount};
+use super::schedule::{Point, Schedule, Series, Step};
 use crate::spelling::quote;
+use outcomes::Suspect;
 
-/// A schedule that has failed is repeated this often.
-const REPEATS: usize = 2;
+/// So many of the first unnamed requests to a service all get faults, since they may all differ.
+const UNNAMED: u64 = 32;
 
 /// What a sweep tries.
 #[derive(Clone, Default, Debug)]
@@ -30,53 +34,19 @@ pub struct Options {
     pub unclean: bool,
     /// Topics whose contents must be as in the run without faults.
     pub expect: Vec<(String, Expectation)>,
+    /// The fields of JSON keys and values that comparisons of records leave out. `@key` and `@value` stand for a whole
+    /// key or value.
+    pub ignore: Vec<String>,
     /// Clients whose ids have one of these prefixes get no faults.
     pub spare: Vec<String>,
     /// Run only this schedule.
     pub only: Option<Schedule>,
     /// Run only part I of N of the schedules.
     pub shard: Option<(u32, u32)>,
-}
-
-/// How the committed records of a topic compare with those of the run without faults, in any order.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
-pub enum Expectation {
-    /// Each key and value occurs equally often.
-    ExactlyOnce,
-    /// Each occurs at least as often.
-    AtLeastOnce,
-}
-
-impl FromStr for Expectation {
-    type Err = Error;
-
-    fn from_str(text: &str) -> Result<Expectation, Error> {
-        match text.to_ascii_lowercase().replace('_', "-").as_str() {
-            "exactly-once" => Ok(Expectation::ExactlyOnce),
-            "at-least-once" => Ok(Expectation::AtLeastOnce),
-            _ => Err(Error::Invalid(format!("a topic is exactly-once or at-least-once, not {}", quote(text)))),
-        }
-    }
-}
-
-impl Expectation {
-    /// Describes the first difference between the two contents that this expectation does not allow.
-    fn difference(self, topic: &str, clean: &Contents, found: &Contents) -> Option<String> {
-        clean.keys().chain(found.keys()).find_map(|record| {
-            let [expected, count] = [clean, found].map(|contents| contents.get(record).copied().unwrap_or(0));
-            let shown = |text: &Option<String>| text.as_deref().map_or("null".to_owned(), quote);
-            let is_wrong = count < expected || (count > expected && self == Expectation::ExactlyOnce);
-            is_wrong.then(|| {
-                let (key, value) = (shown(&record.0), shown(&record.1));
-                format!(
-                    "the record with key {key} and value {value} is in {topic} {}, and {} without faults",
-                    counted(count, "time"),
-                    counted(expected, "time")
-                )
-            })
-        })
-    }
+    /// Begin with the run without faults even for `only`.
+    pub(crate) always_runs_clean: bool,
+    /// The time without progress that makes a stall, instead of one that is derived from the run without faults.
+    pub(crate) stall: Option<Duration>,
 }
 
 /// One run of the test.
@@ -84,13 +54,23 @@ impl Expectation {
 pub struct Trial {
     pub(super) schedule: Schedule,
     pub(super) options: Arc<Options>,
+    /// The pace of the run without faults, and the topics that it used.
+    pub(super) pace: Option<Pace>,
+    pub(super) topics: Vec<String>,
     purpose: Purpose,
+    /// Whether it has failed before its fault, and runs again.
+    is_retry: bool,
 }
 
 impl Trial {
     /// Its faults.
     pub fn schedule(&self) -> &Schedule {
         &self.schedule
+    }
+
+    /// Whether the run decides if a stall is real, so that it should wait longer than others.
+    pub(crate) fn is_patient(&self) -> bool {
+        matches!(self.purpose, Purpose::Repeat { is_patient: true })
     }
 }
 
@@ -102,8 +82,10 @@ enum Purpose {
     Control,
     /// The first run of a schedule.
     Try,
-    /// The schedule has failed once, and had these outcomes since.
-    Repeat(Vec<Option<Failure>>),
+    /// The schedule has failed before.
+    Repeat { is_patient: bool },
+    /// A kill before the first commit, whose outcome the diagnosis of this other schedule needs.
+    Redelivery(Schedule),
 }
 
 /// What to do now.
@@ -125,31 +107,44 @@ pub struct Planner {
     running: usize,
     /// No other run may start until the current one has ended.
     is_alone: bool,
-    baseline: BTreeMap<String, Contents>,
+    /// The run without faults.
+    clean: Option<Observed>,
+    /// Whether the test survives a kill before the first commit, once that has been tried.
+    survives_redelivery: Option<bool>,
+    /// The schedules that have failed, and wait for their repeats.
+    suspects: BTreeMap<Schedule, Suspect>,
     /// Faults that have failed at some request of a series.
     failed: BTreeSet<(Series, SweepFault)>,
+    /// The number of runs that have failed before any fault.
+    flakes: usize,
     report: Report,
 }
 
 impl Planner {
     /// A sweep that begins with the run without faults. With `only`, that run is skipped unless `expect` needs it.
     pub fn new(options: Options) -> Planner {
-        let (queue, baseline, failed, report) = Default::default();
+        let (queue, clean, survives_redelivery, suspects, failed, report) = Default::default();
+        let (options, running, is_alone, flakes) = (Arc::new(options), 0, false, 0);
         let mut planner =
-            Planner { options: Arc::new(options), queue, running: 0, is_alone: false, baseline, failed, report };
-        match planner.options.only.clone().filter(|_| planner.options.expect.is_empty()) {
+            Planner { options, queue, running, is_alone, clean, survives_redelivery, suspects, failed, flakes, report };
+        let Options { only, expect, always_runs_clean, .. } = &*planner.options;
+        match only.clone().filter(|_| expect.is_empty() && !always_runs_clean) {
             Some(schedule) => planner.plan(schedule),
             None => planner.run_next(Schedule::default(), Purpose::Baseline),
         }
         planner
     }
 
+    fn trial(&self, schedule: Schedule, purpose: Purpose) -> Trial {
+        Trial { schedule, options: self.options.clone(), pace: None, topics: Vec::new(), purpose, is_retry: false }
+    }
+
     fn plan(&mut self, schedule: Schedule) {
-        self.queue.push_back(Trial { schedule, options: self.options.clone(), purpose: Purpose::Try });
+        self.queue.push_back(self.trial(schedule, Purpose::Try));
     }
 
     fn run_next(&mut self, schedule: Schedule, purpose: Purpose) {
-        self.queue.push_front(Trial { schedule, options: self.options.clone(), purpose });
+        self.queue.push_front(self.trial(schedule, purpose));
     }
 
     /// The number of runs that have ended, and of those that are known to follow.
@@ -162,114 +157,38 @@ impl Planner {
     pub fn next_trial(&mut self) -> Next {
         while let Some(trial) = self.queue.pop_front().filter(|_| self.report.unusable.is_none()) {
             let is_first_try = matches!(trial.purpose, Purpose::Try);
+            let runs_alone = !is_first_try || trial.is_retry;
             let has_failed =
                 |(point, fault): &(Point, SweepFault)| self.failed.contains(&(point.series.clone(), *fault));
             if is_first_try && trial.schedule.0.iter().any(has_failed) {
                 self.report.tried.push(Tried::new(trial.schedule, ScheduleResult::Skipped, Duration::ZERO));
-            } else if self.running > 0 && (!is_first_try || self.is_alone) {
+            } else if self.running > 0 && (runs_alone || self.is_alone) {
                 self.queue.push_front(trial);
                 return Next::Wait;
             } else {
-                (self.running, self.is_alone) = (self.running + 1, !is_first_try);
-                return Next::Run(trial);
+                (self.running, self.is_alone) = (self.running + 1, runs_alone);
+                let pace = self.clean.as_ref().map(|clean| clean.pace.clone());
+                let topics = self.clean.iter().flat_map(|clean| clean.logs.keys().cloned()).collect();
+                return Next::Run(Trial { pace, topics, ..trial });
             }
         }
         if self.running > 0 { Next::Wait } else { Next::Done }
     }
 
-    /// Takes the outcome of a run: why the test failed, if it did, its output, and how long it took.
-    pub fn record(
-        &mut self,
-        trial: Trial,
-        failure: Option<String>,
-        output: String,
-        took: Duration,
-        observed: Observed,
-    ) {
-        let Trial { schedule, purpose, .. } = trial;
-        (self.running, self.report.runs) = (self.running.saturating_sub(1), self.report.runs + 1);
-        let differs = |(topic, expectation): &(String, Expectation)| {
-            expectation.difference(topic, self.baseline.get(topic)?, observed.contents.get(topic)?)
-        };
-        let why = failure.or(observed.violation.clone()).or_else(|| self.options.expect.iter().find_map(differs));
-        let is_reached = observed.applied == schedule.0.len();
-        let failure = why.map(|why| Failure {
-            cause: Cause::of(&schedule, &observed.findings, observed.has_transactions),
-            schedule: schedule.clone(),
-            why,
-            output,
-            findings: observed.findings.clone(),
-            timeline: observed.timeline.clone(),
-            is_steady: true,
-            also: Vec::new(),
-        });
-        if let Some(failure) = failure.as_ref().filter(|_| observed.applied == 0) {
-            let is_first = matches!(purpose, Purpose::Baseline) || self.report.runs == 1;
-            let what = if is_first {
-                "the test fails without faults"
-            } else {
-                "the test is flaky: it passed without faults, and then failed without them"
-            };
-            self.report.unusable.get_or_insert((format!("{what} ({})", failure.why), failure.output.clone()));
-            return;
-        }
-        let verdict = match (purpose, failure) {
-            (Purpose::Baseline, _) => return self.begin(observed),
-            (Purpose::Control, _) => return,
-            (Purpose::Try, _) if !is_reached => ScheduleResult::NotReached,
-            (Purpose::Try, None) => {
-                self.plan_pairs(&schedule, &observed.series);
-                self.report.note_findings(&schedule, observed.findings);
-                ScheduleResult::Passed
-            }
-            (Purpose::Try, Some(failure)) if self.options.only.is_some() || self.is_known(failure.cause) => {
-                self.fail(failure)
-            }
-            (Purpose::Try, Some(_)) => return self.run_next(schedule, Purpose::Repeat(Vec::new())),
-            (Purpose::Repeat(mut outcomes), failure) => {
-                outcomes.push(failure.filter(|_| is_reached));
-                if outcomes.len() < REPEATS {
-                    return self.run_next(schedule, Purpose::Repeat(outcomes));
-                }
-                let is_steady = outcomes.iter().all(Option::is_some);
-                outcomes.into_iter().flatten().next().map_or(ScheduleResult::FailedOnce, |failure| {
-                    self.run_next(Schedule::default(), Purpose::Control);
-                    self.fail(Failure { is_steady, ..failure })
-                })
-            }
-        };
-        self.report.tried.push(Tried::new(schedule, verdict, took));
-    }
-
-    /// Whether the report already has a failure with this cause whose schedule failed in every run.
-    fn is_known(&self, cause: Cause) -> bool {
-        self.report.failures.iter().any(|known| known.cause == cause && known.is_steady)
-    }
-
-    fn fail(&mut self, mut failure: Failure) -> ScheduleResult {
-        if let [(point, fault)] = &failure.schedule.0[..]
-            && failure.is_steady
-        {
-            self.failed.insert((point.series.clone(), *fault));
-        }
-        match self.report.failures.iter_mut().find(|known| known.cause == failure.cause) {
-            Some(known) if failure.is_steady && !known.is_steady => {
-                failure.also = std::mem::take(&mut known.also);
-                failure.also.push(known.schedule.clone());
-                *known = failure;
-            }
-            Some(known) => known.also.push(failure.schedule),
-            None => self.report.failures.push(failure),
-        }
-        ScheduleResult::Failed
+    /// Ends the sweep, because no further run is possible. The failures so far stay in the report.
+    pub(crate) fn abandon(&mut self, why: String) {
+        self.report.unusable.get_or_insert((why, String::new()));
     }
 
     /// Plans the single faults, from the run without any.
     fn begin(&mut self, observed: Observed) {
-        let empty =
-            self.options.expect.iter().find(|(topic, _)| observed.contents.get(topic).is_none_or(Contents::is_empty));
+        let empty = self.options.expect.iter().find(|(topic, _)| observed.logs.get(topic).is_none_or(Vec::is_empty));
         let unusable = match empty {
-            _ if !observed.has_clients => Some("the test never talks to the broker".to_owned()),
+            // The one schedule will not be reached, and the report says so.
+            _ if self.options.only.is_some() && self.options.expect.is_empty() => None,
+            _ if !observed.has_clients && observed.series.is_empty() => {
+                Some("the test never talks to the broker".to_owned())
+            }
             _ if observed.series.is_empty() => {
                 Some("no client writes, reads or commits anything, so no fault can be injected".to_owned())
             }
@@ -280,15 +199,21 @@ impl Planner {
         };
         (self.report.unusable, self.report.has_no_points) =
             (unusable.map(|why| (why, String::new())), observed.series.is_empty());
-        self.baseline = observed.contents;
+        let mut all: Vec<_> = observed.series.iter().flat_map(|seen| self.faults_of(seen)).collect();
+        self.report.points = observed.series.iter().map(|seen| seen.count).sum();
+        let circumstances = observed.circumstances;
+        self.clean = Some(observed);
         if let Some(schedule) = self.options.only.clone() {
             return self.plan(schedule);
         }
-        let mut all: Vec<_> = observed.series.iter().flat_map(|seen| self.faults_of(seen)).collect();
         // Try faults at fetches last. Their effect depends on the client's timing, so other schedules reproduce a
         // failure more reliably.
-        all.sort_by_key(|(point, fault)| (point.series.api() == ApiKey::Fetch, point.count > 1, *fault));
-        self.report.points = observed.series.iter().map(|seen| seen.count).sum();
+        all.sort_by_key(|(point, fault)| (point.series.api() == Some(ApiKey::Fetch), point.count > 1, *fault));
+        let planned: BTreeSet<_> = all.iter().map(|(_, fault)| *fault).collect();
+        for (fault, _) in SweepFault::ALL.into_iter().filter(|(fault, _)| !planned.contains(fault)) {
+            let why = fault.obstacle(circumstances).unwrap_or("the run without faults has no point for it");
+            self.report.not_tried.push((fault.name(), why));
+        }
         for schedule in all.into_iter().map(|scheduled| Schedule(vec![scheduled])) {
             let hash =
                 schedule.to_string().bytes().fold(0_u32, |hash, byte| hash.wrapping_mul(31).wrapping_add(byte.into()));
@@ -296,6 +221,9 @@ impl Planner {
                 self.plan(schedule);
             }
         }
+        // A shard need not kill the application if all kills fall to other shards.
+        let has_kills = self.queue.iter().flat_map(|trial| &trial.schedule.0).any(|(_, fault)| fault.kills());
+        self.report.lacks_a_kill = circumstances.can_kill && (has_kills || !planned.iter().any(|fault| fault.kills()));
         // Check that the topics' contents repeat without faults. Otherwise a difference would be blamed on a fault.
         if !self.options.expect.is_empty() {
             self.run_next(Schedule::default(), Purpose::Control);
@@ -306,8 +234,9 @@ impl Planner {
     /// get only the faults that depend on progress.
     fn faults_of(&self, seen: &SeriesCount) -> Vec<(Point, SweepFault)> {
         let (last, all) = (seen.count, self.options.all_points);
-        let counts: BTreeSet<u64> =
-            if all { (1..=last).collect() } else { [1, last.min(2), last.div_ceil(2), last].into() };
+        let is_unnamed = seen.series.step == Step::Request && seen.series.subject.is_empty();
+        let first = if all { last } else { last.min(if is_unnamed { UNNAMED } else { 2 }) };
+        let counts: BTreeSet<u64> = (1..=first).chain([last.div_ceil(2), last]).collect();
         let at = |count| {
             let faults = seen.faults.iter().filter(move |fault| all || count == 1 || fault.depends_on_progress());
             faults.map(move |fault| (Point { series: seen.series.clone(), count }, *fault))
@@ -328,15 +257,26 @@ impl Planner {
         }
     }
 
-    /// The result so far.
+    /// The result so far. It includes the failures that still wait for their repeats.
     pub fn report(&self) -> Report {
-        let is_reached = |tried: &Tried| tried.verdict != ScheduleResult::NotReached;
-        let has_tried =
-            self.report.tried.iter().any(is_reached) || (self.report.tried.is_empty() && self.options.shard.is_some());
-        let is_complete = self.queue.is_empty() && self.running == 0 && self.report.unusable.is_none() && has_tried;
-        Report { is_complete, ..self.report.clone() }
+        let mut report = self.report.clone();
+        for (schedule, suspect) in &self.suspects {
+            report.tried.push(Tried::new(schedule.clone(), ScheduleResult::Failed, suspect.took()));
+            report.add(self.awaiting_repeats(schedule, suspect));
+        }
+        report.failures.sort_by_key(|failure| (failure.kind, !failure.is_steady));
+        let has_ended = self.queue.is_empty() && self.running == 0 && report.unusable.is_none();
+        let is_reached = |tried: &&Tried| tried.verdict != ScheduleResult::NotReached;
+        for (fault, name) in SweepFault::ALL.into_iter().filter(|_| has_ended && self.options.only.is_none()) {
+            let mut with_it = report.tried.iter().filter(|tried| tried.schedule.has(fault)).peekable();
+            if with_it.peek().is_some() && !with_it.any(|tried| is_reached(&tried)) {
+                report.not_tried.push((name, "none of its points was reached"));
+            }
+        }
+        let has_tried = report.tried.iter().any(|tried| is_reached(&tried))
+            || (report.tried.is_empty() && self.options.shard.is_some());
+        report.lacks_a_kill &= has_ended;
+        report.is_complete = has_ended && has_tried && !report.lacks_a_kill;
+        report
     }
 }
-
-#[cfg(test)]
-mod tests;

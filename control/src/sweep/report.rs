@@ -5,19 +5,25 @@ use std::time::Duration;
 
 use serde_json::{Value, json};
 
-use super::cause::Cause;
+use super::cause::{Cause, FailureKind};
+use super::progress::Wait;
 use super::schedule::Schedule;
 use crate::application::Finding;
 
 /// Lines that are shown of a test's output, and of a time line.
 const LINES: usize = 30;
+/// The number of waits that a report keeps, and the shortest that its text mentions.
+const WAITS: usize = 5;
+const LONG_WAIT: Duration = Duration::from_secs(3);
 
 /// The result of a sweep.
 #[derive(Clone, Default, Debug)]
 #[non_exhaustive]
 pub struct Report {
-    /// One failure for each cause, with its shortest schedule.
+    /// One failure for each cause, with its shortest schedule. The worst comes first.
     pub failures: Vec<Failure>,
+    /// The failures that did not come again, including those that came before their faults.
+    pub failed_once: Vec<Failure>,
     /// Each schedule with faults, in the order of their outcomes.
     pub tried: Vec<Tried>,
     /// What the wire showed in runs that passed: the first finding of each kind.
@@ -26,21 +32,32 @@ pub struct Report {
     pub runs: u64,
     /// The number of requests in the run without faults at which a fault can be injected.
     pub points: u64,
-    /// Whether every schedule has run, and the faults of at least one were injected.
+    /// Whether every schedule has run, the faults of at least one were injected, and an application that the sweep runs
+    /// was killed.
     pub is_complete: bool,
     /// Why the test cannot be swept, and its output.
     pub unusable: Option<(String, String)>,
     pub(super) has_no_points: bool,
+    /// Whether the sweep runs the application, and has never killed it.
+    pub(super) lacks_a_kill: bool,
+    /// The names of the faults that were never injected, each with the reason.
+    pub(super) not_tried: Vec<(&'static str, &'static str)>,
+    /// The longest times without progress, the longest first.
+    waits: Vec<(Schedule, Wait)>,
 }
 
 /// A schedule with which the test fails.
-#[derive(Clone, Debug)]
+#[derive(Clone, Default, Debug)]
 #[non_exhaustive]
 pub struct Failure {
     /// The faults.
     pub schedule: Schedule,
     /// How the test failed.
     pub why: String,
+    /// What went wrong, according to the wire.
+    pub kind: FailureKind,
+    /// Sentences on what the wire showed: first what went wrong, then why.
+    pub evidence: Vec<String>,
     /// Its likely cause.
     pub cause: Cause,
     /// The output of the test and the application.
@@ -53,6 +70,21 @@ pub struct Failure {
     pub is_steady: bool,
     /// Further schedules that failed, most likely for the same cause.
     pub also: Vec<Schedule>,
+    pub(super) repeats: Repeats,
+}
+
+/// What became of the repeats of a failure.
+#[derive(Clone, Copy, PartialEq, Eq, Default, Debug)]
+pub(super) enum Repeats {
+    /// All failed, or none were needed.
+    #[default]
+    Failed,
+    Mixed,
+    Passed,
+    /// The sweep ended first.
+    NotRun,
+    /// The failure came before its fault.
+    BeforeFault,
 }
 
 /// A schedule that has run or was skipped, with its result.
@@ -115,13 +147,34 @@ fn indented<'a>(lines: impl DoubleEndedIterator<Item = &'a str>) -> String {
 }
 
 impl Failure {
-    /// The failure as text: what happened and the usual remedy, then the details. `again` is the command that repeats
+    /// Whether both would be reported as one. Without a known cause, they must also have the same last fault.
+    pub(super) fn is_like(&self, other: &Failure) -> bool {
+        let fault = |failure: &Failure| failure.schedule.0.last().map(|(_, fault)| *fault);
+        (self.kind, self.cause) == (other.kind, other.cause)
+            && (self.cause != Cause::default() || fault(self) == fault(other))
+    }
+
+    /// The failure as text: what went wrong, why, and the remedy; then the details. `again` is the command that repeats
     /// it.
     pub fn text(&self, again: &str) -> String {
-        let mut text = format!("FAILED when {}:\n{}", self.schedule.words(), indented(self.why.lines()));
-        let _ = writeln!(text, "  usual remedy: {}\n    {}", self.cause.remedy, self.cause.recipe);
-        let _ =
-            writeln!(text, "  to repeat{}: {again}", if self.is_steady { "" } else { " (it does not fail each time)" });
+        let (words, why) = (self.schedule.words(), indented(self.why.lines()));
+        let mut text = match self.repeats {
+            Repeats::BeforeFault => format!("warning: the test failed once before any fault, and ran again:\n{why}"),
+            Repeats::Passed => format!("warning: the test failed once, but not again, when {words}:\n{why}"),
+            _ => format!("FAILED when {words}:\n{why}"),
+        };
+        if self.repeats != Repeats::BeforeFault {
+            let _ = write!(text, "  {}:\n{}", self.kind.words(), indented(self.evidence.iter().map(String::as_str)));
+            if !self.cause.remedy.is_empty() {
+                let _ = writeln!(text, "  usual remedy: {}\n    {}", self.cause.remedy, self.cause.recipe);
+            }
+            let doubt = match self.repeats {
+                Repeats::Mixed | Repeats::Passed => " (it does not fail each time)",
+                Repeats::NotRun => " (the sweep ended before it could repeat it)",
+                _ => "",
+            };
+            let _ = writeln!(text, "  to repeat{doubt}: {again}");
+        }
         if !self.also.is_empty() {
             let _ = writeln!(
                 text,
@@ -152,6 +205,26 @@ impl Report {
         self.tried.iter().filter(|tried| tried.verdict == verdict).count()
     }
 
+    /// Adds a failure, or its schedule to a failure that is like it. One that fails each time is the better example.
+    pub(super) fn add(&mut self, mut failure: Failure) {
+        match self.failures.iter_mut().find(|known| known.is_like(&failure)) {
+            Some(known) if failure.is_steady && !known.is_steady => {
+                failure.also = std::mem::take(&mut known.also);
+                failure.also.push(known.schedule.clone());
+                *known = failure;
+            }
+            Some(known) => known.also.push(failure.schedule),
+            None => self.failures.push(failure),
+        }
+    }
+
+    pub(super) fn note_wait(&mut self, schedule: &Schedule, wait: &Wait) {
+        self.waits.push((schedule.clone(), wait.clone()));
+        self.waits.sort_by_key(|(_, wait)| std::cmp::Reverse(wait.time));
+        let mut seen = std::collections::BTreeSet::new();
+        self.waits.retain(|(schedule, _)| seen.len() < WAITS && seen.insert(schedule.clone()));
+    }
+
     pub(super) fn note_findings(&mut self, schedule: &Schedule, findings: Vec<Finding>) {
         for finding in findings {
             if self.noticed.iter().all(|(_, known)| known.kind != finding.kind) {
@@ -165,12 +238,50 @@ impl Report {
         format!("{} {}", self.result(), self.counts(took))
     }
 
-    fn result(&self) -> String {
-        match self.failures.len() {
-            0 if self.is_complete => "The test survived each fault that was injected.".to_owned(),
-            0 => "INCOMPLETE: not every schedule has run and injected its faults.".to_owned(),
-            causes => format!("The test fails for {}.", counted(causes, "cause")),
+    /// The reason, if the sweep is usable but not complete.
+    #[doc(hidden)]
+    pub fn why_incomplete(&self) -> &'static str {
+        if self.lacks_a_kill {
+            "the application of --app was never killed"
+        } else {
+            "not every schedule has run and injected its faults"
         }
+    }
+
+    fn result(&self) -> String {
+        let Some(worst) = self.failures.first() else {
+            return match self.count(ScheduleResult::FailedOnce) {
+                _ if !self.is_complete => format!("INCOMPLETE: {}.", self.why_incomplete()),
+                0 => "The test survived each fault that was injected.".to_owned(),
+                once => format!("No failure could be repeated, but {} failed once.", counted(once, "schedule")),
+            };
+        };
+        let what = match worst.kind {
+            FailureKind::Lost => "loses records or writes",
+            FailureKind::Stalled => "stalls",
+            FailureKind::Reordered => "reorders records",
+            FailureKind::Repeated => "repeats work",
+            FailureKind::Unknown => return format!("The test fails for {}.", counted(self.failures.len(), "cause")),
+        };
+        format!("The test fails for {}. The application {what}.", counted(self.failures.len(), "cause"))
+    }
+
+    /// What the sweep has not shown, and where it waited longest: a line for each.
+    #[doc(hidden)]
+    pub fn limits(&self) -> Vec<String> {
+        let mut reasons: Vec<(&str, Vec<&str>)> = Vec::new();
+        for (fault, why) in &self.not_tried {
+            match reasons.iter_mut().find(|(known, _)| known == why) {
+                Some((_, faults)) => faults.push(fault),
+                None => reasons.push((why, vec![fault])),
+            }
+        }
+        let not_tried = reasons.iter().map(|(why, faults)| format!("not tried: {} ({why})", faults.join(", ")));
+        let wait = self.waits.first().filter(|(_, wait)| wait.time >= LONG_WAIT).map(|(schedule, wait)| {
+            let with = if schedule.is_clean() { "without faults".to_owned() } else { format!("with {schedule}") };
+            format!("longest wait: {:.1} s {with}, from {} to {}", wait.time.as_secs_f64(), wait.after, wait.until)
+        });
+        not_tried.chain(wait).collect()
     }
 
     fn counts(&self, took: Duration) -> String {
@@ -187,28 +298,33 @@ impl Report {
     /// The report for people: the result, the failures, warnings, and last the counts. `again` gives the command that
     /// repeats a schedule.
     pub fn text(&self, took: Duration, again: &dyn Fn(&Schedule) -> String) -> String {
+        let shown = |failure: &Failure| failure.text(&again(&failure.schedule)) + "\n";
+        let failures: String = self.failures.iter().map(shown).collect();
         if let Some((why, output)) = &self.unusable {
-            return format!("{}{}", indented(why.lines()).trim_start(), indented(output.trim_end().lines()));
+            let seen = if failures.is_empty() { "" } else { "\nBefore that, the sweep saw these failures.\n\n" };
+            let (why, output) = (indented(why.lines()), indented(output.trim_end().lines()));
+            return format!("{}{output}{seen}{failures}", why.trim_start());
         }
-        // Failures that occur in every run are more certain, so they come first.
-        let mut failures = Vec::from_iter(&self.failures);
-        failures.sort_by_key(|failure| !failure.is_steady);
-        let mut text = self.result() + "\n\n";
-        text.extend(failures.iter().map(|failure| failure.text(&again(&failure.schedule)) + "\n"));
-        for tried in self.tried.iter().filter(|tried| tried.verdict == ScheduleResult::FailedOnce) {
-            let _ = writeln!(text, "warning: the test failed once, but not again, with {}", tried.schedule);
-        }
+        let mut text = format!("{}\n\n{failures}", self.result());
+        text.extend(self.failed_once.iter().map(shown));
         for (schedule, finding) in &self.noticed {
             let _ = writeln!(text, "note: the test passed with {schedule}, but: {}", finding.why);
         }
+        text.extend(self.limits().into_iter().map(|line| line + "\n"));
         text + &self.counts(took) + "\n"
     }
 
     /// The report for programs.
     pub fn json(&self, took: Duration, again: &dyn Fn(&Schedule) -> String) -> Value {
         let failure = |failure: &Failure| {
+            let when = if failure.repeats == Repeats::BeforeFault {
+                "before any fault".into()
+            } else {
+                failure.schedule.words()
+            };
             json!({
-                "schedule": failure.schedule.to_string(), "why": format!("{}: {}", failure.schedule.words(), failure.why),
+                "schedule": failure.schedule.to_string(), "why": format!("{when}: {}", failure.why),
+                "kind": failure.kind.words(), "evidence": failure.evidence,
                 "cause": failure.cause.id, "remedy": failure.cause.remedy, "recipe": failure.cause.recipe,
                 "again": again(&failure.schedule), "steady": failure.is_steady, "output": failure.output,
                 "application": failure.findings, "timeline": failure.timeline,
@@ -219,10 +335,14 @@ impl Report {
             let result = tried.verdict.words().replace(' ', "-");
             json!({"schedule": tried.schedule.to_string(), "result": result, "seconds": tried.took.as_secs_f64()})
         };
+        let wait = |(schedule, Wait { time, after, until }): &(Schedule, Wait)| json!({"seconds": time.as_secs_f64(), "schedule": schedule.to_string(), "after": after, "until": until});
         json!({
             "command": "sweep", "ok": self.is_ok(), "complete": self.is_complete, "runs": self.runs, "points": self.points,
             "not_reached": self.count(ScheduleResult::NotReached), "skipped": self.count(ScheduleResult::Skipped), "seconds": took.as_secs_f64(),
             "failures": Vec::from_iter(self.failures.iter().map(failure)),
+            "failed_once": Vec::from_iter(self.failed_once.iter().map(failure)),
+            "not_tried": Vec::from_iter(self.not_tried.iter().map(|(fault, why)| json!({"fault": fault, "why": why}))),
+            "waits": Vec::from_iter(self.waits.iter().map(wait)), "never_killed": self.lacks_a_kill,
             "schedules": Vec::from_iter(self.tried.iter().map(tried)),
             "error": self.unusable.as_ref().map(|(why, _)| why), "no_points": self.has_no_points,
         })

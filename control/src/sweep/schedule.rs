@@ -2,6 +2,7 @@
 
 use std::fmt::{self, Write as _};
 use std::str::FromStr;
+use std::sync::LazyLock;
 
 use bellwether_wire::ApiKey;
 
@@ -10,11 +11,26 @@ use crate::error::Error;
 use crate::names::{api_name, parse_api};
 use crate::spelling::{quote, unknown};
 
-/// The requests of one client and API for one topic, group or transactional id.
+/// The end of kafka-go's default client id, `PROGRAM@HOST (github.com/segmentio/kafka-go)`.
+const KAFKA_GO: &str = " (github.com/segmentio/kafka-go)";
+
+/// What happens at a point.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
+pub(super) enum Step {
+    /// A request to Kafka, with this API key.
+    Kafka(i16),
+    /// A request to another service.
+    Request,
+    /// A point that the application declares.
+    Declared,
+}
+
+/// Similar points, such as the requests of one client and API for one topic, group or transactional id.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub(super) struct Series {
+    /// The client id, or the name of the service.
     pub client: String,
-    api: i16,
+    pub step: Step,
     /// Empty if the request names none.
     pub subject: String,
 }
@@ -40,12 +56,59 @@ pub struct Schedule(pub(super) Vec<(Point, SweepFault)>);
 
 impl Series {
     pub fn new(client: &str, api: ApiKey, subject: &str) -> Series {
-        Series { client: stable_name(client, true), api: api as i16, subject: stable_name(subject, false) }
+        static HOST: LazyLock<String> = LazyLock::new(bellwether_env::process::host_name);
+        let is_topic = matches!(api, ApiKey::Produce | ApiKey::Fetch);
+        let subject = stable_name(&if is_topic { subject.to_owned() } else { without_host(subject, &HOST) }, false);
+        Series { client: stable_name(&without_host(client, &HOST), true), step: Step::Kafka(api as i16), subject }
     }
 
-    pub fn api(&self) -> ApiKey {
-        ApiKey::try_from(self.api).unwrap_or(ApiKey::Produce)
+    pub fn of_service(name: &str, label: &str) -> Series {
+        Series { client: name.to_owned(), step: Step::Request, subject: stable_name(label, false) }
     }
+
+    pub fn declared(name: &str) -> Series {
+        Series { client: "app".to_owned(), step: Step::Declared, subject: stable_name(name, false) }
+    }
+
+    pub fn api(&self) -> Option<ApiKey> {
+        if let Step::Kafka(key) = self.step { ApiKey::try_from(key).ok() } else { None }
+    }
+
+    /// What each of its points is, as a noun without an article.
+    pub fn words(&self) -> String {
+        let (client, subject) = (self.client.escape_debug(), self.subject.escape_debug());
+        let Some(api) = self.api() else {
+            return match self.step {
+                Step::Declared => format!("arrival at the point '{subject}'"),
+                _ if self.subject.is_empty() => format!("unnamed request to {client}"),
+                _ => format!("request {subject} to {client}"),
+            };
+        };
+        let about = match api {
+            _ if self.subject.is_empty() => String::new(),
+            ApiKey::Produce => format!(" to {subject}"),
+            ApiKey::Fetch => format!(" from {subject}"),
+            ApiKey::InitProducerId | ApiKey::AddPartitionsToTxn | ApiKey::EndTxn => format!(" of producer {subject}"),
+            _ => format!(" of group {subject}"),
+        };
+        let client = if self.client.is_empty() { "no client id".to_owned() } else { format!("client {client}") };
+        format!("{}{about} ({client})", api_name(api))
+    }
+}
+
+/// A name with `N` in place of this machine's name, with or without its domain. kafka-go's client id is recognised on
+/// any machine.
+fn without_host(name: &str, host: &str) -> String {
+    if let Some((program, _)) = name.strip_suffix(KAFKA_GO).and_then(|start| start.rsplit_once('@')) {
+        return format!("{program}@N");
+    }
+    let is_edge = |c: Option<char>| c.is_none_or(|c| !c.is_ascii_alphanumeric());
+    let found = [host, host.split('.').next().unwrap_or(host)].into_iter().filter(|host| !host.is_empty());
+    let mut around = found.flat_map(|host| name.match_indices(host)).filter_map(|(at, host)| {
+        let (before, after) = (name.get(..at)?, name.get(at + host.len()..)?);
+        (is_edge(before.chars().next_back()) && is_edge(after.chars().next())).then(|| format!("{before}N{after}"))
+    });
+    around.next().unwrap_or_else(|| name.to_owned())
 }
 
 /// A name without the parts that may differ from run to run: each UUID or long number becomes `N`. Clients also number
@@ -83,29 +146,21 @@ fn ordinal(count: u64) -> String {
     format!("{count}{ending}")
 }
 
-impl Point {
-    fn words(&self) -> String {
-        let (api, subject) = (self.series.api(), self.series.subject.escape_debug());
-        let about = match api {
-            _ if self.series.subject.is_empty() => String::new(),
-            ApiKey::Produce => format!(" to {subject}"),
-            ApiKey::Fetch => format!(" from {subject}"),
-            ApiKey::InitProducerId | ApiKey::AddPartitionsToTxn | ApiKey::EndTxn => format!(" of producer {subject}"),
-            _ => format!(" of group {subject}"),
-        };
-        format!("the {} {}{about} (client {})", ordinal(self.count), api_name(api), self.series.client.escape_debug())
-    }
-}
-
 impl Schedule {
     /// Whether it has no faults.
     pub fn is_clean(&self) -> bool {
         self.0.is_empty()
     }
 
+    pub(super) fn has(&self, fault: SweepFault) -> bool {
+        self.0.iter().any(|(_, own)| *own == fault)
+    }
+
     /// What happens in it, as a sentence without its full stop.
     pub fn words(&self) -> String {
-        let each = self.0.iter().map(|(point, fault)| format!("{} {}", point.words(), fault.words(point.series.api())));
+        let each = self.0.iter().map(|(Point { series, count }, fault)| {
+            format!("the {} {} {}", ordinal(*count), series.words(), fault.words(series.api()))
+        });
         if self.is_clean() { "there were no faults".into() } else { each.collect::<Vec<_>>().join("; then ") }
     }
 }
@@ -113,7 +168,7 @@ impl Schedule {
 /// Writes a name so that a shell needs no quotes for it.
 fn escaped(name: &str) -> String {
     name.bytes().fold(String::new(), |mut text, byte| {
-        let is_plain = byte.is_ascii_alphanumeric() || b"._-".contains(&byte);
+        let is_plain = byte.is_ascii_alphanumeric() || b"._-@".contains(&byte);
         // A leading hyphen would look like an option.
         let is_plain = is_plain && !(text.is_empty() && byte == b'-');
         let _ = if is_plain { text.write_char(byte.into()) } else { write!(text, "%{byte:02X}") };
@@ -128,7 +183,9 @@ fn unescaped(text: &str) -> String {
 impl fmt::Display for Schedule {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         for (nth, (Point { series, count }, fault)) in self.0.iter().enumerate() {
-            let (client, api, subject) = (escaped(&series.client), api_name(series.api()), escaped(&series.subject));
+            let other = || if series.step == Step::Declared { "Point" } else { "Request" }.to_owned();
+            let api = series.api().map_or_else(other, api_name);
+            let (client, subject) = (escaped(&series.client), escaped(&series.subject));
             write!(f, "{}{client}:{api}:{subject}:{count}:{}", if nth > 0 { "+" } else { "" }, fault.name())?;
         }
         Ok(())
@@ -148,7 +205,13 @@ impl FromStr for Schedule {
             let fault = SweepFault::ALL.into_iter().find(|(_, own)| own.eq_ignore_ascii_case(name));
             let (fault, _) =
                 fault.ok_or_else(|| Error::Invalid(unknown("fault", name, SweepFault::ALL.map(|(_, name)| name))))?;
-            Ok((Point { series: Series::new(&unescaped(client), parse_api(api)?, &unescaped(subject)), count }, fault))
+            let (client, subject) = (unescaped(client), unescaped(subject));
+            let series = match api.to_ascii_lowercase().as_str() {
+                "request" => Series::of_service(&client, &subject),
+                "point" => Series::declared(&subject),
+                _ => Series::new(&client, parse_api(api)?, &subject),
+            };
+            Ok((Point { series, count }, fault))
         };
         text.trim().split('+').map(one).collect::<Result<_, _>>().map(Schedule)
     }
@@ -167,6 +230,22 @@ mod tests {
         );
         assert_eq!(stable_name("orders-2.v1", false), "orders-2.v1");
         assert_eq!(stable_name("test_1798374606906é", false), "test_Né");
+    }
+
+    #[test]
+    fn a_name_is_the_same_on_each_machine() {
+        assert_eq!(without_host("shop-ci.example.com-1", "ci.example.com"), "shop-N-1");
+        assert_eq!(without_host("shop-laptop-1", "laptop.local"), "shop-N-1");
+        assert_eq!(without_host("circus", "ci"), "circus");
+        let line = "shop%40ci-7%20%28github.com%2Fsegmentio%2Fkafka-go%29:Produce:t:1:refused";
+        assert_eq!(line.parse::<Schedule>().unwrap().to_string(), "shop@N:Produce:t:1:refused");
+    }
+
+    #[test]
+    fn points_outside_kafka_are_read_back() {
+        for line in ["db:Request:INSERT-charges:2:kill-after", "db:Request::7:pause", "app:Point:row%20stored:1:kill"] {
+            assert_eq!(line.parse::<Schedule>().unwrap().to_string(), line);
+        }
     }
 
     #[test]

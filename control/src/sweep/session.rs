@@ -24,6 +24,7 @@ struct Begin {
     all_points: bool,
     unclean: bool,
     expect: BTreeMap<String, String>,
+    ignore: Vec<String>,
     spare: Vec<String>,
     only: Option<String>,
     topics: Value,
@@ -70,9 +71,10 @@ impl Session {
             all_points: begin.all_points,
             unclean: begin.unclean,
             expect: expect.collect::<Result<_, Error>>()?,
+            ignore: begin.ignore,
             spare: begin.spare,
             only: only.map(|line| line.parse()).transpose()?,
-            shard: None,
+            ..Options::default()
         };
         let fields = RESET.check([("topics".to_owned(), begin.topics)].into_iter().collect())?;
         let topics = self.service.topics_after_reset(&fields)?;

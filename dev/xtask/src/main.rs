@@ -31,6 +31,9 @@ cargo xtask clients …    test all clients against the broker, and print a tabl
 cargo xtask recipes …    run the recipes of docs/recipes.md with real clients, and print a table; see `--help`
 cargo xtask applications …
                          sweep applications that have one bug each, and their fixed versions; see `--help`
+cargo xtask databases …  sweep the patterns of docs/databases.md on PostgreSQL and SQLite; see `--help`
+cargo xtask frameworks … sweep pipelines on ten frameworks, repeat their failures on Apache Kafka, and write
+                         docs/frameworks.md; see `--help`
 cargo xtask responses …  compare our broker's responses with Apache Kafka's; `--record` records Kafka's again; see
                          `--help`
 cargo xtask kafka-tests …
@@ -76,7 +79,7 @@ fn dispatch() -> Result<bool, String> {
         ["deep", wanted @ ..] => gate::deep(&root(), wanted),
         ["bench", args @ ..] => bench(args),
         ["clients", options @ ..] => clients(options),
-        [name @ ("recipes" | "applications"), options @ ..] => with_clients(name, options),
+        [name @ ("recipes" | "applications" | "databases" | "frameworks"), options @ ..] => with_clients(name, options),
         ["responses" | "answers", options @ ..] => responses(options),
         ["kafka-tests", options @ ..] => kafka_tests::kafka_tests(&root(), options),
         ["systems", options @ ..] => systems(options),
@@ -162,7 +165,7 @@ fn clients(options: &[&str]) -> Result<bool, String> {
     run_tool("bellwether-clients", built, options)
 }
 
-/// Builds the broker unless a binary is named, then runs the recipes or sweeps the applications. Exit code 1 means that one
+/// Builds the broker unless a binary is named, then runs `tests/NAME/run.py`. Exit code 1 means that a case
 /// failed, 2 that something is missing.
 fn with_clients(name: &str, options: &[&str]) -> Result<bool, String> {
     let builds = !options.iter().any(|option| option.starts_with("--binary") || ["--help", "-h"].contains(option));

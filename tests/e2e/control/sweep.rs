@@ -1,8 +1,11 @@
 //! `bellwether sweep`, with applications of tests/applications.
 
+mod outside;
+
 use std::path::Path;
 use std::process::Command;
 
+use bellwether_workload::ports::Ports;
 use serde_json::{Value, json};
 
 use super::TIMEOUT;
@@ -14,17 +17,30 @@ use crate::support::{BELLWETHER, spawn};
 
 /// The options are separated by spaces. The test is a shell command, in which `python` has confluent-kafka.
 fn sweep(options: &str, test: &str) -> Command {
+    sweep_with(options, &[], test)
+}
+
+/// `more` are further options, which may contain spaces.
+fn sweep_with(options: &str, more: &[&str], test: &str) -> Command {
     let folders =
         [Path::new(BELLWETHER).to_owned(), python()].map(|program| program.parent().unwrap().display().to_string());
     let mut command = Command::new(BELLWETHER);
-    command.args(["sweep", "--topic", "invoices"]).args(options.split_whitespace()).args(["--", "sh", "-c", test]);
+    command
+        .args(["sweep", "--topic", "invoices"])
+        .args(options.split_whitespace())
+        .args(more)
+        .args(["--", "sh", "-c", test]);
     command.env("PATH", format!("{}:{}", folders.join(":"), std::env::var("PATH").unwrap()));
     command.current_dir(Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/applications"));
     command
 }
 
 fn report(options: &str, test: &str) -> (i32, Value) {
-    let output = sweep(&format!("--format json {options}"), test).output().unwrap();
+    report_with(options, &[], test)
+}
+
+fn report_with(options: &str, more: &[&str], test: &str) -> (i32, Value) {
+    let output = sweep_with(&format!("--format json {options}"), more, test).output().unwrap();
     (output.status.code().unwrap(), serde_json::from_slice(&output.stdout).unwrap_or_else(|_| panic!("{output:?}")))
 }
 
@@ -67,6 +83,47 @@ fn a_point_that_never_comes_is_not_a_pass() {
     assert_eq!((code, &found["ok"], &found["not_reached"]), (3, &json!(false), &json!(1)), "{found}");
 }
 
+/// Writes two compressed records with a timestamp in their values.
+const WRITES_TIMES: &str = r#"cd python; python -B -c '
+import json, time
+from shop import new_producer, send
+producer = new_producer({"compression.type": "gzip"})
+for order in 1, 2:
+    send(producer, json.dumps({"order": order, "text": 500 * "a", "at": time.time()}))
+'"#;
+
+#[test]
+fn expected_records_may_be_compressed_and_have_fields_that_are_ignored() {
+    let options = "--expect invoices=exactly-once --only billing:Produce:invoices:1";
+    assert_eq!(report(&format!("{options}:error-before"), WRITES_TIMES).0, 1);
+    assert_eq!(report(&format!("--ignore at {options}:error-before"), WRITES_TIMES).0, 0);
+    let (_, found) = report(&format!("--ignore at {options}:refused"), WRITES_TIMES);
+    assert_eq!(
+        (&found["failures"][0]["kind"], &found["failures"][0]["cause"]),
+        (&json!("lost"), &json!("failed-write"))
+    );
+}
+
+#[test]
+fn the_listeners_that_are_given_are_used() {
+    let ports = Ports::reserve(3).unwrap();
+    let address = format!("127.0.0.1:{}", ports.numbers().start);
+    let options = format!("-c listeners=PLAINTEXT://{address} --only billing:Produce:invoices:1:leader-moves");
+    let (code, found) = report(&options, &format!("BELLWETHER_BOOTSTRAP={address} {WRITES}"));
+    assert_eq!(code, 0, "{found}");
+}
+
+#[test]
+fn a_failure_repeats_on_another_cluster() {
+    let kafka = cluster(1, LONG, "");
+    let options = format!("--bootstrap {} --expect invoices=exactly-once", kafka.bootstrap);
+    let delete =
+        "bellwether tool kafka-topics --bootstrap-server $BELLWETHER_BOOTSTRAP --delete --if-exists --topic invoices";
+    let more = ["--before-each", delete, "--only", "billing:Produce:invoices:1:lost-answer"];
+    let (code, found) = report_with(&options, &more, WRITES);
+    assert_eq!((code, &found["failures"][0]["cause"]), (1, &json!("retried-write")), "{found}");
+}
+
 #[test]
 fn a_test_that_cannot_be_swept_is_refused_with_the_reason() {
     for (options, test, words) in [
@@ -79,6 +136,11 @@ fn a_test_that_cannot_be_swept_is_refused_with_the_reason() {
         ("--timeout 200ms", "sleep 600", "did not end within 0.2 s"),
         ("--spare bill", WRITES, "no fault can be injected"),
         ("--expect other=at-least-once", WRITES, "is empty without faults"),
+        ("--app false", "sleep 600", "the application cannot start"),
+        ("--before-each false", "true", "--before-each ended with exit status: 1"),
+        ("--service db=127.0.0.1:1 --jobs 2", "true", "use --shard"),
+        ("--service db=postgres://localhost:5432", "true", "must be HOST:PORT"),
+        ("--bootstrap 127.0.0.1:1", "true", "--before-each"),
         ("--only a:Produce:t:1:refuse", "true", "refused"),
     ] {
         let output = sweep(options, test).output().unwrap();

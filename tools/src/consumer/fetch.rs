@@ -4,8 +4,8 @@ use std::time::Duration;
 
 use bellwether_client::{Aborted, Client};
 use bellwether_wire::BatchError;
-use bellwether_wire::batch::{self, Batch, HEADER_LEN, Record};
-use bellwether_wire::compression::{MAX_DECOMPRESSED, decompress};
+use bellwether_wire::batch::{self, Record};
+use bellwether_wire::compression::MAX_DECOMPRESSED;
 use bellwether_wire::messages::FetchRequest;
 use bellwether_wire::messages::fetch_request::{FetchPartition, FetchTopic};
 use bellwether_wire::messages::fetch_response::PartitionData;
@@ -50,7 +50,9 @@ impl Fetched {
         for batch in batch::split_fetched(&data.records.unwrap_or_default()).map_err(corrupt)? {
             let header = batch.header;
             if !aborted.contains(&batch) && !header.is_control() {
-                let all = plain(batch).and_then(|batch| batch::records(&batch)).map_err(corrupt)?;
+                let all = batch::decompressed(batch, MAX_DECOMPRESSED)
+                    .and_then(|batch| batch::records(&batch))
+                    .map_err(corrupt)?;
                 let has_append_time = header.is_log_append_time();
                 records.extend(
                     all.into_iter()
@@ -64,16 +66,6 @@ impl Fetched {
         }
         Ok(Fetched { partition, records, next })
     }
-}
-
-/// The batch without compression.
-fn plain(Batch { mut header, mut bytes }: Batch) -> Result<Batch, BatchError> {
-    let codec = header.compression();
-    if codec != 0 && header.record_count > 0 {
-        bytes = [&bytes[..HEADER_LEN], &decompress(codec, &bytes[HEADER_LEN..], MAX_DECOMPRESSED)?].concat().into();
-    }
-    header.attributes &= !i16::from(codec);
-    Ok(Batch { header, bytes })
 }
 
 /// What a broker has returned for a partition, and the offset that was asked for.

@@ -4,28 +4,50 @@ use bellwether_wire::ApiKey;
 
 use super::*;
 
-/// Sweeps a client with this many writes. `fails` gets each schedule's line, and how often it has run before.
-fn sweep(options: Options, writes: u64, fails: impl Fn(&str, usize) -> bool) -> Report {
+/// What a run of a client with this many writes shows.
+fn observed(trial: &Trial, writes: u64) -> Observed {
+    let faults = vec![SweepFault::LostResponse, SweepFault::Refused, SweepFault::LostRequest, SweepFault::ErrorBefore];
+    let before_fault = trial.schedule.0.first().map_or(0, |(point, _)| point.count);
+    let seen = SeriesCount {
+        count: writes,
+        before_fault,
+        ..SeriesCount::new(Series::new("shop", ApiKey::Produce, "t"), faults)
+    };
+    let applied = trial.schedule.0.iter().filter(|(point, _)| point.count <= writes).count();
+    Observed { has_clients: true, series: vec![seen], applied, ..Observed::default() }
+}
+
+/// `fails` gets each schedule's line, how often it has run before, and what the run shows. Stops after `runs` runs.
+fn sweep_with(
+    options: Options,
+    writes: u64,
+    runs: usize,
+    fails: impl Fn(&str, usize, &mut Observed) -> bool,
+) -> Report {
     let (mut planner, mut lines) = (Planner::new(options), Vec::new());
-    while let Next::Run(trial) = planner.next_trial() {
-        let (line, scheduled) = (trial.schedule.to_string(), &trial.schedule.0);
-        let faults =
-            vec![SweepFault::LostResponse, SweepFault::Refused, SweepFault::LostRequest, SweepFault::ErrorBefore];
-        let before_fault = scheduled.first().map_or(0, |(point, _)| point.count);
-        let series = vec![SeriesCount {
-            series: Series::new("shop", ApiKey::Produce, "t"),
-            count: writes,
-            before_fault,
-            faults,
-        }];
-        let applied = scheduled.iter().filter(|(point, _)| point.count <= writes).count();
-        let failure =
-            fails(&line, lines.iter().filter(|earlier| **earlier == line).count()).then(|| "exit 1".to_owned());
+    while lines.len() < runs
+        && let Next::Run(trial) = planner.next_trial()
+    {
+        let (line, mut observed) = (trial.schedule.to_string(), observed(&trial, writes));
+        let has_failed = fails(&line, lines.iter().filter(|earlier| **earlier == line).count(), &mut observed);
         lines.push(line);
-        let observed = Observed { has_clients: true, series, applied, ..Observed::default() };
-        planner.record(trial, failure, String::new(), Duration::ZERO, observed);
+        planner.record(
+            trial,
+            has_failed.then(|| "exit 1".to_owned()),
+            format!("run {}", lines.len()),
+            Duration::ZERO,
+            observed,
+        );
     }
     planner.report()
+}
+
+fn sweep(options: Options, writes: u64, fails: impl Fn(&str, usize) -> bool) -> Report {
+    sweep_with(options, writes, usize::MAX, |line, earlier, _| fails(line, earlier))
+}
+
+fn text(report: &Report) -> String {
+    report.text(Duration::ZERO, &|_| "again".into())
 }
 
 fn failures(report: &Report) -> Vec<String> {
@@ -41,28 +63,94 @@ fn many_requests_have_at_most_three_times_the_schedules_of_one() {
 }
 
 #[test]
-fn one_cause_is_reported_once_and_its_later_points_are_skipped() {
+fn the_later_points_of_a_fault_that_has_failed_are_skipped() {
     let report = sweep(Options::default(), 9, |line, _| line.ends_with("refused") || line.ends_with("lost-request"));
-    assert_eq!(failures(&report), ["shop:Produce:t:1:refused"]);
+    assert_eq!(failures(&report), ["shop:Produce:t:1:refused", "shop:Produce:t:1:lost-request"]);
     assert_eq!(
         (report.count(ScheduleResult::Failed), report.count(ScheduleResult::Skipped), report.is_ok()),
         (2, 3, false)
     );
 }
 
-#[test]
-fn the_text_opens_with_the_result_and_gives_the_remedy_before_the_details() {
-    let mut report = sweep(Options::default(), 1, |line, _| line.ends_with("refused"));
-    report.failures[0].output = "a detail".into();
-    let text = report.text(Duration::ZERO, &|_| "again".into());
-    assert!(text.starts_with("The test fails for 1 cause.\n\nFAILED when the 1st Produce to t "), "{text}");
-    assert!(text.find("usual remedy").unwrap() < text.find("a detail").unwrap(), "{text}");
+/// Makes a run look as if its application kept crashing.
+fn crash_loop(observed: &mut Observed) {
+    (observed.is_cut_short, observed.app_end) = (true, Some(bellwether_process::shell("exit 1").status().unwrap()));
 }
 
 #[test]
-fn a_failure_that_does_not_repeat_is_counted_but_not_reported() {
+fn one_cause_is_reported_once() {
+    let report = sweep_with(Options::default(), 1, usize::MAX, |line, _, observed| {
+        crash_loop(observed);
+        line.ends_with("refused") || line.ends_with("lost-request")
+    });
+    assert_eq!((failures(&report), report.failures[0].also.len()), (vec!["shop:Produce:t:1:refused".to_owned()], 1));
+    assert!(
+        text(&report).starts_with("The test fails for 1 cause. The application stalls.\n\nFAILED when the 1st Produce")
+    );
+}
+
+#[test]
+fn without_evidence_there_is_no_remedy() {
+    let report = sweep(Options::default(), 1, |line, _| line.ends_with("refused"));
+    let text = text(&report);
+    assert!(text.contains("  unknown:\n") && !text.contains("remedy"), "{text}");
+    assert!(text.contains("not tried: kill, kill-before, kill-after (without --app"), "{text}");
+}
+
+#[test]
+fn a_failure_that_does_not_repeat_keeps_its_output() {
     let report = sweep(Options::default(), 1, |line, earlier| line.ends_with("refused") && earlier == 0);
     assert_eq!((report.count(ScheduleResult::FailedOnce), report.is_ok()), (1, true));
+    let text = text(&report);
+    assert!(text.starts_with("No failure could be repeated") && text.contains("output:\n    run 3\n"), "{text}");
+}
+
+#[test]
+fn a_sweep_that_is_stopped_reports_the_failure_that_awaits_its_repeats() {
+    for runs in [3, 4] {
+        let report = sweep_with(Options::default(), 1, runs, |line, _, _| line.ends_with("refused"));
+        assert_eq!((failures(&report), report.is_complete), (vec!["shop:Produce:t:1:refused".to_owned()], false));
+        assert!(text(&report).contains("the sweep ended before it could repeat it"));
+    }
+}
+
+#[test]
+fn one_failure_before_the_fault_does_not_end_the_sweep() {
+    let fails_early = |times: usize| {
+        sweep_with(Options::default(), 1, usize::MAX, |line, earlier, observed| {
+            let fails = line.ends_with("refused") && earlier < times;
+            observed.applied -= usize::from(fails);
+            fails
+        })
+    };
+    let report = fails_early(1);
+    assert_eq!((report.is_ok(), report.count(ScheduleResult::Passed), report.failed_once.len()), (true, 4, 1));
+    assert!(fails_early(2).unusable.is_some());
+}
+
+#[test]
+fn a_stall_passes_if_its_repeat_recovers_after_as_long_a_silence() {
+    for (silence, result) in [(12, ScheduleResult::Passed), (1, ScheduleResult::FailedOnce)] {
+        let report = sweep_with(Options::default(), 1, usize::MAX, |line, earlier, observed| {
+            let is_it = line.ends_with("refused");
+            observed.is_cut_short = is_it && earlier == 0;
+            observed.pace.last.time = Duration::from_secs(10);
+            observed.pace.longest.time = Duration::from_secs(if is_it { silence } else { 0 });
+            observed.is_cut_short
+        });
+        assert_eq!(report.tried[1].verdict, result);
+    }
+}
+
+#[test]
+fn a_sweep_that_can_kill_is_complete_only_if_it_has() {
+    for kills in [0, 1] {
+        let report = sweep_with(Options::default(), 1, usize::MAX, |line, _, observed| {
+            (observed.circumstances.can_kill, observed.kills) = (true, if line.is_empty() { 0 } else { kills });
+            false
+        });
+        assert_eq!((report.is_ok(), text(&report).contains("never killed")), (kills == 1, kills == 0));
+    }
 }
 
 #[test]

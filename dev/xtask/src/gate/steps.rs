@@ -175,6 +175,8 @@ pub(super) fn deep() -> Vec<Step> {
         step("recipes-without", "cargo xtask recipes --without-faults"),
         step("recipes-kafka", "cargo xtask recipes --kafka"),
         step("applications", "cargo xtask applications --repeats 10"),
+        step("databases", "cargo xtask databases --repeats 10"),
+        step("frameworks", "cargo xtask frameworks"),
         step("packages", "cargo xtask packages --quick --test"),
         step("packages-lint", "cargo xtask packages --lint"),
         step("packages-git", "cargo xtask packages --quick --git"),

@@ -122,6 +122,18 @@ fn put_bytes(out: &mut Vec<u8>, bytes: &Option<Bytes>) {
     }
 }
 
+/// A batch in the form that [`records`] reads, with at most `limit` bytes of decompressed records. Its length and its
+/// checksum are not updated.
+pub fn decompressed(Batch { mut header, mut bytes }: Batch, limit: usize) -> Result<Batch, BatchError> {
+    let codec = header.compression();
+    if codec != 0 && header.record_count > 0 {
+        let (start, packed) = bytes.split_at_checked(HEADER_LEN).ok_or(BatchError::Truncated)?;
+        bytes = [start, &decompress(codec, packed, limit)?].concat().into();
+    }
+    header.attributes &= !i16::from(codec);
+    Ok(Batch { header, bytes })
+}
+
 /// The records of an uncompressed batch, with keys and values as slices of it. Memory is bounded by the batch's size: a
 /// record takes at least 7 bytes, and the number in the header is not trusted before they have been read.
 pub fn records(batch: &Batch) -> Result<Vec<Record>, BatchError> {

@@ -1,0 +1,180 @@
+//! The evidence for a loss: a result is missing although the application has moved past its input.
+
+use bellwether_wire::ApiKey;
+
+use super::{Case, Diagnosis, Output, distinct, how_often, outcome};
+use crate::application::FindingKind;
+use crate::sweep::cause::{self, Cause, FailureKind};
+use crate::sweep::contents::counts;
+use crate::sweep::fault::SweepFault;
+use crate::sweep::history::{Attempt, client_named};
+use crate::sweep::schedule::Step;
+
+impl<'a> Case<'a> {
+    pub(super) fn lost(&self) -> Option<Diagnosis> {
+        let found = self.skipped().or_else(|| self.outputs().find_map(|output| self.lost_record(&output)));
+        let (what, why) = found.or_else(|| self.lost_effect())?;
+        Some(Diagnosis::new(FailureKind::Lost, what, why))
+    }
+
+    /// A loss of invisible results: the application crashed after a commit, and repeats do not explain the failure.
+    pub(super) fn lost_unseen(&self) -> Option<Diagnosis> {
+        let commit = self.commit_before(self.crash()?)?;
+        let why = match (self.run.history.redeliveries.is_empty(), self.survives_redelivery) {
+            (true, _) => "Nothing came again after the restart.",
+            (false, Some(true)) => {
+                "Later records came again, but the test survives a crash after which all come again."
+            }
+            (false, _) => return None,
+        };
+        let what =
+            format!("The group had {} when the application crashed, so those records never came again.", commit.what);
+        let is_shared = self.run.history.committers.is_empty();
+        let cause = if is_shared { cause::UNACCEPTED } else { cause::EARLY_COMMIT };
+        Some(Diagnosis::new(FailureKind::Lost, what, (cause, why.into())))
+    }
+
+    /// A consumer that restarts without a committed offset, and begins at the end.
+    fn skipped(&self) -> Option<(String, (Cause, String))> {
+        let (history, crash) = (&self.run.history, self.crash()?);
+        let starts_at_end = history.asked_for_end > Some(crash) && history.last(ApiKey::Fetch) > history.asked_for_end;
+        let has_skipped = |((topic, partition), reached): (&(String, i32), &i64)| {
+            self.run
+                .logs
+                .get(topic)
+                .into_iter()
+                .flatten()
+                .any(|record| record.partition == *partition && record.offset < *reached)
+        };
+        let is_skip = starts_at_end && history.last_delivery < Some(crash) && history.read_to.iter().any(has_skipped);
+        (is_skip && self.commits_to_kafka() && self.commit_before(crash).is_none()).then(|| {
+            let why = "The group had no committed offset, and the consumer began at the end of the partition.";
+            ("After the restart, no record of the input came again.".into(), (cause::OFFSET_RESET, why.into()))
+        })
+    }
+
+    fn lost_record(&self, output: &Output<'a>) -> Option<(String, (Cause, String))> {
+        let (missing, input, history) = (output.missing(), self.input(), &self.run.history);
+        let first = *missing.first()?;
+        let found = counts(output.found);
+        let unwritten = |attempt: &&Attempt| !found.contains_key(&attempt.content);
+        let content = output.expected.get(first).copied().filter(|_| output.is_comparable());
+        let content = content.or_else(|| output.attempts.iter().find(unwritten).map(|attempt| &attempt.content));
+        let last = content.and_then(|content| output.attempts_of(content).next_back());
+
+        // With one result for each record, a result is due once its input is committed.
+        let is_one_for_one = input.total == output.expected.len() && self.commits_to_kafka();
+        let is_due = if input.partitions == 1 { first < input.done } else { input.total - input.done < missing.len() };
+        let is_past = input.backlog.is_none() || (is_one_for_one && is_due);
+        // A record that is still being retried, or that waits behind an open transaction, may yet arrive.
+        let is_overtaken =
+            missing.last().is_some_and(|last| first + missing.len() <= *last || last + 1 < output.expected.len());
+        let is_retried = history.refusals.values().any(|refusal| refusal.api == ApiKey::Produce && refusal.times > 2);
+        let is_held_back = self.run.findings.iter().any(|finding| {
+            finding.kind == FindingKind::OpenTransaction && finding.topic.as_deref() == Some(output.topic)
+        });
+        let is_stored = last.is_some_and(|last| last.offset.is_some() && history.is_committed(last.transaction));
+        // An application that hangs without committed offsets has not moved past a record that it never sent.
+        let unsent =
+            output.expected.len().saturating_sub(distinct(output.attempts.iter().map(|one| &one.content)).len());
+        let hangs = self.run.is_cut_short && !self.commits_to_kafka() && unsent > 0 && missing.len() > 1;
+        if !is_past || (is_held_back && is_stored) || (!is_overtaken && (is_retried || hangs)) {
+            return None;
+        }
+        let mut what = output.shortfall(missing.len());
+        what.extend(content.map(|content| format!(" The first that it lacks is the {content}.")));
+        Some((what, last.map_or_else(|| self.why_never_sent(), |last| self.why_unwritten(last))))
+    }
+
+    /// Why the last attempt to write a record has left nothing in the topic.
+    fn why_unwritten(&self, attempt: &Attempt) -> (Cause, String) {
+        let (history, client) = (&self.run.history, client_named(&attempt.client));
+        let has_failed = attempt.error != Some(0);
+        let fate = outcome(attempt.error);
+        // A crash explains a write that was under way, but not one whose error the application had got.
+        let was_under_way = attempt.error.is_none() || !history.is_committed(attempt.transaction) && !has_failed;
+        let killed = self.crash().filter(|crash| was_under_way && *crash >= attempt.began && self.run.kills > 0);
+        match attempt.transaction {
+            None if attempt.acks == 0 => {
+                (cause::UNREPLICATED, format!("It was sent with acks=0, so {client} could not learn of the loss."))
+            }
+            _ if killed.is_some() => {
+                let commit = killed.and_then(|crash| self.commit_before(crash));
+                let before =
+                    commit.map(|commit| format!(" By then the group had {}.", commit.what)).unwrap_or_default();
+                let why = format!("The application was killed during its write, and never sent it again.{before}");
+                let is_outside = attempt.transaction.is_some() && history.committers.values().any(|outside| *outside);
+                // The record came from a store of the application's own, since no offset had been committed for it.
+                let is_relay = commit.is_none() && self.run.series.iter().any(|seen| seen.series.api().is_none());
+                let cause = if is_relay { cause::MARKED_EARLY } else { cause::EARLY_COMMIT };
+                (if is_outside { cause::OFFSETS_OUTSIDE } else { cause }, why)
+            }
+            Some(_) if !history.is_committed(attempt.transaction) => {
+                (cause::ABORTED, "Its transaction was not committed, and it was never sent again.".into())
+            }
+            Some(_) if has_failed => {
+                (cause::PARTIAL_TRANSACTION, format!("Its write {fate}, but {client} committed the transaction."))
+            }
+            None if has_failed => (cause::FAILED_WRITE, format!("Its write {fate}, and it was never sent again.")),
+            None if attempt.acks == 1 => {
+                (cause::UNREPLICATED, "With acks=1, the leader acknowledged it before any follower had it.".into())
+            }
+            _ => {
+                let cause =
+                    if self.schedule.has(SweepFault::UncleanElection) { cause::UNCLEAN } else { cause::UNKNOWN };
+                (cause, "It was acknowledged with acks=all, and is no longer in the log.".into())
+            }
+        }
+    }
+
+    /// Why the application left out some work.
+    fn why_never_sent(&self) -> (Cause, String) {
+        let history = &self.run.history;
+        let commit = self.crash().and_then(|crash| self.commit_before(crash));
+        let unread = self.run.findings.iter().find(|finding| finding.kind == FindingKind::CommittedUnread);
+        let refusal = history.refusals.values().find(|refusal| self.is_of_producer(refusal));
+        if let Some(commit) = commit {
+            (
+                cause::EARLY_COMMIT,
+                format!("The application crashed before that work, but the group had {}.", commit.what),
+            )
+        } else if let Some(finding) = unread {
+            (cause::EARLY_COMMIT, finding.why.clone())
+        } else if self.crash().is_some() && !self.commits_to_kafka() && self.input().total > 0 {
+            (
+                cause::OFFSET_APART,
+                "The application crashed before that work, and started again from a later offset.".into(),
+            )
+        } else if self.crash().is_some() {
+            (cause::EARLY_COMMIT, "The application crashed before that work, and did not take it up again.".into())
+        } else if self.is_at(Step::Request) && self.schedule.has(SweepFault::LostResponse) {
+            (cause::FAILED_REQUEST, "A request got no reply, and the application went on with the next record.".into())
+        } else if let Some(refusal) = refusal {
+            let cause = if refusal.api == ApiKey::Produce { cause::FAILED_WRITE } else { cause::ABORTED };
+            (cause, format!("It was never sent. {}", refusal.words()))
+        } else {
+            (cause::UNKNOWN, "The application never sent it.".into())
+        }
+    }
+
+    /// A write to a service that came too seldom, or work that a kill at a declared point interrupted for good.
+    fn lost_effect(&self) -> Option<(String, (Cause, String))> {
+        let is_kill_point =
+            |series| self.schedule.0.iter().any(|(at, fault)| at.series == series && *fault == SweepFault::Kill);
+        let (seen, clean, found) = self.effects().find(|(seen, clean, found)| {
+            found < clean || (found == clean && is_kill_point(seen.series.clone()) && self.outputs().next().is_none())
+        })?;
+        // Fewer requests are no loss while work is left, or if the application has stopped.
+        let has_stopped =
+            self.run.app_end.is_some() || (self.run.is_cut_short && found + 1 < clean && !self.commits_to_kafka());
+        (self.input().backlog.is_none() && !has_stopped).then(|| {
+            let what = match seen.series.step {
+                Step::Declared if found == clean => {
+                    format!("The {} that ended in the kill was never repeated.", seen.series.words())
+                }
+                _ => how_often(&seen.series, clean, found),
+            };
+            (what, self.why_never_sent())
+        })
+    }
+}

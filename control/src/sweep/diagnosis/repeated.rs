@@ -1,0 +1,179 @@
+//! The evidence for repeats and for a wrong order.
+
+use std::collections::BTreeMap;
+
+use super::{Case, Diagnosis, Output, how_often, outcome};
+use crate::sweep::cause::{self, Cause, FailureKind};
+use crate::sweep::contents::{Content, Expectation, counts};
+use crate::sweep::fault::SweepFault;
+use crate::sweep::history::{Attempt, client_named};
+use crate::sweep::schedule::Step;
+
+impl<'a> Case<'a> {
+    /// A record whose write failed, and whose retry came after a later record of the same client.
+    pub(super) fn reordered(&self) -> Option<Diagnosis> {
+        self.outputs().find_map(|output| {
+            let mut offsets = BTreeMap::new();
+            for record in output.found.iter().rev() {
+                offsets.insert((record.partition, &record.content), record.offset);
+            }
+            // For each client and partition: the failed write whose record has the highest offset.
+            let mut late = BTreeMap::<_, (&Attempt, i64)>::new();
+            for attempt in output.attempts {
+                let Some(offset) = offsets.remove(&(attempt.partition, &attempt.content)) else { continue };
+                let sender = (&attempt.client, attempt.partition);
+                if let Some((failed, _)) = late.get(&sender).filter(|(_, own)| *own > offset) {
+                    let what = format!(
+                        "In {}, the {} comes after a record that was sent later.",
+                        output.topic, failed.content
+                    );
+                    let why = format!("Its first write {}, and its retry was overtaken.", outcome(failed.error));
+                    return Some(Diagnosis::new(FailureKind::Reordered, what, (cause::LATE_RETRY, why)));
+                }
+                if attempt.error != Some(0) && attempt.acks != 0 {
+                    late.insert(sender, (attempt, offset));
+                }
+            }
+            None
+        })
+    }
+
+    pub(super) fn repeated(&self) -> Option<Diagnosis> {
+        let allows_repeats = |topic: &str| {
+            self.options
+                .expect
+                .iter()
+                .any(|(own, expectation)| own == topic && *expectation == Expectation::AtLeastOnce)
+        };
+        let mut outputs = self.outputs().filter(|output| !allows_repeats(output.topic));
+        let found = outputs.find_map(|output| self.repeated_record(&output));
+        let (what, why) = found.or_else(|| self.aborted_read()).or_else(|| self.repeated_effect())?;
+        Some(Diagnosis::new(FailureKind::Repeated, what, why))
+    }
+
+    /// Repeats of invisible results: their input came twice.
+    pub(super) fn repeated_unseen(&self) -> Option<Diagnosis> {
+        let history = &self.run.history;
+        let (what, why) = match (history.redeliveries.first(), &history.failed_commit) {
+            (Some(redelivery), _) => (redelivery.words.clone(), self.why_redelivered()),
+            (None, Some(refusal)) if history.committers.is_empty() => {
+                ("Records of a share group stayed available.".into(), (cause::UNACCEPTED, refusal.words()))
+            }
+            (None, _) if self.is_at(Step::Request) => {
+                let (point, _) = self.schedule.0.last()?;
+                let [clean, found] = [self.clean?, self.run].map(|run| {
+                    let requests = run.series.iter().filter(|seen| seen.series == point.series);
+                    requests.map(|seen| seen.forwarded).sum::<u64>()
+                });
+                // The verb is not known to write, so the numbers count only if a reply was lost.
+                (found > clean && self.schedule.has(SweepFault::LostResponse)).then_some(())?;
+                (how_often(&point.series, clean, found), retried_request())
+            }
+            (None, _) => return None,
+        };
+        Some(Diagnosis::new(FailureKind::Repeated, what, why))
+    }
+
+    fn repeated_record(&self, output: &Output<'a>) -> Option<(String, (Cause, String))> {
+        let (expected, found, topic) = (output.expected_counts(), counts(output.found), output.topic);
+        let is_extra = |content: &&Content| found.get(content) > expected.get(content).or(Some(&1));
+        let Some(content) = output.found.iter().map(|record| &record.content).find(is_extra) else {
+            let (count, clean) = (output.found.len(), output.expected.len());
+            let what = format!("Topic {topic} has {count} records, and {clean} without faults.");
+            let is_explained = !self.run.history.redeliveries.is_empty();
+            return (count > clean)
+                .then(|| (what, if is_explained { self.why_redelivered() } else { Default::default() }));
+        };
+        let times = found.get(content).copied().unwrap_or(0);
+        let what = format!("The {content} is in {topic} {times} times.");
+        let history = &self.run.history;
+        let is_written = |attempt: &&Attempt| attempt.offset.is_some() || attempt.acks == 0 || attempt.error.is_none();
+        let mut written =
+            output.attempts_of(content).filter(is_written).filter(|one| history.is_committed(one.transaction));
+        let (Some(first), Some(last)) = (written.next(), written.next_back()) else {
+            return Some((what, Default::default()));
+        };
+        let client = client_named(&last.client);
+        let has_crashed = history.crashes.iter().any(|crash| (first.began..last.began).contains(crash));
+        // The input of the second copy may have been fetched at any time since the first copy's.
+        let why = if history.redeliveries.iter().any(|again| again.at <= last.began)
+            || self.schedule.has(SweepFault::Pause)
+        {
+            self.why_redelivered()
+        } else if has_crashed {
+            (cause::RESENT_WRITE, "The application crashed after the first write, and sent the record again.".into())
+        } else if first.error != Some(0) && !first.is_idempotent {
+            let fate = outcome(first.error);
+            (cause::RETRIED_WRITE, format!("Its first write took effect but {fate}, and {client} is not idempotent."))
+        } else {
+            (cause::RESENT_WRITE, format!("Its first write took effect, and {client} sent it again as a new record."))
+        };
+        Some((what, why))
+    }
+
+    fn aborted_read(&self) -> Option<(String, (Cause, String))> {
+        let (((topic, partition), offset), client) =
+            self.run.history.uncommitted_reads.iter().find(|(((topic, partition), offset), _)| {
+                let is_missing = |log: &Vec<crate::sweep::contents::Committed>| {
+                    log.binary_search_by_key(&(*partition, *offset), |record| (record.partition, record.offset))
+                        .is_err()
+                };
+                self.run.logs.get(topic).is_some_and(is_missing)
+            })?;
+        let client = client_named(client);
+        let what = format!(
+            "Offset {offset} of {topic}-{partition} was sent to {client}, although its transaction was not committed."
+        );
+        Some((what, (cause::READ_UNCOMMITTED, "It fetches with isolation.level=read_uncommitted.".into())))
+    }
+
+    fn repeated_effect(&self) -> Option<(String, (Cause, String))> {
+        let (seen, clean, found) = self.effects().find(|(_, clean, found)| found > clean)?;
+        let what = how_often(&seen.series, clean, found);
+        let why = if !self.run.history.redeliveries.is_empty() || self.schedule.has(SweepFault::Pause) {
+            self.why_redelivered()
+        } else if self.is_at(Step::Request) {
+            retried_request()
+        } else {
+            Default::default()
+        };
+        Some((what, why))
+    }
+
+    /// Why input that had been processed was processed again.
+    fn why_redelivered(&self) -> (Cause, String) {
+        let history = &self.run.history;
+        let writes_in_transactions = history.attempts.values().flatten().any(|attempt| attempt.transaction.is_some());
+        if self.schedule.has(SweepFault::Pause) {
+            (
+                cause::ZOMBIE,
+                "The paused instance went on with its records after another one had taken them over.".into(),
+            )
+        } else if !self.commits_to_kafka() {
+            (
+                cause::OFFSET_APART,
+                "The application commits no offsets to Kafka, and went back to work that it had done.".into(),
+            )
+        } else if writes_in_transactions && history.committers.values().any(|is_outside| *is_outside) {
+            (
+                cause::OFFSETS_OUTSIDE,
+                "The results were committed in a transaction, but their input's offset was not.".into(),
+            )
+        } else if let Some(refusal) = history.failed_commit.as_ref().filter(|_| self.run.kills == 0) {
+            (cause::REDELIVERY, refusal.words())
+        } else if self.crash().is_some() {
+            (cause::REDELIVERY, "The application crashed before it had committed all that it had processed.".into())
+        } else if self.schedule.has(SweepFault::Rebalance) {
+            (
+                cause::NO_COMMIT_ON_REVOCATION,
+                "No commit failed, but the member gave up its partitions without one.".into(),
+            )
+        } else {
+            (cause::REDELIVERY, "The consumer went back to records that it had not committed.".into())
+        }
+    }
+}
+
+fn retried_request() -> (Cause, String) {
+    (cause::RETRIED_REQUEST, "A request took effect without a reply, and the application sent it again.".into())
+}

@@ -1,0 +1,156 @@
+//! The evidence for a stall: work is left, and the application does not do it.
+
+use std::time::Duration;
+
+use bellwether_wire::{ApiKey, ResponseError};
+
+use super::{Case, Diagnosis, Output, how_often, outcome};
+use crate::application::FindingKind;
+use crate::names::{api_name, error_name};
+use crate::sweep::cause::{self, Cause, FailureKind};
+use crate::sweep::history::{Refusal, client_named};
+
+/// A test that ends after so long without progress has waited in vain.
+const SILENCE: Duration = Duration::from_secs(2);
+/// A request repeats if it has come this often since the last progress.
+const OFTEN: usize = 3;
+
+/// After these errors, a producer cannot go on with the same epoch, sequence numbers or transaction.
+const BREAK_A_PRODUCER: [ResponseError; 7] = [
+    ResponseError::OutOfOrderSequenceNumber,
+    ResponseError::UnknownProducerId,
+    ResponseError::InvalidProducerEpoch,
+    ResponseError::ProducerFenced,
+    ResponseError::InvalidTxnState,
+    ResponseError::InvalidProducerIdMapping,
+    ResponseError::TransactionAbortable,
+];
+
+impl Refusal {
+    pub(super) fn words(&self) -> String {
+        let (api, client, fate) = (api_name(self.api), client_named(&self.client), outcome(self.error));
+        match self.times {
+            1 => format!("{api} of {client} {fate}."),
+            times => format!("{api} of {client} {fate}, the last of {times} failures in a row."),
+        }
+    }
+}
+
+impl Case<'_> {
+    pub(super) fn stalled(&self) -> Option<Diagnosis> {
+        let shortfall =
+            |output: Output| Some(output.missing().len()).filter(|count| *count > 0).map(|n| output.shortfall(n));
+        let missing = self.outputs().find_map(shortfall);
+        let fewer = self
+            .effects()
+            .find(|(_, clean, found)| found < clean)
+            .map(|(seen, clean, found)| how_often(&seen.series, clean, found));
+        let run = self.run;
+        let has_stopped =
+            run.is_cut_short || run.pace.last.time >= SILENCE || run.has_no_consumers || run.app_end.is_some();
+        // A test may check the results before the last commit, so a backlog alone shows no stall.
+        let lacks_results = missing.is_some() || fewer.is_some();
+        let what = missing.or(fewer).or(self.input().backlog.filter(|_| has_stopped))?;
+        let why = if has_stopped {
+            self.why_stalled(lacks_results)
+        } else {
+            (cause::PASSING_ERROR, "The test ended while the application was still working.".into())
+        };
+        Some(self.with_repeats(Diagnosis::new(FailureKind::Stalled, what, why)))
+    }
+
+    /// A run that shows nothing wrong. If it was cut short, it has stalled all the same.
+    pub(super) fn unexplained(&self) -> Diagnosis {
+        if !self.run.is_cut_short {
+            let what = "The requests show no loss, repeat or stall. The test's output may say more.";
+            return Diagnosis::new(FailureKind::Unknown, what.into(), Default::default());
+        }
+        let what = "The test did not end, although the requests show no work that is left.";
+        self.with_repeats(Diagnosis::new(FailureKind::Stalled, what.into(), self.why_it_ended().unwrap_or_default()))
+    }
+
+    /// Adds the requests that came most often after the last progress.
+    fn with_repeats(&self, mut diagnosis: Diagnosis) -> Diagnosis {
+        let mut repeats = Vec::from_iter(self.run.history.repeats.iter().filter(|(_, times)| **times >= OFTEN));
+        repeats.sort_by_key(|((_, _, error), times)| (error.is_none(), std::cmp::Reverse(**times)));
+        let each = repeats.into_iter().take(3).filter_map(|((_, api, error), times)| {
+            let error = error.map(|code| format!(" with {}", error_name(code))).unwrap_or_default();
+            Some(format!("{}{error} {times} times", api_name(ApiKey::try_from(*api).ok()?)))
+        });
+        let list = Vec::from_iter(each).join(", ");
+        diagnosis
+            .evidence
+            .extend((!list.is_empty()).then(|| format!("Since the last progress, this repeats: {list}.")));
+        diagnosis
+    }
+
+    pub(super) fn is_of_producer(&self, refusal: &Refusal) -> bool {
+        use ApiKey::*;
+        matches!(
+            refusal.api,
+            Produce | InitProducerId | AddPartitionsToTxn | AddOffsetsToTxn | TxnOffsetCommit | EndTxn
+        )
+    }
+
+    /// Why the application is no longer there, if it is not.
+    fn why_it_ended(&self) -> Option<(Cause, String)> {
+        let history = &self.run.history;
+        let latest = history.refusals.values().max_by_key(|refusal| refusal.began);
+        let before = latest.map(|refusal| refusal.words() + " ").unwrap_or_default();
+        match self.run.app_end {
+            Some(status) if !status.success() => {
+                let why = format!(
+                    "{before}The application failed at each restart, last with {status}. Its output may say why."
+                );
+                Some((cause::CRASH_LOOP, why))
+            }
+            Some(_) => Some((
+                cause::STOPPED,
+                format!("{before}Then the application ended with exit code 0, so nothing started it again."),
+            )),
+            None if self.run.has_no_consumers && latest.is_some_and(|last| last.api == ApiKey::OffsetCommit) => {
+                Some((cause::FAILED_COMMIT, format!("{before}Then the consumer closed its connections.")))
+            }
+            None => None,
+        }
+    }
+
+    fn why_stalled(&self, lacks_results: bool) -> (Cause, String) {
+        let history = &self.run.history;
+        let mut refusals = Vec::from_iter(
+            history.refusals.values().filter(|one| Some(one.began) >= self.run.fault_at || one.error.is_none()),
+        );
+        refusals.sort_by_key(|refusal| std::cmp::Reverse((refusal.times, refusal.began)));
+        let is_broken = |refusal: &&&Refusal| {
+            self.is_of_producer(refusal) && BREAK_A_PRODUCER.iter().any(|error| Some(error.code()) == refusal.error)
+        };
+        let commit = refusals.iter().find(|refusal| refusal.api == ApiKey::OffsetCommit);
+        let open = self.run.findings.iter().find(|finding| finding.kind == FindingKind::OpenTransaction);
+        let polls_after =
+            |refusal: &Refusal| history.last(ApiKey::Fetch) > Some(refusal.began) && !self.run.has_no_consumers;
+        if let Some(why) = self.why_it_ended() {
+            why
+        } else if let Some(refusal) = refusals.iter().find(is_broken) {
+            (cause::BROKEN_PRODUCER, refusal.words())
+        } else if let Some(refusal) = commit.filter(|one| one.times < OFTEN && !lacks_results && polls_after(one)) {
+            (
+                cause::UNREPEATED_COMMIT,
+                format!("{} The consumer went on polling, but never committed again.", refusal.words()),
+            )
+        } else if let Some(refusal) = refusals.first().filter(|refusal| refusal.times >= OFTEN) {
+            let is_commit = refusal.api == ApiKey::OffsetCommit;
+            (if is_commit { cause::FAILED_COMMIT } else { cause::UNKNOWN }, refusal.words())
+        } else if let Some(refusal) = refusals.first() {
+            (
+                cause::STOPPED,
+                format!("{} It was not sent again, and the application did no more work.", refusal.words()),
+            )
+        } else if let Some(finding) = open {
+            (cause::OPEN_TRANSACTION, finding.why.clone())
+        } else if self.run.applied > 0 && self.run.pace.last.after.starts_with("the fault") && self.crash().is_none() {
+            (cause::STOPPED, "The application kept running after the fault, but did no more work.".into())
+        } else {
+            Default::default()
+        }
+    }
+}
