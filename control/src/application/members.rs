@@ -235,13 +235,14 @@ impl Members {
         self.transactions.iter().filter(|(_, transaction)| transaction.is_open)
     }
 
-    /// The ids of the open transactions that only their timeouts would end. Such a producer has disconnected and has
-    /// sent nothing for `silence`. Or it has sent nothing for `long_silence`, and a fault has closed its connection or
-    /// another producer has worked since.
+    /// The ids of the open transactions that only their timeouts would end. Such a producer has disconnected, and has
+    /// sent nothing for `silence` or has crashed before a member joined. Or it has sent nothing for `long_silence`, and
+    /// a fault has closed its connection or another producer has worked since.
     pub fn abandoned(&self, silence: Duration, long_silence: Duration) -> Vec<String> {
+        let has_successor = self.joined.values().max() > self.crashed.as_ref();
         let latest = self.transactions.values().map(|transaction| transaction.contact.at).max();
         let is_gone = |contact @ Contact { connection_state, at, .. }: &Contact| {
-            (self.has_vanished(contact) && at.elapsed() >= silence)
+            (self.has_vanished(contact) && (at.elapsed() >= silence || (has_successor && self.crashed > Some(*at))))
                 || (at.elapsed() >= long_silence && (connection_state.is_closed() || latest > Some(*at)))
         };
         self.open().filter(|(_, transaction)| is_gone(&transaction.contact)).map(|(id, _)| id.clone()).collect()

@@ -83,6 +83,8 @@ causes! {
         "Store the result and its offset in one transaction of the database, and after any error start from that offset.";
     OFFSETS_OUTSIDE "offsets-outside-transaction" "recipes.md#a-transaction-times-out"
         "Send the input's offsets to the transaction that writes the results, and commit them in no other way.";
+    WRITES_OUTSIDE "writes-outside-transaction" "recipes.md#a-transaction-times-out"
+        "Write the results with the producer whose transaction commits the input's offsets.";
     REDELIVERY "redelivery" "recipes.md#the-group-rebalances-in-the-middle-of-a-batch"
         "Records come again until their offset is committed. Make processing idempotent, or store its results and the \
          offset in one transaction.";

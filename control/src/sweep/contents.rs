@@ -39,7 +39,8 @@ impl Content {
 
 impl fmt::Display for Content {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let shown = |text: &Option<String>| text.as_deref().map_or("null".to_owned(), quote);
+        let shown =
+            |text: &Option<String>| text.as_deref().map_or("null".to_owned(), |text| quote(text).replace("\\\"", "\""));
         write!(f, "record with key {} and value {}", shown(&self.key), shown(&self.value))
     }
 }

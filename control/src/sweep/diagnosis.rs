@@ -62,6 +62,8 @@ struct Output<'a> {
 struct Input {
     done: usize,
     total: usize,
+    /// The total without faults. A test that waits for results before it writes more may not have got so far.
+    clean_total: usize,
     partitions: usize,
     /// The first partition that has records left, as a sentence.
     backlog: Option<String>,
@@ -93,12 +95,19 @@ impl<'a> Case<'a> {
         let mut topics = Vec::from_iter(expect.iter().map(|(topic, _)| topic).chain(written));
         let mut seen = BTreeSet::new();
         topics.retain(|topic| seen.insert(*topic) && run.history.is_whole());
+        let input = self.input();
         topics.into_iter().filter_map(move |topic| {
             let attempts = run.history.attempts.get(topic).map_or(&[][..], Vec::as_slice);
-            let expected = match clean {
-                Some(clean) => clean.logs.get(topic)?.iter().map(|record| &record.content).collect(),
-                None => distinct(attempts.iter().map(|attempt| &attempt.content)),
+            let Some(clean) = clean else {
+                let expected = distinct(attempts.iter().map(|attempt| &attempt.content));
+                return Some(Output { topic, expected, found: run.logs.get(topic)?, attempts });
             };
+            let log = clean.logs.get(topic)?;
+            let is_in_order =
+                input.partitions == 1 && log.first().map(|one| one.partition) == log.last().map(|one| one.partition);
+            let due = if is_in_order && log.len() == input.clean_total { input.total } else { log.len() };
+            let due = due.max(distinct(attempts.iter().map(|attempt| &attempt.content)).len());
+            let expected = log.iter().take(due).map(|record| &record.content).collect();
             Some(Output { topic, expected, found: run.logs.get(topic)?, attempts })
         })
     }
@@ -125,6 +134,7 @@ impl<'a> Case<'a> {
         {
             let offsets = group.and_then(|group| self.run.offsets.get(&(group.clone(), topic.clone())));
             let log = self.run.logs.get(topic).map_or(&[][..], Vec::as_slice);
+            input.clean_total += self.clean.and_then(|clean| clean.logs.get(topic)).map_or(log.len(), Vec::len);
             for records in log.chunk_by(|a, b| a.partition == b.partition) {
                 let partition = records.first().map_or(0, |record| record.partition);
                 let reached = match group {
@@ -199,8 +209,8 @@ impl<'a> Output<'a> {
     }
 
     fn shortfall(&self, missing: usize) -> String {
-        let (present, all) = (self.expected.len() - missing, counted(self.expected.len(), "record"));
-        format!("Topic {} has {present} of the {all} that it has without faults.", self.topic)
+        let (present, all) = (self.expected.len() - missing, counted(self.expected.len(), "expected record"));
+        format!("Topic {} has {present} of {all}.", self.topic)
     }
 
     fn attempts_of(&self, content: &'a Content) -> impl DoubleEndedIterator<Item = &'a Attempt> + use<'a> {

@@ -95,10 +95,16 @@ impl<'a> Case<'a> {
         };
         let client = client_named(&last.client);
         let has_crashed = history.crashes.iter().any(|crash| (first.began..last.began).contains(crash));
-        // The input of the second copy may have been fetched at any time since the first copy's.
-        let why = if history.redeliveries.iter().any(|again| again.at <= last.began)
-            || self.schedule.has(SweepFault::Pause)
+        let is_redelivered = history.redeliveries.iter().any(|again| again.at <= last.began);
+        let why = if is_redelivered
+            && first.transaction.is_none()
+            && history.committers.values().any(|outside| !outside)
         {
+            (
+                cause::WRITES_OUTSIDE,
+                "Its input's offset is committed in a transaction, but it was written outside.".into(),
+            )
+        } else if is_redelivered || self.schedule.has(SweepFault::Pause) {
             self.why_redelivered()
         } else if has_crashed {
             (cause::RESENT_WRITE, "The application crashed after the first write, and sent the record again.".into())

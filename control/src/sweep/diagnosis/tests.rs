@@ -104,6 +104,13 @@ fn a_hang_does_not_hide_a_loss_and_each_failure_of_a_transaction_has_its_own_cau
 }
 
 #[test]
+fn input_that_the_test_has_not_written_yet_is_not_lost() {
+    let mut failed = run(&[1, 2], 2);
+    failed.logs.insert("orders".into(), log(&[1, 2]));
+    assert_eq!(verdict(&failed), ("unknown", "unknown"));
+}
+
+#[test]
 fn only_a_producer_without_idempotence_is_told_to_enable_it() {
     for (is_idempotent, cause) in [(false, "retried-write"), (true, "resent-write")] {
         let mut failed = run(&[1, 1, 2, 3, 4], 4);
