@@ -20,12 +20,15 @@ use tokio::io::{AsyncReadExt, AsyncWriteExt};
 use tokio::sync::{mpsc, oneshot};
 
 use super::interference::{Fault, Interference, LINGER};
+use super::monitor::{Monitor, allowed_wait};
 use super::{ANY_VERSION, ClientConfig, ClientError, negotiated};
 
 /// Maximum size of a response in bytes. Fetches request far less.
 const MAX_RESPONSE: usize = 256 << 20;
 /// The prefix of an error's cause if a certificate or a credential was refused.
 pub(super) const REFUSED: &str = "authentication has failed: ";
+/// The cause of an error if the broker has closed the connection.
+pub const CLOSED: &str = "closed by the broker";
 
 /// An open connection. Dropping it closes it.
 pub(super) struct Connection {
@@ -57,13 +60,30 @@ struct Waiting {
     next: i32,
     closed: Option<String>,
     requests: HashMap<i32, (ApiKey, i16, ResponseSender)>,
+    monitor: Option<Monitor>,
 }
 
 impl Waiting {
-    /// Marks the connection as closed, and fails all pending requests with the reason.
+    /// Marks the connection as closed by the client, and fails all pending requests with the reason.
     fn close(&mut self, address: &str, why: &str) {
+        self.end(address, why, None);
+    }
+
+    /// Like [`Waiting::close`], if the broker has closed the connection or has sent nonsense.
+    fn broken(&mut self, address: &str, why: &str) {
+        self.end(address, why, Some(why.to_owned()));
+    }
+
+    fn end(&mut self, address: &str, why: &str, error: Option<String>) {
         if self.closed.is_none() {
             self.closed = Some(why.to_owned());
+            // Responses come in order, so only the oldest request is to blame.
+            let oldest = self.requests.iter().min_by_key(|(id, _)| **id).map(|(_, (api, ..))| *api);
+            if let Some((monitor, oldest)) = self.monitor.as_ref().zip(oldest) {
+                let others = self.requests.values().filter(|(api, ..)| *api != oldest);
+                others.for_each(|(api, ..)| monitor.forget(*api));
+                monitor.failed(oldest, error);
+            }
         }
         for (_, (_, _, sender)) in self.requests.drain() {
             let _ = sender.send(Err(ClientError::Connection { address: address.to_owned(), why: why.to_owned() }));
@@ -90,11 +110,12 @@ impl Connection {
         address: &str,
         config: &ClientConfig,
         interference: Option<Arc<Interference>>,
+        monitor: Option<Monitor>,
     ) -> Result<Connection, ClientError> {
         let failed = |error| ClientError::Connection { address: address.to_owned(), why: cause(error) };
         let connected = config.security.connect(host_and_port(address)?, &config.client_id).await;
         let Connected { halves: (read, write), renew } = connected.map_err(failed)?;
-        let waiting = Arc::new(Mutex::new(Waiting::default()));
+        let waiting = Arc::new(Mutex::new(Waiting { monitor, ..Waiting::default() }));
         let (frames, queue) = mpsc::unbounded_channel();
         let tasks = [
             task::spawn(write_frames(write, queue, waiting.clone(), address.to_owned(), interference)),
@@ -145,13 +166,16 @@ impl Connection {
     /// Like [`Connection::send`], in exactly this version.
     pub(super) fn send_as(&self, version: i16, body: RequestKind) -> Result<Reply, ClientError> {
         let (sender, receiver) = oneshot::channel();
-        let api = body.api_key();
+        let (api, allowed) = (body.api_key(), allowed_wait(&body));
         // Hold the lock, so that frames are queued in the order of their correlation ids.
         let mut waiting = lock(&self.waiting);
         let frame = self.frame(&mut waiting, version, body)?;
         let id = waiting.next;
         waiting.requests.insert(id, (api, version, sender));
         self.queue(&mut waiting, frame)?;
+        if let Some(monitor) = &waiting.monitor {
+            monitor.sent(api, version, &self.address, allowed);
+        }
         Ok(Reply { sent: time::now(), receiver, api, address: self.address.clone(), waiting: self.waiting.clone() })
     }
 
@@ -222,6 +246,12 @@ fn cause(error: io::Error) -> String {
     if is_refusal || is_about_certificates(&error) { format!("{REFUSED}{error}") } else { error.to_string() }
 }
 
+/// Like [`cause`], for an open connection. The same close can look like an end of file or like a reset.
+fn cause_of_end(error: io::Error) -> String {
+    use io::ErrorKind::{BrokenPipe, ConnectionReset, UnexpectedEof};
+    if matches!(error.kind(), BrokenPipe | ConnectionReset | UnexpectedEof) { CLOSED.into() } else { cause(error) }
+}
+
 async fn send(write: &mut Writer, bytes: &[u8]) -> io::Result<()> {
     write.write_all(bytes).await?;
     write.flush().await
@@ -253,7 +283,7 @@ async fn write_frames(
             }
         }
         if let Err(error) = send(&mut write, &frame).await {
-            lock(&waiting).close(&address, &cause(error));
+            lock(&waiting).broken(&address, &cause_of_end(error));
             return;
         }
     }
@@ -270,12 +300,12 @@ async fn read_frames(mut read: Reader, waiting: Arc<Mutex<Waiting>>, address: St
             Err(why) => break why,
         }
     };
-    lock(&waiting).close(&address, &why);
+    lock(&waiting).broken(&address, &why);
 }
 
 async fn read_frame(read: &mut Reader) -> Result<Bytes, String> {
     let mut prefix = [0; 4];
-    read.read_exact(&mut prefix).await.map_err(cause)?;
+    read.read_exact(&mut prefix).await.map_err(cause_of_end)?;
     if let [21 | 22, 3, ..] = prefix {
         return Err(format!("{REFUSED}the listener uses TLS, so security.protocol must be SSL or SASL_SSL"));
     }
@@ -292,6 +322,11 @@ fn deliver(waiting: &Mutex<Waiting>, frame: Bytes) -> Result<(), String> {
         return Err(format!("a response with unknown correlation id {id}"));
     };
     let response = decode_response(api, version, frame).map(|(_, _, body)| body).map_err(ClientError::from);
+    match (&lock(waiting).monitor, &response) {
+        (Some(monitor), Ok(_)) => monitor.forget(api),
+        (Some(monitor), Err(error)) => monitor.failed(api, Some(error.to_string())),
+        (None, _) => {}
+    }
     // The caller may have been cancelled.
     let _ = sender.send(response);
     Ok(())

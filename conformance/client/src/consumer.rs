@@ -9,7 +9,8 @@ use bellwether_wire::batch::{self, Batch, Record};
 use bellwether_wire::messages::FetchRequest;
 use bellwether_wire::messages::fetch_request::{FetchPartition, FetchTopic};
 use bellwether_wire::messages::fetch_response::PartitionData;
-use bellwether_wire::{ResponseError, ResponseKind, StrBytes, Uuid};
+use bellwether_wire::{BatchError, ResponseError, ResponseKind, StrBytes, Uuid};
+use bytes::Bytes;
 
 use super::isolation::Aborted;
 use super::{Client, ClientError, EARLIEST, LATEST, topic_name};
@@ -137,13 +138,22 @@ impl Consumer {
                     self.position = self.position.min(divergence.end_offset);
                     (self.last_epoch, self.diverged) = (-1, Some(self.position));
                 }
-                let batches = batch::split_fetched(&data.records.unwrap_or_default())?;
+                let bytes = data.records.unwrap_or_default();
+                let batches = batch::split_fetched(&bytes).map_err(|error| self.unreadable(&bytes, error))?;
                 let aborted = data.aborted_transactions.filter(|_| self.read_committed).unwrap_or_default();
-                let records = self.take(&batches, Aborted::new(&aborted))?;
+                let records =
+                    self.take(&batches, Aborted::new(&aborted)).map_err(|error| self.unreadable(&bytes, error))?;
                 let from_follower = follower.is_some();
                 return Ok((Fetched { records, high_watermark: data.high_watermark, from_follower }, batches));
             }
         }
+    }
+
+    fn unreadable(&self, records: &Bytes, error: BatchError) -> ClientError {
+        if let Some(monitor) = &self.client.0.monitor {
+            monitor.cannot_read(&self.topic, self.partition, records, &error);
+        }
+        error.into()
     }
 
     async fn fetch(&mut self, follower: Option<NodeId>) -> Result<PartitionData, ClientError> {
@@ -199,7 +209,7 @@ impl Consumer {
 
     /// Decodes the records at or after the consumer's position, and advances the position. The first batch arrives
     /// whole, so it may begin before the position.
-    fn take(&mut self, batches: &[Batch], mut aborted: Aborted) -> Result<Vec<Record>, ClientError> {
+    fn take(&mut self, batches: &[Batch], mut aborted: Aborted) -> Result<Vec<Record>, BatchError> {
         let mut taken = Vec::new();
         for batch in batches {
             if !aborted.contains(batch) && !batch.header.is_control() {

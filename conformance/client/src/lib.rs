@@ -42,6 +42,7 @@ mod interference;
 mod isolation;
 mod member;
 mod metadata;
+mod monitor;
 mod produce;
 mod producer;
 mod quorum;
@@ -71,7 +72,7 @@ use bellwether_wire::{ApiKey, BatchError, RequestKind, ResponseKind, StrBytes, U
 
 pub use bellwether_security::{ClientSecurity, SecurityError, Settings as SecuritySettings};
 #[doc(hidden)]
-pub use connection::host_and_port;
+pub use connection::{CLOSED, host_and_port};
 use connection::{Connection, REFUSED};
 pub use consumer::{Consumer, Fetched};
 #[doc(hidden)]
@@ -80,6 +81,8 @@ pub use interference::Interference;
 pub use isolation::Aborted;
 pub use member::{Change, Member, MemberConfig, Protocol};
 pub use metadata::{Metadata, Partition, Topic};
+#[doc(hidden)]
+pub use monitor::{Monitor, Unanswered, Unreadable};
 pub use produce::Acks;
 #[doc(hidden)]
 pub use produce::murmur2;
@@ -251,17 +254,23 @@ struct Inner {
     metadata: Mutex<Arc<Metadata>>,
     turn: AtomicUsize,
     interference: Option<Arc<Interference>>,
+    monitor: Option<Monitor>,
 }
 
 impl Client {
     /// Connects to the first bootstrap address (`host:port`) that responds. Retries until the retry timeout expires.
     pub async fn connect(bootstrap: &[String], config: ClientConfig) -> Result<Client, ClientError> {
-        let client = Client::unconnected(bootstrap.to_vec(), config);
-        let tries = client.tries();
+        Client::unconnected(bootstrap.to_vec(), config).connected().await
+    }
+
+    /// Like [`Client::connect`], for a client that has not connected yet.
+    #[doc(hidden)]
+    pub async fn connected(self) -> Result<Client, ClientError> {
+        let tries = self.tries();
         loop {
-            let tried = client.refresh(&[]).await;
+            let tried = self.refresh(&[]).await;
             if let Some(outcome) = tries.last(tried).await {
-                return outcome.map(|_| client);
+                return outcome.map(|_| self);
             }
         }
     }
@@ -276,27 +285,35 @@ impl Client {
             metadata: Mutex::default(),
             turn: AtomicUsize::new(0),
             interference: None,
+            monitor: None,
         }))
     }
 
     /// A client of the same cluster with its own connections. Responses on a connection arrive in request order, so a
     /// request that waits (a produce with acks=all, a long poll) delays all later ones.
     pub fn sibling(&self) -> Client {
-        self.with(self.0.config.clone(), self.0.interference.clone())
+        self.with_retry_timeout(self.0.config.patience)
     }
 
     /// A [sibling](Client::sibling) with another retry timeout. With a timeout of zero, it tries everything once.
     pub fn with_retry_timeout(&self, timeout: Duration) -> Client {
-        self.with(ClientConfig { patience: timeout, ..self.0.config.clone() }, self.0.interference.clone())
+        let config = ClientConfig { patience: timeout, ..self.0.config.clone() };
+        self.with(config, self.0.interference.clone(), self.0.monitor.as_ref())
     }
 
     /// A sibling whose requests get faults. Its own siblings inherit them.
     #[doc(hidden)]
     pub fn with_interference(&self, interference: Arc<Interference>) -> Client {
-        self.with(self.0.config.clone(), Some(interference))
+        self.with(self.0.config.clone(), Some(interference), self.0.monitor.as_ref())
     }
 
-    fn with(&self, config: ClientConfig, interference: Option<Arc<Interference>>) -> Client {
+    /// A sibling that reports to a monitor. Its own siblings do so too.
+    #[doc(hidden)]
+    pub fn with_monitor(&self, monitor: &Monitor) -> Client {
+        self.with(self.0.config.clone(), self.0.interference.clone(), Some(monitor))
+    }
+
+    fn with(&self, config: ClientConfig, interference: Option<Arc<Interference>>, monitor: Option<&Monitor>) -> Client {
         Client(Arc::new(Inner {
             config,
             bootstrap: self.0.bootstrap.clone(),
@@ -304,6 +321,7 @@ impl Client {
             metadata: Mutex::new(self.metadata()),
             turn: AtomicUsize::new(0),
             interference,
+            monitor: monitor.map(Monitor::for_new_client),
         }))
     }
 
@@ -487,7 +505,8 @@ impl Client {
         }
         let config = &self.0.config;
         // Boxed, because a handshake's state would make the future of every request large.
-        let connecting = Box::pin(Connection::open(address, config, self.0.interference.clone()));
+        let connecting =
+            Box::pin(Connection::open(address, config, self.0.interference.clone(), self.0.monitor.clone()));
         let connection = time::timeout(config.connect_timeout, connecting).await.unwrap_or_else(|_| {
             Err(ClientError::Connection { address: address.to_owned(), why: "timed out".into() })
         })?;

@@ -20,7 +20,7 @@ use std::time::Duration;
 
 use bellwether_env::sim::Rng;
 use bellwether_env::task::{self, JoinHandle};
-use bellwether_env::time;
+use bellwether_env::time::{self, Instant};
 use bellwether_trace::IntoMap as _;
 use bellwether_wire::Uuid;
 use bellwether_wire::batch::Record;
@@ -151,7 +151,11 @@ pub struct Load {
     context: Context,
     stage: watch::Sender<Stage>,
     clients: Vec<Running>,
+    is_stuck: Option<IsStuck>,
 }
+
+/// Says whether a client is known to make no progress.
+type IsStuck = Box<dyn Fn(&ClientPlan) -> bool + Send + Sync>;
 
 impl Drop for Load {
     fn drop(&mut self) {
@@ -218,7 +222,29 @@ impl Load {
             Running { plan: plan.clone(), task: spawn(nth, work) }
         };
         let clients = plans.iter().enumerate().map(start).collect();
-        Load { context, stage, clients }
+        Load { context, stage, clients, is_stuck: None }
+    }
+
+    /// Makes [`Load::finish`] stop waiting for a client as soon as `is_stuck` says that it makes no progress. The caller
+    /// must report that.
+    #[doc(hidden)]
+    pub fn give_up_when(&mut self, is_stuck: impl Fn(&ClientPlan) -> bool + Send + Sync + 'static) {
+        self.is_stuck = Some(Box::new(is_stuck));
+    }
+
+    fn is_stuck(&self, plan: &ClientPlan) -> bool {
+        self.is_stuck.as_ref().is_some_and(|is_stuck| is_stuck(plan))
+    }
+
+    /// Waits until the deadline, or until a client is known to be stuck.
+    async fn gives_up(&self, plan: &ClientPlan, deadline: Instant) {
+        while self.is_stuck.is_some() && time::now() < deadline {
+            time::sleep(self.context.config.fetch_wait).await;
+            if self.is_stuck(plan) {
+                return;
+            }
+        }
+        time::sleep_until(deadline).await;
     }
 
     /// Ends the load, once the cluster is healthy. Producers write once more to every partition and wait for all
@@ -234,6 +260,8 @@ impl Load {
         let reads = |plan: &ClientPlan| matches!(plan, ClientPlan::Reader { .. });
         findings.extend(self.join("a reader does not reach the end", timeout, reads).await);
         findings.extend(self.catch_up(&ends, timeout + self.context.config.longest_session).await);
+        let stuck = self.clients.iter().filter(|client| self.is_stuck(&client.plan));
+        let stuck: Vec<String> = stuck.filter_map(|client| Some(client.plan.group()?.0.to_owned())).collect();
         self.stage.send_replace(Stage::Ending);
         let had_members = !self.clients.is_empty();
         findings.extend(self.join("a member does not leave", timeout, |_| true).await);
@@ -242,7 +270,7 @@ impl Load {
             // read-back, and members may have read them, so read the logs again.
             self.read_back_all(&topics, &mut findings).await;
         }
-        findings.extend(self.last_offsets(&topics).await);
+        findings.extend(self.last_offsets(&topics, &stuck).await);
         findings
     }
 
@@ -254,10 +282,13 @@ impl Load {
         self.clients = others;
         let joined: Vec<Running> = joined;
         for Running { plan, mut task } in joined {
-            match time::timeout_at(deadline, &mut task).await {
-                Ok(Ok(found)) => findings.extend(found),
-                Ok(Err(_)) => findings.push(format!("a client task panicked: {plan:?}")),
-                Err(_) => {
+            tokio::select! {
+                biased;
+                ended = &mut task => match ended {
+                    Ok(found) => findings.extend(found),
+                    Err(_) => findings.push(format!("a client task panicked: {plan:?}")),
+                },
+                () = self.gives_up(&plan, deadline) => {
                     task.abort();
                     findings.push(format!("{late}: {plan:?}"));
                 }
@@ -328,6 +359,8 @@ impl Load {
                 .filter(|((name, _), _)| name == topic)
                 .map(|((_, partition), end)| (*partition, *end))
                 .into_map();
+            let plans =
+                || self.clients.iter().map(|client| &client.plan).filter(|plan| plan.group() == Some((group, topic)));
             loop {
                 let committed = client.committed_at(group, topic, ends.len() as i32).await;
                 let committed = committed.map(|(_, offsets)| offsets);
@@ -339,10 +372,13 @@ impl Load {
                 if !members().any(|member| member.plan.group() == Some((group, topic))) {
                     break;
                 }
-                if time::now() >= deadline {
-                    let committed = committed.map(|offsets| offsets.get(partition).copied());
-                    findings
-                        .push(format!("{group} does not reach the end {end} of {topic}-{partition}: {committed:?}"));
+                if time::now() >= deadline || plans().any(|plan| self.is_stuck(plan)) {
+                    let committed = match committed.map(|offsets| offsets.get(partition).copied()) {
+                        Ok(Some(offset)) => format!("its committed offset is {offset}"),
+                        Ok(None) => "it has committed no offset".to_owned(),
+                        Err(error) => error.to_string(),
+                    };
+                    findings.push(format!("{group} does not reach the end {end} of {topic}-{partition}: {committed}"));
                     break;
                 }
                 time::sleep(self.context.config.fetch_wait).await;
@@ -351,10 +387,11 @@ impl Load {
         findings
     }
 
-    /// Fetches the committed offsets of all groups once more, after all commits have ended.
-    async fn last_offsets(&self, topics: &BTreeSet<String>) -> Vec<String> {
+    /// Fetches the committed offsets of all groups but the `stuck` ones once more, after all commits have ended.
+    async fn last_offsets(&self, topics: &BTreeSet<String>, stuck: &[String]) -> Vec<String> {
         let (client, history) = (&self.context.client, &self.context.history);
-        let groups: Vec<String> = lock(history).groups().map(str::to_owned).collect();
+        let groups: Vec<String> =
+            lock(history).groups().map(str::to_owned).filter(|group| !stuck.contains(group)).collect();
         let mut findings = Vec::new();
         for (group, topic) in groups.iter().flat_map(|group| topics.iter().map(move |topic| (group, topic))) {
             let Ok(Some((_, partitions))) = self.context.topic(topic).await else { continue };

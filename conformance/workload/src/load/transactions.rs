@@ -171,10 +171,32 @@ impl TransactionLoad {
 
     /// Ends the load, once the cluster is healthy. Open transactions must end, each transactional id must commit once
     /// more, and the output is read back. Returns everything that failed, and the judgement.
-    pub async fn finish(mut self) -> (Vec<String>, TransactionJudgement) {
+    pub async fn finish(self) -> (Vec<String>, TransactionJudgement) {
+        self.finish_unless(std::future::pending()).await
+    }
+
+    /// Like [`TransactionLoad::finish`]. If `stuck` completes first, judges only what the clients have seen until then.
+    #[doc(hidden)]
+    pub async fn finish_unless(mut self, stuck: impl Future<Output = ()>) -> (Vec<String>, TransactionJudgement) {
+        let mut findings = Vec::new();
+        let ending = async {
+            self.stop(&mut findings).await;
+            self.close().await
+        };
+        let closed = tokio::select! {
+            biased;
+            closed = ending => closed,
+            () = stuck => Err("transactions make no progress".to_owned()),
+        };
+        let history = self.shared.history();
+        let judgement = if closed.is_ok() { history.check() } else { history.check_without_log() };
+        findings.extend(closed.err());
+        (findings, judgement)
+    }
+
+    async fn stop(&mut self, findings: &mut Vec<String>) {
         self.shared.stopping.store(true, Ordering::Relaxed);
         let deadline = time::now() + 2 * self.client.config().patience;
-        let mut findings = Vec::new();
         for (plan, task) in &mut self.clients {
             match time::timeout_at(deadline, &mut *task).await {
                 Ok(Ok(found)) => findings.extend(found),
@@ -183,11 +205,6 @@ impl TransactionLoad {
             }
             task.abort();
         }
-        let closed = self.close().await;
-        let history = self.shared.history();
-        let judgement = if closed.is_ok() { history.check() } else { history.check_without_log() };
-        findings.extend(closed.err());
-        (findings, judgement)
     }
 
     async fn close(&self) -> Result<(), String> {
