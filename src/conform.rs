@@ -8,6 +8,7 @@ mod pages;
 mod report;
 mod results;
 mod simulated;
+mod summary;
 
 use std::collections::BTreeMap;
 use std::path::PathBuf;

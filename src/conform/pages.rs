@@ -6,15 +6,17 @@ use bellwether_oracle::reader::Run;
 use bellwether_sim::conform::{FailedSimulation, Report, SHRUNK};
 use bellwether_sim::{Activity, RunResult, Scenario, replay};
 use bellwether_suite::ids::name_of;
+use bellwether_suite::problems::Problem;
 use bellwether_suite::{Check, CheckStatus, Example};
 use bellwether_workload::journal::{Kind, Operation};
 use maud::{Markup, html};
 
 use super::results::{Results, summary};
+use super::summary::title;
 use super::{counted, report};
 use crate::report::page::{page, steps};
-use crate::report::plain;
 use crate::report::timeline::timeline;
+use crate::report::{capitalised, plain};
 use crate::validate;
 
 pub(super) fn titled(body: Markup) -> String {
@@ -23,10 +25,12 @@ pub(super) fn titled(body: Markup) -> String {
 
 pub(super) fn of_checks(results: &Results) -> String {
     let checks = &results.evaluation.report.checks;
+    let (problems, ranked) = (results.evaluation.problems(), results.evaluation.worst_first());
     let body = html! {
         p.verdict { (results.headline()) }
+        @if !problems.is_empty() { ol { @for problem in &problems { (listed(results, problem)) } } }
         @for part in results.evaluation.now_passing() { p { code { (name_of(part)) } " now passes. Remove it from the file of expected failures." } }
-        @for check in checks.iter().filter(|check| check.outcome == CheckStatus::Failed) { (failure(results, check)) }
+        @for check in ranked.iter().filter(|check| check.outcome == CheckStatus::Failed) { (failure(results, check)) }
         @for history in &results.evaluation.report.timelines {
             h2 { "The timeline of " (history.id) }
             p { (summary(history)) "." }
@@ -50,6 +54,17 @@ pub(super) fn of_checks(results: &Results) -> String {
     titled(body)
 }
 
+/// A problem, with links to the checks that show it.
+fn listed(results: &Results, problem: &Problem<'_>) -> Markup {
+    html! { li {
+        strong { (capitalised(&title(problem.severity))) ": " } (results.summary(problem))
+        div { @for (check, _) in &problem.failed { a href={ "#" (check.name()) } { code { (check.name()) } } " " } }
+        @if !problem.blocked.is_empty() {
+            div { "Could not run because of this:" @for check in &problem.blocked { " " code { (check.name()) } } }
+        }
+    } }
+}
+
 fn expectation(check: &Check) -> Markup {
     html! { (check.about) @for source in &check.sources { " " code { (source) } } }
 }
@@ -59,12 +74,17 @@ fn failure(results: &Results, check: &Check) -> Markup {
         let step =
             |(operation, text): (&Operation, String)| Step { text, parties: parties(operation), nodes: Vec::new() };
         let all: Vec<Step> = example.operations.iter().zip(results.history(example)).map(step).collect();
-        steps(&[], &all, &results.shown(&example.what), false)
+        let what = results.shown_for(check, &example.what);
+        html! {
+            @if all.is_empty() { p.wrong { (what) } } @else { (steps(&[], &all, &what, false)) }
+            @if let Some(response) = example.response() {
+                details { summary { "The whole response" } p { code { (results.shown(response)) } } }
+            }
+        }
     };
     html! {
         h2 id=(check.name()) { (check.name()) " failed" @if results.evaluation.is_expected(check) { ", as expected" } }
         p { "Expected: " (expectation(check)) }
-        @if check.examples.is_empty() { p.wrong { (results.why(check)) } }
         @for example in &check.examples { (diagram(example)) }
         @if let Some(rejection) = results.rejection.as_ref().filter(|_| check.id == "cluster.traces") { (rejection) }
     }

@@ -8,14 +8,16 @@ use std::time::Duration;
 
 use bellwether_suite::evaluation::Evaluation;
 use bellwether_suite::ids::name_of;
+use bellwether_suite::problems::{Problem, Severity};
 use bellwether_suite::{Check, CheckStatus, Example, Timeline, covers};
 use bellwether_workload::journal::{Kind, Operation};
 use maud::Markup;
 use serde_json::{Value, json};
 
+use super::summary::{self, Item, title};
 use super::{Args, counted, pages};
 use crate::report::junit::{Case, CaseResult, junit};
-use crate::report::plain;
+use crate::report::{capitalised, plain};
 
 pub(super) struct Results {
     pub level: &'static str,
@@ -46,10 +48,19 @@ impl Results {
         }
     }
 
-    /// Why a check did not pass. Only a failed cleanup shows the run's prefix, which the user needs to clean up.
+    /// Prepares a text about a check. Only a failed cleanup shows the run's prefix, which the user needs to clean up.
+    pub fn shown_for(&self, check: &Check, text: &str) -> String {
+        if check.id == "cluster.cleanup" { plain(text) } else { self.shown(text) }
+    }
+
+    /// Why a check did not pass.
     pub fn why(&self, check: &Check) -> String {
-        let why = check.why.as_deref().unwrap_or_default();
-        if check.id == "cluster.cleanup" { plain(why) } else { self.shown(why) }
+        self.shown_for(check, check.why.as_deref().unwrap_or_default())
+    }
+
+    /// A problem in one line.
+    pub fn summary(&self, problem: &Problem<'_>) -> String {
+        problem.failed.first().map(|(check, _)| self.shown_for(check, problem.summary)).unwrap_or_default()
     }
 
     /// How many checks of a part, or of all parts if it is empty, have each result.
@@ -86,8 +97,13 @@ impl Results {
 
     fn human(&self) -> String {
         let mut out = format!("{}\n", self.headline());
-        for check in self.evaluation.failures() {
-            let _ = write!(out, "\nFAILED: {}\n{}", check.name(), self.details(check));
+        let problems = self.evaluation.problems();
+        if !problems.is_empty() {
+            let items: Vec<Item> = problems.iter().map(|problem| Item::of(problem, self.summary(problem))).collect();
+            let _ = writeln!(out, "\n{}", summary::lines(&items).join("\n"));
+        }
+        for (number, problem) in (1..).zip(&problems) {
+            let _ = write!(out, "\n{}\n{}", self.heading(number, problem), self.evidence(problem));
         }
         for part in self.evaluation.now_passing() {
             let _ = write!(out, "\nNOW PASSES: {}\n  Remove it from the file of expected failures.\n", name_of(part));
@@ -97,7 +113,13 @@ impl Results {
         }
         let with = |outcome| self.evaluation.report.checks.iter().filter(move |check| check.outcome == outcome);
         let mut skipped: Vec<(String, Vec<String>)> = Vec::new();
-        for check in with(CheckStatus::NotOffered).chain(with(CheckStatus::NotRun)) {
+        let is_listed =
+            |check: &Check| problems.iter().flat_map(|problem| &problem.blocked).any(|one| one.id == check.id);
+        let mut unjudged: Vec<&Check> =
+            with(CheckStatus::NotOffered).chain(with(CheckStatus::NotRun)).filter(|check| !is_listed(check)).collect();
+        // The checks that make the run incomplete come first.
+        unjudged.sort_by_key(|check| !self.evaluation.is_missing(check));
+        for check in unjudged {
             let reason = format!("{}: {}", check.outcome.name().replace('-', " "), self.why(check));
             match skipped.iter_mut().find(|(known, _)| *known == reason) {
                 Some((_, ids)) => ids.push(check.name()),
@@ -105,13 +127,7 @@ impl Results {
             }
         }
         for (reason, ids) in skipped {
-            let more = ids
-                .len()
-                .checked_sub(4)
-                .filter(|more| *more > 0)
-                .map(|more| format!(" and {more} more"))
-                .unwrap_or_default();
-            let _ = write!(out, "\n{reason}\n  {}{more}\n", ids[..ids.len().min(4)].join(", "));
+            let _ = write!(out, "\n{reason}\n  {}\n", some_of(&ids, 4));
         }
         out.push('\n');
         for part in ["cluster", "responses", "guarantees", "security", "histories"]
@@ -129,15 +145,41 @@ impl Results {
         out
     }
 
-    /// What a failed check expects, and what happened instead.
-    fn details(&self, check: &Check) -> String {
+    fn heading(&self, number: usize, problem: &Problem<'_>) -> String {
+        format!("{number}. {}: {}", capitalised(&title(problem.severity)), self.summary(problem))
+    }
+
+    /// The first check that shows a problem, with its history, and a line for each other check.
+    fn evidence(&self, problem: &Problem<'_>) -> String {
+        let mut out = String::new();
+        for (nth, (check, examples)) in problem.failed.iter().enumerate() {
+            let _ = writeln!(out, "FAILED: {}", check.name());
+            let Some((example, others)) = examples.split_first() else { continue };
+            if nth == 0 && problem.severity != Severity::Difference {
+                out += &self.details(check, &[example]);
+            } else {
+                let more = if others.is_empty() { String::new() } else { format!(" (and {} more)", others.len()) };
+                let _ = writeln!(out, "  {}{more}", self.shown_for(check, &example.what));
+                out.extend(self.history(example).iter().filter(|_| nth == 0).map(|line| format!("    {line}\n")));
+            }
+        }
+        if !problem.blocked.is_empty() {
+            let names: Vec<String> = problem.blocked.iter().map(|check| check.name()).collect();
+            let _ = writeln!(out, "could not run because of this: {}", some_of(&names, 8));
+        }
+        out
+    }
+
+    /// What a failed check expects, and what happened instead in these examples.
+    fn details(&self, check: &Check, examples: &[&Example]) -> String {
         let sources = if check.sources.is_empty() { String::new() } else { format!(" ({})", check.sources.join(", ")) };
         let mut out = format!("  Expected: {}{sources}\n", check.about);
-        if check.examples.iter().all(|example| Some(&example.what) != check.why.as_ref()) {
+        let why = check.why.as_deref().unwrap_or_default();
+        if check.examples.iter().all(|example| !example.what.ends_with(why)) {
             let _ = writeln!(out, "  {}", self.why(check));
         }
-        for example in &check.examples {
-            let _ = writeln!(out, "  {}", self.shown(&example.what));
+        for example in examples {
+            let _ = writeln!(out, "  {}", self.shown_for(check, &example.what));
             out.extend(self.history(example).iter().map(|line| format!("    {line}\n")));
         }
         out
@@ -157,13 +199,27 @@ impl Results {
         for (name, count) in self.evaluation.report.checks.iter().flat_map(|check| &check.anomalies) {
             *anomalies.entry(name).or_default() += count;
         }
-        let example = |example: &Example| json!({"what": self.shown(&example.what), "history": self.history(example)});
+        let example = |check: &Check, example: &Example| {
+            json!({
+                "what": self.shown_for(check, &example.what), "history": self.history(example),
+                "response": example.response().map(|response| self.shown(response)),
+            })
+        };
+        let problem = |problem: &Problem<'_>| {
+            let first = problem.failed.iter().find_map(|(check, examples)| Some(example(check, examples.first()?)));
+            json!({
+                "severity": problem.severity.name(), "summary": self.summary(problem), "example": first,
+                "failed": Vec::from_iter(problem.failed.iter().map(|(check, _)| check.name())),
+                "blocked": Vec::from_iter(problem.blocked.iter().map(|check| check.name())),
+            })
+        };
         let check = |check: &Check| {
             json!({
                 "id": check.id, "name": check.name(), "result": check.outcome.name(),
                 "why": check.why.as_ref().map(|_| self.why(check)), "about": check.about, "sources": check.sources,
                 "expected": self.evaluation.is_expected(check), "anomalies": check.anomalies,
-                "examples": Vec::from_iter(check.examples.iter().map(example)), "seconds": check.duration.as_secs_f64(),
+                "examples": Vec::from_iter(check.examples.iter().map(|one| example(check, one))),
+                "blocked_by": check.blocked_by().map(name_of), "seconds": check.duration.as_secs_f64(),
             })
         };
         let history = |timeline: &Timeline| {
@@ -176,6 +232,7 @@ impl Results {
             "complete": self.evaluation.is_complete(),
             "level": self.level,
             "anomalies": anomalies,
+            "problems": Vec::from_iter(self.evaluation.problems().iter().map(problem)),
             "checks": Vec::from_iter(self.evaluation.report.checks.iter().map(check)),
             "histories": Vec::from_iter(self.evaluation.report.timelines.iter().map(history)),
             "now_passing": self.evaluation.now_passing(),
@@ -187,6 +244,13 @@ impl Results {
     }
 
     fn junit(&self) -> String {
+        let problems = self.evaluation.problems();
+        let details = |check: &Check| {
+            let own =
+                (1..).zip(&problems).filter(|(_, problem)| problem.failed.iter().any(|(one, _)| one.id == check.id));
+            let headings: String = own.map(|(number, problem)| self.heading(number, problem) + "\n").collect();
+            headings + &self.details(check, &Vec::from_iter(&check.examples))
+        };
         let case = |check: &Check| {
             let why = self.why(check);
             let result = match check.outcome {
@@ -194,14 +258,22 @@ impl Results {
                 CheckStatus::Failed if self.evaluation.is_expected(check) => {
                     CaseResult::Skipped(format!("failed as expected: {why}"))
                 }
-                CheckStatus::Failed => CaseResult::Failed(why, self.details(check)),
-                _ if check.is_incomplete => CaseResult::Error(why),
+                CheckStatus::Failed => CaseResult::Failed(why, details(check)),
+                _ if self.evaluation.is_missing(check) => CaseResult::Error(why),
                 outcome => CaseResult::Skipped(format!("{}: {why}", outcome.name())),
             };
             let class = check.id.split('.').next().unwrap_or_default().to_owned();
             Case { class, name: check.id.clone(), duration: check.duration, result }
         };
-        junit("bellwether conform", &Vec::from_iter(self.evaluation.report.checks.iter().map(case)), self.duration)
+        junit("bellwether conform", &Vec::from_iter(self.evaluation.worst_first().into_iter().map(case)), self.duration)
+    }
+}
+
+/// The first few names, and the number of the others.
+fn some_of(names: &[String], most: usize) -> String {
+    match names.split_at_checked(most) {
+        Some((first, others @ [_, ..])) => format!("{} and {} more", first.join(", "), others.len()),
+        _ => names.join(", "),
     }
 }
 

@@ -47,20 +47,20 @@ fn every(n: usize) -> impl Fn() -> bool + Send + Sync {
 }
 
 /// The batch of a produce request.
-fn produced(request: &mut RequestKind) -> Option<&mut Bytes> {
+pub fn produced(request: &mut RequestKind) -> Option<&mut Bytes> {
     let RequestKind::Produce(produce) = request else { return None };
     produce.topic_data.first_mut()?.partition_data.first_mut()?.records.as_mut()
 }
 
 /// The partition of a response to a fetch, and its batches.
-fn fetched(response: &mut ResponseKind) -> Option<(&mut PartitionData, Vec<Batch>)> {
+pub fn fetched(response: &mut ResponseKind) -> Option<(&mut PartitionData, Vec<Batch>)> {
     let ResponseKind::Fetch(fetch) = response else { return None };
     let partition = fetch.responses.first_mut()?.partitions.first_mut()?;
     let batches = batch::split_fetched(partition.records.as_ref()?).unwrap();
     Some((partition, batches))
 }
 
-fn joined(batches: &[Batch]) -> Option<Bytes> {
+pub fn joined(batches: &[Batch]) -> Option<Bytes> {
     Some(batches.iter().flat_map(|batch| batch.bytes.iter().copied()).collect())
 }
 

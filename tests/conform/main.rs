@@ -5,6 +5,7 @@ mod cluster;
 mod late_brokers;
 mod outside;
 mod proxy;
+mod report;
 mod simulations;
 #[path = "../support/mod.rs"]
 mod support;

@@ -148,7 +148,7 @@ fn released_ids_and_flags_still_work_and_people_see_the_new_names_with_the_failu
     let arguments = ["--bootstrap", broker.bootstrap(), "--patience", "20", "--only", id];
 
     let text = String::from_utf8(conform(&[&arguments[..], &["--junit", &xml]].concat()).stdout).unwrap();
-    assert_eq!(text.lines().nth(2), Some(&*format!("FAILED: {name}")), "{text}");
+    assert_eq!(text.lines().nth(5), Some(&*format!("FAILED: {name}")), "{text}");
     assert!(text.ends_with("\nguarantees  1 failed\n"), "{text}");
     assert!(std::fs::read_to_string(xml).unwrap().contains(&format!(r#"name="{id}""#)));
 

@@ -45,6 +45,15 @@ impl Connection {
         Ok(Connection { transport, sent: 0 })
     }
 
+    /// Changes how long to wait for a response.
+    pub(crate) fn set_timeout(&mut self, timeout: Duration) -> io::Result<()> {
+        match &mut self.transport {
+            Transport::Real(raw) => raw.set_timeout(timeout)?,
+            Transport::Simulated(_, own) => *own = timeout,
+        }
+        Ok(())
+    }
+
     /// Sends a request, and returns the correlation id of its response.
     pub fn send(&mut self, key: i16, version: i16, flexible: bool, body: &[u8]) -> io::Result<i32> {
         self.sent += 1;

@@ -2,6 +2,7 @@
 //! nodes or configuration. Scripts and recordings are built into the program.
 
 mod apis;
+mod detail;
 mod harm;
 mod names;
 mod plan;
@@ -67,6 +68,10 @@ pub struct ScriptResult {
     pub harmful: Vec<Difference>,
     /// Why the script ended early, if it did.
     pub halt: Option<Halt>,
+    /// The request that got no response in time, if that ended the script.
+    pub unanswered: Option<Unanswered>,
+    /// The broker with which the script has talked last.
+    pub last_broker: Option<i32>,
     /// Whether a coordinator was unavailable, was loading or had moved. Later differences may be due to that.
     pub lost_coordinator: bool,
     /// The topics that the script may have created.
@@ -77,8 +82,20 @@ pub struct ScriptResult {
     pub transactional_ids: BTreeSet<String>,
 }
 
-/// A response that differs from Apache Kafka's.
+/// A request that got no response in time.
 #[derive(Clone, Debug)]
+#[non_exhaustive]
+pub struct Unanswered {
+    /// The API, such as `Fetch`.
+    pub api: String,
+    /// The version in which it was sent.
+    pub version: i16,
+    /// How long the script has waited.
+    pub waited: Duration,
+}
+
+/// A response that differs from Apache Kafka's.
+#[derive(Clone, Debug, Default)]
 #[non_exhaustive]
 pub struct Difference {
     /// The step's title in the script.
@@ -91,6 +108,12 @@ pub struct Difference {
     pub what: String,
     /// The whole response.
     pub answer: String,
+    /// The difference in a few words, such as `baseOffset is 0, not -1`.
+    pub brief: String,
+    /// The field, and how it differs. Two differences of one API are alike if they have the same kind.
+    pub kind: String,
+    /// Whether a consumer gets a damaged batch, or another key or value than was written.
+    pub is_corrupt: bool,
 }
 
 /// Why a script ended early.

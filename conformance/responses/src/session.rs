@@ -100,6 +100,16 @@ impl<'a> Session<'a> {
         Ok(())
     }
 
+    /// The oldest request of a connection whose response has not been read.
+    pub fn oldest(&self, link: &Link) -> Option<&Request<'a>> {
+        Some(&self.connections.get(link)?.1.front()?.request)
+    }
+
+    /// Changes how long to wait for the responses on a connection.
+    pub fn set_timeout(&mut self, link: &Link, timeout: Duration) -> std::io::Result<()> {
+        self.connections.get_mut(link).map_or(Ok(()), |(connection, _)| connection.set_timeout(timeout))
+    }
+
     /// Reads the oldest pending response of a connection, if there is one. `adapt` may change the body before it is
     /// normalised.
     pub fn receive(&mut self, link: &Link, adapt: impl Fn(&mut Value)) -> anyhow::Result<Option<Received<'a>>> {

@@ -3,6 +3,7 @@
 //! Every name comes from [`ours`], so nothing without the run's prefix can be touched.
 
 use std::collections::BTreeSet;
+use std::time::Duration;
 
 use bellwether_client::{ClientError, ResponseError, TransactionProtocol, TransactionalProducer};
 use bellwether_env::time;
@@ -20,6 +21,8 @@ use crate::target::{PAUSE, Target, checked, text};
 
 /// The states of a transaction that has not ended.
 const OPEN: [&str; 3] = ["Ongoing", "PrepareCommit", "PrepareAbort"];
+/// Long enough for a healthy cluster to show that a deletion has taken effect.
+const MOMENT: Duration = Duration::from_secs(3);
 
 pub(crate) fn check() -> Check {
     Check::new("cluster.cleanup", "The topics, groups and open transactions of this run can be removed.", &[])
@@ -27,16 +30,20 @@ pub(crate) fn check() -> Check {
 
 pub(crate) async fn run(target: &Target) -> Check {
     let began = time::now();
+    // After one step has used up the timeout, the later ones try only for a moment.
+    let mut timeout = target.timeout();
     let outcomes = [
-        until_gone(target, "open transactions", async || transactions(target).await).await,
-        until_gone(target, "groups", async || groups(target).await).await,
-        until_gone(target, "topics", async || topics(target).await).await,
+        until_gone(target, &mut timeout, "open transactions", async || transactions(target).await).await,
+        until_gone(target, &mut timeout, "groups", async || groups(target).await).await,
+        until_gone(target, &mut timeout, "topics", async || topics(target).await).await,
     ];
     let not_passed: Vec<NotPassed> = outcomes.into_iter().filter_map(Result::err).collect();
     let why = not_passed.iter().map(|not_passed| not_passed.why.as_str()).collect::<Vec<_>>().join("; ");
     let result = match not_passed.iter().max_by_key(|not_passed| not_passed.outcome == CheckStatus::Failed).cloned() {
         Some(mut worst) => {
             worst.why = format!("{why}. Their names begin with {}", target.prefix);
+            // The user needs the prefix, so this failure never joins that of another check.
+            worst.cause = None;
             Err(worst)
         }
         None => Ok(None),
@@ -47,18 +54,22 @@ pub(crate) async fn run(target: &Target) -> Check {
 /// Repeats `round` until nothing is left. A round removes what it finds, and returns how many things it found.
 async fn until_gone(
     target: &Target,
+    timeout: &mut Duration,
     what: &str,
     round: impl AsyncFn() -> Result<usize, ClientError>,
 ) -> Result<(), NotPassed> {
-    let deadline = time::now() + target.timeout();
+    let deadline = time::now() + *timeout;
     loop {
-        let mut not_passed = match time::timeout(2 * target.timeout(), round()).await {
+        let mut not_passed = match time::timeout(*timeout + 2 * target.options.client.request_timeout, round()).await {
             Ok(Ok(0)) => return Ok(()),
             Ok(Ok(count)) => NotPassed::failed(format!("{count} are still there")),
             Ok(Err(error)) => error.into(),
             Err(_) => NotPassed::failed("the cluster does not respond"),
         };
         if not_passed.outcome != CheckStatus::Failed || time::now() >= deadline {
+            if not_passed.outcome == CheckStatus::Failed {
+                *timeout = MOMENT.min(*timeout);
+            }
             not_passed.why = format!("{what} may be left: {}", not_passed.why);
             return Err(not_passed);
         }
@@ -106,7 +117,7 @@ async fn transactions(target: &Target) -> Result<usize, ClientError> {
         }
     }
     for id in ongoing {
-        let timeout = std::time::Duration::from_secs(10);
+        let timeout = Duration::from_secs(10);
         TransactionalProducer::new(&target.client, &id, TransactionProtocol::Older, timeout).init().await?;
     }
     Ok(ending)

@@ -11,7 +11,16 @@ pub struct Evaluation {
 impl Evaluation {
     /// Whether a check has failed, as expected.
     pub fn is_expected(&self, check: &Check) -> bool {
-        check.outcome == CheckStatus::Failed && self.expected.iter().any(|part| covers(part, &check.id))
+        check.outcome == CheckStatus::Failed && self.may_fail(check)
+    }
+
+    /// Whether a check should have run, and did not. A check that may fail may also be stopped by another's failure.
+    pub fn is_missing(&self, check: &Check) -> bool {
+        check.is_incomplete && !(check.was_stopped() && self.may_fail(check))
+    }
+
+    fn may_fail(&self, check: &Check) -> bool {
+        self.expected.iter().any(|part| covers(part, &check.id))
     }
 
     /// The checks that failed, and were not expected to.
@@ -22,7 +31,8 @@ impl Evaluation {
     /// The entries of `expected` that now pass: each covers at least one passed check, and no failed check.
     pub fn now_passing(&self) -> Vec<&str> {
         let has = |part: &str, status| {
-            self.report.checks.iter().any(|check| covers(part, &check.id) && check.outcome == status)
+            let outcome = |check: &Check| if check.was_stopped() { CheckStatus::Failed } else { check.outcome };
+            self.report.checks.iter().any(|check| covers(part, &check.id) && outcome(check) == status)
         };
         self.expected
             .iter()
@@ -38,7 +48,7 @@ impl Evaluation {
             !covers("cluster", &check.id) && matches!(check.outcome, CheckStatus::Passed | CheckStatus::Failed)
         };
         let only_cluster = self.report.checks.iter().all(|check| covers("cluster", &check.id));
-        !self.report.checks.iter().any(|check| check.is_incomplete)
+        !self.report.checks.iter().any(|check| self.is_missing(check))
             && (only_cluster || self.report.checks.iter().any(is_decided))
     }
 

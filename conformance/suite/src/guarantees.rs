@@ -15,7 +15,7 @@ use bellwether_client::Protocol;
 use bellwether_env::task::JoinSet;
 use bellwether_env::time;
 
-use crate::report::{Check, CheckStatus, Example, NotPassed};
+use crate::report::{Check, NotPassed};
 use crate::target::Target;
 use probe::Probe;
 
@@ -189,17 +189,18 @@ impl Guarantee {
 
     async fn run(&self, target: Arc<Target>, number: usize) -> Check {
         let (began, probe) = (time::now(), Probe::new(target.clone(), number));
-        let journal = probe.journal.clone();
-        let limit = target.options.duration + 4 * target.timeout();
-        let outcome = target.options.within(limit, (self.check)(probe)).await;
-        let failure = outcome.as_ref().err().filter(|not_passed| not_passed.outcome == CheckStatus::Failed);
-        let examples =
-            failure.map(|not_passed| Example { what: not_passed.why.clone(), operations: journal.operations() });
-        Check {
-            duration: began.elapsed(),
-            examples: examples.into_iter().collect(),
-            ..self.blank().with(outcome.map(|()| None))
-        }
+        let (journal, watch) = (probe.journal.clone(), probe.watch.clone());
+        let watched = async {
+            tokio::select! {
+                biased;
+                outcome = (self.check)(probe) => outcome,
+                hang = watch.until_hang(|_| true) => Err(hang),
+            }
+        };
+        let outcome = target.options.within(target.limit(), watched).await;
+        let mut check = self.blank().with(outcome.map(|()| None).map_err(|not_passed| watch.explain(not_passed)));
+        check.examples.iter_mut().for_each(|example| example.operations = journal.operations());
+        Check { duration: began.elapsed(), ..check }
     }
 }
 

@@ -15,7 +15,6 @@ use std::time::Duration;
 
 use bellwether_client::Interference;
 use bellwether_env::{random, time};
-use bellwether_workload::journal::Journal;
 use bellwether_workload::processes::Processes;
 
 use crate::report::{Check, NotPassed, Report};
@@ -145,15 +144,19 @@ async fn run(
     if parts.is_empty() {
         return report;
     }
-    let starting = Clients::start(target, conditions.name(), &parts, interference, Journal::start());
-    let clients = match target.options.within(4 * target.timeout(), starting).await {
+    let (client, watch) = target.watched();
+    let starting = Clients::start(target, (client, &watch), conditions.name(), &parts, interference);
+    let mut clients = match target.options.within(4 * target.timeout(), starting).await {
         Ok(clients) => clients,
         Err(not_passed) => {
-            report.add(conditions.report(&parts, &not_passed));
+            report.add(conditions.report(&parts, &watch.explain(not_passed)));
             return report;
         }
     };
     let faults = act(&clients).await;
+    if matches!(conditions, Conditions::Upgrade | Conditions::Nodes) {
+        clients.faults_are_over();
+    }
     let seen = clients.finish(faults.is_ok()).await;
     for part in parts {
         let check = Check { duration: began.elapsed(), ..conditions.check(part) };

@@ -5,17 +5,24 @@
 //! - *Security* checks logins and ACLs, if the client has TLS or SASL.
 //! - *Histories* run many clients at once, without faults and with them, and look for anomalies in what they saw.
 //!
+//! A failure has a *cause*: what the check has observed (`cause.rs`). If a check makes no progress, `hangs.rs` finds the
+//! request that is to blame. `problems.rs` groups the failures by their causes, worst first.
+//!
 //! Everything that a run creates has a name with the run's prefix, and is removed at the end.
 
+mod cause;
 mod cleanup;
 #[doc(hidden)]
 pub mod evaluation;
 mod guarantees;
+mod hangs;
 mod histories;
 #[doc(hidden)]
 pub mod ids;
 #[doc(hidden)]
 pub mod own_cluster;
+#[doc(hidden)]
+pub mod problems;
 mod released;
 mod report;
 mod responses;
@@ -100,7 +107,7 @@ impl Options {
             biased;
             () = stopped => Err(NotPassed::stopped()),
             outcome = work => outcome,
-            () = time::sleep(limit) => Err(NotPassed::failed(format!("it did not end within {} s", limit.as_secs()))),
+            () = time::sleep(limit) => Err(NotPassed::overdue(limit)),
         }
     }
 }
@@ -143,10 +150,10 @@ impl Suite {
     pub async fn run(self, nodes: Nodes<'_, impl Processes>, progress: impl Fn(&str)) -> Report {
         let mut report = Report { checks: self.checks, ..Report::default() };
         let may_upgrade = nodes.upgrades.is_some();
-        let works = report.checks.iter().all(|check| check.outcome == CheckStatus::Passed);
+        let needed = report.checks.iter().find(|check| check.outcome != CheckStatus::Passed).cloned();
         if let Some(target) = &self.target {
             (report.prefix, report.brokers) = (target.prefix.clone(), target.brokers.len());
-            if works {
+            if needed.is_none() {
                 progress("guarantees and histories");
                 // Some checks of guarantees wait for the cluster's timers, so they run beside the other parts.
                 let guarantees = task::spawn(guarantees::run(target.clone()));
@@ -161,14 +168,15 @@ impl Suite {
                 progress("histories while nodes fail");
                 report.add(histories::with_node_faults(target, nodes).await);
             }
+            hangs::blame_lost_brokers(target, &mut report.checks).await;
             progress("cleaning up");
             report.checks.push(cleanup::run(target).await);
         }
         // A selected check without a result is reported as incomplete, so that it cannot go unnoticed.
-        let why = if self.options.is_stopped() {
-            NotPassed::stopped()
-        } else {
-            NotPassed::incomplete("an earlier check did not pass")
+        let missing = |check: Check| match &needed {
+            _ if self.options.is_stopped() => check.with(Err(NotPassed::stopped())),
+            Some(needed) => check.after(needed),
+            None => check.with(Err(NotPassed::incomplete("it ended without a result, which is a bug of the suite"))),
         };
         let mut reported = std::mem::take(&mut report.checks);
         for check in checks() {
@@ -177,10 +185,11 @@ impl Suite {
                 None if histories::is_of_upgrade(&check.id) && !may_upgrade => {}
                 None if !security::applies(&check.id, &self.options) => {}
                 None if check.id == cleanup::check().id && self.target.is_none() => {}
-                None if self.options.selects(&check.id) => report.checks.push(check.with(Err(why.clone()))),
+                None if self.options.selects(&check.id) => report.checks.push(missing(check)),
                 None => {}
             }
         }
+        problems::fail_once(&mut report.checks);
         report
     }
 }

@@ -6,6 +6,9 @@ use std::time::Duration;
 use bellwether_client::{ClientError, ResponseError};
 use bellwether_workload::journal::Operation;
 
+use crate::cause::Cause;
+use crate::problems::Blocker;
+
 /// The result of a check.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 #[non_exhaustive]
@@ -55,6 +58,7 @@ pub struct Check {
     pub examples: Vec<Example>,
     /// How long it took.
     pub duration: Duration,
+    pub(crate) blocked_by: Option<Blocker>,
 }
 
 /// Something that went wrong, and the operations that show it.
@@ -65,6 +69,16 @@ pub struct Example {
     pub what: String,
     /// The operations, in the order in which they began.
     pub operations: Vec<Operation>,
+    pub(crate) cause: Cause,
+    pub(crate) response: Option<String>,
+}
+
+impl Example {
+    /// The whole response, if the example is a response that differs from Apache Kafka's.
+    #[doc(hidden)]
+    pub fn response(&self) -> Option<&str> {
+        self.response.as_deref()
+    }
 }
 
 /// All that happened in one history.
@@ -118,6 +132,7 @@ impl Check {
             anomalies: BTreeMap::new(),
             examples: Vec::new(),
             duration: Duration::ZERO,
+            blocked_by: None,
         }
     }
 
@@ -128,14 +143,28 @@ impl Check {
     }
 
     /// Sets the result. A check that passed may add a count of what it checked.
-    pub(crate) fn with(self, result: Result<Option<String>, NotPassed>) -> Check {
+    pub(crate) fn with(mut self, result: Result<Option<String>, NotPassed>) -> Check {
         match result {
             Ok(why) => Check { outcome: CheckStatus::Passed, why, ..self },
-            Err(NotPassed { outcome, why, is_incomplete, anomaly }) => {
-                let anomalies = self.anomalies.into_iter().chain(anomaly.map(|name| (name, 1))).collect();
-                Check { outcome, why: Some(why), is_incomplete, anomalies, ..self }
+            Err(not_passed) => {
+                if not_passed.outcome == CheckStatus::Failed && self.examples.is_empty() {
+                    self.examples.push(not_passed.example(&self.id));
+                }
+                let NotPassed { outcome, why, is_incomplete, anomaly, .. } = not_passed;
+                self.anomalies.extend(anomaly.map(|name| (name, 1)));
+                Check { outcome, why: Some(why), is_incomplete, ..self }
             }
         }
+    }
+
+    /// Sets the result of a check that was not started, because `other` did not pass.
+    pub(crate) fn after(mut self, other: &Check) -> Check {
+        let Some(example) = other.examples.last() else {
+            let why = format!("it could not run, because {} did not pass", other.name());
+            return self.with(Err(NotPassed::incomplete(why)));
+        };
+        self.block(&other.id, example);
+        self
     }
 }
 
@@ -146,16 +175,48 @@ pub(crate) struct NotPassed {
     pub why: String,
     is_incomplete: bool,
     anomaly: Option<&'static str>,
+    /// None if the check has found its own guarantee broken.
+    pub cause: Option<Box<Cause>>,
+    pub symptom: Option<Symptom>,
+}
+
+/// A failure for which the client's monitor may know the request or the batch.
+#[derive(Clone, Copy, Debug)]
+pub(crate) enum Symptom {
+    NoProgress,
+    NoResponse,
+    Unreadable,
 }
 
 impl NotPassed {
     pub fn failed(why: impl Into<String>) -> NotPassed {
-        NotPassed { outcome: CheckStatus::Failed, why: why.into(), is_incomplete: false, anomaly: None }
+        let (outcome, why) = (CheckStatus::Failed, why.into());
+        NotPassed { outcome, why, is_incomplete: false, anomaly: None, cause: None, symptom: None }
+    }
+
+    pub fn because(cause: Cause) -> NotPassed {
+        NotPassed::failed(&cause.summary).caused_by(cause)
+    }
+
+    pub fn caused_by(self, cause: Cause) -> NotPassed {
+        NotPassed { cause: Some(Box::new(cause)), ..self }
+    }
+
+    pub fn overdue(limit: Duration) -> NotPassed {
+        let why = format!("it did not end within {} s", limit.as_secs());
+        NotPassed { symptom: Some(Symptom::NoProgress), ..NotPassed::failed(why) }
+    }
+
+    /// The example of this failure in the check with this id, without operations.
+    pub fn example(&self, id: &str) -> Example {
+        let cause = self.cause.as_deref().cloned().unwrap_or_else(|| Cause::violation(id, self.anomaly, &self.why));
+        Example { what: self.why.clone(), operations: Vec::new(), cause, response: None }
     }
 
     /// A failure that counts as this anomaly.
     pub fn anomaly(name: &'static str, why: impl Into<String>) -> NotPassed {
-        NotPassed { anomaly: Some(name), ..NotPassed::failed(why) }
+        let symptom = (name == "stuck").then_some(Symptom::NoProgress);
+        NotPassed { anomaly: Some(name), symptom, ..NotPassed::failed(why) }
     }
 
     pub fn not_offered(why: impl Into<String>) -> NotPassed {
@@ -195,7 +256,16 @@ impl From<ClientError> for NotPassed {
                     | PolicyViolation,
                 ),
             ) => NotPassed::incomplete(format!("this client is not allowed to: {error}")),
-            _ => NotPassed::failed(error.to_string()),
+            _ => {
+                let symptom = match error {
+                    ClientError::Connection { .. } | ClientError::Timeout { .. } | ClientError::Wire(_) => {
+                        Some(Symptom::NoResponse)
+                    }
+                    ClientError::Batch(_) => Some(Symptom::Unreadable),
+                    _ => None,
+                };
+                NotPassed { symptom, ..NotPassed::failed(error.to_string()).caused_by(Cause::of_error(&error)) }
+            }
         }
     }
 }

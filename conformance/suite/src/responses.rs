@@ -7,13 +7,14 @@ use bellwether_client::TransactionProtocol;
 use bellwether_env::task::JoinSet;
 use bellwether_env::time;
 use bellwether_responses::portable::{
-    ClusterInfo, Difference, Halt, PortableScript, Requirement, SCRIPTS, ScriptResult,
+    ClusterInfo, Difference, Halt, PortableScript, Requirement, SCRIPTS, ScriptResult, Unanswered,
 };
 use bellwether_wire::ApiKey;
 use bellwether_workload::journal::{Kind, Operation};
 use tokio::sync::{Semaphore, oneshot};
 
-use crate::report::{Check, Example, NotPassed};
+use crate::cause::Cause;
+use crate::report::{Check, CheckStatus, Example, NotPassed};
 use crate::survey::MIN_ISR;
 use crate::target::Target;
 
@@ -50,15 +51,19 @@ pub(crate) async fn run(target: &Arc<Target>) -> Vec<Check> {
         }
         let Ok(turn) = turns.clone().acquire_owned().await else { break };
         checks.extend(std::iter::from_fn(|| running.try_join_next()).flatten());
-        if checks.iter().filter(|(_, is_broken)| *is_broken).count() >= MOST_BROKEN {
-            break;
+        let mut broken = checks.iter().filter(|(_, is_broken)| *is_broken);
+        if let Some((failed, _)) = broken.nth(MOST_BROKEN - 1) {
+            checks.push((check(script).after(failed), false));
+            continue;
         }
         let target = target.clone();
         running.spawn(async move {
             let (began, played) = (time::now(), play(&target, script).await);
             drop(turn);
             let is_broken = played.as_ref().is_ok_and(|played| matches!(played.halt, Some(Halt::Broken(_))));
-            (judge(Check { duration: began.elapsed(), ..check(script) }, played), is_broken)
+            let check = judge(&target, Check { duration: began.elapsed(), ..check(script) }, played);
+            let is_broken = is_broken && check.examples.last().is_some_and(|example| example.cause.is_obstacle);
+            (check, is_broken)
         });
     }
     checks.into_iter().chain(running.join_all().await).map(|(check, _)| check).collect()
@@ -102,16 +107,16 @@ async fn play_once(
     // ever.
     std::thread::spawn(move || drop(sender.send(script.play(&site))));
     let receive = async { (&mut receiver).await.map_err(|_| NotPassed::failed("its responses could not be compared")) };
-    let outcome = target.options.within(target.options.duration + 4 * target.timeout(), receive).await;
+    let outcome = target.options.within(target.limit(), receive).await;
     stop.store(true, Ordering::Relaxed);
     let played = match outcome {
         Ok(played) => played.map_err(NotPassed::incomplete)?,
         Err(not_passed) => {
-            // Wait for the script to stop, so that it creates nothing after the cleanup.
-            if !receiver.is_terminated() {
-                let _ = time::timeout(target.options.client.request_timeout, receiver).await;
-            }
-            return Err(not_passed);
+            // Wait for the script to stop, so that it creates nothing after the cleanup, and reports what it has seen.
+            let wait =
+                if target.options.is_stopped() { target.options.client.request_timeout } else { target.timeout() };
+            let last = if receiver.is_terminated() { None } else { time::timeout(wait, receiver).await.ok() };
+            last.and_then(|last| last.ok()?.ok()).ok_or(not_passed)?
         }
     };
     let mut created = target.created();
@@ -136,31 +141,47 @@ fn site(target: &Target) -> ClusterInfo {
     site
 }
 
-fn judge(check: Check, played: Result<ScriptResult, NotPassed>) -> Check {
-    let ScriptResult { steps, compared, harmful, halt, .. } = match played {
+fn judge(target: &Target, check: Check, played: Result<ScriptResult, NotPassed>) -> Check {
+    let ScriptResult { steps, compared, harmful, halt, unanswered, last_broker, .. } = match played {
         Ok(played) => played,
         Err(not_passed) => return check.with(Err(not_passed)),
     };
-    let examples: Vec<Example> = harmful.iter().map(example).collect();
     let counted = format!("{compared} of {steps} responses compared");
-    let result = match (examples.first(), halt) {
-        (Some(first), _) => Err(NotPassed::failed(&first.what)),
-        (_, Some(Halt::Broken(why))) => Err(NotPassed::failed(why)),
-        (_, Some(Halt::NotOffered(what))) => Err(NotPassed::not_offered(format!("it lacks {what}; {counted}"))),
-        (_, Some(Halt::Diverged(why))) => {
+    let node = last_broker.unwrap_or_default();
+    let (address, mut operations) = (target.brokers.get(&node).map_or("", String::as_str), Vec::new());
+    let ending = match (halt, unanswered) {
+        (Some(Halt::Broken(step)), Some(Unanswered { api, version, waited, .. })) => {
+            operations.push(Operation::new("script", Kind::Other).with(&format!("ends at {step}")));
+            Err(target.timeouts().no_response(&format!("{api} {version} to broker {node}"), address, waited))
+        }
+        (Some(Halt::Broken(why)), _) => {
+            Err(NotPassed::because(Cause::request(&check.name(), &why, why.clone()).at(address)))
+        }
+        (Some(Halt::NotOffered(what)), _) => Err(NotPassed::not_offered(format!("it lacks {what}; {counted}"))),
+        (Some(Halt::Diverged(why)), _) => {
             Err(NotPassed::not_run(format!("{counted}, then a harmless difference ended the script: {why}")))
         }
-        (_, Some(_)) => Err(NotPassed::stopped()),
-        (_, None) if compared == 0 => Err(NotPassed::not_offered("it lacks all requests of the script")),
-        (_, None) if compared < steps => Ok(Some(format!("{counted}; it cannot take the other requests"))),
-        (_, None) => Ok(Some(counted)),
+        (Some(_), _) if target.options.is_stopped() => Err(NotPassed::stopped()),
+        (Some(_), _) => {
+            Err(NotPassed::incomplete(format!("{counted} in {} s: it needs more --seconds", target.limit().as_secs())))
+        }
+        (None, _) if compared == 0 => Err(NotPassed::not_offered("it lacks all requests of the script")),
+        (None, _) if compared < steps => Ok(Some(format!("{counted}; it cannot take the other requests"))),
+        (None, _) => Ok(Some(counted)),
     };
-    Check { examples, ..check.with(result) }
+    let mut examples: Vec<Example> = harmful.iter().map(example).collect();
+    let broken = ending.as_ref().err().filter(|not_passed| not_passed.outcome == CheckStatus::Failed);
+    examples.extend(broken.map(|not_passed| Example { operations, ..not_passed.example(&check.id) }));
+    let result = examples.first().map_or(ending, |first| Err(NotPassed::failed(&first.what)));
+    Check { examples, ..check }.with(result)
 }
 
-fn example(Difference { step, api, request, what, answer: response, .. }: &Difference) -> Example {
-    let says = |who, what: String| Operation::new(who, Kind::Other).with(&what);
-    let operations =
-        vec![says("client", format!("sends {api} {request}")), says("cluster", format!("responds with {response}"))];
-    Example { what: format!("'{step}' ({api}): {what}"), operations }
+fn example(difference: &Difference) -> Example {
+    let Difference { step, api, request, what, answer, .. } = difference;
+    Example {
+        what: format!("'{step}' ({api}): {what}"),
+        operations: vec![Operation::new("client", Kind::Other).with(&format!("sends {api} {request}"))],
+        cause: Cause::of_difference(difference),
+        response: Some(answer.clone()),
+    }
 }

@@ -93,7 +93,7 @@ async fn refuses(target: &Target, security: ClientSecurity, must_say_why: bool) 
 
 /// Checks that a DENY wins over an ALLOW. The ACLs cover only a topic of this run, and are removed afterwards.
 async fn denial(target: &Target) -> Result<(), NotPassed> {
-    let topic = target.topic("denied", 1, &[]).await?;
+    let topic = target.topic(&target.client, "denied", 1, &[]).await?;
     let acl = |operation, permission| {
         let acl = AclCreation::default()
             .with_resource_type(TOPIC)

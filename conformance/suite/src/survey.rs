@@ -11,6 +11,7 @@ use bellwether_wire::messages::{ConsumerGroupHeartbeatRequest, CreateTopicsReque
 use bellwether_wire::{ApiKey, ResponseError, ResponseKind};
 
 use crate::Options;
+use crate::hangs::{Timeouts, Watch};
 use crate::report::{Check, CheckStatus, NotPassed};
 use crate::target::{PAUSE, Target, checked, text};
 
@@ -56,8 +57,10 @@ pub(crate) fn checks() -> Vec<Check> {
 pub(crate) async fn survey(options: &Options) -> Result<(Option<Target>, Vec<Check>), ClientError> {
     wait_for_listener(options).await?;
     let (limit, mut checks) = (4 * options.client.patience, checks());
+    let mut watch = Watch::new(Timeouts { timeout: options.client.patience, initial_delay: None }, BTreeMap::new());
+    let client = Client::unconnected(options.bootstrap.clone(), options.client.clone()).with_monitor(&watch.monitor);
     let met = async {
-        match Client::connect(&options.bootstrap, options.client.clone()).await {
+        match client.connected().await {
             // A refused certificate or credential is the user's mistake, like a wrong address.
             Err(error) if error.is_refusal() => Ok(Err(error)),
             client => describe(options, client?).await.map(Ok),
@@ -65,24 +68,36 @@ pub(crate) async fn survey(options: &Options) -> Result<(Option<Target>, Vec<Che
     };
     let mut target = match options.within(limit, met).await {
         Ok(target) => target?,
-        Err(not_passed) => return Ok((None, vec![checks.remove(0).with(Err(not_passed))])),
+        Err(not_passed) => return Ok((None, vec![checks.remove(0).with(Err(watch.explain(not_passed)))])),
     };
-    let outcomes = [Ok(None), options.within(limit, try_topics(&mut target)).await.map(|()| None)];
+    // The cluster need not report its settings, so a request for them explains no later failure.
+    (target.client, watch) = target.watched();
+    let topics = options.within(limit, try_topics(&mut target)).await;
+    let outcomes = [Ok(None), topics.map(|()| None).map_err(|not_passed| watch.explain(not_passed))];
     let checks: Vec<Check> = checks.into_iter().zip(outcomes).map(|(check, outcome)| check.with(outcome)).collect();
     if checks.iter().all(|check| check.outcome == CheckStatus::Passed) {
         let groups = async {
-            let groups = options.within(limit, try_groups(&target)).await;
+            let groups = attempt(&target, |client| try_groups(&target, client)).await;
             let newer = if groups.is_ok() {
-                options.within(limit, try_consumer_protocol(&target)).await
+                attempt(&target, |client| try_consumer_protocol(&target, client)).await
             } else {
                 groups.clone()
             };
             (groups, newer)
         };
-        let (groups, transactions) = tokio::join!(groups, options.within(limit, try_transactions(&target)));
+        let (groups, transactions) = tokio::join!(groups, attempt(&target, |client| try_transactions(&target, client)));
         ((target.groups, target.consumer_protocol), target.transactions) = (groups, transactions);
     }
     Ok((Some(target), checks))
+}
+
+/// Tries a feature with a client of its own. Each check that needs the feature gets this result.
+async fn attempt<T, F: Future<Output = Result<T, NotPassed>>>(
+    target: &Target,
+    work: impl FnOnce(Client) -> F,
+) -> Result<T, NotPassed> {
+    let (client, watch) = target.watched();
+    target.options.within(4 * target.timeout(), work(client)).await.map_err(|not_passed| watch.explain(not_passed))
 }
 
 /// Fails if nothing listens at any bootstrap address. That is the user's mistake, not a failure of the cluster.
@@ -147,7 +162,7 @@ async fn describe(options: &Options, client: Client) -> Result<Target, NotPassed
 /// defaults, because another system may refuse settings that it does not report.
 async fn try_topics(target: &mut Target) -> Result<(), NotPassed> {
     target.offers(&[ApiKey::Produce, ApiKey::Fetch, ApiKey::ListOffsets])?;
-    let topic = target.topic("survey", 1, &[]).await?;
+    let topic = target.topic(&target.client, "survey", 1, &[]).await?;
     let min_isr = target.replication().min(2).to_string();
     let wanted: Vec<(&str, &str)> = PLAIN_TOPIC.into_iter().chain([(MIN_ISR, min_isr.as_str())]).collect();
     let names: Vec<&str> = wanted.iter().map(|(name, _)| *name).chain(["retention.ms"]).collect();
@@ -156,7 +171,7 @@ async fn try_topics(target: &mut Target) -> Result<(), NotPassed> {
     let differ = wanted.into_iter().filter(|(name, value)| defaults.get(*name).is_some_and(|default| default != value));
     target.topic_configs = differ.map(|(name, value)| (name.to_owned(), value.to_owned())).collect();
     target.has_retention = defaults.contains_key("retention.ms");
-    if !target.topic_configs.is_empty() && target.topic("survey-settings", 1, &[]).await.is_err() {
+    if !target.topic_configs.is_empty() && target.topic(&target.client, "survey-settings", 1, &[]).await.is_err() {
         target.topic_configs.clear();
     }
     target.assigns_replicas = target.brokers.len() > 1 && assigns_replicas(target).await == Ok(true);
@@ -196,29 +211,30 @@ fn has_room_for(target: &Target, setting: &str) -> Result<(), NotPassed> {
 /// Waits for a coordinator, but not for long if the cluster's settings seem to rule it out.
 async fn wait_for<T>(
     target: &Target,
+    client: &Client,
     setting: &str,
     find: impl AsyncFn(Client) -> Result<T, ClientError>,
 ) -> Result<(), NotPassed> {
     let room = has_room_for(target, setting);
     let timeout = if room.is_ok() { target.timeout() } else { target.timeout().min(STARTING) };
-    match find(target.client.with_retry_timeout(timeout)).await {
+    match find(client.with_retry_timeout(timeout)).await {
         Ok(_) => Ok(()),
         Err(error) => room.and(Err(error.into())),
     }
 }
 
-async fn try_groups(target: &Target) -> Result<(), NotPassed> {
+async fn try_groups(target: &Target, client: Client) -> Result<(), NotPassed> {
     target.offers(&[ApiKey::FindCoordinator, ApiKey::OffsetCommit, ApiKey::OffsetFetch])?;
     let (group, topic) = (target.group("survey"), format!("{}survey", target.prefix));
-    wait_for(target, OFFSETS_REPLICAS, async |client| client.committed(&group, &topic, 1).await).await
+    wait_for(target, &client, OFFSETS_REPLICAS, async |client| client.committed(&group, &topic, 1).await).await
 }
 
 /// Sends a real heartbeat, because Kafka 3.9 lists the API even when the protocol is switched off.
-async fn try_consumer_protocol(target: &Target) -> Result<(), NotPassed> {
+async fn try_consumer_protocol(target: &Target, client: Client) -> Result<(), NotPassed> {
     let group = target.group("survey");
     let request = ConsumerGroupHeartbeatRequest::default().with_group_id(GroupId(text(&group)));
     let request = request.with_member_id(text("stranger")).with_member_epoch(1).with_rebalance_timeout_ms(-1);
-    match target.client.call_broker(target.client.coordinator(&group).await?, request).await? {
+    match client.call_broker(client.coordinator(&group).await?, request).await? {
         ResponseKind::ConsumerGroupHeartbeat(response)
             if response.error_code == ResponseError::UnsupportedVersion.code() =>
         {
@@ -228,11 +244,11 @@ async fn try_consumer_protocol(target: &Target) -> Result<(), NotPassed> {
     }
 }
 
-async fn try_transactions(target: &Target) -> Result<TransactionProtocol, NotPassed> {
+async fn try_transactions(target: &Target, client: Client) -> Result<TransactionProtocol, NotPassed> {
     target.offers(&[ApiKey::InitProducerId, ApiKey::AddPartitionsToTxn, ApiKey::EndTxn])?;
     let id = format!("{}survey", target.prefix);
-    wait_for(target, STATE_REPLICAS, async |client| client.transaction_coordinator(&id).await).await?;
-    let features = target.client.features().await.unwrap_or_default();
+    wait_for(target, &client, STATE_REPLICAS, async |client| client.transaction_coordinator(&id).await).await?;
+    let features = client.features().await.unwrap_or_default();
     let has = |api, version| Client::version_for(api, &target.versions).is_ok_and(|offered| offered >= version);
     let has_kip_890 =
         features.get("transaction.version") >= Some(&2) && has(ApiKey::Produce, 12) && has(ApiKey::EndTxn, 5);

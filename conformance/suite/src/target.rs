@@ -12,6 +12,7 @@ use bellwether_wire::messages::{MetadataRequest, TopicName};
 use bellwether_wire::{ApiKey, StrBytes};
 
 use crate::Options;
+use crate::hangs::{Timeouts, Watch};
 use crate::report::NotPassed;
 
 /// The pause between two polls of a state that should change.
@@ -62,6 +63,21 @@ impl Target {
         self.options.client.patience
     }
 
+    pub fn timeouts(&self) -> Timeouts {
+        Timeouts { timeout: self.timeout(), initial_delay: self.interval("group.initial.rebalance.delay.ms") }
+    }
+
+    /// The longest time that one guarantee or script may take, on a cluster that responds slowly.
+    pub fn limit(&self) -> Duration {
+        self.options.duration + 4 * self.timeout()
+    }
+
+    /// A client with its own connections, and the watch over its requests and those of its siblings.
+    pub fn watched(&self) -> (Client, Watch) {
+        let watch = Watch::new(self.timeouts(), self.brokers.clone());
+        (self.client.with_monitor(&watch.monitor), watch)
+    }
+
     /// The replication factor of the run's topics.
     pub fn replication(&self) -> usize {
         self.brokers.len().min(3)
@@ -100,8 +116,14 @@ impl Target {
     }
 
     /// Creates a topic with at least this many partitions. Returns its full name once all partitions serve requests.
-    pub async fn topic(&self, name: &str, partitions: i32, configs: &[(&str, &str)]) -> Result<String, NotPassed> {
-        let (name, client) = (format!("{}{name}", self.prefix), self.client.sibling());
+    pub async fn topic(
+        &self,
+        client: &Client,
+        name: &str,
+        partitions: i32,
+        configs: &[(&str, &str)],
+    ) -> Result<String, NotPassed> {
+        let (name, client) = (format!("{}{name}", self.prefix), client.sibling());
         self.created().topics.insert(name.clone());
         let topic = match self.offers(&[ApiKey::CreateTopics]) {
             Ok(()) => {

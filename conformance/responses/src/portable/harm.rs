@@ -6,6 +6,7 @@
 use std::collections::BTreeSet;
 
 use super::apis::{Api, Receiver};
+use super::detail::{Detail, default_at, joined};
 use crate::value::Value;
 
 /// The effect of a difference, from the mildest to the worst.
@@ -18,8 +19,8 @@ pub(super) enum Effect {
 }
 
 /// The effect of a difference, and a description of the difference.
-type Found = (Effect, String);
-const SAME: Found = (Effect::Harmless, String::new());
+type Found = (Effect, Detail);
+const SAME: Found = (Effect::Harmless, Detail::NONE);
 
 /// Fields that describe the cluster, or on which no client depends.
 const IGNORED: &[&str] = &[
@@ -142,7 +143,9 @@ pub(super) fn compare(api: &Api, request: &Value, recorded: &Value, actual: &Val
 /// For responses in different versions: compares only whether the request took effect.
 pub(super) fn compare_effects(recorded: &Value, actual: &Value) -> Found {
     match (first_error(recorded), first_error(actual)) {
-        (Some(error), None) | (None, Some(error)) => (Effect::Diverges, format!("only one response has {error}")),
+        (Some(error), None) | (None, Some(error)) => {
+            (Effect::Diverges, Detail::of(format!("only one response has {error}")))
+        }
         _ => SAME,
     }
 }
@@ -175,11 +178,6 @@ pub(super) fn first_error(value: &Value) -> Option<&str> {
     own_error(value).or_else(inner)
 }
 
-fn differs(effect: Effect, path: &str, recorded: Option<&Value>, actual: Option<&Value>) -> Found {
-    let shown = |value: Option<&Value>| value.map_or("the default".into(), Value::to_string);
-    (effect, format!("{path} is {}, but Kafka returns {}", shown(actual), shown(recorded)))
-}
-
 fn worst(found: impl Iterator<Item = Found>) -> Found {
     found.fold(SAME, |worst, next| if next.0 > worst.0 { next } else { worst })
 }
@@ -194,10 +192,23 @@ impl Context<'_> {
             _ => &[],
         });
         let names: BTreeSet<&str> = names.map(|(name, _)| name.as_str()).collect();
-        worst(names.into_iter().map(|name| {
-            let path = if path.is_empty() { name.to_owned() } else { format!("{path}.{name}") };
-            self.field(&path, name, recorded, actual)
-        }))
+        worst(names.into_iter().map(|name| self.field(&joined(path, name), name, recorded, actual)))
+    }
+
+    fn differs(&self, effect: Effect, path: &str, recorded: Option<&Value>, actual: Option<&Value>) -> Found {
+        let default = default_at(self.api.name, path);
+        let shown = |value: Option<&Value>| value.or(default).map_or("the default".into(), Value::to_string);
+        (effect, Detail::value(path, &shown(recorded), &shown(actual)))
+    }
+
+    /// Names an element of a list by the fields that identify it.
+    fn element(&self, path: &str, item: &Value) -> String {
+        let named = |key: &&str| {
+            let index = || default_at(self.api.name, &joined(path, key)).filter(|default| default.int() == Some(0));
+            Some(format!("{key} {}", item.get(key).or_else(index)?))
+        };
+        let keys: Vec<String> = KEYS.iter().filter(|_| matches!(item, Value::Map(_))).filter_map(named).collect();
+        if keys.is_empty() { item.to_string() } else { format!("the entry with {}", keys.join(" and ")) }
     }
 
     fn field(&self, path: &str, name: &str, recorded_in: &Value, actual_in: &Value) -> Found {
@@ -223,10 +234,12 @@ impl Context<'_> {
             ("groupState", ..) if self.api.name == "ConsumerGroupDescribe" => SAME,
             ("members", None, _) if self.api.name == "JoinGroup" => SAME,
             ("waited", Some(_), _) => SAME,
-            ("waited", None, _) => (Effect::Harmful, "the response took all the time that the request allowed".into()),
+            ("waited", None, _) => {
+                (Effect::Harmful, Detail::of("the response took all the time that the request allowed"))
+            }
             _ if CHOSEN.contains(&name) || is_assignment => {
                 let effect = if self.api.writes || name == "sessionId" { Effect::Diverges } else { Effect::Harmless };
-                differs(effect, path, recorded, actual)
+                self.differs(effect, path, recorded, actual)
             }
             (_, Some(recorded @ Value::Map(_)), Some(actual @ Value::Map(_))) => self.structs(path, recorded, actual),
             (_, Some(Value::List(_)), _) | (_, _, Some(Value::List(_))) => {
@@ -234,7 +247,7 @@ impl Context<'_> {
             }
             // Clients treat null like an empty text.
             _ if [recorded, actual].iter().all(|v| v.is_none_or(|v| *v == Value::Null || v.text() == Some(""))) => SAME,
-            _ => differs(Effect::Harmful, path, recorded, actual),
+            _ => self.differs(Effect::Harmful, path, recorded, actual),
         }
     }
 
@@ -244,16 +257,23 @@ impl Context<'_> {
             Value::Map(_) => KEYS.iter().all(|key| one.get(key) == other.get(key) || self.may_lack(key, one, other)),
             _ => one == other,
         };
+        let lacks = |wanted: &Value| {
+            // If each list has just this one element, its fields say more than its absence.
+            let compared = match (recorded, actual) {
+                ([_], [other @ Value::Map(_)]) => self.structs(path, wanted, other),
+                _ => SAME,
+            };
+            match compared {
+                (Effect::Harmful, detail) => detail,
+                _ => Detail::element(path, "lacks", &self.element(path, wanted)),
+            }
+        };
         let missing = recorded.iter().map(|wanted| {
             let candidates =
                 actual.iter().filter(|other| is_same(wanted, other)).map(|other| self.structs(path, wanted, other));
             candidates.min_by_key(|(effect, _)| *effect).unwrap_or_else(|| {
                 let is_malformed = first_error(wanted).is_some_and(|error| MALFORMED.contains(&error));
-                if self.says_nothing(wanted) || is_malformed {
-                    SAME
-                } else {
-                    (Effect::Harmful, format!("{path} lacks {wanted}"))
-                }
+                if self.says_nothing(wanted) || is_malformed { SAME } else { (Effect::Harmful, lacks(wanted)) }
             })
         });
         // A fetch session may repeat what has not changed, and more metadata does no harm.
@@ -261,7 +281,11 @@ impl Context<'_> {
             !["Fetch", "Metadata"].contains(&self.api.name) && !recorded.iter().any(|other| is_same(other, item))
         });
         let extra = extra.filter(|item| first_error(item).is_none() && !self.says_nothing(item));
-        worst(missing.chain(extra.map(|item| (Effect::Harmful, format!("{path} also has {item}")))))
+        worst(
+            missing.chain(
+                extra.map(|item| (Effect::Harmful, Detail::element(path, "also has", &self.element(path, item)))),
+            ),
+        )
     }
 
     /// Whether an element only names a topic, without any partitions, in a response that is about partitions.
@@ -304,21 +328,12 @@ impl Context<'_> {
         let is_partition = path.ends_with("partitionResponses") && actual.is_some();
         if effect == Effect::Harmless && is_partition && offsets[0] == Some(&Value::Int(-1)) && offsets[0] != offsets[1]
         {
-            return differs(
-                Effect::Harmful,
-                &format!("{path}.baseOffset"),
-                offsets[0],
-                offsets[1].or(Some(&Value::Int(0))),
-            );
+            let actual = offsets[1].and_then(Value::int).unwrap_or(0).to_string();
+            return (Effect::Harmful, Detail::value(&format!("{path}.baseOffset of a refused batch"), "-1", &actual));
         }
-        let (recorded, actual) = (recorded.unwrap_or("a success"), actual.unwrap_or("a success"));
-        (
-            effect,
-            format!(
-                "{} is {actual}, but Kafka returns {recorded}",
-                if path.is_empty() { "the response" } else { path }
-            ),
-        )
+        let is_of_partition = [recorded_in, actual_in].iter().any(|one| one.get("partitionErrorCode").is_some());
+        let field = if is_of_partition { "partitionErrorCode" } else { "errorCode" };
+        (effect, Detail::error(&joined(path, field), recorded, actual))
     }
 
     /// Compares what a consumer gets. A broker may send more or fewer records than Kafka, in other batches.
@@ -337,17 +352,40 @@ impl Context<'_> {
         if makes_progress && is_stable && recorded.iter().zip(&actual).all(|(one, other)| one == other) {
             return SAME;
         }
-        let [recorded, actual] = [recorded, actual].map(|records| {
-            let delivered = records.into_iter().filter_map(|(offset, record)| Some(format!("{offset}: {}", record?)));
-            delivered.collect::<Vec<_>>().join(", ")
-        });
-        (Effect::Harmful, format!("{path} gives a consumer [{actual}], but Kafka gives [{recorded}]"))
+        // The first offset at which the two differ.
+        let is_unstable = |(offset, record): &Delivered| record.is_some() && end.is_some_and(|end| *offset >= end);
+        let differs = |nth: &usize| match (recorded.get(*nth), actual.get(*nth)) {
+            (Some(one), Some(other)) => one != other,
+            (_, other) => other.is_none_or(is_unstable),
+        };
+        let nth = (0..=actual.len()).find(differs).unwrap_or_default();
+        (Effect::Harmful, of_records(path, recorded.get(nth), actual.get(nth)))
     }
+}
+
+/// An offset, and the record that a consumer gets there.
+type Delivered = (i64, Option<Value>);
+
+fn of_records(path: &str, recorded: Option<&Delivered>, actual: Option<&Delivered>) -> Detail {
+    if let (Some((offset, Some(one))), Some((at, Some(other)))) = (recorded, actual)
+        && offset == at
+        && let Some(field) = ["crc", "value", "key", "headers", "time"].iter().find(|f| one.get(f) != other.get(f))
+    {
+        let shown = |record: &Value| record.get(field).map_or("as written".into(), Value::to_string);
+        let detail = Detail::value(&format!("{path}.{field} at offset {offset}"), &shown(one), &shown(other));
+        return Detail { kind: joined(path, field), is_corrupt: *field != "time", ..detail };
+    }
+    let shown = |delivered: Option<&Delivered>| match delivered {
+        Some((offset, Some(record))) => format!("{} at offset {offset}", record.get("value").unwrap_or(record)),
+        Some((offset, None)) => format!("a marker or an aborted record at offset {offset}"),
+        None => "nothing".to_owned(),
+    };
+    Detail::value(path, &shown(recorded), &shown(actual))
 }
 
 /// The offsets in a partition's response, each with the record that a consumer gets at that offset. There is no record
 /// for a marker, or within a transaction that the response lists as aborted.
-fn delivered(partition: &Value) -> Vec<(i64, Option<Value>)> {
+fn delivered(partition: &Value) -> Vec<Delivered> {
     let number = |of: &Value, field: &str| of.get(field).and_then(Value::int);
     let (mut aborted, mut records) = (partition.list("abortedTransactions").to_vec(), Vec::new());
     for batch in partition.list("records") {
@@ -437,6 +475,34 @@ mod tests {
             let recorded = response(&format!("{aborted}, records: [{batches}]"));
             assert_eq!(effect("Fetch", request, &recorded, &response(actual)), expected, "{actual}");
         }
+    }
+
+    #[test]
+    fn a_difference_names_its_field_and_both_values() {
+        let described = |api, recorded: &str, actual: &str| {
+            let [request, recorded, actual] = ["{}", recorded, actual].map(|text| Value::parse(text).unwrap());
+            let (_, detail) = compare(Api::of(api).unwrap(), &request, &recorded, &actual);
+            (detail.brief, detail.is_corrupt)
+        };
+        let fetched = |partitions: &str| format!("{{responses: [{{topic: t, partitions: [{partitions}]}}]}}");
+        let log = |values: &str| format!("{{records: [{{offset: 0, records: [{values}]}}]}}");
+        for (recorded, actual, brief, is_corrupt) in [
+            ("{highWatermark: 3}", "{}", "highWatermark is 0, not 3", false),
+            ("{errorCode: OFFSET_OUT_OF_RANGE}", "{}", "errorCode is NONE, not OFFSET_OUT_OF_RANGE", false),
+            (
+                "{highWatermark: 3}, {partitionIndex: 1}",
+                "{partitionIndex: 1}",
+                "partitions lacks the entry with partitionIndex 0",
+                false,
+            ),
+            (&log("a, b, c"), &log("a, x, c"), "value at offset 1 is x, not b", true),
+            (&log("a"), "{records: []}", "records is nothing, not a at offset 0", false),
+        ] {
+            assert_eq!(described("Fetch", &fetched(recorded), &fetched(actual)), (brief.to_owned(), is_corrupt));
+        }
+        let left =
+            described("LeaveGroup", "{members: [{}]}", "{members: [{memberId: m, errorCode: UNKNOWN_MEMBER_ID}]}");
+        assert_eq!(left.0, "errorCode is UNKNOWN_MEMBER_ID, not NONE");
     }
 
     #[test]

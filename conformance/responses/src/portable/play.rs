@@ -4,12 +4,13 @@ use std::sync::atomic::Ordering;
 use std::time::{Duration, Instant};
 
 use super::apis::{Api, Named};
+use super::detail::{Detail, shortened};
 use super::harm::{self, Effect};
 use super::names::{Names, adapted};
 use super::plan::{Plan, Planned, Use, Version};
-use super::routes::{PAUSE, Routes, offered};
+use super::routes::{PAUSE, Routes, has_timed_out, offered};
 use super::table::{PortableScript, SCRIPTS};
-use super::{ClusterInfo, Difference, Halt, ScriptResult};
+use super::{ClusterInfo, Difference, Halt, ScriptResult, Unanswered};
 use crate::normal::Kept;
 use crate::play::Response;
 use crate::recording::Recording;
@@ -64,7 +65,8 @@ impl PortableScript {
         let halt = player.play(&plan, self.reassigning).err();
         let [topics, groups, transactional_ids] =
             [Named::Topic, Named::Group, Named::TransactionalId].map(|kind| player.names.used(kind));
-        Ok(ScriptResult { halt, topics, groups, transactional_ids, ..player.played })
+        let (unanswered, last_broker) = (player.routes.unanswered, player.routes.last);
+        Ok(ScriptResult { halt, unanswered, last_broker, topics, groups, transactional_ids, ..player.played })
     }
 }
 
@@ -159,6 +161,7 @@ impl<'a> Player<'a> {
         if self.cluster.stop.load(Ordering::Relaxed) {
             return Err(Halt::Stopped);
         }
+        self.routes.last = Some(link.0);
         let sentence = &request.ask.sentence;
         self.session
             .send(link, self.routes.address(link.0)?, request)
@@ -168,8 +171,7 @@ impl<'a> Player<'a> {
     fn read_all(&mut self, link: &Link) -> Result<(), Halt> {
         let mut link = link.clone();
         loop {
-            let received = self.session.receive(&link, |response| self.names.incoming(response));
-            let Some(received) = received.map_err(|why| Halt::Broken(why.to_string()))? else { return Ok(()) };
+            let Some(received) = self.receive(&link)? else { return Ok(()) };
             let (api, usage) = self.sent[received.request.place];
             let (effect, what) = self.compare(api, usage, &received);
             let is_lost = |(_, code): &(_, i64)| OF_COORDINATORS.contains(code);
@@ -187,8 +189,29 @@ impl<'a> Player<'a> {
         }
     }
 
+    /// Reads the next response of a connection, if a request is waiting for one.
+    fn receive(&mut self, link: &Link) -> Result<Option<Received<'a>>, Halt> {
+        let Some(Request { ask, sent_as: version, body, .. }) = self.session.oldest(link).cloned() else {
+            return Ok(None);
+        };
+        let allowed = match body.get("maxWaitMs").and_then(Value::int) {
+            Some(ms) => Duration::from_millis(ms.try_into().unwrap_or_default()).min(LONGEST_WAIT) + BEHIND,
+            None if ["JoinGroup", "SyncGroup"].contains(&ask.api.as_str()) => LONGEST_WAIT + BEHIND,
+            None => Duration::ZERO,
+        };
+        self.routes.last = Some(link.0);
+        let (timeout, began) = (self.cluster.patience.max(allowed), Instant::now());
+        let received = self.session.set_timeout(link, timeout).map_err(anyhow::Error::from);
+        received.and_then(|()| self.session.receive(link, |response| self.names.incoming(response))).map_err(|why| {
+            if has_timed_out(began, timeout) {
+                self.routes.unanswered = Some(Unanswered { api: ask.api.clone(), version, waited: timeout });
+            }
+            Halt::Broken(format!("'{}' ({} {version}): {}", ask.sentence, ask.api, shortened(&why.to_string(), 160)))
+        })
+    }
+
     /// Compares a response with the recordings of both Kafka versions, and returns the milder difference.
-    fn compare(&self, api: &Api, usage: Use, received: &Received<'_>) -> (Effect, String) {
+    fn compare(&self, api: &Api, usage: Use, received: &Received<'_>) -> (Effect, Detail) {
         let Request { ask, version, body, .. } = &received.request;
         let key = Response { sentence: ask.sentence.clone(), version: *version, said: Value::Null };
         let compare = |recorded| match usage {
@@ -197,12 +220,12 @@ impl<'a> Player<'a> {
         };
         let compared = self.recordings.iter().filter_map(|recording| recording.get(&key)).map(compare);
         let closest = compared.min_by_key(|(effect, _)| *effect);
-        match closest.unwrap_or((Effect::Diverges, "it was not recorded".into())) {
+        match closest.unwrap_or((Effect::Diverges, Detail::of("it was not recorded"))) {
             // The recorded response satisfies `until`, so a response that differs harmlessly from it is good enough.
             (Effect::Harmless, what) if ask.keep.is_empty() && usage == Use::Compare => (Effect::Harmless, what),
             (effect, _) if !received.is_awaited && effect != Effect::Harmful => {
                 let awaited = ask.until.iter().map(|(path, value)| format!("{path} {value}")).collect::<Vec<_>>();
-                (Effect::Harmful, format!("no response had {}", awaited.join(" and ")))
+                (Effect::Harmful, Detail::of(format!("no response had {}", awaited.join(" and "))))
             }
             compared => compared,
         }
@@ -230,7 +253,7 @@ impl<'a> Player<'a> {
         usage: Use,
         received: Received<'_>,
         effect: Effect,
-        what: String,
+        Detail { what, brief, kind, is_corrupt }: Detail,
     ) -> Result<(), Halt> {
         let Request { ask, sent_as, version, mut body, .. } = received.request;
         self.played.compared += usize::from(usage == Use::Compare);
@@ -243,9 +266,10 @@ impl<'a> Player<'a> {
                 let halt = diverged(&what);
                 if self.played.harmful.iter().all(|known| known.step != ask.sentence) {
                     self.names.incoming(&mut body);
+                    body.walk_mut("", &mut |_, value| without_needless_id(value));
                     let (step, api) = (ask.sentence.clone(), format!("{} {sent_as}", api.name));
-                    let (request, response) = (body.to_string(), received.normalised.to_string());
-                    self.played.harmful.push(Difference { step, api, request, what, answer: response });
+                    let (request, answer) = (body.to_string(), received.normalised.to_string());
+                    self.played.harmful.push(Difference { step, api, request, what, answer, brief, kind, is_corrupt });
                 }
                 let key = Response { sentence: ask.sentence.clone(), version, said: Value::Null };
                 let is_refused = |response| harm::first_error(response).is_some();
@@ -288,6 +312,14 @@ impl<'a> Player<'a> {
             self.routes.wait_for(&name, usize::try_from(count).unwrap_or(1))?;
         }
         Ok(())
+    }
+}
+
+/// A script gives both the name and the id of a topic, for old and new versions. A reader needs only the name.
+fn without_needless_id(topic: &mut Value) {
+    let has_name = topic.get("name").or(topic.get("topic")).and_then(Value::text).is_some();
+    if let (true, Value::Map(fields)) = (has_name, topic) {
+        fields.retain(|(name, _)| name != "topicId");
     }
 }
 

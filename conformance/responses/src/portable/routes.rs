@@ -6,7 +6,7 @@ use std::sync::atomic::Ordering;
 use std::time::{Duration, Instant};
 
 use super::apis::{Api, Named, Receiver};
-use super::{ClusterInfo, Halt};
+use super::{ClusterInfo, Halt, Unanswered};
 use crate::connection::Connection;
 use crate::schema::messages;
 use crate::session::codes;
@@ -33,6 +33,16 @@ pub(super) struct Routes<'a> {
     /// Whether all partitions are in leader epoch 0, as in the recording.
     pub in_first_epoch: bool,
     connections: BTreeMap<i32, Connection>,
+    /// The request that got no response in time, if there was one.
+    pub unanswered: Option<Unanswered>,
+    /// The broker with which the script has talked last.
+    pub last: Option<i32>,
+}
+
+/// Whether a read has failed because its time was up. Operating systems report that with different errors, and some a
+/// little early.
+pub(super) fn has_timed_out(began: Instant, timeout: Duration) -> bool {
+    began.elapsed() >= timeout * 9 / 10
 }
 
 /// The versions of an API that both we and the cluster have.
@@ -49,7 +59,17 @@ fn succeeded(response: &Value) -> bool {
 impl<'a> Routes<'a> {
     pub(super) fn new(cluster: &'a ClusterInfo, home: i32) -> Routes<'a> {
         let (topics, coordinators, connections) = Default::default();
-        Routes { cluster, home, leader: home, topics, coordinators, in_first_epoch: true, connections }
+        Routes {
+            cluster,
+            home,
+            leader: home,
+            topics,
+            coordinators,
+            in_first_epoch: true,
+            connections,
+            unanswered: None,
+            last: None,
+        }
     }
 
     pub(super) fn address(&self, node: i32) -> Result<&'a str, Halt> {
@@ -197,16 +217,21 @@ impl<'a> Routes<'a> {
         }
         let version = offered(self.cluster, api).filter(|offered| *offered.start() <= latest);
         let version = version.ok_or_else(|| Halt::NotOffered(api.to_owned()))?;
+        self.last = Some(node);
         let broken = |why: String| Halt::Broken(format!("{api} to broker {node}: {why}"));
         let mut connection = match self.connections.remove(&node) {
             Some(connection) => connection,
             None => Connection::open(self.address(node)?, &self.cluster.security, self.cluster.patience)
                 .map_err(|e| broken(e.to_string()))?,
         };
-        let response =
-            connection.ask(api, latest.min(*version.end()), &Value::parse(body).map_err(broken)?).map_err(broken)?;
+        let (version, began, waited) = (latest.min(*version.end()), Instant::now(), self.cluster.patience);
+        let response = connection.ask(api, version, &Value::parse(body).map_err(broken)?);
+        if response.is_err() && has_timed_out(began, waited) {
+            self.unanswered = Some(Unanswered { api: api.to_owned(), version, waited });
+            return Err(broken("no response in time".into()));
+        }
         self.connections.insert(node, connection);
-        Ok(response)
+        response.map_err(broken)
     }
 }
 

@@ -8,7 +8,7 @@ use bellwether_wire::ApiKey;
 use bytes::Bytes;
 
 use super::Checked;
-use super::probe::{Probe, now, record, require, values};
+use super::probe::{Probe, is_refused, now, record, require, same_records, values};
 use crate::report::NotPassed;
 
 const HOUR_MS: i64 = 3_600_000;
@@ -25,8 +25,7 @@ pub(super) async fn ends(probe: Probe) -> Checked {
     let earliest = probe.lookup(&topic, EARLIEST, "the earliest offset").await?;
     require!((0..=first.unwrap_or(0)).contains(&earliest), "the earliest offset is {earliest}, after the first record");
     let read = values(&probe.read(&topic, 0).await?);
-    require!(read == ["a", "b", "c", "d"], "between these offsets the log has {read:?}, not the four records");
-    Ok(())
+    same_records(&read, &["a", "b", "c", "d"], "lost-write", &[])
 }
 
 pub(super) async fn by_time(probe: Probe) -> Checked {
@@ -52,13 +51,21 @@ pub(super) async fn deleted(probe: Probe) -> Checked {
     probe.note("operator", &format!("deletes the records below {kept}"));
     probe.client.delete_records(&topic, 0, kept).await?;
     let earliest = probe.lookup(&topic, EARLIEST, "the earliest offset").await?;
+    require!(earliest <= kept, "lost-write" => "after a deletion below {kept}, the earliest offset is {earliest}");
     require!(earliest == kept, "the earliest offset is {earliest}, not {kept}");
     let below = probe.consumer(&topic, 0, first).poll().await;
-    let is_refused = below.is_err_and(|error| error.broker_error() == Some(ResponseError::OffsetOutOfRange));
-    require!(is_refused, "a fetch of the deleted offset {first} does not get OFFSET_OUT_OF_RANGE");
+    let error = below.as_ref().err().and_then(|error| error.broker_error());
+    require!(
+        is_refused(below)? && error == Some(ResponseError::OffsetOutOfRange),
+        "a fetch of the deleted offset {first} does not get OFFSET_OUT_OF_RANGE"
+    );
     probe.note("operator", "deletes records beyond the end");
-    require!(probe.client.delete_records(&topic, 0, kept + 100).await.is_err(), "records beyond the end were deleted");
+    require!(
+        is_refused(probe.client.delete_records(&topic, 0, kept + 100).await)?,
+        "records beyond the end were deleted"
+    );
     let read = values(&probe.read(&topic, 0).await?);
+    require!(read.iter().any(|value| value == "c"), "lost-write" => "the record after the deleted ones is gone too");
     require!(read == ["c"], "the log has {read:?}, not only the last record");
     Ok(())
 }

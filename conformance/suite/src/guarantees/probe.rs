@@ -11,6 +11,7 @@ use bellwether_workload::journal::{Journal, Kind, Operation};
 use bytes::Bytes;
 
 use super::Checked;
+use crate::hangs::Watch;
 use crate::report::NotPassed;
 use crate::target::{PAUSE, Target};
 
@@ -38,6 +39,7 @@ pub(super) struct Probe {
     pub target: Arc<Target>,
     pub client: Client,
     pub journal: Journal,
+    pub watch: Watch,
     number: usize,
     began: Instant,
 }
@@ -61,12 +63,51 @@ pub(super) fn values(records: &[Record]) -> Vec<String> {
         .collect()
 }
 
+/// A value that was written, but that a consumer must not get; the anomaly if it does; and a description of the record.
+pub(super) type Hidden<'a> = (&'a str, &'static str, &'a str);
+
+/// Fails unless a consumer has read exactly the `expected` values, in their order. It names the worst difference.
+/// `lost` is the anomaly if a value is missing.
+pub(super) fn same_records(read: &[String], expected: &[&str], lost: &'static str, hidden: &[Hidden<'_>]) -> Checked {
+    let count = |value: &str| read.iter().filter(|other| *other == value).count();
+    let shown = |value: &str| format!("'{}'", value.chars().take(40).flat_map(char::escape_debug).collect::<String>());
+    let is_known = |value: &str| expected.contains(&value) || hidden.iter().any(|(other, ..)| *other == value);
+    let (anomaly, what) = if let Some(value) = expected.iter().find(|value| count(value) == 0) {
+        (lost, format!("does not get the acknowledged record {}", shown(value)))
+    } else if let Some(value) = read.iter().find(|value| !is_known(value)) {
+        ("invented", format!("gets the record {}, which nobody wrote", shown(value)))
+    } else if let Some((value, anomaly, which)) = hidden.iter().find(|(value, ..)| count(value) > 0) {
+        (*anomaly, format!("gets {}, {which}", shown(value)))
+    } else if let Some(value) = expected.iter().find(|value| count(value) > 1) {
+        ("duplicate", format!("gets the record {} {} times", shown(value), count(value)))
+    } else if read != expected {
+        ("nonmonotonic-send", "gets the records in another order than they were written".to_owned())
+    } else {
+        return Ok(());
+    };
+    Err(NotPassed::anomaly(anomaly, format!("a consumer {what}")))
+}
+
+/// Whether the broker has refused a request. A request without a response fails the check, since it may have taken effect.
+pub(super) fn is_refused<T>(outcome: Result<T, ClientError>) -> Result<bool, NotPassed> {
+    match outcome {
+        Err(error) if error.broker_error().is_none() => Err(error.into()),
+        outcome => Ok(outcome.is_err()),
+    }
+}
+
 /// The offset of an acknowledged batch, or the error code with which the broker refused it.
 pub(super) type Sent = Result<i64, ResponseError>;
 
 impl Probe {
     pub fn new(target: Arc<Target>, number: usize) -> Probe {
-        Probe { client: target.client.sibling(), target, journal: Journal::start(), number, began: time::now() }
+        let (client, watch) = target.watched();
+        Probe { client, watch, target, journal: Journal::start(), number, began: time::now() }
+    }
+
+    /// When the check must have ended.
+    pub fn deadline(&self) -> Instant {
+        self.began + self.target.limit()
     }
 
     /// A name that no other check has, without the run's prefix.
@@ -75,7 +116,7 @@ impl Probe {
     }
 
     pub async fn topic(&self, partitions: i32, configs: &[(&str, &str)]) -> Result<String, NotPassed> {
-        self.target.topic(&self.name("topic"), partitions, configs).await
+        self.target.topic(&self.client, &self.name("topic"), partitions, configs).await
     }
 
     pub fn note(&self, who: &str, what: &str) {
@@ -164,7 +205,10 @@ impl Probe {
     ) -> Result<Vec<Record>, NotPassed> {
         let (start, deadline, mut records) = (consumer.position(), time::now() + self.target.timeout(), Vec::new());
         while consumer.position() < end && time::now() < deadline {
-            records.extend(consumer.poll().await?.records);
+            let (position, fetched) = (consumer.position(), consumer.poll().await);
+            let note =
+                |error: &_| self.note("consumer", &format!("fetches {topic}-{partition} at {position}: {error}"));
+            records.extend(fetched.inspect_err(note)?.records);
         }
         let reached = consumer.position();
         self.journal.note(|| {

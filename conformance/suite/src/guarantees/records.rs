@@ -8,7 +8,8 @@ use bellwether_workload::journal::{Kind, Operation};
 use bytes::Bytes;
 
 use super::Checked;
-use super::probe::{PLAIN, Probe, Sent, now, record, require, values};
+use super::probe::{PLAIN, Probe, Sent, now, record, require, same_records, values};
+use crate::cause::{Cause, Severity};
 use crate::report::NotPassed;
 
 pub(super) async fn order(probe: Probe) -> Checked {
@@ -17,7 +18,8 @@ pub(super) async fn order(probe: Probe) -> Checked {
     probe.write(&topic, &["first"]).await?;
     let mut producer = Producer::new(&probe.client, ProducerConfig::plain(Acks::All));
     let (mut deliveries, mut acknowledged) = (Vec::new(), Vec::new());
-    for value in (0..8).map(|number| Bytes::from(format!("r{number}"))) {
+    let written = ["r0", "r1", "r2", "r3", "r4", "r5", "r6", "r7"];
+    for value in written.map(Bytes::from) {
         let entry = probe.journal.begin(|| Operation::new("producer", Kind::Send).on(&topic, 0).of([&value]));
         deliveries.push((value.clone(), entry, producer.send(&topic, 0, vec![value]).await));
     }
@@ -31,11 +33,10 @@ pub(super) async fn order(probe: Probe) -> Checked {
         acknowledged.push((delivered.base_offset, Some(value)));
     }
     require!(acknowledged.is_sorted_by(|one, next| one.0 < next.0), "nonmonotonic-send" => "a later batch got an earlier offset");
-    let read = probe.read(&topic, 0).await?.into_iter().skip(1).map(|record| (Some(record.offset), record.value));
-    require!(
-        read.eq(acknowledged),
-        "the records that were read are not those that were acknowledged, at their offsets"
-    );
+    let read = probe.read(&topic, 0).await?;
+    same_records(&values(&read), &[&["first"][..], &written].concat(), "lost-write", &[])?;
+    let read = read.into_iter().skip(1).map(|record| (Some(record.offset), record.value));
+    require!(read.eq(acknowledged), "misplaced" => "a record is not at the offset that its acknowledgement gave");
     Ok(())
 }
 
@@ -49,12 +50,14 @@ pub(super) async fn refused(probe: Probe) -> Checked {
         Bytes::from(bytes)
     };
     let sent = probe.send(&topic, &[record("damaged", now())], PLAIN, damage).await?;
-    require!(sent.is_err(), "a batch with a wrong checksum was acknowledged");
+    if sent.is_ok() {
+        let cause =
+            Cause::violation("guarantees.records.refused", None, "a batch with a wrong checksum was acknowledged");
+        return Err(NotPassed::because(Cause { severity: Severity::Records, ..cause }));
+    }
     probe.write(&topic, &["after"]).await?;
     let read = values(&probe.read(&topic, 0).await?);
-    require!(!read.iter().any(|value| value == "damaged"), "G1a" => "a batch that was refused is in the log");
-    require!(read == ["before", "after"], "the log has {read:?}, not the two batches that were acknowledged");
-    Ok(())
+    same_records(&read, &["before", "after"], "lost-write", &[("damaged", "G1a", "whose batch was refused")])
 }
 
 pub(super) async fn small_fetches(probe: Probe) -> Checked {
@@ -81,7 +84,10 @@ pub(super) async fn waiting_fetch(probe: Probe) -> Checked {
     probe.note("consumer", &format!("fetches at {next}, and allows {} s", wait.as_secs()));
     let fetch = async {
         // A broker may end a wait early.
-        while consumer.poll().await?.records.is_empty() {}
+        let deadline = time::now() + wait + wait / 2;
+        while consumer.poll().await?.records.is_empty() {
+            require!(time::now() < deadline, "stuck" => "a waiting consumer never gets a record that was written meanwhile");
+        }
         Ok::<_, NotPassed>(time::now())
     };
     let write = async {
@@ -131,8 +137,9 @@ pub(super) async fn duplicates(probe: Probe) -> Checked {
         responses.push((offsets[sequence], producer.send(written[sequence], sequence as i32).await?));
     }
     let read = values(&probe.read(&producer.topic, 0).await?);
-    require!(read.len() <= written.len(), "duplicate" => "batches that were sent again were stored again: the log has {read:?}");
-    require!(read == written, "the log has {read:?}, not the five batches");
+    let is_whole = written.iter().all(|value| read.iter().any(|other| other == value));
+    require!(!is_whole || read.len() == written.len(), "duplicate" => "batches of an idempotent producer that were sent again were stored again");
+    same_records(&read, &written, "lost-write", &[])?;
     for (first, again) in responses {
         let again =
             again.map_err(|error| NotPassed::failed(format!("a batch that was sent again was refused: {error}")))?;
@@ -153,8 +160,7 @@ pub(super) async fn gaps(probe: Probe) -> Checked {
     producer.write("b", 1).await?;
     producer.write("c", 2).await?;
     let read = values(&probe.read(&producer.topic, 0).await?);
-    require!(read == ["a", "b", "c"], "the log has {read:?}, not the three batches in their order");
-    Ok(())
+    same_records(&read, &["a", "b", "c"], "lost-write", &[])
 }
 
 pub(super) async fn epochs(probe: Probe) -> Checked {
@@ -166,6 +172,5 @@ pub(super) async fn epochs(probe: Probe) -> Checked {
     producer.epoch -= 1;
     require!(producer.send("late", 1).await?.is_err(), "a batch with an earlier epoch was accepted");
     let read = values(&probe.read(&producer.topic, 0).await?);
-    require!(read == ["old", "new"], "the log has {read:?}, not the two batches that were acknowledged");
-    Ok(())
+    same_records(&read, &["old", "new"], "lost-write", &[("late", "G1a", "whose batch was refused")])
 }

@@ -76,8 +76,10 @@ impl Worker<'_> {
         closes: bool,
     ) -> Result<Option<ResponseError>, NotPassed> {
         let node = self.member.sessions().pop().ok_or_else(|| NotPassed::incomplete("a share session has ended"))?;
-        let error = self.member.acknowledge(node, sent, closes).await?.errors.pop().map(|(_, error)| error);
         let ending = if closes { ", ends its session," } else { "" };
+        let note = |error: &_| self.probe.note(self.name, &format!("acknowledges {sent:?}{ending} and fails: {error}"));
+        let response = self.member.acknowledge(node, sent, closes).await.inspect_err(note)?;
+        let error = response.errors.last().map(|(_, error)| *error);
         self.probe.note(self.name, &format!("acknowledges {sent:?}{ending} and is told {error:?}"));
         Ok(error)
     }

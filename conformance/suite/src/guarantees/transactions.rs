@@ -10,12 +10,13 @@ use bellwether_workload::journal::{Entry, Kind, Operation};
 use bytes::Bytes;
 
 use super::Checked;
-use super::probe::{Probe, require, values};
+use super::probe::{Hidden, Probe, is_refused, require, same_records, values};
 use crate::report::NotPassed;
 use crate::target::PAUSE;
 
 /// A transaction timeout that is longer than any check, and within the usual `transaction.max.timeout.ms`.
 const LONG: Duration = Duration::from_secs(600);
+const ABORTED: Hidden<'_> = ("aborted", "G1a", "a record of an aborted transaction");
 
 /// A transactional producer that notes each step in the journal.
 struct Writer<'a> {
@@ -65,7 +66,7 @@ pub(super) async fn read_committed(probe: Probe) -> Checked {
     let early = consumer.poll().await?.records;
     let poll = Operation::new("consumer", Kind::Poll).on(&topic, 0).with("read_committed");
     probe.journal.note(|| poll.got(before + 1..consumer.position(), &early));
-    require!(early.is_empty(), "undecided-read" => "a consumer got {:?} while the transaction was open", values(&early));
+    require!(early.is_empty(), "undecided-read" => "a read_committed consumer got {:?} while the transaction was open", values(&early));
     let stable = probe.client.last_stable_offset(&topic, 0).await?;
     probe.note("consumer", &format!("asks for the last stable offset, and is told {stable}"));
     require!(stable <= consumer.position() + 1, "the last stable offset {stable} is beyond an open transaction");
@@ -73,9 +74,7 @@ pub(super) async fn read_committed(probe: Probe) -> Checked {
     writer.write(&topic, 0, "committed").await?;
     writer.end(true).await?;
     let read = probe.read_committed(&topic, 0).await?;
-    require!(!read.iter().any(|value| value == "aborted"), "G1a" => "a consumer got an aborted record");
-    require!(read == ["before", "behind", "committed"], "a consumer got {read:?}, not all records but the aborted one");
-    Ok(())
+    same_records(&read, &["before", "behind", "committed"], "commit-lost", &[ABORTED])
 }
 
 pub(super) async fn atomic(probe: Probe) -> Checked {
@@ -89,8 +88,7 @@ pub(super) async fn atomic(probe: Probe) -> Checked {
     }
     for partition in 0..3 {
         let read = probe.read_committed(&topic, partition).await?;
-        require!(!read.iter().any(|value| value == "aborted"), "G1a" => "partition {partition} gives an aborted record");
-        require!(read == ["first", "last"], "commit-lost" => "partition {partition} gives {read:?} of two committed transactions");
+        same_records(&read, &["first", "last"], "commit-lost", &[ABORTED])?;
     }
     Ok(())
 }
@@ -103,12 +101,14 @@ pub(super) async fn fencing(probe: Probe) -> Checked {
     new.write(&topic, 0, "new").await?;
     // The result is ignored: a broker may refuse this record, or accept and abort it. The log is checked below.
     let _ = old.write(&topic, 0, "zombie").await;
-    require!(old.end(true).await.is_err(), "zombie-committed" => "a producer committed after its successor had started");
+    require!(is_refused(old.end(true).await)?, "zombie-committed" => "the old producer committed after the new one had started");
     new.end(true).await?;
     let read = probe.read_committed(&topic, 0).await?;
-    require!(read.iter().all(|value| value == "new"), "zombie-committed" => "a consumer got records of the old producer: {read:?}");
-    require!(read == ["new"], "commit-lost" => "a consumer did not get the record of the new producer");
-    Ok(())
+    let hidden = [
+        ("zombie", "zombie-committed", "which the old producer wrote after the new one had started"),
+        ("abandoned", "zombie-committed", "from the old producer's transaction, which the new one should have aborted"),
+    ];
+    same_records(&read, &["new"], "commit-lost", &hidden)
 }
 
 pub(super) async fn offsets(probe: Probe) -> Checked {
@@ -178,6 +178,7 @@ pub(super) async fn timeout(probe: Probe) -> Checked {
     let topic = probe.topic(1, &[]).await?;
     let mut writer = Writer::start(&probe, "producer", timeout).await?;
     if let Err(error) = writer.write(&topic, 0, "abandoned").await {
+        is_refused::<()>(Err(error.clone()))?;
         return Err(NotPassed::not_run(format!("the transaction may have timed out before its first record: {error}")));
     }
     let end = probe.client.list_offset(&topic, 0, LATEST).await?;
@@ -185,6 +186,6 @@ pub(super) async fn timeout(probe: Probe) -> Checked {
     probe.wait_for_timer(timer, "the abort of a transaction with a timeout of 1 s", has_ended).await?;
     let read = probe.read_committed(&topic, 0).await?;
     require!(read.is_empty(), "undecided-read" => "a consumer got the record of a transaction that was left open");
-    require!(writer.end(true).await.is_err(), "commit-lost" => "a commit was confirmed after its transaction had been aborted");
+    require!(is_refused(writer.end(true).await)?, "commit-lost" => "a commit was confirmed after its transaction had been aborted");
     Ok(())
 }

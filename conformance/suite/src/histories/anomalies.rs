@@ -8,6 +8,7 @@ use bellwether_workload::journal::Kind;
 use super::clients::{Observed, Part};
 use super::cycles;
 use super::witness::Subject;
+use crate::cause::Cause;
 use crate::report::{Check, CheckStatus, Example, NotPassed};
 
 /// With fewer successful operations than these, a history does not count.
@@ -25,36 +26,72 @@ pub(super) struct Found {
 
 /// Decides a check. `broken_off` is the reason why the history's faults ended early, if they did.
 pub(super) fn judge(mut check: Check, part: Part, seen: &Observed, broken_off: Option<&NotPassed>) -> Check {
+    let group = format!("{}{}", seen.prefix, part.name());
     let (found, evidence) = match part {
         Part::Records => of_records(seen),
-        Part::Group(_) => of_group(seen, &format!("{}{}", seen.prefix, part.name())),
+        Part::Group(_) => of_group(seen, &group),
         Part::Transactions => of_transactions(seen),
     };
+    let ending = broken_off.map_or(evidence, |not_passed| Err(not_passed.clone()));
+    let failure = ending.as_ref().err().filter(|not_passed| not_passed.outcome == CheckStatus::Failed);
     let mut by_name: BTreeMap<&str, Vec<Found>> = BTreeMap::new();
     found.into_iter().for_each(|found| by_name.entry(found.name).or_default().push(found));
+    let clients = || match part {
+        Part::Records => Subject::LastOf(&["producer", "reader"]),
+        Part::Group(_) => Subject::Members(group.clone()),
+        Part::Transactions => Subject::LastOf(&["billing", "shipping"]),
+    };
+    let stuck = |not_passed: &NotPassed| Found { name: "stuck", what: not_passed.why.clone(), subject: clients() };
+    if let Some(failure) = failure {
+        by_name.entry("stuck").or_default().push(stuck(failure));
+    }
+    // A request or a batch that has stopped the clients says more than their lack of progress.
+    let obstacle = match broken_off {
+        // A group does too little if producers cannot write.
+        None if ending.is_err() && failure.is_none() && matches!(part, Part::Group(_)) => {
+            obstacle(part, seen, by_name.get("stuck"))
+                .or_else(|| seen.watches.of(part).hang(|api| Part::Records.needs(api)))
+        }
+        None => obstacle(part, seen, by_name.get("stuck")),
+        // While nodes fail, requests may get no response.
+        Some(_) => seen.watches.of(part).unreadable(),
+    };
+    if let Some(obstacle) = &obstacle {
+        by_name.remove("stuck");
+        by_name.extend((obstacle.outcome == CheckStatus::Failed).then(|| ("stuck", vec![stuck(obstacle)])));
+    }
     for (name, found) in by_name {
         check.anomalies.insert(name, found.len() as u64);
-        let example = |found: &Found| Example {
-            what: format!("{name}: {}", found.what),
-            operations: found.subject.witness(&seen.operations),
+        let known = obstacle.as_ref().filter(|_| name == "stuck").and_then(|obstacle| obstacle.cause.as_deref());
+        let example = |found: &Found| {
+            let what = format!("{name}: {}", found.what);
+            let cause = known.cloned().unwrap_or_else(|| Cause::violation(&check.id, Some(name), &what));
+            Example { what, operations: found.subject.witness(&seen.operations), cause, response: None }
         };
-        check
-            .examples
-            .extend(found.iter().take(CANDIDATES).map(example).min_by_key(|example| example.operations.len()));
+        let shortest = found.iter().take(CANDIDATES).map(example).min_by_key(|example| example.operations.len());
+        check.examples.extend(shortest);
     }
     let counts: Vec<String> = check.anomalies.iter().map(|(name, count)| format!("{count} {name}")).collect();
-    check.with(match broken_off {
+    let is_only_stuck = check.anomalies.keys().eq(["stuck"].iter());
+    check.with(match obstacle.or(failure.cloned()) {
+        Some(known) if is_only_stuck => Err(NotPassed::failed(known.why)),
         _ if !counts.is_empty() => Err(NotPassed::failed(counts.join(", "))),
-        Some(not_passed) => Err(not_passed.clone()),
-        None => evidence
-            .map_err(|not_passed| {
-                if not_passed.outcome == CheckStatus::Failed {
-                    NotPassed::anomaly("stuck", not_passed.why)
-                } else {
-                    not_passed
-                }
-            })
-            .map(Some),
+        Some(slow) => Err(slow),
+        None => ending.map(Some),
+    })
+}
+
+/// What has kept some clients from making progress, if they have seen it.
+fn obstacle(part: Part, seen: &Observed, stuck: Option<&Vec<Found>>) -> Option<NotPassed> {
+    let (watch, needs) = (seen.watches.of(part), |api| part.needs(api));
+    watch.unreadable().or_else(|| watch.hang(needs)).or_else(|| {
+        let what = &stuck?.first()?.what;
+        watch.suspect(needs).or_else(|| {
+            let Part::Group(protocol) = part else { return None };
+            let group = seen.judgement.groups.get(&format!("{}{}", seen.prefix, part.name()));
+            let has_formed = group.is_some_and(|group| group.assignments > 0);
+            (!has_formed).then(|| NotPassed::failed(what).caused_by(Cause::no_group(protocol)))
+        })
     })
 }
 

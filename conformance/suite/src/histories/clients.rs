@@ -17,12 +17,15 @@ use bellwether_workload::load::{
 };
 
 use super::anomalies::{FEWEST_COMMITS, FEWEST_RECORDS};
+use crate::hangs::Watch;
 use crate::report::{NotPassed, Timeline};
 use crate::target::{PAUSE, Target};
 
 const PARTITIONS: i32 = 3;
 /// Readers ask for about five batches at a time, so that the limit matters whenever they are behind.
 const FETCH_BYTES: i32 = 700;
+/// The requests without which a topic cannot be read back.
+const READING: [ApiKey; 4] = [ApiKey::ApiVersions, ApiKey::Metadata, ApiKey::ListOffsets, ApiKey::Fetch];
 
 /// A kind of client, which has a check of its own.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -64,6 +67,18 @@ impl Part {
         }
     }
 
+    /// Whether its clients get stuck if requests of this API get no response.
+    pub fn needs(self, api: ApiKey) -> bool {
+        use ApiKey::*;
+        match (self, api) {
+            (Part::Transactions, _) | (Part::Records, Produce | InitProducerId) => true,
+            (Part::Group(_), FindCoordinator | OffsetCommit | OffsetFetch) => true,
+            (Part::Group(Protocol::Classic), JoinGroup | SyncGroup | Heartbeat | LeaveGroup) => true,
+            (Part::Group(Protocol::Consumer), ConsumerGroupHeartbeat) => true,
+            _ => READING.contains(&api),
+        }
+    }
+
     pub fn is_offered(self, target: &Target) -> Result<(), NotPassed> {
         use ApiKey::{AddOffsetsToTxn, Heartbeat, JoinGroup, LeaveGroup, SyncGroup, TxnOffsetCommit};
         match self {
@@ -99,7 +114,20 @@ pub(super) struct Clients {
     history: SharedHistory,
     load: Load,
     transactions: Option<TransactionLoad>,
+    watches: Watches,
     _leaders: Watcher,
+}
+
+/// The transactions have topics of their own, so a request of theirs that hangs says nothing about the other clients.
+pub(super) struct Watches {
+    load: Watch,
+    transactions: Watch,
+}
+
+impl Watches {
+    pub fn of(&self, part: Part) -> &Watch {
+        if part == Part::Transactions { &self.transactions } else { &self.load }
+    }
 }
 
 /// Notes the leaders of a topic in the journal, until it is dropped.
@@ -120,20 +148,22 @@ pub(super) struct Observed {
     /// The clients that got stuck, or did not reach the end.
     pub findings: Result<Vec<String>, NotPassed>,
     pub transactions: Result<(Vec<String>, TransactionJudgement), NotPassed>,
+    pub watches: Watches,
 }
 
 impl Clients {
     pub async fn start(
         target: &Arc<Target>,
+        (client, watch): (Client, &Watch),
         name: &str,
         parts: &[Part],
         interference: Option<Arc<Interference>>,
-        journal: Journal,
     ) -> Result<Clients, NotPassed> {
         let (prefix, seed) = (format!("{}{name}-", target.prefix), random::uuid().as_u64_pair().0);
-        let topic = target.topic(&format!("{name}-records"), PARTITIONS, &[]).await?;
+        let journal = Journal::start();
+        let watches = Watches { load: watch.clone(), transactions: target.watched().1 };
+        let topic = target.topic(&client, &format!("{name}-records"), PARTITIONS, &[]).await?;
         // A client that has seen the topic knows its leaders from the start.
-        let client = target.client.sibling();
         let partitions = client.wait_for_topic(&topic, target.timeout(), |_| true).await?.partitions.len() as i32;
         let faulty =
             interference.map_or_else(|| client.sibling(), |interference| client.with_interference(interference));
@@ -145,9 +175,10 @@ impl Clients {
             // an error does any harm.
             config.survives_server_errors = true;
             for topic in config.topics() {
-                target.topic(&topic[target.prefix.len()..], TransactionLoad::PARTITIONS, &[]).await?;
+                target.topic(&client, &topic[target.prefix.len()..], TransactionLoad::PARTITIONS, &[]).await?;
             }
-            let load = transactions.insert(TransactionLoad::on(faulty.sibling(), config));
+            let load =
+                transactions.insert(TransactionLoad::on(faulty.with_monitor(&watches.transactions.monitor), config));
             for plan in transactional_plans(target.transactions.clone()?) {
                 if let TransactionalPlan::Processor(processor) = &plan {
                     target.group(&format!("{name}-{}", processor.id));
@@ -186,8 +217,14 @@ impl Clients {
             history,
             load,
             transactions,
+            watches,
             _leaders,
         })
+    }
+
+    /// Starts the timeout of each request again: while nodes fail, requests may get no response.
+    pub fn faults_are_over(&mut self) {
+        (self.watches.load.from, self.watches.transactions.from) = (time::now(), time::now());
     }
 
     /// Lets the clients work for this long. On a slow cluster, waits until they have done enough to check.
@@ -208,15 +245,33 @@ impl Clients {
         self.target.options.within(2 * longest, work).await
     }
 
-    /// Lets all clients finish, if the cluster is healthy again, and reads everything back.
-    pub async fn finish(self, is_healthy: bool) -> Observed {
+    /// Lets all clients finish, if the cluster is healthy again, and reads everything back. It does not wait for clients
+    /// whose requests hang.
+    pub async fn finish(mut self, is_healthy: bool) -> Observed {
         let (options, limit) = (&self.target.options, 8 * self.target.timeout() + Duration::from_secs(60));
         let unhealthy = || NotPassed::incomplete("the history did not run to its end");
-        let load =
-            options.within(limit, async { if is_healthy { Ok(self.load.finish().await) } else { Err(unhealthy()) } });
+        let (watches, watch) = (&self.watches, self.watches.load.clone());
+        self.load.give_up_when(move |plan| {
+            let hang = match plan {
+                ClientPlan::Member(member) => watch.hang(|api| Part::Group(member.protocol).needs(api)),
+                ClientPlan::Producer { .. } => watch.hang(|api| Part::Records.needs(api)),
+                ClientPlan::Reader { .. } => None,
+            };
+            hang.is_some()
+        });
+        let load = options.within(limit, async {
+            tokio::select! {
+                biased;
+                () = async {}, if !is_healthy => Err(unhealthy()),
+                findings = self.load.finish() => Ok(findings),
+                hang = watches.load.until_hang(|api| READING.contains(&api)) => Err(hang),
+            }
+        });
         let transactions = options.within(limit, async {
             match self.transactions {
-                Some(load) if is_healthy => Ok(load.finish().await),
+                Some(load) if is_healthy => {
+                    Ok(load.finish_unless(async { drop(watches.transactions.until_hang(|_| true).await) }).await)
+                }
                 _ => Err(unhealthy()),
             }
         });
@@ -229,6 +284,7 @@ impl Clients {
             judgement,
             findings,
             transactions,
+            watches: self.watches,
         }
     }
 }

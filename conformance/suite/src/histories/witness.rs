@@ -2,6 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use bellwether_trace::IntoMap as _;
 use bellwether_workload::history::TopicPartition;
 use bellwether_workload::journal::{Kind, Operation};
 
@@ -60,8 +61,18 @@ impl Subject {
             _ => operations.iter().filter_map(|operation| self.relevant_part(operation)).collect(),
         };
         // Many consumers see the same thing. Keep only one of their identical operations, and the final read.
+        // A member's last commit in an epoch stays too, because it may come after the partition has moved.
         let mut seen = BTreeSet::new();
+        let acknowledged = kept.iter().filter(|operation| {
+            operation.kind == Kind::Commit && operation.ended.is_some() && operation.error.is_none()
+        });
+        let last = acknowledged.map(|commit| ((commit.client.clone(), commit.detail.clone()), commit.began)).into_map();
         kept.retain(|operation| match operation.kind {
+            Kind::Commit
+                if last.get(&(operation.client.clone(), operation.detail.clone())) == Some(&operation.began) =>
+            {
+                true
+            }
             Kind::Poll | Kind::ReadBack | Kind::FetchOffset | Kind::Commit => {
                 let seen_at = operation
                     .offsets
