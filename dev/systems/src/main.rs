@@ -27,6 +27,9 @@ struct Args {
     /// Write the table to this file
     #[arg(long, value_name = "FILE")]
     out: Option<PathBuf>,
+    /// The binary that runs the suite and our broker [default: the `bellwether` beside this program]
+    #[arg(long, value_name = "FILE")]
+    binary: Option<PathBuf>,
     /// Keep each run's report in this directory, as JSON and as a page
     #[arg(long, value_name = "DIR")]
     reports: Option<PathBuf>,
@@ -58,7 +61,10 @@ fn run(args: &Args) -> anyhow::Result<bool> {
     }
     let own = std::env::current_exe()?;
     let built = own.parent().context("no target directory")?;
-    let (program, target) = (built.join("bellwether"), built.parent().context("no target directory")?);
+    let target = built.parent().context("no target directory")?;
+    // The nodes start in another directory.
+    let program = args.binary.as_ref().map_or(Ok(built.join("bellwether")), std::path::absolute)?;
+    ensure!(program.is_file(), "there is no binary {}", program.display());
     let (mut results, mut as_known) = (Vec::new(), true);
     for system in
         SYSTEMS.iter().filter(|system| args.systems.is_empty() || args.systems.iter().any(|name| name == system.name))
@@ -107,8 +113,8 @@ fn conform(args: &Args, program: &Path, running: &Running, name: &str) -> anyhow
         serde_json::from_slice(&output.stdout).with_context(|| format!("{name}: the suite gave no report"))?;
     let (code, seconds) = (output.status.code().unwrap_or(-1), report["seconds"].as_f64().unwrap_or_default());
     println!("{name}: exit {code} after {seconds:.0} s: {}", page::counts(&report));
-    for check in page::with_result(&report, "failed") {
-        println!("  {}: {}", page::text(&check["name"]), page::text(&check["why"]));
+    for problem in page::list(&report["problems"]) {
+        println!("  {}: {}", page::text(&problem["failed"][0]), page::text(&problem["summary"]));
     }
     Ok(report)
 }

@@ -1,4 +1,4 @@
-//! The page with the table: a row for each check, a column for each system, and the history of each failure.
+//! The page with the table: a row for each check, a column for each system, and the problems of each system.
 
 use std::fmt::Write as _;
 
@@ -29,7 +29,7 @@ pub fn text(value: &Value) -> &str {
     value.as_str().unwrap_or_default()
 }
 
-fn list(value: &Value) -> &[Value] {
+pub fn list(value: &Value) -> &[Value] {
     value.as_array().map_or(&[], Vec::as_slice)
 }
 
@@ -43,8 +43,9 @@ pub fn counts(report: &Value) -> String {
     RESULTS.map(|result| format!("{} {result}", with_result(report, result).count())).join(", ")
 }
 
-fn heading(system: &System, check: &Value) -> String {
-    format!("{}: {}", system.title, text(&check["name"]))
+/// The heading of the problem with this index.
+fn heading(system: &System, index: usize) -> String {
+    format!("{}: problem {}", system.title, index + 1)
 }
 
 /// The anchor that GitHub gives a heading.
@@ -79,27 +80,28 @@ pub fn page(results: &[(&System, Value)]) -> String {
     });
     let _ = write!(
         out,
-        "\n## Each check\n\nA failure links to its history, and other results to [their reasons](#what-was-not-judged).\n\n{head}"
+        "\n## Each check\n\nA failure links to its worst problem, and so does a check that the problem kept from running. The reasons for other\nresults are [below](#what-was-not-judged).\n\n{head}"
     );
     for id in results.first().into_iter().flat_map(|(_, report)| list(&report["checks"])).map(|check| &check["name"]) {
         out += &row(&format!("`{}`", text(id)), &|system, report| {
             let Some(check) = list(&report["checks"]).iter().find(|check| check["name"] == *id) else {
                 return "–".into();
             };
-            match text(&check["result"]) {
-                "failed" => format!("[**failed**](#{})", anchor(&heading(system, check))),
-                "passed" => "passed".into(),
-                other => other.replace('-', " "),
+            let has = |problem: &Value| ["failed", "blocked"].iter().any(|key| list(&problem[key]).contains(id));
+            let result = text(&check["result"]).replace('-', " ").replace("failed", "**failed**");
+            match list(&report["problems"]).iter().position(has) {
+                Some(index) => format!("[{result}](#{})", anchor(&heading(system, index))),
+                None => result,
             }
         });
     }
     out += "\n## What was not judged\n\n| system | checks | why |\n|---|---|---|\n";
     results.iter().for_each(|(system, report)| out += &reasons(system, report));
-    out += "\n## Failures\n";
-    for (system, check) in
-        results.iter().flat_map(|(system, report)| with_result(report, "failed").map(move |check| (system, check)))
-    {
-        let _ = write!(out, "\n### {}\n\n```text\n{}```\n", heading(system, check), history(check));
+    out += "\n## Problems\n\nThe problems of each system are in the order of [the report](your-cluster.md#reading-the-report): worst first.\n";
+    for (system, report) in results {
+        for (index, problem) in list(&report["problems"]).iter().enumerate() {
+            let _ = write!(out, "\n### {}\n\n{}", heading(system, index), described(problem));
+        }
     }
     out
 }
@@ -111,6 +113,9 @@ fn of_nodes(report: &Value, cell: impl Fn(&Value) -> String) -> String {
 fn reasons(system: &System, report: &Value) -> String {
     let mut reasons: Vec<(&str, Vec<String>)> = Vec::new();
     for check in with_result(report, "not-offered").chain(with_result(report, "not-run")) {
+        if !check["blocked_by"].is_null() {
+            continue;
+        }
         let (why, id) = (text(&check["why"]), format!("`{}`", text(&check["name"])));
         match reasons.iter_mut().find(|(known, _)| *known == why) {
             Some((_, ids)) => ids.push(id),
@@ -119,22 +124,33 @@ fn reasons(system: &System, report: &Value) -> String {
     }
     let row = |(why, ids): (&str, Vec<String>)| {
         let checks = if ids.len() > 3 { format!("{} and {} more", ids[0], ids.len() - 1) } else { ids.join(", ") };
-        let why: String =
-            cut(why).chars().flat_map(|c| "\\|<>[]`*_".contains(c).then_some('\\').into_iter().chain([c])).collect();
-        format!("| {} | {checks} | {why} |\n", system.title)
+        format!("| {} | {checks} | {} |\n", system.title, escaped(why))
     };
     reasons.into_iter().map(row).collect()
 }
 
-/// The check's smallest example, or only its reason.
-fn history(check: &Value) -> String {
-    let smallest = list(&check["examples"]).iter().min_by_key(|example| list(&example["history"]).len());
-    let mut lines = vec![cut(text(&check["why"]))];
-    if let Some(example) = smallest {
-        lines.extend((example["what"] != check["why"]).then(|| cut(text(&example["what"]))));
-        lines.extend(list(&example["history"]).iter().map(|line| format!("  {}", cut(text(line)))));
+/// A problem's severity, its checks, and its example.
+fn described(problem: &Value) -> String {
+    let mut out =
+        format!("- **{}:** {}\n", text(&problem["severity"]).replace('-', " "), escaped(text(&problem["summary"])));
+    for (key, title) in [("failed", "failed"), ("blocked", "could not run")] {
+        let names: Vec<String> = list(&problem[key]).iter().map(|name| format!("`{}`", text(name))).collect();
+        if !names.is_empty() {
+            let _ = writeln!(
+                out,
+                "- {title}: {}",
+                Vec::from_iter(names.chunks(3).map(|some| some.join(", "))).join(",\n  ")
+            );
+        }
     }
-    lines.into_iter().map(|line| line.replace("```", "'''") + "\n").collect()
+    let example = &problem["example"];
+    let history = list(&example["history"]).iter().map(|line| format!("  {}", cut(text(line))));
+    let lines = [cut(text(&example["what"]))].into_iter().chain(history);
+    format!("{out}\n```text\n{}```\n", lines.map(|line| line.replace("```", "'''") + "\n").collect::<String>())
+}
+
+fn escaped(line: &str) -> String {
+    cut(line).chars().flat_map(|c| "\\|<>[]`*_".contains(c).then_some('\\').into_iter().chain([c])).collect()
 }
 
 fn cut(line: &str) -> String {
