@@ -131,8 +131,7 @@ fn reasons(system: &System, report: &Value) -> String {
 
 /// A problem's severity, its checks, and its example.
 fn described(problem: &Value) -> String {
-    let mut out =
-        format!("- **{}:** {}\n", text(&problem["severity"]).replace('-', " "), escaped(text(&problem["summary"])));
+    let mut out = format!("- severity: {}\n", text(&problem["severity"]).replace('-', " "));
     for (key, title) in [("failed", "failed"), ("blocked", "could not run")] {
         let names: Vec<String> = list(&problem[key]).iter().map(|name| format!("`{}`", text(name))).collect();
         if !names.is_empty() {
