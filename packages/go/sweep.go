@@ -24,6 +24,8 @@ type SweepOptions struct {
 	Expect map[string]string
 	// Spare has the prefixes of the client ids that get no faults.
 	Spare []string
+	// Ignore has the fields of JSON keys and values that Expect ignores, at any depth. @key and @value ignore all of one.
+	Ignore []string
 }
 
 type sweepStep struct {
@@ -46,6 +48,7 @@ func Sweep(t testing.TB, options SweepOptions, test func(t testing.TB, kafka *Te
 	defer owner.Stop()
 	path, body := "/sweep", fields{
 		"depth": max(options.Depth, 1), "all_points": options.AllPoints, "expect": options.Expect, "spare": options.Spare,
+		"ignore": options.Ignore,
 	}
 	for {
 		step, err := call[sweepStep](ctx, broker, http.MethodPost, path, body)

@@ -1,12 +1,14 @@
 package main
 
 import (
+	"crypto/rand"
 	"fmt"
 	"strings"
 	"testing"
 	"time"
 
 	bw "bellwether"
+	"bellwether/sweep"
 	"github.com/twmb/franz-go/pkg/kgo"
 )
 
@@ -45,7 +47,15 @@ func TestASweepFailsOnlyTheTestThatAFaultBreaks(t *testing.T) {
 			}
 		}
 	}
-	bw.Sweep(t, bw.SweepOptions{Options: withOrders}, atMostOnce())
+	stamped := bw.SweepOptions{
+		Options: bw.Options{Topics: []string{"orders", "stamps"}},
+		Expect:  map[string]string{"stamps": "exactly-once"},
+		Ignore:  []string{"stamp"},
+	}
+	bw.Sweep(t, stamped, func(t testing.TB, kafka *bw.TestBroker) {
+		kafka.Produce("stamps", bw.Values(fmt.Sprintf(`{"stamp": %q}`, rand.Text())))
+		atMostOnce()(t, kafka)
+	})
 	failed := &watched{TB: t}
 	bw.Sweep(failed, bw.SweepOptions{Options: withOrders}, atMostOnce(kgo.DisableIdempotentWrite()))
 	equal(t, strings.Contains(failed.text, "its response was lost:\n    2 copies"), true)
@@ -70,4 +80,18 @@ func TestRecordsAreWrittenAndReadWithoutAClient(t *testing.T) {
 	records := kafka.Records("orders", 2)
 	equal(t, string(records[0].Value), "é")
 	equal(t, fmt.Sprint(records[1].Offset, records[1].Key, records[1].Value == nil), "1 [255 0] true")
+}
+
+func TestAPointGoesToTheControlAddressWithTheToken(t *testing.T) {
+	t.Setenv("BELLWETHER_CONTROL", "")
+	equal(t, sweep.Point(t.Context(), ""), nil)
+	t.Setenv("BELLWETHER_CONTROL_TOKEN", " secret\n")
+	kafka := bw.New(t, bw.Options{})
+	t.Setenv("BELLWETHER_CONTROL", kafka.Control())
+	equal(t, sweep.Point(t.Context(), `"stored" é`), nil)
+	contains(t, sweep.Point(t.Context(), ""), "100")
+	t.Setenv("BELLWETHER_CONTROL_TOKEN", "")
+	contains(t, sweep.Point(t.Context(), "stored"), "401")
+	kafka.Stop()
+	contains(t, sweep.Point(t.Context(), "stored"), "did not respond")
 }

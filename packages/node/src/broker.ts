@@ -2,10 +2,8 @@
 
 /// <reference lib="esnext.disposable" preserve="true" />
 
-import { Agent, type IncomingMessage, request } from "node:http";
-import { text } from "node:stream/consumers";
-
 import { Child } from "./child.js";
+import { exchange } from "./control.js";
 import { BellwetherError, ControlError, VerdictError, warn } from "./errors.js";
 import type { Conditions, Fault, Faults } from "./faults.js";
 import { parseAcl, parseProblems, parseRecord } from "./responses.js";
@@ -22,11 +20,6 @@ import type {
   TopicOptions,
   Verdict,
 } from "./types.js";
-
-/** The broker limits each call itself. This timeout only matters if its process is frozen. */
-const RESPONSE_MS = 120_000;
-/** Unlike the global agent, this one never uses a proxy. It opens a connection for each call. */
-const agent = new Agent();
 
 interface Warned {
   warnings?: string[];
@@ -259,19 +252,11 @@ export class Broker {
     const { timeoutMs = waitMs }: { timeoutMs?: number } = body ?? {};
     // Any other timeout is invalid. It is sent anyway, so that the broker can explain the mistake.
     const ms = Number.isInteger(timeoutMs) && timeoutMs > 0 && timeoutMs < 2 ** 30 ? timeoutMs : 0;
-    const { token } = this.#child;
-    const headers = { "Content-Type": "application/json", ...(token && { Authorization: `Bearer ${token}` }) };
-    const options = { method, agent, headers, signal: AbortSignal.timeout(RESPONSE_MS + ms) };
-    let response, result;
-    try {
-      response = await new Promise<IncomingMessage>((resolve, reject) => {
-        request(`http://${this.control}${path}`, options, resolve).on("error", reject).end(content);
-      });
-      result = JSON.parse(await text(response)) as Reply & { error: string };
-    } catch (cause) {
+    const response = exchange<Reply>(method, `http://${this.control}${path}`, this.#child.token, content, ms);
+    const [status, result] = await response.catch((cause: unknown) => {
       throw new BellwetherError(`the broker did not respond to ${method} ${path}\n${this.log()}`, { cause });
-    }
-    if (response.statusCode !== 200) throw new ControlError(result.error, response.statusCode ?? 0);
+    });
+    if (status !== 200) throw new ControlError(result.error, status);
     return result;
   }
 }

@@ -7,17 +7,17 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 
 import { findBinary, NO_BINARY } from "./binary.js";
+import { controlToken } from "./control.js";
 import { StartError, warn } from "./errors.js";
 
 const START_MS = 60_000;
 const STOP_MS = 10_000;
 const LOG_BYTES = 64 * 1024;
-const TOKEN_VARIABLE = "BELLWETHER_CONTROL_TOKEN";
 
 /** A broker that ends when its standard input closes, and therefore with this process. */
 export class Child {
   /** The control token, or "". The child keeps the one that it inherits, even if the variable changes. */
-  readonly token = process.env[TOKEN_VARIABLE]?.trim() ?? "";
+  readonly token = controlToken(StartError);
   readonly #binary: string;
   readonly #process: ChildProcess;
   readonly #ended: Promise<void>;
@@ -26,7 +26,6 @@ export class Child {
   #spawnError?: Error;
 
   constructor(binary: string | undefined, args: string[]) {
-    if (/[^ -~]/.test(this.token)) throw new StartError(`${TOKEN_VARIABLE} must be printable ASCII`);
     binary ||= findBinary();
     if (!binary) throw new StartError(NO_BINARY);
     this.#binary = binary;

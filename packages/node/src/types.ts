@@ -37,6 +37,8 @@ export interface SweepOptions extends Options {
   allPoints?: boolean;
   /** Topics whose committed records must be as in the run without faults. */
   expect?: Record<string, "exactly-once" | "at-least-once">;
+  /** Fields of JSON keys and values that `expect` ignores, at any depth. `@key` and `@value` ignore all of one. */
+  ignore?: readonly string[];
   /** Clients whose ids have such a prefix get no faults. */
   spare?: readonly string[];
 }

@@ -1,7 +1,10 @@
 import assert from "node:assert/strict";
 import { Buffer } from "node:buffer";
+import { randomUUID } from "node:crypto";
+import { env } from "node:process";
 import { test } from "node:test";
-import { start, sweep, SweepError } from "bellwether";
+import { point, start, sweep, SweepError } from "bellwether";
+import { point as pointAlone } from "bellwether/point";
 import kafkajs from "kafkajs";
 
 const options = { topics: ["orders"] };
@@ -21,7 +24,10 @@ async function write(kafka) {
 }
 
 test("a sweep fails only the test that a fault breaks", async () => {
-  await sweep(options, async (kafka) => assert.ok((await write(kafka)) <= 2));
+  await sweep({ topics: ["orders", "stamps"], expect: { stamps: "exactly-once" }, ignore: ["stamp"] }, async (kafka) => {
+    await kafka.produce("stamps", JSON.stringify({ stamp: randomUUID() }));
+    assert.ok((await write(kafka)) <= 2);
+  });
   const failed = sweep(options, async (kafka) => assert.ok((await write(kafka)) <= 1, "too many"));
   await assert.rejects(failed, SweepError);
   await assert.rejects(failed, /1st Produce to orders .* its response was lost:\n.*too many/);
@@ -47,4 +53,20 @@ test("records are written and read without a client", async (t) => {
   await kafka.produce("orders", ["é", null], { partition: 1, key: "k" });
   const found = (await read).map(({ partition, key, value }) => [partition, key?.toString(), value]);
   assert.deepEqual(found, [[1, undefined, binary], [1, "k", Buffer.from("é")], [1, "k", null]]);
+});
+
+test("a point goes to the control address with the token, if there is one", async (t) => {
+  t.after(() => delete env.BELLWETHER_CONTROL);
+  assert.equal(pointAlone, point);
+  delete env.BELLWETHER_CONTROL;
+  await point("");
+  env.BELLWETHER_CONTROL_TOKEN = " secret\n";
+  const kafka = await start();
+  env.BELLWETHER_CONTROL = kafka.control;
+  await point('"stored" é');
+  await assert.rejects(point(""), { name: "ControlError", message: /100/ });
+  delete env.BELLWETHER_CONTROL_TOKEN;
+  await assert.rejects(point("stored"), { status: 401 });
+  await kafka.stop();
+  await assert.rejects(point("stored"), /BELLWETHER_CONTROL=.* did not respond/);
 });

@@ -7,11 +7,14 @@ import pytest
 pytest_plugins = ["pytester"]
 
 TESTS = """
+import uuid
 import pytest
 from confluent_kafka import Producer
 
 pytestmark = pytest.mark.kafka(topics=["orders"])
 setups = []
+# Each run writes another stamp.
+STAMPS = {"expect": {"stamps": "exactly-once"}, "ignore": ["stamp"]}
 
 @pytest.fixture(scope="module", autouse=True)
 def wider():
@@ -28,8 +31,9 @@ def write(kafka):
 def test_strict(kafka):
     assert write(kafka) <= 1
 
-@pytest.mark.kafka(sweep={"spare": ["nobody"]})
+@pytest.mark.kafka(topics=["orders", "stamps"], sweep={"spare": ["nobody"], **STAMPS})
 def test_lenient(kafka):
+    kafka.produce("stamps", '{"stamp": "%s"}' % uuid.uuid4())
     assert write(kafka) <= 2
     assert setups == [1]
 

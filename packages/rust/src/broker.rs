@@ -292,17 +292,22 @@ impl Broker {
     ) -> Result<T, Error> {
         let failed = |why: String| Error::NoAnswer(format!("{method} {path} failed: {why}\n{}", self.log()));
         let (status, text) = response.map_err(|e| failed(e.to_string()))?;
-        let json = serde_json::from_str::<Value>(&text).unwrap_or_default();
         if status != 200 {
             self.has_timed_out.fetch_or(status == 504, Ordering::Relaxed);
-            return Err(Error::Control { status, message: json["error"].as_str().unwrap_or(&text).to_owned() });
+            return Err(refusal(status, &text));
         }
+        let json = serde_json::from_str::<Value>(&text).unwrap_or_default();
         read(&json).ok_or_else(|| failed(format!("unexpected response {text}")))
     }
 }
 
+pub(crate) fn refusal(status: u16, text: &str) -> Error {
+    let json = serde_json::from_str::<Value>(text).unwrap_or_default();
+    Error::Control { status, message: json["error"].as_str().unwrap_or(text).to_owned() }
+}
+
 /// Each call has its own connection, so a wait blocks no other thread.
-fn exchange(
+pub(crate) fn exchange(
     control: &str,
     token: Option<&str>,
     method: &str,

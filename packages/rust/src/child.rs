@@ -110,7 +110,7 @@ fn spawn(command: &mut Command) -> io::Result<process::Child> {
     command.stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped()).spawn()
 }
 
-fn control_token() -> Result<Option<String>, Error> {
+pub(crate) fn control_token() -> Result<Option<String>, Error> {
     let token = env::var_os(TOKEN_VARIABLE).unwrap_or_default().to_string_lossy().trim_ascii().to_owned();
     if !token.bytes().all(|byte| matches!(byte, b' '..=b'~')) {
         return Err(Error::Start(format!("{TOKEN_VARIABLE} must be printable ASCII")));

@@ -25,6 +25,7 @@
 mod broker;
 mod child;
 mod faults;
+mod point;
 mod records;
 mod released;
 mod responses;
@@ -34,6 +35,7 @@ mod topic;
 
 pub use broker::{Broker, Builder};
 pub use faults::{Fault, Until};
+pub use point::point;
 pub use records::{NewRecord, Record};
 #[doc(hidden)]
 pub use released::*;

@@ -18,6 +18,7 @@ pub struct Sweep {
     depth: Option<u8>,
     all_points: bool,
     expect: Value,
+    ignore: Vec<String>,
     spare: Vec<String>,
 }
 
@@ -41,6 +42,13 @@ impl Sweep {
     /// Each record of this topic must occur at least as often as in the run without faults.
     pub fn at_least_once(mut self, topic: &str) -> Self {
         self.expect[topic] = "at-least-once".into();
+        self
+    }
+
+    /// Ignores this field of JSON keys and values, at any depth, when records are compared with those of the run without
+    /// faults. `@key` and `@value` ignore all of one.
+    pub fn ignore(mut self, field: &str) -> Self {
+        self.ignore.push(field.to_owned());
         self
     }
 
@@ -71,10 +79,12 @@ impl Builder {
         mut test: impl FnMut(&Broker) -> Result<(), E>,
     ) -> Result<(), Error> {
         self.nodes.get_or_insert(3);
-        let (kafka, Sweep { depth, all_points, expect, spare }) = (self.arg("--quick-coordinators").start()?, sweep);
+        let Sweep { depth, all_points, expect, ignore, spare } = sweep;
+        let kafka = self.arg("--quick-coordinators").start()?;
         let post = |path, body| kafka.call("POST", path, Some(body), |json| Some(json.clone()));
-        let mut step =
-            post("/sweep", json!({"depth": depth, "all_points": all_points, "expect": expect, "spare": spare}))?;
+        let options =
+            json!({"depth": depth, "all_points": all_points, "expect": expect, "ignore": ignore, "spare": spare});
+        let mut step = post("/sweep", options)?;
         while step["done"] == false {
             let failure = match catch_unwind(AssertUnwindSafe(|| test(&kafka))) {
                 Ok(result) => result.err().map(|error| format!("{error:?}")),

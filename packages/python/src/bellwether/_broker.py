@@ -5,7 +5,6 @@ from __future__ import annotations
 import json
 import os
 import re
-import socket
 from collections.abc import Callable, Mapping, Sequence
 from contextlib import suppress
 from http import HTTPStatus
@@ -13,6 +12,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Any, TypeVar
 from urllib.parse import urlencode
 
+from ._control import RESPONSE_SECONDS, exchange
 from ._errors import BellwetherError, ControlError, VerdictError, WaitTimeout, warn
 from ._faults import Fault, FaultFields, Kind, Until, WaitFields
 from ._process import Process
@@ -33,9 +33,6 @@ from ._types import (
 
 if TYPE_CHECKING:
     from typing_extensions import Unpack
-
-# The broker limits each call itself. This timeout only matters if its process is frozen.
-_RESPONSE_SECONDS = 120
 
 _Result = TypeVar("_Result")
 
@@ -264,35 +261,15 @@ class Broker:
         seconds = timeout_ms / 1000 if isinstance(timeout_ms, (int, float)) and 0 < timeout_ms < 2**30 else 0
         content = "" if body is None else json.dumps(body)
         try:
-            status, response = _exchange(self._process, f"{method} {path}", content, _RESPONSE_SECONDS + seconds)
+            status, response = exchange(
+                self.control, self._process.token, f"{method} {path}", content, RESPONSE_SECONDS + seconds
+            )
         except (OSError, ValueError) as error:
             raise BellwetherError(f"the broker did not respond to {method} {path}: {error}\n{self.log()}") from error
         if status != HTTPStatus.OK:
             kind = WaitTimeout if status == HTTPStatus.GATEWAY_TIMEOUT else ControlError
             raise kind(response["error"], status)
         return response
-
-
-def _exchange(process: Process, request: str, content: str, timeout: float) -> tuple[int, dict[str, Any]]:
-    """Makes one call on its own connection, so a wait blocks no other thread.
-
-    A plain socket costs each test less than http.client, which tools that mock HTTP also replace. With HTTP/1.0, the
-    response is all that arrives until the connection closes.
-    """
-    # Otherwise pytest --showlocals would print the token.
-    __tracebackhide__ = True
-    host, port = process.control.rsplit(":", 1)
-    headers = f"Host: {process.control}\r\nContent-Type: application/json\r\nContent-Length: {len(content)}"
-    if process.token:
-        headers += f"\r\nAuthorization: Bearer {process.token}"
-    with socket.socket(socket.AF_INET6 if ":" in host else socket.AF_INET) as connection:
-        connection.settimeout(timeout)
-        connection.connect((host.strip("[]"), int(port)))
-        connection.sendall(f"{request} HTTP/1.0\r\n{headers}\r\n\r\n{content}".encode("ascii"))
-        head, _, response = b"".join(iter(lambda: connection.recv(65536), b"")).partition(b"\r\n\r\n")
-    if not head:
-        raise ConnectionError("it closed the connection")
-    return int(head.partition(b" ")[2][:3]), json.loads(response)
 
 
 async def _in_thread(call: Callable[[], _Result]) -> _Result:

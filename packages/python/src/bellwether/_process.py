@@ -12,6 +12,7 @@ from collections.abc import Callable
 from contextlib import ExitStack, suppress
 from pathlib import Path
 
+from ._control import control_token
 from ._errors import StartError, warn
 
 PACKAGED = Path(__file__).parent / "bin" / ("bellwether.exe" if sys.platform == "win32" else "bellwether")
@@ -20,7 +21,6 @@ _START_SECONDS = 60
 _STOP_SECONDS = 10
 _LOG_BYTES = 64 * 1024
 _WARNING = " WARN "
-_TOKEN_VARIABLE = "BELLWETHER_CONTROL_TOKEN"
 
 if sys.platform == "win32":
     _OWN_CONSOLE = subprocess.CREATE_NO_WINDOW
@@ -39,9 +39,7 @@ class Process:
         with ExitStack() as cleanup:
             cleanup.callback(at_end)
             # The child keeps the token that it inherits, even if the variable changes.
-            self.token = os.environ.get(_TOKEN_VARIABLE, "").strip()
-            if not (self.token.isascii() and self.token.isprintable()):
-                raise StartError(f"{_TOKEN_VARIABLE} must be printable ASCII")
+            self.token = control_token(StartError)
             self._log = _Log(cleanup)
             try:
                 # In a session or console of its own, the broker survives Ctrl-C in a debugger or an interactive shell.

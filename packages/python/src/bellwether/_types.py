@@ -121,3 +121,7 @@ def _bytes(data: dict[str, Any] | None) -> bytes | None:
         return None
     text: str = data["text"]
     return bytes.fromhex(text) if data["binary"] else text.encode()
+
+
+# The released name of Problem.
+Mishap = Problem

@@ -9,7 +9,7 @@ use std::task::{Context, Poll, Wake, Waker};
 use std::time::Duration;
 use std::{env, thread};
 
-use bellwether_testing::{Broker, Error, Fault, NewRecord, Sweep, Topic, Until};
+use bellwether_testing::{Broker, Error, Fault, NewRecord, Sweep, Topic, Until, point};
 
 const LONG: Duration = Duration::from_secs(60);
 /// Of 127.0.0.0/8, macOS has only the first address. Containers often lack IPv6.
@@ -101,7 +101,10 @@ fn records_are_written_and_read_without_a_client() -> Result<(), Error> {
 #[test]
 fn a_sweep_fails_only_the_test_that_a_fault_breaks() -> Result<(), Error> {
     let sweep = |most: usize| {
-        Broker::builder().topic("orders").sweep(Sweep::default(), |kafka| {
+        let (stamped, mut runs) = (Sweep::default().exactly_once("stamps").ignore("run"), 0);
+        Broker::builder().topic("orders").topic("stamps").sweep(stamped, |kafka| {
+            runs += 1;
+            kafka.produce("stamps", [format!(r#"{{"run": {runs}}}"#).as_str()])?;
             Command::new(PYTHON).args(["-c", WRITE, kafka.address()]).status().unwrap();
             assert!(kafka.records("orders", 0, LONG)?.len() <= most, "too many");
             Ok::<_, Error>(())
@@ -200,6 +203,34 @@ fn calls_carry_the_control_token() -> Result<(), Box<dyn std::error::Error>> {
     stranger.write_all(b"GET /faults HTTP/1.0\r\n\r\n")?;
     assert!(io::read_to_string(stranger)?.contains(" 401 "));
     assert_eq!(kafka.client_config()?, [("bootstrap.servers".into(), kafka.address().into())]);
+    Ok(())
+}
+
+/// Runs itself in new processes, to set variables: first the token, for a broker, and then that broker's address.
+#[test]
+fn a_point_goes_to_the_control_address_with_the_token() -> Result<(), Box<dyn std::error::Error>> {
+    let again = |step: &str, variable: &str, value: &str| {
+        let mut again = Command::new(env::current_exe().unwrap());
+        again.arg("a_point_goes_to_the_control_address").env("STEP", step).env_remove("BELLWETHER_CONTROL");
+        let output = again.env(variable, value).output().unwrap();
+        assert!(output.status.success(), "{output:?}");
+    };
+    match env::var("STEP").as_deref() {
+        Ok("broker") => {
+            point("")?;
+            let kafka = Broker::start()?;
+            let control = kafka.control().to_owned();
+            again("running", "BELLWETHER_CONTROL", &control);
+            kafka.stop()?;
+            again("stopped", "BELLWETHER_CONTROL", &control);
+        }
+        Ok("running") => {
+            point(r#""stored" é"#)?;
+            fails(point(""), "100");
+        }
+        Ok("stopped") => fails(point("stored"), "did not respond"),
+        _ => again("broker", "BELLWETHER_CONTROL_TOKEN", " secret\n"),
+    }
     Ok(())
 }
 

@@ -3,11 +3,7 @@ package bellwether;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.OutputStream;
 import java.net.HttpURLConnection;
-import java.net.Proxy;
-import java.net.URI;
 import java.net.URLEncoder;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -30,8 +26,6 @@ import java.util.stream.Collectors;
  * "bellwether".
  */
 public final class Broker implements AutoCloseable {
-    /** The broker limits each call itself. This timeout only matters if its process is frozen. */
-    private static final int RESPONSE_MS = 120_000;
     /** Twice the longest default heartbeat interval of a group's member. */
     private static final Duration REJOIN = Duration.ofSeconds(10);
 
@@ -331,42 +325,9 @@ public final class Broker implements AutoCloseable {
             throw new BellwetherException("the broker has stopped\n" + log(), null);
         }
         try {
-            var url = URI.create("http://" + control() + path).toURL();
-            var http = (HttpURLConnection) url.openConnection(Proxy.NO_PROXY);
-            http.setRequestMethod(method);
-            http.setRequestProperty("Connection", "close");
-            if (!child.token.isEmpty()) {
-                http.setRequestProperty("Authorization", "Bearer " + child.token);
-            }
-            http.setReadTimeout(RESPONSE_MS + (int) Math.max(0, Math.min(waitMs, Integer.MAX_VALUE - RESPONSE_MS)));
-            if (body != null) {
-                send(http, Json.write(body).getBytes(UTF_8));
-            }
-            return receive(http);
+            return Control.call(method, "http://" + control() + path, child.token, body, waitMs);
         } catch (IOException e) {
             throw new BellwetherException("the broker did not respond to " + method + " " + path + "\n" + log(), e);
-        }
-    }
-
-    private static void send(HttpURLConnection http, byte[] content) throws IOException {
-        http.setRequestProperty("Content-Type", "application/json");
-        http.setDoOutput(true);
-        // In this mode a failed request is not silently repeated.
-        http.setFixedLengthStreamingMode(content.length);
-        try (OutputStream out = http.getOutputStream()) {
-            out.write(content);
-        }
-    }
-
-    private static Map<String, Object> receive(HttpURLConnection http) throws IOException {
-        int status = http.getResponseCode();
-        InputStream error = http.getErrorStream();
-        try (InputStream in = error == null ? http.getInputStream() : error) {
-            Map<String, Object> response = Json.read(new String(in.readAllBytes(), UTF_8));
-            if (status != HttpURLConnection.HTTP_OK) {
-                throw new BellwetherException(String.valueOf(response.get("error")), status);
-            }
-            return response;
         }
     }
 

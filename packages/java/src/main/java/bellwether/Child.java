@@ -21,10 +21,9 @@ final class Child {
     private static final int STOP_SECONDS = 10;
     private static final int LOG_CHARS = 64 * 1024;
     private static final String WARNING = " WARN ";
-    private static final String TOKEN_VARIABLE = "BELLWETHER_CONTROL_TOKEN";
 
     /** The control token that the child inherits, or "". */
-    final String token = System.getenv().getOrDefault(TOKEN_VARIABLE, "").strip();
+    final String token = Control.token();
     final Process process;
     final String address;
     final String control;
@@ -34,10 +33,6 @@ final class Child {
     private final Thread logReader;
 
     Child(List<String> command) {
-        // The error of HttpURLConnection would quote the header.
-        if (!token.matches("[ -~]*")) {
-            throw new BellwetherException(TOKEN_VARIABLE + " must be printable ASCII", null);
-        }
         try {
             process = new ProcessBuilder(escaped(command)).start();
         } catch (IOException e) {

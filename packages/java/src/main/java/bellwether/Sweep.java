@@ -54,6 +54,12 @@ public @interface Sweep {
     /** Topics in which each record must occur at least as often as in the run without faults. */
     String[] atLeastOnce() default {};
 
+    /**
+     * Fields of JSON keys and values that {@link #exactlyOnce} and {@link #atLeastOnce} ignore, at any depth.
+     * {@code "@key"} and {@code "@value"} ignore all of one.
+     */
+    String[] ignore() default {};
+
     /** Clients whose ids have such a prefix get no faults. */
     String[] spare() default {};
 }

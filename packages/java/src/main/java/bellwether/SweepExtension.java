@@ -35,8 +35,8 @@ final class SweepExtension implements TestTemplateInvocationContextProvider {
         Map<String, String> expect = new HashMap<>();
         List.of(sweep.atLeastOnce()).forEach(topic -> expect.put(topic, "at-least-once"));
         List.of(sweep.exactlyOnce()).forEach(topic -> expect.put(topic, "exactly-once"));
-        var options = Map.of(
-                "depth", sweep.depth(), "all_points", sweep.allPoints(), "expect", expect, "spare", List.of(sweep.spare()));
+        var options = Map.of("depth", sweep.depth(), "all_points", sweep.allPoints(), "expect", expect,
+                "ignore", List.of(sweep.ignore()), "spare", List.of(sweep.spare()));
         var builder = Broker.builder().nodes(sweep.nodes()).topics(sweep.topics());
         builder.secured(sweep.tls(), sweep.certificates(), sweep.sasl(), sweep.users());
         Broker broker = builder.args("--quick-coordinators").args(sweep.args()).start();

@@ -13,6 +13,7 @@ import bellwether.Until;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.StringSerializer;
@@ -22,8 +23,9 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Sweeps, records without a client, and what a failed test shows. */
 class SweepTest {
-    @Sweep(topics = "orders")
+    @Sweep(topics = {"orders", "stamps"}, exactlyOnce = "stamps", ignore = "stamp")
     void anIdempotentProducerWritesAtMostOnce(Broker kafka) {
+        kafka.produce("stamps", "{\"stamp\": \"" + UUID.randomUUID() + "\"}");
         assertTrue(copies(kafka, true) <= 1);
     }
 
