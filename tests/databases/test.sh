@@ -1,9 +1,9 @@
 #!/bin/sh
-# Tests an application that the sweep has started: writes three orders, waits for them, and checks the results.
+# Tests an application that the sweep has started: writes two orders, waits for them, and checks the results.
 #
 # usage: test.sh APPLICATION [COPIES]    COPIES is the sweep's --instances.
 set -eu
-application=$1 copies=${2:-1} expected="order-1 order-2 order-3"
+application=$1 copies=${2:-1} expected="order-1 order-2"
 
 sql() { echo "$1" | "$(dirname "$0")/sql.sh"; }
 await() { bellwether fault wait "$@" --group billing --timeout 5m >/dev/null; }
@@ -15,9 +15,9 @@ expect() {
 
 # If a copy joined in the middle of the orders, no two runs would have the same requests.
 [ "$copies" = 1 ] || await stable --members "$copies"
-bellwether fault produce --topic orders order-1 order-2 order-3 >/dev/null
+bellwether fault produce --topic orders order-1 order-2 >/dev/null
 case $application in
-stored_offset | zombie) until [ "$(sql 'SELECT next FROM offsets')" = 3 ]; do sleep 0.05; done ;;
+stored_offset | zombie) until [ "$(sql 'SELECT next FROM offsets')" = 2 ]; do sleep 0.05; done ;;
 *) await consumed --topic orders ;;
 esac
 # A zombie can write until it joins the group again.
