@@ -89,7 +89,7 @@ func TestAPointGoesToTheControlAddressWithTheToken(t *testing.T) {
 	kafka := bw.New(t, bw.Options{})
 	t.Setenv("BELLWETHER_CONTROL", kafka.Control())
 	equal(t, sweep.Point(t.Context(), `"stored" é`), nil)
-	contains(t, sweep.Point(t.Context(), ""), "100")
+	contains(t, sweep.Point(t.Context(), ""), "name")
 	t.Setenv("BELLWETHER_CONTROL_TOKEN", "")
 	contains(t, sweep.Point(t.Context(), "stored"), "401")
 	kafka.Stop()

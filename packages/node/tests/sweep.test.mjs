@@ -64,7 +64,7 @@ test("a point goes to the control address with the token, if there is one", asyn
   const kafka = await start();
   env.BELLWETHER_CONTROL = kafka.control;
   await point('"stored" é');
-  await assert.rejects(point(""), { name: "ControlError", message: /100/ });
+  await assert.rejects(point(""), { name: "ControlError", message: /name/ });
   delete env.BELLWETHER_CONTROL_TOKEN;
   await assert.rejects(point("stored"), { status: 401 });
   await kafka.stop();

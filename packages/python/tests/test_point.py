@@ -13,7 +13,7 @@ def test_a_point_goes_to_the_control_address_with_the_token(monkeypatch: pytest.
     with bellwether.start() as kafka:
         monkeypatch.setenv("BELLWETHER_CONTROL", kafka.control)
         bellwether.point('"stored" é')
-        with pytest.raises(bellwether.ControlError, match="100"):
+        with pytest.raises(bellwether.ControlError, match="name"):
             bellwether.point("")
         monkeypatch.delenv("BELLWETHER_CONTROL_TOKEN")
         with pytest.raises(bellwether.ControlError) as refusal:

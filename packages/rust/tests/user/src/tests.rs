@@ -226,7 +226,7 @@ fn a_point_goes_to_the_control_address_with_the_token() -> Result<(), Box<dyn st
         }
         Ok("running") => {
             point(r#""stored" é"#)?;
-            fails(point(""), "100");
+            fails(point(""), "name");
         }
         Ok("stopped") => fails(point("stored"), "did not respond"),
         _ => again("broker", "BELLWETHER_CONTROL_TOKEN", " secret\n"),
