@@ -1,0 +1,90 @@
+"""Installs the pipelines below target/, with the versions that their folders pin."""
+
+import json
+import re
+import shutil
+import subprocess
+import sys
+from dataclasses import dataclass
+from functools import cache
+from pathlib import Path
+
+import install
+
+HERE = Path(__file__).resolve().parent
+BUILD = install.ROOT / "target/frameworks"
+
+
+@dataclass
+class Program:
+    """The command that starts a pipeline, and the installed version of its framework."""
+
+    command: list[str]
+    version: str
+
+
+def output(*command: str | Path) -> str:
+    return subprocess.run(command, check=True, stdout=subprocess.PIPE, text=True).stdout.strip()
+
+
+def once(folder: Path, pins: Path, *commands: list[str | Path]) -> None:
+    """Runs the commands that fill a folder, unless they have done so for the same pins."""
+    stamp = folder / "made-for.txt"
+    if not stamp.exists() or stamp.read_bytes() != pins.read_bytes():
+        for command in commands:
+            install.run(*command)
+        shutil.copy(pins, stamp)
+
+
+def python(name: str, package: str) -> Program:
+    """Each framework has its own environment, because they need different versions of the same clients."""
+    folder, pins = BUILD / "python" / name, HERE / f"python/{name}.txt"
+    program = folder / "bin/python"
+    pip = [program, "-m", "pip", "install", "--quiet", "--disable-pip-version-check", "--only-binary", ":all:"]
+    once(folder, pins, [sys.executable, "-m", "venv", "--clear", folder], [*pip, "--requirement", pins])
+    version = output(program, "-c", f"from importlib.metadata import version; print(version({package!r}))")
+    # A script that had the name of its framework would import itself.
+    return Program([str(program), "-B", f"python/{name}_billing.py"], version)
+
+
+def node(name: str, package: str) -> Program:
+    """Runs a copy of the script, because Node.js looks for modules beside it."""
+    folder = BUILD / "node"
+    shutil.copytree(HERE / "node", folder, dirs_exist_ok=True)
+    npm = ["npm", "ci", "--prefix", folder, "--ignore-scripts", "--no-audit", "--no-fund", "--silent"]
+    once(folder, HERE / "node/package-lock.json", npm)
+    version = json.loads((folder / "node_modules" / package / "package.json").read_text())["version"]
+    return Program(["node", str(folder / f"{name}.mjs")], version)
+
+
+@cache
+def build_go() -> Path:
+    install.run("go", "build", "-C", HERE / "go", "-mod=readonly", "-buildvcs=false", "-o", BUILD / "go", ".")
+    return BUILD / "go"
+
+
+def go(name: str, package: str) -> Program:
+    """One program has all pipelines, and its first argument names one. The package is a module."""
+    version = output("go", "list", "-C", HERE / "go", "-mod=readonly", "-m", "-f", "{{.Version}}", package)
+    return Program([str(build_go()), name], version.removeprefix("v"))
+
+
+@cache
+def build_java() -> tuple[Path, Path]:
+    jars, classes, pom = BUILD / "java/lib", BUILD / "java/classes", HERE / "java/pom.xml"
+    copy = ["org.apache.maven.plugins:maven-dependency-plugin:3.8.1:copy-dependencies", f"-DoutputDirectory={jars}"]
+    once(jars, pom, ["rm", "-rf", jars], ["mvn", "-q", "-B", "-f", pom, *copy])
+    install.run("javac", "-parameters", "-cp", jars / "*", "-d", classes, *HERE.glob("java/*.java"))
+    return jars, classes
+
+
+def java(name: str, package: str) -> Program:
+    """The name is that of the main class, and the package is an artifact id."""
+    jars, classes = build_java()
+    versions = [found[1] for jar in jars.iterdir() if (found := re.fullmatch(rf"{package}-(\d.*)\.jar", jar.name))]
+    if len(versions) != 1:
+        raise ValueError(f"expected one version of {package} in {jars}, found {len(versions)}")
+    return Program([*install.JAVA, "-cp", f"{classes}:{HERE / 'java'}:{jars}/*", name], versions[0])
+
+
+LANGUAGES = {"java": java, "python": python, "node": node, "go": go}
