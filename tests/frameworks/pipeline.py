@@ -32,7 +32,7 @@ class Finding:
         self.on_kafka = self.on_kafka or self.schedule
 
     def explains(self, failure: Report) -> bool:
-        return (failure.get("kind"), failure.get("cause")) == (self.kind, self.cause)
+        return (failure["kind"], failure["cause"]) == (self.kind, self.cause)
 
 
 @dataclass
@@ -49,6 +49,10 @@ class Pipeline:
     @cached_property
     def program(self) -> Program:
         return LANGUAGES[self.language](self.name, self.package)
+
+    def source(self) -> Path:
+        files = (HERE / self.language).glob(f"{self.name}*")
+        return min(file for file in files if file.suffix in (".py", ".mjs", ".go", ".java"))
 
     def sweep(self, *options: str, repaired: bool = False) -> Report:
         app = join([*self.program.command, *(["--repaired"] if repaired else [])])

@@ -5,6 +5,7 @@ use std::net::TcpStream;
 use std::path::PathBuf;
 use std::time::{Duration, Instant};
 
+use anyhow::{Context as _, bail};
 use bellwether_kafka::{Kafka, Launcher, Software};
 use bellwether_workload::ports::Ports;
 use clap::Parser;
@@ -17,6 +18,8 @@ const API_VERSIONS: [u8; 14] = [0, 0, 0, 10, 0, 18, 0, 0, 0, 0, 0, 1, 255, 255];
 /// Start Apache Kafka on 127.0.0.1, print `ready bootstrap=HOST:PORT,…`, and run until standard input closes.
 ///
 /// Each node is both broker and controller. This needs a JDK, and Maven for the first run.
+///
+/// Each line of standard input is a command: `pause`, `resume`, `kill` or `start`, and a node's id. The reply is `ok`.
 #[derive(Parser)]
 #[command(
     max_term_width = 120,
@@ -58,8 +61,25 @@ fn main() -> anyhow::Result<()> {
         launcher.wait_until(node, deadline, || request_api_versions(address).is_ok())?;
     }
     println!("ready bootstrap={}", brokers.join(","));
-    io::copy(&mut io::stdin(), &mut io::sink())?;
+    for line in io::stdin().lines() {
+        let line = line?;
+        obey(&mut launcher, &line).with_context(|| format!("the command '{line}' failed"))?;
+        println!("ok");
+    }
     Ok(())
+}
+
+/// Runs a command of standard input. `start` does not wait for the node, which may need the others to become ready.
+fn obey(launcher: &mut Launcher, line: &str) -> anyhow::Result<()> {
+    let (verb, node) = line.split_once(' ').context("expected a verb and a node's id")?;
+    let node = node.parse()?;
+    match verb {
+        "pause" => Ok(launcher.process(node)?.pause()?),
+        "resume" => Ok(launcher.process(node)?.resume()?),
+        "kill" => launcher.kill(node),
+        "start" => launcher.start(node),
+        _ => bail!("expected pause, resume, kill or start"),
+    }
 }
 
 /// Succeeds if the broker begins to respond.
