@@ -4,6 +4,9 @@ import { Kafka } from "kafkajs";
 const kafka = new Kafka({ clientId: "billing", brokers: process.env.BELLWETHER_BOOTSTRAP.split(",") });
 const producer = kafka.producer();
 const consumer = kafka.consumer({ groupId: "billing", maxWaitTimeInMs: 100 });
+if (process.argv.includes("--repaired")) {
+  consumer.on(consumer.events.CRASH, ({ payload }) => payload.restart || process.exit(1));
+}
 
 await producer.connect();
 await consumer.connect();

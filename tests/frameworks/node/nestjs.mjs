@@ -18,7 +18,8 @@ class Billing {
   }
 
   async bill({ order }) {
-    await lastValueFrom(this.client.emit("invoices", { invoice: order }));
+    const sent = this.client.emit("invoices", { invoice: order });
+    if (process.argv.includes("--repaired")) await lastValueFrom(sent);
   }
 }
 Inject("KAFKA")(Billing, undefined, 0);
