@@ -6,6 +6,11 @@
 set -eu
 folder=$(cd "$1" && pwd)
 cd "$(dirname "$0")"
+# An archive fits only one JVM, and the jars at one path.
+inputs=$(java -version 2>&1; cksum archive.sh ./*.java "$folder"/lib/*)
+[ "$inputs" = "$(cat "$folder/made-for.txt" 2>/dev/null)" ] && exit
+rm -rf "$folder/made-for.txt" "$folder/classes"
+
 javac -J-XX:TieredStopAtLevel=1 -proc:none -parameters -cp "$folder/lib/*" -d "$folder/classes" ./*.java
 # The JVM archives only classes from jars.
 jar --create --file "$folder/pipelines.jar" -C "$folder/classes" .
@@ -28,3 +33,4 @@ for file in *.toml; do
     fi
     echo "-XX:SharedArchiveFile=\"$base.jsa\"" >>"$base.options"
 done
+echo "$inputs" >"$folder/made-for.txt"
