@@ -7,7 +7,7 @@ import (
 	"github.com/ThreeDotsLabs/watermill/message"
 )
 
-// withWatermill returns the invoice from a handler. The router acknowledges the order once it has published the invoice.
+// withWatermill returns the invoice from a handler. The router publishes it, and then acknowledges the order.
 func withWatermill() {
 	logger := watermill.NewStdLogger(false, false)
 
