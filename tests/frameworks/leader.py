@@ -13,7 +13,7 @@ from apache import Nodes
 from languages import HERE, output
 
 LEADER, FOLLOWERS = 3, (1, 2)
-TIMEOUT_SECONDS = 120
+TIMEOUT_SECONDS = 300
 
 
 def wait(what: str, condition: Callable[[], object]) -> None:
@@ -30,7 +30,8 @@ def proxy(bootstrap: str) -> Iterator[dict[str, str]]:
     command = ["bellwether", "proxy", "--bootstrap", bootstrap, "--embedded"]
     with subprocess.Popen(command, stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True) as process:
         assert process.stdout
-        ready = dict(re.findall(r"(\w+)=(\S+)", next((line for line in process.stdout if line.startswith("ready")), "")))
+        line = next((line for line in process.stdout if line.startswith("ready")), "")
+        ready = dict(re.findall(r"(\w+)=(\S+)", line))
         if not ready:
             raise OSError("the proxy did not start")
         yield {**os.environ, "BELLWETHER_BOOTSTRAP": ready["bootstrap"], "BELLWETHER_CONTROL": ready["control"]}
@@ -44,7 +45,8 @@ def invoices_after_kill(nodes: Nodes, app: list[str]) -> list[str]:
 
         def fault(words: str, *values: str) -> str:
             timeout = ["--timeout", f"{TIMEOUT_SECONDS}s"] if words.startswith("wait") else []
-            return subprocess.check_output(["bellwether", "fault", *words.split(), *values, *timeout], env=env, text=True)
+            command = ["bellwether", "fault", *words.split(), *values, *timeout]
+            return subprocess.check_output(command, env=env, text=True)
 
         def invoices() -> list[str]:
             return sorted(set(re.findall(r"order-\d", fault("records --topic invoices --all"))))

@@ -23,7 +23,7 @@ METHOD = f"""\
 `cargo xtask frameworks --out docs/frameworks.md` writes this page. [Its README]({FOLDER}/README.md) has the options.
 
 - Each pipeline reads four orders from one partition, and writes an invoice for each. We wrote it from the framework's \
-manual. It keeps the defaults, except that it reads from the earliest offset and has the settings that its section names.
+manual. It keeps the defaults, except that it reads from the earliest offset and has the settings named above.
 - The sweep runs it with `--app` on three nodes of our broker, once for each [fault at each point]\
 (sweep.md#points-and-faults). [The test]({FOLDER}/test.sh) checks the guarantee in the table. A pipeline that exits \
 with an error is started again, and that is no finding.
