@@ -64,7 +64,7 @@ def paragraphs(finding: Finding) -> str:
         schedule += "; on Apache Kafka, the leader's process was killed"
     elif finding.on_kafka != finding.schedule:
         schedule += f"; on Apache Kafka, `{finding.on_kafka}`"
-    items = [f"Schedule: {schedule}", f"Source: {finding.source}", f"To avoid it: {finding.repair}"]
+    items = [f"Schedule: {schedule}", f"Source: {finding.source.rstrip('.')}", f"To avoid it: {finding.repair}"]
     return f"**{KINDS[finding.kind].capitalize()}.** {finding.what}\n\n" + "\n".join(f"- {item}" for item in items)
 
 
