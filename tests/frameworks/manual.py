@@ -24,11 +24,13 @@ METHOD = f"""\
 
 - Each pipeline reads four orders from one partition, and writes an invoice for each. We wrote it from the framework's \
 manual. It keeps the defaults, except that it reads from the earliest offset and has the settings named above.
-- The sweep runs it with `--app` on three nodes of our broker, once for each [fault at each point]\
-(sweep.md#points-and-faults). [The test]({FOLDER}/test.sh) checks the guarantee in the table. A pipeline that exits \
+- The sweep runs it with `--app` on three nodes of our broker, with the default [faults](sweep.md#points-and-faults). \
+[The test]({FOLDER}/test.sh) checks the guarantee in the table. A pipeline that exits \
 with an error is started again, and that is no finding.
 - Each finding is repeated on three nodes of Apache Kafka, with the same test and [our proxy](proxy.md) in front. \
-Where a leader must die, the followers are paused, the leader acknowledges an invoice, and its process is killed.
+Where a leader must die, the followers are paused, the leader acknowledges an invoice, and its process is killed. \
+The invoice counts as lost if it is missing once a later order has its invoice and both are committed.
+- A refused invoice gets TOPIC_AUTHORIZATION_FAILED once, as it would while an ACL is changed.
 - With the changes under "To avoid it", each pipeline passes the whole sweep on our broker.
 
 A pass covers these faults, one at a time, in one small program. It is no proof, and the table is no ranking: \
