@@ -70,21 +70,21 @@ def go(name: str, package: str) -> Program:
 
 
 @cache
-def build_java() -> tuple[Path, Path]:
-    jars, classes, pom = BUILD / "java/lib", BUILD / "java/classes", HERE / "java/pom.xml"
+def build_java() -> Path:
+    jars, pom = BUILD / "java/lib", HERE / "java/pom.xml"
     copy = ["org.apache.maven.plugins:maven-dependency-plugin:3.8.1:copy-dependencies", f"-DoutputDirectory={jars}"]
     once(jars, pom, ["rm", "-rf", jars], ["mvn", "-q", "-B", "-f", pom, *copy])
-    install.run("javac", "-parameters", "-cp", jars / "*", "-d", classes, *HERE.glob("java/*.java"))
-    return jars, classes
+    install.run(HERE / "java/archive.sh", jars.parent)
+    return jars
 
 
 def java(name: str, package: str) -> Program:
     """The name is that of the main class, and the package is an artifact id."""
-    jars, classes = build_java()
+    jars = build_java()
     versions = [found[1] for jar in jars.iterdir() if (found := re.fullmatch(rf"{package}-(\d.*)\.jar", jar.name))]
     if len(versions) != 1:
         raise ValueError(f"expected one version of {package} in {jars}, found {len(versions)}")
-    return Program([*install.JAVA, "-cp", f"{classes}:{HERE / 'java'}:{jars}/*", name], versions[0])
+    return Program(["java", f"@{jars.parent / name}.options", name], versions[0])
 
 
 LANGUAGES = {"java": java, "python": python, "node": node, "go": go}
