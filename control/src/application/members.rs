@@ -239,10 +239,10 @@ impl Members {
     /// sent nothing for `silence` or has crashed before a member joined. Or it has sent nothing for `long_silence`, and
     /// a fault has closed its connection or another producer has worked since.
     pub fn abandoned(&self, silence: Duration, long_silence: Duration) -> Vec<String> {
-        let has_successor = self.joined.values().max() > self.crashed.as_ref();
+        let rejoined = self.joined.values().max().filter(|at| self.crashed.is_some_and(|crashed| crashed < **at));
         let latest = self.transactions.values().map(|transaction| transaction.contact.at).max();
         let is_gone = |contact @ Contact { connection_state, at, .. }: &Contact| {
-            (self.has_vanished(contact) && (at.elapsed() >= silence || (has_successor && self.crashed > Some(*at))))
+            (self.has_vanished(contact) && (at.elapsed() >= silence || rejoined > Some(at)))
                 || (at.elapsed() >= long_silence && (connection_state.is_closed() || latest > Some(*at)))
         };
         self.open().filter(|(_, transaction)| is_gone(&transaction.contact)).map(|(id, _)| id.clone()).collect()

@@ -21,7 +21,7 @@ use crate::verdict::Recorder;
 
 /// How often the test and the application are polled.
 const POLL: Duration = Duration::from_millis(2);
-/// The run that decides whether a stall is real waits this many times as long as the others.
+/// A run that decides whether a stall is real waits this many times as long as the others.
 const TIMES_AS_PATIENT: u32 = 3;
 /// In the first run, an application of `--app` has stalled after this long without progress.
 const FIRST_STALL: Duration = Duration::from_secs(60);
@@ -140,9 +140,12 @@ impl Job {
         variables: &Variables,
         limit: Duration,
     ) -> anyhow::Result<Option<String>> {
-        let Setup { app, timeout, .. } = &*self.setup;
+        let Setup { app, timeout, stall: given_stall, .. } = &*self.setup;
+        let limit = if trial.is_patient() && timeout.is_none() { TIMES_AS_PATIENT * limit } else { limit };
+        // Before its fault, a run can only be slow because the machine is busy.
+        let is_patient = || given_stall.is_none() && (trial.is_patient() || !run.has_had_a_fault());
         let stall = || match run.stall_limit() {
-            Some(stall) if trial.is_patient() => (TIMES_AS_PATIENT * stall).max(timeout.unwrap_or_default()),
+            Some(stall) if is_patient() => (TIMES_AS_PATIENT * stall).max(timeout.unwrap_or_default()),
             Some(stall) => stall,
             None => timeout.or(app.as_ref().map(|_| FIRST_STALL)).unwrap_or(limit),
         };

@@ -170,7 +170,9 @@ impl History {
         // A consumer is up once it fetches, even if nothing is left for it.
         is_new |= matches!(api, ApiKey::Fetch | ApiKey::ShareFetch) && !is_stale && progress.is_new(self.crashes.len());
         if is_new {
-            progress.advance(format!("{} of {}", api_name(api), client_named(client)));
+            // The last request of a killed process does not show that its successor is up.
+            let note = if is_stale { Progress::interrupt } else { Progress::advance };
+            note(progress, format!("{} of {}", api_name(api), client_named(client)));
         }
         if !is_stale {
             self.latest.insert(api as i16, (began, request.connection_state.clone()));

@@ -68,9 +68,9 @@ impl Trial {
         &self.schedule
     }
 
-    /// Whether the run decides if a stall is real, so that it should wait longer than others.
+    /// Whether the run decides if a stall or a timeout is real, so that it should wait longer than others.
     pub(crate) fn is_patient(&self) -> bool {
-        matches!(self.purpose, Purpose::Repeat { is_patient: true })
+        self.is_retry || matches!(self.purpose, Purpose::Repeat { is_patient: true })
     }
 }
 

@@ -63,7 +63,7 @@ impl Progress {
         self.is_starting = false;
     }
 
-    /// The sweep has done something, to which the application needs time to react.
+    /// Something else has happened, such as a fault, to which the application needs time to react.
     pub fn interrupt(&mut self, event: String) {
         self.pace = self.pace_until(event.clone());
         (self.since, self.after) = (Instant::now(), event);

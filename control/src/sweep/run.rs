@@ -164,6 +164,10 @@ impl Run {
         self.trial.options.stall.or(derived)
     }
 
+    pub(crate) fn has_had_a_fault(&self) -> bool {
+        self.state.lock().observed.applied > 0
+    }
+
     /// Whether a client has reached a point.
     pub(crate) fn has_points(&self) -> bool {
         !self.state.lock().series_index.is_empty()

@@ -105,7 +105,7 @@ impl<'a> Case<'a> {
                 let why = format!("The application was killed during its write, and never sent it again.{before}");
                 let is_outside = attempt.transaction.is_some() && history.committers.values().any(|outside| *outside);
                 // The record came from a store of the application's own, since no offset had been committed for it.
-                let is_relay = commit.is_none() && self.run.series.iter().any(|seen| seen.series.api().is_none());
+                let is_relay = commit.is_none() && self.has_own_store();
                 let cause = if is_relay { cause::MARKED_EARLY } else { cause::EARLY_COMMIT };
                 (if is_outside { cause::OFFSETS_OUTSIDE } else { cause }, why)
             }
@@ -127,6 +127,11 @@ impl<'a> Case<'a> {
         }
     }
 
+    /// Whether the application uses a service or declares points, and so may keep records outside Kafka.
+    fn has_own_store(&self) -> bool {
+        self.run.series.iter().any(|seen| seen.series.api().is_none())
+    }
+
     /// Why the application left out some work.
     fn why_never_sent(&self) -> (Cause, String) {
         let history = &self.run.history;
@@ -146,7 +151,12 @@ impl<'a> Case<'a> {
                 "The application crashed before that work, and started again from a later offset.".into(),
             )
         } else if self.crash().is_some() {
-            (cause::EARLY_COMMIT, "The application crashed before that work, and did not take it up again.".into())
+            let cause = if self.has_own_store() && self.outputs().next().is_some() {
+                cause::MARKED_EARLY
+            } else {
+                cause::UNKNOWN
+            };
+            (cause, "The application crashed before that work, and did not take it up again.".into())
         } else if self.is_at(Step::Request) && self.schedule.has(SweepFault::LostResponse) {
             (cause::FAILED_REQUEST, "A request got no reply, and the application went on with the next record.".into())
         } else if let Some(refusal) = refusal {
@@ -165,9 +175,10 @@ impl<'a> Case<'a> {
             found < clean || (found == clean && is_kill_point(seen.series.clone()) && self.outputs().next().is_none())
         })?;
         // Fewer requests are no loss while work is left, or if the application has stopped.
-        let has_stopped =
-            self.run.app_end.is_some() || (self.run.is_cut_short && found + 1 < clean && !self.commits_to_kafka());
-        (self.input().backlog.is_none() && !has_stopped).then(|| {
+        let input = self.input();
+        let is_far_behind = input.total == 0 || (found + 1 < clean && !self.commits_to_kafka());
+        let has_stopped = self.run.app_end.is_some() || (self.run.is_cut_short && is_far_behind);
+        (input.backlog.is_none() && !has_stopped).then(|| {
             let what = match seen.series.step {
                 Step::Declared if found == clean => {
                     format!("The {} that ended in the kill was never repeated.", seen.series.words())

@@ -95,11 +95,9 @@ impl<'a> Case<'a> {
         };
         let client = client_named(&last.client);
         let has_crashed = history.crashes.iter().any(|crash| (first.began..last.began).contains(crash));
+        let commits_in_transactions = self.both().any(|run| run.history.committers.values().any(|outside| !outside));
         let is_redelivered = history.redeliveries.iter().any(|again| again.at <= last.began);
-        let why = if is_redelivered
-            && first.transaction.is_none()
-            && history.committers.values().any(|outside| !outside)
-        {
+        let why = if is_redelivered && first.transaction.is_none() && commits_in_transactions {
             (
                 cause::WRITES_OUTSIDE,
                 "Its input's offset is committed in a transaction, but it was written outside.".into(),

@@ -53,6 +53,9 @@ impl Case<'_> {
         let what = missing.or(fewer).or(self.input().backlog.filter(|_| has_stopped))?;
         let why = if has_stopped {
             self.why_stalled(lacks_results)
+        } else if self.repeated().is_some() {
+            // The test has more likely ended at the first repeat.
+            return None;
         } else {
             (cause::PASSING_ERROR, "The test ended while the application was still working.".into())
         };

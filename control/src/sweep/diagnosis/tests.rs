@@ -111,6 +111,12 @@ fn input_that_the_test_has_not_written_yet_is_not_lost() {
 }
 
 #[test]
+fn a_test_that_ends_at_the_first_repeat_has_not_stalled() {
+    assert_eq!(verdict(&run(&[1, 1, 2], 2)).0, "repeated");
+    assert_eq!(verdict(&run(&[1, 2], 2)), ("stalled", "passing-error"));
+}
+
+#[test]
 fn only_a_producer_without_idempotence_is_told_to_enable_it() {
     for (is_idempotent, cause) in [(false, "retried-write"), (true, "resent-write")] {
         let mut failed = run(&[1, 1, 2, 3, 4], 4);

@@ -91,6 +91,7 @@ pub(super) fn gate(readme: &str) -> Result<Vec<Step>, String> {
         step("clients", "cargo xtask clients --ci").needs_build().after("test"),
         step("applications", APPLICATIONS).needs_build().after("clients"),
         step("kafka-tests", KAFKA_TESTS).needs_build().after("applications"),
+        step("databases", "cargo xtask databases --fixed 0 stored_offset/sqlite").needs_build().after("recipes"),
     ])
 }
 

@@ -18,7 +18,7 @@ fn build(job: &Job, _: &Binary, file: &Path) -> Result<(), String> {
 /// The files of the module with this path, in a folder of an archive.
 pub(crate) fn module(job: &Job, path: &str, folder: &str) -> Result<Vec<Entry>, String> {
     let mut entries = vec![job.licence(folder)?, Entry::new(format!("{folder}/go.mod"), manifest(job, path)?)];
-    for name in names_in(&job.sources)?.iter().filter(|name| name.ends_with(".go")) {
+    for name in names_in(&job.sources)?.iter().filter(|name| name.ends_with(".go") || *name == "sweep") {
         entries.extend(Entry::read(&job.sources.join(name), &format!("{folder}/{name}"))?);
     }
     Ok(entries)
