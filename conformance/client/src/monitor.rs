@@ -119,7 +119,7 @@ impl Monitor {
                 break;
             }
         }
-        let found = Unreadable { batch: format!("{which} of {topic}-{partition}"), error: error.clone() };
+        let found = Unreadable { batch: format!("{which} of {topic}-{partition}"), error: *error };
         self.state().unreadable.get_or_insert(found);
     }
 

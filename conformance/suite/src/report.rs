@@ -73,6 +73,18 @@ pub struct Example {
     pub(crate) response: Option<String>,
 }
 
+impl Default for Check {
+    fn default() -> Check {
+        Check::new("", "", &[])
+    }
+}
+
+impl Default for Example {
+    fn default() -> Example {
+        NotPassed::failed("").example("")
+    }
+}
+
 impl Example {
     /// The whole response, if the example is a response that differs from Apache Kafka's.
     #[doc(hidden)]

@@ -55,7 +55,7 @@ pub struct Trial {
     pub(super) schedule: Schedule,
     pub(super) options: Arc<Options>,
     /// The pace of the run without faults, and the topics that it used.
-    pub(super) pace: Option<Pace>,
+    pub(super) pace: Option<Box<Pace>>,
     pub(super) topics: Vec<String>,
     purpose: Purpose,
     /// Whether it has failed before its fault, and runs again.
@@ -167,7 +167,7 @@ impl Planner {
                 return Next::Wait;
             } else {
                 (self.running, self.is_alone) = (self.running + 1, runs_alone);
-                let pace = self.clean.as_ref().map(|clean| clean.pace.clone());
+                let pace = self.clean.as_ref().map(|clean| Box::new(clean.pace.clone()));
                 let topics = self.clean.iter().flat_map(|clean| clean.logs.keys().cloned()).collect();
                 return Next::Run(Trial { pace, topics, ..trial });
             }
