@@ -32,7 +32,9 @@ def prepare_environment():
     wanted = f"{sys.version}\n{requirements.read_text()}"
     if not stamp.exists() or stamp.read_text() != wanted:
         shutil.rmtree(libraries, ignore_errors=True)
-        pip = [python, "-m", "pip", "install", "--quiet", "--only-binary", ":all:"]
+        # The shared environment may have been made without pip.
+        install.run(sys.executable, "-m", "venv", "--clear", BUILD / "installer")
+        pip = [BUILD / "installer/bin/python", "-m", "pip", "install", "--quiet", "--only-binary", ":all:"]
         install.run(*pip, "--target", libraries, "--requirement", requirements)
         stamp.write_text(wanted)
     # The tests drop tables, so no setting of the user's may lead them to another database.
