@@ -79,7 +79,8 @@ pub(crate) struct Args {
     /// Run this many tests at once, each with its own cluster. They must share no files or ports
     #[arg(long, value_name = "N", default_value = "1")]
     jobs: NonZeroUsize,
-    /// Fail a run that takes longer, such as 20s [default: five times the run without faults, and at least 30s]
+    /// Fail a run that takes longer, such as 20s [default: five times the run without faults, and at least 30s;
+    /// --stall is added to that]
     #[arg(long, value_name = "DURATION", value_parser = duration)]
     timeout: Option<Duration>,
     /// Fail a run in which nothing new happens for this long [default: three times the longest silence of the run

@@ -96,6 +96,11 @@ pub async fn sweep(
     Ok(planner.report())
 }
 
+/// The default time limit after a first run of this length. It leaves room for a silence that the user allows.
+fn time_limit(first: Duration, least: Duration, stall: Option<Duration>) -> Duration {
+    (TIMES_AS_LONG * first).max(least).saturating_add(stall.unwrap_or_default())
+}
+
 async fn run_trials(
     setup: &Arc<Setup>,
     least: Duration,
@@ -113,14 +118,26 @@ async fn run_trials(
                 None => Job::start(setup.clone()).await?,
             };
             on_progress(Progress::Started(trial.schedule()));
-            running.spawn(job.run(trial, limit.unwrap_or(FIRST_TIME)));
+            running.spawn(job.run(trial, limit.unwrap_or(FIRST_TIME.saturating_add(setup.stall.unwrap_or_default()))));
         }
         let Some(ended) = running.join_next().await else { return Ok(()) };
         let Ended { job, trial, failure, output, took, observed } = ended??;
-        limit.get_or_insert((TIMES_AS_LONG * took).max(least));
+        limit.get_or_insert(time_limit(took, least, setup.stall));
         planner.record(trial, failure, output, took, observed);
         idle.push(job);
         let (done, left) = planner.progress();
         on_progress(Progress::Ended { done, left });
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_default_time_limit_does_not_cut_short_a_silence_that_is_allowed() {
+        let (first, stall) = (Duration::from_secs(1), Duration::from_secs(120));
+        assert_eq!(time_limit(first, LEAST_TIME, None), LEAST_TIME);
+        assert!(time_limit(first, LEAST_TIME, Some(stall)) > first + stall);
     }
 }

@@ -141,7 +141,8 @@ impl Job {
         limit: Duration,
     ) -> anyhow::Result<Option<String>> {
         let Setup { app, timeout, stall: given_stall, .. } = &*self.setup;
-        let limit = if trial.is_patient() && timeout.is_none() { TIMES_AS_PATIENT * limit } else { limit };
+        let limit =
+            if trial.is_patient() && timeout.is_none() { limit.saturating_mul(TIMES_AS_PATIENT) } else { limit };
         // Before its fault, a run can only be slow because the machine is busy.
         let is_patient = || given_stall.is_none() && (trial.is_patient() || !run.has_had_a_fault());
         let stall = || match run.stall_limit() {

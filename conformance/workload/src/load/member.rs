@@ -98,7 +98,7 @@ impl Reads {
                     Err(error) if may_come_again(&error) => {
                         // The heartbeat is retried every few milliseconds, so note each error only once.
                         if last_error.replace(error.clone()).as_ref() != Some(&error) {
-                            self.note("tries to join or to stay").end::<()>(&Err(error));
+                            self.note("sends a join or a heartbeat").end::<()>(&Err(error));
                         }
                     }
                     Err(error) if is_replaced(&error) => {
