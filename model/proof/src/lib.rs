@@ -1,0 +1,13 @@
+//! Proofs.
+
+#![allow(missing_docs)]
+
+pub mod counterexample;
+pub mod evaluate;
+pub mod parse;
+pub mod smt;
+pub mod solver;
+pub mod spec;
+pub mod structure;
+pub mod theorems;
+pub mod tie;

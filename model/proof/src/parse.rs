@@ -1,0 +1,378 @@
+//! Reads a specification: its declarations and statements. `docs/proofs.md` describes the language.
+
+mod expression;
+mod tokens;
+
+use std::collections::BTreeMap;
+
+use self::tokens::Token;
+use crate::spec::{Action, Expr, Formula, Kind, Lemma, Sort, Spec, Statement, Symbol, Type, Variable};
+
+/// The most fields that a message may have.
+pub const FIELDS: usize = 8;
+
+type Parsed<T> = Result<T, String>;
+
+/// A `define` or a `procedure`. Its body is parsed again at each use, with the arguments in scope.
+#[derive(Clone)]
+struct Macro<'a> {
+    parameters: Vec<&'a str>,
+    body: usize,
+}
+
+struct Parser<'a> {
+    tokens: Vec<Token<'a>>,
+    at: usize,
+    spec: Spec,
+    /// The type that each name of a variable stands for.
+    names: BTreeMap<&'a str, Type>,
+    defines: BTreeMap<&'a str, Macro<'a>>,
+    procedures: BTreeMap<&'a str, Macro<'a>>,
+    scope: Vec<(&'a str, Expr)>,
+}
+
+/// Parses a specification, and checks its types.
+pub fn parse(name: &str, text: &str) -> Result<Spec, String> {
+    let (names, defines, procedures, scope) = Default::default();
+    let spec = Spec { name: name.to_owned(), ..Spec::default() };
+    let mut parser = Parser { tokens: tokens::split(text), at: 0, spec, names, defines, procedures, scope };
+    while !parser.peek().is_empty() {
+        parser.item().map_err(|why| format!("{name}.spec, line {}: {why}", parser.line()))?;
+        parser.scope.clear();
+    }
+    let (name, comment) = ("lose".to_owned(), "The network loses messages.".to_owned());
+    parser.spec.actions.push(Action { name, comment, parameters: Vec::new(), body: vec![Statement::Lose] });
+    Ok(parser.spec)
+}
+
+impl<'a> Parser<'a> {
+    fn peek(&self) -> &'a str {
+        self.peek_at(0)
+    }
+
+    fn peek_at(&self, ahead: usize) -> &'a str {
+        self.tokens.get(self.at + ahead).map_or("", |token| token.text)
+    }
+
+    /// The line of the last token that was read.
+    fn line(&self) -> usize {
+        self.tokens[self.at.saturating_sub(1)].line
+    }
+
+    fn next(&mut self) -> &'a str {
+        let text = self.peek();
+        self.at += usize::from(!text.is_empty());
+        text
+    }
+
+    fn eat(&mut self, text: &str) -> bool {
+        let found = self.peek() == text;
+        self.at += usize::from(found);
+        found
+    }
+
+    fn expect(&mut self, text: &str) -> Parsed<()> {
+        let found = self.next();
+        if found == text { Ok(()) } else { Err(format!("expected `{text}`, found `{found}`")) }
+    }
+
+    fn name(&mut self) -> Parsed<&'a str> {
+        let name = self.next();
+        let is_name = name.starts_with(|c: char| c.is_ascii_alphabetic());
+        if is_name { Ok(name) } else { Err(format!("expected a name, found `{name}`")) }
+    }
+
+    /// A name for a new symbol, macro or variable.
+    fn new_name(&mut self) -> Parsed<&'a str> {
+        let name = self.name()?;
+        let is_taken = self.symbol(name).is_some()
+            || self.defines.contains_key(name)
+            || self.procedures.contains_key(name)
+            || self.type_of_name(name).is_ok();
+        if is_taken { Err(format!("`{name}` is already declared")) } else { Ok(name) }
+    }
+
+    fn list<T>(&mut self, mut element: impl FnMut(&mut Self) -> Parsed<T>) -> Parsed<Vec<T>> {
+        let mut list = vec![element(self)?];
+        while self.eat(",") {
+            list.push(element(self)?);
+        }
+        Ok(list)
+    }
+
+    /// A list in parentheses. Without parentheses the list is empty.
+    fn bracketed<T>(&mut self, element: impl FnMut(&mut Self) -> Parsed<T>) -> Parsed<Vec<T>> {
+        if !self.eat("(") {
+            return Ok(Vec::new());
+        }
+        let list = self.list(element)?;
+        self.expect(")")?;
+        Ok(list)
+    }
+
+    fn symbol(&self, name: &str) -> Option<usize> {
+        self.spec.symbols.iter().position(|symbol| symbol.name == name)
+    }
+
+    fn type_of_name(&self, name: &str) -> Parsed<Type> {
+        let stem = name.trim_end_matches(|c: char| c.is_ascii_digit());
+        self.names.get(stem).copied().ok_or_else(|| format!("`{name}` is not declared"))
+    }
+
+    fn in_scope(&self, name: &str) -> Option<&Expr> {
+        self.scope.iter().find(|(known, _)| *known == name).map(|(_, value)| value)
+    }
+
+    fn new_variable(&mut self, name: &str) -> Parsed<usize> {
+        let of = self.type_of_name(name)?;
+        self.spec.variables.push(Variable { name: name.to_owned(), of });
+        Ok(self.spec.variables.len() - 1)
+    }
+
+    fn bind(&mut self, name: &'a str) -> Parsed<usize> {
+        if self.in_scope(name).is_some() {
+            return Err(format!("`{name}` is already bound"));
+        }
+        let variable = self.new_variable(name)?;
+        self.scope.push((name, Expr::Variable(variable)));
+        Ok(variable)
+    }
+
+    /// Reads the name of a variable, and brings it into scope.
+    fn binding(&mut self) -> Parsed<usize> {
+        let name = self.name()?;
+        self.bind(name)
+    }
+
+    fn of(&mut self) -> Parsed<Type> {
+        if self.eat("bool") {
+            return Ok(Type::Bool);
+        }
+        let (is_set, name) = (self.eat("set"), self.name()?);
+        let sort = self.spec.sorts.iter().position(|sort| sort.name == name).ok_or(format!("no sort `{name}`"))?;
+        Ok(if is_set { Type::Set(sort) } else { Type::Sort(sort) })
+    }
+
+    fn item(&mut self) -> Parsed<()> {
+        let comment = self.tokens[self.at].comment.clone();
+        match self.next() {
+            keyword @ ("sort" | "ordered") => {
+                let name = self.name()?.to_owned();
+                self.spec.sorts.push(Sort { name, ordered: keyword == "ordered" });
+            }
+            "variables" => {
+                let names = self.list(Self::new_name)?;
+                self.expect(":")?;
+                let of = self.of()?;
+                self.names.extend(names.into_iter().map(|name| (name, of)));
+            }
+            "fixed" => self.declaration(Kind::Fixed)?,
+            "state" => self.declaration(Kind::State)?,
+            "ghost" => self.declaration(Kind::Ghost)?,
+            "message" => self.declaration(Kind::Message)?,
+            "define" => {
+                let (name, parameters) = self.macro_head()?;
+                self.expect("=")?;
+                let body = self.at;
+                self.expression()?;
+                self.defines.insert(name, Macro { parameters, body });
+            }
+            "procedure" => {
+                let ((name, parameters), body) = (self.macro_head()?, self.at);
+                self.block()?;
+                self.procedures.insert(name, Macro { parameters, body });
+            }
+            "axiom" => {
+                let axiom = self.named_formula(comment)?;
+                if axiom.body.reads(&|symbol| self.spec.symbols[symbol].kind != Kind::Fixed) {
+                    return Err("an axiom may read only fixed symbols".to_owned());
+                }
+                self.spec.axioms.push(axiom);
+            }
+            "action" => {
+                let name = self.name()?.to_owned();
+                if name == "lose" || name == "start" || self.spec.actions.iter().any(|action| action.name == name) {
+                    return Err(format!("there is already an action `{name}`"));
+                }
+                let (parameters, body) = (self.bracketed(Self::binding)?, self.block()?);
+                self.spec.actions.push(Action { name, comment, parameters, body });
+            }
+            keyword @ ("lemma" | "theorem") => self.lemma(comment, keyword == "theorem")?,
+            other => return Err(format!("expected a declaration, found `{other}`")),
+        }
+        Ok(())
+    }
+
+    fn declaration(&mut self, kind: Kind) -> Parsed<()> {
+        let (name, arguments) = (self.new_name()?.to_owned(), self.bracketed(Self::of)?);
+        let result = if kind != Kind::Message && self.eat(":") { self.of()? } else { Type::Bool };
+        if arguments.len() > FIELDS {
+            return Err(format!("`{name}` has more than {FIELDS} arguments"));
+        }
+        self.spec.symbols.push(Symbol { name, kind, arguments, result });
+        Ok(())
+    }
+
+    fn macro_head(&mut self) -> Parsed<(&'a str, Vec<&'a str>)> {
+        let name = self.new_name()?;
+        self.bracketed(Self::binding)?;
+        Ok((name, self.scope.iter().map(|(parameter, _)| *parameter).collect()))
+    }
+
+    /// Parses the body of a macro with these values for its parameters.
+    fn expand<T>(&mut self, called: &Macro<'a>, values: Vec<Expr>, body: fn(&mut Self) -> Parsed<T>) -> Parsed<T> {
+        let scope = std::mem::replace(&mut self.scope, called.parameters.iter().copied().zip(values).collect());
+        let at = std::mem::replace(&mut self.at, called.body);
+        let parsed = body(self)?;
+        (self.scope, self.at) = (scope, at);
+        Ok(parsed)
+    }
+
+    fn macro_arguments(&mut self, called: &Macro<'a>) -> Parsed<Vec<Expr>> {
+        let types: Vec<Type> = called.parameters.iter().map(|name| self.type_of_name(name)).collect::<Parsed<_>>()?;
+        self.arguments(&types, Self::typed)
+    }
+
+    /// Parses one argument for each type.
+    fn arguments(&mut self, types: &[Type], mut one: impl FnMut(&mut Self, Type) -> Parsed<Expr>) -> Parsed<Vec<Expr>> {
+        let (mut left, wrong) = (types.iter(), || format!("expected {} arguments", types.len()));
+        let arguments = self.bracketed(|parser| one(parser, *left.next().ok_or_else(wrong)?))?;
+        if arguments.len() == types.len() { Ok(arguments) } else { Err(wrong()) }
+    }
+
+    fn named_formula(&mut self, comment: String) -> Parsed<Formula> {
+        let name = self.name()?.to_owned();
+        self.expect(":")?;
+        let body = self.typed(Type::Bool)?;
+        if body.contains(&|e| matches!(e, Expr::Rule(_))) {
+            return Err("only actions may depend on rules".to_owned());
+        }
+        Ok(Formula { name, comment, body })
+    }
+
+    fn lemma(&mut self, comment: String, is_theorem: bool) -> Parsed<()> {
+        let (name, parameters) = (self.name()?.to_owned(), self.bracketed(Self::binding)?);
+        let mut lemma = Lemma { name, comment, is_theorem, parameters, ..Lemma::default() };
+        self.expect("{")?;
+        while !self.eat("}") {
+            let comment = self.tokens[self.at].comment.clone();
+            match self.next() {
+                "invariant" => {
+                    let invariant = self.named_formula(comment)?;
+                    let has_it = |lemma: &Lemma| lemma.invariants.iter().any(|other| other.name == invariant.name);
+                    if self.spec.lemmas.iter().any(has_it) || has_it(&lemma) {
+                        return Err(format!("there is already an invariant `{}`", invariant.name));
+                    }
+                    lemma.invariants.push(invariant);
+                }
+                "assumes" if is_theorem => lemma.assumes.push(self.sentence()?),
+                "proves" if is_theorem => lemma.proves.push(self.next().parse().map_err(|why| format!("{why}"))?),
+                other => return Err(format!("expected `invariant`, found `{other}`")),
+            }
+        }
+        if lemma.invariants.is_empty() {
+            return Err(format!("`{}` has no invariant", lemma.name));
+        }
+        self.spec.lemmas.push(lemma);
+        Ok(())
+    }
+
+    /// One or more quoted texts, joined.
+    fn sentence(&mut self) -> Parsed<String> {
+        let mut parts = Vec::new();
+        while let Some(part) = self.peek().strip_prefix('"').and_then(|rest| rest.strip_suffix('"')) {
+            parts.push(part);
+            self.next();
+        }
+        if parts.is_empty() { Err("expected a sentence in quotes".to_owned()) } else { Ok(parts.join(" ")) }
+    }
+
+    fn block(&mut self) -> Parsed<Vec<Statement>> {
+        let (mut statements, depth) = (Vec::new(), self.scope.len());
+        self.expect("{")?;
+        while !self.eat("}") {
+            self.statement(&mut statements)?;
+        }
+        self.scope.truncate(depth);
+        Ok(statements)
+    }
+
+    /// An expression that decides what an action does. It may not read a ghost, because the model has none.
+    fn real(&mut self, of: Type) -> Parsed<Expr> {
+        let expr = self.typed(of)?;
+        self.refuse_ghosts(&expr)?;
+        Ok(expr)
+    }
+
+    fn refuse_ghosts(&self, expr: &Expr) -> Parsed<()> {
+        let has_ghost = expr.reads(&|symbol| self.spec.symbols[symbol].kind == Kind::Ghost);
+        if has_ghost { Err("only invariants and the updates of ghosts may read a ghost".to_owned()) } else { Ok(()) }
+    }
+
+    fn statement(&mut self, out: &mut Vec<Statement>) -> Parsed<()> {
+        let (keyword, line) = (self.name()?, self.line());
+        match keyword {
+            "require" => out.push(Statement::Require(self.real(Type::Bool)?, line)),
+            "rule" => {
+                let off = self.rule()?.negated();
+                self.expect(":")?;
+                out.push(Statement::Require(Expr::or([off, self.real(Type::Bool)?]), line));
+            }
+            "let" => {
+                let name = self.name()?;
+                self.expect("=")?;
+                let value = self.real(self.type_of_name(name)?)?;
+                out.push(Statement::Let(self.bind(name)?, value));
+            }
+            "if" => {
+                let (condition, yes) = (self.real(Type::Bool)?, self.block()?);
+                let no = if self.eat("else") { self.block()? } else { Vec::new() };
+                out.push(Statement::If(condition, yes, no));
+            }
+            "do" => {
+                let name = self.name()?;
+                let called = self.procedures.get(name).cloned().ok_or(format!("no procedure `{name}`"))?;
+                let mut values = Vec::new();
+                for (parameter, value) in called.parameters.iter().zip(self.macro_arguments(&called)?) {
+                    self.refuse_ghosts(&value)?;
+                    let variable = self.new_variable(parameter)?;
+                    out.push(Statement::Let(variable, value));
+                    values.push(Expr::Variable(variable));
+                }
+                out.extend(self.expand(&called, values, Self::block)?);
+            }
+            "send" => {
+                let symbol = self.message()?;
+                let arguments = self.arguments(&self.spec.symbols[symbol].arguments.clone(), Self::real)?;
+                out.push(Statement::Assign { symbol, arguments, free: Vec::new(), value: Expr::Bool(true) });
+            }
+            name => out.push(self.assignment(name)?),
+        }
+        Ok(())
+    }
+
+    fn message(&mut self) -> Parsed<usize> {
+        let name = self.name()?;
+        let is_message = |symbol: &usize| self.spec.symbols[*symbol].kind == Kind::Message;
+        self.symbol(name).filter(is_message).ok_or(format!("`{name}` is not a message"))
+    }
+
+    fn assignment(&mut self, name: &str) -> Parsed<Statement> {
+        let can_change = |symbol: &usize| matches!(self.spec.symbols[*symbol].kind, Kind::State | Kind::Ghost);
+        let symbol = self.symbol(name).filter(can_change).ok_or(format!("`{name}` cannot be assigned"))?;
+        let Symbol { kind, ref arguments, result, .. } = self.spec.symbols[symbol];
+        let read = if kind == Kind::Ghost { Self::typed } else { Self::real };
+        let (depth, mut free) = (self.scope.len(), Vec::new());
+        let arguments = self.arguments(&arguments.clone(), |parser, of| {
+            let name = parser.peek();
+            if parser.type_of_name(name).is_ok() && parser.in_scope(name).is_none() {
+                free.push(parser.bind(name)?);
+            }
+            read(parser, of)
+        })?;
+        self.expect(":=")?;
+        let value = read(self, result)?;
+        self.scope.truncate(depth);
+        Ok(Statement::Assign { symbol, arguments, free, value })
+    }
+}

@@ -1,0 +1,44 @@
+//! The specifications that ship, and the tie of each.
+
+use bellwether_model::bound::Scope;
+use bellwether_model::rules::Rules;
+use bellwether_trace::Rule;
+
+use crate::spec::Spec;
+use crate::tie::Check;
+
+/// Which models to tie to a specification.
+#[derive(Clone, Copy, Debug)]
+pub enum Models {
+    /// The bounds of a scope that the specification covers.
+    Scope(Scope),
+    /// The model without this rule, in the bound in which that mutant is tested, if the specification covers it.
+    Mutant(Rule),
+}
+
+impl Models {
+    /// The bounds, and the rules of the model.
+    pub(crate) fn bounds<B>(self, of_scope: fn(Scope) -> Vec<B>, of_mutant: fn(Rule) -> Option<B>) -> (Vec<B>, Rules) {
+        match self {
+            Models::Scope(scope) => (of_scope(scope), Rules::ALL),
+            Models::Mutant(rule) => (of_mutant(rule).into_iter().collect(), Rules::ALL.without(rule)),
+        }
+    }
+}
+
+pub type Ties = Result<Vec<Box<dyn Check>>, String>;
+
+/// A file of `specs/`.
+pub struct Source {
+    pub name: &'static str,
+    pub text: &'static str,
+    pub ties: fn(&Spec, Models) -> Ties,
+}
+
+pub const SOURCES: &[Source] = &[
+    // replication
+
+    // groups
+
+    // quorum
+];
