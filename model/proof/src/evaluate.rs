@@ -78,11 +78,17 @@ impl Compiler<'_> {
                     if condition(state, &mut scratch.variables) != 0 { yes(state, scratch) } else { no(state, scratch) }
                 })
             }
-            Statement::Assign { symbol, ref arguments, .. } if self.spec.symbols[symbol].kind == Kind::Message => {
+            Statement::Assign { symbol, ref arguments, value: Expr::Bool(sends), .. }
+                if self.spec.symbols[symbol].kind == Kind::Message =>
+            {
                 let fields = self.all(arguments);
                 Box::new(move |state, scratch| {
                     let fields = values(&fields, state, &mut scratch.variables);
-                    state.send(symbol, &fields);
+                    if sends {
+                        state.send(symbol, &fields);
+                    } else {
+                        state.messages.retain(|message| *message != (symbol, fields));
+                    }
                     Ok(())
                 })
             }

@@ -247,7 +247,7 @@ impl<'a> Parser<'a> {
         if body.contains(&|e| matches!(e, Expr::Rule(_))) {
             return Err("only actions may depend on rules".to_owned());
         }
-        Ok(Formula { name, comment, body })
+        Ok(Formula { name, comment, is_corollary: false, body })
     }
 
     fn lemma(&mut self, comment: String, is_theorem: bool) -> Parsed<()> {
@@ -257,8 +257,8 @@ impl<'a> Parser<'a> {
         while !self.eat("}") {
             let comment = self.tokens[self.at].comment.clone();
             match self.next() {
-                "invariant" => {
-                    let invariant = self.named_formula(comment)?;
+                keyword @ ("invariant" | "corollary") => {
+                    let invariant = Formula { is_corollary: keyword == "corollary", ..self.named_formula(comment)? };
                     let has_it = |lemma: &Lemma| lemma.invariants.iter().any(|other| other.name == invariant.name);
                     if self.spec.lemmas.iter().any(has_it) || has_it(&lemma) {
                         return Err(format!("there is already an invariant `{}`", invariant.name));
@@ -341,10 +341,15 @@ impl<'a> Parser<'a> {
                 }
                 out.extend(self.expand(&called, values, Self::block)?);
             }
-            "send" => {
+            "send" | "remove" => {
                 let symbol = self.message()?;
                 let arguments = self.arguments(&self.spec.symbols[symbol].arguments.clone(), Self::real)?;
-                out.push(Statement::Assign { symbol, arguments, free: Vec::new(), value: Expr::Bool(true) });
+                out.push(Statement::Assign {
+                    symbol,
+                    arguments,
+                    free: Vec::new(),
+                    value: Expr::Bool(keyword == "send"),
+                });
             }
             name => out.push(self.assignment(name)?),
         }

@@ -6,12 +6,12 @@ use std::fmt::Write as _;
 
 use bellwether_model::rules::Rules;
 
-use crate::spec::{Action, Expr, Kind, Spec, Statement, Type};
+use crate::spec::{Action, Expr, Formula, Kind, Spec, Statement, Type};
 
-/// A claim that a solver must confirm: the invariant holds at the start, or the action preserves it.
+/// A claim that a solver must confirm: an invariant holds at the start, an action preserves it, or a corollary follows.
 #[derive(Clone, Copy, Debug)]
 pub struct Obligation {
-    /// None for the initial state.
+    /// None for the initial state, and for a corollary.
     pub action: Option<usize>,
     pub lemma: usize,
     pub invariant: usize,
@@ -22,7 +22,9 @@ pub fn obligations(spec: &Spec, lemmas: usize) -> Vec<Obligation> {
     let mut all = Vec::new();
     for (lemma, each) in spec.lemmas.iter().enumerate().take(lemmas) {
         for (invariant, formula) in each.invariants.iter().enumerate() {
-            let matters = |action: &usize| formula.body.reads(&|symbol| spec.actions[*action].writes(spec, symbol));
+            let matters = |action: &usize| {
+                !formula.is_corollary && formula.body.reads(&|symbol| spec.actions[*action].writes(spec, symbol))
+            };
             let actions = [None].into_iter().chain((0..spec.actions.len()).filter(matters).map(Some));
             all.extend(actions.map(|action| Obligation { action, lemma, invariant }));
         }
@@ -31,17 +33,23 @@ pub fn obligations(spec: &Spec, lemmas: usize) -> Vec<Obligation> {
 }
 
 impl Obligation {
+    pub fn goal<'a>(&self, spec: &'a Spec) -> &'a Formula {
+        &spec.lemmas[self.lemma].invariants[self.invariant]
+    }
+
     /// `SPECIFICATION.INVARIANT.ACTION`.
     pub fn name(&self, spec: &Spec) -> String {
-        let action = self.action.map_or("start", |action| &spec.actions[action].name);
-        format!("{}.{}.{action}", spec.name, spec.lemmas[self.lemma].invariants[self.invariant].name)
+        let goal = self.goal(spec);
+        let without_action = if goal.is_corollary { "follows" } else { "start" };
+        let action = self.action.map_or(without_action, |action| &spec.actions[action].name);
+        format!("{}.{}.{action}", spec.name, goal.name)
     }
 
     /// Assertions that have no model if the claim is true.
     pub fn query<'a>(&self, spec: &'a Spec, rules: Rules) -> Query<'a> {
-        let (mut query, lemma) = (Query::new(spec, rules), &spec.lemmas[self.lemma]);
+        let (mut query, lemma, goal) = (Query::new(spec, rules), &spec.lemmas[self.lemma], self.goal(spec));
         query.constants(&lemma.parameters);
-        if let Some(action) = self.action {
+        if self.action.is_some() || goal.is_corollary {
             for earlier in &spec.lemmas[..self.lemma] {
                 // Under the lemma's parameters, an existential would leave the decidable fragment.
                 let is_usable = |body: &Expr| earlier.parameters.is_empty() || !body.has_existential();
@@ -49,12 +57,14 @@ impl Obligation {
                     query.assert(&invariant.name, &Expr::forall(earlier.parameters.clone(), invariant.body.clone()));
                 }
             }
-            lemma.invariants.iter().for_each(|invariant| query.assert(&invariant.name, &invariant.body));
-            query.take(&spec.actions[action]);
+            let own = if goal.is_corollary { &lemma.invariants[..self.invariant] } else { &lemma.invariants };
+            own.iter().for_each(|invariant| query.assert(&invariant.name, &invariant.body));
         } else {
             query.start();
         }
-        let goal = &lemma.invariants[self.invariant];
+        if let Some(action) = self.action {
+            query.take(&spec.actions[action]);
+        }
         query.assert(&format!("the negation of {}", goal.name), &goal.body.clone().negated());
         query
     }

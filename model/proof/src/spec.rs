@@ -108,6 +108,8 @@ pub struct Action {
 pub struct Formula {
     pub name: String,
     pub comment: String,
+    /// Whether it follows from the invariants before it in any one state, so that it needs no induction.
+    pub is_corollary: bool,
     pub body: Expr,
 }
 

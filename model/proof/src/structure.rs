@@ -92,10 +92,10 @@ impl Structure {
         self.messages.clone_from(&other.messages);
     }
 
-    /// Sets the size of a sort. A sort is never empty, so 0 counts as 1.
+    /// Sets the size of a sort. It may be empty until its first element appears.
     pub fn resize(&mut self, sort: usize, size: usize) {
         assert!(size <= self.layout.capacities[sort], "sort {sort} has no room for {size} elements");
-        self.sizes[sort] = size.max(1);
+        self.sizes[sort] = size;
     }
 
     pub fn get(&self, symbol: usize, arguments: &[Value]) -> Value {

@@ -37,7 +37,7 @@ pub struct Source {
 
 pub const SOURCES: &[Source] = &[
     // replication
-
+    Source { name: "replication", text: include_str!("../specs/replication.spec"), ties: crate::replication::ties },
     // groups
 
     // quorum

@@ -103,6 +103,7 @@ macro_rules! names {
         actions: $($action:ident),+;
     }) => {
         #[derive(Clone, Copy)]
+        #[allow(non_snake_case, reason = "the names are those of the specification")]
         struct $name {
             $($sort: usize,)+
             $($symbol: usize,)+

@@ -10,13 +10,19 @@ use super::state::{Alter, AlterStatus, Broker, BrokerId, BrokerSet, FetchRespons
 
 /// Brings a state into its normal form.
 pub fn normalise(state: &mut State<PackedLog>, config: &Config) {
+    drop_messages(state, config);
+    clear_unused_fields(state, config);
+    state.trim_under(config.rules);
+    rebase(state);
+}
+
+/// Drops the messages that can no longer have an effect.
+#[inline(always)]
+pub(super) fn drop_messages(state: &mut State<PackedLog>, config: &Config) {
     for follower in state.ids() {
         drop_ineffective_fetches(state, follower, config);
     }
     drop_settled_alters(state, config);
-    clear_unused_fields(state, config);
-    state.trim_under(config.rules);
-    rebase(state);
 }
 
 /// A faster [`normalise`] for a state that was in normal form before this action. Fetches and produce requests change

@@ -99,6 +99,35 @@ impl Replication {
         }
         step::advance(state, action, &self.config).is_ok()
     }
+
+    /// Takes an action with the steps that belong to the same move. `taken` is called after each step, and is told
+    /// whether that step is one of the additional ones.
+    pub(super) fn make_move(
+        &self,
+        pace: Pace,
+        state: &mut Packed,
+        action: Action,
+        taken: &mut impl FnMut(Action, &Packed, bool),
+    ) -> bool {
+        let mut take = |state: &mut Packed, action: Action, is_added: bool| {
+            let is_possible = self.advance(state, &action);
+            assert!(is_possible || !is_added, "{action:?} is possible");
+            if is_possible {
+                taken(action, state, is_added);
+            }
+            is_possible
+        };
+        if let Action::Register { broker, .. } | Action::Crash { broker, .. } | Action::Stop { broker, .. } = action
+            && !state.brokers[usize::from(broker)].alive
+        {
+            take(state, Action::Restart { broker }, true);
+        }
+        let is_possible = take(state, action, false);
+        if is_possible && pace == Pace::Leaps {
+            eager::take_all(self, state, &mut |state, action| _ = take(state, action, true));
+        }
+        is_possible
+    }
 }
 
 impl Reduction<Packed, Action> for Replication {
@@ -138,22 +167,13 @@ impl Reduction<Packed, Action> for Replication {
             return false;
         }
         next.copy_from(state);
-        let mut take = |state: &mut Packed, action: Action| {
-            assert!(self.advance(state, &action), "{action:?} is possible");
-            if let Some(count) = taken.get_mut(action.kind()) {
+        let mut count = |action: Action, _: &Packed, is_added: bool| {
+            if let Some(count) = taken.get_mut(action.kind()).filter(|_| is_added) {
                 *count += 1;
             }
         };
-        if let Action::Register { broker, .. } | Action::Crash { broker, .. } | Action::Stop { broker, .. } = action
-            && !state.brokers[usize::from(broker)].alive
-        {
-            take(next, Action::Restart { broker });
-        }
-        if !self.advance(next, &action) {
+        if !self.make_move(pace, next, action, &mut count) {
             return false;
-        }
-        if pace == Pace::Leaps {
-            eager::take_all(self, next, &mut take);
         }
         normal::normalise(next, &self.config);
         true

@@ -1,0 +1,188 @@
+//! Names the actions of the specification that a step of the model of replication stands for.
+
+use bellwether_model::replication::{
+    Action, Alter, Broker, BrokerId, BrokerSet, Config, FetchResponse, Log, Offset, PackedLog, Phase, decision,
+    fetch_verdict, fetched_outcome, parked_response,
+};
+use bellwether_trace::{ErrorCode, FetchEffect, FetchResult};
+
+use super::map::{added, from_one, incarnation, joining, or_none, position, view};
+use super::{Names, State};
+use crate::structure::Value;
+use crate::tie::Calls;
+
+pub(super) struct Explanation<'a> {
+    pub names: &'a Names,
+    pub config: &'a Config,
+    pub before: &'a State,
+    pub after: &'a State,
+    pub calls: &'a mut Calls,
+}
+
+impl<'a> Explanation<'a> {
+    /// False if the theorems leave the step out.
+    pub(super) fn step(mut self, action: Action) -> bool {
+        let names = self.names;
+        match action {
+            Action::Reassign { .. } | Action::Configure { .. } => return false,
+            Action::Fence { .. } | Action::Unfence { .. } | Action::Elect { .. } | Action::ShutDown { .. } => {
+                return self.new_version();
+            }
+            Action::Register { broker, clean, .. } => {
+                let is_last_replica = self.after.model.controller().isr == BrokerSet::only(broker);
+                if is_last_replica && self.broker(broker).0.lossy || !self.new_version() {
+                    return false;
+                }
+                self.calls.push(names.register, &[broker.into(), clean.into()]);
+            }
+            Action::AlterPartition { broker, .. } => return self.alter(broker, self.broker(broker).0.alter.as_ref()),
+            Action::AlterAgain { broker, nth, .. } => {
+                return self.alter(broker, self.broker(broker).0.copies.get(usize::from(nth)));
+            }
+            Action::Crash { broker, .. } | Action::Stop { broker, .. } => {
+                let (b, down) = (broker.into(), self.broker(broker).1);
+                let (e, c, h) = (or_none(down.log.latest_epoch()), incarnation(down), down.high_watermark as Value);
+                match action {
+                    Action::Crash { keep, .. } => self.calls.push(names.crash, &[b, keep as Value, e, c, h]),
+                    _ => self.calls.push(names.stop, &[b, e, c, h]),
+                }
+            }
+            Action::Apply { broker, .. } | Action::LearnIsr { broker } => self.learn(broker),
+            Action::Produce { broker, .. } => {
+                let (old, new) = self.broker(broker);
+                let written = self.after.set_of(&new.log, 0) & !self.after.set_of(&old.log, 0);
+                BrokerSet(written as u8)
+                    .iter()
+                    .for_each(|r| self.calls.push(names.produce, &[broker.into(), r.into()]));
+            }
+            Action::Ack { broker, end, error } => {
+                if error == ErrorCode::None || self.after.model.acked_all != self.before.model.acked_all {
+                    self.calls.push(names.acknowledge, &[broker.into(), end as Value]);
+                }
+            }
+            Action::HighWatermark { broker, to } => self.calls.push(names.commit, &[broker.into(), to as Value]),
+            Action::Read { broker, end } => self.calls.push(names.read, &[broker.into(), end as Value]),
+            Action::Delete { broker, end } => self.calls.push(names.delete, &[broker.into(), end as Value]),
+            Action::Fetch { follower, leader } => {
+                if let Some(flight) = self.broker(follower).1.fetch_to(leader) {
+                    self.calls.push(names.send_fetch, &[follower.into(), or_none(flight.last_fetched_epoch)]);
+                }
+            }
+            Action::Receive { follower, leader, nth } => _ = self.receive(follower, leader, nth),
+            Action::Respond { follower, leader, nth, end } => _ = self.respond(follower, leader, nth, end),
+            Action::Fetched { follower, leader, nth } => _ = self.fetched(follower, leader, nth),
+            Action::ProposeIsr { broker, .. } => {
+                if let Some(follower) = joining(self.broker(broker).1) {
+                    self.calls.push(names.propose_expansion, &[broker.into(), follower.into()]);
+                }
+            }
+            Action::Restart { .. }
+            | Action::OutOfOrder { .. }
+            | Action::Reject { .. }
+            | Action::Duplicate { .. }
+            | Action::Validate { .. } => {}
+        }
+        true
+    }
+
+    /// A broker before and after the step.
+    fn broker(&self, id: BrokerId) -> (&'a Broker<PackedLog>, &'a Broker<PackedLog>) {
+        (&self.before.model.brokers[usize::from(id)], &self.after.model.brokers[usize::from(id)])
+    }
+
+    /// Explains any new version of the partition but an expansion of the ISR.
+    fn new_version(&mut self) -> bool {
+        let (names, old, new) = (self.names, self.before.model.controller(), self.after.model.controller());
+        let (v, e, isr, elr) =
+            (from_one(new.partition_epoch), from_one(new.leader_epoch), new.isr.0.into(), new.elr.0.into());
+        match new.leader {
+            _ if self.after.model.used.unclean > 0 => return false,
+            _ if new.partition_epoch == old.partition_epoch => {}
+            _ if (new.leader, new.leader_epoch) == (old.leader, old.leader_epoch) => {
+                self.calls.push(names.shrink, &[v, isr, elr]);
+            }
+            None => self.calls.push(names.depose, &[v, e, isr, elr]),
+            Some(l) if old.isr.contains(l) => self.calls.push(names.elect, &[v, e, l.into(), isr, elr]),
+            Some(l) if old.elr.contains(l) => self.calls.push(names.elect_eligible, &[v, e, l.into(), isr, elr]),
+            Some(_) if self.before.last_leader_lossy => return false,
+            Some(l) => self.calls.push(names.elect_last_known, &[v, e, l.into(), isr, elr]),
+        }
+        true
+    }
+
+    fn alter(&mut self, sender: BrokerId, alter: Option<&Alter>) -> bool {
+        let (old, new) = (self.before.model.controller(), self.after.model.controller());
+        let Some((alter, [f, c])) = alter.and_then(|alter| Some((alter, added(&self.before.model, alter)?))) else {
+            return self.new_version();
+        };
+        let (base, v) = (from_one(alter.partition_epoch), from_one(new.partition_epoch));
+        match decision(old, sender, alter, self.config).0 {
+            ErrorCode::None => {
+                self.calls.push(self.names.accept_expansion, &[base, f, c, v, new.isr.0.into(), new.elr.0.into()]);
+            }
+            // The model repeats requests only in the bounds in which a refusal starts a new version.
+            ErrorCode::IneligibleReplica => {
+                self.calls.push(self.names.refuse_expansion, &[f, c, (!self.config.refused_epochs).into(), v]);
+            }
+            _ => {}
+        }
+        true
+    }
+
+    fn learn(&mut self, id: BrokerId) {
+        let ((old, new), b) = (self.broker(id), id.into());
+        if view(old) != view(new) {
+            self.calls.push(self.names.apply, &[b, view(new)]);
+        } else if joining(old) != joining(new) {
+            self.calls.push(self.names.learn_refusal, &[b]);
+        }
+        for other in self.after.model.ids() {
+            let known =
+                |state: &State| state.model.view(id).map_or(0, |view| view.incarnations[usize::from(other)] - 1);
+            if known(self.before) != known(self.after) {
+                self.calls.push(self.names.learn_registration, &[b, other.into(), known(self.after)]);
+            }
+        }
+    }
+
+    fn receive(&mut self, follower: BrokerId, leader: BrokerId, nth: u8) -> Option<()> {
+        let flight = self.broker(follower).0.flight(leader, nth)?;
+        let ([e, n, last], l, f, c) = (position(flight), leader.into(), follower.into(), flight.incarnation - 1);
+        match fetch_verdict(&self.before.model, follower, leader, nth, self.config)?.0 {
+            FetchResult::Ok => self.calls.push(self.names.accept_fetch, &[l, f, c, e, n, last]),
+            FetchResult::Diverging { epoch, end } => {
+                self.calls.push(self.names.reject_fetch, &[l, f, c, e, n, last, from_one(epoch as u32), end as Value]);
+            }
+            FetchResult::Error(_) => {}
+        }
+        Some(())
+    }
+
+    fn respond(&mut self, follower: BrokerId, leader: BrokerId, nth: u8, end: Offset) -> Option<()> {
+        let flight = self.broker(follower).0.flight(leader, nth)?;
+        let response = parked_response(&self.before.model, follower, leader, nth, end, self.config).ok()?;
+        let (FetchResponse::Records { records, .. }, [e, n, last]) = (response, position(flight)) else { return None };
+        let batch = self.before.set_of(&records, flight.fetch_offset);
+        self.calls.push(self.names.respond, &[leader.into(), e, n, last, end as Value, batch]);
+        Some(())
+    }
+
+    fn fetched(&mut self, follower: BrokerId, leader: BrokerId, nth: u8) -> Option<()> {
+        let (old, new) = self.broker(follower);
+        let flight = old.flight(leader, nth)?;
+        let ([e, n, last], f) = (position(flight), follower.into());
+        let (new_end, new_last) = (new.log.end() as Value, or_none(new.log.latest_epoch()));
+        let (effect, ..) = fetched_outcome(&self.before.model, follower, leader, nth, self.config)?;
+        match (effect, &flight.phase) {
+            (FetchEffect::Appended, Phase::Answered(FetchResponse::Records { records, high_watermark })) => {
+                let (batch, h) = (self.before.set_of(records, flight.fetch_offset), *high_watermark as Value);
+                self.calls.push(self.names.append, &[f, e, n, last, batch, h, new_end, new_last]);
+            }
+            (FetchEffect::Truncated, Phase::Answered(FetchResponse::Diverging { epoch, end })) => {
+                self.calls.push(self.names.truncate, &[f, e, last, from_one(*epoch), *end as Value, new_end, new_last]);
+            }
+            _ => {}
+        }
+        Some(())
+    }
+}
