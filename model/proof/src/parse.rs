@@ -265,6 +265,13 @@ impl<'a> Parser<'a> {
                     }
                     lemma.invariants.push(invariant);
                 }
+                "uses" => {
+                    let name = self.name()?;
+                    if !self.spec.lemmas.iter().flat_map(|earlier| &earlier.invariants).any(|i| i.name == name) {
+                        return Err(format!("no earlier lemma has an invariant `{name}`"));
+                    }
+                    lemma.uses.push(name.to_owned());
+                }
                 "assumes" if is_theorem => lemma.assumes.push(self.sentence()?),
                 "proves" if is_theorem => lemma.proves.push(self.next().parse().map_err(|why| format!("{why}"))?),
                 other => return Err(format!("expected `invariant`, found `{other}`")),

@@ -42,15 +42,20 @@ impl Obligation {
         let (mut query, lemma) = (Query::new(spec, rules), &spec.lemmas[self.lemma]);
         query.constants(&lemma.parameters);
         if let Some(action) = self.action {
+            let mut used = Vec::new();
             for earlier in &spec.lemmas[..self.lemma] {
                 // Under the lemma's parameters, an existential would leave the decidable fragment.
                 let is_usable = |body: &Expr| earlier.parameters.is_empty() || !body.has_existential();
                 for invariant in earlier.invariants.iter().filter(|invariant| is_usable(&invariant.body)) {
-                    query.assert(&invariant.name, &Expr::forall(earlier.parameters.clone(), invariant.body.clone()));
+                    let closed = Expr::forall(earlier.parameters.clone(), invariant.body.clone());
+                    query.assert(&invariant.name, &closed);
+                    used.extend(lemma.uses.contains(&invariant.name).then_some((&invariant.name, closed)));
                 }
             }
             lemma.invariants.iter().for_each(|invariant| query.assert(&invariant.name, &invariant.body));
             query.take(&spec.actions[action]);
+            // The earlier lemmas are proved without this one, so they hold after the action too.
+            used.iter().for_each(|(name, closed)| query.assert(name, closed));
         } else {
             query.start();
         }

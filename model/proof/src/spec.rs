@@ -119,6 +119,8 @@ pub struct Lemma {
     pub is_theorem: bool,
     pub parameters: Vec<usize>,
     pub invariants: Vec<Formula>,
+    /// The names of invariants of earlier lemmas that the proof also assumes in the state after an action.
+    pub uses: Vec<String>,
     pub assumes: Vec<String>,
     pub proves: Vec<ModelInvariant>,
 }
