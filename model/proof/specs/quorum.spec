@@ -367,6 +367,8 @@ define written(r) = wrote(epoch(r), r)
 define leads_up_to(r2, r) = wrote(epoch(r), r2) and offset(r2) <= offset(r)
 
 lemma logs {
+    uses won_once
+
     # Two leaders are in different epochs.
     invariant one_leader: forall l, l2: leads(l) and leads(l2) and current(l) = current(l2) -> l = l2
 
@@ -408,6 +410,8 @@ lemma logs {
 }
 
 lemma truncation {
+    uses won_once
+
     # The point of divergence is at or after each record that the follower can share with the leader.
     invariant diverging_keeps_shared: forall diverging(f, e, r, r2):
         led(e) and epoch(r) < e and forall r3:
@@ -419,6 +423,8 @@ lemma truncation {
 }
 
 lemma reports {
+    uses won_once
+
     # A node has reported only records of epochs that it has reached.
     invariant report_epoch: forall n, r: reported(n, r) -> written(r) and epoch(r) <= current(n)
 
@@ -445,6 +451,8 @@ lemma reports {
 define can_commit(q, r) = majority(q) and forall n9: n9 in q -> reported(n9, r) or current(n9) <= epoch(r)
 
 lemma completeness(r, q) {
+    uses won_once
+
     # While a record can be committed, the nodes that have reported it keep it on disk.
     invariant reporters_keep: can_commit(q, r) -> forall n: reported(n, r) -> on_disk(n, r)
 
@@ -461,6 +469,9 @@ lemma completeness(r, q) {
 }
 
 lemma commits(r) {
+    uses won_once
+    uses counted_stays
+
     # A committed record leads up to a record of the committing leader's epoch for which a majority was counted.
     invariant commit_point: committed(r) ->
         exists r2, q: counted(r2, q) and epoch(r2) = committed_in(r) and leads_up_to(r, r2)
@@ -477,6 +488,8 @@ define committed_by(e, r) = committed(r) and committed_in(r) <= e
 define in_log(n, o) = o = 0 or exists r9: has(n, r9) and offset(r9) = o
 
 lemma watermarks {
+    uses won_once
+
     # The records up to a node's high watermark were committed in its epoch or before it.
     invariant watermark_committed: forall n, r:
         has(n, r) and offset(r) <= high_watermark(n) -> committed_by(current(n), r)
@@ -506,6 +519,9 @@ theorem quorum(r) {
     proves quorum.committed-stays
     proves quorum.committed-durable
     proves quorum.high-watermark-kept
+    uses won_once
+    uses counted_stays
+    uses committed_inherited
 
     # No epoch is won twice.
     invariant election_safety: forall e: not won_twice(e)

@@ -5,6 +5,7 @@
 pub mod counterexample;
 pub mod evaluate;
 pub mod parse;
+mod quorum;
 pub mod smt;
 pub mod solver;
 pub mod spec;

@@ -41,4 +41,5 @@ pub const SOURCES: &[Source] = &[
     // groups
 
     // quorum
+    Source { name: "quorum", text: include_str!("../specs/quorum.spec"), ties: crate::quorum::ties },
 ];
