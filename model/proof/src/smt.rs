@@ -77,6 +77,9 @@ pub fn possibility<'a>(spec: &'a Spec, action: &Action, rules: Rules) -> Query<'
     query
 }
 
+/// Marks a query whose types are limited.
+pub(crate) const FINITE_LOGIC: &str = "(set-logic UFDT)";
+
 /// Declarations and assertions, without `check-sat`.
 #[derive(Clone)]
 pub struct Query<'a> {
@@ -309,11 +312,12 @@ impl<'a> Query<'a> {
         if of == Type::Bool { (nth == 1).to_string() } else { format!("{}.{nth}", self.sort(of)) }
     }
 
-    /// Asserts that a type has at most `size` elements.
+    /// Gives a type exactly `size` elements, by declaring it as an enumeration.
     pub fn limit(&mut self, of: Type, size: usize) {
-        let (sort, elements): (_, Vec<String>) = (self.sort(of), (0..size).map(|nth| self.element(of, nth)).collect());
-        elements.iter().for_each(|element| self.line(format!("(declare-fun {element} () {sort})")));
-        let cases = elements.iter().map(|element| format!("(= x {element})")).collect();
-        self.assert_for_all(&[format!("(x {sort})")], &joined("or", "false", cases));
+        let elements: Vec<String> = (0..size).map(|nth| format!("({})", self.element(of, nth))).collect();
+        let sort = self.sort(of);
+        let enumeration = format!("(declare-datatype {sort} ({}))", elements.join(" "));
+        self.text = self.text.replacen(&format!("(declare-sort {sort} 0)"), &enumeration, 1);
+        self.text = self.text.replacen("(set-logic UF)", FINITE_LOGIC, 1);
     }
 }

@@ -74,6 +74,10 @@ impl Solver {
 
     fn run(&self, input: &str) -> std::io::Result<String> {
         let mut command = Command::new(&self.program);
+        if matches!(self.brand, Brand::Z3) && input.contains(crate::smt::FINITE_LOGIC) {
+            // Matching patterns would create new terms without end, although the types are finite.
+            command.arg("smt.ematching=false");
+        }
         command.args(self.arguments()).stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped());
         let mut child = command.spawn()?;
         let stdin = child.stdin.take();
