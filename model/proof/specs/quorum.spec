@@ -315,6 +315,7 @@ action crash(n, r) {
     do cut_log(n, offset(r))
     flushed(n) := offset(r)
     high_watermark(n) := snapshot_end(n)
+    # A leader remembers its vote for itself, and restarts as resigned.
     if leads(n) and not (rule quorum.vote-kept) {
         voted(n, c) := false
     }
@@ -324,6 +325,8 @@ action crash(n, r) {
 }
 
 # ---- The proof ----
+#
+# Each lemma relies on those above it. `uses won_once` adds that the step in question elects no second leader.
 
 lemma votes {
     # A node votes only in an epoch that both it and the candidate have reached.
@@ -344,7 +347,7 @@ lemma votes {
     # A candidate has counted only votes that it was given in its current epoch.
     invariant count_given: forall c, v: granted(c, v) -> ballot(v, current(c), c)
 
-    # Leaders and candidates are different nodes, and neither is in epoch 0.
+    # No node is both a leader and a candidate, and epoch 0 has neither.
     invariant roles: forall n: not (leads(n) and candidate(n)) and (leads(n) or candidate(n) -> current(n) > 0)
 
     # The history knows of every leader.

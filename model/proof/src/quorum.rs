@@ -1,7 +1,7 @@
 //! Ties the model of the controller quorum to `specs/quorum.spec`.
 //!
 //! Nodes, epochs and offsets keep the model's numbers. Records are numbered in the order in which leaders append them.
-//! The search does not follow changes of voters, lost disks, or the lasting faults after which only recovery runs.
+//! The theorem leaves out changes of voters and lost disks, and so does the tie.
 
 #![allow(non_snake_case, reason = "the sorts Epoch and Offset differ only in case from the symbols epoch and offset")]
 
@@ -11,7 +11,7 @@ use bellwether_model::bound::line;
 use bellwether_model::engine::Explore as _;
 use bellwether_model::quorum::log::{Log, Record};
 use bellwether_model::quorum::state::{Body, Message, Node};
-use bellwether_model::quorum::{self, Action, Quorum, mutants, scopes};
+use bellwether_model::quorum::{self, Action, Bound, Quorum, mutants, scopes};
 use bellwether_trace::{LogEnd, QuorumRole as Role};
 use stateright::Model as _;
 
@@ -32,14 +32,25 @@ names!(Names {
 /// The number of the specification's record `origin`.
 const ORIGIN: Value = 0;
 
-/// One tie for each bound. A bound with steps that the theorem leaves out is searched without those steps.
+/// One tie for each bound. A scope's bounds are used without the faults that the tie leaves out.
 pub(crate) fn ties(spec: &Spec, models: Models) -> Ties {
     let names = Names::of(spec)?;
-    let (bounds, rules) = models.bounds(scopes::bounds, |rule| Some(mutants::mutant(rule)?.bound));
-    Ok(bounds
-        .into_iter()
-        .map(|bound| Box::new(QuorumTie { model: Quorum { bound, rules }, names }) as Box<dyn Check>)
-        .collect())
+    let of_mutant = |rule| Some(mutants::mutant(rule)?.bound).filter(|bound| *bound == covered(*bound));
+    let (all, rules) = models.bounds(scopes::bounds, of_mutant);
+    let mut bounds = Vec::new();
+    for bound in all.into_iter().map(covered) {
+        if !bounds.contains(&bound) {
+            bounds.push(bound);
+        }
+    }
+    let tie = |bound| Box::new(QuorumTie { model: Quorum { bound, rules }, names }) as Box<dyn Check>;
+    Ok(bounds.into_iter().map(tie).collect())
+}
+
+/// A bound without changes of voters and lost disks. It has no stops or cuts either: they only prevent steps, and the
+/// model clears its history when they occur.
+fn covered(bound: Bound) -> Bound {
+    Bound { changes: 0, wipe: false, static_voters: false, stops: 0, cuts: 0, ..bound }
 }
 
 struct QuorumTie {
@@ -107,7 +118,7 @@ impl Tie for QuorumTie {
         match sort {
             "Node" => self.model.nodes().len(),
             "Epoch" => (1 + bound.elections + ends) as usize,
-            _ => (1 + bound.elections + bound.records + bound.changes + bound.crashes) as usize,
+            _ => (1 + bound.elections + bound.records + bound.crashes) as usize,
         }
     }
 
