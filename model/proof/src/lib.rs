@@ -6,6 +6,7 @@ pub mod counterexample;
 pub mod evaluate;
 pub mod parse;
 mod replication;
+mod quorum;
 pub mod smt;
 pub mod solver;
 pub mod spec;

@@ -49,12 +49,15 @@ impl Obligation {
     pub fn query<'a>(&self, spec: &'a Spec, rules: Rules) -> Query<'a> {
         let (mut query, lemma, goal) = (Query::new(spec, rules), &spec.lemmas[self.lemma], self.goal(spec));
         query.constants(&lemma.parameters);
+        let mut used = Vec::new();
         if self.action.is_some() || goal.is_corollary {
             for earlier in &spec.lemmas[..self.lemma] {
                 // Under the lemma's parameters, an existential would leave the decidable fragment.
                 let is_usable = |body: &Expr| earlier.parameters.is_empty() || !body.has_existential();
                 for invariant in earlier.invariants.iter().filter(|invariant| is_usable(&invariant.body)) {
-                    query.assert(&invariant.name, &Expr::forall(earlier.parameters.clone(), invariant.body.clone()));
+                    let closed = Expr::forall(earlier.parameters.clone(), invariant.body.clone());
+                    query.assert(&invariant.name, &closed);
+                    used.extend(lemma.uses.contains(&invariant.name).then_some((&invariant.name, closed)));
                 }
             }
             let own = if goal.is_corollary { &lemma.invariants[..self.invariant] } else { &lemma.invariants };
@@ -64,6 +67,8 @@ impl Obligation {
         }
         if let Some(action) = self.action {
             query.take(&spec.actions[action]);
+            // The earlier lemmas are proved without this one, so they hold after the action too.
+            used.iter().for_each(|(name, closed)| query.assert(name, closed));
         }
         query.assert(&format!("the negation of {}", goal.name), &goal.body.clone().negated());
         query
@@ -81,6 +86,9 @@ pub fn possibility<'a>(spec: &'a Spec, action: &Action, rules: Rules) -> Query<'
     query.take(action);
     query
 }
+
+/// Marks a query whose types are limited.
+pub(crate) const FINITE_LOGIC: &str = "(set-logic UFDT)";
 
 /// Declarations and assertions, without `check-sat`.
 #[derive(Clone)]
@@ -314,11 +322,12 @@ impl<'a> Query<'a> {
         if of == Type::Bool { (nth == 1).to_string() } else { format!("{}.{nth}", self.sort(of)) }
     }
 
-    /// Asserts that a type has at most `size` elements.
+    /// Gives a type exactly `size` elements, by declaring it as an enumeration.
     pub fn limit(&mut self, of: Type, size: usize) {
-        let (sort, elements): (_, Vec<String>) = (self.sort(of), (0..size).map(|nth| self.element(of, nth)).collect());
-        elements.iter().for_each(|element| self.line(format!("(declare-fun {element} () {sort})")));
-        let cases = elements.iter().map(|element| format!("(= x {element})")).collect();
-        self.assert_for_all(&[format!("(x {sort})")], &joined("or", "false", cases));
+        let elements: Vec<String> = (0..size).map(|nth| format!("({})", self.element(of, nth))).collect();
+        let sort = self.sort(of);
+        let enumeration = format!("(declare-datatype {sort} ({}))", elements.join(" "));
+        self.text = self.text.replacen(&format!("(declare-sort {sort} 0)"), &enumeration, 1);
+        self.text = self.text.replacen("(set-logic UF)", FINITE_LOGIC, 1);
     }
 }
