@@ -4,6 +4,7 @@
 
 pub mod counterexample;
 pub mod evaluate;
+mod groups;
 pub mod parse;
 pub mod smt;
 pub mod solver;

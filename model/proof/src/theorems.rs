@@ -39,6 +39,16 @@ pub const SOURCES: &[Source] = &[
     // replication
 
     // groups
+    Source {
+        name: "groups-consumer",
+        text: include_str!("../specs/groups-consumer.spec"),
+        ties: crate::groups::consumer::ties,
+    },
+    Source {
+        name: "groups-classic",
+        text: include_str!("../specs/groups-classic.spec"),
+        ties: crate::groups::classic::ties,
+    },
 
     // quorum
 ];

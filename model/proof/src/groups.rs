@@ -1,0 +1,268 @@
+//! Ties the model of consumer groups to `groups-consumer.spec` and `groups-classic.spec`.
+//!
+//! This file has what the two protocols share: the versions of the coordinator's log, and the committed offsets. The
+//! modules [`consumer`] and [`classic`] add the membership.
+
+pub mod classic;
+pub mod consumer;
+
+use bellwether_model::bound::line;
+use bellwether_model::engine::Explore;
+use bellwether_model::groups::scopes::{self, BASE};
+use bellwether_model::groups::{
+    Action, Bound, Client, Config, Group, Groups, MemberId, ReplyKind, RequestKind, State, mutants,
+};
+use stateright::Model;
+
+use crate::spec::Spec;
+use crate::structure::{Structure, Value};
+use crate::theorems::{Models, Ties};
+use crate::tie::{Calls, Check, Step, Tie, names};
+
+names!(Shared {
+    sorts: client, member, partition, offset, version, serial;
+    symbols: place, pending, end, stored_offset, last_serial, awaited, commit_response;
+    actions: begin_batch, replicate, fail_over, accept_commit, respond_to_commit, confirm, fetch_offset, expire_offsets;
+});
+
+/// The most versions of the group. Their numbers start again whenever the whole log is committed.
+const VERSIONS: usize = 8;
+/// The most epochs or generations, and the most commits on one path.
+const NUMBERS: usize = 16;
+
+/// Two clients that read one record of one partition, and one late request.
+const LATE_READS: Bound = Bound { partitions: 1, records: 1, late: 1, ..BASE };
+
+/// What one protocol adds to the tie.
+trait Protocol: Sized + Send + Sync + 'static {
+    /// The value of [`Bound::consumer`].
+    const IS_CONSUMER: bool;
+    /// The bounds that are checked in addition to those of a scope, which have few commits.
+    const BOUNDS: &[Bound];
+
+    fn new(spec: &Spec) -> Result<Self, String>;
+
+    /// Like [`Tie::explain`].
+    fn explain(tie: &GroupTie<Self>, before: &Node, action: Action, after: &Node, calls: &mut Calls) -> bool;
+
+    /// Like [`Tie::map`], for the sorts and symbols that only this protocol has.
+    fn map(tie: &GroupTie<Self>, node: &Node, out: &mut Structure);
+}
+
+/// The ties for the bounds with this protocol.
+fn ties<P: Protocol>(spec: &Spec, models: Models) -> Ties {
+    let (mut bounds, rules) = models.bounds(scopes::bounds, |rule| mutants::mutant(rule).map(|mutant| mutant.bound));
+    if matches!(models, Models::Scope(_)) {
+        bounds.extend(P::BOUNDS);
+    }
+    let tie = |bound: Bound| {
+        let model = Groups { bound, config: Config { rules, ..bound.config() } };
+        Ok(Box::new(GroupTie { model, shared: Shared::of(spec)?, protocol: P::new(spec)? }) as Box<dyn Check>)
+    };
+    bounds.into_iter().filter(|bound| bound.consumer == P::IS_CONSUMER).map(tie).collect()
+}
+
+/// A state of the model, with the numbers that the specification has and the model lacks.
+///
+/// The search tells nodes apart only by `state`. The other fields name things or are no longer read, so they do not
+/// change which steps the specification allows.
+#[derive(Clone)]
+struct Node {
+    state: State,
+    /// The group in each version, including the versions that are no longer in the log.
+    versions: Vec<Group>,
+    /// The version of each uncommitted batch.
+    batches: [Value; 2],
+    /// The number of accepted commits and expiries.
+    serial: Value,
+    /// The highest epoch or generation so far.
+    highest: u8,
+}
+
+impl Node {
+    /// The version after this many uncommitted batches.
+    fn version(&self, batches: u8) -> Value {
+        batches.checked_sub(1).map_or(0, |last| self.batches[usize::from(last)])
+    }
+
+    fn end(&self) -> Value {
+        self.version(self.state.appended)
+    }
+
+    /// The node after a step of the model.
+    fn next(&self, action: Action, state: State) -> Node {
+        let mut next = Node { state, highest: self.highest.max(state.group.epoch), ..self.clone() };
+        if action == Action::Replicate {
+            next.batches = [self.batches[1], 0];
+        } else if self.appends(&next) {
+            next.batches[usize::from(self.state.appended)] = self.end() + 1;
+            next.serial += Value::from(action == Action::Retain || commit_of(&self.state, action, &state).is_some());
+        }
+        next.versions.resize(next.versions.len().max(usize::from(next.end()) + 1), Group::default());
+        next.versions[0] = state.committed;
+        for (batch, version) in state.pending.iter().zip(next.batches).take(state.appended.into()) {
+            next.versions[usize::from(version)] = batch.group;
+        }
+        next
+    }
+
+    fn appends(&self, after: &Node) -> bool {
+        after.state.appended > self.state.appended
+    }
+}
+
+/// An OffsetCommit request: the client, its epoch or generation, the partition and the offset.
+type Commit = [Value; 4];
+
+/// The client's delayed commit.
+fn late_commit(state: &State, member: MemberId) -> Option<Commit> {
+    let late = state.client(member).late;
+    let partition = late.set.iter().next().filter(|_| late.kind == RequestKind::Commit)?;
+    Some([member, late.epoch, partition, late.offset].map(Value::from))
+}
+
+/// The commit that a step sends or handles.
+fn commit_of(before: &State, action: Action, after: &State) -> Option<Commit> {
+    match action {
+        Action::Commit { member, partition } => {
+            Some([member, before.client(member).epoch, partition, after.client(member).reply.epoch].map(Value::from))
+        }
+        Action::Delay { member, .. } => late_commit(after, member),
+        Action::Arrive { member, .. } => late_commit(before, member),
+        _ => None,
+    }
+}
+
+/// The partition and the offset of the client's response, if that is the response to a commit.
+fn commit_response(client: &Client) -> Option<[Value; 2]> {
+    let partition = client.reply.set.iter().next().filter(|_| client.reply.said == ReplyKind::Committed)?;
+    Some([partition.into(), client.reply.epoch.into()])
+}
+
+struct GroupTie<P> {
+    model: Groups,
+    shared: Shared,
+    protocol: P,
+}
+
+impl<P> GroupTie<P> {
+    fn config(&self) -> &Config {
+        &self.model.config
+    }
+
+    /// The client's place in the group. All static clients of the model have the same instance id.
+    fn place(&self, client: MemberId) -> Value {
+        if self.config().is_static(client) { 0 } else { client.into() }
+    }
+
+    /// Explains what a step does to the log and to the offsets, except for sending a commit.
+    fn explain_log(&self, before: &Node, action: Action, after: &Node, calls: &mut Calls) {
+        let names = &self.shared;
+        if before.appends(after) {
+            calls.push(names.begin_batch, &[after.end()]);
+            if let Some([client, epoch, partition, offset]) = commit_of(&before.state, action, &after.state) {
+                calls.push(names.accept_commit, &[client, epoch, partition, offset, after.serial]);
+            }
+        }
+        match action {
+            Action::Commit { member, partition } => {
+                calls.push(names.respond_to_commit, &[member.into(), partition.into()]);
+            }
+            Action::Resume { member, partition } => {
+                let fetched = after.state.client(member).positions[usize::from(partition)];
+                let is_committed = fetched == before.state.committed.offsets[usize::from(partition)].offset;
+                calls.push(names.fetch_offset, &[if is_committed { 0 } else { before.end() }, partition.into()]);
+            }
+            Action::Retain => calls.push(names.expire_offsets, &[after.serial]),
+            Action::Failover { keep } => calls.push(names.fail_over, &[before.version(keep)]),
+            Action::Replicate => {
+                calls.push(names.replicate, &[before.version(1)]);
+                for member in self.config().ids().filter(|member| before.state.client(*member).reply.wait == 1) {
+                    if let Some([partition, offset]) = commit_response(after.state.client(member)) {
+                        calls.push(names.confirm, &[member.into(), partition, offset]);
+                    }
+                }
+            }
+            _ => {}
+        }
+    }
+}
+
+impl<P: Protocol> Tie for GroupTie<P> {
+    type State = Node;
+    type Action = Action;
+
+    fn bound(&self) -> String {
+        line(&self.model.bound.values())
+    }
+
+    fn capacity(&self, sort: &str) -> usize {
+        let Config { members, partitions, records, uncommitted, .. } = *self.config();
+        match sort {
+            "Client" | "Member" => members as usize,
+            "Partition" => partitions as usize,
+            "Offset" => records as usize + 1,
+            "Assignment" => (members + 1).pow(partitions) as usize,
+            "Version" if uncommitted == 1 => 2,
+            "Version" => VERSIONS,
+            "Serial" if records == 0 => 1,
+            _ => NUMBERS,
+        }
+    }
+
+    fn start(&self, _: &mut Calls) -> Node {
+        let state = self.model.init_states()[0];
+        Node { state, versions: vec![state.committed], batches: [0; 2], serial: 0, highest: 0 }
+    }
+
+    fn steps(&self, node: &Node, out: &mut Vec<Step<Self>>) {
+        let mut actions = Vec::new();
+        self.model.actions(&node.state, &mut actions);
+        for action in actions {
+            if let Some(state) = self.model.next_state(&node.state, action) {
+                out.push(Step::new(action, node.next(action, state)));
+            }
+        }
+    }
+
+    fn explain(&self, before: &Node, action: Action, after: &Node, calls: &mut Calls) -> bool {
+        P::explain(self, before, action, after, calls)
+    }
+
+    fn map(&self, node: &Node, out: &mut Structure) {
+        let (names, config) = (&self.shared, self.config());
+        out.resize(names.client, config.members as usize);
+        out.resize(names.member, config.members as usize);
+        out.resize(names.partition, config.partitions as usize);
+        out.resize(names.version, node.versions.len());
+        out.resize(names.offset, config.records as usize + 1);
+        out.resize(names.serial, usize::from(node.serial) + 1);
+        out.set(names.last_serial, &[], node.serial);
+        out.set(names.end, &[], node.end());
+        for batches in 1..=node.state.appended {
+            out.set(names.pending, &[node.version(batches)], true);
+        }
+        for (version, group) in (0..).zip(&node.versions) {
+            for (partition, committed) in (0..config.partitions as Value).zip(group.offsets) {
+                out.set(names.stored_offset, &[version, partition], committed.offset);
+            }
+        }
+        for member in config.ids() {
+            let client = node.state.client(member);
+            out.set(names.place, &[member.into()], self.place(member));
+            out.set(names.awaited, &[member.into()], node.version(client.reply.wait));
+            if let Some([partition, offset]) = commit_response(client) {
+                out.set(names.commit_response, &[member.into(), partition, offset], true);
+            }
+        }
+        P::map(self, node, out);
+    }
+
+    fn identify(&self, node: &Node, out: &mut Vec<u8>) {
+        self.model.symmetric(&node.state, out);
+    }
+
+    fn describe(&self, before: &Node, action: Action, after: &Node) -> String {
+        self.model.describe(&before.state, &action, &after.state)
+    }
+}
