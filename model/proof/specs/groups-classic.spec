@@ -9,6 +9,10 @@
 # same number again. That does no harm, because clients get their partitions only when the assignment is committed. A
 # generation in which any client reads is never lost, and it has one assignment.
 #
+# There is one exception. While the assignment is being replicated, a second SyncGroup of the leader can append another
+# one. The members get the first assignment, but the next coordinator loads the second. The theorem says that this is
+# the only way for a commit to come from a member that does not own the partition.
+#
 # The specification keeps one *version* of the stored group for the committed log, and one after each uncommitted batch.
 # It allows more than a real coordinator does. A rebalance may begin or end at any time, a member may be removed or
 # replaced at any time, and a SyncGroup may come from any generation, with any assignment.
@@ -74,8 +78,10 @@ ghost written(Version, Partition): Serial
 ghost response_serial(Client): Serial
 # A client was told of this commit, by the response to it or by OffsetFetch.
 ghost confirmed(Serial, Partition, Offset)
-# A commit was accepted from a client that was not a member, or to which the partition was not assigned.
-ghost stolen
+# In this generation, a commit was accepted from a client that was not a member, or did not own the partition.
+ghost stolen(Generation)
+# The exception: a coordinator appended two different assignments for this generation.
+ghost reassigned(Generation)
 
 # ---- The coordinator's log ----
 
@@ -193,8 +199,9 @@ action complete_join(g) {
 # The coordinator appends the assignment from the leader's SyncGroup, which may be late or repeated.
 action store_assignment(a) {
     require end != 0 and completing
-    # The theorem's assumption: a repeated SyncGroup does not change the assignment.
-    require stored_generation(end) = current_generation -> forall m, p: gives(a, m, p) <-> stored_assigned(end, m, p)
+    if stored_generation(end) = current_generation and exists m, p: gives(a, m, p) != stored_assigned(end, m, p) {
+        reassigned(current_generation) := true
+    }
     stored_generation(end) := current_generation
     stored_present(end, c) := present(c)
     stored_assigned(end, m, p) := gives(a, m, p)
@@ -257,7 +264,7 @@ action accept_commit(c, g, p, o, n) {
     rule offsets.commit-member: exists c2: present(c2) and place(c2) = place(c)
     rule member.instance-fenced: forall c2: present(c2) and place(c2) = place(c) -> c2 = c
     rule offsets.commit-generation: g = current_generation
-    stolen := stolen or not (present(c) and assigned(place(c), p))
+    stolen(current_generation) := stolen(current_generation) or not (present(c) and assigned(place(c), p))
     stored_offset(end, p) := o
     last_serial := n
     written(end, p) := n
@@ -320,18 +327,19 @@ lemma generations {
         live(v) and live(v2) and v < v2 -> stored_generation(v) <= stored_generation(v2)
     # The coordinator's memory is not behind its log.
     invariant memory_ahead: stored_generation(end) <= current_generation
-    # The log has one assignment for each generation.
+    # The log has one assignment for each generation, apart from the exception.
     invariant one_assignment: forall v, v2, m, p:
         live(v) and live(v2) and stored_generation(v) = stored_generation(v2) and stored_assigned(v, m, p)
-        -> stored_assigned(v2, m, p)
+        -> stored_assigned(v2, m, p) or reassigned(stored_generation(v))
     # A stable group has its generation and its assignment from the committed log, or from the log that was loaded.
-    invariant stable_stored: stable ->
-        stored_generation(loaded) = current_generation and forall m, p: assigned(m, p) <-> stored_assigned(loaded, m, p)
+    invariant stable_stored: stable -> stored_generation(loaded) = current_generation
+        and (reassigned(current_generation) or forall m, p: assigned(m, p) <-> stored_assigned(loaded, m, p))
 }
 
 # The generation is in the log up to this version, and both the log and the memory agree that it gives `p` to `c`.
-define granted(v, c, g, p) =
-    g <= stored_generation(v)
+# Nothing is claimed of a generation with two assignments.
+define granted(v, c, g, p) = reassigned(g)
+    or g <= stored_generation(v)
     and (forall v2: live(v2) and stored_generation(v2) = g -> stored_assigned(v2, place(c), p))
     and (g = current_generation -> not completing and (present(c) -> assigned(place(c), p)))
 
@@ -358,20 +366,19 @@ lemma offsets {
 }
 
 theorem groups {
-    assumes "Classic: the coordinator does not store two different assignments for one generation."
+    assumes "Classic: a non-owner can commit in a generation for which the leader sent two different assignments."
     assumes "Classic: a member id is never given out twice, and clients revoke all partitions before they join."
     assumes "The committed part of the offsets partition survives, and a replaced coordinator no longer responds."
-    proves offsets.by-owner
     proves offsets.durable
     proves assignment.assigned-once
-    proves assignment.one-owner
 
-    # Every accepted commit came from a member to which the partition was assigned at that moment.
-    invariant by_owner: not stolen
+    # Every accepted commit came from a member that owned the partition at that moment, apart from the exception.
+    invariant by_owner: forall g: stolen(g) -> reassigned(g)
     # No partition is assigned to two members.
     invariant one_holder: forall m, m2, p: assigned(m, p) and assigned(m2, p) -> m = m2
-    # A member with the current generation reads only partitions that are assigned to it.
-    invariant one_reader: forall c, p: present(c) and reads(c, current_generation, p) -> assigned(place(c), p)
+    # A member with the current generation reads only partitions that are assigned to it, with the same exception.
+    invariant one_reader: forall c, p:
+        present(c) and reads(c, current_generation, p) -> assigned(place(c), p) or reassigned(current_generation)
     # Every version that a later coordinator can load includes each confirmed commit.
     invariant durable: forall v, n, p, o: live(v) and confirmed(n, p, o) -> includes(v, n, p, o)
 }

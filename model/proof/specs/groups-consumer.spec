@@ -10,6 +10,11 @@
 # *version* of the group for the committed log, and one after each uncommitted batch. A response waits until its version
 # is committed. Clients therefore know only what every later coordinator knows too.
 #
+# That fact has one exception. The heartbeat that ends a revocation may begin another one, because the target has
+# changed in the meantime. The member then stays in its epoch, but the partitions of the first revocation are free. A
+# late commit for one of them is accepted. The theorem says that this is the only way for a commit to come from a former
+# holder.
+#
 # The specification allows more than a real coordinator does. The assignor may choose anything, a member may be removed
 # or replaced at any time, and a late heartbeat may have any content.
 
@@ -73,8 +78,10 @@ ghost written(Version, Partition): Serial
 ghost response_serial(Client): Serial
 # A client was told of this commit, by the response to it or by OffsetFetch.
 ghost confirmed(Serial, Partition, Offset)
-# A commit was accepted from a client that was not a member, or did not hold the partition.
-ghost stolen
+# A commit was accepted from a client in this place that was not in the group, or did not hold the partition.
+ghost stolen(Member, Partition)
+# The exception: the member once lost the partition without leaving its epoch, because it had more to revoke.
+ghost freed_early(Member, Partition)
 
 # ---- The coordinator's log ----
 
@@ -197,8 +204,8 @@ procedure reconcile(m, reported, s) {
             member_epoch(end, m) := group_epoch(end)
             had(end, m, group_epoch(end), p) := had(end, m, group_epoch(end), p) or assigned(end, m, p)
         } else {
-            # The member stays in its epoch, so it also keeps what it was revoking before. See the theorem.
-            revoking(end, m, p) := revoking(end, m, p) or assigned(end, m, p) and not target(end, m, p)
+            freed_early(m, p) := freed_early(m, p) or revoking(end, m, p)
+            revoking(end, m, p) := assigned(end, m, p) and not target(end, m, p)
             assigned(end, m, p) := assigned(end, m, p) and target(end, m, p)
             if not rule assignment.old-epoch {
                 member_epoch(end, m) := group_epoch(end)
@@ -274,7 +281,7 @@ action accept_commit(c, e, p, o, n) {
     rule offsets.commit-member: present(end, c)
     rule offsets.commit-epoch: present(end, c) ->
         e = member_epoch(end, place(c)) or e < member_epoch(end, place(c)) and holds(end, place(c), p)
-    stolen := stolen or not (present(end, c) and holds(end, place(c), p))
+    stolen(place(c), p) := stolen(place(c), p) or not (present(end, c) and holds(end, place(c), p))
     stored_offset(end, p) := o
     last_serial := n
     written(end, p) := n
@@ -325,24 +332,27 @@ lemma epochs {
     # The target of a group epoch does not shrink, so a member keeps what it got in the current group epoch.
     invariant target_kept: forall v, m, p:
         live(v) and had(v, m, group_epoch(v), p) -> target(v, m, p) and assigned(v, m, p)
-    # A member holds exactly the partitions that it has ever held in its epoch.
+    # A member holds exactly the partitions that it has ever held in its epoch, apart from the exception.
     invariant epoch_keeps: forall v, m, p:
-        live(v) and member_epoch(v, m) != 0 -> (holds(v, m, p) <-> had(v, m, member_epoch(v, m), p))
+        live(v) and member_epoch(v, m) != 0 and not freed_early(m, p)
+        -> (holds(v, m, p) <-> had(v, m, member_epoch(v, m), p))
     # A later version has the history of an earlier one.
     invariant history_grows: forall v, v2, m, e, p:
         live(v) and live(v2) and v < v2 and had(v, m, e, p) -> had(v2, m, e, p)
 }
 
+# According to this version, the client's place held the partition in this epoch, or the exception applies.
+define granted(v, c, e, p) = e != 0 and had(v, place(c), e, p) or freed_early(place(c), p)
+
 lemma clients {
     # According to the committed log, a client's partitions were its own in the epoch that it knows.
-    invariant client_had: forall c, p:
-        reads(c, p) or given(c, p) -> known_epoch(c) != 0 and had(0, place(c), known_epoch(c), p)
+    invariant client_granted: forall c, p: reads(c, p) or given(c, p) -> granted(0, c, known_epoch(c), p)
     # The same will be true in the epoch of a response, for the old partitions as well as the new ones.
-    invariant response_had: forall c, e, p:
+    invariant response_granted: forall c, e, p:
         heartbeat_response(c, e) and (reads(c, p) or given(c, p) or response_assigns(c, p))
-        -> e != 0 and had(awaited(c), place(c), e, p)
+        -> granted(awaited(c), c, e, p)
     # So it is true for each commit in flight.
-    invariant commit_had: forall offset_commit(c, e, p, o): e != 0 and had(0, place(c), e, p)
+    invariant commit_granted: forall offset_commit(c, e, p, o): granted(0, c, e, p)
 }
 
 # The version has this commit's offset, or that of a later accepted commit, or the offsets of the empty group expired.
@@ -359,23 +369,22 @@ lemma offsets {
 }
 
 theorem groups {
-    assumes "KIP-848: no member is told to revoke more by the heartbeat that ends its earlier revocation."
+    assumes "KIP-848: a member that revokes a partition, and is at once told to revoke more, can still commit it."
     assumes "The committed part of the offsets partition survives, and a replaced coordinator no longer responds."
-    proves offsets.by-owner
     proves offsets.durable
     proves assignment.assigned-once
-    proves assignment.one-owner
 
-    # Every accepted commit came from a member that held the partition at that moment.
-    invariant by_owner: not stolen
+    # Every accepted commit came from a member that held the partition at that moment, apart from the exception.
+    invariant by_owner: forall m, p: stolen(m, p) -> freed_early(m, p)
     # No two members hold the same partition.
     invariant one_holder: forall v, m, m2, p: live(v) and holds(v, m, p) and holds(v, m2, p) -> m = m2
     # No two clients are in the group with the same instance id.
     invariant one_client: forall v, c, c2:
         live(v) and present(v, c) and present(v, c2) and place(c) = place(c2) -> c = c2
-    # A client with its member's current epoch reads only partitions that the member holds.
+    # A client with its member's current epoch reads only partitions that the member holds, with the same exception.
     invariant one_reader: forall c, p:
-        reads(c, p) and known_epoch(c) = member_epoch(end, place(c)) -> holds(end, place(c), p)
+        reads(c, p) and known_epoch(c) = member_epoch(end, place(c))
+        -> holds(end, place(c), p) or freed_early(place(c), p)
     # Every version that a later coordinator can load includes each confirmed commit.
     invariant durable: forall v, n, p, o: live(v) and confirmed(n, p, o) -> includes(v, n, p, o)
 }

@@ -43,7 +43,7 @@ impl Protocol for Classic {
 
     fn explain(tie: &GroupTie<Self>, before: &Node, action: Action, after: &Node, calls: &mut Calls) -> bool {
         let (names, old, new) = (&tie.protocol, &before.state, &after.state);
-        if tie.assigns_again(before, after) || reuses_member_id(old, action, new) {
+        if reuses_member_id(old, action, new) {
             return false;
         }
         let commit = commit_of(old, action, new);
@@ -161,19 +161,11 @@ impl GroupTie<Classic> {
             calls.push(names.store_assignment, &[self.assignment(after.state.last())]);
         }
     }
-
-    /// Whether a second SyncGroup of the leader stores another assignment for the same generation. The members get the
-    /// first assignment, and the next coordinator loads the second. The theorem leaves this step out.
-    fn assigns_again(&self, before: &Node, after: &Node) -> bool {
-        let (old, new) = (before.state.last(), after.state.last());
-        let assigns = before.appends(after) && after.state.pending[usize::from(before.state.appended)].assigns;
-        assigns && old.epoch == new.epoch && self.assignment(old) != self.assignment(new)
-    }
 }
 
 /// Whether a client becomes a member while its earlier commit is still in flight. A real coordinator gives it a new
-/// member id, and refuses that commit. The model has one id for each client, and keeps the commit if the client replaces
-/// a static member. The theorem leaves this step out.
+/// member id, and refuses that commit. The model has one id for each client, and keeps the commit if the client
+/// replaces a static member. The theorem leaves this step out.
 fn reuses_member_id(before: &State, action: Action, after: &State) -> bool {
     let Action::Join { member } = action else { return false };
     !before.group.member(member).present && late_commit(after, member).is_some()

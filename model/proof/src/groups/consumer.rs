@@ -1,7 +1,7 @@
 //! The tie of `groups-consumer.spec`: membership with KIP-848.
 
 use bellwether_model::groups::step::{holder, reported};
-use bellwether_model::groups::{Action, Bound, Group, MemberId, ReplyKind, RequestKind, Set, Status};
+use bellwether_model::groups::{Action, Bound, Group, MemberId, ReplyKind, RequestKind, Set};
 use bellwether_trace::Rule;
 
 use super::{GroupTie, LATE_READS, Node, Protocol, commit_of, late_commit};
@@ -43,9 +43,6 @@ impl Protocol for Consumer {
 
     fn explain(tie: &GroupTie<Self>, before: &Node, action: Action, after: &Node, calls: &mut Calls) -> bool {
         let (names, old, new) = (&tie.protocol, &before.state, &after.state);
-        if frees_within_epoch(&old.group, action, &new.group) {
-            return false;
-        }
         if let (Action::Commit { .. } | Action::Delay { .. }, Some([client, _, partition, offset])) =
             (action, commit_of(old, action, new))
         {
@@ -153,12 +150,4 @@ impl GroupTie<Consumer> {
 /// A member's target for the group's epoch. It is empty until a heartbeat has called the assignor.
 fn current_target(group: &Group, member: MemberId) -> Set {
     if group.target_epoch == group.epoch { group.target_of(member) } else { Set::default() }
-}
-
-/// Whether a heartbeat ends one revocation and begins another. That frees the first partitions although the member keeps
-/// its epoch, so a late commit for them is accepted. The theorem leaves this step out.
-fn frees_within_epoch(before: &Group, action: Action, after: &Group) -> bool {
-    let (Action::Heartbeat { member, .. } | Action::Arrive { member, .. }) = action else { return false };
-    let (old, new) = (before.member(member), after.member(member));
-    new.status == Status::Unrevoked && new.epoch == old.epoch && !new.holds().includes(old.revoking)
 }
