@@ -93,13 +93,23 @@ pub(crate) enum Format {
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug, clap::ValueEnum)]
-enum Scope {
+pub(crate) enum Scope {
     /// A few seconds
     Quick,
     /// About a minute
     Standard,
     /// A few minutes
     Deep,
+}
+
+impl From<Scope> for bound::Scope {
+    fn from(chosen: Scope) -> bound::Scope {
+        match chosen {
+            Scope::Quick => bound::Scope::Quick,
+            Scope::Standard => bound::Scope::Standard,
+            Scope::Deep => bound::Scope::Deep,
+        }
+    }
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug, clap::ValueEnum)]
@@ -184,11 +194,7 @@ pub fn run(args: Args) -> anyhow::Result<ExitCode> {
     }
     let request = Request {
         models: args.models,
-        scope: match args.scope {
-            Scope::Quick => bound::Scope::Quick,
-            Scope::Standard => bound::Scope::Standard,
-            Scope::Deep => bound::Scope::Deep,
-        },
+        scope: args.scope.into(),
         bound: args.bound.pairs(),
         mutants: args.mutant.unwrap_or(Mutants::None),
         breaks: args.breaks,

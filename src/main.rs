@@ -8,6 +8,7 @@ mod explore;
 mod fault;
 mod guarantees;
 mod lint;
+mod prove;
 mod proxy;
 mod report;
 mod serve;
@@ -45,6 +46,7 @@ enum Command {
     Fault(fault::Args),
     Guarantees(guarantees::Args),
     Lint(lint::Args),
+    Prove(prove::Args),
     Proxy(proxy::Args),
     Spec(spec::Args),
     Sweep(sweep::Args),
@@ -66,6 +68,7 @@ fn run() -> ExitCode {
         Command::Fault(args) => fault::run(args),
         Command::Guarantees(args) => guarantees::run(args),
         Command::Lint(args) => lint::run(args),
+        Command::Prove(args) => prove::run(args),
         Command::Proxy(args) => proxy::run(args),
         Command::Spec(args) => spec::run(args),
         Command::Sweep(args) => sweep::run(args),

@@ -11,13 +11,14 @@ use std::process::ExitCode;
 use bellwether_model::bound;
 use bellwether_model::check::{Planned, planned};
 use bellwether_model::rules::ExpectedResult;
+use bellwether_proof::Theorem;
 use bellwether_trace::{Invariant, Judge, Kind, Rule};
 pub(crate) use pages::introduction;
 use serde_json::{Value, json};
 
 use self::pages::PAGES;
 use crate::check::Format;
-use crate::report::print;
+use crate::report::{listed, print};
 
 /// List the rules and invariants, search them, or explain one.
 ///
@@ -181,6 +182,7 @@ fn explain(section: &Section, format: Format) -> String {
                 let key = part.to_lowercase().replace(' ', "_");
                 fields.insert(key, paragraph(section.text, part).map_or(Value::Null, Value::from));
             }
+            fields.insert("theorems".into(), theorems(rule, invariant).iter().map(|theorem| theorem.id).collect());
             fields.insert("section".into(), section.text.into());
             fields.insert("mutant".into(), rule.and_then(planned).map_or(Value::Null, |m| facts_of_mutant(&m)));
         }
@@ -193,6 +195,7 @@ fn explain(section: &Section, format: Format) -> String {
         _ => {}
     }
     let _ = writeln!(out, "  ({})\n\n{}", section.file, section.text);
+    out += &evidence(rule, invariant);
     if let Some(mutant) = rule.and_then(planned) {
         let _ = write!(out, "\nWithout this rule, in the model with the bound {}: ", bound::line(&mutant.bound));
         let _ = match mutant.fate {
@@ -203,6 +206,37 @@ fn explain(section: &Section, format: Format) -> String {
         let _ = writeln!(out, "To reproduce: bellwether check --mutant {}", mutant.rule);
     }
     out
+}
+
+/// The theorems that rely on the rule, or that imply the invariant.
+fn theorems(rule: Option<Rule>, invariant: Option<Invariant>) -> Vec<Theorem> {
+    let mut all = bellwether_proof::theorems();
+    all.retain(|theorem| {
+        rule.is_some_and(|rule| theorem.rules.contains(&rule))
+            || invariant.is_some_and(|i| theorem.invariants.contains(&i))
+    });
+    all
+}
+
+/// Says whether an invariant is proved or only explored, or which proofs rely on a rule.
+fn evidence(rule: Option<Rule>, invariant: Option<Invariant>) -> String {
+    match (&theorems(rule, invariant)[..], rule, invariant) {
+        ([], _, Some(invariant)) if invariant.kind() != Kind::Sometimes => {
+            "\nExplored within bounds, and not proved: bellwether check\n".to_owned()
+        }
+        ([], ..) => String::new(),
+        (all, Some(rule), _) => {
+            let ids: Vec<String> = all.iter().map(|theorem| theorem.id.to_owned()).collect();
+            format!("\nThe proof of {} relies on this rule: bellwether prove --mutant {rule}\n", listed(&ids))
+        }
+        ([theorem, ..], ..) => {
+            let limits: String = theorem.assumes.iter().map(|limit| format!("- {limit}\n")).collect();
+            format!(
+                "\nIn Bellwether's protocol, this is proved for any size (bellwether prove {}), with these limits:\n{limits}",
+                theorem.id
+            )
+        }
+    }
 }
 
 fn facts_of_mutant(mutant: &Planned) -> Value {

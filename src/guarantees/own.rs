@@ -94,7 +94,8 @@ fn text(
         true => write_evidence(&mut out, question, all)?,
         false => writeln!(
             out,
-            "\"Never\" holds within explored bounds. --verbose shows them, the assumptions and the examples."
+            "\"Never\" holds within explored bounds{}. --verbose shows them, the assumptions and the examples.",
+            if all.iter().any(|item| item.is_proved) { ", unless it says more" } else { "" }
         )?,
     }
     if !required.is_empty() {
@@ -153,6 +154,7 @@ fn answer(question: &Question, item: &Explanation<'_>) -> Value {
         "change": question.repair(answer), "departure": question.claim(answer.anomaly).departure(answer).map(evidence::departure_json),
         "finding": answer.finding, "on_kafka": answer.on_kafka,
         "explored": answer.explored, "faults": faults, "unexplored": unexplored, "details": item.details,
+        "proved": item.is_proved,
     })
 }
 

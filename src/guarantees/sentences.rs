@@ -20,6 +20,8 @@ pub(super) struct Explanation<'a> {
     pub(super) advice: Vec<String>,
     /// What a reader needs to know to understand the example or the bounds.
     pub(super) details: Vec<String>,
+    /// Whether the theorem `durability` gives the same answer for any size.
+    pub(super) is_proved: bool,
 }
 
 /// The result in one sentence. It names the worst problem, and never sounds safer than the answers below it.
@@ -83,18 +85,34 @@ pub(super) fn explain<'a>(question: &Question, all: Vec<Scoped<'a>>, is_complete
     let mut explained = Vec::new();
     let explain = |Scoped { answer, group }: Scoped<'a>| {
         let topics = group.and_then(|group| subject(question, group)).map(|topics| capitalised(&topics) + ": ");
+        let is_proved = group.is_some_and(|group| is_proved(question, answer, group));
         Explanation {
             answer,
             group,
             headline: topics.unwrap_or_default() + &headline(question, answer),
-            advice: advice(question, answer, is_complete, &mut explained)
-                .into_iter()
+            advice: (is_proved.then(|| PROVED.to_owned()).into_iter())
+                .chain(advice(question, answer, is_complete, &mut explained))
                 .chain(group.and_then(two_replicas))
                 .collect(),
             details: details(question, answer, group),
+            is_proved,
         }
     };
     all.into_iter().map(explain).collect()
+}
+
+const PROVED: &str = "In Bellwether's protocol this is proved for any size, without reassignments or changes of \
+                      min.insync.replicas (bellwether prove durability).";
+
+/// Whether the theorem `durability` covers an answer. It says nothing about Apache Kafka.
+fn is_proved(question: &Question, answer: &Answer, group: &TopicGroup) -> bool {
+    let setup = &question.setup;
+    let is_covered = |topic: &Topic| {
+        let survived = if setup.elr { topic.effective_min_isr().saturating_sub(1) } else { 0 };
+        !topic.unclean && setup.crashes_with_data_loss <= survived
+    };
+    (question.protocol, answer.possibility, setup.acks(group.log)) == (Protocol::Design, Possibility::Never, Acks::All)
+        && group.settings.iter().all(is_covered)
 }
 
 /// Names the topics of a group. `None` for the one topic that a user's files describe.

@@ -77,7 +77,8 @@ impl Diagnosis {
 
 impl<'a> Case<'a> {
     pub fn diagnose(&self) -> Diagnosis {
-        let seen = || self.lost().or_else(|| self.stalled()).or_else(|| self.reordered()).or_else(|| self.repeated());
+        let disorder = || self.forbidden_repeat().or_else(|| self.reordered()).or_else(|| self.repeated());
+        let seen = || self.lost().or_else(|| self.stalled()).or_else(disorder);
         seen().or_else(|| self.lost_unseen()).or_else(|| self.repeated_unseen()).unwrap_or_else(|| self.unexplained())
     }
 

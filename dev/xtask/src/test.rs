@@ -22,7 +22,7 @@ const DEEP: &str = "deep::";
 const WAITING: [(&str, usize); 4] = [("e2e", 3), ("api", 2), ("responses", 1), ("conform", 1)];
 
 /// The folders of the tests that only compute. They get a low priority, so that they starve no broker of another test.
-const COMPUTING: [&str; 5] = ["model", "impl/core", "impl/wire", "impl/log", "conformance/sim"];
+const COMPUTING: [&str; 6] = ["model", "model/proof", "impl/core", "impl/wire", "impl/log", "conformance/sim"];
 
 /// A test program, ready to run.
 struct Program {

@@ -365,11 +365,12 @@ lemma offsets {
     invariant response_waits: forall c, p, o: commit_response(c, p, o) -> includes(awaited(c), response_serial(c), p, o)
 }
 
+# Only the member that holds a partition can commit for it, with one exception in each protocol. A confirmed commit
+# survives a change of coordinator.
 theorem groups {
     assumes "Classic: a non-owner can commit in a generation for which the leader sent two different assignments."
     assumes "Classic: a member id is never given out twice, and clients revoke all partitions before they join."
     assumes "The committed part of the offsets partition survives, and a replaced coordinator no longer responds."
-    proves offsets.durable
     proves assignment.assigned-once
 
     # Every accepted commit came from a member that owned the partition at that moment, apart from the exception.

@@ -368,10 +368,11 @@ lemma offsets {
     invariant response_waits: forall c, p, o: commit_response(c, p, o) -> includes(awaited(c), response_serial(c), p, o)
 }
 
+# Only the member that holds a partition can commit for it, with one exception in each protocol. A confirmed commit
+# survives a change of coordinator.
 theorem groups {
     assumes "KIP-848: a member that revokes a partition, and is at once told to revoke more, can still commit it."
     assumes "The committed part of the offsets partition survives, and a replaced coordinator no longer responds."
-    proves offsets.durable
     proves assignment.assigned-once
 
     # Every accepted commit came from a member that held the partition at that moment, apart from the exception.

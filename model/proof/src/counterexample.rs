@@ -17,7 +17,7 @@ pub struct Counterexample {
     pub invariant: String,
     /// What the invariant says.
     pub statement: String,
-    /// The action with its arguments. None if the invariant is false in the initial state.
+    /// The action with its arguments. None for the initial state, and for a corollary.
     pub action: Option<String>,
     /// What the action does.
     pub description: String,
@@ -40,7 +40,7 @@ fn has_model(solver: &Solver, query: &Query<'_>, sizes: &[(Type, usize)]) -> boo
     matches!(solver.ask(&limited(query, sizes).text, &[]), Answer::Sat(_))
 }
 
-/// Sizes of the types within which the assertions have a model. None if no small model was found.
+/// Sizes of the types with which the assertions have a model. None if no small model was found.
 pub fn small_sizes(spec: &Spec, solver: &Solver, query: &Query<'_>) -> Option<Vec<(Type, usize)>> {
     let each = |size| spec.types().into_iter().map(|of| (of, size)).collect::<Vec<_>>();
     (2..=LARGEST).map(each).find(|sizes| has_model(solver, query, sizes))
@@ -60,7 +60,7 @@ pub fn find(spec: &Spec, solver: &Solver, rules: Rules, obligation: Obligation) 
         }
     }
     let mut query = limited(&query, &sizes);
-    // The elements differ, since fewer do not suffice. So those of an ordered sort can be numbered in their order.
+    // The elements of an ordered sort are numbered in their order, as the evaluator expects.
     for &(of, size) in &sizes {
         if let Type::Sort(sort) = of
             && spec.sorts[sort].ordered
@@ -179,8 +179,7 @@ fn describe(spec: &Spec, rules: Rules, failed: Obligation, before: &Structure, m
 impl std::fmt::Display for Counterexample {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
         writeln!(f, "The invariant `{}` says: {}", self.invariant, self.statement)?;
-        let state =
-            if self.action.is_some() { "All invariants hold in this state" } else { "This is the initial state" };
+        let state = if self.action.is_some() { "It holds in this state" } else { "Take this state" };
         writeln!(f, "\n{state}, which has {}. Relations are listed where they are true.", self.sizes.join(", "))?;
         self.before.iter().try_for_each(|line| writeln!(f, "  {line}"))?;
         if let Some(action) = &self.action {

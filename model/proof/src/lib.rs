@@ -1,16 +1,46 @@
-//! Proofs.
+//! Proofs by induction that Bellwether's protocols are safe for any number of nodes, records and faults.
+//!
+//! A file in `specs/` describes a protocol in first-order logic, and states its inductive invariant. That one text is
+//! used in two ways:
+//!
+//! - [`prove`] asks an SMT solver whether each action preserves each invariant. No bound is involved.
+//! - [`check_ties`] evaluates the text on the states of the model, and shows that the model takes only steps that the
+//!   specification allows. This is checked within the model's bounds.
+//!
+//! `docs/proofs.md` explains the theorems and the language. This crate serves `bellwether prove`, and its Rust interface
+//! is not stable.
+//!
+//! | file | holds |
+//! |---|---|
+//! | `parse.rs`, `spec.rs` | reads a specification; the result |
+//! | `smt.rs`, `solver.rs`, `proof.rs` | the obligations; Z3 and cvc5; the result for each theorem |
+//! | `counterexample.rs` | a small counterexample to induction, in words |
+//! | `structure.rs`, `evaluate.rs` | a finite state; formulas and actions in it |
+//! | `tie.rs` | the search that compares a model with a specification |
+//! | `replication.rs`, `groups.rs`, `quorum.rs` | for each model, the map of its states and the explanation of its steps |
+//! | `theorems.rs` | the list of specifications, and what they prove |
+#![doc(hidden)]
+#![allow(missing_docs, reason = "the interface is internal")]
 
-#![allow(missing_docs)]
-
-pub mod counterexample;
-pub mod evaluate;
+mod counterexample;
+mod evaluate;
 mod groups;
-pub mod parse;
-mod replication;
+mod parallel;
+mod parse;
+mod proof;
 mod quorum;
-pub mod smt;
-pub mod solver;
-pub mod spec;
-pub mod structure;
-pub mod theorems;
-pub mod tie;
+mod replication;
+mod smt;
+mod solver;
+mod spec;
+mod structure;
+#[cfg(test)]
+mod tests;
+mod theorems;
+mod tie;
+
+pub use counterexample::Counterexample;
+pub use proof::{Proof, Proved, obligations, prove};
+pub use solver::{Solver, SolverName};
+pub use theorems::{Models, Selection, Theorem, check_ties, theorems};
+pub use tie::{Failure, Outcome};

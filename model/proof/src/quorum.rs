@@ -3,8 +3,6 @@
 //! Nodes, epochs and offsets keep the model's numbers. Records are numbered in the order in which leaders append them.
 //! The theorem leaves out changes of voters and lost disks, and so does the tie.
 
-#![allow(non_snake_case, reason = "the sorts Epoch and Offset differ only in case from the symbols epoch and offset")]
-
 mod explain;
 
 use bellwether_model::bound::line;

@@ -76,8 +76,8 @@ impl Obligation {
 }
 
 /// Assertions that have a model if the action is possible in a state in which every invariant holds.
-pub fn possibility<'a>(spec: &'a Spec, action: &Action, rules: Rules) -> Query<'a> {
-    let mut query = Query::new(spec, rules);
+pub fn possibility<'a>(spec: &'a Spec, action: &Action) -> Query<'a> {
+    let mut query = Query::new(spec, Rules::ALL);
     for lemma in &spec.lemmas {
         for invariant in &lemma.invariants {
             query.assert(&invariant.name, &Expr::forall(lemma.parameters.clone(), invariant.body.clone()));

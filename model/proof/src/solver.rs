@@ -1,32 +1,29 @@
 //! Runs Z3 or cvc5 as a program, once for each question.
 
 use std::io::Write as _;
-use std::path::PathBuf;
 use std::process::{Command, Stdio};
 use std::time::Duration;
 
 /// An SMT solver.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, serde::Serialize)]
 #[serde(rename_all = "lowercase")]
-pub enum Brand {
+pub enum SolverName {
     Z3,
     Cvc5,
 }
 
-impl Brand {
+impl SolverName {
     pub fn program(self) -> &'static str {
         match self {
-            Brand::Z3 => "z3",
-            Brand::Cvc5 => "cvc5",
+            SolverName::Z3 => "z3",
+            SolverName::Cvc5 => "cvc5",
         }
     }
 }
 
 #[derive(Clone, Debug)]
 pub struct Solver {
-    pub brand: Brand,
-    pub program: PathBuf,
-    /// What the program prints for `--version`.
+    pub name: SolverName,
     pub version: String,
     pub seed: u32,
     /// The time for one question.
@@ -44,19 +41,18 @@ pub enum Answer {
 
 impl Solver {
     /// The solver on the PATH. None if it is not there, or does not start.
-    pub fn find(brand: Brand, seed: u32, timeout: Duration) -> Option<Solver> {
-        let program = PathBuf::from(brand.program());
-        let output = Command::new(&program).arg("--version").stdin(Stdio::null()).output().ok()?;
+    pub fn find(name: SolverName, seed: u32, timeout: Duration) -> Option<Solver> {
+        let output = Command::new(name.program()).arg("--version").stdin(Stdio::null()).output().ok()?;
         let text = String::from_utf8_lossy(&output.stdout);
         let version = text.split_whitespace().find(|word| word.starts_with(|c: char| c.is_ascii_digit()))?.to_owned();
-        output.status.success().then_some(Solver { brand, program, version, seed, timeout })
+        output.status.success().then_some(Solver { name, version, seed, timeout })
     }
 
     fn arguments(&self) -> Vec<String> {
         let (seed, seconds) = (self.seed, self.timeout.as_secs().max(1));
-        let line = match self.brand {
-            Brand::Z3 => format!("-in -smt2 -T:{seconds} smt.random_seed={seed} sat.random_seed={seed}"),
-            Brand::Cvc5 => {
+        let line = match self.name {
+            SolverName::Z3 => format!("-in -smt2 -T:{seconds} smt.random_seed={seed} sat.random_seed={seed}"),
+            SolverName::Cvc5 => {
                 format!("--lang=smt2 --tlimit={seconds}000 --seed={seed} --sat-random-seed={seed} --finite-model-find")
             }
         };
@@ -64,17 +60,17 @@ impl Solver {
     }
 
     /// Asks whether the assertions have a model and, if so, which of the formulas are true in it.
-    pub fn ask(&self, assertions: &str, formulas: &[String]) -> Answer {
+    pub(crate) fn ask(&self, assertions: &str, formulas: &[String]) -> Answer {
         let values: String = formulas.iter().map(|formula| format!("(get-value ({formula}))\n")).collect();
         match self.run(&format!("{assertions}(check-sat)\n{values}")) {
             Ok(output) => read(&output, formulas.len()),
-            Err(error) => Answer::Unknown(format!("{} failed: {error}", self.brand.program())),
+            Err(error) => Answer::Unknown(format!("{} failed: {error}", self.name.program())),
         }
     }
 
     fn run(&self, input: &str) -> std::io::Result<String> {
-        let mut command = Command::new(&self.program);
-        if matches!(self.brand, Brand::Z3) && input.contains(crate::smt::FINITE_LOGIC) {
+        let mut command = Command::new(self.name.program());
+        if matches!(self.name, SolverName::Z3) && input.contains(crate::smt::FINITE_LOGIC) {
             // Matching patterns would create new terms without end, although the types are finite.
             command.arg("smt.ematching=false");
         }
@@ -102,5 +98,25 @@ fn read(output: &str, formulas: usize) -> Answer {
         },
         "" => Answer::Unknown("the solver ended without an answer".to_owned()),
         _ => Answer::Unknown(format!("the solver answered: {first}")),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_a_plain_unsat_counts_as_a_proof() {
+        assert_eq!(read("unsat\r\n", 0), Answer::Unsat);
+        for output in ["unknown\n", "timeout\n", "", "(error \"line 3: unknown sort\")\nunsat\n", "unsatisfied"] {
+            assert!(matches!(read(output, 0), Answer::Unknown(_)), "{output}");
+        }
+    }
+
+    #[test]
+    fn a_model_counts_only_with_all_its_values() {
+        let output = "sat\n(((= a b) true))\n(((sent.0 a true) false))\n";
+        assert_eq!(read(output, 2), Answer::Sat(vec![true, false]));
+        assert!(matches!(read(output, 3), Answer::Unknown(_)));
     }
 }

@@ -153,17 +153,11 @@ pub struct Failure {
 
 /// A [`Tie`] without its types.
 pub trait Check: Send + Sync {
-    fn bound(&self) -> String;
-
     /// Searches the bound. It stops after `max_states` states.
     fn check(&self, spec: &Spec, max_states: u64) -> Outcome;
 }
 
 impl<T: Tie + Send + Sync> Check for T {
-    fn bound(&self) -> String {
-        Tie::bound(self)
-    }
-
     fn check(&self, spec: &Spec, max_states: u64) -> Outcome {
         let mut search = Search::new(self, spec);
         search.outcome.failure = search.run(max_states).err();
@@ -215,7 +209,7 @@ impl<'a, T: Tie> Search<'a, T> {
             scratch: Scratch::new(spec),
             calls: Calls::default(),
             parents: Vec::new(),
-            outcome: Outcome { specification, bound: Tie::bound(tie), taken, ..Outcome::default() },
+            outcome: Outcome { specification, bound: tie.bound(), taken, ..Outcome::default() },
         }
     }
 
@@ -285,13 +279,13 @@ impl<'a, T: Tie> Search<'a, T> {
         };
         for (action, arguments) in self.calls.iter() {
             assert_eq!(arguments.len(), spec.actions[action].parameters.len(), "{}", spec.actions[action].name);
-            self.outcome.taken[action] += 1;
             self.actions[action].take(arguments, structure, &mut self.scratch).map_err(|line| {
                 format!(
                     "the specification does not allow {}: the guard in line {line} is false",
                     call(action, arguments)
                 )
             })?;
+            self.outcome.taken[action] += 1;
         }
         structure.messages.retain(|message| mapped.messages.contains(message));
         if structure.values[layout.state.clone()] == mapped.values[layout.state.clone()]

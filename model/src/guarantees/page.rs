@@ -31,6 +31,14 @@ impl Row {
         holds.then(|| advice::on_kafka(&self.config, question)).flatten()
     }
 
+    /// Whether the theorems `durability` and `consistency` give this answer for any size. They cover the settings in
+    /// which Kafka's documentation guarantees it.
+    fn is_proved(&self, question: Question) -> bool {
+        !question.is_about_resends()
+            && self.config.guaranteed(question)
+            && self.word(question) == Some(question.words().0)
+    }
+
     fn name(&self) -> String {
         let c = &self.config;
         format!("acks={}, {}, {}", c.acks.name(), c.min_insync_replicas, c.election.words())
@@ -118,11 +126,12 @@ impl<'a> Witnesses<'a> {
     fn cell(&self, row: &Row, question: Question) -> String {
         let (word, witness) = row.answer(question);
         let number = witness.and_then(|w| self.0.iter().position(|(known, _)| known.steps == w.steps));
+        let proved = if row.is_proved(question) { ", proved" } else { "" };
         match number.map(|n| n + 1) {
             Some(n) => format!("{word} ([{n}](#example-{n}))"),
             None => match row.on_kafka(question) {
-                Some(finding) => format!("**{word}** ([Kafka: {}]({}))", question.words().1, finding.page),
-                None => format!("**{word}**"),
+                Some(finding) => format!("**{word}**{proved} ([Kafka: {}]({}))", question.words().1, finding.page),
+                None => format!("**{word}**{proved}"),
             },
         }
     }
@@ -158,7 +167,12 @@ pub fn lines(table: &Table) -> String {
     for row in &table.rows {
         let c = &row.config;
         let [lose, reread, twice, reordered, one] = Question::ALL.map(|q| row.answer(q).0);
-        let note = if row.complete { "" } else { "  INCOMPLETE" };
+        let note = match [Question::Lose, Question::Reread].map(|question| row.is_proved(question)) {
+            _ if !row.complete => "  INCOMPLETE",
+            [true, true] => "  lost, read again: proved for any size",
+            [false, true] => "  read again: proved for any size",
+            _ => "",
+        };
         // Writing into a string cannot fail.
         let _ = writeln!(
             out,

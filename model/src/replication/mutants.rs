@@ -70,13 +70,8 @@ pub fn mutant(rule: Rule) -> Option<Mutant> {
                  that cannot succeed.",
             ),
         ),
-        Rule::IsrExpandBrokerEpoch => (
-            LOSS,
-            Explained(
-                "The request names the incarnation that fetched, and the controller rejects an earlier one \
-                 (alter-partition.broker-epoch). The rule avoids a request that cannot succeed.",
-            ),
-        ),
+        // The leader proposes an incarnation that its metadata lacks, and then accepts a late fetch of the previous one.
+        Rule::IsrExpandBrokerEpoch => (Bound { stale: 1, ..LOSS }, Caught(Some(Invariant::StrongIsr))),
         Rule::AlterPartitionEpoch => (LOSS, Caught(Some(Invariant::QuorumSuperset))),
         Rule::AlterPartitionLeaderEpoch => (
             Bound { records: 0, elections: 2, shrinks: 1, ..BASE },

@@ -38,14 +38,19 @@ impl<'a> Case<'a> {
         })
     }
 
+    fn expects(&self, topic: &str, expectation: Expectation) -> bool {
+        self.options.expect.iter().any(|(own, expected)| own == topic && *expected == expectation)
+    }
+
+    /// A repeat that `--expect` forbids. It has failed the run, whereas a wrong order may not matter to the test.
+    pub(super) fn forbidden_repeat(&self) -> Option<Diagnosis> {
+        let mut outputs = self.outputs().filter(|output| self.expects(output.topic, Expectation::ExactlyOnce));
+        let (what, why) = outputs.find_map(|output| self.repeated_record(&output))?;
+        Some(Diagnosis::new(FailureKind::Repeated, what, why))
+    }
+
     pub(super) fn repeated(&self) -> Option<Diagnosis> {
-        let allows_repeats = |topic: &str| {
-            self.options
-                .expect
-                .iter()
-                .any(|(own, expectation)| own == topic && *expectation == Expectation::AtLeastOnce)
-        };
-        let mut outputs = self.outputs().filter(|output| !allows_repeats(output.topic));
+        let mut outputs = self.outputs().filter(|output| !self.expects(output.topic, Expectation::AtLeastOnce));
         let found = outputs.find_map(|output| self.repeated_record(&output));
         let (what, why) = found.or_else(|| self.aborted_read()).or_else(|| self.repeated_effect())?;
         Some(Diagnosis::new(FailureKind::Repeated, what, why))

@@ -144,3 +144,20 @@ fn another_run_tells_an_invisible_loss_from_an_invisible_repeat() {
     let kinds = [true, false].map(|survives| diagnose(&failed, Some(survives)).0.kind);
     assert_eq!(kinds, [FailureKind::Lost, FailureKind::Repeated]);
 }
+
+#[test]
+fn a_repeat_that_is_expected_not_to_happen_comes_before_a_wrong_order() {
+    // Order 3 is refused, and order 4 overtakes it. The input from order 2 on is then processed again.
+    let mut failed = run(&[1, 2], 4);
+    attempt(&mut failed, 3, |refused| (refused.offset, refused.error) = (None, Some(29)));
+    attempt(&mut failed, 4, |_| {});
+    redeliver(&mut failed);
+    [2, 3].into_iter().for_each(|order| attempt(&mut failed, order, |_| {}));
+    failed.logs.insert("invoices".into(), log(&[1, 2, 4, 2, 3]));
+    assert_eq!(verdict(&failed), ("reordered", "late-retry"));
+
+    let (schedule, clean) = (&"shop:Produce:invoices:3:refused".parse().unwrap(), run(&[1, 2, 3, 4], 4));
+    let options = &Options { expect: vec![("invoices".into(), "exactly-once".parse().unwrap())], ..Options::default() };
+    let diagnosis = Case { schedule, options, run: &failed, clean: Some(&clean), survives_redelivery: None }.diagnose();
+    assert_eq!((diagnosis.kind.words(), diagnosis.cause.id), ("repeated", "redelivery"));
+}

@@ -1,0 +1,173 @@
+//! Tests that need no solver: the language, and that the tie notices a difference on either side.
+
+use bellwether_model::bound::Scope;
+use bellwether_model::check::planned;
+use bellwether_model::rules::ExpectedResult;
+use bellwether_trace::Rule;
+
+use crate::parse::parse;
+use crate::theorems::{Models, SOURCES, SPECS};
+use crate::tie::Outcome;
+
+/// The tie of a specification, after `old` is replaced by `new` in its text. The search ends at the first failure.
+fn tie(name: &str, (old, new): (&str, &str), models: Models, max_states: u64) -> Vec<Outcome> {
+    let source = SOURCES.iter().find(|source| source.name == name).unwrap();
+    assert!(source.text.contains(old), "{name}.spec lacks {old}");
+    let (spec, mut outcomes) = (parse(name, &source.text.replacen(old, new, 1)).unwrap(), Vec::<Outcome>::new());
+    for tie in (source.ties)(&spec, models).unwrap() {
+        if outcomes.iter().all(|outcome| outcome.failure.is_none()) {
+            outcomes.push(tie.check(&spec, max_states));
+        }
+    }
+    outcomes
+}
+
+fn failure(outcomes: &[Outcome]) -> Option<&str> {
+    Some(&outcomes.last()?.failure.as_ref()?.why)
+}
+
+const QUICK: Models = Models::Scope(Scope::Quick);
+const UNCHANGED: (&str, &str) = ("", "");
+
+#[test]
+fn each_model_follows_its_specification_in_the_first_states_of_every_bound() {
+    for source in &SOURCES {
+        let outcomes = tie(source.name, UNCHANGED, QUICK, 3_000);
+        assert_eq!(failure(&outcomes), None, "{:?}", outcomes.last());
+        assert!(outcomes.iter().any(|outcome| outcome.complete), "{}", source.name);
+    }
+}
+
+#[test]
+fn the_tie_visits_the_same_states_as_the_checker() {
+    use bellwether_model::engine::{Options, explore};
+    use bellwether_model::replication::{Replication, scopes};
+
+    let (model, options) =
+        (Replication::new(scopes::bounds(Scope::Quick)[0]), Options { reduction: true, ..Options::default() });
+    let outcome = (SOURCES[0].ties)(&SPECS[0], QUICK).unwrap()[0].check(&SPECS[0], u64::MAX);
+    assert_eq!(
+        (outcome.complete, outcome.left_out, outcome.states),
+        (true, 0, explore(&model, &options, None).distinct)
+    );
+}
+
+#[test]
+fn a_changed_specification_fails_its_tie() {
+    for (name, change, expected) in [
+        ("replication", ("h <= fetch_offset(l, f)", "h < fetch_offset(l, f)"), "does not allow commit("),
+        ("replication", ("    clean(b) := is_registered(b)\n", ""), "is in another state than the model"),
+        ("replication", ("    send parked(e, n, e2)\n", ""), "which has parked("),
+        ("replication", ("and not lossy(b) and is_behind", "and is_behind"), "`candidates` is false"),
+        ("groups-consumer", ("require reads(c, p)\n", "require not reads(c, p)\n"), "does not allow send_commit("),
+        ("groups-classic", ("    loaded := v\n", ""), "is in another state than the model"),
+        (
+            "quorum",
+            ("majority(q2) -> exists n: n in q and", "majority(q2) -> forall n: n in q and"),
+            "`overlap` is false",
+        ),
+    ] {
+        let outcomes = tie(name, change, QUICK, 5_000);
+        assert!(failure(&outcomes).is_some_and(|why| why.contains(expected)), "{change:?}: {:?}", failure(&outcomes));
+    }
+}
+
+#[test]
+fn a_changed_model_fails_its_tie_with_the_steps_that_show_it() {
+    for (name, rule) in [
+        ("replication", Rule::LeaderForgetsFollowers),
+        ("groups-consumer", Rule::AssignmentRevokeFirst),
+        ("groups-classic", Rule::GroupSyncCommitted),
+        ("quorum", Rule::QuorumVoteUpToDate),
+    ] {
+        let failure = tie(name, UNCHANGED, Models::Mutant(rule), 50_000).pop().and_then(|outcome| outcome.failure);
+        assert!(failure.is_some_and(|failure| failure.path.len() > 2), "{rule}");
+    }
+}
+
+/// The rules whose mutants break something in a model, but nothing that a theorem is about.
+const BESIDE_THE_THEOREMS: &[&str] = &[
+    // Progress.
+    "truncate.common-epoch",
+    "member.removed-frees",
+    "group.heartbeat-generation",
+    "quorum.pre-vote",
+    "quorum.resign-without-majority",
+    "quorum.leader-answers",
+    "quorum.removed-stands",
+    // No fenced broker is in the ISR; no partition is left without a reader.
+    "alter-partition.unfenced",
+    "fencing.leaves-isr",
+    "shutdown.leaves-isr",
+    "group.static-join-rebalances",
+    // Unclean elections, and records that are read only when a response is sent.
+    "read.leader-epoch",
+    "read.follower-in-step",
+    "consumer.validate-position",
+    "consumer.common-epoch",
+    "fetch.records-epoch",
+    // Retries of producers, reassignments and changes of settings.
+    "idempotence.",
+    "reassignment.",
+    "elr.assigned",
+    "config.",
+    // Changes of voters, lost disks and the active controller.
+    "quorum.disk-identity",
+    "quorum.keep-committed",
+    "quorum.observer-flushes",
+    "quorum.count-voters-only",
+    "quorum.one-change",
+    "quorum.change-after-own-epoch",
+    "quorum.active-after-replay",
+];
+
+#[test]
+fn a_rule_that_a_theorem_depends_on_is_in_its_specification_or_breaks_its_tie() {
+    let is_needed = |rule: &Rule| {
+        ["replication", "groups", "quorum"].contains(&rule.model())
+            && planned(*rule).is_some_and(|mutant| matches!(mutant.fate, ExpectedResult::Caught(_)))
+            && !BESIDE_THE_THEOREMS.iter().any(|id| rule.id().starts_with(id))
+    };
+    let breaks_a_tie = |rule| {
+        SOURCES.iter().any(|source| failure(&tie(source.name, UNCHANGED, Models::Mutant(rule), 200_000)).is_some())
+    };
+    let mut unnoticed: Vec<Rule> = Rule::ALL.iter().copied().filter(is_needed).collect();
+    assert!(unnoticed.len() > 50, "{unnoticed:?}");
+    unnoticed.retain(|rule| !SPECS.iter().any(|spec| spec.has_rule(*rule)) && !breaks_a_tie(*rule));
+    assert_eq!(unnoticed, []);
+}
+
+#[test]
+fn each_action_invariant_and_theorem_has_a_description() {
+    for spec in &*SPECS {
+        let actions = spec.actions.iter().map(|action| (&action.name, &action.comment));
+        let theorems = spec.lemmas.iter().filter(|lemma| lemma.is_theorem).map(|lemma| (&lemma.name, &lemma.comment));
+        let invariants = spec.lemmas.iter().flat_map(|lemma| &lemma.invariants).map(|each| (&each.name, &each.comment));
+        for (name, comment) in actions.chain(theorems).chain(invariants) {
+            assert!(comment.ends_with('.'), "{}.spec: {name}", spec.name);
+        }
+    }
+}
+
+#[test]
+fn a_specification_that_could_mislead_is_refused_with_its_line() {
+    let head = "sort Node\nordered Epoch\nvariables n: Node\nvariables s: set Node\nstate up(Node)\nghost was(Node)\n";
+    for (text, expected) in [
+        ("action a(n) { require was(n) }", "may read a ghost"),
+        ("define old(n) = was(n) action a(n) { up(n) := old(n) }", "may read a ghost"),
+        ("action a(n) { if was(n) { was(n) := true } }", "may read a ghost"),
+        ("axiom a: forall n: up(n)", "only fixed symbols"),
+        ("lemma l { invariant i: rule quorum.one-vote }", "only actions may depend on rules"),
+        ("lemma l { uses i invariant i: true }", "no earlier lemma"),
+        ("action a(n) { rule quorum.one-veto: up(n) }", "quorum.one-veto"),
+        ("action a(n) { require forall n: up(n) }", "already bound"),
+        ("action a(n, n2) { require n < n2 }", "Node is not ordered"),
+        ("action a(s, s2) { require s = s2 }", "sets cannot be compared"),
+        ("action a(n) { require up(0) }", "expected Node, found 0"),
+        ("action a(n) { require up(n, n) }", "expected 1 arguments"),
+        ("action a(n) { require up(n)", "expected a name"),
+    ] {
+        let error = parse("test", &format!("{head}{text}")).unwrap_err();
+        assert!(error.starts_with("test.spec, line 7: ") && error.contains(expected), "{text}: {error}");
+    }
+}

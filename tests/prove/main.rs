@@ -1,0 +1,180 @@
+//! `bellwether prove` from outside, with a real solver; and what `spec` and `guarantees` say about the proofs.
+
+#[path = "../support/mod.rs"]
+mod support;
+
+use std::path::{Path, PathBuf};
+use std::process::{Command, Output};
+
+use bellwether_model_tests::venv;
+use serde_json::Value;
+
+use crate::support::{BELLWETHER, bellwether};
+
+/// The folder of an installed Z3.
+fn z3() -> PathBuf {
+    let root = Path::new(env!("CARGO_MANIFEST_DIR"));
+    let python = venv::python(&root.join("target/z3"), &root.join("tests/prove/requirements.txt"));
+    python.unwrap_or_else(|error| panic!("{error}")).parent().unwrap().to_owned()
+}
+
+fn prove(path: &Path, args: &[&str]) -> Output {
+    Command::new(BELLWETHER).arg("prove").args(args).env("PATH", path).output().unwrap()
+}
+
+/// The exit code, the result of each theorem, and the report.
+fn json(path: &Path, args: &[&str]) -> (Option<i32>, Vec<String>, Value) {
+    let output = prove(path, &[args, &["--format", "json"]].concat());
+    let report: Value = serde_json::from_slice(&output.stdout).unwrap_or_else(|_| panic!("{output:?}"));
+    let results = report["theorems"].as_array().unwrap().iter().map(|t| t["result"].as_str().unwrap().to_owned());
+    (output.status.code(), results.collect(), report)
+}
+
+fn text(output: &Output) -> String {
+    String::from_utf8_lossy(&[&output.stdout[..], &output.stderr].concat()).into_owned()
+}
+
+#[test]
+fn all_four_theorems_are_proved_and_say_what_they_leave_out() {
+    let (code, results, report) = json(&z3(), &[]);
+    assert_eq!((code, results), (Some(0), vec!["proved".to_owned(); 4]), "{report:#}");
+    assert_eq!((&report["command"], &report["ok"]), (&"prove".into(), &true.into()));
+    for (theorem, id) in
+        report["theorems"].as_array().unwrap().iter().zip(["durability", "consistency", "groups", "quorum"])
+    {
+        assert_eq!(theorem["id"], id);
+        assert!(theorem["assumes"][0].is_string() && theorem["obligations"].as_u64() > Some(100), "{theorem}");
+    }
+}
+
+#[test]
+fn a_mutant_gets_a_small_counterexample_in_words_and_fails_its_tie() {
+    let output = prove(&z3(), &["--mutant", "quorum.one-vote", "--tie", "quick"]);
+    let text = text(&output);
+    assert_eq!(output.status.code(), Some(1), "{text}");
+    assert!(text.starts_with("NOT PROVED: without the rule quorum.one-vote, the induction fails for quorum"), "{text}");
+    for expected in
+        ["which has 2 nodes", "The next step is grant_vote(", "is then false for", "The model leaves quorum.spec"]
+    {
+        assert!(text.contains(expected), "{expected}: {text}");
+    }
+}
+
+#[test]
+fn a_rule_that_kafka_lacks_refutes_only_the_theorems_that_rely_on_it() {
+    let (code, results, report) = json(&z3(), &["--mutant", "leader.forgets-followers"]);
+    assert_eq!((code, results), (Some(1), vec!["refuted".to_owned(); 2]), "{report:#}");
+    assert!(report["theorems"][0]["counterexample"]["action"].as_str().unwrap().starts_with("apply("), "{report:#}");
+}
+
+#[cfg(unix)]
+#[test]
+fn a_solver_that_gives_up_or_fails_proves_nothing() {
+    for answer in ["echo unknown", "echo '(error x)'; echo unsat", "kill -KILL $$"] {
+        // A file that this process had written could still be open in a child of another test, and so fail to start.
+        let folder = tempfile::tempdir().unwrap();
+        let script = format!("#!/bin/sh\n[ $1 = --version ] && echo 'Z3 version 1.0' && exit\n{answer}\n");
+        let install = ["-c", "printf %s \"$0\" > z3 && chmod +x z3", &script];
+        support::run(Command::new("sh").args(install).current_dir(&folder));
+        let (code, results, report) = json(folder.path(), &["quorum"]);
+        assert_eq!((code, results, &report["ok"]), (Some(3), vec!["unknown".to_owned()], &false.into()), "{answer}");
+    }
+}
+
+#[test]
+fn without_a_solver_the_obligations_are_written_for_another_one() {
+    let folder = tempfile::tempdir().unwrap();
+    let refused = prove(folder.path(), &[]);
+    assert!(refused.status.code() == Some(2) && text(&refused).contains("pip install z3-solver"), "{refused:?}");
+
+    let answer = |mutant: &[&str]| {
+        let (code, results, _) =
+            json(folder.path(), &[&["quorum", "--smt", folder.path().to_str().unwrap()], mutant].concat());
+        assert_eq!((code, results), (Some(3), vec!["unknown".to_owned()]));
+        text(
+            &Command::new(z3().join("z3"))
+                .arg(folder.path().join("quorum.one_ballot.grant_vote.smt2"))
+                .output()
+                .unwrap(),
+        )
+    };
+    assert_eq!([answer(&[]), answer(&["--mutant", "quorum.one-vote"])], ["unsat\n", "sat\n"]);
+}
+
+#[test]
+fn an_unknown_theorem_or_a_rule_outside_the_proofs_is_wrong_usage() {
+    for (args, expected) in [
+        (&["prove", "liveness"][..], "available are durability, consistency, groups, quorum"),
+        (&["prove", "--mutant", "reassignment.new-epoch"], "say nothing about it"),
+        (&["prove", "quorum", "--mutant", "fetch.leader-epoch"], "say nothing about it"),
+    ] {
+        let output = bellwether(args);
+        assert!(output.status.code() == Some(2) && text(&output).contains(expected), "{output:?}");
+    }
+}
+
+#[test]
+fn spec_says_whether_an_invariant_is_proved_or_explored() {
+    assert!(
+        text(&bellwether(["spec", "acks.all-is-durable"]))
+            .contains("proved for any size (bellwether prove durability)")
+    );
+    assert!(text(&bellwether(["spec", "offsets.by-owner"])).contains("Explored within bounds, and not proved"));
+    assert!(text(&bellwether(["spec", "quorum.one-vote"])).contains("The proof of quorum relies on this rule"));
+}
+
+#[test]
+fn only_a_covered_answer_about_our_own_protocol_is_called_proved() {
+    let folder = tempfile::tempdir().unwrap();
+    let ask = |settings: &str, protocol: &str| {
+        let file = folder.path().join("server.properties");
+        std::fs::write(&file, format!("default.replication.factor=2\nmin.insync.replicas=2\n{settings}\n")).unwrap();
+        let args = ["guarantees", "--config", file.to_str().unwrap(), "--as", protocol, "--format", "json"];
+        let report: Value = serde_json::from_slice(&bellwether(args).stdout).unwrap();
+        let answers = report["answers"].as_array().unwrap().clone();
+        answers
+            .iter()
+            .filter(|answer| answer["proved"] == true)
+            .map(|answer| answer["question"].to_string())
+            .collect::<String>()
+    };
+    let proved = ask("", "design");
+    assert!(proved.starts_with("\"lost\"") && !proved.contains("repeated"), "{proved}");
+    assert_eq!(ask("", "kafka-4.4"), "");
+    assert_eq!(ask("unclean.leader.election.enable=true", "design"), "");
+}
+
+mod deep {
+    use super::*;
+
+    #[test]
+    fn both_solvers_prove_everything_with_five_seeds() {
+        let path = std::env::var_os("PATH").unwrap();
+        let has_cvc5 = |folder: &PathBuf| folder.join("cvc5").exists();
+        let cvc5 = std::env::split_paths(&path).find(has_cvc5).expect("this test needs cvc5: apt-get install cvc5");
+        for (solver, folder) in [("z3", z3()), ("cvc5", cvc5)] {
+            for seed in ["1", "2", "3", "4", "5"] {
+                let (code, _, report) = json(&folder, &["--solver", solver, "--seed", seed]);
+                assert_eq!(code, Some(0), "{report:#}");
+            }
+        }
+    }
+
+    #[test]
+    fn every_rule_of_a_specification_is_needed_for_its_proof() {
+        let mut rules: Vec<_> = bellwether_proof::theorems().into_iter().flat_map(|theorem| theorem.rules).collect();
+        rules.sort_by_key(|rule| rule.id());
+        rules.dedup();
+        for rule in rules {
+            let (code, _, report) = json(&z3(), &["--mutant", rule.id()]);
+            let has_example = report["theorems"].as_array().unwrap().iter().any(|t| t["counterexample"].is_object());
+            assert!(code == Some(1) && has_example, "{rule}: {report:#}");
+        }
+    }
+
+    #[test]
+    fn the_models_follow_the_specifications_in_the_standard_scope() {
+        let output = prove(&z3(), &["--tie", "standard"]);
+        assert!(output.status.success(), "{}", text(&output));
+    }
+}
