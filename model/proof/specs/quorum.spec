@@ -522,35 +522,33 @@ theorem quorum(r) {
     proves quorum.committed-stays
     proves quorum.committed-durable
     proves quorum.high-watermark-kept
-    uses won_once
     uses counted_stays
-    uses committed_inherited
 
     # No epoch is won twice.
-    invariant election_safety: forall e: not won_twice(e)
+    corollary election_safety: forall e: not won_twice(e)
 
     # No node votes for two candidates in one epoch.
-    invariant no_double_vote: forall v, e, c: ballot(v, e, c) -> forall c2: ballot(v, e, c2) -> c = c2
+    corollary no_double_vote: forall v, e, c: ballot(v, e, c) -> forall c2: ballot(v, e, c2) -> c = c2
 
     # Only one record is ever written with a given epoch and offset.
-    invariant never_rewritten: written(r) ->
+    corollary never_rewritten: written(r) ->
         forall r2: written(r2) and epoch(r2) = epoch(r) and offset(r2) = offset(r) -> r2 = r
 
     # Two logs that share a record are equal up to that record.
-    invariant log_matching: forall n, n2: has(n, r) and has(n2, r) ->
+    corollary log_matching: forall n, n2: has(n, r) and has(n2, r) ->
         forall r2: has(n, r2) and offset(r2) <= offset(r) -> has(n2, r2)
 
     # A leader has every record that was committed in its epoch or before it.
-    invariant leader_completeness: forall l: leads(l) and committed_by(current(l), r) -> has(l, r)
+    corollary leader_completeness: forall l: leads(l) and committed_by(current(l), r) -> has(l, r)
 
     # Only one record is ever committed at an offset.
-    invariant one_history: committed(r) -> forall r2: committed(r2) and offset(r2) = offset(r) -> r2 = r
+    corollary one_history: committed(r) -> forall r2: committed(r2) and offset(r2) = offset(r) -> r2 = r
 
     # Up to its high watermark, a node has exactly the committed records.
-    invariant committed_stays: forall n: offset(r) <= high_watermark(n) -> (has(n, r) <-> committed(r))
+    corollary committed_stays: forall n: offset(r) <= high_watermark(n) -> (has(n, r) <-> committed(r))
 
     # A node's log reaches its high watermark.
-    invariant high_watermark_kept: forall n: in_log(n, high_watermark(n))
+    corollary high_watermark_kept: forall n: in_log(n, high_watermark(n))
 
     # A committed record is on the disks of a majority, whose members have all reached the epoch of the commit.
     invariant committed_durable: committed(r) ->
