@@ -273,7 +273,7 @@ impl<'a> Parser<'a> {
                     lemma.uses.push(name.to_owned());
                 }
                 "assumes" if is_theorem => lemma.assumes.push(self.sentence()?),
-                "proves" if is_theorem => lemma.proves.push(self.next().parse().map_err(|why| format!("{why}"))?),
+                "proves" if is_theorem => lemma.proves.push(self.next().parse()?),
                 other => return Err(format!("expected `invariant`, found `{other}`")),
             }
         }

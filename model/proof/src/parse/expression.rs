@@ -142,7 +142,7 @@ impl Parser<'_> {
     }
 
     pub(super) fn rule(&mut self) -> Parsed<Expr> {
-        self.next().parse().map(Expr::Rule).map_err(|why| format!("{why}"))
+        self.next().parse().map(Expr::Rule)
     }
 
     fn quantifier(&mut self, with_body: fn(Expr) -> Expr) -> Parsed<Expr> {
