@@ -160,7 +160,14 @@ fn describe(spec: &Spec, rules: Rules, failed: Obligation, before: &Structure, m
     }
     let matters =
         |symbol: &usize| invariant.body.reads(&|read| read == *symbol) || action.is_some_and(|a| a.reads(*symbol));
-    let lines = (0..spec.symbols.len()).filter(matters).map(|symbol| before.facts(spec, symbol).join(", "));
+    let line = |symbol: usize| {
+        let (mut facts, result) = (before.facts(spec, symbol), spec.symbols[symbol].result);
+        if matches!(result, Type::Sort(sort) if spec.sorts[sort].ordered) {
+            facts.retain(|fact| !fact.ends_with(&format!("= {}", shown(spec, result, 0))));
+        }
+        facts.join(", ")
+    };
+    let lines = (0..spec.symbols.len()).filter(matters).map(line);
     let counted = |(sort, size): (usize, &usize)| {
         format!("{size} {}{}", spec.sorts[sort].name.to_lowercase(), if *size == 1 { "" } else { "s" })
     };
@@ -171,7 +178,7 @@ fn describe(spec: &Spec, rules: Rules, failed: Obligation, before: &Structure, m
         description: action.map(|action| action.comment.clone()).unwrap_or_default(),
         sizes: before.sizes.iter().enumerate().map(counted).collect(),
         before: lines.filter(|line| !line.is_empty()).collect(),
-        changes: before.changes(spec, &after, &[Kind::State, Kind::Message, Kind::Ghost]),
+        changes: before.changes(spec, &after, |symbol| matters(&symbol)),
         witnesses: [parameters, witnesses(compiler, &invariant.body, &after, &mut scratch)].concat(),
     }
 }
@@ -180,7 +187,7 @@ impl std::fmt::Display for Counterexample {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
         writeln!(f, "The invariant `{}` says: {}", self.invariant, self.statement)?;
         let state = if self.action.is_some() { "It holds in this state" } else { "Take this state" };
-        writeln!(f, "\n{state}, which has {}. Relations are listed where they are true.", self.sizes.join(", "))?;
+        writeln!(f, "\n{state}, which has {}. What is not listed is false or 0.", self.sizes.join(", "))?;
         self.before.iter().try_for_each(|line| writeln!(f, "  {line}"))?;
         if let Some(action) = &self.action {
             writeln!(f, "\nThe next step is {action}. {}", self.description)?;

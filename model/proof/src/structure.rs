@@ -134,9 +134,9 @@ impl Structure {
     }
 
     /// The facts that are true in `after` but not in this state, and the relations that are no longer true.
-    pub fn changes(&self, spec: &Spec, after: &Structure, kinds: &[Kind]) -> Vec<String> {
+    pub fn changes(&self, spec: &Spec, after: &Structure, is_shown: impl Fn(usize) -> bool) -> Vec<String> {
         let mut changes = Vec::new();
-        for (symbol, declared) in spec.symbols.iter().enumerate().filter(|(_, s)| kinds.contains(&s.kind)) {
+        for (symbol, declared) in spec.symbols.iter().enumerate().filter(|(symbol, _)| is_shown(*symbol)) {
             let (old, new) = (self.facts(spec, symbol), after.facts(spec, symbol));
             changes.extend(new.iter().filter(|fact| !old.contains(fact)).cloned());
             let ended = old.iter().filter(|fact| declared.result == Type::Bool && !new.contains(fact));

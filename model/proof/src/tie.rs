@@ -295,7 +295,7 @@ impl<'a, T: Tie> Search<'a, T> {
         }
         let calls: Vec<String> = self.calls.iter().map(|(action, arguments)| call(action, arguments)).collect();
         let calls = if calls.is_empty() { "no action".to_owned() } else { calls.join(" and ") };
-        let differences = structure.changes(spec, mapped, &[Kind::State, Kind::Message]).join(", ");
+        let differences = structure.changes(spec, mapped, |symbol| spec.symbols[symbol].kind != Kind::Ghost).join(", ");
         Err(format!("after {calls}, the specification is in another state than the model, which has {differences}"))
     }
 
