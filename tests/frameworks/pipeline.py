@@ -27,7 +27,6 @@ class Finding:
     source: str
     repair: str
     on_kafka: str = ""
-    other_causes: list[str] = field(default_factory=list)
 
     def __post_init__(self) -> None:
         self.on_kafka = self.on_kafka or self.schedule

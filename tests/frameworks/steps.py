@@ -31,8 +31,7 @@ def sweep(pipeline: Pipeline, _: Options) -> Report:
 
 def judge_sweep(pipeline: Pipeline, report: Report) -> list[str]:
     failures, findings = report["failures"], pipeline.findings
-    known = {(finding.kind, cause) for finding in findings for cause in (finding.cause, *finding.other_causes)}
-    new = [failure for failure in failures if (failure["kind"], failure["cause"]) not in known]
+    new = [failure for failure in failures if not any(finding.explains(failure) for finding in findings)]
     missed = [finding for finding in findings if not any(map(finding.explains, failures))]
     problems = [f"no finding explains {describe(failure)}" for failure in new]
     return [*unfinished(report), *problems, *(f"{finding.schedule} was not found" for finding in missed)]
