@@ -141,7 +141,8 @@ fn only_a_covered_answer_about_our_own_protocol_is_called_proved() {
     let proved = ask("", "design");
     assert!(proved.starts_with("\"lost\"") && !proved.contains("repeated"), "{proved}");
     assert_eq!(ask("", "kafka-4.4"), "");
-    assert_eq!(ask("unclean.leader.election.enable=true", "design"), "");
+    // Only the log of transactions never has unclean elections.
+    assert_eq!(ask("unclean.leader.election.enable=true", "design"), "\"transactions-lost\"");
 }
 
 mod deep {

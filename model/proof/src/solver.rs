@@ -4,6 +4,9 @@ use std::io::Write as _;
 use std::process::{Command, Stdio};
 use std::time::Duration;
 
+/// cvc5 decides these formulas by searching for finite models. Matching patterns as well finds the proofs much sooner.
+const CVC5: &str = "--finite-model-find --e-matching";
+
 /// An SMT solver.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, serde::Serialize)]
 #[serde(rename_all = "lowercase")]
@@ -53,7 +56,7 @@ impl Solver {
         let line = match self.name {
             SolverName::Z3 => format!("-in -smt2 -T:{seconds} smt.random_seed={seed} sat.random_seed={seed}"),
             SolverName::Cvc5 => {
-                format!("--lang=smt2 --tlimit={seconds}000 --seed={seed} --sat-random-seed={seed} --finite-model-find")
+                format!("--lang=smt2 --tlimit={seconds}000 --seed={seed} --sat-random-seed={seed} {CVC5}")
             }
         };
         line.split(' ').map(str::to_owned).collect()
