@@ -81,7 +81,7 @@ fn text(
 ) -> Result<String, std::fmt::Error> {
     let mut out = format!("{result}\n\n");
     for item in all {
-        writeln!(out, "{}", item.headline)?;
+        writeln!(out, "{}{}", item.headline, if item.is_proved { " (proved for any size)" } else { "" })?;
         let is_own = item.group.is_some_and(|group| group.log == Log::Topic);
         let availability = item.availability().filter(|_| is_own || is_verbose);
         item.advice.iter().chain(&availability).try_for_each(|sentence| writeln!(out, "    {sentence}"))?;
@@ -92,11 +92,16 @@ fn text(
     writeln!(out, "\n{}", sentences::protocol(question))?;
     match is_verbose {
         true => write_evidence(&mut out, question, all)?,
-        false => writeln!(
-            out,
-            "\"Never\" holds within explored bounds{}. --verbose shows them, the assumptions and the examples.",
-            if all.iter().any(|item| item.is_proved) { ", unless it says more" } else { "" }
-        )?,
+        false => {
+            let other = match all.iter().any(|item| item.is_proved) {
+                true => "The proofs leave out reassignments and changes of min.insync.replicas. Any other \"never\"",
+                false => "\"Never\"",
+            };
+            writeln!(
+                out,
+                "{other} holds within explored bounds. --verbose shows them, the assumptions and the examples."
+            )?;
+        }
     }
     if !required.is_empty() {
         writeln!(out, "\n{}", required.join("\n"))?;

@@ -90,11 +90,11 @@ pub(super) fn explain<'a>(question: &Question, all: Vec<Scoped<'a>>, is_complete
             answer,
             group,
             headline: topics.unwrap_or_default() + &headline(question, answer),
-            advice: (is_proved.then(|| PROVED.to_owned()).into_iter())
-                .chain(advice(question, answer, is_complete, &mut explained))
+            advice: advice(question, answer, is_complete, &mut explained)
+                .into_iter()
                 .chain(group.and_then(two_replicas))
                 .collect(),
-            details: details(question, answer, group),
+            details: is_proved.then(|| PROVED.to_owned()).into_iter().chain(details(question, answer, group)).collect(),
             is_proved,
         }
     };
