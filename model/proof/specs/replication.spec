@@ -595,7 +595,8 @@ lemma high_watermarks {
     invariant commits: forall r: committed(r) -> wrote(committed_in(r), r)
         and forall l: leads(l) and epoch_of(l) = committed_in(r) -> offset(r) <= high_watermark(l)
     # A record below a broker's high watermark is committed, in an epoch that the broker has reached.
-    invariant only_committed: forall b, r: below_high_watermark(b, r) -> committed(r) and has_reached(b, committed_in(r))
+    invariant only_committed: forall b, r: below_high_watermark(b, r)
+        -> committed(r) and has_reached(b, committed_in(r))
     # The same holds for the high watermark in a response.
     invariant sent_committed: forall records(e, n, e2, batch, h): forall r:
         in_prefix(e, h, r) -> committed(r) and committed_in(r) <= e

@@ -69,6 +69,9 @@ const CORPUS: &str = "dev/fuzz/corpus";
 /// `tests/recipes/install.py` compiles this file with all warnings as errors, against the libraries that the script
 /// installs.
 const LINTED_WHEN_BUILT: &str = "tests/recipes/clients/Application.java";
+/// The specifications of the proofs are in a language of our own. The tests of that crate check their syntax, their
+/// types and their comments.
+const SPECIFICATIONS: &str = "model/proof/specs";
 
 const NO_LINTER: &str = "no linter covers this kind of file. Use a language that has one, or add its usual linter to \
     dev/xtask/src/lint/. If the file is not source code, add its extension to DATA in dev/xtask/src/lint/choice.rs";
@@ -109,6 +112,7 @@ pub(super) fn choose(path: &str, head: &[u8], in_workspace: impl FnOnce() -> boo
         "rs" if Path::new(path).starts_with(super::rust::USER) => Choice::Run(vec![Linter::Clippy]),
         "rs" if in_workspace() => Choice::Nothing,
         "rs" => Choice::Refused(NO_CLIPPY),
+        "spec" if Path::new(path).starts_with(SPECIFICATIONS) => Choice::Nothing,
         _ => by_extension(&extension).unwrap_or_else(|| match script_extension(head) {
             Some(extension) => by_extension(extension).unwrap_or(Choice::Refused(NO_LINTER)),
             None if BUILD_SCRIPTS.contains(&name.as_str()) => Choice::Refused(NO_LINTER),
