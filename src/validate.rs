@@ -3,31 +3,41 @@
 mod input;
 pub(crate) mod page;
 
+use std::collections::BTreeSet;
 use std::path::PathBuf;
 use std::process::ExitCode;
 
+use bellwether_model::kafka::Protocol;
 use bellwether_oracle::reader::read_runs;
-use bellwether_oracle::{Coverage, RejectedAt, Verdict, judge};
+use bellwether_oracle::{Coverage, Judgement, RejectedAt, Verdict, judge_as};
+use bellwether_trace::Invariant;
 use maud::html;
 use serde_json::{Value, json};
 
 use self::input::Topics;
-use crate::check::Format;
+use crate::check::{As, Format};
 use crate::report::{self, counted, print, save};
 
 /// Check recorded traces: is each one a behaviour of the model?
 ///
 /// Files with the same run id, one per process, are merged and checked as one trace.
 ///
-/// Exit codes: 0 all traces are accepted; 1 a trace is rejected; 2 a file cannot be read.
+/// With --as kafka-4.4, the model lacks the rules that Apache Kafka lacks, so its steps can break an invariant. Such a
+/// trace is accepted, and the invariant is reported.
+///
+/// Exit codes: 0 all traces are accepted; 1 a trace is rejected, or breaks an invariant; 2 a file cannot be read.
 #[derive(clap::Args, Debug)]
 #[command(after_help = "Examples:
   bellwether validate node1.ndjson node2.ndjson node3.ndjson
-  bellwether validate traces --html rejected.html")]
+  bellwether validate traces --html rejected.html
+  bellwether validate --as kafka-4.4 traces")]
 pub struct Args {
     /// Trace files, or directories with files that end in .ndjson
     #[arg(required = true, value_name = "TRACE")]
     traces: Vec<PathBuf>,
+    /// Which protocol's model judges the traces
+    #[arg(long = "as", value_enum, default_value_t = As::Design)]
+    protocol: As,
     /// Also write the results as a page, with a sequence diagram and each node's state before a rejection
     #[arg(long, value_name = "FILE")]
     html: Option<PathBuf>,
@@ -40,54 +50,78 @@ pub struct Args {
 pub fn run(args: Args) -> anyhow::Result<ExitCode> {
     // The error's message already includes its cause, so do not print the chain of causes too.
     let runs = read_runs(&input::files(&args.traces)?).map_err(|error| anyhow::anyhow!("{error}"))?;
-    let (mut verdicts, mut topics, mut sections) = (Vec::new(), Vec::new(), Vec::new());
+    let (protocol, mut results, mut sections) = (Protocol::from(args.protocol), Vec::new(), Vec::new());
     for run in runs {
-        let (verdict, names) = (judge(&run), run.as_ref().map(Topics::of).unwrap_or_default());
-        sections.extend(args.html.is_some().then(|| page::section(&verdict, run.as_ref().ok(), &names)));
-        verdicts.push(verdict);
-        topics.push(names);
+        let Judgement { verdict, violations, .. } = judge_as(&run, protocol);
+        let result = RunResult { verdict, violations, topics: run.as_ref().map(Topics::of).unwrap_or_default() };
+        sections.extend(args.html.is_some().then(|| page::section(&result, run.as_ref().ok(), protocol)));
+        results.push(result);
     }
     print(&match args.format {
-        Format::Human => human(&verdicts, &topics),
-        Format::Json => format!("{}\n", report(&verdicts, &topics)),
+        Format::Human => human(&results),
+        Format::Json => format!("{}\n", report(&results, protocol)),
     })?;
     if let Some(path) = &args.html {
         let body = html! {
             h1 { "bellwether validate" }
-            p.verdict { (result(&verdicts, &topics)) }
-            @for nth in rejected_first(&verdicts) { (sections[nth]) }
+            p.verdict { (summary(&results)) }
+            @for nth in worst_first(&results) { (sections[nth]) }
         };
         save(path, &report::page::page("bellwether validate", body))?;
     }
-    Ok(if verdicts.iter().all(|v| v.accepted) { ExitCode::SUCCESS } else { ExitCode::from(1) })
+    Ok(if results.iter().all(RunResult::holds) { ExitCode::SUCCESS } else { ExitCode::from(1) })
+}
+
+/// The result for one run, and the names of its topics.
+struct RunResult {
+    verdict: Verdict,
+    /// The accepted events after which an invariant is false.
+    violations: Vec<RejectedAt>,
+    topics: Topics,
+}
+
+impl RunResult {
+    fn holds(&self) -> bool {
+        self.verdict.accepted && self.violations.is_empty()
+    }
+
+    /// The violations that are shown with their events: the first one, and the first lost record.
+    fn shown_violations(&self) -> impl Iterator<Item = &RejectedAt> {
+        let is_loss = |at: &&RejectedAt| at.id.as_deref() == Some(Invariant::AckedAllIsDurable.id());
+        let (first, loss) = (self.violations.first(), self.violations.iter().find(is_loss));
+        first.into_iter().chain(loss.filter(|loss| Some(*loss) != first))
+    }
 }
 
 /// The report as JSON, with one entry per file. A run is accepted or rejected as a whole; only the file with the
-/// rejected line has `rejected_at`.
-fn report(verdicts: &[Verdict], topics: &[Topics]) -> Value {
+/// rejected line has `rejected_at`, and a violation is listed with the file of its line.
+fn report(results: &[RunResult], protocol: Protocol) -> Value {
     let mut traces = Vec::new();
-    for (verdict, topics) in verdicts.iter().zip(topics) {
+    for RunResult { verdict, violations, topics } in results {
+        let place = |r: &RejectedAt| {
+            json!({
+                "line": r.line, "event": r.event, "id": r.id, "why": r.why, "nearest": r.nearest,
+                "last_state": r.last_state, "last_events": r.exchange, "exchange": r.exchange,
+                "topic": r.partition.and_then(|tp| topics.name(tp.topic)),
+                "partition": r.partition.map(|tp| tp.partition),
+            })
+        };
         for (file, events) in &verdict.files {
-            let rejected_at = verdict.rejected_at.as_ref().filter(|r| r.file == *file).map(|r| {
-                json!({
-                    "line": r.line, "event": r.event, "id": r.id, "why": r.why, "nearest": r.nearest,
-                    "last_state": r.last_state, "last_events": r.exchange, "exchange": r.exchange,
-                    "topic": r.partition.and_then(|tp| topics.name(tp.topic)),
-                    "partition": r.partition.map(|tp| tp.partition),
-                })
-            });
+            let rejected_at = verdict.rejected_at.as_ref().filter(|r| r.file == *file).map(place);
+            let violations: Vec<Value> = violations.iter().filter(|r| r.file == *file).map(place).collect();
             traces.push(json!({
                 "file": file, "run": verdict.run, "events": events, "accepted": verdict.accepted,
                 "rejected_at": rejected_at, "rejected_in": verdict.rejected_at.as_ref().map(|r| &r.file),
-                "seconds": verdict.seconds,
+                "violations": violations, "seconds": verdict.seconds,
             }));
         }
     }
-    let coverage = coverage(verdicts);
+    let coverage = coverage(results);
     json!({
         "command": "validate",
-        "ok": verdicts.iter().all(|v| v.accepted),
-        "summary": result(verdicts, topics),
+        "ok": results.iter().all(RunResult::holds),
+        "as": protocol,
+        "summary": summary(results),
         "traces": traces,
         "coverage": {
             "actions": coverage.actions, "outcomes": coverage.outcomes,
@@ -96,39 +130,54 @@ fn report(verdicts: &[Verdict], topics: &[Topics]) -> Value {
     })
 }
 
-fn coverage(verdicts: &[Verdict]) -> Coverage {
-    verdicts.iter().fold(Coverage::default(), |mut all, v| {
-        all.add(&v.coverage);
+fn coverage(results: &[RunResult]) -> Coverage {
+    results.iter().fold(Coverage::default(), |mut all, result| {
+        all.add(&result.verdict.coverage);
         all
     })
 }
 
-/// The indices of the runs, with the rejected ones first.
-fn rejected_first(verdicts: &[Verdict]) -> Vec<usize> {
-    let mut order: Vec<usize> = (0..verdicts.len()).collect();
-    order.sort_by_key(|nth| verdicts[*nth].accepted);
+/// The indices of the runs: the rejected ones, then those with a violation, then the others.
+fn worst_first(results: &[RunResult]) -> Vec<usize> {
+    let mut order: Vec<usize> = (0..results.len()).collect();
+    order.sort_by_key(|nth| (results[*nth].verdict.accepted, results[*nth].holds()));
     order
 }
 
-/// The result in one sentence, with the reason for the first rejection.
-fn result(verdicts: &[Verdict], topics: &[Topics]) -> String {
-    let traces = counted(verdicts.len(), "trace");
-    let mut rejections = verdicts.iter().zip(topics).filter_map(|(v, topics)| Some((v.rejected_at.as_ref()?, topics)));
+/// The result in a sentence or two, with the reason for the first rejection.
+fn summary(results: &[RunResult]) -> String {
+    let traces = counted(results.len(), "trace");
+    let mut rejections = results.iter().filter_map(|r| Some((r.verdict.rejected_at.as_ref()?, &r.topics)));
     let Some((first, topics)) = rejections.next() else {
-        let events = counted(verdicts.iter().map(Verdict::events).sum::<u64>(), "event");
-        return format!("{traces} with {events} accepted: the model allows every event.");
+        let events = counted(results.iter().map(|r| r.verdict.events()).sum::<u64>(), "event");
+        return format!("{traces} with {events} accepted: the model allows every event.{}", broken(results));
     };
     let (place, why) = (format!("{}:{}", first.file.display(), first.line), topics.named(&reason(first)));
-    match rejections.count() {
-        0 if verdicts.len() == 1 => format!("The trace is REJECTED at {place}: {why}"),
+    let rejected = match rejections.count() {
+        0 if results.len() == 1 => format!("The trace is REJECTED at {place}: {why}"),
         0 => format!("1 of {traces} REJECTED, at {place}: {why}"),
         more => format!("{} of {traces} REJECTED, the first at {place}: {why}", more + 1),
-    }
+    };
+    rejected + &broken(results)
 }
 
-fn heading(verdict: &Verdict) -> String {
+/// A further sentence, if accepted events have broken invariants.
+fn broken(results: &[RunResult]) -> String {
+    let ids: BTreeSet<&str> = results.iter().flat_map(|r| &r.violations).filter_map(|at| at.id.as_deref()).collect();
+    if ids.is_empty() {
+        return String::new();
+    }
+    let invariants = counted(ids.len(), "invariant");
+    format!(" Steps that the model allows have BROKEN {invariants}: {}.", Vec::from_iter(ids).join(", "))
+}
+
+fn heading(RunResult { verdict, violations, .. }: &RunResult) -> String {
     let files: Vec<String> = verdict.files.iter().map(|(f, _)| f.display().to_string()).collect();
-    let word = if verdict.accepted { "accepted" } else { "REJECTED" };
+    let word = match (verdict.accepted, violations.is_empty()) {
+        (false, _) => "REJECTED",
+        (true, false) => "accepted, with BROKEN invariants",
+        (true, true) => "accepted",
+    };
     format!("{word}  {}: {} events, {:.2} s", files.join(" + "), verdict.events(), verdict.seconds)
 }
 
@@ -142,29 +191,43 @@ fn partition(rejected: &RejectedAt, topics: &Topics) -> Option<String> {
     rejected.partition.map(|tp| format!("partition {} (topic id {})", topics.named(&tp.to_string()), tp.topic))
 }
 
-fn human(verdicts: &[Verdict], topics: &[Topics]) -> String {
-    let mut out = format!("{}\n\n", result(verdicts, topics));
-    for (verdict, topics) in rejected_first(verdicts).into_iter().map(|nth| (&verdicts[nth], &topics[nth])) {
-        out += &format!("{}\n", heading(verdict));
-        let Some(r) = &verdict.rejected_at else { continue };
-        let event = topics.named(if r.shown.is_empty() { &r.event } else { &r.shown });
-        out += &format!("\n  {}:{}  {event}\n  {}\n", r.file.display(), r.line, topics.named(&reason(r)));
-        if let Some(partition) = partition(r, topics) {
-            out += &format!("  {partition}\n");
+/// An event's place, and what is wrong there.
+fn finding(r: &RejectedAt, topics: &Topics) -> String {
+    let event = topics.named(if r.shown.is_empty() { &r.event } else { &r.shown });
+    let partition = partition(r, topics).map(|partition| format!("  {partition}\n")).unwrap_or_default();
+    format!("\n  {}:{}  {event}\n  {}\n{partition}", r.file.display(), r.line, topics.named(&reason(r)))
+}
+
+/// What led to an event. `state` is the title of the state.
+fn details(r: &RejectedAt, state: &str, topics: &Topics) -> String {
+    let list = |title: &str, lines: &mut dyn Iterator<Item = &str>| {
+        let lines: String = lines.map(|l| format!("    {}\n", topics.named(l))).collect();
+        if lines.is_empty() { lines } else { format!("\n  {title}\n{lines}") }
+    };
+    list("the model would have allowed:", &mut r.nearest.iter().map(String::as_str))
+        + &list(state, &mut r.last_state.lines())
+        + &list("the last events (line, node, event):", &mut r.exchange.iter().map(String::as_str))
+}
+
+fn human(results: &[RunResult]) -> String {
+    let mut out = format!("{}\n\n", summary(results));
+    for result in worst_first(results).into_iter().map(|nth| &results[nth]) {
+        out += &format!("{}\n", heading(result));
+        if let Some(r) = &result.verdict.rejected_at {
+            out += &(finding(r, &result.topics) + &details(r, "the last good state:", &result.topics));
         }
-        let mut list = |title: &str, lines: &mut dyn Iterator<Item = &str>| {
-            let lines: Vec<String> = lines.map(|l| format!("    {}\n", topics.named(l))).collect();
-            if !lines.is_empty() {
-                out += &format!("\n  {title}\n{}", lines.concat());
+        for r in &result.violations {
+            out += &finding(r, &result.topics);
+            if result.shown_violations().any(|shown| shown == r) {
+                out += &details(r, "the state after it:", &result.topics);
             }
-        };
-        list("the model would have allowed:", &mut r.nearest.iter().map(String::as_str));
-        list("the last good state:", &mut r.last_state.lines());
-        list("the last events (line, node, event):", &mut r.exchange.iter().map(String::as_str));
-        out.push('\n');
+        }
+        if !result.holds() {
+            out.push('\n');
+        }
     }
-    if verdicts.iter().all(|v| v.accepted) {
-        let coverage = coverage(verdicts);
+    if results.iter().all(|result| result.verdict.accepted) {
+        let coverage = coverage(results);
         let (seen, missing) = (coverage.actions.len(), coverage.missing_actions());
         out += &format!("{seen} of {} actions of the model occurred", seen + missing.len());
         out += &if missing.is_empty() { ".\n".into() } else { format!("; these did not: {}.\n", missing.join(", ")) };

@@ -18,9 +18,10 @@ pub enum Protocol {
 }
 
 /// The rules that Apache Kafka 4.4 lacks.
-pub const LACKING: [Rule; 16] = [
+pub const LACKING: [Rule; 17] = [
     Rule::LeaderForgetsFollowers,
     Rule::AlterPartitionRefusedEpoch,
+    Rule::IsrKeepsProposal,
     Rule::ConfigNewPartitionEpoch,
     Rule::ConfigKeepsElr,
     Rule::ElrAssigned,
@@ -42,7 +43,7 @@ impl Protocol {
     pub fn rules(self) -> Rules {
         match self {
             Protocol::Design => Rules::ALL,
-            Protocol::Kafka44 => LACKING.into_iter().fold(Rules::ALL, Rules::without),
+            Protocol::Kafka44 => LACKING.into_iter().fold(Rules::ALL.with_kafka_steps(), Rules::without),
         }
     }
 }

@@ -12,17 +12,36 @@ const WORDS: usize = Rule::ALL.len().div_ceil(64);
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub struct Rules {
     off: [u64; WORDS],
+    kafka_steps: bool,
 }
 
 impl Rules {
     /// The full protocol.
-    pub const ALL: Rules = Rules { off: [0; WORDS] };
+    pub const ALL: Rules = Rules { off: [0; WORDS], kafka_steps: false };
 
     /// These rules without the given one.
     #[must_use]
     pub fn without(mut self, rule: Rule) -> Self {
         self.off[rule as usize / 64] |= 1 << (rule as usize % 64);
         self
+    }
+
+    /// The same steps, with every rule enabled.
+    #[must_use]
+    pub(crate) fn with_every_rule(self) -> Self {
+        Rules { off: Rules::ALL.off, ..self }
+    }
+
+    /// The same rules, for the steps of Apache Kafka.
+    #[must_use]
+    pub(crate) fn with_kafka_steps(self) -> Self {
+        Rules { kafka_steps: true, ..self }
+    }
+
+    /// Whether steps take Apache Kafka's form where it differs from ours by more than a rule. `specs/kafka.md` lists
+    /// these steps.
+    pub(crate) fn has_kafka_steps(self) -> bool {
+        self.kafka_steps
     }
 
     /// Whether a rule is enabled.

@@ -51,6 +51,7 @@ FetchResponseOffset       == Holds("fetch.response-offset")
 FetchResponseLastEpoch    == Holds("fetch.response-last-epoch")
 FetchRecordsEpoch         == Holds("fetch.records-epoch")
 LeaderForgetsFollowers    == Holds("leader.forgets-followers")
+IsrKeepsProposal          == Holds("isr.keeps-proposal")
 HighWatermarkReplicated   == Holds("high-watermark.replicated")
 HighWatermarkMaximalIsr   == Holds("high-watermark.maximal-isr")
 HighWatermarkMinIsr       == Holds("high-watermark.min-isr")
@@ -514,7 +515,11 @@ Applied(s, id, index) ==
     LET b      == s.brokers[id]
         before == View(s, id)
         entry  == s.metadata[index]
-        newer  == before = None \/ entry.partition_epoch > b.partition_epoch
+        newer  == \/ before = None
+                  \/ entry.partition_epoch > b.partition_epoch
+                  \/ /\ ~IsrKeepsProposal
+                     /\ entry.partition_epoch = b.partition_epoch
+                     /\ entry.partition_epoch > before.partition_epoch
         known  == [b EXCEPT !.applied = index,
                             !.isr = IF newer THEN entry.isr ELSE @,
                             !.partition_epoch = IF newer THEN entry.partition_epoch ELSE @,

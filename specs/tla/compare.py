@@ -91,7 +91,7 @@ TWINS = {
             "fence": [
                 "high-watermark.maximal-isr", "isr.expand-high-watermark", "isr.expand-unfenced",
                 "alter-partition.partition-epoch", "alter-partition.unfenced", "election.in-sync",
-                "fencing.leaves-isr",
+                "fencing.leaves-isr", "isr.keeps-proposal",
             ],
             "back-again": ["fetch.leader-epoch"],
             "divergence": ["truncate.common-epoch"],

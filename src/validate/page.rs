@@ -1,31 +1,41 @@
 //! The section of `validate --html` for one run.
 
 use bellwether_model::counterexample::{Fact, Mark, MarkKind, Node, Step};
+use bellwether_model::kafka::Protocol;
 use bellwether_oracle::reader::Run;
-use bellwether_oracle::{Moment, Verdict, last_moments};
+use bellwether_oracle::{Moment, RejectedAt, Verdict, last_moments, moments_until};
 use maud::{Markup, html};
 
+use super::RunResult;
 use super::input::Topics;
 use crate::report::page;
 
-pub(super) fn section(verdict: &Verdict, run: Option<&Run>, topics: &Topics) -> Markup {
-    html! { h2 { (super::heading(verdict)) } (named_rejection(verdict, run, topics)) }
+pub(super) fn section(result: &RunResult, run: Option<&Run>, protocol: Protocol) -> Markup {
+    let diagram = |last: &RejectedAt, is_allowed| {
+        let moments = run.map(|run| moments_until(run, protocol, last)).unwrap_or_default();
+        diagram(last, is_allowed, moments, &result.topics)
+    };
+    html! {
+        h2 { (super::heading(result)) }
+        @if let Some(rejected) = &result.verdict.rejected_at { (diagram(rejected, false)) }
+        @for violation in result.shown_violations() { (diagram(violation, true)) }
+    }
 }
 
 /// The last events before a rejection, if there is one.
 pub(crate) fn rejection(verdict: &Verdict, run: Option<&Run>) -> Markup {
-    named_rejection(verdict, run, &run.map(Topics::of).unwrap_or_default())
+    let Some(rejected) = &verdict.rejected_at else { return html! {} };
+    diagram(rejected, false, run.map(last_moments).unwrap_or_default(), &run.map(Topics::of).unwrap_or_default())
 }
 
-fn named_rejection(verdict: &Verdict, run: Option<&Run>, topics: &Topics) -> Markup {
-    let Some(rejected) = &verdict.rejected_at else { return html! {} };
+/// The events up to one that the model rejects, or that it allows although an invariant is false afterwards.
+fn diagram(rejected: &RejectedAt, is_allowed: bool, moments: Vec<Moment>, topics: &Topics) -> Markup {
     let step = |Moment { place, parties, event, state }| Step {
         text: topics.named(&format!("{place}: {event}")),
         parties,
         nodes: nodes(&topics.named(&state)),
     };
-    let steps: Vec<Step> = run.map(last_moments).unwrap_or_default().into_iter().map(step).collect();
-    // The oracle stops at the first event that the model does not allow, so that event is the last step.
+    let steps: Vec<Step> = moments.into_iter().map(step).collect();
     let marks = Vec::from_iter((!steps.is_empty()).then_some(Mark {
         step: steps.len(),
         kind: MarkKind::Violation,
@@ -34,7 +44,7 @@ fn named_rejection(verdict: &Verdict, run: Option<&Run>, topics: &Topics) -> Mar
     html! {
         p.wrong { (topics.named(&super::reason(rejected))) }
         p {
-            "The model does not allow line " (rejected.line) " of " (rejected.file.display()) ". "
+            (if is_allowed { "The model allows line " } else { "The model does not allow line " }) (rejected.line) " of " (rejected.file.display()) ". "
             @if let Some(partition) = super::partition(rejected, topics) { "These are the last events of " (partition) "." }
         }
         (page::marked_steps(&[], &steps, &marks, true))

@@ -4,13 +4,16 @@
 //! record. `metadata_offset` is an offset in the metadata log: that of the last record of the batch.
 
 mod about;
+mod error;
 
 use serde::{Deserialize, Serialize};
 
+pub use self::error::ErrorCode;
 use crate::group::{
     GroupDelete, GroupGeneration, GroupHeartbeat, GroupJoin, GroupLoad, GroupName, GroupRemove, GroupReply,
     GroupStable, GroupSync, GroupUpgrade, OffsetCommit, OffsetDelete, OffsetFetch,
 };
+use crate::kafka::{Activate, ApplyConfig, BumpEpoch, CheckFetch, Launch, RecordFetch, Recover};
 use crate::quorum::{
     Election, QuorumAppend, QuorumEpoch, QuorumFetch, QuorumFetched, QuorumLearn, QuorumPrefix, QuorumStart,
     QuorumVote, QuorumWin,
@@ -21,65 +24,6 @@ use crate::transaction::{
     TxnRead, TxnVerify,
 };
 use crate::{FetchEffect, FetchRequest, FetchResult, NodeId, ProducerBatch, TopicId, TopicPartition};
-
-/// An outcome, with its Kafka name (`org.apache.kafka.common.protocol.Errors`).
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]
-#[serde(rename_all = "SCREAMING_SNAKE_CASE")]
-#[allow(missing_docs, reason = "Kafka's own names")]
-pub enum ErrorCode {
-    None,
-    FencedLeaderEpoch,
-    UnknownLeaderEpoch,
-    NotLeaderOrFollower,
-    OffsetOutOfRange,
-    NotEnoughReplicas,
-    NotEnoughReplicasAfterAppend,
-    RequestTimedOut,
-    NotController,
-    StaleBrokerEpoch,
-    InvalidRequest,
-    InvalidUpdateVersion,
-    IneligibleReplica,
-    NewLeaderElected,
-    UnknownTopicOrPartition,
-    IllegalGeneration,
-    UnknownMemberId,
-    RebalanceInProgress,
-    FencedInstanceId,
-    FencedMemberEpoch,
-    UnreleasedInstanceId,
-    StaleMemberEpoch,
-}
-
-impl ErrorCode {
-    /// Kafka's error code.
-    pub fn code(self) -> i16 {
-        match self {
-            ErrorCode::None => 0,
-            ErrorCode::OffsetOutOfRange => 1,
-            ErrorCode::UnknownTopicOrPartition => 3,
-            ErrorCode::NotLeaderOrFollower => 6,
-            ErrorCode::RequestTimedOut => 7,
-            ErrorCode::NotEnoughReplicas => 19,
-            ErrorCode::NotEnoughReplicasAfterAppend => 20,
-            ErrorCode::NotController => 41,
-            ErrorCode::InvalidRequest => 42,
-            ErrorCode::FencedLeaderEpoch => 74,
-            ErrorCode::UnknownLeaderEpoch => 75,
-            ErrorCode::StaleBrokerEpoch => 77,
-            ErrorCode::InvalidUpdateVersion => 95,
-            ErrorCode::IneligibleReplica => 107,
-            ErrorCode::NewLeaderElected => 108,
-            ErrorCode::IllegalGeneration => 22,
-            ErrorCode::UnknownMemberId => 25,
-            ErrorCode::RebalanceInProgress => 27,
-            ErrorCode::FencedInstanceId => 82,
-            ErrorCode::FencedMemberEpoch => 110,
-            ErrorCode::UnreleasedInstanceId => 111,
-            ErrorCode::StaleMemberEpoch => 113,
-        }
-    }
-}
 
 /// The start of a leader epoch in a log: an entry of Kafka's leader-epoch-checkpoint.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]
@@ -692,4 +636,19 @@ pub enum Event {
         /// The partitions to initialise, each with its start offset, or -1 if the leader is to choose one.
         starts: Vec<(i32, i64)>,
     },
+
+    /// A broker of Apache Kafka starts. It registers before it recovers its logs.
+    Launch(Launch),
+    /// A broker of Apache Kafka has recovered its logs.
+    Recover(Recover),
+    /// A controller of Apache Kafka becomes the active one.
+    Activate(Activate),
+    /// A controller of Apache Kafka starts a new partition epoch for a change that the model ignores.
+    BumpEpoch(BumpEpoch),
+    /// A replica of Apache Kafka starts to use a value of min.insync.replicas.
+    ApplyConfig(ApplyConfig),
+    /// A leader of Apache Kafka checks a follower's fetch, and reads its log.
+    CheckFetch(CheckFetch),
+    /// A leader of Apache Kafka records the offset of a fetch that it has checked.
+    RecordFetch(RecordFetch),
 }

@@ -31,6 +31,7 @@ mod event;
 mod group;
 mod ids;
 mod into_map;
+mod kafka;
 mod quorum;
 mod registry;
 mod released;
@@ -48,6 +49,7 @@ pub use group::{
 pub use ids::{NodeId, TopicId, TopicPartition};
 #[doc(hidden)]
 pub use into_map::IntoMap;
+pub use kafka::{Activate, ApplyConfig, BumpEpoch, CheckFetch, Launch, RecordFetch, Recover};
 pub use quorum::{
     Election, LogEnd, QuorumAppend, QuorumEpoch, QuorumFetch, QuorumFetched, QuorumLearn, QuorumPrefix, QuorumRole,
     QuorumStart, QuorumVote, QuorumVoters, QuorumWin, ReplicaKey,

@@ -318,6 +318,16 @@ impl Coverage {
 
     /// Counts an accepted event.
     pub(super) fn count(&mut self, node: NodeId, event: &Event, seen: Seen) {
+        match event {
+            Event::CheckFetch(check) => {
+                let (receive, respond) = crate::kafka::as_whole_steps(check);
+                let steps = [(!check.waited).then_some(receive), respond];
+                return steps.iter().flatten().for_each(|step| self.count(node, step, seen));
+            }
+            // The model has no action for these steps of Apache Kafka.
+            Event::RecordFetch(_) | Event::ApplyConfig(_) | Event::BumpEpoch(_) => return,
+            _ => {}
+        }
         let mut outcome = |prefix: &str, rest: &str| {
             let known = listed(&[OUTCOMES, OUTSIDE_MODEL], prefix, rest);
             debug_assert!(known.is_some() || seen.mutant, "the outcome {prefix} {rest} is not listed");

@@ -1,5 +1,6 @@
 //! Explains a rejection: the last good state, the events that were possible, and the recent exchange.
 
+use std::collections::VecDeque;
 use std::fmt::Write as _;
 
 use bellwether_model::replication::{
@@ -27,6 +28,14 @@ pub struct Shown {
     pub node: NodeId,
     /// The event.
     pub event: Event,
+}
+
+impl Shown {
+    /// The recent events up to this one, which is among them only if it was accepted.
+    pub(super) fn after<'a>(&'a self, recent: Option<&'a VecDeque<Shown>>) -> impl Iterator<Item = &'a Shown> {
+        let is_other = |other: &&Shown| (other.file, other.line) != (self.file, self.line);
+        recent.into_iter().flatten().filter(is_other).chain([self])
+    }
 }
 
 /// A state as text: one line for the controller, then one for each replica.
@@ -247,6 +256,8 @@ pub(super) fn message(node: NodeId, event: &Event) -> Option<(String, &'static s
     let (left, arrow, right) = match event {
         Event::Fetch { leader, .. } => (node, "-->", Some(*leader)),
         Event::Receive { follower, .. } => (*follower, "->>", Some(node)),
+        Event::CheckFetch(check) if check.waited => (check.follower, "<--", Some(node)),
+        Event::CheckFetch(check) => (check.follower, "->>", Some(node)),
         Event::Respond { follower, .. } => (*follower, "<--", Some(node)),
         Event::Fetched { leader, .. } => (node, "<<-", Some(*leader)),
         Event::ProposeIsr { .. } => (node, "-->", None),

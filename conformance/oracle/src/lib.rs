@@ -7,7 +7,7 @@
 //! 1. [`reader`] parses the files of a run, one for each process, and merges their events by Lamport time. In that
 //!    order, every cause comes before its effects.
 //! 2. A first pass finds the controller's decisions that were never committed. No broker can know of them, so the
-//!    second pass leaves them out.
+//!    second pass leaves them out. For Apache Kafka, it also finds the logs that each broker had when it started.
 //! 3. The second pass hands each event to the oracle of its protocol: one for each partition's replication, one for
 //!    the groups of each partition of `__consumer_offsets`, and one each for transactions, share groups and the quorum.
 //! 4. Each event is one action of the model. The model must allow the action, and every field of the event must match
@@ -54,6 +54,9 @@ mod coverage;
 mod events;
 mod explain;
 mod groups;
+mod hindsight;
+mod judge;
+mod kafka;
 mod late;
 mod ledger;
 mod live;
@@ -75,12 +78,9 @@ mod usage;
 
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::path::PathBuf;
-use std::time::Instant;
 
 use bellwether_model::replication::{Log, Rules, guards};
 use bellwether_trace::{Event, Line, NodeId, Rule, TopicPartition};
-
-use crate::reader::{BadRun, ReadError, Run, read_runs};
 
 pub use batches::Batches;
 #[doc(hidden)]
@@ -90,9 +90,12 @@ pub use coverage::{Coverage, OF_GROUPS, OF_QUORUM, OF_SHARES, OF_TRANSACTIONS, O
 pub use events::decided;
 pub use events::{action_of, event_of};
 pub use explain::Shown;
+#[doc(hidden)]
+pub use judge::{Judgement, judge_as};
+pub use judge::{RejectedAt, Verdict, judge, judge_with, validate_files};
 pub use live::{Interim, LiveOracle};
 #[doc(hidden)]
-pub use moments::{Moment, last_moments};
+pub use moments::{Moment, last_moments, moments_until};
 pub use names::{Names, Nodes};
 pub use partition::PartitionOracle;
 #[doc(hidden)]
@@ -109,128 +112,8 @@ use quorum::Quorum;
 use shares::Shares;
 use transactions::Transactions;
 
-/// The result for a run.
-#[derive(Clone, PartialEq, Debug)]
-pub struct Verdict {
-    /// The run id.
-    pub run: String,
-    /// Its files, each with its number of events.
-    pub files: Vec<(PathBuf, u64)>,
-    /// Whether the whole run is a behaviour of the model.
-    pub accepted: bool,
-    /// The first line that the model rejects, if any.
-    pub rejected_at: Option<RejectedAt>,
-    /// The coverage up to that point.
-    pub coverage: Coverage,
-    /// How long the check took.
-    pub seconds: f64,
-}
-
-impl Verdict {
-    /// The number of events in the run, checked or not.
-    pub fn events(&self) -> u64 {
-        self.files.iter().map(|(_, n)| n).sum()
-    }
-}
-
-/// The first line that no behaviour of the model explains.
-#[derive(Clone, PartialEq, Eq, Debug)]
-pub struct RejectedAt {
-    /// The file.
-    pub file: PathBuf,
-    /// The line number, from 1.
-    pub line: u64,
-    /// The event's name.
-    pub event: String,
-    /// The event in one line.
-    pub shown: String,
-    /// The broken rule or invariant, if known.
-    pub id: Option<String>,
-    /// The reason, in one sentence.
-    pub why: String,
-    /// The partition, if the event concerns one.
-    pub partition: Option<TopicPartition>,
-    /// Events that the model would have allowed on that node.
-    pub nearest: Vec<String>,
-    /// The model's state before the event.
-    pub last_state: String,
-    /// The last events of that partition, one per line, ending with the rejected event.
-    pub exchange: Vec<String>,
-}
-
-/// Reads and checks files. Returns one verdict per run.
-pub fn validate_files(paths: &[PathBuf]) -> Result<Vec<Verdict>, ReadError> {
-    Ok(read_runs(paths)?.into_iter().map(|run| judge(&run)).collect())
-}
-
-/// Checks a run.
-pub fn judge(run: &Result<Run, BadRun>) -> Verdict {
-    judge_with(run, Rules::ALL)
-}
-
-/// Checks a run against the model with only these rules.
-pub fn judge_with(run: &Result<Run, BadRun>, rules: Rules) -> Verdict {
-    let begun = Instant::now();
-    let mut oracle = Oracle { rules, ..Oracle::default() };
-    let (id, files, rejected_at) = match run {
-        Err(bad) => {
-            let fault = bad.fault.clone();
-            let rejected = RejectedAt {
-                file: fault.file,
-                line: fault.line,
-                event: fault.event,
-                shown: String::new(),
-                id: None,
-                why: fault.why,
-                partition: None,
-                nearest: Vec::new(),
-                last_state: String::new(),
-                exchange: Vec::new(),
-            };
-            (bad.id.clone(), bad.files.clone(), Some(rejected))
-        }
-        Ok(run) => {
-            let files = run.files.iter().map(|f| (f.path.clone(), f.lines.len() as u64)).collect();
-            let lost = lost::decisions(run, rules);
-            let rejected = run.lines().enumerate().find_map(|(nth, ((file, _), line))| {
-                let rejection = oracle.step_unless_lost(file, line, lost.contains(&nth)).err()?;
-                let path = run.files.get(file).map(|f| f.path.clone()).unwrap_or_default();
-                let mut report = oracle.report(path, run.files.len(), file, line, rejection);
-                if let Some(rule) = root_of(run, rules, &lost, nth, report.id.as_deref()) {
-                    report.id = Some(rule.id().into());
-                }
-                Some(report)
-            });
-            (run.id.clone(), files, rejected)
-        }
-    };
-    Verdict {
-        run: id,
-        files,
-        accepted: rejected_at.is_none(),
-        rejected_at,
-        coverage: oracle.coverage,
-        seconds: begun.elapsed().as_secs_f64(),
-    }
-}
-
 /// Number of events shown with a rejection in the quorum: enough for an election.
 const RECENT_OF_QUORUM: usize = 20;
-
-/// The root cause of a violation is only searched for if the run was rejected within this many events.
-const SHORT: usize = 10_000;
-
-/// Finds the root cause of a rejection, which may be an earlier event that violated another rule. In that case the
-/// model accepts the whole run so far once the other rule is switched off.
-fn root_of(run: &Run, rules: Rules, lost: &BTreeSet<usize>, nth: usize, id: Option<&str>) -> Option<Rule> {
-    let broken = id?.parse().ok().filter(|rule| guards::may_have_earlier_cause(*rule) && nth <= SHORT)?;
-    let explains = |rules| {
-        let mut oracle = Oracle { rules, ..Oracle::default() };
-        let mut lines = run.lines().enumerate().take(nth + 1);
-        lines.all(|(at, ((file, _), line))| oracle.step_unless_lost(file, line, lost.contains(&at)).is_ok())
-    };
-    rule_to_blame(rules, Some(broken), explains)
-}
 
 /// The first rule, other than `except`, for which `explains` holds once that rule is switched off.
 fn rule_to_blame(rules: Rules, except: Option<Rule>, explains: impl Fn(Rules) -> bool) -> Option<Rule> {
@@ -311,9 +194,15 @@ impl Oracle {
             return self.share(file, line);
         }
         let whole = |why: String| Rejection { partition: None, id: None, why };
-        let mut seen = Seen { mutant: self.rules != Rules::ALL, ..Seen::default() };
+        let mut seen = Seen { mutant: self.rules != Rules::ALL || self.nodes.are_kafka, ..Seen::default() };
         let about: Vec<TopicPartition> = match event {
-            Event::End { .. } => return Ok(()),
+            // The `start` of the broker's `launch` has the recovered logs.
+            Event::End { .. } | Event::Recover(_) => return Ok(()),
+            Event::Launch(_) => return Err(whole("no `recover` follows, so the broker's logs are unknown".into())),
+            Event::Activate(_) => {
+                self.nodes.are_kafka = true;
+                return Ok(());
+            }
             Event::Start { logs, clean } => {
                 let replicas = self.replicas.get(&node).cloned().unwrap_or_default();
                 let (created, mut recovered) = (BTreeSet::from_iter(&replicas), BTreeSet::new());
@@ -425,10 +314,13 @@ impl Oracle {
                     self.replicas.entry(*r).or_default().push(*tp);
                 }
                 self.partitions.insert(*tp, created);
-                self.transactions.create(*tp, topic);
-                self.shares.create(*tp, topic);
-                if topic == OFFSETS_TOPIC {
-                    self.groups.insert(*tp, Coordinators::new(self.rules));
+                // Apache Kafka's coordinators have no events.
+                if !self.nodes.are_kafka {
+                    self.transactions.create(*tp, topic);
+                    self.shares.create(*tp, topic);
+                    if topic == OFFSETS_TOPIC {
+                        self.groups.insert(*tp, Coordinators::new(self.rules));
+                    }
                 }
                 self.coverage.count(node, event, seen);
                 self.remember(file, line, &[*tp]);
@@ -438,9 +330,9 @@ impl Oracle {
                 self.nodes.decided(node, event).map_err(whole)?;
                 vec![change.tp]
             }
-            Event::AlterPartition { tp, .. } => {
+            Event::AlterPartition { .. } | Event::BumpEpoch(_) => {
                 self.nodes.decided(node, event).map_err(whole)?;
-                vec![*tp]
+                event.partition().into_iter().collect()
             }
             // Ignore replicas of deleted topics.
             _ => event.partition().filter(|tp| !self.nodes.is_deleted(tp.topic)).into_iter().collect(),
@@ -562,12 +454,8 @@ impl Oracle {
         let projections = Projections::of(&line.event);
         for tp in about {
             if let Some(partition) = self.partitions.get_mut(tp) {
-                partition.remember(Shown {
-                    file,
-                    line: line.s + 2,
-                    node: line.n,
-                    event: projections.on(*tp).into_owned(),
-                });
+                let shown = Shown { file, line: line.s + 2, node: line.n, event: projections.on(*tp).into_owned() };
+                partition.remember(&self.nodes, shown);
             }
         }
     }
@@ -606,7 +494,7 @@ impl Oracle {
             partition,
             nearest,
             last_state,
-            exchange: explain::exchange(recent.into_iter().flatten().chain([&shown]), files, partition),
+            exchange: explain::exchange(shown.after(recent), files, partition),
         }
     }
 

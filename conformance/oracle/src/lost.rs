@@ -121,6 +121,7 @@ pub(super) fn last_record(event: &Event) -> Option<Option<i64>> {
         | Event::Configure { metadata_offset, .. }
         | Event::SwitchElr { metadata_offset, .. }
         | Event::DeleteTopic { metadata_offset, .. } => Some(Some(*metadata_offset)),
+        Event::BumpEpoch(bump) => Some(Some(bump.metadata_offset)),
         Event::AlterPartition { metadata_offset, .. } => Some(*metadata_offset),
         _ => None,
     }

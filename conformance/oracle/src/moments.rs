@@ -2,11 +2,13 @@
 
 use std::path::PathBuf;
 
+use bellwether_model::kafka::Protocol;
 use bellwether_model::replication::Rules;
 use bellwether_trace::{Line, TopicPartition};
 
+use crate::hindsight::Hindsight;
 use crate::reader::Run;
-use crate::{Oracle, Rejection, Shown, explain, lost};
+use crate::{Oracle, RejectedAt, Rejection, Shown, explain};
 
 /// An event, and the state after it.
 #[doc(hidden)]
@@ -22,36 +24,56 @@ pub struct Moment {
     pub state: String,
 }
 
-/// The events that lead to a run's rejection; empty if the run is accepted. Validates the run twice, because describing
-/// every state in a single pass would take far longer.
+/// The events that lead to a run's rejection; empty if the run is accepted.
 #[doc(hidden)]
 pub fn last_moments(run: &Run) -> Vec<Moment> {
-    let Some((shown, partition)) = exchange(run) else { return Vec::new() };
-    let (lost, mut oracle, mut moments) = (lost::decisions(run, Rules::ALL), Oracle::default(), Vec::new());
+    moments(run, Rules::ALL, None)
+}
+
+/// The events that lead to a rejection or a violation that [`judge_as`](crate::judge_as) has reported.
+#[doc(hidden)]
+pub fn moments_until(run: &Run, protocol: Protocol, last: &RejectedAt) -> Vec<Moment> {
+    moments(run, protocol.rules(), Some(last))
+}
+
+/// Validates the run twice, because describing every state in a single pass would take far longer.
+fn moments(run: &Run, rules: Rules, last: Option<&RejectedAt>) -> Vec<Moment> {
+    let hindsight = Hindsight::of(run, rules);
+    let Some((shown, partition)) = exchange(run, rules, &hindsight, last) else { return Vec::new() };
+    let (mut oracle, mut moments) = (Oracle { rules, ..Oracle::default() }, Vec::new());
     let mut wanted = shown.iter().peekable();
-    for (nth, ((file, _), line)) in run.lines().enumerate() {
-        let accepted = oracle.step_unless_lost(file, line, lost.contains(&nth)).is_ok();
+    for (file, line, lost) in hindsight.steps(run) {
+        let accepted = oracle.step_unless_lost(file, line, lost).is_ok();
         if let Some(shown) = wanted.next_if(|shown| (shown.file, shown.line) == (file, line.s + 2)) {
             moments.push(moment(run, shown, oracle.state_of(partition, line)));
         }
-        if !accepted {
+        if !accepted || wanted.peek().is_none() {
             break;
         }
     }
     moments
 }
 
-/// The events that a rejection shows, and their partition.
-fn exchange(run: &Run) -> Option<(Vec<Shown>, Option<TopicPartition>)> {
-    let (lost, mut oracle) = (lost::decisions(run, Rules::ALL), Oracle::default());
-    run.lines().enumerate().find_map(|(nth, ((file, _), line))| {
-        let partition = oracle.step_unless_lost(file, line, lost.contains(&nth)).err()?.partition;
+/// The events that a report shows, and their partition. The report is about `last`, or else about the rejection.
+fn exchange(
+    run: &Run,
+    rules: Rules,
+    hindsight: &Hindsight,
+    last: Option<&RejectedAt>,
+) -> Option<(Vec<Shown>, Option<TopicPartition>)> {
+    let mut oracle = Oracle { rules, ..Oracle::default() };
+    hindsight.steps(run).find_map(|(file, line, lost)| {
+        let is_here = |at: &&RejectedAt| at.line == line.s + 2 && run.files[file].path == at.file;
+        let partition = match oracle.step_unless_lost(file, line, lost) {
+            Ok(()) => last.filter(is_here)?.partition,
+            Err(rejection) => rejection.partition,
+        };
         let recent = match partition {
             Some(TopicPartition::METADATA) => Some(&oracle.recent),
             _ => partition.and_then(|tp| Some(&oracle.partitions.get(&tp)?.recent)),
         };
         let last = Shown { file, line: line.s + 2, node: line.n, event: line.event.clone() };
-        Some((recent.into_iter().flatten().cloned().chain([last]).collect(), partition))
+        Some((last.after(recent).cloned().collect(), partition))
     })
 }
 

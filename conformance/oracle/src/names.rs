@@ -14,6 +14,8 @@ pub struct Nodes {
     controller: Option<NodeId>,
     /// With a quorum, the offset after the last committed record.
     pub(super) committed: Option<i64>,
+    /// Whether the nodes are Apache Kafka's. Their trace has neither the quorum's events nor every metadata record.
+    pub(super) are_kafka: bool,
     /// First and last offset of each metadata log batch known from events.
     batches: Vec<(i64, i64)>,
     /// The last `create`, while more partitions of its batch may follow.
@@ -115,7 +117,8 @@ impl Nodes {
     /// Checks that a broker can have applied the metadata log up to this offset: not past its end, and only whole
     /// batches.
     pub(crate) fn check_applied(&self, offset: i64) -> Result<(), String> {
-        if offset > self.metadata_end() && self.committed.is_none_or(|committed| offset >= committed) {
+        if offset > self.metadata_end() && !self.are_kafka && self.committed.is_none_or(|committed| offset >= committed)
+        {
             return Err(format!("the metadata log ends at {}", self.metadata_end()));
         }
         let at = self.batches.partition_point(|(_, last)| *last < offset);
@@ -132,8 +135,8 @@ impl Nodes {
     #[doc(hidden)]
     pub fn decided(&mut self, node: NodeId, event: &Event) -> Result<(), String> {
         match self.controller {
-            // The quorum's oracle knows who may decide.
-            _ if self.committed.is_some() => {}
+            // The quorum's oracle knows who may decide. For Kafka, the first pass has left out a deposed controller.
+            _ if self.committed.is_some() || self.are_kafka => {}
             Some(controller) if controller != node => return Err(format!("node {controller} is the controller")),
             _ => self.controller = Some(node),
         }
@@ -165,8 +168,10 @@ impl Nodes {
                 self.append(*metadata_offset, 1)
             }
             Event::Register { broker, broker_epoch, metadata_offset, changes, .. } => {
+                // Kafka's broker epoch is the offset of the step's first record.
+                let earliest = if self.are_kafka { self.metadata_end().saturating_add(1) } else { *metadata_offset };
                 self.append(*metadata_offset, changes.len() + 1)?;
-                check(broker_epoch == metadata_offset, || {
+                check((earliest..=*metadata_offset).contains(broker_epoch), || {
                     "the registration must be the last record of its step".into()
                 })?;
                 let node = self.nodes.entry(*broker).or_default();
@@ -204,8 +209,14 @@ impl Nodes {
             }
             Event::Configure { topic, metadata_offset, changes, .. } => {
                 check(self.topics.contains_key(topic), || "the topic does not exist".into())?;
-                self.append(*metadata_offset, changes.len() + 1)
+                // One of Kafka's records can configure all topics, and clear the ELRs of all their partitions.
+                match self.are_kafka {
+                    true if *metadata_offset == self.metadata_end() => Ok(()),
+                    true => self.append(*metadata_offset, 1),
+                    false => self.append(*metadata_offset, changes.len() + 1),
+                }
             }
+            Event::BumpEpoch(bump) => self.append(bump.metadata_offset, 1),
             Event::Elect { metadata_offset, .. }
             | Event::Reassign { metadata_offset, .. }
             | Event::SwitchElr { metadata_offset, .. } => self.append(*metadata_offset, 1),

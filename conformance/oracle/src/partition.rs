@@ -9,7 +9,7 @@ use std::collections::{BTreeSet, VecDeque};
 
 use bellwether_model::replication::{
     Action, Alter, BrokerId, Config, EpochRuns, FetchResponse, Flight, Log, Offset, Phase, Refusal, Rules, State,
-    advance, switch_elr, violations,
+    switch_elr, violations,
 };
 use bellwether_trace::{Event, FetchEffect, NodeId, PartitionState, RecoveredLog, Rule, TopicPartition};
 
@@ -17,6 +17,7 @@ use super::batches::Batches;
 use super::clients;
 use super::events::{action_of, difference, event_of, request_now, request_of};
 use super::explain::{self, Shown};
+use super::kafka::KafkaPartition;
 use super::late::is_answered;
 use super::ledger::Ledger;
 use super::names::{Names, Nodes};
@@ -26,6 +27,8 @@ use super::starts::LogStarts;
 
 /// Number of events shown with a rejection.
 const RECENT: usize = 10;
+/// The same for Apache Kafka, which has more events for each fetch.
+const RECENT_OF_KAFKA: usize = 40;
 
 /// Why an event is not a step of the model.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -83,11 +86,12 @@ pub struct PartitionOracle {
     pub(super) ledger: Ledger,
     /// The log starts, which the model does not know.
     pub(super) starts: LogStarts,
+    pub(super) kafka: KafkaPartition,
     pub(super) recent: VecDeque<Shown>,
 }
 
 /// The parts to restore if a step fails.
-struct Known {
+pub(super) struct Known {
     state: StateSnapshot,
     abandoned: Vec<(BrokerId, Flight<EpochRuns>)>,
     forgotten_alters: Vec<(BrokerId, Alter)>,
@@ -112,6 +116,7 @@ impl PartialEq for PartitionOracle {
             && self.batches == other.batches
             && self.ledger == other.ledger
             && self.starts == other.starts
+            && self.kafka == other.kafka
             && self.names == other.names
             && self.config == other.config
             && self.cluster_elr == other.cluster_elr
@@ -146,6 +151,7 @@ impl PartitionOracle {
             batches: Batches::new(starts.len()),
             ledger: Ledger::default(),
             starts: LogStarts::new(starts.len()),
+            kafka: KafkaPartition::default(),
             recent: VecDeque::new(),
         })
     }
@@ -210,7 +216,7 @@ impl PartitionOracle {
         self.outside_model(nodes, node, event).unwrap_or_else(|| self.follow(nodes, node, event))
     }
 
-    fn known(&self) -> Known {
+    pub(super) fn known(&self) -> Known {
         Known {
             state: StateSnapshot::of(&self.state),
             abandoned: self.abandoned.clone(),
@@ -224,7 +230,7 @@ impl PartitionOracle {
         }
     }
 
-    fn restore(&mut self, before: Known) {
+    pub(super) fn restore(&mut self, before: Known) {
         let Known { state, abandoned, forgotten_alters, unaware, highest, applied, joined, starts, replicas } = before;
         // Forget the metadata entries that the failed step wrote.
         self.names.offsets.truncate(state.metadata.last_index() as usize + 1);
@@ -245,6 +251,7 @@ impl PartitionOracle {
             self.joined[at] = self.state.brokers[at].incarnation;
             self.state.brokers[at].beats_on = nodes.beats_on(self.names.node(place));
             self.starts.assign(place);
+            self.kafka.assign(place);
             // Drop messages to and from the slot's previous broker.
             self.abandoned.retain(|(f, o)| *f != place && o.leader != place);
             self.forgotten_alters.retain(|(b, _)| *b != place);
@@ -254,8 +261,13 @@ impl PartitionOracle {
     }
 
     /// Keeps an event for the report of a later rejection.
-    pub(super) fn remember(&mut self, shown: Shown) {
-        if self.recent.len() == RECENT {
+    pub(super) fn remember(&mut self, nodes: &Nodes, shown: Shown) {
+        // Kafka's idle followers repeat the same events twice a second, which would leave no room for others.
+        let is_repeated = |earlier: &Shown| earlier.node == shown.node && earlier.event == shown.event;
+        if nodes.are_kafka && self.recent.iter().rev().take(RECENT).any(is_repeated) {
+            return;
+        }
+        if self.recent.len() == if nodes.are_kafka { RECENT_OF_KAFKA } else { RECENT } {
             self.recent.pop_front();
         }
         self.recent.push_back(shown);
@@ -357,7 +369,7 @@ impl PartitionOracle {
             Action::Crash { broker, .. } | Action::Stop { broker, .. } if self.is_unaware(broker) => Some(broker),
             _ => None,
         };
-        advance(&mut self.state, action, &self.config).map_err(refused)?;
+        self.advance_as_configured(action).map_err(refused)?;
         if let Some(b) = unaware.and_then(|b| self.state.brokers.get_mut(usize::from(b))) {
             b.beats_on = true;
         }
@@ -421,6 +433,11 @@ impl PartitionOracle {
     /// Handles events that need more than an action of the model; None for ordinary events. If the event is rejected,
     /// [`Self::step`] restores the state.
     fn outside_model(&mut self, nodes: &Nodes, node: NodeId, event: &Event) -> Option<Result<(), Reason>> {
+        if nodes.are_kafka
+            && let Some(result) = self.kafka_step(nodes, node, event)
+        {
+            return Some(result);
+        }
         // The controller need not be a replica.
         self.learn_registration(nodes, node, event);
         if let Event::Unfence { broker, .. } = *event {

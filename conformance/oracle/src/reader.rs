@@ -238,7 +238,7 @@ fn parse_lines(
             ));
         }
         match line.event {
-            Event::Start { .. } => {
+            _ if is_start(&line.event) => {
                 started.insert(line.n);
             }
             Event::End { events } if events != line.s => {
@@ -262,6 +262,12 @@ fn parse_lines(
     Ok(if ended { Ending::Clean } else { Ending::Cut })
 }
 
+/// Whether an event can be the first of a node in a process. The controller of an Apache Kafka node can become active
+/// before the broker of that node starts.
+fn is_start(event: &Event) -> bool {
+    matches!(event, Event::Start { .. } | Event::Launch(_) | Event::Activate(_))
+}
+
 /// Merges the files of a run by Lamport time, node and sequence number. Checks that a node runs in one process at a
 /// time, and that only killed processes have cut-off files.
 fn merge(id: String, mut files: Vec<TraceFile>) -> Result<Run, Fault> {
@@ -282,11 +288,11 @@ fn merge(id: String, mut files: Vec<TraceFile>) -> Result<Run, Fault> {
         let other =
             home.get(&line.n).filter(|other| **other != at.0).and_then(|other| Some((*other, files.get(*other)?)));
         match (&line.event, other) {
-            (Event::Start { .. }, Some((f, old))) if old.ending == Ending::Clean && !ended.contains(&f) => {
+            (event, Some((f, old))) if is_start(event) && old.ending == Ending::Clean && !ended.contains(&f) => {
                 let why = format!("Node {} runs in two processes: {} has not ended yet.", line.n, old.path.display());
                 return Err(fault(why));
             }
-            (Event::Start { .. }, _) => {
+            (event, _) if is_start(event) => {
                 home.insert(line.n, at.0);
             }
             (Event::End { .. }, _) => {

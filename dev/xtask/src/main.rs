@@ -38,6 +38,8 @@ cargo xtask responses …  compare our broker's responses with Apache Kafka's; `
                          `--help`
 cargo xtask kafka-tests …
                          run Apache Kafka's own integration tests against our broker; see `--help`. Needs a JDK and Maven
+cargo xtask kafka-traces …
+                         run Apache Kafka with our Java agent, and validate its traces; see `--help`. Needs a JDK and Maven
 cargo xtask systems …    run the conformance suite on Apache Kafka and other systems, and write docs/systems.md; see
                          `--help`. Needs a JDK, Maven, Go and Python 3
 cargo xtask power …      put mistakes into a copy of the broker, and count those that `conform` catches; see `--help`
@@ -82,7 +84,8 @@ fn dispatch() -> Result<bool, String> {
         [name @ ("recipes" | "applications" | "databases" | "frameworks"), options @ ..] => with_clients(name, options),
         ["responses" | "answers", options @ ..] => responses(options),
         ["kafka-tests", options @ ..] => kafka_tests::kafka_tests(&root(), options),
-        ["systems", options @ ..] => systems(options),
+        ["kafka-traces", options @ ..] => built_tool("bellwether-kafka-traces", options),
+        ["systems", options @ ..] => built_tool("bellwether-systems", options),
         ["power", options @ ..] => power(options),
         ["dist", options @ ..] => dist::dist(&root(), options),
         ["image", options @ ..] => image::image(&root(), options),
@@ -140,9 +143,9 @@ fn responses(options: &[&str]) -> Result<bool, String> {
     Ok(build::everything()? && run_tool("bellwether-recorder", build::BUILT, options)?)
 }
 
-/// Builds the broker, and runs its conformance suite on other systems. Exit code 1 means a failure that is not known.
-fn systems(options: &[&str]) -> Result<bool, String> {
-    Ok(build::everything()? && run_tool("bellwether-systems", build::BUILT, options)?)
+/// Builds everything, and runs one of the programs that `dev/` has.
+fn built_tool(name: &str, options: &[&str]) -> Result<bool, String> {
+    Ok(build::everything()? && run_tool(name, build::BUILT, options)?)
 }
 
 /// Exit code 1 means that too few mistakes were caught.

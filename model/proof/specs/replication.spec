@@ -316,7 +316,9 @@ action stop(b, e, c, h) {
 # A broker learns of version v, from the metadata log or from a response to AlterPartition.
 action apply(b, v) {
     let e = if leads(b) then epoch_of(b) else 0
-    require v <= now and view(b) < v
+    require v <= now and view(b) <= v
+    # The metadata log repeats what a response has said. That must not end a later expansion.
+    rule isr.keeps-proposal: view(b) != v
     rule registration.catch-up: is_registered(b) and registered_in(b) <= v
     serving(b) := true
     view(b) := v

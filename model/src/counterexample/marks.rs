@@ -49,7 +49,7 @@ pub(super) fn marks<M: Show>(model: &M, path: &[Transition<M>], ends_in_violatio
     let missing: Vec<Rule> = Rule::ALL.iter().copied().filter(|rule| !model.rules().holds(*rule)).collect();
     for &rule in &missing {
         let others = missing.iter().copied().filter(|other| *other != rule);
-        let repaired = model.with_rules(others.fold(Rules::ALL, Rules::without));
+        let repaired = model.with_rules(others.fold(model.rules().with_every_rule(), Rules::without));
         let (own, matters) = compare(model, &repaired, rule, path);
         // Apache Kafka lacks many rules, and most of them have nothing to do with a given counterexample.
         if matters || missing.len() == 1 {

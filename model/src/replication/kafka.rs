@@ -1,14 +1,15 @@
 //! Replication with Apache Kafka's own steps, where they differ from Bellwether's protocol by more than a missing rule.
 //!
-//! There are two differences. First, a broker that stays leader in a new epoch keeps its pending produce requests
-//! waiting. Second, a leader handles a fetch in two steps: `Partition.fetchRecords` checks the leader epoch and
-//! releases its lock, and `updateFollowerFetchState` then records the follower's offset without checking again.
+//! Most of these are variants of the shared steps, which `Rules::has_kafka_steps` selects. This model adds one more: a
+//! leader handles a fetch in two steps. `Partition.fetchRecords` checks the leader epoch and releases its lock, and
+//! `updateFollowerFetchState` then records the follower's offset without checking again.
 
 use std::sync::LazyLock;
 
 use bellwether_trace::{FetchResult, Invariant};
 use stateright::{Model, Property};
 
+pub use super::step::kafka::{advance_with_min_isr, bump_partition_epoch, record_fetch};
 use super::{Action, Bound, BrokerId, MAX_BROKERS, Offset, Packed, Phase, Remote, Replication, fetch_verdict, normal};
 use crate::engine::Explore;
 use crate::kafka::Protocol;
@@ -79,15 +80,11 @@ impl KafkaReplication {
     fn shared_step(&self, before: &Packed, action: Action) -> Option<Packed> {
         let mut after = self.shared.next_state(before, action)?;
         if let Action::Apply { broker, .. } = action
+            && self.forgets_after_missed_epoch
             && before.leads(broker)
-            && after.leads(broker)
+            && after.view(broker)?.leader_epoch > before.view(broker)?.leader_epoch + 1
         {
-            let missed = after.view(broker)?.leader_epoch > before.view(broker)?.leader_epoch + 1;
-            let leader = &mut after.brokers[usize::from(broker)];
-            leader.waiting.clone_from(&before.brokers[usize::from(broker)].waiting);
-            if missed && self.forgets_after_missed_epoch {
-                leader.remote = [None; MAX_BROKERS];
-            }
+            after.brokers[usize::from(broker)].remote = [None; MAX_BROKERS];
         }
         Some(after)
     }

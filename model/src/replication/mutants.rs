@@ -102,6 +102,11 @@ pub fn mutant(rule: Rule) -> Option<Mutant> {
             Bound { brokers: 2, min_isr: 1, shrinks: 1, fences: 1, copies: 1, ..READS },
             Caught(Some(Invariant::StrongIsr)),
         ),
+        // The leader learns of a smaller ISR from the response, proposes the follower again, and then reads the smaller
+        // ISR in the metadata log.
+        Rule::IsrKeepsProposal => {
+            (Bound { brokers: 2, min_isr: 1, shrinks: 1, ..READS }, Caught(Some(Invariant::StrongIsr)))
+        }
         Rule::HeartbeatBrokerEpoch => (
             Bound { brokers: 2, min_isr: 1, crashes: 1, lossy: 1, beats: 1, ..READS },
             Explained(

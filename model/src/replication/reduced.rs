@@ -33,7 +33,7 @@ use super::{Action, BrokerId, Log, Noted, Packed, Replication, normal, step};
 use crate::engine::{Pace, Reduction};
 
 /// The rules that the reduction relies on. A mutant without one of them is explored in full.
-const PREMISES: [Rule; 15] = [
+const PREMISES: [Rule; 16] = [
     // A leader epoch belongs to one incarnation of one broker, and only its followers talk to it.
     Rule::ElectionNewEpoch,
     Rule::RegistrationCatchUp,
@@ -50,6 +50,7 @@ const PREMISES: [Rule; 15] = [
     Rule::AlterPartitionBrokerEpoch,
     Rule::RegistrationLeavesIsr,
     Rule::HighWatermarkMaximalIsr,
+    Rule::IsrKeepsProposal,
     // The offset that a leader records for a follower is correct for one incarnation of the follower, and only that
     // incarnation can join the ISR with it.
     Rule::FetchDivergingNoUpdate,

@@ -9,6 +9,7 @@ mod consumer;
 mod controller;
 mod fetch;
 mod isr;
+pub(super) mod kafka;
 mod leader;
 mod produce;
 mod reassign;

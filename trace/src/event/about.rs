@@ -101,6 +101,13 @@ impl Event {
             Event::SharePrune { .. } => "share-prune",
             Event::ShareGroup(_) => "share-group",
             Event::ShareInitialize { .. } => "share-initialize",
+            Event::Launch(_) => "launch",
+            Event::Recover(_) => "recover",
+            Event::Activate(_) => "activate",
+            Event::BumpEpoch(_) => "bump-epoch",
+            Event::ApplyConfig(_) => "apply-config",
+            Event::CheckFetch(_) => "check-fetch",
+            Event::RecordFetch(_) => "record-fetch",
         }
     }
 
@@ -158,6 +165,10 @@ impl Event {
             | Event::ShareCoordinate { tp }
             | Event::ShareRefused { tp }
             | Event::SharePrune { tp, .. } => Some(*tp),
+            Event::BumpEpoch(e) => Some(e.change.tp),
+            Event::ApplyConfig(e) => Some(e.tp),
+            Event::CheckFetch(e) => Some(e.tp),
+            Event::RecordFetch(e) => Some(e.tp),
             _ => self.coordinator(),
         }
     }

@@ -57,6 +57,8 @@ registry! {
         /// An ISR that is refused because of one of its members starts a new partition epoch, so that no other copy of
         /// the request is accepted later.
         AlterPartitionRefusedEpoch = "alter-partition.refused-epoch", Judge::Model, "KIP-497, Partition.handleAlterPartitionError";
+        /// A leader's proposal stays pending when it applies metadata of a partition epoch that it knows already.
+        IsrKeepsProposal = "isr.keeps-proposal", Judge::Model, "KIP-497, Partition.makeLeader";
         /// Without unclean.leader.election.enable, only a member of the ISR or the ELR, or the last known leader,
         /// becomes leader.
         ElectionInSync = "election.in-sync", Judge::Model, "PartitionChangeBuilder.java";

@@ -148,6 +148,8 @@ pub struct Partition {
 
     /// The last applied metadata offset; none after a start.
     applied: Option<i64>,
+    /// The partition epoch in that metadata. A leader may know a later one.
+    applied_epoch: i32,
     leader: Option<NodeId>,
     leader_epoch: i32,
     /// The committed ISR and its epoch: from metadata, or earlier from an AlterPartition response.
@@ -197,6 +199,7 @@ impl Partition {
             first_producer_id: 0,
             unreplicated: VecDeque::new(),
             applied: None,
+            applied_epoch: -1,
             leader: None,
             leader_epoch: -1,
             isr: Vec::new(),

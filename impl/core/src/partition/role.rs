@@ -102,8 +102,13 @@ impl Partition {
         if newer {
             self.isr.clone_from(&state.isr);
             self.partition_epoch = state.partition_epoch;
-            // The partition epoch has changed, so the controller has either accepted the pending proposal or will
-            // refuse it.
+        }
+        // If the partition epoch has changed, the controller has either accepted the pending proposal or will refuse it.
+        // Otherwise it may still accept it.
+        let repeats_response =
+            state.partition_epoch == self.partition_epoch && self.applied_epoch < self.partition_epoch;
+        self.applied_epoch = state.partition_epoch;
+        if newer || repeats_response && !self.rules.on(Rule::IsrKeepsProposal) {
             self.pending = None;
         }
         if self.removed {

@@ -5,7 +5,7 @@ use bellwether_trace::{ErrorCode, FetchEffect, FetchResult, Rule};
 use super::{me, me_mut, require};
 use crate::replication::action::{Config, Refusal};
 use crate::replication::log::{Epoch, Log, Offset};
-use crate::replication::state::{Broker, BrokerId, FetchResponse, Flight, Phase, Remote, State};
+use crate::replication::state::{Broker, BrokerId, FetchResponse, Flight, MetaEntry, Phase, Remote, State};
 
 /// The last fetched epoch that a follower sends, which the leader uses to compare the two logs. This is the latest
 /// epoch of the follower's log. Only the mutant without truncate.same-leader may send None although its log has an
@@ -73,10 +73,7 @@ pub fn fetch_verdict<L: Log>(
     if !view.replicas.contains(follower) {
         return error(ErrorCode::UnknownLeaderEpoch, None);
     }
-    // The follower has restarted since it sent this fetch, and may have lost the records that the fetch claims
-    // (KAFKA-15221).
-    let known = view.incarnations[usize::from(follower)];
-    if flight.incarnation < known && config.rules.holds(Rule::FetchBrokerEpoch) {
+    if is_from_earlier_incarnation(view, follower, flight.incarnation, config) {
         return error(ErrorCode::NotLeaderOrFollower, Some(Rule::FetchBrokerEpoch));
     }
     // An epoch has one leader, so an epoch and an offset identify a record and everything before it. The follower's log
@@ -96,6 +93,13 @@ pub fn fetch_verdict<L: Log>(
         return error(ErrorCode::OffsetOutOfRange, None);
     }
     Some((FetchResult::Ok, None))
+}
+
+/// Whether a leader refuses a fetch because the follower has restarted since it sent it. The follower may have lost the
+/// records that the fetch claims (KAFKA-15221). Kafka compares with the broker epochs of unfenced brokers only.
+pub(super) fn is_from_earlier_incarnation(view: &MetaEntry, follower: BrokerId, sender: u16, config: &Config) -> bool {
+    let compares = !config.rules.has_kafka_steps() || !view.fenced.contains(follower);
+    compares && sender < view.incarnations[usize::from(follower)] && config.rules.holds(Rule::FetchBrokerEpoch)
 }
 
 fn flight_mut<L: Log>(state: &mut State<L>, follower: BrokerId, leader: BrokerId, nth: u8) -> Option<&mut Flight<L>> {

@@ -15,8 +15,14 @@ pub fn reassigned(entry: &MetaEntry, target: Option<BrokerSet>, config: &Config)
     let mut next = *entry;
     match target {
         Some(target) => {
-            next.adding = target.minus(entry.replicas).union(entry.adding.both(target));
-            next.removing = entry.replicas.minus(target);
+            let (added, removed) = (target.minus(entry.replicas), entry.replicas.minus(target));
+            (next.adding, next.removing) = if config.rules.has_kafka_steps() {
+                // Kafka replaces a list only if the new one is not empty.
+                let or_old = |new: BrokerSet, old| if new.is_empty() { old } else { new };
+                (or_old(added, entry.adding), or_old(removed, entry.removing))
+            } else {
+                (added.union(entry.adding.both(target)), removed)
+            };
             next.replicas = entry.replicas.union(target);
             complete(&mut next, config);
         }
@@ -42,7 +48,10 @@ pub fn reassigned(entry: &MetaEntry, target: Option<BrokerSet>, config: &Config)
 /// (`PartitionReassignmentReplicas.maybeCompleteReassignment`)
 pub(super) fn complete(entry: &mut MetaEntry, config: &Config) -> bool {
     let (isr, replicas) = (entry.isr.minus(entry.removing), entry.replicas.minus(entry.removing));
-    let in_sync = if config.rules.holds(Rule::ReassignmentInSync) { replicas } else { entry.adding };
+    // Kafka waits for the replicas that stay only if the replication factor falls (KAFKA-19975).
+    let for_all = !config.rules.has_kafka_steps() || entry.adding.len() < entry.removing.len();
+    let awaited = if for_all && config.rules.holds(Rule::ReassignmentInSync) { replicas } else { BrokerSet::default() };
+    let in_sync = awaited.union(entry.adding);
     if !entry.is_reassigning() || isr.is_empty() || !isr.includes(in_sync) {
         return false;
     }

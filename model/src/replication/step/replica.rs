@@ -144,7 +144,11 @@ pub(super) fn apply<L: Log>(
     guard(config, Rule::RegistrationCatchUp, own, "the entry is older than the broker's own registration")?;
 
     // A leader may already know a newer ISR from an AlterPartition response. An older entry must not replace it.
-    if before.is_none() || entry.partition_epoch > b.partition_epoch {
+    // Nor may the entry for that very ISR end a later proposal, which the controller can still accept. Kafka lacks this
+    // rule: see `specs/findings/dropped-proposal.md`.
+    let known = before
+        .map(|view| if config.rules.holds(Rule::IsrKeepsProposal) { b.partition_epoch } else { view.partition_epoch });
+    if known.is_none_or(|known| entry.partition_epoch > known && entry.partition_epoch >= b.partition_epoch) {
         b.isr = entry.isr;
         b.partition_epoch = entry.partition_epoch;
         b.pending = None;
@@ -166,7 +170,9 @@ pub(super) fn apply<L: Log>(
         if led != Some(entry.leader_epoch) {
             b.log.begin_epoch(entry.leader_epoch);
             b.epoch_start = b.log.end();
-            b.waiting.clear();
+            if led.is_none() || !config.rules.has_kafka_steps() {
+                b.waiting.clear();
+            }
             // A follower may have followed another leader in between and truncated, so its old offset proves nothing.
             // Kafka keeps the offsets if the broker stays leader: see `specs/findings/reelected-leader.md`.
             if led.is_none() || config.rules.holds(Rule::LeaderForgetsFollowers) {

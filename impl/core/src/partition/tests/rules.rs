@@ -1,7 +1,7 @@
 //! Each rule rejects with the rule on and passes with it off.
 
 use super::*;
-use crate::partition::{ConsumerFetch, ConsumerFetchResult, IsrProposalError};
+use crate::partition::{AcceptedIsr, ConsumerFetch, ConsumerFetchResult, IsrProposalError};
 use bellwether_trace::FetchEffect;
 use bellwether_wire::ResponseError;
 
@@ -233,6 +233,21 @@ fn outsider(rules: Rules, at: i64, delta: PartitionDelta, broker_epoch: i64) -> 
 fn a_follower_below_the_leader_epochs_start_does_not_join() {
     guards(Rule::IsrExpandEpochStart, Err(IsrProposalError::BelowEpochStart), Ok(()), |rules| {
         outsider(rules, 1, metadata(101, 1, 1, &[1, 2], 1), 30)
+    });
+}
+
+#[test]
+fn metadata_that_repeats_a_response_leaves_the_next_proposal_pending() {
+    guards(Rule::IsrKeepsProposal, false, true, |rules| {
+        let (mut p, fx) = (leader(rules, &[1, 2, 3]), &mut Effects::default());
+        p.propose_isr(0, vec![1, 2], fx).expect("a shrink");
+        p.learn_isr(0, Ok(AcceptedIsr { isr: vec![1, 2], leader_epoch: 0, partition_epoch: 1 }), fx);
+        fetched_up_to(&mut p, 0, 0);
+        p.propose_isr(0, vec![1, 2, 3], fx).expect("an expansion");
+        p.apply(0, &metadata(101, 1, 0, &[1, 2], 1), fx);
+        produce(&mut p, 1, 1);
+        receive(&mut p, &fetch_of(2, 0, 1, 0));
+        p.advance_high_watermark(fx)
     });
 }
 

@@ -1,0 +1,186 @@
+//! Validates whole runs.
+
+use std::collections::BTreeSet;
+use std::path::PathBuf;
+use std::time::Instant;
+
+use bellwether_model::kafka::Protocol;
+use bellwether_model::replication::{Rules, guards, violations};
+use bellwether_trace::{Invariant, Line, Rule, TopicPartition};
+
+use crate::hindsight::Hindsight;
+use crate::reader::{BadRun, ReadError, Run, read_runs};
+use crate::{Coverage, Oracle, Rejection, rule_to_blame};
+
+/// The root cause of a violation is only searched for if the run was rejected within this many events.
+const SHORT: usize = 10_000;
+
+/// The result for a run.
+#[derive(Clone, PartialEq, Debug)]
+pub struct Verdict {
+    /// The run id.
+    pub run: String,
+    /// Its files, each with its number of events.
+    pub files: Vec<(PathBuf, u64)>,
+    /// Whether the whole run is a behaviour of the model.
+    pub accepted: bool,
+    /// The first line that the model rejects, if any.
+    pub rejected_at: Option<RejectedAt>,
+    /// The coverage up to that point.
+    pub coverage: Coverage,
+    /// How long the check took.
+    pub seconds: f64,
+}
+
+impl Verdict {
+    /// The number of events in the run, checked or not.
+    pub fn events(&self) -> u64 {
+        self.files.iter().map(|(_, n)| n).sum()
+    }
+}
+
+/// The first line that no behaviour of the model explains.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct RejectedAt {
+    /// The file.
+    pub file: PathBuf,
+    /// The line number, from 1.
+    pub line: u64,
+    /// The event's name.
+    pub event: String,
+    /// The event in one line.
+    pub shown: String,
+    /// The broken rule or invariant, if known.
+    pub id: Option<String>,
+    /// The reason, in one sentence.
+    pub why: String,
+    /// The partition, if the event concerns one.
+    pub partition: Option<TopicPartition>,
+    /// Events that the model would have allowed on that node.
+    pub nearest: Vec<String>,
+    /// The model's state before the event.
+    pub last_state: String,
+    /// The last events of that partition, one per line, ending with the rejected event.
+    pub exchange: Vec<String>,
+}
+
+/// The result for a run of a protocol that may break invariants without breaking its own rules.
+#[doc(hidden)]
+#[derive(Clone, PartialEq, Debug)]
+#[non_exhaustive]
+pub struct Judgement {
+    /// Whether the model allows every step.
+    pub verdict: Verdict,
+    /// The allowed steps after which an invariant is false: the first one for each invariant and partition. Always empty
+    /// for Bellwether's protocol, where such a step is rejected.
+    pub violations: Vec<RejectedAt>,
+}
+
+/// Reads and checks files. Returns one verdict per run.
+pub fn validate_files(paths: &[PathBuf]) -> Result<Vec<Verdict>, ReadError> {
+    Ok(read_runs(paths)?.into_iter().map(|run| judge(&run)).collect())
+}
+
+/// Checks a run.
+pub fn judge(run: &Result<Run, BadRun>) -> Verdict {
+    judge_with(run, Rules::ALL)
+}
+
+/// Checks a run against the model with only these rules.
+pub fn judge_with(run: &Result<Run, BadRun>, rules: Rules) -> Verdict {
+    judge_and_watch(run, rules, false).verdict
+}
+
+/// Checks a run against the model of a protocol.
+#[doc(hidden)]
+pub fn judge_as(run: &Result<Run, BadRun>, protocol: Protocol) -> Judgement {
+    judge_and_watch(run, protocol.rules(), protocol != Protocol::Design)
+}
+
+fn judge_and_watch(run: &Result<Run, BadRun>, rules: Rules, reports_violations: bool) -> Judgement {
+    let begun = Instant::now();
+    let mut oracle = Oracle { rules, ..Oracle::default() };
+    let mut found = Violations::default();
+    let (id, files, rejected_at) = match run {
+        Err(bad) => (bad.id.clone(), bad.files.clone(), Some(unreadable(bad))),
+        Ok(run) => {
+            let files = run.files.iter().map(|f| (f.path.clone(), f.lines.len() as u64)).collect();
+            let hindsight = Hindsight::of(run, rules);
+            let rejected = hindsight.steps(run).enumerate().find_map(|(nth, (file, line, lost))| {
+                let Err(rejection) = oracle.step_unless_lost(file, line, lost) else {
+                    if reports_violations {
+                        found.look(&oracle, run, file, line);
+                    }
+                    return None;
+                };
+                let mut report = report(&oracle, run, file, line, rejection);
+                if let Some(rule) = root_of(run, rules, &hindsight, nth, report.id.as_deref()) {
+                    report.id = Some(rule.id().into());
+                }
+                Some(report)
+            });
+            (run.id.clone(), files, rejected)
+        }
+    };
+    let (accepted, seconds) = (rejected_at.is_none(), begun.elapsed().as_secs_f64());
+    let verdict = Verdict { run: id, files, accepted, rejected_at, coverage: oracle.coverage, seconds };
+    Judgement { verdict, violations: found.reports }
+}
+
+fn unreadable(bad: &BadRun) -> RejectedAt {
+    let fault = bad.fault.clone();
+    RejectedAt {
+        file: fault.file,
+        line: fault.line,
+        event: fault.event,
+        shown: String::new(),
+        id: None,
+        why: fault.why,
+        partition: None,
+        nearest: Vec::new(),
+        last_state: String::new(),
+        exchange: Vec::new(),
+    }
+}
+
+fn report(oracle: &Oracle, run: &Run, file: usize, line: &Line, rejection: Rejection) -> RejectedAt {
+    let path = run.files.get(file).map(|f| f.path.clone()).unwrap_or_default();
+    oracle.report(path, run.files.len(), file, line, rejection)
+}
+
+/// Finds the root cause of a rejection, which may be an earlier event that violated another rule. In that case the
+/// model accepts the whole run so far once the other rule is switched off.
+fn root_of(run: &Run, rules: Rules, hindsight: &Hindsight, nth: usize, id: Option<&str>) -> Option<Rule> {
+    let broken = id?.parse().ok().filter(|rule| guards::may_have_earlier_cause(*rule) && nth <= SHORT)?;
+    let explains = |rules| {
+        let mut oracle = Oracle { rules, ..Oracle::default() };
+        hindsight.steps(run).take(nth + 1).all(|(file, line, lost)| oracle.step_unless_lost(file, line, lost).is_ok())
+    };
+    rule_to_blame(rules, Some(broken), explains)
+}
+
+/// The invariants of replication that have been false.
+#[derive(Default)]
+struct Violations {
+    known: BTreeSet<(TopicPartition, Invariant)>,
+    reports: Vec<RejectedAt>,
+}
+
+impl Violations {
+    /// Checks the invariants of the partitions that an accepted event may have changed.
+    fn look(&mut self, oracle: &Oracle, run: &Run, file: usize, line: &Line) {
+        let changed = match line.event.partition() {
+            Some(tp) => oracle.partitions.range(tp..=tp),
+            None => oracle.partitions.range(..),
+        };
+        for (&tp, partition) in changed {
+            for invariant in violations(&partition.state, &partition.config) {
+                if self.known.insert((tp, invariant)) {
+                    let why = format!("after it, an invariant is false: {}", invariant.statement());
+                    let violation = Rejection { partition: Some(tp), id: Some(invariant.id()), why };
+                    self.reports.push(RejectedAt { nearest: Vec::new(), ..report(oracle, run, file, line, violation) });
+                }
+            }
+        }
+    }
+}

@@ -1,0 +1,116 @@
+//! The events that the Java agent writes for Apache Kafka, where they differ from those of our broker.
+//!
+//! The events say how Kafka divides its work into steps. Which rules those steps must follow is a separate choice: such a
+//! trace can be validated against either protocol. It has only the events of replication.
+
+mod fetches;
+mod lifecycle;
+
+use bellwether_model::replication::kafka::{advance_with_min_isr, bump_partition_epoch};
+use bellwether_model::replication::{Action, BrokerId, MAX_BROKERS, Refusal, advance};
+use bellwether_trace::{ApplyConfig, BumpEpoch, Event, NodeId};
+
+use self::fetches::Fetches;
+pub(crate) use self::fetches::as_whole_steps;
+pub(crate) use self::lifecycle::{lost_decisions, starts};
+use crate::events::{decided, difference};
+use crate::names::Nodes;
+use crate::partition::{PartitionOracle, Reason, as_compared};
+
+/// What the oracle of a partition keeps for Apache Kafka, beside the model's state.
+#[derive(Clone, PartialEq, Eq, Debug, Default)]
+pub(crate) struct KafkaPartition {
+    fetches: Fetches,
+    /// The min.insync.replicas that each replica uses, once it has said so.
+    min_isr: [Option<u32>; MAX_BROKERS],
+}
+
+impl KafkaPartition {
+    /// Clears a slot for another broker.
+    pub(crate) fn assign(&mut self, broker: BrokerId) {
+        self.fetches.forget(broker);
+        self.min_isr[usize::from(broker)] = None;
+    }
+}
+
+impl PartitionOracle {
+    /// Handles the events that need more than an action of the model in a trace of Apache Kafka; None for the others.
+    pub(crate) fn kafka_step(&mut self, nodes: &Nodes, node: NodeId, event: &Event) -> Option<Result<(), Reason>> {
+        if let Event::BumpEpoch(bump) = event {
+            return Some(self.bump_epoch(nodes, bump));
+        }
+        let here = self.names.replica(node)?;
+        Some(match event {
+            Event::Start { logs, .. } => {
+                return self.restart(nodes, node, here, logs.first().map(|log| log.log_end), event);
+            }
+            Event::Apply { .. } => return self.check_configured(here).err().map(Err),
+            Event::ApplyConfig(config) => self.apply_config(here, config),
+            Event::Fetch { leader, .. } => self.send_fetch(nodes, node, here, *leader, event),
+            Event::CheckFetch(check) => self.check_fetch(nodes, node, here, check),
+            Event::RecordFetch(record) => self.record_fetch(nodes, here, record),
+            Event::Fetched { .. } => self.process_response(nodes, node, here, event),
+            _ => return None,
+        })
+    }
+
+    /// Takes a step of the model. A leader goes by the min.insync.replicas that it has said it uses.
+    pub(crate) fn advance_as_configured(&mut self, action: &Action) -> Result<(), Refusal> {
+        if let Action::Produce { broker, .. }
+        | Action::Reject { broker }
+        | Action::Ack { broker, .. }
+        | Action::HighWatermark { broker, .. } = *action
+            && let Some(&Some(min_isr)) = self.kafka.min_isr.get(usize::from(broker))
+        {
+            return advance_with_min_isr(&mut self.state, broker, min_isr, action, &self.config);
+        }
+        advance(&mut self.state, action, &self.config)
+    }
+
+    fn restart(
+        &mut self,
+        nodes: &Nodes,
+        node: NodeId,
+        here: BrokerId,
+        log_end: Option<i64>,
+        event: &Event,
+    ) -> Option<Result<(), Reason>> {
+        self.finish_append(here, log_end.unwrap_or(0));
+        self.state.brokers.get_mut(usize::from(here))?.incarnation = nodes.incarnation(node).saturating_sub(1);
+        Some(self.follow(nodes, node, event).map(|()| {
+            self.kafka.fetches.restarted(here);
+            self.kafka.min_isr[usize::from(here)] = None;
+        }))
+    }
+
+    fn bump_epoch(&mut self, nodes: &Nodes, bump: &BumpEpoch) -> Result<(), Reason> {
+        bump_partition_epoch(&mut self.state, &self.config);
+        self.names.offsets.push(nodes.metadata_end());
+        // An `elect` has the same fields.
+        let shown = |change| Event::Elect { unclean: false, metadata_offset: bump.metadata_offset, change };
+        let due = shown(bellwether_trace::Change { tp: self.tp, state: decided(&self.names, &self.state) });
+        let is = as_compared(&self.names, &due, &shown(bump.change.clone()));
+        difference(&due, &is).map_or(Ok(()), |why| Err(Reason::new(why)))
+    }
+
+    fn apply_config(&mut self, here: BrokerId, config: &ApplyConfig) -> Result<(), Reason> {
+        self.check_min_isr(here, config.min_isr)?;
+        self.kafka.min_isr[usize::from(here)] = Some(config.min_isr);
+        Ok(())
+    }
+
+    /// Checks that a leader has applied the configuration of its last metadata, before it applies more.
+    fn check_configured(&self, here: BrokerId) -> Result<(), Reason> {
+        self.kafka.min_isr[usize::from(here)].map_or(Ok(()), |min_isr| self.check_min_isr(here, min_isr))
+    }
+
+    fn check_min_isr(&self, here: BrokerId, min_isr: u32) -> Result<(), Reason> {
+        match self.state.view(here).filter(|view| view.leader == Some(here) && view.min_isr != min_isr) {
+            Some(view) => Err(Reason::new(format!(
+                "the leader uses min.insync.replicas={min_isr}, but its metadata says {}",
+                view.min_isr
+            ))),
+            None => Ok(()),
+        }
+    }
+}

@@ -1,0 +1,216 @@
+//! Makes a real cluster lose an acknowledged record, in the ways that `specs/findings/` describes.
+//!
+//! Each program delays messages or threads, and kills processes. No disk loses anything, and every election is clean.
+
+use std::time::Duration;
+
+use bellwether_client::{Acks, ClientError};
+use bellwether_model::kafka::Protocol;
+use bellwether_trace::{ErrorCode, Event, FetchEffect, Invariant};
+use clap::ValueEnum as _;
+use tokio::task::JoinHandle;
+
+use crate::cluster::{BROKERS, Plan, Setup};
+use crate::network::Link;
+use crate::script::Script;
+use crate::traces;
+
+/// The record that is lost.
+const RECORD: &str = "r";
+/// How long a producer waits for an acknowledgement that a repair may prevent.
+const ACK_TIMEOUT: Duration = Duration::from_secs(10);
+const ALTER_PARTITION: &str = "alter-partition";
+
+/// A page in `specs/findings/`.
+#[derive(Clone, Copy, PartialEq, Debug, clap::ValueEnum)]
+pub enum Finding {
+    ReelectedLeader,
+    SplitFetch,
+    RequestTwice,
+    DroppedProposal,
+}
+
+impl Finding {
+    fn name(self) -> String {
+        self.to_possible_value().map(|value| value.get_name().to_owned()).unwrap_or_default()
+    }
+
+    /// The agent's changes, apart from the finding's own repair.
+    fn changes(self) -> &'static [&'static str] {
+        match self {
+            Finding::ReelectedLeader => &[],
+            // The loss is the same, so the other way to it must be closed.
+            Finding::SplitFetch => &["hold-fetch", "repair-reelected-leader"],
+            Finding::RequestTwice | Finding::DroppedProposal => &["hold-alter-partition"],
+        }
+    }
+
+    fn settings(self) -> &'static str {
+        match self {
+            Finding::ReelectedLeader | Finding::SplitFetch => "replica.lag.time.max.ms=60000\n",
+            // The retry must come after the follower's session has expired.
+            Finding::RequestTwice => "replica.lag.time.max.ms=4000\ncontroller.socket.timeout.ms=10000\n",
+            Finding::DroppedProposal => "replica.lag.time.max.ms=4000\n",
+        }
+    }
+}
+
+/// Returns whether each finding lost its record, or with `repaired`, whether none did.
+pub async fn run(setup: &Setup, chosen: &[Finding], repaired: bool) -> anyhow::Result<bool> {
+    let mut as_expected = true;
+    for finding in if chosen.is_empty() { Finding::value_variants() } else { chosen } {
+        as_expected &= run_one(setup, *finding, repaired).await?;
+    }
+    Ok(as_expected)
+}
+
+async fn run_one(setup: &Setup, finding: Finding, repaired: bool) -> anyhow::Result<bool> {
+    let (name, repair) = (finding.name(), format!("repair-{}", finding.name()));
+    let run = if repaired { format!("{name}-repaired") } else { name };
+    println!("{run}");
+    let changes = [finding.changes(), repaired.then_some(repair.as_str()).as_slice()].concat();
+    let plan = Plan { run: Some(&run), has_own_controller: true, settings: finding.settings(), changes: &changes };
+    let mut script = Script::start(setup, plan, true).await?;
+    let acknowledged = match finding {
+        Finding::ReelectedLeader => reelected_leader(&mut script, false).await?,
+        Finding::SplitFetch => reelected_leader(&mut script, true).await?,
+        Finding::RequestTwice => request_twice(&mut script).await?,
+        Finding::DroppedProposal => dropped_proposal(&mut script).await?,
+    };
+    script.recover().await?;
+    let lost = acknowledged && !script.read().await?.iter().any(|value| value == RECORD);
+    println!(
+        "  {}",
+        if lost { "LOST: the acknowledged record is not in the log" } else { "no acknowledged record is lost" }
+    );
+
+    let folder = script.cluster.end()?;
+    let design = traces::validate(&folder, Protocol::Design)?;
+    println!("  --as design: {}", traces::describe(&design));
+    if repaired {
+        // With the repair, Kafka follows the rule that it lacked.
+        return Ok(!lost && design.verdict.accepted);
+    }
+    let kafka = traces::validate(&folder, Protocol::Kafka44)?;
+    println!("  --as kafka-4.4: {}", traces::describe(&kafka));
+    let shows_loss = kafka.violations.iter().any(|at| at.id.as_deref() == Some(Invariant::AckedAllIsDurable.id()));
+    Ok(lost && kafka.verdict.accepted && shows_loss && !design.verdict.accepted)
+}
+
+async fn is_acknowledged(script: &Script, sent: JoinHandle<Result<Option<i64>, ClientError>>) -> bool {
+    let acknowledged = matches!(tokio::time::timeout(ACK_TIMEOUT, sent).await, Ok(Ok(Ok(_))));
+    script.say(if acknowledged {
+        "the producer gets its acknowledgement"
+    } else {
+        "the producer gets no acknowledgement"
+    });
+    acknowledged
+}
+
+/// A leader misses an epoch in which its follower truncates the record. With `is_split`, the follower's last fetch from
+/// that leader is held between its halves meanwhile. Returns whether the record was acknowledged.
+async fn reelected_leader(script: &mut Script, is_split: bool) -> anyhow::Result<bool> {
+    let Script { leader, preferred, follower, .. } = *script;
+    let fetch = format!("fetch-{follower}-2");
+    if is_split {
+        script.hold(&fetch)?;
+    }
+    script.cut(script.fetches_of(preferred));
+    let sent = script.send(RECORD, Acks::All);
+    if is_split {
+        let step = format!("broker {follower} has the record; the leader checks that fetch, and its thread stalls");
+        script.wait_until_held(&fetch, &step).await?;
+    } else {
+        let step = format!("broker {follower} has the record, and the leader knows it; broker {preferred} lacks it");
+        script
+            .wait(&step, |_, event| matches!(event, Event::RecordFetch(fetch) if fetch.request.fetch_offset == 2))
+            .await?;
+    }
+    script.stall_metadata().await;
+    script.elect_preferred().await?;
+    let step = format!("broker {preferred} is elected, and broker {follower} truncates the record");
+    script.wait(&step, |_, event| matches!(event, Event::Fetched { effect: FetchEffect::Truncated, .. })).await?;
+    script.cut(script.fetches_of(follower));
+    script.cluster.nodes.kill(preferred)?;
+    let step = format!("broker {preferred} is killed, and broker {leader} is elected again");
+    script.applied(&step, follower, |state| state.leader == Some(leader)).await?;
+    script.heal(Link::Metadata(leader));
+    script
+        .applied(&format!("broker {leader} applies both elections at once"), leader, |state| state.leader_epoch == 2)
+        .await?;
+    if is_split {
+        script.release(&fetch)?;
+        script.say("the stalled thread goes on");
+    }
+    let acknowledged = is_acknowledged(script, sent).await;
+    script.cluster.nodes.kill(leader)?;
+    let step = format!("broker {leader} is killed, and broker {follower} is elected");
+    script.applied(&step, follower, |state| state.leader == Some(follower)).await?;
+    Ok(acknowledged)
+}
+
+/// Lets the preferred replica fall out of the ISR, and come back. The leader's request to add it is held at the
+/// controller, and the replica falls behind again.
+async fn propose_returning_follower(script: &mut Script) -> anyhow::Result<()> {
+    let (preferred, link) = (script.preferred, script.fetches_of(script.preferred));
+    script.cut(link);
+    // A follower that has every record stays in the ISR.
+    script.send("second", Acks::One).await??;
+    let step =
+        format!("broker {preferred} falls behind, and the controller's response tells the leader that it left the ISR");
+    script.wait(&step, |_, event| matches!(event, Event::LearnIsr { isr, .. } if !isr.contains(&preferred))).await?;
+    script.hold(ALTER_PARTITION)?;
+    script.heal(link);
+    let step = format!("broker {preferred} catches up; the leader's request to add it is delayed");
+    script.wait_until_held(ALTER_PARTITION, &step).await?;
+    script.cut(link);
+    Ok(())
+}
+
+/// Lets the controller accept the held request while the leader gets no metadata. Then writes the record, and elects
+/// the replica that the request has added. Returns whether the record was acknowledged.
+async fn lose_to_preferred(script: &mut Script) -> anyhow::Result<bool> {
+    let Script { preferred, follower, .. } = *script;
+    script.release(ALTER_PARTITION)?;
+    script
+        .wait("the delayed request reaches the controller", |_, event| matches!(event, Event::AlterPartition { .. }))
+        .await?;
+    let acknowledged = is_acknowledged(script, script.send(RECORD, Acks::All)).await;
+    if script.elect_preferred().await.is_ok() {
+        let step = format!("broker {preferred} is in the ISR, and is elected as the preferred leader");
+        script.applied(&step, follower, |state| state.leader == Some(preferred)).await?;
+        return Ok(acknowledged);
+    }
+    script.say(&format!("broker {preferred} is not in the ISR, so it is elected only after it has caught up"));
+    script.cluster.network.heal_all();
+    script.applied(&format!("broker {preferred} joins the ISR"), follower, |state| state.isr == BROKERS).await?;
+    script.elect_preferred().await?;
+    Ok(acknowledged)
+}
+
+async fn request_twice(script: &mut Script) -> anyhow::Result<bool> {
+    let preferred = script.preferred;
+    propose_returning_follower(script).await?;
+    script.cut(Link::Controller(preferred));
+    let is_fenced = |event: &Event| matches!(event, Event::Fence { broker, .. } if *broker == preferred);
+    script.wait(&format!("the session of broker {preferred} expires"), |_, event| is_fenced(event)).await?;
+    let is_refused = |event: &Event| matches!(event, Event::LearnIsr { error: ErrorCode::IneligibleReplica, .. });
+    script
+        .wait("the leader sends its request again, and gets INELIGIBLE_REPLICA", |_, event| is_refused(event))
+        .await?;
+    script.stall_metadata().await;
+    script.heal(Link::Controller(preferred));
+    script.wait(&format!("broker {preferred} is unfenced"), |_, event| matches!(event, Event::Unfence { .. })).await?;
+    lose_to_preferred(script).await
+}
+
+async fn dropped_proposal(script: &mut Script) -> anyhow::Result<bool> {
+    let Script { leader, preferred, .. } = *script;
+    script.stall_metadata().await;
+    propose_returning_follower(script).await?;
+    script.heal(Link::Metadata(leader));
+    let step = "the leader reads the smaller ISR in the metadata log too";
+    script.applied(step, leader, |state| !state.isr.contains(&preferred)).await?;
+    script.stall_metadata().await;
+    lose_to_preferred(script).await
+}

@@ -1,0 +1,58 @@
+//! The traces of a run: waits for events while it goes on, and validates them afterwards.
+
+use std::fs;
+use std::path::{Path, PathBuf};
+use std::time::{Duration, Instant};
+
+use anyhow::{Context as _, ensure};
+use bellwether_model::kafka::Protocol;
+use bellwether_oracle::reader::read_runs;
+use bellwether_oracle::{Judgement, RejectedAt, judge_as};
+use bellwether_trace::{Line, parse_line};
+
+use crate::cluster::TIMEOUT;
+
+fn files(folder: &Path) -> anyhow::Result<Vec<PathBuf>> {
+    let entries = fs::read_dir(folder).with_context(|| folder.display().to_string())?;
+    let mut paths = entries.map(|entry| Ok(entry?.path())).collect::<anyhow::Result<Vec<_>>>()?;
+    paths.retain(|path| path.extension().is_some_and(|ending| ending == "ndjson"));
+    Ok(paths)
+}
+
+/// Waits for the first event after a Lamport time that `is_it`, and returns its time. This reads all files again and
+/// again, so it suits only short runs.
+pub async fn wait_for(folder: &Path, after: u64, is_it: impl Fn(&Line) -> bool) -> anyhow::Result<u64> {
+    let deadline = Instant::now() + TIMEOUT;
+    loop {
+        let mut times = Vec::new();
+        for file in files(folder)? {
+            // The header is no event, and the last line may be incomplete.
+            let text = fs::read_to_string(file)?;
+            let lines = text.lines().rev().filter_map(|line| parse_line(line).ok());
+            times.extend(lines.take_while(|line| line.l > after).filter(&is_it).map(|line| line.l));
+        }
+        if let Some(first) = times.into_iter().min() {
+            return Ok(first);
+        }
+        ensure!(Instant::now() < deadline, "the traces in {} do not show it", folder.display());
+        tokio::time::sleep(Duration::from_millis(50)).await;
+    }
+}
+
+/// Validates the one run in a folder.
+pub fn validate(folder: &Path, protocol: Protocol) -> anyhow::Result<Judgement> {
+    let runs = read_runs(&files(folder)?)?;
+    ensure!(runs.len() == 1, "{} has the traces of {} runs", folder.display(), runs.len());
+    Ok(judge_as(&runs[0], protocol))
+}
+
+/// The result in one line, and another for each broken invariant.
+pub fn describe(Judgement { verdict, violations, .. }: &Judgement) -> String {
+    let place = |at: &RejectedAt| format!("{} at {}:{}", at.event, at.file.display(), at.line);
+    let id = |at: &RejectedAt| at.id.clone().unwrap_or_else(|| "no rule".to_owned());
+    let steps = match &verdict.rejected_at {
+        None => format!("{} events accepted", verdict.events()),
+        Some(at) => format!("REJECTED under {}: {}: {}", id(at), place(at), at.why),
+    };
+    violations.iter().fold(steps, |text, at| format!("{text}\n    {} is broken by {}", id(at), place(at)))
+}

@@ -1,0 +1,62 @@
+//! The steps that only Apache Kafka has. They are no [`Action`]s, because Bellwether's protocol never takes them.
+
+use bellwether_trace::Rule;
+
+use super::controller::{ElectionCost, commit};
+use super::fetch::is_from_earlier_incarnation;
+use super::{advance, guard, leading, me_mut, require};
+use crate::replication::action::{Action, Config, Refusal};
+use crate::replication::log::Log;
+use crate::replication::state::{BrokerId, FetchResponse, Flight, MetaEntry, Phase, Remote, State};
+
+/// The second half of a fetch: the leader records the follower's offset. `checked` is the fetch in the phase that the
+/// first half left it in. Returns false if the leader refuses the fetch instead.
+/// (`Partition.updateFollowerFetchState`, `Replica.updateFetchStateOrThrow`)
+pub fn record_fetch<L: Log>(
+    state: &mut State<L>,
+    follower: BrokerId,
+    checked: &Flight<L>,
+    config: &Config,
+) -> Result<bool, Refusal> {
+    let view = leading(state, checked.leader)?;
+    require(view.replicas.contains(follower), "the follower is not a replica")?;
+    match checked.phase {
+        Phase::Received => {}
+        Phase::Answered(FetchResponse::Diverging { .. }) => {
+            guard(config, Rule::FetchDivergingNoUpdate, false, "the follower's log diverges from the leader's")?;
+        }
+        _ => require(false, "the leader has not found this fetch valid")?,
+    }
+    // Kafka does not check the epoch again: see `specs/findings/split-fetch.md`.
+    let current = view.leader_epoch == checked.leader_epoch || config.rules.has_kafka_steps();
+    guard(config, Rule::FetchLeaderEpoch, current, "a new leader epoch has begun since the fetch was checked")?;
+    if is_from_earlier_incarnation(&view, follower, checked.incarnation, config) {
+        return Ok(false);
+    }
+    let remote = Remote { end: checked.fetch_offset, incarnation: checked.incarnation };
+    me_mut(state, checked.leader).remote[usize::from(follower)] = Some(remote);
+    Ok(true)
+}
+
+/// The controller starts a new partition epoch, and changes nothing else that the model knows.
+pub fn bump_partition_epoch<L: Log>(state: &mut State<L>, config: &Config) {
+    let now = *state.controller();
+    commit(state, MetaEntry { partition_epoch: now.partition_epoch + 1, ..now }, ElectionCost::default(), config);
+}
+
+/// Takes a step of a broker whose log is still configured with this min.insync.replicas, whatever its metadata says.
+/// The step must not change the metadata log.
+pub fn advance_with_min_isr<L: Log>(
+    state: &mut State<L>,
+    broker: BrokerId,
+    min_isr: u32,
+    action: &Action,
+    config: &Config,
+) -> Result<(), Refusal> {
+    let applied = state.broker(broker).and_then(|b| b.applied?.checked_sub(state.metadata.base));
+    let Some(view) = applied.map(|at| at as usize) else { return advance(state, action, config) };
+    let in_metadata = std::mem::replace(&mut state.metadata.entries[view].min_isr, min_isr);
+    let result = advance(state, action, config);
+    state.metadata.entries[view].min_isr = in_metadata;
+    result
+}
