@@ -10,7 +10,7 @@ use bellwether_trace::{Invariant, Line, Rule, TopicPartition};
 
 use crate::hindsight::Hindsight;
 use crate::reader::{BadRun, ReadError, Run, read_runs};
-use crate::{Coverage, Oracle, Rejection, rule_to_blame};
+use crate::{Coverage, Oracle, Rejection};
 
 /// The root cause of a violation is only searched for if the run was rejected within this many events.
 const SHORT: usize = 10_000;
@@ -151,12 +151,14 @@ fn report(oracle: &Oracle, run: &Run, file: usize, line: &Line, rejection: Rejec
 /// Finds the root cause of a rejection, which may be an earlier event that violated another rule. In that case the
 /// model accepts the whole run so far once the other rule is switched off.
 fn root_of(run: &Run, rules: Rules, hindsight: &Hindsight, nth: usize, id: Option<&str>) -> Option<Rule> {
-    let broken = id?.parse().ok().filter(|rule| guards::may_have_earlier_cause(*rule) && nth <= SHORT)?;
+    let broken = id.map(str::parse).transpose().ok().filter(|_| nth <= SHORT)?;
     let explains = |rules| {
         let mut oracle = Oracle { rules, ..Oracle::default() };
         hindsight.steps(run).take(nth + 1).all(|(file, line, lost)| oracle.step_unless_lost(file, line, lost).is_ok())
     };
-    rule_to_blame(rules, Some(broken), explains)
+    let mut candidates =
+        Rule::ALL.iter().copied().filter(|rule| rules.holds(*rule) && guards::may_cause(*rule, broken));
+    candidates.find(|rule| explains(rules.without(*rule)))
 }
 
 /// The invariants of replication that have been false.

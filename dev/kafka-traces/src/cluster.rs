@@ -2,7 +2,7 @@
 
 use std::fs;
 use std::net::SocketAddr;
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 use std::time::Duration;
 
 use anyhow::{Context as _, bail};
@@ -45,6 +45,23 @@ pub struct Setup {
     pub out: PathBuf,
 }
 
+impl Setup {
+    /// An empty folder for traces.
+    pub fn new_folder(&self, name: &str) -> anyhow::Result<PathBuf> {
+        let folder = self.out.join(name);
+        if folder.exists() {
+            fs::remove_dir_all(&folder).with_context(|| folder.display().to_string())?;
+        }
+        fs::create_dir_all(&folder).with_context(|| folder.display().to_string())?;
+        Ok(folder)
+    }
+
+    /// The JVM's flag for an agent that writes to this folder. More options may follow.
+    pub fn agent_flag(&self, folder: &Path) -> String {
+        format!("-javaagent:{}=dir={}", self.agent.display(), folder.display())
+    }
+}
+
 /// How one cluster differs from the others.
 #[derive(Default)]
 pub struct Plan<'a> {
@@ -65,6 +82,8 @@ pub struct Cluster {
     pub client: Client,
     /// The folder of the traces.
     pub traces: PathBuf,
+    /// The clients' address of each of [`BROKERS`].
+    bootstrap: Vec<String>,
     _data: TempDir,
     _ports: Ports,
 }
@@ -83,38 +102,41 @@ impl Cluster {
         let (mut files, mut voters, mut bootstrap) = (Vec::new(), Vec::new(), Vec::new());
         for &node in &all {
             let mut text = format!("node.id={node}\nlog.dirs={}\n", formatter.log_dir(node).display());
-            let (mut roles, mut listeners) = (Vec::new(), Vec::new());
+            let (mut roles, mut listeners, mut advertised) = (Vec::new(), Vec::new(), Vec::new());
             if BROKERS.contains(&node) {
                 let (clients, replicas) = (address()?, address()?);
                 let relay = network.relay(Listener::Broker(node), replicas).await?;
-                text += &format!("advertised.listeners=CLIENTS://{clients},REPLICAS://{relay}\n");
                 text += &format!("inter.broker.listener.name=REPLICAS\nbroker.rack={}\n", rack(node));
                 roles.push("broker");
                 listeners.push(format!("CLIENTS://{clients},REPLICAS://{replicas}"));
+                advertised.push(format!("CLIENTS://{clients},REPLICAS://{relay}"));
                 bootstrap.push(clients.to_string());
             }
             if controllers.contains(&node) {
                 let own = address()?;
-                voters.push(format!("{node}@{}", network.relay(Listener::Controller, own).await?));
+                let relay = network.relay(Listener::Controller, own).await?;
                 roles.push("controller");
                 listeners.push(format!("CONTROLLER://{own}"));
+                advertised.push(format!("CONTROLLER://{relay}"));
+                voters.push(format!("{node}@{relay}"));
             }
-            files.push((node, format!("{text}process.roles={}\nlisteners={}\n", roles.join(","), listeners.join(","))));
+            let [roles, listeners, advertised] = [roles.join(","), listeners.join(","), advertised.join(",")];
+            text += &format!("process.roles={roles}\nlisteners={listeners}\nadvertised.listeners={advertised}\n");
+            files.push((node, text));
         }
         let shared = format!("controller.quorum.voters={}\n{SETTINGS}{}", voters.join(","), plan.settings);
         formatter.configure(files.into_iter().map(|(node, text)| (node, text + &shared)))?;
 
-        let (mut flags, traces) = (JVM.map(String::from).to_vec(), setup.out.join(plan.run.unwrap_or_default()));
+        let (mut flags, mut traces) = (JVM.map(String::from).to_vec(), PathBuf::new());
         if let Some(run) = plan.run {
-            if traces.exists() {
-                fs::remove_dir_all(&traces).with_context(|| traces.display().to_string())?;
-            }
+            traces = setup.new_folder(run)?;
             let changes: String = plan.changes.iter().map(|change| format!(",change={change}")).collect();
-            flags.push(format!("-javaagent:{}=dir={},run={run}{changes}", setup.agent.display(), traces.display()));
+            flags.push(format!("{},run={run}{changes}", setup.agent_flag(&traces)));
         }
         let config = ClientConfig { patience: TIMEOUT, backoff: Duration::from_millis(100), ..ClientConfig::default() };
-        let (nodes, client) = (Launcher::new(&software, &flags, data.path()), Client::unconnected(bootstrap, config));
-        let mut cluster = Cluster { nodes, network, client, traces, _data: data, _ports: ports };
+        let (nodes, client) =
+            (Launcher::new(&software, &flags, data.path()), Client::unconnected(bootstrap.clone(), config));
+        let mut cluster = Cluster { nodes, network, client, traces, bootstrap, _data: data, _ports: ports };
         all.iter().try_for_each(|node| cluster.nodes.start(*node))?;
         let client = cluster.client.clone();
         cluster
@@ -137,6 +159,15 @@ impl Cluster {
                 return Ok(result);
             }
         }
+    }
+
+    /// Whether a broker responds. Kafka does so only once it has been unfenced.
+    pub async fn responds(&self, node: NodeId) -> bool {
+        let Some((_, address)) = BROKERS.iter().zip(&self.bootstrap).find(|(broker, _)| **broker == node) else {
+            return false;
+        };
+        let client = self.client.sibling();
+        matches!(tokio::time::timeout(Duration::from_millis(200), client.versions_at(address)).await, Ok(Ok(_)))
     }
 
     /// Waits until every replica of a topic is in sync.

@@ -6,16 +6,16 @@ use std::ops::Range;
 use std::path::PathBuf;
 use std::time::{Duration, Instant};
 
-use anyhow::ensure;
+use anyhow::{bail, ensure};
 use bellwether_client::{Acks, Client, ResponseError};
 use bellwether_env::sim::Rng;
 use bellwether_model::kafka::Protocol;
 use bellwether_oracle::Coverage;
 use bellwether_trace::NodeId;
-use bellwether_workload::load::{ClientPlan, Command, Load, LoadConfig, SharedHistory, carry_out};
+use bellwether_workload::load::{ClientPlan, Command, CommandOutcome, Load, LoadConfig, SharedHistory, carry_out};
 use tokio::task::JoinSet;
 
-use crate::cluster::{BROKERS, Cluster, Plan, Setup, rack};
+use crate::cluster::{BROKERS, Cluster, Plan, Setup, TIMEOUT, rack};
 use crate::network::Link;
 use crate::traces;
 
@@ -58,19 +58,21 @@ const FAULTS: [(Fault, usize); 12] = [
     (Fault::CutFollower, 5),
     (Fault::CutMetadata, 1),
     (Fault::CutController, 1),
-    (Fault::Elect, 8),
-    (Fault::Reassign, 8),
+    (Fault::Elect, 10),
+    (Fault::Reassign, 6),
     (Fault::Cancel, 2),
     (Fault::Configure, 2),
     (Fault::DeleteRecords, 2),
 ];
 
 /// What ends a fault.
-#[derive(Clone, Copy, PartialEq)]
+#[derive(Clone, Copy, PartialEq, Debug)]
 enum Recovery {
     Start(NodeId),
     /// Starts a node once it has stopped.
     Restart(NodeId),
+    /// Waits until a node that is starting responds.
+    Await(NodeId),
     Resume(NodeId),
     Heal(Link),
 }
@@ -192,19 +194,24 @@ impl Run {
             let configs = [(name.to_owned(), value.to_owned())].into();
             let create = Command::CreateTopic { topic: topic.into(), partitions, replication, configs };
             let outcome = carry_out(&self.cluster.client, &self.history, &create).await;
-            ensure!(outcome == bellwether_workload::load::CommandOutcome::Done, "cannot create {topic}: {outcome:?}");
+            ensure!(outcome == CommandOutcome::Done, "cannot create {topic}: {outcome:?}");
         }
         Ok(())
     }
 
-    /// The nodes that are neither down, stopping nor paused.
+    /// The nodes that are neither down, stopping, starting nor paused.
     fn up(&self) -> Vec<NodeId> {
-        let ends = |node| [Recovery::Start(node), Recovery::Restart(node), Recovery::Resume(node)];
+        let ends = |node| [Recovery::Start, Recovery::Restart, Recovery::Await, Recovery::Resume].map(|of| of(node));
         BROKERS.into_iter().filter(|node| !self.recoveries.iter().any(|(_, due)| ends(*node).contains(due))).collect()
     }
 
     fn any<T: Copy>(&mut self, of: &[T]) -> T {
         of[self.rng.index(of.len())]
+    }
+
+    fn shuffled_brokers(&mut self) -> Vec<NodeId> {
+        let mut left = BROKERS.to_vec();
+        BROKERS.map(|_| left.swap_remove(self.rng.index(left.len()))).into()
     }
 
     fn inject(&mut self, fault: Fault) -> anyhow::Result<()> {
@@ -233,17 +240,19 @@ impl Run {
             }
             Fault::CutMetadata => self.cut(Link::Metadata(node)),
             Fault::CutController => self.cut(Link::Controller(node)),
+            Fault::Elect if topic == ORDERS => {
+                let reorder =
+                    Command::Reassign { topic: topic.into(), partition, replicas: Some(self.shuffled_brokers()) };
+                self.commands([reorder, Command::Elect { topic: topic.into(), partition, unclean: false }]);
+            }
             Fault::Elect => {
                 let unclean = topic == RISKY && self.rng.below(2) == 0;
                 self.command(Command::Elect { topic: topic.into(), partition, unclean });
             }
             Fault::Reassign => {
-                let mut left = BROKERS.to_vec();
-                let mut replicas = Vec::from(BROKERS.map(|_| left.swap_remove(self.rng.index(left.len()))));
-                // The partitions of ORDERS only get another preferred leader.
-                let (topic, partition) = self.any(&[(ORDERS, 0), (ORDERS, 1), (MOVED, 0), (MOVED, 0), (MOVED, 0)]);
-                replicas.truncate(if topic == MOVED { self.any(&[2, 2, 3]) } else { 3 });
-                self.command(Command::Reassign { topic: topic.into(), partition, replicas: Some(replicas) });
+                let mut replicas = self.shuffled_brokers();
+                replicas.truncate(self.any(&[2, 2, 3]));
+                self.command(Command::Reassign { topic: MOVED.into(), partition: 0, replicas: Some(replicas) });
             }
             Fault::Cancel => self.command(Command::Reassign { topic: MOVED.into(), partition: 0, replicas: None }),
             Fault::Configure => {
@@ -278,10 +287,18 @@ impl Run {
         self.recoveries.push((Instant::now() + Duration::from_millis(1_000 + self.rng.below(5_000)), recovery));
     }
 
-    /// Starts a command. A cluster with faults may refuse it, or not respond.
     fn command(&mut self, command: Command) {
+        self.commands([command]);
+    }
+
+    /// Starts commands that run in turn. A cluster with faults may refuse them, or not respond.
+    fn commands<const N: usize>(&mut self, commands: [Command; N]) {
         let (client, history) = (self.cluster.client.with_retry_timeout(Duration::ZERO), self.history.clone());
-        self.commands.spawn(async move { _ = carry_out(&client, &history, &command).await });
+        self.commands.spawn(async move {
+            for command in commands {
+                carry_out(&client, &history, &command).await;
+            }
+        });
     }
 
     /// Lets time pass, and ends the faults that are due.
@@ -290,11 +307,22 @@ impl Run {
         for (due, recovery) in std::mem::take(&mut self.recoveries) {
             let nodes = &mut self.cluster.nodes;
             match recovery {
+                _ if due + TIMEOUT < Instant::now() => bail!("the cluster is stuck at {recovery:?}"),
                 _ if due > Instant::now() => self.recoveries.push((due, recovery)),
                 Recovery::Restart(node) if nodes.process(node)?.exited().is_none() => {
                     self.recoveries.push((due, recovery));
                 }
-                Recovery::Start(node) | Recovery::Restart(node) => nodes.start(node)?,
+                Recovery::Start(node) | Recovery::Restart(node) => {
+                    nodes.start(node)?;
+                    self.recoveries.push((due, Recovery::Await(node)));
+                }
+                Recovery::Await(node) => {
+                    let process = nodes.process(node)?;
+                    ensure!(process.exited().is_none(), "node {node} did not start:\n{}", process.tail());
+                    if !self.cluster.responds(node).await {
+                        self.recoveries.push((due, recovery));
+                    }
+                }
                 Recovery::Resume(node) => nodes.process(node)?.resume()?,
                 Recovery::Heal(link) => self.cluster.network.heal(link),
             }

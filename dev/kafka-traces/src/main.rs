@@ -6,6 +6,7 @@
 //! | [`traces`] | reads a run's traces, while it goes on and afterwards |
 //! | [`faults`] | runs with load and random faults |
 //! | [`script`] | one partition whose steps a program chooses, for [`findings`] and [`mistakes`] |
+//! | [`own_tests`] | Apache Kafka's own tests |
 //! | [`overhead`] | how much the agent slows Kafka down |
 
 mod cluster;
@@ -14,6 +15,7 @@ mod findings;
 mod mistakes;
 mod network;
 mod overhead;
+mod own_tests;
 mod script;
 mod traces;
 
@@ -69,6 +71,15 @@ enum Task {
     },
     /// Put one mistake after the other into Kafka. Each trace must be rejected under the mistake's rule
     Mistakes,
+    /// Run Apache Kafka's own tests of replication. They must pass, and the model of Kafka must allow every step. Needs
+    /// unshare and iproute2
+    Tests {
+        /// Run only the classes whose names contain one of these
+        names: Vec<String>,
+        /// The class path of the tests and their harness, which `cargo xtask` supplies
+        #[arg(long, hide = true)]
+        class_path: String,
+    },
     /// Measure the same load on Kafka with and without the agent
     Overhead,
 }
@@ -94,6 +105,7 @@ fn run(args: Args) -> anyhow::Result<bool> {
             }
             Task::Finding { names, repaired } => findings::run(&setup, &names, repaired).await,
             Task::Mistakes => mistakes::run(&setup).await,
+            Task::Tests { names, class_path } => own_tests::run(&setup, &class_path, &names),
             Task::Overhead => overhead::run(&setup).await,
         }
     })

@@ -4,7 +4,7 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use std::time::{Duration, Instant};
 
-use anyhow::{Context as _, ensure};
+use anyhow::{Context as _, anyhow, ensure};
 use bellwether_model::kafka::Protocol;
 use bellwether_oracle::reader::read_runs;
 use bellwether_oracle::{Judgement, RejectedAt, judge_as};
@@ -41,9 +41,14 @@ pub async fn wait_for(folder: &Path, after: u64, is_it: impl Fn(&Line) -> bool) 
 
 /// Validates the one run in a folder.
 pub fn validate(folder: &Path, protocol: Protocol) -> anyhow::Result<Judgement> {
-    let runs = read_runs(&files(folder)?)?;
-    ensure!(runs.len() == 1, "{} has the traces of {} runs", folder.display(), runs.len());
-    Ok(judge_as(&runs[0], protocol))
+    let runs = <[Judgement; 1]>::try_from(validate_all(folder, protocol)?);
+    let [run] = runs.map_err(|runs| anyhow!("{} has the traces of {} runs", folder.display(), runs.len()))?;
+    Ok(run)
+}
+
+pub fn validate_all(folder: &Path, protocol: Protocol) -> anyhow::Result<Vec<Judgement>> {
+    let runs = read_runs(&files(folder)?).with_context(|| folder.display().to_string())?;
+    Ok(runs.iter().map(|run| judge_as(run, protocol)).collect())
 }
 
 /// The result in one line, and another for each broken invariant.

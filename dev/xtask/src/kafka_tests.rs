@@ -8,6 +8,7 @@ use crate::build;
 use crate::dist::at;
 
 const PROJECT: &str = "tests/apache_kafka";
+const FOLDER: &str = "target/kafka-tests";
 const SOURCES: &str = "src/main/java/bellwether/kafkatests";
 
 /// Returns whether every result is as the known failures say.
@@ -16,19 +17,10 @@ pub fn kafka_tests(root: &Path, options: &[&str]) -> Result<bool, String> {
     if builds && !build::everything()? {
         return Ok(false);
     }
-    let folder = root.join("target/kafka-tests");
-    download(root, &folder)?;
-    let (classes, jars) = (folder.join("classes"), folder.join("jars/*"));
-    let sources = root.join(PROJECT).join(SOURCES);
-    let files = fs::read_dir(&sources).map_err(at(&sources))?.flatten().map(|file| file.path());
-    let mut javac = Command::new("javac");
-    succeed(
-        javac.args(["-J-XX:TieredStopAtLevel=1", "-proc:none", "-d"]).arg(&classes).arg("-cp").arg(&jars).args(files),
-    )?;
-
+    let (folder, class_path) = (root.join(FOLDER), compile(root)?);
     let mut java = Command::new("java");
     java.arg("-XX:TieredStopAtLevel=1").arg(format!("-Dfolder={}", folder.display()));
-    java.arg("-cp").arg(format!("{}:{}", classes.display(), jars.display())).arg("bellwether.kafkatests.Main");
+    java.arg("-cp").arg(class_path).arg("bellwether.kafkatests.Main");
     if builds {
         java.arg("--binary").arg(root.join(build::BUILT).join("bellwether"));
     }
@@ -37,6 +29,20 @@ pub fn kafka_tests(root: &Path, options: &[&str]) -> Result<bool, String> {
         Some(1) => Ok(false),
         _ => Err("Kafka's tests were not run".into()),
     }
+}
+
+/// Compiles our harness, and returns the class path of the harness and Kafka's tests.
+pub(crate) fn compile(root: &Path) -> Result<String, String> {
+    let folder = root.join(FOLDER);
+    download(root, &folder)?;
+    let (classes, jars) = (folder.join("classes"), folder.join("jars/*"));
+    let sources = root.join(PROJECT).join(SOURCES);
+    let files = fs::read_dir(&sources).map_err(at(&sources))?.flatten().map(|file| file.path());
+    let mut javac = Command::new("javac");
+    succeed(
+        javac.args(["-J-XX:TieredStopAtLevel=1", "-proc:none", "-d"]).arg(&classes).arg("-cp").arg(&jars).args(files),
+    )?;
+    Ok(format!("{}:{}", classes.display(), jars.display()))
 }
 
 /// Gets the jars that the POM names, unless it has them from the same POM.

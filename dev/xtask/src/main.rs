@@ -84,7 +84,7 @@ fn dispatch() -> Result<bool, String> {
         [name @ ("recipes" | "applications" | "databases" | "frameworks"), options @ ..] => with_clients(name, options),
         ["responses" | "answers", options @ ..] => responses(options),
         ["kafka-tests", options @ ..] => kafka_tests::kafka_tests(&root(), options),
-        ["kafka-traces", options @ ..] => built_tool("bellwether-kafka-traces", options),
+        ["kafka-traces", options @ ..] => kafka_traces(options),
         ["systems", options @ ..] => built_tool("bellwether-systems", options),
         ["power", options @ ..] => power(options),
         ["dist", options @ ..] => dist::dist(&root(), options),
@@ -141,6 +141,13 @@ fn bench(args: &[&str]) -> Result<bool, String> {
 /// missing.
 fn responses(options: &[&str]) -> Result<bool, String> {
     Ok(build::everything()? && run_tool("bellwether-recorder", build::BUILT, options)?)
+}
+
+/// Runs Apache Kafka with the agent. Kafka's own tests need the jars and the harness of `kafka-tests`.
+fn kafka_traces(options: &[&str]) -> Result<bool, String> {
+    let class_path = options.contains(&"tests").then(|| kafka_tests::compile(&root())).transpose()?;
+    let more = class_path.iter().flat_map(|class_path| ["--class-path", class_path]);
+    built_tool("bellwether-kafka-traces", &options.iter().copied().chain(more).collect::<Vec<_>>())
 }
 
 /// Builds everything, and runs one of the programs that `dev/` has.

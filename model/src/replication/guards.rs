@@ -110,10 +110,16 @@ pub fn may_keep_position(rules: Rules, position: Position) -> GuardResult {
     position.fails(rules).filter(|_| rules.holds(Rule::ConsumerValidatePosition)).map_or(Ok(()), Err)
 }
 
-/// Whether a violation of this rule may be the effect of an earlier violation that no event showed. The high watermark
-/// depends on the follower offsets that the leader has recorded, and events do not carry those.
-pub fn may_have_earlier_cause(rule: Rule) -> bool {
-    rule == Rule::HighWatermarkReplicated
+/// Whether a violation of the rule `earlier`, which no event showed, may be why a later step is refused. `broken` is the
+/// rule that refuses that step, if one does.
+pub fn may_cause(earlier: Rule, broken: Option<Rule>) -> bool {
+    match broken {
+        // The high watermark depends on the follower offsets that the leader has recorded, and events do not carry those.
+        Some(Rule::HighWatermarkReplicated) => Some(earlier) != broken,
+        // Nor does `apply` say whether a proposal is still pending.
+        Some(Rule::HighWatermarkMaximalIsr) | None => earlier == Rule::IsrKeepsProposal,
+        Some(_) => false,
+    }
 }
 
 /// Whether a broker may accept a produce request. The oracle for transactions also uses this for a leader's other

@@ -119,7 +119,7 @@ final class Pool {
         }
     }
 
-    private static List<String> isolated(String... command) {
+    static List<String> isolated(String... command) {
         List<String> all = new ArrayList<>(ISOLATED);
         all.addAll(List.of(command));
         return all;

@@ -15,10 +15,12 @@ import java.util.Arrays;
 import java.util.HashSet;
 import java.util.Set;
 import org.apache.kafka.common.utils.Utils;
+import org.junit.platform.engine.DiscoverySelector;
 import org.junit.platform.engine.TestExecutionResult;
 import org.junit.platform.engine.UniqueId;
 import org.junit.platform.engine.discovery.DiscoverySelectors;
 import org.junit.platform.launcher.Launcher;
+import org.junit.platform.launcher.LauncherDiscoveryRequest;
 import org.junit.platform.launcher.TestExecutionListener;
 import org.junit.platform.launcher.TestIdentifier;
 import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
@@ -54,14 +56,18 @@ public final class Worker implements TestExecutionListener {
     private void run(Launcher launcher, Suite.Method next) {
         method = next;
         RunningTest.begin(logs.resolve(method.name()));
-        launcher.execute(LauncherDiscoveryRequestBuilder.request()
-                .selectors(DiscoverySelectors.selectUniqueId(method.id()))
+        launcher.execute(request(DiscoverySelectors.selectUniqueId(method.id())), this);
+        results.println();
+    }
+
+    static LauncherDiscoveryRequest request(DiscoverySelector tests) {
+        return LauncherDiscoveryRequestBuilder.request()
+                .selectors(tests)
                 .configurationParameter("junit.jupiter.execution.timeout.default", TIMEOUT)
                 .configurationParameter("junit.jupiter.extensions.autodetection.enabled", "true")
                 // The Scala harness reads its parameters from this name, as Kafka's build sets it.
                 .configurationParameter("junit.jupiter.params.displayname.default", "{displayName}.{argumentsWithNames}")
-                .build(), this);
-        results.println();
+                .build();
     }
 
     @Override
