@@ -52,7 +52,7 @@ pub fn run(args: Args) -> anyhow::Result<ExitCode> {
     let runs = read_runs(&input::files(&args.traces)?).map_err(|error| anyhow::anyhow!("{error}"))?;
     let (protocol, mut results, mut sections) = (Protocol::from(args.protocol), Vec::new(), Vec::new());
     for run in runs {
-        let Judgement { verdict, violations, .. } = judge_as(&run, protocol);
+        let Judgement { verdict, violations, .. } = judge_as(&run, protocol.rules());
         let result = RunResult { verdict, violations, topics: run.as_ref().map(Topics::of).unwrap_or_default() };
         sections.extend(args.html.is_some().then(|| page::section(&result, run.as_ref().ok(), protocol)));
         results.push(result);

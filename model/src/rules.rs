@@ -26,10 +26,12 @@ impl Rules {
         self
     }
 
-    /// The same steps, with every rule enabled.
+    /// These rules and the given one.
+    #[doc(hidden)]
     #[must_use]
-    pub(crate) fn with_every_rule(self) -> Self {
-        Rules { off: Rules::ALL.off, ..self }
+    pub fn with(mut self, rule: Rule) -> Self {
+        self.off[rule as usize / 64] &= !(1 << (rule as usize % 64));
+        self
     }
 
     /// The same rules, for the steps of Apache Kafka.

@@ -12,7 +12,7 @@ use crate::report::page;
 
 pub(super) fn section(result: &RunResult, run: Option<&Run>, protocol: Protocol) -> Markup {
     let diagram = |last: &RejectedAt, is_allowed| {
-        let moments = run.map(|run| moments_until(run, protocol, last)).unwrap_or_default();
+        let moments = run.map(|run| moments_until(run, protocol.rules(), last)).unwrap_or_default();
         diagram(last, is_allowed, moments, &result.topics)
     };
     html! {

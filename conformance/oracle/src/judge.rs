@@ -4,7 +4,6 @@ use std::collections::BTreeSet;
 use std::path::PathBuf;
 use std::time::Instant;
 
-use bellwether_model::kafka::Protocol;
 use bellwether_model::replication::{Rules, guards, violations};
 use bellwether_trace::{Invariant, Line, Rule, TopicPartition};
 
@@ -91,10 +90,10 @@ pub fn judge_with(run: &Result<Run, BadRun>, rules: Rules) -> Verdict {
     judge_and_watch(run, rules, false).verdict
 }
 
-/// Checks a run against the model of a protocol.
+/// Like [`judge_with`], for the rules of a protocol, whose invariants matter even if it lacks rules.
 #[doc(hidden)]
-pub fn judge_as(run: &Result<Run, BadRun>, protocol: Protocol) -> Judgement {
-    judge_and_watch(run, protocol.rules(), protocol != Protocol::Design)
+pub fn judge_as(run: &Result<Run, BadRun>, rules: Rules) -> Judgement {
+    judge_and_watch(run, rules, rules != Rules::ALL)
 }
 
 fn judge_and_watch(run: &Result<Run, BadRun>, rules: Rules, reports_violations: bool) -> Judgement {

@@ -2,7 +2,6 @@
 
 use std::path::PathBuf;
 
-use bellwether_model::kafka::Protocol;
 use bellwether_model::replication::Rules;
 use bellwether_trace::{Line, TopicPartition};
 
@@ -32,8 +31,8 @@ pub fn last_moments(run: &Run) -> Vec<Moment> {
 
 /// The events that lead to a rejection or a violation that [`judge_as`](crate::judge_as) has reported.
 #[doc(hidden)]
-pub fn moments_until(run: &Run, protocol: Protocol, last: &RejectedAt) -> Vec<Moment> {
-    moments(run, protocol.rules(), Some(last))
+pub fn moments_until(run: &Run, rules: Rules, last: &RejectedAt) -> Vec<Moment> {
+    moments(run, rules, Some(last))
 }
 
 /// Validates the run twice, because describing every state in a single pass would take far longer.

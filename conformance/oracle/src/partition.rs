@@ -170,7 +170,12 @@ impl PartitionOracle {
             self.restore(before);
             return result;
         }
-        self.state.trim_under(self.config.rules);
+        if nodes.are_kafka {
+            // A broker that starts may apply entries from before its registration.
+            self.state.trim(false);
+        } else {
+            self.state.trim_under(self.config.rules);
+        }
         self.switch_elr(self.cluster_elr);
         for (highest, b) in self.highest.iter_mut().zip(&self.state.brokers) {
             *highest = b.high_watermark.max(*highest);

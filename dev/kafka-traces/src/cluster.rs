@@ -3,9 +3,9 @@
 use std::fs;
 use std::net::SocketAddr;
 use std::path::{Path, PathBuf};
-use std::time::Duration;
+use std::time::{Duration, Instant};
 
-use anyhow::{Context as _, bail};
+use anyhow::{Context as _, bail, ensure};
 use bellwether_client::{Client, ClientConfig};
 use bellwether_kafka::{Kafka, Launcher, Software};
 use bellwether_trace::NodeId;
@@ -138,10 +138,15 @@ impl Cluster {
             (Launcher::new(&software, &flags, data.path()), Client::unconnected(bootstrap.clone(), config));
         let mut cluster = Cluster { nodes, network, client, traces, bootstrap, _data: data, _ports: ports };
         all.iter().try_for_each(|node| cluster.nodes.start(*node))?;
-        let client = cluster.client.clone();
-        cluster
-            .while_alive(async { anyhow::Ok(client.connected().await?.wait_until_all_list(BROKERS.len()).await?) })
-            .await??;
+        let deadline = Instant::now() + TIMEOUT;
+        // The others list a broker before it listens.
+        for node in BROKERS {
+            while !cluster.responds(node).await {
+                ensure!(Instant::now() < deadline, "broker {node} did not start");
+                cluster.while_alive(tokio::time::sleep(Duration::from_millis(100))).await?;
+            }
+        }
+        cluster.client.clone().connected().await?.wait_until_all_list(BROKERS.len()).await?;
         Ok(cluster)
     }
 

@@ -11,7 +11,7 @@ use bellwether_client::{Acks, Client, ResponseError};
 use bellwether_env::sim::Rng;
 use bellwether_model::kafka::Protocol;
 use bellwether_oracle::Coverage;
-use bellwether_trace::NodeId;
+use bellwether_trace::{NodeId, Rule};
 use bellwether_workload::load::{ClientPlan, Command, CommandOutcome, Load, LoadConfig, SharedHistory, carry_out};
 use tokio::task::JoinSet;
 
@@ -28,7 +28,7 @@ const ORDERS: &str = "orders";
 const MOVED: &str = "moved";
 /// Has two replicas, and allows unclean elections.
 const RISKY: &str = "risky";
-/// Gets one batch that is out of order.
+/// Gets batches that are out of order.
 const GAP: &str = "gap";
 
 #[derive(Clone, Copy, Debug)]
@@ -80,10 +80,11 @@ enum Recovery {
 /// Returns whether the model of Kafka allows every step of every run.
 pub async fn run(setup: &Setup, seeds: Range<u64>) -> anyhow::Result<bool> {
     let (mut coverage, mut broken, mut accepted, mut events) = (Coverage::default(), BTreeMap::new(), 0, 0);
+    let mut lacking: BTreeMap<Rule, u64> = traces::lacking_rules().map(|rule| (rule, 0)).collect();
     let runs = seeds.end - seeds.start;
     for seed in seeds {
         let (folder, problems) = record(setup, seed).await?;
-        let judgement = traces::validate(&folder, Protocol::Kafka44)?;
+        let judgement = traces::validate(&folder, Protocol::Kafka44.rules())?;
         println!("seed {seed}: {}", traces::describe(&judgement));
         problems.iter().for_each(|problem| println!("    the clients saw: {problem}"));
         for id in judgement.violations.iter().filter_map(|at| at.id.clone()).collect::<BTreeSet<_>>() {
@@ -92,12 +93,15 @@ pub async fn run(setup: &Setup, seeds: Range<u64>) -> anyhow::Result<bool> {
         if judgement.verdict.accepted {
             (accepted, events) = (accepted + 1, events + judgement.verdict.events());
             coverage.add(&judgement.verdict.coverage);
+            traces::seen_lacking(&folder)?.into_iter().for_each(|rule| *lacking.entry(rule).or_default() += 1);
         }
     }
     println!("\n{accepted} of {runs} runs with {events} events accepted as kafka-4.4.");
     let list = |names: Vec<&str>| if names.is_empty() { "none".to_owned() } else { names.join(", ") };
     println!("Actions of the model that did not occur: {}.", list(coverage.missing_actions()));
     broken.iter().for_each(|(id, runs)| println!("Kafka followed its model and broke {id} in {runs} of the runs."));
+    println!("The rules that Kafka lacks, each with the number of runs that it would reject:");
+    lacking.iter().for_each(|(rule, runs)| println!("    {rule}: {runs}"));
     println!("For the details: bellwether validate --as kafka-4.4 {}", setup.out.join("faults-SEED").display());
     Ok(accepted == runs)
 }
@@ -164,12 +168,12 @@ fn clients() -> Vec<ClientPlan> {
     ]
 }
 
-/// No producer of the load skips a sequence number.
+/// No producer of the load skips a sequence number. Kafka accepts any number in an empty log (KAFKA-15591).
 async fn send_out_of_order(client: &Client) -> anyhow::Result<()> {
     let (id, epoch) = client.init_producer_id().await?;
     let batch = |sequence| bellwether_wire::batch::build(&[(None, None, -1)], id, epoch, sequence);
-    client.produce_batch(GAP, 0, Acks::One, batch(0)).await?;
-    let error = client.produce_batch(GAP, 0, Acks::One, batch(2)).await.err().and_then(|error| error.broker_error());
+    client.produce_batch(GAP, 0, Acks::One, batch(1)).await?;
+    let error = client.produce_batch(GAP, 0, Acks::One, batch(3)).await.err().and_then(|error| error.broker_error());
     ensure!(error == Some(ResponseError::OutOfOrderSequenceNumber), "a batch after a gap got {error:?}");
     Ok(())
 }

@@ -6,7 +6,7 @@ use std::time::Duration;
 
 use bellwether_client::{Acks, ClientError};
 use bellwether_model::kafka::Protocol;
-use bellwether_trace::{ErrorCode, Event, FetchEffect, Invariant};
+use bellwether_trace::{ErrorCode, Event, FetchEffect, Invariant, Rule};
 use clap::ValueEnum as _;
 use tokio::task::JoinHandle;
 
@@ -28,6 +28,7 @@ pub enum Finding {
     SplitFetch,
     RequestTwice,
     DroppedProposal,
+    RaisedMinIsr,
 }
 
 impl Finding {
@@ -35,22 +36,35 @@ impl Finding {
         self.to_possible_value().map(|value| value.get_name().to_owned()).unwrap_or_default()
     }
 
+    /// The rule that Kafka lacks, and follows after the repair.
+    fn rule(self) -> Rule {
+        match self {
+            Finding::ReelectedLeader | Finding::SplitFetch => Rule::LeaderForgetsFollowers,
+            Finding::RequestTwice => Rule::AlterPartitionRefusedEpoch,
+            Finding::DroppedProposal => Rule::IsrKeepsProposal,
+            Finding::RaisedMinIsr => Rule::ConfigNewPartitionEpoch,
+        }
+    }
+
     /// The agent's changes, apart from the finding's own repair.
     fn changes(self) -> &'static [&'static str] {
         match self {
-            Finding::ReelectedLeader => &[],
+            Finding::ReelectedLeader | Finding::RaisedMinIsr => &[],
             // The loss is the same, so the other way to it must be closed.
             Finding::SplitFetch => &["hold-fetch", "repair-reelected-leader"],
-            Finding::RequestTwice | Finding::DroppedProposal => &["hold-alter-partition"],
+            Finding::RequestTwice => &["hold-alter-partition"],
+            Finding::DroppedProposal => &["hold-alter-partition", "hold-fetch"],
         }
     }
 
     fn settings(self) -> &'static str {
         match self {
             Finding::ReelectedLeader | Finding::SplitFetch => "replica.lag.time.max.ms=60000\n",
+            Finding::RaisedMinIsr => "replica.lag.time.max.ms=4000\n",
             // The retry must come after the follower's session has expired.
             Finding::RequestTwice => "replica.lag.time.max.ms=4000\ncontroller.socket.timeout.ms=10000\n",
-            Finding::DroppedProposal => "replica.lag.time.max.ms=4000\n",
+            // A response has one batch, so the returning follower passes the high watermark before it gets the record.
+            Finding::DroppedProposal => "replica.lag.time.max.ms=4000\nreplica.fetch.max.bytes=1\n",
         }
     }
 }
@@ -76,6 +90,7 @@ async fn run_one(setup: &Setup, finding: Finding, repaired: bool) -> anyhow::Res
         Finding::SplitFetch => reelected_leader(&mut script, true).await?,
         Finding::RequestTwice => request_twice(&mut script).await?,
         Finding::DroppedProposal => dropped_proposal(&mut script).await?,
+        Finding::RaisedMinIsr => raised_min_isr(&mut script).await?,
     };
     script.recover().await?;
     let lost = acknowledged && !script.read().await?.iter().any(|value| value == RECORD);
@@ -85,13 +100,15 @@ async fn run_one(setup: &Setup, finding: Finding, repaired: bool) -> anyhow::Res
     );
 
     let folder = script.cluster.end()?;
-    let design = traces::validate(&folder, Protocol::Design)?;
-    println!("  --as design: {}", traces::describe(&design));
     if repaired {
-        // With the repair, Kafka follows the rule that it lacked.
-        return Ok(!lost && design.verdict.accepted);
+        let rule = finding.rule();
+        let judgement = traces::validate(&folder, Protocol::Kafka44.rules().with(rule))?;
+        println!("  as kafka-4.4 with {rule}: {}", traces::describe(&judgement));
+        return Ok(!lost && judgement.verdict.accepted && judgement.violations.is_empty());
     }
-    let kafka = traces::validate(&folder, Protocol::Kafka44)?;
+    let design = traces::validate(&folder, Protocol::Design.rules())?;
+    println!("  --as design: {}", traces::describe(&design));
+    let kafka = traces::validate(&folder, Protocol::Kafka44.rules())?;
     println!("  --as kafka-4.4: {}", traces::describe(&kafka));
     let shows_loss = kafka.violations.iter().any(|at| at.id.as_deref() == Some(Invariant::AckedAllIsDurable.id()));
     Ok(lost && kafka.verdict.accepted && shows_loss && !design.verdict.accepted)
@@ -149,68 +166,100 @@ async fn reelected_leader(script: &mut Script, is_split: bool) -> anyhow::Result
     Ok(acknowledged)
 }
 
-/// Lets the preferred replica fall out of the ISR, and come back. The leader's request to add it is held at the
-/// controller, and the replica falls behind again.
-async fn propose_returning_follower(script: &mut Script) -> anyhow::Result<()> {
-    let (preferred, link) = (script.preferred, script.fetches_of(script.preferred));
-    script.cut(link);
+/// Cuts the preferred replica off until the leader has dropped it from the ISR.
+async fn drop_preferred(script: &mut Script) -> anyhow::Result<()> {
+    let preferred = script.preferred;
+    script.cut(script.fetches_of(preferred));
     // A follower that has every record stays in the ISR.
     script.send("second", Acks::One).await??;
-    let step =
-        format!("broker {preferred} falls behind, and the controller's response tells the leader that it left the ISR");
-    script.wait(&step, |_, event| matches!(event, Event::LearnIsr { isr, .. } if !isr.contains(&preferred))).await?;
+    let step = format!("broker {preferred} falls behind; the controller's response confirms the ISR without it");
+    script.wait(&step, |_, event| matches!(event, Event::LearnIsr { isr, .. } if !isr.contains(&preferred))).await
+}
+
+async fn release_request(script: &mut Script) -> anyhow::Result<()> {
+    script.release(ALTER_PARTITION)?;
+    script.wait("the delayed request reaches the controller", |_, event| matches!(event, Event::AlterPartition { .. })).await
+}
+
+async fn elect_preferred(script: &mut Script) -> anyhow::Result<()> {
+    let Script { preferred, follower, .. } = *script;
+    if script.elect_preferred().await.is_err() {
+        script.cluster.network.heal_all();
+        let step = format!("broker {preferred} is not in the ISR, and joins it only when it has caught up");
+        script.applied(&step, follower, |state| state.isr == BROKERS).await?;
+        script.elect_preferred().await?;
+    }
+    let step = format!("broker {preferred} is in the ISR, and is elected as the preferred leader");
+    script.applied(&step, follower, |state| state.leader == Some(preferred)).await
+}
+
+/// The controller refuses the retry of a request to add a follower, and then accepts the first copy.
+async fn request_twice(script: &mut Script) -> anyhow::Result<bool> {
+    let (preferred, link) = (script.preferred, script.fetches_of(script.preferred));
+    drop_preferred(script).await?;
     script.hold(ALTER_PARTITION)?;
     script.heal(link);
     let step = format!("broker {preferred} catches up; the leader's request to add it is delayed");
     script.wait_until_held(ALTER_PARTITION, &step).await?;
     script.cut(link);
-    Ok(())
-}
-
-/// Lets the controller accept the held request while the leader gets no metadata. Then writes the record, and elects
-/// the replica that the request has added. Returns whether the record was acknowledged.
-async fn lose_to_preferred(script: &mut Script) -> anyhow::Result<bool> {
-    let Script { preferred, follower, .. } = *script;
-    script.release(ALTER_PARTITION)?;
-    script
-        .wait("the delayed request reaches the controller", |_, event| matches!(event, Event::AlterPartition { .. }))
-        .await?;
-    let acknowledged = is_acknowledged(script, script.send(RECORD, Acks::All)).await;
-    if script.elect_preferred().await.is_ok() {
-        let step = format!("broker {preferred} is in the ISR, and is elected as the preferred leader");
-        script.applied(&step, follower, |state| state.leader == Some(preferred)).await?;
-        return Ok(acknowledged);
-    }
-    script.say(&format!("broker {preferred} is not in the ISR, so it is elected only after it has caught up"));
-    script.cluster.network.heal_all();
-    script.applied(&format!("broker {preferred} joins the ISR"), follower, |state| state.isr == BROKERS).await?;
-    script.elect_preferred().await?;
-    Ok(acknowledged)
-}
-
-async fn request_twice(script: &mut Script) -> anyhow::Result<bool> {
-    let preferred = script.preferred;
-    propose_returning_follower(script).await?;
     script.cut(Link::Controller(preferred));
     let is_fenced = |event: &Event| matches!(event, Event::Fence { broker, .. } if *broker == preferred);
     script.wait(&format!("the session of broker {preferred} expires"), |_, event| is_fenced(event)).await?;
     let is_refused = |event: &Event| matches!(event, Event::LearnIsr { error: ErrorCode::IneligibleReplica, .. });
-    script
-        .wait("the leader sends its request again, and gets INELIGIBLE_REPLICA", |_, event| is_refused(event))
-        .await?;
+    script.wait("the leader sends its request again, and gets INELIGIBLE_REPLICA", |_, event| is_refused(event)).await?;
     script.stall_metadata().await;
     script.heal(Link::Controller(preferred));
     script.wait(&format!("broker {preferred} is unfenced"), |_, event| matches!(event, Event::Unfence { .. })).await?;
-    lose_to_preferred(script).await
+    release_request(script).await?;
+    let acknowledged = is_acknowledged(script, script.send(RECORD, Acks::All)).await;
+    elect_preferred(script).await?;
+    Ok(acknowledged)
 }
 
+/// The leader reads an ISR in the metadata log while its request to enlarge that ISR is on its way.
 async fn dropped_proposal(script: &mut Script) -> anyhow::Result<bool> {
-    let Script { leader, preferred, .. } = *script;
+    let Script { leader, preferred, follower, .. } = *script;
     script.stall_metadata().await;
-    propose_returning_follower(script).await?;
+    drop_preferred(script).await?;
+    script.cut(script.fetches_of(follower));
+    let sent = script.send(RECORD, Acks::All);
+    let step = format!("the leader appends the record, which waits for broker {follower}");
+    script.wait(&step, |_, event| matches!(event, Event::Produce { .. })).await?;
+    // The hold only lets the link be cut between this fetch and its response.
+    let fetch = format!("fetch-{preferred}-2");
+    script.hold(&fetch)?;
+    script.hold(ALTER_PARTITION)?;
+    script.heal(script.fetches_of(preferred));
+    script.wait_until_held(&fetch, &format!("broker {preferred} reaches the high watermark, but lacks the record")).await?;
+    script.cut(script.fetches_of(preferred));
+    script.release(&fetch)?;
+    script.wait_until_held(ALTER_PARTITION, "the leader asks to add it to the ISR; the request is delayed").await?;
     script.heal(Link::Metadata(leader));
     let step = "the leader reads the smaller ISR in the metadata log too";
     script.applied(step, leader, |state| !state.isr.contains(&preferred)).await?;
+    script.heal(script.fetches_of(follower));
+    let acknowledged = is_acknowledged(script, sent).await;
+    release_request(script).await?;
+    elect_preferred(script).await?;
+    Ok(acknowledged)
+}
+
+/// The leader still commits with two replicas when the controller takes the third for eligible, because it needs three.
+async fn raised_min_isr(script: &mut Script) -> anyhow::Result<bool> {
+    let Script { leader, preferred, follower, .. } = *script;
     script.stall_metadata().await;
-    lose_to_preferred(script).await
+    script.set_min_isr(3).await?;
+    script.say("min.insync.replicas is raised from 2 to 3");
+    script.cut(script.fetches_of(preferred));
+    let sent = script.send(RECORD, Acks::All);
+    let step = format!("broker {preferred} falls behind, and the leader asks to drop it from the ISR");
+    script.wait(&step, |_, event| matches!(event, Event::LearnIsr { .. })).await?;
+    let acknowledged = is_acknowledged(script, sent).await;
+    for broker in [follower, leader] {
+        script.cut(Link::Controller(broker));
+        let is_fenced = |event: &Event| matches!(event, Event::Fence { broker: fenced, .. } if *fenced == broker);
+        script.wait(&format!("the session of broker {broker} expires"), |_, event| is_fenced(event)).await?;
+    }
+    script.applied(&format!("broker {preferred} is elected"), preferred, |state| state.leader == Some(preferred)).await?;
+    Ok(acknowledged)
 }

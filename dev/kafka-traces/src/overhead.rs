@@ -40,7 +40,7 @@ pub async fn run(setup: &Setup) -> anyhow::Result<bool> {
     println!("  with the agent     {}", summary(traced_rates, 0));
     println!("  ratio              {}", summary(&mut ratios, 2));
     drop(plain);
-    let judgement = traces::validate(&traced.end()?, Protocol::Kafka44)?;
+    let judgement = traces::validate(&traced.end()?, Protocol::Kafka44.rules())?;
     println!("{}", traces::describe(&judgement));
     Ok(judgement.verdict.accepted)
 }

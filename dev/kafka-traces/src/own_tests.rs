@@ -38,7 +38,7 @@ pub fn run(setup: &Setup, class_path: &str, names: &[String]) -> anyhow::Result<
         java.args(["-XX:TieredStopAtLevel=1", "-cp", class_path, "bellwether.kafkatests.Traced"]);
         java.arg(setup.agent_flag(&folder)).arg(class).stderr(File::create(folder.join("output.txt"))?);
         let output = java.output().context("java")?;
-        let runs = traces::validate_all(&folder, Protocol::Kafka44)?;
+        let runs = traces::validate_all(&folder, Protocol::Kafka44.rules())?;
         let accepted = runs.iter().filter(|run| run.verdict.accepted);
         let (count, events) = (accepted.clone().count(), accepted.map(|run| run.verdict.events()).sum::<u64>());
         let tests = String::from_utf8_lossy(&output.stdout);

@@ -84,6 +84,10 @@ impl Script {
         self.cluster.client.elect_leader(TOPIC, 0, false).await
     }
 
+    pub async fn set_min_isr(&self, value: u8) -> Result<(), ClientError> {
+        self.cluster.client.alter_config(TOPIC, "min.insync.replicas", Some(&value.to_string())).await
+    }
+
     /// The values that a consumer can read.
     pub async fn read(&self) -> anyhow::Result<Vec<Bytes>> {
         let records = self.cluster.client.read_all(TOPIC, 0).await?;

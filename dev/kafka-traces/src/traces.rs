@@ -5,10 +5,11 @@ use std::path::{Path, PathBuf};
 use std::time::{Duration, Instant};
 
 use anyhow::{Context as _, anyhow, ensure};
-use bellwether_model::kafka::Protocol;
+use bellwether_model::kafka::{LACKING, Protocol};
+use bellwether_model::replication::{self, Rules};
 use bellwether_oracle::reader::read_runs;
-use bellwether_oracle::{Judgement, RejectedAt, judge_as};
-use bellwether_trace::{Line, parse_line};
+use bellwether_oracle::{Judgement, RejectedAt, judge_as, judge_with, undetectable};
+use bellwether_trace::{Line, Rule, parse_line};
 
 use crate::cluster::TIMEOUT;
 
@@ -40,15 +41,27 @@ pub async fn wait_for(folder: &Path, after: u64, is_it: impl Fn(&Line) -> bool) 
 }
 
 /// Validates the one run in a folder.
-pub fn validate(folder: &Path, protocol: Protocol) -> anyhow::Result<Judgement> {
-    let runs = <[Judgement; 1]>::try_from(validate_all(folder, protocol)?);
+pub fn validate(folder: &Path, rules: Rules) -> anyhow::Result<Judgement> {
+    let runs = <[Judgement; 1]>::try_from(validate_all(folder, rules)?);
     let [run] = runs.map_err(|runs| anyhow!("{} has the traces of {} runs", folder.display(), runs.len()))?;
     Ok(run)
 }
 
-pub fn validate_all(folder: &Path, protocol: Protocol) -> anyhow::Result<Vec<Judgement>> {
+pub fn validate_all(folder: &Path, rules: Rules) -> anyhow::Result<Vec<Judgement>> {
     let runs = read_runs(&files(folder)?).with_context(|| folder.display().to_string())?;
-    Ok(runs.iter().map(|run| judge_as(run, protocol)).collect())
+    Ok(runs.iter().map(|run| judge_as(run, rules)).collect())
+}
+
+/// The rules of replication that Kafka lacks, and that a trace can show it to lack.
+pub fn lacking_rules() -> impl Iterator<Item = Rule> {
+    LACKING.into_iter().filter(|rule| rule.model() == replication::NAME && undetectable(*rule).is_none())
+}
+
+/// Those of them that would each reject an accepted run, if Kafka's model had them.
+pub fn seen_lacking(folder: &Path) -> anyhow::Result<Vec<Rule>> {
+    let runs = read_runs(&files(folder)?)?;
+    let rejects = |rule: &Rule| runs.iter().any(|run| !judge_with(run, Protocol::Kafka44.rules().with(*rule)).accepted);
+    Ok(lacking_rules().filter(rejects).collect())
 }
 
 /// The result in one line, and another for each broken invariant.

@@ -4,7 +4,6 @@ use bellwether_trace::Rule;
 use serde::Serialize;
 
 use super::Show;
-use crate::rules::Rules;
 
 /// Why a step is marked.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Serialize)]
@@ -48,8 +47,7 @@ pub(super) fn marks<M: Show>(model: &M, path: &[Transition<M>], ends_in_violatio
     let mut marks: Vec<Mark> = faults.map(|taken| mark(MarkKind::Fault, taken)).collect();
     let missing: Vec<Rule> = Rule::ALL.iter().copied().filter(|rule| !model.rules().holds(*rule)).collect();
     for &rule in &missing {
-        let others = missing.iter().copied().filter(|other| *other != rule);
-        let repaired = model.with_rules(others.fold(model.rules().with_every_rule(), Rules::without));
+        let repaired = model.with_rules(model.rules().with(rule));
         let (own, matters) = compare(model, &repaired, rule, path);
         // Apache Kafka lacks many rules, and most of them have nothing to do with a given counterexample.
         if matters || missing.len() == 1 {

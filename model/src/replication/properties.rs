@@ -8,6 +8,7 @@ use super::action::Config;
 use super::log::Log;
 use super::producers::{in_order, keeps_first, no_duplicate};
 use super::state::{BrokerId, FetchResponse, MetaEntry, Phase, State};
+use super::step::kafka::is_starting;
 use super::step::{fetched_outcome, min_isr, reset};
 #[doc(hidden)]
 pub use crate::released::replication_properties::*;
@@ -20,9 +21,21 @@ pub fn violations<L: Log>(state: &State<L>, config: &Config) -> Vec<Invariant> {
         let of_the_model = |i: &Invariant| i.kind() == Kind::Always && i.model() == super::NAME;
         Invariant::ALL.iter().copied().filter(of_the_model).collect()
     });
-    let broken = |i: &Invariant| is_guaranteed(*i, state, config) && !holds(*i, state, config);
-    ALWAYS.iter().copied().filter(broken).collect()
+    // A broker of Apache Kafka may consider itself the leader while it starts, and may have lost records. It serves
+    // nobody until it has learned better.
+    let is_idle = config.rules.has_kafka_steps() && state.ids().any(|b| state.leads(b) && is_starting(state, b));
+    let is_due = |i: &Invariant| is_guaranteed(*i, state, config) && !(is_idle && OF_LEADERS.contains(i));
+    ALWAYS.iter().copied().filter(|i| is_due(i) && !holds(*i, state, config)).collect()
 }
+
+/// The invariants about a leader's own state.
+const OF_LEADERS: [Invariant; 5] = [
+    Invariant::LeaderCompleteness,
+    Invariant::WeakIsr,
+    Invariant::ConsistentRead,
+    Invariant::QuorumSuperset,
+    Invariant::AckedAllIsDurable,
+];
 
 /// Whether the protocol guarantees an `always` invariant, given the faults that have happened.
 ///

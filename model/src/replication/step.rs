@@ -44,6 +44,9 @@ pub fn step<L: Log>(state: &State<L>, action: &Action, config: &Config) -> Resul
 pub fn advance<L: Log>(state: &mut State<L>, action: &Action, config: &Config) -> Result<(), Refusal> {
     let n = state.brokers.len() as BrokerId;
     require(parties(action).into_iter().flatten().all(|b| b < n), "no such replica")?;
+    if config.rules.has_kafka_steps() {
+        kafka::may_serve(state, action, config)?;
+    }
     match *action {
         Action::Register { broker, leader, clean } => controller::register(state, broker, leader, clean, config),
         Action::Fence { broker, leader } => controller::fence(state, broker, leader, config),

@@ -20,7 +20,21 @@ use crate::partition::{PartitionOracle, Reason};
 /// dropped.
 const MAX_KEPT: usize = 256;
 
-type Fetch = Flight<EpochRuns>;
+/// The broker epoch in the fetches of a broker that has not registered yet.
+const NO_EPOCH: i64 = -1;
+
+#[derive(Clone, PartialEq, Eq, Debug)]
+struct Fetch {
+    flight: Flight<EpochRuns>,
+    /// As sent.
+    broker_epoch: i64,
+}
+
+impl Fetch {
+    fn is(&self, request: FetchRequest, broker_epoch: i64) -> bool {
+        request_of(&self.flight) == request && self.broker_epoch == broker_epoch
+    }
+}
 
 /// The fetches of a partition, by follower and leader.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
@@ -84,7 +98,7 @@ pub(crate) fn as_whole_steps(check: &CheckFetch) -> (Event, Option<Event>) {
 }
 
 impl PartitionOracle {
-    fn take_out(&mut self, follower: BrokerId) -> Option<Fetch> {
+    fn take_out(&mut self, follower: BrokerId) -> Option<Flight<EpochRuns>> {
         self.state.brokers.get_mut(usize::from(follower))?.fetches.pop()
     }
 
@@ -92,18 +106,18 @@ impl PartitionOracle {
         self.names.replica(node).ok_or_else(|| Reason::new(format!("node {node} has no replica of the partition")))
     }
 
-    pub(super) fn send_fetch(
-        &mut self,
-        nodes: &Nodes,
-        node: NodeId,
-        here: BrokerId,
-        leader: NodeId,
-        event: &Event,
-    ) -> Result<(), Reason> {
-        let leader = self.replica(leader)?;
-        self.follow(nodes, node, event)?;
-        if let Some(fetch) = self.take_out(here) {
-            self.kafka.fetches.of(here, leader).sent.add(fetch);
+    /// Handles `fetch`.
+    pub(super) fn send_fetch(&mut self, nodes: &Nodes, node: NodeId, here: BrokerId, event: &Event) -> Result<(), Reason> {
+        let mut event = event.clone();
+        let Event::Fetch { leader, broker_epoch, .. } = &mut event else { return Ok(()) };
+        let (leader, as_sent) = (self.replica(*leader)?, *broker_epoch);
+        // The controller's response to the registration may still be on its way.
+        if as_sent == NO_EPOCH && self.state.controller().fenced.contains(here) {
+            *broker_epoch = nodes.broker_epoch(node, nodes.incarnation(node));
+        }
+        self.follow(nodes, node, &event)?;
+        if let Some(flight) = self.take_out(here) {
+            self.kafka.fetches.of(here, leader).sent.add(Fetch { flight, broker_epoch: as_sent });
         }
         Ok(())
     }
@@ -121,12 +135,14 @@ impl PartitionOracle {
             false => (&between.sent, "the follower has no such fetch in flight"),
             true => (&between.waiting, "the leader has no such fetch in its purgatory"),
         };
-        let found = queue.find(is_named(nodes, check.follower, check.request, check.broker_epoch));
+        let found = queue.find(|fetch| fetch.is(check.request, check.broker_epoch));
         let (at, fetch) = found.ok_or_else(|| Reason::new(missing))?;
-        let (receive, respond) = as_whole_steps(check);
+        let mut named = check.clone();
+        named.broker_epoch = nodes.broker_epoch(check.follower, fetch.flight.incarnation);
+        let (receive, respond) = as_whole_steps(&named);
 
         // The broker epoch is checked, and the offset recorded, only in the second half.
-        self.put_back(follower, Fetch { phase: Phase::Requested, ..fetch.clone() });
+        self.put_back(follower, fetch.flight.clone());
         let (rules, remote) = (self.config.rules, self.state.brokers[usize::from(here)].remote);
         self.config.rules = rules.without(Rule::FetchBrokerEpoch);
         let received = self.follow(nodes, node, &receive);
@@ -141,25 +157,32 @@ impl PartitionOracle {
 
         let answered = self.take_out(follower);
         let between = self.kafka.fetches.of(follower, here);
+        let in_phase = |flight| Fetch { flight, broker_epoch: check.broker_epoch };
+        answered.into_iter().for_each(|flight| between.answered.add(in_phase(flight)));
         if check.waited {
             between.waiting.0.remove(at);
-        } else {
-            between.sent.0.remove(at);
-            checked.into_iter().for_each(|checked| between.checked.add(checked));
-            respond.into_iter().for_each(|_| between.waiting.add(fetch.clone()));
+            return Ok(());
         }
-        answered.into_iter().for_each(|answered| between.answered.add(answered));
+        between.sent.0.remove(at);
+        checked.into_iter().for_each(|flight| between.checked.add(in_phase(flight)));
+        if respond.is_some() {
+            between.waiting.add(fetch);
+        }
         Ok(())
     }
 
-    pub(super) fn record_fetch(&mut self, nodes: &Nodes, here: BrokerId, record: &RecordFetch) -> Result<(), Reason> {
+    pub(super) fn record_fetch(&mut self, here: BrokerId, record: &RecordFetch) -> Result<(), Reason> {
         let follower = self.replica(record.follower)?;
         let checked = &mut self.kafka.fetches.of(follower, here).checked;
-        let found = checked.find(is_named(nodes, record.follower, record.request, record.broker_epoch));
-        let (at, fetch) = found.ok_or_else(|| Reason::new("the leader has not checked such a fetch"))?;
+        let found = checked.find(|fetch| fetch.is(record.request, record.broker_epoch));
+        let (at, Fetch { mut flight, broker_epoch }) =
+            found.ok_or_else(|| Reason::new("the leader has not checked such a fetch"))?;
+        if broker_epoch == NO_EPOCH {
+            flight.incarnation = 0;
+        }
         let refused = |Refusal { rule, why }| Reason { id: rule.map(Rule::id), why: why.into() };
         let mut due = record.clone();
-        due.recorded = record_fetch(&mut self.state, follower, &fetch, &self.config).map_err(refused)?;
+        due.recorded = record_fetch(&mut self.state, follower, &flight, &self.config).map_err(refused)?;
         if let Some(why) = difference(&Event::RecordFetch(due), &Event::RecordFetch(record.clone())) {
             return Err(Reason::new(why));
         }
@@ -176,28 +199,29 @@ impl PartitionOracle {
         event: &Event,
     ) -> Result<(), Reason> {
         let mut event = event.clone();
-        let Event::Fetched { leader, request, effect, log_end, high_watermark, .. } = &mut event else { return Ok(()) };
-        let (leader, now) = (self.replica(*leader)?, request_now(&self.state, here));
-        let (asked, reset) =
-            (request.or(now), (*effect == FetchEffect::BegunAnew).then_some((*log_end, *high_watermark)));
+        let Event::Fetched { leader, ref mut request, effect, log_end, high_watermark, .. } = event else { return Ok(()) };
+        let (leader, now) = (self.replica(leader)?, request_now(&self.state, here));
+        let asked = request.or(now);
         // The model names the request only if it is outdated.
         *request = asked.filter(|asked| Some(*asked) != now);
         let (mut first_reason, mut from) = (None, 0);
         loop {
-            let answered = &self.kafka.fetches.of(here, leader).answered.0;
-            let next = answered.iter().enumerate().skip(from).find(|(_, fetch)| Some(request_of(fetch)) == asked);
-            let Some((at, fetch)) = next.map(|(at, fetch)| (at, fetch.clone())) else {
-                return Err(
-                    first_reason.unwrap_or_else(|| Reason::new("no such response to the follower is in flight"))
-                );
+            let mut answered = self.kafka.fetches.of(here, leader).answered.0.iter().enumerate().skip(from);
+            let Some((at, fetch)) = answered.find(|(_, fetch)| Some(request_of(&fetch.flight)) == asked) else {
+                return Err(first_reason.unwrap_or_else(|| Reason::new("no such response is in flight")));
             };
-            let before = self.known();
-            self.put_back(here, fetch);
-            let result = match reset {
-                Some((end, high_watermark)) => {
-                    self.starts.reset(&mut self.state, &self.config, here, leader, end, high_watermark)
-                }
-                None => self.follow(nodes, node, &event),
+            let (mut flight, before) = (fetch.flight.clone(), self.known());
+            // A leader that throttles replication drops the records after it has read them.
+            if let Phase::Answered(FetchResponse::Records { records, .. }) = &mut flight.phase
+                && log_end == i64::from(flight.fetch_offset)
+            {
+                *records = EpochRuns::default();
+            }
+            self.put_back(here, flight);
+            let result = if effect == FetchEffect::BegunAnew {
+                self.starts.reset(&mut self.state, &self.config, here, leader, log_end, high_watermark)
+            } else {
+                self.follow(nodes, node, &event)
             };
             let Err(reason) = result else {
                 self.kafka.fetches.of(here, leader).answered.0.remove(at);
@@ -214,21 +238,16 @@ impl PartitionOracle {
     pub(super) fn finish_append(&mut self, follower: BrokerId, log_end: i64) {
         let Some(leader) = self.state.view(follower).and_then(|view| view.leader) else { return };
         let (now, end) = (request_now(&self.state, follower), self.state.brokers[usize::from(follower)].log.end());
-        let reaches = |fetch: &Fetch| match &fetch.phase {
-            Phase::Answered(FetchResponse::Records { records, .. }) => {
-                Some(request_of(fetch)) == now
-                    && (i64::from(end) + 1..=i64::from(end + records.end())).contains(&log_end)
+        let reaches = |Fetch { flight, .. }: &Fetch| match &flight.phase {
+            Phase::Answered(FetchResponse::Records { records, .. }) if Some(request_of(flight)) == now => {
+                (i64::from(end) + 1..=i64::from(end + records.end())).contains(&log_end)
             }
             _ => false,
         };
         if let Some((_, fetch)) = self.kafka.fetches.of(follower, leader).answered.find(reaches) {
-            self.put_back(follower, fetch);
+            self.put_back(follower, fetch.flight);
             // If the model refuses, the log stays too short, and the start is rejected for that.
             _ = self.advance_as_configured(&Action::Fetched { follower, leader, nth: 0 });
         }
     }
-}
-
-fn is_named(nodes: &Nodes, follower: NodeId, request: FetchRequest, broker_epoch: i64) -> impl Fn(&Fetch) -> bool {
-    move |fetch| request_of(fetch) == request && nodes.broker_epoch(follower, fetch.incarnation) == broker_epoch
 }

@@ -46,9 +46,9 @@ impl PartitionOracle {
             }
             Event::Apply { .. } => return self.check_configured(here).err().map(Err),
             Event::ApplyConfig(config) => self.apply_config(here, config),
-            Event::Fetch { leader, .. } => self.send_fetch(nodes, node, here, *leader, event),
+            Event::Fetch { .. } => self.send_fetch(nodes, node, here, event),
             Event::CheckFetch(check) => self.check_fetch(nodes, node, here, check),
-            Event::RecordFetch(record) => self.record_fetch(nodes, here, record),
+            Event::RecordFetch(record) => self.record_fetch(here, record),
             Event::Fetched { .. } => self.process_response(nodes, node, here, event),
             _ => return None,
         })

@@ -96,9 +96,10 @@ pub fn fetch_verdict<L: Log>(
 }
 
 /// Whether a leader refuses a fetch because the follower has restarted since it sent it. The follower may have lost the
-/// records that the fetch claims (KAFKA-15221). Kafka compares with the broker epochs of unfenced brokers only.
+/// records that the fetch claims (KAFKA-15221). Kafka compares only if the broker is unfenced, and if the fetch
+/// names a broker epoch.
 pub(super) fn is_from_earlier_incarnation(view: &MetaEntry, follower: BrokerId, sender: u16, config: &Config) -> bool {
-    let compares = !config.rules.has_kafka_steps() || !view.fenced.contains(follower);
+    let compares = !config.rules.has_kafka_steps() || sender != 0 && !view.fenced.contains(follower);
     compares && sender < view.incarnations[usize::from(follower)] && config.rules.holds(Rule::FetchBrokerEpoch)
 }
 

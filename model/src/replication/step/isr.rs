@@ -43,7 +43,9 @@ pub(super) fn propose<L: Log>(
         )?;
         let active = view.active().contains(m);
         guard(config, Rule::IsrExpandUnfenced, active, "the follower is fenced or shutting down")?;
-        let current = remote.incarnation == view.incarnations[usize::from(m)];
+        // Kafka also trusts a fetch without a broker epoch, which a broker sends before it has registered.
+        let is_unnamed = remote.incarnation == 0 && config.rules.has_kafka_steps();
+        let current = remote.incarnation == view.incarnations[usize::from(m)] || is_unnamed;
         guard(config, Rule::IsrExpandBrokerEpoch, current, "the follower's last fetch came from another incarnation")?;
     }
     in_budget(state.used.shrinks, removed.len(), config.budget.shrinks)?;

@@ -4,13 +4,27 @@ use bellwether_trace::Rule;
 
 use super::controller::{ElectionCost, commit};
 use super::fetch::is_from_earlier_incarnation;
-use super::{advance, guard, leading, me_mut, require};
+use super::{advance, guard, leading, me, me_mut, require};
 use crate::replication::action::{Action, Config, Refusal};
 use crate::replication::log::Log;
 use crate::replication::state::{BrokerId, FetchResponse, Flight, MetaEntry, Phase, Remote, State};
 
+/// Whether a broker has applied only metadata from before its own registration. Kafka applies what the log has at its
+/// start, and so may take its previous incarnation's role. (`BrokerServer.startup`)
+pub(in crate::replication) fn is_starting<L: Log>(state: &State<L>, broker: BrokerId) -> bool {
+    state.view(broker).is_some_and(|view| view.incarnations[usize::from(broker)] < me(state, broker).incarnation)
+}
+
+/// Kafka's form of registration.catch-up: a broker opens its listeners only when it has been unfenced.
+pub(super) fn may_serve<L: Log>(state: &State<L>, action: &Action, config: &Config) -> Result<(), Refusal> {
+    let (Action::Produce { broker, .. } | Action::Read { broker, .. } | Action::Receive { leader: broker, .. }) = *action else {
+        return Ok(());
+    };
+    guard(config, Rule::RegistrationCatchUp, !is_starting(state, broker), "the broker has not applied its own registration")
+}
+
 /// The second half of a fetch: the leader records the follower's offset. `checked` is the fetch in the phase that the
-/// first half left it in. Returns false if the leader refuses the fetch instead.
+/// first half left it in, with the incarnation 0 if it names no broker epoch. Returns false if the leader refuses the fetch instead.
 /// (`Partition.updateFollowerFetchState`, `Replica.updateFetchStateOrThrow`)
 pub fn record_fetch<L: Log>(
     state: &mut State<L>,

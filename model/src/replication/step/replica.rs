@@ -140,7 +140,8 @@ pub(super) fn apply<L: Log>(
     require(b.applied.is_none_or(|a| a < index), "a broker never goes back in the metadata log")?;
     // Entries from before the broker's own registration describe its previous incarnation. A broker that acted on them
     // could lead again in an old epoch with a shorter log, and write other records at the same epoch and offset.
-    let own = entry.incarnations[usize::from(broker)] == b.incarnation;
+    // Kafka does apply such entries, but serves no request yet (`kafka::may_serve`).
+    let own = entry.incarnations[usize::from(broker)] == b.incarnation || config.rules.has_kafka_steps();
     guard(config, Rule::RegistrationCatchUp, own, "the entry is older than the broker's own registration")?;
 
     // A leader may already know a newer ISR from an AlterPartition response. An older entry must not replace it.

@@ -28,6 +28,11 @@ final class ControllerHooks {
         Method.RELEASE_BATCH.hook(call -> during(Decision::write));
     }
 
+    /** The state of the controller whose thread this is. */
+    static ControllerState current() {
+        return DECISION.get().state;
+    }
+
     private static void during(Consumer<Decision> action) {
         Decision decision = DECISION.get();
         if (decision != null) {

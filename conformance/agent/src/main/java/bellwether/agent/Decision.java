@@ -28,11 +28,11 @@ import org.apache.kafka.server.common.EligibleLeaderReplicasVersion;
 
 /** What the controller does for one request or timer: it collects the cause and the records, and writes their events. */
 final class Decision {
+    final ControllerState state;
     boolean cleanShutdown;
     boolean uncleanElection;
 
     private final Node node;
-    private final ControllerState state;
     /** The requested replicas by partition; null cancels a reassignment. */
     private final Map<String, List<Integer>> targets = new HashMap<>();
     /** The start of each partition's {@code alter-partition}. */
@@ -130,7 +130,7 @@ final class Decision {
         if (batch.ofBroker != null) {
             List<Json> changes = batch.changes.stream().map(change -> partition(change.topic, change.index)).toList();
             node.write(batch.ofBroker.put("metadata_offset", batch.lastOffset).put("changes", changes));
-        } else {
+        } else if (batch.topicsBefore.isEmpty()) {
             batch.changes.forEach(change -> node.write(eventOf(change).put("metadata_offset", change.offset)));
         }
         batch.others.forEach(node::write);
@@ -209,7 +209,7 @@ final class Decision {
         final List<PartitionRecord> created = new ArrayList<>();
         final List<Json> others = new ArrayList<>();
         boolean createsTopics;
-        /** All topics before the batch, if it changes a configuration. */
+        /** All topics before the batch, if it changes a configuration. All changes of partitions then belong to that. */
         final Map<Uuid, Topic> topicsBefore = new LinkedHashMap<>();
         /** Whether there were eligible leader replicas before the batch, if it sets that feature. */
         Boolean elrBefore;

@@ -2,7 +2,6 @@ package bellwether.agent;
 
 import java.io.FileOutputStream;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -82,7 +81,7 @@ final class Node {
         long time = clock.next();
         String line = new Json().put("n", id).put("s", events).put("l", time).putAll(event) + "\n";
         if (events++ == 0) {
-            path = options.directory().resolve("run-" + run + "-node" + id + "-" + time + ".ndjson");
+            path = options.directory().resolve("node" + id + "-" + time + ".ndjson");
             line = new Json().put("format", FORMAT).put("run", run).put("nodes", List.of(id)) + "\n" + line;
         }
         try {
@@ -91,7 +90,7 @@ final class Node {
             }
             file.write(line.getBytes(StandardCharsets.UTF_8));
         } catch (IOException cause) {
-            throw new UncheckedIOException(cause);
+            throw Agent.fail(cause);
         }
     }
 
@@ -105,7 +104,7 @@ final class Node {
             file.close();
             file = null;
         } catch (IOException cause) {
-            throw new UncheckedIOException(cause);
+            throw Agent.fail(cause);
         }
     }
 }

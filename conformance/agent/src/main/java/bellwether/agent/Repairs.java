@@ -4,8 +4,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import kafka.cluster.Partition;
+import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.errors.FencedLeaderEpochException;
 import org.apache.kafka.common.message.AlterPartitionResponseData;
+import org.apache.kafka.common.metadata.ClearElrRecord;
 import org.apache.kafka.common.metadata.PartitionChangeRecord;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.metadata.PartitionRegistration;
@@ -24,6 +26,7 @@ final class Repairs {
         changes.put("repair-reelected-leader", () -> Method.RESET_FOLLOWER.hook(call -> call.arguments[2] = true));
         changes.put("repair-split-fetch", () -> Method.RECORD_OFFSET.hook(Repairs::checkEpochAgain));
         changes.put("repair-request-twice", () -> Method.ALTER_PARTITION.hook(call -> call.afterReturn(() -> bumpEpochOfRefused(call))));
+        changes.put("repair-raised-min-isr", () -> Method.CLEAR_ELRS.hook(call -> call.afterReturn(() -> bumpEpochsOfConfigured(call))));
         changes.put("repair-dropped-proposal", () -> {
             Method.MAKE_LEADER.hook(call -> call.set(METADATA, (PartitionRegistration) call.arguments[0]));
             Method.SET_ISR.hook(Repairs::keepProposal);
@@ -37,17 +40,35 @@ final class Repairs {
         }
     }
 
-    /** Any PartitionChangeRecord starts a new partition epoch, even one without changes. */
     private static void bumpEpochOfRefused(Call call) {
         List<Object> records = new ArrayList<>((List<?>) Members.get(call.result, "records"));
         for (var topic : ((AlterPartitionResponseData) Members.get(call.result, "response")).topics()) {
             for (var partition : topic.partitions()) {
                 if (partition.errorCode() == Errors.INELIGIBLE_REPLICA.code()) {
-                    records.add(new ApiMessageAndVersion(new PartitionChangeRecord().setTopicId(topic.topicId()).setPartitionId(partition.partitionIndex()), (short) 0));
+                    records.add(newPartitionEpoch(topic.topicId(), partition.partitionIndex()));
                 }
             }
         }
         Members.set(call.result, "records", records);
+    }
+
+    private static void bumpEpochsOfConfigured(Call call) {
+        ControllerState state = ControllerHooks.current();
+        List<Object> records = new ArrayList<>((List<?>) call.result);
+        for (Object record : (List<?>) call.result) {
+            String name = ((ClearElrRecord) ((ApiMessageAndVersion) record).message()).topicName();
+            for (Uuid topic : state.topics()) {
+                if (name.isEmpty() || name.equals(state.topicName(topic))) {
+                    state.partitions(topic).keySet().forEach(partition -> records.add(newPartitionEpoch(topic, partition)));
+                }
+            }
+        }
+        call.result = records;
+    }
+
+    /** Any PartitionChangeRecord starts a new partition epoch, even one without changes. */
+    private static ApiMessageAndVersion newPartitionEpoch(Uuid topic, int partition) {
+        return new ApiMessageAndVersion(new PartitionChangeRecord().setTopicId(topic).setPartitionId(partition), (short) 0);
     }
 
     private static void keepProposal(Call call) {
