@@ -75,6 +75,7 @@ fn the_steps_of_the_findings_and_the_tour_are_those_that_their_commands_print() 
     for page in [
         include_str!("../specs/reassignment.md"),
         include_str!("../specs/findings/request-twice.md"),
+        include_str!("../specs/findings/dropped-proposal.md"),
         include_str!("../docs/checking.md"),
         include_str!("../docs/counterexamples.md"),
     ] {
@@ -229,7 +230,7 @@ fn kafka_violates_what_bellwethers_protocol_guarantees() {
     assert!(kafka["summary"].as_str().unwrap().starts_with("VIOLATED: "), "{}", kafka["summary"]);
     let rules =
         kafka["counterexamples"][0]["marks"].as_array().unwrap().iter().filter_map(|mark| mark["rule"].as_str());
-    assert_eq!(BTreeSet::from_iter(rules), BTreeSet::from(["alter-partition.refused-epoch"]), "only this rule matters");
+    assert_eq!(BTreeSet::from_iter(rules), BTreeSet::from(["isr.keeps-proposal"]), "only this rule matters");
     let both = ["check", "replication", "groups", "--as", "kafka-4.4", "--breaks", "acks.all-is-durable"];
     assert_eq!(bellwether(both).status.code(), Some(2), "groups must not be left out silently");
 }

@@ -83,3 +83,43 @@ fn an_empty_file_is_rejected_and_a_missing_one_is_a_usage_error() {
     assert_eq!((missing.status.code(), missing.stdout.as_slice()), (Some(2), &b""[..]));
     assert_eq!(validate(&[], &[]).status.code(), Some(2));
 }
+
+/// The recorded run of a finding on Apache Kafka.
+fn finding(name: &str) -> [PathBuf; 1] {
+    [PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("specs/findings/traces").join(name)]
+}
+
+#[test]
+fn a_loss_on_kafka_follows_the_model_of_kafka_but_not_the_design() {
+    for (name, id) in [
+        ("reelected-leader", "leader.forgets-followers"),
+        ("split-fetch", "fetch.leader-epoch"),
+        ("request-twice", "replication.quorum-superset"),
+        ("dropped-proposal", "isr.keeps-proposal"),
+        ("raised-min-isr", "config.new-partition-epoch"),
+    ] {
+        let output = validate(&["--format", "json", "--as", "kafka-4.4"], &finding(name));
+        let report = json(&output);
+        assert_eq!((output.status.code(), &report["ok"], &report["as"]), (Some(1), &false.into(), &"kafka-4.4".into()));
+        let files = report["traces"].as_array().unwrap();
+        assert!(files.iter().all(|file| file["accepted"] == true), "{name}: {}", report["summary"]);
+        let mut violations = files.iter().flat_map(|file| file["violations"].as_array().unwrap());
+        assert!(violations.any(|at| at["id"] == "acks.all-is-durable"), "{name}: {}", report["summary"]);
+
+        let report = json(&validate(&["--format", "json"], &finding(name)));
+        assert!(report["traces"].as_array().unwrap().iter().any(|file| file["rejected_at"]["id"] == id), "{report}");
+    }
+}
+
+#[test]
+fn a_broken_invariant_is_shown_with_the_events_before_it() {
+    let dir = tempfile::tempdir().unwrap();
+    let page = dir.path().join("page.html");
+    let output = validate(&["--as", "kafka-4.4", "--html", page.to_str().unwrap()], &finding("reelected-leader"));
+    let text = String::from_utf8(output.stdout).unwrap();
+    for expected in ["accepted, with BROKEN invariants", "[acks.all-is-durable]", "the state after it", "record-fetch"] {
+        assert!(text.contains(expected), "{expected} is missing in:\n{text}");
+    }
+    let page = std::fs::read_to_string(page).unwrap();
+    assert!(page.contains("The model allows line") && page.contains(r#"<rect class="cause""#));
+}

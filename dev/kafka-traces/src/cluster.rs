@@ -185,6 +185,16 @@ impl Cluster {
         Ok(())
     }
 
+    /// Cuts bytes off the first segment of a topic's first partition, as a power loss does. The broker must be down.
+    pub fn cut_log(&self, node: NodeId, topic: &str, bytes: u64) -> anyhow::Result<()> {
+        let segment = self.nodes.log_dir(node).join(format!("{topic}-0/{:020}.log", 0));
+        if segment.exists() {
+            let file = fs::OpenOptions::new().write(true).open(segment)?;
+            file.set_len(file.metadata()?.len().saturating_sub(bytes))?;
+        }
+        Ok(())
+    }
+
     /// Makes the agents end their traces and their processes. Returns the folder of the traces.
     pub fn end(mut self) -> anyhow::Result<PathBuf> {
         fs::write(self.traces.join("end"), "")?;

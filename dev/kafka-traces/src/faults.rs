@@ -1,7 +1,6 @@
 //! Runs with our load and random faults. Each run has every kind of fault, in an order that its seed chooses.
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::fs::OpenOptions;
 use std::ops::Range;
 use std::path::PathBuf;
 use std::time::{Duration, Instant};
@@ -225,7 +224,7 @@ impl Run {
             Fault::Kill | Fault::PowerLoss => {
                 self.cluster.nodes.kill(node)?;
                 if matches!(fault, Fault::PowerLoss) {
-                    self.cut_log(node)?;
+                    self.cluster.cut_log(node, ORDERS, 1 + self.rng.below(5_000))?;
                 }
                 self.later(Recovery::Start(node));
             }
@@ -267,16 +266,6 @@ impl Run {
             Fault::DeleteRecords => {
                 self.command(Command::DeleteRecords { topic: MOVED.into(), partition: 0, keep: 20 })
             }
-        }
-        Ok(())
-    }
-
-    /// Cuts some batches off the first partition of [`ORDERS`], which has only one segment.
-    fn cut_log(&mut self, node: NodeId) -> anyhow::Result<()> {
-        let segment = self.cluster.nodes.log_dir(node).join(format!("{ORDERS}-0/{:020}.log", 0));
-        if segment.exists() {
-            let file = OpenOptions::new().write(true).open(segment)?;
-            file.set_len(file.metadata()?.len().saturating_sub(1 + self.rng.below(5_000)))?;
         }
         Ok(())
     }

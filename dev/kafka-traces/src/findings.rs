@@ -1,6 +1,7 @@
 //! Makes a real cluster lose an acknowledged record, in the ways that `specs/findings/` describes.
 //!
-//! Each program delays messages or threads, and kills processes. No disk loses anything, and every election is clean.
+//! Each program delays messages or threads, and kills processes. Every election is clean, and only in `clean-stop` does a
+//! disk lose anything.
 
 use std::time::Duration;
 
@@ -10,16 +11,17 @@ use bellwether_trace::{ErrorCode, Event, FetchEffect, Invariant, Rule};
 use clap::ValueEnum as _;
 use tokio::task::JoinHandle;
 
-use crate::cluster::{BROKERS, Plan, Setup};
+use crate::cluster::{BROKERS, Plan, Setup, TIMEOUT};
 use crate::network::Link;
-use crate::script::Script;
+use crate::script::{Script, TOPIC};
 use crate::traces;
 
 /// The record that is lost.
 const RECORD: &str = "r";
-/// How long a producer waits for an acknowledgement that a repair may prevent.
-const ACK_TIMEOUT: Duration = Duration::from_secs(10);
+/// How long to wait for something that a repair may prevent.
+const SHORT_TIMEOUT: Duration = Duration::from_secs(10);
 const ALTER_PARTITION: &str = "alter-partition";
+const LOAD_LOGS: &str = "load-logs";
 
 /// A page in `specs/findings/`.
 #[derive(Clone, Copy, PartialEq, Debug, clap::ValueEnum)]
@@ -29,6 +31,7 @@ pub enum Finding {
     RequestTwice,
     DroppedProposal,
     RaisedMinIsr,
+    CleanStop,
 }
 
 impl Finding {
@@ -36,14 +39,15 @@ impl Finding {
         self.to_possible_value().map(|value| value.get_name().to_owned()).unwrap_or_default()
     }
 
-    /// The rule that Kafka lacks, and follows after the repair.
-    fn rule(self) -> Rule {
-        match self {
+    /// The rule that Kafka lacks, and follows after the repair. None if our broker does the same as Kafka.
+    fn rule(self) -> Option<Rule> {
+        Some(match self {
             Finding::ReelectedLeader | Finding::SplitFetch => Rule::LeaderForgetsFollowers,
             Finding::RequestTwice => Rule::AlterPartitionRefusedEpoch,
             Finding::DroppedProposal => Rule::IsrKeepsProposal,
             Finding::RaisedMinIsr => Rule::ConfigNewPartitionEpoch,
-        }
+            Finding::CleanStop => return None,
+        })
     }
 
     /// The agent's changes, apart from the finding's own repair.
@@ -54,13 +58,14 @@ impl Finding {
             Finding::SplitFetch => &["hold-fetch", "repair-reelected-leader"],
             Finding::RequestTwice => &["hold-alter-partition"],
             Finding::DroppedProposal => &["hold-alter-partition", "hold-fetch"],
+            Finding::CleanStop => &["hold-load-logs"],
         }
     }
 
     fn settings(self) -> &'static str {
         match self {
             Finding::ReelectedLeader | Finding::SplitFetch => "replica.lag.time.max.ms=60000\n",
-            Finding::RaisedMinIsr => "replica.lag.time.max.ms=4000\n",
+            Finding::RaisedMinIsr | Finding::CleanStop => "replica.lag.time.max.ms=4000\n",
             // The retry must come after the follower's session has expired.
             Finding::RequestTwice => "replica.lag.time.max.ms=4000\ncontroller.socket.timeout.ms=10000\n",
             // A response has one batch, so the returning follower passes the high watermark before it gets the record.
@@ -82,7 +87,7 @@ async fn run_one(setup: &Setup, finding: Finding, repaired: bool) -> anyhow::Res
     let (name, repair) = (finding.name(), format!("repair-{}", finding.name()));
     let run = if repaired { format!("{name}-repaired") } else { name };
     println!("{run}");
-    let changes = [finding.changes(), repaired.then_some(repair.as_str()).as_slice()].concat();
+    let changes = [repaired.then_some(repair.as_str()).as_slice(), finding.changes()].concat();
     let plan = Plan { run: Some(&run), has_own_controller: true, settings: finding.settings(), changes: &changes };
     let mut script = Script::start(setup, plan, true).await?;
     let acknowledged = match finding {
@@ -91,6 +96,7 @@ async fn run_one(setup: &Setup, finding: Finding, repaired: bool) -> anyhow::Res
         Finding::RequestTwice => request_twice(&mut script).await?,
         Finding::DroppedProposal => dropped_proposal(&mut script).await?,
         Finding::RaisedMinIsr => raised_min_isr(&mut script).await?,
+        Finding::CleanStop => clean_stop(&mut script).await?,
     };
     script.recover().await?;
     let lost = acknowledged && !script.read().await?.iter().any(|value| value == RECORD);
@@ -100,8 +106,12 @@ async fn run_one(setup: &Setup, finding: Finding, repaired: bool) -> anyhow::Res
     );
 
     let folder = script.cluster.end()?;
+    let Some(rule) = finding.rule() else {
+        let judgement = traces::validate(&folder, Protocol::Kafka44.rules())?;
+        println!("  --as kafka-4.4: {}", traces::describe(&judgement));
+        return Ok(lost != repaired && judgement.verdict.accepted);
+    };
     if repaired {
-        let rule = finding.rule();
         let judgement = traces::validate(&folder, Protocol::Kafka44.rules().with(rule))?;
         println!("  as kafka-4.4 with {rule}: {}", traces::describe(&judgement));
         return Ok(!lost && judgement.verdict.accepted && judgement.violations.is_empty());
@@ -115,7 +125,7 @@ async fn run_one(setup: &Setup, finding: Finding, repaired: bool) -> anyhow::Res
 }
 
 async fn is_acknowledged(script: &Script, sent: JoinHandle<Result<Option<i64>, ClientError>>) -> bool {
-    let acknowledged = matches!(tokio::time::timeout(ACK_TIMEOUT, sent).await, Ok(Ok(Ok(_))));
+    let acknowledged = matches!(tokio::time::timeout(SHORT_TIMEOUT, sent).await, Ok(Ok(Ok(_))));
     script.say(if acknowledged {
         "the producer gets its acknowledgement"
     } else {
@@ -178,7 +188,9 @@ async fn drop_preferred(script: &mut Script) -> anyhow::Result<()> {
 
 async fn release_request(script: &mut Script) -> anyhow::Result<()> {
     script.release(ALTER_PARTITION)?;
-    script.wait("the delayed request reaches the controller", |_, event| matches!(event, Event::AlterPartition { .. })).await
+    script
+        .wait("the delayed request reaches the controller", |_, event| matches!(event, Event::AlterPartition { .. }))
+        .await
 }
 
 async fn elect_preferred(script: &mut Script) -> anyhow::Result<()> {
@@ -206,7 +218,9 @@ async fn request_twice(script: &mut Script) -> anyhow::Result<bool> {
     let is_fenced = |event: &Event| matches!(event, Event::Fence { broker, .. } if *broker == preferred);
     script.wait(&format!("the session of broker {preferred} expires"), |_, event| is_fenced(event)).await?;
     let is_refused = |event: &Event| matches!(event, Event::LearnIsr { error: ErrorCode::IneligibleReplica, .. });
-    script.wait("the leader sends its request again, and gets INELIGIBLE_REPLICA", |_, event| is_refused(event)).await?;
+    script
+        .wait("the leader sends its request again, and gets INELIGIBLE_REPLICA", |_, event| is_refused(event))
+        .await?;
     script.stall_metadata().await;
     script.heal(Link::Controller(preferred));
     script.wait(&format!("broker {preferred} is unfenced"), |_, event| matches!(event, Event::Unfence { .. })).await?;
@@ -230,7 +244,9 @@ async fn dropped_proposal(script: &mut Script) -> anyhow::Result<bool> {
     script.hold(&fetch)?;
     script.hold(ALTER_PARTITION)?;
     script.heal(script.fetches_of(preferred));
-    script.wait_until_held(&fetch, &format!("broker {preferred} reaches the high watermark, but lacks the record")).await?;
+    script
+        .wait_until_held(&fetch, &format!("broker {preferred} reaches the high watermark, but lacks the record"))
+        .await?;
     script.cut(script.fetches_of(preferred));
     script.release(&fetch)?;
     script.wait_until_held(ALTER_PARTITION, "the leader asks to add it to the ISR; the request is delayed").await?;
@@ -260,6 +276,39 @@ async fn raised_min_isr(script: &mut Script) -> anyhow::Result<bool> {
         let is_fenced = |event: &Event| matches!(event, Event::Fence { broker: fenced, .. } if *fenced == broker);
         script.wait(&format!("the session of broker {broker} expires"), |_, event| is_fenced(event)).await?;
     }
-    script.applied(&format!("broker {preferred} is elected"), preferred, |state| state.leader == Some(preferred)).await?;
+    script
+        .applied(&format!("broker {preferred} is elected"), preferred, |state| state.leader == Some(preferred))
+        .await?;
+    Ok(acknowledged)
+}
+
+/// An eligible replica is stopped again before it has registered, and then cannot prove that it has lost nothing.
+async fn clean_stop(script: &mut Script) -> anyhow::Result<bool> {
+    let Script { leader, preferred, follower, .. } = *script;
+    let acknowledged = is_acknowledged(script, script.send(RECORD, Acks::All)).await;
+    for broker in [preferred, follower] {
+        script.cluster.nodes.stop(broker, TIMEOUT)?;
+    }
+    let step = format!("brokers {preferred} and {follower} stop cleanly; broker {follower} stays eligible");
+    script.applied(&step, leader, |state| state.isr == [leader]).await?;
+
+    script.cut(Link::Controller(follower));
+    script.hold(LOAD_LOGS)?;
+    script.cluster.nodes.start(follower)?;
+    let step = format!("broker {follower} starts and reads the metadata log, but its registration is delayed");
+    script.wait_until_held(LOAD_LOGS, &step).await?;
+    script.release(LOAD_LOGS)?;
+    let loaded = script.wait("it loads its logs", |_, event| matches!(event, Event::Recover(_)));
+    tokio::time::timeout(SHORT_TIMEOUT, loaded).await.unwrap_or(Ok(()))?;
+    script.cluster.nodes.stop(follower, TIMEOUT)?;
+    script.say("it is stopped again, with SIGTERM");
+    script.heal(Link::Controller(follower));
+
+    script.cluster.nodes.kill(leader)?;
+    script.cluster.cut_log(leader, TOPIC, 1)?;
+    let is_fenced = |event: &Event| matches!(event, Event::Fence { broker, .. } if *broker == leader);
+    script.wait(&format!("broker {leader} crashes, and loses the record"), |_, event| is_fenced(event)).await?;
+    script.cluster.nodes.start(follower)?;
+    script.wait(&format!("broker {follower} is back"), |_, event| matches!(event, Event::Unfence { .. })).await?;
     Ok(acknowledged)
 }

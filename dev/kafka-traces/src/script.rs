@@ -14,7 +14,7 @@ use crate::cluster::{BROKERS, Cluster, Plan, Setup, TIMEOUT};
 use crate::network::Link;
 use crate::traces;
 
-const TOPIC: &str = "orders";
+pub const TOPIC: &str = "orders";
 
 /// The partition begins with one committed record and all three replicas in sync, with min.insync.replicas=2.
 pub struct Script {
@@ -145,15 +145,14 @@ impl Script {
         self.cluster.traces.join(format!("held-{place}"))
     }
 
-    /// Ends all faults, and waits until all replicas are in sync.
+    /// Ends all faults, and waits until all replicas are in sync after an election.
     pub async fn recover(&mut self) -> anyhow::Result<()> {
         self.cluster.network.heal_all();
         let running: Vec<NodeId> = self.cluster.nodes.started().collect();
         for node in BROKERS.into_iter().filter(|node| !running.contains(node)) {
             self.cluster.nodes.start(node)?;
         }
-        let first = self.leader;
-        let follows = |state: &PartitionState| state.isr == BROKERS && state.leader != Some(first);
-        self.applied("all brokers are back, and in sync", first, follows).await
+        let is_in_sync = |state: &PartitionState| state.isr == BROKERS && state.leader_epoch > 0;
+        self.applied("all brokers are back, and in sync", self.leader, is_in_sync).await
     }
 }

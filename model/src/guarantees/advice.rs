@@ -74,10 +74,11 @@ const REELECTED: Finding = Finding {
     page: "findings/reelected-leader.md",
     cause: "a leader that misses an epoch and is elected again trusts what it knew of its followers",
 };
-const REQUEST_TWICE: Finding = Finding {
-    rule: Some(Rule::AlterPartitionRefusedEpoch),
-    page: "findings/request-twice.md",
-    cause: "the controller accepts a late copy of an ISR change that it has refused",
+/// Its bound also has the loss of `findings/request-twice.md`, which takes more steps.
+const DROPPED_PROPOSAL: Finding = Finding {
+    rule: Some(Rule::IsrKeepsProposal),
+    page: "findings/dropped-proposal.md",
+    cause: "a leader stops waiting for a follower that it has asked the controller to add to the ISR",
 };
 /// The placeholder that is reported when Kafka differs in a bound that was not chosen for any known finding.
 const UNNAMED: Finding =

@@ -107,7 +107,13 @@ impl PartitionOracle {
     }
 
     /// Handles `fetch`.
-    pub(super) fn send_fetch(&mut self, nodes: &Nodes, node: NodeId, here: BrokerId, event: &Event) -> Result<(), Reason> {
+    pub(super) fn send_fetch(
+        &mut self,
+        nodes: &Nodes,
+        node: NodeId,
+        here: BrokerId,
+        event: &Event,
+    ) -> Result<(), Reason> {
         let mut event = event.clone();
         let Event::Fetch { leader, broker_epoch, .. } = &mut event else { return Ok(()) };
         let (leader, as_sent) = (self.replica(*leader)?, *broker_epoch);
@@ -199,7 +205,9 @@ impl PartitionOracle {
         event: &Event,
     ) -> Result<(), Reason> {
         let mut event = event.clone();
-        let Event::Fetched { leader, ref mut request, effect, log_end, high_watermark, .. } = event else { return Ok(()) };
+        let Event::Fetched { leader, ref mut request, effect, log_end, high_watermark, .. } = event else {
+            return Ok(());
+        };
         let (leader, now) = (self.replica(leader)?, request_now(&self.state, here));
         let asked = request.or(now);
         // The model names the request only if it is outdated.

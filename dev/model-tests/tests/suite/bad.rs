@@ -54,7 +54,7 @@ fn caught(mutant: &Planned) -> bool {
 }
 
 /// Replaces every number in an event by extreme ones, one at a time.
-fn with_extremes(value: &serde_json::Value, out: &mut Vec<serde_json::Value>) {
+pub fn with_extremes(value: &serde_json::Value, out: &mut Vec<serde_json::Value>) {
     use serde_json::{Value, json};
     match value {
         Value::Number(_) => {

@@ -4,6 +4,7 @@
 mod bad;
 mod deleted;
 mod guards;
+mod kafka;
 mod late;
 mod live;
 mod load;

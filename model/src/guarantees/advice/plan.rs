@@ -1,7 +1,7 @@
 //! Chooses the searches for each answer: the table's basic bounds, adapted to the user's settings.
 
 use super::search::{Goal, GroupAnomaly, Search};
-use super::{Anomaly, Log, REELECTED, REQUEST_TWICE, Setup};
+use super::{Anomaly, Log, REELECTED, DROPPED_PROPOSAL, Setup};
 use crate::guarantees::transactions::{self, Isolation};
 use crate::guarantees::{ConsumerSetting, Election, Fault, Question, Setting, bounds};
 use crate::replication::bounds::NOTHING;
@@ -66,7 +66,7 @@ fn lost(setup: &Setup, log: Log) -> Vec<Search> {
     match (setting.acks, topic.replicas) {
         (Acks::All, 2) => {
             let bound = Bound { crashes: 0, lossy: 0, fences: 1, copies: 1, ..bounds[0] };
-            searches.push(Search { finding: Some(REQUEST_TWICE), ..search(bound) });
+            searches.push(Search { finding: Some(DROPPED_PROPOSAL), ..search(bound) });
         }
         (Acks::All, 3) => searches.extend(reelection(&setting, Question::Lose)),
         _ => {}

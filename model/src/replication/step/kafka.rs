@@ -17,10 +17,17 @@ pub(in crate::replication) fn is_starting<L: Log>(state: &State<L>, broker: Brok
 
 /// Kafka's form of registration.catch-up: a broker opens its listeners only when it has been unfenced.
 pub(super) fn may_serve<L: Log>(state: &State<L>, action: &Action, config: &Config) -> Result<(), Refusal> {
-    let (Action::Produce { broker, .. } | Action::Read { broker, .. } | Action::Receive { leader: broker, .. }) = *action else {
+    let (Action::Produce { broker, .. } | Action::Read { broker, .. } | Action::Receive { leader: broker, .. }) =
+        *action
+    else {
         return Ok(());
     };
-    guard(config, Rule::RegistrationCatchUp, !is_starting(state, broker), "the broker has not applied its own registration")
+    guard(
+        config,
+        Rule::RegistrationCatchUp,
+        !is_starting(state, broker),
+        "the broker has not applied its own registration",
+    )
 }
 
 /// The second half of a fetch: the leader records the follower's offset. `checked` is the fetch in the phase that the

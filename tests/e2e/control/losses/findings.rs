@@ -147,10 +147,8 @@ mod deep {
         runtime.block_on(client.reassign("t", 0, Some(&[A, B]))).unwrap();
         eventually(|| json!(network.kept.get().is_some()), |is_kept| *is_kept == true);
         let result = answer(&address, "acks=all", "--as kafka-4.4 --crashes-with-data-loss 0");
-        assert_eq!(
-            (&result["answer"], &result["finding"]["rule"]),
-            (&json!("may"), &json!("alter-partition.refused-epoch"))
-        );
+        // The answer names the shortest way to a loss with two replicas, which is not this one.
+        assert_eq!((&result["answer"], &result["finding"]["rule"]), (&json!("may"), &json!("isr.keeps-proposal")));
         let of_follower = connect(follower.bootstrap());
         follower.pause().unwrap();
         let client = connect(&address);

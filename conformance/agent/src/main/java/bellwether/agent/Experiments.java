@@ -8,6 +8,7 @@ import java.util.Comparator;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import java.util.function.IntPredicate;
 import kafka.cluster.Partition;
 import org.apache.kafka.common.protocol.Errors;
@@ -33,6 +34,7 @@ final class Experiments {
         known.put("hold-fetch", () -> Method.UPDATE_FOLLOWER.hook(
                 call -> hold(options.directory(), "fetch-" + ((Replica) call.arguments[0]).brokerId() + "-" + LeaderFetchHooks.current().fetchOffset)));
         known.put("hold-alter-partition", () -> Method.RECEIVE_ALTER_PARTITION.hook(call -> hold(options.directory(), "alter-partition")));
+        known.put("hold-load-logs", () -> Method.LOAD_LOGS.hook(call -> hold(options.directory(), "load-logs")));
         Repairs.addTo(known);
         for (String name : options.changes()) {
             if (!known.containsKey(name)) {
@@ -75,7 +77,11 @@ final class Experiments {
         } catch (IOException cause) {
             throw new UncheckedIOException(cause);
         }
-        while (Files.exists(held)) {
+        waitWhile(() -> Files.exists(held));
+    }
+
+    static void waitWhile(BooleanSupplier condition) {
+        while (condition.getAsBoolean()) {
             LockSupport.parkNanos(POLL_NANOS);
         }
     }

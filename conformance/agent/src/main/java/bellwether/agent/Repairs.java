@@ -27,6 +27,7 @@ final class Repairs {
         changes.put("repair-split-fetch", () -> Method.RECORD_OFFSET.hook(Repairs::checkEpochAgain));
         changes.put("repair-request-twice", () -> Method.ALTER_PARTITION.hook(call -> call.afterReturn(() -> bumpEpochOfRefused(call))));
         changes.put("repair-raised-min-isr", () -> Method.CLEAR_ELRS.hook(call -> call.afterReturn(() -> bumpEpochsOfConfigured(call))));
+        changes.put("repair-clean-stop", () -> Method.LOAD_LOGS.hook(Repairs::waitForRegistration));
         changes.put("repair-dropped-proposal", () -> {
             Method.MAKE_LEADER.hook(call -> call.set(METADATA, (PartitionRegistration) call.arguments[0]));
             Method.SET_ISR.hook(Repairs::keepProposal);
@@ -69,6 +70,11 @@ final class Repairs {
     /** Any PartitionChangeRecord starts a new partition epoch, even one without changes. */
     private static ApiMessageAndVersion newPartitionEpoch(Uuid topic, int partition) {
         return new ApiMessageAndVersion(new PartitionChangeRecord().setTopicId(topic).setPartitionId(partition), (short) 0);
+    }
+
+    private static void waitForRegistration(Call call) {
+        var lifecycle = Broker.of(call.self).server.lifecycleManager();
+        Experiments.waitWhile(() -> lifecycle.brokerEpoch() < 0);
     }
 
     private static void keepProposal(Call call) {

@@ -1,0 +1,156 @@
+//! Tests the oracle on traces of Apache Kafka: recorded ones, and short ones with steps that a run has only by luck.
+
+use std::collections::BTreeSet;
+use std::fs;
+use std::path::{Path, PathBuf};
+
+use bellwether_model::kafka::Protocol;
+use bellwether_oracle::reader::{Run, read_runs, runs_of};
+use bellwether_oracle::{RejectedAt, judge_as};
+
+use crate::bad::with_extremes;
+
+fn entries(folder: &Path) -> Vec<PathBuf> {
+    fs::read_dir(folder).unwrap().map(|entry| entry.unwrap().path()).collect()
+}
+
+fn from_root(path: &str) -> PathBuf {
+    Path::new(env!("CARGO_MANIFEST_DIR")).join("../..").join(path)
+}
+
+fn recorded(folder: &Path) -> Run {
+    let mut files = entries(folder);
+    files.retain(|file| file.extension().unwrap() == "ndjson");
+    read_runs(&files).unwrap().remove(0).unwrap()
+}
+
+fn rejection(run: Run) -> Option<RejectedAt> {
+    judge_as(&Ok(run), Protocol::Kafka44.rules()).verdict.rejected_at
+}
+
+#[test]
+fn each_planted_mistake_is_rejected_under_the_rule_in_its_name() {
+    let folders = entries(&from_root("conformance/traces/kafka"));
+    assert_eq!(folders.len(), 5);
+    for folder in folders {
+        assert_eq!(rejection(recorded(&folder)).and_then(|at| at.id).as_deref(), folder.file_name().unwrap().to_str());
+    }
+}
+
+#[test]
+fn extreme_numbers_cause_no_panic_and_are_rejected_in_fetches() {
+    let (run, mut kinds) = (recorded(&from_root("specs/findings/traces/reelected-leader")), BTreeSet::new());
+    for ((file, at), line) in run.lines().filter(|(_, line)| kinds.insert((line.n, line.event.name()))) {
+        let mut changed = Vec::new();
+        with_extremes(&serde_json::to_value(&line.event).unwrap(), &mut changed);
+        for event in changed.into_iter().filter_map(|value| serde_json::from_value(value).ok()) {
+            let mut run = run.clone();
+            run.files[file].lines[at].event = event;
+            let changed = run.files[file].lines[at].event.clone();
+            let is_rejected = rejection(run).is_some();
+            assert!(is_rejected || changed == line.event || !changed.name().ends_with("-fetch"), "{changed:?}");
+        }
+    }
+    assert!(kinds.iter().any(|(_, name)| *name == "record-fetch"));
+}
+
+/// Two controllers and two brokers. Broker 1 leads an empty partition. Each line has a node and its event.
+const BEGINNING: &str = r#"
+    8 "e":"start","logs":[]
+    9 "e":"start","logs":[]
+    9 "e":"activate","epoch":1,"committed":{"epoch":-1,"offset":0}
+    1 "e":"launch","previous_broker_epoch":-1
+    1 "e":"recover","logs":[]
+    2 "e":"launch","previous_broker_epoch":-1
+    2 "e":"recover","logs":[]
+    9 "e":"register","broker":1,"broker_epoch":1,"clean":false,"metadata_offset":1,"changes":[]
+    9 "e":"register","broker":2,"broker_epoch":2,"clean":false,"metadata_offset":2,"changes":[]
+    9 "e":"unfence","broker":1,"metadata_offset":3,"changes":[]
+    9 "e":"unfence","broker":2,"metadata_offset":4,"changes":[]
+    9 "e":"create","topic":"t","min_isr":1,"unclean":false,TP,"metadata_offset":6,FIRST,"partition_epoch":0
+    1 "e":"apply",TP,"metadata_offset":6,FIRST,"partition_epoch":0,EMPTY
+    2 "e":"apply",TP,"metadata_offset":6,FIRST,"partition_epoch":0,EMPTY"#;
+
+const ABBREVIATIONS: [(&str, &str); 7] = [
+    ("TP", r#""tp":"AAAAAAAAAAAAAAAAAAAAAg:0""#),
+    ("FIRST", r#""leader":1,"leader_epoch":0,"isr":[1,2],"replicas":[1,2]"#),
+    ("ELECTED", r#""leader":2,"leader_epoch":1,"isr":[1,2],"replicas":[1,2],"partition_epoch":1"#),
+    ("ALONE", r#""leader":1,"leader_epoch":0,"isr":[1],"replicas":[1,2],"partition_epoch":1"#),
+    ("EMPTY", r#""log_end":0,"high_watermark":0"#),
+    ("FROM_0", r#""leader_epoch":0,"fetch_offset":0,"last_fetched_epoch":-1"#),
+    ("RECORD", r#""leader_epoch":0,"base_offset":0,"log_end":1,"acks":-1"#),
+];
+
+/// Why the beginning, followed by these lines, is rejected.
+fn why(parts: &[&str]) -> Option<String> {
+    let text = format!("{BEGINNING}\n{}", parts.join("\n"));
+    let text = ABBREVIATIONS.iter().fold(text, |text, (short, long)| text.replace(short, long));
+    let mut events: Vec<(&str, &str)> = text.lines().filter_map(|line| line.trim().split_once(' ')).collect();
+    let end = format!(r#""e":"end","events":{}"#, events.len());
+    events.push(("9", &end));
+    let mut lines = vec![r#"{"format":1,"run":"r","nodes":[1,2,8,9]}"#.to_owned()];
+    lines.extend((0..).zip(events).map(|(s, (n, event))| format!(r#"{{"n":{n},"s":{s},"l":{},{event}}}"#, s + 1)));
+    let run = runs_of(&[(PathBuf::from("trace"), (lines.join("\n") + "\n").into_bytes())]).remove(0).unwrap();
+    rejection(run).map(|at| at.why)
+}
+
+#[test]
+fn a_decision_counts_only_if_the_next_controller_finds_it_committed() {
+    let with_committed = |offset: i64| {
+        why(&[
+            r#"9 "e":"elect","unclean":false,"change":{TP,ELECTED},"metadata_offset":7"#,
+            &format!(r#"8 "e":"activate","epoch":2,"committed":{{"epoch":1,"offset":{offset}}}"#),
+            r#"2 "e":"apply",TP,"metadata_offset":9,ELECTED,EMPTY"#,
+        ])
+    };
+    assert_eq!(with_committed(8), None);
+    assert_eq!(with_committed(7).unwrap(), "`leader` is 2, but in the model it is 1.");
+}
+
+#[test]
+fn a_killed_follower_may_recover_only_records_that_were_on_their_way() {
+    let recovering = |end: i64| {
+        let log = format!(r#"{{TP,"log_end":{end},"high_watermark":0,"epochs":[{{"epoch":0,"start":0}}]}}"#);
+        why(&[
+            r#"1 "e":"produce",TP,RECORD
+            2 "e":"fetch",TP,"leader":1,FROM_0,"broker_epoch":2
+            1 "e":"check-fetch",TP,"follower":2,"request":{FROM_0},"broker_epoch":2,"waited":false,"answer":"ok","end":1,"high_watermark":0
+            2 "e":"launch","previous_broker_epoch":-1"#,
+            &format!(r#"2 "e":"recover","logs":[{log}]"#),
+        ])
+    };
+    assert_eq!(recovering(1), None);
+    assert_eq!(recovering(2).unwrap(), "A crash adds no records.");
+}
+
+#[test]
+fn a_starting_broker_may_take_its_old_role_but_serves_nobody() {
+    let launch = r#"1 "e":"launch","previous_broker_epoch":-1"#;
+    let leads = r#"1 "e":"recover","logs":[{TP,EMPTY,"epochs":[]}]
+        1 "e":"apply",TP,"metadata_offset":6,FIRST,"partition_epoch":0,EMPTY"#;
+    assert_eq!(why(&[launch, leads]), None);
+    let produce = r#"1 "e":"produce",TP,RECORD"#;
+    assert_eq!(why(&[launch, leads, produce]).unwrap(), "The broker has not applied its own registration.");
+    assert_eq!(why(&[launch]).unwrap(), "No `recover` follows, so the broker's logs are unknown.");
+}
+
+#[test]
+fn a_new_order_of_replicas_changes_only_the_partition_epoch() {
+    let bump = |state: &str| why(&[&format!(r#"9 "e":"bump-epoch","metadata_offset":7,"change":{{TP,{state}}}"#)]);
+    assert_eq!(bump(r#"FIRST,"partition_epoch":1"#), None);
+    assert_eq!(bump("ELECTED").unwrap(), "`change.leader` is 2, but in the model it is 1.");
+}
+
+#[test]
+fn a_leader_uses_the_old_min_isr_until_it_has_applied_the_new_one() {
+    let uses = |value: u32| format!(r#"1 "e":"apply-config",TP,"min_isr":{value}"#);
+    let raised = r#"9 "e":"configure","topic":"AAAAAAAAAAAAAAAAAAAAAg","min_isr":2,"unclean":false,"metadata_offset":7,"changes":[]
+        9 "e":"fence","broker":2,"metadata_offset":9,"changes":[{TP,ALONE}]
+        1 "e":"apply",TP,"metadata_offset":9,ALONE,EMPTY"#;
+    let produce = r#"1 "e":"produce",TP,RECORD"#;
+    assert_eq!(why(&[&uses(1), raised, produce]), None);
+    assert_eq!(why(&[&uses(1), raised, &uses(2), produce]).unwrap(), "The ISR is smaller than min.insync.replicas.");
+    let differs = "The leader uses min.insync.replicas=1, but its metadata says 2.";
+    assert_eq!(why(&[&uses(1), raised, &uses(1)]).unwrap(), differs);
+    assert_eq!(why(&[&uses(1), raised, r#"1 "e":"apply",TP,"metadata_offset":10,ALONE,EMPTY"#]).unwrap(), differs);
+}
