@@ -104,6 +104,7 @@
 //! | `step/replica.rs`, `step/consumer.rs` | crashes, restarts and applying metadata; reads |
 //! | `log.rs`, `producers.rs` | a log with its epoch cache; the state of idempotent producers |
 //! | `normal.rs`, `symmetry.rs`, `reduced.rs` | three ways to visit fewer states |
+//! | `reduced/offsets.rs`, `reduced/kafka.rs` | the reduction of Kafka's kept offsets and split fetches |
 //! | `whole_states.rs` | the same search on states that keep their whole metadata log, for the proofs |
 //! | `kafka.rs` | the steps in which Apache Kafka differs |
 //! | `copy.rs` | a fast copy of a state |

@@ -11,7 +11,7 @@ use stateright::{Model, Property};
 
 pub use super::step::kafka::{advance_with_min_isr, bump_partition_epoch, record_fetch};
 use super::{Action, Bound, BrokerId, MAX_BROKERS, Offset, Packed, Phase, Remote, Replication, fetch_verdict, normal};
-use crate::engine::Explore;
+use crate::engine::{Explore, Reduction};
 use crate::kafka::Protocol;
 
 /// The replication of one partition by Apache Kafka.
@@ -30,16 +30,16 @@ pub struct KafkaReplication {
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 #[non_exhaustive]
 pub struct Checked {
-    leader: BrokerId,
-    follower: BrokerId,
-    offset: Offset,
+    pub(super) leader: BrokerId,
+    pub(super) follower: BrokerId,
+    pub(super) offset: Offset,
 }
 
 /// A state of [`KafkaReplication`].
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct KafkaState {
     pub(crate) shared: Packed,
-    checked: Option<Checked>,
+    pub(super) checked: Option<Checked>,
 }
 
 /// An action of [`KafkaReplication`].
@@ -62,11 +62,19 @@ impl KafkaReplication {
         KafkaReplication { shared, split_fetch: true, forgets_after_missed_epoch: false }
     }
 
+    /// Lists the halves of split fetches that are possible. Only one fetch is split at a time.
+    pub(super) fn split_actions(&self, state: &KafkaState, out: &mut Vec<KafkaAction>) {
+        match state.checked {
+            Some(checked) => out.push(KafkaAction::Record(checked)),
+            None if self.split_fetch => self.splits(&state.shared, out),
+            None => {}
+        }
+    }
+
     /// Lists the fetches that may be split. These are only the fetches to a leader that was elected again and does not
     /// know it yet.
     fn splits(&self, state: &Packed, out: &mut Vec<KafkaAction>) {
-        let again = |leader: &BrokerId| state.leads(*leader) && state.current_leader().is_none();
-        let Some(leader) = state.controller().leader.filter(again) else { return };
+        let Some(leader) = elected_again(state) else { return };
         for (follower, broker) in state.ids().zip(&state.brokers) {
             let own = broker.fetch_to(leader).filter(|fetch| broker.alive && fetch.incarnation == broker.incarnation);
             if let Some(fetch) = own
@@ -77,20 +85,73 @@ impl KafkaReplication {
         }
     }
 
+    /// The leader that forgets its followers' offsets in this step because of the proposed fix, if there is one.
+    pub(super) fn forgetting_leader(&self, before: &Packed, action: Action) -> Option<BrokerId> {
+        let Action::Apply { broker, index } = action else { return None };
+        let forgets = self.forgets_after_missed_epoch
+            && before.leads(broker)
+            && before.metadata.get(index)?.leader_epoch > before.view(broker)?.leader_epoch + 1;
+        forgets.then_some(broker)
+    }
+
     fn shared_step(&self, before: &Packed, action: Action) -> Option<Packed> {
         let mut after = self.shared.next_state(before, action)?;
-        if let Action::Apply { broker, .. } = action
-            && self.forgets_after_missed_epoch
-            && before.leads(broker)
-            && after.view(broker)?.leader_epoch > before.view(broker)?.leader_epoch + 1
-        {
-            after.brokers[usize::from(broker)].remote = [None; MAX_BROKERS];
+        if let Some(leader) = self.forgetting_leader(before, action) {
+            after.brokers[usize::from(leader)].remote = [None; MAX_BROKERS];
         }
         Some(after)
+    }
+
+    /// A changed copy of a state, in normal form.
+    fn changed(&self, before: &Packed, change: impl FnOnce(&mut Packed)) -> Packed {
+        let mut after = before.clone();
+        change(&mut after);
+        normal::normalise(&mut after, &self.shared.config);
+        after
+    }
+}
+
+/// The controller's leader, if that broker still leads in an earlier epoch.
+pub(super) fn elected_again(state: &Packed) -> Option<BrokerId> {
+    state.controller().leader.filter(|leader| state.leads(*leader) && state.current_leader().is_none())
+}
+
+impl KafkaState {
+    /// The state without its split fetch.
+    #[doc(hidden)]
+    pub fn shared(&self) -> &Packed {
+        &self.shared
+    }
+
+    /// The fetch that is split after an action, which has led to `after`.
+    pub(super) fn checked_after(&self, action: KafkaAction, after: &Packed) -> Option<Checked> {
+        let checked = match action {
+            KafkaAction::Shared(_) => self.checked,
+            KafkaAction::Check(checked) => Some(checked),
+            KafkaAction::Record(_) => None,
+        };
+        checked.filter(|checked| checked.can_be_recorded(after))
     }
 }
 
 impl Checked {
+    /// The effect of [`KafkaAction::Check`] on the shared state.
+    pub(super) fn check(self, state: &mut Packed) {
+        state.brokers[usize::from(self.follower)].fetches.retain(|fetch| fetch.leader != self.leader);
+    }
+
+    /// The effect of [`KafkaAction::Record`] on the shared state.
+    pub(super) fn record(self, state: &mut Packed) {
+        let (Checked { leader, offset, .. }, follower) = (self, usize::from(self.follower));
+        let remote = Remote { end: offset, incarnation: state.brokers[follower].incarnation };
+        state.brokers[usize::from(leader)].remote[follower] = Some(remote);
+        // A newer fetch may be waiting in the leader's purgatory. The follower repeats that fetch after
+        // replica.fetch.wait.max.ms, which corrects the offset.
+        state.brokers[follower]
+            .fetches
+            .retain(|fetch| fetch.leader != leader || fetch.phase != Phase::Received || fetch.fetch_offset == offset);
+    }
+
     /// Whether the second half of a split fetch can still have an effect. A leader that steps down, or drops the
     /// replica, discards the object into which the offset would be written.
     fn can_be_recorded(&self, state: &Packed) -> bool {
@@ -111,36 +172,16 @@ impl Model for KafkaReplication {
         let mut shared = Vec::new();
         self.shared.actions(&state.shared, &mut shared);
         out.extend(shared.into_iter().map(KafkaAction::Shared));
-        match state.checked {
-            Some(checked) => out.push(KafkaAction::Record(checked)),
-            None if self.split_fetch => self.splits(&state.shared, out),
-            None => {}
-        }
+        self.split_actions(state, out);
     }
 
     fn next_state(&self, state: &KafkaState, action: KafkaAction) -> Option<KafkaState> {
-        let (shared, checked) = match action {
-            KafkaAction::Shared(action) => (self.shared_step(&state.shared, action)?, state.checked),
-            KafkaAction::Check(checked) => {
-                let mut shared = state.shared.clone();
-                shared.brokers[usize::from(checked.follower)].fetches.retain(|fetch| fetch.leader != checked.leader);
-                normal::normalise(&mut shared, &self.shared.config);
-                (shared, Some(checked))
-            }
-            KafkaAction::Record(Checked { leader, follower, offset }) => {
-                let (mut shared, follower) = (state.shared.clone(), usize::from(follower));
-                let remote = Remote { end: offset, incarnation: shared.brokers[follower].incarnation };
-                shared.brokers[usize::from(leader)].remote[follower] = Some(remote);
-                // A newer fetch may be waiting in the leader's purgatory. The follower repeats that fetch after
-                // replica.fetch.wait.max.ms, which corrects the offset.
-                shared.brokers[follower].fetches.retain(|fetch| {
-                    fetch.leader != leader || fetch.phase != Phase::Received || fetch.fetch_offset == offset
-                });
-                normal::normalise(&mut shared, &self.shared.config);
-                (shared, None)
-            }
+        let shared = match action {
+            KafkaAction::Shared(action) => self.shared_step(&state.shared, action)?,
+            KafkaAction::Check(checked) => self.changed(&state.shared, |shared| checked.check(shared)),
+            KafkaAction::Record(checked) => self.changed(&state.shared, |shared| checked.record(shared)),
         };
-        Some(KafkaState { checked: checked.filter(|checked| checked.can_be_recorded(&shared)), shared })
+        Some(KafkaState { checked: state.checked_after(action, &shared), shared })
     }
 
     fn properties(&self) -> Vec<Property<Self>> {
@@ -177,6 +218,21 @@ impl Explore for KafkaReplication {
         }
     }
 
+    fn step_into(&self, state: &KafkaState, action: KafkaAction, next: &mut KafkaState) -> bool {
+        match action {
+            KafkaAction::Shared(shared) if self.forgetting_leader(&state.shared, shared).is_none() => {
+                let is_possible = self.shared.step_into(&state.shared, shared, &mut next.shared);
+                next.checked = state.checked_after(action, &next.shared);
+                is_possible
+            }
+            _ => self.next_state(state, action).map(|after| *next = after).is_some(),
+        }
+    }
+
+    fn reduction(&self) -> Option<&dyn Reduction<KafkaState, KafkaAction>> {
+        self.is_reducible().then_some(self)
+    }
+
     fn pack(&self, state: &KafkaState, out: &mut Vec<u8>) {
         match state.checked {
             Some(Checked { leader, follower, offset }) => out.extend([leader, follower, offset as u8]),
@@ -203,6 +259,11 @@ impl Explore for KafkaReplication {
 
     fn settled(&self, state: &KafkaState) -> bool {
         state.checked.is_none() && self.shared.settled(&state.shared)
+    }
+
+    /// Recovery records a split fetch first, and splits no other.
+    fn is_on_its_way(&self, state: &KafkaState) -> bool {
+        self.shared.is_on_its_way(&state.shared)
     }
 
     fn heal(&self, state: &KafkaState) -> Option<KafkaAction> {

@@ -13,9 +13,13 @@
 //! - **It adds** two behaviours that make up for the missing steps: the high watermark may rise only a part of the way,
 //!   and NOT_ENOUGH_REPLICAS_AFTER_APPEND counts as an acknowledgement.
 //!
+//! Kafka's model has the same reduction. Its leader may keep offsets for a later epoch ([`offsets`]), drop a proposal
+//! ([`live_epochs::may_drop_proposal`]) and handle a fetch in two steps ([`kafka`]). Where one of these can happen, the
+//! search forgets less and takes fewer steps at once.
+//!
 //! Because of the additions, the engine replays every path in the model before it reports the path.
 //!
-//! The argument is not a formal proof. It holds only for the bounds and the rules that [`Replication::is_reducible`]
+//! The argument is not a formal proof. It holds only for the bounds and the rules that [`Replication::meets_premises`]
 //! accepts, and all other bounds and mutants are explored in full. `specs/decisions/0015-reduction.md` has the whole
 //! argument, and `tests/models/reduction.rs` compares the reduced searches with the full one.
 //!
@@ -23,7 +27,9 @@
 
 mod eager;
 mod identity;
+mod kafka;
 mod live_epochs;
+mod offsets;
 
 use bellwether_trace::{ErrorCode, Rule};
 use stateright::Model;
@@ -33,13 +39,12 @@ use super::{Action, BrokerId, Log, Noted, Packed, Replication, normal, step};
 use crate::engine::{Pace, Reduction};
 
 /// The rules that the reduction relies on. A mutant without one of them is explored in full.
-const PREMISES: [Rule; 16] = [
+const PREMISES: [Rule; 14] = [
     // A leader epoch belongs to one incarnation of one broker, and only its followers talk to it.
     Rule::ElectionNewEpoch,
     Rule::RegistrationCatchUp,
     Rule::FetchLeaderEpoch,
     Rule::FetchResponseEpoch,
-    Rule::LeaderForgetsFollowers,
     // Only a response changes a follower's log.
     Rule::ProduceLeader,
     Rule::TruncateByEpoch,
@@ -50,17 +55,25 @@ const PREMISES: [Rule; 16] = [
     Rule::AlterPartitionBrokerEpoch,
     Rule::RegistrationLeavesIsr,
     Rule::HighWatermarkMaximalIsr,
-    Rule::IsrKeepsProposal,
-    // The offset that a leader records for a follower is correct for one incarnation of the follower, and only that
-    // incarnation can join the ISR with it.
+    // A leader records an offset only from a valid fetch, and only the incarnation that sent the fetch can join the ISR
+    // with it.
     Rule::FetchDivergingNoUpdate,
     Rule::IsrExpandBrokerEpoch,
 ];
 
+/// The rules that Kafka lacks and that the reduction has to make up for. It is compared with the full search only where
+/// both are on, and in Kafka's model. So a mutant of Bellwether's protocol without one of them is explored in full.
+const LACKING_IN_KAFKA: [Rule; 2] = [Rule::LeaderForgetsFollowers, Rule::IsrKeepsProposal];
+
 impl Replication {
+    /// Whether Bellwether's protocol, or this mutant of it, is explored with the reduction.
+    pub(super) fn is_reducible(&self) -> bool {
+        self.meets_premises() && LACKING_IN_KAFKA.iter().all(|rule| self.config.rules.holds(*rule))
+    }
+
     /// Whether the reduction is sound in this bound: the replicas are fixed, a follower has only one fetch in flight
     /// and serves no consumers, a request arrives at most once, and all [`PREMISES`] are on.
-    pub(super) fn is_reducible(&self) -> bool {
+    fn meets_premises(&self) -> bool {
         let bound = &self.bound;
         let plain = bound.reassigns + bound.spares + bound.stale + bound.orphans + bound.copies == 0;
         let quiet_followers = bound.flights == 1 && !bound.follower_reads && !bound.late_reads;
@@ -91,6 +104,10 @@ impl Replication {
 
     /// Like [`step::advance`], but NOT_ENOUGH_REPLICAS_AFTER_APPEND counts as an acknowledgement. An ISR proposal that
     /// the reduction left out could have enlarged the maximal ISR, and so turned the error into a success.
+    ///
+    /// If leaders keep their offsets, a proposal also names no broker epochs for the present members of the ISR. A kept
+    /// offset may be from a member's earlier incarnation, for which the controller would reject the proposal. A leader
+    /// that had not received that fetch, or had stepped down in between, would name no broker epoch either.
     fn advance(&self, state: &mut Packed, action: &Action) -> bool {
         if let Action::Ack { broker, end, error: ErrorCode::NotEnoughReplicasAfterAppend } = *action
             && self.config.noted != Noted::Nothing
@@ -98,7 +115,17 @@ impl Replication {
         {
             state.acked_all = state.brokers[usize::from(broker)].log.slice(0, end);
         }
-        step::advance(state, action, &self.config).is_ok()
+        let is_possible = step::advance(state, action, &self.config).is_ok();
+        if let Action::ProposeIsr { broker, .. } = *action
+            && is_possible
+            && !self.config.rules.holds(Rule::LeaderForgetsFollowers)
+        {
+            let b = &mut state.brokers[usize::from(broker)];
+            if let Some(alter) = &mut b.alter {
+                b.isr.without(broker).iter().for_each(|m| alter.incarnations[usize::from(m)] = 0);
+            }
+        }
+        is_possible
     }
 
     /// Takes an action with the steps that belong to the same move. `taken` is called after each step, and is told
@@ -110,36 +137,32 @@ impl Replication {
         action: Action,
         taken: &mut impl FnMut(Action, &Packed, bool),
     ) -> bool {
-        let mut take = |state: &mut Packed, action: Action, is_added: bool| {
-            let is_possible = self.advance(state, &action);
-            assert!(is_possible || !is_added, "{action:?} is possible");
-            if is_possible {
-                taken(action, state, is_added);
-            }
-            is_possible
-        };
         if let Action::Register { broker, .. } | Action::Crash { broker, .. } | Action::Stop { broker, .. } = action
             && !state.brokers[usize::from(broker)].alive
         {
-            take(state, Action::Restart { broker }, true);
+            self.take_added(state, Action::Restart { broker }, taken);
         }
-        let is_possible = take(state, action, false);
-        if is_possible && pace == Pace::Leaps {
-            eager::take_all(self, state, &mut |state, action| _ = take(state, action, true));
+        if !self.advance(state, &action) {
+            return false;
         }
-        is_possible
-    }
-}
-
-impl Reduction<Packed, Action> for Replication {
-    fn choices(&self, pace: Pace, state: &Packed, out: &mut Vec<Action>) {
-        self.actions(state, out);
+        taken(action, state, false);
         if pace == Pace::Leaps {
-            // A restart is not a move of its own: it happens together with the broker's next step. Staying down loses
-            // no behaviour, and fencing a broker that is down does not count against the bound.
-            let live = LiveEpochs::of(state);
-            out.retain(|action| !matches!(action, Action::Restart { .. }) && !self.is_needless(state, live, action));
+            self.take_eager_steps(state, taken);
         }
+        true
+    }
+
+    fn take_eager_steps(&self, state: &mut Packed, taken: &mut impl FnMut(Action, &Packed, bool)) {
+        eager::take_all(self, state, &mut |state, action| self.take_added(state, action, taken));
+    }
+
+    fn take_added(&self, state: &mut Packed, action: Action, taken: &mut impl FnMut(Action, &Packed, bool)) {
+        assert!(self.advance(state, &action), "{action:?} is possible");
+        taken(action, state, true);
+    }
+
+    /// Lists the actions that the model does not have in this state.
+    fn add_choices(&self, pace: Pace, state: &Packed, out: &mut Vec<Action>) {
         for (broker, b) in state.ids().zip(&state.brokers) {
             if !b.alive && pace == Pace::Leaps {
                 self.registrations(state, broker, out);
@@ -157,6 +180,28 @@ impl Reduction<Packed, Action> for Replication {
                 );
             }
         }
+    }
+}
+
+/// Counts the additional steps of a move by kind, unless `taken` is empty.
+fn count_in(taken: &mut [u64]) -> impl FnMut(Action, &Packed, bool) {
+    |action, _, is_added| {
+        if let Some(count) = taken.get_mut(action.kind()).filter(|_| is_added) {
+            *count += 1;
+        }
+    }
+}
+
+impl Reduction<Packed, Action> for Replication {
+    fn choices(&self, pace: Pace, state: &Packed, out: &mut Vec<Action>) {
+        self.actions(state, out);
+        if pace == Pace::Leaps {
+            // A restart is not a move of its own: it happens together with the broker's next step. Staying down loses
+            // no behaviour, and fencing a broker that is down does not count against the bound.
+            let live = LiveEpochs::of(state);
+            out.retain(|action| !matches!(action, Action::Restart { .. }) && !self.is_needless(state, live, action));
+        }
+        self.add_choices(pace, state, out);
         if out.is_empty() {
             // The reduction must not create a deadlock, so fall back to the model's own actions.
             self.actions(state, out);
@@ -168,12 +213,7 @@ impl Reduction<Packed, Action> for Replication {
             return false;
         }
         next.copy_from(state);
-        let mut count = |action: Action, _: &Packed, is_added: bool| {
-            if let Some(count) = taken.get_mut(action.kind()).filter(|_| is_added) {
-                *count += 1;
-            }
-        };
-        if !self.make_move(pace, next, action, &mut count) {
+        if !self.make_move(pace, next, action, &mut count_in(taken)) {
             return false;
         }
         normal::normalise(next, &self.config);
@@ -181,6 +221,6 @@ impl Reduction<Packed, Action> for Replication {
     }
 
     fn identify(&self, state: &Packed, out: &mut Vec<u8>) {
-        identity::write(state, self.config.rules, out);
+        identity::write(state, None, &self.config, out);
     }
 }

@@ -1,16 +1,54 @@
-//! The reduced search of replication, compared with the full one.
+//! The reduced search of replication, compared with the full one: in Bellwether's protocol, and in Kafka's.
 
 use std::collections::{BTreeSet, HashMap, VecDeque};
+use std::fmt::Debug;
 
 use bellwether_model::bound::{Scope, line};
 use bellwether_model::engine::{Ask, Asked, Explore, Options, Outcome, Pace, explore};
+use bellwether_model::kafka::Protocol;
+use bellwether_model::replication::kafka::{KafkaReplication, KafkaState};
 use bellwether_model::replication::scopes::{BASE, bounds};
 use bellwether_model::replication::{Bound, Log, Packed, Replication, holds, mutants};
 use bellwether_trace::{Invariant, Kind, Rule};
 use stateright::{Model, Property};
 
+/// A model of replication: Bellwether's or Kafka's.
+trait Replicates: Explore<State: Clone + Debug> + Sync {
+    const PROTOCOL: Protocol;
+
+    /// The bound and the rules.
+    fn shared(&self) -> &Replication;
+
+    /// The part of a state that the invariants read.
+    fn partition(state: &Self::State) -> &Packed;
+}
+
+impl Replicates for Replication {
+    const PROTOCOL: Protocol = Protocol::Design;
+
+    fn shared(&self) -> &Replication {
+        self
+    }
+
+    fn partition(state: &Packed) -> &Packed {
+        state
+    }
+}
+
+impl Replicates for KafkaReplication {
+    const PROTOCOL: Protocol = Protocol::Kafka44;
+
+    fn shared(&self) -> &Replication {
+        &self.shared
+    }
+
+    fn partition(state: &KafkaState) -> &Packed {
+        state.shared()
+    }
+}
+
 /// The successors of a state in one of the reduced searches or, without a `pace`, in the model itself.
-fn successors(model: &Replication, pace: Option<Pace>, state: &Packed) -> Vec<Packed> {
+fn successors<M: Replicates>(model: &M, pace: Option<Pace>, state: &M::State) -> Vec<M::State> {
     let (Some(pace), Some(reduction)) = (pace, model.reduction()) else { return model.next_states(state) };
     let (mut actions, mut next) = (Vec::new(), state.clone());
     reduction.choices(pace, state, &mut actions);
@@ -18,7 +56,7 @@ fn successors(model: &Replication, pace: Option<Pace>, state: &Packed) -> Vec<Pa
     actions.into_iter().filter_map(after).collect()
 }
 
-fn identity(model: &Replication, pace: Option<Pace>, state: &Packed) -> Vec<u8> {
+fn identity<M: Replicates>(model: &M, pace: Option<Pace>, state: &M::State) -> Vec<u8> {
     let mut bytes = Vec::new();
     match pace {
         Some(_) => model.reduction().unwrap().identify(state, &mut bytes),
@@ -29,7 +67,7 @@ fn identity(model: &Replication, pace: Option<Pace>, state: &Packed) -> Vec<u8> 
 
 /// Visits each state with its depth, breadth first. `told_apart` selects the search whose notion of equal states is
 /// used.
-fn walk(model: &Replication, pace: Option<Pace>, told_apart: Option<Pace>, mut visit: impl FnMut(&Packed, u32)) {
+fn walk<M: Replicates>(model: &M, pace: Option<Pace>, told_apart: Option<Pace>, mut visit: impl FnMut(&M::State, u32)) {
     let mut seen = std::collections::HashSet::new();
     let mut queue = VecDeque::from([(model.init_states().remove(0), 0)]);
     while let Some((state, depth)) = queue.pop_front() {
@@ -58,26 +96,31 @@ fn situation(state: &Packed) -> Situation {
 }
 
 /// The invariants that a state breaks, whether they are guaranteed or not, and the properties that it witnesses.
-fn findings(model: &Replication, properties: &[Invariant], state: &Packed) -> Vec<Invariant> {
-    properties.iter().copied().filter(|i| holds(*i, state, &model.config) != (i.kind() == Kind::Always)).collect()
+fn findings<M: Replicates>(model: &M, properties: &[Invariant], state: &M::State) -> Vec<Invariant> {
+    properties
+        .iter()
+        .copied()
+        .filter(|i| holds(*i, M::partition(state), &model.shared().config) != (i.kind() == Kind::Always))
+        .collect()
 }
 
-fn name(model: &Replication) -> String {
+fn name<M: Replicates>(model: &M) -> String {
     format!(
-        "{} without {:?}",
-        line(&model.bound.values()),
-        Rule::ALL.iter().find(|rule| !model.config.rules.holds(**rule))
+        "{:?} in {} without {:?}",
+        M::PROTOCOL,
+        line(&model.shared().bound.values()),
+        Rule::ALL.iter().find(|rule| M::PROTOCOL.rules().holds(**rule) && !model.shared().config.rules.holds(**rule))
     )
 }
 
 /// Comparing results says little about a bound in which everything holds. So this compares every situation that the
 /// searches reach, and the invariants that are false or witnessed in it.
-fn assert_reaches_everything(model: &Replication) {
-    let properties = model.bound.properties();
+fn assert_reaches_everything<M: Replicates>(model: &M) {
+    let properties = model.shared().bound.properties();
     let [full, steps, leaps] = [None, Some(Pace::Steps), Some(Pace::Leaps)].map(|pace| {
         let mut depths = HashMap::<_, HashMap<_, _>>::new();
         walk(model, pace, pace, |state, depth| {
-            let found = depths.entry(situation(state)).or_default();
+            let found = depths.entry(situation(M::partition(state))).or_default();
             for finding in findings(model, &properties, state).into_iter().map(Some).chain([None]) {
                 found.entry(finding).or_insert(depth);
             }
@@ -93,28 +136,41 @@ fn assert_reaches_everything(model: &Replication) {
     }
 }
 
-fn assert_identity_decides_the_future(model: &Replication) {
-    let properties = model.bound.properties();
-    for pace in [Some(Pace::Steps), Some(Pace::Leaps)] {
-        let mut futures = HashMap::new();
-        walk(model, pace, None, |state, _| {
-            let own = identity(model, pace, state);
-            let next = successors(model, pace, state).into_iter().map(|next| identity(model, pace, &next));
-            let next: BTreeSet<_> = next.filter(|next| *next != own).collect();
-            let future = (situation(state), findings(model, &properties, state), next);
-            let (first, other) = futures.entry(own).or_insert_with(|| (future.clone(), state.clone()));
-            assert!(*first == future, "{} by {pace:?}:\n{other:?}\n{state:?}", name(model));
-        });
+/// Returns a function that checks each state against the first one that had the same identity.
+fn future_check<M: Replicates>(model: &M, pace: Option<Pace>) -> impl FnMut(&M::State) {
+    let (properties, mut futures) = (model.shared().bound.properties(), HashMap::new());
+    move |state| {
+        let own = identity(model, pace, state);
+        let next = successors(model, pace, state).into_iter().map(|next| identity(model, pace, &next));
+        let next: BTreeSet<_> = next.filter(|next| *next != own).collect();
+        let future = (situation(M::partition(state)), findings(model, &properties, state), next);
+        let (first, other) = futures.entry(own).or_insert_with(|| (future.clone(), state.clone()));
+        assert!(*first == future, "{} by {pace:?}:\n{other:?}\n{state:?}", name(model));
     }
 }
 
-fn assert_same_verdicts_and_paths(model: &Replication, options: Options) {
+fn assert_identity_decides_the_future<M: Replicates>(model: &M) {
+    for pace in [Some(Pace::Steps), Some(Pace::Leaps)] {
+        let mut check = future_check(model, pace);
+        walk(model, pace, None, |state, _| check(state));
+    }
+}
+
+/// Checks only the states that the first search itself merges. This is possible in bounds that are too large for the
+/// full search.
+fn assert_merged_states_have_one_future<M: Replicates>(model: &M) {
+    let pace = Some(Pace::Leaps);
+    let mut check = future_check(model, pace);
+    walk(model, pace, pace, |state, _| successors(model, pace, state).iter().for_each(&mut check));
+}
+
+fn assert_same_verdicts_and_paths<M: Replicates>(model: &M, options: Options) {
     let [full, reduced] = [false, true].map(|reduction| explore(model, &Options { reduction, ..options }, None));
     let verdicts = |outcome: Outcome| (outcome.cut, outcome.discoveries, outcome.unhealed, outcome.deadlock);
     assert_eq!(verdicts(reduced), verdicts(full), "{}", name(model));
 }
 
-fn compare(model: &Replication) {
+fn compare<M: Replicates>(model: &M) {
     assert_reaches_everything(model);
     assert_identity_decides_the_future(model);
     assert_same_verdicts_and_paths(model, Options { convergence: true, ..Options::default() });
@@ -129,8 +185,12 @@ fn with(base: Bound, words: &str) -> Bound {
     bound
 }
 
-/// A model for each pair of faults. The models cycle through the settings.
-fn pairs_of_faults() -> Vec<Replication> {
+fn kafka(words: &str) -> KafkaReplication {
+    KafkaReplication::new(with(BASE, words))
+}
+
+/// Three bounds for each pair of faults. The bounds cycle through the settings.
+fn pairs_of_faults() -> Vec<Bound> {
     let faults = [
         "crashes=1",
         "crashes=1 lossy=1",
@@ -154,7 +214,7 @@ fn pairs_of_faults() -> Vec<Replication> {
     let pairs =
         faults.iter().enumerate().flat_map(|(nth, a)| faults[..nth].iter().map(move |b| with(with(BASE, a), b)));
     let thrice = pairs.flat_map(|bound| [bound; 3]);
-    thrice.zip(settings.iter().cycle()).map(|(bound, words)| Replication::new(with(bound, words))).collect()
+    thrice.zip(settings.iter().cycle()).map(|(bound, words)| with(bound, words)).collect()
 }
 
 /// The mutants that have a reduction. The others are explored in full anyway.
@@ -165,8 +225,8 @@ fn reducible_mutants() -> Vec<Replication> {
 
 /// Compares the searches for each model whose full search has at most `max_states` states. Returns the number of such
 /// models.
-fn compare_up_to(max_states: u64, models: impl IntoIterator<Item = Replication>) -> usize {
-    let is_small = |model: &Replication| explore(model, &Options { max_states, ..Options::default() }, None).complete();
+fn compare_up_to<M: Replicates>(max_states: u64, models: impl IntoIterator<Item = M>) -> usize {
+    let is_small = |model: &M| explore(model, &Options { max_states, ..Options::default() }, None).complete();
     models.into_iter().filter(|model| model.reduction().is_some() && is_small(model)).inspect(compare).count()
 }
 
@@ -217,6 +277,56 @@ fn a_path_that_the_model_does_not_have_is_replaced() {
     assert_eq!((reduced.distinct, reduced.discoveries), (full.distinct, full.discoveries));
 }
 
+/// Compares the searches in Kafka's model, which must have a reduction.
+fn compare_kafka(model: &KafkaReplication) {
+    assert!(model.reduction().is_some(), "{}", name(model));
+    compare(model);
+}
+
+#[test]
+fn nothing_is_lost_when_kafka_elects_a_leader_again() {
+    for words in ["brokers=2 elections=3", "brokers=2 min-isr=1 fences=1"] {
+        compare_kafka(&kafka(words));
+    }
+}
+
+/// With the proposed fix, only a split fetch can leave a leader with a wrong offset.
+#[test]
+fn nothing_is_lost_when_kafka_splits_a_fetch() {
+    let mut model = kafka("elections=2 acks-all=false acks0=true reads=false");
+    model.forgets_after_missed_epoch = true;
+    compare_kafka(&model);
+}
+
+#[test]
+fn nothing_is_lost_when_kafka_drops_a_proposal() {
+    for words in ["brokers=2 min-isr=1 shrinks=2", "brokers=2 min-isr=1 shrinks=1 elections=1"] {
+        compare_kafka(&kafka(words));
+    }
+}
+
+#[test]
+fn a_crash_and_a_fenced_broker_need_few_states_in_kafka() {
+    let options = Options { reduction: true, convergence: true, max_states: 30_000, ..Options::default() };
+    let outcome = explore(&kafka("brokers=2 crashes=1 lossy=1 fences=1 reads=false"), &options, None);
+    assert!(outcome.complete());
+}
+
+/// The full search takes its steps in place, and a path is replayed with `next_state`.
+#[test]
+fn both_ways_to_take_a_step_agree_in_kafka() {
+    for model in ["brokers=2 elections=2", "brokers=2 min-isr=1 shrinks=1"].map(kafka) {
+        walk(&model, None, None, |state, _| {
+            let (mut actions, mut next) = (Vec::new(), state.clone());
+            model.actions(state, &mut actions);
+            for action in actions {
+                let in_place = model.step_into(state, action, &mut next).then_some(&next);
+                assert_eq!(in_place, model.next_state(state, action).as_ref(), "{action:?} in {state:?}");
+            }
+        });
+    }
+}
+
 mod deep {
     use super::*;
 
@@ -227,11 +337,55 @@ mod deep {
 
     #[test]
     fn nothing_is_lost_with_any_two_faults() {
-        assert!(compare_up_to(200_000, pairs_of_faults()) >= 50);
+        assert!(compare_up_to(200_000, pairs_of_faults().into_iter().map(Replication::new)) >= 50);
     }
 
     #[test]
     fn nothing_is_lost_without_a_rule() {
         assert!(compare_up_to(300_000, reducible_mutants()) >= 25);
+    }
+
+    #[test]
+    fn nothing_is_lost_in_small_bounds_of_kafka() {
+        let own = [
+            "elections=2 reads=false",
+            "brokers=2 elections=4 reads=false",
+            "brokers=2 elections=2 records=2 reads=false",
+            "brokers=2 elections=2 crashes=1 lossy=1 reads=false",
+            "brokers=2 min-isr=1 elections=2 shrinks=1",
+            "brokers=2 min-isr=1 fences=2 unclean=true",
+            "brokers=2 min-isr=1 shrinks=1 configures=1 elr=true",
+        ];
+        own.map(kafka).iter().for_each(compare_kafka);
+        assert!(compare_up_to(300_000, bounds(Scope::Quick).into_iter().map(KafkaReplication::new)) >= 15);
+    }
+
+    #[test]
+    fn nothing_is_lost_with_any_two_faults_in_kafka() {
+        assert!(compare_up_to(200_000, pairs_of_faults().into_iter().map(KafkaReplication::new)) >= 50);
+    }
+
+    /// A kept offset counts for a member that another leader has added only if there are three brokers.
+    #[test]
+    fn merged_states_have_one_future_among_three_brokers_of_kafka() {
+        let bounds = [
+            "elections=2 crashes=1 shrinks=1 records=0",
+            "elections=2 shrinks=1 reads=false",
+            "elections=2 records=2 acks-all=false acks0=true reads=false",
+            "elections=2 crashes=1 lossy=1 acks-all=false acks0=true reads=false",
+            "fences=1 crashes=1 lossy=1 reads=false",
+        ];
+        bounds.map(kafka).iter().for_each(assert_merged_states_have_one_future);
+    }
+
+    #[test]
+    fn nothing_is_lost_without_a_further_rule_in_kafka() {
+        let rules = Protocol::Kafka44.rules();
+        let mutant = |rule: &Rule| {
+            let mut model = KafkaReplication::new(mutants::mutant(*rule)?.bound);
+            model.shared.config.rules = rules.without(*rule);
+            Some(model)
+        };
+        assert!(compare_up_to(100_000, Rule::ALL.iter().filter_map(mutant)) >= 25);
     }
 }

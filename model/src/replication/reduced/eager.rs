@@ -5,7 +5,8 @@
 
 use bellwether_trace::{ErrorCode, FetchResult, Rule};
 
-use super::live_epochs::{LiveEpochs, ahead};
+use super::live_epochs::{LiveEpochs, ahead, may_drop_proposal};
+use super::offsets::Offsets;
 use crate::replication::{Action, AlterStatus, BrokerId, Log, Packed, Phase, Replication, step};
 
 /// Calls `take` with each eager step. One pass is enough, because no step enables a step that comes earlier in this
@@ -15,7 +16,7 @@ pub(super) fn take_all(model: &Replication, state: &mut Packed, take: &mut impl 
     let mut try_to = |state: &mut Packed, action: Option<Action>| action.map(|action| take(state, action)).is_some();
     for broker in state.ids() {
         if state.leads(broker) {
-            try_to(state, learn(state, broker));
+            try_to(state, learn(model, state, broker));
             while try_to(state, tell_client(model, state, broker)) {}
         }
     }
@@ -31,11 +32,14 @@ pub(super) fn take_all(model: &Replication, state: &mut Packed, take: &mut impl 
 }
 
 /// A leader receives the response to an ISR expansion. The leader already counts the new member in its maximal ISR, so
-/// the response can only give it more choices.
-fn learn(state: &Packed, broker: BrokerId) -> Option<Action> {
+/// the response can only give it more choices. That is not so if the leader may still drop the proposal, and stop
+/// counting the member.
+fn learn(model: &Replication, state: &Packed, broker: BrokerId) -> Option<Action> {
     let b = &state.brokers[usize::from(broker)];
     let alter = b.alter.as_ref()?;
-    (alter.status != AlterStatus::Sent && alter.isr.includes(b.isr)).then_some(Action::LearnIsr { broker })
+    let is_decided_expansion = alter.status != AlterStatus::Sent && alter.isr.includes(b.isr);
+    (is_decided_expansion && !may_drop_proposal(state, broker, model.config.rules))
+        .then_some(Action::LearnIsr { broker })
 }
 
 /// A leader responds to a producer or a consumer. Only the invariants read which records were acknowledged or consumed,
@@ -91,17 +95,23 @@ fn receive(model: &Replication, state: &Packed, follower: BrokerId) -> Option<Ac
     let f = &state.brokers[usize::from(follower)];
     let flight = f.fetches.first().filter(|flight| matches!(flight.phase, Phase::Requested))?;
     let (leader, l) = (flight.leader, &state.brokers[usize::from(flight.leader)]);
+    let rules = model.config.rules;
     let loses_nothing = match step::fetch_verdict(state, follower, leader, 0, &model.config)? {
+        // An offset that the leader keeps may count in a later epoch, even if it is from an earlier incarnation.
+        (FetchResult::Ok, _) if !rules.holds(Rule::LeaderForgetsFollowers) => {
+            Offsets::of(state, leader, &model.config).useful_end(follower) <= flight.fetch_offset
+        }
         (FetchResult::Ok, _) => l.remote[usize::from(follower)].is_none_or(|known| {
             known.end <= flight.fetch_offset
                 || known.incarnation < flight.incarnation && !l.maximal_isr().contains(follower)
         }),
         (FetchResult::Diverging { .. }, _) => true,
         // Only the rejection of an old incarnation's fetch is final. After any other error the follower would send the
-        // same fetch again.
+        // same fetch again. In Kafka no rejection is final: the leader accepts that fetch once the follower is fenced.
         (FetchResult::Error(_), _) => {
             flight.incarnation < state.view(leader)?.incarnations[usize::from(follower)]
-                && model.config.rules.holds(Rule::FetchBrokerEpoch)
+                && rules.holds(Rule::FetchBrokerEpoch)
+                && !rules.has_kafka_steps()
         }
     };
     loses_nothing.then_some(Action::Receive { follower, leader, nth: 0 })

@@ -7,10 +7,12 @@
 use bellwether_trace::ErrorCode;
 
 use super::live_epochs::{LiveEpochs, ahead, awaits_leader, entries, leader_view};
+use super::offsets::Offsets;
 use crate::label::{Label, flags, memberships, sum, word};
 use crate::replication::bounds::MAX_BROKERS;
+use crate::replication::kafka::Checked;
 use crate::replication::{
-    AlterStatus, Broker, BrokerSet, Epoch, FetchResponse, Log, Packed, PackedLog, Phase, Rules, pack,
+    AlterStatus, Broker, BrokerSet, Config, Epoch, FetchResponse, Log, Packed, PackedLog, Phase, pack,
 };
 
 fn add(label: &mut Label, word: u64) {
@@ -77,7 +79,8 @@ impl Ranks {
     }
 }
 
-pub(super) fn write(state: &Packed, rules: Rules, out: &mut Vec<u8>) {
+/// Writes the bytes of a state. `checked` is the split fetch of Kafka's model, if there is one.
+pub(super) fn write(state: &Packed, checked: Option<Checked>, config: &Config, out: &mut Vec<u8>) {
     let (now, live) = (state.controller(), LiveEpochs::of(state));
     let ranks = Ranks::new(state, live);
     let labels = &mut [Label::EMPTY; MAX_BROKERS][..state.brokers.len()];
@@ -91,6 +94,10 @@ pub(super) fn write(state: &Packed, rules: Rules, out: &mut Vec<u8>) {
     if let Some(alter) = request.filter(|alter| alter.status == AlterStatus::Sent) {
         let is_gone = |m: &u8| ![0, now.incarnations[usize::from(*m)]].contains(&alter.incarnations[usize::from(*m)]);
         add_sets(labels, [alter.isr, alter.isr.iter().filter(is_gone).collect()]);
+    }
+    if let Some(checked) = checked {
+        add(&mut labels[usize::from(checked.follower)], word([checked.offset, checked.is_overtaken(state).into()]));
+        add_sets(labels, [BrokerSet::only(checked.leader), BrokerSet::only(checked.follower)]);
     }
 
     out.extend(pack::counters(state));
@@ -106,18 +113,18 @@ pub(super) fn write(state: &Packed, rules: Rules, out: &mut Vec<u8>) {
     let mut last = None;
     for (index, entry) in entries(state).filter(|(index, entry)| awaits_leader(state, *index, entry)) {
         let Some(leader) = entry.leader else { continue };
-        let (l, view) = (&state.brokers[usize::from(leader)], leader_view(state, leader, entry, rules));
+        let (l, view) = (&state.brokers[usize::from(leader)], leader_view(state, leader, entry, config.rules));
         if last.replace(view) != Some(view) {
             out.extend([
                 ranks.of(view.epoch) as u8,
                 view.min_isr as u8,
-                view.ends_proposal.into(),
+                flags([view.drops_proposal, view.ends_proposal]) as u8,
                 view.is_current.into(),
             ]);
             add_sets(labels, [BrokerSet::only(leader), view.isr, view.welcome, view.known, view.refused]);
         }
         if l.applied == Some(index) {
-            add_followers(labels, state, l, entry.leader_epoch == now.leader_epoch);
+            add_followers(labels, l, Offsets::of(state, leader, config));
         }
     }
     out.extend(sum(labels.iter().copied()).to_le_bytes());
@@ -125,14 +132,10 @@ pub(super) fn write(state: &Packed, rules: Rules, out: &mut Vec<u8>) {
 
 /// Adds the follower offsets that a leader has recorded, but only those that can still move the high watermark or let a
 /// follower join the ISR.
-fn add_followers(labels: &mut [Label], state: &Packed, leader: &Broker<PackedLog>, is_latest: bool) {
-    for ((m, label), remote) in (0..).zip(labels).zip(leader.remote) {
-        let may_join =
-            is_latest && remote.is_some_and(|r| r.incarnation == state.controller().incarnations[usize::from(m)]);
-        let end = remote.map_or(0, |r| r.end);
-        let counts = leader.maximal_isr().contains(m) && end > leader.high_watermark;
+fn add_followers(labels: &mut [Label], leader: &Broker<PackedLog>, offsets: Offsets<'_>) {
+    for (m, label) in (0..).zip(labels) {
         let is_proposed = leader.pending.is_some_and(|isr| isr.contains(m));
-        add(label, word([may_join.into(), if may_join || counts { end } else { 0 }, is_proposed.into()]));
+        add(label, word([offsets.may_join(m).into(), offsets.useful_end(m), is_proposed.into()]));
     }
 }
 

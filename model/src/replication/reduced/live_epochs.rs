@@ -75,6 +75,13 @@ pub(super) fn awaits_leader(state: &Packed, index: u32, entry: &MetaEntry) -> bo
     entry.leader.is_some_and(|leader| is_ahead(state, leader, index, entry))
 }
 
+/// Whether a leader has learned its ISR from a response, and will end any proposal when it applies the entry with that
+/// ISR. This happens only without isr.keeps-proposal.
+pub(super) fn may_drop_proposal(state: &Packed, leader: BrokerId, rules: Rules) -> bool {
+    !rules.holds(Rule::IsrKeepsProposal)
+        && state.view(leader).is_some_and(|v| v.partition_epoch < state.brokers[usize::from(leader)].partition_epoch)
+}
+
 /// The parts of a metadata entry that affect the steps of the leader that it names.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) struct LeaderView {
@@ -82,6 +89,8 @@ pub(super) struct LeaderView {
     pub(super) min_isr: u32,
     /// Whether applying the entry replaces the leader's ISR, and so ends a pending proposal.
     pub(super) ends_proposal: bool,
+    /// Whether applying the entry leaves the ISR as it is, but ends a proposal that is pending or may yet be made.
+    pub(super) drops_proposal: bool,
     /// Whether the leader has the controller's partition epoch, so that the controller may accept a proposal.
     pub(super) is_current: bool,
     pub(super) isr: BrokerSet,
@@ -89,7 +98,8 @@ pub(super) struct LeaderView {
     pub(super) welcome: BrokerSet,
     /// The present and possible ISR members whose running incarnation the leader knows.
     pub(super) known: BrokerSet,
-    /// The ISR members whose fetch in flight the leader would reject, because it comes from an earlier incarnation.
+    /// The ISR members whose fetch in flight the leader would reject, because it comes from an earlier incarnation. If
+    /// the leader keeps its offsets, any replica may become such a member.
     pub(super) refused: BrokerSet,
 }
 
@@ -110,6 +120,8 @@ pub(super) fn leader_view(state: &Packed, leader: BrokerId, entry: &MetaEntry, r
             refused |= u8::from(flight.leader_epoch == entry.leader_epoch && flight.phase == Phase::Requested) << m;
         }
     }
+    // Kafka does not check the broker epoch of a fenced follower.
+    let refused = if rules.has_kafka_steps() { BrokerSet(refused).minus(entry.fenced) } else { BrokerSet(refused) };
     let active = if rules.holds(Rule::IsrExpandUnfenced) { entry.active() } else { entry.replicas };
     let welcome = active.both(BrokerSet(registered));
     let only_if = |condition: bool, set| if condition { set } else { BrokerSet::default() };
@@ -119,10 +131,13 @@ pub(super) fn leader_view(state: &Packed, leader: BrokerId, entry: &MetaEntry, r
         epoch: entry.leader_epoch,
         min_isr: entry.min_isr,
         ends_proposal: is_newer && l.pending.is_some(),
+        drops_proposal: may_drop_proposal(state, leader, rules)
+            && entry.partition_epoch == l.partition_epoch
+            && (is_current || l.pending.is_some()),
         is_current,
         isr,
         welcome,
         known: only_if(entry.leader_epoch == now.leader_epoch, members.union(welcome).both(BrokerSet(known))),
-        refused: members.both(BrokerSet(refused)),
+        refused: if rules.holds(Rule::LeaderForgetsFollowers) { members.both(refused) } else { refused },
     }
 }
