@@ -179,7 +179,8 @@ fn the_report_says_when_the_reduction_was_used() {
     let (reduced, full) = (json(&bound).0, json(&[&["--no-reduction"], &bound[..]].concat()).0);
     assert!(states(&reduced) < states(&full) && reduced["reduced"][0]["bound"] == reduced["models"][0]["bound"]);
     assert!(text(&bound).0.contains("\nThe search used the reduction"));
-    for option in [&["--no-reduction"][..], &["--no-symmetry"], &["--as", "kafka-4.4"], &["--bound", "stale=1"]] {
+    assert!(text(&[&["--as", "kafka-4.4"], &bound[..]].concat()).0.contains("\nThe search used the reduction"));
+    for option in [&["--no-reduction"][..], &["--no-symmetry"], &["--bound", "stale=1"]] {
         let args = [option, &bound[..]].concat();
         assert!(
             json(&args).0["reduced"] == serde_json::json!([]) && !text(&args).0.contains("reduction"),

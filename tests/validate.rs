@@ -97,6 +97,8 @@ fn a_loss_on_kafka_follows_the_model_of_kafka_but_not_the_design() {
         ("request-twice", "replication.quorum-superset"),
         ("dropped-proposal", "isr.keeps-proposal"),
         ("raised-min-isr", "config.new-partition-epoch"),
+        // Bellwether's protocol would not complete the reassignment, and no guard names that.
+        ("removed-replica", ""),
     ] {
         let output = validate(&["--format", "json", "--as", "kafka-4.4"], &finding(name));
         let report = json(&output);
@@ -107,7 +109,8 @@ fn a_loss_on_kafka_follows_the_model_of_kafka_but_not_the_design() {
         assert!(violations.any(|at| at["id"] == "acks.all-is-durable"), "{name}: {}", report["summary"]);
 
         let report = json(&validate(&["--format", "json"], &finding(name)));
-        assert!(report["traces"].as_array().unwrap().iter().any(|file| file["rejected_at"]["id"] == id), "{report}");
+        let rejection = report["traces"].as_array().unwrap().iter().find_map(|file| file["rejected_at"].as_object());
+        assert_eq!(rejection.map(|at| at["id"].as_str().unwrap_or_default()), Some(id), "{name}");
     }
 }
 
@@ -117,7 +120,8 @@ fn a_broken_invariant_is_shown_with_the_events_before_it() {
     let page = dir.path().join("page.html");
     let output = validate(&["--as", "kafka-4.4", "--html", page.to_str().unwrap()], &finding("reelected-leader"));
     let text = String::from_utf8(output.stdout).unwrap();
-    for expected in ["accepted, with BROKEN invariants", "[acks.all-is-durable]", "the state after it", "record-fetch"] {
+    for expected in ["accepted, with BROKEN invariants", "[acks.all-is-durable]", "the state after it", "record-fetch"]
+    {
         assert!(text.contains(expected), "{expected} is missing in:\n{text}");
     }
     let page = std::fs::read_to_string(page).unwrap();

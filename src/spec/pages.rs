@@ -52,6 +52,7 @@ pub(super) const PAGES: &[(&str, &str)] = pages![
     "kafka.md",
     "findings/dropped-proposal.md",
     "findings/raised-min-isr.md",
+    "findings/removed-replica.md",
     "findings/split-fetch.md",
     "findings/share-groups.md",
     "clients.md",

@@ -1,5 +1,5 @@
-//! Every event is emitted by the broker, checked by the oracle, and documented. The list of undetected mutations names
-//! only events.
+//! Every event is emitted by the broker or the agent, checked by the oracle, and documented. The list of undetected
+//! mutations names only events.
 
 use std::fs;
 
@@ -104,7 +104,17 @@ pub const EVENTS: &[(&str, &str)] = &[
     ("ShareGroup", "share-group"),
     ("SwitchElr", "switch-elr"),
     ("ShareInitialize", "share-initialize"),
+    ("Launch", "launch"),
+    ("Recover", "recover"),
+    ("Activate", "activate"),
+    ("BumpEpoch", "bump-epoch"),
+    ("ApplyConfig", "apply-config"),
+    ("CheckFetch", "check-fetch"),
+    ("RecordFetch", "record-fetch"),
 ];
+
+/// The index in [`EVENTS`] of the first event that only Apache Kafka has. The agent emits these.
+const FIRST_OF_KAFKA: usize = 95;
 
 /// The index of an event in [`EVENTS`].
 fn listed(event: &Event) -> usize {
@@ -204,19 +214,29 @@ fn listed(event: &Event) -> usize {
         Event::ShareGroup(_) => 92,
         Event::SwitchElr { .. } => 93,
         Event::ShareInitialize { .. } => 94,
+        Event::Launch(_) => 95,
+        Event::Recover(_) => 96,
+        Event::Activate(_) => 97,
+        Event::BumpEpoch(_) => 98,
+        Event::ApplyConfig(_) => 99,
+        Event::CheckFetch(_) => 100,
+        Event::RecordFetch(_) => 101,
     }
 }
 
 /// Events that the oracle does not handle, the broker does not emit, or the specs do not mention.
-fn orphaned_events(oracle: &str, broker: &str, traces_page: &str) -> Vec<String> {
+fn orphaned_events(oracle: &str, broker: &str, agent: &str, traces_page: &str) -> Vec<String> {
     let mut orphaned = Vec::new();
-    for (variant, wire) in EVENTS {
+    for (nth, (variant, wire)) in EVENTS.iter().enumerate() {
         let name = format!("Event::{variant}");
         if !names(oracle, &name) {
             orphaned.push(format!("{wire}: the oracle does not handle {name}"));
         }
-        if !names(broker, &name) {
+        if nth < FIRST_OF_KAFKA && !names(broker, &name) {
             orphaned.push(format!("{wire}: the broker does not emit {name}"));
+        }
+        if nth >= FIRST_OF_KAFKA && !agent.contains(&format!("event(\"{wire}\")")) {
+            orphaned.push(format!("{wire}: the agent does not emit it"));
         }
         if !traces_page.contains(&format!("`{wire}`")) {
             orphaned.push(format!("{wire}: specs/traces.md does not mention it"));
@@ -228,9 +248,12 @@ fn orphaned_events(oracle: &str, broker: &str, traces_page: &str) -> Vec<String>
 #[test]
 fn every_event_is_emitted_handled_and_documented() {
     let page = fs::read_to_string(root().join("specs/traces.md")).unwrap();
+    let hooks = fs::read_dir(root().join("conformance/agent/src/main/java/bellwether/agent")).unwrap();
+    let agent: String = hooks.map(|file| fs::read_to_string(file.unwrap().path()).unwrap()).collect();
     fail_with(orphaned_events(
         &source(&["conformance/oracle/src"]),
         &source(&["impl/core/src", "impl/broker/src"]),
+        &agent,
         &page,
     ));
     assert_eq!(EVENTS[listed(&Event::End { events: 0 })], ("End", Event::End { events: 0 }.name()));
@@ -240,10 +263,12 @@ fn every_event_is_emitted_handled_and_documented() {
 fn events_that_are_not_emitted_are_reported() {
     let code: String = EVENTS.iter().map(|(variant, _)| format!("Event::{variant}{{")).collect();
     let page: String = EVENTS.iter().map(|(_, wire)| format!("`{wire}`")).collect();
-    assert!(orphaned_events(&code, &code, &page).is_empty());
+    let agent: String = EVENTS.iter().map(|(_, wire)| format!("event(\"{wire}\")")).collect();
+    assert!(orphaned_events(&code, &code, &agent, &page).is_empty());
+    assert_eq!(orphaned_events(&code, &code, &agent.replace("launch", ""), &page).len(), 1);
     // `Event::Fetched` must not count as a use of `Event::Fetch`.
     let without = code.replace("Event::Fetch{", "");
-    assert_eq!(orphaned_events(&without, &without, &page.replace("`ack`", "")).len(), 3);
+    assert_eq!(orphaned_events(&without, &without, &agent, &page.replace("`ack`", "")).len(), 3);
 }
 
 // What the oracle cannot detect.

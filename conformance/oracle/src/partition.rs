@@ -217,7 +217,7 @@ impl PartitionOracle {
     }
 
     /// Takes a step of the model, or a step that the oracle handles outside the model.
-    fn take(&mut self, nodes: &Nodes, node: NodeId, event: &Event) -> Result<(), Reason> {
+    pub(super) fn take(&mut self, nodes: &Nodes, node: NodeId, event: &Event) -> Result<(), Reason> {
         self.outside_model(nodes, node, event).unwrap_or_else(|| self.follow(nodes, node, event))
     }
 

@@ -31,6 +31,7 @@ pub enum Finding {
     RequestTwice,
     DroppedProposal,
     RaisedMinIsr,
+    RemovedReplica,
     CleanStop,
 }
 
@@ -46,6 +47,7 @@ impl Finding {
             Finding::RequestTwice => Rule::AlterPartitionRefusedEpoch,
             Finding::DroppedProposal => Rule::IsrKeepsProposal,
             Finding::RaisedMinIsr => Rule::ConfigNewPartitionEpoch,
+            Finding::RemovedReplica => Rule::ElrAssigned,
             Finding::CleanStop => return None,
         })
     }
@@ -53,7 +55,7 @@ impl Finding {
     /// The agent's changes, apart from the finding's own repair.
     fn changes(self) -> &'static [&'static str] {
         match self {
-            Finding::ReelectedLeader | Finding::RaisedMinIsr => &[],
+            Finding::ReelectedLeader | Finding::RaisedMinIsr | Finding::RemovedReplica => &[],
             // The loss is the same, so the other way to it must be closed.
             Finding::SplitFetch => &["hold-fetch", "repair-reelected-leader"],
             Finding::RequestTwice => &["hold-alter-partition"],
@@ -65,7 +67,8 @@ impl Finding {
     fn settings(self) -> &'static str {
         match self {
             Finding::ReelectedLeader | Finding::SplitFetch => "replica.lag.time.max.ms=60000\n",
-            Finding::RaisedMinIsr | Finding::CleanStop => "replica.lag.time.max.ms=4000\n",
+            Finding::RaisedMinIsr => "replica.lag.time.max.ms=4000\n",
+            Finding::RemovedReplica | Finding::CleanStop => "",
             // The retry must come after the follower's session has expired.
             Finding::RequestTwice => "replica.lag.time.max.ms=4000\ncontroller.socket.timeout.ms=10000\n",
             // A response has one batch, so the returning follower passes the high watermark before it gets the record.
@@ -96,6 +99,7 @@ async fn run_one(setup: &Setup, finding: Finding, repaired: bool) -> anyhow::Res
         Finding::RequestTwice => request_twice(&mut script).await?,
         Finding::DroppedProposal => dropped_proposal(&mut script).await?,
         Finding::RaisedMinIsr => raised_min_isr(&mut script).await?,
+        Finding::RemovedReplica => removed_replica(&mut script).await?,
         Finding::CleanStop => clean_stop(&mut script).await?,
     };
     script.recover().await?;
@@ -214,9 +218,7 @@ async fn request_twice(script: &mut Script) -> anyhow::Result<bool> {
     let step = format!("broker {preferred} catches up; the leader's request to add it is delayed");
     script.wait_until_held(ALTER_PARTITION, &step).await?;
     script.cut(link);
-    script.cut(Link::Controller(preferred));
-    let is_fenced = |event: &Event| matches!(event, Event::Fence { broker, .. } if *broker == preferred);
-    script.wait(&format!("the session of broker {preferred} expires"), |_, event| is_fenced(event)).await?;
+    script.expire_session(preferred).await?;
     let is_refused = |event: &Event| matches!(event, Event::LearnIsr { error: ErrorCode::IneligibleReplica, .. });
     script
         .wait("the leader sends its request again, and gets INELIGIBLE_REPLICA", |_, event| is_refused(event))
@@ -271,14 +273,34 @@ async fn raised_min_isr(script: &mut Script) -> anyhow::Result<bool> {
     let step = format!("broker {preferred} falls behind, and the leader asks to drop it from the ISR");
     script.wait(&step, |_, event| matches!(event, Event::LearnIsr { .. })).await?;
     let acknowledged = is_acknowledged(script, sent).await;
-    for broker in [follower, leader] {
-        script.cut(Link::Controller(broker));
-        let is_fenced = |event: &Event| matches!(event, Event::Fence { broker: fenced, .. } if *fenced == broker);
-        script.wait(&format!("the session of broker {broker} expires"), |_, event| is_fenced(event)).await?;
-    }
+    script.expire_session(follower).await?;
+    script.expire_session(leader).await?;
     script
         .applied(&format!("broker {preferred} is elected"), preferred, |state| state.leader == Some(preferred))
         .await?;
+    Ok(acknowledged)
+}
+
+/// A replica is moved away while another is down, stays eligible without its log, and is then moved back.
+async fn removed_replica(script: &mut Script) -> anyhow::Result<bool> {
+    let Script { leader, preferred: target, follower, .. } = *script;
+    script.reassign(&[leader, follower]).await?;
+    let step = format!("the replicas are reduced to {leader} and {follower}");
+    script.applied(&step, leader, |state| !state.isr.contains(&target)).await?;
+    let acknowledged = is_acknowledged(script, script.send(RECORD, Acks::All)).await;
+    script.expire_session(follower).await?;
+
+    script.reassign(&[target, follower]).await?;
+    let step =
+        format!("the replica of broker {leader} is moved to broker {target}, and broker {leader} deletes its log");
+    script.applied(&step, leader, |state| state.leader == Some(target)).await?;
+    script.cut(Link::Replication { follower: leader, leader: target });
+    script.reassign(&[target, follower, leader]).await?;
+    let step = format!("broker {leader} is added as a replica again, and has not fetched yet");
+    script.applied(&step, leader, |state| state.replicas.contains(&leader)).await?;
+    script.expire_session(target).await?;
+    let step = format!("broker {leader} learns who leads now, if anybody does");
+    script.applied(&step, leader, |state| state.leader != Some(target)).await?;
     Ok(acknowledged)
 }
 

@@ -9,8 +9,9 @@ use bellwether_model::kafka::Protocol;
 use crate::cluster::Setup;
 use crate::traces;
 
-/// The published classes that start a cluster to test replication, elections or reassignments.
-const CLASSES: [&str; 11] = [
+/// The published classes that start a cluster to test replication, elections or reassignments. `ReplicationQuotasTest`
+/// is left out: it registers brokers that do not run, so they have no trace.
+const CLASSES: [&str; 10] = [
     "org.apache.kafka.server.ReplicaFetchTest",
     "org.apache.kafka.server.UncleanLeaderElectionTest",
     "org.apache.kafka.server.EligibleLeaderReplicasIntegrationTest",
@@ -20,7 +21,6 @@ const CLASSES: [&str; 11] = [
     "kafka.server.OffsetsForLeaderEpochRequestTest",
     "kafka.server.LogRecoveryTest",
     "kafka.server.DeleteRecordsRequestTest",
-    "kafka.server.ReplicationQuotasTest",
     "kafka.api.TransactionsBounceTest",
 ];
 

@@ -40,7 +40,7 @@ impl Script {
         let preferred =
             BROKERS.into_iter().find(|node| ![leader, follower].contains(node)).context("a third broker")?;
         let mut script = Script { cluster, leader, preferred, follower, now: 0, verbose: false };
-        client.reassign(TOPIC, 0, Some(&[preferred, leader, follower])).await?;
+        script.reassign(&[preferred, leader, follower]).await?;
         script.applied("the third replica joins", leader, |state| state.isr == BROKERS).await?;
         script.send("first", Acks::All).await??;
         script.verbose = verbose;
@@ -68,11 +68,16 @@ impl Script {
         self.cluster.network.heal(link);
     }
 
-    /// Sends a record to the first leader, once. The task returns its offset.
-    pub fn send(&self, value: &'static str, acks: Acks) -> JoinHandle<Result<Option<i64>, ClientError>> {
+    /// A client that knows only the first leader.
+    fn leaders_client(&self) -> Client {
         let config = ClientConfig { request_timeout: TIMEOUT, ..self.cluster.client.config().clone() };
         let address = self.cluster.client.metadata().brokers.get(&self.leader).cloned();
-        let (client, leader) = (Client::unconnected(address.into_iter().collect(), config), self.leader);
+        Client::unconnected(address.into_iter().collect(), config)
+    }
+
+    /// Sends a record to the first leader, once. The task returns its offset.
+    pub fn send(&self, value: &'static str, acks: Acks) -> JoinHandle<Result<Option<i64>, ClientError>> {
+        let (client, leader) = (self.leaders_client(), self.leader);
         let batch = bellwether_wire::batch::build(&[(None, Some(Bytes::from(value)), -1)], -1, -1, -1);
         tokio::spawn(async move {
             client.refresh(&[TOPIC]).await?;
@@ -82,6 +87,18 @@ impl Script {
 
     pub async fn elect_preferred(&self) -> Result<(), ClientError> {
         self.cluster.client.elect_leader(TOPIC, 0, false).await
+    }
+
+    /// Sends the request through the first leader, because another broker may be cut off from the controller.
+    pub async fn reassign(&self, replicas: &[NodeId]) -> Result<(), ClientError> {
+        self.leaders_client().reassign(TOPIC, 0, Some(replicas)).await
+    }
+
+    /// Cuts a broker off from the controller, and waits until it is fenced.
+    pub async fn expire_session(&mut self, broker: NodeId) -> anyhow::Result<()> {
+        self.cut(Link::Controller(broker));
+        let is_fenced = |event: &Event| matches!(event, Event::Fence { broker: fenced, .. } if *fenced == broker);
+        self.wait(&format!("the session of broker {broker} expires"), |_, event| is_fenced(event)).await
     }
 
     pub async fn set_min_isr(&self, value: u8) -> Result<(), ClientError> {

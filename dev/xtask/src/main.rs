@@ -147,7 +147,13 @@ fn responses(options: &[&str]) -> Result<bool, String> {
 fn kafka_traces(options: &[&str]) -> Result<bool, String> {
     let class_path = options.contains(&"tests").then(|| kafka_tests::compile(&root())).transpose()?;
     let more = class_path.iter().flat_map(|class_path| ["--class-path", class_path]);
-    built_tool("bellwether-kafka-traces", &options.iter().copied().chain(more).collect::<Vec<_>>())
+    let (name, options) = ("bellwether-kafka-traces", options.iter().copied().chain(more).collect::<Vec<_>>());
+    // An unoptimized client would limit the load, and so hide what the agent costs.
+    if options.contains(&"overhead") {
+        return built_tool(name, &options);
+    }
+    Ok(run(&format!("cargo build --quiet --package {name} --target-dir target"))?
+        && run_tool(name, "target/debug", &options)?)
 }
 
 /// Builds everything, and runs one of the programs that `dev/` has.

@@ -6,10 +6,11 @@ use bellwether_trace::Invariant;
 use serde::Serialize;
 
 use crate::bound::Value;
-use crate::check::{Examination, ModelReport};
+use crate::check::Examination;
 use crate::engine::Explore as _;
 use crate::kafka::Protocol;
 use crate::replication::bounds::NOTHING;
+use crate::replication::kafka::KafkaReplication;
 use crate::replication::{self, Replication};
 
 /// A search that used the reduction.
@@ -29,9 +30,8 @@ pub struct ReducedSearch<'a> {
 /// to the full search if such a replay fails, or if a mutant deadlocks. A report does not show these two cases, so they
 /// are listed although their result does not depend on the reduction.
 pub fn reduced_searches(found: &Examination) -> Vec<ReducedSearch<'_>> {
-    let has_reduction = |report: &&ModelReport| report.model == replication::NAME && found.protocol == Protocol::Design;
     let mut all = Vec::new();
-    for report in found.report.models.iter().filter(has_reduction) {
+    for report in found.report.models.iter().filter(|report| report.model == replication::NAME) {
         let search = |bound, mutant| ReducedSearch { model: report.model, bound, mutant };
         // After a deadlock or a failure to recover, the engine repeats the search in full.
         let fails_to_recover =
@@ -42,8 +42,16 @@ pub fn reduced_searches(found: &Examination) -> Vec<ReducedSearch<'_>> {
         let uncaught = report.mutants.iter().filter(|mutant| mutant.caught_by.is_none());
         all.extend(uncaught.map(|mutant| search(&mutant.bound, Some(mutant.rule))));
     }
-    all.retain(|search| search.rebuild_model().is_some_and(|model| model.reduction().is_some()));
+    all.retain(|search| search.rebuild_model().is_some_and(|model| has_reduction(model, found.protocol)));
     all
+}
+
+/// `model` is of Bellwether's protocol. Kafka's model has no mutants.
+fn has_reduction(model: Replication, protocol: Protocol) -> bool {
+    match protocol {
+        Protocol::Design => model.reduction().is_some(),
+        Protocol::Kafka44 => KafkaReplication::new(model.bound).reduction().is_some(),
+    }
 }
 
 impl ReducedSearch<'_> {

@@ -12,6 +12,7 @@ use bellwether_trace::{
     CheckFetch, ErrorCode, Event, FetchEffect, FetchRequest, FetchResult, NodeId, RecordFetch, Rule,
 };
 
+use super::NO_EPOCH;
 use crate::events::{difference, request_now, request_of};
 use crate::names::Nodes;
 use crate::partition::{PartitionOracle, Reason};
@@ -19,9 +20,6 @@ use crate::partition::{PartitionOracle, Reason};
 /// Maximum number of fetches to keep in each queue. Most are never used again, because nothing says that a message was
 /// dropped.
 const MAX_KEPT: usize = 256;
-
-/// The broker epoch in the fetches of a broker that has not registered yet.
-const NO_EPOCH: i64 = -1;
 
 #[derive(Clone, PartialEq, Eq, Debug)]
 struct Fetch {

@@ -8,7 +8,7 @@ mod lifecycle;
 
 use bellwether_model::replication::kafka::{advance_with_min_isr, bump_partition_epoch};
 use bellwether_model::replication::{Action, BrokerId, MAX_BROKERS, Refusal, advance};
-use bellwether_trace::{ApplyConfig, BumpEpoch, Event, NodeId};
+use bellwether_trace::{ApplyConfig, BumpEpoch, ErrorCode, Event, NodeId};
 
 use self::fetches::Fetches;
 pub(crate) use self::fetches::as_whole_steps;
@@ -16,6 +16,9 @@ pub(crate) use self::lifecycle::{lost_decisions, starts};
 use crate::events::{decided, difference};
 use crate::names::Nodes;
 use crate::partition::{PartitionOracle, Reason, as_compared};
+
+/// The broker epoch in the requests of a broker that has not registered yet.
+const NO_EPOCH: i64 = -1;
 
 /// What the oracle of a partition keeps for Apache Kafka, beside the model's state.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
@@ -33,11 +36,36 @@ impl KafkaPartition {
     }
 }
 
+/// A starting broker that takes itself for the leader may propose an ISR before it knows its broker epoch. Returns such
+/// a proposal with the epoch that the model names.
+fn with_proposers_epoch(nodes: &Nodes, node: NodeId, event: &Event) -> Option<Event> {
+    let (proposer, epoch) = match *event {
+        Event::ProposeIsr { .. } => (node, nodes.broker_epoch(node, nodes.incarnation(node))),
+        Event::AlterPartition { broker, broker_epoch, .. } => (broker, broker_epoch),
+        _ => return None,
+    };
+    let mut named = event.clone();
+    let (Event::ProposeIsr { isr, .. } | Event::AlterPartition { isr, .. }) = &mut named else { return None };
+    isr.iter_mut().find(|member| (member.broker, member.broker_epoch) == (proposer, NO_EPOCH))?.broker_epoch = epoch;
+    (epoch != NO_EPOCH).then_some(named)
+}
+
 impl PartitionOracle {
     /// Handles the events that need more than an action of the model in a trace of Apache Kafka; None for the others.
     pub(crate) fn kafka_step(&mut self, nodes: &Nodes, node: NodeId, event: &Event) -> Option<Result<(), Reason>> {
-        if let Event::BumpEpoch(bump) = event {
-            return Some(self.bump_epoch(nodes, bump));
+        match event {
+            Event::BumpEpoch(bump) => return Some(self.bump_epoch(nodes, bump)),
+            // The broker sends this request again once it has registered, so the model's request stays in flight.
+            Event::AlterPartition {
+                broker_epoch: NO_EPOCH,
+                error: ErrorCode::StaleBrokerEpoch,
+                metadata_offset: None,
+                ..
+            } => return Some(Ok(())),
+            _ => {}
+        }
+        if let Some(named) = with_proposers_epoch(nodes, node, event) {
+            return Some(self.take(nodes, node, &named));
         }
         let here = self.names.replica(node)?;
         Some(match event {

@@ -135,6 +135,23 @@ fn a_starting_broker_may_take_its_old_role_but_serves_nobody() {
 }
 
 #[test]
+fn a_starting_leader_may_propose_without_a_broker_epoch_but_is_refused() {
+    let request = r#"TP,"leader_epoch":0,"partition_epoch":0,"isr":[{"broker":1,"broker_epoch":-1}]"#;
+    let decided = |epoch: i64, error: &str| {
+        format!(
+            r#"9 "e":"alter-partition",{request},"broker":1,"broker_epoch":{epoch},"error":"{error}","metadata_offset":null"#
+        )
+    };
+    let starts = r#"1 "e":"launch","previous_broker_epoch":-1
+        1 "e":"recover","logs":[{TP,EMPTY,"epochs":[]}]
+        1 "e":"apply",TP,"metadata_offset":6,FIRST,"partition_epoch":0,EMPTY
+        9 "e":"register","broker":1,"broker_epoch":7,"clean":false,"metadata_offset":8,"changes":[{TP,"leader":2,"leader_epoch":1,"isr":[2],"replicas":[1,2],"partition_epoch":1}]"#;
+    let (proposes, stale) = (format!(r#"1 "e":"propose-isr",{request}"#), decided(-1, "STALE_BROKER_EPOCH"));
+    assert_eq!(why(&[starts, &proposes, &stale, &decided(7, "FENCED_LEADER_EPOCH")]), None);
+    assert!(why(&[starts, &proposes, &decided(-1, "NONE")]).is_some());
+}
+
+#[test]
 fn a_new_order_of_replicas_changes_only_the_partition_epoch() {
     let bump = |state: &str| why(&[&format!(r#"9 "e":"bump-epoch","metadata_offset":7,"change":{{TP,{state}}}"#)]);
     assert_eq!(bump(r#"FIRST,"partition_epoch":1"#), None);

@@ -1,7 +1,7 @@
 //! Chooses the searches for each answer: the table's basic bounds, adapted to the user's settings.
 
 use super::search::{Goal, GroupAnomaly, Search};
-use super::{Anomaly, Log, REELECTED, DROPPED_PROPOSAL, Setup};
+use super::{Anomaly, DROPPED_PROPOSAL, Log, REELECTED, Setup};
 use crate::guarantees::transactions::{self, Isolation};
 use crate::guarantees::{ConsumerSetting, Election, Fault, Question, Setting, bounds};
 use crate::replication::bounds::NOTHING;

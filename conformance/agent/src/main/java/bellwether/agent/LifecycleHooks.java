@@ -1,8 +1,8 @@
 package bellwether.agent;
 
-import java.io.File;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.function.Function;
 import kafka.server.BrokerServer;
 import kafka.server.KafkaConfig;
 import kafka.server.SharedServer;
@@ -19,7 +19,7 @@ final class LifecycleHooks {
         Method.NODE_STOP.hook(call -> call.after(() -> stopNode((SharedServer) call.self)));
         Method.BROKER_STARTUP.hook(call -> Broker.start((BrokerServer) call.self));
         Method.LIFECYCLE_START.hook(LifecycleHooks::launch);
-        Method.LOAD_LOG.hook(call -> call.afterReturn(() -> found(Broker.of(call.self), (File) call.arguments[0], (UnifiedLog) call.result)));
+        Method.LOAD_LOG.hook(LifecycleHooks::loadLog);
         Method.LOAD_LOGS.hook(call -> call.afterReturn(() -> recovered(Broker.of(call.self))));
     }
 
@@ -45,12 +45,25 @@ final class LifecycleHooks {
         }
     }
 
-    private static void found(Broker broker, File directory, UnifiedLog log) {
-        // The directory of a log that was deleted or set aside earlier has a suffix.
-        if (broker == null || log.topicId().isEmpty() || !directory.getName().equals(UnifiedLog.logDirName(log.topicPartition()))) {
+    /** Looks at a log when Kafka asks whether it is a stray. Setting a log aside clears its epochs, so afterwards is too late. */
+    private static void loadLog(Call call) {
+        @SuppressWarnings("unchecked")
+        Function<UnifiedLog, Boolean> isStray = (Function<UnifiedLog, Boolean>) call.arguments[7];
+        call.arguments[7] = (Function<UnifiedLog, Boolean>) log -> {
+            try {
+                found(Broker.of(call.self), log);
+            } catch (RuntimeException cause) {
+                throw Agent.fail(cause);
+            }
+            return isStray.apply(log);
+        };
+    }
+
+    private static void found(Broker broker, UnifiedLog log) {
+        if (broker == null || log.topicId().isEmpty() || log.isFuture()) {
             return;
         }
-        var checkpoints = broker.server.replicaManager().highWatermarkCheckpoints().apply(directory.getAbsoluteFile().getParent());
+        var checkpoints = broker.server.replicaManager().highWatermarkCheckpoints().apply(log.dir().getAbsoluteFile().getParent());
         long checkpoint = broker.highWatermarks.computeIfAbsent(checkpoints, file -> file.read()).getOrDefault(log.topicPartition(), 0L);
         var epochs = log.leaderEpochCache().epochEntries().stream().map(entry -> new Json().put("epoch", entry.epoch()).put("start", entry.startOffset()));
         Json found = new Json()

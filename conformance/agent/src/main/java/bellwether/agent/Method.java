@@ -62,6 +62,7 @@ enum Method {
     SET_ISR(In.PARTITION, "updateAssignmentAndIsr", 6, false),
     RESET_FOLLOWER("org.apache.kafka.server.replica.Replica", "resetReplicaState", 4, false),
     IS_VALID_LEADER(In.CONTROLLER + "PartitionChangeBuilder", "isValidNewLeader", 1, false),
+    POPULATE_ELR(In.CONTROLLER + "PartitionChangeBuilder", "maybePopulateTargetElr", 0, false),
     CLEAR_ELRS(In.CONTROLLER + "ConfigurationControlManager", "createClearElrRecordsAsNeeded", 1, false),
     RECEIVE_ALTER_PARTITION("kafka.server.ControllerApis", "handleAlterPartitionRequest", 1, false);
 

@@ -27,6 +27,7 @@ final class Repairs {
         changes.put("repair-split-fetch", () -> Method.RECORD_OFFSET.hook(Repairs::checkEpochAgain));
         changes.put("repair-request-twice", () -> Method.ALTER_PARTITION.hook(call -> call.afterReturn(() -> bumpEpochOfRefused(call))));
         changes.put("repair-raised-min-isr", () -> Method.CLEAR_ELRS.hook(call -> call.afterReturn(() -> bumpEpochsOfConfigured(call))));
+        changes.put("repair-removed-replica", () -> Method.POPULATE_ELR.hook(call -> call.afterReturn(() -> keepOnlyReplicasEligible(call.self))));
         changes.put("repair-clean-stop", () -> Method.LOAD_LOGS.hook(Repairs::waitForRegistration));
         changes.put("repair-dropped-proposal", () -> {
             Method.MAKE_LEADER.hook(call -> call.set(METADATA, (PartitionRegistration) call.arguments[0]));
@@ -70,6 +71,11 @@ final class Repairs {
     /** Any PartitionChangeRecord starts a new partition epoch, even one without changes. */
     private static ApiMessageAndVersion newPartitionEpoch(Uuid topic, int partition) {
         return new ApiMessageAndVersion(new PartitionChangeRecord().setTopicId(topic).setPartitionId(partition), (short) 0);
+    }
+
+    private static void keepOnlyReplicasEligible(Object builder) {
+        List<?> replicas = (List<?>) Members.get(builder, "targetReplicas");
+        Members.set(builder, "targetElr", ((List<?>) Members.get(builder, "targetElr")).stream().filter(replicas::contains).toList());
     }
 
     private static void waitForRegistration(Call call) {
