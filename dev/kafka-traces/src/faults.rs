@@ -85,7 +85,9 @@ pub async fn run(setup: &Setup, seeds: Range<u64>) -> anyhow::Result<bool> {
         let (folder, problems) = record(setup, seed).await?;
         let judgement = traces::validate(&folder, Protocol::Kafka44.rules())?;
         println!("seed {seed}: {}", traces::describe(&judgement));
-        problems.iter().for_each(|problem| println!("    the clients saw: {problem}"));
+        if let Some(first) = problems.first() {
+            println!("    problems that the clients saw: {}. The first: {first}", problems.len());
+        }
         for id in judgement.violations.iter().filter_map(|at| at.id.clone()).collect::<BTreeSet<_>>() {
             *broken.entry(id).or_insert(0) += 1;
         }
