@@ -155,8 +155,7 @@ fn root_of(run: &Run, rules: Rules, hindsight: &Hindsight, nth: usize, id: Optio
         let mut oracle = Oracle { rules, ..Oracle::default() };
         hindsight.steps(run).take(nth + 1).all(|(file, line, lost)| oracle.step_unless_lost(file, line, lost).is_ok())
     };
-    let mut candidates =
-        Rule::ALL.iter().copied().filter(|rule| rules.holds(*rule) && guards::may_cause(*rule, broken));
+    let mut candidates = Rule::ALL.iter().copied().filter(|rule| guards::may_cause(rules, *rule, broken));
     candidates.find(|rule| explains(rules.without(*rule)))
 }
 

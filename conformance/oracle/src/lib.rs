@@ -245,8 +245,9 @@ impl Oracle {
                 self.nodes.decided(node, event).map_err(whole)?;
                 let replicas = self.replicas.get(broker).cloned().unwrap_or_default();
                 let mut unchanged = BTreeSet::from_iter(&replicas);
+                let may_repeat = self.nodes.are_kafka && matches!(event, Event::Register { .. });
                 for change in changes {
-                    if !unchanged.remove(&change.tp) {
+                    if !(unchanged.remove(&change.tp) || may_repeat && replicas.contains(&change.tp)) {
                         let why =
                             format!("{} must change at most once, and have a replica on broker {broker}", change.tp);
                         return Err(whole(why));

@@ -60,7 +60,7 @@ pub(super) fn marks<M: Show>(model: &M, path: &[Transition<M>], ends_in_violatio
 }
 
 /// Replays a path in the `repaired` model, which also has `rule`, until that model refuses a step. Returns the marks,
-/// and whether the rule matters: the replay is refused, or leaves the nodes in a different state.
+/// and whether the rule matters: the replay is refused, its last step differs, or it leaves the nodes in a different state.
 fn compare<M: Show>(model: &M, repaired: &M, rule: Rule, path: &[Transition<M>]) -> (Vec<Mark>, bool) {
     let (mut state, mut marks) = (repaired.init_states().swap_remove(0), Vec::new());
     for Transition { step, before, action, .. } in path {
@@ -75,5 +75,8 @@ fn compare<M: Show>(model: &M, repaired: &M, rule: Rule, path: &[Transition<M>])
         }
         state = next;
     }
-    (marks, path.last().is_some_and(|last| model.nodes(&last.after) != model.nodes(&state)))
+    let ends_differently = path.last().is_some_and(|last| {
+        marks.last().is_some_and(|mark| mark.step == last.step) || model.nodes(&last.after) != model.nodes(&state)
+    });
+    (marks, ends_differently)
 }

@@ -112,8 +112,9 @@ pub fn may_keep_position(rules: Rules, position: Position) -> GuardResult {
 
 /// Whether a violation of the rule `earlier`, which no event showed, may be why a later step is refused. `broken` is the
 /// rule that refuses that step, if one does.
-pub fn may_cause(earlier: Rule, broken: Option<Rule>) -> bool {
+pub fn may_cause(rules: Rules, earlier: Rule, broken: Option<Rule>) -> bool {
     match broken {
+        _ if !rules.holds(earlier) => false,
         // The high watermark depends on the follower offsets that the leader has recorded, and events do not carry those.
         Some(Rule::HighWatermarkReplicated) => Some(earlier) != broken,
         // Nor does `apply` say whether a proposal is still pending.

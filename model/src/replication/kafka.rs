@@ -9,7 +9,7 @@ use std::sync::LazyLock;
 use bellwether_trace::{FetchResult, Invariant};
 use stateright::{Model, Property};
 
-pub use super::step::kafka::{advance_with_min_isr, bump_partition_epoch, record_fetch};
+pub use super::step::kafka::{advance_with_min_isr, bump_partition_epoch, record_fetch, rules_of_first_half};
 use super::{Action, Bound, BrokerId, MAX_BROKERS, Offset, Packed, Phase, Remote, Replication, fetch_verdict, normal};
 use crate::engine::{Explore, Reduction};
 use crate::kafka::Protocol;

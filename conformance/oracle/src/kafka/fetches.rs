@@ -6,7 +6,7 @@
 
 use std::collections::{BTreeMap, VecDeque};
 
-use bellwether_model::replication::kafka::record_fetch;
+use bellwether_model::replication::kafka::{record_fetch, rules_of_first_half};
 use bellwether_model::replication::{Action, BrokerId, EpochRuns, FetchResponse, Flight, Log, Phase, Refusal};
 use bellwether_trace::{
     CheckFetch, ErrorCode, Event, FetchEffect, FetchRequest, FetchResult, NodeId, RecordFetch, Rule,
@@ -145,10 +145,10 @@ impl PartitionOracle {
         named.broker_epoch = nodes.broker_epoch(check.follower, fetch.flight.incarnation);
         let (receive, respond) = as_whole_steps(&named);
 
-        // The broker epoch is checked, and the offset recorded, only in the second half.
+        // The offset is recorded only in the second half.
         self.put_back(follower, fetch.flight.clone());
         let (rules, remote) = (self.config.rules, self.state.brokers[usize::from(here)].remote);
-        self.config.rules = rules.without(Rule::FetchBrokerEpoch);
+        self.config.rules = rules_of_first_half(rules);
         let received = self.follow(nodes, node, &receive);
         (self.config.rules, self.state.brokers[usize::from(here)].remote) = (rules, remote);
         received?;

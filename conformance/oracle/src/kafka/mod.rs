@@ -55,6 +55,9 @@ impl PartitionOracle {
     pub(crate) fn kafka_step(&mut self, nodes: &Nodes, node: NodeId, event: &Event) -> Option<Result<(), Reason>> {
         match event {
             Event::BumpEpoch(bump) => return Some(self.bump_epoch(nodes, bump)),
+            Event::Register { changes, .. } if changes.len() > 1 => {
+                return Some(self.register_with_repeats(nodes, node, event));
+            }
             // The broker sends this request again once it has registered, so the model's request stays in flight.
             Event::AlterPartition {
                 broker_epoch: NO_EPOCH,
@@ -119,6 +122,24 @@ impl PartitionOracle {
         let due = shown(bellwether_trace::Change { tp: self.tp, state: decided(&self.names, &self.state) });
         let is = as_compared(&self.names, &due, &shown(bump.change.clone()));
         difference(&due, &is).map_or(Ok(()), |why| Err(Reason::new(why)))
+    }
+
+    /// Kafka may write a partition's change more than once when a broker leaves the ELR. Each copy starts a partition
+    /// epoch. They are all in one batch, so nobody sees the states between them.
+    fn register_with_repeats(&mut self, nodes: &Nodes, node: NodeId, event: &Event) -> Result<(), Reason> {
+        let mut once = event.clone();
+        if let Event::Register { changes, .. } = &mut once {
+            let copies = changes.len();
+            changes.dedup();
+            if changes.len() > 1 {
+                return Err(Reason::new("a registration must not make two different changes to a partition"));
+            }
+            for _ in 1..copies {
+                bump_partition_epoch(&mut self.state, &self.config);
+                self.names.offsets.push(nodes.metadata_end());
+            }
+        }
+        self.take(nodes, node, &once)
     }
 
     fn apply_config(&mut self, here: BrokerId, config: &ApplyConfig) -> Result<(), Reason> {

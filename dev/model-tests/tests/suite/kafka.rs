@@ -152,6 +152,25 @@ fn a_starting_leader_may_propose_without_a_broker_epoch_but_is_refused() {
 }
 
 #[test]
+fn a_registration_may_repeat_a_change_and_each_copy_starts_a_partition_epoch() {
+    let with_epochs = |epochs: [i32; 2]| {
+        let change = |epoch| {
+            format!(r#"{{TP,"leader":1,"leader_epoch":0,"isr":[1],"replicas":[1,2],"partition_epoch":{epoch}}}"#)
+        };
+        let changes = epochs.map(change).join(",");
+        why(&[
+            r#"2 "e":"launch","previous_broker_epoch":-1
+            2 "e":"recover","logs":[{TP,EMPTY,"epochs":[]}]"#,
+            &format!(
+                r#"9 "e":"register","broker":2,"broker_epoch":7,"clean":false,"metadata_offset":9,"changes":[{changes}]"#
+            ),
+        ])
+    };
+    assert_eq!(with_epochs([2, 2]), None);
+    assert!(with_epochs([1, 1]).is_some() && with_epochs([2, 3]).is_some());
+}
+
+#[test]
 fn a_new_order_of_replicas_changes_only_the_partition_epoch() {
     let bump = |state: &str| why(&[&format!(r#"9 "e":"bump-epoch","metadata_offset":7,"change":{{TP,{state}}}"#)]);
     assert_eq!(bump(r#"FIRST,"partition_epoch":1"#), None);

@@ -8,6 +8,7 @@ use super::{advance, guard, leading, me, me_mut, require};
 use crate::replication::action::{Action, Config, Refusal};
 use crate::replication::log::Log;
 use crate::replication::state::{BrokerId, FetchResponse, Flight, MetaEntry, Phase, Remote, State};
+use crate::rules::Rules;
 
 /// Whether a broker has applied only metadata from before its own registration. Kafka applies what the log has at its
 /// start, and so may take its previous incarnation's role. (`BrokerServer.startup`)
@@ -30,9 +31,14 @@ pub(super) fn may_serve<L: Log>(state: &State<L>, action: &Action, config: &Conf
     )
 }
 
+/// The rules by which a leader checks a fetch in its first half. It compares the broker epoch only in the second.
+pub fn rules_of_first_half(rules: Rules) -> Rules {
+    rules.without(Rule::FetchBrokerEpoch)
+}
+
 /// The second half of a fetch: the leader records the follower's offset. `checked` is the fetch in the phase that the
-/// first half left it in, with the incarnation 0 if it names no broker epoch. Returns false if the leader refuses the fetch instead.
-/// (`Partition.updateFollowerFetchState`, `Replica.updateFetchStateOrThrow`)
+/// first half left it in, with the incarnation 0 if it names no broker epoch. Returns false if the leader refuses the
+/// fetch instead. (`Partition.updateFollowerFetchState`, `Replica.updateFetchStateOrThrow`)
 pub fn record_fetch<L: Log>(
     state: &mut State<L>,
     follower: BrokerId,
