@@ -119,3 +119,26 @@ fn build_agent(root: &Path) -> anyhow::Result<PathBuf> {
     ensure!(status.success(), "Maven could not build the agent: {status}");
     Ok(project.join("target/bellwether-agent.jar"))
 }
+
+#[cfg(test)]
+mod tests {
+    mod deep {
+        use std::fs;
+        use std::path::Path;
+        use std::process::Command;
+
+        #[test]
+        fn the_agent_refuses_a_version_that_it_does_not_know() {
+            let agent = crate::build_agent(&Path::new(env!("CARGO_MANIFEST_DIR")).join("../..")).unwrap();
+            let kafka = tempfile::tempdir().unwrap();
+            fs::create_dir(kafka.path().join("kafka")).unwrap();
+            fs::write(kafka.path().join("kafka/kafka-version.properties"), "version=4.4.1\n").unwrap();
+            let mut java = Command::new("java");
+            java.arg(format!("-javaagent:{}=dir={}", agent.display(), kafka.path().join("traces").display()));
+            let output = java.arg("-cp").arg(kafka.path()).arg("kafka.Kafka").output().unwrap();
+            let reason = String::from_utf8_lossy(&output.stderr);
+            assert!(reason.contains("this is Apache Kafka 4.4.1, and the agent knows only 4.4.0"), "{reason}");
+            assert_eq!(output.status.code(), Some(2));
+        }
+    }
+}

@@ -186,7 +186,7 @@ pub(super) fn deep() -> Vec<Step> {
         step("platforms", "cargo xtask platforms"),
         step("page", "npm --prefix tests/page run deep"),
         step("fuzz", "cargo xtask fuzz 10000000"),
-        step("kafka-traces", "cargo xtask kafka-traces faults --runs 20"),
+        step("kafka-traces", "cargo xtask kafka-traces faults --runs 26"),
         step("kafka-traces-tests", "cargo xtask kafka-traces tests"),
         step("kafka-traces-mistakes", "cargo xtask kafka-traces mistakes"),
         step("kafka-traces-findings", "cargo xtask kafka-traces finding"),
