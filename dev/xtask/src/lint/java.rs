@@ -64,9 +64,9 @@ fn others(tools: &Tools, project: Option<&str>, files: &[&str]) -> Result<Option
         judge(javac.arg("-sourcepath").arg(sources).args(files.iter().map(|file| argument(file, ""))))
     };
     // The first pass also compiles the older files that these files use, and ignores warnings. The second pass enables
-    // all warnings except `path`, which concerns the manifests of libraries.
+    // all warnings except `path` and `classfile`, which concern the manifests and the annotations of libraries.
     match javac("-nowarn", &env::join_paths(roots).map_err(|e| e.to_string())?)? {
-        None => javac("-Xlint:all,-path -Werror", &classes),
+        None => javac("-Xlint:all,-path,-classfile -Werror", &classes),
         errors => Ok(errors),
     }
 }
