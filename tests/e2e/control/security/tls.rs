@@ -91,6 +91,8 @@ fn certificates_that_java_accepts_are_accepted_and_the_log_explains_the_others()
     let refused =
         [("by-no-authority", "no valid chain"), ("for-servers", "lacks clientAuth"), ("sha-1", "is signed with SHA-1")];
     refused.iter().for_each(|(name, _)| _ = refusal(&broker.bootstrap, &with(name)));
+    // The broker logs a refusal after the client has learned of it, and not at all if it stops first.
+    eventually(|| broker.process.stderr().matches("a TLS handshake has failed").count() >= refused.len());
     let log = broker.finish();
     for (name, why) in refused {
         assert!(log.lines().any(|line| line.contains(&format!("CN={name}")) && line.contains(why)), "{name}: {log}");
