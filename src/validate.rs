@@ -10,7 +10,7 @@ use std::process::ExitCode;
 use bellwether_model::kafka::Protocol;
 use bellwether_oracle::reader::read_runs;
 use bellwether_oracle::{Coverage, Judgement, RejectedAt, Verdict, judge_as};
-use bellwether_trace::Invariant;
+use bellwether_trace::{Invariant, Rule};
 use maud::html;
 use serde_json::{Value, json};
 
@@ -23,9 +23,10 @@ use crate::report::{self, counted, print, save};
 /// Files with the same run id, one per process, are merged and checked as one trace.
 ///
 /// With --as kafka-4.4, the model lacks the rules that Apache Kafka lacks, so its steps can break an invariant. Such a
-/// trace is accepted, and the invariant is reported.
+/// trace is accepted, and the invariant is reported. A trace does not show what clients have seen, so for a missing rule
+/// that protects them, the step that breaks the rule is reported.
 ///
-/// Exit codes: 0 all traces are accepted; 1 a trace is rejected, or breaks an invariant; 2 a file cannot be read.
+/// Exit codes: 0 all traces are accepted; 1 a trace is rejected, or breaks an invariant or such a rule; 2 a file cannot be read.
 #[derive(clap::Args, Debug)]
 #[command(after_help = "Examples:
   bellwether validate node1.ndjson node2.ndjson node3.ndjson
@@ -75,7 +76,7 @@ pub fn run(args: Args) -> anyhow::Result<ExitCode> {
 /// The result for one run, and the names of its topics.
 struct RunResult {
     verdict: Verdict,
-    /// The accepted events after which an invariant is false.
+    /// The accepted events after which an invariant is false, then those that break a rule that protects clients.
     violations: Vec<RejectedAt>,
     topics: Topics,
 }
@@ -91,6 +92,11 @@ impl RunResult {
         let (first, loss) = (self.violations.first(), self.violations.iter().find(is_loss));
         first.into_iter().chain(loss.filter(|loss| Some(*loss) != first))
     }
+}
+
+/// Whether a violation is that of a rule, and not of an invariant.
+fn is_of_rule(violation: &RejectedAt) -> bool {
+    violation.id.as_deref().is_some_and(|id| id.parse::<Rule>().is_ok())
 }
 
 /// The report as JSON, with one entry per file. A run is accepted or rejected as a whole; only the file with the
@@ -161,20 +167,25 @@ fn summary(results: &[RunResult]) -> String {
     rejected + &broken(results)
 }
 
-/// A further sentence, if accepted events have broken invariants.
+/// Further sentences, if accepted events have broken invariants or rules.
 fn broken(results: &[RunResult]) -> String {
-    let ids: BTreeSet<&str> = results.iter().flat_map(|r| &r.violations).filter_map(|at| at.id.as_deref()).collect();
-    if ids.is_empty() {
-        return String::new();
-    }
-    let invariants = counted(ids.len(), "invariant");
-    format!(" Steps that the model allows have BROKEN {invariants}: {}.", Vec::from_iter(ids).join(", "))
+    let sentence = |of_rules: bool, noun: &str, remark: &str| {
+        let violations = results.iter().flat_map(|r| &r.violations).filter(|at| is_of_rule(at) == of_rules);
+        let ids: BTreeSet<&str> = violations.filter_map(|at| at.id.as_deref()).collect();
+        if ids.is_empty() {
+            return String::new();
+        }
+        let count = counted(ids.len(), noun);
+        format!(" Steps that the model allows have BROKEN {count}{remark}: {}.", Vec::from_iter(ids).join(", "))
+    };
+    sentence(false, "invariant", "") + &sentence(true, "rule", " that Kafka lacks, which may harm clients")
 }
 
 fn heading(RunResult { verdict, violations, .. }: &RunResult) -> String {
     let files: Vec<String> = verdict.files.iter().map(|(f, _)| f.display().to_string()).collect();
     let word = match (verdict.accepted, violations.is_empty()) {
         (false, _) => "REJECTED",
+        (true, false) if violations.iter().all(is_of_rule) => "accepted, with BROKEN rules",
         (true, false) => "accepted, with BROKEN invariants",
         (true, true) => "accepted",
     };
@@ -219,7 +230,8 @@ fn human(results: &[RunResult]) -> String {
         for r in &result.violations {
             out += &finding(r, &result.topics);
             if result.shown_violations().any(|shown| shown == r) {
-                out += &details(r, "the state after it:", &result.topics);
+                let state = if is_of_rule(r) { "the state before it:" } else { "the state after it:" };
+                out += &details(r, state, &result.topics);
             }
         }
         if !result.holds() {

@@ -5,6 +5,8 @@ mod support;
 use std::path::PathBuf;
 use std::process::Output;
 
+use bellwether_model::kafka::LACKING;
+use bellwether_trace::Rule;
 use serde_json::Value;
 
 use crate::support::bellwether;
@@ -112,6 +114,26 @@ fn a_loss_on_kafka_follows_the_model_of_kafka_but_not_the_design() {
         let rejection = report["traces"].as_array().unwrap().iter().find_map(|file| file["rejected_at"].as_object());
         assert_eq!(rejection.map(|at| at["id"].as_str().unwrap_or_default()), Some(id), "{name}");
     }
+}
+
+#[test]
+fn a_step_that_may_harm_a_client_is_reported_although_kafka_takes_it() {
+    let bad =
+        |rule: &str| [PathBuf::from(format!("{}/conformance/traces/bad/{rule}.ndjson", env!("CARGO_MANIFEST_DIR")))];
+    let of_shares = LACKING.into_iter().map(Rule::id).filter(|id| id.starts_with("share."));
+    let others =
+        ["read.follower-in-step", "consumer.common-epoch", "idempotence.first-sequence", "group.sync-committed"];
+    for rule in of_shares.chain(others) {
+        let output = validate(&["--format", "json", "--as", "kafka-4.4"], &bad(rule));
+        let (report, design) = (json(&output), json(&validate(&["--format", "json"], &bad(rule))));
+        let (file, summary) = (&report["traces"][0], report["summary"].as_str().unwrap());
+        assert_eq!((output.status.code(), &file["accepted"]), (Some(1), &true.into()), "{rule}: {summary}");
+        let places = file["violations"].as_array().unwrap().iter().map(|at| (at["id"].as_str(), &at["line"]));
+        assert_eq!(Vec::from_iter(places), [(Some(rule), &design["traces"][0]["rejected_at"]["line"])]);
+        assert!(summary.ends_with(&format!("BROKEN 1 rule that Kafka lacks, which may harm clients: {rule}.")));
+    }
+    let text = String::from_utf8(validate(&["--as", "kafka-4.4"], &bad("group.sync-committed")).stdout).unwrap();
+    assert!(text.contains("accepted, with BROKEN rules") && text.contains("the state before it"), "{text}");
 }
 
 #[test]

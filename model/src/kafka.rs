@@ -38,6 +38,22 @@ pub const LACKING: [Rule; 17] = [
     Rule::ShareInitializeOnce,
 ];
 
+/// The rules in [`LACKING`] whose invariants are about what clients have seen. A trace does not show that, so the oracle
+/// cannot check these invariants. It reports the steps that break the rules instead.
+#[doc(hidden)]
+pub const LACKING_FOR_CLIENTS: [Rule; 10] = [
+    Rule::ReadFollowerInStep,
+    Rule::ConsumerCommonEpoch,
+    Rule::IdempotenceFirstSequence,
+    Rule::GroupSyncCommitted,
+    Rule::ShareArchiveAdvances,
+    Rule::ShareSessionReloads,
+    Rule::ShareStartStored,
+    Rule::SharePassedStored,
+    Rule::ShareFinalStays,
+    Rule::ShareInitializeOnce,
+];
+
 impl Protocol {
     /// The rules that the protocol has.
     pub fn rules(self) -> Rules {

@@ -28,7 +28,7 @@ pub(crate) fn rejection(verdict: &Verdict, run: Option<&Run>) -> Markup {
     diagram(rejected, false, run.map(last_moments).unwrap_or_default(), &run.map(Topics::of).unwrap_or_default())
 }
 
-/// The events up to one that the model rejects, or that it allows although an invariant is false afterwards.
+/// The events up to one that the model rejects, or that it allows although it breaks an invariant or a rule.
 fn diagram(rejected: &RejectedAt, is_allowed: bool, moments: Vec<Moment>, topics: &Topics) -> Markup {
     let step = |Moment { place, parties, event, state }| Step {
         text: topics.named(&format!("{place}: {event}")),

@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 use std::path::PathBuf;
 use std::time::Instant;
 
+use bellwether_model::kafka::LACKING_FOR_CLIENTS;
 use bellwether_model::replication::{Rules, guards, violations};
 use bellwether_trace::{Invariant, Line, Rule, TopicPartition};
 
@@ -70,8 +71,9 @@ pub struct RejectedAt {
 pub struct Judgement {
     /// Whether the model allows every step.
     pub verdict: Verdict,
-    /// The allowed steps after which an invariant is false: the first one for each invariant and partition. Always empty
-    /// for Bellwether's protocol, where such a step is rejected.
+    /// The allowed steps after which an invariant is false: the first one for each invariant and partition. Then, under
+    /// the rule's id, the first allowed step that breaks each rule of [`LACKING_FOR_CLIENTS`]. Always empty for
+    /// Bellwether's protocol, where such steps are rejected.
     pub violations: Vec<RejectedAt>,
 }
 
@@ -105,19 +107,24 @@ fn judge_and_watch(run: &Result<Run, BadRun>, rules: Rules, reports_violations: 
         Ok(run) => {
             let files = run.files.iter().map(|f| (f.path.clone(), f.lines.len() as u64)).collect();
             let hindsight = Hindsight::of(run, rules);
-            let rejected = hindsight.steps(run).enumerate().find_map(|(nth, (file, line, lost))| {
+            let mut allowed = 0;
+            let rejected = hindsight.steps(run).find_map(|(file, line, lost)| {
                 let Err(rejection) = oracle.step_unless_lost(file, line, lost) else {
+                    allowed += 1;
                     if reports_violations {
                         found.look(&oracle, run, file, line);
                     }
                     return None;
                 };
                 let mut report = report(&oracle, run, file, line, rejection);
-                if let Some(rule) = root_of(run, rules, &hindsight, nth, report.id.as_deref()) {
+                if let Some(rule) = root_of(run, rules, &hindsight, allowed, report.id.as_deref()) {
                     report.id = Some(rule.id().into());
                 }
                 Some(report)
             });
+            if reports_violations {
+                found.reports.extend(harmful_to_clients(run, rules, &hindsight, allowed));
+            }
             (run.id.clone(), files, rejected)
         }
     };
@@ -151,12 +158,31 @@ fn report(oracle: &Oracle, run: &Run, file: usize, line: &Line, rejection: Rejec
 /// model accepts the whole run so far once the other rule is switched off.
 fn root_of(run: &Run, rules: Rules, hindsight: &Hindsight, nth: usize, id: Option<&str>) -> Option<Rule> {
     let broken = id.map(str::parse).transpose().ok().filter(|_| nth <= SHORT)?;
-    let explains = |rules| {
-        let mut oracle = Oracle { rules, ..Oracle::default() };
-        hindsight.steps(run).take(nth + 1).all(|(file, line, lost)| oracle.step_unless_lost(file, line, lost).is_ok())
-    };
+    let explains = |rules| first_rejection(run, rules, hindsight, nth + 1).is_none();
     let mut candidates = Rule::ALL.iter().copied().filter(|rule| guards::may_cause(rules, *rule, broken));
     candidates.find(|rule| explains(rules.without(*rule)))
+}
+
+/// For each rule of [`LACKING_FOR_CLIENTS`], the first of the run's first `steps` that it would have rejected.
+fn harmful_to_clients(run: &Run, rules: Rules, hindsight: &Hindsight, steps: usize) -> Vec<RejectedAt> {
+    // Most runs break none of them, and one pass shows that.
+    if first_rejection(run, LACKING_FOR_CLIENTS.into_iter().fold(rules, Rules::with), hindsight, steps).is_none() {
+        return Vec::new();
+    }
+    let first_breaking = |rule: Rule| {
+        let report = first_rejection(run, rules.with(rule), hindsight, steps)?;
+        Some(RejectedAt { id: Some(rule.id().into()), nearest: Vec::new(), ..report })
+    };
+    LACKING_FOR_CLIENTS.into_iter().filter_map(first_breaking).collect()
+}
+
+/// Validates only the run's first `steps`.
+fn first_rejection(run: &Run, rules: Rules, hindsight: &Hindsight, steps: usize) -> Option<RejectedAt> {
+    let mut oracle = Oracle { rules, ..Oracle::default() };
+    hindsight.steps(run).take(steps).find_map(|(file, line, lost)| {
+        let rejection = oracle.step_unless_lost(file, line, lost).err()?;
+        Some(report(&oracle, run, file, line, rejection))
+    })
 }
 
 /// The invariants of replication that have been false.
