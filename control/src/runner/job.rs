@@ -10,7 +10,7 @@ use tokio::task::JoinSet;
 use tokio::time::{sleep, timeout};
 
 use super::processes::{Output, Processes, Variables};
-use super::{FIRST_TIME, Setup};
+use super::{FIRST_TIME, Setup, TIMES_AS_LONG};
 use crate::local::Local;
 use crate::proxy::Proxy;
 use crate::requests::Requests;
@@ -141,16 +141,19 @@ impl Job {
         limit: Duration,
     ) -> anyhow::Result<Option<String>> {
         let Setup { app, timeout, stall: given_stall, .. } = &*self.setup;
-        let limit =
-            if trial.is_patient() && timeout.is_none() { limit.saturating_mul(TIMES_AS_PATIENT) } else { limit };
+        let (began, mut down_since) = (Instant::now(), None);
+        let limit = || match timeout {
+            Some(_) => limit,
+            None if trial.schedule().is_clean() && !trial.is_patient() => limit,
+            None => extended(limit, run.fault_at().map(|at| at.saturating_duration_since(began)), trial.is_patient()),
+        };
         // Before its fault, a run can only be slow because the machine is busy.
-        let is_patient = || given_stall.is_none() && (trial.is_patient() || !run.has_had_a_fault());
+        let is_patient = || given_stall.is_none() && (trial.is_patient() || run.fault_at().is_none());
         let stall = || match run.stall_limit() {
             Some(stall) if is_patient() => (TIMES_AS_PATIENT * stall).max(timeout.unwrap_or_default()),
             Some(stall) => stall,
-            None => timeout.or(app.as_ref().map(|_| FIRST_STALL)).unwrap_or(limit),
+            None => timeout.or(app.as_ref().map(|_| FIRST_STALL)).unwrap_or_else(limit),
         };
-        let (began, mut down_since) = (Instant::now(), None);
         while !processes.has_test_ended() {
             if let Some(line) = app
                 && processes.keep_running(line, variables, run)?
@@ -159,10 +162,10 @@ impl Job {
                 let what = if run.has_points() { "keeps failing" } else { "cannot start" };
                 return Ok(Some(format!("the application {what}")));
             }
+            let (limit, stall) = (limit(), stall());
             if began.elapsed() > limit {
                 return Ok(Some(format!("the test did not end within {:.1} s", limit.as_secs_f64())));
             }
-            let stall = stall();
             if run.silence() > stall && stall < limit {
                 return Ok(Some(format!(
                     "nothing new happened for {:.1} s, the limit of --stall",
@@ -175,11 +178,32 @@ impl Job {
     }
 }
 
+/// The default time limit for a run that has reached its fault after `until_fault`, or has not reached it yet. The
+/// machine may be busier than in the first run, and the time until the fault shows by how much at least.
+fn extended(limit: Duration, until_fault: Option<Duration>, is_patient: bool) -> Duration {
+    let limit = limit.max(TIMES_AS_LONG * until_fault.unwrap_or_default());
+    if is_patient || until_fault.is_none() { limit.saturating_mul(TIMES_AS_PATIENT) } else { limit }
+}
+
 /// Kills the processes when the run ends or is dropped, although a fault may still refer to them.
 struct KillOnDrop(Arc<Processes>);
 
 impl Drop for KillOnDrop {
     fn drop(&mut self) {
         let _ = (self.0.end_test(), self.0.end_app());
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_run_that_is_slow_before_its_fault_gets_more_time() {
+        let limit = |until_fault: Option<u64>, is_patient| {
+            extended(Duration::from_secs(30), until_fault.map(Duration::from_secs), is_patient).as_secs()
+        };
+        assert_eq!([None, Some(2), Some(14)].map(|until_fault| limit(until_fault, false)), [90, 30, 70]);
+        assert_eq!([None, Some(2), Some(14)].map(|until_fault| limit(until_fault, true)), [90, 90, 210]);
     }
 }

@@ -20,6 +20,8 @@ const BUDGET: usize = 8 << 20;
 const OVERHEAD: usize = 200;
 /// The most entries in each of the other lists.
 const ENTRIES: usize = 10_000;
+/// Errors that are part of a normal start, and so explain no failure.
+const ROUTINE: [ResponseError; 2] = [ResponseError::MemberIdRequired, ResponseError::TopicAlreadyExists];
 
 /// A topic and a partition.
 pub(super) type Place = (String, i32);
@@ -290,7 +292,7 @@ impl History {
     fn note_outcome(&mut self, request: &RequestSummary, began: Instant, idle_since: Option<Instant>) {
         use ApiKey::*;
         let (api, client) = (request.api, request.client.clone());
-        let is_routine = |code: &&i16| **code == ResponseError::MemberIdRequired.code();
+        let is_routine = |code: &&i16| ROUTINE.iter().any(|error| error.code() == **code);
         let error = request.reported_errors.iter().flatten().find(|code| !is_routine(code)).copied();
         let is_poll = matches!(api, Fetch | ShareFetch | Heartbeat | ConsumerGroupHeartbeat | ShareGroupHeartbeat);
         let is_poll = is_poll && !request.acknowledges && request.fetched().next().is_none();
@@ -313,5 +315,28 @@ impl History {
         if idle_since.is_some() && (error.is_some() || !is_poll) && self.repeats.len() < ENTRIES {
             *self.repeats.entry((client, api as i16, error)).or_default() += 1;
         }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use bellwether_wire::encode_request;
+    use bellwether_wire::messages::CreateTopicsRequest;
+    use bellwether_wire::tree::RequestTree;
+
+    use super::*;
+
+    #[test]
+    fn a_topic_that_exists_already_is_no_refusal() {
+        let body = CreateTopicsRequest::default().into();
+        let frame = encode_request(ApiKey::CreateTopics, 5, 0, Some("shop"), None, &body).unwrap();
+        let refusals = |error: ResponseError| {
+            let mut request = RequestSummary::of(&RequestTree::read(&frame.slice(4..)).unwrap(), &[], <_>::default());
+            request.reported_errors = Some(vec![error.code()]);
+            let mut history = History::default();
+            history.add(&request, Instant::now(), &[], &mut Progress::default());
+            history.refusals.len()
+        };
+        assert_eq!([ResponseError::TopicAlreadyExists, ResponseError::NotController].map(refusals), [0, 1]);
     }
 }

@@ -19,7 +19,7 @@ use tokio::task::JoinSet;
 use super::fault::{Circumstances, SweepFault};
 use super::history::History;
 use super::planner::Trial;
-use super::progress::{Pace, Progress};
+use super::progress::Progress;
 use super::schedule::{Point, Series};
 use crate::admin::NewTopic;
 use crate::error::Error;
@@ -33,10 +33,6 @@ pub(crate) use outside::Service;
 
 /// Number of series that a run counts.
 const SERIES: usize = 1_000;
-/// A run is a stall after `TIMES_AS_SILENT` times the longest silence of the run without faults, but not before
-/// `LEAST_SILENCE`. Several clients wait five seconds before they retry.
-const LEAST_SILENCE: Duration = Duration::from_secs(10);
-const TIMES_AS_SILENT: u32 = 3;
 
 /// Kills the application under test, and returns when it has ended. Its caller starts it again.
 pub type Crash = Arc<dyn Fn() + Send + Sync>;
@@ -157,15 +153,16 @@ impl Run {
 
     /// The time without progress after which the run is a stall, if it is known.
     pub(crate) fn stall_limit(&self) -> Option<Duration> {
+        let progress = &self.state.lock().progress;
         // A test that starts the application itself may start it again at any time.
-        let may_be_starting = self.app.is_none() || self.state.lock().progress.is_starting;
-        let silence = |pace: &Pace| if may_be_starting { pace.start.max(pace.working) } else { pace.working };
-        let derived = self.trial.pace.as_ref().map(|pace| (TIMES_AS_SILENT * silence(pace)).max(LEAST_SILENCE));
+        let may_be_starting = self.app.is_none() || progress.is_starting;
+        let derived = self.trial.pace.as_ref().map(|clean| progress.stall_limit(clean, may_be_starting));
         self.trial.options.stall.or(derived)
     }
 
-    pub(crate) fn has_had_a_fault(&self) -> bool {
-        self.state.lock().observed.applied > 0
+    /// When its first fault was injected.
+    pub(crate) fn fault_at(&self) -> Option<Instant> {
+        self.state.lock().observed.fault_at
     }
 
     /// Whether a client has reached a point.
@@ -224,15 +221,13 @@ impl Run {
         let injected = self.runtime.spawn(async move {
             let began = Instant::now();
             let counts = Vec::from_iter(run.state.lock().observed.series.iter().map(|seen| seen.count));
-            run.state.lock().progress.interrupt(format!("the fault {}", fault.name()));
-            run.state.lock().progress.faults_under_way += 1;
+            run.state.lock().progress.begin_fault(fault);
             let outcome = step.await;
             if let Err(error) = &outcome {
                 run.note(&format!("{} is not possible here: {error}", fault.name()));
             }
             let State { observed, progress, .. } = &mut *run.state.lock();
-            progress.interrupt(format!("the fault {}", fault.name()));
-            progress.faults_under_way -= 1;
+            progress.end_fault(fault);
             observed.applied += usize::from(outcome.is_ok());
             if outcome.is_ok() && observed.fault_at.is_none() {
                 observed.fault_at = Some(began);
