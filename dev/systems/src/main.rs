@@ -17,8 +17,8 @@ use system::{Running, SYSTEMS, System};
 /// Run the conformance suite on each system, with its defaults. Nodes that have a process of their own are killed
 /// and paused.
 ///
-/// Exit codes: 0 Apache Kafka and our broker fail exactly the checks that they are known to fail; 1 their results
-/// differ from that; 2 a system could not be run.
+/// Exit codes: 0 Apache Kafka and our broker fail exactly the checks that they are known to fail, apart from
+/// known races; 1 their results differ from that; 2 a system could not be run.
 #[derive(Parser)]
 #[command(max_term_width = 120, after_help = "Example: cargo xtask systems --out docs/systems.md")]
 struct Args {
@@ -120,7 +120,7 @@ fn conform(args: &Args, program: &Path, running: &Running, name: &str) -> anyhow
 }
 
 /// Whether the run is complete, has failed exactly the checks that the system is known to fail, and has left no topic
-/// behind. Always true for a system without a list of known failures.
+/// behind. Checks with a known race may go either way. Always true for a system without a list of known failures.
 fn is_as_known(system: &System, running: &Running, report: &Value) -> anyhow::Result<bool> {
     let Some(known) = system.known_failures else { return Ok(true) };
     let topics = tokio::runtime::Runtime::new()?
@@ -129,7 +129,8 @@ fn is_as_known(system: &System, running: &Running, report: &Value) -> anyhow::Re
     if !left.is_empty() {
         println!("  the run has left topics behind:  {left:?}");
     }
-    let failed: Vec<&str> = page::with_result(report, "failed").map(|check| page::text(&check["name"])).collect();
+    let failed = page::with_result(report, "failed").map(|check| page::text(&check["name"]));
+    let failed: Vec<&str> = failed.filter(|name| !system.known_races.contains(name)).collect();
     if failed != known {
         println!("  the known failures are {known:?}");
     }

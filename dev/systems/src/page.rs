@@ -23,6 +23,11 @@ Each system runs once, with three brokers on one machine and its default setting
 node, and their nodes are killed and paused. kfake and librdkafka's mock cluster are test doubles in one process, and do not claim to
 keep all of Kafka's guarantees. A check that passes shows nothing beyond that run. Nisshi is missing: its version 0.8.1 needs Rust 1.96,
 and the table was made with 1.95.
+
+Apache Kafka 3.9.1 fails the histories of transactions in some runs, because of a race. If a second copy of a TxnOffsetCommit is refused
+while its transaction is being committed, the group coordinator also forgets the offsets of the first copy
+(`GroupMetadata.failPendingTxnOffsetCommit`). The output is then committed, but the group's offsets are the old ones, so the input is processed
+twice. We have not seen this with Kafka 4, which has a new group coordinator.
 ";
 
 pub fn text(value: &Value) -> &str {

@@ -20,6 +20,8 @@ pub struct System {
     /// The checks that the system is known to fail. Any other failure is a new finding, or a bug in the suite. `None`
     /// if the system may fail any check.
     pub known_failures: Option<&'static [&'static str]>,
+    /// Further checks that it fails in some runs, because of a known race.
+    pub known_races: &'static [&'static str],
 }
 
 enum Kind {
@@ -31,16 +33,20 @@ enum Kind {
 
 pub const SYSTEMS: &[System] = &[
     System {
-        name: "kafka-3.9.1",
-        title: "Apache Kafka 3.9.1",
-        kind: Kind::Kafka("3.9.1"),
         known_failures: Some(&["guarantees.transactions.late-end"]),
+        // A refused copy of a TxnOffsetCommit can erase the offsets of a transaction that is being committed.
+        known_races: &[
+            "histories.calm.transactions",
+            "histories.requests.transactions",
+            "histories.nodes.transactions",
+        ],
+        ..System::new("kafka-3.9.1", "Apache Kafka 3.9.1", Kind::Kafka("3.9.1"))
     },
-    System { name: "kafka-4.1.2", title: "Apache Kafka 4.1.2", kind: Kind::Kafka("4.1.2"), known_failures: Some(&[]) },
-    System { name: "kafka-4.4.0", title: "Apache Kafka 4.4.0", kind: Kind::Kafka("4.4.0"), known_failures: Some(&[]) },
-    System { name: "bellwether", title: "Bellwether", kind: Kind::Ours, known_failures: Some(&[]) },
-    System { name: "kfake", title: "kfake 2026-09-18", kind: Kind::Kfake, known_failures: None },
-    System { name: "mock", title: "librdkafka's mock 2.16.2", kind: Kind::Mock, known_failures: None },
+    System::new("kafka-4.1.2", "Apache Kafka 4.1.2", Kind::Kafka("4.1.2")),
+    System::new("kafka-4.4.0", "Apache Kafka 4.4.0", Kind::Kafka("4.4.0")),
+    System::new("bellwether", "Bellwether", Kind::Ours),
+    System { known_failures: None, ..System::new("kfake", "kfake 2026-09-18", Kind::Kfake) },
+    System { known_failures: None, ..System::new("mock", "librdkafka's mock 2.16.2", Kind::Mock) },
 ];
 
 /// A running system. Dropping it kills it.
@@ -52,6 +58,11 @@ pub enum Running {
 }
 
 impl System {
+    /// A system that must pass every check.
+    const fn new(name: &'static str, title: &'static str, kind: Kind) -> System {
+        System { name, title, kind, known_failures: Some(&[]), known_races: &[] }
+    }
+
     /// Starts the system. First downloads and builds what is missing, below `target`.
     pub fn start(&self, ours: &Path, target: &Path, nodes: i32) -> anyhow::Result<Running> {
         let folder = Path::new(env!("CARGO_MANIFEST_DIR"));
