@@ -23,7 +23,7 @@
 //!
 //! # Main types
 //!
-//! - [`validate_files`] and [`judge`] validate whole runs, and return a [`Verdict`] for each. [`RejectedAt`] explains a
+//! - [`validate_files`] and [`judge()`] validate whole runs, and return a [`Verdict`] for each. [`RejectedAt`] explains a
 //!   rejection, and [`Coverage`] counts the actions that occurred.
 //! - [`LiveOracle`] validates a cluster while it is running.
 //! - [`Oracle`] takes one event at a time.
@@ -176,7 +176,7 @@ impl Oracle {
     /// Checks the next event. Events must come in the order of (Lamport time, node, sequence number). After a
     /// rejection, no more events can be checked.
     ///
-    /// This method treats every controller decision as committed. [`judge`] sees the whole run, and leaves out the
+    /// This method treats every controller decision as committed. [`judge()`] sees the whole run, and leaves out the
     /// decisions that are never committed.
     pub fn step(&mut self, file: usize, line: &Line) -> Result<(), Rejection> {
         let (node, event) = (line.n, &line.event);
