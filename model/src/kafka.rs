@@ -18,24 +18,27 @@ pub enum Protocol {
 }
 
 /// The rules that Apache Kafka 4.4 lacks.
-pub const LACKING: [Rule; 17] = [
+pub const LACKING: [Rule; LACKING_FOR_SERVERS.len() + LACKING_FOR_CLIENTS.len()] = {
+    let mut all = [LACKING_FOR_SERVERS[0]; _];
+    let (servers, clients) = all.split_at_mut(LACKING_FOR_SERVERS.len());
+    servers.copy_from_slice(LACKING_FOR_SERVERS);
+    clients.copy_from_slice(&LACKING_FOR_CLIENTS);
+    all
+};
+
+/// The rules in [`LACKING`] that protect invariants about the servers, or their recovery.
+const LACKING_FOR_SERVERS: &[Rule] = &[
     Rule::LeaderForgetsFollowers,
     Rule::AlterPartitionRefusedEpoch,
     Rule::IsrKeepsProposal,
     Rule::ConfigNewPartitionEpoch,
     Rule::ConfigKeepsElr,
     Rule::ElrAssigned,
+    Rule::RegistrationKeepsProof,
     Rule::FetchResponseLastEpoch,
-    Rule::ReadFollowerInStep,
-    Rule::ConsumerCommonEpoch,
-    Rule::IdempotenceFirstSequence,
-    Rule::GroupSyncCommitted,
-    Rule::ShareArchiveAdvances,
-    Rule::ShareSessionReloads,
-    Rule::ShareStartStored,
-    Rule::SharePassedStored,
-    Rule::ShareFinalStays,
-    Rule::ShareInitializeOnce,
+    Rule::QuorumRemovedStands,
+    Rule::QuorumObserverTimesOut,
+    Rule::QuorumObserverStands,
 ];
 
 /// The rules in [`LACKING`] whose invariants are about what clients have seen. A trace does not show that, so the oracle

@@ -72,9 +72,10 @@
 //! the log up to a committed record of its own epoch (`quorum.active-after-replay`).
 //!
 //! **The quorum makes no progress.** A voter with a bad connection cannot depose a working leader (`quorum.pre-vote`).
-//! A leader from which no majority fetches resigns (`quorum.resign-without-majority`). The convergence check finds
-//! three limits of the protocol that involve observers or changes of voters. None loses a record. `specs/quorum.md`
-//! describes them under `quorum.convergence`.
+//! A leader from which no majority fetches resigns (`quorum.resign-without-majority`). During a change of voters,
+//! an election may need a node that does not consider itself a voter. Such a node must not stay loyal to a leader that
+//! is gone (`quorum.observer-times-out`), and stands itself if its log is the more recent one (`quorum.removed-stands`,
+//! `quorum.observer-stands`).
 //!
 //! # What the model leaves out
 //!

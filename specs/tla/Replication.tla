@@ -69,6 +69,7 @@ RegistrationLeavesIsr     == Holds("registration.leaves-isr")
 FencingLeavesIsr          == Holds("fencing.leaves-isr")
 RegistrationCatchUp       == Holds("registration.catch-up")
 RegistrationCleanProof    == Holds("registration.clean-proof")
+RegistrationKeepsProof    == Holds("registration.keeps-proof")
 ElrFromIsr                == Holds("elr.from-isr")
 ElrBelowMinIsr            == Holds("elr.below-min-isr")
 ElrUncleanLeaves          == Holds("elr.unclean-leaves")
@@ -498,12 +499,12 @@ Crash(s) ==
                          IN  {crashed(id, keep, 0) : keep \in {k \in 0..End(log) : k < End(log) /\ EndsBatch(s, log, k)}}
                             : id \in {id \in Brokers : s.brokers[id].alive}}
 
-\* A clean stop loses nothing. The marker holds the broker epoch, so whoever has not registered can prove nothing by it.
+\* A clean stop loses nothing. The marker holds the broker epoch, or the earlier one if the broker has not registered.
 Stop(s) ==
     LET stopped(id) ==
             LET b == s.brokers[id]
             IN  [Down(s, id, End(b.log), b.high_watermark) EXCEPT
-                    !.brokers[id].clean = (Controller(s).incarnations[id] = b.incarnation),
+                    !.brokers[id].clean = (Controller(s).incarnations[id] = b.incarnation \/ (b.clean /\ RegistrationKeepsProof)),
                     !.used.stops = @ + 1]
     IN  IF s.used.stops >= Stops THEN {} ELSE {stopped(id) : id \in Stoppable(s)}
 

@@ -100,6 +100,7 @@ TWINS = {
             "late-records": ["fetch.response-offset"],
             "late-election": ["fetch.response-last-epoch"],
             "elr-loss": ["registration.clean-proof", "elr.unclean-leaves"],
+            "elr-stops": ["registration.keeps-proof"],
             "elr-shrink": ["elr.below-min-isr", "election.last-known-leader"],
             "elr-election": ["election.elr-when-isr-empty"],
             "elr-members": ["elr.from-isr"],
@@ -272,7 +273,10 @@ NOT_IN_TWIN = {
     ),
     **dict.fromkeys(["quorum.disk-identity", "quorum.static-loses"], "about lost disks"),
     **dict.fromkeys(
-        ["quorum.resign-without-majority", "quorum.leader-answers", "quorum.removed-stands"],
+        [
+            "quorum.resign-without-majority", "quorum.leader-answers", "quorum.removed-stands",
+            "quorum.observer-times-out", "quorum.observer-stands",
+        ],
         "without it only convergence breaks",
     ),
     "quorum.convergence": "left to the engine",

@@ -55,6 +55,7 @@ pub(super) const PAGES: &[(&str, &str)] = pages![
     "findings/removed-replica.md",
     "findings/split-fetch.md",
     "findings/share-groups.md",
+    "findings/blocked-elections.md",
     "clients.md",
 ];
 

@@ -6,8 +6,8 @@ mod contents;
 mod upgrade;
 
 use std::collections::BTreeMap;
-use std::path::Path;
-use std::time::Duration;
+use std::path::{Path, PathBuf};
+use std::time::{Duration, Instant};
 
 use bellwether_client::{Acks, Client, ClientConfig, Partition, ResponseError};
 use bellwether_trace::NodeId;
@@ -16,7 +16,7 @@ use bellwether_workload::cluster::{Cluster, ClusterSpec};
 use bellwether_workload::verify::{Plan, QuorumPlan, run_with_quorum};
 
 use crate::common::assert_valid;
-use crate::support::BELLWETHER;
+use crate::support::{BELLWETHER, PROCESS_TIMEOUT};
 use contents::{Contents, read, write};
 
 /// A cluster whose nodes have both roles and are all down.
@@ -187,6 +187,32 @@ async fn full_stops_of_three_processes_keep_everything() {
 #[tokio::test]
 async fn full_stops_of_five_processes_keep_everything() {
     full_stops_keep_everything(5).await;
+}
+
+/// One of three nodes cannot register, because no controller is elected.
+#[tokio::test]
+async fn a_second_clean_stop_before_the_registration_still_counts_as_clean() {
+    let dir = tempfile::tempdir().unwrap();
+    let mut cluster = combined(3, dir.path());
+    cluster.start_all().await.unwrap();
+    cluster.stop().await.unwrap();
+
+    cluster.spawn(1).unwrap();
+    let read = |path: &PathBuf| std::fs::read_to_string(path).unwrap_or_default();
+    let start = Instant::now();
+    while !read(cluster.traces().last().unwrap()).contains("quorum-prospect") {
+        assert!(start.elapsed() < PROCESS_TIMEOUT, "the node does not start");
+        tokio::time::sleep(Duration::from_millis(10)).await;
+    }
+    cluster.terminate(1).await.unwrap();
+
+    let earlier = cluster.traces().len();
+    cluster.start_all().await.unwrap();
+    cluster.stop().await.unwrap();
+    let last_run = String::from_iter(cluster.traces()[earlier..].iter().map(read));
+    let registration = last_run.lines().find(|line| line.contains(r#""e":"register","broker":1,"#)).unwrap();
+    assert!(registration.contains(r#""clean":true"#), "{registration}");
+    assert_valid(cluster.traces());
 }
 
 mod deep {

@@ -2,6 +2,7 @@
 //! entries).
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::mem::take;
 
 use bellwether_model::replication::{BrokerId, BrokerSet, Log, MAX_BROKERS, MetaEntry, Start, State};
 use bellwether_trace::{Event, NodeId, PartitionState, TopicId, TopicPartition};
@@ -30,8 +31,8 @@ pub struct Nodes {
 struct Node {
     /// The broker epoch of each incarnation, -1 until it registers.
     epochs: Vec<i64>,
-    /// Whether the node's last stop was clean and it has not registered since. It must have been registered before that
-    /// stop.
+    /// Whether the node's last stop was clean and it has not registered since. Before that stop it must have been
+    /// registered, or have had a proof already.
     clean: bool,
     /// Whether an earlier process could prove a clean stop, and no process has registered since. The earlier process's
     /// registration may still arrive.
@@ -39,9 +40,12 @@ struct Node {
     /// Whether the current process has been registered more than once. A late duplicate of its request may have given
     /// it a broker epoch that it does not know.
     repeated: bool,
-    /// The value of `repeated` before the last start. If it is true, the clean shutdown file may name an outdated
-    /// broker epoch, which proves nothing.
-    was_repeated: bool,
+    /// Whether the current process has registered with a proof of a clean stop, and has not been unfenced. If it has
+    /// missed the response and stops, it keeps that proof.
+    may_keep_proof: bool,
+    /// Whether `repeated` or `may_keep_proof` was true before the last start. The clean shutdown file may then name an
+    /// outdated broker epoch, which proves nothing.
+    may_be_outdated: bool,
     unfenced: bool,
     /// Whether it is in controlled shutdown.
     stopping: bool,
@@ -59,9 +63,10 @@ impl Nodes {
         let node = self.nodes.entry(node).or_default();
         node.was_clean = (node.clean || node.was_clean) && node.epochs.last().is_some_and(|e| *e < 0);
         // The first start may follow a stop from before the trace.
-        node.clean = clean && node.epochs.last().is_none_or(|e| *e >= 0);
+        node.clean = clean && (node.clean || node.epochs.last().is_none_or(|e| *e >= 0));
+        let is_inherited = node.may_be_outdated && node.epochs.last().is_some_and(|e| *e < 0);
+        node.may_be_outdated = is_inherited | take(&mut node.repeated) | take(&mut node.may_keep_proof);
         node.epochs.push(-1);
-        node.was_repeated = std::mem::take(&mut node.repeated);
     }
 
     /// Whether a node can prove that its last stop was clean.
@@ -77,7 +82,7 @@ impl Nodes {
     /// Whether the controller may refuse a node's proof of a clean stop, because the proof may name an outdated broker
     /// epoch.
     pub(crate) fn may_prove_nothing(&self, node: NodeId) -> bool {
-        self.nodes.get(&node).is_some_and(|n| n.was_repeated)
+        self.nodes.get(&node).is_some_and(|n| n.may_be_outdated)
     }
 
     /// Whether heartbeats from an earlier process of this node still count, because the current one has not registered.
@@ -177,7 +182,7 @@ impl Nodes {
                 let node = self.nodes.entry(*broker).or_default();
                 node.unfenced = false;
                 node.stopping = false;
-                node.clean = false;
+                node.may_keep_proof |= take(&mut node.clean);
                 let last = node.epochs.last_mut().ok_or("the broker has never started")?;
                 if *last < 0 {
                     *last = *broker_epoch;
@@ -197,6 +202,7 @@ impl Nodes {
                     format!("the broker is already {}fenced", if unfence { "un" } else { "" })
                 })?;
                 node.unfenced = unfence;
+                node.may_keep_proof &= !unfence;
                 Ok(())
             }
             Event::ShutDown { broker, metadata_offset, changes } => {

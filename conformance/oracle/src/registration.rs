@@ -50,7 +50,11 @@ impl PartitionOracle {
         // An earlier process's proof of a clean stop still holds, because a process writes nothing before it is
         // registered.
         registers.clean |= clean && nodes.was_clean(broker);
-        registers.clean &= clean || !nodes.may_prove_nothing(broker);
+        if registers.clean && !clean && nodes.may_prove_nothing(broker) {
+            // A stop whose proof is outdated costs the broker its place in the ELR, so it counts as a crash.
+            registers.clean = false;
+            self.state.used.crashes += 1;
+        }
         let result = self.follow(nodes, node, event);
         self.state.brokers.get_mut(b)?.incarnation = incarnation_before;
         Some(result)

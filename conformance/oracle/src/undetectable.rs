@@ -8,15 +8,21 @@ pub const UNDETECTABLE: &[(Rule, &str)] = &[
     (Rule::TruncateSameLeader, NOT_BY_NAME),
     (Rule::FetchRecordsEpoch, LATE_READS),
     (Rule::AlterPartitionRefusedEpoch, KAFKA_TOO),
+    (Rule::RegistrationKeepsProof, LIKE_A_CRASH),
     (Rule::MemberReconciledOwned, CLIENTS),
     (Rule::MemberRemovedFrees, NO_PARTITION_EPOCHS),
     (Rule::AssignmentPartitionEpoch, NO_PARTITION_EPOCHS),
     (Rule::QuorumResignWithoutMajority, STUCK),
     (Rule::QuorumRemovedStands, STUCK),
+    (Rule::QuorumObserverTimesOut, STUCK),
+    (Rule::QuorumObserverStands, STUCK),
 ];
 
 /// Liveness rules. For each, a scenario test shows that the quorum is stuck without it.
 const STUCK: &str = "A node without this rule takes no wrong step: it omits one, and the oracle does not check timing.";
+
+/// A process writes its next event only when it starts again.
+const LIKE_A_CRASH: &str = "A clean stop that leaves no proof looks like a crash that has lost nothing.";
 
 /// The deviation `trace.groups`.
 const CLIENTS: &str =

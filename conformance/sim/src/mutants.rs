@@ -15,6 +15,7 @@ pub const UNNOTICED: &[(Rule, &str)] = &[
         Rule::AlterPartitionRefusedEpoch,
         "the controller must decide two copies of a request, before and after a new member returns; the model finds it",
     ),
+    (Rule::RegistrationKeepsProof, "to the oracle, a stop that leaves no proof is a crash; the model finds the loss"),
     (Rule::ElrAssigned, "a replica must join, fall behind and be removed again, all while the ISR is too small"),
     (
         Rule::IdempotenceFirstSequence,
@@ -33,6 +34,8 @@ pub const UNNOTICED: &[(Rule, &str)] = &[
     (Rule::TxnCompleteOnce, "our brokers report each marker to its coordinator once, so none follows the completion"),
     (Rule::TxnExpireSilent, "no producer expires within a simulation: producer.id.expiration.ms is 24 hours"),
     (Rule::QuorumResignWithoutMajority, "every cut ends within seconds, and the oracle does not judge timeouts"),
+    (Rule::QuorumObserverTimesOut, "every controller returns within seconds, and the oracle does not judge timeouts"),
+    (Rule::QuorumObserverStands, "every controller returns within seconds, and the oracle does not judge timeouts"),
     (Rule::QuorumKeepCommitted, "no leader asks for such a truncation while the other rules hold"),
     (
         Rule::QuorumChangeAfterOwnEpoch,

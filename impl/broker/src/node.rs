@@ -3,7 +3,7 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use bellwether_core::{LifecycleInput, MetadataImage};
+use bellwether_core::{LifecycleInput, MetadataImage, clean_stop_proof};
 use bellwether_env::task::{self, JoinHandle};
 use bellwether_env::time;
 use bellwether_security::ClientSecurity;
@@ -255,7 +255,9 @@ impl Node {
         if let Some(api) = &self.broker {
             api.replicas.stop_cleaning();
             api.runtime.shut_down().await;
-            api.replicas.close(api.metadata.registration.epoch()).await;
+            let registration = &api.metadata.registration;
+            let proof = clean_stop_proof(api.runtime.config.rules, registration.epoch(), registration.previous_epoch);
+            api.replicas.close(proof).await;
         }
         if let Some(controller) = &self.controller {
             controller.close().await;

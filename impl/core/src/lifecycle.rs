@@ -54,6 +54,16 @@ const FIRST_RETRY_MS: u64 = 50;
 /// How often a broker that wants to stop sends a heartbeat.
 const SHUTDOWN_RETRY_MS: u64 = 20;
 
+/// The broker epoch with which a broker that stops cleanly proves so at its next start, or -1 if it has no proof.
+/// `registered` is the epoch of this process and `previous` the proof with which it started, each -1 if there is none.
+///
+/// A process that has not registered has not written to its logs, so they are as the previous clean stop left them.
+/// Without that proof the broker would leave the ELRs, although it may have the only complete log.
+#[doc(hidden)]
+pub fn clean_stop_proof(rules: Rules, registered: i64, previous: i64) -> i64 {
+    if registered < 0 && rules.on(Rule::RegistrationKeepsProof) { previous } else { registered }
+}
+
 /// The state of a broker.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum LifecycleState {

@@ -38,6 +38,14 @@ pub fn may_prospect(rules: Rules, voter: bool, leaving: bool) -> bool {
     voter || leaving && rules.holds(Rule::QuorumRemovedStands)
 }
 
+/// Whether an observer that is not in touch with a leader asks for pre-votes itself, when a node with the log
+/// `candidate_log` has asked for its pre-vote. That node takes the observer for a voter, and may need the vote that the
+/// observer must refuse.
+#[doc(hidden)]
+pub fn observer_stands(rules: Rules, candidate_log: LogEnd, log: LogEnd) -> bool {
+    candidate_log < log && rules.holds(Rule::QuorumObserverStands)
+}
+
 /// Whether a node may become a candidate with this number of pre-votes.
 pub fn may_stand(rules: Rules, pre_votes: usize, voters: usize) -> GuardResult {
     require(rules, Rule::QuorumPreVote, is_majority(pre_votes, voters))

@@ -64,6 +64,14 @@ pub fn mutant(rule: Rule) -> Option<Mutant> {
         Rule::QuorumRemovedStands => {
             (Bound { voters: 2, elections: 1, changes: 1, ..BASE }, Invariant::QuorumConvergence)
         }
+        // The leader stops while it adds a voter, which still follows it.
+        Rule::QuorumObserverTimesOut => {
+            (Bound { observers: 1, elections: 1, changes: 1, stops: 1, ..BASE }, Invariant::QuorumConvergence)
+        }
+        // A deposed leader still counts on a voter that it was adding, and that has a later leader's first record.
+        Rule::QuorumObserverStands => {
+            (Bound { observers: 1, changes: 1, stops: 1, ..DIRECT }, Invariant::QuorumConvergence)
+        }
         Rule::QuorumSnapshotCommitted => (Bound { snapshots: 1, ..DIRECT }, Invariant::QuorumCommittedStays),
         Rule::QuorumActiveAfterReplay => (DECISION, Invariant::QuorumCompleteState),
         // Rules of other models.

@@ -16,9 +16,7 @@ pub fn is_guaranteed(invariant: Invariant, state: &State, model: &Quorum) -> boo
         Invariant::QuorumHighWatermarkKept => true,
         // Without directory ids, nobody notices that a voter has forgotten its votes and records.
         _ if model.bound.static_voters && state.is_wiped() => false,
-        Invariant::QuorumConvergence => {
-            recovery::majority_talks(state, model) && !recovery::is_blocked_by_observer(state, model)
-        }
+        Invariant::QuorumConvergence => recovery::majority_talks(state, model),
         // A stop or a cut clears the history that the invariants read. It changes nothing else that they check, and
         // they were checked in the state before it.
         _ => !state.calm,

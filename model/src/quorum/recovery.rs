@@ -28,28 +28,6 @@ pub(super) fn majority_talks(state: &State, model: &Quorum) -> bool {
     })
 }
 
-/// Whether recovery is stuck without a leader because of a known limit of the protocol, which `specs/quorum.md`
-/// describes under quorum.convergence.
-///
-/// One voter is unreachable, and an uncommitted change adds a node that does not have this change in its log. That node
-/// considers itself an observer, so it does not become a candidate. It also refuses its vote if its log is more recent,
-/// and its pre-vote if it still follows a leader that once responded to it.
-pub(super) fn is_blocked_by_observer(state: &State, model: &Quorum) -> bool {
-    let blocked = |me| {
-        let (node, voters) = (state.node(me), model.voters(state, me));
-        let blocks = |n| {
-            let other = &state.node(n).log;
-            (other.log_end() > node.log.log_end() || state.node(n).fetched)
-                && node.log.changes().next().is_some_and(|(end, _)| end > node.log.common(other))
-                && !model.votes(state, n)
-                && !model.is_leaving(state, n)
-        };
-        let absent = |n| !state.talk(me, n) || !model.is_among(state, n, voters);
-        node.is(Role::Prospective) && voters.nodes.iter().any(blocks) && voters.nodes.iter().any(absent)
-    };
-    !state.nodes.iter().any(|node| node.is(Role::Leader)) && model.nodes().any(blocked) && next(state, model).is_none()
-}
-
 /// Whether the quorum has converged: there is exactly one leader, it is the active controller and has a majority, and
 /// every node that can reach it has its whole log and knows it to be committed. An observer in a later epoch is exempt,
 /// because it has to wait for the next election.

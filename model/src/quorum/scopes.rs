@@ -41,6 +41,7 @@ pub fn bounds(scope: Scope) -> Vec<Bound> {
         Bound { voters: 4, elections: 1, cuts: 3, ..BASE },
         Bound { voters: 2, observers: 1, records: 1, changes: 1, crashes: 1, ..BASE },
         Bound { observers: 1, changes: 1, stops: 1, ..DIRECT },
+        Bound { voters: 2, observers: 1, changes: 2, stops: 1, ..BASE },
         Bound { voters: 4, changes: 2, ..DIRECT },
         Bound { wipe: true, changes: 2, ..DIRECT },
         Bound { pre_vote: true, stops: 2, ..FIVE },

@@ -66,7 +66,7 @@ fn may_commit_more(before: &Node, now: &Node) -> bool {
 impl Step<'_> {
     fn take(&mut self, action: Action) -> Option<()> {
         match action {
-            Action::Prospect { node } => self.prospect(node)?,
+            Action::Prospect { node } => self.time_out(node)?,
             Action::GiveUp { node } => self.transition(node, ElectionState::give_up)?,
             Action::Vote { call } => self.send(self.vote_request(call)?, call.delivery, 0)?,
             Action::Announce { call } => self.send(self.announcement(call)?, call.delivery, 0)?,

@@ -118,6 +118,10 @@ pub fn mutant(rule: Rule) -> Option<Mutant> {
         Rule::RegistrationCleanProof | Rule::ElrUncleanLeaves => {
             (ELR, Caught(Some(Invariant::LeaderCandidateCompleteness)))
         }
+        Rule::RegistrationKeepsProof => (
+            Bound { elr: true, brokers: 2, reads: false, crashes: 1, lossy: 1, stops: 2, ..BASE },
+            Caught(Some(Invariant::AckedAllIsDurable)),
+        ),
         Rule::ElrFromIsr => {
             (Bound { elr: true, shrinks: 2, ..READS }, Caught(Some(Invariant::LeaderCandidateCompleteness)))
         }

@@ -68,8 +68,8 @@ pub fn bounds(scope: Scope) -> Vec<Bound> {
         // The same with eligible leader replicas, where nothing is lost; and with as many crashes as copies.
         Bound { elr: true, brokers: 2, reads: false, crashes: 1, lossy: 1, shrinks: 1, ..BASE },
         Bound { elr: true, brokers: 2, reads: false, crashes: 2, lossy: 1, ..BASE },
-        // A clean shutdown, and a crash that loses records.
-        Bound { elr: true, brokers: 2, reads: false, crashes: 1, lossy: 1, stops: 1, ..BASE },
+        // Two clean shutdowns, perhaps without a registration in between, and a crash that loses records.
+        Bound { elr: true, brokers: 2, reads: false, crashes: 1, lossy: 1, stops: 2, ..BASE },
         // Unclean elections, without and with eligible leader replicas.
         Bound { brokers: 2, reads: false, min_isr: 1, unclean: true, crashes: 1, shrinks: 1, ..BASE },
         Bound { elr: true, brokers: 2, reads: false, min_isr: 1, unclean: true, crashes: 1, shrinks: 1, ..BASE },

@@ -191,8 +191,8 @@ pub struct Broker<L> {
     pub alive: bool,
     /// Whether it lost records in a crash, and has not registered since.
     pub lossy: bool,
-    /// Whether the broker can prove that its last shutdown was clean. It has a proof only if it was registered before
-    /// the shutdown, and the proof is valid only for its next registration.
+    /// Whether the broker can prove that its last shutdown was clean. The proof is valid only for its next
+    /// registration.
     pub clean: bool,
     /// Number of times it has started.
     pub incarnation: u16,

@@ -41,6 +41,13 @@ fn recovery(model: &Quorum, state: State) -> impl Iterator<Item = State> {
     std::iter::successors(Some(state), |state| model.next_state(state, model.heal(state)?)).take(500)
 }
 
+fn assert_recovers_only_with(rule: Rule, model: &Quorum, state: State) {
+    let recovers = |model| recovery(model, state).any(|state| holds(Invariant::QuorumConvergence, &state, model));
+    let mutant = Quorum::mutant(model.bound, rule);
+    assert!(is_guaranteed(Invariant::QuorumConvergence, &state, model));
+    assert_eq!((recovers(model), recovers(&mutant)), (true, false));
+}
+
 fn call(from: u8, to: u8) -> Call {
     Call { from, to, delivery: Delivery::Answered }
 }
@@ -115,7 +122,7 @@ fn five_voters_lose_a_committed_record_if_a_fetch_of_another_epoch_counts() {
 }
 
 #[test]
-fn an_interrupted_addition_blocks_elections_while_a_voter_is_away() {
+fn after_an_interrupted_addition_the_observer_with_the_latest_log_stands() {
     let model = Quorum::new(Bound { observers: 1, changes: 1, stops: 1, ..DIRECT });
     let elect = |node| [Action::Prospect { node }, Action::Vote { call: call(node, node + 1) }];
     let steps = [
@@ -126,17 +133,11 @@ fn an_interrupted_addition_blocks_elections_while_a_voter_is_away() {
     ];
     let before = steps.concat().into_iter().fold(State::default(), |state, a| model.next_state(&state, a).unwrap());
     let stopped = model.next_state(&before, Action::Stop { node: 1 }).unwrap();
-    let mut stuck = recovery(&model, stopped).last().unwrap();
-    let convergence = Invariant::QuorumConvergence;
-    assert!(is_guaranteed(convergence, &stopped, &model));
-    assert!(!holds(convergence, &stuck, &model) && !is_guaranteed(convergence, &stuck, &model));
-    stuck.nodes[1] = before.nodes[1];
-    let restarted = model.next_state(&stuck, Action::Crash { node: 1, lost: 0 }).unwrap();
-    assert!(recovery(&model, restarted).any(|state| holds(convergence, &state, &model)));
+    assert_recovers_only_with(Rule::QuorumObserverStands, &model, stopped);
 }
 
 #[test]
-fn an_observer_that_follows_a_stopped_leader_blocks_the_election_that_needs_it() {
+fn an_observer_that_follows_a_stopped_leader_grants_the_pre_vote_that_an_election_needs() {
     let model = Quorum::new(Bound { observers: 1, changes: 1, stops: 1, ..BASE });
     let take = |state, action| model.next_state(&state, action).unwrap_or_else(|| panic!("{action:?}"));
     let catch_up = |state, node| {
@@ -146,10 +147,7 @@ fn an_observer_that_follows_a_stopped_leader_blocks_the_election_that_needs_it()
     let elected = [Action::Prospect { node: 0 }, vote, vote].into_iter().fold(State::default(), take);
     let adding = take([1, 3].into_iter().fold(elected, catch_up), Action::Change { node: 0, voter: 3 });
     let stopped = take(catch_up(adding, 1), Action::Stop { node: 0 });
-    let stuck = recovery(&model, stopped).last().unwrap();
-    let convergence = Invariant::QuorumConvergence;
-    assert!(is_guaranteed(convergence, &stopped, &model));
-    assert!(!holds(convergence, &stuck, &model) && !is_guaranteed(convergence, &stuck, &model));
+    assert_recovers_only_with(Rule::QuorumObserverTimesOut, &model, stopped);
 }
 
 #[test]

@@ -77,6 +77,8 @@ registry! {
         HeartbeatBrokerEpoch = "heartbeat.broker-epoch", Judge::Model, "KIP-631, ClusterControlManager.java";
         /// Only a broker that sends its previous broker epoch counts as cleanly stopped.
         RegistrationCleanProof = "registration.clean-proof", Judge::Model, "KIP-966, ClusterControlManager.java";
+        /// A broker that stops cleanly before it has registered keeps the proof of its previous clean stop.
+        RegistrationKeepsProof = "registration.keeps-proof", Judge::Model, "KIP-966, LogManager.shutdown";
         /// Only a replica that leaves the ISR enters the ELR.
         ElrFromIsr = "elr.from-isr", Judge::Model, "KIP-966, PartitionChangeBuilder.java";
         /// The ELR is empty while the ISR has min.insync.replicas members.
@@ -296,6 +298,10 @@ registry! {
         QuorumChangeAfterOwnEpoch = "quorum.change-after-own-epoch", Judge::Model, "KIP-853";
         /// A removed voter may stand for election, without counting itself, until it knows that its removal is committed.
         QuorumRemovedStands = "quorum.removed-stands", Judge::Model, "Raft's single-server changes";
+        /// An observer grants pre-votes again once its leader has not responded within the fetch timeout.
+        QuorumObserverTimesOut = "quorum.observer-times-out", Judge::Model, "KIP-996, FollowerState.java";
+        /// An observer that refuses a pre-vote only because its own log is more recent stands for election.
+        QuorumObserverStands = "quorum.observer-stands", Judge::Model, "KIP-853, QuorumState.java";
         /// A snapshot holds only committed records.
         QuorumSnapshotCommitted = "quorum.snapshot-committed", Judge::Model, "KIP-630";
         /// A leader makes decisions only after it has replayed its log up to a committed record of its own epoch.

@@ -2,6 +2,7 @@
 
 use bellwether_model::quorum::election_state::ElectionState;
 use bellwether_model::quorum::guards;
+use bellwether_model::rules::Rules;
 use bellwether_trace::{Invariant, NodeId, QuorumLearn, QuorumVote, QuorumWin};
 
 use super::{Checked, Message, Outcome, Reason, Step, Term, guard, invariant, is_among, need};
@@ -25,14 +26,17 @@ impl Step<'_> {
     pub(super) fn prospect(&mut self, epoch: i32) -> Outcome {
         let pending = self.all.logs.last_change(self.me.log).filter(|change| change.end > self.me.high_watermark);
         let leaving = pending.is_some_and(|change| is_among(self.rules, &change.before, self.me.key));
-        if !guards::may_prospect(self.rules, self.is_voter(), leaving) {
+        // The rules that let other nodes than voters stand only add steps, so these are allowed in any protocol's traces.
+        if !guards::may_prospect(Rules::ALL, self.is_voter(), leaving) {
             if let Some(voter) = self.voters().iter().find(|voter| voter.id == self.me.key.id) {
                 guard(guards::may_act_as(self.rules, *voter, self.me.key), "the voter has another directory")?;
             }
-            return Err(Reason::new("the node is not a voter"));
+            let asked = self.all.messages.oldest_pre_vote_request(self.me.key.id, epoch);
+            let is_needed = asked.is_some_and(|log| guards::observer_stands(Rules::ALL, log, self.me.log));
+            need(is_needed, "the node is not a voter, and no node with an older log has asked for pre-votes")?;
         }
         self.change_role(self.me.election_state.prospect(), epoch)?;
-        Ok(if self.is_voter() { "" } else { "removed" })
+        Ok(if !self.is_voter() && leaving { "removed" } else { "" })
     }
 
     pub(super) fn vote(&mut self, &QuorumVote { candidate, voter, epoch, log, pre_vote }: &QuorumVote) -> Outcome {

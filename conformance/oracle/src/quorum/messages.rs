@@ -42,6 +42,18 @@ impl Messages {
         self.0.get(&message).copied()
     }
 
+    /// The oldest log with which a node other than `receiver` has asked for pre-votes in this epoch. Only an observer
+    /// that stands for election needs this, which is rare.
+    pub fn oldest_pre_vote_request(&self, receiver: NodeId, in_epoch: i32) -> Option<LogEnd> {
+        let log = |message: &Message| match *message {
+            Message::Ask { candidate, epoch, log, pre_vote: true } if epoch == in_epoch && candidate.id != receiver => {
+                Some(log)
+            }
+            _ => None,
+        };
+        self.0.keys().take_while(|message| !matches!(message, Message::Grant { .. })).filter_map(log).min()
+    }
+
     /// The epoch in which a voter last granted a candidate anything, and whether that was a pre-vote.
     pub fn last_grant(&self, candidate: NodeId, voter: ReplicaKey) -> Option<(i32, bool)> {
         let grant = |epoch, pre_vote| Message::Grant { candidate, voter, epoch, pre_vote };

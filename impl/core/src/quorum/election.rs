@@ -5,7 +5,7 @@ use std::cmp::Reverse;
 
 use bellwether_trace::QuorumRole::{self, Candidate, Follower, Leader, Prospective, Resigned, Unattached};
 use bellwether_trace::{
-    Election, Event, IntoMap as _, NodeId, QuorumEpoch, QuorumLearn, QuorumVote, QuorumWin, ReplicaKey, Rule,
+    Election, Event, IntoMap as _, LogEnd, NodeId, QuorumEpoch, QuorumLearn, QuorumVote, QuorumWin, ReplicaKey, Rule,
 };
 use bellwether_wire::ResponseError;
 
@@ -32,10 +32,12 @@ impl Quorum {
             }
             _ if self.may_stand() => self.prospect(now, false, fx),
             Resigned => self.retire(now, fx),
-            // This node may not stand for election, so it looks for a leader.
+            // This node may not stand for election, so it looks for a leader. It also grants pre-votes again, because it
+            // may be a voter according to a record that it lacks.
             Unattached | Candidate | Follower => {
+                let heard = self.round.heard && !self.rules.on(Rule::QuorumObserverTimesOut);
                 self.enter(now, self.role);
-                self.round.searching = true;
+                (self.round.searching, self.round.heard) = (true, heard);
             }
         }
     }
@@ -144,6 +146,8 @@ impl Quorum {
             // Neither node is in contact with a leader or waits for an election, and this node has the more up-to-date
             // log. So it starts an election at once, without waiting for its timeout. deviation[broker.early-elections]
             self.prospect(now, false, fx);
+        } else if is_free && pre_vote && self.stands_as_observer(log) {
+            self.prospect(now, false, fx);
         }
         Ok(granted)
     }
@@ -203,14 +207,31 @@ impl Quorum {
 
     /// Whether this node may stand for election.
     pub(super) fn may_stand(&self) -> bool {
-        let me = self.config.me;
+        self.is_eligible() && self.is_able_to_lead()
+    }
+
+    /// Whether this observer stands for election, after it has refused its pre-vote to a node with this log. That node
+    /// takes it for a voter, and may be unable to win without it. Once the observer has replicated and committed its
+    /// log, it resigns.
+    fn stands_as_observer(&self, candidate_log: LogEnd) -> bool {
+        let is_idle = !matches!(self.role, Prospective | Resigned);
+        let is_needed = is_idle && candidate_log < self.log.end() && self.rules.on(Rule::QuorumObserverStands);
+        is_needed && !self.is_voter(self.config.me) && !self.is_leaving() && self.is_able_to_lead()
+    }
+
+    fn is_eligible(&self) -> bool {
         // A voter whose removal is not committed may still stand. Its log may be the longest, and it would then refuse
         // the vote that the remaining voters need.
-        let is_leaving =
-            !self.voters_are_committed() && self.is_among(self.log.voters_at(self.log.last_change() - 1), me);
-        let is_eligible = self.is_voter(me) || is_leaving && self.rules.on(Rule::QuorumRemovedStands);
+        self.is_voter(self.config.me) || self.is_leaving() && self.rules.on(Rule::QuorumRemovedStands)
+    }
+
+    fn is_leaving(&self) -> bool {
+        !self.voters_are_committed() && self.is_among(self.log.voters_at(self.log.last_change() - 1), self.config.me)
+    }
+
+    fn is_able_to_lead(&self) -> bool {
         let has_history = self.config.may_found || self.log.end().offset > 0 || self.is_alone();
-        is_eligible && has_history && !self.stopping && self.election.epoch < LAST_EPOCH
+        has_history && !self.stopping && self.election.epoch < LAST_EPOCH
     }
 
     /// Becomes prospective, and so starts to ask for pre-votes.
@@ -250,8 +271,8 @@ impl Quorum {
             self.election.leader = Some(me.id);
             self.enter(now, Leader);
             self.round.votes = votes.iter().map(|id| (*id, true)).into_map();
-            // This node has been a voter. If it is removed later, it must not add itself again.
-            self.config.joins = false;
+            // If this node has been a voter and is removed later, it must not add itself again.
+            self.config.joins &= !self.is_eligible();
             fx.push(Trace(Event::QuorumLead(QuorumWin { epoch: self.election.epoch, votes })));
         }
     }

@@ -63,6 +63,8 @@
 //!   with the leader, so it cannot raise the epoch (`quorum.pre-vote`).
 //! - **A leader that cannot commit blocks its successor.** It resigns when no majority fetches from it
 //!   (`quorum.resign-without-majority`), and then refuses fetches (`quorum.leader-answers`).
+//! - **An election needs a node that does not know that it is a voter.** An observer grants pre-votes once its leader is
+//!   silent (`quorum.observer-times-out`), and stands itself if the asker's log is behind (`quorum.observer-stands`).
 //! - **The majorities of two voter sets do not overlap.** A change waits until the previous one is committed
 //!   (`quorum.one-change`), and until the leader has committed a record of its epoch (`quorum.change-after-own-epoch`).
 //! - **A new controller decides from an incomplete state.** It first replays its whole log

@@ -1,6 +1,6 @@
 //! Elections: pre-votes, votes, and the winner's announcement.
 
-use bellwether_trace::QuorumRole as Role;
+use bellwether_trace::{QuorumRole as Role, Rule};
 
 use super::Step;
 use crate::quorum::action::Call;
@@ -11,9 +11,22 @@ use crate::quorum::state::{Body, Incident, Message};
 use crate::set::Set;
 
 impl Step<'_> {
-    pub(super) fn prospect(&mut self, me: u8) -> Option<()> {
-        let (voter, leaving) = (self.model.votes(self.state, me), self.model.is_leaving(self.state, me));
-        guards::may_prospect(self.rules, voter, leaving).then_some(())?;
+    /// A node's timeout expires. An observer only notes that it has lost touch with its leader. That changes nothing but
+    /// its pre-votes, on which safety does not depend, so only recovery takes an observer's timeout.
+    pub(super) fn time_out(&mut self, me: u8) -> Option<()> {
+        if guards::may_prospect(self.rules, self.model.votes(self.state, me), self.model.is_leaving(self.state, me)) {
+            return self.prospect(me);
+        }
+        (self.state.calm && self.rules.holds(Rule::QuorumObserverTimesOut)).then_some(())?;
+        self.state.node_mut(me).fetched = false;
+        Some(())
+    }
+
+    fn is_observer(&self, me: u8) -> bool {
+        !self.model.votes(self.state, me) && !self.model.is_leaving(self.state, me)
+    }
+
+    fn prospect(&mut self, me: u8) -> Option<()> {
         self.transition(me, ElectionState::prospect)?;
         self.tally(me, me)
     }
@@ -41,8 +54,15 @@ impl Step<'_> {
         (request.epoch == node.standing.epoch && self.model.is_among(self.state, me, addressed)).then_some(())?;
         match request.body {
             Body::PreVote => {
-                node.standing.pre_vote(self.rules, node.fetched, request.end, node.log.log_end()).ok()?;
-                Some(Body::PreVoted)
+                let decision = node.standing.pre_vote(self.rules, node.fetched, request.end, node.log.log_end());
+                if decision == Err(Rule::QuorumVoteUpToDate)
+                    && !node.is(Role::Prospective)
+                    && guards::observer_stands(self.rules, request.end, node.log.log_end())
+                    && self.is_observer(me)
+                {
+                    self.prospect(me);
+                }
+                decision.ok().map(|()| Body::PreVoted)
             }
             Body::Vote => {
                 let voted = node.standing.vote(self.rules, request.from, request.end, node.log.log_end()).ok()?;

@@ -33,8 +33,9 @@ pub(super) fn crash<L: Log>(
     Ok(())
 }
 
-/// A clean shutdown, which loses nothing. The broker writes its broker epoch into a marker file as proof, so a broker
-/// that has not registered cannot prove anything.
+/// A clean shutdown, which loses nothing. The broker writes its broker epoch into a marker file as proof. A broker
+/// that has not registered has no epoch of its own. But it has not changed its log either, so the proof with which it
+/// started is still true.
 pub(super) fn stop<L: Log>(
     state: &mut State<L>,
     broker: BrokerId,
@@ -52,7 +53,7 @@ pub(super) fn stop<L: Log>(
         state.used.stops += 1;
     }
     let b = me_mut(state, broker);
-    b.clean = registered;
+    b.clean = registered || b.clean && config.rules.holds(Rule::RegistrationKeepsProof);
     // Recovery drops epochs without records at the end of the log, as after a crash (LogLoader).
     b.log.truncate(b.log.end());
     go_down(state, broker, high_watermark, config);

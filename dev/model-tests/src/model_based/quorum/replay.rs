@@ -63,6 +63,10 @@ impl Replay {
         if self.ahead.is_empty() {
             self.act(step)?;
             self.note_timeouts();
+            // In the model, that is part of this step.
+            if let Some(node) = step.standing_observer() {
+                self.ahead.retain(|action| *action != Action::Prospect { node });
+            }
         }
         let is_timeout = matches!(
             step.action,

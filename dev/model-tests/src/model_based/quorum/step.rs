@@ -1,7 +1,8 @@
 //! A step of the model, with the messages that are exchanged in it.
 
-use bellwether_model::quorum::state::Message;
+use bellwether_model::quorum::state::{Body, Message};
 use bellwether_model::quorum::{Action, Call, Delivery, Quorum, State};
+use bellwether_trace::QuorumRole as Role;
 use stateright::Model;
 
 use crate::model_based::walker::Step;
@@ -70,6 +71,13 @@ impl DetailedStep {
             Some(Delivery::Interrupted) => self.before.node(response.to).votes != self.after.node(response.to).votes,
             Some(_) => false,
         })
+    }
+
+    /// The observer that stands for election because of the request that it has received.
+    pub fn standing_observer(&self) -> Option<u8> {
+        let node = self.received().filter(|request| request.body == Body::PreVote)?.to;
+        let (old, new) = (self.before.node(node), self.handled.node(node));
+        (new.is(Role::Prospective) && new.standing != old.standing).then_some(node)
     }
 
     /// The node that starts again.

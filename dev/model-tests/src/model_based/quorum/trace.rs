@@ -36,6 +36,9 @@ impl Writer {
         let DetailedStep { before, handled, after, .. } = step;
         if let Some(request) = step.received() {
             self.receive(step, request);
+            if let Some(node) = step.standing_observer() {
+                self.emit(node, Event::QuorumProspect(QuorumEpoch { epoch: request.epoch }));
+            }
             if step.restarted().is_none() {
                 self.store(before, handled, request.to);
                 self.commit(before, handled, request.to);

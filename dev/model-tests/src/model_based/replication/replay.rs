@@ -10,7 +10,7 @@ use std::collections::BTreeMap;
 use bellwether_core::{
     AcceptedIsr, Action, AlterPartition, ConfigChange, ConsumerFetch, Controller, ControllerConfig, CreateTopic, Cut,
     Effects, Heartbeat, IncomingFetch, LeaderResponse, Lifecycle, LifecycleInput, OutgoingFetch, Partition,
-    PartitionDelta, Recovered, Registration, ReplicaFetchResult, Rules, Shell, Token, TopicDefaults,
+    PartitionDelta, Recovered, Registration, ReplicaFetchResult, Rules, Shell, Token, TopicDefaults, clean_stop_proof,
 };
 use bellwether_log::{EpochCache, ProducerStates};
 use bellwether_trace::{
@@ -156,9 +156,9 @@ impl DrivenCluster {
     fn start(&mut self, node: NodeId, recovered: Option<&RecoveredLog>, clean: bool) -> StepResult {
         let lifecycle = Lifecycle::new(self.rules, 1000);
         let before = self.brokers.remove(&node);
-        // The clean shutdown marker contains the broker epoch, which a broker that never registered does not have.
-        let epoch = before.as_ref().and_then(|b| b.lifecycle.broker_epoch()).filter(|_| clean);
-        let previous_epoch = epoch.unwrap_or(-1);
+        let proof =
+            |b: &Broker| clean_stop_proof(self.rules, b.lifecycle.broker_epoch().unwrap_or(-1), b.previous_epoch);
+        let previous_epoch = before.as_ref().filter(|_| clean).map_or(-1, proof);
         let former = before.as_ref().map(|b| b.lifecycle.broker_epoch().unwrap_or(b.former_epoch));
         let mut broker = Broker {
             lifecycle,

@@ -41,6 +41,8 @@ pub const SCENARIOS: &[(Rule, Scenario)] = &[
 pub const LIVENESS_SCENARIOS: &[(Rule, Scenario)] = &[
     (Rule::QuorumResignWithoutMajority, leader_keeps_one_follower),
     (Rule::QuorumRemovedStands, removed_leader_has_the_longest_log),
+    (Rule::QuorumObserverTimesOut, leader_stops_during_an_addition),
+    (Rule::QuorumObserverStands, observer_has_the_latest_log),
 ];
 
 fn new_quorum(c: &mut Controllers) {
@@ -170,4 +172,32 @@ fn removed_leader_has_the_longest_log(c: &mut Controllers) {
     c.form(2, true);
     c.remove(1, 1);
     c.start(1);
+}
+
+/// Node 1 leads nodes 2 and 3, and has appended the addition of node 4, which no other node has.
+fn addition(c: &mut Controllers) {
+    c.form(3, true);
+    c.start_empty(4);
+    c.replicate(1, &[2, 3, 4]);
+    c.add(1, 4);
+}
+
+fn isolate(c: &mut Controllers, node: NodeId) {
+    c.cuts.extend((1..=4).filter(|other| *other != node).flat_map(|other| [(node, other), (other, node)]));
+}
+
+/// Node 2 needs the pre-vote of node 4, which last heard from node 1. Node 3 has an older log than node 2.
+fn leader_stops_during_an_addition(c: &mut Controllers) {
+    addition(c);
+    c.replicate(1, &[2]);
+    isolate(c, 1);
+}
+
+/// Node 3 needs the vote of node 1, which needs the vote of node 4. Each has an older log than the next.
+fn observer_has_the_latest_log(c: &mut Controllers) {
+    addition(c);
+    c.elect(2, &[3]);
+    c.time_out(4);
+    c.replicate(2, &[4]);
+    isolate(c, 2);
 }
