@@ -157,7 +157,13 @@ fn gaps_in_specs(sections: &[Section]) -> Vec<String> {
         demand("rule", rule.id(), rule.source(), &["Why", "Without it", "Source", "Where"]);
     }
     for invariant in Invariant::ALL {
-        demand("invariant", invariant.id(), invariant.source(), &["Why", "Source"]);
+        // The oracle takes the steps of replication in the model's own state, and evaluates the model's predicates there.
+        // That state lacks what producers and consumers remember.
+        let is_of_clients = ["producer.", "consumer."].iter().any(|start| invariant.id().starts_with(start));
+        let is_shared = invariant.model() == "replication" && invariant.kind() == Kind::Always && !is_of_clients;
+        let parts = ["Why", "Source", "On traces"];
+        let count = if is_shared || invariant.kind() == Kind::Sometimes { 2 } else { 3 };
+        demand("invariant", invariant.id(), invariant.source(), &parts[..count]);
     }
     for section in sections.iter().filter(|s| s.what == "deviation") {
         demand("deviation", &section.id, "", &["Reason"]);

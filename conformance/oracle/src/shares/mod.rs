@@ -5,6 +5,7 @@
 //! [`group`]. This module connects them: a leader must load what a read has returned, and may confirm only committed
 //! writes. A [`Journal`] derives a coordinator's stored state from the logs that [`PartitionOracle`] tracks.
 
+mod confirmed;
 mod fetch;
 mod group;
 mod journal;
@@ -22,6 +23,7 @@ use bellwether_trace::{
 
 use super::groups::OFFSETS_TOPIC;
 use super::partition::{PartitionOracle, Reason};
+use confirmed::Confirmed;
 use group::Group;
 use journal::Journal;
 use leader::Leader;
@@ -72,6 +74,7 @@ pub(super) struct Shares {
     /// A share coordinator's committed records were lost, so leaders are not compared with what is stored any more.
     lost: bool,
     leaders: BTreeMap<Key, BTreeMap<NodeId, Leader>>,
+    confirmed: BTreeMap<Key, Confirmed>,
     /// By node, group and member.
     sessions: BTreeMap<(NodeId, String, String), Session>,
     /// By key and leader epoch: the states that reads have returned, each with the value of `steps` at the read.
@@ -130,6 +133,7 @@ impl Shares {
         self.groups.retain(|tp, _| tp.topic != topic);
         self.states.retain(|tp, _| tp.topic != topic);
         self.leaders.retain(|(_, tp), _| tp.topic != topic);
+        self.confirmed.retain(|(_, tp), _| tp.topic != topic);
         self.reads.retain(|((_, tp), _), _| tp.topic != topic);
         self.initialized.retain(|(_, tp), _| tp.topic != topic);
     }
@@ -200,7 +204,11 @@ impl Shares {
                 let leaders = self.leaders.get_mut(&(group.clone(), *tp));
                 need(leaders.and_then(|leaders| leaders.remove(&node)).is_some(), NOT_LOADED)
             }
-            Event::ShareStep(e) => self.lead(rules, &LogFacts::of(partition, node, e).unwrap_or_default(), node, e),
+            Event::ShareStep(e) => {
+                self.lead(rules, &LogFacts::of(partition, node, e).unwrap_or_default(), node, e)?;
+                // With a rule disabled, invariants are expected to break.
+                if rules == Rules::ALL && !self.lost { self.confirm(partition, node, e) } else { Ok(()) }
+            }
             Event::ShareStore(e) => self.store(rules, node, e),
             Event::ShareInitialize { initialized, starts, .. } => {
                 blamed(rules, |rules| group::initialize(rules, initialized, starts))
@@ -229,6 +237,7 @@ impl Shares {
         self.steps += 1;
         match (&e.request, after) {
             (ShareCall::Initialize { state_epoch, .. }, _) => {
+                self.confirmed.remove(&key);
                 self.initialized.insert(key, (self.steps, *state_epoch));
             }
             (ShareCall::Read { leader_epoch }, Some(found)) => {
@@ -251,6 +260,7 @@ impl Shares {
                 need(reads().any(gives), "no read in this leader epoch has found this state")
             })?;
         }
+        self.confirmed.entry(key.clone()).or_default().loaded(node);
         need(self.leaders.entry(key).or_default().insert(node, leader).is_none(), "the leader has a state already")
     }
 
@@ -281,6 +291,14 @@ impl Shares {
         }
         *leader = blamed(rules, |rules| leader.next(rules, log, !self.lost, e))?;
         Ok(())
+    }
+
+    fn confirm(&mut self, partition: Option<&PartitionOracle>, node: NodeId, e: &ShareStep) -> Checked {
+        let key = (e.group.clone(), e.tp);
+        let Some(leader) = self.leaders.get(&key).and_then(|all| all.get(&node)) else { return Ok(()) };
+        let latest = partition.map(|partition| i64::from(partition.state.controller().leader_epoch));
+        let is_current = latest == Some(leader.leader_epoch.into());
+        self.confirmed.entry(key).or_default().step(node, leader.state_epoch, is_current, e)
     }
 
     /// The state that the event concerns, as text.
