@@ -1,6 +1,7 @@
 //! `bellwether check`: explores the models, or their mutants, and prints which properties hold.
 
 mod summary;
+mod survey;
 mod text;
 
 use std::io::IsTerminal as _;
@@ -10,6 +11,7 @@ use std::time::{Duration, Instant};
 
 use anyhow::anyhow;
 use bellwether_model::bound;
+use bellwether_model::check::survey::Survey;
 use bellwether_model::check::{self, Examination, MODELS, Mutants, Report, Request};
 use bellwether_model::counterexample::{Counterexample, ReducedSearch, reduced_searches};
 use bellwether_model::kafka::Protocol;
@@ -20,13 +22,15 @@ use indicatif::{ProgressBar, ProgressDrawTarget, ProgressStyle};
 use maud::{Markup, html};
 use serde_json::json;
 
-use self::summary::Summary;
-use crate::report::{itf, page, print, save};
+use self::summary::{List, Summary};
+use crate::report::{check_writable, itf, page, print, save};
 
 /// Explore every state of a model within a bound, and check the model's properties in each state.
 ///
-/// The report begins with the result and the worst counterexample. It then says what the settings do not guarantee, and
-/// which kinds of faults were not explored.
+/// The report begins with the result, and with the worst counterexample if an invariant is violated. It then has a line for
+/// each model, and says what some settings do not guarantee and which kinds of faults were not explored.
+///
+/// Without --bound or --survey, the configurations are those of a scope: examples that we chose.
 ///
 /// Exit codes: 0 no invariant is violated; 1 an invariant is violated, or a mutant is not caught; 2 wrong usage; 3 stopped
 /// before every state was explored, so nothing is claimed to hold.
@@ -34,6 +38,7 @@ use crate::report::{itf, page, print, save};
 #[command(after_help = "Examples:
   bellwether check
   bellwether check replication --bound acks=all min.insync.replicas=1 brokers=2 crashes=1 lossy=1 shrinks=1
+  bellwether check --survey --seed 7 --max-seconds 1800
   bellwether check --bounds replication
   bellwether check --as kafka-4.4 --bound elections=2 --html leader.html
   bellwether check groups --scope standard
@@ -42,13 +47,13 @@ pub struct Args {
     /// Models to explore [default: all]
     #[arg(value_name = "MODEL")]
     models: Vec<String>,
-    /// How much to explore
-    #[arg(long, value_enum, default_value_t = Scope::Quick)]
-    scope: Scope,
+    /// How much to explore [default: quick; with --survey: deep, which includes the other scopes]
+    #[arg(long, value_enum)]
+    scope: Option<Scope>,
     #[command(flatten)]
     bound: BoundArgs,
     /// Explore nothing: list the keys of a model's bound, with their meanings and defaults
-    #[arg(long, value_name = "MODEL", value_parser = PossibleValuesParser::new(MODELS), conflicts_with_all = ["models", "bound", "mutant", "html", "itf"])]
+    #[arg(long, value_name = "MODEL", value_parser = PossibleValuesParser::new(MODELS), conflicts_with_all = ["models", "bound", "mutant", "html", "itf", "survey"])]
     bounds: Option<String>,
     /// Which protocol to explore
     #[arg(long = "as", value_enum, default_value_t = As::Design, conflicts_with = "mutant")]
@@ -65,7 +70,7 @@ pub struct Args {
     /// Stop an exploration when its tables exceed this size (accepts the suffixes K, M and G)
     #[arg(long, value_name = "BYTES", value_parser = bytes)]
     max_memory: Option<u64>,
-    /// Stop an exploration after this many seconds
+    /// Stop an exploration after this many seconds; with --survey, the whole run
     #[arg(long, value_name = "SECONDS")]
     max_seconds: Option<u64>,
     /// Turn off the reduction: in the model of replication, also explore the orders of steps that cannot change a
@@ -81,9 +86,14 @@ pub struct Args {
     /// Also write one counterexample in the Informal Trace Format of Quint and Apalache
     #[arg(long, value_name = "FILE")]
     itf: Option<PathBuf>,
+    /// Also print the figures and properties of each search, and a counterexample to what the settings do not guarantee
+    #[arg(long, short)]
+    verbose: bool,
     /// Output format
     #[arg(long, value_enum, default_value_t = Format::Human)]
     format: Format,
+    #[command(flatten, next_help_heading = "Survey")]
+    survey: survey::Args,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug, clap::ValueEnum)]
@@ -181,6 +191,8 @@ struct Json<'a> {
     found: &'a Examination,
     summary: &'a str,
     reduced: &'a [ReducedSearch<'a>],
+    #[serde(skip_serializing_if = "Option::is_none")]
+    survey: Option<&'a Survey>,
 }
 
 /// Runs the exploration and prints the report.
@@ -192,9 +204,13 @@ pub fn run(args: Args) -> anyhow::Result<ExitCode> {
         })?;
         return Ok(ExitCode::SUCCESS);
     }
+    let plan = args.survey.plan(args.max_seconds.is_some());
+    if plan.is_some() {
+        args.html.iter().chain(&args.itf).try_for_each(|path| check_writable(path))?;
+    }
     let request = Request {
         models: args.models,
-        scope: args.scope.into(),
+        scope: args.scope.unwrap_or(if plan.is_some() { Scope::Deep } else { Scope::Quick }).into(),
         bound: args.bound.pairs(),
         mutants: args.mutant.unwrap_or(Mutants::None),
         breaks: args.breaks,
@@ -209,15 +225,22 @@ pub fn run(args: Args) -> anyhow::Result<ExitCode> {
         bar.set_message(format!("{states} states, depth {depth}, {frontier} at this depth"));
         bar.tick();
     };
-    let found = check::examine_with(&request, args.protocol.into(), !args.no_reduction, Some(&tick));
+    let protocol = args.protocol.into();
+    let found = match &plan {
+        None => check::examine_with(&request, protocol, !args.no_reduction, Some(&tick)).map(|found| (found, None)),
+        Some(plan) => survey::run(&request, protocol, plan, &bar).map(|(found, survey)| (found, Some(survey))),
+    };
     bar.finish_and_clear();
-    let (found, elapsed) = (found.map_err(|why| anyhow!(why))?, start.elapsed());
+    let ((found, survey), elapsed) = (found.map_err(|why| anyhow!(why))?, start.elapsed());
     let reduced = if args.no_reduction || args.no_symmetry { Vec::new() } else { reduced_searches(&found) };
-    let summary = Summary::new(&found, &request, reduced.len(), elapsed);
+    let summary = match &survey {
+        None => Summary::new(&found, &request, reduced.len(), elapsed),
+        Some(survey) => survey::summary(&found, survey, request.mutants, elapsed),
+    };
     print(&match args.format {
-        Format::Human => text::report(&found, &summary),
+        Format::Human => text::report(&found, &summary, args.verbose),
         Format::Json => {
-            let json = Json { found: &found, summary: &summary.result, reduced: &reduced };
+            let json = Json { found: &found, summary: &summary.result, reduced: &reduced, survey: survey.as_ref() };
             format!("{}\n", serde_json::to_string(&json)?)
         }
     })?;
@@ -226,9 +249,9 @@ pub fn run(args: Args) -> anyhow::Result<ExitCode> {
     }
     if let Some(path) = &args.itf {
         let first_violation = found.counterexamples.iter().find(|example| example.promised);
-        itf::save_first(path, first_violation.or(summary.worst_allowed))?;
+        itf::save_first(path, first_violation.or(summary.allowed.first().copied()))?;
     }
-    Ok(exit_code(&found.report))
+    Ok(exit_code(&found.report, survey.as_ref()))
 }
 
 fn body(summary: &Summary<'_>) -> Markup {
@@ -240,17 +263,21 @@ fn body(summary: &Summary<'_>) -> Markup {
     html! {
         h1 { "bellwether check" }
         p.verdict { (summary.result) }
-        @for example in summary.counterexamples().take(1) { (section(example)) }
-        @if !summary.notes.is_empty() { h2 { "What the result covers" } }
+        @for example in summary.violations.iter().take(1) { (section(example)) }
+        @if !summary.lists.is_empty() || !summary.notes.is_empty() { h2 { "What the result covers" } }
+        @for List { title, lines } in &summary.lists {
+            @if let Some(title) = title { p { (title) } }
+            ul { @for line in lines { li { (line) } } }
+        }
         @for note in &summary.notes { p { (note) } }
-        @for example in summary.counterexamples().skip(1) { (section(example)) }
+        @for example in summary.violations.iter().skip(1).chain(&summary.allowed) { (section(example)) }
     }
 }
 
-fn exit_code(report: &Report) -> ExitCode {
+fn exit_code(report: &Report, survey: Option<&Survey>) -> ExitCode {
     if report.ok {
         ExitCode::SUCCESS
-    } else if report.violated() || report.complete() {
+    } else if report.violated() || survey.map_or(report.complete(), Survey::is_complete) {
         ExitCode::from(1)
     } else {
         ExitCode::from(3)

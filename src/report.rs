@@ -39,12 +39,18 @@ pub(crate) fn plain(text: &str) -> String {
         .collect()
 }
 
-/// A number with its noun, such as "1 state" or "2,048 states".
-pub(crate) fn counted(count: impl ToString, noun: &str) -> String {
+/// Formats 1234567 as 1,234,567.
+pub(crate) fn thousands(count: impl ToString) -> String {
     let mut digits = count.to_string();
     for at in (1..digits.len()).rev().skip(2).step_by(3) {
         digits.insert(at, ',');
     }
+    digits
+}
+
+/// A number with its noun, such as "1 state" or "2,048 states".
+pub(crate) fn counted(count: impl ToString, noun: &str) -> String {
+    let digits = thousands(count);
     format!("{digits} {noun}{}", if digits == "1" { "" } else { "s" })
 }
 

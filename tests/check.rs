@@ -5,6 +5,7 @@ mod support;
 use std::collections::BTreeSet;
 use std::process::Output;
 
+use bellwether_model::check::MODELS;
 use serde_json::Value;
 
 use crate::support::bellwether;
@@ -106,13 +107,16 @@ fn text(args: &[&str]) -> (String, Option<i32>) {
 }
 
 #[test]
-fn the_report_opens_with_the_result_and_the_worst_problem() {
+fn the_report_of_a_bound_opens_with_the_result_and_ends_with_the_worst_that_it_allows() {
     let (printed, code) = text(ALONE);
     let lines: Vec<&str> = printed.lines().collect();
     let result = "1 configuration: no invariant is violated, but these settings do not guarantee that a record \
                   acknowledged with acks=all survives";
     assert!(code == Some(0) && lines[0].contains(result), "{printed}");
-    assert_eq!(lines[2], "Broker 0 leads, and lacks record 0, which was acknowledged with acks=all.");
+    let place = |start: &str| lines.iter().position(|line| line.starts_with(start));
+    let places =
+        ["replication: ", "Not guaranteed with these settings:", "Broker 0 leads, and lacks record 0"].map(place);
+    assert!(places[0].is_some() && places.is_sorted(), "{printed}");
     assert!(printed.contains("\nF    4. broker 0: stops") && printed.contains("\nF  step 4: a fault "), "{printed}");
     assert!(printed.contains("broker 0: is leader with ISR {0}, epoch 2, log [], high watermark 0"), "{printed}");
     assert!(printed.contains("\nNot explored: clean stops, "), "{printed}");
@@ -122,6 +126,79 @@ fn the_report_opens_with_the_result_and_the_worst_problem() {
     assert!(!safe.contains("guarantee"), "{safe}");
     let (stopped, _) = text(&["--bound", "records=1", "--max-seconds", "0"]);
     assert!(stopped.starts_with("INCOMPLETE: "), "{stopped}");
+}
+
+#[test]
+fn the_report_of_a_scope_fits_on_a_screen_and_has_no_counterexample_without_a_violation() {
+    let (printed, code) = text(&[]);
+    let lines: Vec<&str> = printed.lines().collect();
+    assert!(code == Some(0) && lines.len() <= 40 && lines[0].contains(": no invariant is violated ("), "{printed}");
+    for (model, line) in MODELS.iter().zip(&lines[2..]) {
+        assert!(line.starts_with(model) && line.ends_with("configurations: no invariant is violated"), "{line}");
+    }
+    assert!(printed.contains("\n  that a record is written only once, if a producer without idempotence retries\n"));
+    assert!(!printed.contains(" 1. "), "{printed}");
+
+    let (verbose, _) = text(&["transactions", "--verbose"]);
+    assert!(verbose.contains("     1. ") && verbose.contains("\n  txn.zombie-fenced "), "{verbose}");
+}
+
+fn survey(args: &str) -> (Value, Option<i32>) {
+    json(&Vec::from_iter(["--survey"].into_iter().chain(args.split(' '))))
+}
+
+#[test]
+fn a_survey_counts_each_configuration_once_whatever_the_threads_and_shards() {
+    let counts = |more: &str| {
+        let (report, code) = survey(&format!("shares --no-neighbours --mixes 24 --seed 5 --max-states 2000 {more}"));
+        assert_eq!((code, &report["ok"]), (Some(0), &true.into()), "{report}");
+        ["finished", "violated", "unfinished"].map(|key| report["survey"][key].as_u64().unwrap())
+    };
+    let [finished, violated, unfinished] = counts("--threads 1");
+    assert!(finished > 0 && violated == 0 && unfinished > 0 && finished + unfinished == 24);
+    let (first, second) = (counts("--threads 3 --shard 1/2"), counts("--shard 2/2"));
+    assert_eq!([first[0] + second[0], first[2] + second[2]], [finished, unfinished]);
+}
+
+#[test]
+fn a_survey_without_time_for_the_neighbours_or_without_a_finished_search_is_no_pass() {
+    for args in ["--max-seconds 0", "--no-neighbours --mixes 0", "quorum --no-neighbours --mixes 3 --max-states 1"] {
+        let (report, code) = survey(args);
+        assert_eq!((code, &report["ok"]), (Some(3), &false.into()), "{args}");
+        assert!(report["summary"].as_str().unwrap().starts_with("INCOMPLETE: "), "{args}");
+    }
+    for args in [&["--seed", "1"][..], &["--survey", "--bound", "records=1"], &["--survey", "--mutant", "all"]] {
+        assert_eq!(check(args).status.code(), Some(2), "{args:?}");
+    }
+}
+
+#[test]
+fn a_survey_shrinks_the_violation_of_a_mutant_and_prints_a_command_that_shows_it() {
+    let args = ["--survey", "--mutant", "txn.init-aborts", "--no-neighbours", "--max-states", "5000", "--threads", "1"];
+    let (printed, code) = text(&args);
+    assert!(code == Some(0) && printed.starts_with("The mutant is caught: "), "{printed}");
+    let command = printed.lines().find_map(|line| line.trim().strip_prefix("bellwether check ")).unwrap();
+    let (again, _) = json(&Vec::from_iter(command.split(' ')));
+    assert!(again["models"][0]["mutants"][0]["caught_by"].is_string(), "{command}");
+    let bound = again["models"][0]["bound"].as_object().unwrap();
+    assert_eq!(bound.values().filter_map(Value::as_u64).sum::<u64>(), 2, "one input and one fault: {command}");
+
+    let (missed, code) = survey("--mutant share.added-from-start --no-neighbours --mixes 3 --max-states 5000");
+    assert!(code == Some(1) && missed["summary"].as_str().unwrap().starts_with("NOT CAUGHT: "), "{missed}");
+}
+
+#[test]
+fn a_survey_of_kafka_traces_each_violation_to_a_rule_that_kafka_lacks() {
+    let (report, code) = survey("shares --as kafka-4.4 --no-neighbours --mixes 60 --max-states 5000");
+    let violations = report["survey"]["violations"].as_array().unwrap();
+    assert!(code == Some(1) && !violations.is_empty(), "{report}");
+    assert_eq!(report["counterexamples"].as_array().unwrap().len(), violations.len());
+    let counted: u64 = violations.iter().map(|found| found["configurations"].as_u64().unwrap()).sum();
+    assert_eq!(report["survey"]["violated"], counted);
+    let cause =
+        |invariant: &str| violations.iter().find(|found| found["invariant"] == invariant).map(|found| &found["lacks"]);
+    assert!(violations.iter().all(|found| found["cause"] == "known"), "{violations:?}");
+    assert_eq!(cause("share.convergence"), Some(&serde_json::json!(["share.archive-advances"])));
 }
 
 /// In this bound, the mutant violates other invariants than the one that `--breaks` names.
@@ -135,7 +212,7 @@ fn with_breaks_the_result_speaks_only_of_that_invariant() {
 #[test]
 fn convergence_is_listed_only_if_it_was_checked() {
     let lists = |invariant| {
-        let (printed, _) = text(&["replication", "--as", "kafka-4.4", "--breaks", invariant, "--bound", "records=1"]);
+        let (printed, _) = text(&["--verbose", "--as", "kafka-4.4", "--breaks", invariant, "--bound", "records=1"]);
         printed.lines().any(|line| line.starts_with("  replication.convergence"))
     };
     assert!(lists("replication.convergence") && !lists("replication.log-matching"));

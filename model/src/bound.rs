@@ -4,7 +4,7 @@
 //! on the command line. A [`Scope`] is a list of bounds that are explored together.
 //!
 //! To add a key, add one entry to `declare_bound!` in the model's `bounds.rs`. The field, the parser, the printer and
-//! the help text all come from that entry.
+//! the help text all come from that entry, and `check --survey` tries the key.
 
 use std::collections::BTreeMap;
 
@@ -23,6 +23,15 @@ impl Value {
     #[doc(hidden)]
     pub fn is_set(self) -> bool {
         !matches!(self, Value::Count(0) | Value::Switch(false))
+    }
+}
+
+impl std::fmt::Display for Value {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        match self {
+            Value::Count(count) => count.fmt(f),
+            Value::Switch(on) => on.fmt(f),
+        }
     }
 }
 

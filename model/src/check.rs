@@ -30,6 +30,8 @@
 //! ```
 
 mod harms;
+#[doc(hidden)]
+pub mod survey;
 
 use std::collections::BTreeMap;
 use std::time::{Duration, Instant};
@@ -46,14 +48,14 @@ use crate::kafka::Protocol;
 use crate::keys;
 use crate::quorum::{self, Quorum};
 use crate::replication::{self, Replication};
-use crate::rules::ExpectedResult;
+use crate::rules::{ExpectedResult, Rules};
 use crate::shares::{self, Shares};
 use crate::transactions::{self, Transactions};
 
 #[doc(hidden)]
 pub use crate::released::check::*;
 #[doc(hidden)]
-pub use harms::GUARANTEES;
+pub use harms::{GUARANTEES, when_not_guaranteed};
 pub(crate) use harms::{Harms, Watch, watched};
 
 /// All models.
@@ -248,6 +250,9 @@ pub struct Examination {
 struct Run<'a> {
     request: &'a Request,
     protocol: Protocol,
+    rules: Rules,
+    /// Whether a search stops at its first violation.
+    stops: bool,
     /// Whether to also look for counterexamples to invariants that the configuration does not guarantee.
     harms: bool,
     reduction: bool,
@@ -255,16 +260,18 @@ struct Run<'a> {
     counterexamples: Vec<Counterexample>,
 }
 
+impl<'a> Run<'a> {
+    fn new(request: &'a Request, protocol: Protocol, progress: Option<Progress<'a>>) -> Self {
+        // Like a mutant, Kafka's protocol is expected to break an invariant. The states after a violation add little
+        // information, so its searches stop there.
+        let (rules, stops) = (protocol.rules(), protocol != Protocol::Design);
+        Run { request, protocol, rules, stops, harms: false, reduction: true, progress, counterexamples: Vec::new() }
+    }
+}
+
 /// Runs a request. An error means that the request is invalid.
 pub fn run(request: &Request, progress: Option<Progress<'_>>) -> Result<Report, String> {
-    run_all(&mut Run {
-        request,
-        protocol: Protocol::Design,
-        harms: false,
-        reduction: true,
-        progress,
-        counterexamples: Vec::new(),
-    })
+    run_all(&mut Run::new(request, Protocol::Design, progress))
 }
 
 /// Like [`run`], for any protocol, and with explanations.
@@ -282,7 +289,7 @@ pub fn examine_with(
     progress: Option<Progress<'_>>,
 ) -> Result<Examination, String> {
     let request = &Request { bound: keys::translated(&request.bound)?, ..request.clone() };
-    let mut run = Run { request, protocol, harms: true, reduction, progress, counterexamples: Vec::new() };
+    let mut run = Run { harms: true, reduction, ..Run::new(request, protocol, progress) };
     let report = run_all(&mut run)?;
     let mut bounds = BTreeMap::<_, Vec<_>>::new();
     for explored in report.models.iter().filter(|model| model.distinct.is_some()) {
@@ -294,20 +301,8 @@ pub fn examine_with(
 
 fn run_all(run: &mut Run<'_>) -> Result<Report, String> {
     let request = run.request;
-    if let Some(unknown) = request.models.iter().find(|m| !MODELS.contains(&m.as_str())) {
-        return Err(format!("unknown model '{unknown}'; available are {}", MODELS.join(", ")));
-    }
     let mut reports = Vec::new();
-    let mut asked = asked(request);
-    if let Mutants::One(rule) = request.mutants {
-        if planned(rule).is_none() {
-            return Err(format!("{rule} is checked by tests of the broker: no model covers it"));
-        }
-        if !request.models.is_empty() && !asked.contains(&rule.model()) {
-            return Err(format!("{rule} belongs to the model {}", rule.model()));
-        }
-        asked = vec![rule.model()];
-    }
+    let mut asked = selected(request)?;
     if let Some(invariant) = request.breaks {
         let model = match request.mutants {
             Mutants::One(rule) => rule.model(),
@@ -328,6 +323,22 @@ fn run_all(run: &mut Run<'_>) -> Result<Report, String> {
         reports.extend(for_model!(model, run.protocol, run_model(run))?);
     }
     Ok(conclude(reports, request.bound.is_empty() && request.mutants == Mutants::None))
+}
+
+/// The models of a request, or the model of its mutant. An error says that they do not exist or do not match.
+fn selected(request: &Request) -> Result<Vec<&'static str>, String> {
+    if let Some(unknown) = request.models.iter().find(|m| !MODELS.contains(&m.as_str())) {
+        return Err(format!("unknown model '{unknown}'; available are {}", MODELS.join(", ")));
+    }
+    let asked = asked(request);
+    let Mutants::One(rule) = request.mutants else { return Ok(asked) };
+    if planned(rule).is_none() {
+        return Err(format!("{rule} is checked by tests of the broker: no model covers it"));
+    }
+    if !request.models.is_empty() && !asked.contains(&rule.model()) {
+        return Err(format!("{rule} belongs to the model {}", rule.model()));
+    }
+    Ok(vec![rule.model()])
 }
 
 /// The models to check: the ones that the request names, or else the first model that has all keys of the request's
@@ -418,14 +429,12 @@ fn stop_at<M: Checked>(properties: &[Invariant], wanted: Option<Invariant>) -> u
 
 fn check_bound<M: Checked>(bound: M::Bound, run: &mut Run<'_>) -> ModelReport {
     let (request, own) = (run.request, M::properties_of(&bound));
-    let model = M::with(bound, run.protocol.rules());
+    let model = M::with(bound, run.rules);
     let always = own.iter().copied().filter(|invariant| invariant.kind() == Kind::Always);
     let harms: Vec<Invariant> = always.chain(model.harmful()).filter(|_| run.harms).collect();
     let model = watched(model, harms.clone());
     let mut options = options(run);
-    if run.protocol != Protocol::Design {
-        // Like a mutant, Kafka's protocol is expected to break an invariant. The states after a violation add little
-        // information, so the search stops there.
+    if run.stops {
         options.stop_at = stop_at::<M>(&own, request.breaks);
         options.convergence = request.breaks.is_none_or(|wanted| wanted == M::CONVERGENCE);
     }
@@ -517,7 +526,7 @@ fn check_mutant<M: Checked>(
     run: &mut Run<'_>,
 ) -> MutantReport {
     let (request, bound) = (run.request, own.unwrap_or(bound));
-    let model = watched(M::with(bound, run.protocol.rules().without(rule)), Vec::new());
+    let model = watched(M::with(bound, run.rules.without(rule)), Vec::new());
     let properties = M::properties_of(&bound);
     let wanted = match expected {
         _ if request.breaks.is_some() => request.breaks,

@@ -84,6 +84,7 @@ use std::time::Duration;
 use stateright::Model;
 
 pub use asked::{Ask, Asked, Unjudged};
+pub(crate) use parallel::MOST_THREADS;
 #[doc(hidden)]
 pub use reduction::{Pace, Reduction};
 pub use search::explore;
@@ -189,6 +190,10 @@ pub struct Options {
     pub convergence: bool,
     /// Stop when there are more states than this.
     pub max_states: u64,
+    /// Replaces `max_states` in the searches that confirm what a reduced search has found. They have more states, and
+    /// with the same limit they could stop before they reach it.
+    #[doc(hidden)]
+    pub max_states_to_confirm: Option<u64>,
     /// Stop when the engine's tables exceed this many bytes.
     pub max_memory: u64,
     /// Stop after this time.
@@ -207,6 +212,7 @@ impl Default for Options {
             reduction: false,
             convergence: false,
             max_states: u64::from(u32::MAX - 1),
+            max_states_to_confirm: None,
             max_memory: u64::MAX,
             max_time: Duration::MAX,
             stop_at: 0,

@@ -13,11 +13,12 @@ const WORDS: usize = Rule::ALL.len().div_ceil(64);
 pub struct Rules {
     off: [u64; WORDS],
     kafka_steps: bool,
+    whole_fetches: bool,
 }
 
 impl Rules {
     /// The full protocol.
-    pub const ALL: Rules = Rules { off: [0; WORDS], kafka_steps: false };
+    pub const ALL: Rules = Rules { off: [0; WORDS], kafka_steps: false, whole_fetches: false };
 
     /// These rules without the given one.
     #[must_use]
@@ -38,6 +39,16 @@ impl Rules {
     #[must_use]
     pub(crate) fn with_kafka_steps(self) -> Self {
         Rules { kafka_steps: true, ..self }
+    }
+
+    /// The same rules, for a model of Kafka whose leaders handle each fetch in one step.
+    #[must_use]
+    pub(crate) fn with_whole_fetches(self) -> Self {
+        Rules { whole_fetches: true, ..self }
+    }
+
+    pub(crate) fn has_whole_fetches(self) -> bool {
+        self.whole_fetches
     }
 
     /// Whether steps take Apache Kafka's form where it differs from ours by more than a rule. `specs/kafka.md` lists

@@ -3,7 +3,10 @@
 use std::time::Duration;
 
 use bellwether_lint::settings::abbreviated;
-use bellwether_model::check::{Examination, GUARANTEES, MutantReport, Mutants, Request};
+use bellwether_model::bound;
+use bellwether_model::check::{
+    Examination, GUARANTEES, MODELS, ModelReport, MutantReport, Mutants, PropertyResult, Request, when_not_guaranteed,
+};
 use bellwether_model::counterexample::Counterexample;
 use bellwether_model::kafka::{LACKING, Protocol};
 use bellwether_trace::Invariant;
@@ -14,13 +17,20 @@ pub(super) struct Summary<'a> {
     /// The result in one sentence.
     pub(super) result: String,
     /// The counterexamples to guarantees, the worst first.
-    violations: Vec<&'a Counterexample>,
-    /// The worst thing that the settings allow without violating a guarantee.
-    pub(super) worst_allowed: Option<&'a Counterexample>,
-    /// The limits of the result: what is not guaranteed or not explored, the protocol, and the reduction.
+    pub(super) violations: Vec<&'a Counterexample>,
+    /// The shortest counterexamples to guarantees that some settings lack, the worst first.
+    pub(super) allowed: Vec<&'a Counterexample>,
+    /// A line for each model, and what else is best read as a list.
+    pub(super) lists: Vec<List>,
+    /// The limits of the result: what was not explored, the protocol, and the reduction.
     pub(super) notes: Vec<String>,
-    /// The counterexample that the terminal shows below the result. A run of all mutants has too many to choose one.
+    /// The violation that the terminal shows below the result. A run of all mutants has too many to choose one.
     pub(super) opening: Option<&'a Counterexample>,
+}
+
+pub(super) struct List {
+    pub(super) title: Option<String>,
+    pub(super) lines: Vec<String>,
 }
 
 impl<'a> Summary<'a> {
@@ -28,39 +38,82 @@ impl<'a> Summary<'a> {
     pub(super) fn new(found: &'a Examination, request: &Request, reduced: usize, elapsed: Duration) -> Self {
         let (mutants, nothing_found) = (request.mutants, nothing_found(request.breaks));
         let mut sorted: Vec<&Counterexample> = found.counterexamples.iter().collect();
-        sorted.sort_by_key(|example| (rank(example).unwrap_or(GUARANTEES.len()), example.steps.len()));
-        let (violations, allowed): (Vec<_>, Vec<_>) = sorted.into_iter().partition(|example| example.promised);
-        let not_guaranteed = not_guaranteed(found, &allowed);
+        sorted
+            .sort_by_key(|example| (rank(example).unwrap_or(GUARANTEES.len()), example.invariant, example.steps.len()));
+        let (mut violations, mut allowed): (Vec<_>, Vec<_>) = sorted.into_iter().partition(|example| example.promised);
+        violations.sort_by_key(|example| (rank(example).unwrap_or(GUARANTEES.len()), example.steps.len()));
+        allowed.dedup_by_key(|example| example.invariant);
+        let is_custom = !request.bound.is_empty();
         let result = match mutants {
             Mutants::None => {
-                result_of_models(found, violations.first().copied(), not_guaranteed.first().copied(), &nothing_found)
+                let worst = allowed.first().and_then(|example| rank(example)).filter(|_| is_custom);
+                result_of_models(found, violations.first().copied(), worst.map(|nth| GUARANTEES[nth].1), &nothing_found)
             }
             _ => result_of_mutants(found, &nothing_found),
         };
 
-        let mut notes = Vec::new();
-        if !not_guaranteed.is_empty() {
-            notes.push(format!("Not guaranteed with these settings: {}.", not_guaranteed.join("; ")));
-        }
-        for (model, faults) in found.unexplored.iter().filter(|(_, faults)| !faults.is_empty()) {
-            let of = if found.unexplored.len() > 1 { format!(" in {model}") } else { String::new() };
-            notes.push(format!("Not explored{of}: {}.", faults.join(", ")));
-        }
-        notes.extend(protocol(found));
+        let title = format!("Not guaranteed with {} settings:", if is_custom { "these" } else { "some" });
+        let mut lists = vec![
+            List { title: None, lines: lines_of_models(found, is_custom, &nothing_found) },
+            List { title: Some(title), lines: not_guaranteed(found, &allowed) },
+        ];
+        lists.retain(|list| !list.lines.is_empty());
+        // One counterexample explains one configuration. Those of invariants that clients do not notice add little.
+        let shown = if is_custom { 1 } else { allowed.iter().take_while(|example| rank(example).is_some()).count() };
+        allowed.truncate(shown);
+        let mut notes = limits(found);
         notes.extend((reduced > 0).then(|| reduction(found, mutants, reduced)));
+        if !is_custom && mutants == Mutants::None {
+            notes.push(
+                "We chose these configurations: --verbose lists them, and --survey tries thousands of others.".into(),
+            );
+        }
         Summary {
-            result: format!("{result} ({:.1} s).", elapsed.as_secs_f64()),
-            opening: violations.first().or(allowed.first()).copied().filter(|_| mutants != Mutants::All),
-            worst_allowed: allowed.first().copied(),
+            result: with_time(&result, elapsed),
+            opening: violations.first().copied().filter(|_| mutants != Mutants::All),
             violations,
+            allowed,
+            lists,
             notes,
         }
     }
+}
 
-    /// Every violation, and then the worst thing that the settings allow.
-    pub(super) fn counterexamples(&self) -> impl Iterator<Item = &'a Counterexample> {
-        self.violations.iter().copied().chain(self.worst_allowed)
-    }
+pub(super) fn with_time(result: &str, elapsed: Duration) -> String {
+    format!("{result} ({:.1} s).", elapsed.as_secs_f64())
+}
+
+/// The faults that were not explored, and the protocol.
+pub(super) fn limits(found: &Examination) -> Vec<String> {
+    let unexplored = found.unexplored.iter().filter(|(_, faults)| !faults.is_empty()).map(|(model, faults)| {
+        let of = if found.unexplored.len() > 1 { format!(" in {model}") } else { String::new() };
+        format!("Not explored{of}: {}.", faults.join(", "))
+    });
+    unexplored.chain(protocol(found)).collect()
+}
+
+/// What was searched in each model, and with which result.
+fn lines_of_models(found: &Examination, is_custom: bool, nothing_found: &str) -> Vec<String> {
+    let line = |name: &&str| {
+        let searches = found.report.models.iter().filter(|model| model.model == *name && model.distinct.is_some());
+        let searches = Vec::from_iter(searches);
+        let first = searches.first()?;
+        if is_custom {
+            return Some(format!("{name}: {}", bound::line(&first.bound)));
+        }
+        let is_violated = |search: &ModelReport| {
+            search.deadlock.is_some() || search.properties.iter().any(|p| p.result == PropertyResult::Violated)
+        };
+        let violated = searches.iter().filter(|search| is_violated(search)).count();
+        let result = match (violated, searches.iter().filter(|search| !search.complete).count()) {
+            (0, 0) => nothing_found.to_owned(),
+            (0, stopped) => format!("INCOMPLETE in {stopped}"),
+            (violated, _) => format!("VIOLATED in {violated}"),
+        };
+        let states = counted(searches.iter().filter_map(|search| search.distinct).sum::<u64>(), "state");
+        Some(format!("{name:<13}{states:>18} in {:>17}: {result}", counted(searches.len(), "configuration")))
+    };
+    MODELS.iter().filter_map(line).collect()
 }
 
 /// Names the invariant of a counterexample, and says whether the settings guarantee it.
@@ -78,16 +131,20 @@ fn rank(example: &Counterexample) -> Option<usize> {
     GUARANTEES.iter().position(|(invariant, _)| Some(invariant.id()) == example.invariant)
 }
 
-/// What the settings do not guarantee, in words, the worst first.
-fn not_guaranteed(found: &Examination, allowed: &[&Counterexample]) -> Vec<&'static str> {
-    let mut all = Vec::new();
-    for words in allowed.iter().filter_map(|example| rank(example).map(|nth| GUARANTEES[nth].1).or(example.invariant)) {
-        if !all.contains(&words) {
-            all.push(words);
-        }
-    }
+/// What the settings do not guarantee, and when, the worst first. Invariants that clients do not notice are only counted.
+fn not_guaranteed(found: &Examination, allowed: &[&Counterexample]) -> Vec<String> {
+    let worded = allowed.iter().filter_map(|example| rank(example)).map(|nth| GUARANTEES[nth]);
+    let line = |(invariant, words): (Invariant, &str)| match when_not_guaranteed(invariant) {
+        Some(when) => format!("{words}, {when}"),
+        None => words.to_owned(),
+    };
+    let mut all = Vec::from_iter(worded.map(line));
     if found.report.models.iter().any(|model| model.bound.get("acks0").is_some_and(|on| on.is_set())) {
-        all.push("that a record sent with acks=0 arrives");
+        all.push("that a record sent with acks=0 arrives".to_owned());
+    }
+    let others = allowed.iter().filter(|example| rank(example).is_none()).count();
+    if others > 0 {
+        all.push(format!("{} (see --verbose)", counted(others, "more invariant")));
     }
     all
 }
@@ -126,8 +183,7 @@ fn result_of_models(
     if !report.ok {
         return format!("FAILED: {searched} violate no invariant, but some expected situations were never reached");
     }
-    let settings = if report.models.len() == 1 { "these settings" } else { "some of these settings" };
-    let but = not_guaranteed.map(|words| format!(", but {settings} do not guarantee {words}"));
+    let but = not_guaranteed.map(|words| format!(", but these settings do not guarantee {words}"));
     format!("{searched}: {nothing_found}{}", but.unwrap_or_default())
 }
 
@@ -154,7 +210,8 @@ fn result_of_mutants(found: &Examination, nothing_found: &str) -> String {
 
 /// Says which protocol was explored, if the two differ in the explored models.
 fn protocol(found: &Examination) -> Option<String> {
-    let explored = |model| found.report.models.iter().any(|report| report.model == model);
+    let explored =
+        |model| found.unexplored.contains_key(model) || found.report.models.iter().any(|report| report.model == model);
     let lacking = LACKING.iter().filter(|rule| explored(rule.model())).count();
     let rules = counted(lacking, "rule");
     (lacking > 0).then(|| match found.protocol {

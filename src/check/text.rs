@@ -7,34 +7,45 @@ use bellwether_model::check::{Examination, ModelReport, PropertyResult};
 use bellwether_model::counterexample::Counterexample;
 use bellwether_model::keys::Key;
 
-use super::summary::{Summary, title};
+use super::summary::{List, Summary, title};
 use crate::report::{counted, counterexample};
 
-/// The result, the worst counterexample, the limits of the result, and then the figures of each search.
-pub(super) fn report(found: &Examination, summary: &Summary<'_>) -> String {
+const LINES_OF_A_SCREEN: usize = 60;
+
+/// The result, the worst violation, and what the result covers. With `verbose`, the figures of each search follow.
+pub(super) fn report(found: &Examination, summary: &Summary<'_>, verbose: bool) -> String {
     let mut out = String::new();
     // Writing into a string cannot fail.
-    let _ = write_report(&mut out, found, summary);
+    let _ = write_report(&mut out, found, summary, verbose);
     out
 }
 
-fn write_report(out: &mut String, found: &Examination, summary: &Summary<'_>) -> Result {
+fn write_report(out: &mut String, found: &Examination, summary: &Summary<'_>, verbose: bool) -> Result {
     writeln!(out, "{}", summary.result)?;
-    let allowed = summary.worst_allowed.filter(|allowed| Some(*allowed) != summary.opening);
-    for example in summary.opening.into_iter().chain(allowed) {
+    if let Some(example) = summary.opening {
         write_counterexample(out, "", example)?;
+    }
+    for List { title, lines } in &summary.lists {
+        match title {
+            Some(title) => writeln!(out, "\n{title}\n  {}", lines.join("\n  "))?,
+            None => writeln!(out, "\n{}", lines.join("\n"))?,
+        }
     }
     if !summary.notes.is_empty() {
         writeln!(out, "\n{}", summary.notes.join("\n"))?;
     }
+    // Whoever asks about a single configuration wants to see what its settings allow.
+    if let Some(example) = summary.allowed.first().filter(|_| verbose || found.report.models.len() == 1) {
+        write_counterexample(out, "", example)?;
+    }
     for model in &found.report.models {
-        if model.distinct.is_some() {
+        if verbose && model.distinct.is_some() {
             write_model(out, model, found, summary.opening)?;
         }
         write_mutants(out, model)?;
     }
     // In a long report, the first line has scrolled out of sight.
-    if found.report.models.len() > 1 {
+    if out.lines().count() > LINES_OF_A_SCREEN {
         writeln!(out, "\n{}", summary.result)?;
     }
     Ok(())
@@ -122,7 +133,7 @@ pub(super) fn keys(model: &str, keys: &[Key]) -> String {
     let mut out = format!("{model}\n  {:<16}{:<9}meaning\n", "key", "default");
     for Key { key, default, meaning, setting, .. } in keys {
         let setting = setting.map(|name| format!(" [or {name}]")).unwrap_or_default();
-        out += &format!("  {key:<16}{:<9}{meaning}{setting}\n", serde_json::json!(default).to_string());
+        out += &format!("  {key:<16}{:<9}{meaning}{setting}\n", default);
     }
     out
 }

@@ -6,6 +6,8 @@ use bellwether_suite::verify::{Conclusion, Report};
 use bellwether_workload::verify::QuorumReport;
 use serde_json::{Value, json};
 
+use crate::report::thousands;
+
 /// A report shows at most this many problems of each kind.
 const SHOWN: usize = 5;
 
@@ -15,7 +17,7 @@ type Section = (&'static str, Vec<String>);
 pub(super) fn human(report: &Report) -> String {
     let kept = report.kept.iter().map(|dir| format!("traces, logs and data are in {}", dir.display())).collect();
     let statistics = [
-        ("model", vec![of_model(report)]),
+        ("model", of_model(report)),
         (
             "cluster",
             report.run.as_ref().map_or(vec!["stopped early".into()], |run| of_cluster(run, report.run_seconds)),
@@ -38,8 +40,11 @@ fn headline(report: &Report) -> String {
     let run = report.run.as_ref();
     let (start, reasons) = match report.conclusion() {
         Conclusion::Holds => {
-            return "Everything holds: no invariant is violated, clients saw no anomaly, and the model explains every trace"
-                .into();
+            return format!(
+                "Everything holds: no invariant is violated in {} configurations, clients saw no anomaly, and the model \
+                 explains every trace",
+                report.check.models.len()
+            );
         }
         Conclusion::Violated => (
             "VIOLATED",
@@ -85,7 +90,7 @@ fn problems(report: &Report) -> Vec<Section> {
     ]
 }
 
-fn of_model(report: &Report) -> String {
+fn of_model(report: &Report) -> Vec<String> {
     let (states, configurations) = (thousands(report.states()), report.check.models.len());
     let result = match (report.check.ok, report.check.violated(), report.check.complete()) {
         (true, ..) => "no invariant is violated",
@@ -93,7 +98,13 @@ fn of_model(report: &Report) -> String {
         (.., false) => "INCOMPLETE: not every state was explored, so nothing is claimed to hold",
         _ => "some expected situations were never reached: see `bellwether check`",
     };
-    format!("{states} states in {configurations} configurations, {:.1} s: {result}", report.check_seconds)
+    let of_models = report.check.models.chunk_by(|one, next| one.model == next.model);
+    let of_models = Vec::from_iter(of_models.map(|searches| format!("{} {}", searches[0].model, searches.len())));
+    vec![
+        format!("{states} states in {configurations} configurations, {:.1} s: {result}", report.check_seconds),
+        format!("these are the small clusters of the quick scope, which we chose: {}", of_models.join(", ")),
+        "`bellwether check --verbose` lists them, and `bellwether check --survey` tries thousands of others".into(),
+    ]
 }
 
 fn of_cluster(run: &QuorumReport, seconds: f64) -> Vec<String> {
@@ -176,19 +187,6 @@ pub(super) fn json(report: &Report) -> Value {
 
 fn milliseconds(time: &Duration) -> u64 {
     u64::try_from(time.as_millis()).unwrap_or(u64::MAX)
-}
-
-/// Formats 1234567 as 1,234,567.
-fn thousands(n: u64) -> String {
-    let digits = n.to_string();
-    let mut out = String::new();
-    for (i, digit) in digits.chars().enumerate() {
-        if i > 0 && (digits.len() - i).is_multiple_of(3) {
-            out.push(',');
-        }
-        out.push(digit);
-    }
-    out
 }
 
 #[cfg(test)]

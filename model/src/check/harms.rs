@@ -32,6 +32,26 @@ pub const GUARANTEES: [(Invariant, &str); 13] = [
     (Invariant::ShareFormerLeaderRepeats, "that a former leader never delivers an accepted record again"),
 ];
 
+/// For a guarantee of [`GUARANTEES`]: with which settings and faults it does not hold, in the terms of Kafka's users.
+pub fn when_not_guaranteed(invariant: Invariant) -> Option<&'static str> {
+    Some(match invariant {
+        Invariant::AckedAllIsDurable | Invariant::ConsistentRead | Invariant::LeaderCompleteness => {
+            "after an unclean election or lost disk writes"
+        }
+        Invariant::AckedOneIsLost => "if the leader changes or crashes",
+        Invariant::RecordSkipped => "if a consumer commits first, and stops before it has processed the record",
+        Invariant::TxnExactlyOnce | Invariant::TxnAllOrNothing => {
+            "if a request arrives late, with transaction.version below 2"
+        }
+        Invariant::QuorumLeaderCompleteness => "if a controller of a static quorum loses its disk",
+        Invariant::ProducerDuplicates | Invariant::ProducerReorders => "if a producer without idempotence retries",
+        Invariant::ProcessedTwice => "if a consumer loses its partition before it has committed",
+        Invariant::AtMostOnce => "if a commit arrives late, or the group's offsets expire",
+        Invariant::ShareFormerLeaderRepeats => "in a share group",
+        _ => return None,
+    })
+}
+
 /// What can go wrong in a model without breaking a guarantee.
 pub(crate) trait Harms: Model {
     /// The `sometimes` invariants that describe a harm and that apply to this model's clients.
@@ -153,6 +173,13 @@ pub(crate) struct Watch<M: Model> {
 /// A model with these harms as further properties.
 pub(crate) fn watched<M: Harms>(model: M, harms: Vec<Invariant>) -> Asked<M, Watch<M>> {
     Asked { question: Watch { own: model.properties(), harms }, model }
+}
+
+/// A model with only these of its own invariants, which must be in the order of the registry.
+pub(crate) fn watched_for<M: Harms>(model: M, invariants: &[Invariant]) -> Asked<M, Watch<M>> {
+    let mut asked = watched(model, Vec::new());
+    asked.question.own.retain(|property| invariants.iter().any(|invariant| invariant.id() == property.name));
+    asked
 }
 
 fn own<M: Harms>(asked: &Asked<M, Watch<M>>, state: &M::State, nth: usize) -> bool {

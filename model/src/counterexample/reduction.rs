@@ -58,11 +58,7 @@ impl ReducedSearch<'_> {
     fn rebuild_model(&self) -> Option<Replication> {
         let mut bound = NOTHING;
         for (key, value) in self.bound {
-            let text = match value {
-                Value::Count(count) => count.to_string(),
-                Value::Switch(on) => on.to_string(),
-            };
-            bound.set(key, &text).ok()?;
+            bound.set(key, &value.to_string()).ok()?;
         }
         Some(match self.mutant {
             Some(rule) => Replication::mutant(bound, rule.parse().ok()?),

@@ -5,7 +5,7 @@ use std::sync::{Mutex, OnceLock};
 use rayon_core::{ThreadPool, ThreadPoolBuilder};
 
 /// The most threads that a search uses.
-pub(super) const MOST_THREADS: usize = 256;
+pub(crate) const MOST_THREADS: usize = 256;
 
 /// The thread pool of one search. Work is handed out every few milliseconds, which is too often to start new threads
 /// each time.

@@ -46,31 +46,32 @@ pub trait Reduction<State, Action>: Sync {
     fn identify(&self, state: &State, out: &mut Vec<u8>);
 }
 
-/// Explores the model's reduction. None if there is no reduction, or if its result cannot be used, so that the full
-/// search must run.
+/// Explores the model's reduction. If there is no reduction, or its result cannot be used, the error has the options
+/// with which the full search must run.
 pub(super) fn explore<M: Explore + Sync>(
     model: &M,
     options: &Options,
     progress: Option<Progress<'_>>,
-) -> Option<Outcome> {
-    let reduction = model.reduction().filter(|_| options.reduction && options.symmetry)?;
+) -> Result<Outcome, Options> {
+    let reduction = model.reduction().filter(|_| options.reduction && options.symmetry).ok_or(*options)?;
+    let confirming = Options { max_states: options.max_states_to_confirm.unwrap_or(options.max_states), ..*options };
     let graph = |pace| Graph { model, reduction: Some((reduction, pace)), symmetry: true, defers_recovery: false };
     let (all, ends) = run(&graph(Pace::Leaps), options, None, progress);
     let found: u64 = ends.found.iter().enumerate().map(|(nth, path)| u64::from(path.is_some()) << nth).sum();
     let has_stopped = found & options.stop_at != 0;
     // Only the full search can tell which state is the first that does not recover.
     if ends.unhealed.is_some() || ends.deadlock.is_some() || has_stopped && options.convergence {
-        return None;
+        return Err(confirming);
     }
     if found == 0 {
-        return Some(all);
+        return Ok(all);
     }
-    let options = &Options { convergence: false, ..*options };
+    let options = &Options { convergence: false, ..confirming };
     let (paths, ends) = run(&graph(Pace::Steps), options, (!has_stopped).then_some(found), progress);
-    let discoveries = ends.discoveries(model)?;
+    let discoveries = ends.discoveries(model).ok_or(confirming)?;
     let peak_bytes = all.peak_bytes.max(paths.peak_bytes);
     let cut = all.cut.or(paths.cut.filter(|cut| *cut != Cut::Found));
-    Some(if has_stopped {
+    Ok(if has_stopped {
         Outcome { discoveries, peak_bytes, ..paths }
     } else {
         Outcome { cut, discoveries, peak_bytes, ..all }

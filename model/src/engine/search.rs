@@ -32,13 +32,13 @@ where
     M: Explore + Sync,
 {
     let start = Instant::now();
-    let outcome = reduction::explore(model, options, progress).unwrap_or_else(|| {
+    let outcome = reduction::explore(model, options, progress).unwrap_or_else(|options| {
         let mut graph =
             Graph { model, reduction: None, symmetry: options.symmetry, defers_recovery: options.stop_at == 0 };
-        let (mut outcome, mut ends) = run(&graph, options, None, progress);
+        let (mut outcome, mut ends) = run(&graph, &options, None, progress);
         // The search skipped the recovery of some states. Run it again without skipping, to get the shortest path.
         if ends.unhealed.is_some() && std::mem::take(&mut graph.defers_recovery) {
-            (outcome, ends) = run(&graph, options, None, progress);
+            (outcome, ends) = run(&graph, &options, None, progress);
         }
         let replay = |path| trail::replay(model, path).expect("the model is deterministic");
         Outcome {

@@ -62,11 +62,15 @@ impl KafkaReplication {
         KafkaReplication { shared, split_fetch: true, forgets_after_missed_epoch: false }
     }
 
+    pub(super) fn splits_fetches(&self) -> bool {
+        self.split_fetch && !self.shared.config.rules.has_whole_fetches()
+    }
+
     /// Lists the halves of split fetches that are possible. Only one fetch is split at a time.
     pub(super) fn split_actions(&self, state: &KafkaState, out: &mut Vec<KafkaAction>) {
         match state.checked {
             Some(checked) => out.push(KafkaAction::Record(checked)),
-            None if self.split_fetch => self.splits(&state.shared, out),
+            None if self.splits_fetches() => self.splits(&state.shared, out),
             None => {}
         }
     }

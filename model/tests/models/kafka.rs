@@ -56,3 +56,28 @@ fn the_page_lists_the_rules_that_kafka_lacks() {
     let listed: Vec<&str> = page.lines().filter_map(|line| line.strip_prefix("| [")?.split(']').next()).collect();
     assert_eq!(listed, LACKING.map(Rule::id));
 }
+
+#[test]
+fn the_manual_says_what_an_application_can_meet_without_each_of_these_rules() {
+    let page = include_str!("../../../docs/only-on-kafka.md");
+    let missing: Vec<Rule> = LACKING.into_iter().filter(|rule| !page.contains(&format!("`{rule}`"))).collect();
+    assert_eq!(missing, []);
+}
+
+mod deep {
+    use bellwether_model::bound::Scope;
+    use bellwether_model::check::survey::{Cause, Plan, Violation, survey};
+    use bellwether_model::check::{Mutants, Request};
+    use bellwether_model::kafka::Protocol;
+
+    #[test]
+    fn each_violation_that_a_survey_finds_has_a_known_cause() {
+        let request = Request { models: Vec::new(), scope: Scope::Deep, ..crate::quick_check("", Mutants::None) };
+        let mut plan = Plan::default();
+        (plan.neighbours, plan.mixes) = (false, Some(300));
+        let (_, found) = survey(&request, Protocol::Kafka44, &plan, &|_| {}).unwrap();
+        let is_traced = |violation: &&_| matches!(violation, Violation { cause: Some(Cause::Known(_)), .. });
+        let (traced, others): (Vec<_>, Vec<_>) = found.violations.iter().partition(is_traced);
+        assert!(!traced.is_empty() && others.is_empty(), "{others:#?}");
+    }
+}

@@ -9,19 +9,19 @@
 
 use std::borrow::Cow;
 
-use bellwether_trace::Rule;
 use stateright::Model;
 
-use super::{count_in, identity};
+use super::{LACKING_IN_KAFKA, count_in, identity};
 use crate::engine::{Pace, Reduction};
 use crate::replication::kafka::{Checked, KafkaAction, KafkaReplication, KafkaState, elected_again};
 use crate::replication::{MAX_BROKERS, Packed, normal};
 
 impl KafkaReplication {
     /// Whether the reduction is sound in this bound. With leader.forgets-followers, a state's identity would leave out
-    /// the offsets of an old epoch, from which the first search takes its split fetches.
+    /// the offsets of an old epoch, from which the first search takes its split fetches. With
+    /// isr.keeps-proposal, the reduction has not been compared with the full search.
     pub(in crate::replication) fn is_reducible(&self) -> bool {
-        self.shared.meets_premises() && !self.shared.config.rules.holds(Rule::LeaderForgetsFollowers)
+        self.shared.meets_premises() && LACKING_IN_KAFKA.iter().all(|rule| !self.shared.config.rules.holds(*rule))
     }
 }
 
@@ -54,7 +54,7 @@ impl Reduction<KafkaState, KafkaAction> for KafkaReplication {
             self.shared.add_choices(pace, &state.shared, &mut shared);
         } else {
             self.split_actions(state, out);
-            if self.split_fetch && state.checked.is_none() {
+            if self.splits_fetches() && state.checked.is_none() {
                 out.extend(splits_of_received_fetches(&state.shared).map(KafkaAction::Check));
             }
             self.shared.choices(pace, &state.shared, &mut shared);

@@ -1,0 +1,221 @@
+//! Shrinks the bound of a violation and, in Kafka's model, finds the rules of Bellwether's protocol that prevent it.
+
+use std::collections::BTreeMap;
+use std::sync::Mutex;
+
+use bellwether_trace::{Invariant, Rule};
+use serde::{Serialize, Serializer};
+
+use super::locked;
+use super::subject::{Configuration, Limits, Searched, Subject};
+use crate::kafka::{LACKING, Protocol};
+use crate::replication;
+use crate::rules::Rules;
+
+/// Why Kafka's model violates an invariant.
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Debug)]
+#[non_exhaustive]
+pub enum Cause {
+    /// The violation remains with every known repair.
+    New,
+    /// A search with some of the known repairs did not finish, or the time of the survey ended.
+    Unknown,
+    /// With these repairs the invariant holds in the shrunk bound, and none of them can be left out. Each is the id of
+    /// a rule that Kafka lacks, or of the deviation `model.fetch-is-one-step`.
+    Known(Vec<&'static str>),
+}
+
+impl Serialize for Cause {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        #[derive(Serialize)]
+        struct Fields<'a> {
+            cause: &'static str,
+            lacks: &'a [&'static str],
+        }
+        let (cause, lacks) = match self {
+            Cause::New => ("new", &[][..]),
+            Cause::Unknown => ("unknown", &[][..]),
+            Cause::Known(repairs) => ("known", &repairs[..]),
+        };
+        Fields { cause, lacks }.serialize(serializer)
+    }
+}
+
+/// A violation in its shrunk bound.
+pub(super) struct Diagnosis {
+    pub(super) invariant: Invariant,
+    pub(super) configuration: Configuration,
+    /// The rules with which it occurs. A new violation of Kafka is shown with all known repairs.
+    pub(super) rules: Rules,
+    pub(super) cause: Option<Cause>,
+}
+
+/// Something that Bellwether's protocol has, and Kafka lacks.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum Repair {
+    Rule(Rule),
+    WholeFetch,
+}
+
+impl Repair {
+    fn all(model: &str) -> Vec<Repair> {
+        let rules = LACKING.into_iter().filter(|rule| rule.model() == model).map(Repair::Rule);
+        rules.chain((model == replication::NAME).then_some(Repair::WholeFetch)).collect()
+    }
+
+    fn id(self) -> &'static str {
+        match self {
+            Repair::Rule(rule) => rule.id(),
+            Repair::WholeFetch => "model.fetch-is-one-step",
+        }
+    }
+
+    fn add_to(rules: Rules, repair: &Repair) -> Rules {
+        match repair {
+            Repair::Rule(rule) => rules.with(*rule),
+            Repair::WholeFetch => rules.with_whole_fetches(),
+        }
+    }
+}
+
+/// A search for one invariant, which also identifies the model.
+type Question = (Invariant, Configuration, Vec<Repair>);
+
+pub(super) struct Diagnostician {
+    protocol: Protocol,
+    rules: Rules,
+    limits: Limits,
+    /// Many violations shrink to the same bounds, so the answers are kept.
+    shrinking: Mutex<BTreeMap<Question, Searched>>,
+    causes: Mutex<BTreeMap<(Invariant, Configuration), Cause>>,
+}
+
+impl Diagnostician {
+    pub(super) fn new(protocol: Protocol, rules: Rules, limits: Limits) -> Self {
+        Diagnostician { protocol, rules, limits, shrinking: Mutex::default(), causes: Mutex::default() }
+    }
+
+    pub(super) fn diagnose(&self, subject: &Subject, found_in: &Configuration, invariant: Invariant) -> Diagnosis {
+        let shrunk = |invariant, repairs: &[Repair], cause| Diagnosis {
+            invariant,
+            configuration: self.shrink(subject, found_in, invariant, repairs),
+            rules: self.with(repairs),
+            cause,
+        };
+        if self.protocol == Protocol::Design {
+            return shrunk(invariant, &[], None);
+        }
+        // A known violation must not hide a new one in the same bound.
+        let all = Repair::all(subject.name);
+        if let Searched::Violated(remaining) = subject.search(found_in, self.with(&all), None, self.limits) {
+            return shrunk(remaining, &all, Some(Cause::New));
+        }
+        let diagnosis = shrunk(invariant, &[], None);
+        let key = (invariant, diagnosis.configuration.clone());
+        let known = locked(&self.causes).get(&key).cloned();
+        let cause = known.unwrap_or_else(|| self.trace(subject, &diagnosis.configuration, invariant, all));
+        locked(&self.causes).insert(key, cause.clone());
+        Diagnosis { cause: Some(cause), ..diagnosis }
+    }
+
+    fn with(&self, repairs: &[Repair]) -> Rules {
+        repairs.iter().fold(self.rules, Repair::add_to)
+    }
+
+    /// Lowers one key after another, for as long as the invariant is still violated.
+    fn shrink(
+        &self,
+        subject: &Subject,
+        from: &Configuration,
+        invariant: Invariant,
+        repairs: &[Repair],
+    ) -> Configuration {
+        let is_violated = |smaller: &Configuration| {
+            let question = (invariant, smaller.clone(), repairs.to_vec());
+            let known = locked(&self.shrinking).get(&question).copied();
+            let searched =
+                known.unwrap_or_else(|| subject.search(smaller, self.with(repairs), Some(invariant), self.limits));
+            locked(&self.shrinking).insert(question, searched);
+            matches!(searched, Searched::Violated(_))
+        };
+        // A switch that is on in the minimal bound chooses between two protocols, and neither is the smaller one.
+        let keys = (0..subject.keys.len()).rev().filter(|key| !subject.is_switch(*key) || subject.least.0[*key] == 0);
+        let mut bound = from.clone();
+        loop {
+            let size = bound.size();
+            for key in keys.clone() {
+                let mut smaller = (0..bound.0[key]).map(|value| bound.with(key, value));
+                bound = smaller.find(|smaller| subject.fits(smaller) && is_violated(smaller)).unwrap_or(bound);
+            }
+            if bound.size() == size {
+                return bound;
+            }
+        }
+    }
+
+    /// Finds a set of repairs with which the invariant holds, and from which none can be left out.
+    ///
+    /// It adds the candidates one by one until the violation is gone. The last of them is needed, and the next round
+    /// looks among the earlier ones. So most searches end early at a violation, and few must visit every state.
+    fn trace(
+        &self,
+        subject: &Subject,
+        bound: &Configuration,
+        invariant: Invariant,
+        mut candidates: Vec<Repair>,
+    ) -> Cause {
+        let mut needed = Vec::new();
+        loop {
+            let search = |count| {
+                let rules = self.with(&[&needed[..], &candidates[..count]].concat());
+                (count, subject.search(bound, rules, Some(invariant), self.limits.raised()))
+            };
+            match (0..=candidates.len()).map(search).find(|(_, result)| !matches!(result, Searched::Violated(_))) {
+                None => return Cause::New,
+                Some((0, Searched::Finished { .. })) => {
+                    return Cause::Known(needed.into_iter().rev().map(Repair::id).collect());
+                }
+                Some((count, Searched::Finished { .. })) => {
+                    needed.push(candidates[count - 1]);
+                    candidates.truncate(count - 1);
+                }
+                Some(_) => return Cause::Unknown,
+            }
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    const LIMITS: Limits = Limits { states: 100_000, memory: u64::MAX, end: None };
+
+    fn cause(rules: Rules, limits: Limits, bound: &[(&str, u32)]) -> Option<Cause> {
+        let subject = Subject::of(replication::NAME, Protocol::Kafka44);
+        let key = |name| subject.keys.iter().position(|known| known.key == name).unwrap();
+        let bound = bound.iter().fold(subject.base.clone(), |bound, (name, value)| bound.with(key(*name), *value));
+        let Searched::Violated(invariant) = subject.search(&bound, rules, None, LIMITS) else { panic!("no violation") };
+        Diagnostician::new(Protocol::Kafka44, rules, limits).diagnose(&subject, &bound, invariant).cause
+    }
+
+    const TWO_ELECTIONS: &[(&str, u32)] = &[("elections", 2), ("reads", 0), ("acks-all", 0), ("acks0", 1)];
+
+    #[test]
+    fn a_violation_that_takes_two_repairs_is_traced_to_both() {
+        let both = Cause::Known(vec!["leader.forgets-followers", "model.fetch-is-one-step"]);
+        assert_eq!(cause(Protocol::Kafka44.rules(), LIMITS, TWO_ELECTIONS), Some(both));
+    }
+
+    #[test]
+    fn a_new_violation_is_not_hidden_by_a_known_one() {
+        let worse = Protocol::Kafka44.rules().without(Rule::HighWatermarkReplicated);
+        assert_eq!(cause(worse, LIMITS, TWO_ELECTIONS), Some(Cause::New));
+    }
+
+    #[test]
+    fn a_search_that_does_not_finish_gives_no_cause() {
+        let limits = Limits { states: 1, ..LIMITS };
+        assert_eq!(cause(Protocol::Kafka44.rules(), limits, TWO_ELECTIONS), Some(Cause::Unknown));
+    }
+}

@@ -1,0 +1,189 @@
+//! A model without its types, so that the survey is compiled once for all models.
+
+use std::collections::BTreeMap;
+use std::time::{Duration, Instant};
+
+use bellwether_trace::{IntoMap as _, Invariant, Kind};
+
+use crate::bound::{Declaration, Scope, Value};
+use crate::check::harms::watched_for;
+use crate::check::{GUARANTEES, ModelReport, Run, check_bound};
+use crate::checked::{Checked, for_model};
+use crate::engine::{Cut, Options, explore};
+use crate::kafka::Protocol;
+use crate::rules::Rules;
+
+/// A bound as one number for each key, in the order of their declaration. A switch is 0 or 1.
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Debug)]
+pub(super) struct Configuration(pub(super) Vec<u32>);
+
+impl Configuration {
+    pub(super) fn with(&self, key: usize, value: u32) -> Configuration {
+        let mut changed = self.clone();
+        changed.0[key] = value;
+        changed
+    }
+
+    pub(super) fn size(&self) -> u32 {
+        self.0.iter().sum()
+    }
+}
+
+/// Where a search stops.
+#[derive(Clone, Copy)]
+pub(super) struct Limits {
+    pub(super) states: u64,
+    pub(super) memory: u64,
+    /// The end of the whole survey.
+    pub(super) end: Option<Instant>,
+}
+
+impl Limits {
+    /// The limits of a search that follows up a violation. Such searches are rare, and worth more time.
+    pub(super) fn raised(self) -> Limits {
+        Limits { states: self.states.saturating_mul(50), ..self }
+    }
+
+    fn time_left(self) -> Duration {
+        self.end.map_or(Duration::MAX, |end| end.saturating_duration_since(Instant::now()))
+    }
+
+    pub(super) fn is_out_of_time(self) -> bool {
+        self.time_left().is_zero()
+    }
+}
+
+/// How a search ended.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(super) enum Searched {
+    Finished {
+        states: u64,
+    },
+    /// Of several invariants, this is the one that clients notice most.
+    Violated(Invariant),
+    Unfinished,
+    /// The survey's time ended during the search, which therefore does not count.
+    OutOfTime,
+}
+
+pub(super) struct Subject {
+    pub(super) name: &'static str,
+    pub(super) keys: &'static [Declaration],
+    /// The defaults of a custom bound.
+    pub(super) base: Configuration,
+    /// The minimal bound.
+    pub(super) least: Configuration,
+    is_switch: Vec<bool>,
+    scope: fn(Scope) -> Vec<Configuration>,
+    fits: fn(&Subject, &Configuration) -> bool,
+    search: fn(&Subject, &Configuration, Rules, Option<Invariant>, Limits) -> Searched,
+    report: fn(&Subject, &Configuration, &mut Run<'_>) -> ModelReport,
+}
+
+impl Subject {
+    pub(super) fn of(name: &str, protocol: Protocol) -> Subject {
+        fn of<M: Checked>() -> Subject {
+            let least = M::values(&M::least());
+            Subject {
+                name: M::NAME,
+                keys: M::DECLARED,
+                base: numbers::<M>(&M::base()),
+                least: numbers::<M>(&M::least()),
+                is_switch: M::DECLARED.iter().map(|known| matches!(least[known.key], Value::Switch(_))).collect(),
+                scope: |scope| M::bounds(scope).iter().map(numbers::<M>).collect(),
+                fits: |subject, configuration| M::fits(&subject.bound::<M>(configuration)).is_ok(),
+                search: search::<M>,
+                report: |subject, configuration, run| check_bound::<M>(subject.bound::<M>(configuration), run),
+            }
+        }
+        for_model!(name, protocol, of())
+    }
+
+    pub(super) fn is_switch(&self, key: usize) -> bool {
+        self.is_switch[key]
+    }
+
+    pub(super) fn scope(&self, scope: Scope) -> Vec<Configuration> {
+        (self.scope)(scope)
+    }
+
+    /// Whether the model accepts the bound.
+    pub(super) fn fits(&self, configuration: &Configuration) -> bool {
+        (self.fits)(self, configuration)
+    }
+
+    /// Searches for a violation of `wanted`, or of any invariant, on the calling thread.
+    pub(super) fn search(
+        &self,
+        configuration: &Configuration,
+        rules: Rules,
+        wanted: Option<Invariant>,
+        limits: Limits,
+    ) -> Searched {
+        (self.search)(self, configuration, rules, wanted, limits)
+    }
+
+    /// Explores the bound as `check --bound` does.
+    pub(super) fn report(&self, configuration: &Configuration, run: &mut Run<'_>) -> ModelReport {
+        (self.report)(self, configuration, run)
+    }
+
+    pub(super) fn values(&self, configuration: &Configuration) -> BTreeMap<&'static str, Value> {
+        let value = |key, number| if self.is_switch(key) { Value::Switch(number > 0) } else { Value::Count(number) };
+        self.keys.iter().enumerate().map(|(key, known)| (known.key, value(key, configuration.0[key]))).into_map()
+    }
+
+    fn bound<M: Checked>(&self, configuration: &Configuration) -> M::Bound {
+        let mut bound = M::least();
+        for (key, value) in self.values(configuration) {
+            M::set(&mut bound, key, &value.to_string()).expect("the survey uses the model's keys, and small values");
+        }
+        bound
+    }
+}
+
+fn numbers<M: Checked>(bound: &M::Bound) -> Configuration {
+    let values = M::values(bound);
+    let number = |known: &Declaration| match values[known.key] {
+        Value::Count(count) => count,
+        Value::Switch(on) => on.into(),
+    };
+    Configuration(M::DECLARED.iter().map(number).collect())
+}
+
+fn search<M: Checked>(
+    subject: &Subject,
+    configuration: &Configuration,
+    rules: Rules,
+    wanted: Option<Invariant>,
+    limits: Limits,
+) -> Searched {
+    let bound = subject.bound::<M>(configuration);
+    let is_wanted = |invariant| wanted.is_none_or(|wanted| wanted == invariant);
+    let mut invariants = M::properties_of(&bound);
+    // Witnesses are left out: in a reduced search, each would cost a second search for its path.
+    invariants.retain(|invariant| invariant.kind() == Kind::Always && is_wanted(*invariant));
+    let options = Options {
+        threads: 1,
+        reduction: true,
+        convergence: is_wanted(M::CONVERGENCE),
+        max_states: limits.states,
+        max_states_to_confirm: Some(limits.raised().states),
+        max_memory: limits.memory,
+        max_time: limits.time_left(),
+        stop_at: wanted.is_some().into(),
+        ..Options::default()
+    };
+    let outcome = explore(&watched_for(M::with(bound, rules), &invariants), &options, None);
+
+    let found = invariants.into_iter().zip(&outcome.discoveries).filter(|(_, trail)| trail.is_some());
+    let is_stuck = options.convergence && (outcome.unhealed.is_some() || outcome.deadlock.is_some());
+    let violated = found.map(|(invariant, _)| invariant).chain(is_stuck.then_some(M::CONVERGENCE));
+    let rank = |invariant: &Invariant| GUARANTEES.iter().take_while(|(known, _)| known != invariant).count();
+    match (violated.min_by_key(rank), outcome.cut) {
+        (Some(invariant), _) => Searched::Violated(invariant),
+        (None, None) => Searched::Finished { states: outcome.distinct },
+        (None, Some(Cut::Time)) => Searched::OutOfTime,
+        (None, Some(_)) => Searched::Unfinished,
+    }
+}
