@@ -9,6 +9,7 @@ mod error;
 use serde::{Deserialize, Serialize};
 
 pub use self::error::ErrorCode;
+use crate::compaction::{Clean, CleanOffset};
 use crate::group::{
     GroupDelete, GroupGeneration, GroupHeartbeat, GroupJoin, GroupLoad, GroupName, GroupRemove, GroupReply,
     GroupStable, GroupSync, GroupUpgrade, OffsetCommit, OffsetDelete, OffsetFetch,
@@ -651,4 +652,13 @@ pub enum Event {
     CheckFetch(CheckFetch),
     /// A leader of Apache Kafka records the offset of a fetch that it has checked.
     RecordFetch(RecordFetch),
+
+    /// A replica's cleaner begins a run.
+    Clean(Clean),
+    /// The run is complete: the log is clean below this offset.
+    Cleaned(CleanOffset),
+    /// A replica raises the offset that it reports to its leader as clean.
+    CleanReport(CleanOffset),
+    /// A leader raises the removal bound: every assigned replica has reported at least this offset.
+    CleanBound(CleanOffset),
 }

@@ -27,6 +27,7 @@
 //! ```
 
 mod codec;
+mod compaction;
 mod event;
 mod group;
 mod ids;
@@ -40,6 +41,7 @@ mod share;
 mod transaction;
 
 pub use codec::{FORMAT, Header, Line, ParseError, parse_header, parse_line, write_header, write_line};
+pub use compaction::{Clean, CleanOffset};
 pub use event::{Change, EpochStart, ErrorCode, Event, IsrMember, PartitionState, RecoveredLog};
 pub use group::{
     GroupDelete, GroupGeneration, GroupHeartbeat, GroupJoin, GroupLoad, GroupMember, GroupName, GroupOffset,

@@ -252,6 +252,9 @@ pub const OF_SHARES: &[&str] = &[
     "share-initialize",
 ];
 
+/// The events of log cleaners.
+pub const OF_COMPACTION: &[&str] = &["clean", "cleaned", "clean-report", "clean-bound"];
+
 /// Events that are not actions of the model.
 const NO_ACTIONS: &[&str] = &["create", "switch-elr", "delete-topic", "log-start", "forget-producers"];
 
@@ -260,8 +263,8 @@ const NO_ACTIONS: &[&str] = &["create", "switch-elr", "delete-topic", "log-start
 pub struct Coverage {
     /// By the model's action names. A `start` of a node that ran before counts as a `crash` and a `restart`.
     pub actions: BTreeMap<&'static str, u64>,
-    /// By the names in [`OUTCOMES`], [`OUTSIDE_MODEL`], [`OF_GROUPS`], [`OF_TRANSACTIONS`], [`OF_QUORUM`] and
-    /// [`OF_SHARES`].
+    /// By the names in [`OUTCOMES`], [`OUTSIDE_MODEL`], [`OF_GROUPS`], [`OF_TRANSACTIONS`], [`OF_QUORUM`],
+    /// [`OF_SHARES`] and [`OF_COMPACTION`].
     pub outcomes: BTreeMap<&'static str, u64>,
 }
 
@@ -307,9 +310,9 @@ impl Coverage {
         self.outcome(event.name(), &what);
     }
 
-    /// Counts an outcome of groups, transactions, the quorum or share groups.
+    /// Counts an outcome of groups, transactions, the quorum, share groups or the cleaner.
     pub(super) fn outcome(&mut self, step: &str, what: &str) {
-        let known = listed(&[OF_QUORUM, OF_GROUPS, OF_TRANSACTIONS, OF_SHARES], step, what);
+        let known = listed(&[OF_QUORUM, OF_GROUPS, OF_TRANSACTIONS, OF_SHARES, OF_COMPACTION], step, what);
         debug_assert!(known.is_some(), "the outcome {step} {what} is not listed");
         if let Some(name) = known {
             *self.outcomes.entry(name).or_default() += 1;

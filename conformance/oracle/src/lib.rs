@@ -10,6 +10,7 @@
 //!    second pass leaves them out. For Apache Kafka, it also finds the logs that each broker had when it started.
 //! 3. The second pass hands each event to the oracle of its protocol: one for each partition's replication, one for
 //!    the groups of each partition of `__consumer_offsets`, and one each for transactions, share groups and the quorum.
+//!    The cleaners of each compacted partition have one too.
 //! 4. Each event is one action of the model. The model must allow the action, and every field of the event must match
 //!    the model's step. Afterwards, the invariants that Kafka guarantees for this configuration must hold.
 //! 5. The first event that fails rejects the run. Unless a guard of the model names the violated rule, the oracle finds
@@ -50,6 +51,7 @@
 
 mod batches;
 mod clients;
+mod compaction;
 mod coverage;
 mod events;
 mod explain;
@@ -85,7 +87,9 @@ use bellwether_trace::{Event, Line, NodeId, Rule, TopicPartition};
 pub use batches::Batches;
 #[doc(hidden)]
 pub use clients::records;
-pub use coverage::{Coverage, OF_GROUPS, OF_QUORUM, OF_SHARES, OF_TRANSACTIONS, OUTCOMES, OUTSIDE_MODEL};
+pub use coverage::{
+    Coverage, OF_COMPACTION, OF_GROUPS, OF_QUORUM, OF_SHARES, OF_TRANSACTIONS, OUTCOMES, OUTSIDE_MODEL,
+};
 #[doc(hidden)]
 pub use events::decided;
 pub use events::{action_of, event_of};
@@ -105,6 +109,7 @@ pub use released::*;
 pub use undetectable::{UNDETECTABLE, undetectable};
 pub use usage::PartitionUsage;
 
+use compaction::Cleaners;
 use coverage::Seen;
 use groups::{Coordinators, OFFSETS_TOPIC};
 use projection::Projections;
@@ -147,6 +152,8 @@ pub struct Oracle {
     replicas: BTreeMap<NodeId, Vec<TopicPartition>>,
     /// The group coordinators of each partition of the offsets topic.
     groups: BTreeMap<TopicPartition, Coordinators>,
+    /// The log cleaners of each partition that has been cleaned.
+    cleaners: BTreeMap<TopicPartition, Cleaners>,
     transactions: Transactions,
     shares: Shares,
     quorum: Quorum,
@@ -163,6 +170,7 @@ impl Default for Oracle {
             partitions: BTreeMap::new(),
             replicas: BTreeMap::new(),
             groups: BTreeMap::new(),
+            cleaners: BTreeMap::new(),
             transactions: Transactions::default(),
             shares: Shares::default(),
             quorum: Quorum::default(),
@@ -192,6 +200,9 @@ impl Oracle {
         }
         if shares::handles(event) {
             return self.share(file, line);
+        }
+        if let Some(tp) = event.partition().filter(|_| compaction::handles(event)) {
+            return self.clean(file, line, tp);
         }
         let whole = |why: String| Rejection { partition: None, id: None, why };
         let mut seen = Seen { mutant: self.rules != Rules::ALL || self.nodes.are_kafka, ..Seen::default() };
@@ -280,6 +291,7 @@ impl Oracle {
                 // Replicas that have not learned of the deletion continue for a while; their events are ignored.
                 self.partitions.retain(|tp, _| tp.topic != *topic);
                 self.groups.retain(|tp, _| tp.topic != *topic);
+                self.cleaners.retain(|tp, _| tp.topic != *topic);
                 self.transactions.delete(*topic);
                 self.shares.delete(*topic);
                 self.replicas.values_mut().for_each(|tps| tps.retain(|tp| tp.topic != *topic));
@@ -352,6 +364,9 @@ impl Oracle {
             partition.step(&self.nodes, node, event).map_err(rejection)?;
             let entry = self.transactions.replicated(partition, node, event).map_err(rejection)?;
             self.shares.replicated(*tp, partition, node, event);
+            if let Some(cleaners) = self.cleaners.get_mut(tp) {
+                cleaners.replicated(partition, node, event, before.map_or(0, i64::from));
+            }
             seen.shorter |= ends(partition) < before;
             if matches!(event, Event::Reassign { .. }) {
                 // A node whose slot in the model's state was given to another broker gets no more events of this
@@ -451,6 +466,20 @@ impl Oracle {
         Ok(())
     }
 
+    /// Checks the next event of a log cleaner.
+    fn clean(&mut self, file: usize, line: &Line, tp: TopicPartition) -> Result<(), Rejection> {
+        if self.nodes.is_deleted(tp.topic) {
+            return Ok(());
+        }
+        let rejection = |why: partition::Reason| Rejection { partition: Some(tp), id: why.id, why: why.why };
+        let never_created = || rejection(partition::Reason::new("the partition was never created"));
+        let partition = self.partitions.get(&tp).ok_or_else(never_created)?;
+        self.cleaners.entry(tp).or_default().step(partition, &self.nodes, line.n, &line.event).map_err(rejection)?;
+        self.coverage.outcome(line.event.name(), "");
+        self.remember(file, line, &[tp]);
+        Ok(())
+    }
+
     fn remember(&mut self, file: usize, line: &Line, about: &[TopicPartition]) {
         let projections = Projections::of(&line.event);
         for tp in about {
@@ -467,13 +496,17 @@ impl Oracle {
         let oracle = partition.and_then(|tp| self.partitions.get(&tp));
         let shown = Shown { file, line: line.s + 2, node: line.n, event: line.event.clone() };
         let coordinators = line.event.coordinator().and_then(|tp| self.groups.get(&tp));
-        let is_others = coordinators.is_some() || transactions::handles(&line.event) || shares::handles(&line.event);
+        let cleaners = partition.and_then(|tp| self.cleaners.get(&tp)).filter(|_| compaction::handles(&line.event));
+        let is_others = coordinators.is_some()
+            || cleaners.is_some()
+            || transactions::handles(&line.event)
+            || shares::handles(&line.event);
         let replication = oracle.filter(|_| !is_others);
         // If the replication model accepts the event, another oracle has rejected it.
         let refused = replication.filter(|o| !o.explains(&self.nodes, line.n, &line.event));
         let id = id.or_else(|| refused?.broken_rule(&self.nodes, line.n, &line.event));
         let transaction = oracle.and_then(|o| self.transactions.describe(o, line.n, &line.event)).unwrap_or_default();
-        let share = self.shares.describe(line.n, &line.event);
+        let share = self.shares.describe(line.n, &line.event).or_else(|| cleaners.map(Cleaners::describe));
         let group = share.or_else(|| coordinators.map(|c| c.describe(line.n, &line.event))).unwrap_or_default();
         let (nearest, last_state, recent) = match oracle {
             None if partition == Some(TopicPartition::METADATA) => {
@@ -504,6 +537,7 @@ impl Oracle {
         (&self.partitions, &self.nodes, &self.replicas, &self.groups)
             == (&other.partitions, &other.nodes, &other.replicas, &other.groups)
             && (&self.transactions, &self.shares, &self.quorum) == (&other.transactions, &other.shares, &other.quorum)
+            && self.cleaners == other.cleaners
     }
 
     /// Like [`Oracle::explains_the_same`], but ignores which of two records from different leaders was written first.
@@ -511,6 +545,7 @@ impl Oracle {
         let renumbered = |o: &Oracle| o.partitions.values().map(PartitionOracle::renumbered).collect::<Vec<_>>();
         (&self.nodes, &self.replicas, &self.groups) == (&other.nodes, &other.replicas, &other.groups)
             && (&self.transactions, &self.shares, &self.quorum) == (&other.transactions, &other.shares, &other.quorum)
+            && self.cleaners == other.cleaners
             && renumbered(self) == renumbered(other)
     }
 

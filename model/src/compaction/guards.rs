@@ -31,6 +31,18 @@ pub fn removal_bound<Offset: Ord + Default>(reports: impl IntoIterator<Item = Of
     reports.into_iter().min().unwrap_or_default()
 }
 
+/// A leader may announce no higher removal bound than its reports allow. Tombstones are the first thing that a higher
+/// one would remove too early.
+pub fn may_announce<Offset: Ord>(rules: Rules, bound: Offset, allowed: Offset) -> GuardResult {
+    may_remove_tombstones(rules, bound, allowed)
+}
+
+/// A cleaner run must remove the expired tombstones below the removal bound that its replica knows, as far as it has
+/// `cleaned` them before. `limit` is where the run stops removing them.
+pub fn uses_bound<Offset: Ord + Copy>(rules: Rules, limit: Offset, bound: Offset, cleaned: Offset) -> GuardResult {
+    require(rules, Rule::CompactionFollowersLearn, limit >= bound.min(cleaned))
+}
+
 /// The removal bound as a replica knows it.
 pub fn known_bound<Offset: Default>(rules: Rules, bound: Offset, leads: bool) -> Offset {
     if leads || rules.holds(Rule::CompactionFollowersLearn) { bound } else { Offset::default() }

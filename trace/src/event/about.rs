@@ -108,6 +108,10 @@ impl Event {
             Event::ApplyConfig(_) => "apply-config",
             Event::CheckFetch(_) => "check-fetch",
             Event::RecordFetch(_) => "record-fetch",
+            Event::Clean(_) => "clean",
+            Event::Cleaned(_) => "cleaned",
+            Event::CleanReport(_) => "clean-report",
+            Event::CleanBound(_) => "clean-bound",
         }
     }
 
@@ -169,6 +173,8 @@ impl Event {
             Event::ApplyConfig(e) => Some(e.tp),
             Event::CheckFetch(e) => Some(e.tp),
             Event::RecordFetch(e) => Some(e.tp),
+            Event::Clean(e) => Some(e.tp),
+            Event::Cleaned(e) | Event::CleanReport(e) | Event::CleanBound(e) => Some(e.tp),
             _ => self.coordinator(),
         }
     }

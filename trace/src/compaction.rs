@@ -1,0 +1,41 @@
+//! The events of the log cleaner: its runs, and how the replicas agree on which tombstones and markers may be removed.
+
+use serde::{Deserialize, Serialize};
+
+use crate::TopicPartition;
+
+/// The start of a cleaner run, with the limits of what it removes. A limit of 0 means that it removes nothing of that
+/// kind.
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct Clean {
+    /// The partition.
+    pub tp: TopicPartition,
+    /// Records below this offset may be removed, and may replace earlier ones.
+    pub below: i64,
+    /// Expired tombstones below this offset are removed.
+    pub tombstones: i64,
+    /// Expired ABORT markers below this offset are removed.
+    pub aborts: i64,
+    /// Expired COMMIT markers below this offset are removed.
+    pub commits: i64,
+    /// Whether that includes a COMMIT marker which is the first marker of its producer in the log.
+    pub first_commits: bool,
+}
+
+/// An offset up to which a replica, or every replica, has cleaned its log.
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct CleanOffset {
+    /// The partition.
+    pub tp: TopicPartition,
+    /// The offset.
+    pub offset: i64,
+}
+
+impl CleanOffset {
+    /// An offset of a partition.
+    pub fn new(tp: TopicPartition, offset: i64) -> CleanOffset {
+        CleanOffset { tp, offset }
+    }
+}
