@@ -10,6 +10,7 @@ use std::path::Path;
 
 use bellwether_env::fs;
 use bellwether_env::sim::{HostId, World};
+use bellwether_wire::Batch;
 
 use crate::expect::{Checked, Failure, expect, require, within};
 use segment::{Segment, Transactions};
@@ -100,6 +101,17 @@ impl Disk<'_> {
             expect("a file that should be gone", left, None)?;
             let flushed = self.offsets(RECOVERY_POINTS)?.get(partition).copied().unwrap_or(0);
             Ok((self.inspect_log(partition, flushed)?, flushed))
+        })
+    }
+
+    /// The batches in the files of a partition.
+    pub(crate) fn batches(&self, partition: &str) -> Checked<Vec<Batch>> {
+        self.look(|| {
+            let (folder, mut batches) = (self.dir.join(partition), Vec::new());
+            for base in bases(&names(&folder)?, "log") {
+                batches.extend(Segment::read(&folder, base)?.into_batches());
+            }
+            Ok(batches)
         })
     }
 

@@ -19,6 +19,7 @@ mod quotas;
 mod reloads;
 mod shares;
 mod shortened;
+mod tombstones;
 mod voters;
 
 use std::path::Path;
@@ -130,6 +131,8 @@ scenarios! {
     "many-keys": compact_many_keys with cleaner::SETTINGS,
     "unclean-election": truncate_shortened_log with cleaner::SETTINGS,
     "long-transaction": outlive_segments with cleaner::SETTINGS,
+    "replica-away": keep_tombstones with cleaner::SETTINGS,
+    "cleaners-and-faults": compact_through_faults with cleaner::SETTINGS,
     "damaged-directory": damage_directory,
     "topic-created-again": create_topic_again with [("replica.high.watermark.checkpoint.interval.ms", "600000")],
 }

@@ -108,6 +108,14 @@ fn pass_the_verify_plan(seed: u64) {
 
 mod deep {
     #[test]
+    fn cleaners_keep_what_consumers_need_with_more_seeds() {
+        for seed in 2..=20 {
+            let outcome = bellwether_sim::timed_scenario("cleaners-and-faults", seed, super::Rules::all());
+            assert_eq!(outcome.complaint(), None, "seed {seed}");
+        }
+    }
+
+    #[test]
     fn the_verify_plan_passes_with_more_seeds() {
         (2..4).for_each(super::pass_the_verify_plan);
     }
@@ -186,6 +194,25 @@ fn simulations_of_restarts_detect_the_rules_that_ordinary_ones_miss() {
         let names_it = |seed: &u64| complaint(*seed, Rules::without(rule)).is_some_and(|what| what.contains(rule.id()));
         let seed = (1..50).find(names_it).unwrap_or_else(|| panic!("no simulation detects {rule}"));
         assert_eq!(complaint(seed, Rules::all()), None, "seed {seed}");
+    }
+}
+
+#[test]
+fn replicas_keep_tombstones_and_markers_for_one_that_is_away_and_then_remove_them() {
+    for name in ["replica-away", "cleaners-and-faults"] {
+        let outcome = bellwether_sim::timed_scenario(name, 1, Rules::all());
+        assert_eq!(outcome.complaint(), None, "{name}");
+        let seen = &outcome.verdict.coverage.outcomes;
+        assert!(bellwether_oracle::OF_COMPACTION.iter().all(|event| seen.contains_key(event)), "{name}");
+    }
+}
+
+#[cfg(feature = "mutants")]
+#[test]
+fn a_cleaner_without_a_rule_is_detected() {
+    for rule in bellwether_trace::Rule::ALL.iter().filter(|rule| rule.model() == "compaction") {
+        let complaint = bellwether_sim::timed_scenario("replica-away", 1, Rules::without(*rule)).complaint();
+        assert!(complaint.as_ref().is_some_and(|what| what.contains(rule.id())), "{rule}: {complaint:?}");
     }
 }
 

@@ -38,7 +38,7 @@ use bellwether_core::{
     AcceptedIsr, CompactionPolicy, Effects, Millis, Partition, PartitionDelta, Permit, Produced, Retention, Token,
 };
 use bellwether_env::{random, task};
-use bellwether_log::Log;
+use bellwether_log::{Log, Removal};
 use bellwether_sync::Notifiers;
 use bellwether_trace::{EpochStart, ErrorCode, NodeId, RecoveredLog, TopicPartition};
 use bellwether_wire::{Batch, ResponseError};
@@ -50,7 +50,7 @@ pub(crate) use acks::{NOWHERE, Open, Placed, ProduceCall, Refused, WaitingProduc
 use effects::Offline;
 use flush::Flush;
 use followers::WaitingFetches;
-pub(crate) use followers::{Due, FollowerFetch, Watch};
+pub(crate) use followers::{Due, FollowerFetch, Responded, Watch};
 use memory::{Claim, Claims};
 pub(crate) use outbox::{Inboxes, IsrRequest, Outbox, Outgoing};
 pub(crate) use reading::Shared;
@@ -94,8 +94,8 @@ struct Inner {
     throttled: Throttled,
     /// As a follower, this replica has every record that its leader has reported as committed.
     caught_up: bool,
-    /// Offset up to which the log was cleaned, if ever.
-    cleaned: Option<i64>,
+    /// The first expired tombstone and markers that the last cleaner run has kept for other replicas.
+    withheld: Removal,
     /// Cleaning failed, and is not retried while this broker runs.
     uncleanable: bool,
     /// Number of records appended since the last flush, and the time of that flush.
@@ -143,7 +143,7 @@ impl Replica {
         runtime: Arc<Runtime>,
         outbox: Arc<Outbox>,
     ) -> Arc<Replica> {
-        let mut partition = partition.with_first_producer_id(runtime.first_producer_id());
+        let mut partition = partition.with_first_producer_id(runtime.first_producer_id()).with_cleaned(cleaned);
         partition.set_replica_lag(runtime.config.replica_lag_ms);
         let tp = partition.tp();
         settings.flush.announce(&outbox);
@@ -160,7 +160,7 @@ impl Replica {
             compaction: settings.compaction,
             throttled: settings.throttled(tp.partition),
             caught_up: false,
-            cleaned,
+            withheld: Removal::UNLIMITED,
             uncleanable: false,
             unflushed,
             flushed_at: 0,

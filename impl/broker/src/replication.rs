@@ -4,6 +4,7 @@ mod fetcher;
 mod followers;
 mod isr;
 mod session;
+mod tags;
 
 use std::sync::Arc;
 

@@ -25,7 +25,7 @@ pub struct Dirty {
     pub from: i64,
     /// The end of the compactable part, which is the end of a segment.
     pub below: i64,
-    /// The dirty fraction of the compactable bytes: above 0, up to 1. The log with the largest is compacted first.
+    /// The dirty fraction of the compactable bytes, from 0 to 1. The log with the largest is compacted first.
     pub ratio: f64,
 }
 
@@ -62,6 +62,14 @@ impl CompactionPolicy {
                 first_timestamps(from)?.into_iter().any(|first| first > 0 && first < due)
             });
         Ok(enough.then_some(Dirty { from, below, ratio }))
+    }
+
+    /// The part of a log to compact again although it is clean, because tombstones or markers in it may be removed by
+    /// now. It ends with the last whole segment below `cleaned` and `stable`, and its ratio is 0.
+    pub fn again(&self, segments: &[SegmentInfo], cleaned: i64, stable: i64) -> Option<Dirty> {
+        let (_, grown) = segments.split_last().filter(|_| self.compact)?;
+        let below = grown.iter().map(|s| s.end_offset).take_while(|end| *end <= cleaned.min(stable)).last()?;
+        Some(Dirty { from: below - 1, below, ratio: 0.0 })
     }
 }
 
@@ -116,6 +124,12 @@ mod tests {
         let always = CompactionPolicy { min_dirty_ratio: 0.0, ..POLICY };
         assert_eq!(ask(always, 0, Some(30), 50, 0), Some((30, 40, 0.25)));
         assert_eq!(ask(always, 0, Some(40), 50, 0), None);
+    }
+
+    #[test]
+    fn only_clean_and_stable_segments_are_compacted_again() {
+        let again = |cleaned, stable| POLICY.again(&log(&[1, 2, 3]), cleaned, stable).map(|dirty| dirty.below);
+        assert_eq!([again(30, 30), again(19, 30), again(20, 19), again(9, 30)], [Some(20), Some(10), Some(10), None]);
     }
 
     #[test]

@@ -166,8 +166,8 @@ pub use metadata::{
 };
 pub use observers::{Observer, Observers};
 pub use partition::{
-    ConsumerFetch, ConsumerFetchResult, IncomingFetch, IsrProposalError, LeaderResponse, OutgoingFetch, Partition,
-    Permit, Produced, ReadCommitted, Recovered, ReplicaFetchResult, Verification,
+    CleanBound, CleanReport, ConsumerFetch, ConsumerFetchResult, IncomingFetch, IsrProposalError, LeaderResponse,
+    OutgoingFetch, Partition, Permit, Produced, ReadCommitted, Recovered, ReplicaFetchResult, Verification,
 };
 pub use quorum::{
     Leadership, LogFetch, Progress, Quorum, QuorumCall, QuorumConfig, QuorumEffect, QuorumLog, QuorumReply,

@@ -12,7 +12,7 @@
 //! damaged.
 //!
 //! Aborted records are removed, and supersede nothing. A marker stays as long as any batch of its transaction does, and
-//! then expires like a tombstone.
+//! then expires like a tombstone. An expired tombstone or marker is removed only within the run's [`Removal`].
 
 mod files;
 mod map;
@@ -23,6 +23,7 @@ pub use files::Leftovers;
 pub(crate) use files::{finish, mark_deleted, swap};
 pub(crate) use source::{Content, Source};
 
+use std::cell::Cell;
 use std::collections::{BTreeMap, VecDeque};
 use std::io;
 use std::ops::Range;
@@ -30,12 +31,12 @@ use std::path::PathBuf;
 
 use bellwether_env::random;
 use bellwether_wire::batch::{Filtered, Keyed, Opened, emptied};
-use bellwether_wire::{Batch, BatchError, BatchHeader};
+use bellwether_wire::{Batch, BatchError, BatchHeader, batch};
 use bytes::Bytes;
 
 use crate::error::LogError;
 use crate::log::LogConfig;
-use bellwether_state::{AbortedTransaction, ProducerStates, SnapshotEntry};
+use bellwether_state::{AbortedTransaction, ProducerStates, Removal, SnapshotEntry};
 use files::Writer;
 use map::KeyMap;
 use source::Found;
@@ -78,6 +79,9 @@ pub struct CompactionRun {
     /// Everything below was cleaned by an earlier run.
     from: i64,
     how: Compaction,
+    removal: Removal,
+    /// For each kind, the first expired record that `removal` has kept.
+    withheld: Cell<Removal>,
     config: LogConfig,
     /// The log's directory; `None` in memory.
     dir: Option<PathBuf>,
@@ -151,6 +155,8 @@ impl CompactionRun {
             sources,
             from,
             how,
+            removal: Removal::UNLIMITED,
+            withheld: Cell::new(Removal::UNLIMITED),
             config,
             dir,
             run: random::uuid().as_u128() as u64,
@@ -171,6 +177,17 @@ impl CompactionRun {
             Ok(aborted) => CompactionRun { transactions: Transactions::new(aborted), ..self },
             Err(error) => CompactionRun { failure: Some(error), sources: Vec::new(), ..self },
         }
+    }
+
+    /// Limits which expired tombstones and markers the run removes. By default it removes all.
+    pub fn limit(&mut self, removal: Removal) {
+        self.removal = removal;
+    }
+
+    /// The offset of the first expired record of each kind that the run has kept because of its limit. Another run
+    /// removes more if its limits [exceed](Removal::exceeds) these.
+    pub fn withheld(&self) -> Removal {
+        self.withheld.get()
     }
 
     /// Reads the keys of the part that was never cleaned, until the memory for keys is full.
@@ -334,13 +351,18 @@ impl CompactionRun {
         let horizon = self.how.now.saturating_add(self.how.delete_retention_ms);
         let corrupt = |why| LogError::Corrupt { offset: header.base_offset, why };
         let is_live = |record: &Keyed<'_>| {
-            record.key.is_some_and(|key| !self.keys.supersedes(key, record.offset)) && !(record.is_tombstone && expired)
+            record.key.is_some_and(|key| !self.keys.supersedes(key, record.offset))
+                && !(record.is_tombstone && expired && self.may_remove(record.offset, |of| &mut of.tombstones))
         };
         let filtered = match role {
             Role::Control(_) => None,
             Role::Aborted => Some(Ok(Filtered::Nothing)),
             // A marker's key is only its type, so a record with the same key bytes must not supersede it (KAFKA-14055).
-            Role::SpentMarker => open(batch).map(|opened| opened.filter(|_| !expired, horizon)),
+            Role::SpentMarker { first } => {
+                let is_empty = header.record_count == 0;
+                let goes = (expired || is_empty && !needed) && self.may_remove_marker(batch, first);
+                open(batch).filter(|_| goes || !is_empty).map(|opened| opened.filter(|_| !goes, horizon))
+            }
             Role::Visible => open(batch).map(|opened| opened.filter(is_live, horizon)),
         };
         Ok(match filtered.unwrap_or(Ok(Filtered::Whole)).map_err(corrupt)? {
@@ -350,6 +372,26 @@ impl CompactionRun {
             Filtered::Nothing if header.record_count == 0 => Disposition::Stays,
             Filtered::Nothing => Disposition::Becomes(emptied(header).map_err(corrupt)?),
         })
+    }
+
+    /// Whether the run's limits let it remove an expired marker. `first` says that it is its producer's first in the log.
+    fn may_remove_marker(&self, marker: &Batch, first: bool) -> bool {
+        let offset = marker.header.base_offset;
+        match batch::marker(marker) {
+            Some(known) if !known.commit => self.may_remove(offset, |of| &mut of.aborts),
+            _ => (self.removal.first_commits || !first) && self.may_remove(offset, |of| &mut of.commits),
+        }
+    }
+
+    /// Whether an expired record is below the limit for its kind. If not, it is noted as withheld.
+    fn may_remove(&self, offset: i64, kind: fn(&mut Removal) -> &mut i64) -> bool {
+        let (mut limits, mut withheld) = (self.removal, self.withheld.get());
+        let is_below = offset < *kind(&mut limits);
+        if !is_below {
+            *kind(&mut withheld) = offset.min(*kind(&mut withheld));
+            self.withheld.set(withheld);
+        }
+        is_below
     }
 }
 

@@ -53,7 +53,8 @@ mod snapshot;
 mod walk;
 
 pub use bellwether_state::{
-    AbortedTransaction, ActiveProducer, EpochCache, ProducerCheck, ProducerError, ProducerStates, SegmentInfo, WINDOW,
+    AbortedTransaction, ActiveProducer, EpochCache, ProducerCheck, ProducerError, ProducerStates, Removal, SegmentInfo,
+    WINDOW,
 };
 pub use compact::{CleanError, Cleaned, Compaction, CompactionRun, Leftovers, Step};
 pub use error::{LogError, TailError};

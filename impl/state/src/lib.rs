@@ -13,9 +13,11 @@
 mod aborted;
 mod epoch;
 mod producer;
+mod removal;
 mod segment;
 
 pub use aborted::AbortedTransaction;
 pub use epoch::EpochCache;
 pub use producer::{ActiveProducer, ProducerCheck, ProducerError, ProducerStates, SnapshotEntry, WINDOW};
+pub use removal::Removal;
 pub use segment::SegmentInfo;

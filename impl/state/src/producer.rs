@@ -210,7 +210,9 @@ impl ProducerStates {
             }
             return;
         }
-        if header.is_transactional() && state.txn_first_offset.is_none() {
+        // A batch that the cleaner has emptied opens no transaction. Its transaction has ended, and the marker may be
+        // gone from the log that this replica copies next.
+        if header.is_transactional() && header.record_count != 0 && state.txn_first_offset.is_none() {
             state.txn_first_offset = Some(header.base_offset);
             self.open.insert((header.base_offset, header.producer_id));
         }

@@ -12,6 +12,11 @@ use crate::frame::{WireError, encode_error, response_header};
 use crate::messages::ShareFetchResponse;
 use crate::varint::put_u32;
 
+/// The tag in which a follower and its leader agree on what the log cleaner may remove. It is in a partition of a fetch
+/// and of its response, and is far above the tags that Kafka uses.
+#[doc(hidden)]
+pub const CLEANING_TAG: i32 = 0x4c43;
+
 /// A fetch response. Each version leaves out what it cannot express: topic names from version 13, topic ids before it,
 /// and diverging epochs, leaders and endpoints in the older versions.
 #[derive(Clone, PartialEq, Debug, Default)]
@@ -63,6 +68,9 @@ pub struct FetchPartition {
     pub aborted: Option<Vec<AbortedTransaction>>,
     /// The records, in the pieces that the log returned.
     pub records: Vec<Bytes>,
+    /// The two offsets in [`CLEANING_TAG`], from version 12.
+    #[doc(hidden)]
+    pub cleaning: Option<(i64, i64)>,
 }
 
 /// A transaction that a read-committed consumer must skip.
@@ -225,7 +233,8 @@ impl<'a> Writer<'a> {
         // Like every Kafka encoder, leave out tagged fields with their default value.
         let diverging = partition.diverging.filter(|d| *d != (-1, -1));
         let leader = partition.current_leader.filter(|l| *l != (-1, -1));
-        self.out.push(u8::from(diverging.is_some()) + u8::from(leader.is_some()));
+        self.out
+            .push(u8::from(diverging.is_some()) + u8::from(leader.is_some()) + u8::from(partition.cleaning.is_some()));
         if let Some((epoch, end_offset)) = diverging {
             self.out.extend_from_slice(&[0, 13]);
             self.i32(epoch);
@@ -237,6 +246,12 @@ impl<'a> Writer<'a> {
             self.i32(id);
             self.i32(epoch);
             self.no_tags();
+        }
+        if let Some((bound, committed)) = partition.cleaning {
+            put_u32(&mut self.out, CLEANING_TAG.unsigned_abs());
+            self.out.push(16);
+            self.i64(bound);
+            self.i64(committed);
         }
     }
 

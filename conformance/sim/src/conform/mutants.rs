@@ -8,7 +8,7 @@ use bellwether_broker::Rules;
 use bellwether_trace::Rule;
 
 use super::{FailedSimulation, Options, Workload};
-use crate::{UNNOTICED, run_scenario, run_simulations};
+use crate::{UNNOTICED, run_scenario, run_simulations, timed_scenario};
 
 /// The default number of seeds to try for each rule.
 const SEEDS: u64 = 300;
@@ -41,6 +41,9 @@ impl MutantResult {
 /// Looks for the first simulation that fails without `rule`, and passes with it. Fails only if the trace of that
 /// simulation cannot be written.
 pub fn search(options: &Options, rule: Rule, shrinks: bool, stop: &AtomicBool) -> io::Result<MutantResult> {
+    if rule.model() == "compaction" {
+        return search_timed(options, rule, "replica-away");
+    }
     let workload = match rule.id().split_once('.') {
         Some(("txn", _)) => Workload::Transactional,
         Some(("quorum", _)) => Workload::Quorum,
@@ -75,4 +78,15 @@ pub fn search(options: &Options, rule: Rule, shrinks: bool, stop: &AtomicBool) -
         (failure, begun.elapsed())
     });
     Ok(MutantResult { rule, caught, smallest, runs })
+}
+
+/// Ordinary simulations have no compacted topic that is ever cleaned, so this runs a timed scenario once instead.
+fn search_timed(options: &Options, rule: Rule, name: &str) -> io::Result<MutantResult> {
+    let seed = options.seed.unwrap_or(1);
+    let result = timed_scenario(name, seed, Rules::without(rule));
+    let complaint = result.complaint().filter(|_| timed_scenario(name, seed, Rules::all()).complaint().is_none());
+    if let Some(dir) = options.out.as_ref().filter(|_| complaint.is_some()) {
+        std::fs::write(dir.join(format!("{rule}.ndjson")), result.text())?;
+    }
+    Ok(MutantResult { rule, caught: complaint.map(|what| (seed, what)), smallest: None, runs: 1 })
 }

@@ -57,6 +57,10 @@ impl Segment {
         self.batches.iter().map(|(_, batch)| &batch.header)
     }
 
+    pub fn into_batches(self) -> impl Iterator<Item = Batch> {
+        self.batches.into_iter().map(|(_, batch)| batch)
+    }
+
     pub fn end(&self) -> i64 {
         self.batches.last().map_or(self.base, |(_, last)| last.header.next_offset())
     }
@@ -100,7 +104,7 @@ impl Segment {
             let is_whole = *whole_to == Some(header.base_offset) && header.record_count == header.last_offset_delta + 1;
             *whole_to = is_whole.then(|| header.next_offset());
             if !header.is_control() {
-                if header.is_transactional() && header.is_idempotent() {
+                if header.is_transactional() && header.is_idempotent() && header.record_count > 0 {
                     open.entry(producer).or_insert(header.base_offset);
                 }
                 continue;

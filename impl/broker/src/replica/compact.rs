@@ -11,7 +11,7 @@ use bellwether_core::Dirty;
 use bellwether_log::{CleanError, Compaction, CompactionRun, LogError};
 use bellwether_wire::BatchHeader;
 
-use super::outbox::Maintenance;
+use super::outbox::{Maintenance, Outgoing};
 use super::{Inner, Replica};
 
 /// Parameters of one cleaner pass.
@@ -40,10 +40,14 @@ impl Replica {
         }
         // Clean only stable and flushed records. Otherwise an abort or a power failure could take away a record after
         // it has superseded an older one.
-        let stable = inner.partition.last_stable_offset().min(inner.log.recovery_point());
-        let start = inner.partition.log_start();
+        let stable = inner.partition.cleanable().min(inner.log.recovery_point());
+        let (start, cleaned, segments) = (inner.partition.log_start(), inner.partition.cleaned(), inner.log.segments());
         let firsts = |from| inner.log.first_timestamps(from);
-        match inner.compaction.dirty(&inner.log.segments(), start, inner.cleaned, stable, now, firsts) {
+        match inner.compaction.dirty(&segments, start, cleaned, stable, now, firsts) {
+            // Kafka would have removed these records in the last run, so they do not wait for more dirty ones.
+            Ok(None) if inner.partition.removal().exceeds(&inner.withheld) => {
+                inner.compaction.again(&segments, cleaned?, stable)
+            }
             Ok(dirty) => dirty,
             Err(error) => {
                 let _ = self.read_failed(inner, &error);
@@ -61,10 +65,9 @@ impl Replica {
         }
         let begun = self.begin(&run);
         let some = begun.is_some();
-        if let Some((mut cleaning, cuts)) = begun
-            && let Err(error) = self.sweep(&mut cleaning, cuts, run)
-        {
-            self.not_cleaned(&cleaning, &error);
+        if let Some((mut cleaning, cuts)) = begun {
+            let swept = self.sweep(&mut cleaning, cuts, run).inspect_err(|error| self.not_cleaned(&cleaning, error));
+            self.end(swept.is_ok().then_some(&cleaning), cuts);
         }
         self.cleaning.store(false, Ordering::Release);
         some
@@ -75,7 +78,9 @@ impl Replica {
         let Dirty { from, below, .. } = self.dirty(inner, run.now)?;
         let delete_retention_ms = inner.compaction.delete_retention_ms;
         let how = Compaction { now: run.now, delete_retention_ms, key_bytes: run.key_bytes };
-        let cleaning = inner.log.cleaning(from, below, how, inner.partition.producers())?;
+        let mut cleaning = inner.log.cleaning(from, below, how, inner.partition.producers())?;
+        cleaning.limit(inner.partition.begin_cleaning(below, &mut inner.fx));
+        let _ = self.carry_out(inner, &[]);
         Some((cleaning, self.cuts.load(Ordering::Acquire)))
     }
 
@@ -112,13 +117,31 @@ impl Replica {
             };
             swapped.ok_or(CleanError::Stopped)?.remove();
         }
-        let inner = &mut *self.lock();
-        if inner.closed.is_none() && uncut() {
-            inner.cleaned = Some(cleaning.end());
-            self.outbox.maintenance(Maintenance::Checkpoint);
-            tracing::debug!(tp = %self.tp, end = cleaning.end(), bytes = inner.log.size(), "the log was cleaned");
-        }
         Ok(())
+    }
+
+    /// Ends a run, which is `None` if it stopped halfway, and tells the other replicas how far it got.
+    fn end(self: &Arc<Self>, cleaning: Option<&CompactionRun>, cuts: u64) {
+        let inner = &mut *self.lock();
+        if inner.closed.is_some() {
+            return;
+        }
+        let cleaning = cleaning.filter(|_| self.cuts.load(Ordering::Acquire) == cuts);
+        let reported = inner.partition.clean_report();
+        inner.partition.end_cleaning(cleaning.map(CompactionRun::end), &mut inner.fx);
+        let _ = self.carry_out(inner, &[]);
+        let Some(cleaning) = cleaning else { return };
+        inner.withheld = cleaning.withheld();
+        self.outbox.maintenance(Maintenance::Checkpoint);
+        tracing::debug!(tp = %self.tp, end = cleaning.end(), bytes = inner.log.size(), "the log was cleaned");
+        match inner.partition.leader() {
+            _ if inner.partition.is_leader() => inner.followers.flag(),
+            // The fetch that waits at the leader has the old report, and may wait until the next write.
+            leader @ Some(_) if inner.partition.clean_report() != reported => {
+                self.outbox.replication(Outgoing::Follow(self.clone(), leader));
+            }
+            _ => {}
+        }
     }
 
     fn not_cleaned(self: &Arc<Self>, cleaning: &CompactionRun, error: &CleanError) {
@@ -144,10 +167,9 @@ impl Replica {
         }
     }
 
-    /// Called when the log is truncated at `to` or closed: interrupts a cleaning in progress.
-    pub(super) fn cut(&self, inner: &mut Inner, to: i64) {
+    /// Called when the log is truncated or closed: interrupts a cleaning in progress.
+    pub(super) fn cut(&self) {
         self.cuts.fetch_add(1, Ordering::AcqRel);
-        inner.cleaned = inner.cleaned.map(|cleaned| cleaned.min(to));
     }
 }
 
@@ -160,6 +182,6 @@ impl Inner {
             let last_sequence = if header.is_control() { -1 } else { header.last_sequence() };
             (producer.epoch, producer.last_sequence) == (header.producer_epoch, last_sequence)
         });
-        is_last_of_producer || self.cleaned == Some(header.next_offset())
+        is_last_of_producer || self.partition.cleaned() == Some(header.next_offset())
     }
 }

@@ -66,7 +66,7 @@ impl Shell for Step<'_> {
                 } else {
                     inner.log.truncate(to).and_then(|_| inner.log.extend_to(to, epoch))
                 };
-                replica.cut(inner, to);
+                replica.cut();
                 let producers = done.and_then(|()| inner.log.producers()).map_err(|e| self.failed(e))?;
                 self.inner.partition.restore_producers(producers);
                 // The recovery point may have moved back. The checkpoint must record that before the log grows again.
@@ -74,11 +74,11 @@ impl Shell for Step<'_> {
                 Ok(())
             }
             Cut::Reset { to } => {
-                replica.cut(inner, to);
+                replica.cut();
                 inner.log.reset(to).map_err(|e| self.failed(e))
             }
             Cut::Delete => {
-                replica.cut(inner, 0);
+                replica.cut();
                 inner.log.delete().map_err(|e| self.failed(e))
             }
         }
@@ -193,7 +193,7 @@ impl Replica {
 
     pub(super) fn go_offline(self: &Arc<Self>, inner: &mut Inner) {
         inner.closed = Some(ResponseError::KafkaStorageError);
-        self.cut(inner, i64::MAX);
+        self.cut();
         for (_, (call, slot)) in std::mem::take(&mut inner.waiting) {
             acks::done(&call, slot, Err(ResponseError::KafkaStorageError));
         }

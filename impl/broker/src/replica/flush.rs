@@ -84,7 +84,7 @@ impl Replica {
             return false;
         }
         inner.closed = Some(ResponseError::KafkaStorageError);
-        self.cut(inner, i64::MAX);
+        self.cut();
         let end = inner.log.end_offset();
         let (recovery_point, log_start) = inner.log_bounds();
         let log = std::mem::replace(&mut inner.log, Log::memory(LogConfig::default()));
@@ -106,7 +106,7 @@ impl Replica {
             high_watermark: inner.partition.high_watermark(),
             recovery_point,
             log_start,
-            cleaned: inner.cleaned,
+            cleaned: inner.partition.cleaned(),
         }
     }
 }

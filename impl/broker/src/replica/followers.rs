@@ -5,7 +5,7 @@
 
 use std::sync::Arc;
 
-use bellwether_core::{IncomingFetch, Millis, Partition, ReplicaFetchResult};
+use bellwether_core::{CleanBound, CleanReport, IncomingFetch, Millis, Partition, ReplicaFetchResult};
 use bellwether_sync::Notifier;
 use bellwether_trace::{ErrorCode, FetchResult, NodeId, TopicPartition};
 use bellwether_wire::ResponseError;
@@ -21,7 +21,18 @@ pub(crate) struct FollowerFetch {
     pub(crate) fetch: IncomingFetch,
     /// The high watermark that the follower knows.
     pub(crate) high_watermark: i64,
+    /// How far it has cleaned its log, if the topic is compacted.
+    pub(crate) report: Option<CleanReport>,
     pub(crate) max_bytes: usize,
+}
+
+/// The response to a follower's fetch of one partition.
+pub(crate) struct Responded {
+    pub(crate) records: Vec<Bytes>,
+    /// The size of the records.
+    pub(crate) bytes: usize,
+    pub(crate) bounds: Bounds,
+    pub(crate) cleaning: Option<CleanBound>,
 }
 
 /// When a parked fetch needs its response.
@@ -141,6 +152,14 @@ impl Replica {
             superseded.watch.notifier.notify();
         }
         let result = inner.partition.on_replica_fetch(now, &fetch, &mut inner.fx);
+        if result == FetchResult::Ok {
+            let bound = |partition: &Partition| partition.clean_bound().map(|told| told.bound);
+            let (before, cleaned) = (bound(&inner.partition), asked.report.map_or(0, |report| report.cleaned));
+            inner.partition.on_clean_report(fetch.follower, cleaned, &mut inner.fx);
+            if bound(&inner.partition) != before {
+                inner.followers.flag();
+            }
+        }
         self.carry_out(inner, &[]).map_err(|Offline| ResponseError::KafkaStorageError)?;
         let mut due = Due::Now;
         if result == FetchResult::Ok {
@@ -166,8 +185,8 @@ impl Replica {
         inner.followers.remove(&mut inner.partition, |f| f == fetch);
     }
 
-    /// Responds to a parked fetch: returns the records, their size, and the bounds of the log. `Err(None)` means that
-    /// there is nothing to send, because a newer fetch has arrived or the partition is offline.
+    /// Responds to a parked fetch. `Err(None)` means that there is nothing to send, because a newer fetch has arrived or
+    /// the partition is offline.
     pub(crate) fn respond(
         self: &Arc<Self>,
         now: Millis,
@@ -175,7 +194,7 @@ impl Replica {
         throttle: &Throttle,
         max: usize,
         at_least_one: bool,
-    ) -> Result<(Vec<Bytes>, usize, Bounds), Option<ErrorCode>> {
+    ) -> Result<Responded, Option<ErrorCode>> {
         let inner = &mut *self.lock();
         inner.followers.remove(&mut inner.partition, |f| f == fetch);
         let (mut end, mut records, mut bytes) = (fetch.fetch_offset, Vec::new(), 0);
@@ -200,7 +219,8 @@ impl Replica {
         let _ = self.carry_out(inner, &[]);
         match outcome {
             ReplicaFetchResult::Records { high_watermark } => {
-                Ok((records, bytes, Bounds { high_watermark, ..inner.bounds() }))
+                let bounds = Bounds { high_watermark, ..inner.bounds() };
+                Ok(Responded { records, bytes, bounds, cleaning: inner.partition.clean_bound() })
             }
             ReplicaFetchResult::Error(error) => Err(Some(error)),
             ReplicaFetchResult::Superseded => Err(None),
@@ -213,9 +233,11 @@ impl Inner {
         let (partition, fetch) = (&self.partition, &asked.fetch);
         let grown = partition.log_end() > fetch.fetch_offset;
         let over = self.closed.is_some() || partition.is_over(fetch);
+        let lacks_bound =
+            asked.report.zip(partition.clean_bound()).is_some_and(|(known, told)| known.bound < told.bound);
         if over || partition.log_start() > fetch.log_start || grown && !self.holds_back(now, fetch.follower, throttle) {
             Due::Now
-        } else if grown || partition.has_update_for(fetch, asked.high_watermark) {
+        } else if grown || lacks_bound || partition.has_update_for(fetch, asked.high_watermark) {
             // Nothing signals the end of a throttle, so the follower must fetch again.
             Due::NextResponse
         } else {

@@ -2,23 +2,28 @@
 
 use std::sync::Arc;
 
-use bellwether_core::{LeaderResponse, Millis, OutgoingFetch};
+use bellwether_core::{CleanBound, CleanReport, LeaderResponse, Millis, OutgoingFetch};
 use bellwether_trace::{FetchEffect, NodeId};
 use bellwether_wire::{Batch, batch};
 
 use super::{Replica, Throttle};
 
 impl Replica {
-    /// This replica's next fetch from `leader`, and the high watermark that the replica knows. `None` if it does not
-    /// follow that node.
-    pub(crate) fn fetch(self: &Arc<Self>, leader: NodeId, broker_epoch: i64) -> Option<(OutgoingFetch, i64)> {
+    /// This replica's next fetch from `leader`, the high watermark that the replica knows, and its report if the topic
+    /// is compacted. `None` if it does not follow that node.
+    pub(crate) fn fetch(
+        self: &Arc<Self>,
+        leader: NodeId,
+        broker_epoch: i64,
+    ) -> Option<(OutgoingFetch, i64, Option<CleanReport>)> {
         let inner = &mut *self.lock();
         if inner.closed.is_some() || inner.partition.leader() != Some(leader) {
             return None;
         }
         let fetch = inner.partition.fetch(broker_epoch, &mut inner.fx);
         self.carry_out(inner, &[]).ok()?;
-        Some((fetch?, inner.partition.known_high_watermark()))
+        let report = inner.compaction.compact.then(|| inner.partition.clean_report());
+        Some((fetch?, inner.partition.known_high_watermark(), report))
     }
 
     /// Handles a fetch response. `None`: the partition is offline.
@@ -27,6 +32,7 @@ impl Replica {
         sent: &OutgoingFetch,
         from: NodeId,
         response: &LeaderResponse<'_>,
+        told: Option<CleanBound>,
         batches: &[Batch],
     ) -> Option<FetchEffect> {
         let inner = &mut *self.lock();
@@ -34,6 +40,9 @@ impl Replica {
             return None;
         }
         let effect = inner.partition.on_fetched(sent, from, response, &mut inner.fx);
+        if effect == FetchEffect::Appended {
+            inner.partition.on_clean_bound(sent.fetch_offset, response.high_watermark, told, &mut inner.fx);
+        }
         self.carry_out(inner, batches).ok()?;
         for batch in batches.iter().filter(|_| effect == FetchEffect::Appended) {
             if let Some(marker) = batch::marker(batch) {

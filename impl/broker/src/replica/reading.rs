@@ -186,7 +186,7 @@ impl Replica {
             _ if end <= fetch.offset => Ok(Vec::new()),
             Some(look) => {
                 let aborted = inner.log.aborted(fetch.offset, end).map_err(|error| self.read_failed(inner, &error))?;
-                let compacted = inner.compaction.compact || inner.cleaned.is_some();
+                let compacted = inner.compaction.compact || inner.partition.cleaned().is_some();
                 inner.partition.read_committed(fetch, look, end, &aborted, compacted, &mut inner.fx)
             }
             None => inner.partition.read(fetch, end, &mut inner.fx).map(|_| Vec::new()),

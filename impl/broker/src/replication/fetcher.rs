@@ -19,6 +19,7 @@ use parking_lot::Mutex;
 use tokio::sync::Notify;
 
 use super::followers::SESSION_VERSION;
+use super::tags;
 use crate::config::HostPort;
 use crate::metadata::Metadata;
 use crate::net::{Peer, PeerError, kept};
@@ -165,7 +166,7 @@ fn take(leader: NodeId, replica: &Arc<Replica>, sent: &OutgoingFetch, reply: &Pa
         log_start: reply.log_start_offset,
         batches: &headers,
     };
-    match replica.fetched(sent, leader, &response, &batches) {
+    match replica.fetched(sent, leader, &response, tags::bound(&reply.unknown_tagged_fields), &batches) {
         Some(FetchEffect::Appended | FetchEffect::Truncated | FetchEffect::BegunAnew) => false,
         Some(FetchEffect::Ignored) | None => true,
     }
@@ -266,7 +267,9 @@ impl Fetcher {
                 continue;
             }
             // A replica that has stopped following this leader is about to be removed from the schedule.
-            let Some((sent, high_watermark)) = replica.fetch(self.leader, connection.broker_epoch) else { continue };
+            let Some((sent, high_watermark, report)) = replica.fetch(self.leader, connection.broker_epoch) else {
+                continue;
+            };
             let partition = FetchPartition::default()
                 .with_partition(replica.tp.partition)
                 .with_current_leader_epoch(sent.leader_epoch)
@@ -274,6 +277,7 @@ impl Fetcher {
                 .with_last_fetched_epoch(sent.last_fetched_epoch)
                 .with_log_start_offset(sent.log_start)
                 .with_high_watermark(high_watermark)
+                .with_unknown_tagged_fields(tags::with_report(report))
                 .with_partition_max_bytes(metadata.runtime.config.replica_fetch_max_bytes as i32);
             let id = Uuid::from_u128(replica.tp.topic.0);
             match request.topics.last_mut() {
@@ -347,7 +351,7 @@ mod tests {
         let response = PartitionData::default().with_high_watermark(0).with_log_start_offset(0);
         let damaged = Bytes::from([&records[..records.len() - 1], &[0xff]].concat());
         for (records, end) in [(damaged, 0), (records, 1)] {
-            let (sent, _) = replica.fetch(2, 0).unwrap();
+            let (sent, ..) = replica.fetch(2, 0).unwrap();
             assert_eq!(take(2, &replica, &sent, &response, &records), end == 0);
             assert_eq!(replica.ask(-1, false, |partition, _| Ok(partition.log_end())), Ok(end));
         }

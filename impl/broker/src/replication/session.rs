@@ -12,10 +12,10 @@ use bellwether_trace::{ErrorCode, FetchResult, NodeId, TopicId, TopicPartition};
 use bellwether_wire::messages::FetchRequest;
 use bellwether_wire::{FetchPartition, FetchTopic, ResponseError, Uuid};
 
-use super::Replication;
+use super::{Replication, tags};
 use crate::metadata::{Leaders, Metadata};
 use crate::net::{FetchResponse, fail, topic_of};
-use crate::replica::{Due, FollowerFetch, Replica, Watch, token};
+use crate::replica::{Due, FollowerFetch, Replica, Responded, Watch, token};
 
 /// The id of a session that lasts for one request, whose response has all partitions.
 const NO_SESSION: i32 = 0;
@@ -83,7 +83,8 @@ impl Session {
                     log_start: partition.log_start_offset,
                 };
                 let max_bytes = usize::try_from(partition.partition_max_bytes).unwrap_or(0);
-                let asked = FollowerFetch { fetch, high_watermark: partition.high_watermark, max_bytes };
+                let report = tags::report(&partition.unknown_tagged_fields);
+                let asked = FollowerFetch { fetch, high_watermark: partition.high_watermark, report, max_bytes };
                 let received = metadata.fetched_replica(&named, index).and_then(|replica| {
                     if fetch.leader_epoch < 0 {
                         // Our brokers never fetch without a leader epoch: their followers always know their leader
@@ -170,10 +171,11 @@ impl Session {
                     let mut place = FetchPartition { index: tp.partition, ..FetchPartition::default() };
                     let max = asked.max_bytes.min(held.bytes().saturating_sub(read));
                     match replica.respond(now, &asked.fetch, throttle, max, read == 0) {
-                        Ok((records, bytes, bounds)) => {
+                        Ok(Responded { records, bytes, bounds, cleaning }) => {
                             read += bytes;
                             place.records = records;
                             bounds.report(&mut place);
+                            place.cleaning = asked.report.and(cleaning).map(|told| (told.bound, told.committed));
                         }
                         Err(error) => {
                             fail(&mut place, ResponseError::UnknownTopicOrPartition);

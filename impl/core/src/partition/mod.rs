@@ -89,9 +89,11 @@
 //! | `isr.rs` | ISR proposals and the controller's responses |
 //! | `consumer.rs`, `stable.rs` | consumers' fetches, and the last stable offset |
 //! | `transactions.rs` | verification of transactions, and markers |
+//! | `cleaning.rs` | how far the log cleaner may go, and which tombstones and markers it may remove |
 //! | `start.rs`, `delete.rs` | the log start offset, and the deletion of the topic |
 //! | `types.rs`, `invariants.rs` | inputs and outputs, and what holds between steps |
 
+mod cleaning;
 mod consumer;
 mod delete;
 mod fetch;
@@ -108,6 +110,7 @@ mod types;
 #[cfg(test)]
 mod tests;
 
+pub use cleaning::{CleanBound, CleanReport};
 pub use consumer::{ConsumerFetch, ConsumerFetchResult};
 pub use isr::IsrProposalError;
 pub use stable::ReadCommitted;
@@ -123,6 +126,7 @@ use bellwether_wire::ResponseError;
 use bellwether_wire::batch::BatchHeader;
 
 use crate::{AcceptedIsr, BrokerStatus, Effects, Millis, PartitionDelta, Rules, Token};
+use cleaning::Cleaning;
 use isr::AlterInFlight;
 use leader::Waiting;
 use role::LeaderState;
@@ -145,6 +149,7 @@ pub struct Partition {
     first_producer_id: i64,
     /// The transactions whose marker may not be committed yet, in the order of their markers.
     unreplicated: VecDeque<UnreplicatedTxn>,
+    cleaning: Cleaning,
 
     /// The last applied metadata offset; none after a start.
     applied: Option<i64>,
@@ -198,6 +203,7 @@ impl Partition {
             producers,
             first_producer_id: 0,
             unreplicated: VecDeque::new(),
+            cleaning: Cleaning::default(),
             applied: None,
             applied_epoch: -1,
             leader: None,
@@ -325,11 +331,13 @@ impl Partition {
         self.replica_lag = Some(lag);
     }
 
-    /// [`Partition::apply`], followed by [`Partition::settle`]: a new ISR may let the high watermark move.
+    /// [`Partition::apply`], followed by [`Partition::settle`]: a new ISR may let the high watermark move, and a
+    /// new assignment the removal bound.
     pub fn on_metadata(&mut self, now: Millis, delta: &PartitionDelta, fx: &mut Effects) -> bool {
         let applied = self.apply(now, delta, fx);
         if applied {
             self.settle(fx);
+            self.settle_cleaning(fx);
         }
         applied
     }

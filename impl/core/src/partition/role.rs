@@ -4,7 +4,7 @@ use bellwether_state::{EpochCache, ProducerStates};
 use bellwether_trace::{Event, NodeId, PartitionState, Rule};
 use bellwether_wire::ResponseError;
 
-use super::{Partition, VerificationGuards};
+use super::{Cleaning, Partition, VerificationGuards};
 use crate::{Effect, Effects, Millis, PartitionDelta};
 
 /// A leader's state.
@@ -32,11 +32,13 @@ pub(super) struct Remote {
     pub caught_up: Option<Millis>,
     /// The time of its last valid fetch, and the leader's log end at that time.
     pub last_fetch: Option<(Millis, i64)>,
+    /// The offset below which its log is clean, according to its last valid fetch.
+    pub cleaned: i64,
 }
 
 impl Remote {
     fn new(id: NodeId, caught_up: Option<Millis>) -> Remote {
-        Remote { id, log_end: None, log_start: None, broker_epoch: None, caught_up, last_fetch: None }
+        Remote { id, log_end: None, log_start: None, broker_epoch: None, caught_up, last_fetch: None, cleaned: 0 }
     }
 
     /// Notes a valid fetch at `offset` (`Replica.updateFetchStateOrThrow`). A follower at the leader's log end is
@@ -118,6 +120,7 @@ impl Partition {
             (self.log_start, self.log_end, self.high_watermark) = (0, 0, 0);
             (self.epochs, self.producers) = (EpochCache::default(), ProducerStates::default());
             self.parked.clear();
+            self.cleaning = Cleaning::default();
         } else if moved {
             epochs_changed = self.take_role(now, state, fx);
         }
@@ -171,6 +174,7 @@ impl Partition {
         let before = self.leading.take();
         self.guards = VerificationGuards::default();
         self.in_step &= !new_epoch || compared;
+        self.cleaning.begin_epoch((self.leader == Some(self.node)).then_some(self.log_end));
         if self.leader == Some(self.node) {
             // A re-elected leader forgets its followers' log ends: they may have followed another leader in between.
             let kept = before.filter(|_| !self.rules.on(Rule::LeaderForgetsFollowers));
@@ -220,6 +224,7 @@ impl Partition {
             self.log_end = to;
             self.log_start = self.log_start.min(to);
             self.unreplicated.retain(|txn| txn.marker_offset < to);
+            self.cleaning.truncate(to);
         }
         self.high_watermark = self.high_watermark.min(to);
         // Needed even if nothing is cut: the last epoch may have no records (LeaderEpochFileCache.truncateFromEnd).

@@ -2,6 +2,7 @@
 
 mod empty;
 mod histories;
+mod limits;
 mod markers;
 mod reader;
 

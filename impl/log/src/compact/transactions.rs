@@ -14,8 +14,8 @@ pub(super) enum Role {
     Aborted,
     /// A control batch that must stay, with its index entry if it aborts a transaction.
     Control(Option<AbortedTransaction>),
-    /// A marker whose transaction has no batch left in the log.
-    SpentMarker,
+    /// A marker whose transaction has no batch left in the log, and whether it is its producer's first marker there.
+    SpentMarker { first: bool },
 }
 
 /// The transactions in the segments of a run. All of them are decided.
@@ -26,12 +26,14 @@ pub(super) struct Transactions {
     /// The producers with a transactional batch since their last marker. Batches that this run removes count too,
     /// because the cleaned segment may never replace the old one.
     pub awaiting_marker: BTreeSet<i64>,
+    /// The producers with a marker so far.
+    marked: BTreeSet<i64>,
 }
 
 impl Transactions {
     pub fn new(aborted: Vec<AbortedTransaction>) -> Self {
         let aborted = aborted.into_iter().map(|a| ((a.producer_id, a.last_offset), a)).collect();
-        Transactions { aborted, awaiting_marker: BTreeSet::new() }
+        Transactions { aborted, ..Transactions::default() }
     }
 
     /// Whether a batch belongs to an aborted transaction.
@@ -52,8 +54,9 @@ impl Transactions {
             return if self.is_aborted(header) { Role::Aborted } else { Role::Visible };
         }
         let is_marker = header.record_count == 0 || batch::marker(batch).is_some();
+        let first = is_marker && self.marked.insert(header.producer_id);
         if is_marker && !self.awaiting_marker.remove(&header.producer_id) {
-            return Role::SpentMarker;
+            return Role::SpentMarker { first };
         }
         Role::Control(self.aborted.get(&(header.producer_id, header.last_offset())).copied())
     }

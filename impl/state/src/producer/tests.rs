@@ -157,3 +157,10 @@ proptest! {
         }
     }
 }
+
+#[test]
+fn an_emptied_batch_opens_no_transaction_and_keeps_its_sequence_number() {
+    let emptied = BatchHeader { attributes: 0x10, record_count: 0, ..batch(1, 0, 0, 3, 10) };
+    let s = states(&[emptied]);
+    assert_eq!((s.first_open_offset(), s.producer(1).map(|p| p.last_sequence)), (None, Some(2)));
+}

@@ -44,6 +44,7 @@ fn partition(rng: &mut SampleRng) -> FetchPartition {
             n => Some(vec![AbortedTransaction { producer_id: 5, first_offset: 6 }; n - 1]),
         },
         records: (0..rng.below(4)).map(|_| Bytes::from(vec![b'r'; rng.below(300)])).collect(),
+        cleaning: None,
     }
 }
 

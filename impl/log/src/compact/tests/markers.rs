@@ -7,12 +7,12 @@ use super::reader::History;
 use super::reader::Written::{self, Data, End, Plain};
 use super::*;
 
-const ABORT: Marker = Marker { commit: false, coordinator_epoch: 4 };
-const COMMIT: Marker = Marker { commit: true, ..ABORT };
+pub(super) const ABORT: Marker = Marker { commit: false, coordinator_epoch: 4 };
+pub(super) const COMMIT: Marker = Marker { commit: true, ..ABORT };
 const INDEX: &str = "00000000000000000000.txnindex";
 
 /// Writes these segments to an empty log, and starts another one.
-fn write(log: &mut Log, segments: &[&[Written]]) -> History {
+pub(super) fn write(log: &mut Log, segments: &[&[Written]]) -> History {
     let mut history = History::default();
     for segment in segments {
         segment.iter().for_each(|written| history.append(log, *written).expect("appends"));
