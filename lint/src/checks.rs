@@ -62,6 +62,7 @@ pub enum Check {
     EarlyCommit,
     OffsetReset,
     ProcessedTwice,
+    DeleteRetention,
     InvalidProducer,
     IgnoredSetting,
     SingleBroker,
@@ -193,6 +194,13 @@ impl Check {
                  commits output and offset together, and only readers with read_committed skip aborted output. This \
                  is reported for applications with transactions, and for all with --require exactly-once.",
             ),
+            Check::DeleteRetention => (
+                "A compacted topic with several replicas keeps its tombstones for less than a day.",
+                "Kafka removes a tombstone or a transaction marker after delete.retention.ms, even if a replica has \
+                 not copied it yet. When that replica leads, a deleted key is back, or an aborted record is \
+                 committed. No value rules that out: choose one above the longest time that a broker can be down. \
+                 `bellwether spec findings/compaction.md` has the steps.",
+            ),
             Check::InvalidProducer => (
                 "A producer has settings with which its client refuses to start.",
                 "Idempotence needs acks=all, retries, and few requests in flight. Transactions need idempotence.",
@@ -219,7 +227,7 @@ impl Check {
         }
     }
 
-    /// Settings that are safe except for what this check reports. `None` if the check is not about an anomaly.
+    /// Settings that are safe except for what this check reports. `None` if the check is not about an [`Anomaly`].
     pub fn example(self) -> Option<Claim> {
         let (mut setup, mut client, lost) = (SAFE, Client::Java, Anomaly::Lost(Log::Topic));
         let anomaly = match self {
@@ -229,7 +237,9 @@ impl Check {
             Check::Reordering => Anomaly::Reordered,
             Check::EarlyCommit | Check::OffsetReset => Anomaly::Missed,
             Check::ProcessedTwice | Check::TransactionVersion => Anomaly::Twice,
-            Check::InvalidProducer | Check::IgnoredSetting | Check::NotModelled => return None,
+            Check::DeleteRetention | Check::InvalidProducer | Check::IgnoredSetting | Check::NotModelled => {
+                return None;
+            }
             _ => lost,
         };
         match self {

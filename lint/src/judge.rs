@@ -4,6 +4,7 @@
 //! rule out an anomaly. A finding stands at the line that such a change would edit.
 
 mod applications;
+mod compaction;
 mod findings;
 pub(crate) mod membership;
 mod replication;
@@ -38,6 +39,10 @@ struct Judge<'a> {
     advisor: Advisor<'static>,
     /// The answers so far. The key is the `Debug` form of the claim, whose parts lack `Hash`.
     answers: HashMap<String, Rc<Answer>>,
+    /// What the model of compaction says, for topics with several replicas and with one.
+    may_resurrect: HashMap<bool, bool>,
+    /// The settings of delete.retention.ms that have been reported.
+    short_retentions: BTreeSet<(Place, String)>,
     findings: Findings<'a>,
     unread: Vec<Unread>,
     versions: BTreeSet<Version>,
@@ -50,6 +55,8 @@ pub(crate) fn judge(found: &Found, options: &Options, lines: &Lines) -> Judged {
         options,
         advisor: Advisor::with_all_records(),
         answers: HashMap::new(),
+        may_resurrect: HashMap::new(),
+        short_retentions: BTreeSet::new(),
         findings: Findings::new(lines),
         unread: Vec::new(),
         versions: BTreeSet::new(),

@@ -18,6 +18,9 @@ pub(crate) const TRANSACTIONS_MIN_ISR: &str = "transaction.state.log.min.isr";
 pub(crate) const ZOOKEEPER: &str = "zookeeper.connect";
 const REPLICA_SELECTOR: &str = "replica.selector.class";
 pub(crate) const CLEANUP: &str = "cleanup.policy";
+pub(crate) const LOG_CLEANUP: &str = "log.cleanup.policy";
+pub(crate) const DELETE_RETENTION: &str = "delete.retention.ms";
+pub(crate) const LOG_DELETE_RETENTION: &str = "log.cleaner.delete.retention.ms";
 /// In Kafka these are feature levels of the cluster, not settings. We let a file set them anyway.
 pub(crate) const FEATURES: [&str; 2] = ["eligible.leader.replicas.version", "transaction.version"];
 
@@ -47,7 +50,7 @@ pub(crate) fn server(entries: Vec<Entry>, version: Version, notes: &mut Notes) -
     let followers = "lets consumers read from followers, which was not explored.";
     settings.warn(REPLICA_SELECTOR, is_set, Kind::NotModelled, followers);
     settings.warn("log.flush.interval.messages", |value| value == "1", Kind::Remark, FLUSHED);
-    settings.warn("log.cleanup.policy", is_compacted, Kind::Remark, &format!("was not explored: {COMPACTED}."));
+    settings.warn(LOG_CLEANUP, is_compacted, Kind::Remark, &format!("was not explored: {COMPACTED}."));
     let mut number = |owner: &str, name, least, default: u32| {
         let number = settings.number(name, least)?;
         settings.assume(owner, name, &default.to_string());

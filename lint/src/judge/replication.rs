@@ -65,6 +65,7 @@ impl<'a> Judge<'a> {
         for log in [Log::Topic, Log::Offsets, Log::Transactions] {
             self.log(log, home.setup, &home, None);
         }
+        self.default_retention(&cluster.name, config, offsets.replicas);
         Some(home)
     }
 
@@ -87,6 +88,7 @@ impl<'a> Judge<'a> {
         self.require_all(Anomaly::Lost(log), &topic.name, &topic.config);
         (setup.topic, setup.offsets, setup.transactions) = (own, own, own);
         self.log(log, setup, home, Some((topic, &notes)));
+        self.topic_retention(&topic.name, &topic.config, home.cluster.map(|cluster| &cluster.config), own.replicas);
     }
 
     /// Reports each setting that must change so that a log loses nothing.

@@ -195,3 +195,55 @@ fn a_developers_broker_takes_only_the_topics_that_can_be_its_own() {
     };
     assert_eq!(["kafka", "kafka.dev.svc.cluster.local", "kafka.prod.example.com"].map(streams), [0, 0, 1]);
 }
+
+/// A cluster's settings, and a topic of Strimzi with these replicas and settings.
+fn retention(cluster: &str, replicas: u32, settings: &[&str]) -> (Vec<String>, usize) {
+    let topic = format!(
+        "apiVersion: kafka.strimzi.io/v1beta2\nkind: KafkaTopic\nmetadata:\n  name: prices\nspec:\n  replicas: {replicas}\n  \
+         config:\n    {}\n",
+        settings.join("\n    ")
+    );
+    let files = [("server.properties", &*format!("{SAFE}{cluster}")), ("topic.yaml", &*topic)];
+    let mut found = findings(&files, Severity::Warning);
+    found.retain(|finding| finding.starts_with("delete-retention"));
+    (found, report(&files, &Options::default()).unread.len())
+}
+
+#[test]
+fn a_short_delete_retention_is_a_warning_only_on_a_compacted_topic_with_several_replicas() {
+    let (compact, short) = ("cleanup.policy: compact,delete", "delete.retention.ms: 60000");
+    let warning = "delete-retention topic.yaml:9 set delete.retention.ms=86400000, or more if a broker can be down for \
+                   longer than a day";
+    assert_eq!(retention("", 3, &[compact, short]), (vec![warning.to_owned()], 0));
+    assert_eq!(retention("log.cleanup.policy=compact\n", 2, &["segment.ms: 1", short]).0, [warning]);
+    for (replicas, settings) in [
+        (1, [compact, short]),
+        (3, ["cleanup.policy: delete", short]),
+        (3, ["segment.ms: 1", short]),
+        (3, [compact, "delete.retention.ms: 86400000"]),
+        (3, [compact, "segment.ms: 1"]),
+    ] {
+        assert_eq!(retention("", replicas, &settings), (Vec::new(), 0), "{settings:?}");
+    }
+}
+
+#[test]
+fn a_clusters_short_delete_retention_gets_one_warning_at_its_line() {
+    for policy in ["cleanup.policy: compact", "cleanup.policy: delete"] {
+        let (found, _) = retention("log.cleaner.delete.retention.ms=1000\n", 3, &[policy]);
+        let start = "delete-retention server.properties:4 set log.cleaner.delete.retention.ms=86400000";
+        assert!(matches!(&found[..], [only] if only.starts_with(start)), "{found:?}");
+    }
+}
+
+#[test]
+fn a_delete_retention_or_a_policy_that_matters_and_cannot_be_resolved_is_unread() {
+    for (settings, unread) in [
+        (["cleanup.policy: compact", "delete.retention.ms: ${KEEP}"], 1),
+        (["cleanup.policy: ${POLICY}", "delete.retention.ms: 1"], 1),
+        (["cleanup.policy: delete", "delete.retention.ms: ${KEEP}"], 0),
+        (["cleanup.policy: ${POLICY}", "segment.ms: 1"], 0),
+    ] {
+        assert_eq!(retention("", 3, &settings), (Vec::new(), unread), "{settings:?}");
+    }
+}

@@ -19,7 +19,9 @@ use regex_automata::meta::Regex;
 use self::output::{Entity, Line, Setting};
 use crate::found::{Cluster, Config, Found, REPLICATION_FACTOR, Spelling, Topic};
 use crate::repository::{Repository, words};
-use crate::server::{self, CLEANUP, KAFKA, MIN_ISR, UNCLEAN, ZOOKEEPER};
+use crate::server::{
+    self, CLEANUP, DELETE_RETENTION, KAFKA, LOG_CLEANUP, LOG_DELETE_RETENTION, MIN_ISR, UNCLEAN, ZOOKEEPER,
+};
 use crate::settings::Entry;
 use crate::source::{Document, Format, Place};
 use crate::version::Version;
@@ -29,7 +31,7 @@ static OUTPUT: LazyLock<Regex> = LazyLock::new(|| words(r"PartitionCount:|\sIsr:
 /// Exists before Kafka 4.0, and defaults to the broker's version.
 const PROTOCOL_VERSION: &str = "inter.broker.protocol.version";
 /// The settings that matter here and that `kafka-configs` can change. The others need a restart.
-const DYNAMIC: [&str; 2] = [MIN_ISR, UNCLEAN];
+const DYNAMIC: [&str; 6] = [MIN_ISR, UNCLEAN, CLEANUP, LOG_CLEANUP, DELETE_RETENTION, LOG_DELETE_RETENTION];
 /// The partitions of a topic go to the brokers in turn, so this many on one broker show that there is no other.
 const ENOUGH_PARTITIONS: usize = 3;
 
@@ -189,7 +191,7 @@ impl<'a> Output<'a> {
     fn set(&mut self, entity: Entity<'a>, (key, value): Setting, is_own: bool, place: &Place) {
         let entry = Entry::at(place, key, value);
         match entity {
-            Entity::Topic(name) if DYNAMIC.contains(&key) || key == CLEANUP => {
+            Entity::Topic(name) if DYNAMIC.contains(&key) => {
                 // A cluster's topics all have a name, so nameless settings that differ belong to different topics.
                 let known = self.topic(name, None, place).entries.get(key);
                 if name.is_empty() && known.is_some_and(|known| known.value != value) {
@@ -198,7 +200,11 @@ impl<'a> Output<'a> {
                 self.topic(name, None, place).entries.insert(key.to_owned(), entry);
             }
             Entity::Broker(id)
-                if server::NAMES.iter().chain(&[ZOOKEEPER, PROTOCOL_VERSION]).any(|name| *name == key) =>
+                if server::NAMES
+                    .iter()
+                    .chain(&DYNAMIC)
+                    .chain(&[ZOOKEEPER, PROTOCOL_VERSION])
+                    .any(|name| *name == key) =>
             {
                 let broker = self.broker(id, place);
                 broker.entries.retain(|known| known.key != key);
