@@ -1,5 +1,6 @@
 //! The tests of the models and their engine. They are one program, so that the generic search is compiled once.
 
+mod compaction;
 mod engine;
 mod groups;
 mod guarantees;
