@@ -659,6 +659,6 @@ pub enum Event {
     Cleaned(CleanOffset),
     /// A replica raises the offset that it reports to its leader as clean.
     CleanReport(CleanOffset),
-    /// A leader raises the removal bound: every assigned replica has reported at least this offset.
+    /// A leader raises the removal bound, or a follower learns it: every assigned replica has reported this offset.
     CleanBound(CleanOffset),
 }

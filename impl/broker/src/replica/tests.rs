@@ -18,7 +18,7 @@ fn fetch_at(broker: &TestBroker, follower: NodeId, fetch_offset: i64) -> Followe
         broker_epoch,
         log_start: 0,
     };
-    FollowerFetch { fetch, high_watermark: 0, max_bytes: 1 << 20 }
+    FollowerFetch { fetch, high_watermark: 0, report: None, max_bytes: 1 << 20 }
 }
 
 #[tokio::test(flavor = "multi_thread")]
