@@ -1,6 +1,6 @@
 //! Runs `bellwether check` and builds its report: for the bounds of a scope, for a custom bound, or for mutants.
 //!
-//! This is the simplest way to use any of the five models, because models and keys are given by name:
+//! This is the simplest way to use any of the models, because models and keys are given by name:
 //!
 //! ```
 //! use std::time::Duration;
@@ -41,6 +41,7 @@ use serde::Serialize;
 
 use crate::bound::{Scope, Value};
 use crate::checked::{Checked, for_model};
+use crate::compaction::{self, Compaction};
 use crate::counterexample::Counterexample;
 use crate::engine::{Cut, Explore, Level, Options, Outcome, Progress, Trail, explore};
 use crate::groups::{self, Groups};
@@ -59,7 +60,8 @@ pub use harms::{GUARANTEES, when_not_guaranteed};
 pub(crate) use harms::{Harms, Watch, watched};
 
 /// All models.
-pub const MODELS: &[&str] = &[replication::NAME, groups::NAME, transactions::NAME, quorum::NAME, shares::NAME];
+pub const MODELS: &[&str] =
+    &[replication::NAME, groups::NAME, transactions::NAME, quorum::NAME, shares::NAME, compaction::NAME];
 
 /// How a mutant is tested, and what is expected.
 #[derive(Clone, PartialEq, Debug)]
@@ -87,6 +89,7 @@ pub fn planned(rule: Rule) -> Option<Planned> {
         .or_else(|| of::<Transactions>(rule))
         .or_else(|| of::<Quorum>(rule))
         .or_else(|| of::<Shares>(rule))
+        .or_else(|| of::<Compaction>(rule))
 }
 
 /// Which rules to disable.

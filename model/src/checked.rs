@@ -1,4 +1,4 @@
-//! The interface through which `check` and the Explorer use all five models, and the choice of a model by its name.
+//! The interface through which `check` and the Explorer use all models, and the choice of a model by its name.
 
 use std::collections::BTreeMap;
 
@@ -6,6 +6,7 @@ use bellwether_trace::{Invariant, Rule};
 
 use crate::bound::{Declaration, Scope, Value};
 use crate::check::Harms;
+use crate::compaction::{self, Compaction};
 use crate::counterexample::Show;
 use crate::engine::Explore;
 use crate::groups::{self, Groups};
@@ -100,6 +101,7 @@ checked!(Groups, Invariant::GroupsConvergence, groups, config.rules);
 checked!(Transactions, Invariant::TxnConvergence, transactions, config.rules);
 checked!(Quorum, Invariant::QuorumConvergence, quorum, rules);
 checked!(Shares, Invariant::ShareConvergence, shares, config.rules);
+checked!(Compaction, Invariant::CompactionConvergence, compaction, config.rules);
 
 /// Calls a generic function with the model of this name and protocol. The name must be a known one.
 macro_rules! for_model {
@@ -109,6 +111,7 @@ macro_rules! for_model {
             (crate::transactions::NAME, _) => $function::<crate::transactions::Transactions>($($argument),*),
             (crate::quorum::NAME, _) => $function::<crate::quorum::Quorum>($($argument),*),
             (crate::shares::NAME, _) => $function::<crate::shares::Shares>($($argument),*),
+            (crate::compaction::NAME, _) => $function::<crate::compaction::Compaction>($($argument),*),
             (_, crate::kafka::Protocol::Design) => $function::<crate::replication::Replication>($($argument),*),
             (_, crate::kafka::Protocol::Kafka44) => {
                 $function::<crate::replication::kafka::KafkaReplication>($($argument),*)

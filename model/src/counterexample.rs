@@ -1,6 +1,7 @@
 //! Prepares a counterexample for readers: what went wrong, who sends what to whom, which steps cause the problem, and
 //! the state of each node after each step.
 
+mod compaction;
 mod groups;
 mod marks;
 mod quorum;

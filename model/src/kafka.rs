@@ -44,7 +44,7 @@ const LACKING_FOR_SERVERS: &[Rule] = &[
 /// The rules in [`LACKING`] whose invariants are about what clients have seen. A trace does not show that, so the oracle
 /// cannot check these invariants. It reports the steps that break the rules instead.
 #[doc(hidden)]
-pub const LACKING_FOR_CLIENTS: [Rule; 10] = [
+pub const LACKING_FOR_CLIENTS: [Rule; 15] = [
     Rule::ReadFollowerInStep,
     Rule::ConsumerCommonEpoch,
     Rule::IdempotenceFirstSequence,
@@ -55,6 +55,11 @@ pub const LACKING_FOR_CLIENTS: [Rule; 10] = [
     Rule::SharePassedStored,
     Rule::ShareFinalStays,
     Rule::ShareInitializeOnce,
+    Rule::CompactionKeepTombstones,
+    Rule::CompactionKeepAborts,
+    Rule::CompactionKeepCommits,
+    Rule::CompactionCompleteReport,
+    Rule::CompactionKeepFirstCommit,
 ];
 
 impl Protocol {

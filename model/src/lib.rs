@@ -7,6 +7,7 @@
 //! | [`transactions`] | transactions, before and after KIP-890 |
 //! | [`quorum`] | the controller quorum (KRaft) |
 //! | `shares` | share groups (KIP-932); its Rust interface is not stable, so use it through [`check`] |
+//! | `compaction` | the log cleaners of a replicated partition; its Rust interface is not stable either |
 //!
 //! Each of these modules opens with an overview of its protocol. [`engine`] explains the search, [`check`] builds the
 //! report of `bellwether check`, and [`guarantees`] derives which guarantees hold with which settings.
@@ -83,7 +84,7 @@
 //!
 //! # The files of a model
 //!
-//! All five models have these files. Each overview lists the files that its model adds.
+//! All models have these files. Each overview lists the files that its model adds.
 //!
 //! | file | holds |
 //! |---|---|
@@ -101,6 +102,8 @@ pub mod bound;
 pub mod check;
 mod checked;
 mod choice;
+#[doc(hidden)]
+pub mod compaction;
 #[doc(hidden)]
 pub mod counterexample;
 pub mod engine;

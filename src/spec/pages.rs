@@ -17,6 +17,7 @@ pub(super) const PAGES: &[(&str, &str)] = pages![
     "transactions.md",
     "quorum.md",
     "shares.md",
+    "compaction.md",
     "access.md",
     "guarantees.md",
     "witnesses.md",
@@ -49,6 +50,7 @@ pub(super) const PAGES: &[(&str, &str)] = pages![
     "decisions/0018-the-packages-of-a-release.md",
     "decisions/0019-evidence-in-the-sweep.md",
     "decisions/0020-traces-of-kafka.md",
+    "decisions/0021-compaction-is-its-own-model.md",
     "kafka.md",
     "findings/dropped-proposal.md",
     "findings/raised-min-isr.md",
@@ -56,6 +58,7 @@ pub(super) const PAGES: &[(&str, &str)] = pages![
     "findings/split-fetch.md",
     "findings/share-groups.md",
     "findings/blocked-elections.md",
+    "findings/compaction.md",
     "clients.md",
 ];
 

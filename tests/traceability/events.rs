@@ -104,6 +104,10 @@ pub const EVENTS: &[(&str, &str)] = &[
     ("ShareGroup", "share-group"),
     ("SwitchElr", "switch-elr"),
     ("ShareInitialize", "share-initialize"),
+    ("Clean", "clean"),
+    ("Cleaned", "cleaned"),
+    ("CleanReport", "clean-report"),
+    ("CleanBound", "clean-bound"),
     ("Launch", "launch"),
     ("Recover", "recover"),
     ("Activate", "activate"),
@@ -114,7 +118,7 @@ pub const EVENTS: &[(&str, &str)] = &[
 ];
 
 /// The index in [`EVENTS`] of the first event that only Apache Kafka has. The agent emits these.
-const FIRST_OF_KAFKA: usize = 95;
+const FIRST_OF_KAFKA: usize = 99;
 
 /// The index of an event in [`EVENTS`].
 fn listed(event: &Event) -> usize {
@@ -214,13 +218,17 @@ fn listed(event: &Event) -> usize {
         Event::ShareGroup(_) => 92,
         Event::SwitchElr { .. } => 93,
         Event::ShareInitialize { .. } => 94,
-        Event::Launch(_) => 95,
-        Event::Recover(_) => 96,
-        Event::Activate(_) => 97,
-        Event::BumpEpoch(_) => 98,
-        Event::ApplyConfig(_) => 99,
-        Event::CheckFetch(_) => 100,
-        Event::RecordFetch(_) => 101,
+        Event::Clean(_) => 95,
+        Event::Cleaned(_) => 96,
+        Event::CleanReport(_) => 97,
+        Event::CleanBound(_) => 98,
+        Event::Launch(_) => 99,
+        Event::Recover(_) => 100,
+        Event::Activate(_) => 101,
+        Event::BumpEpoch(_) => 102,
+        Event::ApplyConfig(_) => 103,
+        Event::CheckFetch(_) => 104,
+        Event::RecordFetch(_) => 105,
     }
 }
 

@@ -102,6 +102,7 @@ fn model_of(id: &str) -> &'static str {
         "txn" => "transactions",
         "quorum" => "quorum",
         "share" => "shares",
+        "compaction" => "compaction",
         "access" => "access",
         _ => "replication",
     }

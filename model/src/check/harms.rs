@@ -7,6 +7,7 @@
 use bellwether_trace::{Invariant, Kind};
 use stateright::{Model, Property};
 
+use crate::compaction::{self, Compaction};
 use crate::engine::{Ask, Asked};
 use crate::groups::{self, Groups};
 use crate::quorum::{self, Quorum};
@@ -16,7 +17,7 @@ use crate::shares::{self, Shares};
 use crate::transactions::{self, Transactions};
 
 /// The harms that clients notice, the worst first. Each comes with the wording of the guarantee that it contradicts.
-pub const GUARANTEES: [(Invariant, &str); 13] = [
+pub const GUARANTEES: [(Invariant, &str); 14] = [
     (Invariant::AckedAllIsDurable, "that a record acknowledged with acks=all survives"),
     (Invariant::AckedOneIsLost, "that a record acknowledged with acks=1 survives"),
     (Invariant::ConsistentRead, "that what a consumer has read stays the same"),
@@ -25,6 +26,7 @@ pub const GUARANTEES: [(Invariant, &str); 13] = [
     (Invariant::TxnExactlyOnce, "that every input has exactly one output"),
     (Invariant::TxnAllOrNothing, "that a transaction is atomic"),
     (Invariant::QuorumLeaderCompleteness, "that committed metadata survives"),
+    (Invariant::CompactionStaysDeleted, "that a deleted key stays deleted"),
     (Invariant::ProducerDuplicates, "that a record is written only once"),
     (Invariant::ProducerReorders, "that records keep their order"),
     (Invariant::ProcessedTwice, "that a record is processed only once"),
@@ -44,6 +46,7 @@ pub fn when_not_guaranteed(invariant: Invariant) -> Option<&'static str> {
             "if a request arrives late, with transaction.version below 2"
         }
         Invariant::QuorumLeaderCompleteness => "if a controller of a static quorum loses its disk",
+        Invariant::CompactionStaysDeleted => "if a replica is removed and added again while its broker is down",
         Invariant::ProducerDuplicates | Invariant::ProducerReorders => "if a producer without idempotence retries",
         Invariant::ProcessedTwice => "if a consumer loses its partition before it has committed",
         Invariant::AtMostOnce => "if a commit arrives late, or the group's offsets expire",
@@ -161,6 +164,17 @@ impl Harms for Shares {
     #[inline(never)]
     fn holds(&self, invariant: Invariant, state: &Self::State) -> bool {
         shares::properties::holds(invariant, state, &self.config.bound)
+    }
+}
+
+impl Harms for Compaction {
+    fn gives_up(&self, _: Invariant, state: &Self::State) -> bool {
+        !compaction::properties::is_guaranteed(state)
+    }
+
+    #[inline(never)]
+    fn holds(&self, invariant: Invariant, state: &Self::State) -> bool {
+        compaction::properties::holds(invariant, state)
     }
 }
 

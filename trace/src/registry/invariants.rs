@@ -188,6 +188,20 @@ registry! {
         ShareLimitReached = "share.limit-reached", Kind::Sometimes, "KIP-932";
         /// A former leader delivers a record whose accept or reject was confirmed.
         ShareFormerLeaderRepeats = "share.former-leader-repeats", Kind::Sometimes, "KIP-932";
+        /// A consumer that reads a compacted log to its end has no value for a key whose last write is a tombstone.
+        CompactionStaysDeleted = "compaction.stays-deleted", Kind::Always, "KIP-534";
+        /// With read_committed, a consumer of a compacted log gets no record of an aborted transaction.
+        CompactionStaysAborted = "compaction.stays-aborted", Kind::Always, "KIP-98";
+        /// A consumer of a compacted log is never told to drop a record of a committed transaction.
+        CompactionStaysCommitted = "compaction.stays-committed", Kind::Always, "KIP-98";
+        /// With read_committed, a consumer of a compacted log never waits for a transaction whose marker is committed.
+        CompactionNoHanging = "compaction.no-hanging", Kind::Always, "KIP-98";
+        /// A consumer that reads a compacted log to its end has the last committed value of each key.
+        CompactionKeepsLatest = "compaction.keeps-latest", Kind::Always, "KIP-58";
+        /// Once faults stop, every replica removes its tombstones, and the markers that it does not need.
+        CompactionConvergence = "compaction.convergence", Kind::Convergence, "KIP-534";
+        /// Every replica has removed a marker, or the tombstone that is the last write of a key.
+        CompactionRemoves = "compaction.removes", Kind::Sometimes, "KIP-534";
     }
     kind: Kind
 }

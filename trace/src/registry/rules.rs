@@ -382,6 +382,21 @@ registry! {
         ShareInitializeOnce = "share.initialize-once", Judge::Model, "ShareCoordinatorShard.java";
         /// A partition that is added to a topic which the group already reads starts at offset 0.
         ShareAddedFromStart = "share.added-from-start", Judge::Model, "KAFKA-20742";
+
+        /// The cleaner works only below the last stable offset.
+        CompactionBelowStable = "compaction.below-stable", Judge::Model, "LogCleanerManager.java";
+        /// A tombstone stays until every replica has cleaned its log past it.
+        CompactionKeepTombstones = "compaction.keep-tombstones", Judge::Model, "KIP-534";
+        /// An ABORT marker stays until every replica has cleaned its log past it.
+        CompactionKeepAborts = "compaction.keep-aborts", Judge::Model, "KIP-534";
+        /// A COMMIT marker stays until every replica has cleaned past the records that replaced its transaction's.
+        CompactionKeepCommits = "compaction.keep-commits", Judge::Model, "KIP-534";
+        /// A replica reports a cleaning only if no log that it has copied from was cleaned further.
+        CompactionCompleteReport = "compaction.complete-report", Judge::Model, "KIP-534";
+        /// Once the log start has moved, a producer's first marker in the log stays if it is a COMMIT.
+        CompactionKeepFirstCommit = "compaction.keep-first-commit", Judge::Model, "KIP-71";
+        /// A follower learns from its leader how far every replica has cleaned.
+        CompactionFollowersLearn = "compaction.followers-learn", Judge::Model, "KIP-534";
     }
     judge: Judge
 }
