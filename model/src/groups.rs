@@ -53,16 +53,19 @@
 //!
 //! **A zombie commits.** Only members can commit (`offsets.commit-member`), and only with an epoch or a generation in
 //! which they have the partition (`offsets.commit-epoch`, `offsets.commit-generation`). For this to work, a member
-//! keeps its old epoch until it has revoked (`assignment.old-epoch`).
+//! keeps its old epoch until it has revoked (`assignment.old-epoch`), and no longer (`assignment.next-epoch`). And a
+//! generation has only one assignment (`group.one-assignment`). Apache Kafka 4.4 lacks these last two rules.
 //!
 //! **The coordinator fails over.** The next coordinator may lack the uncommitted batches. So a response waits until the
 //! log is committed (`coordinator.reply-committed`), OffsetFetch returns only committed offsets
 //! (`offsets.fetch-committed`), and a new coordinator loads the log before it serves requests
 //! (`coordinator.load-first`). It also waits before it hands out a classic assignment that it found in the log
-//! (`group.sync-committed`). Apache Kafka lacks this last rule.
+//! (`group.sync-committed`), and refuses a late assignment from a generation that the failover has lost
+//! (`group.sync-members`). Apache Kafka lacks these last two rules.
 //!
 //! **Two processes use one instance id** (KIP-345). The replaced process is fenced (`member.instance-fenced`). With
-//! KIP-848, the second process is refused until the first has left (`member.instance-unreleased`).
+//! KIP-848, the second process is refused until the first has left (`member.instance-unreleased`). If the first returns,
+//! its late commits are refused (`member.static-return`), which Apache Kafka does not do.
 //!
 //! **A partition is never read.** Each join and each removal leads to a new target assignment
 //! (`member.new-group-epoch`), and a removed member's partitions become free (`member.removed-frees`).

@@ -143,6 +143,13 @@ pub struct Progress<P> {
     pub revoking: P,
 }
 
+impl<P: Partitions> Progress<P> {
+    /// The partitions that no other member may have.
+    fn holds(&self) -> P {
+        self.assigned.or(&self.revoking)
+    }
+}
+
 /// The fields of a ConsumerGroupHeartbeat request that the guards read.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Heartbeat<P> {
@@ -188,7 +195,7 @@ pub fn admit<P: Partitions>(
     // if the sender reports no partition that was taken from it. Otherwise its commits for that partition would be
     // accepted again.
     let lags = || {
-        let has_no_more = owned.as_ref().is_some_and(|owned| owned.except(&known.assigned).is_empty());
+        let has_no_more = owned.as_ref().is_some_and(|owned| owned.except(&known.holds()).is_empty());
         *epoch == known.previous
             && *epoch < known.epoch
             && require(rules, Rule::MemberPreviousOwned, has_no_more).is_ok()
@@ -220,6 +227,20 @@ pub fn go_away<P: Partitions>(member: Progress<P>) -> Progress<P> {
 /// A client takes the place of a static member: it inherits the assignment, but not the epochs.
 pub fn take_place<P>(old: Progress<P>) -> Progress<P> {
     Progress { epoch: 0, previous: 0, ..old }
+}
+
+/// Whether a new group epoch begins as a client takes the place of a static member. `was_replaced` says that the client
+/// has had the place before, with the same member id, and that another client took it in the current group epoch.
+///
+/// The client would otherwise be back in its old epoch, and its late commits would overwrite those of the other client.
+pub fn return_needs_epoch(rules: Rules, was_replaced: bool) -> bool {
+    require(rules, Rule::MemberStaticReturn, !was_replaced).is_err()
+}
+
+/// The [`assignment_epoch`] of the partitions that a client inherits from a static member, once it has got its first
+/// epoch. Any earlier epoch is from a former membership, and others may have had the partitions since.
+pub fn inherited_since(rules: Rules, first_epoch: i32) -> i32 {
+    if rules.holds(Rule::MemberStaticReturn) { first_epoch } else { 0 }
 }
 
 /// The group epoch after members have joined or left.
@@ -263,9 +284,7 @@ pub fn advance<P: Partitions>(
     }
     let (previous, kept, revoking) = (member.epoch, member.assigned.and(target), member.assigned.except(target));
     if !revoking.is_empty() && keeps(&revoking) {
-        // The member stays in its epoch until it has revoked. Commits are checked by epoch, so a late commit for a
-        // revoked partition then has an old epoch, and is rejected.
-        let epoch = if rules.holds(Rule::AssignmentOldEpoch) { member.epoch } else { target_epoch };
+        let epoch = revocation_epoch(rules, member, target_epoch);
         return Some(Progress { epoch, previous, status: Status::Unrevoked, assigned: kept, revoking });
     }
     // A partition that another member still holds is assigned later. But a partition that this member itself was
@@ -277,6 +296,23 @@ pub fn advance<P: Partitions>(
     let status = if unreleased.is_empty() { Status::Stable } else { Status::Unreleased };
     let assigned = target.except(&unreleased);
     Some(Progress { epoch: target_epoch, previous, status, assigned, revoking: P::default() })
+}
+
+/// The member's epoch when a revocation begins.
+///
+/// Commits are checked by epoch, so a member must leave its epoch whenever partitions that it has revoked become free.
+/// It therefore does not enter the target epoch before it has revoked. And if one revocation begins as another ends, it
+/// moves to the next epoch. Each revocation has its own target assignment, so that is still below the target epoch.
+fn revocation_epoch<P: Partitions>(rules: Rules, member: &Progress<P>, target_epoch: i32) -> i32 {
+    // No client commits with epoch 0, which a static member has when it takes another's place.
+    let frees = !member.revoking.is_empty() && member.epoch > 0;
+    if !rules.holds(Rule::AssignmentOldEpoch) {
+        target_epoch
+    } else if frees && rules.holds(Rule::AssignmentNextEpoch) {
+        member.epoch.saturating_add(1)
+    } else {
+        member.epoch
+    }
 }
 
 // The classic protocol.
@@ -341,6 +377,21 @@ pub fn stays(rules: Rules, joined: bool, is_static: bool) -> bool {
 /// The generation that a rebalance begins.
 pub fn next_generation(rules: Rules, generation: i32) -> i32 {
     if rules.holds(Rule::GroupNewGeneration) { generation.checked_add(1).unwrap_or(0) } else { generation.max(1) }
+}
+
+/// Whether the coordinator may append the assignment in the leader's SyncGroup. `has_one` says that it has already
+/// appended one for this generation. The members will get that one, so the next coordinator must not find another.
+pub fn may_store_assignment(rules: Rules, has_one: bool) -> GuardResult {
+    require(rules, Rule::GroupOneAssignment, !has_one)
+}
+
+/// Whether the assignment that the group waits for is accepted. `has_strangers` says that it names a client that is not
+/// a member, and `has_failed_over` that the coordinator is not the first of its partition.
+///
+/// A failover can lose a generation, and the next coordinator then uses the same number again. A late SyncGroup from
+/// the lost generation shows only by its members.
+pub fn check_assignees(rules: Rules, has_failed_over: bool, has_strangers: bool) -> Result<(), ErrorCode> {
+    refuse_unless(rules, Rule::GroupSyncMembers, !(has_failed_over && has_strangers), ErrorCode::IllegalGeneration)
 }
 
 /// Whether the committed assignment of this generation takes effect. Another rebalance may have begun while the

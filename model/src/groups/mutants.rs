@@ -43,9 +43,18 @@ pub fn mutant(rule: Rule) -> Option<Mutant> {
         Rule::MemberInstanceFenced => {
             (Bound { instances: 2, ..CLASSIC_READS }, Caught(Some(Invariant::OffsetsByOwner)))
         }
+        // Two clients take turns in one place, and the first one's commit arrives after it has returned.
+        Rule::MemberStaticReturn => (
+            Bound { instances: 2, records: 2, joins: 3, leaves: 2, late: 1, ..READS },
+            Caught(Some(Invariant::OffsetsForward)),
+        ),
         Rule::AssignmentRevokeFirst => (BASE, Caught(Some(Invariant::OneOwner))),
         Rule::AssignmentReleaseFirst => (BASE, Caught(Some(Invariant::AssignedOnce))),
         Rule::AssignmentOldEpoch => (Bound { records: 1, late: 1, ..BASE }, Caught(Some(Invariant::OffsetsByOwner))),
+        // The target changes twice: a member joins, leaves and joins again, and gets the other partition.
+        Rule::AssignmentNextEpoch => {
+            (Bound { records: 1, late: 1, joins: 3, leaves: 1, ..BASE }, Caught(Some(Invariant::OffsetsByOwner)))
+        }
         Rule::AssignmentPartitionEpoch => {
             (Bound { joins: 3, leaves: 1, ..BASE }, Caught(Some(Invariant::PartitionEpochValid)))
         }
@@ -81,6 +90,14 @@ pub fn mutant(rule: Rule) -> Option<Mutant> {
         Rule::GroupStableSameGeneration => (CLASSIC, Caught(Some(Invariant::EpochCommitted))),
         // The first failover leaves the assignment uncommitted. The second one may lose it.
         Rule::GroupSyncCommitted => (Bound { failovers: 2, ..CLASSIC }, Caught(Some(Invariant::EpochCommitted))),
+        // The members get the first assignment, and the next coordinator loads the second.
+        Rule::GroupOneAssignment => {
+            (Bound { late: 1, failovers: 1, uncommitted: 2, ..CLASSIC }, Caught(Some(Invariant::OneOwner)))
+        }
+        // The next coordinator uses the lost generation again, for other members.
+        Rule::GroupSyncMembers => {
+            (Bound { joins: 3, leaves: 1, late: 1, failovers: 1, ..CLASSIC }, Caught(Some(Invariant::StableGroupValid)))
+        }
         Rule::GroupJoinDropsAbsent => (
             Bound { timeouts: 1, crashes: 1, ..CLASSIC },
             Explained(

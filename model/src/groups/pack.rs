@@ -43,6 +43,9 @@ fn group(v: &mut impl Visit, g: &mut Group, config: &Config) {
         v.number(&mut g.target_epoch);
         g.target.iter_mut().for_each(|to| v.number(to));
         g.partition_epoch.iter_mut().for_each(|e| v.number(e));
+        if config.instances > 0 {
+            v.set(&mut g.replaced);
+        }
     } else {
         code!(v, g.phase, Phase);
         v.flag(&mut g.initial);

@@ -16,12 +16,9 @@ pub const MOST_EPOCHS: u8 = 14;
 /// At-most-once processing has two exceptions. A commit has no sequence number, so a member's late commit can undo its
 /// newer one in the same epoch. And the offsets of a group that was empty for too long expire.
 #[inline(always)]
-pub fn is_guaranteed(invariant: Invariant, state: &State, config: &Config) -> bool {
+pub fn is_guaranteed(invariant: Invariant, state: &State, _config: &Config) -> bool {
     match invariant {
         Invariant::AtMostOnce => state.used.late == 0 && state.used.retention == 0,
-        // A failover can lose a generation, and the next coordinator then uses the same number again. A late SyncGroup
-        // from the lost generation is taken for a current one.
-        Invariant::StableGroupValid => config.consumer || state.used.late == 0 || state.used.failovers == 0,
         _ => true,
     }
 }

@@ -32,8 +32,17 @@ pub fn bounds(scope: Scope) -> Vec<Bound> {
         Bound { instances: 2, joins: 3, timeouts: 1, failovers: 1, ..CLASSIC },
         Bound { records: 1, crashes: 1, timeouts: 1, ..CLASSIC },
         Bound { partitions: 1, records: 2, commit_first: true, crashes: 1, expiries: 1, late: 1, ..CLASSIC },
+        // A late SyncGroup: beside the leader's next one, and from a generation that a failover has lost.
+        Bound { records: 1, late: 1, failovers: 1, uncommitted: 2, ..CLASSIC },
+        Bound { joins: 3, leaves: 1, late: 1, failovers: 1, ..CLASSIC },
+        // The owner moves its offset back and forth in two uncommitted batches, while another client fetches it.
+        Bound { instances: 2, partitions: 1, records: 2, late: 1, uncommitted: 2, ..CLASSIC },
     ];
     let standard = [
+        // Two clients take turns as one static member, and a commit is late.
+        Bound { instances: 2, partitions: 1, records: 2, joins: 3, leaves: 2, late: 1, ..BASE },
+        // A second revocation begins as the first ends, and a commit is late.
+        Bound { records: 1, joins: 3, leaves: 1, late: 1, ..BASE },
         Bound { joins: 3, leaves: 1, expiries: 1, late: 1, lost: 1, ..BASE },
         Bound { joins: 3, leaves: 1, crashes: 1, expiries: 1, failovers: 1, lost: 1, ..BASE },
         Bound { expiries: 2, failovers: 2, uncommitted: 2, ..BASE },

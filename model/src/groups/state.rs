@@ -147,6 +147,8 @@ pub struct Group {
     pub members: [Member; MEMBERS],
     /// KIP-848: the epoch of each partition's owner, plus 1; 0 if the partition is free.
     pub partition_epoch: [u8; PARTITIONS],
+    /// KIP-848: the static members whose place another client has taken in this group epoch.
+    pub replaced: Set,
     /// The committed offsets, by partition.
     pub offsets: [Committed; PARTITIONS],
 }

@@ -294,7 +294,7 @@ pub fn choices(state: &State, action: &Action, config: &Config) -> Vec<Target> {
             }
         }
         Some(Request { kind: RequestKind::Sync, epoch, set, .. })
-            if classic::is_awaited(&state.group, member, epoch, config) =>
+            if classic::check_sync(state, member, epoch, set, config) == Ok(true) =>
         {
             targets(set, config)
         }

@@ -97,6 +97,7 @@ fn renumber(s: &mut State, state: &State, members: Numbering, swap: bool, config
         }
         g.target.iter_mut().for_each(named);
         named(&mut g.leader);
+        g.replaced = g.replaced.iter().map(|m| members[usize::from(m)]).collect();
         g.offsets.iter_mut().for_each(|o| named(&mut o.by));
         if swap {
             g.target.reverse();

@@ -166,10 +166,23 @@ fn complete(state: &mut State, config: &Config) -> Option<()> {
     Some(())
 }
 
-/// Whether a SyncGroup contains the assignment that the group is waiting for.
-pub(super) fn is_awaited(group: &Group, member: MemberId, generation: u8, config: &Config) -> bool {
+/// Accepts or rejects a SyncGroup that assigns partitions to the members in `list`. Returns whether it contains the
+/// assignment that the group is waiting for. If not, it counts as a follower's.
+pub(super) fn check_sync(
+    state: &State,
+    member: MemberId,
+    generation: u8,
+    list: Set,
+    config: &Config,
+) -> Result<bool, ErrorCode> {
+    let group = &state.group;
+    guards::check_sync(config.rules, group.round(), holder_of(group, member, config), generation.into())?;
     let leads = group.leader == member + 1 && group.phase == Phase::Completing;
-    leads && guards::check_sync(config.rules, group.round(), Holder::Sender, generation.into()).is_ok()
+    let has_one = state.pending.iter().any(|batch| batch.assigns && batch.group.epoch == group.epoch);
+    let assigns = leads && guards::may_store_assignment(config.rules, has_one).is_ok();
+    let has_strangers = assigns && !list.minus(group.present()).is_empty();
+    guards::check_assignees(config.rules, state.used.failovers > 0, has_strangers)?;
+    Ok(assigns)
 }
 
 /// Handles a SyncGroup. None if that is not possible yet.
@@ -182,16 +195,16 @@ pub(super) fn sync(
     config: &Config,
 ) -> Option<Result<(), ErrorCode>> {
     let i = usize::from(member);
-    if is_awaited(&state.group, member, generation, config) != target.is_some() {
+    let checked = check_sync(state, member, generation, list, config);
+    if (checked == Ok(true)) != target.is_some() {
         return None;
     }
-    let holder = holder_of(&state.group, member, config);
-    if let Err(error) = guards::check_sync(config.rules, state.group.round(), holder, generation.into()) {
+    if let Err(error) = checked {
         return Some(Err(error));
     }
     // Only the mutant without member.instance-fenced lets a replaced member get this far. There is no assignment for
     // its id.
-    if holder != Holder::Sender {
+    if holder_of(&state.group, member, config) != Holder::Sender {
         return Some(Err(ErrorCode::UnknownMemberId));
     }
     if state.group.phase == Phase::Stable {

@@ -76,6 +76,7 @@ pub fn heartbeat(
 /// Members have joined or left, so a new target assignment is needed.
 fn change(group: &mut Group, config: &Config) {
     group.epoch = guards::next_group_epoch(config.rules, group.epoch.into()) as u8;
+    group.replaced = Set::default();
 }
 
 /// Removes a member.
@@ -106,6 +107,11 @@ fn take_place(group: &mut Group, old: MemberId, new: MemberId, config: &Config) 
         *to = new + 1;
     }
     update(group, new, before.with(guards::take_place(before.progress())), config);
+    if guards::return_needs_epoch(config.rules, group.replaced.contains(new)) {
+        change(group, config);
+    } else if config.holds(Rule::MemberStaticReturn) {
+        group.replaced = group.replaced.with(old).without(new);
+    }
 }
 
 fn free(group: &mut Group, partitions: Set) {
@@ -127,8 +133,9 @@ fn update(group: &mut Group, member: MemberId, mut after: Member, config: &Confi
     // Only commits depend on the assignment epochs, so bounds without records leave them at 0.
     for p in after.holds().iter().filter(|_| config.records > 0) {
         let is_given_back = before.revoking.both(after.assigned).contains(p);
-        after.since[usize::from(p)] =
-            guards::assignment_epoch(before.since(p), is_given_back, after.epoch.into()) as u8;
+        let inherited = guards::inherited_since(config.rules, after.epoch.into());
+        let since = before.since(p).map(|since| if before.epoch == 0 { inherited } else { since });
+        after.since[usize::from(p)] = guards::assignment_epoch(since, is_given_back, after.epoch.into()) as u8;
     }
     group.members[usize::from(member)] = after;
     if config.holds(Rule::AssignmentPartitionEpoch) {

@@ -117,11 +117,14 @@ pub(super) fn resume(state: &mut State, member: MemberId, partition: u8, config:
     }
     let i = usize::from(partition);
     let offset = source.offsets[i].offset;
+    // The returned offset must stay durable, unless a later batch has already moved it back. That may be any of the
+    // uncommitted batches, even if the last one moves the offset forward again.
+    let later = if newest { &[] } else { &state.pending[..usize::from(state.appended)] };
+    let stays = later.iter().fold(offset, |least, batch| least.min(batch.group.offsets[i].offset));
+    state.acked[i] = state.acked[i].max(stays);
     let client = &mut state.clients[usize::from(member)];
     client.resumed = client.resumed.with(partition);
     client.positions[i] = offset;
-    // The returned offset must stay durable, unless an uncommitted batch is about to move it back.
-    state.acked[i] = state.acked[i].max(offset.min(state.group.offsets[i].offset));
     Some(())
 }
 

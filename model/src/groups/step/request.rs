@@ -3,7 +3,7 @@
 
 use bellwether_trace::ErrorCode;
 
-use super::{client, consumer, holder_of, offsets};
+use super::{classic, client, consumer, holder_of, offsets};
 use crate::groups::action::{Action, Call, Config};
 use crate::groups::guards;
 use crate::groups::state::{ReplyKind, Request, RequestKind, Stage, State};
@@ -39,7 +39,7 @@ pub fn request(state: &State, action: &Action, config: &Config) -> Option<(Reque
         RequestKind::Heartbeat => {
             guards::check_heartbeat(config.rules, group.round(), holder, request.epoch.into()).err()
         }
-        RequestKind::Sync => guards::check_sync(config.rules, group.round(), holder, request.epoch.into()).err(),
+        RequestKind::Sync => classic::check_sync(state, member, request.epoch, request.set, config).err(),
         RequestKind::Commit => {
             offsets::check_offset(group, member, request.epoch, request.set.iter().next()?, config).err()
         }
