@@ -37,6 +37,7 @@ MemberReconciledOwned     == Holds("member.reconciled-owned")
 AssignmentRevokeFirst     == Holds("assignment.revoke-first")
 AssignmentReleaseFirst    == Holds("assignment.release-first")
 AssignmentOldEpoch        == Holds("assignment.old-epoch")
+AssignmentNextEpoch       == Holds("assignment.next-epoch")
 AssignmentPartitionEpoch  == Holds("assignment.partition-epoch")
 
 -----------------------------------------------------------------------------
@@ -90,7 +91,7 @@ Remove(g, m) ==
 Admits(g, m, epoch, owned) ==
     LET known == g.members[m]
         lags == /\ epoch = known.previous /\ epoch < known.epoch
-                /\ owned \subseteq known.assigned \/ ~MemberPreviousOwned
+                /\ owned \subseteq Holding(known) \/ ~MemberPreviousOwned
     IN IF known.present THEN epoch \in {known.epoch, 0} \/ lags \/ ~MemberEpoch ELSE epoch = 0
 
 Admitted(g, m) ==
@@ -112,6 +113,10 @@ Advance(g, m, owned) ==
         kept == known.assigned \cap target
         revoking == known.assigned \ target
         waits(set) == owned \cap set # {} /\ AssignmentRevokeFirst
+        revocation_epoch ==
+            CASE ~AssignmentOldEpoch -> g.target_epoch
+              [] AssignmentOldEpoch /\ AssignmentNextEpoch /\ known.revoking # {} -> known.epoch + 1
+              [] OTHER -> known.epoch
         wanted == target \ kept
         unreleased == IF AssignmentReleaseFirst
             THEN {p \in wanted : g.partition_epoch[p] # 0 /\ p \notin known.revoking} ELSE {}
@@ -119,7 +124,7 @@ Advance(g, m, owned) ==
          [] known.status = "Unrevoked" /\ waits(known.revoking) -> g
          [] waits(revoking) ->
               Update(g, m, [known EXCEPT !.status = "Unrevoked", !.previous = known.epoch,
-                                         !.epoch = IF AssignmentOldEpoch THEN @ ELSE g.target_epoch,
+                                         !.epoch = revocation_epoch,
                                          !.assigned = kept, !.revoking = revoking])
          [] OTHER ->
               Update(g, m, [known EXCEPT !.status = IF unreleased = {} THEN "Stable" ELSE "Unreleased",

@@ -52,6 +52,8 @@ pub fn bounds(scope: Scope) -> Vec<Bound> {
     let deep = [
         // KIP-848 with two members and two topics, and each fault once.
         Bound { joins: 3, leaves: 1, crashes: 1, expiries: 1, failovers: 1, lost: 1, late: 1, ..BASE },
+        // A static member of a classic group is replaced and returns, beside a dynamic one, and a commit is late.
+        Bound { members: 3, instances: 2, partitions: 1, records: 1, joins: 3, expiries: 1, late: 1, ..CLASSIC },
     ];
     match scope {
         Scope::Quick => quick.to_vec(),

@@ -30,11 +30,11 @@ pub(super) fn join(state: &mut State, member: MemberId, config: &Config) -> Opti
         return None;
     }
     if !state.group.members[i].present {
+        // The client gets a new member id, so the coordinator would reject any delayed request with the old id.
+        state.clients[i].late = super::Request::default();
         if let Some(old) = holder(&state.group, member, config) {
             return replace(state, old, member, config);
         }
-        // The client gets a new member id, so the coordinator would reject any delayed request with the old id.
-        state.clients[i].late = super::Request::default();
         state.group.members[i] = Member { present: true, joined: true, ..Member::default() };
         if state.group.leader == 0 {
             state.group.leader = member + 1;
