@@ -52,7 +52,7 @@ pub struct GroupMember {
     pub classic: bool,
 }
 
-/// One member's part of a target assignment.
+/// One member's part of a target assignment, or of the assignment of a classic group.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
 pub struct Target {
     /// The member.
@@ -231,6 +231,65 @@ pub struct GroupSync {
     /// NONE, or the reason for rejection.
     #[serde(default = "no_error", skip_serializing_if = "is_none")]
     pub error: ErrorCode,
+}
+
+/// Who has which partitions in one generation of a classic group of consumers.
+#[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct GroupAssignment {
+    /// The group.
+    pub group: String,
+    /// The generation.
+    pub generation: i32,
+    /// The clients with partitions, by member id. Topics that the coordinator does not know are left out.
+    pub members: Vec<Target>,
+}
+
+impl GroupAssignment {
+    /// The assignment of this generation.
+    pub fn new(group: String, generation: i32, members: Vec<Target>) -> Self {
+        GroupAssignment { group, generation, members }
+    }
+}
+
+/// The assignment in the leader's accepted SyncGroup. It follows the [`GroupSync`], and precedes the append.
+///
+/// There is no such event if the members are not consumers, or if the assignment cannot be decoded.
+#[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct GroupAssign {
+    /// The partition of the offsets topic.
+    pub tp: TopicPartition,
+    /// The assignment.
+    pub assignment: GroupAssignment,
+}
+
+impl GroupAssign {
+    /// The event for this assignment.
+    pub fn new(tp: TopicPartition, assignment: GroupAssignment) -> Self {
+        GroupAssign { tp, assignment }
+    }
+}
+
+/// The assignments of classic groups that a coordinator has found in its log. It follows every [`GroupLoad`].
+///
+/// The releases without this event also lack the rules `assignment.next-epoch`, `group.one-assignment`,
+/// `group.sync-members` and `member.static-return`.
+#[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct GroupOwners {
+    /// The partition of the offsets topic.
+    pub tp: TopicPartition,
+    /// By group name, the assignments that give out any partition.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub assignments: Vec<GroupAssignment>,
+}
+
+impl GroupOwners {
+    /// The event for these assignments.
+    pub fn new(tp: TopicPartition, assignments: Vec<GroupAssignment>) -> Self {
+        GroupOwners { tp, assignments }
+    }
 }
 
 /// The leader's assignment is committed, and sent to the members.

@@ -44,9 +44,9 @@ pub use codec::{FORMAT, Header, Line, ParseError, parse_header, parse_line, writ
 pub use compaction::{Clean, CleanOffset};
 pub use event::{Change, EpochStart, ErrorCode, Event, IsrMember, PartitionState, RecoveredLog};
 pub use group::{
-    GroupDelete, GroupGeneration, GroupHeartbeat, GroupJoin, GroupLoad, GroupMember, GroupName, GroupOffset,
-    GroupRemove, GroupReply, GroupStable, GroupSync, GroupUpgrade, Joining, LoadedGroup, LoadedMember, OffsetCommit,
-    OffsetDelete, OffsetFetch, Status, Target,
+    GroupAssign, GroupAssignment, GroupDelete, GroupGeneration, GroupHeartbeat, GroupJoin, GroupLoad, GroupMember,
+    GroupName, GroupOffset, GroupOwners, GroupRemove, GroupReply, GroupStable, GroupSync, GroupUpgrade, Joining,
+    LoadedGroup, LoadedMember, OffsetCommit, OffsetDelete, OffsetFetch, Status, Target,
 };
 pub use ids::{NodeId, TopicId, TopicPartition};
 #[doc(hidden)]

@@ -10,10 +10,11 @@ use bellwether_model::groups::guards::{self, AWAY, Admission, Heartbeat, Holder,
 use bellwether_model::rules::Rules;
 use bellwether_trace::{
     ErrorCode, Event, GroupGeneration, GroupHeartbeat, GroupJoin, GroupMember, GroupOffset, GroupUpgrade, Invariant,
-    Joining, LoadedMember, OffsetCommit, TopicPartition,
+    Joining, LoadedMember, OffsetCommit, Target, TopicPartition,
 };
 
 use super::super::partition::Reason;
+use super::owners::check_decoded;
 use super::state::{Group, Member};
 
 type Checked = Result<(), Reason>;
@@ -24,7 +25,7 @@ fn no(why: impl Into<String>) -> Checked {
     Err(Reason::new(why))
 }
 
-fn need(condition: bool, why: impl FnOnce() -> String) -> Checked {
+pub(super) fn need(condition: bool, why: impl FnOnce() -> String) -> Checked {
     if condition { Ok(()) } else { no(why()) }
 }
 
@@ -33,7 +34,7 @@ fn same_error(due: Result<(), ErrorCode>, error: ErrorCode) -> Checked {
     need(due == error, || format!("the coordinator must respond with {due:?}"))
 }
 
-fn ascending<T: Ord>(items: &[T]) -> bool {
+pub(super) fn ascending<T: Ord>(items: &[T]) -> bool {
     items.windows(2).all(|w| w[0] < w[1])
 }
 
@@ -54,7 +55,7 @@ pub(super) fn check(group: Option<&Group>, event: &Event, rules: Rules) -> Check
         Event::GroupHeartbeat(e) if e.state.is_some() || group.is_some_and(|g| g.consumer) => {
             consumer_heartbeat(group, e, rules)
         }
-        Event::OffsetCommit(e) => commit(group, e, accepts(group, e, rules)),
+        Event::OffsetCommit(e) => commit(e, accepts(group, e, rules)),
         Event::TxnOffsetCommit(e) => commit_in_transaction(group, &e.commit, rules),
         _ => {
             let Some(group) = group else { return no("the group does not exist") };
@@ -85,6 +86,18 @@ fn removable(group: &Group, members: &[String]) -> Checked {
         Some(stranger) => no(format!("{stranger} is not a member")),
         None => Ok(()),
     }
+}
+
+/// Checks that an assignment lists only members, each with some partitions.
+pub(super) fn check_shares(assignment: &[Target], is_member: impl Fn(&str) -> bool) -> Checked {
+    let ids: Vec<&str> = assignment.iter().map(|t| t.member.as_str()).collect();
+    need(ascending(&ids), || "members of the assignment must be sorted and unique".into())?;
+    assignment.iter().try_for_each(|t| {
+        need(is_member(&t.member), || format!("{} is not a member", t.member))?;
+        need(ascending(&t.partitions) && !t.partitions.is_empty(), || {
+            "partitions must be sorted and unique, and not empty".into()
+        })
+    })
 }
 
 /// Checks the new group epoch of an event, if it has one. `due` says that members have joined or left, which requires a
@@ -119,7 +132,8 @@ fn upgrade(group: Option<&Group>, e: &GroupUpgrade) -> Checked {
         let due = GroupMember { epoch: e.epoch, previous: e.epoch, assigned, classic: true, ..GroupMember::default() };
         need(m.state.as_ref() == Some(&due), || format!("the new state of {} must be {due:?}", m.member))?;
     }
-    Ok(())
+    let share = |m: &LoadedMember| Some(Target { member: m.member.clone(), partitions: m.state.clone()?.assigned });
+    check_decoded(&e.group, group, &Vec::from_iter(e.members.iter().filter_map(share)))
 }
 
 fn downgrade(group: &Group, e: &GroupGeneration) -> Checked {
@@ -185,26 +199,20 @@ fn consumer_heartbeat(group: Option<&Group>, e: &GroupHeartbeat, rules: Rules) -
     }
     need(is_new || !e.unsubscribed, || "it is already a member".into())?;
     new_epoch(group, e.group_epoch, is_new && !e.unsubscribed, rules)?;
+    let was_replaced = gone.is_some() && group.replaced.contains(who);
+    need(e.group_epoch.is_some() || !guards::return_needs_epoch(rules, was_replaced), || {
+        "the member returns to the epoch in which another client took its place".into()
+    })?;
     let epoch = e.group_epoch.unwrap_or(group.epoch);
     need(guards::needs_target(epoch, group.target_epoch) == e.target.is_some(), || {
         "a new target assignment is computed exactly once per group epoch".into()
     })?;
     if let Some(target) = &e.target {
         let mut given = BTreeSet::new();
-        let ids: Vec<&str> = target.iter().map(|t| t.member.as_str()).collect();
-        need(ascending(&ids), || "members of the target assignment must be sorted and unique".into())?;
-        for t in target {
-            let is_member = t.member == who || group.members.contains_key(&t.member) && Some(&*t.member) != gone;
-            need(is_member, || format!("{} is not a member", t.member))?;
-            need(ascending(&t.partitions) && !t.partitions.is_empty(), || {
-                "partitions must be sorted and unique, and not empty".into()
-            })?;
-            if let Some(twice) = t.partitions.iter().find(|p| !given.insert(**p)) {
-                return Err(Reason {
-                    id: Some(Invariant::AssignedOnce.id()),
-                    why: format!("the target assignment gives {twice} to two members"),
-                });
-            }
+        check_shares(target, |member| member == who || group.members.contains_key(member) && Some(member) != gone)?;
+        if let Some(twice) = target.iter().flat_map(|t| &t.partitions).find(|p| !given.insert(**p)) {
+            let why = format!("the target assignment gives {twice} to two members");
+            return Err(Reason::named(Invariant::AssignedOnce.id(), why));
         }
     }
     let target: Partitions = match &e.target {
@@ -237,7 +245,11 @@ fn classic(group: &Group, event: &Event, rules: Rules) -> Checked {
             let holder = group.holder(&e.member, e.instance.as_deref());
             same_error(guards::check_sync(rules, group.round(), holder, e.generation), e.error)?;
             let brings = group.phase == Phase::Completing || e.generation != group.epoch;
-            need(e.error != ErrorCode::None || brings, || "no member is waiting for an assignment".into())
+            need(e.error != ErrorCode::None || brings, || "no member is waiting for an assignment".into())?;
+            let repeats = e.error == ErrorCode::None && group.phase == Phase::Completing && group.has_assignment;
+            need(guards::may_store_assignment(rules, repeats).is_ok(), || {
+                format!("an assignment of generation {} is already in the log", group.epoch)
+            })
         }
         Event::GroupJoin(e) => joins(group, e, rules),
         Event::GroupRebalance(_) => {
@@ -285,7 +297,7 @@ fn joins(group: &Group, e: &GroupJoin, rules: Rules) -> Checked {
 fn commit_in_transaction(group: Option<&Group>, e: &OffsetCommit, rules: Rules) -> Checked {
     let no_epoch = if group.is_some_and(|g| g.consumer) { e.epoch == -1 } else { e.epoch < 0 };
     if no_epoch && e.member.is_empty() && e.instance.is_none() {
-        return commit(None, e, Ok(()));
+        return commit(e, Ok(()));
     }
     let due = match accepts(group, e, rules) {
         Err(ErrorCode::RebalanceInProgress) => Ok(()),
@@ -295,27 +307,16 @@ fn commit_in_transaction(group: Option<&Group>, e: &OffsetCommit, rules: Rules) 
         }
         due => due,
     };
-    commit(group, e, due)
+    commit(e, due)
 }
 
-fn commit(group: Option<&Group>, e: &OffsetCommit, due: Result<(), ErrorCode>) -> Checked {
+fn commit(e: &OffsetCommit, due: Result<(), ErrorCode>) -> Checked {
     same_error(due, e.error)?;
     let accepted = e.error == ErrorCode::None;
     need(accepted != e.offsets.is_empty(), || "offsets must be stored exactly if the commit is accepted".into())?;
     need(e.offsets.windows(2).all(|w| w[0].partition <= w[1].partition), || {
         "offsets must be sorted by partition".into()
-    })?;
-    let Some(group) = group.filter(|g| g.consumer && !g.members.is_empty()) else { return Ok(()) };
-    for o in &e.offsets {
-        let Some(before) = group.offsets.get(&o.partition) else { continue };
-        let own =
-            (before.by == e.member && before.epoch == e.epoch) || group.owners.get(&o.partition) == Some(&e.member);
-        if o.offset < before.offset && !own {
-            let why = format!("{} goes back from {}, but {} does not own it", o.partition, before.offset, e.member);
-            return Err(Reason { id: Some(Invariant::OffsetsForward.id()), why });
-        }
-    }
-    Ok(())
+    })
 }
 
 /// The expected result of an offset commit. A group without members also accepts commits from consumers that assign
@@ -331,8 +332,11 @@ fn accepts(group: Option<&Group>, e: &OffsetCommit, rules: Rules) -> Result<(), 
         let known = group.members.get(&e.member);
         // A refused commit has no offsets in the trace.
         let is_valid = |m: &Member| {
-            let valid =
-                |o: &GroupOffset| guards::may_commit_late(m.state.epoch, m.since.get(&o.partition).copied(), e.epoch);
+            let since = |p| {
+                let own = *m.since.get(&p)?;
+                Some(if m.inherited.contains(&p) { guards::inherited_since(rules, own) } else { own })
+            };
+            let valid = |o: &GroupOffset| guards::may_commit_late(m.state.epoch, since(o.partition), e.epoch);
             !e.offsets.is_empty() && e.offsets.iter().all(valid)
         };
         if known.is_some_and(is_valid) {

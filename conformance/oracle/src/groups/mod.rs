@@ -6,28 +6,37 @@
 //! coordinator must load exactly what is in its node's log, which [`PartitionOracle`] tracks.
 
 mod check;
+mod classic;
+mod invariants;
+mod owners;
 mod pending;
 mod state;
 
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
-use bellwether_model::groups::{Phase, guards};
+use bellwether_model::groups::guards;
 use bellwether_model::replication::Log;
 use bellwether_model::rules::{GuardResult, Rules};
 use bellwether_model::transactions::guards::may_count_offset;
 use bellwether_model::transactions::state::RecordStatus;
 use bellwether_trace::{
-    ErrorCode, Event, GroupLoad, GroupOffset, GroupStable, IntoMap as _, Invariant, Joining, NodeId, OffsetFetch, Rule,
-    TopicId, TopicPartition, TxnOffsetCommit,
+    ErrorCode, Event, GroupAssignment, GroupLoad, GroupOffset, GroupStable, IntoMap as _, Invariant, NodeId,
+    OffsetFetch, Rule, Target, TopicId, TopicPartition, TxnOffsetCommit,
 };
 
 use super::ledger::{Content, Entry, Position};
 use super::partition::{PartitionOracle, Reason};
-use check::check;
+use check::{check, need};
+use invariants::Violation;
+use owners::HandedOut;
 use state::{Change, Group, Groups, apply};
 
 /// The topic that stores groups and offsets.
 pub(super) const OFFSETS_TOPIC: &str = "__consumer_offsets";
+
+/// The rules that the releases without the event `group-owners` lack. Their traces stay valid.
+const SINCE_OWNERS: [Rule; 4] =
+    [Rule::MemberStaticReturn, Rule::AssignmentNextEpoch, Rule::GroupOneAssignment, Rule::GroupSyncMembers];
 
 /// A batch of the log.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -53,12 +62,16 @@ struct Coordinator {
     late: bool,
     /// It serves requests without having loaded the log, which only a mutant of the model allows.
     early: bool,
+    /// Whether it has reported the assignments that it loaded. None if it has taken no step since it loaded them.
+    reports_owners: Option<bool>,
+    /// Whether the partition has had an earlier leader.
+    has_failed_over: bool,
     /// The groups in its memory.
     groups: Groups,
     /// Changes since the last append, which the next append must contain.
     due: Vec<(String, Change)>,
-    /// The group and generation of a leader's assignment among these changes.
-    syncs: Option<(String, i32)>,
+    /// A leader's assignment among these changes. It has no members unless the trace shows them.
+    syncs: Option<GroupAssignment>,
     /// The group to restore if the append fails.
     before: Option<(String, Option<Group>)>,
     /// The high watermark on its node.
@@ -66,7 +79,7 @@ struct Coordinator {
     /// The end offsets of the appends whose responses are not sent yet, each with the assignment that the append
     /// stores, if any. Responses are sent in this order. The first entry is an exception: it is the last append whose
     /// response was already sent.
-    ends: VecDeque<(i64, Option<(String, i32)>)>,
+    ends: VecDeque<(i64, Option<GroupAssignment>)>,
     /// By group and partition: the end offset of each append, and the committed offset before that append. An entry is
     /// kept while an OffsetFetch response may still return the old offset.
     were: BTreeMap<(String, TopicPartition), VecDeque<(i64, i64)>>,
@@ -92,6 +105,11 @@ pub(super) struct Coordinators {
     led: BTreeSet<(NodeId, i32)>,
     /// Committed records were lost or deleted, so nothing can be checked from here on.
     lost: bool,
+    handed_out: HandedOut,
+    /// A coordinator without the rules of [`SINCE_OWNERS`] has taken a step, so the invariants need not hold.
+    has_older_release: bool,
+    /// The invariants that the last step has made false. Only a protocol that lacks rules goes on after that.
+    pub(super) violated: Vec<Violation>,
 }
 
 impl PartialEq for Coordinators {
@@ -99,6 +117,7 @@ impl PartialEq for Coordinators {
         (self.lost && other.lost)
             || (self.lost, self.last, &self.committed, &self.writes, &self.nodes, &self.led)
                 == (other.lost, other.last, &other.committed, &other.writes, &other.nodes, &other.led)
+                && (&self.handed_out, self.has_older_release) == (&other.handed_out, other.has_older_release)
     }
 }
 
@@ -119,8 +138,9 @@ fn serving(nodes: &mut BTreeMap<NodeId, Coordinator>, node: NodeId, rules: Rules
 impl Coordinators {
     /// The coordinators of a new partition, which must follow these rules.
     pub(super) fn new(rules: Rules) -> Self {
-        let (committed, writes, nodes, led) = Default::default();
-        Coordinators { rules, committed, last: None, writes, nodes, led, lost: false }
+        let (committed, writes, nodes, led, handed_out, violated) = Default::default();
+        let (last, lost, has_older_release) = (None, false, false);
+        Coordinators { rules, committed, last, writes, nodes, led, lost, handed_out, has_older_release, violated }
     }
 
     /// A node lost its memory.
@@ -205,6 +225,7 @@ impl Coordinators {
         event: &Event,
         deleted: impl Fn(TopicId) -> bool,
     ) -> Result<bool, Reason> {
+        self.violated.clear();
         if self.lost {
             return Ok(false);
         }
@@ -212,8 +233,7 @@ impl Coordinators {
             self.load(partition, node, load, deleted)?;
             return Ok(self.nodes.get(&node).is_some_and(|coordinator| !coordinator.late));
         }
-        let rules = self.rules;
-        let coordinator = serving(&mut self.nodes, node, rules)?;
+        let coordinator = serving(&mut self.nodes, node, self.rules)?;
         let judged = !coordinator.late;
         if matches!(event, Event::GroupUnload { .. }) {
             self.nodes.remove(&node);
@@ -225,16 +245,37 @@ impl Coordinators {
         if !coordinator.goes_on(event) {
             return Err(Reason::new("the changes of the previous step are not in the log yet"));
         }
+        let is_first = coordinator.reports_owners.is_none();
+        let reports_owners = *coordinator.reports_owners.get_or_insert(matches!(event, Event::GroupOwners(_)));
+        match event {
+            Event::GroupOwners(_) => need(is_first, || "it must directly follow `group-load`".into())?,
+            Event::GroupAssign(_) => need(reports_owners, || "no `group-owners` has followed `group-load`".into())?,
+            _ => {}
+        }
+        self.has_older_release |= !reports_owners;
+        let rules = if reports_owners { self.rules } else { SINCE_OWNERS.into_iter().fold(self.rules, Rules::without) };
         let log = CommittedLog { groups: &self.committed, end: self.last.map_or(0, |(end, _)| end) };
         let judge = |rules| coordinator.judge(event, log, &deleted, rules);
         if let Err(why) = judge(rules) {
             let explains = |rule: &&Rule| rule.model() == "groups" && judge(rules.without(**rule)).is_ok();
             // Try the last rules first, because they are more specific: they say what an epoch permits, not only that
-            // the epoch is wrong.
-            let id = why.id.or_else(|| Rule::ALL.iter().rev().find(explains).map(|rule| rule.id()));
+            // the epoch is wrong. The rule on returning members is narrower still than those on commits.
+            let mut candidates = [Rule::MemberStaticReturn].iter().chain(Rule::ALL.iter().rev());
+            let id = why.id.or_else(|| candidates.find(explains).map(|rule| rule.id()));
             return Err(Reason { id, ..why });
         }
+        let violated = match event {
+            Event::GroupOwners(_) => self.handed_out.compare(&mut coordinator.groups),
+            _ => invariants::violated(event.group().and_then(|name| coordinator.groups.get(name)), event),
+        };
+        if !self.has_older_release {
+            self.violated = violated;
+        }
+        if let Some((invariant, why)) = self.violated.first().filter(|_| self.rules == Rules::ALL) {
+            return Err(Reason::named(invariant.id(), why.clone()));
+        }
         coordinator.follow(event);
+        self.handed_out.follow(event, &coordinator.groups);
         Ok(true)
     }
 
@@ -284,7 +325,12 @@ impl Coordinators {
         let high_watermark = i64::from(broker.high_watermark);
         let stable = groups.iter().filter(|(_, group)| !group.consumer && !group.members.is_empty());
         let loaded_generations = stable.map(|(name, group)| (name.clone(), group.epoch)).into_map();
-        let loaded = Coordinator { loaded_end: log_end, loaded_generations, ..Coordinator::default() };
+        let loaded = Coordinator {
+            loaded_end: log_end,
+            loaded_generations,
+            has_failed_over: load.leader_epoch > 0,
+            ..Coordinator::default()
+        };
         self.nodes.insert(node, Coordinator { groups, ends, high_watermark, open, ..loaded });
         Ok(())
     }
@@ -366,6 +412,7 @@ impl Coordinator {
         let same = event.group() == Some(name);
         match (change, event) {
             (_, Event::GroupRefused { .. }) => true,
+            (Change::Classic { .. }, Event::GroupAssign(_)) => same,
             (Change::New, Event::GroupJoin(_) | Event::GroupRebalance(_) | Event::GroupGeneration(_)) => same,
             (Change::Upgraded { .. }, Event::GroupHeartbeat(_)) => same,
             (Change::Forgotten(_), Event::GroupDelete(_)) => event.group() >= Some(name),
@@ -382,6 +429,12 @@ impl Coordinator {
         e.end == self.loaded_end && self.loaded_generations.get(&e.group) == Some(&e.generation)
     }
 
+    /// The assignment that the coordinator has appended, and that takes effect in this step.
+    fn appended_assignment(&self, e: &GroupStable) -> Option<&GroupAssignment> {
+        let (_, sync) = self.ends.iter().skip(1).find(|(end, _)| *end == e.end)?;
+        sync.as_ref().filter(|sync| sync.group == e.group && sync.generation == e.generation)
+    }
+
     /// Checks whether the coordinator may take this step.
     fn judge(
         &self,
@@ -396,9 +449,22 @@ impl Coordinator {
             guard(rules, end, self.high_watermark).map_err(refused)
         };
         let group = event.group().and_then(|name| self.groups.get(name));
+        let refusal_of_strangers = guards::check_assignees(rules, self.has_failed_over, true).err();
         match event {
             Event::GroupRefused { .. } if self.due.is_empty() => Err(Reason::new("no append was pending")),
             Event::GroupRefused { .. } => Ok(()),
+            Event::GroupOwners(e) => owners::check_loaded(&self.groups, e),
+            Event::GroupAssign(e) => {
+                let is_due = self.syncs.as_ref().is_some_and(|sync| sync.members.is_empty());
+                need(is_due, || "it must directly follow the leader's `group-sync`".into())?;
+                owners::check_assignment(group, &e.assignment, refusal_of_strangers.is_none())
+            }
+            // A refused SyncGroup does not show its assignment, which may have named a client outside the group.
+            Event::GroupSync(e)
+                if Some(e.error) == refusal_of_strangers && group.is_some_and(|g| g.awaits(e, rules)) =>
+            {
+                Ok(())
+            }
             Event::ShareGroup(_) if group.is_some() => Err(Reason::new("a group of another kind has this name")),
             Event::ShareGroup(_) => Ok(()),
             Event::GroupReply(e) => {
@@ -414,10 +480,7 @@ impl Coordinator {
             }
             Event::GroupStable(e) if self.has_loaded(e) => committed(guards::may_hand_out, e.end),
             Event::GroupStable(e) => {
-                let due = |(end, sync): &&(i64, Option<(String, i32)>)| {
-                    *end == e.end && sync.as_ref().is_some_and(|s| s.0 == e.group && s.1 == e.generation)
-                };
-                if self.ends.iter().skip(1).find(due).is_none() {
+                if self.appended_assignment(e).is_none() {
                     return Err(Reason::new("no assignment of this generation is waiting for this offset"));
                 }
                 committed(guards::may_reply, e.end)?;
@@ -552,6 +615,14 @@ impl Coordinator {
             }
             Event::OffsetFetch(e) => self.shown(e.end),
             Event::ShareGroup(_) => self.due.push((name, Change::Share)),
+            Event::GroupAssign(e) => {
+                if let (Some((_, Change::Classic { assignment, .. })), Some(sync)) =
+                    (self.due.last_mut(), &mut self.syncs)
+                {
+                    assignment.clone_from(&e.assignment.members);
+                    sync.members.clone_from(&e.assignment.members);
+                }
+            }
             // The coordinator loaded this assignment from the log. The group has been stable since, or has moved on.
             Event::GroupStable(e) if self.has_loaded(e) => {}
             Event::OffsetDelete(e) => self.due.push((name, Change::Forgotten(e.partitions.clone()))),
@@ -565,28 +636,37 @@ impl Coordinator {
                 let instance = |id: &String| known.and_then(|k| k.get(id)).and_then(|m| m.instance.clone());
                 let members = e.members.iter().map(|id| (id.clone(), instance(id))).collect();
                 let (generation, topics) = (e.generation, e.topics.iter().copied().collect());
-                self.at_once(name, Change::Classic { generation, members, topics, unsettled: true });
+                // The remaining members keep their partitions until the rebalance.
+                let assignment = self.groups.get(&name).map(Group::assignment).unwrap_or_default();
+                self.at_once(name, Change::Classic { generation, members, assignment, topics, unsettled: true });
             }
             Event::GroupRemove(e) if self.groups.get(&name).is_some_and(|g| g.consumer) => {
                 self.due.push((name.clone(), Change::Removed(e.members.clone())));
                 self.due.extend(e.group_epoch.map(|epoch| (name, Change::Epoch(epoch))));
             }
             _ => {
+                let mut assignment: Option<Vec<Target>> = None;
                 if let Event::GroupStable(e) = event {
+                    assignment = self.appended_assignment(e).map(|sync| sync.members.clone());
                     self.answered(e.end);
                     if let Some(first) = self.ends.front_mut() {
                         first.1 = None;
                     }
                 }
                 let Some(group) = self.groups.get_mut(&name) else { return };
-                let stores = group.follow(event);
-                if stores {
-                    if let Event::GroupSync(e) = event {
-                        self.syncs = Some((name.clone(), e.generation));
-                    }
-                    let change = group.stored();
-                    self.due.push((name, change));
+                assignment.inspect(|assignment| group.assign(assignment));
+                if !group.follow(event) {
+                    return;
                 }
+                let change = match event {
+                    // The assignment is the next event, if the trace shows it.
+                    Event::GroupSync(e) => {
+                        self.syncs = Some(GroupAssignment::new(name.clone(), e.generation, Vec::new()));
+                        group.stored(Vec::new())
+                    }
+                    _ => group.stored(group.assignment()),
+                };
+                self.due.push((name, change));
             }
         }
     }
@@ -603,56 +683,6 @@ impl Coordinator {
         // Keep the append that ends exactly at `end`: its request may still be waiting for a response.
         while self.ends.get(1).is_some_and(|(next, _)| *next < end) {
             self.ends.pop_front();
-        }
-    }
-}
-
-impl Group {
-    /// Applies a step of a classic group. Returns whether it is stored.
-    fn follow(&mut self, event: &Event) -> bool {
-        self.owes_rebalance = None;
-        match event {
-            Event::GroupJoin(e) => {
-                let before = e.replaces.as_ref().and_then(|old| self.members.get(old).cloned());
-                if let Some(old) = &e.replaces {
-                    self.remove(old);
-                }
-                self.add(&e.member, e.instance.clone());
-                if let Some(member) = self.members.get_mut(&e.member) {
-                    member.joined = match e.joining {
-                        Joining::Waits => true,
-                        Joining::Stored | Joining::Back => before.is_some_and(|m| m.joined),
-                    };
-                }
-                if e.joining == Joining::Waits && self.phase != Phase::Preparing {
-                    self.owes_rebalance = Some(e.replaces.is_some());
-                }
-                e.joining == Joining::Stored
-            }
-            Event::GroupRebalance(_) => {
-                self.phase = Phase::Preparing;
-                false
-            }
-            Event::GroupGeneration(e) => {
-                self.epoch = e.generation;
-                let stay: BTreeSet<&String> = e.members.iter().collect();
-                let gone: Vec<String> = self.members.keys().filter(|m| !stay.contains(m)).cloned().collect();
-                gone.iter().for_each(|m| self.remove(m));
-                self.members.values_mut().for_each(|m| m.joined = false);
-                self.topics = e.topics.iter().copied().collect();
-                self.phase = if e.members.is_empty() { Phase::Empty } else { Phase::Completing };
-                e.members.is_empty()
-            }
-            Event::GroupStable(_) => {
-                self.phase = Phase::Stable;
-                false
-            }
-            Event::GroupRemove(e) => {
-                e.members.iter().for_each(|m| self.remove(m));
-                false
-            }
-            Event::GroupSync(e) => e.error == ErrorCode::None,
-            _ => false,
         }
     }
 }

@@ -23,8 +23,22 @@ pub(super) struct Member {
     /// KIP-848: for each partition that the member owns or has yet to revoke, the member epoch in which it was
     /// assigned.
     pub since: BTreeMap<TopicPartition, i32>,
+    /// KIP-848: the partitions that it has had ever since it took the place of a static member.
+    pub inherited: BTreeSet<TopicPartition>,
     /// Classic: whether its JoinGroup is waiting for a response.
     pub joined: bool,
+    /// Classic: its partitions in the last assignment that took effect, ascending, as far as the trace shows them.
+    pub given: Vec<TopicPartition>,
+    /// The partitions that it was given in its current epoch or generation, and no longer has. With all rules, there
+    /// are none.
+    pub lost_in_epoch: BTreeSet<TopicPartition>,
+}
+
+impl Member {
+    /// Whether the partition is assigned to it, or it has yet to revoke the partition.
+    pub(super) fn holds(&self, partition: &TopicPartition) -> bool {
+        [&self.given, &self.state.assigned, &self.state.revoking].iter().any(|of| of.binary_search(partition).is_ok())
+    }
 }
 
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -48,11 +62,15 @@ pub(super) struct Group {
     pub members: BTreeMap<String, Member>,
     /// The member with each `group.instance.id`.
     pub instances: BTreeMap<String, String>,
+    /// KIP-848: the ids of the static members whose place another client has taken in this group epoch.
+    pub replaced: BTreeSet<String>,
     /// Classic protocol only.
     pub phase: Phase,
     /// Classic: `Some` if a rebalance must begin in the same step. The flag is true if the cause is a static member's
     /// new id.
     pub owes_rebalance: Option<bool>,
+    /// Classic: whether the coordinator has accepted an assignment for this generation.
+    pub has_assignment: bool,
     /// The topics that members subscribe to, as far as known.
     pub topics: BTreeSet<TopicId>,
     pub offsets: BTreeMap<TopicPartition, Committed>,
@@ -70,6 +88,7 @@ pub(super) enum Change {
     Classic {
         generation: i32,
         members: Vec<(String, Option<String>)>,
+        assignment: Vec<Target>,
         topics: BTreeSet<TopicId>,
         /// The group was converted from KIP-848, so any coordinator that has it must begin a rebalance.
         unsettled: bool,
@@ -146,7 +165,7 @@ pub(super) fn apply(groups: &mut Groups, name: &str, change: &Change) {
     match change {
         Change::Share => {}
         Change::New => *group = Group { offsets: std::mem::take(&mut group.offsets), ..Group::default() },
-        Change::Classic { generation, members, topics, unsettled } => {
+        Change::Classic { generation, members, assignment, topics, unsettled } => {
             let offsets = std::mem::take(&mut group.offsets);
             let phase = if members.is_empty() { Phase::Empty } else { Phase::Stable };
             let owes_rebalance = unsettled.then_some(false);
@@ -155,6 +174,7 @@ pub(super) fn apply(groups: &mut Groups, name: &str, change: &Change) {
             for (member, instance) in members {
                 group.add(member, instance.clone());
             }
+            group.assign(assignment);
         }
         Change::Upgraded { epoch, members } => {
             let (topics, offsets) = (std::mem::take(&mut group.topics), std::mem::take(&mut group.offsets));
@@ -171,14 +191,22 @@ pub(super) fn apply(groups: &mut Groups, name: &str, change: &Change) {
                 let offsets = std::mem::take(&mut group.offsets);
                 *group = Group { consumer: true, offsets, ..Group::default() };
             }
+            let mut inherited = BTreeSet::new();
             if let Some(old) = replaces {
+                inherited.extend(group.members.get(old).into_iter().flat_map(|m| &m.state.assigned));
+                group.replaced.insert(old.clone());
                 let target = group.target.remove(old);
                 group.remove(old);
                 group.target.extend(target.map(|target| (member.clone(), target)));
             }
+            group.replaced.remove(member);
+            group.members.entry(member.clone()).or_default().inherited.append(&mut inherited);
             group.put(member, instance.as_ref(), state);
         }
-        Change::Epoch(epoch) => group.epoch = *epoch,
+        Change::Epoch(epoch) => {
+            group.epoch = *epoch;
+            group.replaced.clear();
+        }
         Change::Target(target) => {
             group.target_epoch = group.epoch;
             group.target = target.iter().map(|t| (t.member.clone(), t.partitions.clone())).into_map();
@@ -221,11 +249,19 @@ impl Group {
     fn put(&mut self, member: &str, instance: Option<&String>, state: &GroupMember) {
         let known = self.members.entry(member.to_owned()).or_default();
         let before = std::mem::replace(&mut known.state, state.clone());
+        let is_given_back =
+            |p: &TopicPartition| before.revoking.binary_search(p).is_ok() && state.revoking.binary_search(p).is_err();
         let since = |p: &TopicPartition| {
-            let is_given_back = before.revoking.binary_search(p).is_ok() && state.revoking.binary_search(p).is_err();
-            (*p, guards::assignment_epoch(known.since.get(p).copied(), is_given_back, state.epoch))
+            (*p, guards::assignment_epoch(known.since.get(p).copied(), is_given_back(p), state.epoch))
         };
         known.since = state.assigned.iter().chain(&state.revoking).map(since).into_map();
+        known.inherited.retain(|p| known.since.contains_key(p) && !is_given_back(p));
+        if state.epoch == before.epoch && state.epoch > 0 {
+            let lost = before.assigned.iter().chain(&before.revoking).filter(|p| !known.since.contains_key(p));
+            known.lost_in_epoch.extend(lost);
+        } else {
+            known.lost_in_epoch.clear();
+        }
         if instance.is_some() {
             known.instance = instance.cloned();
         }
@@ -275,11 +311,32 @@ impl Group {
         Round { phase: self.phase, generation: self.epoch }
     }
 
-    /// The record that stores a classic group.
-    pub(super) fn stored(&self) -> Change {
+    /// The members that have partitions, with those that they have yet to revoke.
+    pub(super) fn assignment(&self) -> Vec<Target> {
+        let share = |(id, m): (&String, &Member)| {
+            let mut partitions = [&m.given[..], &m.state.assigned, &m.state.revoking].concat();
+            partitions.sort_unstable();
+            Target { member: id.clone(), partitions }
+        };
+        self.members.iter().map(share).filter(|share| !share.partitions.is_empty()).collect()
+    }
+
+    /// Classic: replaces the partitions of all members.
+    pub(super) fn assign(&mut self, assignment: &[Target]) {
+        self.members.values_mut().for_each(|m| m.given.clear());
+        for Target { member, partitions } in assignment {
+            if let Some(known) = self.members.get_mut(member) {
+                known.given.clone_from(partitions);
+            }
+        }
+    }
+
+    /// The record that stores a classic group with this assignment.
+    pub(super) fn stored(&self, assignment: Vec<Target>) -> Change {
         Change::Classic {
             generation: self.epoch,
             members: self.members.iter().map(|(id, m)| (id.clone(), m.instance.clone())).collect(),
+            assignment,
             topics: self.topics.clone(),
             unsettled: false,
         }
@@ -333,6 +390,8 @@ impl Group {
                 for (what, p) in [("has", &m.state.assigned[..]), ("revokes", &m.state.revoking), ("target", target)] {
                     let _ = write!(out, ", {what} [{}]", list(p));
                 }
+            } else if !m.given.is_empty() {
+                let _ = write!(out, ", has [{}]", list(&m.given));
             }
             out.push_str(if m.joined { ", has joined\n" } else { "\n" });
         }

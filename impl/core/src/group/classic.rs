@@ -39,6 +39,10 @@
 //! - **The members change while the assignment is being replicated.** That assignment is discarded
 //!   (`group.stable-same-generation`). A static member that returns with a new id in that time is such a change
 //!   (`group.static-join-rebalances`).
+//! - **The leader sends a second assignment while the first is being replicated.** The members would get the first, and
+//!   the next coordinator would load the second. So the second is ignored (`group.one-assignment`).
+//! - **An assignment from a generation that a failover has lost arrives late.** It is refused if it names a client that
+//!   is not a member (`group.sync-members`).
 //! - **A new coordinator finds an assignment that is not committed.** It sends that assignment to no member before the
 //!   commit (`group.sync-committed`).
 //! - **Two processes have the same instance id.** The later one replaces the earlier one, which is fenced
@@ -167,6 +171,8 @@ pub(super) struct ClassicGroup {
     pub(super) pending_join: BTreeSet<String>,
     /// Members of this generation that have not sent SyncGroup yet.
     pub(super) pending_sync: BTreeSet<String>,
+    /// The leader's assignment for this generation has been sent to the log.
+    pub(super) has_assignment: bool,
     /// A member has joined during the initial delay.
     pub(super) new_member_added: bool,
     /// The members' subscribed topics, if they are consumers with valid consumer metadata.
@@ -187,6 +193,7 @@ impl ClassicGroup {
             static_members: BTreeMap::new(),
             pending_join: BTreeSet::new(),
             pending_sync: BTreeSet::new(),
+            has_assignment: false,
             new_member_added: false,
             subscribed: None,
         }
@@ -264,6 +271,13 @@ impl ClassicGroup {
 
     pub(super) fn is_leader(&self, member: &str) -> bool {
         self.leader.as_deref() == Some(member)
+    }
+
+    /// Whether the group waits for an assignment from this member.
+    pub(super) fn awaits_assignment(&self, member: &str, rules: Rules) -> bool {
+        self.state == ClassicState::CompletingRebalance
+            && self.is_leader(member)
+            && rules.holds(Rule::GroupOneAssignment, !self.has_assignment)
     }
 
     /// The longest rebalance timeout of any member.
@@ -370,6 +384,7 @@ impl ClassicGroup {
         let state = if self.members.is_empty() { ClassicState::Empty } else { ClassicState::CompletingRebalance };
         self.turn(state, wall);
         self.pending_sync.clear();
+        self.has_assignment = false;
     }
 
     /// The response to a member that has joined; `with_members` adds the member list for the leader.

@@ -36,20 +36,23 @@
 //!   been removed (`assignment.revoke-first`, `member.removed-frees`), and only free partitions are assigned
 //!   (`assignment.release-first`).
 //! - **A former owner's commit arrives late.** A member leaves its epoch when it gives up a partition
-//!   (`assignment.old-epoch`), and a commit from an earlier epoch counts only for partitions that the member has had
-//!   ever since (`offsets.commit-epoch`).
+//!   (`assignment.old-epoch`), even if it must give up more (`assignment.next-epoch`). A commit from an earlier epoch
+//!   counts only for partitions that the member has had ever since (`offsets.commit-epoch`).
 //! - **A response is lost.** The member then repeats its previous epoch. The heartbeat is accepted if the member owns
 //!   nothing that was taken from it (`member.previous-owned`). Any other stale epoch is fenced (`member.epoch`).
 //! - **A member never gives up a partition.** It is removed after its rebalance timeout.
 //! - **Two processes have the same instance id.** Unlike in a classic group, the later one is refused until the earlier
-//!   one has left (`member.instance-unreleased`).
+//!   one has left (`member.instance-unreleased`). If the earlier one then returns with its old member id, it gets a new
+//!   epoch, so that its late commits are refused (`member.static-return`).
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use bellwether_trace::Rule;
 use bellwether_wire::coordinator::{Assignment, CurrentAssignmentValue, GroupRecord, MemberMetadataValue};
 use bellwether_wire::{ResponseError, Uuid};
 
 use super::messages::Topics;
+use crate::Rules;
 
 /// The epoch of a static member that has left and will return under its group.instance.id.
 pub(super) const LEFT_STATIC: i32 = -2;
@@ -154,10 +157,12 @@ impl ConsumerMember {
         self.assignment_epochs.get(&(topic, partition)).is_some_and(|since| (*since..=self.epoch).contains(&epoch))
     }
 
-    pub(super) fn set_current(&mut self, value: CurrentAssignmentValue) {
+    pub(super) fn set_current(&mut self, value: CurrentAssignmentValue, rules: Rules) {
         // The known epochs carry over only if this record directly follows the last one. If compaction has removed
         // records in between, another member may have had a partition in that time.
         let follows = [value.member_epoch, value.previous_member_epoch].contains(&self.epoch);
+        // A client that has taken a static member's place has the partitions only from its first epoch on.
+        let follows = follows && rules.holds(Rule::MemberStaticReturn, self.epoch > 0);
         let kept = value.assigned.iter().map(|topic| (topic, Some(&self.assigned)));
         let revoked = value.pending_revocation.iter().map(|topic| (topic, None));
         let mut epochs = BTreeMap::new();

@@ -25,6 +25,9 @@ use crate::Rules;
 /// The first version in which members choose their own id (KIP-1082).
 const MEMBER_MAKES_ITS_ID: i16 = 1;
 
+/// The most ids of replaced members that are remembered for a group. A new epoch makes them unnecessary.
+const MOST_REPLACED: usize = 10_000;
+
 /// Why a heartbeat is refused.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub(super) struct HeartbeatError(pub(super) ResponseError, pub(super) String);
@@ -192,7 +195,8 @@ impl GroupCoordinator {
         let comes = subscribes_anew && self.rules.on(Rule::MemberNewGroupEpoch);
         let is_due = group.metadata_hash == OUTDATED || (!outdated && hash != group.metadata_hash);
         let reassigns = comes || is_due || has_new_assignor;
-        let changes = group.epoch == 0 || reassigns;
+        let takes_place = !is_new && before.epoch == 0;
+        let changes = group.epoch == 0 || reassigns || (takes_place && self.return_needs_epoch(id, &member_id));
         event.unsubscribed = is_new && !subscribes_anew;
         if !changes && !resolved {
             // Later heartbeats may skip these checks until the metadata changes. That is safe only if nothing is
@@ -254,6 +258,13 @@ impl GroupCoordinator {
             None => self.timers.cancel(&turn),
         }
         Ok((records, next))
+    }
+
+    /// Whether a new group epoch must begin as this client takes the place of a static member. If it was itself replaced
+    /// in this epoch, its late commits could overwrite those of its successor. deviation[broker.group-owners]
+    fn return_needs_epoch(&self, id: &str, member_id: &str) -> bool {
+        let Some(replaced) = self.replaced.get(id) else { return false };
+        replaced.len() >= MOST_REPLACED || !self.rules.holds(Rule::MemberStaticReturn, !replaced.contains(member_id))
     }
 
     /// The response to a heartbeat that repeats the last one, while the group is stable and no topic has changed since
@@ -567,9 +578,10 @@ fn check_epoch(
     owned: Option<&Assignment>,
     rules: Rules,
 ) -> Result<(), HeartbeatError> {
-    let has_no_more = owned.is_some_and(|owned| is_subset(owned, &member.assigned));
-    let response_was_lost = received == member.previous_epoch && rules.holds(Rule::MemberPreviousOwned, has_no_more);
-    let knows = received == member.epoch || (received < member.epoch && response_was_lost);
+    let has_no_more = || owned.is_some_and(|owned| is_subset(owned, &member.held()));
+    let response_was_lost =
+        || received == member.previous_epoch && rules.holds(Rule::MemberPreviousOwned, has_no_more());
+    let knows = received == member.epoch || (received < member.epoch && response_was_lost());
     if rules.holds(Rule::MemberEpoch, knows) {
         return Ok(());
     }

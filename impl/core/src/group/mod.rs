@@ -102,7 +102,7 @@ pub use messages::{
 pub use share::{PendingOperation, ShareGroupReply, ShareGroupRequest, ShareRefusal};
 pub use timers::Timer;
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use bellwether_trace::{Event, Rule, TopicPartition};
@@ -158,6 +158,9 @@ pub struct GroupCoordinator {
     timers: Timers,
     /// By consumer group: the metadata offset at which its topics were last found unchanged.
     checked: BTreeMap<String, i64>,
+    /// By consumer group, the member ids that have left it in its current epoch. Any other removal starts an epoch, so
+    /// these belong to static members that were replaced. They are derived from the tombstones in the log.
+    replaced: BTreeMap<String, BTreeSet<String>>,
     /// Appended records, each with the producer id of its transaction, and what waits for them.
     commits: Commits<(Option<i64>, GroupRecord), Continuation>,
 }
@@ -179,6 +182,7 @@ impl GroupCoordinator {
             uncommitted: Uncommitted::default(),
             timers: Timers::default(),
             checked: BTreeMap::new(),
+            replaced: BTreeMap::new(),
             commits: Commits::default(),
         }
     }
@@ -189,6 +193,7 @@ impl GroupCoordinator {
         (self.loaded, self.uncommitted.since) = (true, log_end);
         self.offsets.name_topics(at);
         self.trace(self.load_event(), fx);
+        self.trace(self.owners_event(at), fx);
         self.timers.set(Timer::Expiration, at.now + self.config.offsets_retention_check_ms);
         self.start_share_sessions(at);
         let mut rebalances = Vec::new();

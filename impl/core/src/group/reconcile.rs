@@ -84,8 +84,14 @@ fn next_assignment(
     if !to_revoke.is_empty() && rules.on(Rule::AssignmentRevokeFirst) && owns_any(owned, &to_revoke) {
         next.state = MemberState::UnrevokedPartitions;
         // Revocation comes first, and the member keeps its epoch until then. So a partition changes hands only with a
-        // change of epoch, which fences the former owner's late commits (KAFKA-19974).
+        // change of epoch, which fences the former owner's late commits.
         next.epoch = if rules.on(Rule::AssignmentOldEpoch) { member.epoch } else { target_epoch };
+        // For the same reason, its epoch ends here if an earlier revocation does. Each of the two revocations has its
+        // own target, so the member stays behind the newer one.
+        let has_revoked = !member.pending_revocation.is_empty() && member.epoch > 0;
+        if has_revoked && next.epoch < target_epoch && rules.on(Rule::AssignmentNextEpoch) {
+            next.epoch += 1;
+        }
         (next.assigned, next.pending_revocation) = (assigned, to_revoke);
         return next;
     }

@@ -28,20 +28,26 @@ impl GroupCoordinator {
                 }
             }
             GroupRecord::ConsumerGroupMetadata { group, value: Some((epoch, hash)) } => {
+                if self.consumer(&group).is_none_or(|group| group.epoch != epoch) {
+                    self.replaced.remove(&group);
+                }
                 self.change(&group, |group| (group.epoch, group.metadata_hash) = (epoch, hash));
             }
             GroupRecord::ConsumerGroupMetadata { group, value: None } => {
                 self.checked.remove(&group);
+                self.replaced.remove(&group);
                 if self.consumer(&group).is_some() {
                     self.groups.remove(&group);
                 }
             }
             GroupRecord::MemberMetadata { group, member, value: Some(about) } => {
+                self.replaced.get_mut(&group).map(|ids| ids.remove(&member));
                 self.change_member(&group, member, |member| member.about = about);
             }
             GroupRecord::MemberMetadata { group, member, value: None } => {
-                if let Some(Group::Consumer(group)) = self.groups.get_mut(&group) {
-                    group.members.remove(&member);
+                if let Some(Group::Consumer(known)) = self.groups.get_mut(&group) {
+                    known.members.remove(&member);
+                    self.replaced.entry(group).or_default().insert(member);
                 }
             }
             GroupRecord::TargetAssignmentEpoch { group, value: Some(epoch) } => {
@@ -63,7 +69,8 @@ impl GroupCoordinator {
                 }
             }
             GroupRecord::CurrentAssignment { group, member, value: Some(value) } => {
-                self.change_member(&group, member, |member| member.set_current(value));
+                let rules = self.rules;
+                self.change_member(&group, member, |member| member.set_current(value, rules));
             }
             GroupRecord::CurrentAssignment { group, member, value: None } => {
                 if let Some(Group::Consumer(group)) = self.groups.get_mut(&group)

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use bellwether_trace::{ErrorCode, Event, GroupStable, GroupSync, Rule};
+use bellwether_trace::{ErrorCode, Event, GroupAssign, GroupStable, GroupSync, Rule};
 use bellwether_wire::ResponseError;
 use bellwether_wire::messages::{HeartbeatRequest, HeartbeatResponse, SyncGroupRequest};
 use bytes::Bytes;
@@ -36,14 +36,14 @@ impl GroupCoordinator {
             return self.reply(at, token, outcome.map_err(|error| GroupRequest::Sync(request).refuse(error)), fx);
         }
         let checked = self.check_sync(caller, &request);
-        let known = self.classic(&id).map(|group| (group.generation, group.is_leader(&member_id), group.state));
+        let assigns = self.classic(&id).is_some_and(|group| group.awaits_assignment(&member_id, self.rules));
         // A SyncGroup gets a trace event if it has the leader's assignment, names a wrong generation, or is refused
         // with an error that the model covers.
-        let shows = |(generation, leads, state)| match checked {
-            Ok(()) => (leads && state == ClassicState::CompletingRebalance) || generation != request.generation_id,
+        let shows = |group: &ClassicGroup| match checked {
+            Ok(()) => assigns || group.generation != request.generation_id,
             Err(error) => refusal(error).is_some(),
         };
-        if known.is_some_and(shows) {
+        if self.classic(&id).is_some_and(shows) {
             let event = GroupSync {
                 tp: self.tp,
                 group: id.clone(),
@@ -78,14 +78,18 @@ impl GroupCoordinator {
         if let Some(older) = member.syncing.replace(waiter) {
             older.not_synced(ResponseError::RebalanceInProgress, fx);
         }
-        if !group.is_leader(&member_id) {
+        if !assigns {
             return;
         }
+        group.has_assignment = true;
         let mut assignment: BTreeMap<String, Bytes> = BTreeMap::new();
         for given in request.assignments {
             assignment.insert(given.member_id.to_string(), given.assignment);
         }
         let record = group.record(&id, |m| assignment.get(&m.id).cloned().unwrap_or_default());
+        if let Some(traced) = group.traced_assignment(at, &id, assignment.iter()) {
+            fx.push(GroupEffect::Trace(Event::GroupAssign(GroupAssign::new(self.tp, traced))));
+        }
         let then = Continuation::Sync { group: id, generation: group.generation, assignment };
         self.write(at, vec![record], false, then, fx);
     }
@@ -106,8 +110,20 @@ impl GroupCoordinator {
         match group.state {
             ClassicState::Empty => Err(ResponseError::UnknownMemberId),
             ClassicState::PreparingRebalance => Err(ResponseError::RebalanceInProgress),
+            ClassicState::CompletingRebalance if self.is_from_lost_generation(group, request) => {
+                Err(ResponseError::IllegalGeneration)
+            }
             ClassicState::CompletingRebalance | ClassicState::Stable => Ok(()),
         }
+    }
+
+    /// Whether the leader's assignment names a client outside the group, after a failover. A generation is stored only
+    /// with its assignment, so an earlier coordinator may have used the same number for other members.
+    fn is_from_lost_generation(&self, group: &ClassicGroup, request: &SyncGroupRequest) -> bool {
+        let all_are_members = || request.assignments.iter().all(|given| group.members.contains_key(&*given.member_id));
+        self.leader_epoch > 0
+            && group.awaits_assignment(&request.member_id, self.rules)
+            && !self.rules.holds(Rule::GroupSyncMembers, all_are_members())
     }
 
     /// Applies a committed assignment, if the group still waits for it in that generation.

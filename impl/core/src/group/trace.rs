@@ -1,15 +1,17 @@
 //! Converts a coordinator's state to trace events.
 
 use bellwether_trace::{
-    ErrorCode, Event, GroupHeartbeat, GroupLoad, GroupMember, GroupOffset, LoadedGroup, LoadedMember, Status, TopicId,
-    TopicPartition,
+    ErrorCode, Event, GroupAssignment, GroupHeartbeat, GroupLoad, GroupMember, GroupOffset, GroupOwners, LoadedGroup,
+    LoadedMember, Status, Target, TopicId, TopicPartition,
 };
-use bellwether_wire::coordinator::Assignment;
+use bellwether_wire::coordinator::{Assignment, ConsumerAssignment};
 use bellwether_wire::{ResponseError, Uuid};
+use bytes::Bytes;
 
-use super::classic::ClassicMember;
+use super::classic::{CONSUMER, ClassicGroup, ClassicMember};
 use super::consumer::{ConsumerMember, MemberState};
-use super::messages::GroupEffect;
+use super::messages::{GroupEffect, StepContext};
+use super::migrate::by_id;
 use super::{Group, GroupCoordinator};
 
 pub(super) fn topic_partition(topic: Uuid, partition: i32) -> TopicPartition {
@@ -56,6 +58,31 @@ impl ConsumerMember {
     }
 }
 
+impl ClassicGroup {
+    /// Decodes an assignment for this generation, given in the order of the member ids. None unless the members are
+    /// consumers, and all shares can be decoded.
+    pub(super) fn traced_assignment<'a>(
+        &self,
+        at: &StepContext<'_>,
+        id: &str,
+        shares: impl Iterator<Item = (&'a String, &'a Bytes)>,
+    ) -> Option<GroupAssignment> {
+        if self.protocol_type.as_deref() != Some(CONSUMER) {
+            return None;
+        }
+        let mut members = Vec::new();
+        for (member, share) in shares {
+            let decoded = ConsumerAssignment::decode(share).ok()?;
+            let mut partitions = partitions(&by_id(at, &decoded.partitions));
+            partitions.retain(|p| p.partition >= 0);
+            if !partitions.is_empty() {
+                members.push(Target { member: member.clone(), partitions });
+            }
+        }
+        Some(GroupAssignment::new(id.to_owned(), self.generation, members))
+    }
+}
+
 impl GroupCoordinator {
     pub(super) fn trace(&self, event: Event, fx: &mut Vec<GroupEffect>) {
         fx.push(GroupEffect::Trace(event));
@@ -77,6 +104,17 @@ impl GroupCoordinator {
             target: None,
             state: None,
         }
+    }
+
+    /// The event that follows [`GroupCoordinator::load_event`], with the assignments of the classic groups.
+    pub(super) fn owners_event(&self, at: &StepContext<'_>) -> Event {
+        let assignments = self.groups.iter().filter_map(|(id, group)| match group {
+            Group::Classic(group) => {
+                group.traced_assignment(at, id, group.members.values().map(|m| (&m.id, &m.assignment)))
+            }
+            Group::Consumer(_) => None,
+        });
+        Event::GroupOwners(GroupOwners::new(self.tp, assignments.filter(|a| !a.members.is_empty()).collect()))
     }
 
     /// The event of a coordinator that has read its log, with its whole state.

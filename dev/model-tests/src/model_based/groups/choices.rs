@@ -73,8 +73,8 @@ pub fn forbidden(bound: Bound, rule: Rule) -> impl Iterator<Item = Path> {
         let allowed = step(state, &next.action, &full).map_or(*state, |s| State { used: next.after.used, ..s });
         let error = |state, config| request(state, &next.action, config).map(|(_, error)| error);
         // The effect of a failover shows only in the next request.
-        let shows = *state == next.before && !matches!(next.action, Action::Failover { .. });
-        if shows && allowed != next.after || error(state, &full) != error(&next.before, config) {
+        let shows = visible(state) == visible(&next.before) && !matches!(next.action, Action::Failover { .. });
+        if shows && visible(&allowed) != visible(&next.after) || error(state, &full) != error(&next.before, config) {
             InFullModel::Forbidden
         } else if (allowed == *state) == (next.after == next.before) {
             InFullModel::Allowed(allowed)
@@ -82,6 +82,17 @@ pub fn forbidden(bound: Bound, rule: Rule) -> impl Iterator<Item = Path> {
             InFullModel::Skipped
         }
     })
+}
+
+/// The state without what a coordinator only remembers for later requests. No event shows that.
+fn visible(state: &State) -> State {
+    let mut state = *state;
+    let pending = state.pending.iter_mut().map(|batch| &mut batch.group);
+    for group in pending.chain([&mut state.group, &mut state.committed]) {
+        group.replaced = Default::default();
+        group.members.iter_mut().for_each(|member| member.since = Default::default());
+    }
+    state
 }
 
 /// The relative frequency of a step. Faults are rare, so that they also hit groups that have made progress, and so that

@@ -14,8 +14,10 @@ pub(super) enum Request {
     Join {
         known: bool,
     },
+    /// `members`: those that the leader's assignment names.
     Sync {
         generation: i32,
+        members: Set,
         target: Option<Target>,
     },
     Heartbeat {

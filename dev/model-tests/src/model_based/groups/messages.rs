@@ -1,8 +1,9 @@
 //! The model's requests as Kafka's messages, and Kafka's responses as the model's responses.
 
 use bellwether_core::{GroupRequest, GroupResponse};
-use bellwether_model::groups::{Config, MEMBERS, MemberId, Set};
+use bellwether_model::groups::{Config, MEMBERS, MemberId};
 use bellwether_wire::StrBytes;
+use bellwether_wire::coordinator::ConsumerAssignment;
 use bellwether_wire::messages::consumer_group_heartbeat_request::TopicPartitions;
 use bellwether_wire::messages::join_group_request::JoinGroupRequestProtocol;
 use bellwether_wire::messages::leave_group_request::MemberIdentity;
@@ -12,6 +13,7 @@ use bellwether_wire::messages::{
     ConsumerGroupHeartbeatRequest, HeartbeatRequest, JoinGroupRequest, LeaveGroupRequest, OffsetCommitRequest,
     SyncGroupRequest,
 };
+use bytes::Bytes;
 
 use super::exchange::{Request, Response};
 use super::names::{GROUP, SPARE, UNREAD, id, instance, share, topic, topic_id};
@@ -48,15 +50,18 @@ pub(super) fn request(member: MemberId, request: Request, config: &Config) -> (i
             // The model has no MEMBER_ID_REQUIRED, which dynamic members get from version 4 on.
             (if config.is_static(member) { 5 } else { 3 }, GroupRequest::Join(r))
         }
-        Request::Sync { generation, target } => {
-            // A coordinator passes assignments on without reading them.
-            let row = |target, m| {
-                let assignment = vec![share(&target, m).0].into();
+        Request::Sync { generation, members, target } => {
+            // The model has no target for an assignment that the coordinator ignores or refuses.
+            let row = |m| {
+                let mut assignment = ConsumerAssignment::default();
+                let given = share(&target.unwrap_or_default(), m);
+                assignment.partitions.extend(given.iter().map(|p| (topic(p), [0].into())));
+                let assignment = assignment.encode(&Bytes::new()).expect("a short assignment");
                 SyncGroupRequestAssignment::default().with_member_id(text(&id(m))).with_assignment(assignment)
             };
             let mut r = SyncGroupRequest::default();
             (r.group_id, r.member_id, r.group_instance_id, r.generation_id) = (group, me, instance, generation);
-            r.assignments = target.into_iter().flat_map(|target| config.ids().map(move |m| row(target, m))).collect();
+            r.assignments = members.iter().map(row).collect();
             (3, GroupRequest::Sync(r))
         }
         Request::Heartbeat { generation } => {
@@ -109,7 +114,9 @@ pub(super) fn response(response: &GroupResponse) -> Response {
             (r.error_code, Some(Response::Joined { generation: r.generation_id, members }))
         }
         GroupResponse::Sync(r) => {
-            (r.error_code, Some(Response::Synced { assigned: Set(r.assignment.first().copied().unwrap_or(0)) }))
+            let given = ConsumerAssignment::decode(&r.assignment).expect("an assignment of ours").partitions;
+            let assigned = (0..=SPARE).filter(|p| given.contains_key(&topic(*p))).collect();
+            (r.error_code, Some(Response::Synced { assigned }))
         }
         GroupResponse::Heartbeat(r) => (r.error_code, None),
         GroupResponse::Commit(r) => (r.topics[0].partitions[0].error_code, None),

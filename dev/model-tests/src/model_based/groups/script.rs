@@ -9,8 +9,9 @@ use bellwether_model::groups::{
     Target,
 };
 use bellwether_trace::{
-    self as trace, ErrorCode, Event, GroupGeneration, GroupHeartbeat, GroupJoin, GroupLoad, GroupName, GroupOffset,
-    GroupRemove, GroupReply, GroupStable, GroupSync, Joining, LoadedGroup, OffsetCommit, OffsetDelete, OffsetFetch,
+    self as trace, ErrorCode, Event, GroupAssign, GroupAssignment, GroupGeneration, GroupHeartbeat, GroupJoin,
+    GroupLoad, GroupName, GroupOffset, GroupOwners, GroupRemove, GroupReply, GroupStable, GroupSync, Joining,
+    LoadedGroup, OffsetCommit, OffsetDelete, OffsetFetch,
 };
 use bellwether_wire::ResponseError;
 
@@ -180,7 +181,7 @@ impl Writer {
         let late = matches!(step.action, Action::Arrive { .. });
         let (epoch, partition) = (sent.epoch.into(), sent.set.iter().next().unwrap_or(0));
         let request = match sent.kind {
-            RequestKind::Sync => Request::Sync { generation: epoch, target },
+            RequestKind::Sync => Request::Sync { generation: epoch, members: sent.set, target },
             RequestKind::Commit => Request::Commit { epoch, partition, offset: sent.offset.into() },
             _ if self.config.consumer => Request::ConsumerHeartbeat { epoch, owned: reported(sent.set) },
             _ => Request::Heartbeat { generation: epoch },
@@ -197,7 +198,7 @@ impl Writer {
         }
         self.begin(Input::Request { member, request, awaited: !late || displaces });
         match request {
-            Request::Sync { .. } => self.sync(step, member, sent.epoch, target.is_some(), error),
+            Request::Sync { .. } => self.sync(step, member, sent.epoch, target, error),
             Request::Commit { offset, .. } => self.commit_offset(member, epoch, (partition, offset), error),
             _ => self.heartbeat(step, member, sent, error),
         }
@@ -250,20 +251,27 @@ impl Writer {
         }
     }
 
-    fn sync(&mut self, step: &Step, member: MemberId, generation: u8, assigns: bool, error: ErrorCode) {
+    fn sync(&mut self, step: &Step, member: MemberId, generation: u8, target: Option<Target>, error: ErrorCode) {
         let before = &step.before.group;
-        if assigns || error != ErrorCode::None || generation != before.epoch {
+        if target.is_some() || error != ErrorCode::None || generation != before.epoch {
             let (tp, group, generation) = (OFFSETS, GROUP.into(), generation.into());
             let (member, instance) = (id(member), instance(member, &self.config));
             self.emit(Event::GroupSync(GroupSync { tp, group, member, instance, generation, error }));
         }
-        if assigns {
+        if let Some(target) = target {
+            let assignment = self.assignment(before.epoch, |m| share(&target, m));
+            self.emit(Event::GroupAssign(GroupAssign::new(OFFSETS, assignment)));
             let end = self.append(1);
             stabilised(step, before.epoch, end).into_iter().for_each(|event| self.emit(event));
         } else if error == ErrorCode::None && before.phase == Phase::Stable && step.before.pending[0].loaded {
             let at_once = guards::may_hand_out(self.config.rules, self.loaded_end, self.high_watermark).is_ok();
             self.emit_or_wait(at_once, stable(before.epoch, self.loaded_end));
         }
+    }
+
+    fn assignment(&self, generation: u8, share: impl Fn(MemberId) -> Set) -> GroupAssignment {
+        let all = self.config.ids().map(|m| trace::Target { member: id(m), partitions: partitions(share(m)) });
+        GroupAssignment::new(GROUP.into(), generation.into(), all.filter(|t| !t.partitions.is_empty()).collect())
     }
 
     fn commit_offset(&mut self, member: MemberId, epoch: i32, (p, offset): (u8, i64), error: ErrorCode) {
@@ -392,6 +400,10 @@ impl Writer {
         let (leader_epoch, groups) =
             (state.used.failovers.into(), Vec::from_iter((consumer || self.exists).then_some(group)));
         self.emit(Event::GroupLoad(GroupLoad { tp: OFFSETS, leader_epoch, log_end: self.loaded_end, groups }));
+        let assignment = self.assignment(state.group.epoch, |m| state.group.member(m).assigned);
+        let assignments =
+            Vec::from_iter((!self.config.consumer && !assignment.members.is_empty()).then_some(assignment));
+        self.emit(Event::GroupOwners(GroupOwners::new(OFFSETS, assignments)));
     }
 }
 

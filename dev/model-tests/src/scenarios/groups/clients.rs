@@ -77,7 +77,7 @@ impl GroupCluster {
     }
 
     /// Gives a and b two partitions each, in epoch 2.
-    pub(super) fn share(&mut self) {
+    pub fn share(&mut self) {
         self.beat("a", 0, None, Some(&[]));
         self.beat("b", 0, None, Some(&[]));
         let response = self.beat("a", 1, None, Some(&[0, 1, 2, 3]));
@@ -164,17 +164,24 @@ impl GroupCluster {
 
     /// SyncGroup, assigning all of `t` to the sender.
     pub fn sync(&mut self, member: &str, generation: i32, instance: Option<&str>) {
+        self.assign(member, generation, instance, &[(member, &[0, 1, 2, 3])]);
+    }
+
+    /// SyncGroup, assigning these partitions of `t`.
+    pub fn assign(&mut self, member: &str, generation: i32, instance: Option<&str>, shares: &[(&str, &[i32])]) {
         let mut request = SyncGroupRequest::default();
         request.group_id = text(&self.group).into();
         (request.member_id, request.generation_id) = (text(member), generation);
         request.group_instance_id = instance.map(text);
         (request.protocol_type, request.protocol_name) = (Some(text("consumer")), Some(text("range")));
-        let mut row = SyncGroupRequestAssignment::default();
-        // ConsumerProtocolAssignment, version 0.
-        let mut all = vec![0, 0, 0, 0, 0, 1, 0, 1, b't', 0, 0, 0, 4];
-        [0, 1, 2, 3, -1].iter().for_each(|n: &i32| all.extend(n.to_be_bytes()));
-        (row.member_id, row.assignment) = (text(member), all.into());
-        request.assignments.push(row);
+        for (owner, partitions) in shares {
+            let mut row = SyncGroupRequestAssignment::default();
+            // ConsumerProtocolAssignment, version 0.
+            let mut share = vec![0, 0, 0, 0, 0, 1, 0, 1, b't', 0, 0, 0, partitions.len() as u8];
+            partitions.iter().chain(&[-1]).for_each(|n: &i32| share.extend(n.to_be_bytes()));
+            (row.member_id, row.assignment) = (text(owner), share.into());
+            request.assignments.push(row);
+        }
         self.ask(5, GroupRequest::Sync(request));
     }
 

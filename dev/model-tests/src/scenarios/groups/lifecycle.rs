@@ -43,7 +43,7 @@ pub fn lifecycle(c: &mut GroupCluster) {
     c.beat("a", 1, None, Some(&[0, 1, 2, 3]));
     c.beat("b", -1, None, None);
     c.beat("a", 1, None, Some(&[0, 1]));
-    // A member must revoke more partitions after the first revocation (KAFKA-19974).
+    // A member must revoke more partitions after the first revocation, and misses the response with its next epoch.
     c.group = "more".into();
     c.beat("a", 0, None, Some(&[]));
     c.beat("b", 0, None, Some(&[]));

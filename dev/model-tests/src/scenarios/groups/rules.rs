@@ -50,6 +50,15 @@ pub const SCENARIOS: &[(Rule, Scenario)] = &[
         c.beat("b", 0, Some("i"), Some(&[]));
         c.beat("a", 1, Some("i"), Some(&[0]));
     }),
+    (Rule::MemberStaticReturn, |c| {
+        for member in ["a", "b"] {
+            c.beat(member, 0, Some("i"), Some(&[]));
+            c.commit(member, 1, 0, 10);
+            c.beat(member, -2, Some("i"), None);
+        }
+        c.beat("a", 0, Some("i"), Some(&[]));
+        c.commit("a", 1, 0, 5);
+    }),
     (Rule::AssignmentRevokeFirst, |c| {
         c.beat("a", 0, None, Some(&[]));
         c.beat("b", 0, None, Some(&[]));
@@ -63,6 +72,20 @@ pub const SCENARIOS: &[(Rule, Scenario)] = &[
         c.beat("a", 0, None, Some(&[]));
         c.beat("b", 0, None, Some(&[]));
         c.beat("a", 1, None, Some(&[0, 1, 2, 3]));
+    }),
+    (Rule::AssignmentNextEpoch, |c| {
+        c.beat("a", 0, None, Some(&[]));
+        c.beat("b", 0, None, Some(&[]));
+        c.beat("a", 1, None, Some(&[0, 1, 2, 3]));
+        for newcomer in ["c", "d"] {
+            c.beat(newcomer, 0, None, Some(&[]));
+        }
+        c.beat("a", 1, None, Some(&[0, 1]));
+        for (member, epoch) in [("b", 2), ("c", 3), ("d", 4)] {
+            c.beat(member, epoch, None, Some(&[]));
+        }
+        c.commit("b", 4, 2, 10);
+        c.commit("a", 1, 2, 5);
     }),
     (Rule::OffsetsCommitEpoch, |c| {
         c.share();
@@ -116,6 +139,28 @@ pub const SCENARIOS: &[(Rule, Scenario)] = &[
         c.elect(|_| {});
         c.sync(&a, 1, None);
         c.replicate();
+    }),
+    (Rule::GroupOneAssignment, |c| {
+        let (a, b) = c.pair();
+        c.join(&a, None);
+        c.join(&b, None);
+        c.sync(&b, 3, None);
+        c.held = true;
+        c.assign(&a, 3, None, &[(&a, &[0, 1]), (&b, &[2, 3])]);
+        c.assign(&a, 3, None, &[(&a, &[2, 3]), (&b, &[0, 1])]);
+        c.held = false;
+        c.replicate();
+        c.fail_over(|_| {});
+        c.commit(&b, 3, 2, 5);
+    }),
+    (Rule::GroupSyncMembers, |c| {
+        let a = c.newcomer();
+        c.sync(&a, 1, None);
+        let b = c.newcomer();
+        c.join(&a, None);
+        c.fail_over(|_| {});
+        c.join(&a, None);
+        c.assign(&a, 2, None, &[(&a, &[0, 1]), (&b, &[2, 3])]);
     }),
     (Rule::GroupJoinDropsAbsent, |c| {
         let (a, b) = c.pair();

@@ -48,6 +48,93 @@ fn a_coordinator_without_a_rule_is_rejected_for_that_rule() {
     assert!(wrong.is_empty(), "{wrong:#?}");
 }
 
+/// The trace of a coordinator without a rule, in that rule's scenario.
+#[cfg(feature = "mutants")]
+fn without(rule: Rule) -> GroupCluster {
+    let mut cluster = GroupCluster::new(config(), Rules::without(rule));
+    SCENARIOS.iter().find(|(of, _)| *of == rule).unwrap().1(&mut cluster);
+    cluster
+}
+
+#[cfg(feature = "mutants")]
+#[test]
+fn the_model_without_a_rule_finds_the_invariants_that_a_trace_then_violates() {
+    for (rule, expected) in [
+        (Rule::AssignmentNextEpoch, &["offsets.by-owner", "offsets.forward"][..]),
+        (Rule::GroupOneAssignment, &["assignment.one-owner", "offsets.by-owner"]),
+        (Rule::AssignmentReleaseFirst, &["assignment.assigned-once"]),
+        (Rule::MemberEpoch, &["member.epoch-forward"]),
+        (Rule::OffsetsCommitMember, &["offsets.by-owner"]),
+        (Rule::OffsetsCommitEpoch, &["offsets.by-owner"]),
+    ] {
+        let runs = runs_of(&[("groups".into(), without(rule).file("groups", vec![]))]);
+        let judgement = bellwether_oracle::judge_as(&runs[0], bellwether_model::rules::Rules::ALL.without(rule));
+        assert_eq!(judgement.verdict.rejected_at, None, "{rule}");
+        assert_eq!(Vec::from_iter(judgement.violations.iter().flat_map(|at| &at.id)), expected, "{rule}");
+    }
+}
+
+#[cfg(feature = "mutants")]
+#[test]
+fn a_release_that_traces_no_assignments_need_not_follow_the_rules_that_came_with_them() {
+    use bellwether_trace::Event;
+
+    for rule in [Rule::AssignmentNextEpoch, Rule::GroupOneAssignment, Rule::GroupSyncMembers, Rule::MemberStaticReturn]
+    {
+        let mut cluster = without(rule);
+        cluster.lines.retain(|line| !matches!(line.event, Event::GroupOwners(_) | Event::GroupAssign(_)));
+        cluster.lines.iter_mut().zip(0..).for_each(|(line, number)| (line.s, line.l) = (number, 1_000 + number));
+        assert_eq!(rejected(cluster), None, "{rule}");
+    }
+}
+
+#[cfg(feature = "mutants")]
+#[test]
+fn a_static_member_that_has_returned_must_not_commit_with_an_earlier_epoch() {
+    let rule = Rule::MemberStaticReturn;
+    for (rules, expected) in [(Rules::all(), None), (Rules::without(rule), Some(rule.id()))] {
+        let mut c = GroupCluster::new(config(), rules);
+        c.beat("a", 0, Some("i"), Some(&[]));
+        c.beat("b", 0, None, Some(&[]));
+        c.beat("a", -2, Some("i"), None);
+        c.beat("a", 0, Some("i"), Some(&[]));
+        c.commit("a", 1, 0, 5);
+        assert_eq!(rejected(c).map(|at| at.id.unwrap_or_default()).as_deref(), expected);
+    }
+}
+
+#[test]
+fn what_an_application_does_wrong_is_no_fault_of_the_coordinator() {
+    let mut c = GroupCluster::new(config(), Rules::all());
+    // The leader gives partition 1 to both members, and names a stranger. Then a member commits another's partition.
+    let (a, b) = c.pair();
+    c.join(&a, None);
+    c.join(&b, None);
+    c.assign(&a, 3, None, &[(&a, &[0, 1]), (&b, &[-1, 1, 2]), ("stranger", &[3])]);
+    c.fail_over(|_| {});
+    c.commit(&b, 3, 2, 10);
+    c.commit(&a, 3, 2, 5);
+    assert_eq!(c.offset(2), Some(5));
+    c.group = "kip-848".into();
+    c.share();
+    c.commit("b", 2, 3, 10);
+    c.commit("a", 2, 3, 5);
+    assert_eq!(c.offset(3), Some(5));
+    assert_eq!(rejected(c), None);
+}
+
+#[test]
+fn a_coordinator_must_load_the_assignment_that_is_in_its_log() {
+    let mut c = GroupCluster::new(config(), Rules::all());
+    let (a, b) = c.pair();
+    c.fail_over(|_| {});
+    let text = String::from_utf8(c.file("groups", vec![])).unwrap();
+    let line = text.lines().rfind(|line| line.contains("group-owners")).unwrap();
+    let lie = text.replacen(line, &line.replace(&a, &b), 1);
+    let rejection = judge(&runs_of(&[("groups".into(), lie.into_bytes())])[0]).rejected_at.unwrap();
+    assert!(rejection.why.starts_with("The assignment of g in the log is"), "{}", rejection.why);
+}
+
 #[test]
 fn exactly_the_group_rules_of_the_broker_have_scenarios() {
     for rule in Rule::ALL.iter().filter(|rule| rule.model() == bellwether_model::groups::NAME) {

@@ -6,6 +6,7 @@ mod epochs;
 mod failures;
 mod migrate;
 mod offsets;
+mod owners;
 mod transactions;
 
 use std::cell::Cell;
@@ -76,6 +77,7 @@ impl Topics for Catalogue {
 struct World {
     coordinator: GroupCoordinator,
     config: Arc<GroupConfig>,
+    rules: Rules,
     topics: Catalogue,
     now: Millis,
     log: Vec<(Bytes, Option<Bytes>)>,
@@ -102,6 +104,7 @@ fn world_with(config: GroupConfig) -> World {
     let mut world = World {
         coordinator: GroupCoordinator::new(config.clone(), Rules::all(), TopicPartition::default(), 0),
         config,
+        rules: Rules::all(),
         topics,
         now: 1_000,
         log: Vec::new(),
@@ -180,7 +183,8 @@ impl World {
 
     /// Like `fail_over`, but the new leader has this high watermark.
     fn fail_over_with(&mut self, high_watermark: i64) {
-        let mut next = GroupCoordinator::new(self.config.clone(), Rules::all(), TopicPartition::default(), 0);
+        let leader_epoch = self.coordinator.leader_epoch + 1;
+        let mut next = GroupCoordinator::new(self.config.clone(), self.rules, TopicPartition::default(), leader_epoch);
         for (key, value) in &self.log {
             next.load(GroupRecord::decode(key, value.as_ref()).expect("a record of ours"));
         }
