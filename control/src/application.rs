@@ -4,17 +4,21 @@
 //! an application did with a record, so a finding is a hint, and fails no test.
 
 mod members;
+mod owners;
 mod reads;
 mod writes;
 
 use std::collections::BTreeMap;
 
-use bellwether_wire::batch;
+use bellwether_wire::tree::Struct;
+use bellwether_wire::{Uuid, batch};
 use bytes::Bytes;
 use serde::Serialize;
 
 use crate::summary::RequestSummary;
 pub(crate) use members::Members;
+pub(crate) use owners::OF_OWNERS;
+use owners::Owners;
 use reads::Reads;
 use writes::Writes;
 
@@ -30,7 +34,7 @@ const UNPACKED: usize = 32 << 20;
 /// A topic and a partition.
 type TopicPartition = (String, i32);
 
-/// The kinds of findings, the worst first. More may be added.
+/// The kinds of findings. More may be added.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Serialize)]
 #[serde(rename_all = "kebab-case")]
 #[non_exhaustive]
@@ -49,6 +53,22 @@ pub enum FindingKind {
     OpenTransaction,
     /// A member closed its connection without leaving its group.
     VanishedMember,
+    /// A member committed an offset, with its current epoch or generation, for a partition of another member.
+    CommittedUnassigned,
+    /// The leader of a classic group gave a partition to several members.
+    AssignedTwice,
+}
+
+impl FindingKind {
+    /// Orders the kinds, the worst first.
+    fn rank(self) -> (FindingKind, FindingKind) {
+        match self {
+            FindingKind::CommittedUnassigned | FindingKind::AssignedTwice => {
+                (FindingKind::CommittedAfterFailedWrite, self)
+            }
+            _ => (self, self),
+        }
+    }
 }
 
 /// Something that went wrong for a client. Offset and key are those of the first record that it concerns.
@@ -112,6 +132,7 @@ pub(crate) struct Application {
     watches_records: bool,
     writes: Writes,
     reads: Reads,
+    owners: Owners,
     found: Findings,
 }
 
@@ -135,6 +156,19 @@ impl Application {
         if self.watches_records {
             self.writes.end(summary, &self.members, &mut self.found);
             self.reads.end(summary, &mut self.found);
+        }
+    }
+
+    /// The broker has responded to a request, and no client has seen the response yet. `topic_name` names a topic id.
+    pub fn handled(
+        &mut self,
+        summary: &RequestSummary,
+        request: &Struct,
+        response: &Struct,
+        topic_name: impl Fn(Uuid) -> Option<String>,
+    ) {
+        if self.watches_records {
+            self.owners.handled(summary, request, response, topic_name, &mut self.found);
         }
     }
 
@@ -165,7 +199,7 @@ impl Application {
         self.writes.committed_despite_failures(&mut found);
         let mut all = found.0;
         all.extend(self.members.findings());
-        all.sort_by_key(|finding| finding.kind);
+        all.sort_by_key(|finding| finding.kind.rank());
         all
     }
 }

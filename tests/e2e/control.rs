@@ -12,6 +12,7 @@ mod losses;
 mod malformed;
 mod nodes;
 mod overlap;
+mod owners;
 mod page;
 mod processes;
 mod proxy;

@@ -13,6 +13,7 @@ use bytes::Bytes;
 use super::Requests;
 use super::journal::{LISTED, LoggedPartition, LoggedRequest, Outcome, TopicCounters, shortened};
 use super::timeline::now_ms;
+use crate::application::OF_OWNERS;
 use crate::names::{api_name, error_name};
 use crate::summary::{ConnectionState, PartitionSummary, RequestSummary, key_in, names_by_id};
 
@@ -64,6 +65,7 @@ impl Record {
     pub(super) fn handled(&mut self, request: &RequestTree, parts: &[Part], response: Option<&ResponseTree>) {
         if let Some(response) = response {
             self.summary.handled(parts, response);
+            self.follow_owners(request, response);
         }
         if request.exchange.api != ApiKey::Produce {
             return;
@@ -86,6 +88,14 @@ impl Record {
                 traffic.messages_in += batch::parse_header(records).map_or(0, |header| header.record_count as u64);
             }
             self.count(topic, &names, traffic);
+        }
+    }
+
+    /// Assignments and commits are followed before their responses leave, so that no reaction can overtake them.
+    fn follow_owners(&self, request: &RequestTree, response: &ResponseTree) {
+        if OF_OWNERS.contains(&request.exchange.api) && self.requests.journal.lock().resets == self.resets {
+            let topic_name = |id| self.requests.topics.lock().name(id);
+            self.requests.application.lock().handled(&self.summary, &request.body, &response.body, topic_name);
         }
     }
 

@@ -74,6 +74,12 @@ impl Topics {
         parts
     }
 
+    /// The name of a topic, if a request or a response has shown it.
+    pub(super) fn name(&self, id: Uuid) -> Option<String> {
+        let name = self.names.get(&id).or_else(|| self.older_names.get(&id))?;
+        Some(String::from_utf8_lossy(name).into_owned())
+    }
+
     /// Learns topic ids and new fetch sessions from the broker's response.
     pub(super) fn learn(&mut self, node: NodeId, request: &RequestTree, response: &Struct) {
         match request.exchange.api {

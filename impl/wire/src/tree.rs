@@ -186,6 +186,12 @@ impl Struct {
         elements.filter_map(|value| if let Value::Int(number) = value { Some(*number) } else { None })
     }
 
+    /// A field that is a single struct, unless it is null.
+    #[doc(hidden)]
+    pub fn child(&self, name: &str) -> Option<&Struct> {
+        self.get(name)?.as_struct()
+    }
+
     /// The elements of an array of structs.
     pub fn structs<'a>(&'a self, name: &str) -> impl Iterator<Item = &'a Struct> + use<'a> {
         self.get(name).into_iter().flat_map(Value::elements).filter_map(Value::as_struct)
