@@ -64,8 +64,8 @@
 //! (`group.sync-members`). Apache Kafka lacks these last two rules.
 //!
 //! **Two processes use one instance id** (KIP-345). The replaced process is fenced (`member.instance-fenced`). With
-//! KIP-848, the second process is refused until the first has left (`member.instance-unreleased`). If the first returns,
-//! its late commits are refused (`member.static-return`), which Apache Kafka does not do.
+//! KIP-848, the second process is refused until the first has left (`member.instance-unreleased`). If the first
+//! returns, its late commits are refused (`member.static-return`), which Apache Kafka does not do.
 //!
 //! **A partition is never read.** Each join and each removal leads to a new target assignment
 //! (`member.new-group-epoch`), and a removed member's partitions become free (`member.removed-frees`).

@@ -1,4 +1,4 @@
-//! Follows the assignments of classic groups: what a coordinator stores, what it hands out, and what the next one finds.
+//! Follows the assignments of classic groups: what a coordinator stores and hands out, and what the next one finds.
 
 use std::collections::{BTreeMap, BTreeSet};
 

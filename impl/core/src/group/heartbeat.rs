@@ -260,8 +260,8 @@ impl GroupCoordinator {
         Ok((records, next))
     }
 
-    /// Whether a new group epoch must begin as this client takes the place of a static member. If it was itself replaced
-    /// in this epoch, its late commits could overwrite those of its successor. deviation[broker.group-owners]
+    /// Whether a new group epoch must begin as this client takes the place of a static member. If it was itself
+    /// replaced in this epoch, its late commits could overwrite those of its successor. deviation[broker.group-owners]
     fn return_needs_epoch(&self, id: &str, member_id: &str) -> bool {
         let Some(replaced) = self.replaced.get(id) else { return false };
         replaced.len() >= MOST_REPLACED || !self.rules.holds(Rule::MemberStaticReturn, !replaced.contains(member_id))

@@ -64,8 +64,8 @@ fn only_the_core_without_a_rule_follows_a_path_that_breaks_it() {
 
     let rules =
         Rule::ALL.iter().filter(|rule| rule.model() == "groups" && bellwether_oracle::undetectable(**rule).is_none());
-    // Only scenarios break these two. The model's clients have nothing to commit while a rebalance completes. And of two
-    // partitions, the core's assignor never takes both from a member, so there is no second revocation.
+    // Only scenarios break these two. The model's clients have nothing to commit while a rebalance completes. And of
+    // two partitions, the core's assignor never takes both from a member, so there is no second revocation.
     let only_in_scenarios = [Rule::OffsetsCommitCompleting, Rule::AssignmentNextEpoch];
     check_each(rules.copied().filter(|rule| !only_in_scenarios.contains(rule)), |rule| {
         let bound = mutant(rule).ok_or("the rule has no mutant")?.bound;
