@@ -121,8 +121,14 @@ fn a_step_that_may_harm_a_client_is_reported_although_kafka_takes_it() {
     let bad =
         |rule: &str| [PathBuf::from(format!("{}/conformance/traces/bad/{rule}.ndjson", env!("CARGO_MANIFEST_DIR")))];
     let of_shares = LACKING.into_iter().map(Rule::id).filter(|id| id.starts_with("share."));
-    let others =
-        ["read.follower-in-step", "consumer.common-epoch", "idempotence.first-sequence", "group.sync-committed"];
+    let others = [
+        "read.follower-in-step",
+        "consumer.common-epoch",
+        "idempotence.first-sequence",
+        "group.sync-committed",
+        "group.sync-members",
+        "member.static-return",
+    ];
     for rule in of_shares.chain(others) {
         let output = validate(&["--format", "json", "--as", "kafka-4.4"], &bad(rule));
         let (report, design) = (json(&output), json(&validate(&["--format", "json"], &bad(rule))));

@@ -36,6 +36,8 @@ const LACKING_FOR_SERVERS: &[Rule] = &[
     Rule::ElrAssigned,
     Rule::RegistrationKeepsProof,
     Rule::FetchResponseLastEpoch,
+    Rule::GroupOneAssignment,
+    Rule::AssignmentNextEpoch,
     Rule::QuorumRemovedStands,
     Rule::QuorumObserverTimesOut,
     Rule::QuorumObserverStands,
@@ -44,11 +46,13 @@ const LACKING_FOR_SERVERS: &[Rule] = &[
 /// The rules in [`LACKING`] whose invariants are about what clients have seen. A trace does not show that, so the oracle
 /// cannot check these invariants. It reports the steps that break the rules instead.
 #[doc(hidden)]
-pub const LACKING_FOR_CLIENTS: [Rule; 15] = [
+pub const LACKING_FOR_CLIENTS: [Rule; 17] = [
     Rule::ReadFollowerInStep,
     Rule::ConsumerCommonEpoch,
     Rule::IdempotenceFirstSequence,
     Rule::GroupSyncCommitted,
+    Rule::GroupSyncMembers,
+    Rule::MemberStaticReturn,
     Rule::ShareArchiveAdvances,
     Rule::ShareSessionReloads,
     Rule::ShareStartStored,

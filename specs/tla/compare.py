@@ -138,7 +138,7 @@ TWINS = {
         bounds=["group-joins", "group-leaves", "group-failover", "group-zombie", "group-late", "group-of-three"],
         mutants={
             "group-joins": ["member.reconciled-owned", "assignment.revoke-first", "assignment.release-first"],
-            "group-leaves": ["assignment.partition-epoch"],
+            "group-leaves": ["assignment.partition-epoch", "assignment.next-epoch"],
             "group-failover": ["coordinator.reply-committed", "coordinator.load-first"],
             "group-zombie": ["member.previous-owned", "assignment.old-epoch"],
             "group-late": ["member.epoch"],
@@ -248,11 +248,12 @@ NOT_IN_TWIN = {
     "member.new-group-epoch": "without it only convergence breaks",
     "member.removed-frees": "without it only convergence breaks",
     "groups.convergence": "left to the engine",
-    **dict.fromkeys(["member.instance-unreleased", "member.instance-fenced"], "about static members"),
+    **dict.fromkeys(["member.instance-unreleased", "member.instance-fenced", "member.static-return"], "about static members"),
     **dict.fromkeys(
         [
             "group.new-generation", "group.sync-generation", "group.heartbeat-generation", "group.stable-same-generation",
-            "group.join-drops-absent", "group.static-join-rebalances", "group.sync-committed",
+            "group.join-drops-absent", "group.static-join-rebalances", "group.sync-committed", "group.one-assignment",
+            "group.sync-members",
         ],
         "about the classic protocol",
     ),

@@ -59,6 +59,7 @@ pub(super) const PAGES: &[(&str, &str)] = pages![
     "findings/share-groups.md",
     "findings/blocked-elections.md",
     "findings/compaction.md",
+    "findings/consumer-groups.md",
     "clients.md",
 ];
 

@@ -108,6 +108,8 @@ pub const EVENTS: &[(&str, &str)] = &[
     ("Cleaned", "cleaned"),
     ("CleanReport", "clean-report"),
     ("CleanBound", "clean-bound"),
+    ("GroupAssign", "group-assign"),
+    ("GroupOwners", "group-owners"),
     ("Launch", "launch"),
     ("Recover", "recover"),
     ("Activate", "activate"),
@@ -118,7 +120,7 @@ pub const EVENTS: &[(&str, &str)] = &[
 ];
 
 /// The index in [`EVENTS`] of the first event that only Apache Kafka has. The agent emits these.
-const FIRST_OF_KAFKA: usize = 99;
+const FIRST_OF_KAFKA: usize = 101;
 
 /// The index of an event in [`EVENTS`].
 fn listed(event: &Event) -> usize {
@@ -222,13 +224,15 @@ fn listed(event: &Event) -> usize {
         Event::Cleaned(_) => 96,
         Event::CleanReport(_) => 97,
         Event::CleanBound(_) => 98,
-        Event::Launch(_) => 99,
-        Event::Recover(_) => 100,
-        Event::Activate(_) => 101,
-        Event::BumpEpoch(_) => 102,
-        Event::ApplyConfig(_) => 103,
-        Event::CheckFetch(_) => 104,
-        Event::RecordFetch(_) => 105,
+        Event::GroupAssign(_) => 99,
+        Event::GroupOwners(_) => 100,
+        Event::Launch(_) => 101,
+        Event::Recover(_) => 102,
+        Event::Activate(_) => 103,
+        Event::BumpEpoch(_) => 104,
+        Event::ApplyConfig(_) => 105,
+        Event::CheckFetch(_) => 106,
+        Event::RecordFetch(_) => 107,
     }
 }
 

@@ -11,8 +11,8 @@ use serde::{Deserialize, Serialize};
 pub use self::error::ErrorCode;
 use crate::compaction::{Clean, CleanOffset};
 use crate::group::{
-    GroupDelete, GroupGeneration, GroupHeartbeat, GroupJoin, GroupLoad, GroupName, GroupRemove, GroupReply,
-    GroupStable, GroupSync, GroupUpgrade, OffsetCommit, OffsetDelete, OffsetFetch,
+    GroupAssign, GroupDelete, GroupGeneration, GroupHeartbeat, GroupJoin, GroupLoad, GroupName, GroupOwners,
+    GroupRemove, GroupReply, GroupStable, GroupSync, GroupUpgrade, OffsetCommit, OffsetDelete, OffsetFetch,
 };
 use crate::kafka::{Activate, ApplyConfig, BumpEpoch, CheckFetch, Launch, RecordFetch, Recover};
 use crate::quorum::{
@@ -661,4 +661,8 @@ pub enum Event {
     CleanReport(CleanOffset),
     /// A leader raises the removal bound, or a follower learns it: every assigned replica has reported this offset.
     CleanBound(CleanOffset),
+    /// A group coordinator is about to store this assignment of a classic group.
+    GroupAssign(GroupAssign),
+    /// A group coordinator has found these assignments of classic groups in its log.
+    GroupOwners(GroupOwners),
 }

@@ -125,6 +125,8 @@ pub const OF_GROUPS: &[&str] = &[
     "group-sync ILLEGAL_GENERATION",
     "group-sync REBALANCE_IN_PROGRESS",
     "group-sync FENCED_INSTANCE_ID",
+    "group-assign",
+    "group-owners",
     "group-stable",
     "group-remove",
     "group-reply",

@@ -185,7 +185,7 @@ fn first_rejection(run: &Run, rules: Rules, hindsight: &Hindsight, steps: usize)
     })
 }
 
-/// The invariants of replication that have been false.
+/// The invariants of replication and of groups that have been false.
 #[derive(Default)]
 struct Violations {
     known: BTreeSet<(TopicPartition, Invariant)>,
@@ -195,6 +195,12 @@ struct Violations {
 impl Violations {
     /// Checks the invariants of the partitions that an accepted event may have changed.
     fn look(&mut self, oracle: &Oracle, run: &Run, file: usize, line: &Line) {
+        if let Some((&tp, groups)) = line.event.coordinator().and_then(|tp| oracle.groups.get_key_value(&tp)) {
+            for (invariant, why) in groups.violated.iter().filter(|(i, _)| self.known.insert((tp, *i))) {
+                let violation = Rejection { partition: Some(tp), id: Some(invariant.id()), why: why.clone() };
+                self.reports.push(report(oracle, run, file, line, violation));
+            }
+        }
         let changed = match line.event.partition() {
             Some(tp) => oracle.partitions.range(tp..=tp),
             None => oracle.partitions.range(..),

@@ -22,6 +22,9 @@ pub const UNNOTICED: &[(Rule, &str)] = &[
         "our producers send their first batch alone, so a partition must lose all its records while one is writing",
     ),
     (Rule::GroupSyncCommitted, "a SyncGroup must reach a new coordinator before its followers have fetched its log"),
+    (Rule::GroupOneAssignment, "our leaders send one SyncGroup for each generation, and wait for its response"),
+    (Rule::GroupSyncMembers, "a SyncGroup must reach the next coordinator, when that is in the same generation again"),
+    (Rule::MemberStaticReturn, "our static members return with a new member id"),
     (Rule::OffsetsExpireEmpty, "no offset expires within a simulation: offsets.retention.minutes is at least 1"),
     (
         Rule::TxnVerifyOnce,

@@ -140,8 +140,8 @@ registry! {
         CoordinatorLoadFirst = "coordinator.load-first", Judge::Model, "CoordinatorRuntime.java, CoordinatorLoaderImpl.scala";
         /// A heartbeat is refused if its member epoch is neither the member's current one nor the previous one.
         MemberEpoch = "member.epoch", Judge::Model, "KIP-848, GroupMetadataManager.java";
-        /// A heartbeat with the previous epoch is accepted only if its sender has no partitions beyond its current
-        /// assignment.
+        /// A heartbeat with the previous epoch is accepted only if its sender has no partitions beyond those that the
+        /// member holds.
         MemberPreviousOwned = "member.previous-owned", Judge::Model, "KIP-848, GroupMetadataManager.java";
         /// A member reports its partitions only when it has completed its last assignment.
         MemberReconciledOwned = "member.reconciled-owned", Judge::ModelAlone, "KIP-848, ConsumerHeartbeatRequestManager.java";
@@ -157,8 +157,12 @@ registry! {
         AssignmentRevokeFirst = "assignment.revoke-first", Judge::Model, "KIP-848, CurrentAssignmentBuilder.java";
         /// A partition that another member still has is not assigned.
         AssignmentReleaseFirst = "assignment.release-first", Judge::Model, "KIP-848, CurrentAssignmentBuilder.java";
+        /// A static member that returns cannot commit with an epoch from before another client had its partitions.
+        MemberStaticReturn = "member.static-return", Judge::Model, "KIP-1251, GroupMetadataManager.java";
         /// A member that must revoke partitions stays in its epoch until it has done so.
         AssignmentOldEpoch = "assignment.old-epoch", Judge::Model, "KIP-848, KAFKA-19974";
+        /// A member that has revoked partitions leaves its epoch, even if it must revoke more.
+        AssignmentNextEpoch = "assignment.next-epoch", Judge::Model, "CurrentAssignmentBuilder.java";
         /// A partition that a member had to revoke, but keeps after all, still belongs to it.
         AssignmentPartitionEpoch = "assignment.partition-epoch", Judge::ModelAlone, "KAFKA-16147";
         /// A member of a KIP-848 group can commit only with its current member epoch.
@@ -183,6 +187,10 @@ registry! {
         GroupStableSameGeneration = "group.stable-same-generation", Judge::Model, "GroupMetadataManager.java";
         /// A new coordinator hands out an assignment from its log only when that log is committed.
         GroupSyncCommitted = "group.sync-committed", Judge::Model, "GroupMetadataManager.java, CoordinatorLoaderImpl.scala";
+        /// The coordinator stores only the first assignment that it gets for a generation.
+        GroupOneAssignment = "group.one-assignment", Judge::Model, "GroupMetadataManager.java";
+        /// After a change of coordinator, an assignment that names a client outside the group is refused.
+        GroupSyncMembers = "group.sync-members", Judge::Model, "GroupMetadataManager.java";
         /// Dynamic members that have not joined when the rebalance times out are removed.
         GroupJoinDropsAbsent = "group.join-drops-absent", Judge::Model, "KIP-62, GroupMetadataManager.java";
         /// A static member that rejoins before the leader has sent the assignment triggers another rebalance.
