@@ -7,7 +7,7 @@ use std::time::{Duration, Instant};
 
 use anyhow::{Context as _, anyhow};
 use bellwether_model::kafka::Protocol;
-use bellwether_proof::{Models, Outcome, Proof, Proved, Selection, Solver, SolverName, Theorem};
+use bellwether_proof::{Models, Outcome, Proof, Proved, Selection, Solver, SolverName};
 use bellwether_trace::Rule;
 use clap::builder::{PossibleValuesParser, TypedValueParser as _};
 use serde_json::json;
@@ -18,10 +18,10 @@ use crate::report::{counted, listed, print};
 /// Prove that Bellwether's protocol is safe for any number of nodes, records and faults.
 ///
 /// The theorems are durability, consistency, groups and quorum. Each is proved by induction, and is printed with what it
-/// leaves out. This needs Z3 or cvc5 on the PATH: `pip install z3-solver` installs Z3.
+/// leaves out and what it assumes about clients. This needs Z3 or cvc5 on the PATH: `pip install z3-solver` installs Z3.
 ///
 /// Exit codes: 0 everything is proved; 1 a proof has a counterexample, or a tie fails; 2 wrong usage, or no solver; 3 the
-/// solver gave up, so a theorem is unknown.
+/// solver gave up or answered a test question wrongly, so a theorem is unknown.
 #[derive(clap::Args, Debug)]
 #[command(after_help = "Examples:
   bellwether prove
@@ -73,7 +73,9 @@ pub fn run(args: Args) -> anyhow::Result<ExitCode> {
     };
     let proofs = match &solver {
         Some(solver) => bellwether_proof::prove(&selection, solver, &|all| count("obligations", all)),
-        None if written.is_some() => selection.theorems.iter().map(|theorem| unknown(theorem, &names)).collect(),
+        None if written.is_some() => {
+            selection.theorems.iter().map(|theorem| Proof::unknown(theorem, no_solver(&names))).collect()
+        }
         None => anyhow::bail!(no_solver(&names)),
     };
     bar.set_position(0);
@@ -114,11 +116,6 @@ fn no_solver(names: &[SolverName]) -> String {
     let programs: Vec<&str> = names.iter().map(|name| name.program()).collect();
     let install = if names.contains(&SolverName::Z3) { "pip install z3-solver" } else { "apt-get install cvc5" };
     format!("found no {} on the PATH; install a solver, for example with `{install}`", programs.join(" or "))
-}
-
-fn unknown(theorem: &Theorem, names: &[SolverName]) -> Proof {
-    let why = Some(no_solver(names));
-    Proof { theorem: theorem.clone(), result: Proved::Unknown, obligations: 0, why, counterexample: None }
 }
 
 /// Writes the files, and returns a sentence about them.

@@ -1,5 +1,6 @@
 //! `bellwether prove` from outside, with a real solver; and what `spec` and `guarantees` say about the proofs.
 
+mod mutation;
 #[path = "../support/mod.rs"]
 mod support;
 
@@ -45,6 +46,14 @@ fn all_four_theorems_are_proved_and_say_what_they_leave_out() {
         assert_eq!(theorem["id"], id);
         assert!(theorem["assumes"][0].is_string() && theorem["obligations"].as_u64() > Some(100), "{theorem}");
     }
+    for (theorem, assumed) in [
+        (0, "The refusal of an AlterPartition reaches the leader at most once"),
+        (2, "KIP-848: a client commits only partitions that it reads"),
+        (2, "Classic: a client commits only partitions that it reads"),
+        (2, "Classic: the leader's assignment gives each partition to at most one member"),
+    ] {
+        assert!(report["theorems"][theorem]["assumes"].to_string().contains(assumed), "{assumed}: {report:#}");
+    }
 }
 
 #[test]
@@ -67,17 +76,47 @@ fn a_rule_that_kafka_lacks_refutes_only_the_theorems_that_rely_on_it() {
     assert!(report["theorems"][0]["counterexample"]["action"].as_str().unwrap().starts_with("apply("), "{report:#}");
 }
 
+/// A folder with a program `z3` that runs this shell script for each question.
+#[cfg(unix)]
+fn fake_z3(answer: &str) -> tempfile::TempDir {
+    // A file that this process had written could still be open in a child of another test, and so fail to start.
+    let folder = tempfile::tempdir().unwrap();
+    let script = format!("#!/bin/sh\n[ $1 = --version ] && echo 'Z3 version 1.0' && exit\n{answer}\n");
+    let install = ["-c", "printf %s \"$0\" > z3 && chmod +x z3", &script];
+    support::run(Command::new("sh").args(install).current_dir(&folder));
+    folder
+}
+
 #[cfg(unix)]
 #[test]
 fn a_solver_that_gives_up_or_fails_proves_nothing() {
-    for answer in ["echo unknown", "echo '(error x)'; echo unsat", "kill -KILL $$"] {
-        // A file that this process had written could still be open in a child of another test, and so fail to start.
-        let folder = tempfile::tempdir().unwrap();
-        let script = format!("#!/bin/sh\n[ $1 = --version ] && echo 'Z3 version 1.0' && exit\n{answer}\n");
-        let install = ["-c", "printf %s \"$0\" > z3 && chmod +x z3", &script];
-        support::run(Command::new("sh").args(install).current_dir(&folder));
-        let (code, results, report) = json(folder.path(), &["quorum"]);
+    // This one passes the test questions, and fails only at the obligations.
+    let knows_the_tests = "a=sat; while read -r line; do case $line in
+        '(assert false)') a=unsat;; '; the negation of'*) a=unknown;; esac; done; echo $a";
+    for (answer, why) in [
+        ("echo unknown", "did not answer a test question"),
+        ("echo '(error x)'; echo unsat", "(error x)"),
+        ("kill -KILL $$", "ended without an answer"),
+        (knows_the_tests, "is undecided"),
+    ] {
+        let (code, results, report) = json(fake_z3(answer).path(), &["quorum"]);
         assert_eq!((code, results, &report["ok"]), (Some(3), vec!["unknown".to_owned()], &false.into()), "{answer}");
+        assert!(report["theorems"][0]["why"].as_str().unwrap().contains(why), "{report:#}");
+    }
+}
+
+#[cfg(unix)]
+#[test]
+fn a_solver_that_always_gives_the_same_answer_is_noticed() {
+    for answer in ["unsat", "sat"] {
+        let folder = fake_z3(&format!("echo {answer}"));
+        for args in [&[][..], &["groups"], &["--mutant", "quorum.one-vote"]] {
+            let output = prove(folder.path(), args);
+            let text = text(&output);
+            assert!(output.status.code() == Some(3) && text.starts_with("UNKNOWN: "), "{text}");
+            assert!(text.contains(&format!("z3 cannot be trusted: it answered {answer} to")), "{text}");
+            assert!(!text.to_lowercase().contains("proved"), "{text}");
+        }
     }
 }
 
@@ -119,7 +158,8 @@ fn spec_says_whether_an_invariant_is_proved_or_explored() {
         text(&bellwether(["spec", "acks.all-is-durable"]))
             .contains("proved for any size (bellwether prove durability)")
     );
-    assert!(text(&bellwether(["spec", "offsets.by-owner"])).contains("Explored within bounds, and not proved"));
+    assert!(text(&bellwether(["spec", "offsets.by-owner"])).contains("proved for any size (bellwether prove groups)"));
+    assert!(text(&bellwether(["spec", "offsets.forward"])).contains("Explored within bounds, and not proved"));
     assert!(text(&bellwether(["spec", "quorum.one-vote"])).contains("The proof of quorum relies on this rule"));
 }
 

@@ -9,15 +9,15 @@
 # same number again. That does no harm, because clients get their partitions only when the assignment is committed. A
 # generation in which any client reads is never lost, and it has one assignment.
 #
-# There is one exception. While the assignment is being replicated, a second SyncGroup of the leader can append another
-# one. The members get the first assignment, but the next coordinator loads the second. The theorem says that this is
-# the only way for a commit to come from a member that does not own the partition.
+# The theorem at the end is about the requests and responses. The ghosts under "What clients send and are told" record
+# them, so a coordinator that stores nothing, or something else than it was sent, does not satisfy it.
 #
 # The specification keeps one *version* of the stored group for the committed log, and one after each uncommitted batch.
 # It allows more than a real coordinator does. A rebalance may begin or end at any time, a member may be removed or
 # replaced at any time, and a SyncGroup may come from any generation, with any assignment.
 
 # A process, with its member id.
+assume "No two clients use the same member id, and a client does not change its instance id."
 sort Client
 # A place in the group. The processes with one instance id (KIP-345) share a place, and any other client has its own.
 sort Member
@@ -37,9 +37,11 @@ variables g: Generation
 variables o: Offset
 variables v: Version
 variables n: Serial
+variables responds: bool
 
 fixed place(Client): Member
-fixed gives(Assignment, Member, Partition)
+client fixed gives(Assignment, Member, Partition)
+assume "Classic: the leader's assignment gives each partition to at most one member."
 axiom one_member_each: forall a, m, m2, p: gives(a, m, p) and gives(a, m2, p) -> m = m2
 
 # The group in the coordinator's memory. If it is neither completing nor stable, it is empty or prepares a rebalance.
@@ -62,26 +64,37 @@ state stored_offset(Version, Partition): Offset
 state last_serial: Serial
 
 # A client reads these partitions in this generation.
-state reads(Client, Generation, Partition)
+client state reads(Client, Generation, Partition)
 
-# The response to a client's current request. The coordinator sends it when the version `awaited` is committed.
+# The response to a client's latest SyncGroup. The coordinator sends it when the version `awaited` is committed.
 state awaited(Client): Version
 state sync_response(Client, Generation, Partition)
-state commit_response(Client, Partition, Offset)
 
-# The commits in flight. Each may arrive at any time, and more than once.
-state offset_commit(Client, Generation, Partition, Offset)
+# The response to the commit with this number. The coordinator sends it when the version `commit_awaits` is committed.
+state commit_response(Serial, Partition, Offset)
+state commit_awaits(Serial): Version
+
+client message offset_commit(Client, Generation, Partition, Offset)
 
 # The number of the commit or the expiry that set the offset.
 ghost written(Version, Partition): Serial
-# The number of the commit that the client's response confirms.
-ghost response_serial(Client): Serial
-# A client was told of this commit, by the response to it or by OffsetFetch.
+
+# ---- What clients send and are told ----
+
+# A response to a SyncGroup of this generation gave the partition to the client.
+ghost owned(Client, Generation, Partition)
+# The commit with this number was accepted. The partition and the offset are those of the request.
+ghost accepted(Serial, Partition, Offset)
+# The offsets expired with this number, while the group had no members.
+ghost expired(Serial)
+# A client was told of this commit: by the response to it, or by OffsetFetch.
 ghost confirmed(Serial, Partition, Offset)
-# In this generation, a commit was accepted from a client that was not a member, or did not own the partition.
-ghost stolen(Generation)
-# The exception: a coordinator appended two different assignments for this generation.
-ghost reassigned(Generation)
+# OffsetFetch returned this offset after the commit with this number had been confirmed.
+ghost returned_after(Serial, Partition, Offset)
+# When this commit was accepted, its sender was the latest client to have been given the partition.
+ghost from_latest(Serial)
+# It also held the partition in the coordinator, as `offsets.by-owner` demands.
+ghost from_holder(Serial)
 
 # ---- The coordinator's log ----
 
@@ -107,6 +120,7 @@ action replicate(v) {
     do copy(v, 0)
     pending(v2) := pending(v2) and v2 > v
     awaited(c) := if awaited(c) <= v then 0 else awaited(c)
+    commit_awaits(n) := if commit_awaits(n) <= v then 0 else commit_awaits(n)
     loaded := if loaded <= v then 0 else loaded
     end := if end = v then 0 else end
 }
@@ -118,8 +132,9 @@ action fail_over(v) {
     end := v
     loaded := v
     sync_response(c, g, p) := sync_response(c, g, p) and awaited(c) = 0
-    commit_response(c, p, o) := commit_response(c, p, o) and awaited(c) = 0
     awaited(c) := 0
+    commit_response(n, p, o) := commit_response(n, p, o) and commit_awaits(n) = 0
+    commit_awaits(n) := 0
     if not rule coordinator.load-first {
         stored_generation(v) := 0
         stored_offset(v, p) := 0
@@ -133,7 +148,6 @@ action fail_over(v) {
 
 procedure drop_response(c) {
     sync_response(c, g2, p2) := false
-    commit_response(c, p2, o2) := false
     awaited(c) := 0
 }
 
@@ -145,10 +159,14 @@ procedure prepare_rebalance {
     stable := false
 }
 
-# The client gets a new member id. It reads nothing under that id, and no request or response in flight has it.
+# The client gets a new member id. A commit with its old one would be refused, so that commit counts as lost.
 procedure new_member_id(c) {
-    reads(c, g, p) := false
-    offset_commit(c, g, p, o) := false
+    assume "Classic: a client gives up all its partitions before it joins without a member id." {
+        reads(c, g, p) := false
+    }
+    assume "Classic: the coordinator never gives out a member id twice." {
+        remove offset_commit(c, g, p, o)
+    }
     do drop_response(c)
     present(c) := true
 }
@@ -196,12 +214,10 @@ action complete_join(g) {
     completing := true
 }
 
-# The coordinator appends the assignment from the leader's SyncGroup, which may be late or repeated.
+# The coordinator appends the assignment from the leader's SyncGroup, which may be late.
 action store_assignment(a) {
     require end != 0 and completing
-    if stored_generation(end) = current_generation and exists m, p: gives(a, m, p) != stored_assigned(end, m, p) {
-        reassigned(current_generation) := true
-    }
+    rule group.one-assignment: stored_generation(end) != current_generation
     stored_generation(end) := current_generation
     stored_present(end, c) := present(c)
     stored_assigned(end, m, p) := gives(a, m, p)
@@ -231,7 +247,10 @@ action respond_to_sync(c, g) {
 # A client receives its assignment, and starts to read.
 action receive(c) {
     require awaited(c) = 0
-    reads(c, g, p) := sync_response(c, g, p)
+    assume "Classic: a client reads only what the response to its latest SyncGroup gives it." {
+        reads(c, g, p) := sync_response(c, g, p)
+    }
+    owned(c, g, p) := owned(c, g, p) or sync_response(c, g, p)
     do drop_response(c)
 }
 
@@ -242,64 +261,67 @@ action lose_response(c) {
 
 # A client gives up its partitions, because it must join again, leaves or crashes.
 action revoke(c) {
-    reads(c, g, p) := false
+    assume "Classic: a client gives up all its partitions in each rebalance. Cooperative clients (KIP-429) do not." {
+        reads(c, g, p) := false
+    }
 }
 
 # ---- Offsets ----
 
 # A client commits an offset of a partition that it reads.
 action send_commit(c, g, p, o) {
-    require reads(c, g, p)
-    offset_commit(c, g, p, o) := true
-}
-
-# A commit is lost, or has arrived for the last time.
-action lose_commit(c, g, p, o) {
-    offset_commit(c, g, p, o) := false
+    assume "Classic: a client commits only partitions that it reads, with the generation in which it got them." {
+        require reads(c, g, p)
+        send offset_commit(c, g, p, o)
+    }
 }
 
 # The coordinator accepts a commit from a member, with the current generation.
-action accept_commit(c, g, p, o, n) {
+action accept_commit(c, g, p, o, n, responds) {
     require offset_commit(c, g, p, o) and end != 0 and n > last_serial
     rule offsets.commit-member: exists c2: present(c2) and place(c2) = place(c)
     rule member.instance-fenced: forall c2: present(c2) and place(c2) = place(c) -> c2 = c
     rule offsets.commit-generation: g = current_generation
-    stolen(current_generation) := stolen(current_generation) or not (present(c) and assigned(place(c), p))
+    from_latest(n) := owned(c, g, p) and forall c2, g2: owned(c2, g2, p) -> g2 <= g
+    from_holder(n) := present(c) and assigned(place(c), p)
     stored_offset(end, p) := o
     last_serial := n
     written(end, p) := n
+    accepted(n, p, o) := true
+    if responds {
+        commit_response(n, p, o) := true
+        commit_awaits(n) := if rule coordinator.reply-committed then end else 0
+    }
 }
 
-# The coordinator prepares the response to the latest commit of a partition.
-action respond_to_commit(c, p) {
-    do drop_response(c)
-    commit_response(c, p, stored_offset(end, p)) := true
-    response_serial(c) := written(end, p)
-    awaited(c) := if rule coordinator.reply-committed then end else 0
+# A client is told that its commit has succeeded.
+action confirm(n, p, o) {
+    require commit_response(n, p, o) and commit_awaits(n) = 0
+    confirmed(n, p, o) := true
 }
 
-# The coordinator sends the response to a commit.
-action confirm(c, p, o) {
-    require commit_response(c, p, o) and awaited(c) = 0
-    confirmed(response_serial(c), p, o) := true
+# The response to a commit is lost, or has arrived.
+action drop_commit_response(n) {
+    commit_response(n, p, o) := false
+    commit_awaits(n) := 0
 }
 
-# OffsetFetch returns an offset.
-action fetch_offset(v, p) {
-    require live(v)
+# OffsetFetch returns the offset o to any client. 0 stands for none.
+action fetch_offset(v, p, o) {
+    require live(v) and o = stored_offset(v, p)
     rule offsets.fetch-committed: v = 0
-    confirmed(written(v, p), p, stored_offset(v, p)) := true
+    returned_after(n, p, o) := returned_after(n, p, o) or exists o2: confirmed(n, p, o2)
+    confirmed(written(v, p), p, o) := true
 }
 
-# The offsets expire. That counts as replacing them only if the group is empty.
+# The offsets expire.
 action expire_offsets(n) {
     require end != 0 and n > last_serial
     rule offsets.expire-empty: forall c: not present(c)
     stored_offset(end, p) := 0
     last_serial := n
-    if forall c: not present(c) {
-        written(end, p) := n
-    }
+    written(end, p) := n
+    expired(n) := forall c: not present(c)
 }
 
 # ---- The proof ----
@@ -317,6 +339,8 @@ lemma members {
     # No stored assignment gives a partition to two members.
     invariant stored_once: forall v, m, m2, p:
         live(v) and stored_assigned(v, m, p) and stored_assigned(v, m2, p) -> m = m2
+    # Nor does the coordinator's memory.
+    invariant one_holder: forall m, m2, p: assigned(m, p) and assigned(m2, p) -> m = m2
 }
 
 lemma generations {
@@ -327,59 +351,79 @@ lemma generations {
         live(v) and live(v2) and v < v2 -> stored_generation(v) <= stored_generation(v2)
     # The coordinator's memory is not behind its log.
     invariant memory_ahead: stored_generation(end) <= current_generation
-    # The log has one assignment for each generation, apart from the exception.
+    # The log has one assignment for each generation.
     invariant one_assignment: forall v, v2, m, p:
         live(v) and live(v2) and stored_generation(v) = stored_generation(v2) and stored_assigned(v, m, p)
-        -> stored_assigned(v2, m, p) or reassigned(stored_generation(v))
+        -> stored_assigned(v2, m, p)
     # A stable group has its generation and its assignment from the committed log, or from the log that was loaded.
     invariant stable_stored: stable -> stored_generation(loaded) = current_generation
-        and (reassigned(current_generation) or forall m, p: assigned(m, p) <-> stored_assigned(loaded, m, p))
+        and forall m, p: assigned(m, p) <-> stored_assigned(loaded, m, p)
 }
 
-# The generation is in the log up to this version, and both the log and the memory agree that it gives `p` to `c`.
-# Nothing is claimed of a generation with two assignments.
-define granted(v, c, g, p) = reassigned(g)
-    or g <= stored_generation(v)
-    and (forall v2: live(v2) and stored_generation(v2) = g -> stored_assigned(v2, place(c), p))
-    and (g = current_generation -> not completing and (present(c) -> assigned(place(c), p)))
+# The generation is in the log up to this version, and the log gives `p` to `c` in it.
+define granted(v, c, g, p) = g <= stored_generation(v)
+    and forall v2: live(v2) and stored_generation(v2) = g -> stored_assigned(v2, place(c), p)
+# If the generation is the current one, the coordinator's memory agrees.
+define remembered(c, g, p) = g = current_generation -> not completing and (present(c) -> assigned(place(c), p))
+define offered(c, g, p) = owned(c, g, p) or sync_response(c, g, p)
 
 lemma clients {
     # A SyncGroup response waits for a version that grants its partitions.
-    invariant response_granted: forall c, g, p: sync_response(c, g, p) -> granted(awaited(c), c, g, p)
-    # So a client reads only what the committed log grants.
-    invariant client_granted: forall c, g, p: reads(c, g, p) -> granted(0, c, g, p)
+    invariant response_granted: forall c, g, p:
+        sync_response(c, g, p) -> granted(awaited(c), c, g, p) and remembered(c, g, p)
+    # So a client is given only what the committed log grants.
+    invariant client_granted: forall c, g, p: owned(c, g, p) -> granted(0, c, g, p)
+    # A client reads only what it was given.
+    invariant reads_owned: forall c, g, p: reads(c, g, p) -> owned(c, g, p) and remembered(c, g, p)
     # The same is true for each commit in flight.
-    invariant commit_granted: forall c, g, p, o: offset_commit(c, g, p, o) -> granted(0, c, g, p)
+    invariant commit_owned: forall offset_commit(c, g, p, o): owned(c, g, p) and remembered(c, g, p)
+    # The responses of a generation give a partition to one member.
+    invariant offered_once: forall c, c2, g, p: offered(c, g, p) and offered(c2, g, p) -> place(c) = place(c2)
 }
 
-# The version has this commit's offset, or that of a later accepted commit, or the offsets of the empty group expired.
-define includes(v, n, p, o) = written(v, p) > n or written(v, p) = n and stored_offset(v, p) = o
+define is_reading(c, p) = present(c) and reads(c, current_generation, p)
+
+# The commit with the number n asked for the offset o. Or there is no offset, at the start or after an expiry.
+define sets(n, p, o) = accepted(n, p, o) or o = 0 and (n = 0 or expired(n))
 
 lemma offsets {
-    # Each commit gets a higher number than those in the log.
-    invariant numbered: forall v, p: live(v) -> written(v, p) <= last_serial
-    # A later version includes the commits of an earlier one.
-    invariant commits_stay: forall v, v2, p:
-        live(v) and live(v2) and v < v2 -> includes(v2, written(v, p), p, stored_offset(v, p))
-    # The response to a commit waits for a version that includes the commit.
-    invariant response_waits: forall c, p, o: commit_response(c, p, o) -> includes(awaited(c), response_serial(c), p, o)
+    # No number is used before its turn.
+    invariant numbered: forall n: expired(n) or (exists p, o: accepted(n, p, o)) -> 0 < n and n <= last_serial
+    # Each stored offset is the one that its commit asked for.
+    invariant stored_as_asked: forall v, p: live(v) -> sets(written(v, p), p, stored_offset(v, p))
+    # A later version has the same commit as an earlier one, or a later commit.
+    invariant commits_stay: forall v, v2, p: live(v) and live(v2) and v < v2 -> written(v, p) <= written(v2, p)
+    # The response to a commit waits for a version that has this commit or a later one.
+    invariant response_waits: forall n, p, o: commit_response(n, p, o)
+        -> accepted(n, p, o) and live(commit_awaits(n)) and n <= written(commit_awaits(n), p)
+    # So the committed log has each confirmed commit, or a later one.
+    invariant confirmed_stored: forall n, p, o: confirmed(n, p, o) -> n <= written(0, p)
 }
 
-# Only the member that holds a partition can commit for it, with one exception in each protocol. A confirmed commit
-# survives a change of coordinator.
-theorem groups {
-    assumes "Classic: a non-owner can commit in a generation for which the leader sent two different assignments."
-    assumes "Classic: a member id is never given out twice, and clients revoke all partitions before they join."
+# Only the member that holds a partition can commit for it. Once a client is told that its commit has succeeded, every
+# OffsetFetch returns that offset or the offset of a later commit, until the offsets of the empty group expire.
+theorem groups(n, p, o) {
     assumes "The committed part of the offsets partition survives, and a replaced coordinator no longer responds."
+    assumes "There are no transactions, subscriptions do not change, and no group mixes the two protocols."
+    assumes "Only members commit: no administrator sets or deletes offsets, or deletes the group."
     proves assignment.assigned-once
+    proves assignment.one-owner
+    proves offsets.by-owner
 
-    # Every accepted commit came from a member that owned the partition at that moment, apart from the exception.
-    invariant by_owner: forall g: stolen(g) -> reassigned(g)
-    # No partition is assigned to two members.
-    invariant one_holder: forall m, m2, p: assigned(m, p) and assigned(m2, p) -> m = m2
-    # A member with the current generation reads only partitions that are assigned to it, with the same exception.
-    invariant one_reader: forall c, p:
-        present(c) and reads(c, current_generation, p) -> assigned(place(c), p) or reassigned(current_generation)
-    # Every version that a later coordinator can load includes each confirmed commit.
-    invariant durable: forall v, n, p, o: live(v) and confirmed(n, p, o) -> includes(v, n, p, o)
+    # Two clients are given a partition in the same generation only if they share an instance id.
+    corollary one_owner: forall c, c2, g: owned(c, g, p) and owned(c2, g, p) -> place(c) = place(c2)
+    # No two members that know the current generation read the same partition.
+    corollary one_reader: forall c, c2: is_reading(c, p) and is_reading(c2, p) -> c = c2
+    # The sender of an accepted commit was told that it has the partition in the commit's generation, and no other
+    # client had been told so for a later generation.
+    invariant by_latest: accepted(n, p, o) -> from_latest(n)
+    # Every accepted commit came from a member that held the partition at that moment.
+    invariant by_holder: accepted(n, p, o) -> from_holder(n)
+    # A number stands for one commit or one expiry.
+    invariant one_commit: accepted(n, p, o)
+        -> not expired(n) and forall p2, o2: accepted(n, p2, o2) -> p2 = p and o2 = o
+    # Clients are told only of commits that were accepted.
+    invariant told_truth: confirmed(n, p, o) -> sets(n, p, o)
+    # After a client was told of a commit, OffsetFetch returns the offset of that commit or of a later one.
+    invariant durable: returned_after(n, p, o) -> exists n2: n <= n2 and sets(n2, p, o)
 }

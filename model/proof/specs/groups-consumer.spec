@@ -10,15 +10,14 @@
 # *version* of the group for the committed log, and one after each uncommitted batch. A response waits until its version
 # is committed. Clients therefore know only what every later coordinator knows too.
 #
-# That fact has one exception. The heartbeat that ends a revocation may begin another one, because the target has
-# changed in the meantime. The member then stays in its epoch, but the partitions of the first revocation are free. A
-# late commit for one of them is accepted. The theorem says that this is the only way for a commit to come from a former
-# holder.
+# The theorem at the end is about the requests and responses. The ghosts under "What clients send and are told" record
+# them, so a coordinator that stores nothing, or something else than it was sent, does not satisfy it.
 #
 # The specification allows more than a real coordinator does. The assignor may choose anything, a member may be removed
 # or replaced at any time, and a late heartbeat may have any content.
 
 # A process, with its member id.
+assume "No two clients use the same member id, and a client does not change its instance id."
 sort Client
 # A place in the group. The processes with one instance id (KIP-345) share a place, and any other client has its own.
 sort Member
@@ -37,7 +36,7 @@ variables e: Epoch
 variables o: Offset
 variables v: Version
 variables n: Serial
-variables reported, reconciles: bool
+variables reported, reconciles, responds: bool
 
 fixed place(Client): Member
 
@@ -53,35 +52,50 @@ state member_epoch(Version, Member): Epoch
 state target(Version, Member, Partition)
 state assigned(Version, Member, Partition)
 state revoking(Version, Member, Partition)
+# The epoch in which the member got a partition that it holds. 0 while the member has epoch 0.
+state since(Version, Member, Partition): Epoch
 state stored_offset(Version, Partition): Offset
 state last_serial: Serial
 define holds(v, m, p) = assigned(v, m, p) or revoking(v, m, p)
 
 # A client knows an epoch, reads some partitions, and was last given an assignment that may differ from them.
-state known_epoch(Client): Epoch
-state reads(Client, Partition)
-state given(Client, Partition)
+client state known_epoch(Client): Epoch
+client state reads(Client, Partition)
+client state given(Client, Partition)
 
-# The response to a client's current request. The coordinator sends it when the version `awaited` is committed.
+# The response to a client's latest heartbeat. The coordinator sends it when the version `awaited` is committed.
 state awaited(Client): Version
 state heartbeat_response(Client, Epoch)
 state response_assigns(Client, Partition)
-state commit_response(Client, Partition, Offset)
 
-message offset_commit(Client, Epoch, Partition, Offset)
+# The response to the commit with this number. The coordinator sends it when the version `commit_awaits` is committed.
+state commit_response(Serial, Partition, Offset)
+state commit_awaits(Serial): Version
 
-# In this version or an earlier one, the member held the partition in this epoch.
-ghost had(Version, Member, Epoch, Partition)
+client message offset_commit(Client, Epoch, Partition, Offset)
+
+# In this version or an earlier one, the client was a member that held the partition in this epoch.
+ghost had(Version, Client, Epoch, Partition)
 # The number of the commit or the expiry that set the offset.
 ghost written(Version, Partition): Serial
-# The number of the commit that the client's response confirms.
-ghost response_serial(Client): Serial
-# A client was told of this commit, by the response to it or by OffsetFetch.
+
+# ---- What clients send and are told ----
+
+# According to the responses that it had received, the client had the partition in this epoch. It was given the
+# partition, or had yet to revoke it.
+ghost owned(Client, Epoch, Partition)
+# The commit with this number was accepted. The partition and the offset are those of the request.
+ghost accepted(Serial, Partition, Offset)
+# The offsets expired with this number, while the group had no members.
+ghost expired(Serial)
+# A client was told of this commit: by the response to it, or by OffsetFetch.
 ghost confirmed(Serial, Partition, Offset)
-# A commit was accepted from a client in this place that was not in the group, or did not hold the partition.
-ghost stolen(Member, Partition)
-# The exception: the member once lost the partition without leaving its epoch, because it had more to revoke.
-ghost freed_early(Member, Partition)
+# OffsetFetch returned this offset after the commit with this number had been confirmed.
+ghost returned_after(Serial, Partition, Offset)
+# When this commit was accepted, its sender was the latest client to have been given the partition.
+ghost from_latest(Serial)
+# It also held the partition in the coordinator, as `offsets.by-owner` demands.
+ghost from_holder(Serial)
 
 # ---- The coordinator's log ----
 
@@ -92,8 +106,9 @@ procedure copy(v, v2) {
     target(v2, m, p) := target(v, m, p)
     assigned(v2, m, p) := assigned(v, m, p)
     revoking(v2, m, p) := revoking(v, m, p)
+    since(v2, m, p) := since(v, m, p)
     stored_offset(v2, p) := stored_offset(v, p)
-    had(v2, m, e, p) := had(v, m, e, p)
+    had(v2, c, e, p) := had(v, c, e, p)
     written(v2, p) := written(v, p)
 }
 
@@ -111,6 +126,7 @@ action replicate(v) {
     do copy(v, 0)
     pending(v2) := pending(v2) and v2 > v
     awaited(c) := if awaited(c) <= v then 0 else awaited(c)
+    commit_awaits(n) := if commit_awaits(n) <= v then 0 else commit_awaits(n)
     end := if end = v then 0 else end
 }
 
@@ -121,8 +137,9 @@ action fail_over(v) {
     end := v
     heartbeat_response(c, e) := heartbeat_response(c, e) and awaited(c) = 0
     response_assigns(c, p) := response_assigns(c, p) and awaited(c) = 0
-    commit_response(c, p, o) := commit_response(c, p, o) and awaited(c) = 0
     awaited(c) := 0
+    commit_response(n, p, o) := commit_response(n, p, o) and commit_awaits(n) = 0
+    commit_awaits(n) := 0
     if not rule coordinator.load-first {
         group_epoch(v) := 0
         stored_offset(v, p) := 0
@@ -132,13 +149,7 @@ action fail_over(v) {
 procedure drop_response(c) {
     heartbeat_response(c, e2) := false
     response_assigns(c, p2) := false
-    commit_response(c, p2, o2) := false
     awaited(c) := 0
-}
-
-procedure begin_response(c) {
-    do drop_response(c)
-    awaited(c) := if rule coordinator.reply-committed then end else 0
 }
 
 # ---- Membership ----
@@ -150,10 +161,16 @@ procedure new_group_epoch(e) {
     target(end, m, p) := false
 }
 
+procedure forget_epochs(m) {
+    member_epoch(end, m) := 0
+    since(end, m, p) := 0
+}
+
 # A heartbeat with epoch 0, which may be late, adds a member. The group gets a new epoch.
 action join(c, e) {
     require forall c2: present(end, c2) -> place(c2) != place(c)
     present(end, c) := true
+    do forget_epochs(place(c))
     do new_group_epoch(e)
 }
 
@@ -161,7 +178,7 @@ action join(c, e) {
 action remove(c, e) {
     require present(end, c)
     present(end, c) := false
-    member_epoch(end, place(c)) := 0
+    do forget_epochs(place(c))
     assigned(end, place(c), p) := false
     revoking(end, place(c), p) := false
     do new_group_epoch(e)
@@ -170,16 +187,21 @@ action remove(c, e) {
 # A static member leaves temporarily. It keeps its assignment, and has nothing left to revoke.
 action leave_temporarily(c) {
     require end != 0 and present(end, c)
-    member_epoch(end, place(c)) := 0
+    do forget_epochs(place(c))
     revoking(end, place(c), p) := false
 }
 
-# A client takes the place of the static member with its instance id. It inherits the partitions, but not the epoch.
+# A client takes the place of the static member with its instance id. It inherits the partitions, but not the epochs.
 action replace(c, c2) {
     require end != 0 and present(end, c2) and place(c2) = place(c)
     present(end, c2) := false
     present(end, c) := true
-    member_epoch(end, place(c)) := 0
+    do forget_epochs(place(c))
+}
+
+# The group gets a new epoch for another reason, such as the return of a static member that was replaced.
+action begin_epoch(e) {
+    do new_group_epoch(e)
 }
 
 # The assignor adds a partition to a member's target assignment for the current group epoch.
@@ -194,48 +216,61 @@ action assign(m, p) {
 define revoked(reported, s, p) = (rule assignment.revoke-first) -> reported and p not in s
 define free(p) = (rule assignment.release-first) -> forall m2: not holds(end, m2, p)
 
-# Moves a member towards its target. It enters the group's epoch only when it has revoked all that it must give up.
-procedure reconcile(m, reported, s) {
+# Moves a member towards its target. It enters the group's epoch only when it has revoked all that it must give up. If
+# one revocation ends and another begins, the first partitions are free, so the member moves to an epoch e in between.
+procedure reconcile(c, reported, s, e) {
+    let m = place(c)
     require end != 0
     if forall p: revoking(end, m, p) -> revoked(reported, s, p) {
         if forall p: assigned(end, m, p) and not target(end, m, p) -> revoked(reported, s, p) {
+            since(end, m, p) := if assigned(end, m, p) and ((rule member.static-return) -> member_epoch(end, m) != 0)
+                then since(end, m, p) else group_epoch(end)
             assigned(end, m, p) := target(end, m, p) and (holds(end, m, p) or free(p))
             revoking(end, m, p) := false
             member_epoch(end, m) := group_epoch(end)
-            had(end, m, group_epoch(end), p) := had(end, m, group_epoch(end), p) or assigned(end, m, p)
         } else {
-            freed_early(m, p) := freed_early(m, p) or revoking(end, m, p)
+            if member_epoch(end, m) != 0 and exists p: revoking(end, m, p) {
+                rule assignment.next-epoch: member_epoch(end, m) != e
+                require member_epoch(end, m) <= e and e < group_epoch(end)
+                member_epoch(end, m) := e
+            }
             revoking(end, m, p) := assigned(end, m, p) and not target(end, m, p)
             assigned(end, m, p) := assigned(end, m, p) and target(end, m, p)
             if not rule assignment.old-epoch {
                 member_epoch(end, m) := group_epoch(end)
             }
         }
+        since(end, m, p) := if holds(end, m, p) then since(end, m, p) else 0
+        had(end, c, e2, p) := had(end, c, e2, p) or e2 != 0 and e2 = member_epoch(end, m) and holds(end, m, p)
     }
 }
 
-# The coordinator accepts a client's heartbeat, and responds with the member's epoch and assignment. An older epoch is
-# accepted in case a response was lost, but only from a client that reads nothing beyond its assignment.
-action heartbeat(c, reported, s, reconciles) {
-    require reported -> forall p: p in s <-> reads(c, p)
-    rule member.reconciled-owned: reported -> forall p: given(c, p) <-> reads(c, p)
+# The coordinator accepts a heartbeat with the epoch e, and responds with the member's epoch and assignment. An older
+# epoch is accepted in case a response was lost, but only from a client that reads nothing beyond what it holds.
+action heartbeat(c, e, reported, s, reconciles, e2) {
+    assume "KIP-848: a heartbeat has the last epoch that the client has received. If it lists partitions, the client"
+           "has applied its last assignment, and lists exactly the partitions that it reads." {
+        require e = known_epoch(c)
+        require reported -> forall p: p in s <-> reads(c, p)
+        rule member.reconciled-owned: reported -> forall p: given(c, p) <-> reads(c, p)
+    }
     require present(end, c)
-    rule member.epoch: known_epoch(c) = 0 or known_epoch(c) = member_epoch(end, place(c))
-        or known_epoch(c) < member_epoch(end, place(c))
-            and ((rule member.previous-owned) -> reported and forall p: p in s -> assigned(end, place(c), p))
+    rule member.epoch: e = 0 or e = member_epoch(end, place(c))
+        or e < member_epoch(end, place(c))
+            and ((rule member.previous-owned) -> reported and forall p: p in s -> holds(end, place(c), p))
     if reconciles {
-        do reconcile(place(c), reported, s)
+        do reconcile(c, reported, s, e2)
     }
     require member_epoch(end, place(c)) != 0
-    do begin_response(c)
-    heartbeat_response(c, member_epoch(end, place(c))) := true
+    heartbeat_response(c, e3) := e3 = member_epoch(end, place(c))
     response_assigns(c, p) := assigned(end, place(c), p)
+    awaited(c) := if rule coordinator.reply-committed then end else 0
 }
 
 # The coordinator handles a heartbeat for which the client no longer waits. It may report anything.
-action late_heartbeat(c, reported, s) {
+action late_heartbeat(c, reported, s, e) {
     require present(end, c)
-    do reconcile(place(c), reported, s)
+    do reconcile(c, reported, s, e)
 }
 
 # ---- Clients ----
@@ -243,14 +278,19 @@ action late_heartbeat(c, reported, s) {
 # A client receives its epoch and its assignment.
 action receive(c, e) {
     require heartbeat_response(c, e) and awaited(c) = 0
-    known_epoch(c) := e
-    given(c, p) := response_assigns(c, p)
+    assume "KIP-848: a client takes its epoch and its assignment only from the response to its latest heartbeat." {
+        known_epoch(c) := e
+        given(c, p) := response_assigns(c, p)
+    }
+    owned(c, e, p) := owned(c, e, p) or response_assigns(c, p) or reads(c, p)
     do drop_response(c)
 }
 
 # A client revokes the partitions that it was not given, and starts to read the new ones.
 action apply_assignment(c) {
-    reads(c, p) := given(c, p)
+    assume "KIP-848: a client starts to read only partitions of its last assignment, and then revokes all others." {
+        reads(c, p) := given(c, p)
+    }
 }
 
 # A response is lost, or the client stops waiting for it.
@@ -260,62 +300,71 @@ action lose_response(c) {
 
 # A client is fenced, leaves or crashes. It gives up its partitions, and may join again with the same member id.
 action reset(c) {
-    known_epoch(c) := 0
-    reads(c, p) := false
-    given(c, p) := false
-    do drop_response(c)
+    assume "KIP-848: a client gives up all its partitions before it joins again with epoch 0." {
+        known_epoch(c) := 0
+        reads(c, p) := false
+        given(c, p) := false
+        do drop_response(c)
+    }
 }
 
 # ---- Offsets ----
 
 # A client commits an offset of a partition that it reads.
-action send_commit(c, p, o) {
-    require reads(c, p)
-    send offset_commit(c, known_epoch(c), p, o)
+action send_commit(c, e, p, o) {
+    assume "KIP-848: a client commits only partitions that it reads, with the last epoch that it has received." {
+        require reads(c, p) and e = known_epoch(c)
+        send offset_commit(c, e, p, o)
+    }
 }
 
-# The coordinator accepts a commit with the member's epoch. It accepts an older epoch only for a partition that the
-# member holds (KIP-1251).
-action accept_commit(c, e, p, o, n) {
+# The coordinator accepts a commit with the member's epoch. It accepts an older epoch only if the member has held the
+# partition ever since (KIP-1251).
+action accept_commit(c, e, p, o, n, responds) {
     require offset_commit(c, e, p, o) and end != 0 and n > last_serial
     rule offsets.commit-member: present(end, c)
-    rule offsets.commit-epoch: present(end, c) ->
-        e = member_epoch(end, place(c)) or e < member_epoch(end, place(c)) and holds(end, place(c), p)
-    stolen(place(c), p) := stolen(place(c), p) or not (present(end, c) and holds(end, place(c), p))
+    rule offsets.commit-epoch: present(end, c) -> e = member_epoch(end, place(c))
+        or e < member_epoch(end, place(c)) and holds(end, place(c), p) and since(end, place(c), p) <= e
+    from_latest(n) := owned(c, e, p) and forall c2, e2: owned(c2, e2, p) and c2 != c -> e2 <= e
+    from_holder(n) := present(end, c) and holds(end, place(c), p)
     stored_offset(end, p) := o
     last_serial := n
     written(end, p) := n
+    accepted(n, p, o) := true
+    if responds {
+        commit_response(n, p, o) := true
+        commit_awaits(n) := if rule coordinator.reply-committed then end else 0
+    }
 }
 
-# The coordinator prepares the response to the latest commit of a partition.
-action respond_to_commit(c, p) {
-    do begin_response(c)
-    commit_response(c, p, stored_offset(end, p)) := true
-    response_serial(c) := written(end, p)
+# A client is told that its commit has succeeded.
+action confirm(n, p, o) {
+    require commit_response(n, p, o) and commit_awaits(n) = 0
+    confirmed(n, p, o) := true
 }
 
-# The coordinator sends the response to a commit.
-action confirm(c, p, o) {
-    require commit_response(c, p, o) and awaited(c) = 0
-    confirmed(response_serial(c), p, o) := true
+# The response to a commit is lost, or has arrived.
+action drop_commit_response(n) {
+    commit_response(n, p, o) := false
+    commit_awaits(n) := 0
 }
 
-# OffsetFetch returns an offset.
-action fetch_offset(v, p) {
-    require live(v)
+# OffsetFetch returns the offset o to any client. 0 stands for none.
+action fetch_offset(v, p, o) {
+    require live(v) and o = stored_offset(v, p)
     rule offsets.fetch-committed: v = 0
-    confirmed(written(v, p), p, stored_offset(v, p)) := true
+    returned_after(n, p, o) := returned_after(n, p, o) or exists o2: confirmed(n, p, o2)
+    confirmed(written(v, p), p, o) := true
 }
 
-# The offsets expire. That counts as replacing them only if the group is empty.
+# The offsets expire.
 action expire_offsets(n) {
     require end != 0 and n > last_serial
     rule offsets.expire-empty: forall c: not present(end, c)
     stored_offset(end, p) := 0
     last_serial := n
-    if forall c: not present(end, c) {
-        written(end, p) := n
-    }
+    written(end, p) := n
+    expired(n) := forall c: not present(end, c)
 }
 
 # ---- The proof ----
@@ -326,66 +375,105 @@ lemma log {
         and forall c: live(awaited(c))
 }
 
-lemma epochs {
-    # Nobody has held a partition in an epoch that the group has not reached.
-    invariant reached: forall v, m, e, p: live(v) and had(v, m, e, p) -> e <= group_epoch(v)
-    # The target of a group epoch does not shrink, so a member keeps what it got in the current group epoch.
-    invariant target_kept: forall v, m, p:
-        live(v) and had(v, m, group_epoch(v), p) -> target(v, m, p) and assigned(v, m, p)
-    # A member holds exactly the partitions that it has ever held in its epoch, apart from the exception.
-    invariant epoch_keeps: forall v, m, p:
-        live(v) and member_epoch(v, m) != 0 and not freed_early(m, p)
-        -> (holds(v, m, p) <-> had(v, m, member_epoch(v, m), p))
-    # A later version has the history of an earlier one.
-    invariant history_grows: forall v, v2, m, e, p:
-        live(v) and live(v2) and v < v2 and had(v, m, e, p) -> had(v2, m, e, p)
-}
-
-# According to this version, the client's place held the partition in this epoch, or the exception applies.
-define granted(v, c, e, p) = e != 0 and had(v, place(c), e, p) or freed_early(place(c), p)
-
-lemma clients {
-    # According to the committed log, a client's partitions were its own in the epoch that it knows.
-    invariant client_granted: forall c, p: reads(c, p) or given(c, p) -> granted(0, c, known_epoch(c), p)
-    # The same will be true in the epoch of a response, for the old partitions as well as the new ones.
-    invariant response_granted: forall c, e, p:
-        heartbeat_response(c, e) and (reads(c, p) or given(c, p) or response_assigns(c, p))
-        -> granted(awaited(c), c, e, p)
-    # So it is true for each commit in flight.
-    invariant commit_granted: forall offset_commit(c, e, p, o): granted(0, c, e, p)
-}
-
-# The version has this commit's offset, or that of a later accepted commit, or the offsets of the empty group expired.
-define includes(v, n, p, o) = written(v, p) > n or written(v, p) = n and stored_offset(v, p) = o
-
-lemma offsets {
-    # Each commit gets a higher number than those in the log.
-    invariant numbered: forall v, p: live(v) -> written(v, p) <= last_serial
-    # A later version includes the commits of an earlier one.
-    invariant commits_stay: forall v, v2, p:
-        live(v) and live(v2) and v < v2 -> includes(v2, written(v, p), p, stored_offset(v, p))
-    # The response to a commit waits for a version that includes the commit.
-    invariant response_waits: forall c, p, o: commit_response(c, p, o) -> includes(awaited(c), response_serial(c), p, o)
-}
-
-# Only the member that holds a partition can commit for it, with one exception in each protocol. A confirmed commit
-# survives a change of coordinator.
-theorem groups {
-    assumes "KIP-848: a member that revokes a partition, and is at once told to revoke more, can still commit it."
-    assumes "The committed part of the offsets partition survives, and a replaced coordinator no longer responds."
-    proves assignment.assigned-once
-
-    # Every accepted commit came from a member that held the partition at that moment, apart from the exception.
-    invariant by_owner: forall m, p: stolen(m, p) -> freed_early(m, p)
-    # No two members hold the same partition.
-    invariant one_holder: forall v, m, m2, p: live(v) and holds(v, m, p) and holds(v, m2, p) -> m = m2
+lemma members {
     # No two clients are in the group with the same instance id.
     invariant one_client: forall v, c, c2:
         live(v) and present(v, c) and present(v, c2) and place(c) = place(c2) -> c = c2
-    # A client with its member's current epoch reads only partitions that the member holds, with the same exception.
-    invariant one_reader: forall c, p:
-        reads(c, p) and known_epoch(c) = member_epoch(end, place(c))
-        -> holds(end, place(c), p) or freed_early(place(c), p)
-    # Every version that a later coordinator can load includes each confirmed commit.
-    invariant durable: forall v, n, p, o: live(v) and confirmed(n, p, o) -> includes(v, n, p, o)
+    # No two members hold the same partition.
+    invariant one_holder: forall v, m, m2, p: live(v) and holds(v, m, p) and holds(v, m2, p) -> m = m2
+}
+
+define is_holder(v, c, p) = present(v, c) and member_epoch(v, place(c)) != 0 and holds(v, place(c), p)
+
+lemma epochs {
+    # No member is ahead of the group.
+    invariant not_ahead: forall v, m: live(v) -> member_epoch(v, m) <= group_epoch(v)
+    # Nobody has held a partition in an epoch that it, or the group, has not reached.
+    invariant reached: forall v, c, e, p: live(v) and had(v, c, e, p)
+        -> e != 0 and e <= group_epoch(v) and (member_epoch(v, place(c)) != 0 -> e <= member_epoch(v, place(c)))
+    # The target of a group epoch does not shrink, so a member keeps what it got in the current group epoch.
+    invariant target_kept: forall v, c, p:
+        live(v) and had(v, c, group_epoch(v), p) -> target(v, place(c), p) and assigned(v, place(c), p)
+    # A member holds every partition that it has ever held in its epoch.
+    invariant epoch_keeps: forall v, c, p: live(v) and had(v, c, member_epoch(v, place(c)), p) -> holds(v, place(c), p)
+    # The history has every partition that a member holds.
+    invariant holders_known: forall v, c, p: live(v) and is_holder(v, c, p) -> had(v, c, member_epoch(v, place(c)), p)
+    # A later version has the history of an earlier one.
+    invariant history_grows: forall v, v2, c, e, p:
+        live(v) and live(v2) and v < v2 and had(v, c, e, p) -> had(v2, c, e, p)
+}
+
+lemma succession {
+    # A member has reached the epoch in which it got a partition.
+    invariant got_earlier: forall v, m, p: live(v) and holds(v, m, p) and member_epoch(v, m) != 0
+        -> since(v, m, p) <= member_epoch(v, m)
+    # Other clients have had a partition only up to the epoch in which its holder got it.
+    invariant holder_is_last: forall v, c, c2, e, p: live(v) and is_holder(v, c, p) and had(v, c2, e, p) and c2 != c
+        -> e <= since(v, place(c), p)
+    # Members in other places have had it only before the holder's epoch.
+    invariant others_earlier: forall v, m, c, e, p:
+        live(v) and holds(v, m, p) and member_epoch(v, m) != 0 and had(v, c, e, p) and place(c) != m
+        -> e < member_epoch(v, m)
+    # So in each epoch, a partition is in one place.
+    invariant one_place: forall v, c, c2, e, p: live(v) and had(v, c, e, p) and had(v, c2, e, p) -> place(c) = place(c2)
+}
+
+lemma clients {
+    # According to the committed log, a client's partitions were its own in that epoch.
+    invariant client_granted: forall c, e, p: owned(c, e, p) -> had(0, c, e, p)
+    # The same will be true in the epoch of a response, for the old partitions as well as the new ones.
+    invariant response_granted: forall c, e, p:
+        heartbeat_response(c, e) and (reads(c, p) or given(c, p) or response_assigns(c, p))
+        -> had(awaited(c), c, e, p)
+    # A client reads only partitions that it has in the epoch that it knows.
+    invariant reads_owned: forall c, p: reads(c, p) or given(c, p) -> owned(c, known_epoch(c), p)
+    # So each commit in flight is for a partition that its sender had in the commit's epoch.
+    invariant commit_owned: forall offset_commit(c, e, p, o): owned(c, e, p)
+}
+
+define is_current(c) = present(end, c) and known_epoch(c) = member_epoch(end, place(c))
+
+# The commit with the number n asked for the offset o. Or there is no offset, at the start or after an expiry.
+define sets(n, p, o) = accepted(n, p, o) or o = 0 and (n = 0 or expired(n))
+
+lemma offsets {
+    # No number is used before its turn.
+    invariant numbered: forall n: expired(n) or (exists p, o: accepted(n, p, o)) -> 0 < n and n <= last_serial
+    # Each stored offset is the one that its commit asked for.
+    invariant stored_as_asked: forall v, p: live(v) -> sets(written(v, p), p, stored_offset(v, p))
+    # A later version has the same commit as an earlier one, or a later commit.
+    invariant commits_stay: forall v, v2, p: live(v) and live(v2) and v < v2 -> written(v, p) <= written(v2, p)
+    # The response to a commit waits for a version that has this commit or a later one.
+    invariant response_waits: forall n, p, o: commit_response(n, p, o)
+        -> accepted(n, p, o) and live(commit_awaits(n)) and n <= written(commit_awaits(n), p)
+    # So the committed log has each confirmed commit, or a later one.
+    invariant confirmed_stored: forall n, p, o: confirmed(n, p, o) -> n <= written(0, p)
+}
+
+# Only the member that holds a partition can commit for it. Once a client is told that its commit has succeeded, every
+# OffsetFetch returns that offset or the offset of a later commit, until the offsets of the empty group expire.
+theorem groups(n, p, o) {
+    assumes "The committed part of the offsets partition survives, and a replaced coordinator no longer responds."
+    assumes "There are no transactions, subscriptions do not change, and no group mixes the two protocols."
+    assumes "Only members commit: no administrator sets or deletes offsets, or deletes the group."
+    proves assignment.assigned-once
+    proves assignment.one-owner
+    proves offsets.by-owner
+
+    # Two clients have a partition in the same epoch only if they share an instance id.
+    corollary one_owner: forall c, c2, e: owned(c, e, p) and owned(c2, e, p) -> place(c) = place(c2)
+    # No two members that know their current epochs read the same partition.
+    corollary one_reader: forall c, c2: is_current(c) and is_current(c2) and reads(c, p) and reads(c2, p) -> c = c2
+    # The sender of an accepted commit was told that it has the partition in the commit's epoch, and no other client
+    # had been told so for a later epoch.
+    invariant by_latest: accepted(n, p, o) -> from_latest(n)
+    # Every accepted commit came from a member that held the partition at that moment.
+    invariant by_holder: accepted(n, p, o) -> from_holder(n)
+    # A number stands for one commit or one expiry.
+    invariant one_commit: accepted(n, p, o)
+        -> not expired(n) and forall p2, o2: accepted(n, p2, o2) -> p2 = p and o2 = o
+    # Clients are told only of commits that were accepted.
+    invariant told_truth: confirmed(n, p, o) -> sets(n, p, o)
+    # After a client was told of a commit, OffsetFetch returns the offset of that commit or of a later one.
+    invariant durable: returned_after(n, p, o) -> exists n2: n <= n2 and sets(n2, p, o)
 }

@@ -68,7 +68,7 @@ message snapshot(Node, Epoch, Record, set Record)           # the records that t
 # History, which no node can read.
 ghost ballot(Node, Epoch, Node)         # the voter has voted for the candidate in the epoch
 ghost led(Epoch)                        # the epoch has had a leader
-ghost won_twice(Epoch)                  # a candidate has won the epoch when it already had a leader
+ghost first_win(Epoch)                  # when the epoch was last won, it had not had a leader
 ghost wrote(Epoch, Record)              # the log of the epoch's leader has had the record
 ghost reported(Node, Record)            # the node has vouched for the record while it was in the record's epoch
 ghost counted(Record, set Node)         # a leader has raised its high watermark to the record, counting these nodes
@@ -164,7 +164,7 @@ action lead(l, q) {
     rule quorum.majority-elects: majority(q)
     do forget_role(l)
     leads(l) := true
-    won_twice(current(l)) := led(current(l))
+    first_win(current(l)) := not led(current(l))
     led(current(l)) := true
     wrote(current(l), r) := has(l, r)
 }
@@ -360,7 +360,7 @@ lemma elections(e) {
         majority(q) and (forall v: v in q -> ballot(v, e, l)) and not (candidate(l) and current(l) = e)
 
     # No epoch is won twice.
-    invariant won_once: not won_twice(e)
+    invariant won_once: led(e) -> first_win(e)
 }
 
 # The record was appended by the leader of its epoch.
@@ -525,7 +525,10 @@ theorem quorum(r) {
     uses counted_stays
 
     # No epoch is won twice.
-    corollary election_safety: forall e: not won_twice(e)
+    corollary election_safety: forall e: led(e) -> first_win(e)
+
+    # No two nodes lead in the same epoch.
+    corollary one_leader_at_a_time: forall l, l2: leads(l) and leads(l2) and current(l) = current(l2) -> l = l2
 
     # No node votes for two candidates in one epoch.
     corollary no_double_vote: forall v, e, c: ballot(v, e, c) -> forall c2: ballot(v, e, c2) -> c = c2

@@ -1,8 +1,8 @@
 # The replication of one partition, with and without eligible leader replicas (ELR, KIP-966).
 #
 # The controller writes a new version of the partition for each change of its leader, ISR or ELR. Brokers learn of these
-# versions at their own pace, so several of them may lead at once, each in its own epoch. Every message may be lost,
-# delayed or repeated. A crash may lose any part of the end of a log.
+# versions at their own pace, so several of them may lead at once, each in its own epoch. Every message may be lost or
+# delayed, and every message but a refusal may be repeated. A crash may lose any part of the end of a log.
 #
 # The specification allows more than the model. There is no fencing: the controller may remove a follower from the ISR,
 # or depose a leader, at any time. Offsets may have gaps, and any follower may receive any response.
@@ -235,7 +235,9 @@ action refuse_expansion(f, c, only_copy, v) {
     require expand(now, f, c)
     send refused(now)
     if only_copy {
-        remove expand(now, f, c)
+        assume "Refusing an AlterPartition begins a new partition epoch, unless no other copy of it can arrive." {
+            remove expand(now, f, c)
+        }
     } else {
         if rule alter-partition.refused-epoch {
             below_min_isr(v) := below_min_isr(now)
@@ -451,7 +453,9 @@ action propose_expansion(l, f) {
 # A leader learns that the controller has refused its request, and stops waiting for that follower.
 action learn_refusal(l) {
     require leads(l) and refused(view(l))
-    remove refused(view(l))
+    assume "The refusal of an AlterPartition reaches the leader at most once. Other responses may be repeated." {
+        remove refused(view(l))
+    }
     do end_expansion(l)
 }
 

@@ -78,11 +78,11 @@ impl Compiler<'_> {
                     if condition(state, &mut scratch.variables) != 0 { yes(state, scratch) } else { no(state, scratch) }
                 })
             }
-            Statement::Assign { symbol, ref arguments, value: Expr::Bool(sends), .. }
+            Statement::Assign { symbol, ref arguments, ref free, value: Expr::Bool(sends) }
                 if self.spec.symbols[symbol].kind == Kind::Message =>
             {
                 let fields = self.all(arguments);
-                Box::new(move |state, scratch| {
+                let change: Effect = Box::new(move |state, scratch| {
                     let fields = values(&fields, state, &mut scratch.variables);
                     if sends {
                         state.send(symbol, &fields);
@@ -90,11 +90,16 @@ impl Compiler<'_> {
                         state.messages.retain(|message| *message != (symbol, fields));
                     }
                     Ok(())
-                })
+                });
+                self.for_all(free, change)
             }
             Statement::Assign { symbol, ref arguments, ref free, ref value } => {
                 self.assign(symbol, arguments, free, value)
             }
+            Statement::Part(_, ref body) => match &body[..] {
+                [only] => self.statement(only),
+                _ => self.block(body),
+            },
             Statement::Lose => Box::new(|state, _| {
                 state.messages.clear();
                 Ok(())
@@ -106,24 +111,29 @@ impl Compiler<'_> {
         let ((start, strides), arguments) = (self.layout.tables[symbol].clone(), self.all(arguments));
         let value = self.expr(value);
         // All new values are computed before the first is stored, because they may depend on the old ones.
-        let mut collect: Effect = Box::new(move |state, scratch| {
+        let collect: Effect = Box::new(move |state, scratch| {
             let at = index(start, &strides, &arguments, state, &mut scratch.variables);
             scratch.writes.push((at, value(state, &mut scratch.variables)));
             Ok(())
         });
-        for &variable in free {
-            let (inner, of) = (collect, self.spec.variables[variable].of);
-            collect = Box::new(move |state, scratch| {
-                (0..count_of(of, &state.sizes)).try_for_each(|value| {
-                    scratch.variables[variable] = value as Value;
-                    inner(state, scratch)
-                })
-            });
-        }
+        let collect = self.for_all(free, collect);
         Box::new(move |state, scratch| {
             collect(state, scratch)?;
             scratch.writes.drain(..).for_each(|(at, value)| state.values[at] = value);
             Ok(())
+        })
+    }
+
+    /// Repeats an effect for all values of the variables.
+    fn for_all(self, variables: &[usize], effect: Effect) -> Effect {
+        variables.iter().fold(effect, |inner, &variable| {
+            let of = self.spec.variables[variable].of;
+            Box::new(move |state, scratch| {
+                (0..count_of(of, &state.sizes)).try_for_each(|value| {
+                    scratch.variables[variable] = value as Value;
+                    inner(state, scratch)
+                })
+            })
         })
     }
 

@@ -9,6 +9,7 @@ pub mod consumer;
 use bellwether_model::bound::line;
 use bellwether_model::engine::Explore;
 use bellwether_model::groups::scopes::{self, BASE};
+use bellwether_model::groups::state::MEMBERS;
 use bellwether_model::groups::{
     Action, Bound, Client, Config, Group, Groups, MemberId, ReplyKind, RequestKind, State, mutants,
 };
@@ -21,8 +22,9 @@ use crate::tie::{Calls, Check, Step, Tie, names};
 
 names!(Shared {
     sorts: client, member, partition, offset, version, serial;
-    symbols: place, pending, end, stored_offset, last_serial, awaited, commit_response;
-    actions: begin_batch, replicate, fail_over, accept_commit, respond_to_commit, confirm, fetch_offset, expire_offsets;
+    symbols: place, pending, end, stored_offset, last_serial, awaited, commit_response, commit_awaits, offset_commit;
+    actions: begin_batch, replicate, fail_over, send_commit, accept_commit, confirm, drop_commit_response,
+        fetch_offset, expire_offsets;
 });
 
 /// The most versions of the group. Their numbers start again whenever the whole log is committed.
@@ -42,11 +44,16 @@ trait Protocol: Sized + Send + Sync + 'static {
 
     fn new(spec: &Spec) -> Result<Self, String>;
 
-    /// Like [`Tie::explain`].
-    fn explain(tie: &GroupTie<Self>, before: &Node, action: Action, after: &Node, calls: &mut Calls) -> bool;
+    /// Like [`Tie::explain`]. The theorem leaves out no step.
+    fn explain(tie: &GroupTie<Self>, before: &Node, action: Action, after: &Node, calls: &mut Calls);
 
     /// Like [`Tie::map`], for the sorts and symbols that only this protocol has.
     fn map(tie: &GroupTie<Self>, node: &Node, out: &mut Structure);
+
+    /// Like [`Tie::unmapped`].
+    fn unmapped(_: &GroupTie<Self>) -> Option<usize> {
+        None
+    }
 }
 
 /// The ties for the bounds with this protocol.
@@ -75,6 +82,8 @@ struct Node {
     batches: [Value; 2],
     /// The number of accepted commits and expiries.
     serial: Value,
+    /// The number of each client's last commit that got a response.
+    responses: [Value; MEMBERS],
     /// The highest epoch or generation so far.
     highest: u8,
 }
@@ -97,6 +106,9 @@ impl Node {
         } else if self.appends(&next) {
             next.batches[usize::from(self.state.appended)] = self.end() + 1;
             next.serial += Value::from(action == Action::Retain || commit_of(&self.state, action, &state).is_some());
+        }
+        if let Action::Commit { member, .. } = action {
+            next.responses[usize::from(member)] = next.serial;
         }
         next.versions.resize(next.versions.len().max(usize::from(next.end()) + 1), Group::default());
         next.versions[0] = state.committed;
@@ -155,23 +167,25 @@ impl<P> GroupTie<P> {
         if self.config().is_static(client) { 0 } else { client.into() }
     }
 
-    /// Explains what a step does to the log and to the offsets, except for sending a commit.
+    /// Explains what a step does to the log and to the offsets.
     fn explain_log(&self, before: &Node, action: Action, after: &Node, calls: &mut Calls) {
-        let names = &self.shared;
+        let (names, commit) = (&self.shared, commit_of(&before.state, action, &after.state));
+        if let (Action::Commit { .. } | Action::Delay { .. }, Some(commit)) = (action, commit) {
+            calls.push(names.send_commit, &commit);
+        }
         if before.appends(after) {
             calls.push(names.begin_batch, &[after.end()]);
-            if let Some([client, epoch, partition, offset]) = commit_of(&before.state, action, &after.state) {
-                calls.push(names.accept_commit, &[client, epoch, partition, offset, after.serial]);
+            if let Some([client, epoch, partition, offset]) = commit {
+                let responds = matches!(action, Action::Commit { .. });
+                calls.push(names.accept_commit, &[client, epoch, partition, offset, after.serial, responds.into()]);
             }
         }
         match action {
-            Action::Commit { member, partition } => {
-                calls.push(names.respond_to_commit, &[member.into(), partition.into()]);
-            }
             Action::Resume { member, partition } => {
                 let fetched = after.state.client(member).positions[usize::from(partition)];
                 let is_committed = fetched == before.state.committed.offsets[usize::from(partition)].offset;
-                calls.push(names.fetch_offset, &[if is_committed { 0 } else { before.end() }, partition.into()]);
+                let version = if is_committed { 0 } else { before.end() };
+                calls.push(names.fetch_offset, &[version, partition.into(), fetched.into()]);
             }
             Action::Retain => calls.push(names.expire_offsets, &[after.serial]),
             Action::Failover { keep } => calls.push(names.fail_over, &[before.version(keep)]),
@@ -179,11 +193,15 @@ impl<P> GroupTie<P> {
                 calls.push(names.replicate, &[before.version(1)]);
                 for member in self.config().ids().filter(|member| before.state.client(*member).reply.wait == 1) {
                     if let Some([partition, offset]) = commit_response(after.state.client(member)) {
-                        calls.push(names.confirm, &[member.into(), partition, offset]);
+                        calls.push(names.confirm, &[after.responses[usize::from(member)], partition, offset]);
                     }
                 }
             }
             _ => {}
+        }
+        let has_response = |node: &Node, member| commit_response(node.state.client(member)).is_some();
+        for member in self.config().ids().filter(|id| has_response(before, *id) && !has_response(after, *id)) {
+            calls.push(names.drop_commit_response, &[before.responses[usize::from(member)]]);
         }
     }
 }
@@ -212,7 +230,7 @@ impl<P: Protocol> Tie for GroupTie<P> {
 
     fn start(&self, _: &mut Calls) -> Node {
         let state = self.model.init_states()[0];
-        Node { state, versions: vec![state.committed], batches: [0; 2], serial: 0, highest: 0 }
+        Node { state, versions: vec![state.committed], batches: [0; 2], serial: 0, responses: [0; MEMBERS], highest: 0 }
     }
 
     fn steps(&self, node: &Node, out: &mut Vec<Step<Self>>) {
@@ -226,7 +244,8 @@ impl<P: Protocol> Tie for GroupTie<P> {
     }
 
     fn explain(&self, before: &Node, action: Action, after: &Node, calls: &mut Calls) -> bool {
-        P::explain(self, before, action, after, calls)
+        P::explain(self, before, action, after, calls);
+        true
     }
 
     fn map(&self, node: &Node, out: &mut Structure) {
@@ -250,12 +269,23 @@ impl<P: Protocol> Tie for GroupTie<P> {
         for member in config.ids() {
             let client = node.state.client(member);
             out.set(names.place, &[member.into()], self.place(member));
-            out.set(names.awaited, &[member.into()], node.version(client.reply.wait));
+            let awaited = node.version(client.reply.wait);
             if let Some([partition, offset]) = commit_response(client) {
-                out.set(names.commit_response, &[member.into(), partition, offset], true);
+                let serial = node.responses[usize::from(member)];
+                out.set(names.commit_response, &[serial, partition, offset], true);
+                out.set(names.commit_awaits, &[serial], awaited);
+            } else {
+                out.set(names.awaited, &[member.into()], awaited);
+            }
+            if let Some(commit) = late_commit(&node.state, member) {
+                out.send(names.offset_commit, &commit);
             }
         }
         P::map(self, node, out);
+    }
+
+    fn unmapped(&self) -> Option<usize> {
+        P::unmapped(self)
     }
 
     fn identify(&self, node: &Node, out: &mut Vec<u8>) {

@@ -15,6 +15,7 @@
 //! | `parse.rs`, `spec.rs` | reads a specification; the result |
 //! | `smt.rs`, `solver.rs`, `proof.rs` | the obligations; Z3 and cvc5; the result for each theorem |
 //! | `counterexample.rs` | a small counterexample to induction, in words |
+//! | `mutation.rs` | the specifications with one guard or update removed |
 //! | `structure.rs`, `evaluate.rs` | a finite state; formulas and actions in it |
 //! | `tie.rs` | the search that compares a model with a specification |
 //! | `replication.rs`, `groups.rs`, `quorum.rs` | for each model, the map of its states and the explanation of its steps |
@@ -25,6 +26,7 @@
 mod counterexample;
 mod evaluate;
 mod groups;
+mod mutation;
 mod parallel;
 mod parse;
 mod proof;
@@ -40,6 +42,7 @@ mod theorems;
 mod tie;
 
 pub use counterexample::Counterexample;
+pub use mutation::{Mutation, MutationResult, mutations};
 pub use proof::{Proof, Proved, obligations, prove};
 pub use solver::{Solver, SolverName};
 pub use theorems::{Models, Selection, Theorem, check_ties, theorems};

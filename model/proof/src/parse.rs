@@ -1,6 +1,7 @@
-//! Reads a specification: its declarations and statements. `docs/proofs.md` describes the language.
+//! Reads a specification: its declarations. `docs/proofs.md` describes the language.
 
 mod expression;
+mod statement;
 mod tokens;
 
 use std::collections::BTreeMap;
@@ -10,6 +11,8 @@ use crate::spec::{Action, Expr, Formula, Kind, Lemma, Sort, Spec, Statement, Sym
 
 /// The most fields that a message may have.
 pub const FIELDS: usize = 8;
+
+const CLIENTS: &str = "what clients do";
 
 type Parsed<T> = Result<T, String>;
 
@@ -29,13 +32,18 @@ struct Parser<'a> {
     defines: BTreeMap<&'a str, Macro<'a>>,
     procedures: BTreeMap<&'a str, Macro<'a>>,
     scope: Vec<(&'a str, Expr)>,
+    /// The action or the procedure that is being declared.
+    owner: &'a str,
+    /// Whether an `assume` covers what is being read.
+    is_assumed: bool,
 }
 
 /// Parses a specification, and checks its types.
 pub fn parse(name: &str, text: &str) -> Result<Spec, String> {
-    let (names, defines, procedures, scope) = Default::default();
+    let (names, defines, procedures, scope, owner, is_assumed) = Default::default();
     let spec = Spec { name: name.to_owned(), ..Spec::default() };
-    let mut parser = Parser { tokens: tokens::split(text), at: 0, spec, names, defines, procedures, scope };
+    let tokens = tokens::split(text);
+    let mut parser = Parser { tokens, at: 0, spec, names, defines, procedures, scope, owner, is_assumed };
     while !parser.peek().is_empty() {
         parser.item().map_err(|why| format!("{name}.spec, line {}: {why}", parser.line()))?;
         parser.scope.clear();
@@ -166,10 +174,20 @@ impl<'a> Parser<'a> {
                 let of = self.of()?;
                 self.names.extend(names.into_iter().map(|name| (name, of)));
             }
-            "fixed" => self.declaration(Kind::Fixed)?,
-            "state" => self.declaration(Kind::State)?,
-            "ghost" => self.declaration(Kind::Ghost)?,
-            "message" => self.declaration(Kind::Message)?,
+            "fixed" => self.declaration(Kind::Fixed, false)?,
+            "state" => self.declaration(Kind::State, false)?,
+            "ghost" => self.declaration(Kind::Ghost, false)?,
+            "message" => self.declaration(Kind::Message, false)?,
+            "client" => match self.next() {
+                "fixed" => self.declaration(Kind::Fixed, true)?,
+                "state" => self.declaration(Kind::State, true)?,
+                "message" => self.declaration(Kind::Message, true)?,
+                other => return Err(format!("expected `fixed`, `state` or `message`, found `{other}`")),
+            },
+            "assume" => self.assume(|parser| match parser.peek() {
+                "sort" | "fixed" | "client" | "axiom" => parser.item(),
+                other => Err(format!("expected a sort, a symbol or an axiom, found `{other}`")),
+            })?,
             "define" => {
                 let (name, parameters) = self.macro_head()?;
                 self.expect("=")?;
@@ -179,6 +197,7 @@ impl<'a> Parser<'a> {
             }
             "procedure" => {
                 let ((name, parameters), body) = (self.macro_head()?, self.at);
+                self.owner = name;
                 self.block()?;
                 self.procedures.insert(name, Macro { parameters, body });
             }
@@ -187,10 +206,14 @@ impl<'a> Parser<'a> {
                 if axiom.body.reads(&|symbol| self.spec.symbols[symbol].kind != Kind::Fixed) {
                     return Err("an axiom may read only fixed symbols".to_owned());
                 }
+                if axiom.body.reads(&|symbol| self.spec.symbols[symbol].is_client) {
+                    self.check_assumed(CLIENTS)?;
+                }
                 self.spec.axioms.push(axiom);
             }
             "action" => {
-                let name = self.name()?.to_owned();
+                self.owner = self.name()?;
+                let name = self.owner.to_owned();
                 if name == "lose" || name == "start" || self.spec.actions.iter().any(|action| action.name == name) {
                     return Err(format!("there is already an action `{name}`"));
                 }
@@ -203,13 +226,13 @@ impl<'a> Parser<'a> {
         Ok(())
     }
 
-    fn declaration(&mut self, kind: Kind) -> Parsed<()> {
+    fn declaration(&mut self, kind: Kind, is_client: bool) -> Parsed<()> {
         let (name, arguments) = (self.new_name()?.to_owned(), self.bracketed(Self::of)?);
         let result = if kind != Kind::Message && self.eat(":") { self.of()? } else { Type::Bool };
         if arguments.len() > FIELDS {
             return Err(format!("`{name}` has more than {FIELDS} arguments"));
         }
-        self.spec.symbols.push(Symbol { name, kind, arguments, result });
+        self.spec.symbols.push(Symbol { name, kind, is_client, arguments, result });
         Ok(())
     }
 
@@ -284,6 +307,21 @@ impl<'a> Parser<'a> {
         Ok(())
     }
 
+    /// Reads the sentence of an `assume`, and then what it covers.
+    fn assume<T>(&mut self, covered: impl FnOnce(&mut Self) -> Parsed<T>) -> Parsed<T> {
+        let sentence = self.sentence()?;
+        self.spec.assumes.push(sentence);
+        let outer = std::mem::replace(&mut self.is_assumed, true);
+        let parsed = covered(self);
+        self.is_assumed = outer;
+        parsed
+    }
+
+    /// Refuses an assumption that `prove` would not print.
+    fn check_assumed(&self, what: &str) -> Parsed<()> {
+        if self.is_assumed { Ok(()) } else { Err(format!("this says {what}, so it needs an `assume`")) }
+    }
+
     /// One or more quoted texts, joined.
     fn sentence(&mut self) -> Parsed<String> {
         let mut parts = Vec::new();
@@ -294,97 +332,9 @@ impl<'a> Parser<'a> {
         if parts.is_empty() { Err("expected a sentence in quotes".to_owned()) } else { Ok(parts.join(" ")) }
     }
 
-    fn block(&mut self) -> Parsed<Vec<Statement>> {
-        let (mut statements, depth) = (Vec::new(), self.scope.len());
-        self.expect("{")?;
-        while !self.eat("}") {
-            self.statement(&mut statements)?;
-        }
-        self.scope.truncate(depth);
-        Ok(statements)
-    }
-
-    /// An expression that decides what an action does. It may not read a ghost, because the model has none.
-    fn real(&mut self, of: Type) -> Parsed<Expr> {
-        let expr = self.typed(of)?;
-        self.refuse_ghosts(&expr)?;
-        Ok(expr)
-    }
-
-    fn refuse_ghosts(&self, expr: &Expr) -> Parsed<()> {
-        let has_ghost = expr.reads(&|symbol| self.spec.symbols[symbol].kind == Kind::Ghost);
-        if has_ghost { Err("only invariants and the updates of ghosts may read a ghost".to_owned()) } else { Ok(()) }
-    }
-
-    fn statement(&mut self, out: &mut Vec<Statement>) -> Parsed<()> {
-        let (keyword, line) = (self.name()?, self.line());
-        match keyword {
-            "require" => out.push(Statement::Require(self.real(Type::Bool)?, line)),
-            "rule" => {
-                let off = self.rule()?.negated();
-                self.expect(":")?;
-                out.push(Statement::Require(Expr::or([off, self.real(Type::Bool)?]), line));
-            }
-            "let" => {
-                let name = self.name()?;
-                self.expect("=")?;
-                let value = self.real(self.type_of_name(name)?)?;
-                out.push(Statement::Let(self.bind(name)?, value));
-            }
-            "if" => {
-                let (condition, yes) = (self.real(Type::Bool)?, self.block()?);
-                let no = if self.eat("else") { self.block()? } else { Vec::new() };
-                out.push(Statement::If(condition, yes, no));
-            }
-            "do" => {
-                let name = self.name()?;
-                let called = self.procedures.get(name).cloned().ok_or(format!("no procedure `{name}`"))?;
-                let mut values = Vec::new();
-                for (parameter, value) in called.parameters.iter().zip(self.macro_arguments(&called)?) {
-                    self.refuse_ghosts(&value)?;
-                    let variable = self.new_variable(parameter)?;
-                    out.push(Statement::Let(variable, value));
-                    values.push(Expr::Variable(variable));
-                }
-                out.extend(self.expand(&called, values, Self::block)?);
-            }
-            "send" | "remove" => {
-                let symbol = self.message()?;
-                let arguments = self.arguments(&self.spec.symbols[symbol].arguments.clone(), Self::real)?;
-                out.push(Statement::Assign {
-                    symbol,
-                    arguments,
-                    free: Vec::new(),
-                    value: Expr::Bool(keyword == "send"),
-                });
-            }
-            name => out.push(self.assignment(name)?),
-        }
-        Ok(())
-    }
-
     fn message(&mut self) -> Parsed<usize> {
         let name = self.name()?;
         let is_message = |symbol: &usize| self.spec.symbols[*symbol].kind == Kind::Message;
         self.symbol(name).filter(is_message).ok_or(format!("`{name}` is not a message"))
-    }
-
-    fn assignment(&mut self, name: &str) -> Parsed<Statement> {
-        let can_change = |symbol: &usize| matches!(self.spec.symbols[*symbol].kind, Kind::State | Kind::Ghost);
-        let symbol = self.symbol(name).filter(can_change).ok_or(format!("`{name}` cannot be assigned"))?;
-        let Symbol { kind, ref arguments, result, .. } = self.spec.symbols[symbol];
-        let read = if kind == Kind::Ghost { Self::typed } else { Self::real };
-        let (depth, mut free) = (self.scope.len(), Vec::new());
-        let arguments = self.arguments(&arguments.clone(), |parser, of| {
-            let name = parser.peek();
-            if parser.type_of_name(name).is_ok() && parser.in_scope(name).is_none() {
-                free.push(parser.bind(name)?);
-            }
-            read(parser, of)
-        })?;
-        self.expect(":=")?;
-        let value = read(self, result)?;
-        self.scope.truncate(depth);
-        Ok(Statement::Assign { symbol, arguments, free, value })
     }
 }

@@ -38,6 +38,19 @@ pub struct Proof {
     pub counterexample: Option<Counterexample>,
 }
 
+impl Proof {
+    /// The result for a theorem whose obligations were not given to a solver.
+    pub fn unknown(theorem: &Theorem, why: String) -> Proof {
+        Proof {
+            theorem: theorem.clone(),
+            result: Proved::Unknown,
+            obligations: 0,
+            why: Some(why),
+            counterexample: None,
+        }
+    }
+}
+
 /// What keeps a lemma of a specification, and all lemmas after it, from being proved.
 struct Gap {
     spec: usize,
@@ -72,6 +85,9 @@ pub fn obligations(selection: &Selection) -> impl Iterator<Item = (String, Strin
 
 /// Proves the theorems. After each obligation, `done` gets the number of all obligations.
 pub fn prove(selection: &Selection, solver: &Solver, done: &(dyn Fn(usize) + Sync)) -> Vec<Proof> {
+    if let Err(why) = selection.parts().into_iter().try_for_each(|(nth, _)| check_solver(&SPECS[nth], solver)) {
+        return selection.theorems.iter().map(|theorem| Proof::unknown(theorem, why.clone())).collect();
+    }
     let (all, rules) = (listed(selection), selection.rules());
     // For each specification, the first obligation that has failed. Only earlier lemmas are still worth proving.
     let failed = SPECS.each_ref().map(|_| AtomicUsize::new(usize::MAX));
@@ -117,6 +133,30 @@ pub fn prove(selection: &Selection, solver: &Solver, done: &(dyn Fn(usize) + Syn
         }
     };
     selection.theorems.iter().map(proof).collect()
+}
+
+/// Asks two questions with known answers. A solver that always answers `unsat` would prove anything, and one that always
+/// answers `sat` would refute anything.
+fn check_solver(spec: &Spec, solver: &Solver) -> Result<(), String> {
+    let (program, mut query) = (solver.name.program(), smt::initial_state(spec));
+    let unanswered = |why| Err(format!("{program} did not answer a test question about {}.spec: {why}", spec.name));
+    match solver.ask(&query.text, &[]) {
+        Answer::Sat(_) => {}
+        Answer::Unsat => {
+            return Err(format!(
+                "{program} cannot be trusted: it answered unsat to a test question that has a solution, the initial \
+                 state of {}.spec",
+                spec.name
+            ));
+        }
+        Answer::Unknown(why) => return unanswered(why),
+    }
+    query.line("(assert false)");
+    match solver.ask(&query.text, &[]) {
+        Answer::Unsat => Ok(()),
+        Answer::Sat(_) => Err(format!("{program} cannot be trusted: it answered sat to a contradiction")),
+        Answer::Unknown(why) => unanswered(why),
+    }
 }
 
 fn gap(spec: usize, obligation: Obligation, answer: Answer, solver: &Solver, rules: Rules) -> Gap {

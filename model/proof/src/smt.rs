@@ -87,6 +87,16 @@ pub fn possibility<'a>(spec: &'a Spec, action: &Action) -> Query<'a> {
     query
 }
 
+/// Assertions that have a model unless the axioms contradict each other. They differ from the first obligation only in
+/// that the invariant is not negated.
+pub fn initial_state(spec: &Spec) -> Query<'_> {
+    let (mut query, lemma) = (Query::new(spec, Rules::ALL), &spec.lemmas[0]);
+    query.constants(&lemma.parameters);
+    query.start();
+    query.assert(&lemma.invariants[0].name, &lemma.invariants[0].body);
+    query
+}
+
 /// Marks a query whose types are limited.
 pub(crate) const FINITE_LOGIC: &str = "(set-logic UFDT)";
 
@@ -255,6 +265,7 @@ impl<'a> Query<'a> {
                     self.statements(no, &[path, &[format!("(not {name})")]].concat());
                     self.statements(yes, &[path, &[name]].concat());
                 }
+                Statement::Part(_, body) => self.statements(body, path),
                 Statement::Lose => {
                     for symbol in (0..self.versions.len()).filter(|s| self.spec.symbols[*s].kind == Kind::Message) {
                         let (names, declarations) = self.placeholders(symbol);

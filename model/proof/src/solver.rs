@@ -1,6 +1,7 @@
 //! Runs Z3 or cvc5 as a program, once for each question.
 
 use std::io::Write as _;
+use std::path::PathBuf;
 use std::process::{Command, Stdio};
 use std::time::Duration;
 
@@ -27,6 +28,8 @@ impl SolverName {
 #[derive(Clone, Debug)]
 pub struct Solver {
     pub name: SolverName,
+    /// The program: its name, if it is on the PATH.
+    pub program: PathBuf,
     pub version: String,
     pub seed: u32,
     /// The time for one question.
@@ -45,10 +48,15 @@ pub enum Answer {
 impl Solver {
     /// The solver on the PATH. None if it is not there, or does not start.
     pub fn find(name: SolverName, seed: u32, timeout: Duration) -> Option<Solver> {
-        let output = Command::new(name.program()).arg("--version").stdin(Stdio::null()).output().ok()?;
+        Solver::at(name.program().into(), name, seed, timeout)
+    }
+
+    /// Like [`Solver::find`], for this program.
+    pub fn at(program: PathBuf, name: SolverName, seed: u32, timeout: Duration) -> Option<Solver> {
+        let output = Command::new(&program).arg("--version").stdin(Stdio::null()).output().ok()?;
         let text = String::from_utf8_lossy(&output.stdout);
         let version = text.split_whitespace().find(|word| word.starts_with(|c: char| c.is_ascii_digit()))?.to_owned();
-        output.status.success().then_some(Solver { name, version, seed, timeout })
+        output.status.success().then_some(Solver { name, program, version, seed, timeout })
     }
 
     fn arguments(&self) -> Vec<String> {
@@ -72,7 +80,7 @@ impl Solver {
     }
 
     fn run(&self, input: &str) -> std::io::Result<String> {
-        let mut command = Command::new(self.name.program());
+        let mut command = Command::new(&self.program);
         if matches!(self.name, SolverName::Z3) && input.contains(crate::smt::FINITE_LOGIC) {
             // Matching patterns would create new terms without end, although the types are finite.
             command.arg("smt.ematching=false");

@@ -3,7 +3,7 @@
 use bellwether_trace::{Invariant as ModelInvariant, Rule};
 
 /// A transition system in first-order logic, with its inductive invariant.
-#[derive(Debug, Default)]
+#[derive(Clone, Debug, Default)]
 pub struct Spec {
     pub name: String,
     pub sorts: Vec<Sort>,
@@ -14,9 +14,24 @@ pub struct Spec {
     pub actions: Vec<Action>,
     /// The lemmas and theorems. Each may rely on those before it.
     pub lemmas: Vec<Lemma>,
+    /// The sentence of each `assume`.
+    pub assumes: Vec<String>,
+    /// The guards and updates, as they are written. One in a procedure is listed once.
+    pub parts: Vec<Part>,
 }
 
-#[derive(Debug)]
+/// A guard, an update, a call of a procedure or an `if` statement.
+#[derive(Clone, Debug)]
+pub struct Part {
+    /// The action or the procedure that has it.
+    pub owner: String,
+    /// Its text. An assignment ends at `:=`, and an `if` after its condition.
+    pub text: String,
+    /// The place of its first token.
+    pub at: usize,
+}
+
+#[derive(Clone, Debug)]
 pub struct Sort {
     pub name: String,
     pub ordered: bool,
@@ -39,15 +54,17 @@ pub enum Kind {
 }
 
 /// A relation, a function or a constant.
-#[derive(Debug)]
+#[derive(Clone, Debug)]
 pub struct Symbol {
     pub name: String,
     pub kind: Kind,
+    /// Whether it belongs to clients, so that whatever restricts it is an assumption about them.
+    pub is_client: bool,
     pub arguments: Vec<Type>,
     pub result: Type,
 }
 
-#[derive(Debug)]
+#[derive(Clone, Debug)]
 pub struct Variable {
     pub name: String,
     pub of: Type,
@@ -78,7 +95,7 @@ pub enum Expr {
     },
 }
 
-#[derive(Debug)]
+#[derive(Clone, Debug)]
 pub enum Statement {
     /// A guard, with its line.
     Require(Expr, usize),
@@ -91,11 +108,13 @@ pub enum Statement {
         value: Expr,
     },
     If(Expr, Vec<Statement>, Vec<Statement>),
+    /// The statements that one of [`Spec::parts`] stands for.
+    Part(usize, Vec<Statement>),
     /// Removes any messages.
     Lose,
 }
 
-#[derive(Debug)]
+#[derive(Clone, Debug)]
 pub struct Action {
     pub name: String,
     pub comment: String,
@@ -104,7 +123,7 @@ pub struct Action {
 }
 
 /// An axiom or an invariant.
-#[derive(Debug)]
+#[derive(Clone, Debug)]
 pub struct Formula {
     pub name: String,
     pub comment: String,
@@ -114,7 +133,7 @@ pub struct Formula {
 }
 
 /// Invariants that are inductive together, for all values of the parameters.
-#[derive(Debug, Default)]
+#[derive(Clone, Debug, Default)]
 pub struct Lemma {
     pub name: String,
     pub comment: String,
@@ -186,8 +205,13 @@ impl Expr {
 
 impl Statement {
     /// Whether this statement, or one inside it, passes the test.
-    fn contains(&self, test: &impl Fn(&Statement) -> bool) -> bool {
-        test(self) || matches!(self, Statement::If(_, yes, no) if yes.iter().chain(no).any(|s| s.contains(test)))
+    pub fn contains(&self, test: &impl Fn(&Statement) -> bool) -> bool {
+        test(self)
+            || match self {
+                Statement::If(_, yes, no) => yes.iter().chain(no).any(|inner| inner.contains(test)),
+                Statement::Part(_, body) => body.iter().any(|inner| inner.contains(test)),
+                _ => false,
+            }
     }
 }
 
@@ -214,7 +238,7 @@ impl Action {
         let passes = |statement: &Statement| match statement {
             Statement::Require(expr, _) | Statement::Let(_, expr) | Statement::If(expr, ..) => test(expr),
             Statement::Assign { arguments, value, .. } => arguments.iter().chain([value]).any(test),
-            Statement::Lose => false,
+            Statement::Part(..) | Statement::Lose => false,
         };
         self.body.iter().any(|statement| statement.contains(&passes))
     }

@@ -1,11 +1,13 @@
-//! Tests that need no solver: the language, and that the tie notices a difference on either side.
+//! Tests that need no solver: the language, the mutations, and that the tie notices a difference on either side.
 
 use bellwether_model::bound::Scope;
 use bellwether_model::check::planned;
 use bellwether_model::rules::ExpectedResult;
 use bellwether_trace::Rule;
 
+use crate::mutation::mutations_of;
 use crate::parse::parse;
+use crate::spec::Kind;
 use crate::theorems::{Models, SOURCES, SPECS};
 use crate::tie::Outcome;
 
@@ -31,10 +33,14 @@ const UNCHANGED: (&str, &str) = ("", "");
 
 #[test]
 fn each_model_follows_its_specification_in_the_first_states_of_every_bound() {
-    for source in &SOURCES {
+    for (source, spec) in SOURCES.iter().zip(&*SPECS) {
         let outcomes = tie(source.name, UNCHANGED, QUICK, 3_000);
         assert_eq!(failure(&outcomes), None, "{:?}", outcomes.last());
         assert!(outcomes.iter().any(|outcome| outcome.complete), "{}", source.name);
+        // A theorem about a history that is never recorded would be true, and would say nothing.
+        for (nth, ghost) in spec.symbols.iter().enumerate().filter(|(_, symbol)| symbol.kind == Kind::Ghost) {
+            assert!(outcomes.iter().any(|outcome| outcome.changed[nth]), "{}: {}", source.name, ghost.name);
+        }
     }
 }
 
@@ -59,7 +65,7 @@ fn a_changed_specification_fails_its_tie() {
         ("replication", ("    clean(b) := is_registered(b)\n", ""), "is in another state than the model"),
         ("replication", ("    send parked(e, n, e2)\n", ""), "which has parked("),
         ("replication", ("and not lossy(b) and is_behind", "and is_behind"), "`candidates` is false"),
-        ("groups-consumer", ("require reads(c, p)\n", "require not reads(c, p)\n"), "does not allow send_commit("),
+        ("groups-consumer", ("require reads(c, p)", "require not reads(c, p)"), "does not allow send_commit("),
         ("groups-classic", ("    loaded := v\n", ""), "is in another state than the model"),
         (
             "quorum",
@@ -77,7 +83,9 @@ fn a_changed_model_fails_its_tie_with_the_steps_that_show_it() {
     for (name, rule) in [
         ("replication", Rule::LeaderForgetsFollowers),
         ("groups-consumer", Rule::AssignmentRevokeFirst),
+        ("groups-consumer", Rule::AssignmentNextEpoch),
         ("groups-classic", Rule::GroupSyncCommitted),
+        ("groups-classic", Rule::GroupOneAssignment),
         ("quorum", Rule::QuorumVoteUpToDate),
     ] {
         let failure = tie(name, UNCHANGED, Models::Mutant(rule), 50_000).pop().and_then(|outcome| outcome.failure);
@@ -100,6 +108,7 @@ const BESIDE_THE_THEOREMS: &[&str] = &[
     "fencing.leaves-isr",
     "shutdown.leaves-isr",
     "group.static-join-rebalances",
+    "group.sync-members",
     // Unclean elections, and records that are read only when a response is sent.
     "read.leader-epoch",
     "read.follower-in-step",
@@ -150,12 +159,55 @@ fn each_action_invariant_and_theorem_has_a_description() {
 }
 
 #[test]
+fn each_guard_and_update_has_a_mutant_with_the_obligations_that_it_can_change() {
+    let text = "state p state q state r
+        procedure reset { p := false q := p }
+        action a { require p and (q or r) do reset }
+        action b { require p and q or r  r := true  if r { p := true }  r := false }
+        action c { if not rule quorum.one-vote { r := true }  if rule quorum.one-vote { do reset }  r := q }
+        lemma l { invariant ip: p  invariant iq: q  invariant ir: r }";
+    let spec = parse("t", text).unwrap();
+    let with_obligations = |mutation: &crate::Mutation<'_>| {
+        let (mutant, obligations) = mutation.mutant();
+        let names: Vec<String> = obligations.iter().map(|each| each.name(&mutant).replace("t.", "")).collect();
+        format!("{} -> {}", mutation.name, names.join(" "))
+    };
+    assert_eq!(
+        mutations_of(&spec).iter().map(with_obligations).collect::<Vec<_>>(),
+        [
+            "t.reset: p := -> iq.a iq.c ir.c",
+            "t.reset: q := -> ir.c",
+            "t.a: require p -> ip.a iq.a",
+            "t.a: require (q or r) -> ip.a iq.a",
+            "t.a: do reset -> ",
+            "t.b: require p and q or r -> ip.b ir.b",
+            "t.b: r := -> ip.b ir.b",
+            "t.b: if r -> ip.b ir.b",
+            "t.b: p := -> ",
+            "t.b: r := (2) -> ir.b",
+            "t.c: if not rule quorum.one-vote -> ip.c iq.c ir.c",
+            "t.c: do reset -> ir.c",
+            "t.c: r := -> ir.c",
+        ]
+    );
+}
+
+#[test]
 fn a_specification_that_could_mislead_is_refused_with_its_line() {
-    let head = "sort Node\nordered Epoch\nvariables n: Node\nvariables s: set Node\nstate up(Node)\nghost was(Node)\n";
+    let head = "sort Node\nordered Epoch\nvariables n: Node\nvariables s: set Node\nstate up(Node)\nghost was(Node) \
+                client state asks(Node) client message request(Node) message reply(Node) client fixed wish(Node)\n";
     for (text, expected) in [
         ("action a(n) { require was(n) }", "may read a ghost"),
         ("define old(n) = was(n) action a(n) { up(n) := old(n) }", "may read a ghost"),
         ("action a(n) { if was(n) { was(n) := true } }", "may read a ghost"),
+        ("action a(n) { require up(n) and asks(n) }", "what clients do, so it needs an `assume`"),
+        ("action a(n) { assume \"A.\" { } up(n) := asks(n) }", "what clients do"),
+        ("action a(n) { asks(n) := false }", "what clients do"),
+        ("action a(n) { send request(n) }", "what clients do"),
+        ("axiom a: forall n: wish(n)", "what clients do"),
+        ("action a(n) { remove reply(n) }", "that a message is not repeated"),
+        ("assume \"A.\" action a(n) { asks(n) := true }", "expected a sort, a symbol or an axiom"),
+        ("action a { send reply(n) }", "needs a value"),
         ("axiom a: forall n: up(n)", "only fixed symbols"),
         ("lemma l { invariant i: rule quorum.one-vote }", "only actions may depend on rules"),
         ("lemma l { uses i invariant i: true }", "no earlier lemma"),

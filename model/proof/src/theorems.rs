@@ -59,7 +59,7 @@ pub static SPECS: LazyLock<[Spec; 4]> = LazyLock::new(|| {
 pub struct Theorem {
     pub id: &'static str,
     pub statement: &'static str,
-    /// What it leaves out.
+    /// What it leaves out, and what it assumes about clients.
     pub assumes: Vec<&'static str>,
     /// The invariants of the model that it implies.
     pub invariants: Vec<Invariant>,
@@ -78,6 +78,7 @@ pub fn theorems() -> Vec<Theorem> {
             });
             // A theorem relies on those before it, and so on their assumptions.
             add(&mut all[at].assumes, spec.lemmas[..=nth].iter().flat_map(|each| &each.assumes).map(String::as_str));
+            add(&mut all[at].assumes, spec.assumes.iter().map(String::as_str));
             add(&mut all[at].invariants, lemma.proves.iter().copied());
             add(&mut all[at].rules, Rule::ALL.iter().copied().filter(|rule| spec.has_rule(*rule)));
         }

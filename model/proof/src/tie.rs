@@ -46,6 +46,11 @@ pub trait Tie {
     /// Writes the sizes of the sorts and all symbols but the ghosts into a structure that is in its initial state.
     fn map(&self, state: &Self::State, out: &mut Structure);
 
+    /// A symbol that the model does not keep in this bound, because no step of the bound depends on it.
+    fn unmapped(&self) -> Option<usize> {
+        None
+    }
+
     /// Writes the same bytes for states that the search need not tell apart.
     fn identify(&self, state: &Self::State, out: &mut Vec<u8>);
 
@@ -141,6 +146,9 @@ pub struct Outcome {
     /// How often each action of the specification was taken.
     #[serde(skip)]
     pub taken: Vec<u64>,
+    /// For each symbol, whether it has changed on the way to some state.
+    #[serde(skip)]
+    pub changed: Vec<bool>,
     pub failure: Option<Failure>,
 }
 
@@ -199,6 +207,7 @@ impl<'a, T: Tie> Search<'a, T> {
         let invariants =
             spec.lemmas.iter().flat_map(|lemma| lemma.invariants.iter().map(|i| claim(&lemma.parameters, i)));
         let (specification, taken) = (spec.name.clone(), vec![0; spec.actions.len()]);
+        let changed = vec![false; spec.symbols.len()];
         Search {
             tie,
             spec,
@@ -209,7 +218,7 @@ impl<'a, T: Tie> Search<'a, T> {
             scratch: Scratch::new(spec),
             calls: Calls::default(),
             parents: Vec::new(),
-            outcome: Outcome { specification, bound: tie.bound(), taken, ..Outcome::default() },
+            outcome: Outcome { specification, bound: tie.bound(), taken, changed, ..Outcome::default() },
         }
     }
 
@@ -287,6 +296,9 @@ impl<'a, T: Tie> Search<'a, T> {
             })?;
             self.outcome.taken[action] += 1;
         }
+        if let Some(range) = self.tie.unmapped().map(|symbol| &layout.ranges[symbol]) {
+            mapped.values[range.clone()].copy_from_slice(&structure.values[range.clone()]);
+        }
         structure.messages.retain(|message| mapped.messages.contains(message));
         if structure.values[layout.state.clone()] == mapped.values[layout.state.clone()]
             && structure.messages == mapped.messages
@@ -302,14 +314,16 @@ impl<'a, T: Tie> Search<'a, T> {
     /// Evaluates the axioms and invariants, except those that read nothing that differs from an evaluated state.
     fn evaluate(&mut self, known: Option<&Structure>, state: &Structure) -> Result<(), String> {
         let (spec, layout) = (self.spec, &state.layout);
-        let differs = |symbol: usize| {
-            let Some(known) = known.filter(|known| known.sizes == state.sizes) else { return true };
-            match spec.symbols[symbol].kind {
-                Kind::Message => known.messages != state.messages,
-                _ => known.values[layout.ranges[symbol].clone()] != state.values[layout.ranges[symbol].clone()],
-            }
+        let differs = |known: &Structure, symbol: usize| match spec.symbols[symbol].kind {
+            Kind::Message => known.messages != state.messages,
+            _ => known.values[layout.ranges[symbol].clone()] != state.values[layout.ranges[symbol].clone()],
         };
-        let changed: Vec<bool> = (0..spec.symbols.len()).map(differs).collect();
+        let mut changed: Vec<bool> =
+            (0..spec.symbols.len()).map(|symbol| differs(known.unwrap_or(&self.blank), symbol)).collect();
+        self.outcome.changed.iter_mut().zip(&changed).for_each(|(ever, now)| *ever |= now);
+        if known.is_none_or(|known| known.sizes != state.sizes) {
+            changed.fill(true);
+        }
         for claim in self.claims.iter().filter(|claim| claim.reads.iter().any(|symbol| changed[*symbol])) {
             if (claim.compiled)(state, &mut self.scratch.variables) == 0 {
                 let compiler = Compiler { spec, layout, rules: Rules::ALL };

@@ -1,9 +1,9 @@
 //! The tie of `groups-classic.spec`: membership with the classic protocol.
 
 use bellwether_model::groups::step::holder;
-use bellwether_model::groups::{Action, Bound, Group, Phase, ReplyKind, Stage, State};
+use bellwether_model::groups::{Action, Bound, Group, Phase, ReplyKind, Stage};
 
-use super::{GroupTie, LATE_READS, Node, Protocol, commit_of, late_commit};
+use super::{GroupTie, LATE_READS, Node, Protocol, commit_of};
 use crate::spec::Spec;
 use crate::structure::{Structure, Value};
 use crate::theorems::{Models, Ties};
@@ -12,9 +12,9 @@ use crate::tie::{Calls, names};
 names!(Classic {
     sorts: generation, assignment;
     symbols: gives, current_generation, completing, stable, present, assigned, loaded, stored_generation,
-        stored_present, stored_assigned, reads, sync_response, offset_commit;
+        stored_present, stored_assigned, reads, sync_response;
     actions: join, replace, store_members, remove, rebalance, complete_join, store_assignment, stabilise,
-        respond_to_sync, receive, lose_response, revoke, send_commit, lose_commit;
+        respond_to_sync, receive, lose_response, revoke;
 });
 
 /// The ties for the bounds with the classic protocol.
@@ -35,29 +35,21 @@ impl Protocol for Classic {
         Bound { members: 1, joins: 1, expiries: 1, failovers: 1, retention: 1, ..CLASSIC },
         // Static members.
         Bound { instances: 2, failovers: 1, ..CLASSIC },
+        // A static member is removed, and takes its place back while its commit is late.
+        Bound { instances: 2, expiries: 1, ..CLASSIC },
     ];
 
     fn new(spec: &Spec) -> Result<Self, String> {
         Classic::of(spec)
     }
 
-    fn explain(tie: &GroupTie<Self>, before: &Node, action: Action, after: &Node, calls: &mut Calls) -> bool {
+    fn explain(tie: &GroupTie<Self>, before: &Node, action: Action, after: &Node, calls: &mut Calls) {
         let (names, old, new) = (&tie.protocol, &before.state, &after.state);
-        if reuses_member_id(old, action, new) {
-            return false;
-        }
-        let commit = commit_of(old, action, new);
-        if let (Action::Commit { .. } | Action::Delay { .. }, Some(commit)) = (action, commit) {
-            calls.push(names.send_commit, &commit);
-        }
         tie.explain_log(before, action, after, calls);
-        if let Some(commit) = commit.filter(|commit| late_commit(new, commit[0] as u8) != Some(*commit)) {
-            calls.push(names.lose_commit, &commit);
-        }
         match action {
             Action::Replicate if old.group.phase != new.group.phase => calls.push(names.stabilise, &[0]),
             Action::Replicate | Action::Failover { .. } | Action::Retain => {}
-            _ if commit.is_none() => tie.explain_membership(before, after, calls),
+            _ if commit_of(old, action, new).is_none() => tie.explain_membership(before, after, calls),
             _ => {}
         }
         // The specification treats an empty group like one that prepares a rebalance.
@@ -75,11 +67,10 @@ impl Protocol for Classic {
                 (ReplyKind::Synced, _) if was.stage != is.stage && is.stage == Stage::In => {
                     calls.push(names.receive, &[c]);
                 }
-                (ReplyKind::Synced | ReplyKind::Committed, _) => calls.push(names.lose_response, &[c]),
+                (ReplyKind::Synced, _) => calls.push(names.lose_response, &[c]),
                 _ => {}
             }
         }
-        true
     }
 
     fn map(tie: &GroupTie<Self>, node: &Node, out: &mut Structure) {
@@ -121,9 +112,6 @@ impl Protocol for Classic {
             for partition in client.reply.set.iter().filter(|_| client.reply.said == ReplyKind::Synced) {
                 out.set(names.sync_response, &[c, client.reply.epoch.into(), partition.into()], true);
             }
-            if let Some(commit) = late_commit(state, id) {
-                out.set(names.offset_commit, &commit, true);
-            }
         }
     }
 }
@@ -161,12 +149,4 @@ impl GroupTie<Classic> {
             calls.push(names.store_assignment, &[self.assignment(after.state.last())]);
         }
     }
-}
-
-/// Whether a client becomes a member while its earlier commit is still in flight. A real coordinator gives it a new
-/// member id, and refuses that commit. The model has one id for each client, and keeps the commit if the client
-/// replaces a static member. The theorem leaves this step out.
-fn reuses_member_id(before: &State, action: Action, after: &State) -> bool {
-    let Action::Join { member } = action else { return false };
-    !before.group.member(member).present && late_commit(after, member).is_some()
 }

@@ -4,7 +4,7 @@ use bellwether_model::groups::step::{holder, reported};
 use bellwether_model::groups::{Action, Bound, Group, MemberId, ReplyKind, RequestKind, Set};
 use bellwether_trace::Rule;
 
-use super::{GroupTie, LATE_READS, Node, Protocol, commit_of, late_commit};
+use super::{GroupTie, LATE_READS, Node, Protocol};
 use crate::spec::Spec;
 use crate::structure::{Structure, Value};
 use crate::theorems::{Models, Ties};
@@ -12,10 +12,10 @@ use crate::tie::{Calls, names};
 
 names!(Consumer {
     sorts: epoch;
-    symbols: group_epoch, present, member_epoch, target, assigned, revoking, known_epoch, reads, given,
-        heartbeat_response, response_assigns, offset_commit;
-    actions: replicate, join, remove, leave_temporarily, replace, assign, heartbeat, late_heartbeat, receive,
-        apply_assignment, lose_response, reset, send_commit;
+    symbols: group_epoch, present, member_epoch, target, assigned, revoking, since, known_epoch, reads, given,
+        heartbeat_response, response_assigns;
+    actions: replicate, join, remove, leave_temporarily, replace, begin_epoch, assign, heartbeat, late_heartbeat,
+        receive, apply_assignment, lose_response, reset;
 });
 
 /// The ties for the bounds with KIP-848.
@@ -41,13 +41,8 @@ impl Protocol for Consumer {
         Consumer::of(spec)
     }
 
-    fn explain(tie: &GroupTie<Self>, before: &Node, action: Action, after: &Node, calls: &mut Calls) -> bool {
+    fn explain(tie: &GroupTie<Self>, before: &Node, action: Action, after: &Node, calls: &mut Calls) {
         let (names, old, new) = (&tie.protocol, &before.state, &after.state);
-        if let (Action::Commit { .. } | Action::Delay { .. }, Some([client, _, partition, offset])) =
-            (action, commit_of(old, action, new))
-        {
-            calls.push(names.send_commit, &[client, partition, offset]);
-        }
         tie.explain_log(before, action, after, calls);
         match action {
             Action::Heartbeat { member, .. } if new.client(member).reply.said == ReplyKind::Heartbeat => {
@@ -57,15 +52,17 @@ impl Protocol for Consumer {
                 if changes {
                     tie.admit(&old.group, member, client.epoch, &new.group, calls);
                 }
-                calls.push(names.heartbeat, &[member.into(), reports.into(), client.owned.0.into(), changes.into()]);
+                let [c, sent, set, next] =
+                    [member, client.epoch, client.owned.0, new.group.member(member).epoch].map(Value::from);
+                calls.push(names.heartbeat, &[c, sent, reports.into(), set, changes.into(), next]);
             }
             Action::Arrive { member, .. } if before.appends(after) => {
                 let late = old.client(member).late;
                 if late.kind == RequestKind::Heartbeat {
                     tie.admit(&old.group, member, late.epoch, &new.group, calls);
                     let owned = reported(late.set);
-                    let set = owned.unwrap_or_default().0;
-                    calls.push(names.late_heartbeat, &[member.into(), owned.is_some().into(), set.into()]);
+                    let (set, next) = (owned.unwrap_or_default().0, new.group.member(member).epoch);
+                    calls.push(names.late_heartbeat, &[member.into(), owned.is_some().into(), set.into(), next.into()]);
                 }
             }
             Action::Receive { member } if old.client(member).reply.said == ReplyKind::Heartbeat => {
@@ -88,7 +85,6 @@ impl Protocol for Consumer {
             Action::Failover { keep } if keep > 0 => calls.push(names.replicate, &[before.version(keep)]),
             _ => {}
         }
-        true
     }
 
     fn map(tie: &GroupTie<Self>, node: &Node, out: &mut Structure) {
@@ -100,6 +96,9 @@ impl Protocol for Consumer {
                 let (member, place) = (group.member(id), tie.place(id));
                 out.set(names.present, &[version, id.into()], true);
                 out.set(names.member_epoch, &[version, place], if member.away { 0 } else { member.epoch });
+                for (partition, since) in (0..tie.config().partitions as Value).zip(member.since) {
+                    out.set(names.since, &[version, place, partition], since);
+                }
                 let target = current_target(group, id);
                 for (symbol, partitions) in
                     [(names.target, target), (names.assigned, member.assigned), (names.revoking, member.revoking)]
@@ -121,10 +120,12 @@ impl Protocol for Consumer {
             {
                 partitions.iter().for_each(|partition| out.set(symbol, &[c, partition.into()], true));
             }
-            if let Some(commit) = late_commit(&node.state, id) {
-                out.send(names.offset_commit, &commit);
-            }
         }
+    }
+
+    /// Only commits depend on the epoch in which a member got a partition.
+    fn unmapped(tie: &GroupTie<Self>) -> Option<usize> {
+        (tie.config().records == 0).then_some(tie.protocol.since)
     }
 }
 
@@ -136,6 +137,9 @@ impl GroupTie<Consumer> {
             None => calls.push(names.join, &[client.into(), after.epoch.into()]),
             Some(old) if epoch == 0 && self.config().is_static(client) => {
                 calls.push(names.replace, &[client.into(), old.into()]);
+                if after.epoch != before.epoch {
+                    calls.push(names.begin_epoch, &[after.epoch.into()]);
+                }
             }
             Some(_) => {}
         }

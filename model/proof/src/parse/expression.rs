@@ -1,5 +1,7 @@
 //! Reads terms and formulas, and checks their types.
 
+use std::ops::Range;
+
 use super::{Parsed, Parser};
 use crate::spec::{Expr, Type};
 
@@ -73,6 +75,20 @@ impl Parser<'_> {
             all.push(operand(self)?);
         }
         Ok(join(all.into_iter().map(|each| self.check(each, Type::Bool)).collect::<Parsed<_>>()?))
+    }
+
+    /// The operands of a conjunction, each with the places of its tokens. Any other formula is one operand.
+    pub(super) fn conjuncts(&mut self) -> Parsed<Vec<(Expr, Range<usize>)>> {
+        let (start, mut all) = (self.at, Vec::new());
+        while all.is_empty() || self.eat("and") {
+            let (first, operand) = (self.at, self.negation()?);
+            all.push((self.check(operand, Type::Bool)?, first..self.at));
+        }
+        if matches!(self.peek(), "or" | "->" | "<->") {
+            self.at = start;
+            all = vec![(self.typed(Type::Bool)?, start..self.at)];
+        }
+        Ok(all)
     }
 
     fn negation(&mut self) -> Parsed<Expr> {

@@ -4,6 +4,8 @@
 pub(super) struct Token<'a> {
     pub text: &'a str,
     pub line: usize,
+    /// Whether a space or the end of a line comes before it.
+    pub is_spaced: bool,
     /// The comment lines directly above the token, as one text.
     pub comment: String,
 }
@@ -18,6 +20,7 @@ pub(super) fn split(text: &str) -> Vec<Token<'_>> {
             comment.push(words.trim());
             continue;
         }
+        let mut is_spaced = true;
         while let Some(first) = rest.chars().next().filter(|first| *first != '#') {
             // The ids of rules and invariants have dots and hyphens.
             let is_id = tokens.last().is_some_and(|before| matches!(before.text, "rule" | "proves"));
@@ -29,11 +32,13 @@ pub(super) fn split(text: &str) -> Vec<Token<'_>> {
             } else {
                 OPERATORS.iter().find(|operator| rest.starts_with(**operator)).map_or(first.len_utf8(), |o| o.len())
             };
-            tokens.push(Token { text: &rest[..length], line, comment: std::mem::take(&mut comment).join(" ") });
+            let comment = std::mem::take(&mut comment).join(" ");
+            tokens.push(Token { text: &rest[..length], line, is_spaced, comment });
+            is_spaced = rest[length..].starts_with(char::is_whitespace);
             rest = rest[length..].trim_start();
         }
         comment.clear();
     }
-    tokens.push(Token { text: "", line: text.lines().count(), comment: String::new() });
+    tokens.push(Token { text: "", line: text.lines().count(), is_spaced: true, comment: String::new() });
     tokens
 }

@@ -1,0 +1,174 @@
+//! Tests the specifications by mutation: removes one guard or update, and asks whether a proof then fails.
+//!
+//! A mutant that is still proved shows one of two things. The theorems do not need that part, or they say less than
+//! their words do. `tests/prove/not-needed.txt` has a reason for each such mutant.
+
+use std::collections::BTreeSet;
+use std::time::Duration;
+
+use bellwether_model::rules::Rules;
+
+use crate::counterexample::small_sizes;
+use crate::smt::{self, Obligation};
+use crate::solver::{Answer, Solver};
+use crate::spec::{Expr, Spec, Statement};
+use crate::theorems::SPECS;
+
+/// The solver's time for a question in the first round. A mutant often breaks several obligations, and a solver finds
+/// some counterexamples much sooner than others.
+const FIRST_ROUND: Duration = Duration::from_secs(2);
+
+/// A specification without one of its parts. An `if` loses its condition, so that the first branch is always taken.
+#[derive(Clone)]
+pub struct Mutation<'a> {
+    /// Such as `quorum.lead: require candidate(l)`. A part with the same text as an earlier one gets a number.
+    pub name: String,
+    spec: &'a Spec,
+    part: usize,
+}
+
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub enum MutationResult {
+    /// The obligation with this name has a counterexample.
+    Refuted(String),
+    /// The solver has confirmed every obligation that the mutation can change.
+    Proved,
+    /// No counterexample was found, and the solver has not decided this obligation.
+    Undecided(String),
+}
+
+/// The mutations of all specifications.
+pub fn mutations() -> Vec<Mutation<'static>> {
+    SPECS.iter().flat_map(mutations_of).collect()
+}
+
+pub(crate) fn mutations_of(spec: &Spec) -> Vec<Mutation<'_>> {
+    let mut parts = BTreeSet::new();
+    spec.actions.iter().for_each(|action| collect_parts(&action.body, &mut parts));
+    let mutation = |&part: &usize| {
+        let (owner, text) = (&spec.parts[part].owner, &spec.parts[part].text);
+        let is_alike = |other: &&usize| spec.parts[**other].owner == *owner && spec.parts[**other].text == *text;
+        let number = match parts.range(..part).filter(is_alike).count() {
+            0 => String::new(),
+            earlier => format!(" ({})", earlier + 1),
+        };
+        Mutation { name: format!("{}.{owner}: {text}{number}", spec.name), spec, part }
+    };
+    parts.iter().map(mutation).collect()
+}
+
+/// Collects the parts that have an effect while all rules hold. The others only describe the mutants of rules.
+fn collect_parts(statements: &[Statement], parts: &mut BTreeSet<usize>) {
+    for statement in statements {
+        match statement {
+            Statement::Part(part, body) => {
+                if !matches!(&body[..], [Statement::If(condition, ..)] if constant(condition) == Some(true)) {
+                    parts.insert(*part);
+                }
+                collect_parts(body, parts);
+            }
+            Statement::If(condition, yes, no) => {
+                for (branch, value) in [(yes, true), (no, false)] {
+                    if constant(condition) != Some(!value) {
+                        collect_parts(branch, parts);
+                    }
+                }
+            }
+            _ => {}
+        }
+    }
+}
+
+/// The value of a condition, if the rules alone decide it.
+fn constant(condition: &Expr) -> Option<bool> {
+    let decided_by = |list: &[Expr], value| list.iter().any(|each| constant(each) == Some(value)).then_some(value);
+    match condition {
+        Expr::Rule(_) => Some(true),
+        Expr::Not(inner) => constant(inner).map(|value| !value),
+        Expr::And(all) => decided_by(all, false),
+        Expr::Or(any) => decided_by(any, true),
+        _ => None,
+    }
+}
+
+/// What a mutation may change in the result of one action.
+#[derive(Default)]
+struct Changes {
+    /// Whether the action may happen in more states, or may take another branch.
+    is_general: bool,
+    /// Otherwise, the symbols that may have other values afterwards.
+    symbols: BTreeSet<usize>,
+}
+
+impl Changes {
+    fn reach(&self, expr: &Expr) -> bool {
+        self.is_general || expr.reads(&|symbol| self.symbols.contains(&symbol))
+    }
+}
+
+impl Mutation<'_> {
+    /// Removes the part from these statements, and follows its effect through the statements after it.
+    fn remove(&self, statements: &mut [Statement], changes: &mut Changes) {
+        for statement in statements {
+            match statement {
+                Statement::Part(part, body) if *part == self.part => {
+                    if let [Statement::If(condition, ..)] = &mut body[..] {
+                        (*condition, changes.is_general) = (Expr::Bool(true), true);
+                        continue;
+                    }
+                    let has = |test: &dyn Fn(&Statement) -> bool| body.iter().any(|each| each.contains(&test));
+                    changes.is_general |= has(&|each| matches!(each, Statement::Require(..)));
+                    let is_written = |s: &usize| has(&|e| matches!(e, Statement::Assign { symbol, .. } if symbol == s));
+                    changes.symbols.extend((0..self.spec.symbols.len()).filter(is_written));
+                    body.clear();
+                }
+                Statement::Part(_, body) => self.remove(body, changes),
+                Statement::Require(expr, _) | Statement::Let(_, expr) => changes.is_general |= changes.reach(expr),
+                Statement::If(condition, yes, no) => {
+                    changes.is_general |= changes.reach(condition);
+                    self.remove(yes, changes);
+                    self.remove(no, changes);
+                }
+                Statement::Assign { symbol, arguments, value, .. } => {
+                    if arguments.iter().chain([&*value]).any(|expr| changes.reach(expr)) {
+                        changes.symbols.insert(*symbol);
+                    }
+                }
+                Statement::Lose => {}
+            }
+        }
+    }
+
+    /// The mutated specification, and those of its obligations that the original's proof does not settle.
+    pub(crate) fn mutant(&self) -> (Spec, Vec<Obligation>) {
+        let (mut mutant, mut changes) = (self.spec.clone(), Vec::new());
+        for action in &mut mutant.actions {
+            let mut of_action = Changes::default();
+            self.remove(&mut action.body, &mut of_action);
+            changes.push(of_action);
+        }
+        let mut obligations = smt::obligations(&mutant, mutant.lemmas.len());
+        obligations.retain(|each| each.action.is_some_and(|action| changes[action].reach(&each.goal(&mutant).body)));
+        (mutant, obligations)
+    }
+
+    /// Asks the solver, one question at a time, until an obligation fails. The original must be proved.
+    pub fn check(&self, solver: &Solver) -> MutationResult {
+        let ((mutant, mut open), mut undecided) = (self.mutant(), None);
+        for solver in [&Solver { timeout: solver.timeout.min(FIRST_ROUND), ..solver.clone() }, solver] {
+            undecided = None;
+            for obligation in std::mem::take(&mut open) {
+                let query = obligation.query(&mutant, Rules::ALL);
+                match solver.ask(&query.text, &[]) {
+                    Answer::Unsat => {}
+                    Answer::Unknown(why) if small_sizes(&mutant, solver, &query).is_none() => {
+                        undecided = Some(format!("{}: {why}", obligation.name(&mutant)));
+                        open.push(obligation);
+                    }
+                    _ => return MutationResult::Refuted(obligation.name(&mutant)),
+                }
+            }
+        }
+        undecided.map_or(MutationResult::Proved, MutationResult::Undecided)
+    }
+}
