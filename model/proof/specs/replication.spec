@@ -308,9 +308,9 @@ action crash(b, n, e, c, h) {
     do go_down(b, c, h)
 }
 
-# A broker shuts down cleanly, and starts again with its whole log.
+# A broker shuts down cleanly, and starts again with its whole log. If it had not registered, it keeps its old proof.
 action stop(b, e, c, h) {
-    clean(b) := is_registered(b)
+    clean(b) := is_registered(b) or clean(b)
     do cut(b, end(b), e)
     do go_down(b, c, h)
 }

@@ -62,7 +62,7 @@ fn the_tie_visits_the_same_states_as_the_checker() {
 fn a_changed_specification_fails_its_tie() {
     for (name, change, expected) in [
         ("replication", ("h <= fetch_offset(l, f)", "h < fetch_offset(l, f)"), "does not allow commit("),
-        ("replication", ("    clean(b) := is_registered(b)\n", ""), "is in another state than the model"),
+        ("replication", ("    clean(b) := is_registered(b) or clean(b)\n", ""), "is in another state than the model"),
         ("replication", ("    send parked(e, n, e2)\n", ""), "which has parked("),
         ("replication", ("and not lossy(b) and is_behind", "and is_behind"), "`candidates` is false"),
         ("groups-consumer", ("require reads(c, p)", "require not reads(c, p)"), "does not allow send_commit("),
