@@ -22,7 +22,7 @@ from generate import source
 from rustdoc import Release
 
 #: Oldest first. Add each new release here.
-RELEASES = ["f10a7ca", "28c3ce1", "d4cf6f6"]
+RELEASES = ["f10a7ca", "28c3ce1", "d4cf6f6", "dd3ae87"]
 #: The version of rustdoc's JSON that rustdoc.py reads, and a Rust that writes it. The format is not stable.
 FORMAT, RUST = 57, "1.95"
 #: Libraries whose types appear in the released interface.

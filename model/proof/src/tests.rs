@@ -103,6 +103,8 @@ const BESIDE_THE_THEOREMS: &[&str] = &[
     "quorum.resign-without-majority",
     "quorum.leader-answers",
     "quorum.removed-stands",
+    "quorum.observer-times-out",
+    "quorum.observer-stands",
     // No fenced broker is in the ISR; no partition is left without a reader.
     "alter-partition.unfenced",
     "fencing.leaves-isr",
