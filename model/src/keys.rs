@@ -78,6 +78,8 @@ pub(crate) fn translated(written: &[(String, String)]) -> Result<Vec<(String, St
         // One setting can stand for several keys, as `acks` does.
         let named = all_declared().filter(|known| known.settings.contains(&name.as_str()));
         let mut targets: Vec<_> = named.map(|known| (known.key, known.on, known.off)).collect();
+        // Two models may have the same key for it.
+        targets.dedup();
         if targets.is_empty() {
             targets.push((&name, &[], &[]));
         }

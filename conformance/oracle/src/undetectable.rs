@@ -21,7 +21,7 @@ pub const UNDETECTABLE: &[(Rule, &str)] = &[
 /// Liveness rules. For each, a scenario test shows that the quorum is stuck without it.
 const STUCK: &str = "A node without this rule takes no wrong step: it omits one, and the oracle does not check timing.";
 
-/// A process writes its next event only when it starts again.
+/// The brokers of earlier releases stop like that, and their traces stay valid.
 const LIKE_A_CRASH: &str = "A clean stop that leaves no proof looks like a crash that has lost nothing.";
 
 /// The deviation `trace.groups`.

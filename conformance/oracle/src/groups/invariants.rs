@@ -59,7 +59,7 @@ fn commit(group: &Group, e: &OffsetCommit) -> Vec<Violation> {
     let current = sender.filter(|m| e.epoch == if group.consumer { m.state.epoch } else { group.epoch });
     // With its current epoch, a member is itself to blame for a partition that it never had in that epoch.
     let is_stolen =
-        |p: &TopicPartition| !sender.is_some_and(|m| m.holds(p)) && current.is_none_or(|m| m.lost_in_epoch.contains(p));
+        |p: &TopicPartition| !sender.is_some_and(|m| m.has(p)) && current.is_none_or(|m| m.lost_in_epoch.contains(p));
     let mut found = Vec::new();
     for o in e.offsets.iter().filter(|o| is_stolen(&o.partition)) {
         let (member, p) = (&e.member, o.partition);

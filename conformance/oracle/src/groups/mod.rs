@@ -34,10 +34,6 @@ use state::{Change, Group, Groups, apply};
 /// The topic that stores groups and offsets.
 pub(super) const OFFSETS_TOPIC: &str = "__consumer_offsets";
 
-/// The rules that the releases without the event `group-owners` lack. Their traces stay valid.
-const SINCE_OWNERS: [Rule; 4] =
-    [Rule::MemberStaticReturn, Rule::AssignmentNextEpoch, Rule::GroupOneAssignment, Rule::GroupSyncMembers];
-
 /// A batch of the log.
 #[derive(Clone, PartialEq, Eq, Debug)]
 struct Write {
@@ -106,7 +102,7 @@ pub(super) struct Coordinators {
     /// Committed records were lost or deleted, so nothing can be checked from here on.
     lost: bool,
     handed_out: HandedOut,
-    /// A coordinator without the rules of [`SINCE_OWNERS`] has taken a step, so the invariants need not hold.
+    /// A coordinator of [an earlier release](guards::of_earlier_releases) has taken a step, so the invariants need not hold.
     has_older_release: bool,
     /// The invariants that the last step has made false. Only a protocol that lacks rules goes on after that.
     pub(super) violated: Vec<Violation>,
@@ -253,15 +249,12 @@ impl Coordinators {
             _ => {}
         }
         self.has_older_release |= !reports_owners;
-        let rules = if reports_owners { self.rules } else { SINCE_OWNERS.into_iter().fold(self.rules, Rules::without) };
+        let rules = if reports_owners { self.rules } else { guards::of_earlier_releases(self.rules) };
         let log = CommittedLog { groups: &self.committed, end: self.last.map_or(0, |(end, _)| end) };
         let judge = |rules| coordinator.judge(event, log, &deleted, rules);
         if let Err(why) = judge(rules) {
-            let explains = |rule: &&Rule| rule.model() == "groups" && judge(rules.without(**rule)).is_ok();
-            // Try the last rules first, because they are more specific: they say what an epoch permits, not only that
-            // the epoch is wrong. The rule on returning members is narrower still than those on commits.
-            let mut candidates = [Rule::MemberStaticReturn].iter().chain(Rule::ALL.iter().rev());
-            let id = why.id.or_else(|| candidates.find(explains).map(|rule| rule.id()));
+            let explains = |rule: &Rule| judge(rules.without(*rule)).is_ok();
+            let id = why.id.or_else(|| guards::most_specific_first().find(explains).map(|rule| rule.id()));
             return Err(Reason { id, ..why });
         }
         let violated = match event {

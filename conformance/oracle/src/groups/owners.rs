@@ -39,9 +39,9 @@ impl HandedOut {
             let Some(group) = groups.get_mut(name).filter(|g| !g.consumer && g.epoch == *generation) else { continue };
             for Target { member, partitions } in members {
                 let Some(known) = group.members.get_mut(member) else { continue };
-                let lost: BTreeSet<TopicPartition> = partitions.iter().copied().filter(|p| !known.holds(p)).collect();
+                let lost: BTreeSet<TopicPartition> = partitions.iter().copied().filter(|p| !known.has(p)).collect();
                 known.lost_in_epoch.clone_from(&lost);
-                let owner = |p: &TopicPartition| Some((*p, group.members.iter().find(|(_, m)| m.holds(p))?.0));
+                let owner = |p: &TopicPartition| Some((*p, group.members.iter().find(|(_, m)| m.has(p))?.0));
                 found.extend(lost.iter().find_map(owner).map(|(p, owner)| {
                     let why =
                         format!("{member} was sent {p} in generation {generation} of {name}, and {owner} gets it");

@@ -36,7 +36,7 @@ pub(super) struct Member {
 
 impl Member {
     /// Whether the partition is assigned to it, or it has yet to revoke the partition.
-    pub(super) fn holds(&self, partition: &TopicPartition) -> bool {
+    pub(super) fn has(&self, partition: &TopicPartition) -> bool {
         [&self.given, &self.state.assigned, &self.state.revoking].iter().any(|of| of.binary_search(partition).is_ok())
     }
 }

@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 use std::path::PathBuf;
 
 use bellwether_model::rules::Rules;
+use bellwether_model_tests::scenarios::quorum::LIVENESS_SCENARIOS;
 use bellwether_oracle::reader::runs_of;
 use bellwether_oracle::{UNDETECTABLE, judge_with, undetectable};
 use bellwether_trace::Rule;
@@ -46,5 +47,8 @@ fn a_root_cause_is_searched_among_the_given_rules() {
 
 #[test]
 fn the_rules_that_no_trace_shows_do_not_become_more() {
-    assert!(UNDETECTABLE.len() <= 8, "give the new rule a bad trace instead: {UNDETECTABLE:?}");
+    // No trace can show that a step is omitted. Each such rule has a scenario that is stuck without it.
+    let is_about_liveness = |rule: Rule| LIVENESS_SCENARIOS.iter().any(|(known, _)| *known == rule);
+    let others = Vec::from_iter(UNDETECTABLE.iter().filter(|(rule, _)| !is_about_liveness(*rule)));
+    assert!(others.len() <= 7, "give the new rule a bad trace instead: {others:?}");
 }
