@@ -61,11 +61,13 @@ impl Bound {
     /// Checks that every state within the bound fits its packed form.
     ///
     /// Each join and each removal starts a new epoch. If a member does not know of its removal, it joins again, so
-    /// such a removal takes two epochs. This is only an estimate: if a search reaches an epoch that does not fit,
+    /// such a removal takes two epochs. With KIP-848 a failover can cause one too, since it loses the response to a join.
+    /// This is only an estimate: if a search reaches an epoch that does not fit,
     /// member.epoch-committed fails, so no state is left out silently.
     pub fn check(&self) -> Result<(), String> {
         let silent_removals = self.expiries + self.timeouts + self.lost + self.late;
-        let epochs = self.joins + self.leaves + self.crashes + self.failovers + 2 * silent_removals;
+        let (each, failovers) = if self.consumer { (2, "2 failovers") } else { (1, "failovers") };
+        let epochs = self.joins + self.leaves + self.crashes + each * self.failovers + 2 * silent_removals;
         if self.members == 0 || self.members as usize > MEMBERS {
             Err(format!("members: 1 to {MEMBERS}"))
         } else if self.instances == 1 || self.instances > 2 || self.instances > self.members {
@@ -82,7 +84,7 @@ impl Bound {
             Err("retention: at most 15".to_owned())
         } else if epochs > 14 {
             Err(format!(
-                "joins + leaves + crashes + failovers + 2 (expiries + timeouts + lost + late) may reach {epochs} epochs, more \
+                "joins + leaves + crashes + {failovers} + 2 (expiries + timeouts + lost + late) may reach {epochs} epochs, more \
                  than the 14 that fit"
             ))
         } else {
@@ -133,6 +135,7 @@ mod tests {
             Bound { uncommitted: 3, ..NOTHING },
             Bound { timeouts: 1, ..NOTHING },
             Bound { joins: 15, ..NOTHING },
+            Bound { joins: 1, failovers: 3, late: 3, lost: 1, ..NOTHING },
             Bound { retention: 16, ..NOTHING },
         ] {
             assert!(wrong.check().is_err(), "{wrong:?}");
