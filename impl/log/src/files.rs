@@ -137,6 +137,11 @@ impl Files {
         }
         if let Some(last) = self.segments.last_mut() {
             last.finish().map_err(LogError::io(&last.path))?;
+            // The next start trusts a segment that ends at the recovery point. A failed append may have changed it since
+            // its flush, and a power failure could bring back the bytes that were cut off.
+            if base_offset <= self.recovery_point {
+                last.file().sync_data().map_err(LogError::io(&last.path))?;
+            }
         }
         let snapshot = snapshot::write(&self.dir, base_offset, &self.producers, false);
         snapshot.map_err(LogError::io(&snapshot::path(&self.dir, base_offset)))?;

@@ -208,3 +208,26 @@ fn a_power_cut_after_a_truncation_leaves_no_hole() {
         });
     }
 }
+
+#[test]
+fn a_segment_that_ends_at_the_recovery_point_is_on_disk_after_a_failed_append() {
+    let one = || batch::split(&batch::build(&[(None, None, 1)], -1, -1, -1), true).expect("a batch").remove(0);
+    World::run(0, Latency { at_once: 1000, most_ms: 0 }, |world| async move {
+        let disk = world.clone();
+        let write = async move {
+            let (mut log, _) = Log::open(Path::new(DIR), small())?;
+            log.append(&one(), 0, 0)?;
+            log.flush()?;
+            disk.fill_disk(HOST, 10);
+            log.append(&one(), 1, 0).expect_err("the disk is full");
+            disk.free_disk(HOST);
+            log.roll()?;
+            log.append(&one(), 1, 0)?;
+            // The process is killed, and the next one stops cleanly.
+            drop(log);
+            Log::open_at(Path::new(DIR), small(), Checkpoints { recovery_point: 1, log_start: 0 })?.0.close()
+        };
+        world.start(HOST, write).await.expect("no panic").expect("writes");
+        assert!(!world.is_unsynced(HOST, &Path::new(DIR).join("00000000000000000000.log")));
+    });
+}
