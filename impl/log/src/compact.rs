@@ -23,11 +23,11 @@ pub use files::Leftovers;
 pub(crate) use files::{finish, mark_deleted, swap};
 pub(crate) use source::{Content, Source};
 
-use std::cell::Cell;
 use std::collections::{BTreeMap, VecDeque};
 use std::io;
 use std::ops::Range;
 use std::path::PathBuf;
+use std::sync::{Mutex, PoisonError};
 
 use bellwether_env::random;
 use bellwether_wire::batch::{Filtered, Keyed, Opened, emptied};
@@ -80,8 +80,8 @@ pub struct CompactionRun {
     from: i64,
     how: Compaction,
     removal: Removal,
-    /// For each kind, the first expired record that `removal` has kept.
-    withheld: Cell<Removal>,
+    /// For each kind, the first expired record that `removal` has kept. Not a `Cell`, because a run is `Sync`.
+    withheld: Mutex<Removal>,
     config: LogConfig,
     /// The log's directory; `None` in memory.
     dir: Option<PathBuf>,
@@ -156,7 +156,7 @@ impl CompactionRun {
             from,
             how,
             removal: Removal::UNLIMITED,
-            withheld: Cell::new(Removal::UNLIMITED),
+            withheld: Mutex::new(Removal::UNLIMITED),
             config,
             dir,
             run: random::uuid().as_u128() as u64,
@@ -187,7 +187,7 @@ impl CompactionRun {
     /// The offset of the first expired record of each kind that the run has kept because of its limit. Another run
     /// removes more if its limits [exceed](Removal::exceeds) these.
     pub fn withheld(&self) -> Removal {
-        self.withheld.get()
+        *self.withheld.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
     /// Reads the keys of the part that was never cleaned, until the memory for keys is full.
@@ -385,11 +385,11 @@ impl CompactionRun {
 
     /// Whether an expired record is below the limit for its kind. If not, it is noted as withheld.
     fn may_remove(&self, offset: i64, kind: fn(&mut Removal) -> &mut i64) -> bool {
-        let (mut limits, mut withheld) = (self.removal, self.withheld.get());
+        let mut limits = self.removal;
         let is_below = offset < *kind(&mut limits);
         if !is_below {
-            *kind(&mut withheld) = offset.min(*kind(&mut withheld));
-            self.withheld.set(withheld);
+            let withheld = &mut *self.withheld.lock().unwrap_or_else(PoisonError::into_inner);
+            *kind(withheld) = offset.min(*kind(withheld));
         }
         is_below
     }
