@@ -143,6 +143,14 @@ def trait_name(out: Printer, block: Json) -> str:
     return out.path(block["trait"], types)
 
 
+def with_bounds(block: Json, own: Json) -> Json:
+    """Adds the type's own bounds to the impl of an auto trait, where rustdoc leaves them out."""
+    if not block["is_synthetic"]:
+        return block
+    predicates = [*own["where_predicates"], *block["generics"]["where_predicates"]]
+    return {**block, "generics": {"params": own["params"], "where_predicates": predicates}}
+
+
 def generic_impl(out: Printer, block: Json) -> str:
     head = f"fn f{angled(out.parameters(block['generics']))}(a: {out.this})"
     return f"{{ {head} -> impl {trait_name(out, block)}{out.where(block['generics'])} {{ a }} }}"
@@ -247,7 +255,7 @@ def checks(release: Release, key: Key) -> Iterator[str]:
     else:
         out = replace(out, this=path + names(inner["generics"]))
         blocks = [one["inner"]["impl"] for one in release.items(key[0], inner["impls"])]
-        blocks = [block for block in blocks if block["blanket_impl"] is None]
+        blocks = [with_bounds(block, inner["generics"]) for block in blocks if block["blanket_impl"] is None]
         if kind == "enum":
             yield from enum(out, path, item, bool(GROWING.search(first)))
         else:
