@@ -31,6 +31,7 @@ pub(super) struct Cleaning {
 }
 
 /// What a follower's fetch says about cleaning.
+#[doc(hidden)]
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub struct CleanReport {
     /// The offset below which its log is clean.
@@ -40,6 +41,7 @@ pub struct CleanReport {
 }
 
 /// What the leader's response says about cleaning.
+#[doc(hidden)]
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub struct CleanBound {
     /// The removal bound.
@@ -69,6 +71,7 @@ impl Cleaning {
     }
 }
 
+#[doc(hidden)]
 impl Partition {
     /// Sets the offset from the cleaner's checkpoint. A checkpoint beyond the log is ignored: it says nothing about the
     /// records that will get those offsets.
