@@ -34,6 +34,9 @@
 //! enough that every replica *has* them: a new replica could copy the record from a leader that has not cleaned yet, and
 //! the rest of the log from the next leader, which has removed both.
 //!
+//! **A replica is removed and added again while it is away.** The removal bound has not waited for it in between, so it
+//! deletes its old log, although it never learned of its removal (`compaction.discard-old-log`).
+//!
 //! **A COMMIT marker outlives its records on one replica only.** Those records are replaced by later ones, anywhere
 //! below `reach`. So the removal bound must pass `reach` (`compaction.keep-commits`). A replica that has copied a
 //! cleaned log may lack the record that replaced them, so it reports only a cleaning that gets as far as that log's did

@@ -46,7 +46,7 @@ const LACKING_FOR_SERVERS: &[Rule] = &[
 /// The rules in [`LACKING`] whose invariants are about what clients have seen. A trace does not show that, so the oracle
 /// cannot check these invariants. It reports the steps that break the rules instead.
 #[doc(hidden)]
-pub const LACKING_FOR_CLIENTS: [Rule; 17] = [
+pub const LACKING_FOR_CLIENTS: [Rule; 18] = [
     Rule::ReadFollowerInStep,
     Rule::ConsumerCommonEpoch,
     Rule::IdempotenceFirstSequence,
@@ -64,6 +64,7 @@ pub const LACKING_FOR_CLIENTS: [Rule; 17] = [
     Rule::CompactionKeepCommits,
     Rule::CompactionCompleteReport,
     Rule::CompactionKeepFirstCommit,
+    Rule::CompactionDiscardOldLog,
 ];
 
 impl Protocol {

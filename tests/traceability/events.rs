@@ -110,6 +110,7 @@ pub const EVENTS: &[(&str, &str)] = &[
     ("CleanBound", "clean-bound"),
     ("GroupAssign", "group-assign"),
     ("GroupOwners", "group-owners"),
+    ("DiscardLog", "discard-log"),
     ("Launch", "launch"),
     ("Recover", "recover"),
     ("Activate", "activate"),
@@ -120,7 +121,7 @@ pub const EVENTS: &[(&str, &str)] = &[
 ];
 
 /// The index in [`EVENTS`] of the first event that only Apache Kafka has. The agent emits these.
-const FIRST_OF_KAFKA: usize = 101;
+const FIRST_OF_KAFKA: usize = 102;
 
 /// The index of an event in [`EVENTS`].
 fn listed(event: &Event) -> usize {
@@ -226,13 +227,14 @@ fn listed(event: &Event) -> usize {
         Event::CleanBound(_) => 98,
         Event::GroupAssign(_) => 99,
         Event::GroupOwners(_) => 100,
-        Event::Launch(_) => 101,
-        Event::Recover(_) => 102,
-        Event::Activate(_) => 103,
-        Event::BumpEpoch(_) => 104,
-        Event::ApplyConfig(_) => 105,
-        Event::CheckFetch(_) => 106,
-        Event::RecordFetch(_) => 107,
+        Event::DiscardLog(_) => 101,
+        Event::Launch(_) => 102,
+        Event::Recover(_) => 103,
+        Event::Activate(_) => 104,
+        Event::BumpEpoch(_) => 105,
+        Event::ApplyConfig(_) => 106,
+        Event::CheckFetch(_) => 107,
+        Event::RecordFetch(_) => 108,
     }
 }
 

@@ -1,4 +1,5 @@
-//! The events of the log cleaner: its runs, and how the replicas agree on which tombstones and markers may be removed.
+//! The events of compaction: the cleaner's runs, how the replicas agree on which tombstones and markers may be removed,
+//! and the deletion of a log that may have missed some.
 
 use serde::{Deserialize, Serialize};
 
@@ -37,5 +38,20 @@ impl CleanOffset {
     /// An offset of a partition.
     pub fn new(tp: TopicPartition, offset: i64) -> CleanOffset {
         CleanOffset { tp, offset }
+    }
+}
+
+/// The deletion of a log that its broker has kept through a removal from the partition's replicas.
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct DiscardLog {
+    /// The partition.
+    pub tp: TopicPartition,
+}
+
+impl DiscardLog {
+    /// The deletion of a log of this partition.
+    pub fn new(tp: TopicPartition) -> DiscardLog {
+        DiscardLog { tp }
     }
 }

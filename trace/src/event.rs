@@ -9,7 +9,7 @@ mod error;
 use serde::{Deserialize, Serialize};
 
 pub use self::error::ErrorCode;
-use crate::compaction::{Clean, CleanOffset};
+use crate::compaction::{Clean, CleanOffset, DiscardLog};
 use crate::group::{
     GroupAssign, GroupDelete, GroupGeneration, GroupHeartbeat, GroupJoin, GroupLoad, GroupName, GroupOwners,
     GroupRemove, GroupReply, GroupStable, GroupSync, GroupUpgrade, OffsetCommit, OffsetDelete, OffsetFetch,
@@ -665,4 +665,6 @@ pub enum Event {
     GroupAssign(GroupAssign),
     /// A group coordinator has found these assignments of classic groups in its log.
     GroupOwners(GroupOwners),
+    /// A broker that is being added to a partition deletes a log from before its removal.
+    DiscardLog(DiscardLog),
 }

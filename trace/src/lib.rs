@@ -41,7 +41,7 @@ mod share;
 mod transaction;
 
 pub use codec::{FORMAT, Header, Line, ParseError, parse_header, parse_line, write_header, write_line};
-pub use compaction::{Clean, CleanOffset};
+pub use compaction::{Clean, CleanOffset, DiscardLog};
 pub use event::{Change, EpochStart, ErrorCode, Event, IsrMember, PartitionState, RecoveredLog};
 pub use group::{
     GroupAssign, GroupAssignment, GroupDelete, GroupGeneration, GroupHeartbeat, GroupJoin, GroupLoad, GroupMember,

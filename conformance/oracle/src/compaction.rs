@@ -175,6 +175,7 @@ impl Cleaners {
             Event::Apply { state, .. } if !state.replicas.is_empty() && !state.replicas.contains(&node) => {
                 (cleaner.running, cleaner.reach) = (None, None);
             }
+            Event::DiscardLog(_) => (cleaner.running, cleaner.reach) = (None, None),
             Event::Apply { .. } if is_alone(partition, here) => cleaner.reach = Some(0),
             // A leader has every committed record.
             Event::Apply { .. } if partition.state.leads(here) => cleaner.reach = cleaner.reach.or(Some(log_end)),

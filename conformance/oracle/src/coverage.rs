@@ -254,8 +254,8 @@ pub const OF_SHARES: &[&str] = &[
     "share-initialize",
 ];
 
-/// The events of log cleaners.
-pub const OF_COMPACTION: &[&str] = &["clean", "cleaned", "clean-report", "clean-bound"];
+/// The events of compaction.
+pub const OF_COMPACTION: &[&str] = &["clean", "cleaned", "clean-report", "clean-bound", "discard-log"];
 
 /// Events that are not actions of the model.
 const NO_ACTIONS: &[&str] = &["create", "switch-elr", "delete-topic", "log-start", "forget-producers"];
@@ -331,6 +331,7 @@ impl Coverage {
             }
             // The model has no action for these steps of Apache Kafka.
             Event::RecordFetch(_) | Event::ApplyConfig(_) | Event::BumpEpoch(_) => return,
+            Event::DiscardLog(_) => return self.outcome(event.name(), ""),
             _ => {}
         }
         let mut outcome = |prefix: &str, rest: &str| {

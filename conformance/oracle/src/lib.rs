@@ -71,6 +71,7 @@ mod quorum;
 pub mod reader;
 mod registration;
 mod released;
+mod removals;
 mod shares;
 mod snapshot;
 mod starts;
@@ -361,6 +362,10 @@ impl Oracle {
             seen.follows = here.is_some_and(|b| !partition.state.leads(b));
             seen.isr = here.and_then(|b| partition.state.broker(b)).map_or(0, |b| b.isr.len() as usize);
             let rejection = |why: partition::Reason| Rejection { partition: Some(*tp), id: why.id, why: why.why };
+            // An old log does harm only if the partition is compacted. Earlier releases keep it, and show no cleaner.
+            if self.cleaners.contains_key(tp) {
+                partition.check_return(node, event).map_err(rejection)?;
+            }
             partition.step(&self.nodes, node, event).map_err(rejection)?;
             let entry = self.transactions.replicated(partition, node, event).map_err(rejection)?;
             self.shares.replicated(*tp, partition, node, event);

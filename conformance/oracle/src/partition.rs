@@ -5,7 +5,7 @@
 //! that a follower has abandoned ([`PartitionOracle::abandoned`]), and AlterPartition requests that a leader has
 //! forgotten ([`PartitionOracle::forgotten_alters`]).
 
-use std::collections::{BTreeSet, VecDeque};
+use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
 use bellwether_model::replication::{
     Action, Alter, BrokerId, Config, EpochRuns, FetchResponse, Flight, Log, Offset, Phase, Refusal, Rules, State,
@@ -80,6 +80,8 @@ pub struct PartitionOracle {
     /// The incarnation of each broker when it got its slot, or when it last started without a log. That incarnation may
     /// catch up with its registration before it learns that it is a replica, and may never learn it.
     pub(super) joined: Vec<u16>,
+    /// The brokers that still have a log from before their removal, each with the index of the entry that removed it.
+    pub(super) removed_at: BTreeMap<BrokerId, u32>,
     /// Batch boundaries and producers.
     pub(super) batches: Batches,
     /// Transactions and their markers.
@@ -113,6 +115,7 @@ impl PartialEq for PartitionOracle {
             && self.highest == other.highest
             && self.applied == other.applied
             && self.joined == other.joined
+            && self.removed_at == other.removed_at
             && self.batches == other.batches
             && self.ledger == other.ledger
             && self.starts == other.starts
@@ -148,6 +151,7 @@ impl PartitionOracle {
             highest: vec![0; starts.len()],
             applied: vec![-1; starts.len()],
             joined: starts.iter().map(|s| s.incarnation).collect(),
+            removed_at: BTreeMap::new(),
             batches: Batches::new(starts.len()),
             ledger: Ledger::default(),
             starts: LogStarts::new(starts.len()),
@@ -181,6 +185,7 @@ impl PartitionOracle {
             *highest = b.high_watermark.max(*highest);
         }
         self.starts.settle(&self.state);
+        self.note_removals();
         let here = self.names.replica(node);
         if let (Event::Start { logs, .. }, Some(joined)) =
             (local, here.and_then(|b| self.joined.get_mut(usize::from(b))))
@@ -328,7 +333,7 @@ impl PartitionOracle {
         Ok(shown)
     }
 
-    fn advance(&mut self, action: &Action) -> Result<(), Reason> {
+    pub(super) fn advance(&mut self, action: &Action) -> Result<(), Reason> {
         let refused = |Refusal { rule, why }| Reason { id: rule.map(Rule::id), why: why.into() };
         self.check_batches(action)?;
         let requests = match *action {
@@ -493,6 +498,7 @@ impl PartitionOracle {
             Event::OutOfOrder { .. } if self.state.leads(here) => Some(Ok(())),
             Event::OutOfOrder { .. } => Some(Err(Reason::new("the broker does not consider itself the leader"))),
             Event::ForgetProducers { .. } => Some(Ok(())),
+            Event::DiscardLog(_) => Some(self.discard_log(here)),
             Event::LearnIsr { error, .. } => {
                 self.hear(here, error);
                 None

@@ -30,8 +30,8 @@ mod throttle;
 mod transactions;
 
 use std::collections::BTreeMap;
-use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
+use std::sync::{Arc, OnceLock};
 use std::time::Duration;
 
 use bellwether_core::{
@@ -80,6 +80,8 @@ pub(crate) struct Replica {
     cleaning: AtomicBool,
     /// The number of truncations and closes. A cleaner run stops when it sees this number change.
     cuts: AtomicU64,
+    /// The partition epoch in which a reassignment added this replica, if this process created the log for it.
+    added_in: OnceLock<i32>,
     inner: Mutex<Inner>,
 }
 
@@ -177,7 +179,18 @@ impl Replica {
         let (settings, cleaning, cuts, inner) =
             (Mutex::new(settings), AtomicBool::new(false), AtomicU64::new(0), Mutex::new(inner));
         let claims = bellwether_env::memory::shared();
-        Arc::new(Replica { tp, topic, runtime, outbox, claims, settings, cleaning, cuts, inner })
+        Arc::new(Replica {
+            tp,
+            topic,
+            runtime,
+            outbox,
+            claims,
+            settings,
+            cleaning,
+            cuts,
+            added_in: OnceLock::new(),
+            inner,
+        })
     }
 
     /// The recovered state, for the `start` event.
@@ -215,10 +228,27 @@ impl Replica {
             return false;
         }
         inner.partition.on_metadata(now, delta, &mut inner.fx);
-        let done = self.carry_out(inner, &[]).is_ok();
+        let removed = self.carry_out_and_close_if_removed(inner);
         // A follower may have become eligible for the ISR.
         inner.followers.flag();
-        let removed = done && inner.partition.is_removed();
+        removed
+    }
+
+    /// Deletes a log from before a removal that this broker has missed. Returns true if the log is deleted, and nothing
+    /// is served from then on. A log that has failed stays, since it serves nothing until the next start.
+    #[must_use]
+    fn discard(self: &Arc<Self>) -> bool {
+        let inner = &mut *self.lock();
+        if inner.closed.is_some() {
+            return false;
+        }
+        inner.partition.on_missed_removal(&mut inner.fx);
+        self.carry_out_and_close_if_removed(inner)
+    }
+
+    /// Carries out a step that may have removed the replica. Returns whether it has.
+    fn carry_out_and_close_if_removed(self: &Arc<Self>, inner: &mut Inner) -> bool {
+        let removed = self.carry_out(inner, &[]).is_ok() && inner.partition.is_removed();
         if removed {
             inner.closed = Some(ResponseError::NotLeaderOrFollower);
         }

@@ -20,18 +20,15 @@ use crate::sink::TraceSink;
 /// Broker 1 of a cluster of three. Its tasks do not run: requests from replicas stay in the inboxes.
 pub(crate) struct TestBroker {
     pub(crate) parts: Broker,
+    store: Arc<Store>,
     controller: Controller,
 }
 
 impl TestBroker {
     pub(crate) fn new(config: Config) -> TestBroker {
-        let listeners = OpenListeners { broker: vec![], controller: vec![], inter_broker: "PLAINTEXT".into() };
-        let store = Arc::new(Store::open(&config).unwrap());
-        let parts =
-            Broker::open(Runtime::new(config, Arc::new(TraceSink::off()), Clock::start()), &store, &listeners, 0)
-                .unwrap();
         let controller = Controller::new(9, Rules::all(), ControllerConfig::default());
-        let mut broker = TestBroker { parts, controller };
+        let (parts, store) = open(config);
+        let mut broker = TestBroker { parts, store, controller };
         let founded = broker.controller.found("test".to_owned());
         broker.apply(founded);
         for id in 1..=3 {
@@ -49,6 +46,19 @@ impl TestBroker {
             broker.unfence(id);
         }
         broker
+    }
+
+    /// Reassigns a partition to each of these lists of replicas while the broker is down. It then starts with the
+    /// latest metadata.
+    pub(crate) fn restart_after(&mut self, config: Config, tp: TopicPartition, targets: &[&[NodeId]]) {
+        self.store.unlock();
+        for target in targets {
+            self.controller.reassign(tp, Some(target.to_vec()), true).reply.unwrap();
+        }
+        (self.parts, self.store) = open(config);
+        let metadata = &self.parts.api.metadata;
+        *metadata.image.write() = self.controller.image().clone();
+        metadata.replicas.apply(&metadata.image, None);
     }
 
     /// Applies a decision of the controller to the broker.
@@ -101,6 +111,13 @@ impl TestBroker {
     pub(crate) fn epoch_of(&self, broker: NodeId) -> i64 {
         self.controller.image().broker(broker).unwrap().broker_epoch
     }
+}
+
+fn open(config: Config) -> (Broker, Arc<Store>) {
+    let listeners = OpenListeners { broker: vec![], controller: vec![], inter_broker: "PLAINTEXT".into() };
+    let store = Arc::new(Store::open(&config).unwrap());
+    let runtime = Runtime::new(config, Arc::new(TraceSink::off()), Clock::start());
+    (Broker::open(runtime, &store, &listeners, 0).unwrap(), store)
 }
 
 /// A record batch with one record.

@@ -240,6 +240,9 @@ pub struct MetadataImage {
     /// The names of the most recently deleted topics, each with the next unused producer id at the time of its
     /// deletion.
     deleted_names: BTreeMap<String, i64>,
+    /// The replicas that a reassignment has added and that have not been in the ISR since, each with the partition epoch
+    /// that added it. A partition's `adding` does not tell: the next reassignment replaces it.
+    added: BTreeMap<(TopicPartition, NodeId), i32>,
     /// The configurations of everything but topics, under Kafka's names.
     configs: BTreeMap<ConfigResource, BTreeMap<String, String>>,
     /// The levels of features that differ from those of a new cluster.
@@ -272,6 +275,7 @@ impl MetadataImage {
             lower_names: NamesByForm::default(),
             deleted: BTreeSet::new(),
             deleted_names: BTreeMap::new(),
+            added: BTreeMap::new(),
             configs: BTreeMap::new(),
             features: BTreeMap::new(),
             kraft_version: 0,
@@ -385,6 +389,13 @@ impl MetadataImage {
     /// The partitions with a replica on `node`.
     pub fn partitions_of(&self, node: NodeId) -> impl Iterator<Item = TopicPartition> {
         self.partitions().filter(move |(_, p)| p.replicas.contains(&node)).map(|(tp, _)| tp)
+    }
+
+    /// The partition epoch in which `node` became a replica of `tp`, if a reassignment has added it and it has not been
+    /// in the ISR since. Any log that the node has from before that epoch is outdated.
+    #[doc(hidden)]
+    pub fn added_in(&self, tp: TopicPartition, node: NodeId) -> Option<i32> {
+        self.added.get(&(tp, node)).copied()
     }
 
     /// min.insync.replicas of a topic.

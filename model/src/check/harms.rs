@@ -168,8 +168,8 @@ impl Harms for Shares {
 }
 
 impl Harms for Compaction {
-    fn gives_up(&self, _: Invariant, state: &Self::State) -> bool {
-        !compaction::properties::is_guaranteed(state)
+    fn gives_up(&self, _: Invariant, _: &Self::State) -> bool {
+        false
     }
 
     #[inline(never)]

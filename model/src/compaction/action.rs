@@ -25,7 +25,7 @@ pub enum Action {
     Wipe { broker: u8 },
     /// A follower is reassigned away.
     Remove { broker: u8 },
-    /// A broker becomes a replica. With `keeps`, it has not learned of its removal, and still has its old log.
+    /// A broker becomes a replica. With `keeps`, it has missed its removal, and does not delete its old log.
     Add { broker: u8, keeps: bool },
     /// Retention or DeleteRecords moves the start of a replica's log.
     Delete { broker: u8, below: u8 },

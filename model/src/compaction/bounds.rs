@@ -26,7 +26,7 @@ declare_bound! {
         fault("lost disk writes"), needs("crashes");
     "wipes" wipes: u32 = 0, "times that a follower restarts with an empty disk", fault("lost disks");
     "reassigns" reassigns: u32 = 0, "times that a replica is added or removed", fault("reassignments");
-    "unaware" unaware: bool = false, "a removed replica may be added again before it has deleted its log",
+    "unaware" unaware: bool = false, "a removed replica may be added again before it has learned of its removal",
         fault("replicas that miss their removal"), needs("reassigns");
     "interrupts" interrupts: u32 = 0, "cleanings that stop halfway", fault("interrupted cleanings");
     "deletions" deletions: u32 = 0, "times that a replica moves the start of its log", fault("deleted records");

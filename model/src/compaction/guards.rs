@@ -70,3 +70,9 @@ pub fn may_remove_commits<Offset: Ord>(rules: Rules, end: Offset, reach: Option<
 pub fn may_remove_first_commit<Offset: Default + Eq>(rules: Rules, log_start: Offset, alone: bool) -> GuardResult {
     require(rules, Rule::CompactionKeepFirstCommit, alone || log_start == Offset::default())
 }
+
+/// A broker may become a replica only without records from before its removal. The removal bound has not waited for it
+/// since then, so it may have missed a tombstone or a marker.
+pub fn may_return(rules: Rules, has_old_records: bool) -> GuardResult {
+    require(rules, Rule::CompactionDiscardOldLog, !has_old_records)
+}

@@ -134,8 +134,7 @@ impl Model for Compaction {
 }
 
 fn condition<const I: usize>(_: &Compaction, state: &State) -> bool {
-    let invariant = Invariant::ALL[I];
-    invariant.kind() == Kind::Always && !properties::is_guaranteed(state) || properties::holds(invariant, state)
+    properties::holds(Invariant::ALL[I], state)
 }
 
 /// Stateright needs a plain function for each property.

@@ -27,6 +27,10 @@ pub fn mutant(rule: Rule) -> Option<Mutant<Bound>> {
             CompactionNoHanging,
         ),
         Rule::CompactionFollowersLearn => (Bound { brokers: 2, tombstones: 1, ..NOTHING }, CompactionConvergence),
+        Rule::CompactionDiscardOldLog => (
+            Bound { brokers: 2, tombstones: 1, reassigns: 2, unaware: true, elections: 1, ..NOTHING },
+            CompactionStaysDeleted,
+        ),
         // Rules of other models.
         _ => return None,
     };

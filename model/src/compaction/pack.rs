@@ -54,7 +54,7 @@ pub fn pack(state: &State, out: &mut Vec<u8>) {
         ]);
     }
     let used = &state.used;
-    out.extend([pair(state.committed, state.bound), u8::from(state.unaware)]);
+    out.push(pair(state.committed, state.bound));
     out.extend([pair(used.values, used.tombstones), pair(used.commits, used.aborts), used.shrinks, used.elections]);
     out.extend([used.crashes, used.lossy, used.wipes, used.reassigns, used.interrupts, used.deletions]);
 }
@@ -74,7 +74,7 @@ pub fn unpack(bytes: &[u8]) -> State {
         let (role, open, reach) = (ROLES[usize::from(role)], known(open), known(reach));
         Replica { role, start, end, records, open, cleaned, reach, report, heard }
     });
-    let ((committed, bound), unaware) = (halves(next()), next() == 1);
+    let (committed, bound) = halves(next());
     let ((values, tombstones), (commits, aborts)) = (halves(next()), halves(next()));
     let [shrinks, elections, crashes, lossy, wipes, reassigns, interrupts, deletions] = std::array::from_fn(|_| next());
     let used = Used {
@@ -91,7 +91,7 @@ pub fn unpack(bytes: &[u8]) -> State {
         interrupts,
         deletions,
     };
-    State { history, replicas, committed, bound, unaware, used }
+    State { history, replicas, committed, bound, used }
 }
 
 /// Writes the same bytes for all states that differ only in the numbering of the first `brokers` brokers.

@@ -33,12 +33,6 @@ pub fn holds(invariant: Invariant, state: &State) -> bool {
     }
 }
 
-/// Whether the invariants are guaranteed in a state. The removal bound does not wait for a replica that was reassigned
-/// away, so that replica must not return with its old log.
-pub fn is_guaranteed(state: &State) -> bool {
-    !state.unaware
-}
-
 fn leader(state: &State) -> &Replica {
     state.replica(state.leader())
 }
@@ -125,5 +119,5 @@ pub fn settled(state: &State) -> bool {
         };
         replica.role >= Role::InSync && replica.end == leader(state).end && replica.records.iter().all(may_stay)
     };
-    !is_guaranteed(state) || state.open_transaction().is_none() && state.assigned().all(is_done)
+    state.open_transaction().is_none() && state.assigned().all(is_done)
 }

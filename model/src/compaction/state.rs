@@ -125,8 +125,6 @@ pub struct State {
     pub committed: u8,
     /// The highest removal bound that any leader has had.
     pub bound: u8,
-    /// A replica has been added with a log from before its removal.
-    pub unaware: bool,
     pub used: Used,
 }
 
@@ -137,7 +135,7 @@ impl State {
         for (nth, replica) in replicas.iter_mut().enumerate().take(bound.brokers as usize) {
             (replica.role, replica.reach) = (if nth == 0 { Role::Leader } else { Role::InSync }, Some(0));
         }
-        State { history: Default::default(), replicas, committed: 0, bound: 0, unaware: false, used: Used::default() }
+        State { history: Default::default(), replicas, committed: 0, bound: 0, used: Used::default() }
     }
 
     /// A broker, by its number.

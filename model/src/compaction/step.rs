@@ -47,9 +47,9 @@ pub fn step(state: &State, action: Action, config: &Config) -> Option<State> {
             next.used.reassigns += 1;
         }
         Action::Add { broker, keeps } => {
-            let kept = if keeps { *state.replica(broker) } else { Replica::EMPTY };
-            *next.at(broker) = Replica { role: Role::Behind, ..kept };
-            next.unaware |= keeps;
+            let old = *state.replica(broker);
+            guards::may_return(rules, keeps && old.end > 0).ok()?;
+            *next.at(broker) = Replica { role: Role::Behind, ..if keeps { old } else { Replica::EMPTY } };
             next.used.reassigns += 1;
         }
         Action::Delete { broker, below } => {

@@ -24,6 +24,7 @@ const ROUGH: Bound = Bound {
     lossy: 2,
     wipes: 2,
     reassigns: 3,
+    unaware: true,
     interrupts: 2,
     deletions: 1,
     ..BASE

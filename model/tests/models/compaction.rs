@@ -58,10 +58,3 @@ fn kafkas_model_has_all_four_forms_and_bellwethers_protocol_has_none() {
     }
     assert_eq!(forms.len(), 4);
 }
-
-#[test]
-fn a_replica_that_misses_its_removal_is_reported_as_not_guaranteed() {
-    let found = examine(&within("tombstones=1 elections=1 reassigns=2 unaware"), Protocol::Design, None).unwrap();
-    let harms: Vec<_> = found.counterexamples.iter().map(|harm| (harm.invariant, harm.promised)).collect();
-    assert_eq!(harms, [(Some("compaction.stays-deleted"), false)]);
-}

@@ -114,6 +114,7 @@ impl Event {
             Event::Cleaned(_) => "cleaned",
             Event::CleanReport(_) => "clean-report",
             Event::CleanBound(_) => "clean-bound",
+            Event::DiscardLog(_) => "discard-log",
         }
     }
 
@@ -176,6 +177,7 @@ impl Event {
             Event::CheckFetch(e) => Some(e.tp),
             Event::RecordFetch(e) => Some(e.tp),
             Event::Clean(e) => Some(e.tp),
+            Event::DiscardLog(e) => Some(e.tp),
             Event::Cleaned(e) | Event::CleanReport(e) | Event::CleanBound(e) => Some(e.tp),
             _ => self.coordinator(),
         }

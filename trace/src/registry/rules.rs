@@ -405,6 +405,8 @@ registry! {
         CompactionKeepFirstCommit = "compaction.keep-first-commit", Judge::Model, "KIP-71";
         /// A follower learns from its leader how far every replica has cleaned.
         CompactionFollowersLearn = "compaction.followers-learn", Judge::Model, "KIP-534";
+        /// A replica that was removed and added again deletes its old log, even if it has missed its removal.
+        CompactionDiscardOldLog = "compaction.discard-old-log", Judge::Model, "KIP-455";
     }
     judge: Judge
 }

@@ -10,7 +10,7 @@ use bellwether_wire::{ResponseError, batch};
 use bytes::Bytes;
 
 use super::{TIMEOUT, TimedScenario};
-use crate::cluster::BROKERS;
+use crate::cluster::{BROKERS, CONTROLLER};
 use crate::expect::{Checked, expect, now_ms};
 
 const TOPIC: &str = "table";
@@ -26,7 +26,7 @@ struct Table {
 
 impl TimedScenario<'_> {
     /// Node 3 is stopped while a key is deleted and two transactions end. The others keep the tombstone and the markers
-    /// until it has returned, and then all three remove them.
+    /// until it has returned, and then all three remove them. Later a replica misses its removal, and a leader is cut off.
     pub(super) async fn keep_tombstones(&mut self) -> Checked {
         let table = &mut self.create_table().await?;
         let mut other = self.transactional("other").await?;
@@ -56,6 +56,8 @@ impl TimedScenario<'_> {
             expect(format_args!("the tombstones and markers of node {node}"), self.expiring(node)?, (0, 2))?;
         }
 
+        self.miss_removal(table).await?;
+
         // The leader is cut off, and takes records that replace the filler while they are not committed.
         self.client.delete_records(TOPIC, 0, 1).await?;
         self.cut(3, &[1, 2], 6);
@@ -66,6 +68,33 @@ impl TimedScenario<'_> {
         self.lead(1).await?;
         self.fill(table, 2).await?;
         self.check_table(table).await
+    }
+
+    /// Node 2 is removed and added again without learning of it: once while it is stopped, and once while it is cut off
+    /// from the controller. In between, the others remove the tombstone of a key whose value it has.
+    async fn miss_removal(&mut self, table: &mut Table) -> Checked {
+        for is_stopped in [true, false] {
+            self.put(table, "deleted", Some("old")).await?;
+            if is_stopped {
+                self.cluster.shut_down(2).await?;
+            } else {
+                self.cut(2, &[1, 3, CONTROLLER], 30);
+            }
+            self.client.reassign(TOPIC, 0, Some(&[3, 1])).await?;
+            self.put(table, "deleted", None).await?;
+            self.fill(table, 5).await?;
+            expect("the tombstones of the leader", self.expiring(3)?.0, 0)?;
+            self.client.reassign(TOPIC, 0, Some(&[3, 1, 2])).await?;
+            if is_stopped {
+                self.cluster.start(2);
+            } else {
+                time::sleep(Duration::from_secs(30)).await;
+            }
+            self.lead(2).await?;
+            self.check_table(table).await?;
+            self.lead(3).await?;
+        }
+        Ok(())
     }
 
     /// Random writes, restarts, lost disks, reassignments and elections, while the cleaners are busy. Whichever replica
@@ -89,6 +118,13 @@ impl TimedScenario<'_> {
                     table.values.extend(commits.then(|| (key.into(), value.into())));
                 }
                 (7..9, _) => self.fill(table, 3).await?,
+                (9, Some(stopped)) => {
+                    // The stopped broker is added again before it returns, so it misses its removal.
+                    let others: Vec<_> = (1..=BROKERS).filter(|other| *other != stopped).collect();
+                    self.client.reassign(TOPIC, 0, Some(&others)).await?;
+                    self.fill(table, 4).await?;
+                    self.client.reassign(TOPIC, 0, Some(&[1, 2, 3])).await?;
+                }
                 (_, Some(stopped)) => {
                     if self.rng.below(3) == 0 {
                         self.cluster.replace_disk(stopped);

@@ -10,5 +10,6 @@ mod live;
 mod load;
 mod model_based;
 mod mutations;
+mod removals;
 mod scenarios;
 mod starts;

@@ -122,14 +122,19 @@ impl Replicas {
                 let topic = image.topic(tp.topic)?;
                 let concerned = delta.state.replicas.contains(&node) || self.get(tp).is_some();
                 let first_producer_id = image.first_new_producer_id(&topic.name);
-                concerned.then(|| (tp, (topic.name.clone(), self.settings_of(topic), first_producer_id, delta)))
+                let added_in = image.added_in(tp, node);
+                concerned
+                    .then(|| (tp, (topic.name.clone(), self.settings_of(topic), first_producer_id, added_in, delta)))
             };
             among.iter().copied().filter_map(delta).into_map()
         };
         let now = self.runtime.clock.now();
-        for (tp, (topic, settings, first_producer_id, delta)) in deltas {
+        for (tp, (topic, settings, first_producer_id, added_in, delta)) in deltas {
             self.set_stray_aside(image, &topic, tp);
-            match self.get_or_create(&topic, tp, &settings) {
+            if let Some(epoch) = added_in {
+                self.discard_older_log(tp, epoch);
+            }
+            match self.get_or_create(&topic, tp, &settings, added_in) {
                 Ok(replica) => {
                     replica.set_topic(&settings);
                     replica.set_first_producer_id(first_producer_id);
@@ -167,6 +172,19 @@ impl Replicas {
             }
             replica.announce();
             self.settings.lock().remove(&replica.tp.topic);
+        }
+    }
+
+    /// Removes the replica of `tp`, unless its log was created for the reassignment that added this broker in the
+    /// partition epoch `added_in`. An older log means that the broker has missed its removal.
+    fn discard_older_log(&self, tp: TopicPartition, added_in: i32) {
+        let Some(replica) = self.get(tp) else { return };
+        let is_current =
+            replica.added_in.get() == Some(&added_in) || self.store.was_added_in(&replica.topic, tp, added_in);
+        if !is_current && replica.discard() {
+            tracing::info!(topic = &*replica.topic, %tp, "deleted a log from before the replica was added");
+            replica.announce();
+            self.remove(&replica);
         }
     }
 
@@ -237,6 +255,7 @@ impl Replicas {
         topic: &str,
         tp: TopicPartition,
         settings: &Arc<TopicSettings>,
+        added_in: Option<i32>,
     ) -> Result<Arc<Replica>, LogError> {
         if let Some(replica) = self.get(tp) {
             return Ok(replica);
@@ -250,6 +269,12 @@ impl Replicas {
         let partition = Partition::new(tp, self.runtime.node(), recovered, self.runtime.config.rules);
         let (settings, runtime, outbox) = (settings.clone(), self.runtime.clone(), self.outbox.clone());
         let replica = Replica::new(topic.into(), partition, (log, None), settings, runtime, outbox);
+        if let Some(epoch) = added_in {
+            replica.added_in.get_or_init(|| epoch);
+            if let Err(error) = self.store.mark_added(topic, tp, epoch) {
+                tracing::warn!(topic, %tp, %error, "a restart before the replica is in sync will copy the log again");
+            }
+        }
         self.by_partition.write().insert(tp, replica.clone());
         Ok(replica)
     }

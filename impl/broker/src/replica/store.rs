@@ -34,6 +34,8 @@ const CHECKPOINTS: [&str; 4] = [
 ];
 /// Kafka's marker of a clean stop (CleanShutdownFileHandler.java).
 const CLEAN: &str = ".kafka_cleanshutdown";
+/// With a partition epoch, the name of an empty file in the folder of a log that was created for a reassignment.
+const ADDED_IN: &str = ".added-in-";
 
 /// The broker's storage: a directory, locked while the broker runs, or memory.
 pub(crate) struct Store {
@@ -263,6 +265,21 @@ impl Store {
                 Err(error)
             }
         }
+    }
+
+    /// Marks a new log as belonging to the reassignment that added its replica in this partition epoch. The mark is not
+    /// flushed: if it is lost, the log is only copied again.
+    pub(crate) fn mark_added(&self, topic: &str, tp: TopicPartition, epoch: i32) -> io::Result<()> {
+        self.added_mark(topic, tp, epoch).map_or(Ok(()), |path| spare::with_spare_fd(|| fs::write(&path, "")))
+    }
+
+    /// Whether a log has the mark of [`Store::mark_added`] for this partition epoch.
+    pub(crate) fn was_added_in(&self, topic: &str, tp: TopicPartition, epoch: i32) -> bool {
+        self.added_mark(topic, tp, epoch).is_some_and(|path| fs::exists(path).unwrap_or(false))
+    }
+
+    fn added_mark(&self, topic: &str, tp: TopicPartition, epoch: i32) -> Option<PathBuf> {
+        Some(self.data.path.as_ref()?.join(format!("{topic}-{}", tp.partition)).join(format!("{ADDED_IN}{epoch}")))
     }
 
     /// The broker epoch of the previous run, if that ended cleanly. Removes the marker, so that a later crash is not

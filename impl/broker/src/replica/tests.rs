@@ -159,3 +159,22 @@ async fn only_internal_topics_announce_leadership_changes() {
     assert_eq!(broker.parts.inboxes.leadership.try_recv().unwrap().leading(), None);
     assert!(broker.parts.api.replicas.get(tp).is_none());
 }
+
+#[tokio::test(flavor = "multi_thread")]
+async fn a_restart_keeps_the_log_of_the_current_reassignment_and_no_older_one() {
+    let dir = tempfile::tempdir().unwrap();
+    let config = || Config { log_dir: Some(dir.path().to_path_buf()), ..Config::default() };
+    let mut broker = TestBroker::new(config());
+    let tp = broker.create("t", &[2, 1]);
+    let witness = dir.path().join("t-0").join("witness");
+    let mut keeps_log = |targets: &[&[NodeId]]| {
+        bellwether_env::fs::write(&witness, "").unwrap();
+        broker.restart_after(config(), tp, targets);
+        bellwether_env::fs::exists(&witness).unwrap()
+    };
+    assert!(keeps_log(&[]));
+    assert!(!keeps_log(&[&[2], &[2, 1]]));
+    assert!(keeps_log(&[]), "it is still being added");
+    assert!(keeps_log(&[&[2, 1, 3]]), "another reassignment wants it too");
+    assert!(!keeps_log(&[&[2], &[2, 1], &[2, 3], &[2, 1]]), "it is not in `adding`, but was removed");
+}

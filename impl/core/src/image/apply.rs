@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use bellwether_trace::{IntoMap as _, NodeId, TopicId, TopicPartition};
+use bellwether_trace::{IntoMap as _, NodeId, PartitionState, TopicId, TopicPartition};
 
 use super::{
     Broker, MetadataChanges, MetadataImage, ReplayError, Topic, lower_name, metric_name, only_reordered, set_configs,
@@ -122,6 +122,7 @@ impl MetadataImage {
                 self.lower_names.remove(lower_name(&removed.name), &removed.name);
                 self.deleted.insert(*id);
                 self.remember_deleted(&removed.name);
+                self.added.retain(|(tp, _), _| tp.topic != *id);
                 let tp = |partition: &i32| TopicPartition { topic: *id, partition: *partition };
                 touched.partitions.extend(removed.partitions.keys().map(tp));
             }
@@ -135,12 +136,16 @@ impl MetadataImage {
             MetadataRecord::Partition { topic, partition, state } => {
                 let registered = self.topics.get_mut(topic).ok_or(ReplayError::UnknownTopic(*topic))?;
                 let before = registered.partitions.insert(*partition, state.clone());
-                if before.is_some_and(|before| only_reordered(state, &before)) {
-                    // A new order of the replicas does not affect the partition.
-                    self.offset = offset;
-                    return Ok(());
+                let tp = TopicPartition { topic: *topic, partition: *partition };
+                if let Some(before) = &before {
+                    if only_reordered(state, before) {
+                        // A new order of the replicas does not affect the partition.
+                        self.offset = offset;
+                        return Ok(());
+                    }
+                    self.update_added(tp, before, state);
                 }
-                touched.partitions.insert(TopicPartition { topic: *topic, partition: *partition });
+                touched.partitions.insert(tp);
             }
             MetadataRecord::Configs { resource, configs } => {
                 let set = self.configs.entry(resource.clone()).or_default();
@@ -201,6 +206,17 @@ impl MetadataImage {
             && let Some((oldest, _)) = self.deleted_names.iter().min_by_key(|(_, next)| **next)
         {
             self.deleted_names.remove(&oldest.clone());
+        }
+    }
+
+    /// Notes the replicas that a change adds, and forgets those that it removes or takes into the ISR.
+    fn update_added(&mut self, tp: TopicPartition, before: &PartitionState, state: &PartitionState) {
+        for node in state.replicas.iter().filter(|node| !before.replicas.contains(node)) {
+            self.added.insert((tp, *node), state.partition_epoch);
+        }
+        let removed = before.replicas.iter().filter(|node| !state.replicas.contains(node));
+        for node in removed.chain(&state.isr) {
+            self.added.remove(&(tp, *node));
         }
     }
 

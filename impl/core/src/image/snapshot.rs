@@ -13,8 +13,8 @@ use super::{Broker, MetadataChanges, MetadataImage, ReplayError, TopicDefaults, 
 use crate::features::ELR;
 use crate::{ConfigResource, MetadataRecord};
 
-/// The number of deleted topics in one record, which limits its size.
-const DELETED_PER_RECORD: usize = 1000;
+/// The number of deleted topics or added replicas in one record, which limits its size.
+const ENTRIES_PER_RECORD: usize = 1000;
 
 /// A part of the image that Kafka's snapshots do not have. It is written as JSON in a tagged field of a NoOpRecord.
 #[derive(Serialize, Deserialize)]
@@ -32,13 +32,15 @@ enum State {
         epoch: i64,
     },
     DeletedTopics(Vec<String>),
-    /// The last record.
+    /// The last record. It is repeated for each part of `added`.
     End {
         last_partition_offset: i64,
         kraft_version: i16,
-        /// A field instead of a record of its own, because earlier releases skip unknown fields.
+        /// This and `added` are fields instead of records of their own, because earlier releases skip unknown fields.
         #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
         deleted_names: BTreeMap<String, i64>,
+        #[serde(default, skip_serializing_if = "Vec::is_empty")]
+        added: Vec<((TopicPartition, NodeId), i32)>,
     },
 }
 
@@ -86,10 +88,12 @@ impl MetadataImage {
         }
         values.extend(self.unregistered.iter().map(|(&id, &epoch)| State::Unregistered { id, epoch }.encode()));
         let deleted: Vec<_> = self.deleted.iter().map(ToString::to_string).collect();
-        values.extend(deleted.chunks(DELETED_PER_RECORD).map(|ids| State::DeletedTopics(ids.to_vec()).encode()));
+        values.extend(deleted.chunks(ENTRIES_PER_RECORD).map(|ids| State::DeletedTopics(ids.to_vec()).encode()));
         let MetadataImage { last_partition_offset, kraft_version, .. } = *self;
-        let deleted_names = self.deleted_names.clone();
-        values.push(State::End { last_partition_offset, kraft_version, deleted_names }.encode());
+        let end = |deleted_names, added| State::End { last_partition_offset, kraft_version, deleted_names, added };
+        let added: Vec<_> = self.added.iter().map(|(replica, epoch)| (*replica, *epoch)).collect();
+        values.extend(added.chunks(ENTRIES_PER_RECORD).map(|some| end(BTreeMap::new(), some.to_vec()).encode()));
+        values.push(end(self.deleted_names.clone(), Vec::new()).encode());
         values
     }
 
@@ -157,7 +161,8 @@ impl MetadataImage {
                     self.deleted.insert(id.parse().map_err(|_| format!("'{id}' is no topic id"))?);
                 }
             }
-            State::End { last_partition_offset, kraft_version, deleted_names } => {
+            State::End { last_partition_offset, kraft_version, deleted_names, added } => {
+                self.added.extend(added);
                 self.deleted_names = deleted_names;
                 (self.last_partition_offset, self.kraft_version) = (last_partition_offset, kraft_version);
             }

@@ -90,3 +90,39 @@ fn producer_id_blocks_do_not_advance_partitions() {
     image.apply(4, &MetadataRecord::UnfenceBroker { broker: 1 }).unwrap();
     assert_eq!(image.delta(tp(0)).unwrap().metadata_offset, 4);
 }
+
+#[test]
+fn an_added_replica_is_remembered_until_it_is_in_sync_or_removed() {
+    let mut image = MetadataImage::new(TopicDefaults::default());
+    image.apply_batch(0, &[topic(&[]), partition(0, &[1, 2])]).unwrap();
+    let steps: [(&[NodeId], &[NodeId], Option<i32>); 7] = [
+        (&[1, 2], &[1], None),
+        (&[1], &[1], None),
+        (&[1, 2], &[1], Some(3)),
+        (&[1, 2, 3], &[1], Some(3)),
+        (&[1], &[1], None),
+        (&[1, 2], &[1], Some(6)),
+        (&[1, 2], &[1, 2], None),
+    ];
+    for (partition_epoch, (replicas, isr, expected)) in (1..).zip(steps) {
+        let state =
+            PartitionState { replicas: replicas.into(), isr: isr.into(), partition_epoch, ..Default::default() };
+        image.apply(image.offset() + 1, &MetadataRecord::Partition { topic: T, partition: 0, state }).unwrap();
+        assert_eq!(image.added_in(tp(0), 2), expected, "partition epoch {partition_epoch}");
+    }
+}
+
+#[test]
+fn a_snapshot_has_more_added_replicas_than_fit_into_one_record() {
+    let mut records = vec![topic(&[])];
+    for index in 0..1500 {
+        let state = PartitionState { replicas: vec![1, 2], isr: vec![1], partition_epoch: 1, ..Default::default() };
+        records.extend([partition(index, &[1]), MetadataRecord::Partition { topic: T, partition: index, state }]);
+    }
+    let mut image = MetadataImage::new(TopicDefaults::default());
+    image.apply_batch(0, &records).unwrap();
+    let restored = MetadataImage::restore(TopicDefaults::default(), image.offset() + 1, &image.snapshot()).unwrap();
+    assert!((0..1500).all(|index| restored.added_in(tp(index), 2) == Some(1)));
+    image.apply(image.offset() + 1, &MetadataRecord::RemoveTopic { id: T }).unwrap();
+    assert_eq!(image.added_in(tp(0), 2), None);
+}
