@@ -72,6 +72,7 @@ pub mod reader;
 mod registration;
 mod released;
 mod removals;
+mod replication;
 mod shares;
 mod snapshot;
 mod starts;
@@ -79,10 +80,10 @@ mod transactions;
 mod undetectable;
 mod usage;
 
-use std::collections::{BTreeMap, BTreeSet, VecDeque};
+use std::collections::{BTreeMap, VecDeque};
 use std::path::PathBuf;
 
-use bellwether_model::replication::{Log, Rules, guards};
+use bellwether_model::replication::Rules;
 use bellwether_trace::{Event, Line, NodeId, Rule, TopicPartition};
 
 pub use batches::Batches;
@@ -111,8 +112,7 @@ pub use undetectable::{UNDETECTABLE, undetectable};
 pub use usage::PartitionUsage;
 
 use compaction::Cleaners;
-use coverage::Seen;
-use groups::{Coordinators, OFFSETS_TOPIC};
+use groups::Coordinators;
 use projection::Projections;
 use quorum::Quorum;
 use shares::Shares;
@@ -138,8 +138,21 @@ pub struct Rejection {
 }
 
 impl Rejection {
+    fn of(tp: TopicPartition, why: partition::Reason) -> Self {
+        Rejection { partition: Some(tp), id: why.id, why: why.why }
+    }
+
     fn of_quorum(why: partition::Reason) -> Self {
-        Rejection { partition: Some(TopicPartition::METADATA), id: why.id, why: why.why }
+        Rejection::of(TopicPartition::METADATA, why)
+    }
+
+    fn never_created(tp: TopicPartition) -> Self {
+        Rejection::of(tp, partition::Reason::new("the partition was never created"))
+    }
+
+    /// A rejection that concerns no single partition.
+    fn whole(why: impl Into<String>) -> Self {
+        Rejection { partition: None, id: None, why: why.into() }
     }
 }
 
@@ -205,193 +218,7 @@ impl Oracle {
         if let Some(tp) = event.partition().filter(|_| compaction::handles(event)) {
             return self.clean(file, line, tp);
         }
-        let whole = |why: String| Rejection { partition: None, id: None, why };
-        let mut seen = Seen { mutant: self.rules != Rules::ALL || self.nodes.are_kafka, ..Seen::default() };
-        let about: Vec<TopicPartition> = match event {
-            // The `start` of the broker's `launch` has the recovered logs.
-            Event::End { .. } | Event::Recover(_) => return Ok(()),
-            Event::Launch(_) => return Err(whole("no `recover` follows, so the broker's logs are unknown".into())),
-            Event::Activate(_) => {
-                self.nodes.are_kafka = true;
-                return Ok(());
-            }
-            Event::Start { logs, clean } => {
-                let replicas = self.replicas.get(&node).cloned().unwrap_or_default();
-                let (created, mut recovered) = (BTreeSet::from_iter(&replicas), BTreeSet::new());
-                for log in logs {
-                    // A broker that was down may not know of a deletion yet. The recovered metadata log is checked
-                    // by [`lost`].
-                    if self.nodes.is_deleted(log.tp.topic) || log.tp == TopicPartition::METADATA {
-                        continue;
-                    }
-                    if !created.contains(&log.tp) {
-                        return Err(whole(format!("{} was recovered, but was never created here", log.tp)));
-                    }
-                    if !recovered.insert(log.tp) {
-                        return Err(whole(format!("{} was recovered twice", log.tp)));
-                    }
-                }
-                seen.first = self.nodes.incarnation(node) == 0;
-                self.nodes.started(node, *clean);
-                self.groups.values_mut().for_each(|coordinators| coordinators.started(node));
-                self.shares.started(node);
-                replicas
-            }
-            Event::Register { broker, changes, .. }
-            | Event::Fence { broker, changes, .. }
-            | Event::Unfence { broker, changes, .. }
-            | Event::ShutDown { broker, changes, .. } => {
-                // If the broker has replicas, the oracles of their partitions check this instead.
-                if let Event::Register { clean, .. } = event
-                    && self.replicas.get(broker).is_none_or(Vec::is_empty)
-                {
-                    let has_proof = self.nodes.clean(*broker) || *clean && self.nodes.was_clean(*broker);
-                    guards::may_register(self.rules, *clean, has_proof).map_err(|rule| Rejection {
-                        id: Some(rule.id()),
-                        ..whole("the broker cannot prove that its last stop was clean".into())
-                    })?;
-                    if has_proof && !*clean && !self.nodes.may_prove_nothing(*broker) {
-                        return Err(whole("the broker can prove that its last stop was clean".into()));
-                    }
-                }
-                self.nodes.decided(node, event).map_err(whole)?;
-                let replicas = self.replicas.get(broker).cloned().unwrap_or_default();
-                let mut unchanged = BTreeSet::from_iter(&replicas);
-                let may_repeat = self.nodes.are_kafka && matches!(event, Event::Register { .. });
-                for change in changes {
-                    if !(unchanged.remove(&change.tp) || may_repeat && replicas.contains(&change.tp)) {
-                        let why =
-                            format!("{} must change at most once, and have a replica on broker {broker}", change.tp);
-                        return Err(whole(why));
-                    }
-                    let leader = |p: &PartitionOracle| p.state.controller().leader;
-                    seen.orphan |= self.partitions.get(&change.tp).is_some_and(|p| leader(p).is_none());
-                    let led = |p: &PartitionOracle| p.state.controller().leader.map(|l| p.names.node(l));
-                    seen.led |= self.partitions.get(&change.tp).is_some_and(|p| led(p) != change.state.leader);
-                }
-                replicas
-            }
-            Event::Configure { topic, changes, .. } => {
-                self.nodes.decided(node, event).map_err(whole)?;
-                let partitions: Vec<_> = self.partitions.keys().filter(|tp| tp.topic == *topic).copied().collect();
-                let mut unchanged = BTreeSet::from_iter(&partitions);
-                for change in changes {
-                    if !unchanged.remove(&change.tp) {
-                        return Err(whole(format!("{} must change at most once, and belong to the topic", change.tp)));
-                    }
-                }
-                partitions
-            }
-            Event::SwitchElr { elr, .. } => {
-                self.nodes.decided(node, event).map_err(whole)?;
-                self.partitions.values_mut().for_each(|partition| partition.switch_elr(*elr));
-                Vec::new()
-            }
-            Event::DeleteTopic { topic, .. } => {
-                self.nodes.decided(node, event).map_err(whole)?;
-                // Replicas that have not learned of the deletion continue for a while; their events are ignored.
-                self.partitions.retain(|tp, _| tp.topic != *topic);
-                self.groups.retain(|tp, _| tp.topic != *topic);
-                self.cleaners.retain(|tp, _| tp.topic != *topic);
-                self.transactions.delete(*topic);
-                self.shares.delete(*topic);
-                self.replicas.values_mut().for_each(|tps| tps.retain(|tp| tp.topic != *topic));
-                self.coverage.count(node, event, seen);
-                return Ok(());
-            }
-            Event::Reassign { target, change, .. } => {
-                self.nodes.decided(node, event).map_err(whole)?;
-                if self.nodes.is_deleted(change.tp.topic) {
-                    return Err(whole("the topic was deleted".into()));
-                }
-                for r in target.iter().flatten() {
-                    let assigned = self.replicas.entry(*r).or_default();
-                    if !assigned.contains(&change.tp) {
-                        assigned.push(change.tp);
-                    }
-                }
-                seen.reassigning =
-                    self.partitions.get(&change.tp).is_some_and(|p| p.state.controller().is_reassigning());
-                vec![change.tp]
-            }
-            Event::Create { tp, topic, state, .. } => {
-                self.nodes.decided(node, event).map_err(whole)?;
-                if self.partitions.contains_key(tp) {
-                    return Err(whole("the partition already exists".into()));
-                }
-                let created = PartitionOracle::created(&self.nodes, event, self.rules).map_err(|why| Rejection {
-                    partition: Some(*tp),
-                    id: why.id,
-                    why: why.why,
-                })?;
-                for r in &state.replicas {
-                    self.replicas.entry(*r).or_default().push(*tp);
-                }
-                self.partitions.insert(*tp, created);
-                // Apache Kafka's coordinators have no events.
-                if !self.nodes.are_kafka {
-                    self.transactions.create(*tp, topic);
-                    self.shares.create(*tp, topic);
-                    if topic == OFFSETS_TOPIC {
-                        self.groups.insert(*tp, Coordinators::new(self.rules));
-                    }
-                }
-                self.coverage.count(node, event, seen);
-                self.remember(file, line, &[*tp]);
-                return Ok(());
-            }
-            Event::Elect { change, .. } => {
-                self.nodes.decided(node, event).map_err(whole)?;
-                vec![change.tp]
-            }
-            Event::AlterPartition { .. } | Event::BumpEpoch(_) => {
-                self.nodes.decided(node, event).map_err(whole)?;
-                event.partition().into_iter().collect()
-            }
-            // Ignore replicas of deleted topics.
-            _ => event.partition().filter(|tp| !self.nodes.is_deleted(tp.topic)).into_iter().collect(),
-        };
-        let projections = Projections::of(event);
-        for tp in &about {
-            let event = &*projections.on(*tp);
-            let none = || Rejection { partition: Some(*tp), id: None, why: "the partition was never created".into() };
-            let partition = self.partitions.get_mut(tp).ok_or_else(none)?;
-            let here = partition.names.replica(node);
-            let ends = |p: &PartitionOracle| here.and_then(|b| p.state.broker(b)).map(|b| b.log.end());
-            let before = ends(partition);
-            seen.follows = here.is_some_and(|b| !partition.state.leads(b));
-            seen.isr = here.and_then(|b| partition.state.broker(b)).map_or(0, |b| b.isr.len() as usize);
-            let rejection = |why: partition::Reason| Rejection { partition: Some(*tp), id: why.id, why: why.why };
-            // An old log does harm only if the partition is compacted. Earlier releases keep it, and show no cleaner.
-            if self.cleaners.contains_key(tp) {
-                partition.check_return(node, event).map_err(rejection)?;
-            }
-            partition.step(&self.nodes, node, event).map_err(rejection)?;
-            let entry = self.transactions.replicated(partition, node, event).map_err(rejection)?;
-            self.shares.replicated(*tp, partition, node, event);
-            if let Some(cleaners) = self.cleaners.get_mut(tp) {
-                cleaners.replicated(partition, node, event, before.map_or(0, i64::from));
-            }
-            seen.shorter |= ends(partition) < before;
-            if matches!(event, Event::Reassign { .. }) {
-                // A node whose slot in the model's state was given to another broker gets no more events of this
-                // partition.
-                let names = &partition.names;
-                let lost = self.replicas.iter_mut().filter(|(node, _)| names.replica(**node).is_none());
-                lost.for_each(|(_, assigned)| assigned.retain(|other| other != tp));
-            }
-            if let Some(coordinators) = self.groups.get_mut(tp) {
-                if matches!(event, Event::LogStart { .. }) {
-                    coordinators.shortened();
-                }
-                coordinators.replicated(partition, node, event, entry).map_err(rejection)?;
-            }
-        }
-        if !about.is_empty() || event.partition().is_none() {
-            self.coverage.count(node, event, seen);
-        }
-        self.remember(file, line, &about);
-        Ok(())
+        self.step_replication(file, line)
     }
 
     /// Like [`Oracle::step`]. For a decision that is never committed (`lost`), it only checks that the node was allowed
@@ -425,7 +252,7 @@ impl Oracle {
         if self.nodes.is_deleted(tp.topic) {
             return Ok(());
         }
-        let rejection = |why: partition::Reason| Rejection { partition: Some(tp), id: why.id, why: why.why };
+        let rejection = |why| Rejection::of(tp, why);
         let (Some(coordinators), Some(partition)) = (self.groups.get_mut(&tp), self.partitions.get(&tp)) else {
             return Err(rejection(partition::Reason::new("the offsets topic has no such partition")));
         };
@@ -447,7 +274,7 @@ impl Oracle {
             return Ok(());
         }
         let checked = self.transactions.step(&self.partitions, tp, line.n, &line.event);
-        checked.map_err(|why| Rejection { partition: Some(tp), id: why.id, why: why.why })?;
+        checked.map_err(|why| Rejection::of(tp, why))?;
         // With a rule switched off, the model has outcomes that the coverage does not list.
         if self.rules == Rules::ALL {
             self.coverage.coordinated(&line.event);
@@ -476,10 +303,9 @@ impl Oracle {
         if self.nodes.is_deleted(tp.topic) {
             return Ok(());
         }
-        let rejection = |why: partition::Reason| Rejection { partition: Some(tp), id: why.id, why: why.why };
-        let never_created = || rejection(partition::Reason::new("the partition was never created"));
-        let partition = self.partitions.get(&tp).ok_or_else(never_created)?;
-        self.cleaners.entry(tp).or_default().step(partition, &self.nodes, line.n, &line.event).map_err(rejection)?;
+        let partition = self.partitions.get(&tp).ok_or_else(|| Rejection::never_created(tp))?;
+        let checked = self.cleaners.entry(tp).or_default().step(partition, &self.nodes, line.n, &line.event);
+        checked.map_err(|why| Rejection::of(tp, why))?;
         self.coverage.outcome(line.event.name(), "");
         self.remember(file, line, &[tp]);
         Ok(())

@@ -82,6 +82,8 @@ pub struct PartitionOracle {
     pub(super) joined: Vec<u16>,
     /// The brokers that still have a log from before their removal, each with the index of the entry that removed it.
     pub(super) removed_at: BTreeMap<BrokerId, u32>,
+    /// The brokers that are no replicas, or have not been in the ISR since a reassignment added them.
+    pub(super) outsiders: BTreeSet<BrokerId>,
     /// Batch boundaries and producers.
     pub(super) batches: Batches,
     /// Transactions and their markers.
@@ -116,6 +118,7 @@ impl PartialEq for PartitionOracle {
             && self.applied == other.applied
             && self.joined == other.joined
             && self.removed_at == other.removed_at
+            && self.outsiders == other.outsiders
             && self.batches == other.batches
             && self.ledger == other.ledger
             && self.starts == other.starts
@@ -152,6 +155,7 @@ impl PartitionOracle {
             applied: vec![-1; starts.len()],
             joined: starts.iter().map(|s| s.incarnation).collect(),
             removed_at: BTreeMap::new(),
+            outsiders: BTreeSet::new(),
             batches: Batches::new(starts.len()),
             ledger: Ledger::default(),
             starts: LogStarts::new(starts.len()),

@@ -97,10 +97,13 @@ impl PartitionOracle {
         Some(difference(&due, &is).map_or(Ok(()), |why| Err(Reason::new(why))))
     }
 
-    /// Whether a broker may have caught up with its registration without knowing of the partition.
+    /// Whether a broker may have caught up with its registration without knowing of the partition. That includes a
+    /// broker that is being added, and whose disk has refused to delete an old log or to create the new one.
     pub(super) fn is_unaware(&self, b: BrokerId) -> bool {
         let since = |broker: &Broker<EpochRuns>| self.joined.get(usize::from(b)) == Some(&broker.incarnation);
-        self.state.broker(b).is_some_and(|broker| broker.applied.is_none() && since(broker))
+        self.state
+            .broker(b)
+            .is_some_and(|broker| broker.applied.is_none() && (since(broker) || self.outsiders.contains(&b)))
     }
 
     /// Unfences a broker that has caught up with its registration, but does not yet know of a partition that was

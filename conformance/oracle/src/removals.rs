@@ -11,10 +11,15 @@ use bellwether_trace::{Event, NodeId};
 use super::partition::{PartitionOracle, Reason};
 
 impl PartitionOracle {
-    /// Updates the list of logs that their brokers have kept through a removal.
+    /// Updates the lists of the brokers that have no place in the ISR yet, and of the logs kept through a removal.
     pub(super) fn note_removals(&mut self) {
         let (entry, index) = (self.state.controller(), self.state.metadata.last_index());
         for (b, broker) in (0..).zip(&self.state.brokers) {
+            if entry.isr.contains(b) || entry.elr.contains(b) {
+                self.outsiders.remove(&b);
+            } else if !entry.replicas.contains(b) || entry.adding.contains(b) {
+                self.outsiders.insert(b);
+            }
             // Only an unclean election takes such a log into the ISR, and it may be the last copy then.
             if broker.log.end() == 0 || entry.isr.contains(b) {
                 self.removed_at.remove(&b);

@@ -58,6 +58,15 @@ fn a_restarted_broker_discards_its_log_only_outside_the_isr() {
 }
 
 #[test]
+fn a_broker_that_cannot_delete_its_old_log_is_unfenced_without_having_applied_anything() {
+    let (copies, reassigns, _) = parts();
+    let register =
+        json!({"n": 100, "e": "register", "broker": 2, "broker_epoch": 8, "metadata_offset": 8, "changes": []});
+    let unfence = json!({"n": 100, "e": "unfence", "broker": 2, "metadata_offset": 9, "changes": []});
+    assert_eq!(rejection(&[&copies, &reassigns, &[restart(), register, unfence]]), None);
+}
+
+#[test]
 fn a_broker_may_keep_its_log_if_the_trace_shows_no_cleaner() {
     let (mut copies, reassigns, keeps) = parts();
     copies.retain(|step| !step["e"].as_str().unwrap().starts_with("clean"));
