@@ -14,11 +14,13 @@ pub struct Rules {
     off: [u64; WORDS],
     kafka_steps: bool,
     whole_fetches: bool,
+    new_reassignment_lists: bool,
 }
 
 impl Rules {
     /// The full protocol.
-    pub const ALL: Rules = Rules { off: [0; WORDS], kafka_steps: false, whole_fetches: false };
+    pub const ALL: Rules =
+        Rules { off: [0; WORDS], kafka_steps: false, whole_fetches: false, new_reassignment_lists: false };
 
     /// These rules without the given one.
     #[must_use]
@@ -49,6 +51,16 @@ impl Rules {
 
     pub(crate) fn has_whole_fetches(self) -> bool {
         self.whole_fetches
+    }
+
+    /// The same rules, for a model of Kafka in which a reassignment replaces both lists of an earlier one.
+    #[must_use]
+    pub(crate) fn with_new_reassignment_lists(self) -> Self {
+        Rules { new_reassignment_lists: true, ..self }
+    }
+
+    pub(crate) fn keeps_old_reassignment_lists(self) -> bool {
+        self.kafka_steps && !self.new_reassignment_lists
     }
 
     /// Whether steps take Apache Kafka's form where it differs from ours by more than a rule. `specs/kafka.md` lists

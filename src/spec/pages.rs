@@ -58,6 +58,7 @@ pub(super) const PAGES: &[(&str, &str)] = pages![
     "findings/split-fetch.md",
     "findings/share-groups.md",
     "findings/blocked-elections.md",
+    "findings/stuck-reassignment.md",
     "findings/compaction.md",
     "findings/consumer-groups.md",
     "clients.md",

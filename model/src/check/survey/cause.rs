@@ -21,7 +21,7 @@ pub enum Cause {
     /// A search with some of the known repairs did not finish, or the time of the survey ended.
     Unknown,
     /// With these repairs the invariant holds in the shrunk bound, and none of them can be left out. Each is the id of
-    /// a rule that Kafka lacks, or of the deviation `model.fetch-is-one-step`.
+    /// a rule that Kafka lacks, or of a deviation from Kafka, such as `model.fetch-is-one-step`.
     Known(Vec<&'static str>),
 }
 
@@ -55,18 +55,21 @@ pub(super) struct Diagnosis {
 enum Repair {
     Rule(Rule),
     WholeFetch,
+    ReassignmentLists,
 }
 
 impl Repair {
     fn all(model: &str) -> Vec<Repair> {
         let rules = LACKING.into_iter().filter(|rule| rule.model() == model).map(Repair::Rule);
-        rules.chain((model == replication::NAME).then_some(Repair::WholeFetch)).collect()
+        let steps = [Repair::WholeFetch, Repair::ReassignmentLists].into_iter().filter(|_| model == replication::NAME);
+        rules.chain(steps).collect()
     }
 
     fn id(self) -> &'static str {
         match self {
             Repair::Rule(rule) => rule.id(),
             Repair::WholeFetch => "model.fetch-is-one-step",
+            Repair::ReassignmentLists => "broker.reassignment-lists",
         }
     }
 
@@ -74,6 +77,7 @@ impl Repair {
         match repair {
             Repair::Rule(rule) => rules.with(*rule),
             Repair::WholeFetch => rules.with_whole_fetches(),
+            Repair::ReassignmentLists => rules.with_new_reassignment_lists(),
         }
     }
 }
@@ -205,6 +209,13 @@ mod tests {
     fn a_violation_that_takes_two_repairs_is_traced_to_both() {
         let both = Cause::Known(vec!["leader.forgets-followers", "model.fetch-is-one-step"]);
         assert_eq!(cause(Protocol::Kafka44.rules(), LIMITS, TWO_ELECTIONS), Some(both));
+    }
+
+    #[test]
+    fn a_reassignment_that_never_completes_is_traced_to_its_lists() {
+        let there_and_back = [("brokers", 1), ("spares", 1), ("reassigns", 2), ("records", 0), ("reads", 0)];
+        let lists = Cause::Known(vec!["broker.reassignment-lists"]);
+        assert_eq!(cause(Protocol::Kafka44.rules(), LIMITS, &there_and_back), Some(lists));
     }
 
     #[test]
