@@ -273,7 +273,10 @@ fn wrong_dependencies(crates: &Crates) -> Vec<String> {
     }
     let in_dev = files(&["Cargo.toml"]).into_iter().filter(|(path, _)| path.starts_with("dev/"));
     let in_dev: Vec<String> = in_dev.map(|(_, manifest)| dependencies(&manifest).0).collect();
-    for (name, banned) in [("control", vec!["workload".to_owned()]), ("bellwether", in_dev)] {
+    let one = |name: &str| vec![name.to_owned()];
+    let bans =
+        [("control", one("workload")), ("lint", one("broker")), ("tools", one("broker")), ("bellwether", in_dev)];
+    for (name, banned) in bans {
         let (mut reached, mut users) = (BTreeSet::new(), vec![name]);
         while let Some(user) = users.pop() {
             for used in crates[user].iter().map(String::as_str) {
@@ -288,6 +291,18 @@ fn wrong_dependencies(crates: &Crates) -> Vec<String> {
     wrong
 }
 
+/// Requests for metadata or a coordinator that a command builds itself.
+fn lookups_outside_the_client(path: &str, text: &str) -> Vec<String> {
+    let is_command = ["control/src/", "lint/src/", "tools/src/", "src/"].iter().any(|folder| path.starts_with(folder));
+    let built = ["MetadataRequest::default", "FindCoordinatorRequest::default"];
+    lines_with(if is_command { text } else { "" }, |line| {
+        built
+            .iter()
+            .find(|call| line.contains(**call))
+            .map(|call| format!("`{call}`: use `bellwether_client::request`"))
+    })
+}
+
 fn crates() -> Crates {
     files(&["Cargo.toml"]).iter().map(|(_, manifest)| dependencies(manifest)).collect()
 }
@@ -295,6 +310,13 @@ fn crates() -> Crates {
 #[test]
 fn the_oracle_decides_no_rule_itself() {
     check(&["rs"], rules_decided_in_the_oracle);
+}
+
+#[test]
+fn commands_look_up_brokers_and_coordinators_through_the_client() {
+    check(&["rs"], lookups_outside_the_client);
+    let found = |path| lookups_outside_the_client(path, "ask(MetadataRequest::default())").len();
+    assert_eq!(["tools/src/a.rs", "client/src/a.rs"].map(found), [1, 0]);
 }
 
 #[test]
@@ -346,11 +368,13 @@ fn every_page_of_the_specs_is_in_the_summary() {
 }
 
 #[test]
-fn every_page_of_the_manual_is_in_the_readme() {
-    let readme = fs::read_to_string(root().join("README.md")).unwrap();
-    let (_, table) = readme.split_once("\n## Pages\n").unwrap();
-    for (page, _) in files(&["md"]).iter().filter(|(path, _)| path.starts_with("docs/")) {
-        assert!(table.contains(&format!("({page})")), "the table of pages in README.md does not list {page}");
+fn every_page_of_the_manual_is_in_the_table_of_contents() {
+    let contents = fs::read_to_string(root().join("docs/SUMMARY.md")).unwrap();
+    for page in files(&["md"]).iter().filter_map(|(path, _)| path.strip_prefix("docs/")) {
+        assert!(
+            page == "SUMMARY.md" || contents.contains(&format!("({page})")),
+            "docs/SUMMARY.md does not list {page}"
+        );
     }
 }
 
@@ -394,6 +418,7 @@ fn each_check_finds_its_kind_of_problem() {
     assert_eq!(with("oracle", "[dependencies]\nbellwether-core.workspace = true"), 1);
     assert_eq!(with("client", "[target.'cfg(unix)'.dependencies.bellwether-model]"), 1);
     assert_eq!(with("control", "[dependencies]\nload = { package = \"bellwether-workload\" }"), 1);
+    assert_eq!(with("lint", "[dependencies]\nbellwether-broker.workspace = true"), 1);
     assert_eq!(with("sim", "[dependencies]\nbellwether-model-tests.workspace = true"), 1, "the binary uses it");
     assert_eq!(with("responses", "[dependencies]\nbellwether-kafka.workspace = true"), 1, "it downloads from Maven");
     assert_eq!(with("sim", "[dev-dependencies]\nbellwether-model-tests.workspace = true"), 0);

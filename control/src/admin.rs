@@ -1,4 +1,7 @@
 //! An admin client: waits, elections, topics and records. It uses only Kafka's protocol, so it works on any cluster.
+//!
+//! It sends the requests of `bellwether_client`, but through a [`Target`] and not through that crate's connections. So it
+//! reaches nodes in this process without a socket, past the faults that clients meet.
 
 mod elect;
 mod groups;
@@ -20,8 +23,9 @@ mod write;
 use std::sync::Arc;
 use std::time::Duration;
 
+use bellwether_client::request::Call;
 use bellwether_trace::NodeId;
-use bellwether_wire::{RequestKind, ResponseError, ResponseKind, StrBytes, messages};
+use bellwether_wire::{ApiKey, ResponseError, StrBytes};
 use tokio::time::{Instant, sleep, timeout, timeout_at};
 
 use crate::error::Error;
@@ -59,7 +63,7 @@ impl Admin {
         Admin { target }
     }
 
-    async fn ask<Q: AdminRequest>(&self, node: NodeId, request: Q) -> Result<Q::Response, Error> {
+    async fn ask<Q: Call>(&self, node: NodeId, request: Q) -> Result<Q::Response, Error> {
         ask(self.target.as_ref(), node, request).await
     }
 
@@ -100,61 +104,38 @@ impl Admin {
 }
 
 /// Sends a request to a broker, and waits for the response up to the request's timeout.
-pub(crate) async fn ask<Q: AdminRequest>(target: &dyn Target, node: NodeId, request: Q) -> Result<Q::Response, Error> {
-    let asked = target.ask(node, Q::VERSIONS, request.into());
+pub(crate) async fn ask<Q: Call>(target: &dyn Target, node: NodeId, request: Q) -> Result<Q::Response, Error> {
+    let versions = match Q::API {
+        // Later versions return an error for a group that does not exist.
+        ApiKey::DescribeGroups => 0..=5,
+        ApiKey::OffsetCommit => 2..=8,
+        // This one has a list of groups.
+        ApiKey::OffsetFetch => 8..=8,
+        _ => Q::VERSIONS,
+    };
+    let asked = target.ask(node, versions, request.into());
     let silent = |_| Error::Unavailable(format!("node {node} does not respond"));
-    let kind = timeout(Q::TIMEOUT, asked).await.map_err(silent)??;
+    let kind = timeout(timeout_of(Q::API), asked).await.map_err(silent)??;
     Q::response(kind).ok_or_else(|| Error::Unavailable(format!("node {node} sent the response to another request")))
 }
 
-/// A request, with the versions in which its fields mean what this module expects.
-pub(crate) trait AdminRequest: Into<RequestKind> {
-    type Response;
-    const VERSIONS: std::ops::RangeInclusive<i16>;
-    const TIMEOUT: Duration;
-    fn response(kind: ResponseKind) -> Option<Self::Response>;
-}
-
-macro_rules! admin_requests {
-    ($($key:ident $request:ident $response_type:ident $versions:expr, $limit:expr;)*) => {$(
-        impl AdminRequest for messages::$request {
-            type Response = messages::$response_type;
-            const VERSIONS: std::ops::RangeInclusive<i16> = $versions;
-            const TIMEOUT: Duration = $limit;
-            fn response(kind: ResponseKind) -> Option<Self::Response> {
-                if let ResponseKind::$key(response) = kind { Some(response) } else { None }
-            }
-        }
-    )*};
-}
-
-admin_requests! {
-    AlterPartitionReassignments AlterPartitionReassignmentsRequest AlterPartitionReassignmentsResponse 0..=0, SLOW;
-    AlterShareGroupOffsets AlterShareGroupOffsetsRequest AlterShareGroupOffsetsResponse 0..=0, SLOW;
-    ConsumerGroupDescribe ConsumerGroupDescribeRequest ConsumerGroupDescribeResponse 0..=1, QUICK;
-    CreateTopics CreateTopicsRequest CreateTopicsResponse 2..=7, SLOW;
-    DeleteTopics DeleteTopicsRequest DeleteTopicsResponse 1..=5, SLOW;
-    DescribeConfigs DescribeConfigsRequest DescribeConfigsResponse 1..=4, QUICK;
-    DescribeGroups DescribeGroupsRequest DescribeGroupsResponse 0..=5, QUICK;
-    DescribeLogDirs DescribeLogDirsRequest DescribeLogDirsResponse 1..=4, QUICK;
-    DescribeQuorum DescribeQuorumRequest DescribeQuorumResponse 0..=1, QUICK;
-    DescribeShareGroupOffsets DescribeShareGroupOffsetsRequest DescribeShareGroupOffsetsResponse 0..=1, QUICK;
-    DescribeTransactions DescribeTransactionsRequest DescribeTransactionsResponse 0..=0, QUICK;
-    ElectLeaders ElectLeadersRequest ElectLeadersResponse 1..=2, SLOW;
-    Fetch FetchRequest FetchResponse 4..=12, SLOW;
-    FindCoordinator FindCoordinatorRequest FindCoordinatorResponse 1..=3, SLOW;
-    InitProducerId InitProducerIdRequest InitProducerIdResponse 0..=4, SLOW;
-    JoinGroup JoinGroupRequest JoinGroupResponse 5..=9, SLOW;
-    LeaveGroup LeaveGroupRequest LeaveGroupResponse 3..=5, SLOW;
-    ListGroups ListGroupsRequest ListGroupsResponse 0..=5, QUICK;
-    ListOffsets ListOffsetsRequest ListOffsetsResponse 1..=7, QUICK;
-    ListPartitionReassignments ListPartitionReassignmentsRequest ListPartitionReassignmentsResponse 0..=0, QUICK;
-    Metadata MetadataRequest MetadataResponse 7..=12, QUICK;
-    OffsetCommit OffsetCommitRequest OffsetCommitResponse 2..=8, SLOW;
-    OffsetFetch OffsetFetchRequest OffsetFetchResponse 8..=8, QUICK;
-    Produce ProduceRequest ProduceResponse 3..=12, SLOW;
-    ShareGroupDescribe ShareGroupDescribeRequest ShareGroupDescribeResponse 1..=1, QUICK;
-    ShareGroupHeartbeat ShareGroupHeartbeatRequest ShareGroupHeartbeatResponse 1..=1, SLOW;
+fn timeout_of(api: ApiKey) -> Duration {
+    match api {
+        ApiKey::ConsumerGroupDescribe
+        | ApiKey::DescribeConfigs
+        | ApiKey::DescribeGroups
+        | ApiKey::DescribeLogDirs
+        | ApiKey::DescribeQuorum
+        | ApiKey::DescribeShareGroupOffsets
+        | ApiKey::DescribeTransactions
+        | ApiKey::ListGroups
+        | ApiKey::ListOffsets
+        | ApiKey::ListPartitionReassignments
+        | ApiKey::Metadata
+        | ApiKey::OffsetFetch
+        | ApiKey::ShareGroupDescribe => QUICK,
+        _ => SLOW,
+    }
 }
 
 /// Repeats an attempt while it fails with [`Error::Unavailable`]. The first attempt runs to its end even if `limit` is

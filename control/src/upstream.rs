@@ -12,8 +12,8 @@ use bellwether_broker::HostPort;
 use bellwether_security::transport::{Reader, Writer};
 use bellwether_security::{ClientSecurity, Connected};
 use bellwether_trace::NodeId;
+use bellwether_wire::messages::ApiVersionsRequest;
 use bellwether_wire::messages::api_versions_response::ApiVersion;
-use bellwether_wire::messages::{ApiVersionsRequest, MetadataRequest};
 use bellwether_wire::{RequestKind, ResponseKind, api, decode_response, encode_request};
 use parking_lot::Mutex;
 use tokio::io::{AsyncRead as _, ReadBuf};
@@ -94,7 +94,8 @@ impl Upstream {
 
     /// The live brokers of its cluster, sorted by id.
     pub(crate) async fn brokers(&self) -> Result<Vec<(NodeId, HostPort)>, Error> {
-        let request = MetadataRequest::default().with_topics(Some(Vec::new())).into();
+        // Versions before 4 cannot forbid the creation of topics, and this request names none.
+        let request = bellwether_client::request::metadata_of(&[]).with_allow_auto_topic_creation(true).into();
         let response = timeout(TIMEOUT, self.ask(1..=13, &request)).await;
         let mut brokers = Vec::new();
         if let ResponseKind::Metadata(metadata) = response.map_err(|late| self.unavailable(&late.into()))?? {

@@ -12,7 +12,7 @@ use std::path::{Component, MAIN_SEPARATOR, Path, PathBuf};
 use std::sync::{Arc, LazyLock, mpsc};
 
 use anyhow::{Context as _, anyhow, ensure};
-use bellwether_broker::properties;
+use bellwether_java::properties;
 use ignore::{WalkBuilder, WalkState};
 use regex_automata::meta::Regex;
 

@@ -11,7 +11,7 @@ use std::fmt;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
-use bellwether_broker::properties::Malformed;
+use bellwether_java::properties::Malformed;
 
 use crate::settings::{Entry, printable};
 

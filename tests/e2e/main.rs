@@ -5,6 +5,7 @@ mod admin;
 mod common;
 mod compaction;
 mod confluent;
+mod console;
 mod control;
 mod disk;
 mod log_start;

@@ -20,7 +20,7 @@ mod results_are_those_of_kafka {
     cases::a_test_for_each_file!(compare);
 }
 
-fn command(line: &str) -> Command {
+pub fn command(line: &str) -> Command {
     let mut command = Command::new(BELLWETHER);
     command.arg("tool").args(line.split(' ')).stdin(Stdio::null()).env_remove("KAFKA_OPTS");
     command
@@ -32,7 +32,7 @@ fn tool(line: &str) -> Output {
 
 /// Runs a tool, which must succeed, and returns its standard output.
 #[track_caller]
-fn succeed(line: &str, input: &str) -> String {
+pub fn succeed(line: &str, input: &str) -> String {
     let mut file = tempfile::NamedTempFile::new().unwrap();
     file.write_all(input.as_bytes()).unwrap();
     let output = command(line).stdin(file.reopen().unwrap()).output().unwrap();

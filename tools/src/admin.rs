@@ -1,48 +1,32 @@
-//! Sends each request to the right node, and retries it as Kafka's clients do.
-//!
-//! Like them, it asks a bootstrap server only for the nodes, and then uses their advertised addresses. So a health
-//! check fails here if it fails with Kafka's tools.
+//! The client as the tools use it: set up from Java's properties, and failing with the exceptions of Kafka's admin client.
 
-mod calls;
 mod offsets;
 mod topics;
 
-use std::cell::{Cell, RefCell};
-use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
 use std::time::Duration;
 
-use bellwether_client::Client;
-use bellwether_wire::messages::{DescribeClusterRequest, FindCoordinatorRequest, MetadataResponse};
-use bellwether_wire::{ResponseError, StrBytes};
+use bellwether_client::request::Call;
+use bellwether_client::{CONTROLLERS, Client};
+use bellwether_wire::messages::{DescribeClusterRequest, MetadataResponse};
+use bellwether_wire::{ApiKey, ResponseError, StrBytes};
 use tokio::time::{Instant, sleep, timeout};
 
-pub use calls::{Call, group_id, text, topic_name};
-pub use offsets::{Committed, TopicPartition, by_topic};
-pub use topics::{BROKER, Partition, TOPIC, Topic, all_topics, metadata_of};
+pub use bellwether_client::request::{TopicPartition, all_topics, by_topic, group_id, metadata_of, text, topic_name};
+pub use bellwether_client::{Position, To};
+pub use offsets::partition_hash;
+pub use topics::{BROKER, Partition, TOPIC, Topic};
 
-use crate::failure::{CONFIG, Exception, Failure, KAFKA, Outcome, check, throw};
+use crate::failure::{CONFIG, Exception, Failure, KAFKA, Outcome, check, throw, warn};
 use crate::java;
 use crate::options::Options;
 use crate::properties::Properties;
 
-/// The errors after which Kafka's admin client tries again.
-const TRANSIENT: [ResponseError; 11] = [
-    ResponseError::NetworkException,
-    ResponseError::NotController,
-    ResponseError::NotCoordinator,
-    ResponseError::CoordinatorNotAvailable,
-    ResponseError::CoordinatorLoadInProgress,
-    ResponseError::NotLeaderOrFollower,
-    ResponseError::LeaderNotAvailable,
-    ResponseError::ReplicaNotAvailable,
-    ResponseError::KafkaStorageError,
-    ResponseError::OffsetNotAvailable,
-    ResponseError::UnstableOffsetCommit,
-];
 /// How long a tool waits for all brokers to learn of its change: about the time that a JVM takes to start.
 const PROPAGATION: Duration = Duration::from_secs(1);
-const FIRST_BACKOFF: Duration = Duration::from_millis(5);
+const POLL_INTERVAL: Duration = Duration::from_millis(5);
+/// `EndpointType.BROKER`.
+const BROKERS: i8 = 1;
 
 #[derive(Clone, Debug)]
 pub struct Node {
@@ -74,15 +58,6 @@ impl fmt::Display for Node {
     }
 }
 
-/// Where a request goes.
-#[derive(Clone, Copy)]
-pub enum To<'a> {
-    /// Any broker, or the active controller if the tool talks to controllers.
-    Any,
-    Node(i32),
-    Coordinator(&'a str),
-}
-
 /// The kinds of client: their default `client.id`, and their message when they cannot be created.
 pub type Kind = (&'static str, &'static str);
 pub const ADMIN: Kind = ("adminclient-1", "Failed to create new KafkaAdminClient");
@@ -93,11 +68,6 @@ pub struct Admin {
     pub to_controllers: bool,
     /// How long a request is retried.
     pub timeout: Duration,
-    /// Empty until they are known, and after a failure. The first one gets the requests for any node.
-    nodes: RefCell<Vec<Node>>,
-    coordinators: RefCell<BTreeMap<String, Node>>,
-    failures: Cell<usize>,
-    warnings: RefCell<BTreeSet<String>>,
 }
 
 impl Admin {
@@ -106,7 +76,11 @@ impl Admin {
         let properties = Properties::load(options.one("command-config")?)?;
         let controllers = options.one("bootstrap-controller")?;
         let servers = controllers.or(options.one("bootstrap-server")?).unwrap_or_default();
-        Ok(Admin { to_controllers: controllers.is_some(), ..Admin::new(servers, &properties, ADMIN).await? })
+        let admin = Admin { to_controllers: controllers.is_some(), ..Admin::new(servers, &properties, ADMIN).await? };
+        if admin.to_controllers {
+            admin.client.talk_to_controllers();
+        }
+        Ok(admin)
     }
 
     /// Checks the settings and resolves the bootstrap servers, but does not connect.
@@ -137,10 +111,6 @@ impl Admin {
             client: Client::unconnected(bootstrap.iter().map(Node::address).collect(), config),
             bootstrap,
             to_controllers: false,
-            nodes: RefCell::default(),
-            coordinators: RefCell::default(),
-            failures: Cell::new(0),
-            warnings: RefCell::default(),
         })
     }
 
@@ -151,109 +121,38 @@ impl Admin {
         request: R,
         read: impl Fn(R::Response) -> Result<T, Exception>,
     ) -> Result<T, Exception> {
-        self.retry(R::NAME, async || read(self.once(to, request.clone()).await?)).await
+        self.retry(&call_name(R::API), async || read(self.once(to, request.clone()).await?)).await
     }
 
+    /// Repeats an attempt until the timeout. `call` is its name in Kafka's admin client.
     pub async fn retry<T>(&self, call: &str, attempt: impl AsyncFn() -> Result<T, Exception>) -> Result<T, Exception> {
-        let attempts = async {
-            loop {
-                match attempt().await {
-                    Err(error) if error.error.is_some_and(|error| TRANSIENT.contains(&error)) => {
-                        self.back_off(&error).await
-                    }
-                    outcome => return outcome,
-                }
-            }
-        };
-        let late = format!("Timed out waiting for a node assignment. Call: {call}");
-        timeout(self.timeout, attempts)
-            .await
-            .unwrap_or_else(|_| Err(Exception::of(ResponseError::RequestTimedOut).saying(late)))
-    }
-
-    /// Forgets where requests go, and pauses before the next attempt.
-    pub async fn back_off(&self, error: &Exception) {
-        if error.is(ResponseError::NetworkException) {
-            self.warn(&error.message);
-        }
-        self.nodes.take();
-        self.coordinators.take();
-        let failures = self.failures.replace(self.failures.get() + 1);
-        sleep(self.client.config().backoff.min(FIRST_BACKOFF * (1 << failures.min(16)))).await;
-    }
-
-    /// Prints a warning, but each only once.
-    pub fn warn(&self, message: &str) {
-        if self.warnings.borrow_mut().insert(message.to_owned()) {
-            complain!("WARN {message}");
-        }
+        self.client.retry(self.timeout, warn, attempt).await.unwrap_or_else(|| {
+            let late = format!("Timed out waiting for a node assignment. Call: {call}");
+            Err(Exception::of(ResponseError::RequestTimedOut).saying(late))
+        })
     }
 
     /// Sends a request without retries.
-    pub async fn once<R: Call>(&self, to: To<'_>, request: R) -> Result<R::Response, Exception> {
-        let node = match to {
-            To::Any => self.node(None).await?,
-            To::Node(id) => self.node(Some(id)).await?,
-            To::Coordinator(group) => self.coordinator(group).await?,
-        };
-        self.send(&node, request).await
-    }
-
-    pub async fn send<R: Call>(&self, node: &Node, request: R) -> Result<R::Response, Exception> {
-        request.send(&self.client, &node.address(), Duration::ZERO).await
-    }
-
-    /// The node with this id, or the one for any request.
-    pub async fn node(&self, id: Option<i32>) -> Result<Node, Exception> {
-        let found = self.nodes().await?.into_iter().find(|node| id.is_none_or(|id| node.id == id));
-        let missing = || id.map_or("the cluster has no live node".into(), |id| format!("node {id} is not available"));
-        found.ok_or_else(|| Exception::of(ResponseError::NetworkException).saying(missing()))
-    }
-
-    async fn nodes(&self) -> Result<Vec<Node>, Exception> {
-        if self.nodes.borrow().is_empty() {
-            let turn = self.failures.get();
-            let server = &self.bootstrap[turn % self.bootstrap.len()];
-            let (mut nodes, first) = if self.to_controllers {
-                let response = self.send(server, self.cluster_request()).await?;
-                check(response.error_code, &response.error_message)?;
-                let nodes = Vec::from_iter(
-                    response.brokers.iter().map(|it| Node::new(it.broker_id.0, &it.host, it.port, None)),
-                );
-                let active = nodes.iter().position(|node| node.id == response.controller_id.0);
-                (nodes, active.ok_or_else(|| Exception::of(ResponseError::NotController))?)
-            } else {
-                let nodes = Node::all_in(&self.send(server, metadata_of([""; 0])).await?);
-                // The connection to the bootstrap server can be used again. After failures, any broker gets its turn.
-                let known = nodes.iter().position(|node| turn == 0 && node.address() == server.address());
-                let first = known.unwrap_or(turn / self.bootstrap.len() % nodes.len().max(1));
-                (nodes, first)
-            };
-            nodes.rotate_left(first);
-            self.nodes.replace(nodes);
+    async fn once<R: Call>(&self, to: To<'_>, request: R) -> Result<R::Response, Exception> {
+        if let To::Coordinator(group) = to {
+            self.coordinator(group).await?;
         }
-        Ok(self.nodes.borrow().clone())
+        Ok(self.client.request(to, request).await?)
     }
 
-    pub async fn coordinator(&self, group: &str) -> Result<Node, Exception> {
-        if let Some(known) = self.coordinators.borrow().get(group) {
-            return Ok(known.clone());
-        }
-        let found = self.send(&self.node(None).await?, FindCoordinatorRequest::default().with_key(text(group))).await?;
-        check(found.error_code, &None).map_err(|error| match error.is(ResponseError::GroupAuthorizationFailed) {
-            true => error.saying(format!(
+    /// The id and the address of a group's coordinator.
+    pub async fn coordinator(&self, group: &str) -> Result<(i32, String), Exception> {
+        self.client.known_coordinator(group).await.map_err(|error| match Exception::from(error) {
+            error if error.is(ResponseError::GroupAuthorizationFailed) => error.saying(format!(
                 "FindCoordinator request for groupId `CoordinatorKey(idValue='{group}', type=GROUP)` failed due to \
                  authorization failure"
             )),
-            false => error,
-        })?;
-        let node = Node::new(found.node_id.0, &found.host, found.port, None);
-        self.coordinators.borrow_mut().insert(group.to_owned(), node.clone());
-        Ok(node)
+            error => error,
+        })
     }
 
     fn cluster_request(&self) -> DescribeClusterRequest {
-        DescribeClusterRequest::default().with_endpoint_type(if self.to_controllers { 2 } else { 1 })
+        DescribeClusterRequest::default().with_endpoint_type(if self.to_controllers { CONTROLLERS } else { BROKERS })
     }
 
     /// The cluster's id and its nodes.
@@ -269,7 +168,7 @@ impl Admin {
             });
         match described.await {
             Err(error) if error.is(ResponseError::UnsupportedVersion) && !with_fenced && !self.to_controllers => {
-                self.call(To::Any, metadata_of([""; 0]), |response| {
+                self.call(To::Any, metadata_of(&[]), |response| {
                     Ok((response.cluster_id.clone(), Node::all_in(&response)))
                 })
                 .await
@@ -282,9 +181,9 @@ impl Admin {
     /// broker; with Kafka's tools, the start of the next JVM hides that race.
     pub async fn await_brokers<R: Call>(&self, request: R, shows_it: impl Fn(R::Response) -> bool) {
         let wait = async {
-            for node in self.nodes().await.unwrap_or_default() {
-                while self.send(&node, request.clone()).await.is_ok_and(|response| !shows_it(response)) {
-                    sleep(FIRST_BACKOFF).await;
+            for node in self.client.known_nodes().await.unwrap_or_default().brokers.keys() {
+                while self.once(To::Node(*node), request.clone()).await.is_ok_and(|response| !shows_it(response)) {
+                    sleep(POLL_INTERVAL).await;
                 }
             }
         };
@@ -294,6 +193,20 @@ impl Admin {
     /// The timeout that requests carry.
     pub fn timeout_ms(&self) -> i32 {
         self.client.config().request_timeout.as_millis().try_into().unwrap_or(i32::MAX)
+    }
+}
+
+/// The name that Kafka's admin client has for a call in its messages.
+fn call_name(api: ApiKey) -> String {
+    match api {
+        ApiKey::Metadata => "listTopics".to_owned(),
+        ApiKey::DescribeCluster => "listNodes".to_owned(),
+        ApiKey::DescribeGroups | ApiKey::ConsumerGroupDescribe => "describeConsumerGroups".to_owned(),
+        ApiKey::DeleteGroups => "deleteConsumerGroups".to_owned(),
+        _ => {
+            let name = format!("{api:?}");
+            name[..1].to_ascii_lowercase() + &name[1..]
+        }
     }
 }
 

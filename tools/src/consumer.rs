@@ -2,13 +2,14 @@
 //!
 //! Like Kafka's tool, it exits with 0 after `--timeout-ms`, and also after an error from the cluster.
 
-mod fetch;
+mod commits;
 mod formatter;
-mod reader;
+mod settings;
 
 use std::io::{Write as _, stdout};
 use std::time::Duration;
 
+use bellwether_client::topic_consumer::Source;
 use bellwether_client::{EARLIEST, LATEST};
 
 use crate::Stop;
@@ -18,7 +19,6 @@ use crate::java::{self, join};
 use crate::options::Options;
 use crate::properties::Properties;
 use formatter::Formatter;
-use reader::{Reader, Source};
 
 const HELP: &str = "\
 Print the records of topics, until Ctrl-C or a limit.
@@ -39,7 +39,7 @@ Print the records of topics, until Ctrl-C or a limit.
                                    print.key, print.value, key.separator, line.separator, headers.separator,
                                    null.literal, key.deserializer, value.deserializer, headers.deserializer
   --formatter-config FILE          The same properties, in a file
-  --formatter CLASS                Kafka's DefaultMessageFormatter or NoOpMessageFormatter
+  --formatter CLASS                Kafka's DefaultMessageFormatter, NoOpMessageFormatter or OffsetsMessageFormatter
   --key-deserializer CLASS         One of Kafka's for strings and numbers
   --value-deserializer CLASS       The same for values
   --skip-message-on-error          Go on after a record that cannot be deserialized
@@ -55,7 +55,7 @@ const CLOSING: Duration = Duration::from_secs(5);
 
 pub async fn main(args: &[String], mut stop: Stop<'_>) -> Outcome {
     let options = Options::parse(HELP, args)?;
-    let (source, properties, formatter) = settings(&options)?;
+    let (source, properties, formatter) = read_options(&options)?;
     let limit = options
         .number::<i32>("max-messages")?
         .filter(|limit| *limit != -1)
@@ -64,8 +64,8 @@ pub async fn main(args: &[String], mut stop: Stop<'_>) -> Outcome {
         .number::<i64>("timeout-ms")?
         .and_then(|ms| ms.try_into().ok())
         .map_or(Duration::MAX, Duration::from_millis);
-    let reader = Reader::new(options.one("bootstrap-server")?.unwrap_or_default(), source, &properties).await;
-    let mut reader = reader.or_else(|failure| unknown_error(&failure.caught()?))?;
+    let consumer = settings::consumer(options.one("bootstrap-server")?.unwrap_or_default(), source, &properties).await;
+    let mut consumer = consumer.or_else(|failure| unknown_error(&failure.caught()?))?;
 
     let (mut count, mut outcome) = (0, Ok(()));
     while count < limit && outcome.is_ok() {
@@ -75,9 +75,10 @@ pub async fn main(args: &[String], mut stop: Stop<'_>) -> Outcome {
                 outcome = Err(Failure::Exit(code));
                 break;
             }
-            next = tokio::time::timeout(idle, reader.next()) => next,
+            next = tokio::time::timeout(idle, consumer.next_records()) => next,
         };
-        let mut fetched = match next.unwrap_or_else(|_| Err(Exception::new("TimeoutException", ""))) {
+        let next = next.map(|next| next.map_err(|error| settings::exception(error, &properties)));
+        let fetched = match next.unwrap_or_else(|_| Err(Exception::new("TimeoutException", ""))) {
             Ok(fetched) => fetched,
             Err(error) => {
                 complain!("ERROR Error processing message, terminating consumer process: \n{}", error.trace());
@@ -103,10 +104,9 @@ pub async fn main(args: &[String], mut stop: Stop<'_>) -> Outcome {
             complain!("Unable to write to standard out, closing consumer.");
             break;
         }
-        fetched.keep((count - before) as usize);
-        reader.advance(fetched);
+        consumer.advance(fetched, (count - before) as usize);
     }
-    if tokio::time::timeout(CLOSING, reader.close()).await.is_err() {
+    if tokio::time::timeout(CLOSING, consumer.close()).await.is_err() {
         complain!("WARN The group's coordinator has not responded, so the last offsets may not be committed.");
     }
     complain!("Processed a total of {count} messages");
@@ -119,7 +119,7 @@ fn unknown_error<T>(exception: &Exception) -> Outcome<T> {
 }
 
 /// Checks the options, and returns what to read, the consumer's properties, and how to print.
-fn settings(options: &Options) -> Outcome<(Source, Properties, Formatter)> {
+fn read_options(options: &Options) -> Outcome<(Source, Properties, Formatter)> {
     let has = |name| options.has(name);
     let rules = [
         (
@@ -185,7 +185,7 @@ fn settings(options: &Options) -> Outcome<(Source, Properties, Formatter)> {
 fn source(options: &Options) -> Outcome<Source> {
     if let Some(pattern) = options.one("include")? {
         return java::whole_pattern(pattern)
-            .map(Source::Matching)
+            .map(|pattern| Source::Matching(Box::new(move |name| pattern.is_match(name))))
             .or_else(|why| throw("java.util.regex.PatternSyntaxException", why));
     }
     let topic = options.one("topic")?.unwrap_or_default().to_owned();

@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use crate::admin::{ADMIN, Admin};
-use crate::failure::{Failure, Outcome, unsupported, usage};
+use crate::failure::{Failure, Outcome, unsupported, usage, warn};
 use crate::java::join;
 use crate::options::Options;
 use crate::properties::Properties;
@@ -47,7 +47,7 @@ pub async fn main(args: &[String]) -> Outcome {
             match admin.describe_cluster(false).await {
                 Ok((_, nodes)) if nodes.len() as i64 >= expected => return,
                 Ok((_, nodes)) => found = nodes,
-                Err(error) => admin.warn(&format!("Error while getting broker list: {error}")),
+                Err(error) => warn(&format!("Error while getting broker list: {error}")),
             }
             tokio::time::sleep(PAUSE).await;
         }

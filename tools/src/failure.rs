@@ -1,8 +1,10 @@
 //! How a tool fails. Scripts search the output for the names and messages of Java's exceptions, so errors carry them.
 
+use std::collections::BTreeSet;
 use std::fmt;
+use std::sync::{Mutex, PoisonError};
 
-use bellwether_client::ClientError;
+use bellwether_client::{ClientError, KafkaError};
 use bellwether_wire::{ResponseError, StrBytes};
 
 pub type Outcome<T = ()> = Result<T, Failure>;
@@ -58,6 +60,14 @@ pub fn unsupported<T>(what: impl fmt::Display) -> Outcome<T> {
     usage(format!("Bellwether's version of this tool does not support {what}."))
 }
 
+/// Prints a warning, but each only once.
+pub fn warn(message: &str) {
+    static PRINTED: Mutex<BTreeSet<String>> = Mutex::new(BTreeSet::new());
+    if PRINTED.lock().unwrap_or_else(PoisonError::into_inner).insert(message.to_owned()) {
+        complain!("WARN {message}");
+    }
+}
+
 /// Fails unless a response's error code is 0. Without a message from the broker, the error has its default one.
 pub fn check(code: i16, message: &Option<StrBytes>) -> Result<(), Exception> {
     let Some(error) = ResponseError::try_from_code(code) else { return Ok(()) };
@@ -93,6 +103,17 @@ impl Exception {
         Exception { error: Some(error), ..exception }
     }
 
+    /// The exception of a producer or a consumer for an error that may be about its topic.
+    pub fn about_topic(self, topic: &str) -> Exception {
+        match self.error {
+            Some(ResponseError::TopicAuthorizationFailed) => {
+                self.saying(format!("Not authorized to access topics: [{topic}]"))
+            }
+            Some(ResponseError::InvalidTopicException) => self.saying(format!("Invalid topics: [{topic}]")),
+            _ => self,
+        }
+    }
+
     pub fn saying(self, message: impl Into<String>) -> Exception {
         Exception { message: message.into(), ..self }
     }
@@ -103,11 +124,6 @@ impl Exception {
 
     pub fn is(&self, error: ResponseError) -> bool {
         self.error == Some(error)
-    }
-
-    /// Whether Kafka's producer and consumer try again.
-    pub fn is_retriable(&self) -> bool {
-        self.error.is_some_and(|error| error.is_retriable())
     }
 
     /// Whether the client's certificate or credential was refused, or the broker's certificate.
@@ -143,9 +159,14 @@ impl fmt::Display for Exception {
     }
 }
 
+impl KafkaError for Exception {
+    fn kafka_error(&self) -> Option<ResponseError> {
+        self.error
+    }
+}
+
 impl From<ClientError> for Exception {
     fn from(error: ClientError) -> Exception {
-        let like = |like| Exception::of(like).saying(error.to_string());
         match &error {
             ClientError::Connection { why, .. } if error.is_refusal() => match why.split_once("SASL: ") {
                 Some((_, why)) if why.starts_with("the listener offers") => {
@@ -155,6 +176,11 @@ impl From<ClientError> for Exception {
                 None => Exception::new("SslAuthenticationException", "SSL handshake failed")
                     .because(Exception::new("javax.net.ssl.SSLHandshakeException", error.to_string())),
             },
+            // The client asks for the type of an endpoint only when it looks for controllers.
+            ClientError::Broker { error: error @ ResponseError::MismatchedEndpointType, .. } => Exception::of(*error)
+                .saying(
+                    "The request was sent to an endpoint of type BROKER, but we wanted an endpoint of type CONTROLLER",
+                ),
             ClientError::Broker { error, .. } => Exception::of(*error),
             ClientError::Version { api, theirs: None, .. } => {
                 let name = format!("{api:?}");
@@ -164,12 +190,10 @@ impl From<ClientError> for Exception {
                 let message = format!("The node does not support {}", String::from_iter(name).to_uppercase());
                 Exception::of(ResponseError::UnsupportedVersion).saying(message)
             }
-            ClientError::Version { .. } => like(ResponseError::UnsupportedVersion),
-            // A broker that is starting, or a port that is forwarded to none yet, may respond with anything.
-            ClientError::Connection { .. } | ClientError::Timeout { .. } | ClientError::Incomplete(_) => {
-                like(ResponseError::NetworkException)
-            }
-            _ => Exception::new(KAFKA, error.to_string()),
+            _ => match error.kafka_error() {
+                Some(like) => Exception::of(like).saying(error.to_string()),
+                None => Exception::new(KAFKA, error.to_string()),
+            },
         }
     }
 }

@@ -13,7 +13,7 @@ use bellwether_wire::messages::list_groups_response::ListedGroup;
 use bellwether_wire::messages::offset_delete_request::{OffsetDeleteRequestPartition, OffsetDeleteRequestTopic};
 use bellwether_wire::messages::{DeleteGroupsRequest, ListGroupsRequest, OffsetDeleteRequest};
 
-use crate::admin::{Admin, Node, To, TopicPartition, by_topic, group_id, metadata_of};
+use crate::admin::{Admin, Node, To, Topic, TopicPartition, by_topic, group_id, metadata_of, partition_hash};
 use crate::failure::{
     Exception, Failure, ILLEGAL_ARGUMENT, KAFKA, Outcome, RUNTIME, check, illegal, unsupported, usage,
 };
@@ -167,7 +167,7 @@ async fn run(action: &str, options: &Options) -> Outcome {
 
 /// The groups of all kinds on all brokers, in the order of Kafka's admin client.
 pub async fn all(admin: &Admin) -> Result<Vec<ListedGroup>, Exception> {
-    let nodes = admin.call(To::Any, metadata_of([""; 0]), |response| Ok(Node::all_in(&response))).await;
+    let nodes = admin.call(To::Any, metadata_of(&[]), |response| Ok(Node::all_in(&response))).await;
     let nodes =
         nodes.map_err(|cause| Exception::new(KAFKA, "Failed to find brokers to send ListGroups").because(cause))?;
     let mut groups = Vec::new();
@@ -277,13 +277,12 @@ async fn delete_offsets(admin: &Admin, options: &Options) -> Outcome {
         match listed_partitions(given)? {
             Some(listed) => partitions.extend(listed),
             None => match admin.topics([given]).await {
-                Ok(topics) => partitions.extend(topics.iter().flat_map(TopicPartition::all_of)),
+                Ok(topics) => partitions.extend(topics.iter().flat_map(Topic::all_partitions)),
                 Err(error) => drop(results.insert(TopicPartition::new(given, -1), Err(error))),
             },
         }
     }
-    let partitions =
-        java::map_order(java::distinct(partitions, PartialEq::eq), java::DEFAULT_CAPACITY, TopicPartition::hash);
+    let partitions = java::map_order(java::distinct(partitions, PartialEq::eq), java::DEFAULT_CAPACITY, partition_hash);
     let rows = partitions.iter().map(|it| (it, OffsetDeleteRequestPartition::default().with_partition_index(it.index)));
     let topics =
         by_topic(rows).map(|(name, rows)| OffsetDeleteRequestTopic::default().with_name(name).with_partitions(rows));

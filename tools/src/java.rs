@@ -91,26 +91,6 @@ pub fn whole_pattern(text: &str) -> Result<Regex, String> {
     pattern(text).and_then(|_| pattern(&format!("^(?:{text})$")))
 }
 
-/// `Duration.parse`, in ms: `PnDTnHnMnS`.
-pub fn duration(text: &str) -> Option<i64> {
-    let text = text.to_ascii_uppercase();
-    let (sign, text) = text.strip_prefix('-').map_or((1.0, text.trim_start_matches('+')), |rest| (-1.0, rest));
-    let text = text.strip_prefix('P').filter(|rest| !rest.is_empty() && !rest.ends_with('T'))?;
-    let (days, time) = text.split_once('T').unwrap_or((text, ""));
-    let mut seconds = 0.0;
-    for (mut rest, units) in [(days, &[('D', 86_400.0)][..]), (time, &[('H', 3600.0), ('M', 60.0), ('S', 1.0)])] {
-        for (unit, length) in units {
-            let Some((count, after)) = rest.split_once(*unit) else { continue };
-            let (whole, fraction) = count.split_once(['.', ',']).filter(|_| *unit == 'S').unwrap_or((count, ""));
-            whole.parse::<i64>().ok().filter(|_| fraction.bytes().all(|digit| digit.is_ascii_digit()))?;
-            seconds += format!("{whole}.{fraction}").parse::<f64>().ok()? * length;
-            rest = after;
-        }
-        rest.is_empty().then_some(())?;
-    }
-    Some((sign * seconds * 1000.0).round() as i64)
-}
-
 /// `Utils.getDateTime`, in ms since 1970: `YYYY-MM-DDThh:mm:ss.sss`, in UTC unless an offset follows.
 pub fn date_time(text: &str) -> Option<i64> {
     let (date, time) = text.split_once('T')?;
@@ -156,15 +136,6 @@ mod tests {
         let expected = ["0.0", "1024.0", "0.001", "5.0E-4", "9999999.5", "1.0E7", "-1.048576E7", "NaN", "-Infinity"];
         assert_eq!(written.map(decimal), expected);
         assert_eq!(decimal(0.1f32), "0.1");
-    }
-
-    #[test]
-    fn durations_are_read_as_in_java() {
-        assert_eq!(
-            ["P2D", "pt1h30m", "P1DT0.25S", "-PT1M"].map(duration),
-            [172_800_000, 5_400_000, 86_400_250, -60_000].map(Some)
-        );
-        assert_eq!(["", "P", "PT", "P1H", "PT1S1M", "PT1.5M", "1h", "P1W", "PTINFS"].map(duration), [None; 9]);
     }
 
     #[test]

@@ -6,7 +6,7 @@
 //! | layer | modules |
 //! |---|---|
 //! | what Java and its parsers do | `java`, `options`, `failure` |
-//! | a client's properties, and requests with retries | `properties`, `admin` |
+//! | a client's properties, and the client with Java's exceptions | `properties`, `admin` |
 //! | the tools | `topics`, `configs`, `acls`, `groups`, `cluster`, `versions`, `cub`, `producer`, `consumer` |
 
 /// Prints a line on standard output. Like Java, it goes on if nobody reads it.

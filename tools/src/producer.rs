@@ -3,19 +3,20 @@
 //! Like Kafka's tool, it reports a record that it cannot write and still exits with 0, unless `--sync` is given.
 
 mod reader;
-mod sender;
+mod settings;
 
 use std::time::Duration;
 
-use tokio::sync::mpsc;
+use bellwether_client::topic_producer::{TopicProducer, Unsent};
+use bellwether_wire::batch::Record;
+use tokio::sync::{mpsc, oneshot};
 
 use crate::Stop;
 use crate::admin::host_and_port;
-use crate::failure::{Exception, Failure, Outcome, unsupported, usage};
+use crate::failure::{Failure, Outcome, unsupported, usage};
 use crate::options::Options;
 use crate::properties::Properties;
-use reader::{Reader, Record};
-use sender::Sender;
+use reader::Reader;
 
 const HELP: &str = "\
 Write each line of standard input to a topic, as a record.
@@ -37,7 +38,7 @@ Write each line of standard input to a topic, as a record.
   --batch-size BYTES              batch.size
   --timeout MS                    Has no effect: records are sent without delay
   --metadata-expiry-ms MS         metadata.max.age.ms
-  --max-memory-bytes BYTES        Has no effect
+  --max-memory-bytes BYTES        buffer.memory
   --socket-buffer-size BYTES      Has no effect
   --line-reader CLASS             Only Kafka's LineMessageReader
   --producer.config FILE          The older name of --command-config
@@ -108,15 +109,16 @@ async fn run(options: &Options, stop: Stop<'_>) -> Outcome {
     let of_reader = of_reader.with(&options.all(reader_property));
     let reader = Reader::new(&of_reader)?;
     let properties = with_options(Properties::load(options.one(config)?)?.with(&options.all(property)), options)?;
-    let mut sender = Sender::new(servers, of_reader.raw("topic").unwrap_or_default(), &properties).await?;
+    let topic = of_reader.raw("topic").unwrap_or_default();
+    let producer = settings::producer(servers, topic, &properties).await?;
 
     // A thread of its own reads, because nothing can interrupt a read of standard input.
-    let (queue, mut lines) = mpsc::channel(QUEUE);
+    let (queue, lines) = mpsc::channel(QUEUE);
     let runtime = tokio::runtime::Handle::current();
     std::thread::spawn(move || {
         let mut queued = 0;
         reader.read_input(|record| {
-            queued += record.as_ref().map_or(0, Record::size);
+            queued += record.as_ref().map_or(0, Record::body_size);
             if queued > QUEUE_BYTES {
                 // All places are free only when the queue is empty.
                 drop(runtime.block_on(queue.reserve_many(QUEUE)));
@@ -125,20 +127,8 @@ async fn run(options: &Options, stop: Stop<'_>) -> Outcome {
             queue.blocking_send(record).is_ok()
         });
     });
-    let (stopping, mut stopped) = tokio::sync::oneshot::channel::<()>();
-    let write = async {
-        let (mut taken, limit) = (Vec::new(), if options.has("sync") { 1 } else { QUEUE });
-        loop {
-            tokio::select! {
-                biased;
-                _ = &mut stopped, if !lines.is_closed() => lines.close(),
-                count = lines.recv_many(&mut taken, limit) => match count {
-                    0 => return Ok(()),
-                    _ => write(&mut sender, std::mem::take(&mut taken), options.has("sync")).await?,
-                },
-            }
-        }
-    };
+    let (stopping, stopped) = oneshot::channel();
+    let write = write(producer, topic, lines, stopped, options.has("sync"));
     tokio::pin!(write);
     let code = tokio::select! {
         biased;
@@ -152,25 +142,53 @@ async fn run(options: &Options, stop: Stop<'_>) -> Outcome {
     Err(Failure::Exit(code))
 }
 
-/// Writes the records up to the first line that could not be read.
-async fn write(sender: &mut Sender, lines: Vec<Outcome<Record>>, is_sync: bool) -> Outcome {
-    let mut records = Vec::new();
-    let unreadable = lines.into_iter().try_for_each(|line| line.map(|record| records.push(record)));
-    let (topic, mut first) = (sender.topic.clone(), None);
-    let mut failed = |record: &Record, error: &Exception| {
-        let size =
-            |bytes: &Option<bytes::Bytes>| bytes.as_ref().map_or("null".to_owned(), |it| format!("{} bytes", it.len()));
-        let (key, value) = (size(&record.key), size(&record.value));
-        match is_sync {
-            true => first = Some(error.clone()),
-            false => complain!(
-                "ERROR Error when sending message to topic {topic} with key: {key}, value: {value} with error:\n{}",
-                error.trace()
-            ),
+/// Writes the records up to the first line that could not be read. Once it is `stopped`, it takes no more lines.
+async fn write(
+    mut producer: TopicProducer,
+    topic: &str,
+    mut lines: mpsc::Receiver<Outcome<Record>>,
+    mut stopped: oneshot::Receiver<()>,
+    is_sync: bool,
+) -> Outcome {
+    let (mut taken, mut has_lines, mut outcome) = (Vec::new(), true, Ok(()));
+    while has_lines || !producer.is_idle() {
+        let takes_lines = has_lines && if is_sync { producer.is_idle() } else { producer.has_room() };
+        tokio::select! {
+            biased;
+            _ = &mut stopped, if !lines.is_closed() => lines.close(),
+            failures = producer.next_failures(), if !producer.is_idle() => {
+                failures.iter().try_for_each(|unsent| report(&producer, topic, unsent, is_sync))?;
+            }
+            count = lines.recv_many(&mut taken, if is_sync { 1 } else { QUEUE }), if takes_lines => has_lines = count > 0,
         }
-    };
-    sender.send(records, &mut failed).await;
-    first.map_or(unreadable, |error| Err(error.into()))
+        for line in taken.drain(..) {
+            match line {
+                Ok(record) => {
+                    producer.add(record).await.or_else(|unsent| report(&producer, topic, &unsent, is_sync))?;
+                }
+                // No line follows this one.
+                Err(unreadable) => outcome = Err(unreadable),
+            }
+        }
+    }
+    outcome
+}
+
+/// Prints an error for each record, or fails with `--sync`.
+fn report(producer: &TopicProducer, topic: &str, unsent: &Unsent, is_sync: bool) -> Outcome {
+    let error = settings::exception(unsent, topic, producer.config());
+    if is_sync {
+        return Err(error.into());
+    }
+    let size =
+        |bytes: &Option<bytes::Bytes>| bytes.as_ref().map_or("null".to_owned(), |it| format!("{} bytes", it.len()));
+    for record in &unsent.records {
+        let (key, value, error) = (size(&record.key), size(&record.value), error.trace());
+        complain!(
+            "ERROR Error when sending message to topic {topic} with key: {key}, value: {value} with error:\n{error}"
+        );
+    }
+    Ok(())
 }
 
 /// Options replace properties, and the tool's defaults replace those of Kafka's producer.

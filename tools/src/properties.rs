@@ -6,8 +6,8 @@ use std::collections::BTreeMap;
 use std::io::ErrorKind;
 use std::time::Duration;
 
-use bellwether_broker::properties::{decode, parse};
 use bellwether_client::{ClientConfig, ClientSecurity, SecuritySettings};
+use bellwether_java::properties::{decode, parse};
 use bellwether_security::{Protocol, jaas};
 
 use crate::failure::{CONFIG, Outcome, illegal, throw, unsupported};

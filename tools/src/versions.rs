@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::time::Duration;
 
 use crate::admin::{Admin, Node, metadata_of};
-use crate::failure::{Exception, Failure, Outcome, RUNTIME, throw};
+use crate::failure::{Exception, Failure, Outcome, RUNTIME, throw, warn};
 use crate::java::{self, join};
 use crate::options::Options;
 use crate::properties::Properties;
@@ -42,10 +42,10 @@ pub async fn main(args: &[String]) -> Outcome {
 /// Asks each bootstrap server once.
 async fn brokers(admin: &Admin) -> Outcome<Vec<Node>> {
     for server in &admin.bootstrap {
-        match admin.send(server, metadata_of([""; 0])).await {
+        match admin.client.send(&server.address(), metadata_of(&[]), Duration::ZERO).await.map_err(Exception::from) {
             Ok(response) => return Ok(Node::all_in(&response)),
             Err(error) if error.is_authentication() => return Err(Failure::Thrown(error)),
-            Err(error) => admin.warn(&error.message),
+            Err(error) => warn(&error.message),
         }
     }
     throw(RUNTIME, format!("Request METADATA failed on brokers [{}]", join(&admin.bootstrap, ", ")))

@@ -2,13 +2,14 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use bellwether_client::request;
 use bellwether_core::partition_for;
 use bellwether_trace::NodeId;
 use bellwether_wire::coordinator::ConsumerAssignment;
 use bellwether_wire::messages::offset_fetch_request::OffsetFetchRequestGroup;
 use bellwether_wire::messages::{
-    ConsumerGroupDescribeRequest, DescribeGroupsRequest, DescribeTransactionsRequest, FindCoordinatorRequest, GroupId,
-    ListGroupsRequest, OffsetFetchRequest, consumer_group_describe_response, describe_groups_response,
+    ConsumerGroupDescribeRequest, DescribeGroupsRequest, DescribeTransactionsRequest, GroupId, ListGroupsRequest,
+    OffsetFetchRequest, consumer_group_describe_response, describe_groups_response,
 };
 use bellwether_wire::{LONGEST_STRING, ResponseError};
 use futures_util::future::join_all;
@@ -59,8 +60,8 @@ impl Admin {
             Err(Error::NotFound(_)) => self.check_controller().await?,
             found => return found,
         }
-        let kind = i8::from(matches!(key, Key::Transaction(_)));
-        let request = FindCoordinatorRequest::default().with_key(text(key.id())).with_key_type(kind);
+        let kind = if matches!(key, Key::Transaction(_)) { request::TRANSACTION } else { request::GROUP };
+        let request = request::find_coordinator(kind, key.id());
         retry(SLOW, || async {
             let response = self.ask(self.any_node().await?, request.clone()).await?;
             succeeded("finding the coordinator", response.error_code, None)?;

@@ -4,11 +4,11 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
+use bellwether_client::request;
 use bellwether_trace::NodeId;
 use bellwether_wire::messages::describe_quorum_request::{PartitionData, TopicData};
-use bellwether_wire::messages::metadata_request::MetadataRequestTopic;
 use bellwether_wire::messages::metadata_response::MetadataResponsePartition;
-use bellwether_wire::messages::{DescribeQuorumRequest, MetadataRequest, MetadataResponse};
+use bellwether_wire::messages::{DescribeQuorumRequest, MetadataResponse};
 use futures_util::future::{join_all, select_ok};
 
 use super::{Admin, PartitionView, QUICK, TopicView, require, succeeded, text, topics};
@@ -53,10 +53,7 @@ impl Admin {
 
     /// Requests the metadata of these topics, or of all topics, from every running node. Never creates a topic.
     pub(super) async fn metadata(&self, topics: Option<&[&str]>) -> ClusterMetadata {
-        let named = |name: &&str| MetadataRequestTopic::default().with_name(Some(text(name)));
-        let request = MetadataRequest::default()
-            .with_topics(topics.map(|topics| topics.iter().map(named).collect()))
-            .with_allow_auto_topic_creation(false);
+        let request = topics.map_or_else(request::all_topics, request::metadata_of);
         let running = self.running();
         let ask_all = || join_all(running.iter().map(|node| self.ask(*node, request.clone())));
         let mut responses = ask_all().await;

@@ -1,19 +1,19 @@
 //! Reads the end of a partition, within a budget of bytes.
 
-use std::collections::{BTreeSet, VecDeque};
+use std::collections::VecDeque;
 use std::ops::Range;
 
+use bellwether_client::request::{self, Addressed};
+use bellwether_client::{Aborted, Position};
 use bellwether_trace::NodeId;
 use bellwether_wire::batch::{self, HEADER_LEN};
 use bellwether_wire::compression::decompress;
-use bellwether_wire::messages::FetchRequest;
-use bellwether_wire::messages::fetch_request::{FetchPartition, FetchTopic};
 use bellwether_wire::messages::fetch_response::AbortedTransaction;
 use bellwether_wire::varint::{take_i32, take_i64};
 use bellwether_wire::{Batch, ResponseError};
 
 use super::state::Measure;
-use super::{Admin, Data, HeaderView, PartitionView, RecordView, Records, TopicView, require, succeeded, text, topics};
+use super::{Admin, Data, HeaderView, PartitionView, RecordView, Records, TopicView, require, succeeded, topics};
 use crate::error::Error;
 
 /// The most records that [`Admin::records`] returns.
@@ -131,27 +131,19 @@ impl Log<'_> {
     /// Fetches once, and returns the batches that a `read_committed` consumer would deliver, with the offset to fetch
     /// next. Returns `None` at the last stable offset. Adds the bytes that it fetched to `read`.
     pub(super) async fn deliverable(&self, from: i64, read: &mut usize) -> Result<Option<(Vec<Batch>, i64)>, Error> {
-        let (mut batches, mut aborted) = self.fetch(from, true).await?;
+        let (mut batches, aborted) = self.fetch(from, true).await?;
         let Some(next) = batches.last().map(|batch| batch.header.next_offset()) else { return Ok(None) };
-        let mut aborting = BTreeSet::new();
-        batches.retain(|Batch { header, bytes }| {
-            *read += bytes.len();
-            let begun = aborted.extract_if(.., |transaction| transaction.first_offset <= header.last_offset());
-            aborting.extend(begun.map(|transaction| transaction.producer_id.0));
-            if header.is_control() {
-                aborting.remove(&header.producer_id);
-            }
-            !header.is_control() && header.record_count > 0 && !aborting.contains(&header.producer_id)
+        let mut aborted = Aborted::new(&aborted);
+        batches.retain(|batch| {
+            *read += batch.bytes.len();
+            !aborted.contains(batch) && !batch.header.is_control() && batch.header.record_count > 0
         });
         Ok(Some((batches, next)))
     }
 
     async fn fetch(&self, from: i64, read_committed: bool) -> Result<(Vec<Batch>, Vec<AbortedTransaction>), Error> {
-        let partition = FetchPartition::default().with_partition(self.partition).with_fetch_offset(from);
-        let topic = FetchTopic::default()
-            .with_topic(text(self.topic))
-            .with_partitions(vec![partition.with_partition_max_bytes(FETCH_BYTES)]);
-        let request = FetchRequest::default().with_isolation_level(read_committed.into()).with_topics(vec![topic]);
+        let wanted = (Addressed::new(self.topic, self.partition), Position::at(from));
+        let request = request::fetch(&[wanted], FETCH_BYTES, read_committed);
         let response = self.admin.ask(self.leader, request).await?;
         let what = format!("reading {}-{}", self.topic, self.partition);
         succeeded(&what, response.error_code, None)?;

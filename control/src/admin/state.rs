@@ -2,14 +2,15 @@
 
 use std::collections::BTreeMap;
 
+use bellwether_client::request::{self, Addressed};
+use bellwether_client::{EARLIEST, LATEST};
 use bellwether_trace::NodeId;
-use bellwether_wire::messages::list_offsets_request::{ListOffsetsPartition, ListOffsetsTopic};
-use bellwether_wire::messages::{BrokerId, DescribeLogDirsRequest, ListOffsetsRequest};
+use bellwether_wire::messages::{DescribeLogDirsRequest, ListOffsetsRequest};
 use futures_util::future::join_all;
 
 use super::groups::OFFSETS_TOPIC;
 use super::metadata::ClusterMetadata;
-use super::{Admin, BrokerView, GroupView, PartitionView, State, TopicView, text};
+use super::{Admin, BrokerView, GroupView, PartitionView, State, TopicView};
 
 /// A number for each partition, by topic.
 pub(crate) type Numbers = BTreeMap<String, BTreeMap<i32, i64>>;
@@ -88,8 +89,6 @@ impl Admin {
     }
 
     async fn numbers(&self, node: NodeId, topics: &[TopicView], measure: Measure) -> Numbers {
-        const EARLIEST: i64 = -2;
-        const LATEST: i64 = -1;
         let request = match measure {
             Measure::LogStart => list_offsets(node, topics, EARLIEST),
             Measure::HighWatermark => list_offsets(node, topics, LATEST),
@@ -116,15 +115,12 @@ impl Admin {
 }
 
 /// A consumer's ListOffsets request for the partitions that a node leads.
-fn list_offsets(node: NodeId, topics: &[TopicView], timestamp: i64) -> ListOffsetsRequest {
-    let topics = topics.iter().map(|topic| {
+pub(super) fn list_offsets(node: NodeId, topics: &[TopicView], timestamp: i64) -> ListOffsetsRequest {
+    let led = topics.iter().flat_map(|topic| {
         let led = topic.partitions.iter().filter(|p| p.leader == Some(node));
-        let led =
-            led.map(|p| ListOffsetsPartition::default().with_partition_index(p.partition).with_timestamp(timestamp));
-        ListOffsetsTopic::default().with_name(text(&topic.name)).with_partitions(led.collect())
+        led.map(|p| Addressed::new(&topic.name, p.partition))
     });
-    let topics = topics.filter(|topic| !topic.partitions.is_empty()).collect();
-    ListOffsetsRequest::default().with_replica_id(BrokerId(-1)).with_topics(topics)
+    request::list_offsets(&Vec::from_iter(led), timestamp, false)
 }
 
 impl PartitionView {

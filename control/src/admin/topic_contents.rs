@@ -3,13 +3,13 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
+use bellwether_client::LATEST;
 use bellwether_wire::batch;
+use bellwether_wire::messages::DescribeConfigsRequest;
 use bellwether_wire::messages::describe_configs_request::DescribeConfigsResource;
-use bellwether_wire::messages::list_offsets_request::{ListOffsetsPartition, ListOffsetsTopic};
-use bellwether_wire::messages::{DescribeConfigsRequest, ListOffsetsRequest};
 
 use super::records::{BUDGET, data};
-use super::state::Measure;
+use super::state::{Measure, list_offsets};
 use super::{
     Admin, HeaderView, MAX_RECORDS, PartitionView, RecordView, TopicView, not_yet, require, retry, succeeded, text,
     topics,
@@ -147,24 +147,15 @@ impl Admin {
     /// respond.
     pub(crate) async fn log_ends(&self, places: impl Iterator<Item = &(String, i32)>) -> BTreeMap<(String, i32), i64> {
         let topics: BTreeSet<&str> = places.map(|(topic, _)| topic.as_str()).collect();
-        let (mut by_leader, mut ends) = (BTreeMap::<_, Vec<_>>::new(), BTreeMap::new());
+        let mut ends = BTreeMap::new();
         if topics.is_empty() {
             return ends;
         }
         let metadata = self.metadata(Some(&Vec::from_iter(topics.iter().copied()))).await;
-        for TopicView { name, partitions, .. } in topics.into_iter().filter_map(|topic| metadata.topic(topic).ok()) {
-            for leader in partitions.iter().filter_map(|p| p.leader).collect::<BTreeSet<_>>() {
-                let led = partitions.iter().filter(|p| p.leader == Some(leader));
-                let led =
-                    led.map(|p| ListOffsetsPartition::default().with_partition_index(p.partition).with_timestamp(-1));
-                by_leader
-                    .entry(leader)
-                    .or_default()
-                    .push(ListOffsetsTopic::default().with_name(text(&name)).with_partitions(led.collect()));
-            }
-        }
-        for (leader, topics) in by_leader.into_iter().filter(|(leader, _)| self.running().contains(leader)) {
-            let request = ListOffsetsRequest::default().with_replica_id(DEBUGGING.into()).with_topics(topics);
+        let topics = Vec::from_iter(topics.into_iter().filter_map(|topic| metadata.topic(topic).ok()));
+        let leaders = BTreeSet::from_iter(topics.iter().flat_map(|topic| &topic.partitions).filter_map(|p| p.leader));
+        for leader in leaders.into_iter().filter(|leader| self.running().contains(leader)) {
+            let request = list_offsets(leader, &topics, LATEST).with_replica_id(DEBUGGING.into());
             for topic in self.ask(leader, request).await.map(|response| response.topics).unwrap_or_default() {
                 let known = topic.partitions.iter().filter(|p| p.error_code == 0);
                 ends.extend(known.map(|p| ((topic.name.to_string(), p.partition_index), p.offset)));

@@ -3,9 +3,10 @@
 use std::collections::BTreeSet;
 use std::time::Duration;
 
+use bellwether_client::request;
 use bellwether_trace::NodeId;
 use bellwether_wire::ResponseError;
-use bellwether_wire::messages::{DeleteTopicsRequest, MetadataRequest};
+use bellwether_wire::messages::DeleteTopicsRequest;
 use tokio::time::{sleep, timeout};
 
 use super::{Local, TIMEOUT};
@@ -31,7 +32,7 @@ impl Local {
     }
 
     async fn delete_topics_of(&self, node: NodeId) -> Result<(), Error> {
-        let all = || ask(self, node, MetadataRequest::default().with_topics(None));
+        let all = || ask(self, node, request::all_topics());
         let before = all().await?.topics;
         if before.is_empty() {
             return Ok(());

@@ -16,7 +16,6 @@ mod listeners;
 #[cfg(test)]
 mod manual;
 mod neighbours;
-pub mod properties;
 mod providers;
 pub(crate) mod release;
 mod security;

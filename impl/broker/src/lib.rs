@@ -112,9 +112,9 @@ mod testing;
 pub use access::{Need, Watcher};
 pub use api::install_root_logger;
 pub use bellwether_core::Rules;
-pub use cluster::Cluster;
 #[doc(hidden)]
-pub use config::properties;
+pub use bellwether_java::properties;
+pub use cluster::Cluster;
 pub use config::{Config, ConfigError, HostPort, Listener, Voter};
 pub use control::{ControlError, ControlledCluster, ControlledNode, NodeStatus, Observer, OtherBroker};
 pub use error::StartError;

@@ -1,6 +1,6 @@
 //! Parses Java's properties files and `.env` files.
 
-use bellwether_broker::properties::{self, Malformed};
+use bellwether_java::properties::{self, Malformed};
 
 use super::{Node, Place};
 use crate::allow;

@@ -2,7 +2,7 @@
 
 use std::collections::HashMap;
 
-use bellwether_broker::properties::Malformed;
+use bellwether_java::properties::Malformed;
 use saphyr_parser::{Event, Parser, ScalarStyle};
 
 use super::{Node, Place, Value};

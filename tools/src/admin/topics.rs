@@ -5,13 +5,10 @@ use std::collections::BTreeSet;
 use bellwether_wire::messages::describe_configs_request::DescribeConfigsResource;
 use bellwether_wire::messages::describe_configs_response::DescribeConfigsResult;
 use bellwether_wire::messages::describe_topic_partitions_request::{Cursor, TopicRequest};
-use bellwether_wire::messages::metadata_request::MetadataRequestTopic;
-use bellwether_wire::messages::{
-    BrokerId, DescribeConfigsRequest, DescribeTopicPartitionsRequest, MetadataRequest, MetadataResponse,
-};
+use bellwether_wire::messages::{BrokerId, DescribeConfigsRequest, DescribeTopicPartitionsRequest, MetadataResponse};
 use bellwether_wire::{ResponseError, Uuid};
 
-use super::{Admin, Node, To, text, topic_name};
+use super::{Admin, Node, To, TopicPartition, all_topics, metadata_of, text, topic_name};
 use crate::failure::{Exception, check};
 use crate::java;
 
@@ -41,15 +38,8 @@ pub struct Partition {
 }
 
 impl Topic {
-    /// Fails as a producer or a consumer does if the topic has an error.
-    pub fn check(&self) -> Result<(), Exception> {
-        self.error.clone().map_err(|error| match error.error {
-            Some(ResponseError::TopicAuthorizationFailed) => {
-                error.saying(format!("Not authorized to access topics: [{}]", self.name))
-            }
-            Some(ResponseError::InvalidTopicException) => error.saying(format!("Invalid topics: [{}]", self.name)),
-            _ => error,
-        })
+    pub fn all_partitions(&self) -> impl Iterator<Item = TopicPartition> {
+        self.partitions.iter().map(|partition| TopicPartition::new(&self.name, partition.index))
     }
 
     /// The order in which Kafka's admin client describes topics. It passes them through three maps.
@@ -84,17 +74,6 @@ impl Topic {
     }
 }
 
-/// A request for these topics, which creates none.
-pub fn metadata_of(topics: impl IntoIterator<Item: AsRef<str>>) -> MetadataRequest {
-    let topics =
-        topics.into_iter().map(|name| MetadataRequestTopic::default().with_name(Some(topic_name(name.as_ref()))));
-    all_topics().with_topics(Some(topics.collect()))
-}
-
-pub fn all_topics() -> MetadataRequest {
-    MetadataRequest::default().with_topics(None).with_allow_auto_topic_creation(false)
-}
-
 fn ids(brokers: &[BrokerId]) -> Vec<i32> {
     brokers.iter().map(|id| id.0).collect()
 }
@@ -107,7 +86,7 @@ impl Admin {
 
     /// These topics, without their eligible leaders. Fails if one of them cannot be described.
     pub async fn topics(&self, names: impl IntoIterator<Item = &str>) -> Result<Vec<Topic>, Exception> {
-        self.call(To::Any, metadata_of(BTreeSet::from_iter(names)), |response| {
+        self.call(To::Any, metadata_of(&Vec::from_iter(BTreeSet::from_iter(names))), |response| {
             Topic::all_in(&response).into_iter().map(|topic| topic.error.clone().map(|()| topic)).collect()
         })
         .await

@@ -1,8 +1,9 @@
-//! Prints a record as Kafka's `DefaultMessageFormatter` does.
+//! Prints a record as the formatter does that the options name.
 
+use bellwether_client::Consumed;
 use bytes::Bytes;
 
-use super::fetch::Consumed;
+use super::commits;
 use crate::failure::{Exception, Outcome, unsupported};
 use crate::java::decimal;
 use crate::options::Options;
@@ -32,6 +33,8 @@ enum Decoding {
 }
 
 pub struct Formatter {
+    /// Whether it prints commits, instead of the fields of records.
+    shows_commits: bool,
     fields: Vec<&'static str>,
     between_fields: String,
     between_headers: String,
@@ -45,11 +48,13 @@ pub struct Formatter {
 impl Formatter {
     pub fn new(options: &Options, pairs: &[&str]) -> Outcome<Formatter> {
         let class = options.one("formatter")?;
-        let prints = match class.map(|class| PACKAGES.iter().find_map(|package| class.strip_prefix(package))) {
-            None | Some(Some("DefaultMessageFormatter")) => true,
-            Some(Some("NoOpMessageFormatter")) => false,
-            _ => return unsupported(format_args!("--formatter {}", class.unwrap_or_default())),
-        };
+        let (prints, shows_commits) =
+            match class.map(|class| PACKAGES.iter().find_map(|package| class.strip_prefix(package))) {
+                None | Some(Some("DefaultMessageFormatter")) => (true, false),
+                Some(Some("NoOpMessageFormatter")) => (false, false),
+                Some(Some("OffsetsMessageFormatter")) => (false, true),
+                _ => return unsupported(format_args!("--formatter {}", class.unwrap_or_default())),
+            };
         let mut properties = Properties::load(options.one("formatter-config")?)?;
         properties.set_default("print.value", "true");
         for (option, key) in [("key-deserializer", "key.deserializer"), ("value-deserializer", "value.deserializer")] {
@@ -74,6 +79,7 @@ impl Formatter {
             }
         };
         Ok(Formatter {
+            shows_commits,
             fields: FIELDS
                 .into_iter()
                 .filter(|field| prints && properties.is_true(&format!("print.{field}")))
@@ -92,8 +98,11 @@ impl Formatter {
         &self,
         out: &mut Vec<u8>,
         partition: i32,
-        Consumed { record, has_append_time }: &Consumed,
+        Consumed { record, has_append_time, .. }: &Consumed,
     ) -> Result<(), Exception> {
+        if self.shows_commits {
+            out.extend(commits::json(record)?.bytes());
+        }
         for (at, field) in self.fields.iter().enumerate() {
             match *field {
                 "timestamp" if *has_append_time => out.extend(format!("LogAppendTime:{}", record.timestamp).bytes()),

@@ -12,7 +12,7 @@ use bellwether_wire::messages::{
 };
 
 use super::{STATES, print_error, spelled};
-use crate::admin::{Admin, Committed, To, TopicPartition, by_topic, group_id};
+use crate::admin::{Admin, To, TopicPartition, by_topic, group_id};
 use crate::failure::{Exception, ILLEGAL_ARGUMENT, Outcome, check};
 use crate::java::join;
 use crate::options::Options;
@@ -154,12 +154,8 @@ pub async fn run(admin: &Admin, options: &Options, ids: Vec<String>) -> Outcome 
     Ok(())
 }
 
-pub async fn committed(admin: &Admin, group: &str) -> Result<BTreeMap<TopicPartition, Committed>, Exception> {
-    admin.retry("offsetFetch", async || admin.committed(group, None).await).await
-}
-
 async fn offsets(admin: &Admin, id: &str, group: &Group, verbose: bool) -> Result<Vec<String>, Exception> {
-    let committed = committed(admin, id).await?;
+    let committed = admin.committed(id).await?;
     let mut members = Vec::from_iter(&group.members);
     members.sort_by_key(|member| Reverse(member.assigned.len()));
     let mut rows =
@@ -173,7 +169,7 @@ async fn offsets(admin: &Admin, id: &str, group: &Group, verbose: bool) -> Resul
         topic.partitions.iter().filter(|it| it.leader.is_some()).map(|it| TopicPartition::new(&topic.name, it.index))
     });
     let led = Vec::from_iter(led);
-    let ends = admin.retry("listOffsets", async || admin.list_offsets(&led, LATEST, false).await).await?;
+    let ends = admin.list_offsets(&led, LATEST).await?;
     let rows = rows.into_iter().map(|(partition, member)| {
         let (committed, end) = (committed.get(partition), ends.get(partition));
         let of_member = |field: fn(&Member) -> &String| member.map_or("-".to_owned(), |member| field(member).clone());
@@ -248,10 +244,10 @@ fn members(id: &str, group: &Group, verbose: bool) -> Vec<String> {
 }
 
 async fn state(admin: &Admin, id: &str, group: &Group, verbose: bool) -> Result<Vec<String>, Exception> {
-    let coordinator = admin.coordinator(id).await?;
+    let (coordinator, address) = admin.coordinator(id).await?;
     let row = [
         id.to_owned(),
-        format!("{}  ({})", coordinator.address(), coordinator.id),
+        format!("{address}  ({coordinator})"),
         or_dash(Some(&group.assignor)),
         group.state.to_owned(),
         or_dash(group.epochs[0]),

@@ -6,9 +6,9 @@ use bellwether_client::{EARLIEST, LATEST};
 use bellwether_wire::ResponseError;
 use bellwether_wire::messages::OffsetCommitRequest;
 
-use super::describe::{Group, committed, table};
+use super::describe::{Group, table};
 use super::{listed_partitions, print_error};
-use crate::admin::{Admin, Committed, Topic, TopicPartition, group_id};
+use crate::admin::{Admin, Topic, TopicPartition, group_id, partition_hash};
 use crate::failure::{Exception, Failure, Outcome, RUNTIME, illegal, throw, usage};
 use crate::java::{self, join};
 use crate::options::Options;
@@ -35,17 +35,15 @@ pub async fn run(admin: &Admin, options: &Options, groups: Vec<String>) -> Outco
             Err(error) => return Err(error.unchecked()),
         }
         let partitions = match options.has("all-topics") {
-            true => committed(admin, id).await.map_err(Exception::unchecked)?.into_keys().collect(),
+            true => admin.committed(id).await.map_err(Exception::unchecked)?.into_keys().collect(),
             false => named_partitions(admin, options).await?,
         };
         let offsets = plan(admin, options, id, &partitions).await?;
         if options.has("execute") {
             let request = OffsetCommitRequest::default().with_group_id(group_id(id));
-            let commit = async || {
-                admin.commit(request.clone(), offsets.iter().map(|(it, offset)| (it, Committed::at(*offset)))).await
-            };
-            admin.retry("offsetCommit", commit).await.map_err(|error| {
-                let partitions = join(java::map_order(offsets.keys(), java::DEFAULT_CAPACITY, |it| it.hash()), ", ");
+            admin.commit(request, &offsets).await.map_err(|error| {
+                let partitions =
+                    join(java::map_order(offsets.keys(), java::DEFAULT_CAPACITY, |it| partition_hash(it)), ", ");
                 Failure::Thrown(
                     error.saying(format!("Failed altering group offsets for the following partitions: [{partitions}]")),
                 )
@@ -53,7 +51,7 @@ pub async fn run(admin: &Admin, options: &Options, groups: Vec<String>) -> Outco
         }
         let mut offsets = Vec::from_iter(offsets);
         offsets.sort_by_cached_key(|(partition, _)| partitions.iter().position(|given| given == partition));
-        let offsets = java::map_order(offsets, java::DEFAULT_CAPACITY, |(partition, _)| partition.hash());
+        let offsets = java::map_order(offsets, java::DEFAULT_CAPACITY, |(partition, _)| partition_hash(partition));
         rows.extend(
             offsets.into_iter().map(|(it, offset)| [id.clone(), it.topic, it.index.to_string(), offset.to_string()]),
         );
@@ -78,7 +76,7 @@ pub async fn run(admin: &Admin, options: &Options, groups: Vec<String>) -> Outco
 
 /// The new offsets of a group.
 async fn plan(admin: &Admin, options: &Options, group: &str, partitions: &[TopicPartition]) -> Outcome<Offsets> {
-    let current = async || committed(admin, group).await.map_err(Exception::unchecked);
+    let current = async || admin.committed(group).await.map_err(Exception::unchecked);
     check_leaders(admin, partitions).await?;
     match TARGETS.into_iter().find(|target| options.has(target)) {
         Some("to-earliest") => offsets_at(admin, partitions, EARLIEST).await,
@@ -109,7 +107,7 @@ async fn plan(admin: &Admin, options: &Options, group: &str, partitions: &[Topic
             let mut offsets =
                 offsets_at(admin, partitions, time(target, options.one(target)?.unwrap_or_default())?).await?;
             let later = offsets.iter().filter(|(_, offset)| **offset < 0).map(|(partition, _)| partition.clone());
-            let later = java::map_order(later, java::DEFAULT_CAPACITY, TopicPartition::hash);
+            let later = java::map_order(later, java::DEFAULT_CAPACITY, partition_hash);
             for TopicPartition { topic, index } in &later {
                 say!("\nWarn: Partition {index} from topic {topic} is empty. Falling back to latest known offset.");
             }
@@ -125,7 +123,7 @@ async fn plan(admin: &Admin, options: &Options, group: &str, partitions: &[Topic
 
 fn time(target: &str, given: &str) -> Outcome<i64> {
     // Negative times have other meanings in a request.
-    match (target, java::duration(given), java::date_time(given)) {
+    match (target, bellwether_java::duration::millis(given), java::date_time(given)) {
         ("by-duration", Some(duration), _) => Ok(java::now().saturating_sub(duration).max(0)),
         ("by-duration", ..) => throw("java.time.format.DateTimeParseException", "Text cannot be parsed to a Duration"),
         (_, _, Some(time)) => Ok(time.max(0)),
@@ -154,7 +152,7 @@ async fn named_partitions(admin: &Admin, options: &Options) -> Outcome<Vec<Topic
     }
     let mut topics = admin.topics(names.iter().copied()).await.map_err(Failure::Thrown)?;
     topics.sort_by_key(|topic| names.iter().position(|name| *name == topic.name));
-    partitions.extend(Topic::in_java_order(topics).iter().flat_map(TopicPartition::all_of));
+    partitions.extend(Topic::in_java_order(topics).iter().flat_map(Topic::all_partitions));
     Ok(partitions)
 }
 
@@ -177,10 +175,7 @@ async fn check_leaders(admin: &Admin, partitions: &[TopicPartition]) -> Outcome 
 }
 
 async fn offsets_at(admin: &Admin, partitions: &[TopicPartition], time: i64) -> Outcome<Offsets> {
-    admin
-        .retry("listOffsets", async || admin.list_offsets(partitions, time, false).await)
-        .await
-        .map_err(Exception::unchecked)
+    admin.list_offsets(partitions, time).await.map_err(Exception::unchecked)
 }
 
 /// Moves each offset to the nearest one that its log has.

@@ -2,29 +2,13 @@
 
 use std::io::{BufRead as _, IsTerminal as _, Write as _, stdin, stdout};
 
+use bellwether_wire::batch::Record;
 use bytes::Bytes;
 use regex_automata::meta::Regex;
 
 use crate::failure::{KAFKA, Outcome, throw};
 use crate::java;
 use crate::properties::Properties;
-
-#[derive(Clone)]
-pub struct Record {
-    pub key: Option<Bytes>,
-    pub value: Option<Bytes>,
-    pub headers: Vec<(String, Option<Bytes>)>,
-    pub timestamp: i64,
-}
-
-impl Record {
-    /// The number of bytes in its key, value and headers.
-    pub fn size(&self) -> usize {
-        let length = |bytes: &Option<Bytes>| bytes.as_ref().map_or(0, Bytes::len);
-        let headers: usize = self.headers.iter().map(|(key, value)| key.len() + length(value)).sum();
-        length(&self.key) + length(&self.value) + headers
-    }
-}
 
 /// The separators, with their defaults.
 const SEPARATORS: [(&str, &str); 4] =
@@ -112,6 +96,7 @@ impl Reader {
             (field(&self.after_headers, "headers delimiter")?, field(&self.after_key, "key separator")?);
         let headers = headers.filter(|headers| !self.is_null(headers)).map(|headers| self.headers(headers, number));
         Ok(Record {
+            offset: 0,
             key: key.and_then(|key| self.bytes(key)),
             value: self.bytes(rest),
             headers: headers.transpose()?.unwrap_or_default(),
@@ -119,7 +104,7 @@ impl Reader {
         })
     }
 
-    fn headers(&self, text: &str, number: usize) -> Outcome<Vec<(String, Option<Bytes>)>> {
+    fn headers(&self, text: &str, number: usize) -> Outcome<Vec<(Bytes, Option<Bytes>)>> {
         let mut pairs = Vec::from_iter(
             self.between_headers.split(text).map(|span| String::from_utf8_lossy(&text.as_bytes()[span])),
         );
@@ -129,8 +114,8 @@ impl Reader {
                 KAFKA,
                 format!("Header keys should not be equal to the null marker '{key}' as they can't be null"),
             ),
-            Some((key, value)) => Ok((key.to_owned(), self.bytes(value))),
-            None if self.ignores_errors => Ok((pair.to_owned(), None)),
+            Some((key, value)) => Ok((key.to_owned().into(), self.bytes(value))),
+            None if self.ignores_errors => Ok((pair.to_owned().into(), None)),
             None => throw(KAFKA, format!("No header key separator found in pair '{pair}' on line number {number}")),
         };
         pairs.iter().map(|pair| header(pair)).collect()

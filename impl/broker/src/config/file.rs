@@ -2,9 +2,10 @@
 
 use std::path::Path;
 
+use bellwether_java::properties::{self, Entry, Malformed};
+
 use super::consequences::consequence;
 use super::effect::{warn_in, warn_of_value};
-use super::properties::{self, Entry, Malformed};
 use super::table::BrokerConfig;
 use super::{Config, ConfigError, alias, is_known, unknown};
 
@@ -54,7 +55,7 @@ impl Config {
         entries.sort_by_key(|entry| !Config::declares_providers(&entry.key));
         let named = |name: &str| entries.iter().find(|entry| entry.key == name);
         let mut taken = Vec::new();
-        for Entry { line, key, value } in &entries {
+        for Entry { line, key, value, .. } in &entries {
             let wrong = |why: String| ConfigError(format!("{}: {why}", at(*line)));
             match (key.as_str(), alias(key).and_then(named)) {
                 // log.dirs overrides log.dir, whichever comes first.

@@ -3,10 +3,11 @@
 use std::path::Path;
 
 use bellwether_env::{fs, process};
+use bellwether_java::properties;
 use regex_automata::meta::Regex;
 use regex_automata::util::syntax;
 
-use super::{Config, ConfigError, properties};
+use super::{Config, ConfigError};
 
 /// The configuration that lists the providers. It is also the prefix of each provider's own configurations.
 pub(super) const PROVIDERS: &str = "config.providers";

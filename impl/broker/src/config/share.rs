@@ -55,26 +55,11 @@ impl Reset {
         match text {
             "earliest" => Some(Reset::Earliest),
             "latest" => Some(Reset::Latest),
-            _ => duration_ms(&text.strip_prefix("by_duration:")?.to_ascii_uppercase()).map(Reset::Ago),
+            _ => bellwether_java::duration::millis(text.strip_prefix("by_duration:")?)
+                .filter(|ms| *ms >= 0)
+                .map(Reset::Ago),
         }
     }
-}
-
-/// Reads days, hours, minutes and seconds in the notation of ISO 8601, such as `P1DT2H3M4.5S` (`Duration.parse`).
-fn duration_ms(text: &str) -> Option<i64> {
-    let text = text.strip_prefix('P').filter(|rest| !rest.is_empty() && !rest.ends_with('T'))?;
-    let (days, time) = text.split_once('T').unwrap_or((text, ""));
-    let mut sum = 0.0;
-    for (mut rest, units) in [(days, &[('D', 86_400)][..]), (time, &[('H', 3_600), ('M', 60), ('S', 1)])] {
-        for (unit, seconds) in units {
-            let Some((number, after)) = rest.split_once(*unit) else { continue };
-            let is_allowed = |byte: u8| byte.is_ascii_digit() || byte == b'.' && *unit == 'S';
-            sum += number.parse::<f64>().ok().filter(|_| number.bytes().all(is_allowed))? * f64::from(*seconds);
-            rest = after;
-        }
-        rest.is_empty().then_some(())?;
-    }
-    Some((sum * 1000.0) as i64)
 }
 
 #[cfg(test)]
@@ -82,12 +67,12 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_duration_has_days_hours_minutes_and_seconds_in_this_order() {
+    fn a_duration_may_have_signs_but_must_not_be_negative() {
         let ago = |text: &str| Reset::named(&format!("by_duration:{text}"));
-        for (text, ms) in [("PT0S", 0), ("pt1.5s", 1_500), ("P2D", 172_800_000), ("P1DT2H3M4S", 93_784_000)] {
+        for (text, ms) in [("PT0S", 0), ("pt1.5s", 1_500), ("PT+1H", 3_600_000), ("PT1H-30M", 1_800_000)] {
             assert_eq!(ago(text), Some(Reset::Ago(ms)), "{text}");
         }
-        for wrong in ["", "P", "PT", "P1DT", "P1H", "PT1S1M", "PT-1S", "PT1.5M", "P1Y", "PTS", "1D"] {
+        for wrong in ["", "PT-1S", "PT-0.0001S", "1D"] {
             assert_eq!(ago(wrong), None, "{wrong}");
         }
     }

@@ -11,8 +11,9 @@ mod security;
 mod variables;
 
 use anyhow::{Context as _, anyhow};
+use bellwether_java::properties;
 
-use crate::config::{CLUSTER_ID, Config, HostPort, Listener, properties};
+use crate::config::{CLUSTER_ID, Config, HostPort, Listener};
 
 pub(super) use files::{Mounted, choose_directory};
 pub(super) use security::name_jaas_file;

@@ -7,7 +7,7 @@ use bytes::Bytes;
 
 use super::scan::RecordScanner;
 use super::{Batch, BatchError, HEADER_LEN, LOG_OVERHEAD, MAGIC, TRANSACTIONAL};
-use crate::compression::{MAX_DECOMPRESSED, decompress};
+use crate::compression::{Codec, Levels, MAX_DECOMPRESSED, compress, decompress};
 use crate::varint::{put_i64, take_i32, take_i64};
 
 /// One record of a batch.
@@ -23,6 +23,18 @@ pub struct Record {
     pub value: Option<Bytes>,
     /// Headers in order. A name may occur more than once (KIP-82).
     pub headers: Vec<(Bytes, Option<Bytes>)>,
+}
+
+impl Record {
+    /// The bytes that its key, value and headers take in a batch, with their lengths.
+    #[doc(hidden)]
+    pub fn body_size(&self) -> usize {
+        // A length is a zigzag varint, and -1 for null takes one byte like 0.
+        let varint = |number: usize| ((2 * number) | 1).ilog2() as usize / 7 + 1;
+        let field = |length: usize| varint(length) + length;
+        let headers: usize = self.headers.iter().map(|(name, value)| field(name.len()) + field(length(value))).sum();
+        field(length(&self.key)) + field(length(&self.value)) + varint(self.headers.len()) + headers
+    }
 }
 
 /// Builds an uncompressed batch of (key, value, timestamp in ms), with base offset 0 and leader epoch -1 as a producer
@@ -61,58 +73,114 @@ pub(super) fn build_with(
     assemble(attributes, records, &[], (producer_id, producer_epoch, base_sequence))
 }
 
-#[allow(clippy::indexing_slicing, reason = "the header has been written above")]
+/// Like [`build`], for records with any headers, and with compression. Their offsets are ignored.
+pub fn build_compressed(records: &[Record], codec: Codec, producer: (i64, i16, i32)) -> Result<Bytes, BatchError> {
+    let size = records.iter().map(|record| 32 + length(&record.key) + length(&record.value)).sum();
+    let mut builder = Builder::new(codec.id().into(), records.iter().map(|record| record.timestamp), size, producer);
+    for Record { key, value, timestamp, headers, .. } in records {
+        builder.add(key, value, *timestamp, headers.iter().map(|(name, value)| (&name[..], value.as_deref())));
+    }
+    if codec != Codec::None {
+        let plain = builder.out.split_off(HEADER_LEN);
+        builder.out.extend(compress(codec, Levels::default(), &plain)?);
+    }
+    Ok(builder.finish())
+}
+
 fn assemble(
     attributes: i16,
     records: &[(Option<Bytes>, Option<Bytes>, i64)],
     headers: &[Vec<(&str, String)>],
-    (producer_id, producer_epoch, base_sequence): (i64, i16, i32),
+    producer: (i64, i16, i32),
 ) -> Bytes {
-    let base_timestamp = records.first().map_or(-1, |r| r.2);
-    let max_timestamp = records.iter().map(|r| r.2).max().unwrap_or(-1);
-    let payload: usize = records.iter().map(|(k, v, _)| 32 + length(k) + length(v)).sum();
-    let mut out = Vec::with_capacity(HEADER_LEN + payload);
-    out.extend_from_slice(&[0; 12]);
-    out.extend_from_slice(&(-1i32).to_be_bytes());
-    out.push(MAGIC as u8);
-    out.extend_from_slice(&[0; 4]);
-    out.extend_from_slice(&attributes.to_be_bytes());
-    out.extend_from_slice(&(records.len() as i32 - 1).to_be_bytes());
-    out.extend_from_slice(&base_timestamp.to_be_bytes());
-    out.extend_from_slice(&max_timestamp.to_be_bytes());
-    out.extend_from_slice(&producer_id.to_be_bytes());
-    out.extend_from_slice(&producer_epoch.to_be_bytes());
-    out.extend_from_slice(&base_sequence.to_be_bytes());
-    out.extend_from_slice(&(records.len() as i32).to_be_bytes());
-    let mut record = Vec::new();
-    for (delta, (key, value, timestamp)) in records.iter().enumerate() {
+    let size = records.iter().map(|(key, value, _)| 32 + length(key) + length(value)).sum();
+    let mut builder = Builder::new(attributes, records.iter().map(|record| record.2), size, producer);
+    for (nth, (key, value, timestamp)) in records.iter().enumerate() {
+        let headers = headers.get(nth).map_or(&[][..], Vec::as_slice);
+        builder.add(
+            key,
+            value,
+            *timestamp,
+            headers.iter().map(|(name, value)| (name.as_bytes(), Some(value.as_bytes()))),
+        );
+    }
+    builder.finish()
+}
+
+/// A batch whose header is written, apart from its length and its checksum.
+struct Builder {
+    out: Vec<u8>,
+    base_timestamp: i64,
+    added: i64,
+    /// A buffer for one record, whose length comes before it.
+    record: Vec<u8>,
+}
+
+impl Builder {
+    /// Begins a batch for records with these timestamps, and about `size` bytes.
+    fn new(
+        attributes: i16,
+        timestamps: impl ExactSizeIterator<Item = i64> + Clone,
+        size: usize,
+        (producer_id, producer_epoch, base_sequence): (i64, i16, i32),
+    ) -> Builder {
+        let (count, base_timestamp) = (timestamps.len() as i32, timestamps.clone().next().unwrap_or(-1));
+        let mut out = Vec::with_capacity(HEADER_LEN + size);
+        out.extend_from_slice(&[0; 12]);
+        out.extend_from_slice(&(-1i32).to_be_bytes());
+        out.push(MAGIC as u8);
+        out.extend_from_slice(&[0; 4]);
+        out.extend_from_slice(&attributes.to_be_bytes());
+        out.extend_from_slice(&(count - 1).to_be_bytes());
+        out.extend_from_slice(&base_timestamp.to_be_bytes());
+        out.extend_from_slice(&timestamps.max().unwrap_or(-1).to_be_bytes());
+        out.extend_from_slice(&producer_id.to_be_bytes());
+        out.extend_from_slice(&producer_epoch.to_be_bytes());
+        out.extend_from_slice(&base_sequence.to_be_bytes());
+        out.extend_from_slice(&count.to_be_bytes());
+        Builder { out, base_timestamp, added: 0, record: Vec::new() }
+    }
+
+    fn add<'a>(
+        &mut self,
+        key: &Option<Bytes>,
+        value: &Option<Bytes>,
+        timestamp: i64,
+        headers: impl ExactSizeIterator<Item = (&'a [u8], Option<&'a [u8]>)>,
+    ) {
+        let record = &mut self.record;
         record.clear();
         record.push(0);
-        put_i64(&mut record, timestamp.wrapping_sub(base_timestamp));
-        put_i64(&mut record, delta as i64);
-        put_bytes(&mut record, key);
-        put_bytes(&mut record, value);
-        let headers = headers.get(delta).map_or(&[][..], Vec::as_slice);
-        put_i64(&mut record, headers.len() as i64);
-        for text in headers.iter().flat_map(|(name, value)| [*name, value]) {
-            put_i64(&mut record, text.len() as i64);
-            record.extend_from_slice(text.as_bytes());
+        put_i64(record, timestamp.wrapping_sub(self.base_timestamp));
+        put_i64(record, self.added);
+        put_bytes(record, key.as_deref());
+        put_bytes(record, value.as_deref());
+        put_i64(record, headers.len() as i64);
+        for (name, value) in headers {
+            put_bytes(record, Some(name));
+            put_bytes(record, value);
         }
-        put_i64(&mut out, record.len() as i64);
-        out.extend_from_slice(&record);
+        put_i64(&mut self.out, record.len() as i64);
+        self.out.extend_from_slice(record);
+        self.added += 1;
     }
-    let length = (out.len() - LOG_OVERHEAD) as i32;
-    out[8..12].copy_from_slice(&length.to_be_bytes());
-    let crc = super::crc(&out[super::CRC_START..]);
-    out[17..21].copy_from_slice(&crc.to_be_bytes());
-    out.into()
+
+    #[allow(clippy::indexing_slicing, reason = "`new` has written the header")]
+    fn finish(self) -> Bytes {
+        let mut out = self.out;
+        let length = (out.len() - LOG_OVERHEAD) as i32;
+        out[8..12].copy_from_slice(&length.to_be_bytes());
+        let crc = super::crc(&out[super::CRC_START..]);
+        out[17..21].copy_from_slice(&crc.to_be_bytes());
+        out.into()
+    }
 }
 
 fn length(bytes: &Option<Bytes>) -> usize {
     bytes.as_ref().map_or(0, Bytes::len)
 }
 
-fn put_bytes(out: &mut Vec<u8>, bytes: &Option<Bytes>) {
+fn put_bytes(out: &mut Vec<u8>, bytes: Option<&[u8]>) {
     match bytes {
         None => put_i64(out, -1),
         Some(b) => {
