@@ -29,10 +29,10 @@ jobs:
       - name: Keep line endings
         # The binary embeds text files, which must be the same on every platform.
         run: git config --global core.autocrlf false
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
-      - uses: actions/setup-python@v5
+      - uses: actions/setup-python@v7
         with:
           python-version: "3.11"
       - name: Install Rust
@@ -57,7 +57,7 @@ jobs:
           bellwether fault kill --topic orders
           bellwether fault wait leader --topic orders --timeout 1m
           bellwether fault verdict
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         with:
           name: binary-${{ matrix.runner }}
           path: target/dist/bellwether${{ runner.os == 'Windows' && '.exe' || '' }}
@@ -68,30 +68,30 @@ jobs:
     runs-on: ubuntu-24.04
     timeout-minutes: 60
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
-      - uses: actions/setup-go@v5
+      - uses: actions/setup-go@v7
         with:
           go-version: "1.26"
           cache: false
-      - uses: actions/setup-java@v4
+      - uses: actions/setup-java@v5
         with:
           distribution: temurin
           java-version: "17"
-      - uses: actions/setup-node@v4
+      - uses: actions/setup-node@v7
         with:
           node-version: "20"
-      - uses: actions/setup-python@v5
+      - uses: actions/setup-python@v7
         with:
           python-version: "3.11"
       # The rehearsal installs Gradle with it, if the runner has none.
-      - uses: mamba-org/setup-micromamba@v2
+      - uses: mamba-org/setup-micromamba@v3
       - name: Install Rust
         run: |
           rustup toolchain install "$RUST" --profile minimal
           rustup default "$RUST"
-      - uses: actions/download-artifact@v4
+      - uses: actions/download-artifact@v8
         with:
           pattern: binary-*
           path: target/binaries
@@ -107,7 +107,7 @@ jobs:
           binaries=()
           for file in target/binaries/*/*; do binaries+=(--binary "$file"); done
           cargo xtask release --repository "$REPOSITORY" --complete --rehearse "${binaries[@]}"
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         with:
           name: release
           path: target/dist/release

@@ -7,7 +7,7 @@ use std::{env, fs};
 use serde_json::Value;
 
 use crate::build::{BUILT, cargo};
-use crate::packages::archive::{Deflated, gzip};
+use crate::packages::archive::gzip;
 
 /// The flags for linking glibc statically. Only the final crate needs them, so its dependencies can come from any
 /// build.
@@ -29,7 +29,7 @@ pub(crate) fn dist(root: &Path, options: &[&str]) -> Result<bool, String> {
         _ => return Err("usage: cargo xtask dist [--target TARGET | --quick]".into()),
     };
     let bytes = fs::read(&path).map_err(at(&path))?;
-    let (plain, gzip) = (bytes.len(), gzip(&[Box::new(Deflated::compressed(&bytes))]).len());
+    let (plain, gzip) = (bytes.len(), gzip(&bytes)?.len());
     println!("{}: {:.1} MB, {:.1} MB with gzip", path.display(), plain as f64 / 1e6, gzip as f64 / 1e6);
     Ok(true)
 }

@@ -1,5 +1,7 @@
 //! `cargo xtask ci` and `cargo xtask deep`: run a list of checks, and see that none of them changes the source tree.
 
+mod deep;
+mod results;
 mod run;
 mod steps;
 
@@ -9,6 +11,7 @@ use std::process::Command;
 use std::time::Instant;
 
 use crate::dist::{at, output};
+pub(crate) use deep::deep;
 use run::{Ending, Outcome};
 use steps::Step;
 
@@ -21,12 +24,6 @@ pub(crate) fn ci(root: &Path, wanted: &[&str]) -> Result<bool, String> {
     }
     steps.extend(steps::on_request());
     let chosen = choose(steps, wanted)?;
-    watched(root, || run::in_turn(root, &chosen))
-}
-
-/// Runs the slow checks, or only the wanted ones.
-pub(crate) fn deep(root: &Path, wanted: &[&str]) -> Result<bool, String> {
-    let chosen = if wanted.is_empty() { steps::deep() } else { choose(steps::deep(), wanted)? };
     watched(root, || run::in_turn(root, &chosen))
 }
 
@@ -77,9 +74,11 @@ fn watched(root: &Path, run: impl FnOnce() -> Result<Vec<Outcome>, String>) -> R
 }
 
 /// The state of the source tree according to git, including the contents of changed files. Ignored files, such as
-/// `target/`, do not count.
+/// `target/`, do not count, and neither does the page that `deep` writes.
 fn tree_state(root: &Path) -> Result<Vec<u8>, String> {
-    let git = |arguments: [&str; 2]| output(Command::new("git").args(arguments).current_dir(root));
+    let git = |arguments: [&str; 2]| {
+        output(Command::new("git").args(arguments).args(results::WITHOUT_PAGE).current_dir(root))
+    };
     Ok([git(["status", "--porcelain"])?, git(["diff", "HEAD"])?].concat())
 }
 

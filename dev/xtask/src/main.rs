@@ -21,7 +21,11 @@ cargo xtask test [ARG…]  run the tests, their programs side by side. `--deep` 
                          arguments, such as a filter, go to each program
 cargo xtask build        only build what the tests need, in target/gate
 cargo xtask ci [STEP…]   check everything, or only these steps; never changes the source tree
-cargo xtask deep [STEP…] run the checks that are too slow for ci: several hours; needs a JDK, Maven and Python 3
+cargo xtask deep [STEP…] run the checks that are too slow for ci: several hours; needs a JDK, Maven and Python 3.
+                         Writes the results to docs/deep.md. `--shard I/N` runs every Nth step, and `--remaining` only
+                         those that have not passed on this tree
+cargo xtask deep --merge [PAGE…]
+                         add the results of other copies of that page; exit code 1 unless all steps have passed on this tree
 cargo xtask bench [ARG…] compare our broker with Apache Kafka, kfake and librdkafka's mock cluster under one load;
                          needs a JDK, Maven, Go and Python 3. `--quick` takes a few minutes, `--out docs/benchmarks.md`
                          rewrites the results; see `--help`
@@ -78,7 +82,7 @@ fn dispatch() -> Result<bool, String> {
         ["build"] => build::everything(),
         ["test", arguments @ ..] => test::test(arguments),
         ["ci", wanted @ ..] => gate::ci(&root(), wanted),
-        ["deep", wanted @ ..] => gate::deep(&root(), wanted),
+        ["deep", arguments @ ..] => gate::deep(&root(), arguments),
         ["bench", args @ ..] => bench(args),
         ["clients", options @ ..] => clients(options),
         [name @ ("recipes" | "applications" | "databases" | "frameworks"), options @ ..] => with_clients(name, options),

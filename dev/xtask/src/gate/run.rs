@@ -44,16 +44,18 @@ pub(super) struct Outcome {
 
 /// Runs the steps one after another, in the order of the list.
 pub(super) fn in_turn(root: &Path, steps: &[Step]) -> Result<Vec<Outcome>, String> {
-    let outcome = |step: &Step| {
-        println!("\n── {}: {}", step.name, step.command);
-        let start = Instant::now();
-        let ending = match !step.needs_build || build::everything()? {
-            true => Ending::of(crate::passes(command(root, step)?)?),
-            false => Ending::Skipped,
-        };
-        Ok(Outcome { name: step.name, ending, time: start.elapsed() })
+    steps.iter().map(|step| alone(root, step)).collect()
+}
+
+/// Runs one step, with its output on the terminal.
+pub(super) fn alone(root: &Path, step: &Step) -> Result<Outcome, String> {
+    println!("\n── {}: {}", step.name, step.command);
+    let start = Instant::now();
+    let ending = match !step.needs_build || build::everything()? {
+        true => Ending::of(crate::passes(command(root, step)?)?),
+        false => Ending::Skipped,
     };
-    steps.iter().map(outcome).collect()
+    Ok(Outcome { name: step.name, ending, time: start.elapsed() })
 }
 
 /// Runs each step as soon as the steps that it waits for have ended, and prints its output when it ends. Until then,

@@ -5,6 +5,7 @@ use crate::build::BUILT;
 type Variables = &'static [(&'static str, &'static str)];
 
 /// One check: its name, and the command line that it runs.
+#[derive(Clone)]
 pub(super) struct Step {
     pub(super) name: &'static str,
     pub(super) command: String,
@@ -155,7 +156,7 @@ pub(super) fn deep() -> Vec<Step> {
         step("systems", "cargo xtask systems"),
         step("standard", "cargo run --release -- check --scope standard"),
         step("scope", "cargo run --release -- check --scope deep"),
-        step("survey", "cargo run --release -- check --survey --seed 1 --mixes 2000"),
+        step("survey", "cargo run --release -- check --survey --seed 1 --mixes 3000"),
         step("guarantees", "cargo run --release -- guarantees --check specs/guarantees.md"),
         step("oracle", "cargo run --release -p bellwether-model-tests --example million"),
         step("tla", "python3 specs/tla/compare.py"),

@@ -2,9 +2,9 @@
 
 use std::fs;
 use std::path::{Path, PathBuf};
-use std::sync::{Arc, OnceLock};
+use std::sync::Arc;
 
-use super::archive::{Deflated, Entry};
+use super::archive::Entry;
 use crate::dist::at;
 use crate::image::elf;
 
@@ -43,8 +43,7 @@ pub(crate) struct Binary {
     pub(crate) path: PathBuf,
     pub(crate) platform: Platform,
     pub(crate) wheel_tag: String,
-    pub(crate) bytes: Vec<u8>,
-    deflated: OnceLock<Arc<Deflated>>,
+    pub(crate) bytes: Arc<[u8]>,
 }
 
 impl Platform {
@@ -71,22 +70,17 @@ impl Binary {
         let (platform, wheel_tag) =
             identify(&bytes).ok_or_else(|| format!("{} is not a program for {known}", path.display()))?;
         let path = std::path::absolute(path).map_err(at(path))?;
-        Ok(Binary { path, platform, wheel_tag, bytes, deflated: OnceLock::new() })
-    }
-
-    /// The first call compresses the binary.
-    pub(crate) fn deflated(&self) -> Arc<Deflated> {
-        Arc::clone(self.deflated.get_or_init(|| Arc::new(Deflated::compressed(&self.bytes))))
+        Ok(Binary { path, platform, wheel_tag, bytes: bytes.into() })
     }
 
     /// The binary in a folder of an archive. It is executable even if the original, perhaps a download, is not.
     pub(crate) fn entry(&self, folder: &str) -> Entry {
-        Entry { name: format!("{folder}/{}", self.platform.program()), mode: 0o755, content: self.deflated() }
+        Entry { name: format!("{folder}/{}", self.platform.program()), mode: 0o755, content: self.bytes.clone() }
     }
 
     /// Fails unless the file is a copy of this binary.
     pub(crate) fn compare(&self, copy: &Path) -> Result<(), String> {
-        match fs::read(copy).map_err(at(copy))? == self.bytes {
+        match *fs::read(copy).map_err(at(copy))? == *self.bytes {
             true => Ok(()),
             false => Err(format!("{} is not the binary for {}", copy.display(), self.platform.name)),
         }

@@ -3,11 +3,10 @@
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
-use std::sync::Arc;
 
 use super::{Part, Rehearsal, Release, file_url, refuses};
 use crate::dist::at;
-use crate::packages::archive::{Deflated, Entry, gzip, put, zip};
+use crate::packages::archive::{Entry, gzip, put, zip};
 use crate::packages::job::{Job, read, replace};
 use crate::packages::platform::{Binary, PLATFORMS, Platform};
 use crate::packages::{Run as _, VERSION, copy, go};
@@ -41,8 +40,7 @@ fn pack(job: &Job, release: &Release, folder: &Path) -> Result<(), String> {
     for binary in &release.binaries {
         let file = embedded(binary.platform);
         entries.push(Entry::new(format!("{inner}/{}", embedding(binary.platform)), EMBEDS.replace("FILE", &file)));
-        let content = Arc::new(Deflated::stored(&gzip(&[binary.deflated()])));
-        entries.push(Entry { name: format!("{inner}/{file}"), mode: 0o644, content });
+        entries.push(Entry::new(format!("{inner}/{file}"), gzip(&binary.bytes)?));
     }
     // A proxy writes a capital letter as `!` and the small one.
     let escaped = path.chars().map(|c| if c.is_uppercase() { format!("!{}", c.to_lowercase()) } else { c.into() });

@@ -1,0 +1,57 @@
+name: Slow checks
+
+on:
+  schedule:
+    - cron: "17 2 * * 6"
+  workflow_dispatch:
+
+permissions:
+  contents: read
+
+jobs:
+  shard:
+    strategy:
+      fail-fast: false
+      matrix:
+        shard: [1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12]
+    runs-on: ubuntu-24.04
+    steps:
+      - uses: actions/checkout@v7
+        with:
+          # The check of the released interface and the page of results name old commits.
+          fetch-depth: 0
+          persist-credentials: false
+      - uses: ./.github/actions/toolchains
+      - run: cargo xtask deep --shard ${{ matrix.shard }}/${{ strategy.job-total }}
+        # Less than the limit of a job, so that the results so far are still uploaded.
+        timeout-minutes: 340
+      - uses: actions/upload-artifact@v7
+        if: ${{ !cancelled() }}
+        with:
+          name: shard-${{ matrix.shard }}
+          path: docs/deep.md
+
+  page:
+    needs: shard
+    if: ${{ !cancelled() }}
+    runs-on: ubuntu-24.04
+    timeout-minutes: 15
+    steps:
+      - uses: actions/checkout@v7
+        with:
+          fetch-depth: 0
+          persist-credentials: false
+      - uses: actions/download-artifact@v8
+        with:
+          pattern: shard-*
+          path: target/shards
+      - name: Merge the results, and fail unless every step has passed
+        run: cargo xtask deep --merge target/shards/*/deep.md
+      - name: Show the page
+        if: ${{ !cancelled() }}
+        run: cat docs/deep.md >>"$GITHUB_STEP_SUMMARY"
+      - uses: actions/upload-artifact@v7
+        if: ${{ !cancelled() }}
+        with:
+          name: deep
+          path: docs/deep.md

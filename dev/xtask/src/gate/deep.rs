@@ -1,0 +1,173 @@
+//! `cargo xtask deep`: chooses the steps, runs them, and writes each result to the page as soon as it is known.
+
+use std::fs;
+use std::path::Path;
+
+use super::results::{self, LastRun, PAGE, Results};
+use super::run::{self, Ending, Outcome};
+use super::steps::{self, Step};
+use super::{choose, watched};
+use crate::dist::at;
+
+/// Runs the slow checks, or those that the arguments select.
+pub(crate) fn deep(root: &Path, arguments: &[&str]) -> Result<bool, String> {
+    run_steps(root, &steps::deep(), arguments)
+}
+
+fn run_steps(root: &Path, all: &[Step], arguments: &[&str]) -> Result<bool, String> {
+    let page = root.join(PAGE);
+    let mut results = Results::read(&page)?;
+    let write = |results: &Results| fs::write(&page, results.page(all)).map_err(at(&page));
+    if let ["--merge", pages @ ..] = arguments {
+        for other in pages {
+            results.merge(Results::read(Path::new(other))?);
+        }
+        write(&results)?;
+        return Ok(report(root, all, &results));
+    }
+    let chosen = select(all, arguments, |step| results.has_passed_here(root, step))?;
+    let passed = watched(root, || {
+        let mut outcomes = Vec::new();
+        for step in &chosen {
+            let before = results::revision(root);
+            let outcome @ Outcome { ending, time, .. } = run::alone(root, step)?;
+            // A step that has changed the tree, or seen it change, has checked no commit.
+            let passed = ending == Ending::Passed && results::revision(root) == before;
+            let run = LastRun { passed, revision: before, ended: results::now()?, seconds: time.as_secs() };
+            results.0.insert(step.name.to_owned(), run);
+            write(&results)?;
+            outcomes.push(outcome);
+        }
+        Ok(outcomes)
+    })?;
+    report(root, all, &results);
+    Ok(passed)
+}
+
+/// Says how many steps have passed on this tree, and returns whether all have.
+fn report(root: &Path, all: &[Step], results: &Results) -> bool {
+    let passed = all.iter().filter(|step| results.has_passed_here(root, step.name)).count();
+    println!("{passed} of {} steps have passed on this tree; see {PAGE}", all.len());
+    passed == all.len()
+}
+
+/// The steps that the arguments select. A shard is the same whichever steps have passed, so shards never overlap.
+fn select(all: &[Step], arguments: &[&str], has_passed: impl Fn(&str) -> bool) -> Result<Vec<Step>, String> {
+    let (mut names, mut shard, mut only_remaining) = (Vec::new(), (1, 1), false);
+    let mut arguments = arguments.iter().copied();
+    while let Some(argument) = arguments.next() {
+        match (argument, argument.strip_prefix("--shard=")) {
+            ("--remaining", _) => only_remaining = true,
+            ("--shard", _) => shard = parse_shard(arguments.next().unwrap_or_default())?,
+            (_, Some(value)) => shard = parse_shard(value)?,
+            _ => names.push(argument),
+        }
+    }
+    let named = if names.is_empty() { all.to_vec() } else { choose(all.to_vec(), &names)? };
+    let of_shard = named.into_iter().skip(shard.0 - 1).step_by(shard.1);
+    Ok(of_shard.filter(|step| !(only_remaining && has_passed(step.name))).collect())
+}
+
+fn parse_shard(text: &str) -> Result<(usize, usize), String> {
+    let numbers = text.split_once('/').and_then(|(nth, all)| Some((nth.parse().ok()?, all.parse().ok()?)));
+    numbers
+        .filter(|(nth, all)| (1..=*all).contains(nth))
+        .ok_or(format!("--shard takes I/N, with I from 1 to N, not '{text}'"))
+}
+
+#[cfg(test)]
+mod tests {
+    use std::process::Command;
+
+    use super::super::names;
+    use super::*;
+    use crate::dist::output;
+
+    fn commit(root: &Path) {
+        for line in
+            ["init -q", "add .", "-c user.name=a -c user.email=a@example.com -c commit.gpgsign=false commit -qm a"]
+        {
+            output(Command::new("git").args(line.split(' ')).current_dir(root)).unwrap();
+        }
+    }
+
+    /// A repository with an empty page, in which git ignores the folder `target`.
+    fn repository() -> tempfile::TempDir {
+        let root = tempfile::tempdir().unwrap();
+        ["docs", "target"].iter().for_each(|folder| fs::create_dir(root.path().join(folder)).unwrap());
+        fs::write(root.path().join(PAGE), "").unwrap();
+        fs::write(root.path().join(".gitignore"), "target\n").unwrap();
+        commit(root.path());
+        root
+    }
+
+    #[test]
+    fn the_page_has_a_row_for_each_step() {
+        let page = crate::root().join(PAGE);
+        let written = Results::read(&page).unwrap().page(&steps::deep());
+        assert!(written == fs::read_to_string(page).unwrap(), "`cargo xtask deep --merge` writes {PAGE} again");
+    }
+
+    #[test]
+    fn shards_divide_the_steps_whichever_have_passed() {
+        let all = ["a", "b", "c", "d", "e"].map(|name| Step::new(name, "true"));
+        let selected =
+            |line: &str| select(&all, &Vec::from_iter(line.split(' ')), |name| name == "a").map(|it| names(&it));
+        assert_eq!(selected("--shard 1/2").unwrap(), "a, c, e");
+        assert_eq!(selected("--remaining --shard=1/2").unwrap(), "c, e");
+        assert_eq!(selected("--remaining --shard 2/2").unwrap(), "b, d");
+        assert_eq!(selected("e a --remaining").unwrap(), "e");
+        for wrong in ["--shard", "--shard 0/2", "--shard 3/2", "--shard 1/0", "--shard 1", "--remain"] {
+            assert!(selected(wrong).is_err(), "{wrong}");
+        }
+    }
+
+    #[test]
+    fn a_step_is_run_again_only_if_it_has_failed_or_the_tree_has_changed() {
+        let folder = repository();
+        let root = folder.path();
+        let all = [Step::new("steady", "touch target/ran"), Step::new("late", "test -e target/ready")];
+        // Whether the steps have passed, and whether the first was run.
+        let remaining =
+            || (run_steps(root, &all, &["--remaining"]).unwrap(), fs::remove_file(root.join("target/ran")).is_ok());
+        assert_eq!(remaining(), (false, true));
+        assert_eq!(run_steps(root, &all, &["--merge"]), Ok(false));
+        fs::write(root.join("target/ready"), "").unwrap();
+        assert_eq!(remaining(), (true, false));
+        // Committing the page changes nothing.
+        commit(root);
+        assert_eq!((remaining(), run_steps(root, &all, &["--merge"])), ((true, false), Ok(true)));
+        // A pass with changes counts for no tree, not even for the same.
+        fs::write(root.join("new.rs"), "").unwrap();
+        assert_eq!([remaining(), remaining()], [(true, true); 2]);
+        commit(root);
+        assert_eq!([remaining(), remaining()], [(true, true), (true, false)]);
+    }
+
+    #[test]
+    fn a_step_that_changes_the_tree_has_failed() {
+        let folder = repository();
+        assert_eq!(run_steps(folder.path(), &[Step::new("writes", "touch new.rs")], &[]), Ok(false));
+        assert!(!Results::read(&folder.path().join(PAGE)).unwrap().0["writes"].passed);
+    }
+
+    #[test]
+    fn a_merge_keeps_the_later_run_of_each_step_and_refuses_a_damaged_page() {
+        let folder = repository();
+        let (root, all) = (folder.path(), ["a", "b"].map(|name| Step::new(name, "true")));
+        let other = root.join("target/shard.md");
+        let merge = |text: &str| {
+            fs::write(&other, text).unwrap();
+            run_steps(root, &all, &["--merge", other.to_str().unwrap()])
+        };
+        let row = |name, result, day| format!("| `{name}` | {result} | 0123abcd | 2026-12-{day} 12:00:00 | 7 |\n");
+        merge(&(row("a", "passed", 20) + &row("b", "passed", 20))).unwrap();
+        merge(&(row("a", "FAILED", 21) + &row("b", "FAILED", 19)).replace('\n', "\r\n")).unwrap();
+        assert!(
+            merge(&row("a", "good", 22)).is_err_and(|why| why.ends_with("shard.md:1: this is not a row of results"))
+        );
+        assert!(
+            fs::read_to_string(root.join(PAGE)).unwrap().ends_with(&(row("a", "FAILED", 21) + &row("b", "passed", 20)))
+        );
+    }
+}

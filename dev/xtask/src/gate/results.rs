@@ -1,0 +1,121 @@
+//! The page with the last result of each step of `deep`. It is also the only place where the results are stored.
+
+use std::collections::BTreeMap;
+use std::fs;
+use std::path::Path;
+use std::process::Command;
+
+use super::steps::Step;
+use crate::dist::{at, output};
+
+pub(super) const PAGE: &str = "docs/deep.md";
+/// Selects the source tree without the page, for git.
+pub(super) const WITHOUT_PAGE: [&str; 3] = ["--", ".", ":!docs/deep.md"];
+
+const INTRODUCTION: &str = "\
+# Results of the slow checks
+
+`cargo xtask deep` runs [the checks that are too slow for the gate](../CONTRIBUTING.md#slow-checks), and writes each
+step's last result here. A result speaks only of its commit. `+ changes` means that the tree differed from that commit.
+
+| step | result | commit | ended, UTC | seconds |
+|---|---|---|---|--:|
+";
+const PASSED: &str = "passed";
+const FAILED: &str = "FAILED";
+const CHANGES: &str = " + changes";
+
+/// The last run of a step.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub(super) struct LastRun {
+    pub(super) passed: bool,
+    /// See [`revision`].
+    pub(super) revision: String,
+    /// Such as `2026-12-31 12:00:00`, so later times sort later.
+    pub(super) ended: String,
+    pub(super) seconds: u64,
+}
+
+/// The last run of each step that has had one.
+#[derive(PartialEq, Eq, Debug, Default)]
+pub(super) struct Results(pub(super) BTreeMap<String, LastRun>);
+
+impl Results {
+    /// Reads a page. An unreadable row is an error, so that writing the page again loses nothing.
+    pub(super) fn read(path: &Path) -> Result<Results, String> {
+        let (text, mut results) = (fs::read_to_string(path).map_err(at(path))?, Results::default());
+        for (nth, line) in text.lines().enumerate().filter(|(_, line)| line.starts_with("| `")) {
+            let wrong = || format!("{}:{}: this is not a row of results", path.display(), nth + 1);
+            match Vec::from_iter(line.split('|').map(str::trim))[..] {
+                ["", _, "not run", "", "", "", ""] => {}
+                ["", name, result @ (PASSED | FAILED), revision, ended, seconds, ""] => {
+                    let (revision, ended, seconds) =
+                        (revision.into(), ended.into(), seconds.parse().map_err(|_| wrong())?);
+                    let run = LastRun { passed: result == PASSED, revision, ended, seconds };
+                    results.0.insert(name.trim_matches('`').to_owned(), run);
+                }
+                _ => return Err(wrong()),
+            }
+        }
+        Ok(results)
+    }
+
+    /// Takes over the runs that ended later than those known here.
+    pub(super) fn merge(&mut self, other: Results) {
+        for (name, run) in other.0 {
+            if self.0.get(&name).is_none_or(|known| known.ended < run.ended) {
+                self.0.insert(name, run);
+            }
+        }
+    }
+
+    /// The text of the page, with a row for each of these steps.
+    pub(super) fn page(&self, steps: &[Step]) -> String {
+        let row = |step: &Step| match self.0.get(step.name) {
+            None => format!("| `{}` | not run | | | |\n", step.name),
+            Some(LastRun { passed, revision, ended, seconds }) => {
+                format!(
+                    "| `{}` | {} | {revision} | {ended} | {seconds} |\n",
+                    step.name,
+                    if *passed { PASSED } else { FAILED }
+                )
+            }
+        };
+        INTRODUCTION.to_owned() + &String::from_iter(steps.iter().map(row))
+    }
+
+    /// Whether the last run of a step has passed on the tree as it is now, apart from the page.
+    pub(super) fn has_passed_here(&self, root: &Path, step: &str) -> bool {
+        // A revision with changes is no commit, so git refuses it, like one that this clone lacks.
+        self.0.get(step).is_some_and(|run| run.passed && is_tree_of(root, &run.revision))
+    }
+}
+
+/// The commit that is checked out, with a remark if the tree differs from it.
+pub(super) fn revision(root: &Path) -> String {
+    match git(root, &["rev-parse", "--short=8", "HEAD"]) {
+        Ok(commit) if is_tree_of(root, &commit) => commit,
+        Ok(commit) => commit + CHANGES,
+        Err(_) => "no commit".to_owned(),
+    }
+}
+
+/// The present time, in the form of [`LastRun::ended`].
+pub(super) fn now() -> Result<String, String> {
+    printed(Command::new("date").args(["-u", "+%Y-%m-%d %H:%M:%S"]))
+}
+
+fn is_tree_of(root: &Path, commit: &str) -> bool {
+    let is_silent =
+        |arguments: &[&str]| git(root, &[arguments, &WITHOUT_PAGE].concat()).is_ok_and(|text| text.is_empty());
+    is_silent(&["diff", "--name-only", "--end-of-options", commit])
+        && is_silent(&["ls-files", "--others", "--exclude-standard"])
+}
+
+fn git(root: &Path, arguments: &[&str]) -> Result<String, String> {
+    printed(Command::new("git").args(arguments).current_dir(root))
+}
+
+fn printed(command: &mut Command) -> Result<String, String> {
+    Ok(String::from_utf8_lossy(&output(command)?).trim().to_owned())
+}
