@@ -63,6 +63,7 @@ pub enum Check {
     OffsetReset,
     ProcessedTwice,
     DeleteRetention,
+    RemovedReplica,
     InvalidProducer,
     IgnoredSetting,
     SingleBroker,
@@ -201,6 +202,13 @@ impl Check {
                  committed. No value rules that out: choose one above the longest time that a broker can be down. \
                  `bellwether spec findings/compaction.md` has the steps.",
             ),
+            Check::RemovedReplica => (
+                "A topic has two replicas and min.insync.replicas=2, on a Kafka with eligible leader replicas.",
+                "A replica that is reassigned away while the other one is down deletes its log, but stays eligible. If \
+                 it is added again and the leader then fails, it is elected, and the whole partition is lost. That \
+                 needs no rare timing, but it needs the Admin API: kafka-reassign-partitions refuses both moves. With \
+                 three replicas, two brokers must be down. `bellwether spec findings/removed-replica.md` has the steps.",
+            ),
             Check::InvalidProducer => (
                 "A producer has settings with which its client refuses to start.",
                 "Idempotence needs acks=all, retries, and few requests in flight. Transactions need idempotence.",
@@ -221,7 +229,8 @@ impl Check {
             ),
             Check::KafkaDefects => (
                 "Apache Kafka has defects that no sensible setting removes.",
-                "They need rare timing. The one below needs a third replica, but that is no reason to keep two: writes \
+                "Most need rare timing. One needs only reassignments while too few replicas are in sync (--explain \
+                 removed-replica). The one below needs a third replica, but that is no reason to keep two: writes \
                  then stop whenever one broker is down. `bellwether spec findings/README.md` lists them all.",
             ),
         }
@@ -237,7 +246,11 @@ impl Check {
             Check::Reordering => Anomaly::Reordered,
             Check::EarlyCommit | Check::OffsetReset => Anomaly::Missed,
             Check::ProcessedTwice | Check::TransactionVersion => Anomaly::Twice,
-            Check::DeleteRetention | Check::InvalidProducer | Check::IgnoredSetting | Check::NotModelled => {
+            Check::DeleteRetention
+            | Check::RemovedReplica
+            | Check::InvalidProducer
+            | Check::IgnoredSetting
+            | Check::NotModelled => {
                 return None;
             }
             _ => lost,

@@ -41,8 +41,8 @@ struct Judge<'a> {
     answers: HashMap<String, Rc<Answer>>,
     /// What the model of compaction says, for topics with several replicas and with one.
     may_resurrect: HashMap<bool, bool>,
-    /// The settings of delete.retention.ms that have been reported.
-    short_retentions: BTreeSet<(Place, String)>,
+    /// The settings that have got a warning. One line gets one, however many topics inherit it.
+    warned_of: BTreeSet<(Place, String)>,
     findings: Findings<'a>,
     unread: Vec<Unread>,
     versions: BTreeSet<Version>,
@@ -56,7 +56,7 @@ pub(crate) fn judge(found: &Found, options: &Options, lines: &Lines) -> Judged {
         advisor: Advisor::with_all_records(),
         answers: HashMap::new(),
         may_resurrect: HashMap::new(),
-        short_retentions: BTreeSet::new(),
+        warned_of: BTreeSet::new(),
         findings: Findings::new(lines),
         unread: Vec::new(),
         versions: BTreeSet::new(),

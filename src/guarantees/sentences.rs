@@ -190,8 +190,8 @@ fn advice(question: &Question, answer: &Answer, is_complete: bool, explained: &m
 fn two_replicas(group: &TopicGroup) -> Option<String> {
     let is_clean = group.lost.possibility == Possibility::Never && group.lost.on_kafka.is_none();
     (is_clean && group.log == Log::Topic && group.settings[0].replicas == 2).then(|| {
-        "A rare defect of Apache Kafka needs a third replica, but three replicas are still the better choice \
-         (bellwether lint --explain kafka-defects)."
+        "A rare defect of Apache Kafka needs a third replica, but three replicas are still the better choice: with two, \
+         reassignments can lose a whole partition (bellwether lint --explain removed-replica)."
             .to_owned()
     })
 }

@@ -22,7 +22,7 @@ const OWN_CONTROLLER: NodeId = 9;
 /// Several JVMs must start and work on two cores.
 const JVM: [&str; 3] = ["-Xmx512M", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"];
 /// Failures are noticed within seconds, and nothing but the run itself moves a leader.
-const SETTINGS: &str = "\
+pub const SETTINGS: &str = "\
 controller.listener.names=CONTROLLER
 listener.security.protocol.map=CLIENTS:PLAINTEXT,REPLICAS:PLAINTEXT,CONTROLLER:PLAINTEXT
 broker.session.timeout.ms=4000

@@ -18,7 +18,7 @@ use crate::cluster::{BROKERS, Cluster, Plan, Setup, TIMEOUT, rack};
 use crate::network::Link;
 use crate::traces;
 
-const SETTINGS: &str =
+pub const SETTINGS: &str =
     "replica.lag.time.max.ms=2000\nreplica.socket.timeout.ms=3000\ncontroller.socket.timeout.ms=3000\n";
 
 /// Has two partitions. Its min.insync.replicas changes between 2 and 3.

@@ -1,7 +1,7 @@
 //! Makes a real cluster lose an acknowledged record, in the ways that `specs/findings/` describes.
 //!
-//! Each program delays messages or threads, and kills processes. Every election is clean, and only in `clean-stop` does a
-//! disk lose anything.
+//! Each program delays messages or threads, and kills processes. Only in `clean-stop` does a disk lose anything, and only
+//! there is an election unclean: that of the last known leader.
 
 use std::time::Duration;
 
@@ -333,4 +333,23 @@ async fn clean_stop(script: &mut Script) -> anyhow::Result<bool> {
     script.cluster.nodes.start(follower)?;
     script.wait(&format!("broker {follower} is back"), |_, event| matches!(event, Event::Unfence { .. })).await?;
     Ok(acknowledged)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_pages_name_the_settings_that_are_not_kafkas_defaults() {
+        let root = std::path::Path::new(env!("CARGO_MANIFEST_DIR")).join("../..");
+        let of_finding = |finding: &Finding| (format!("specs/findings/{}.md", finding.name()), finding.settings());
+        let shared =
+            [crate::cluster::SETTINGS, crate::faults::SETTINGS].map(|all| ("docs/kafka-traces.md".into(), all));
+        for (page, settings) in Finding::value_variants().iter().map(of_finding).chain(shared) {
+            let text = std::fs::read_to_string(root.join(&page)).unwrap();
+            for setting in settings.lines().filter(|setting| !setting.contains("listener")) {
+                assert!(text.contains(&format!("`{setting}`")), "{page} does not name {setting}");
+            }
+        }
+    }
 }

@@ -77,8 +77,7 @@ impl Judge<'_> {
         if entry.word().parse::<u64>().is_err() {
             return self.unresolved((config, entry));
         }
-        // One line gets one finding, however many topics inherit it.
-        if self.short_retentions.insert((place.clone(), entry.key.clone())) {
+        if self.warned_of.insert((place.clone(), entry.key.clone())) {
             let message = format!(
                 "A deleted key or an aborted record can come back after a replica was away, because {subject} {}.",
                 present(config, entry)

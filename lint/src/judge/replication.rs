@@ -28,6 +28,22 @@ pub(super) struct Home<'a> {
     notes: Notes,
 }
 
+/// The first version in which a reassignment completes although a replica that stays is down (KAFKA-19975).
+const COMPLETES_EARLY: Version = Version(4, 3);
+
+/// A setting, with the name and the configuration of the cluster or topic that has it.
+type Source<'a, 'e> = (&'a String, &'a Config, &'e Entry);
+
+impl<'a> Home<'a> {
+    fn source(&self, name: &str) -> Option<Source<'a, '_>> {
+        self.cluster.zip(self.notes.source(name)).map(|(cluster, entry)| (&cluster.name, &cluster.config, entry))
+    }
+}
+
+fn own_source<'a, 'e>(topic: Option<(&'a Topic, &'e Notes)>, name: &str) -> Option<Source<'a, 'e>> {
+    topic.and_then(|(topic, notes)| Some((&topic.name, &topic.config, notes.source(name)?)))
+}
+
 /// A replication factor that cannot be read may be above 1, so such a topic must name the broker.
 pub(super) fn fits_one_broker(topic: &Topic) -> bool {
     let replicas = topic.config.entries.iter().rfind(|entry| entry.is(REPLICATION_FACTOR));
@@ -108,6 +124,9 @@ impl<'a> Judge<'a> {
                 changes = fewer;
             }
         }
+        if changes.is_empty() {
+            self.two_replicas(log, setup, home, topic);
+        }
         let repaired = setup.changed(&changes).log(log);
         for change in changes {
             let own_name = match change {
@@ -120,10 +139,8 @@ impl<'a> Judge<'a> {
                 }
             };
             let Some((name, value)) = server::setting(change) else { continue };
-            let own = topic.and_then(|(topic, notes)| Some((&topic.name, &topic.config, notes.source(own_name)?)));
-            let inherited =
-                || home.cluster.zip(home.notes.source(name)).map(|(all, entry)| (&all.name, &all.config, entry));
-            let Some((subject, config, entry)) = own.or_else(inherited) else { continue };
+            let own = own_source(topic, own_name);
+            let Some((subject, config, entry)) = own.or_else(|| home.source(name)) else { continue };
             if !is_certain(config, Some(entry)) {
                 continue;
             }
@@ -138,6 +155,27 @@ impl<'a> Judge<'a> {
                 cause: present(config, entry),
                 fix: Some(fix(config, entry, &value, own.is_some().then_some(repaired))),
             });
+        }
+    }
+
+    /// Warns of a log that `findings/removed-replica.md` can destroy while only one broker is down. This rests on the
+    /// runs on Kafka, because a search of the model does not reach the loss in the time that `lint` has.
+    fn two_replicas(&mut self, log: Log, setup: Setup, home: &Home<'a>, topic: Option<(&'a Topic, &Notes)>) {
+        // A replica can move only if there is a third broker. Of a cluster that is elsewhere, too little is known.
+        let can_move = home.cluster.is_some_and(|cluster| cluster.brokers != Some(2));
+        if setup.log(log).replicas != 2 || !setup.elr || !can_move || home.version < COMPLETES_EARLY {
+            return;
+        }
+        let inherited = || home.source(server::setting(Change::Replicas(log, 3))?.0);
+        let Some((subject, config, entry)) = own_source(topic, REPLICATION_FACTOR).or_else(inherited) else { return };
+        let place = entry.place().unwrap_or(&config.place);
+        if is_certain(config, Some(entry)) && self.warned_of.insert((place.clone(), entry.key.clone())) {
+            let message = format!(
+                "A whole partition can be lost if it is reassigned while one broker is down, because {} has {}.",
+                printable(subject),
+                present(config, entry)
+            );
+            self.findings.remark(Check::RemovedReplica, place, message, Some(fix(config, entry, "3", None)));
         }
     }
 

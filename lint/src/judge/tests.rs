@@ -26,6 +26,18 @@ fn safe_settings_get_only_the_note_about_kafkas_own_defects() {
 }
 
 #[test]
+fn two_replicas_are_a_warning_on_a_kafka_that_can_elect_a_removed_one() {
+    let two = SAFE.replace("factor=3", "factor=2");
+    assert_eq!(
+        server(&two, Severity::Warning),
+        ["removed-replica server.properties:2 set default.replication.factor=3"]
+    );
+    let options = Options { version: Some(crate::version::Version(4, 2)), ..Options::default() };
+    let older = report(&[("server.properties", &two)], &options);
+    assert!(older.findings.iter().all(|finding| finding.severity == Severity::Note));
+}
+
+#[test]
 fn each_setting_that_must_change_gets_a_finding_at_its_line() {
     let text = "node.id=1\nunclean.leader.election.enable=true\noffsets.topic.replication.factor=1\n\
                 transaction.state.log.min.isr=1\n";
@@ -42,8 +54,8 @@ fn each_setting_that_must_change_gets_a_finding_at_its_line() {
 }
 
 #[test]
-fn two_replicas_and_three_both_pass() {
-    assert_eq!(server(&SAFE.replace('3', "2"), Severity::Warning), NONE);
+fn two_replicas_are_no_error() {
+    assert_eq!(server(&SAFE.replace('3', "2"), Severity::Error), NONE);
 }
 
 #[test]
