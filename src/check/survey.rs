@@ -128,6 +128,9 @@ fn result(survey: &Survey, mutants: Mutants) -> String {
                 None => format!("{among}: {invariant} does not hold in the model {model}"),
                 Some(Cause::Known(_)) => format!("{among}, each for a known difference from Bellwether's protocol"),
                 Some(Cause::New) => format!("{among}, and a violation of {invariant} is NEW"),
+                Some(Cause::Unconfirmed(_)) => {
+                    format!("{among}, and the cause of a violation of {invariant} is not confirmed")
+                }
                 Some(_) => format!("{among}, and a violation of {invariant} could not be traced to its cause"),
             }
         }
@@ -151,6 +154,10 @@ fn describe(violation: &Violation, protocol: Protocol, mutants: Mutants) -> [Str
         Some(Cause::Known(lacks)) => {
             format!(", because Kafka lacks {}", listed(&Vec::from_iter(lacks.iter().map(ToString::to_string))))
         }
+        Some(Cause::Unconfirmed(lacks)) => format!(
+            ", NOT CONFIRMED: with {} the search found no violation, but did not finish",
+            listed(&Vec::from_iter(lacks.iter().map(ToString::to_string)))
+        ),
         Some(Cause::New) => ", NEW: it remains with every rule that Kafka lacks".to_owned(),
         Some(_) => ", NOT TRACED: a search with the rules that Kafka lacks did not finish".to_owned(),
     };

@@ -18,8 +18,11 @@ use crate::rules::Rules;
 pub enum Cause {
     /// The violation remains with every known repair.
     New,
-    /// A search with some of the known repairs did not finish, or the time of the survey ended.
+    /// The time of the survey ended, or the violation was not found again within the limit.
     Unknown,
+    /// With these repairs the search of the shrunk bound found no violation, but did not finish. Without any one of
+    /// them it found one.
+    Unconfirmed(Vec<&'static str>),
     /// With these repairs the invariant holds in the shrunk bound, and none of them can be left out. Each is the id of
     /// a rule that Kafka lacks, or of a deviation from Kafka, such as `model.fetch-is-one-step`.
     Known(Vec<&'static str>),
@@ -35,6 +38,7 @@ impl Serialize for Cause {
         let (cause, lacks) = match self {
             Cause::New => ("new", &[][..]),
             Cause::Unknown => ("unknown", &[][..]),
+            Cause::Unconfirmed(repairs) => ("unconfirmed", &repairs[..]),
             Cause::Known(repairs) => ("known", &repairs[..]),
         };
         Fields { cause, lacks }.serialize(serializer)
@@ -168,6 +172,7 @@ impl Diagnostician {
         invariant: Invariant,
         mut candidates: Vec<Repair>,
     ) -> Cause {
+        let ids = |needed: Vec<Repair>| needed.into_iter().rev().map(Repair::id).collect();
         let mut needed = Vec::new();
         loop {
             let search = |count| {
@@ -176,14 +181,14 @@ impl Diagnostician {
             };
             match (0..=candidates.len()).map(search).find(|(_, result)| !matches!(result, Searched::Violated(_))) {
                 None => return Cause::New,
-                Some((0, Searched::Finished { .. })) => {
-                    return Cause::Known(needed.into_iter().rev().map(Repair::id).collect());
-                }
-                Some((count, Searched::Finished { .. })) => {
+                Some((0, Searched::Finished { .. })) => return Cause::Known(ids(needed)),
+                Some(_) if self.limits.is_out_of_time() => return Cause::Unknown,
+                Some((0, _)) if needed.is_empty() => return Cause::Unknown,
+                Some((0, _)) => return Cause::Unconfirmed(ids(needed)),
+                Some((count, _)) => {
                     needed.push(candidates[count - 1]);
                     candidates.truncate(count - 1);
                 }
-                Some(_) => return Cause::Unknown,
             }
         }
     }
@@ -222,6 +227,18 @@ mod tests {
     fn a_new_violation_is_not_hidden_by_a_known_one() {
         let worse = Protocol::Kafka44.rules().without(Rule::HighWatermarkReplicated);
         assert_eq!(cause(worse, LIMITS, TWO_ELECTIONS), Some(Cause::New));
+    }
+
+    #[test]
+    fn a_cause_is_unconfirmed_if_only_the_search_with_its_repair_does_not_finish() {
+        let subject = Subject::of(replication::NAME, Protocol::Kafka44);
+        let key = |name| subject.keys.iter().position(|known| known.key == name).unwrap();
+        let bound = subject.base.with(key("shrinks"), 1).with(key("records"), 2);
+        let diagnostician =
+            Diagnostician::new(Protocol::Kafka44, Protocol::Kafka44.rules(), Limits { states: 1000, ..LIMITS });
+        let repair = Repair::Rule(Rule::IsrKeepsProposal);
+        let cause = diagnostician.trace(&subject, &bound, Invariant::QuorumSuperset, vec![repair]);
+        assert_eq!(cause, Cause::Unconfirmed(vec![repair.id()]));
     }
 
     #[test]
