@@ -1,5 +1,6 @@
 //! Administrator requests: reassignments, elections, configurations.
 
+use bellwether_env::task::Boxed;
 use bellwether_trace::NodeId;
 use bellwether_wire::messages::alter_partition_reassignments_request::{ReassignablePartition, ReassignableTopic};
 use bellwether_wire::messages::delete_records_request::{DeleteRecordsPartition, DeleteRecordsTopic};
@@ -160,16 +161,18 @@ impl Client {
     }
 
     /// Sends a request that any broker can handle, or forward to the controller (KIP-590). Returns the first response.
-    pub(super) async fn ask(&self, request: RequestKind) -> Result<ResponseKind, ClientError> {
-        self.refresh(&[]).await?;
-        let mut last = ClientError::Incomplete("Metadata without a broker".into());
-        for address in self.addresses() {
-            match self.call(&address, request.clone()).await {
-                Ok(response) => return Ok(response),
-                Err(error) => last = error,
+    pub(super) fn ask(&self, request: RequestKind) -> Boxed<'_, Result<ResponseKind, ClientError>> {
+        Box::pin(async move {
+            self.refresh(&[]).await?;
+            let mut last = ClientError::Incomplete("Metadata without a broker".into());
+            for address in self.addresses() {
+                match self.call(&address, request.clone()).await {
+                    Ok(response) => return Ok(response),
+                    Err(error) => last = error,
+                }
             }
-        }
-        Err(last)
+            Err(last)
+        })
     }
 }
 

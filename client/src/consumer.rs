@@ -3,6 +3,7 @@
 
 use std::time::Duration;
 
+use bellwether_env::task::Boxed;
 use bellwether_env::time;
 use bellwether_trace::NodeId;
 use bellwether_wire::batch::{self, Batch, Record};
@@ -112,37 +113,39 @@ impl Consumer {
 
     /// Like [`Consumer::poll`], and also returns all batches of the response, including markers.
     #[doc(hidden)]
-    pub async fn poll_batches(&mut self) -> Result<(Fetched, Vec<Batch>), ClientError> {
-        let tries = self.client.tries();
-        loop {
-            let follower = self.follower;
-            let tried = self.fetch(follower).await;
-            if follower.is_some() && tried.is_err() {
-                // Go back to the leader. The follower may lag behind, or know less than the leader about the log's
-                // start and end, or our metadata may be stale.
-                self.follower = None;
-                let _ = self.client.refresh(&[&self.topic]).await;
-                continue;
-            }
-            self.client.refresh_after(&tried, &self.topic).await;
-            if let Some(outcome) = tries.last(tried).await {
-                let data = outcome?;
-                if data.preferred_read_replica.0 >= 0 {
-                    self.follower = Some(data.preferred_read_replica.0);
+    pub fn poll_batches(&mut self) -> Boxed<'_, Result<(Fetched, Vec<Batch>), ClientError>> {
+        Box::pin(async move {
+            let tries = self.client.tries();
+            loop {
+                let follower = self.follower;
+                let tried = self.fetch(follower).await;
+                if follower.is_some() && tried.is_err() {
+                    // Go back to the leader. The follower may lag behind, or know less than the leader about the log's
+                    // start and end, or our metadata may be stale.
+                    self.follower = None;
+                    let _ = self.client.refresh(&[&self.topic]).await;
+                    continue;
                 }
-                if self.position.rewind(&data) {
-                    self.diverged = Some(self.position.offset);
+                self.client.refresh_after(&tried, &self.topic).await;
+                if let Some(outcome) = tries.last(tried).await {
+                    let data = outcome?;
+                    if data.preferred_read_replica.0 >= 0 {
+                        self.follower = Some(data.preferred_read_replica.0);
+                    }
+                    if self.position.rewind(&data) {
+                        self.diverged = Some(self.position.offset);
+                    }
+                    let bytes = data.records.unwrap_or_default();
+                    let batches = batch::split_fetched(&bytes).map_err(|error| self.unreadable(&bytes, error))?;
+                    let aborted = data.aborted_transactions.filter(|_| self.read_committed).unwrap_or_default();
+                    let consumed = self.position.read(&batches, Aborted::new(&aborted));
+                    let consumed = consumed.map_err(|error| self.unreadable(&bytes, error))?;
+                    let records = consumed.into_iter().map(|consumed| consumed.record).collect();
+                    let from_follower = follower.is_some();
+                    return Ok((Fetched { records, high_watermark: data.high_watermark, from_follower }, batches));
                 }
-                let bytes = data.records.unwrap_or_default();
-                let batches = batch::split_fetched(&bytes).map_err(|error| self.unreadable(&bytes, error))?;
-                let aborted = data.aborted_transactions.filter(|_| self.read_committed).unwrap_or_default();
-                let consumed = self.position.read(&batches, Aborted::new(&aborted));
-                let consumed = consumed.map_err(|error| self.unreadable(&bytes, error))?;
-                let records = consumed.into_iter().map(|consumed| consumed.record).collect();
-                let from_follower = follower.is_some();
-                return Ok((Fetched { records, high_watermark: data.high_watermark, from_follower }, batches));
             }
-        }
+        })
     }
 
     fn unreadable(&self, records: &Bytes, error: BatchError) -> ClientError {

@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 use std::ops::RangeInclusive;
 use std::time::Duration;
 
+use bellwether_env::task::Boxed;
 use bellwether_trace::NodeId;
 use bellwether_wire::{ApiKey, RequestKind, ResponseKind};
 
@@ -32,16 +33,18 @@ impl Client {
 
     /// Sends a request of any API to an address, without retries, in the highest of these versions that the node offers.
     /// The node may hold the request for `wait` before the request timeout begins.
-    pub async fn call_in(
-        &self,
-        address: &str,
+    pub fn call_in<'a>(
+        &'a self,
+        address: &'a str,
         versions: RangeInclusive<i16>,
         request: RequestKind,
         wait: Duration,
-    ) -> Result<ResponseKind, ClientError> {
-        let connection = self.connection(address).await?;
-        let version = highest_common(request.api_key(), versions.into_inner(), connection.versions())?;
-        connection.send_as(version, request)?.within(self.config().request_timeout + wait).await
+    ) -> Boxed<'a, Result<ResponseKind, ClientError>> {
+        Box::pin(async move {
+            let connection = self.connection(address).await?;
+            let version = highest_common(request.api_key(), versions.into_inner(), connection.versions())?;
+            connection.send_as(version, request)?.within(self.config().request_timeout + wait).await
+        })
     }
 
     /// Like [`Client::call_in`], for a request that has no response: a produce with acks=0.

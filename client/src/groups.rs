@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use bellwether_env::task::Boxed;
 use bellwether_trace::NodeId;
 use bellwether_wire::messages::offset_fetch_request::OffsetFetchRequestTopic;
 use bellwether_wire::messages::{ListGroupsRequest, OffsetFetchRequest};
@@ -63,15 +64,21 @@ impl Client {
         self.find_coordinator_of(GROUP, group).await
     }
 
-    pub(super) async fn find_coordinator_of(&self, key_type: i8, name: &str) -> Result<(NodeId, String), ClientError> {
-        let request = request::find_coordinator(key_type, name);
-        let ResponseKind::FindCoordinator(response) = self.ask(request.into()).await? else {
-            return Err(ClientError::Incomplete("FindCoordinator".into()));
-        };
-        match ResponseError::try_from_code(response.error_code) {
-            None => Ok((response.node_id.0, format!("{}:{}", response.host.as_str(), response.port))),
-            Some(error) => Err(ClientError::Broker { what: format!("FindCoordinator {name}"), error }),
-        }
+    pub(super) fn find_coordinator_of<'a>(
+        &'a self,
+        key_type: i8,
+        name: &'a str,
+    ) -> Boxed<'a, Result<(NodeId, String), ClientError>> {
+        Box::pin(async move {
+            let request = request::find_coordinator(key_type, name);
+            let ResponseKind::FindCoordinator(response) = self.ask(request.into()).await? else {
+                return Err(ClientError::Incomplete("FindCoordinator".into()));
+            };
+            match ResponseError::try_from_code(response.error_code) {
+                None => Ok((response.node_id.0, format!("{}:{}", response.host.as_str(), response.port))),
+                Some(error) => Err(ClientError::Broker { what: format!("FindCoordinator {name}"), error }),
+            }
+        })
     }
 
     /// Like [`Client::committed`], but tried only once; also returns the broker that responded.

@@ -81,9 +81,10 @@ use std::sync::{Arc, Mutex, PoisonError};
 use std::time::Duration;
 
 use bellwether_env::random::HashMap;
+use bellwether_env::task::Boxed;
 use bellwether_env::time::{self, Instant};
 pub use bellwether_wire::ResponseError;
-use bellwether_wire::messages::{InitProducerIdRequest, MetadataResponse, ProducerId};
+use bellwether_wire::messages::{InitProducerIdRequest, MetadataRequest, MetadataResponse, ProducerId};
 use bellwether_wire::{ApiKey, BatchError, RequestKind, ResponseKind, Uuid, WireError};
 
 pub use bellwether_security::{ClientSecurity, SecurityError, Settings as SecuritySettings};
@@ -364,19 +365,24 @@ impl Client {
     /// Requests the brokers and these topics. Uses a different broker each time, since one may lag behind; if two
     /// disagree on a partition, the later leader epoch wins.
     pub async fn refresh(&self, topics: &[&str]) -> Result<Arc<Metadata>, ClientError> {
-        let request = request::metadata_of(topics);
-        self.0.turn.fetch_add(1, Ordering::Relaxed);
-        let mut addresses = self.addresses();
-        addresses.extend(self.0.bootstrap.iter().cloned());
-        let mut error = ClientError::Incomplete("Metadata without a bootstrap address".into());
-        for address in addresses {
-            match self.call(&address, request.clone().into()).await {
-                Ok(ResponseKind::Metadata(response)) => return Ok(self.learn(response)),
-                Ok(_) => error = ClientError::Incomplete("Metadata".into()),
-                Err(e) => error = e,
+        self.refresh_with(request::metadata_of(topics)).await
+    }
+
+    fn refresh_with(&self, request: MetadataRequest) -> Boxed<'_, Result<Arc<Metadata>, ClientError>> {
+        Box::pin(async move {
+            self.0.turn.fetch_add(1, Ordering::Relaxed);
+            let mut addresses = self.addresses();
+            addresses.extend(self.0.bootstrap.iter().cloned());
+            let mut error = ClientError::Incomplete("Metadata without a bootstrap address".into());
+            for address in addresses {
+                match self.call(&address, request.clone().into()).await {
+                    Ok(ResponseKind::Metadata(response)) => return Ok(self.learn(response)),
+                    Ok(_) => error = ClientError::Incomplete("Metadata".into()),
+                    Err(e) => error = e,
+                }
             }
-        }
-        Err(error)
+            Err(error)
+        })
     }
 
     /// Updates the cached metadata.
@@ -407,21 +413,23 @@ impl Client {
         self.list_offset_with(topic, partition, LATEST, true).await
     }
 
-    async fn list_offset_with(
-        &self,
-        topic: &str,
+    fn list_offset_with<'a>(
+        &'a self,
+        topic: &'a str,
         partition: i32,
         timestamp: i64,
         read_committed: bool,
-    ) -> Result<i64, ClientError> {
-        let tries = self.tries();
-        loop {
-            let tried = self.list_offset_once(topic, partition, timestamp, read_committed).await;
-            self.refresh_after(&tried, topic).await;
-            if let Some(outcome) = tries.last(tried).await {
-                return outcome;
+    ) -> Boxed<'a, Result<i64, ClientError>> {
+        Box::pin(async move {
+            let tries = self.tries();
+            loop {
+                let tried = self.list_offset_once(topic, partition, timestamp, read_committed).await;
+                self.refresh_after(&tried, topic).await;
+                if let Some(outcome) = tries.last(tried).await {
+                    return outcome;
+                }
             }
-        }
+        })
     }
 
     async fn list_offset_once(
@@ -456,23 +464,25 @@ impl Client {
         }
     }
 
-    async fn init_producer_id_once(&self) -> Result<(i64, i16), ClientError> {
-        let request = InitProducerIdRequest::default()
-            .with_transactional_id(None)
-            .with_transaction_timeout_ms(i32::MAX)
-            .with_producer_id(ProducerId(-1))
-            .with_producer_epoch(-1);
-        let mut error = ClientError::Incomplete("Metadata without a broker".into());
-        for address in self.addresses() {
-            match self.send(&address, request.clone(), Duration::ZERO).await {
-                Ok(r) => match ResponseError::try_from_code(r.error_code) {
-                    None => return Ok((r.producer_id.0, r.producer_epoch)),
-                    Some(e) => error = ClientError::Broker { what: "InitProducerId".into(), error: e },
-                },
-                Err(e) => error = e,
+    fn init_producer_id_once(&self) -> Boxed<'_, Result<(i64, i16), ClientError>> {
+        Box::pin(async move {
+            let request = InitProducerIdRequest::default()
+                .with_transactional_id(None)
+                .with_transaction_timeout_ms(i32::MAX)
+                .with_producer_id(ProducerId(-1))
+                .with_producer_epoch(-1);
+            let mut error = ClientError::Incomplete("Metadata without a broker".into());
+            for address in self.addresses() {
+                match self.send(&address, request.clone(), Duration::ZERO).await {
+                    Ok(r) => match ResponseError::try_from_code(r.error_code) {
+                        None => return Ok((r.producer_id.0, r.producer_epoch)),
+                        Some(e) => error = ClientError::Broker { what: "InitProducerId".into(), error: e },
+                    },
+                    Err(e) => error = e,
+                }
             }
-        }
-        Err(error)
+            Err(error)
+        })
     }
 
     /// A partition's leader, from the cached metadata.
@@ -504,31 +514,33 @@ impl Client {
         Tries { deadline: time::now() + self.0.config.patience, backoff: self.0.config.backoff }
     }
 
-    async fn call(&self, address: &str, body: RequestKind) -> Result<ResponseKind, ClientError> {
-        self.connection(address).await?.call(body, self.0.config.request_timeout).await
+    fn call<'a>(&'a self, address: &'a str, body: RequestKind) -> Boxed<'a, Result<ResponseKind, ClientError>> {
+        Box::pin(async move { self.connection(address).await?.call(body, self.0.config.request_timeout).await })
     }
 
     /// The connection to an address; reconnects if it is closed.
-    async fn connection(&self, address: &str) -> Result<Arc<Connection>, ClientError> {
-        let slot = {
-            let mut connections = self.0.connections.lock().unwrap_or_else(PoisonError::into_inner);
-            connections
-                .get(address)
-                .cloned()
-                .unwrap_or_else(|| connections.entry(address.to_owned()).or_default().clone())
-        };
-        let mut slot = slot.lock().await;
-        if let Some(connection) = slot.as_ref().filter(|connection| !connection.is_closed()) {
-            return Ok(connection.clone());
-        }
-        let config = &self.0.config;
-        // Boxed, because a handshake's state would make the future of every request large.
-        let connecting =
-            Box::pin(Connection::open(address, config, self.0.interference.clone(), self.0.monitor.clone()));
-        let connection = time::timeout(config.connect_timeout, connecting).await.unwrap_or_else(|_| {
-            Err(ClientError::Connection { address: address.to_owned(), why: "timed out".into() })
-        })?;
-        Ok(slot.insert(Arc::new(connection)).clone())
+    fn connection<'a>(&'a self, address: &'a str) -> Boxed<'a, Result<Arc<Connection>, ClientError>> {
+        Box::pin(async move {
+            let slot = {
+                let mut connections = self.0.connections.lock().unwrap_or_else(PoisonError::into_inner);
+                connections
+                    .get(address)
+                    .cloned()
+                    .unwrap_or_else(|| connections.entry(address.to_owned()).or_default().clone())
+            };
+            let mut slot = slot.lock().await;
+            if let Some(connection) = slot.as_ref().filter(|connection| !connection.is_closed()) {
+                return Ok(connection.clone());
+            }
+            let config = &self.0.config;
+            // Boxed again, so that a request on an open connection does not allocate room for a handshake.
+            let connecting =
+                Box::pin(Connection::open(address, config, self.0.interference.clone(), self.0.monitor.clone()));
+            let connection = time::timeout(config.connect_timeout, connecting).await.unwrap_or_else(|_| {
+                Err(ClientError::Connection { address: address.to_owned(), why: "timed out".into() })
+            })?;
+            Ok(slot.insert(Arc::new(connection)).clone())
+        })
     }
 }
 

@@ -12,6 +12,7 @@ mod topics;
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
+use bellwether_env::task::Boxed;
 use bellwether_env::time::{self, Instant};
 use bellwether_trace::{IntoMap as _, NodeId};
 use bellwether_wire::coordinator::Partitions;
@@ -202,42 +203,46 @@ impl Member {
         }
     }
 
-    async fn leave_once(&mut self) -> Result<(), ClientError> {
-        // A join may still be waiting for its response on the old connection.
-        self.client = self.client.sibling();
-        match self.config.protocol {
-            Protocol::Classic if self.config.instance.is_some() || self.id.is_empty() => Ok(()),
-            Protocol::Classic => self.leave_group().await,
-            Protocol::Consumer => self.last_heartbeat().await,
-        }
+    fn leave_once(&mut self) -> Boxed<'_, Result<(), ClientError>> {
+        Box::pin(async move {
+            // A join may still be waiting for its response on the old connection.
+            self.client = self.client.sibling();
+            match self.config.protocol {
+                Protocol::Classic if self.config.instance.is_some() || self.id.is_empty() => Ok(()),
+                Protocol::Classic => self.leave_group().await,
+                Protocol::Consumer => self.last_heartbeat().await,
+            }
+        })
     }
 
     /// Sends a request to the coordinator, looking it up first if it is unknown.
-    async fn call(
+    fn call(
         &mut self,
         mut request: RequestKind,
         timeout: Duration,
-    ) -> Result<(NodeId, ResponseKind), ClientError> {
-        let (node, address) = match &self.coordinator {
-            Some(known) => known.clone(),
-            None => {
-                let found = self.client.find_coordinator(&self.config.group).await?;
-                self.coordinator.insert(found).clone()
-            }
-        };
-        let response = match self.client.connection(&address).await {
-            Ok(connection) => {
-                if let RequestKind::ConsumerGroupHeartbeat(heartbeat) = &mut request {
-                    consumer::add_empty_pattern(heartbeat, connection.versions());
+    ) -> Boxed<'_, Result<(NodeId, ResponseKind), ClientError>> {
+        Box::pin(async move {
+            let (node, address) = match &self.coordinator {
+                Some(known) => known.clone(),
+                None => {
+                    let found = self.client.find_coordinator(&self.config.group).await?;
+                    self.coordinator.insert(found).clone()
                 }
-                connection.call(request, timeout).await
+            };
+            let response = match self.client.connection(&address).await {
+                Ok(connection) => {
+                    if let RequestKind::ConsumerGroupHeartbeat(heartbeat) = &mut request {
+                        consumer::add_empty_pattern(heartbeat, connection.versions());
+                    }
+                    connection.call(request, timeout).await
+                }
+                Err(error) => Err(error),
+            };
+            if response.is_err() {
+                self.coordinator = None;
             }
-            Err(error) => Err(error),
-        };
-        if response.is_err() {
-            self.coordinator = None;
-        }
-        response.map(|response| (node, response))
+            response.map(|response| (node, response))
+        })
     }
 
     /// Checks a response's error code. Some errors cause a new lookup of the coordinator.

@@ -184,7 +184,7 @@ impl Producer {
                 flying: VecDeque::new(),
                 connection: None,
             };
-            SenderHandle { queue: sender, task: task::spawn(partition_sender.run(receiver)), batches: 0 }
+            SenderHandle { queue: sender, task: partition_sender.spawn(receiver), batches: 0 }
         });
         handle.batches = handle.batches.wrapping_add(1);
         let repeat = self.config.repeat_every != 0 && handle.batches.is_multiple_of(self.config.repeat_every);
@@ -230,6 +230,11 @@ struct PartitionSender {
 }
 
 impl PartitionSender {
+    /// Not async, so that the task is compiled only in this crate.
+    fn spawn(self, queue: mpsc::Receiver<Box<Batch>>) -> JoinHandle<()> {
+        task::spawn(self.run(queue))
+    }
+
     async fn run(mut self, mut queue: mpsc::Receiver<Box<Batch>>) {
         let mut open = true;
         while open || !self.waiting.is_empty() || !self.flying.is_empty() {

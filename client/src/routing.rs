@@ -7,6 +7,7 @@ use std::collections::BTreeMap;
 use std::sync::{Arc, MutexGuard, PoisonError};
 use std::time::Duration;
 
+use bellwether_env::task::Boxed;
 use bellwether_env::time;
 use bellwether_trace::{IntoMap as _, NodeId};
 use bellwether_wire::ResponseError;
@@ -176,25 +177,27 @@ impl Client {
         Ok(response)
     }
 
-    async fn route(&self, to: To<'_>) -> Result<String, ClientError> {
-        let wanted = match to {
-            To::Coordinator(group) => return Ok(self.known_coordinator(group).await?.1),
-            To::Node(id) => Some(id),
-            To::Any => None,
-        };
-        let metadata = self.known_nodes().await?;
-        let (routes, mut addresses) = (self.routes(), metadata.brokers.values());
-        let found = match wanted.or(metadata.controller.filter(|_| routes.to_controllers)) {
-            Some(id) => metadata.brokers.get(&id),
-            // The connection to the bootstrap server can be used again. After failures, every broker gets its turn.
-            None => {
-                (addresses.clone().find(|address| routes.failures == 0 && self.0.bootstrap.first() == Some(address)))
-                    .or_else(|| addresses.nth(routes.failures % metadata.brokers.len().max(1)))
-            }
-        };
-        found.cloned().ok_or_else(|| ClientError::Connection {
-            address: wanted.map_or("any node".to_owned(), |id| format!("node {id}")),
-            why: "the cluster lists no such live node".to_owned(),
+    fn route<'a>(&'a self, to: To<'a>) -> Boxed<'a, Result<String, ClientError>> {
+        Box::pin(async move {
+            let wanted = match to {
+                To::Coordinator(group) => return Ok(self.known_coordinator(group).await?.1),
+                To::Node(id) => Some(id),
+                To::Any => None,
+            };
+            let metadata = self.known_nodes().await?;
+            let (routes, mut addresses) = (self.routes(), metadata.brokers.values());
+            let found = match wanted.or(metadata.controller.filter(|_| routes.to_controllers)) {
+                Some(id) => metadata.brokers.get(&id),
+                // The connection to the bootstrap server can be used again. After failures, every broker gets its turn.
+                None => addresses
+                    .clone()
+                    .find(|address| routes.failures == 0 && self.0.bootstrap.first() == Some(address))
+                    .or_else(|| addresses.nth(routes.failures % metadata.brokers.len().max(1))),
+            };
+            found.cloned().ok_or_else(|| ClientError::Connection {
+                address: wanted.map_or("any node".to_owned(), |id| format!("node {id}")),
+                why: "the cluster lists no such live node".to_owned(),
+            })
         })
     }
 

@@ -36,6 +36,7 @@ pub(crate) struct Faults {
 pub(crate) async fn finish<T: Send + 'static>(
     work: impl Future<Output = Result<T, Error>> + Send + 'static,
 ) -> Result<T, Error> {
+    let work: Pending<'static, T> = Box::pin(work);
     tokio::spawn(work).await.map_err(|error| Error::Unavailable(format!("the call did not finish: {error}")))?
 }
 

@@ -4,6 +4,7 @@
 use std::collections::BTreeSet;
 use std::time::Duration;
 
+use bellwether_env::task::Boxed;
 use bellwether_trace::IntoMap as _;
 use bellwether_wire::coordinator::{ConsumerAssignment, Subscription};
 use bellwether_wire::messages::join_group_request::JoinGroupRequestProtocol;
@@ -26,63 +27,67 @@ pub(super) const CONSUMER: &str = "consumer";
 const LAPSE: Duration = Duration::from_secs(5);
 
 impl Member {
-    pub(super) async fn heartbeat(&mut self) -> Result<Change, ClientError> {
-        let request = HeartbeatRequest::default()
-            .with_group_id(group_id(&self.config.group))
-            .with_generation_id(self.epoch)
-            .with_member_id(text(&self.id))
-            .with_group_instance_id(self.config.instance.as_deref().map(text));
-        let ResponseKind::Heartbeat(response) =
-            self.call(request.into(), self.client.config().request_timeout).await?.1
-        else {
-            return Err(ClientError::Incomplete("Heartbeat".into()));
-        };
-        match ResponseError::try_from_code(response.error_code) {
-            // Give up all partitions and rejoin.
-            Some(ResponseError::RebalanceInProgress) => {
-                self.revoke();
-                Ok(Change::Assigned(BTreeSet::new()))
+    pub(super) fn heartbeat(&mut self) -> Boxed<'_, Result<Change, ClientError>> {
+        Box::pin(async move {
+            let request = HeartbeatRequest::default()
+                .with_group_id(group_id(&self.config.group))
+                .with_generation_id(self.epoch)
+                .with_member_id(text(&self.id))
+                .with_group_instance_id(self.config.instance.as_deref().map(text));
+            let ResponseKind::Heartbeat(response) =
+                self.call(request.into(), self.client.config().request_timeout).await?.1
+            else {
+                return Err(ClientError::Incomplete("Heartbeat".into()));
+            };
+            match ResponseError::try_from_code(response.error_code) {
+                // Give up all partitions and rejoin.
+                Some(ResponseError::RebalanceInProgress) => {
+                    self.revoke();
+                    Ok(Change::Assigned(BTreeSet::new()))
+                }
+                Some(error) if self.is_out(error) => Ok(Change::Lost),
+                _ => self.checked("Heartbeat", response.error_code).map(|()| Change::None),
             }
-            Some(error) if self.is_out(error) => Ok(Change::Lost),
-            _ => self.checked("Heartbeat", response.error_code).map(|()| Change::None),
-        }
+        })
     }
 
     /// Tries once to join the next generation.
-    pub(super) async fn join(&mut self) -> Result<Change, ClientError> {
-        let protocol = |assignor: &Assignor| {
-            JoinGroupRequestProtocol::default()
-                .with_name(text(assignor.name()))
-                .with_metadata(subscription(&self.topics, *assignor))
-        };
-        let request = JoinGroupRequest::default()
-            .with_group_id(group_id(&self.config.group))
-            .with_session_timeout_ms(milliseconds(self.config.session_timeout))
-            .with_rebalance_timeout_ms(milliseconds(self.config.rebalance_timeout))
-            .with_member_id(text(&self.id))
-            .with_group_instance_id(self.config.instance.as_deref().map(text))
-            .with_protocol_type(text(CONSUMER))
-            .with_protocols(self.assignors.iter().map(protocol).collect());
-        let timeout = self.client.config().request_timeout.max(self.config.rebalance_timeout + LAPSE);
-        let ResponseKind::JoinGroup(response) = self.call(request.into(), timeout).await?.1 else {
-            return Err(ClientError::Incomplete("JoinGroup".into()));
-        };
-        match ResponseError::try_from_code(response.error_code) {
-            Some(ResponseError::MemberIdRequired) => {
-                self.id = response.member_id.to_string();
-                Ok(Change::None)
+    pub(super) fn join(&mut self) -> Boxed<'_, Result<Change, ClientError>> {
+        Box::pin(async move {
+            let protocol = |assignor: &Assignor| {
+                JoinGroupRequestProtocol::default()
+                    .with_name(text(assignor.name()))
+                    .with_metadata(subscription(&self.topics, *assignor))
+            };
+            let request = JoinGroupRequest::default()
+                .with_group_id(group_id(&self.config.group))
+                .with_session_timeout_ms(milliseconds(self.config.session_timeout))
+                .with_rebalance_timeout_ms(milliseconds(self.config.rebalance_timeout))
+                .with_member_id(text(&self.id))
+                .with_group_instance_id(self.config.instance.as_deref().map(text))
+                .with_protocol_type(text(CONSUMER))
+                .with_protocols(self.assignors.iter().map(protocol).collect());
+            let timeout = self.client.config().request_timeout.max(self.config.rebalance_timeout + LAPSE);
+            let ResponseKind::JoinGroup(response) = self.call(request.into(), timeout).await?.1 else {
+                return Err(ClientError::Incomplete("JoinGroup".into()));
+            };
+            match ResponseError::try_from_code(response.error_code) {
+                Some(ResponseError::MemberIdRequired) => {
+                    self.id = response.member_id.to_string();
+                    Ok(Change::None)
+                }
+                Some(error) if self.is_out(error) => Ok(Change::None),
+                Some(_) => self.checked("JoinGroup", response.error_code).map(|()| Change::None),
+                None => {
+                    self.id = response.member_id.to_string();
+                    let before = std::mem::replace(&mut self.epoch, response.generation_id);
+                    // No member has an assignment until the leader sends it.
+                    self.repeat_generation(before, response.leader == response.member_id && !response.skip_assignment)
+                        .await;
+                    self.sync(response).await
+                }
             }
-            Some(error) if self.is_out(error) => Ok(Change::None),
-            Some(_) => self.checked("JoinGroup", response.error_code).map(|()| Change::None),
-            None => {
-                self.id = response.member_id.to_string();
-                let before = std::mem::replace(&mut self.epoch, response.generation_id);
-                // No member has an assignment until the leader sends it.
-                self.repeat_generation(before, response.leader == response.member_id && !response.skip_assignment)
-                    .await;
-                self.sync(response).await
-            }
-        }
+        })
     }
 
     /// Sends the assignment if this member is the leader, and receives its own part.

@@ -4,6 +4,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
+use bellwether_env::task::Boxed;
 use bellwether_trace::IntoMap as _;
 use bellwether_wire::messages::ConsumerGroupHeartbeatRequest;
 use bellwether_wire::messages::consumer_group_heartbeat_request::TopicPartitions;
@@ -57,45 +58,47 @@ pub(super) fn add_empty_pattern(request: &mut ConsumerGroupHeartbeatRequest, off
 }
 
 impl Member {
-    pub(super) async fn consumer_heartbeat(&mut self) -> Result<Change, ClientError> {
-        let full = self.epoch == 0 || self.reported.told.is_none();
-        let owned = self.reported.owned.clone();
-        let mut request = self.consumer_request(self.epoch);
-        if full {
-            request.rebalance_timeout_ms = milliseconds(self.config.rebalance_timeout);
-            request.subscribed_topic_names = Some(self.topics.iter().map(|topic| topic_name(topic)).collect());
-        }
-        if full || self.reported.told.as_ref() != Some(&owned) {
-            request.topic_partitions = Some(rows(&owned));
-        }
-        // Until the response arrives, it is unknown whether the coordinator got this.
-        self.reported.told = None;
-        let timeout = self.client.config().request_timeout;
-        let ResponseKind::ConsumerGroupHeartbeat(response) = self.call(request.into(), timeout).await?.1 else {
-            return Err(ClientError::Incomplete("ConsumerGroupHeartbeat".into()));
-        };
-        match ResponseError::try_from_code(response.error_code) {
-            Some(ResponseError::FencedMemberEpoch | ResponseError::UnknownMemberId) => {
-                (self.epoch, self.reported) = (0, Reported::default());
-                self.revoke();
-                return Ok(Change::Lost);
+    pub(super) fn consumer_heartbeat(&mut self) -> Boxed<'_, Result<Change, ClientError>> {
+        Box::pin(async move {
+            let full = self.epoch == 0 || self.reported.told.is_none();
+            let owned = self.reported.owned.clone();
+            let mut request = self.consumer_request(self.epoch);
+            if full {
+                request.rebalance_timeout_ms = milliseconds(self.config.rebalance_timeout);
+                request.subscribed_topic_names = Some(self.topics.iter().map(|topic| topic_name(topic)).collect());
             }
-            _ => self.checked("ConsumerGroupHeartbeat", response.error_code)?,
-        }
-        self.reported.told = Some(owned);
-        self.joined = true;
-        let before = std::mem::replace(&mut self.epoch, response.member_epoch);
-        let asked = Duration::from_millis(response.heartbeat_interval_ms.max(1) as u64);
-        self.config.heartbeat = self.config.heartbeat.min(asked);
-        if let Some(assignment) = response.assignment {
-            let row = |row: bellwether_wire::messages::consumer_group_heartbeat_response::TopicPartitions| {
-                (row.topic_id, row.partitions.into_iter().collect())
+            if full || self.reported.told.as_ref() != Some(&owned) {
+                request.topic_partitions = Some(rows(&owned));
+            }
+            // Until the response arrives, it is unknown whether the coordinator got this.
+            self.reported.told = None;
+            let timeout = self.client.config().request_timeout;
+            let ResponseKind::ConsumerGroupHeartbeat(response) = self.call(request.into(), timeout).await?.1 else {
+                return Err(ClientError::Incomplete("ConsumerGroupHeartbeat".into()));
             };
-            self.reported.target = assignment.topic_partitions.into_iter().map(row).into_map();
-        }
-        // The response is fully stored by now, so it is safe to drop the future at the awaits below.
-        self.repeat_epoch(before).await;
-        self.reconcile().await
+            match ResponseError::try_from_code(response.error_code) {
+                Some(ResponseError::FencedMemberEpoch | ResponseError::UnknownMemberId) => {
+                    (self.epoch, self.reported) = (0, Reported::default());
+                    self.revoke();
+                    return Ok(Change::Lost);
+                }
+                _ => self.checked("ConsumerGroupHeartbeat", response.error_code)?,
+            }
+            self.reported.told = Some(owned);
+            self.joined = true;
+            let before = std::mem::replace(&mut self.epoch, response.member_epoch);
+            let asked = Duration::from_millis(response.heartbeat_interval_ms.max(1) as u64);
+            self.config.heartbeat = self.config.heartbeat.min(asked);
+            if let Some(assignment) = response.assignment {
+                let row = |row: bellwether_wire::messages::consumer_group_heartbeat_response::TopicPartitions| {
+                    (row.topic_id, row.partitions.into_iter().collect())
+                };
+                self.reported.target = assignment.topic_partitions.into_iter().map(row).into_map();
+            }
+            // The response is fully stored by now, so it is safe to drop the future at the awaits below.
+            self.repeat_epoch(before).await;
+            self.reconcile().await
+        })
     }
 
     /// Adopts the coordinator's assignment, but only for the topic ids in the client's metadata. The metadata may be

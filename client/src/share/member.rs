@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 use std::ops::RangeInclusive;
 use std::time::Duration;
 
+use bellwether_env::task::Boxed;
 use bellwether_env::time::{self, Instant};
 use bellwether_trace::NodeId;
 use bellwether_wire::batch::{self, Record};
@@ -152,38 +153,40 @@ impl ShareMember {
         left
     }
 
-    async fn heartbeat_in(&mut self, epoch: i32) -> Result<(), ClientError> {
-        const WHAT: &str = "ShareGroupHeartbeat";
-        let address = match self.coordinator.take() {
-            Some(address) => address,
-            None => self.client.find_coordinator(&self.group).await?.1,
-        };
-        let request = ShareGroupHeartbeatRequest::default()
-            .with_group_id(group_id(&self.group))
-            .with_member_id(self.id.clone())
-            .with_member_epoch(epoch)
-            .with_subscribed_topic_names(Some(vec![topic_name(&self.topic)]));
-        let ResponseKind::ShareGroupHeartbeat(response) = self.client.call(&address, request.into()).await? else {
-            return Err(ClientError::Incomplete(WHAT.into()));
-        };
-        let error = ResponseError::try_from_code(response.error_code);
-        if matches!(error, Some(ResponseError::UnknownMemberId | ResponseError::FencedMemberEpoch)) {
-            self.epoch = 0;
-            self.assigned.clear();
-            return Ok(());
-        }
-        outcome(WHAT, Some(response.error_code))?;
-        (self.epoch, self.coordinator) = (response.member_epoch, Some(address));
-        if let Some(assignment) = response.assignment {
-            let topic = assignment.topic_partitions.into_iter().next().unwrap_or_default();
-            self.topic_id = if topic.topic_id.is_nil() { self.topic_id } else { topic.topic_id };
-            self.assigned = topic.partitions;
-        }
-        // The first assignment comes with a later heartbeat, when the share coordinator has its state.
-        let interval = Duration::from_millis(response.heartbeat_interval_ms.unsigned_abs().into());
-        self.heartbeat_due =
-            time::now() + if self.assigned.is_empty() { interval.min(self.max_wait) } else { interval };
-        Ok(())
+    fn heartbeat_in(&mut self, epoch: i32) -> Boxed<'_, Result<(), ClientError>> {
+        Box::pin(async move {
+            const WHAT: &str = "ShareGroupHeartbeat";
+            let address = match self.coordinator.take() {
+                Some(address) => address,
+                None => self.client.find_coordinator(&self.group).await?.1,
+            };
+            let request = ShareGroupHeartbeatRequest::default()
+                .with_group_id(group_id(&self.group))
+                .with_member_id(self.id.clone())
+                .with_member_epoch(epoch)
+                .with_subscribed_topic_names(Some(vec![topic_name(&self.topic)]));
+            let ResponseKind::ShareGroupHeartbeat(response) = self.client.call(&address, request.into()).await? else {
+                return Err(ClientError::Incomplete(WHAT.into()));
+            };
+            let error = ResponseError::try_from_code(response.error_code);
+            if matches!(error, Some(ResponseError::UnknownMemberId | ResponseError::FencedMemberEpoch)) {
+                self.epoch = 0;
+                self.assigned.clear();
+                return Ok(());
+            }
+            outcome(WHAT, Some(response.error_code))?;
+            (self.epoch, self.coordinator) = (response.member_epoch, Some(address));
+            if let Some(assignment) = response.assignment {
+                let topic = assignment.topic_partitions.into_iter().next().unwrap_or_default();
+                self.topic_id = if topic.topic_id.is_nil() { self.topic_id } else { topic.topic_id };
+                self.assigned = topic.partitions;
+            }
+            // The first assignment comes with a later heartbeat, when the share coordinator has its state.
+            let interval = Duration::from_millis(response.heartbeat_interval_ms.unsigned_abs().into());
+            self.heartbeat_due =
+                time::now() + if self.assigned.is_empty() { interval.min(self.max_wait) } else { interval };
+            Ok(())
+        })
     }
 
     /// The leaders of its partitions.
@@ -290,19 +293,22 @@ impl ShareMember {
         self.send(node, request, &[]).await
     }
 
-    async fn send(
-        &mut self,
+    fn send<'a>(
+        &'a mut self,
         node: NodeId,
         request: RequestKind,
-        sent: &[Acknowledgement],
-    ) -> Result<ShareResponse, ClientError> {
-        self.latest = Some((node, request.clone()));
-        let response = self.exchange(node, request, sent).await;
-        if response.as_ref().map_or(true, |response| response.errors.iter().any(|(_, error)| error.is_retriable())) {
-            // An error is ignored: the next request shows whether the refresh helped.
-            let _ = self.client.refresh(&[&self.topic]).await;
-        }
-        response
+        sent: &'a [Acknowledgement],
+    ) -> Boxed<'a, Result<ShareResponse, ClientError>> {
+        Box::pin(async move {
+            self.latest = Some((node, request.clone()));
+            let response = self.exchange(node, request, sent).await;
+            if response.as_ref().map_or(true, |response| response.errors.iter().any(|(_, error)| error.is_retriable()))
+            {
+                // An error is ignored: the next request shows whether the refresh helped.
+                let _ = self.client.refresh(&[&self.topic]).await;
+            }
+            response
+        })
     }
 
     async fn exchange(

@@ -5,6 +5,7 @@ use std::fmt;
 use std::ops::RangeInclusive;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
+use bellwether_env::task::Boxed;
 use bellwether_env::time;
 use bellwether_wire::{ApiKey, RequestKind, ResponseError, ResponseKind};
 
@@ -121,35 +122,37 @@ impl Route {
         self.coordinators().contains_key(coordinator)
     }
 
-    async fn call(&self, request: &Request) -> Result<ResponseKind, ClientError> {
-        let mut body = request.body.clone();
-        let connection = match &request.target {
-            Target::Leader(topic, partition) => {
-                let leader = self.client.leader(topic, *partition).await?;
-                if let RequestKind::Produce(produce) = &mut body {
-                    produce.topic_data.iter_mut().for_each(|topic| topic.topic_id = leader.topic_id);
+    fn call<'a>(&'a self, request: &'a Request) -> Boxed<'a, Result<ResponseKind, ClientError>> {
+        Box::pin(async move {
+            let mut body = request.body.clone();
+            let connection = match &request.target {
+                Target::Leader(topic, partition) => {
+                    let leader = self.client.leader(topic, *partition).await?;
+                    if let RequestKind::Produce(produce) = &mut body {
+                        produce.topic_data.iter_mut().for_each(|topic| topic.topic_id = leader.topic_id);
+                    }
+                    leader.connection
                 }
-                leader.connection
+                target @ Target::Coordinator(key_type, key) => {
+                    let known = self.coordinators().get(target).cloned();
+                    let address = match known {
+                        Some(address) => address,
+                        None => self.client.find_coordinator_of(*key_type, key).await?.1,
+                    };
+                    self.coordinators().insert(target.clone(), address.clone());
+                    self.client.connection(&address).await?
+                }
+            };
+            let response =
+                connection.send_in(request.versions(), body)?.within(self.client.config().request_timeout).await?;
+            let what = || format!("{:?}", request.body.api_key());
+            let codes = error_codes(&response);
+            match codes.iter().copied().find_map(ResponseError::try_from_code) {
+                Some(error) => Err(ClientError::Broker { what: what(), error }),
+                None if codes.is_empty() => Err(ClientError::Incomplete(what())),
+                None => Ok(response),
             }
-            target @ Target::Coordinator(key_type, key) => {
-                let known = self.coordinators().get(target).cloned();
-                let address = match known {
-                    Some(address) => address,
-                    None => self.client.find_coordinator_of(*key_type, key).await?.1,
-                };
-                self.coordinators().insert(target.clone(), address.clone());
-                self.client.connection(&address).await?
-            }
-        };
-        let response =
-            connection.send_in(request.versions(), body)?.within(self.client.config().request_timeout).await?;
-        let what = || format!("{:?}", request.body.api_key());
-        let codes = error_codes(&response);
-        match codes.iter().copied().find_map(ResponseError::try_from_code) {
-            Some(error) => Err(ClientError::Broker { what: what(), error }),
-            None if codes.is_empty() => Err(ClientError::Incomplete(what())),
-            None => Ok(response),
-        }
+        })
     }
 
     fn coordinators(&self) -> MutexGuard<'_, BTreeMap<Target, String>> {

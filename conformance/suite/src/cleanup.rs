@@ -15,6 +15,7 @@ use bellwether_wire::messages::{
     ShareGroupDescribeRequest, ShareGroupHeartbeatRequest, TopicName,
 };
 use bellwether_wire::{ApiKey, ResponseKind};
+use futures_util::future::LocalBoxFuture;
 
 use crate::report::{Check, CheckStatus, NotPassed};
 use crate::target::{PAUSE, Target, checked, text};
@@ -28,27 +29,30 @@ pub(crate) fn check() -> Check {
     Check::new("cluster.cleanup", "The topics, groups and open transactions of this run can be removed.", &[])
 }
 
-pub(crate) async fn run(target: &Target) -> Check {
-    let began = time::now();
-    // After one step has used up the timeout, the later ones try only for a moment.
-    let mut timeout = target.timeout();
-    let outcomes = [
-        until_gone(target, &mut timeout, "open transactions", async || transactions(target).await).await,
-        until_gone(target, &mut timeout, "groups", async || groups(target).await).await,
-        until_gone(target, &mut timeout, "topics", async || topics(target).await).await,
-    ];
-    let not_passed: Vec<NotPassed> = outcomes.into_iter().filter_map(Result::err).collect();
-    let why = not_passed.iter().map(|not_passed| not_passed.why.as_str()).collect::<Vec<_>>().join("; ");
-    let result = match not_passed.iter().max_by_key(|not_passed| not_passed.outcome == CheckStatus::Failed).cloned() {
-        Some(mut worst) => {
-            worst.why = format!("{why}. Their names begin with {}", target.prefix);
-            // The user needs the prefix, so this failure never joins that of another check.
-            worst.cause = None;
-            Err(worst)
-        }
-        None => Ok(None),
-    };
-    Check { duration: began.elapsed(), ..check().with(result) }
+pub(crate) fn run(target: &Target) -> LocalBoxFuture<'_, Check> {
+    Box::pin(async move {
+        let began = time::now();
+        // After one step has used up the timeout, the later ones try only for a moment.
+        let mut timeout = target.timeout();
+        let outcomes = [
+            until_gone(target, &mut timeout, "open transactions", async || transactions(target).await).await,
+            until_gone(target, &mut timeout, "groups", async || groups(target).await).await,
+            until_gone(target, &mut timeout, "topics", async || topics(target).await).await,
+        ];
+        let not_passed: Vec<NotPassed> = outcomes.into_iter().filter_map(Result::err).collect();
+        let why = not_passed.iter().map(|not_passed| not_passed.why.as_str()).collect::<Vec<_>>().join("; ");
+        let result = match not_passed.iter().max_by_key(|not_passed| not_passed.outcome == CheckStatus::Failed).cloned()
+        {
+            Some(mut worst) => {
+                worst.why = format!("{why}. Their names begin with {}", target.prefix);
+                // The user needs the prefix, so this failure never joins that of another check.
+                worst.cause = None;
+                Err(worst)
+            }
+            None => Ok(None),
+        };
+        Check { duration: began.elapsed(), ..check().with(result) }
+    })
 }
 
 /// Repeats `round` until nothing is left. A round removes what it finds, and returns how many things it found.

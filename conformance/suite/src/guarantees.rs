@@ -8,11 +8,10 @@ mod records;
 mod shares;
 mod transactions;
 
-use std::pin::Pin;
 use std::sync::Arc;
 
 use bellwether_client::Protocol;
-use bellwether_env::task::JoinSet;
+use bellwether_env::task::{Boxed, JoinSet};
 use bellwether_env::time;
 
 use crate::report::{Check, NotPassed};
@@ -25,7 +24,7 @@ struct Guarantee {
     id: &'static str,
     about: &'static str,
     sources: &'static [&'static str],
-    check: fn(Probe) -> Pin<Box<dyn Future<Output = Checked> + Send>>,
+    check: fn(Probe) -> Boxed<'static, Checked>,
 }
 
 // Released ids begin with `promises`. Reports show them with `guarantees`.
@@ -208,18 +207,20 @@ pub(crate) fn checks() -> Vec<Check> {
     GUARANTEES.iter().map(Guarantee::blank).collect()
 }
 
-pub(crate) async fn run(target: Arc<Target>) -> Vec<Check> {
-    let mut running = JoinSet::new();
-    for (number, guarantee) in
-        GUARANTEES.iter().enumerate().filter(|(_, guarantee)| target.options.selects(guarantee.id))
-    {
-        running.spawn(guarantee.run(target.clone(), number));
-    }
-    let mut checks = Vec::new();
-    while let Some(ended) = running.join_next().await {
-        checks.extend(ended);
-    }
-    checks
+pub(crate) fn run(target: Arc<Target>) -> Boxed<'static, Vec<Check>> {
+    Box::pin(async move {
+        let mut running = JoinSet::new();
+        for (number, guarantee) in
+            GUARANTEES.iter().enumerate().filter(|(_, guarantee)| target.options.selects(guarantee.id))
+        {
+            running.spawn(guarantee.run(target.clone(), number));
+        }
+        let mut checks = Vec::new();
+        while let Some(ended) = running.join_next().await {
+            checks.extend(ended);
+        }
+        checks
+    })
 }
 
 #[cfg(test)]

@@ -16,6 +16,7 @@ use std::time::Duration;
 use bellwether_client::Interference;
 use bellwether_env::{random, time};
 use bellwether_workload::processes::Processes;
+use futures_util::future::LocalBoxFuture;
 
 use crate::report::{Check, NotPassed, Report};
 use crate::target::Target;
@@ -81,18 +82,20 @@ pub(crate) fn is_of_upgrade(id: &str) -> bool {
 
 /// Runs the history without faults and the history with faults on requests, at the same time. Each has its own topics
 /// and connections.
-pub(crate) async fn without_node_faults(target: &Arc<Target>) -> Report {
-    let (duration, interference) =
-        (target.options.duration / 2, Arc::new(Interference::new(random::uuid().as_u64_pair().0)));
-    let calm = run(target, Conditions::Calm, None, async |clients: &Clients| {
-        clients.work(duration).await.map(|()| BTreeMap::new())
-    });
-    let requests = run(target, Conditions::Requests, Some(interference.clone()), async |clients: &Clients| {
-        clients.work(duration).await.and(Ok(interference.end().await))
-    });
-    let (mut report, other) = tokio::join!(calm, requests);
-    report.add(other);
-    report
+pub(crate) fn without_node_faults(target: &Arc<Target>) -> LocalBoxFuture<'_, Report> {
+    Box::pin(async move {
+        let (duration, interference) =
+            (target.options.duration / 2, Arc::new(Interference::new(random::uuid().as_u64_pair().0)));
+        let calm = run(target, Conditions::Calm, None, async |clients: &Clients| {
+            clients.work(duration).await.map(|()| BTreeMap::new())
+        });
+        let requests = run(target, Conditions::Requests, Some(interference.clone()), async |clients: &Clients| {
+            clients.work(duration).await.and(Ok(interference.end().await))
+        });
+        let (mut report, other) = tokio::join!(calm, requests);
+        report.add(other);
+        report
+    })
 }
 
 /// Runs the rolling upgrade, and then the history in which nodes fail.

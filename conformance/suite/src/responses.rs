@@ -11,6 +11,7 @@ use bellwether_responses::portable::{
 };
 use bellwether_wire::ApiKey;
 use bellwether_workload::journal::{Kind, Operation};
+use futures_util::future::LocalBoxFuture;
 use tokio::sync::{Semaphore, oneshot};
 
 use crate::cause::Cause;
@@ -38,35 +39,37 @@ pub(crate) fn checks() -> Vec<Check> {
     checks
 }
 
-pub(crate) async fn run(target: &Arc<Target>) -> Vec<Check> {
-    let (turns, mut running, mut checks) = (Arc::new(Semaphore::new(AT_ONCE)), JoinSet::new(), Vec::new());
-    // Scripts that delete topics run after all others. When a topic is deleted, Kafka 3.9 also drops all empty groups,
-    // and with them the ids of members that are joining.
-    let selected = SCRIPTS.iter().filter(|script| target.options.selects(&check(script).id));
-    let (deleting, others): (Vec<_>, Vec<_>) = selected.partition(|script| script.deletes_topics());
-    let first_deleting = others.len();
-    for (index, script) in others.into_iter().chain(deleting).enumerate() {
-        while index == first_deleting && !running.is_empty() {
-            checks.extend(running.join_next().await.and_then(Result::ok));
+pub(crate) fn run(target: &Arc<Target>) -> LocalBoxFuture<'_, Vec<Check>> {
+    Box::pin(async move {
+        let (turns, mut running, mut checks) = (Arc::new(Semaphore::new(AT_ONCE)), JoinSet::new(), Vec::new());
+        // Scripts that delete topics run after all others. When a topic is deleted, Kafka 3.9 also drops all empty groups,
+        // and with them the ids of members that are joining.
+        let selected = SCRIPTS.iter().filter(|script| target.options.selects(&check(script).id));
+        let (deleting, others): (Vec<_>, Vec<_>) = selected.partition(|script| script.deletes_topics());
+        let first_deleting = others.len();
+        for (index, script) in others.into_iter().chain(deleting).enumerate() {
+            while index == first_deleting && !running.is_empty() {
+                checks.extend(running.join_next().await.and_then(Result::ok));
+            }
+            let Ok(turn) = turns.clone().acquire_owned().await else { break };
+            checks.extend(std::iter::from_fn(|| running.try_join_next()).flatten());
+            let mut broken = checks.iter().filter(|(_, is_broken)| *is_broken);
+            if let Some((failed, _)) = broken.nth(MOST_BROKEN - 1) {
+                checks.push((check(script).after(failed), false));
+                continue;
+            }
+            let target = target.clone();
+            running.spawn(async move {
+                let (began, played) = (time::now(), play(&target, script).await);
+                drop(turn);
+                let is_broken = played.as_ref().is_ok_and(|played| matches!(played.halt, Some(Halt::Broken(_))));
+                let check = judge(&target, Check { duration: began.elapsed(), ..check(script) }, played);
+                let is_broken = is_broken && check.examples.last().is_some_and(|example| example.cause.is_obstacle);
+                (check, is_broken)
+            });
         }
-        let Ok(turn) = turns.clone().acquire_owned().await else { break };
-        checks.extend(std::iter::from_fn(|| running.try_join_next()).flatten());
-        let mut broken = checks.iter().filter(|(_, is_broken)| *is_broken);
-        if let Some((failed, _)) = broken.nth(MOST_BROKEN - 1) {
-            checks.push((check(script).after(failed), false));
-            continue;
-        }
-        let target = target.clone();
-        running.spawn(async move {
-            let (began, played) = (time::now(), play(&target, script).await);
-            drop(turn);
-            let is_broken = played.as_ref().is_ok_and(|played| matches!(played.halt, Some(Halt::Broken(_))));
-            let check = judge(&target, Check { duration: began.elapsed(), ..check(script) }, played);
-            let is_broken = is_broken && check.examples.last().is_some_and(|example| example.cause.is_obstacle);
-            (check, is_broken)
-        });
-    }
-    checks.into_iter().chain(running.join_all().await).map(|(check, _)| check).collect()
+        checks.into_iter().chain(running.join_all().await).map(|(check, _)| check).collect()
+    })
 }
 
 async fn play(target: &Target, script: &'static PortableScript) -> Result<ScriptResult, NotPassed> {

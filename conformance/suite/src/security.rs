@@ -9,6 +9,7 @@ use bellwether_wire::messages::delete_acls_request::DeleteAclsFilter;
 use bellwether_wire::messages::metadata_request::MetadataRequestTopic;
 use bellwether_wire::messages::{CreateAclsRequest, DeleteAclsRequest, MetadataRequest, TopicName};
 use bellwether_wire::{ResponseKind, batch};
+use futures_util::future::LocalBoxFuture;
 
 use crate::Options;
 use crate::report::{Check, NotPassed};
@@ -52,21 +53,23 @@ pub(crate) fn applies(id: &str, options: &Options) -> bool {
     }
 }
 
-pub(crate) async fn run(target: &Target) -> Vec<Check> {
-    let (options, mut done) = (&target.options, Vec::new());
-    let own = &options.client.security;
-    for check in checks().into_iter().filter(|check| applies(&check.id, options) && options.selects(&check.id)) {
-        let began = time::now();
-        let outcome = match check.id.as_str() {
-            _ if options.is_stopped() => Err(NotPassed::stopped()),
-            NO_TLS => refuses(target, ClientSecurity::default(), false).await,
-            NO_LOGIN => refuses(target, own.without_login(), false).await,
-            WRONG_LOGIN => refuses(target, own.with_wrong_credential().unwrap_or_default(), true).await,
-            _ => denial(target).await,
-        };
-        done.push(Check { duration: began.elapsed(), ..check.with(outcome.map(|()| None)) });
-    }
-    done
+pub(crate) fn run(target: &Target) -> LocalBoxFuture<'_, Vec<Check>> {
+    Box::pin(async move {
+        let (options, mut done) = (&target.options, Vec::new());
+        let own = &options.client.security;
+        for check in checks().into_iter().filter(|check| applies(&check.id, options) && options.selects(&check.id)) {
+            let began = time::now();
+            let outcome = match check.id.as_str() {
+                _ if options.is_stopped() => Err(NotPassed::stopped()),
+                NO_TLS => refuses(target, ClientSecurity::default(), false).await,
+                NO_LOGIN => refuses(target, own.without_login(), false).await,
+                WRONG_LOGIN => refuses(target, own.with_wrong_credential().unwrap_or_default(), true).await,
+                _ => denial(target).await,
+            };
+            done.push(Check { duration: began.elapsed(), ..check.with(outcome.map(|()| None)) });
+        }
+        done
+    })
 }
 
 /// Checks that each broker refuses a client with this `security`. The real client must reach the same broker, or the

@@ -9,6 +9,7 @@ use bellwether_env::{random, time};
 use bellwether_wire::messages::create_topics_request::{CreatableReplicaAssignment, CreatableTopic};
 use bellwether_wire::messages::{ConsumerGroupHeartbeatRequest, CreateTopicsRequest, GroupId, TopicName};
 use bellwether_wire::{ApiKey, ResponseError, ResponseKind};
+use futures_util::future::LocalBoxFuture;
 
 use crate::Options;
 use crate::hangs::{Timeouts, Watch};
@@ -53,42 +54,48 @@ pub(crate) fn checks() -> Vec<Check> {
     ]
 }
 
+type Surveyed = (Option<Target>, Vec<Check>);
+
 /// Returns the cluster if it responded with its metadata, and the results of [`checks`] as far as they ran.
-pub(crate) async fn survey(options: &Options) -> Result<(Option<Target>, Vec<Check>), ClientError> {
-    wait_for_listener(options).await?;
-    let (limit, mut checks) = (4 * options.client.patience, checks());
-    let mut watch = Watch::new(Timeouts { timeout: options.client.patience, initial_delay: None }, BTreeMap::new());
-    let client = Client::unconnected(options.bootstrap.clone(), options.client.clone()).with_monitor(&watch.monitor);
-    let met = async {
-        match client.connected().await {
-            // A refused certificate or credential is the user's mistake, like a wrong address.
-            Err(error) if error.is_refusal() => Ok(Err(error)),
-            client => describe(options, client?).await.map(Ok),
-        }
-    };
-    let mut target = match options.within(limit, met).await {
-        Ok(target) => target?,
-        Err(not_passed) => return Ok((None, vec![checks.remove(0).with(Err(watch.explain(not_passed)))])),
-    };
-    // The cluster need not report its settings, so a request for them explains no later failure.
-    (target.client, watch) = target.watched();
-    let topics = options.within(limit, try_topics(&mut target)).await;
-    let outcomes = [Ok(None), topics.map(|()| None).map_err(|not_passed| watch.explain(not_passed))];
-    let checks: Vec<Check> = checks.into_iter().zip(outcomes).map(|(check, outcome)| check.with(outcome)).collect();
-    if checks.iter().all(|check| check.outcome == CheckStatus::Passed) {
-        let groups = async {
-            let groups = attempt(&target, |client| try_groups(&target, client)).await;
-            let newer = if groups.is_ok() {
-                attempt(&target, |client| try_consumer_protocol(&target, client)).await
-            } else {
-                groups.clone()
-            };
-            (groups, newer)
+pub(crate) fn survey(options: &Options) -> LocalBoxFuture<'_, Result<Surveyed, ClientError>> {
+    Box::pin(async move {
+        wait_for_listener(options).await?;
+        let (limit, mut checks) = (4 * options.client.patience, checks());
+        let mut watch = Watch::new(Timeouts { timeout: options.client.patience, initial_delay: None }, BTreeMap::new());
+        let client =
+            Client::unconnected(options.bootstrap.clone(), options.client.clone()).with_monitor(&watch.monitor);
+        let met = async {
+            match client.connected().await {
+                // A refused certificate or credential is the user's mistake, like a wrong address.
+                Err(error) if error.is_refusal() => Ok(Err(error)),
+                client => describe(options, client?).await.map(Ok),
+            }
         };
-        let (groups, transactions) = tokio::join!(groups, attempt(&target, |client| try_transactions(&target, client)));
-        ((target.groups, target.consumer_protocol), target.transactions) = (groups, transactions);
-    }
-    Ok((Some(target), checks))
+        let mut target = match options.within(limit, met).await {
+            Ok(target) => target?,
+            Err(not_passed) => return Ok((None, vec![checks.remove(0).with(Err(watch.explain(not_passed)))])),
+        };
+        // The cluster need not report its settings, so a request for them explains no later failure.
+        (target.client, watch) = target.watched();
+        let topics = options.within(limit, try_topics(&mut target)).await;
+        let outcomes = [Ok(None), topics.map(|()| None).map_err(|not_passed| watch.explain(not_passed))];
+        let checks: Vec<Check> = checks.into_iter().zip(outcomes).map(|(check, outcome)| check.with(outcome)).collect();
+        if checks.iter().all(|check| check.outcome == CheckStatus::Passed) {
+            let groups = async {
+                let groups = attempt(&target, |client| try_groups(&target, client)).await;
+                let newer = if groups.is_ok() {
+                    attempt(&target, |client| try_consumer_protocol(&target, client)).await
+                } else {
+                    groups.clone()
+                };
+                (groups, newer)
+            };
+            let (groups, transactions) =
+                tokio::join!(groups, attempt(&target, |client| try_transactions(&target, client)));
+            ((target.groups, target.consumer_protocol), target.transactions) = (groups, transactions);
+        }
+        Ok((Some(target), checks))
+    })
 }
 
 /// Tries a feature with a client of its own. Each check that needs the feature gets this result.

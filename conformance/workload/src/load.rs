@@ -19,7 +19,7 @@ use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
 
 use bellwether_env::sim::Rng;
-use bellwether_env::task::{self, JoinHandle};
+use bellwether_env::task::{self, Boxed, JoinHandle};
 use bellwether_env::time::{self, Instant};
 use bellwether_trace::IntoMap as _;
 use bellwether_wire::Uuid;
@@ -173,7 +173,7 @@ impl Load {
         history: &SharedHistory,
         rng: &mut Rng,
     ) -> Load {
-        Load::begin(client, config, plans, history, rng, false, |_, client| task::spawn(client))
+        Load::begin(client, config, plans, history, rng, false, &mut |_, client| task::spawn(client))
     }
 
     /// Like [`Load::start`], for harsher conditions. `spawn` gets each client's index and work, and may run it on a
@@ -184,9 +184,9 @@ impl Load {
         plans: &[ClientPlan],
         history: &SharedHistory,
         rng: &mut Rng,
-        spawn: impl FnMut(usize, Work) -> JoinHandle<Vec<String>>,
+        mut spawn: impl FnMut(usize, Work) -> JoinHandle<Vec<String>>,
     ) -> Load {
-        Load::begin(client, config, plans, history, rng, true, spawn)
+        Load::begin(client, config, plans, history, rng, true, &mut spawn)
     }
 
     fn begin(
@@ -196,7 +196,7 @@ impl Load {
         history: &SharedHistory,
         rng: &mut Rng,
         repeats: bool,
-        mut spawn: impl FnMut(usize, Work) -> JoinHandle<Vec<String>>,
+        spawn: &mut dyn FnMut(usize, Work) -> JoinHandle<Vec<String>>,
     ) -> Load {
         let (stage, receiver) = watch::channel(Stage::Running);
         let (name, history) = ("checker".to_owned(), history.clone());
@@ -298,21 +298,23 @@ impl Load {
     }
 
     /// Adds the logs of these topics to the history. Returns their end offsets.
-    async fn read_back_all(
-        &self,
-        topics: &BTreeSet<String>,
-        findings: &mut Vec<String>,
-    ) -> BTreeMap<(String, i32), i64> {
-        let mut ends = BTreeMap::new();
-        for topic in topics {
-            match self.read_back(topic).await {
-                Ok(of_topic) => {
-                    ends.extend(of_topic.into_iter().map(|(partition, end)| ((topic.clone(), partition), end)))
+    fn read_back_all<'a>(
+        &'a self,
+        topics: &'a BTreeSet<String>,
+        findings: &'a mut Vec<String>,
+    ) -> Boxed<'a, BTreeMap<(String, i32), i64>> {
+        Box::pin(async move {
+            let mut ends = BTreeMap::new();
+            for topic in topics {
+                match self.read_back(topic).await {
+                    Ok(of_topic) => {
+                        ends.extend(of_topic.into_iter().map(|(partition, end)| ((topic.clone(), partition), end)))
+                    }
+                    Err(error) => findings.push(format!("cannot read back {topic}: {error}")),
                 }
-                Err(error) => findings.push(format!("cannot read back {topic}: {error}")),
             }
-        }
-        ends
+            ends
+        })
     }
 
     /// Adds the logs of a topic to the history. Returns their end offsets, or an empty map if the topic was deleted.
@@ -347,44 +349,48 @@ impl Load {
     }
 
     /// Waits until each group with members has committed the end offsets of its partitions.
-    async fn catch_up(&self, ends: &BTreeMap<(String, i32), i64>, within: Duration) -> Vec<String> {
-        let client = self.context.client.with_retry_timeout(Duration::ZERO);
-        let deadline = time::now() + within;
-        let mut findings = Vec::new();
-        let members = || self.clients.iter().filter(|client| !client.task.is_finished());
-        let groups: BTreeSet<(&str, &str)> = members().filter_map(|member| member.plan.group()).collect();
-        for (group, topic) in groups {
-            let ends: BTreeMap<i32, i64> = ends
-                .iter()
-                .filter(|((name, _), _)| name == topic)
-                .map(|((_, partition), end)| (*partition, *end))
-                .into_map();
-            let plans =
-                || self.clients.iter().map(|client| &client.plan).filter(|plan| plan.group() == Some((group, topic)));
-            loop {
-                let committed = client.committed_at(group, topic, ends.len() as i32).await;
-                let committed = committed.map(|(_, offsets)| offsets);
-                let is_behind = |(partition, end): &(&i32, &i64)| {
-                    let committed = committed.as_ref().ok().and_then(|offsets| offsets.get(partition));
-                    **end > committed.copied().unwrap_or_default()
+    fn catch_up<'a>(&'a self, ends: &'a BTreeMap<(String, i32), i64>, within: Duration) -> Boxed<'a, Vec<String>> {
+        Box::pin(async move {
+            let client = self.context.client.with_retry_timeout(Duration::ZERO);
+            let deadline = time::now() + within;
+            let mut findings = Vec::new();
+            let members = || self.clients.iter().filter(|client| !client.task.is_finished());
+            let groups: BTreeSet<(&str, &str)> = members().filter_map(|member| member.plan.group()).collect();
+            for (group, topic) in groups {
+                let ends: BTreeMap<i32, i64> = ends
+                    .iter()
+                    .filter(|((name, _), _)| name == topic)
+                    .map(|((_, partition), end)| (*partition, *end))
+                    .into_map();
+                let plans = || {
+                    self.clients.iter().map(|client| &client.plan).filter(|plan| plan.group() == Some((group, topic)))
                 };
-                let Some((partition, end)) = ends.iter().find(is_behind) else { break };
-                if !members().any(|member| member.plan.group() == Some((group, topic))) {
-                    break;
-                }
-                if time::now() >= deadline || plans().any(|plan| self.is_stuck(plan)) {
-                    let committed = match committed.map(|offsets| offsets.get(partition).copied()) {
-                        Ok(Some(offset)) => format!("its committed offset is {offset}"),
-                        Ok(None) => "it has committed no offset".to_owned(),
-                        Err(error) => error.to_string(),
+                loop {
+                    let committed = client.committed_at(group, topic, ends.len() as i32).await;
+                    let committed = committed.map(|(_, offsets)| offsets);
+                    let is_behind = |(partition, end): &(&i32, &i64)| {
+                        let committed = committed.as_ref().ok().and_then(|offsets| offsets.get(partition));
+                        **end > committed.copied().unwrap_or_default()
                     };
-                    findings.push(format!("{group} does not reach the end {end} of {topic}-{partition}: {committed}"));
-                    break;
+                    let Some((partition, end)) = ends.iter().find(is_behind) else { break };
+                    if !members().any(|member| member.plan.group() == Some((group, topic))) {
+                        break;
+                    }
+                    if time::now() >= deadline || plans().any(|plan| self.is_stuck(plan)) {
+                        let committed = match committed.map(|offsets| offsets.get(partition).copied()) {
+                            Ok(Some(offset)) => format!("its committed offset is {offset}"),
+                            Ok(None) => "it has committed no offset".to_owned(),
+                            Err(error) => error.to_string(),
+                        };
+                        findings
+                            .push(format!("{group} does not reach the end {end} of {topic}-{partition}: {committed}"));
+                        break;
+                    }
+                    time::sleep(self.context.config.fetch_wait).await;
                 }
-                time::sleep(self.context.config.fetch_wait).await;
             }
-        }
-        findings
+            findings
+        })
     }
 
     /// Fetches the committed offsets of all groups but the `stuck` ones once more, after all commits have ended.

@@ -9,9 +9,14 @@ use std::task::{Context, Poll};
 use crate::hosted::with_process;
 use crate::sim::{self, World};
 
+/// A future whose code is compiled once, in the crate that creates it. The body of an `async fn` is compiled again in
+/// every crate that awaits it, together with all that it awaits.
+#[doc(hidden)]
+pub type Boxed<'a, T> = Pin<Box<dyn Future<Output = T> + Send + 'a>>;
+
 // Futures and closures are boxed before they reach a runtime. Otherwise each place that starts a task would compile its
 // own copy of tokio's machinery and of the simulator's.
-type Task<T> = Pin<Box<dyn Future<Output = T> + Send>>;
+type Task<T> = Boxed<'static, T>;
 type Work<T> = Box<dyn FnOnce() -> T + Send>;
 
 /// A task ended without a result: it was aborted, it panicked, or its process is gone.

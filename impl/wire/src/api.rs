@@ -137,7 +137,7 @@ pub(crate) fn flexible(key: ApiKey, version: i16) -> bool {
 macro_rules! bodies {
     ($($key:ident $request:ident $response:ident),* $(,)?) => {
         /// The body of a request that we serve.
-        #[derive(Clone, PartialEq, Debug)]
+        #[derive(PartialEq, Debug)]
         #[non_exhaustive]
         pub enum RequestKind {
             $(#[doc = concat!("`", stringify!($request), "`")] $key(messages::$request),)*
@@ -148,6 +148,13 @@ macro_rules! bodies {
         #[non_exhaustive]
         pub enum ResponseKind {
             $(#[doc = concat!("`", stringify!($response), "`")] $key(messages::$response),)*
+        }
+
+        // A derived `clone` is inline, so each crate that repeats a request would compile it again, for all APIs.
+        impl Clone for RequestKind {
+            fn clone(&self) -> Self {
+                match self { $(RequestKind::$key(body) => RequestKind::$key(body.clone()),)* }
+            }
         }
 
         impl RequestKind {

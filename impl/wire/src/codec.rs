@@ -121,7 +121,7 @@ impl Output<'_> {
         &mut self,
         (name, place): (&str, Place),
         value: &T,
-        default: impl FnOnce() -> T,
+        default: fn() -> T,
         tagged: &mut Tagged,
     ) -> Written {
         let is_here = place.is_at(self.version, place.tag);

@@ -15,6 +15,7 @@ use bellwether_workload::load::{
     ClientPlan, Load, LoadConfig, MemberPlan, ProcessorPlan, SharedHistory, TransactionConfig, TransactionLoad,
     TransactionalPlan,
 };
+use futures_util::future::LocalBoxFuture;
 
 use super::anomalies::{FEWEST_COMMITS, FEWEST_RECORDS};
 use crate::hangs::Watch;
@@ -152,73 +153,77 @@ pub(super) struct Observed {
 }
 
 impl Clients {
-    pub async fn start(
-        target: &Arc<Target>,
-        (client, watch): (Client, &Watch),
-        name: &str,
-        parts: &[Part],
+    pub fn start<'a>(
+        target: &'a Arc<Target>,
+        (client, watch): (Client, &'a Watch),
+        name: &'a str,
+        parts: &'a [Part],
         interference: Option<Arc<Interference>>,
-    ) -> Result<Clients, NotPassed> {
-        let (prefix, seed) = (format!("{}{name}-", target.prefix), random::uuid().as_u64_pair().0);
-        let journal = Journal::start();
-        let watches = Watches { load: watch.clone(), transactions: target.watched().1 };
-        let topic = target.topic(&client, &format!("{name}-records"), PARTITIONS, &[]).await?;
-        // A client that has seen the topic knows its leaders from the start.
-        let partitions = client.wait_for_topic(&topic, target.timeout(), |_| true).await?.partitions.len() as i32;
-        let faulty =
-            interference.map_or_else(|| client.sibling(), |interference| client.with_interference(interference));
-        let (mut transactions, mut transactional_id) = (None, None);
-        if parts.contains(&Part::Transactions) {
-            let mut config = TransactionConfig::default();
-            (config.prefix, config.reads_output, config.journal) = (prefix.clone(), true, journal.clone());
-            // Apache Kafka 4.1.2 has responded to an EndTxn with UNKNOWN_SERVER_ERROR. The history shows whether such
-            // an error does any harm.
-            config.survives_server_errors = true;
-            for topic in config.topics() {
-                target.topic(&client, &topic[target.prefix.len()..], TransactionLoad::PARTITIONS, &[]).await?;
-            }
-            let load =
-                transactions.insert(TransactionLoad::on(faulty.with_monitor(&watches.transactions.monitor), config));
-            for plan in transactional_plans(target.transactions.clone()?) {
-                if let TransactionalPlan::Processor(processor) = &plan {
-                    target.group(&format!("{name}-{}", processor.id));
-                    transactional_id = Some(target.transactional_id(&format!("{name}-{}", processor.id)));
+    ) -> LocalBoxFuture<'a, Result<Clients, NotPassed>> {
+        Box::pin(async move {
+            let (prefix, seed) = (format!("{}{name}-", target.prefix), random::uuid().as_u64_pair().0);
+            let journal = Journal::start();
+            let watches = Watches { load: watch.clone(), transactions: target.watched().1 };
+            let topic = target.topic(&client, &format!("{name}-records"), PARTITIONS, &[]).await?;
+            // A client that has seen the topic knows its leaders from the start.
+            let partitions = client.wait_for_topic(&topic, target.timeout(), |_| true).await?.partitions.len() as i32;
+            let faulty =
+                interference.map_or_else(|| client.sibling(), |interference| client.with_interference(interference));
+            let (mut transactions, mut transactional_id) = (None, None);
+            if parts.contains(&Part::Transactions) {
+                let mut config = TransactionConfig::default();
+                (config.prefix, config.reads_output, config.journal) = (prefix.clone(), true, journal.clone());
+                // Apache Kafka 4.1.2 has responded to an EndTxn with UNKNOWN_SERVER_ERROR. The history shows whether such
+                // an error does any harm.
+                config.survives_server_errors = true;
+                for topic in config.topics() {
+                    target.topic(&client, &topic[target.prefix.len()..], TransactionLoad::PARTITIONS, &[]).await?;
                 }
-                load.start(&plan, seed, task::spawn);
+                let load = transactions
+                    .insert(TransactionLoad::on(faulty.with_monitor(&watches.transactions.monitor), config));
+                for plan in transactional_plans(target.transactions.clone()?) {
+                    if let TransactionalPlan::Processor(processor) = &plan {
+                        target.group(&format!("{name}-{}", processor.id));
+                        transactional_id = Some(target.transactional_id(&format!("{name}-{}", processor.id)));
+                    }
+                    load.start(&plan, seed, task::spawn);
+                }
             }
-        }
-        let (mut plans, mut group) = (plans(target, &topic, partitions), None);
-        for part in parts {
-            if let Part::Group(protocol) = part {
-                let name = group.insert(target.group(&format!("{name}-{}", part.name())));
-                plans.extend(members(name, &topic, *protocol, target.options.duration / 2));
+            let (mut plans, mut group) = (plans(target, &topic, partitions), None);
+            for part in parts {
+                if let Part::Group(protocol) = part {
+                    let name = group.insert(target.group(&format!("{name}-{}", part.name())));
+                    plans.extend(members(name, &topic, *protocol, target.options.duration / 2));
+                }
             }
-        }
-        let config = LoadConfig {
-            value_bytes: 20,
-            session_timeout: target.shortest_session().max(Duration::from_secs(6)),
-            rebalance_timeout: Duration::from_secs(5).min(target.timeout() / 2),
-            fetch_bytes: FETCH_BYTES,
-            leaves_within: target.timeout() / 2,
-            longest_session: target.interval("group.consumer.session.timeout.ms").unwrap_or(Duration::from_secs(45)),
-            journal: journal.clone(),
-            ..LoadConfig::default()
-        };
-        let history = SharedHistory::default();
-        let load = Load::start(&faulty, config, &plans, &history, &mut Rng::new(seed));
-        let _leaders = Watcher(task::spawn(watch_leaders(client, topic.clone(), journal.clone())));
-        Ok(Clients {
-            target: target.clone(),
-            prefix,
-            journal,
-            topic,
-            group,
-            transactional_id,
-            history,
-            load,
-            transactions,
-            watches,
-            _leaders,
+            let config = LoadConfig {
+                value_bytes: 20,
+                session_timeout: target.shortest_session().max(Duration::from_secs(6)),
+                rebalance_timeout: Duration::from_secs(5).min(target.timeout() / 2),
+                fetch_bytes: FETCH_BYTES,
+                leaves_within: target.timeout() / 2,
+                longest_session: target
+                    .interval("group.consumer.session.timeout.ms")
+                    .unwrap_or(Duration::from_secs(45)),
+                journal: journal.clone(),
+                ..LoadConfig::default()
+            };
+            let history = SharedHistory::default();
+            let load = Load::start(&faulty, config, &plans, &history, &mut Rng::new(seed));
+            let _leaders = Watcher(task::spawn(watch_leaders(client, topic.clone(), journal.clone())));
+            Ok(Clients {
+                target: target.clone(),
+                prefix,
+                journal,
+                topic,
+                group,
+                transactional_id,
+                history,
+                load,
+                transactions,
+                watches,
+                _leaders,
+            })
         })
     }
 
@@ -247,45 +252,47 @@ impl Clients {
 
     /// Lets all clients finish, if the cluster is healthy again, and reads everything back. It does not wait for clients
     /// whose requests hang.
-    pub async fn finish(mut self, is_healthy: bool) -> Observed {
-        let (options, limit) = (&self.target.options, 8 * self.target.timeout() + Duration::from_secs(60));
-        let unhealthy = || NotPassed::incomplete("the history did not run to its end");
-        let (watches, watch) = (&self.watches, self.watches.load.clone());
-        self.load.give_up_when(move |plan| {
-            let hang = match plan {
-                ClientPlan::Member(member) => watch.hang(|api| Part::Group(member.protocol).needs(api)),
-                ClientPlan::Producer { .. } => watch.hang(|api| Part::Records.needs(api)),
-                ClientPlan::Reader { .. } => None,
-            };
-            hang.is_some()
-        });
-        let load = options.within(limit, async {
-            tokio::select! {
-                biased;
-                () = async {}, if !is_healthy => Err(unhealthy()),
-                findings = self.load.finish() => Ok(findings),
-                hang = watches.load.until_hang(|api| READING.contains(&api)) => Err(hang),
-            }
-        });
-        let transactions = options.within(limit, async {
-            match self.transactions {
-                Some(load) if is_healthy => {
-                    Ok(load.finish_unless(async { drop(watches.transactions.until_hang(|_| true).await) }).await)
+    pub fn finish(mut self, is_healthy: bool) -> LocalBoxFuture<'static, Observed> {
+        Box::pin(async move {
+            let (options, limit) = (&self.target.options, 8 * self.target.timeout() + Duration::from_secs(60));
+            let unhealthy = || NotPassed::incomplete("the history did not run to its end");
+            let (watches, watch) = (&self.watches, self.watches.load.clone());
+            self.load.give_up_when(move |plan| {
+                let hang = match plan {
+                    ClientPlan::Member(member) => watch.hang(|api| Part::Group(member.protocol).needs(api)),
+                    ClientPlan::Producer { .. } => watch.hang(|api| Part::Records.needs(api)),
+                    ClientPlan::Reader { .. } => None,
+                };
+                hang.is_some()
+            });
+            let load = options.within(limit, async {
+                tokio::select! {
+                    biased;
+                    () = async {}, if !is_healthy => Err(unhealthy()),
+                    findings = self.load.finish() => Ok(findings),
+                    hang = watches.load.until_hang(|api| READING.contains(&api)) => Err(hang),
                 }
-                _ => Err(unhealthy()),
+            });
+            let transactions = options.within(limit, async {
+                match self.transactions {
+                    Some(load) if is_healthy => {
+                        Ok(load.finish_unless(async { drop(watches.transactions.until_hang(|_| true).await) }).await)
+                    }
+                    _ => Err(unhealthy()),
+                }
+            });
+            let (findings, transactions) = tokio::join!(load, transactions);
+            let judgement = self.history.lock().unwrap_or_else(PoisonError::into_inner).check();
+            Observed {
+                prefix: self.prefix,
+                topic: self.topic,
+                operations: self.journal.operations(),
+                judgement,
+                findings,
+                transactions,
+                watches: self.watches,
             }
-        });
-        let (findings, transactions) = tokio::join!(load, transactions);
-        let judgement = self.history.lock().unwrap_or_else(PoisonError::into_inner).check();
-        Observed {
-            prefix: self.prefix,
-            topic: self.topic,
-            operations: self.journal.operations(),
-            judgement,
-            findings,
-            transactions,
-            watches: self.watches,
-        }
+        })
     }
 }
 

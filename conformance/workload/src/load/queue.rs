@@ -129,15 +129,18 @@ impl QueueLoad {
 
     /// Starts a client with `spawn`. Its random choices depend only on `seed` and its plan.
     pub fn start(&mut self, plan: QueuePlan, seed: u64, spawn: impl FnOnce(Work) -> JoinHandle<Vec<String>>) {
+        self.clients.push((plan, spawn(self.work(plan, seed))));
+    }
+
+    fn work(&self, plan: QueuePlan, seed: u64) -> Work {
         let (client, shared) = (self.client.sibling(), self.shared.clone());
         let rng = Rng::new(seed ^ plan::hash(&plan));
-        let work: Work = match plan {
+        match plan {
             QueuePlan::Member { number, max_records, strict } => {
                 Box::pin(member::run(client, shared, number, (max_records, strict), rng))
             }
             other => Box::pin(others::run(client, shared, other, rng)),
-        };
-        self.clients.push((plan, spawn(work)));
+        }
     }
 
     /// How much the members have done so far.

@@ -12,7 +12,7 @@ use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
 
 use bellwether_env::sim::Rng;
-use bellwether_env::task::JoinHandle;
+use bellwether_env::task::{Boxed, JoinHandle};
 use bellwether_env::time;
 use serde::{Deserialize, Serialize};
 
@@ -154,14 +154,17 @@ impl TransactionLoad {
 
     /// Starts a client with `spawn`. Its random choices depend only on `seed` and its plan.
     pub fn start(&mut self, plan: &TransactionalPlan, seed: u64, spawn: impl FnOnce(Work) -> JoinHandle<Vec<String>>) {
+        self.clients.push((plan.clone(), spawn(self.work(plan, seed))));
+    }
+
+    fn work(&self, plan: &TransactionalPlan, seed: u64) -> Work {
         let (client, shared, rng) = (self.client.sibling(), self.shared.clone(), Rng::new(seed ^ plan::hash(plan)));
-        let work: Work = match plan.clone() {
+        match plan.clone() {
             TransactionalPlan::Processor(plan) => Box::pin(processor::run(client, shared, plan, rng)),
             TransactionalPlan::Reader { partition, rack } => {
                 Box::pin(reader::run(client, shared, partition, rack.unwrap_or_default(), rng))
             }
-        };
-        self.clients.push((plan.clone(), spawn(work)));
+        }
     }
 
     /// The numbers of commits and aborts that were confirmed so far.
@@ -207,22 +210,24 @@ impl TransactionLoad {
         }
     }
 
-    async fn close(&self) -> Result<(), String> {
-        let unreadable = |error| format!("cannot read back {}: {error}", self.shared.output);
-        // Wait for open transactions first: a producer's next marker would end its hanging transaction, and hide it.
-        self.settle().await.map_err(unreadable)?;
-        // The last commits also ensure that this client reads back from current leaders.
-        for (plan, _) in &self.clients {
-            if let TransactionalPlan::Processor(plan) = plan {
-                let last = processor::commit_once_more(&self.client, &self.shared, plan).await;
-                last.map_err(|error| format!("{} cannot commit in a healthy cluster: {error}", plan.id))?;
+    fn close(&self) -> Boxed<'_, Result<(), String>> {
+        Box::pin(async move {
+            let unreadable = |error| format!("cannot read back {}: {error}", self.shared.output);
+            // Wait for open transactions first: a producer's next marker would end its hanging transaction, and hide it.
+            self.settle().await.map_err(unreadable)?;
+            // The last commits also ensure that this client reads back from current leaders.
+            for (plan, _) in &self.clients {
+                if let TransactionalPlan::Processor(plan) = plan {
+                    let last = processor::commit_once_more(&self.client, &self.shared, plan).await;
+                    last.map_err(|error| format!("{} cannot commit in a healthy cluster: {error}", plan.id))?;
+                }
             }
-        }
-        self.settle().await.map_err(unreadable)?;
-        for partition in 0..PARTITIONS {
-            reader::read_back(&self.client, &self.shared, partition).await.map_err(unreadable)?;
-        }
-        Ok(())
+            self.settle().await.map_err(unreadable)?;
+            for partition in 0..PARTITIONS {
+                reader::read_back(&self.client, &self.shared, partition).await.map_err(unreadable)?;
+            }
+            Ok(())
+        })
     }
 
     /// Waits until the transactions in the output are decided, or the client's retry timeout expires.
