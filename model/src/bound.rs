@@ -4,7 +4,8 @@
 //! on the command line. A [`Scope`] is a list of bounds that are explored together.
 //!
 //! To add a key, add one entry to `declare_bound!` in the model's `bounds.rs`. The field, the parser, the printer and
-//! the help text all come from that entry, and `check --survey` tries the key.
+//! the help text all come from that entry, and `check --survey` tries the key. If the `Bound` is released, add the
+//! entry to `extend_bound!` instead.
 
 use std::collections::BTreeMap;
 
@@ -156,6 +157,12 @@ impl Declaration {
     }
 }
 
+/// The error for a key that a model does not have.
+pub(crate) fn unknown(key: &str, declared: &[Declaration]) -> String {
+    let keys: Vec<&str> = declared.iter().map(|known| known.key).collect();
+    format!("unknown bound '{key}'; available are {}", keys.join(", "))
+}
+
 /// Defines a model's `Bound`, its minimal value `NOTHING`, and the functions that get and set fields by key.
 ///
 /// Each entry has the key, the field with its type and its value in `NOTHING`, the help text, and then any of the
@@ -204,7 +211,7 @@ macro_rules! declare_bound {
                     $($key => {
                         self.$field = crate::bound::Field::read(value).map_err(|wrong| format!("{key}: {wrong}"))?
                     })*
-                    _ => return Err(format!("unknown bound '{key}'; available are {}", Self::KEYS.join(", "))),
+                    _ => return Err(crate::bound::unknown(key, Self::DECLARED)),
                 }
                 Ok(())
             }

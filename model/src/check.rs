@@ -53,7 +53,7 @@ use crate::quorum::{self, Quorum};
 use crate::replication::{self, Replication};
 use crate::rules::{ExpectedResult, Rules};
 use crate::shares::{self, Shares};
-use crate::transactions::{self, Transactions};
+use crate::transactions::{self, ExtendedTransactions};
 
 #[doc(hidden)]
 pub use crate::released::check::*;
@@ -88,7 +88,7 @@ pub fn planned(rule: Rule) -> Option<Planned> {
     }
     of::<Replication>(rule)
         .or_else(|| of::<Groups>(rule))
-        .or_else(|| of::<Transactions>(rule))
+        .or_else(|| of::<ExtendedTransactions>(rule))
         .or_else(|| of::<Quorum>(rule))
         .or_else(|| of::<Shares>(rule))
         .or_else(|| of::<Compaction>(rule))

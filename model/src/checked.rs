@@ -15,7 +15,7 @@ use crate::replication::kafka::KafkaReplication;
 use crate::replication::{self, Replication};
 use crate::rules::{ExpectedResult, Rules};
 use crate::shares::{self, Shares};
-use crate::transactions::{self, Transactions};
+use crate::transactions::{self, ExtendedTransactions};
 
 /// What a model must provide to be checked.
 pub(crate) trait Checked: Live + Show + Harms + Send + Sync + Sized + 'static {
@@ -62,20 +62,26 @@ pub(crate) trait Checked: Live + Show + Harms + Send + Sync + Sized + 'static {
 
 macro_rules! checked {
     ($model:ty, $convergence:expr, $module:ident, $($rules:ident).+) => {
+        checked!($model, $convergence, $module, $($rules).+, Bound, bounds, mutant);
+    };
+    ($model:ty, $convergence:expr, $module:ident, $($rules:ident).+, extended) => {
+        checked!($model, $convergence, $module, $($rules).+, Extended, extended, extended);
+    };
+    ($model:ty, $convergence:expr, $module:ident, $($rules:ident).+, $bound:ident, $scopes:ident, $mutant:ident) => {
         impl Checked for $model {
             const NAME: &'static str = $module::NAME;
             const CONVERGENCE: Invariant = $convergence;
-            const DECLARED: &'static [Declaration] = $module::bounds::Bound::DECLARED;
+            const DECLARED: &'static [Declaration] = $module::bounds::$bound::DECLARED;
             const GOAL: &'static str = $module::fairness::GOAL;
             const ASSUMES: &'static [&'static str] = $module::fairness::ASSUMES;
             const LIVENESS_BOUNDS: &'static [Self::Bound] = $module::fairness::BOUNDS;
-            type Bound = $module::bounds::Bound;
+            type Bound = $module::bounds::$bound;
 
             fn base() -> Self::Bound {
-                $module::scopes::BASE
+                $module::scopes::BASE.into()
             }
             fn least() -> Self::Bound {
-                $module::bounds::NOTHING
+                $module::bounds::NOTHING.into()
             }
             fn set(bound: &mut Self::Bound, key: &str, value: &str) -> Result<(), String> {
                 bound.set(key, value)
@@ -90,7 +96,7 @@ macro_rules! checked {
                 bound.properties()
             }
             fn bounds(scope: Scope) -> Vec<Self::Bound> {
-                $module::scopes::bounds(scope)
+                $module::scopes::$scopes(scope)
             }
             fn with(bound: Self::Bound, rules: Rules) -> Self {
                 let mut model = Self::new(bound);
@@ -98,7 +104,7 @@ macro_rules! checked {
                 model
             }
             fn mutant_of(rule: Rule) -> Option<(Self::Bound, ExpectedResult)> {
-                $module::mutants::mutant(rule).map(|m| (m.bound, m.fate))
+                $module::mutants::$mutant(rule).map(|m| (m.bound, m.fate))
             }
         }
     };
@@ -107,7 +113,7 @@ macro_rules! checked {
 checked!(Replication, Invariant::Convergence, replication, config.rules);
 checked!(KafkaReplication, Invariant::Convergence, replication, shared.config.rules);
 checked!(Groups, Invariant::GroupsConvergence, groups, config.rules);
-checked!(Transactions, Invariant::TxnConvergence, transactions, config.rules);
+checked!(ExtendedTransactions, Invariant::TxnConvergence, transactions, config.rules, extended);
 checked!(Quorum, Invariant::QuorumConvergence, quorum, rules);
 checked!(Shares, Invariant::ShareConvergence, shares, config.rules);
 checked!(Compaction, Invariant::CompactionConvergence, compaction, config.rules);
@@ -117,7 +123,7 @@ macro_rules! for_model {
     ($name:expr, $protocol:expr, $function:ident($($argument:expr),*)) => {
         match ($name, $protocol) {
             (crate::groups::NAME, _) => $function::<crate::groups::Groups>($($argument),*),
-            (crate::transactions::NAME, _) => $function::<crate::transactions::Transactions>($($argument),*),
+            (crate::transactions::NAME, _) => $function::<crate::transactions::ExtendedTransactions>($($argument),*),
             (crate::quorum::NAME, _) => $function::<crate::quorum::Quorum>($($argument),*),
             (crate::shares::NAME, _) => $function::<crate::shares::Shares>($($argument),*),
             (crate::compaction::NAME, _) => $function::<crate::compaction::Compaction>($($argument),*),

@@ -55,9 +55,12 @@ pub fn keys(model: &str) -> Vec<Key> {
     declarations.iter().map(key).collect()
 }
 
-/// The defaults of the model that has exactly these keys.
+/// The defaults of the model that has exactly these keys, with or without those of its extended bound.
 pub(crate) fn defaults(values: &BTreeMap<&'static str, Value>) -> Option<BTreeMap<&'static str, Value>> {
-    MODELS.iter().filter_map(|model| Some(declared(model)?.1)).find(|defaults| defaults.keys().eq(values.keys()))
+    MODELS.iter().find_map(|model| {
+        let (declarations, defaults) = declared(model)?;
+        declarations.get(..values.len())?.iter().all(|known| values.contains_key(known.key)).then_some(defaults)
+    })
 }
 
 /// The kinds of faults that none of these bounds of a model allows.

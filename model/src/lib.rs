@@ -108,6 +108,7 @@ pub mod compaction;
 #[doc(hidden)]
 pub mod counterexample;
 pub mod engine;
+mod extended;
 pub mod groups;
 pub mod guarantees;
 #[doc(hidden)]

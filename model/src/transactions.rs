@@ -111,6 +111,10 @@ pub mod step;
 pub use crate::released::transactions_state::*;
 pub use action::{Action, Call, Config};
 pub use bounds::Bound;
+#[doc(hidden)]
+pub use bounds::Extended;
+#[doc(hidden)]
+pub use model::ExtendedTransactions;
 pub use model::{NAME, Transactions};
 pub use state::{
     ATTEMPTS, Attempt, Guard, INPUTS, LATE, Message, MessageKind, OFFSETS, OUTPUT, PARTITIONS, PRODUCERS, Partition,

@@ -14,7 +14,7 @@ use crate::quorum::{self, Quorum};
 use crate::replication::kafka::KafkaReplication;
 use crate::replication::{self, Replication};
 use crate::shares::{self, Shares};
-use crate::transactions::{self, Transactions};
+use crate::transactions::{self, ExtendedTransactions};
 
 /// The harms that clients notice, the worst first. Each comes with the wording of the guarantee that it contradicts.
 pub const GUARANTEES: [(Invariant, &str); 14] = [
@@ -126,7 +126,7 @@ impl Harms for Groups {
     }
 }
 
-impl Harms for Transactions {
+impl Harms for ExtendedTransactions {
     #[inline(always)]
     fn gives_up(&self, invariant: Invariant, state: &Self::State) -> bool {
         !transactions::properties::is_guaranteed(invariant, state, &self.config)

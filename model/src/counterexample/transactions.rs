@@ -6,7 +6,7 @@ use super::{Fact, Node, Show, Step};
 use crate::engine::Explore as _;
 use crate::rules::Rules;
 use crate::transactions::pipeline::{Pipeline, PipelineAction, PipelineState};
-use crate::transactions::{Action, OFFSETS, OUTPUT, RecordStatus, State, Transactions};
+use crate::transactions::{Action, ExtendedTransactions, OFFSETS, OUTPUT, RecordStatus, State};
 
 fn partition(name: &str, state: &State, partition: u8, committed: (&'static str, Fact)) -> Node {
     let nth = usize::from(partition);
@@ -16,7 +16,7 @@ fn partition(name: &str, state: &State, partition: u8, committed: (&'static str,
     Node::new(name, [("producer epoch", epoch), ("latest records", Fact::Texts(records.collect())), committed])
 }
 
-impl Show for Transactions {
+impl Show for ExtendedTransactions {
     fn nodes(&self, state: &State) -> Vec<Node> {
         let mut nodes = Vec::new();
         for (id, process) in state.producers.iter().enumerate() {

@@ -5,6 +5,7 @@ use bellwether_trace::{Invariant, Kind};
 use super::action::{Config, Rules};
 use super::state::{INPUTS, LATE};
 use crate::bound::declare_bound;
+use crate::extended::extend_bound;
 
 declare_bound! {
     /// The limits of an exploration. Recovery steps are never limited: requests, markers, and the start of a process
@@ -27,6 +28,8 @@ declare_bound! {
     "expiries" expiries: u32 = 0, "times that a partition forgets the producer", fault("forgotten producers");
     "reads" reads: bool = false, "a consumer with read_committed reads the output";
 }
+
+extend_bound! {}
 
 impl Bound {
     /// The full protocol with these limits.

@@ -3,7 +3,7 @@
 use super::model::is_abandoned;
 use super::scopes::BASE;
 use super::state::Stage;
-use super::{Action, Bound, State, Transactions};
+use super::{Action, Bound, Extended, ExtendedTransactions, State};
 use crate::engine::Explore;
 use crate::engine::liveness::{Fairness, Live};
 
@@ -15,17 +15,17 @@ pub(crate) const ASSUMES: &[&str] = &[
     "before KIP-890, an input may stay unprocessed after a late message",
 ];
 
-pub(crate) const BOUNDS: &[Bound] = &[
-    Bound { overlaps: 1, crashes: 1, aborts: 1, ..BASE },
-    Bound { overlaps: 1, timeouts: 1, failovers: 1, ..BASE },
-    Bound { late: 1, aborts: 1, timeouts: 1, ..BASE },
-    Bound { late: 1, overlaps: 1, ..BASE },
-    Bound { aborts: 1, expiries: 1, reads: true, ..BASE },
-    Bound { older: true, overlaps: 1, crashes: 1, timeouts: 1, failovers: 1, ..BASE },
-    Bound { older: true, late: 1, aborts: 1, ..BASE },
+pub(crate) const BOUNDS: &[Extended] = &[
+    Bound { overlaps: 1, crashes: 1, aborts: 1, ..BASE }.extended(),
+    Bound { overlaps: 1, timeouts: 1, failovers: 1, ..BASE }.extended(),
+    Bound { late: 1, aborts: 1, timeouts: 1, ..BASE }.extended(),
+    Bound { late: 1, overlaps: 1, ..BASE }.extended(),
+    Bound { aborts: 1, expiries: 1, reads: true, ..BASE }.extended(),
+    Bound { older: true, overlaps: 1, crashes: 1, timeouts: 1, failovers: 1, ..BASE }.extended(),
+    Bound { older: true, late: 1, aborts: 1, ..BASE }.extended(),
 ];
 
-impl Live for Transactions {
+impl Live for ExtendedTransactions {
     fn fairness(&self, state: &State, action: &Action) -> Fairness {
         let (participants, is_due) = match *action {
             Action::Replicate | Action::Complete | Action::Read => ([0, 0], true),

@@ -5,13 +5,14 @@ use bellwether_trace::{Invariant, Kind, Rule};
 use stateright::{Model, Property};
 
 use super::action::{Action, Call, Config};
-use super::bounds::Bound;
+use super::bounds::{Bound, Extended};
 use super::describe::describe;
 use super::state::{MessageKind, PARTITIONS, PRODUCERS, Stage, State};
 use super::step::{step, step_into};
 use super::{pack, properties};
 use crate::choice::{best_possible, left, offer};
 use crate::engine::Explore;
+use crate::extended::forward_model;
 
 /// The model's name.
 pub const NAME: &str = "transactions";
@@ -34,6 +35,29 @@ impl Transactions {
     /// The protocol without one rule.
     pub fn mutant(bound: Bound, rule: Rule) -> Self {
         let mut model = Transactions::new(bound);
+        model.config.rules = model.config.rules.without(rule);
+        model
+    }
+}
+
+forward_model!(Transactions => ExtendedTransactions);
+
+/// [`Transactions`] within an extended bound.
+#[doc(hidden)]
+#[derive(Clone, Debug)]
+pub struct ExtendedTransactions {
+    pub bound: Extended,
+    pub config: Config,
+}
+
+impl ExtendedTransactions {
+    pub fn new(bound: impl Into<Extended>) -> Self {
+        let bound = bound.into();
+        ExtendedTransactions { bound, config: bound.config() }
+    }
+
+    pub fn mutant(bound: impl Into<Extended>, rule: Rule) -> Self {
+        let mut model = Self::new(bound);
         model.config.rules = model.config.rules.without(rule);
         model
     }
@@ -77,7 +101,7 @@ pub(super) fn is_abandoned(state: &State) -> bool {
     state.producers.iter().all(|producer| !producer.is_busy())
 }
 
-impl Model for Transactions {
+impl Model for ExtendedTransactions {
     type State = State;
     type Action = Action;
 
@@ -135,14 +159,15 @@ impl Model for Transactions {
     }
 }
 
-fn condition<const I: usize>(model: &Transactions, state: &State) -> bool {
+fn condition<const I: usize>(model: &ExtendedTransactions, state: &State) -> bool {
     let invariant = Invariant::ALL[I];
     let excused = invariant.kind() == Kind::Always && !properties::is_guaranteed(invariant, state, &model.config);
     excused || properties::holds(invariant, state, &model.config)
 }
 
 /// Stateright needs a plain function for each property.
-const CONDITIONS: [fn(&Transactions, &State) -> bool; Invariant::ALL.len()] = crate::engine::conditions!(condition);
+const CONDITIONS: [fn(&ExtendedTransactions, &State) -> bool; Invariant::ALL.len()] =
+    crate::engine::conditions!(condition);
 
 /// The order of recovery steps. None for faults, and for choices of a producer.
 fn recovery_rank(action: &Action) -> Option<u32> {
@@ -163,7 +188,7 @@ fn recovery_rank(action: &Action) -> Option<u32> {
     })
 }
 
-impl Explore for Transactions {
+impl Explore for ExtendedTransactions {
     fn action_names(&self) -> &'static [&'static str] {
         &Action::NAMES
     }

@@ -1,6 +1,6 @@
 //! The model of transactions as an application sees it: who commits the offset of an input, and what readers get.
 //!
-//! All protocol steps are those of [`Transactions`]. If the consumer commits the offsets instead of the producer, the
+//! All protocol steps are those of [`ExtendedTransactions`]. If the consumer commits the offsets instead of the producer, the
 //! transaction's second partition gets a second output. The transaction then still spans two partitions, so a violation
 //! of atomicity can show.
 
@@ -11,7 +11,7 @@ use serde::Serialize;
 use stateright::{Model, Property};
 
 use super::step::{apply, tidy};
-use super::{Action, Call, OFFSETS, OUTPUT, PRODUCERS, Producer, Stage, State, Transactions, pack, properties};
+use super::{Action, Call, ExtendedTransactions, OFFSETS, OUTPUT, PRODUCERS, Producer, Stage, State, pack, properties};
 use crate::engine::Explore;
 use crate::nibbles::{self, Visit};
 
@@ -36,7 +36,7 @@ pub enum OffsetCommit {
 
 /// Processes that read, transform and write, and the readers of their output.
 pub(crate) struct Pipeline {
-    pub(crate) protocol: Transactions,
+    pub(crate) protocol: ExtendedTransactions,
     pub(crate) commit: OffsetCommit,
 }
 

@@ -1,6 +1,6 @@
 //! The bounds explored by the scopes `quick`, `standard` and `deep`.
 
-use super::bounds::{Bound, NOTHING};
+use super::bounds::{Bound, Extended, NOTHING};
 use crate::bound::Scope;
 
 /// The defaults of a custom bound: two inputs, without faults.
@@ -42,4 +42,10 @@ pub fn bounds(scope: Scope) -> Vec<Bound> {
         Scope::Standard => [&quick[..], &standard].concat(),
         Scope::Deep => [&quick[..], &standard, &deep].concat(),
     }
+}
+
+/// The bounds that `check` explores: [`bounds`], and those that need the keys of an extended bound.
+#[doc(hidden)]
+pub fn extended(scope: Scope) -> Vec<Extended> {
+    bounds(scope).into_iter().map(Bound::extended).collect()
 }

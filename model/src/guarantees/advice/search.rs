@@ -17,7 +17,7 @@ use crate::kafka::Protocol;
 use crate::replication::kafka::{KafkaReplication, KafkaState};
 use crate::replication::{self, Noted};
 use crate::transactions::pipeline::Pipeline;
-use crate::transactions::{self, Transactions};
+use crate::transactions::{self, ExtendedTransactions};
 
 /// The properties of [`SkippedTwice`], in its order.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -207,7 +207,7 @@ impl Ask<KafkaReplication> for GuaranteeModel {
 }
 
 fn pipeline(bound: transactions::Bound) -> Pipeline {
-    Pipeline { protocol: Transactions::new(bound), commit: OffsetCommit::InTransaction }
+    Pipeline { protocol: ExtendedTransactions::new(bound), commit: OffsetCommit::InTransaction }
 }
 
 /// The index of a pipeline's property. Its one invariant comes first, followed by three questions for each isolation
