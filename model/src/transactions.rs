@@ -61,6 +61,13 @@
 //! (`txn.load-first`), and writes all markers again (`txn.resume-markers`). Partitions must accept the repeated markers
 //! (`txn.marker-again`).
 //!
+//! **A batch fails for good** (the key `bumps`). Its producer asks for a new epoch, and names the one that it has
+//! (KIP-360). A zombie must not succeed with that (`txn.bump-epoch`), and a retry must (`txn.bump-retry`).
+//!
+//! **A producer id runs out of epochs** (the key `max-epoch`). The largest epoch is kept for markers
+//! (`txn.last-epoch`), and the producer continues with a new id (`txn.init-new-id`, `txn.end-new-id`). A mistake here
+//! fences a producer that nobody has replaced (`txn.no-false-fencing`), or leaves a transaction that cannot end.
+//!
 //! **A consumer reads a record that is not committed.** A fetch with `read_committed` stops at the last stable offset,
 //! where the first open transaction begins (`txn.read-stable`). Its response lists the aborted transactions among its
 //! records (`txn.read-aborted-list`).
@@ -70,7 +77,7 @@
 //! - Replication. The model assumes that whatever is in a log survives.
 //! - Time. A transaction can time out at any moment.
 //! - Several producers in one process, and records that a producer sends in parallel.
-//! - Groups whose members exchange partitions (KIP-447), and producer ids that run out of epochs.
+//! - Groups whose members exchange partitions (KIP-447).
 //! - Copies of a TxnOffsetCommit. The model treats an offset like a record and recognises a copy, where Kafka appends
 //!   every copy.
 //!
@@ -80,13 +87,14 @@
 //! # Files
 //!
 //! [The crate's overview](crate#the-files-of-a-model) lists the files that every model has. Start with `state.rs` and
-//! `guards.rs`, which has all the rules.
+//! `guards.rs`, which has most of the rules.
 //!
 //! | file | holds |
 //! |---|---|
 //! | `step.rs` | delayed messages, and the normal form of a state |
 //! | `step/producer.rs`, `step/consumer.rs` | the application's process, and the consumer of its output |
 //! | `step/coordinator.rs`, `step/partition.rs` | the coordinator, and a partition's leader |
+//! | `epochs.rs`, `ids.rs` | the rules for bumps and new producer ids, and how a state numbers those ids |
 //! | `facts.rs` | the messages inside a step, for model-based tests |
 //! | `pipeline.rs`, `pipeline/` | a variant for [`crate::guarantees`], with other ways to commit offsets and to read |
 
@@ -94,10 +102,14 @@ pub mod action;
 pub mod bounds;
 pub mod describe;
 #[doc(hidden)]
+pub mod epochs;
+#[doc(hidden)]
 pub mod facts;
 pub(crate) mod fairness;
 #[doc(hidden)]
 pub mod guards;
+#[doc(hidden)]
+pub mod ids;
 mod model;
 pub mod mutants;
 mod pack;

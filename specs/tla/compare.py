@@ -182,6 +182,8 @@ TWINS = {
         },
         without={
             "expiries": (0, "partitions that forget the producer"),
+            "bumps": (0, "epoch bumps"),
+            "max-epoch": (0, "epochs that run out"),
             "reads": (False, "consumers"),
         },
     ),
@@ -273,6 +275,11 @@ NOT_IN_TWIN = {
     **dict.fromkeys(["txn.add-waits", "txn.open-same-epoch", "txn.marker-again"], "without it convergence breaks first"),
     "txn.convergence": "left to the engine",
     "txn.verify-once": "about two late messages",
+    **dict.fromkeys(["txn.bump-epoch", "txn.bump-retry", "txn.bump-stored", "txn.no-false-fencing"], "about epoch bumps"),
+    **dict.fromkeys(
+        ["txn.init-new-id", "txn.end-new-id", "txn.new-id-waits", "txn.ids-stored", "txn.last-epoch", "txn.fence-once"],
+        "about epochs that run out",
+    ),
     "txn.expire-silent": "about partitions that forget the producer",
     **dict.fromkeys(
         ["txn.read-stable", "txn.read-one-bound", "txn.read-aborted-list", "txn.no-dirty-read"], "about consumers"

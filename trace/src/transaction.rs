@@ -69,6 +69,12 @@ pub struct TxnState {
     /// The producer id that takes over when the transaction is complete, because the current id has no epochs left.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub next_id: Option<i64>,
+    /// The producer id that the last change has replaced, if the record has it.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub previous_id: Option<i64>,
+    /// The epoch with which a producer may ask for the current one (KIP-360), if the record has it.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub previous_epoch: Option<i16>,
 }
 
 /// What a coordinator does with a request.

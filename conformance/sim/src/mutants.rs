@@ -2,6 +2,8 @@
 
 use bellwether_trace::Rule;
 
+const LAST_EPOCH: &str = "no producer id uses up its 32,767 epochs within a simulation";
+
 /// Each rule that can be switched off in the broker without failing a simulation, with the reason.
 pub const UNNOTICED: &[(Rule, &str)] = &[
     (Rule::FetchResponseOffset, "our followers have only one fetch in flight, and drop it with its connection"),
@@ -36,6 +38,11 @@ pub const UNNOTICED: &[(Rule, &str)] = &[
     ),
     (Rule::TxnCompleteOnce, "our brokers report each marker to its coordinator once, so none follows the completion"),
     (Rule::TxnExpireSilent, "no producer expires within a simulation: producer.id.expiration.ms is 24 hours"),
+    (Rule::TxnInitNewId, LAST_EPOCH),
+    (Rule::TxnEndNewId, LAST_EPOCH),
+    (Rule::TxnNewIdWaits, LAST_EPOCH),
+    (Rule::TxnIdsStored, LAST_EPOCH),
+    (Rule::TxnLastEpoch, LAST_EPOCH),
     (Rule::QuorumResignWithoutMajority, "every cut ends within seconds, and the oracle does not judge timeouts"),
     (Rule::QuorumObserverTimesOut, "every controller returns within seconds, and the oracle does not judge timeouts"),
     (Rule::QuorumObserverStands, "every controller returns within seconds, and the oracle does not judge timeouts"),

@@ -432,6 +432,8 @@ theorem transactions {
         "it is committed in its log, and a new leader restores the producer's state from that log."
     assumes "A leader derives the last stable offset and the list of aborted transactions correctly from its log."
     assumes "The transactional id keeps its producer id: it does not expire, and its epochs do not run out."
+    assumes "Each InitProducerId that succeeds raises the epoch. That leaves out a bump that names the previous epoch"
+        "and gets the current one (KIP-360): a retry, or a bump after the coordinator has aborted."
     assumes "No administrator aborts a transaction in a partition, and no record or marker is deleted or compacted."
     proves txn.all-or-nothing
     proves txn.outcome-kept

@@ -144,6 +144,15 @@ const BESIDE_THE_THEOREMS: &[&str] = &[
     // Transactions before KIP-890.
     "txn.verify-guard",
     "txn.verify-once",
+    // Repeated bumps, and epochs that run out.
+    "txn.bump-retry",
+    "txn.bump-stored",
+    "txn.init-new-id",
+    "txn.end-new-id",
+    "txn.new-id-waits",
+    "txn.ids-stored",
+    "txn.last-epoch",
+    "txn.fence-once",
 ];
 
 #[test]

@@ -2,17 +2,18 @@
 //!
 //! Processes, partitions and epochs keep the model's numbers. A transaction has the number of its epoch, and one record
 //! for each partition. The model drops a transaction that has ended, so the tie keeps a [`History`] of each. The theorem
-//! leaves out the protocol before KIP-890, and so does the tie.
+//! leaves out the protocol before KIP-890, epochs that run out, and a bump that gets the current epoch. So does the tie.
 
 mod explain;
 
 use bellwether_model::bound::line;
 use bellwether_model::engine::Explore as _;
 use bellwether_model::transactions::facts::{Appended, Fact};
+use bellwether_model::transactions::guards::Reply;
 use bellwether_model::transactions::properties::MOST_EPOCHS;
 use bellwether_model::transactions::{
-    self, Action, Bound, Call, Config, Guard, Message, MessageKind, OUTPUT, PARTITIONS, PRODUCERS, Phase, RecordStatus,
-    Set, Stage, Transactions, mutants, scopes, step,
+    self, Action, Call, Config, Extended, ExtendedTransactions, Guard, Message, MessageKind, OUTPUT, PARTITIONS,
+    PRODUCERS, Phase, RecordStatus, Set, Stage, mutants, scopes, step,
 };
 use stateright::Model as _;
 
@@ -34,19 +35,19 @@ names!(Names {
 /// The model's epochs go from 0 to one beyond [`MOST_EPOCHS`].
 const EPOCHS: usize = MOST_EPOCHS as usize + 2;
 
-/// One tie for each bound with transaction version 2.
+/// One tie for each bound with transaction version 2 and endless epochs.
 pub(crate) fn ties(spec: &Spec, models: Models) -> Ties {
     let names = Names::of(spec)?;
-    let (bounds, rules) = models.bounds(scopes::bounds, |rule| Some(mutants::mutant(rule)?.bound));
-    let tie = |bound: Bound| {
-        let model = Transactions { bound, config: Config { rules, ..bound.config() } };
+    let (bounds, rules) = models.bounds(scopes::extended, |rule| Some(mutants::extended(rule)?.bound));
+    let tie = |bound: Extended| {
+        let model = ExtendedTransactions { bound, config: Config { rules, ..bound.config() } };
         Box::new(TransactionsTie { model, names }) as Box<dyn Check>
     };
-    Ok(bounds.into_iter().filter(|bound| !bound.older).map(tie).collect())
+    Ok(bounds.into_iter().filter(|bound| !bound.older && bound.max_epoch == 0).map(tie).collect())
 }
 
 struct TransactionsTie {
-    model: Transactions,
+    model: ExtendedTransactions,
     names: Names,
 }
 
@@ -169,7 +170,7 @@ impl Tie for TransactionsTie {
     }
 
     fn start(&self, _: &mut Calls) -> State {
-        State { model: transactions::State::default(), history: Default::default(), facts: Vec::new() }
+        State { model: self.model.init_states()[0], history: Default::default(), facts: Vec::new() }
     }
 
     fn steps(&self, state: &State, out: &mut Vec<Step<Self>>) {
@@ -187,7 +188,8 @@ impl Tie for TransactionsTie {
 
     fn explain(&self, before: &State, action: Action, after: &State, calls: &mut Calls) -> bool {
         explain::step(&self.names, before, action, after, calls);
-        true
+        let is_previous = |epoch| epoch > 0 && epoch == before.model.txn.previous_epoch;
+        !matches!(after.facts[..], [Fact::Init { epoch, reply: Reply::Stores(_) }] if is_previous(epoch))
     }
 
     fn map(&self, state: &State, out: &mut Structure) {

@@ -8,11 +8,18 @@ use crate::rules::Rules;
 use crate::transactions::pipeline::{Pipeline, PipelineAction, PipelineState};
 use crate::transactions::{Action, ExtendedTransactions, OFFSETS, OUTPUT, RecordStatus, State};
 
+fn epoch(state: &State, number: u8) -> Fact {
+    match state.epochs.max {
+        0 => Fact::number(number),
+        _ => Fact::Texts(Vec::from_iter((number > 0).then(|| state.epochs.name(number)))),
+    }
+}
+
 fn partition(name: &str, state: &State, partition: u8, committed: (&'static str, Fact)) -> Node {
     let nth = usize::from(partition);
     let present = state.attempts.iter().filter(|attempt| attempt.used && attempt.records[nth] != RecordStatus::Missing);
     let records = present.map(|attempt| format!("input {}: {:?}", attempt.input, attempt.records[nth]).to_lowercase());
-    let epoch = Fact::number(state.partitions[nth].epoch);
+    let epoch = epoch(state, state.latest_epoch(partition));
     Node::new(name, [("producer epoch", epoch), ("latest records", Fact::Texts(records.collect())), committed])
 }
 
@@ -20,11 +27,11 @@ impl Show for ExtendedTransactions {
     fn nodes(&self, state: &State) -> Vec<Node> {
         let mut nodes = Vec::new();
         for (id, process) in state.producers.iter().enumerate() {
-            let (epoch, next) = (Fact::number(process.epoch), Fact::number(process.position));
+            let (epoch, next) = (epoch(state, process.epoch), Fact::number(process.position));
             let facts = [("is", Fact::name(process.stage)), ("epoch", epoch), ("next input", next)];
             nodes.push(Node::new(format!("process {id}"), facts));
         }
-        let facts = [("transaction", Fact::name(state.txn.phase)), ("epoch", Fact::number(state.txn.epoch))];
+        let facts = [("transaction", Fact::name(state.txn.phase)), ("epoch", epoch(state, state.txn.epoch))];
         let outputs = state.outputs.iter().take(self.bound.inputs as usize).map(u8::to_string).collect();
         nodes.extend([
             Node::new("coordinator", facts),
@@ -54,6 +61,7 @@ impl Show for ExtendedTransactions {
             Invariant::TxnExactlyOnce => {
                 "An input has several committed outputs, or has none although it is below the committed offset."
             }
+            Invariant::TxnNoFalseFencing => "A producer is fenced, although no other process has taken its place.",
             _ => return None,
         };
         Some(sentence.to_owned())

@@ -101,6 +101,10 @@ pub enum Action {
     Look,
     /// The same fetch returns records.
     Read,
+    /// A producer gives up its epoch and its transaction, for example after a failed batch. Its next `Init` has its id
+    /// and epoch (KIP-360). Only an extended bound has this action.
+    #[doc(hidden)]
+    Bump { producer: u8 },
 }
 
 impl Action {
@@ -125,6 +129,14 @@ impl Action {
         "read",
     ];
 
+    /// [`Action::NAMES`], followed by the actions of an extended bound.
+    #[doc(hidden)]
+    pub const ALL_NAMES: [&str; 18] = {
+        let mut all = ["bump"; _];
+        all.split_at_mut(Self::NAMES.len()).0.copy_from_slice(&Self::NAMES);
+        all
+    };
+
     /// The index of its kind in [`Action::NAMES`].
     pub fn kind(&self) -> usize {
         match self {
@@ -145,6 +157,7 @@ impl Action {
             Action::Forget { .. } => 14,
             Action::Look => 15,
             Action::Read => 16,
+            Action::Bump { .. } => 17,
         }
     }
 }

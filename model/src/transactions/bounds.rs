@@ -3,6 +3,7 @@
 use bellwether_trace::{Invariant, Kind};
 
 use super::action::{Config, Rules};
+use super::ids::Epochs;
 use super::state::{INPUTS, LATE};
 use crate::bound::declare_bound;
 use crate::extended::extend_bound;
@@ -29,7 +30,12 @@ declare_bound! {
     "reads" reads: bool = false, "a consumer with read_committed reads the output";
 }
 
-extend_bound! {}
+extend_bound! {
+    "bumps" bumps: u32 = 0, "times that a producer gives up its transaction and asks for a new epoch (KIP-360)",
+        fault("epoch bumps");
+    "max-epoch" max_epoch: u32 = 0, "the largest epoch of a producer id: 2 or 3, or 0 if epochs never run out",
+        fault("exhausted epochs");
+}
 
 impl Bound {
     /// The full protocol with these limits.
@@ -37,13 +43,16 @@ impl Bound {
         Config { older: self.older, inputs: self.inputs, rules: Rules::ALL }
     }
 
+    fn most_epochs(&self) -> u32 {
+        1 + self.inputs + self.aborts + 2 * (self.overlaps + self.crashes + self.timeouts + self.late)
+    }
+
     /// Checks that every state within the bound fits its packed form.
     ///
     /// Each new process and each end of a transaction raise the epoch. This is only an estimate: if a search reaches
     /// an epoch that does not fit, txn.epoch-forward fails, so no state is left out silently.
     pub fn check(&self) -> Result<(), String> {
-        let disturbed = self.overlaps + self.crashes + self.timeouts + self.late;
-        let epochs = 1 + self.inputs + self.aborts + 2 * disturbed;
+        let epochs = self.most_epochs();
         if self.inputs == 0 || self.inputs as usize > INPUTS {
             Err(format!("inputs: 1 to {INPUTS}"))
         } else if self.late as usize > LATE {
@@ -64,12 +73,39 @@ impl Bound {
     pub fn properties(&self) -> Vec<Invariant> {
         let applies = |i: &Invariant| match i {
             Invariant::TxnNoDirtyRead => self.reads,
+            Invariant::TxnNoFalseFencing => false,
             _ if i.kind() == Kind::Always => true,
             Invariant::TxnZombieExists => self.overlaps > 0,
             Invariant::TxnLateTears => self.older && self.late > 0 && self.aborts > 0,
             _ => false,
         };
         Invariant::ALL.iter().copied().filter(|i| i.model() == super::NAME && applies(i)).collect()
+    }
+}
+
+impl Extended {
+    pub fn epochs(&self) -> Epochs {
+        Epochs { max: self.max_epoch as u8, bumps: self.bumps > 0 }
+    }
+
+    /// Like [`Bound::check`]. Each producer id that runs out also uses up its largest epoch.
+    pub fn check(&self) -> Result<(), String> {
+        self.base.check()?;
+        let raised = self.most_epochs() + 2 * self.bumps;
+        let epochs = raised + (raised - 1).checked_div(self.max_epoch).unwrap_or(0);
+        if !matches!(self.max_epoch, 0 | 2 | 3) {
+            Err("max-epoch: 0, 2 or 3".to_owned())
+        } else if epochs > 14 {
+            Err(format!("with bumps and max-epoch, the bound may reach {epochs} epochs, more than the 14 that fit"))
+        } else {
+            Ok(())
+        }
+    }
+
+    pub fn properties(&self) -> Vec<Invariant> {
+        let mut properties = self.base.properties();
+        properties.extend(self.epochs().are_extended().then_some(Invariant::TxnNoFalseFencing));
+        properties
     }
 }
 
@@ -95,6 +131,9 @@ mod tests {
             Bound { crashes: 7, ..NOTHING },
         ] {
             assert!(wrong.check().is_err(), "{wrong:?}");
+        }
+        for (bumps, max_epoch, fits) in [(0, 1, false), (0, 4, false), (4, 2, true), (5, 2, false), (7, 0, false)] {
+            assert_eq!(Extended { base: NOTHING, bumps, max_epoch }.check().is_ok(), fits, "{bumps} {max_epoch}");
         }
     }
 }

@@ -29,7 +29,12 @@ fn moves(before: &State, after: &State) -> String {
     }
     let partitions: Vec<&str> = after.txn.partitions.iter().map(partition_name).collect();
     let with = if partitions.is_empty() { String::new() } else { format!(" with {}", partitions.join(" and ")) };
-    format!("; the transaction is {} in epoch {}{with}", phase_name(after.txn.phase), after.txn.epoch)
+    let next = if after.txn.has_next_id { ", and a new producer id follows" } else { "" };
+    format!(
+        "; the transaction is {} in {}{with}{next}",
+        phase_name(after.txn.phase),
+        before.epochs.name(after.txn.epoch)
+    )
 }
 
 /// What a step did to the records of a partition.
@@ -44,21 +49,22 @@ fn records(before: &State, after: &State, partition: u8) -> String {
     }
 }
 
-fn message(l: &Message) -> String {
-    let to = partition_name(l.partition);
+fn message(l: &Message, state: &State) -> String {
+    let (to, epoch) = (partition_name(l.partition), state.epochs.name(l.epoch));
     match l.kind {
         MessageKind::Nothing => "nothing".to_owned(),
+        MessageKind::Init if l.epoch > 0 => format!("InitProducerId to bump {epoch}"),
         MessageKind::Init => "InitProducerId".to_owned(),
-        MessageKind::Add => format!("AddPartitionsToTxn for {to} in epoch {}", l.epoch),
-        MessageKind::Produce => format!("a record for {to} in epoch {}", l.epoch),
+        MessageKind::Add => format!("AddPartitionsToTxn for {to} in {epoch}"),
+        MessageKind::Produce => format!("a record for {to} in {epoch}"),
         MessageKind::Asked => match l.guard {
-            Guard::Unneeded => format!("a record for {to} in epoch {}, whose transaction was open", l.epoch),
+            Guard::Unneeded => format!("a record for {to} in {epoch}, whose transaction was open"),
             Guard::Valid | Guard::Spent => {
-                format!("a record for {to} in epoch {}, which the coordinator knew", l.epoch)
+                format!("a record for {to} in {epoch}, which the coordinator knew")
             }
         },
-        MessageKind::End => format!("EndTxn {} in epoch {}", outcome(l.commit), l.epoch),
-        MessageKind::Marker => format!("a marker {} for {to} in epoch {}", outcome(l.commit), l.epoch),
+        MessageKind::End => format!("EndTxn {} in {epoch}", outcome(l.commit)),
+        MessageKind::Marker => format!("a marker {} for {to} in {epoch}", outcome(l.commit)),
         MessageKind::Complete => "the completion of an earlier transaction".to_owned(),
     }
 }
@@ -70,21 +76,28 @@ fn is_stopped(before: &State, after: &State, producer: u8) -> bool {
 
 /// Describes a step in one line. `after` is the state that the step leads to.
 pub fn describe(before: &State, action: &Action, after: &State) -> String {
-    let epoch = |producer: u8| before.producers[usize::from(producer)].epoch;
+    let epoch = |producer: u8| before.epochs.name(before.producers[usize::from(producer)].epoch);
     let moves = || moves(before, after);
     let fenced = |producer| if is_stopped(before, after, producer) { ": refused, the process stops" } else { "" };
     match *action {
         Action::Start { producer } => format!("process {producer}: starts"),
         Action::Init { producer } => {
             let told = match after.producers[usize::from(producer)] {
-                now if now.stage == Stage::Ready => format!(": epoch {}", now.epoch),
+                now if now.stage == Stage::Ready => format!(": {}", before.epochs.name(now.epoch)),
+                now if now.stage == Stage::Out => fenced(producer).to_owned(),
                 _ => ": CONCURRENT_TRANSACTIONS".to_owned(),
             };
-            format!("process {producer} → coordinator: InitProducerId{told}{}", moves())
+            let epoch = before.producers[usize::from(producer)].epoch;
+            let asked = message(&Message { kind: MessageKind::Init, epoch, ..Message::default() }, before);
+            format!("process {producer} → coordinator: {asked}{told}{}", moves())
         }
         Action::Begin { producer } => {
             let now = &after.producers[usize::from(producer)];
-            format!("process {producer}: begins a transaction for input {} in epoch {}", now.position, now.epoch)
+            format!(
+                "process {producer}: begins a transaction for input {} in {}",
+                now.position,
+                before.epochs.name(now.epoch)
+            )
         }
         Action::Add { producer, partition } => {
             let to = partition_name(partition);
@@ -93,15 +106,10 @@ pub fn describe(before: &State, action: &Action, after: &State) -> String {
         Action::Produce { producer, partition } => {
             let to = partition_name(partition);
             let then = records(before, after, partition);
-            format!(
-                "process {producer} → {to}: a record in epoch {}{}{then}{}",
-                epoch(producer),
-                fenced(producer),
-                moves()
-            )
+            format!("process {producer} → {to}: a record in {}{}{then}{}", epoch(producer), fenced(producer), moves())
         }
         Action::End { producer, commit } => {
-            let asked = format!("EndTxn {} in epoch {}", outcome(commit), epoch(producer));
+            let asked = format!("EndTxn {} in {}", outcome(commit), epoch(producer));
             let told = match after.producers[usize::from(producer)].stage {
                 Stage::Ready => ": done",
                 Stage::Out => ": refused, the process stops",
@@ -109,19 +117,38 @@ pub fn describe(before: &State, action: &Action, after: &State) -> String {
             };
             format!("process {producer} → coordinator: {asked}{told}{}", moves())
         }
+        Action::Bump { producer } => {
+            format!("process {producer}: gives up {}, as after a failed batch", epoch(producer))
+        }
         Action::Crash { producer } => format!("process {producer}: stops without notice"),
         Action::Marker { partition } => {
             let commit = before.txn.phase == Phase::PrepareCommit;
             let then = records(before, after, partition);
             let to = partition_name(partition);
-            format!("coordinator → {to}: marker {} of epoch {}{then}", outcome(commit), before.txn.epoch)
+            format!("coordinator → {to}: marker {} of {}{then}", outcome(commit), before.epochs.name(before.txn.epoch))
         }
         Action::Complete => format!("coordinator: all markers are written{}", moves()),
         Action::Timeout => format!("coordinator: the transaction has taken too long{}", moves()),
         Action::Replicate => "coordinator: its decision is replicated".to_owned(),
+        Action::Failover
+            if (before.txn.phase, before.txn.epoch) == (after.txn.phase, after.txn.epoch)
+                && before.txn != after.txn =>
+        {
+            let lost = if before.txn.previous_epoch == after.txn.previous_epoch {
+                "other producer id"
+            } else {
+                "previous epoch"
+            };
+            format!("coordinator: another broker takes over, and does not find the {lost} in the log")
+        }
         Action::Failover => format!("coordinator: another broker takes over{}", moves()),
         Action::Delay { call } => {
-            let sent = after.late.iter().zip(&before.late).find(|(now, then)| now != then).map(|(now, _)| message(now));
+            let sent = after
+                .late
+                .iter()
+                .zip(&before.late)
+                .find(|(now, then)| now != then)
+                .map(|(now, _)| message(now, before));
             let by = match call {
                 Call::Init(p) | Call::Add(p, _) | Call::Produce(p, _) | Call::End(p, _) => format!("process {p}"),
                 Call::Marker(_) | Call::Complete => "coordinator".to_owned(),
@@ -131,7 +158,7 @@ pub fn describe(before: &State, action: &Action, after: &State) -> String {
         Action::Arrive { nth } => {
             let arrived = &before.late[usize::from(nth)];
             let changed = (0..PARTITIONS as u8).map(|p| records(before, after, p)).collect::<String>();
-            format!("late: {} arrives{changed}{}", message(arrived), moves())
+            format!("late: {} arrives{changed}{}", message(arrived, before), moves())
         }
         Action::Forget { partition } => format!("{}: forgets the producer", partition_name(partition)),
         Action::Look => "consumer → the output: Fetch with read_committed".to_owned(),

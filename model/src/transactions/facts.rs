@@ -9,8 +9,8 @@ use super::guards::{Marker, Reply};
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 #[allow(missing_docs, reason = "the fields are named as those of a late message are")]
 pub enum Fact {
-    /// InitProducerId.
-    Init { reply: Reply },
+    /// InitProducerId. The epoch is 0 unless a producer bumps its own.
+    Init { epoch: u8, reply: Reply },
     /// AddPartitionsToTxn, from a producer or a leader.
     Add { epoch: u8, partition: u8, reply: Reply },
     /// Before KIP-890: a partition's leader verifies that the partition is in the transaction.

@@ -23,6 +23,9 @@ pub(crate) const BOUNDS: &[Extended] = &[
     Bound { aborts: 1, expiries: 1, reads: true, ..BASE }.extended(),
     Bound { older: true, overlaps: 1, crashes: 1, timeouts: 1, failovers: 1, ..BASE }.extended(),
     Bound { older: true, late: 1, aborts: 1, ..BASE }.extended(),
+    Extended { bumps: 1, max_epoch: 2, base: Bound { timeouts: 1, failovers: 1, ..BASE } },
+    Extended { bumps: 1, max_epoch: 2, base: Bound { late: 1, ..BASE } },
+    Extended { bumps: 1, max_epoch: 2, base: Bound { older: true, overlaps: 1, ..BASE } },
 ];
 
 impl Live for ExtendedTransactions {

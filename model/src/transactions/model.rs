@@ -78,6 +78,7 @@ impl ExtendedTransactions {
         offer(out, this.stage == Stage::Starting, Action::Init { producer });
         offer(out, this.stage == Stage::Ready, Action::Begin { producer });
         offer(out, left(used.crashes, bound.crashes), Action::Crash { producer });
+        offer(out, left(used.bumps, bound.bumps), Action::Bump { producer });
         offer(out, this.stage == Stage::Starting && delays, Action::Delay { call: Call::Init(producer) });
         for partition in (0..PARTITIONS as u8).filter(|_| this.stage == Stage::Open) {
             let (action, call) = if self.config.older && !this.added.contains(partition) {
@@ -106,7 +107,7 @@ impl Model for ExtendedTransactions {
     type Action = Action;
 
     fn init_states(&self) -> Vec<State> {
-        vec![State::default()]
+        vec![State { epochs: self.bound.epochs(), ..State::default() }]
     }
 
     fn actions(&self, state: &State, out: &mut Vec<Action>) {
@@ -138,12 +139,12 @@ impl Model for ExtendedTransactions {
 
     fn within_boundary(&self, state: &State) -> bool {
         // Allow one epoch beyond `MOST_EPOCHS`. A search that gets there violates txn.epoch-forward, instead of
-        // silently leaving states out.
-        state.txn.epoch <= properties::MOST_EPOCHS + 1
+        // silently leaving states out. A new producer id can skip an epoch.
+        state.txn.epoch <= properties::MOST_EPOCHS + 1 + u8::from(state.epochs.max > 0)
     }
 
     fn format_action(&self, action: &Action) -> String {
-        Action::NAMES[action.kind()].to_owned()
+        Action::ALL_NAMES[action.kind()].to_owned()
     }
 
     fn properties(&self) -> Vec<Property<Self>> {
@@ -190,7 +191,7 @@ fn recovery_rank(action: &Action) -> Option<u32> {
 
 impl Explore for ExtendedTransactions {
     fn action_names(&self) -> &'static [&'static str] {
-        &Action::NAMES
+        &Action::ALL_NAMES
     }
 
     fn action_kind(&self, action: &Action) -> usize {

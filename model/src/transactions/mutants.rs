@@ -15,7 +15,7 @@ const OLDER: Bound = Bound { older: true, ..BASE };
 /// A second process starts.
 const TWO: Bound = Bound { overlaps: 1, ..BASE };
 
-/// The mutant without this rule; None if the model does not cover the rule.
+/// The mutant without this rule; None if the model does not cover the rule, or needs a key for it that [`Bound`] lacks.
 pub fn mutant(rule: Rule) -> Option<Mutant> {
     use ExpectedResult::{Caught, Explained};
     let (bound, expected) = match rule {
@@ -94,6 +94,22 @@ pub fn mutant(rule: Rule) -> Option<Mutant> {
 /// Like [`mutant`], and also for the rules that need the keys of an extended bound.
 #[doc(hidden)]
 pub fn extended(rule: Rule) -> Option<crate::rules::Mutant<Extended>> {
-    let (bound, fate) = mutant(rule).map(|mutant| (mutant.bound.extended(), mutant.fate))?;
+    let bumped = |base| Extended { base, bumps: 1, max_epoch: 0 };
+    let exhausted = |base| Extended { base, bumps: 0, max_epoch: 2 };
+    let breaks = |invariant| ExpectedResult::Caught(Some(invariant));
+    let (fenced, stuck) = (breaks(Invariant::TxnNoFalseFencing), breaks(Invariant::TxnConvergence));
+    let (bound, fate) = match rule {
+        // The zombie gets the epoch of its successor.
+        Rule::TxnBumpEpoch => (bumped(TWO), breaks(Invariant::TxnExactlyOnce)),
+        Rule::TxnBumpRetry => (bumped(Bound { late: 1, ..BASE }), fenced),
+        Rule::TxnBumpStored => (bumped(Bound { late: 1, failovers: 1, ..BASE }), fenced),
+        Rule::TxnInitNewId => (Extended { bumps: 1, ..exhausted(BASE) }, fenced),
+        Rule::TxnEndNewId | Rule::TxnNewIdWaits => (exhausted(Bound { aborts: 1, ..BASE }), fenced),
+        Rule::TxnIdsStored => (exhausted(Bound { aborts: 1, failovers: 1, ..BASE }), fenced),
+        // No marker can have a higher epoch than the transaction that it must end.
+        Rule::TxnLastEpoch => (exhausted(Bound { aborts: 1, timeouts: 1, ..BASE }), stuck),
+        Rule::TxnFenceOnce => (exhausted(Bound { crashes: 1, ..BASE }), stuck),
+        _ => mutant(rule).map(|mutant| (mutant.bound.extended(), mutant.fate))?,
+    };
     Some(crate::rules::Mutant { rule, bound, fate })
 }

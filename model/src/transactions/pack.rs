@@ -7,7 +7,7 @@ use super::state::{
 use crate::nibbles::{self, Visit, code};
 
 /// An upper limit on the numbers in one state.
-const NUMBERS: usize = 96;
+const NUMBERS: usize = 128;
 
 #[inline(always)]
 fn txn(v: &mut impl Visit, t: &mut Txn) {
@@ -22,7 +22,7 @@ fn producer(v: &mut impl Visit, p: &mut Producer) {
     if matches!(p.stage, Stage::Out | Stage::Starting) {
         return;
     }
-    let Producer { stage: _, epoch, fresh, position, attempt, added } = p;
+    let Producer { stage: _, epoch, fresh, position, attempt, added, displaced: _, aborted: _ } = p;
     v.number(epoch);
     let mut both = *position << 2 | u8::from(*fresh);
     v.number(&mut both);
@@ -30,6 +30,13 @@ fn producer(v: &mut impl Visit, p: &mut Producer) {
     let mut both = added.0 << 2 | *attempt;
     v.number(&mut both);
     (added.0, *attempt) = (both >> 2, both & 3);
+}
+
+#[inline(always)]
+fn partition(v: &mut impl Visit, Partition { epoch, coordinator, seen }: &mut Partition) {
+    v.number(epoch);
+    v.number(coordinator);
+    v.number(seen);
 }
 
 #[inline(always)]
@@ -76,11 +83,7 @@ pub(super) fn visit(v: &mut impl Visit, s: &mut State) {
     v.set(&mut s.unmarked);
     v.number(&mut s.coordinator);
     s.producers.iter_mut().for_each(|p| producer(v, p));
-    for Partition { epoch, coordinator, seen } in &mut s.partitions {
-        v.number(epoch);
-        v.number(coordinator);
-        v.number(seen);
-    }
+    s.partitions.iter_mut().for_each(|p| partition(v, p));
     s.attempts.iter_mut().for_each(|a| attempt(v, a));
     s.late.iter_mut().for_each(|l| message(v, l));
     let mut both = u8::from(s.reader.waits) << 1 | u8::from(s.reader.open);
@@ -90,12 +93,42 @@ pub(super) fn visit(v: &mut impl Visit, s: &mut State) {
     v.number(&mut s.offset);
     s.outputs.iter_mut().for_each(|n| v.number(n));
     v.number(&mut s.newest);
-    let mut flags = u8::from(s.zombie) << 2 | u8::from(s.dirty) << 1 | u8::from(s.regressed);
+    let extended = u8::from(s.epochs.are_extended());
+    let mut flags = extended << 3 | u8::from(s.zombie) << 2 | u8::from(s.dirty) << 1 | u8::from(s.regressed);
     v.number(&mut flags);
     (s.zombie, s.dirty, s.regressed) = (flags & 4 != 0, flags & 2 != 0, flags & 1 != 0);
-    let Used { overlaps, crashes, aborts, timeouts, failovers, late, expiries } = &mut s.used;
+    let Used { overlaps, crashes, aborts, timeouts, failovers, late, expiries, bumps: _ } = &mut s.used;
     for n in [overlaps, crashes, aborts, timeouts, failovers, late, expiries] {
         v.number(n);
+    }
+    if flags & 8 != 0 {
+        extension(v, s);
+    }
+}
+
+fn two_flags(v: &mut impl Visit, first: &mut bool, second: &mut bool) {
+    let mut both = u8::from(*first) << 1 | u8::from(*second);
+    v.number(&mut both);
+    (*first, *second) = (both & 2 != 0, both & 1 != 0);
+}
+
+/// The fields that only an extended bound uses.
+#[inline(always)]
+fn extension(v: &mut impl Visit, s: &mut State) {
+    v.number(&mut s.epochs.max);
+    two_flags(v, &mut s.epochs.bumps, &mut s.falsely_fenced);
+    v.number(&mut s.used.bumps);
+    for txn in [&mut s.txn, &mut s.logged] {
+        two_flags(v, &mut txn.has_next_id, &mut txn.has_previous_id);
+        v.number(&mut txn.previous_epoch);
+    }
+    for producer in &mut s.producers {
+        v.number(&mut producer.epoch);
+        two_flags(v, &mut producer.displaced, &mut producer.aborted);
+    }
+    if s.epochs.max > 0 {
+        s.attempts.iter_mut().for_each(|attempt| v.number(&mut attempt.id));
+        s.later_ids.as_flattened_mut().iter_mut().for_each(|p| partition(v, p));
     }
 }
 

@@ -32,10 +32,11 @@ pub fn holds(invariant: Invariant, state: &State, config: &Config) -> bool {
     match invariant {
         Invariant::TxnAllOrNothing => state.attempts.iter().all(is_atomic),
         Invariant::TxnOutcomeKept => state.attempts.iter().all(is_as_told),
-        Invariant::TxnOpenIsKnown => (0..PARTITIONS as u8).all(|p| !state.is_open(p) || is_known(state, p)),
+        Invariant::TxnOpenIsKnown => (0..PARTITIONS as u8).all(|p| state.open_ids(p).all(|id| is_known(state, p, id))),
         Invariant::TxnZombieFenced => !state.zombie,
         Invariant::TxnExactlyOnce => is_exactly_once(state),
         Invariant::TxnNoDirtyRead => !state.dirty,
+        Invariant::TxnNoFalseFencing => !state.falsely_fenced,
         // An epoch is stored in four bits. A bound that reaches a larger epoch was not explored completely, so this
         // invariant fails instead of giving a false pass.
         Invariant::TxnEpochForward => !state.regressed && state.txn.epoch <= MOST_EPOCHS,
@@ -73,14 +74,17 @@ fn is_as_told(attempt: &Attempt) -> bool {
     }
 }
 
-/// Whether the transaction that is open in a partition will end: the coordinator knows of it, or its marker is on the
-/// way.
-fn is_known(state: &State, partition: u8) -> bool {
+/// Whether the transaction that a producer id has open in a partition will end: the coordinator knows of it, or its
+/// marker is on the way.
+fn is_known(state: &State, partition: u8, id: u8) -> bool {
     let txn = &state.txn;
-    let marker = |message: &super::Message| message.kind == MessageKind::Marker && message.partition == partition;
+    let has_id = |epoch| state.epochs.id(epoch) == id;
+    let marker = |message: &super::Message| {
+        message.kind == MessageKind::Marker && message.partition == partition && has_id(message.epoch)
+    };
     match txn.phase {
-        Phase::Ongoing if txn.partitions.contains(partition) => true,
-        Phase::PrepareCommit | Phase::PrepareAbort if state.unmarked.contains(partition) => true,
+        Phase::Ongoing if txn.partitions.contains(partition) && has_id(txn.epoch) => true,
+        Phase::PrepareCommit | Phase::PrepareAbort if state.unmarked.contains(partition) && has_id(txn.epoch) => true,
         _ => state.late.iter().any(marker),
     }
 }

@@ -47,5 +47,25 @@ pub fn bounds(scope: Scope) -> Vec<Bound> {
 /// The bounds that `check` explores: [`bounds`], and those that need the keys of an extended bound.
 #[doc(hidden)]
 pub fn extended(scope: Scope) -> Vec<Extended> {
-    bounds(scope).into_iter().map(Bound::extended).collect()
+    let quick = [
+        Extended { bumps: 1, max_epoch: 2, base: Bound { overlaps: 1, timeouts: 1, ..BASE } },
+        Extended { bumps: 1, max_epoch: 2, base: Bound { late: 1, failovers: 1, ..BASE } },
+        Extended { bumps: 1, max_epoch: 2, base: Bound { aborts: 1, timeouts: 1, ..OLDER } },
+        Extended { bumps: 1, max_epoch: 0, base: Bound { overlaps: 1, ..BASE } },
+    ];
+    let standard = [
+        Extended { bumps: 1, max_epoch: 2, base: Bound { late: 1, aborts: 1, timeouts: 1, failovers: 1, ..BASE } },
+        Extended { bumps: 2, max_epoch: 3, base: Bound { overlaps: 1, timeouts: 1, ..BASE } },
+        Extended { bumps: 2, max_epoch: 2, base: Bound { late: 1, failovers: 1, ..OLDER } },
+    ];
+    let deep = [
+        Extended { bumps: 1, max_epoch: 2, base: Bound { late: 1, overlaps: 1, aborts: 1, failovers: 1, ..BASE } },
+        Extended { bumps: 1, max_epoch: 2, base: Bound { late: 1, overlaps: 1, ..OLDER } },
+    ];
+    let more = match scope {
+        Scope::Quick => quick.to_vec(),
+        Scope::Standard => [&quick[..], &standard].concat(),
+        Scope::Deep => [&quick[..], &standard, &deep].concat(),
+    };
+    bounds(scope).into_iter().map(Bound::extended).chain(more).collect()
 }

@@ -2,6 +2,7 @@
 //!
 //! Every number of a state within a bound fits into four bits, so packed states use half a byte for each.
 
+use super::ids::{Epochs, IDS};
 use crate::nibbles::enumerated;
 #[doc(hidden)]
 pub use crate::released::transactions_state::*;
@@ -56,6 +57,15 @@ pub struct Txn {
     pub epoch: u8,
     /// The partitions in the transaction.
     pub partitions: Set,
+    /// The next producer id takes over when the transaction is complete.
+    #[doc(hidden)]
+    pub has_next_id: bool,
+    /// The last change has replaced the producer id.
+    #[doc(hidden)]
+    pub has_previous_id: bool,
+    /// The epoch with which a bump may be repeated, counted from 1 within its producer id; 0 for none.
+    #[doc(hidden)]
+    pub previous_epoch: u8,
 }
 
 enumerated! {
@@ -63,7 +73,7 @@ enumerated! {
     Stage {
         /// Not running: not started yet, stopped, or fenced.
         Out,
-        /// It has started and needs a producer epoch.
+        /// It needs a producer epoch: it has started, or it bumps the epoch that it has.
         Starting,
         /// It has an epoch, and no transaction.
         Ready,
@@ -91,6 +101,12 @@ pub struct Producer {
     pub attempt: u8,
     /// Older protocol: the partitions that it has added to the transaction.
     pub added: Set,
+    /// Since it got its epoch, an InitProducerId for which it was not waiting has taken effect.
+    #[doc(hidden)]
+    pub displaced: bool,
+    /// Since it got its epoch, the coordinator has aborted a transaction without an EndTxn.
+    #[doc(hidden)]
+    pub aborted: bool,
 }
 
 impl Producer {
@@ -140,6 +156,9 @@ pub struct Attempt {
     pub acked: Set,
     /// The outcome that the producer was told.
     pub told: ReportedOutcome,
+    /// The producer id of its records, counted from 0.
+    #[doc(hidden)]
+    pub id: u8,
 }
 
 /// What a partition knows about the producer id.
@@ -230,6 +249,8 @@ pub struct Used {
     pub failovers: u8,
     pub late: u8,
     pub expiries: u8,
+    #[doc(hidden)]
+    pub bumps: u8,
 }
 
 /// The state of the model.
@@ -267,6 +288,15 @@ pub struct State {
     pub regressed: bool,
     /// The used part of the budget.
     pub used: Used,
+    /// Whether epochs are bumped, and where they run out.
+    #[doc(hidden)]
+    pub epochs: Epochs,
+    /// Like `partitions`, for each producer id after the first.
+    #[doc(hidden)]
+    pub later_ids: [[Partition; PARTITIONS]; IDS - 1],
+    /// Whether a producer was fenced without a cause.
+    #[doc(hidden)]
+    pub falsely_fenced: bool,
 }
 
 impl State {

@@ -53,6 +53,7 @@ pub(super) fn apply(state: &mut State, action: &Action, config: &Config, see: &m
         Action::Produce { producer, partition } => producer::produce(state, producer, partition, config, see),
         Action::End { producer, commit } => producer::end(state, producer, commit, config, see),
         Action::Crash { producer } => producer::crash(state, producer),
+        Action::Bump { producer } => producer::bump(state, producer),
         Action::Marker { partition } => coordinator::mark(state, partition, config, see),
         Action::Complete => coordinator::complete(state, config),
         Action::Timeout => coordinator::time_out(state, config),
@@ -89,7 +90,7 @@ fn arrive(state: &mut State, nth: u8, config: &Config, see: &mut impl FnMut(Fact
     let Message { epoch, partition, attempt, commit, .. } = message;
     match message.kind {
         MessageKind::Nothing => return None,
-        MessageKind::Init => drop(coordinator::init(state, config, see)),
+        MessageKind::Init => drop(coordinator::init(state, epoch, config, see)),
         MessageKind::Add => drop(coordinator::add(state, epoch, partition, config, see)),
         MessageKind::Produce => {
             // The append is a later step, so that a marker can arrive between the verification and the append.
@@ -137,7 +138,7 @@ pub(super) fn tidy(state: &mut State) {
         owners[usize::from(producer.attempt)] = nth as u8;
     }
     let mut keys: [u64; ATTEMPTS] = std::array::from_fn(|at| {
-        let Attempt { used, input, records: [first, second], acked, told } = state.attempts[at];
+        let Attempt { used, input, records: [first, second], acked, told, id } = state.attempts[at];
         u64::from_be_bytes([
             (!used).into(),
             owners[at],
@@ -145,7 +146,7 @@ pub(super) fn tidy(state: &mut State) {
             first as u8,
             second as u8,
             acked.0,
-            told as u8,
+            id << 2 | told as u8,
             at as u8,
         ])
     });

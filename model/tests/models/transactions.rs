@@ -7,9 +7,9 @@ use bellwether_model::bound::Scope;
 use bellwether_model::check::{Mutants, PropertyResult, planned, run};
 use bellwether_model::engine::{Asked, Explore, Options, Unjudged, explore};
 use bellwether_model::rules::ExpectedResult;
-use bellwether_model::transactions::mutants::mutant;
-use bellwether_model::transactions::scopes::{BASE, bounds};
-use bellwether_model::transactions::{Action, Bound, State, Transactions};
+use bellwether_model::transactions::mutants::extended as mutant;
+use bellwether_model::transactions::scopes::{BASE, extended};
+use bellwether_model::transactions::{Action, Bound, Extended, ExtendedTransactions, State, Transactions};
 use bellwether_trace::{Invariant, Kind, Rule};
 use proptest::prelude::*;
 use stateright::{Checker, Model};
@@ -37,7 +37,7 @@ fn the_quick_scope_holds_and_witnesses_every_property() {
     }
     assert!(report.ok);
     // Only a mutant has a decision that is not replicated.
-    for name in Action::NAMES.into_iter().filter(|name| *name != "replicate") {
+    for name in Action::ALL_NAMES.into_iter().filter(|name| *name != "replicate") {
         assert!(seen.get(name).is_some_and(|n| *n > 0), "no {name} in the whole scope");
     }
     for invariant in Invariant::ALL.iter().filter(|i| i.model() == "transactions" && i.kind() == Kind::Sometimes) {
@@ -64,10 +64,11 @@ fn every_mutant_breaks_the_expected_invariant_or_is_explained() {
 
 #[test]
 fn the_full_protocol_holds_in_the_bound_of_every_mutant() {
-    let all: HashSet<Bound> = Rule::ALL.iter().filter_map(|r| Some(mutant(*r)?.bound)).collect();
+    let all: HashSet<Extended> = Rule::ALL.iter().filter_map(|r| Some(mutant(*r)?.bound)).collect();
     assert!(all.len() > 8);
     for bound in all {
-        let out = explore(&Transactions::new(bound), &Options { convergence: true, ..Options::default() }, None);
+        let out =
+            explore(&ExtendedTransactions::new(bound), &Options { convergence: true, ..Options::default() }, None);
         let kinds = bound.properties();
         let broken = kinds.iter().zip(&out.discoveries).find(|(i, t)| i.kind() == Kind::Always && t.is_some());
         assert!(out.complete() && broken.is_none() && out.unhealed.is_none(), "{bound:?} {broken:?}");
@@ -105,17 +106,17 @@ fn the_number_of_states_is_the_same_as_in_stateright() {
 #[test]
 fn all_bounds_of_scopes_and_walks_fit() {
     for scope in [Scope::Quick, Scope::Standard, Scope::Deep] {
-        for bound in bounds(scope) {
+        for bound in extended(scope) {
             assert_eq!(bound.check(), Ok(()), "{bound:?}");
         }
     }
-    assert_eq!(rough(true).check(), Ok(()));
-    assert_eq!(rough(false).check(), Ok(()));
+    assert_eq!(rough(true, false).check(), Ok(()));
+    assert_eq!(rough(false, true).check(), Ok(()));
 }
 
-/// A bound with all faults.
-fn rough(older: bool) -> Bound {
-    Bound {
+/// A bound with all faults, or with those that fit beside bumps and epochs that run out.
+fn rough(older: bool, runs_out: bool) -> Extended {
+    let all = Bound {
         older,
         inputs: 3,
         overlaps: 1,
@@ -126,10 +127,14 @@ fn rough(older: bool) -> Bound {
         late: 1,
         expiries: 2,
         reads: true,
+    };
+    match runs_out {
+        true => Extended { bumps: 1, max_epoch: 2, base: Bound { inputs: 2, crashes: 0, timeouts: 0, ..all } },
+        false => all.into(),
     }
 }
 
-fn walk(model: &Transactions, choices: &[u16], mut visit: impl FnMut(&State)) {
+fn walk(model: &ExtendedTransactions, choices: &[u16], mut visit: impl FnMut(&State)) {
     let mut state = model.init_states().remove(0);
     for choice in choices {
         let mut actions = Vec::new();
@@ -143,8 +148,8 @@ fn walk(model: &Transactions, choices: &[u16], mut visit: impl FnMut(&State)) {
 
 proptest! {
     #[test]
-    fn packed_states_round_trip(choices in prop::collection::vec(any::<u16>(), 1..120), older: bool) {
-        let model = Transactions::new(rough(older));
+    fn packed_states_round_trip(choices in prop::collection::vec(any::<u16>(), 1..120), older: bool, runs_out: bool) {
+        let model = ExtendedTransactions::new(rough(older, runs_out));
         walk(&model, &choices, |state| {
             let mut bytes = Vec::new();
             model.pack(state, &mut bytes);
@@ -153,8 +158,8 @@ proptest! {
     }
 
     #[test]
-    fn invariants_hold_on_long_walks_with_every_fault(choices in prop::collection::vec(any::<u16>(), 1..200), older: bool) {
-        let model = Transactions::new(rough(older));
+    fn invariants_hold_on_long_walks_with_every_fault(choices in prop::collection::vec(any::<u16>(), 1..200), older: bool, runs_out: bool) {
+        let model = ExtendedTransactions::new(rough(older, runs_out));
         let properties = model.properties();
         walk(&model, &choices, |state| {
             for p in properties.iter().filter(|p| p.expectation == stateright::Expectation::Always) {

@@ -126,6 +126,8 @@ registry! {
         TxnNoDirtyRead = "txn.no-dirty-read", Kind::Always, "KIP-98, KAFKA-9807";
         /// The producer epoch of a partition never goes back.
         TxnEpochForward = "txn.epoch-forward", Kind::Always, "KIP-98, KAFKA-9144";
+        /// A producer is fenced only after another InitProducerId, or after the coordinator aborted its transaction.
+        TxnNoFalseFencing = "txn.no-false-fencing", Kind::Always, "KIP-360, KIP-890";
         /// Once faults stop, every transaction is decided, and every input is processed.
         TxnConvergence = "txn.convergence", Kind::Convergence, "KIP-98, KIP-890";
         /// A producer continues although a newer one has taken its place.

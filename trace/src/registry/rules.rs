@@ -258,6 +258,24 @@ registry! {
         TxnReadOneBound = "txn.read-one-bound", Judge::Model, "KAFKA-9807";
         /// The list of aborted transactions belongs to the same moment as the records.
         TxnReadAbortedList = "txn.read-aborted-list", Judge::Model, "KAFKA-5376";
+        /// A producer may bump only the current epoch, or the one that the coordinator has kept as the previous epoch.
+        TxnBumpEpoch = "txn.bump-epoch", Judge::Model, "KIP-360, TransactionMetadata.java";
+        /// A bump of the previous epoch gets the current one.
+        TxnBumpRetry = "txn.bump-retry", Judge::Model, "KIP-360, TransactionMetadata.java";
+        /// The previous epoch is stored in the coordinator's log.
+        TxnBumpStored = "txn.bump-stored", Judge::Model, "KAFKA-20357";
+        /// InitProducerId gives out a new producer id when the epochs of the old one are used up.
+        TxnInitNewId = "txn.init-new-id", Judge::Model, "KIP-360, TransactionCoordinator.scala";
+        /// An EndTxn that raises the last epoch gives the producer a new id.
+        TxnEndNewId = "txn.end-new-id", Judge::Model, "KIP-890, KAFKA-18660";
+        /// A producer that adds a partition with its new id waits until the previous transaction is complete.
+        TxnNewIdWaits = "txn.new-id-waits", Judge::Model, "KAFKA-18660";
+        /// The previous and the next producer id are stored in the coordinator's log.
+        TxnIdsStored = "txn.ids-stored", Judge::Model, "KAFKA-20310";
+        /// No producer may use the largest epoch, or get it by repeating an EndTxn.
+        TxnLastEpoch = "txn.last-epoch", Judge::Model, "KAFKA-20090";
+        /// An abort for InitProducerId or for a timeout raises the epoch only once.
+        TxnFenceOnce = "txn.fence-once", Judge::Model, "KAFKA-19367";
         /// A voter raises the epoch to stand for election only with the pre-votes of a majority.
         QuorumPreVote = "quorum.pre-vote", Judge::Model, "KIP-996";
         /// A node votes for one candidate in an epoch, and for none once it knows the leader.

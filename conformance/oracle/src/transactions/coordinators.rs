@@ -4,12 +4,13 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use bellwether_model::replication::EpochRuns;
 use bellwether_model::rules::Rules;
+use bellwether_model::transactions::epochs::Entry;
 use bellwether_model::transactions::guards;
-use bellwether_trace::{Event, IntoMap as _, Invariant, NodeId, TxnLoad, TxnOutcome, TxnState};
+use bellwether_trace::{Event, IntoMap as _, Invariant, NodeId, Rule, TxnLoad, TxnOutcome, TxnState};
 
 use super::super::ledger::Position;
 use super::super::partition::{PartitionOracle, Reason};
-use super::steps::{Before, decision, describe, stored};
+use super::steps::{Before, decision, describe, entry, is_same_transaction};
 use super::{Checked, guard, need, transactional_id};
 
 /// All coordinators of one partition.
@@ -23,7 +24,7 @@ pub(super) struct Coordinators {
     /// The high watermark of each leader, by node and leader epoch.
     led: BTreeMap<(NodeId, i64), i64>,
     /// Committed records were lost or deleted. With compaction a log may then lack any record, so what a coordinator
-    /// loads is taken as given.
+    /// loads is taken as given, unless it is only a part of the last record.
     lost: bool,
 }
 
@@ -150,12 +151,10 @@ impl Coordinators {
             guard(guards::may_serve(rules, load.log_end, last.end), "it has not read the log to its end")?;
             self.lost |= self.committed.leader_epoch < leader_epoch && !self.committed.is_in(&broker.log);
             self.committed = self.committed.max(last);
-            if !self.lost {
-                self.compare(rules, &broker.log, &states)?;
-            }
+            self.compare(rules, &broker.log, &states)?;
         }
         for txn in &load.transactions {
-            let resumed = guards::may_take_over(rules, stored(&txn.state).phase, txn.resumes);
+            let resumed = guards::may_take_over(rules, txn.state.phase.into(), txn.resumes);
             guard(resumed, "exactly the decided transactions must get their markers again")?;
         }
         self.nodes.insert(node, Coordinator { leader_epoch, states, ..Coordinator::default() });
@@ -167,10 +166,10 @@ impl Coordinators {
         for id in self.records.keys().chain(found.keys()).collect::<BTreeSet<_>>() {
             let last = self.records.get(id).and_then(|records| records.iter().rfind(|(at, _)| at.is_in(log)));
             let (due, found) = (last.and_then(|(_, state)| state.as_ref()), found.get(id));
-            // With transaction.version 0, records have no field for the next producer id.
-            let shortened = || due.map(|due| TxnState { next_id: None, ..due.clone() });
-            if let Err(rule) = guards::may_serve(rules, found, due)
-                && guards::may_serve(rules, found, shortened().as_ref()).is_err()
+            if let Some((due, found)) = due.zip(found).filter(|(due, found)| is_same_transaction(due, found)) {
+                check_loaded(rules, id, entry(due), entry(found))?;
+            } else if !self.lost
+                && let Err(rule) = guards::may_serve(rules, found, due)
             {
                 let why = format!("for {id}, the log has {}", due.map_or("nothing".into(), describe));
                 let decided = due.and_then(decision).is_some();
@@ -181,10 +180,23 @@ impl Coordinators {
     }
 }
 
+/// Checks that a new coordinator has the producer ids and the previous epoch of a record.
+fn check_loaded(rules: Rules, id: &str, logged: Entry, found: Entry) -> Checked {
+    // With transaction.version 0, records have no field for the previous epoch, nor for the next producer id.
+    let shortened = Entry { next_id: logged.previous_epoch.and(logged.next_id), ..logged };
+    let is_right = |rules| [logged, shortened, logged.loaded(rules)].contains(&found);
+    if is_right(rules) {
+        return Ok(());
+    }
+    let rule = guards::broken_rule(rules, is_right).unwrap_or(Rule::TxnLoadFirst);
+    Err(Reason::named(rule.id(), format!("for {id}, the log has another previous epoch, or other producer ids")))
+}
+
 impl Coordinator {
     /// A committed step takes effect.
     fn apply(&mut self, id: &str, step: &Event) {
         let (before, retry_epoch) = (self.states.remove(id), self.retry_epochs.remove(id));
+        let retry_epoch = before.as_ref().and_then(|before| before.previous_epoch).or(retry_epoch);
         let Some(state) = stored_by(step) else { return };
         let retry_epoch = match (step, decision(state)) {
             (Event::TxnInit(e), None) => e.producer.map(|claimed| claimed.epoch),

@@ -1,5 +1,5 @@
 //! Computes what a transaction coordinator must do from the model's guards. It adds what the model leaves out: any
-//! number of partitions and producer ids, a repeated InitProducerId (KIP-360), and ids that run out of epochs.
+//! number of partitions and producer ids, and changes that wait for their commit.
 //!
 //! A check changes nothing, so it can be repeated with one rule switched off. If it then passes, the event violates
 //! that rule.
@@ -7,18 +7,15 @@
 use std::collections::BTreeSet;
 
 use bellwether_model::rules::Rules;
-use bellwether_model::transactions::Phase;
-use bellwether_model::transactions::guards::{self, Reply, Stored};
+use bellwether_model::transactions::epochs::{Coordinator, Entry};
+use bellwether_model::transactions::guards::{self, Reply};
 use bellwether_trace::TxnOutcome::{Refuses, Repeats, Stores};
 use bellwether_trace::{
-    Event, Invariant, Producer, TxnAdd, TxnEnd, TxnError, TxnOutcome, TxnPartition, TxnPhase, TxnState,
+    Event, Invariant, Producer, TxnAdd, TxnEnd, TxnError, TxnInit, TxnOutcome, TxnPartition, TxnPhase, TxnState,
 };
 
 use super::super::partition::Reason;
 use super::{Checked, guard, invariant, need};
-
-/// No producer gets this epoch: it is for the markers that end the last transaction of a producer id.
-const EXHAUSTED: i16 = i16::MAX;
 
 /// A transactional id at its coordinator, before a step.
 #[derive(Clone, Copy)]
@@ -27,7 +24,7 @@ pub(super) struct Before<'a> {
     pub state: Option<&'a TxnState>,
     /// A change is not committed yet.
     pub pending: bool,
-    /// The epoch with which InitProducerId may be repeated (KIP-360).
+    /// The epoch with which InitProducerId may be repeated (KIP-360), even if the state does not show it.
     pub retry_epoch: Option<i16>,
     /// The producer id in the request has belonged to this transactional id.
     pub own_id: bool,
@@ -35,8 +32,14 @@ pub(super) struct Before<'a> {
 }
 
 /// A state as the guards see it.
-pub(super) fn stored(state: &TxnState) -> Stored {
-    Stored { phase: state.phase.into(), epoch: state.producer.epoch.into() }
+pub(super) fn entry(state: &TxnState) -> Entry {
+    let TxnState { phase, producer, next_id, previous_id, previous_epoch, .. } = *state;
+    Entry { phase: phase.into(), producer, next_id, previous_id, previous_epoch }
+}
+
+/// Whether two states are the same in the fields that every version of a record has.
+pub(super) fn is_same_transaction(a: &TxnState, b: &TxnState) -> bool {
+    (a.producer, a.phase, &a.partitions) == (b.producer, b.phase, &b.partitions)
 }
 
 /// The outcome that markers carry in this state: whether the transaction commits.
@@ -44,15 +47,11 @@ pub(super) fn decision(state: &TxnState) -> Option<bool> {
     guards::decision(state.phase.into())
 }
 
-/// The state with the phase and the epoch that a guard has chosen.
-fn changed(state: &TxnState, next: Stored) -> TxnState {
-    let producer = Producer { epoch: next.epoch.try_into().unwrap_or(EXHAUSTED), ..state.producer };
-    TxnState { producer, phase: next.phase.into(), ..state.clone() }
-}
-
-/// The epoch of a request as the guards see it. Once the epochs are exhausted, every request is stale.
-fn epoch_of(state: &TxnState, producer: Producer) -> i32 {
-    if state.producer.epoch == EXHAUSTED { -1 } else { producer.epoch.into() }
+/// The state with the entry that a guard has chosen. A decided transaction keeps its partitions.
+fn changed(state: &TxnState, next: Entry) -> TxnState {
+    let Entry { phase, producer, next_id, previous_id, previous_epoch } = next;
+    let partitions = if phase.is_prepared() { state.partitions.clone() } else { Vec::new() };
+    TxnState { producer, phase: phase.into(), partitions, next_id, previous_id, previous_epoch }
 }
 
 fn includes(state: &TxnState, partitions: &[TxnPartition]) -> bool {
@@ -61,6 +60,17 @@ fn includes(state: &TxnState, partitions: &[TxnPartition]) -> bool {
 
 /// Compares an outcome with the expected one. `due` is `None` if the request has to wait.
 fn compare(due: Option<TxnOutcome>, outcome: &TxnOutcome) -> Checked {
+    if let (Some(Stores(due)), Stores(found)) = (&due, outcome)
+        && due.next_id == found.next_id
+        && is_same_transaction(due, found)
+    {
+        // With transaction.version 0, and in traces of earlier releases, a state shows neither.
+        need(found.previous_id.is_none() || found.previous_id == due.previous_id, "the previous id is wrong")?;
+        return need(
+            found.previous_epoch.is_none() || found.previous_epoch == due.previous_epoch,
+            "the previous epoch is wrong",
+        );
+    }
     Err(Reason::new(match due {
         Some(due) if due == *outcome => return Ok(()),
         Some(Stores(state)) => format!("the coordinator must store {}", describe(&state)),
@@ -72,7 +82,7 @@ fn compare(due: Option<TxnOutcome>, outcome: &TxnOutcome) -> Checked {
 
 /// A state as text, for reports.
 pub(super) fn describe(state: &TxnState) -> String {
-    let TxnState { producer: Producer { id, epoch }, phase, partitions, next_id } = state;
+    let TxnState { producer: Producer { id, epoch }, phase, partitions, next_id, .. } = state;
     let partitions: Vec<String> = partitions.iter().map(|p| format!("{}-{}", p.topic, p.partition)).collect();
     let next = if next_id.is_some() { ", then a new producer id" } else { "" };
     format!("{phase:?} [{}] of producer {id} in epoch {epoch}{next}", partitions.join(" "))
@@ -81,7 +91,8 @@ pub(super) fn describe(state: &TxnState) -> String {
 impl Before<'_> {
     /// Checks that the coordinator may take this step. If not, names the rule that forbids it.
     pub(super) fn judge(self, event: &Event) -> Checked {
-        // The facts that identify a request as a retry are not always stored, so a coordinator may have lost them.
+        // The facts that identify a request as a retry are not always stored. A coordinator may have lost those that
+        // the state does not show.
         let forgetful = [(None, self.own_id), (None, false)];
         let check = |rules| {
             let passes = |(retry_epoch, own_id)| Before { retry_epoch, own_id, rules, ..self }.check(event).is_ok();
@@ -96,7 +107,7 @@ impl Before<'_> {
 
     fn check(self, event: &Event) -> Checked {
         match event {
-            Event::TxnInit(e) => compare(self.init(e.producer, self.new_id(&e.outcome)), &e.outcome),
+            Event::TxnInit(e) => compare(self.init(e), &e.outcome),
             Event::TxnAdd(e) => {
                 need(e.partitions.is_sorted_by(|a, b| a < b), "partitions must be sorted and unique")?;
                 compare(self.add(e), &e.outcome)
@@ -111,9 +122,8 @@ impl Before<'_> {
                 compare(due, &e.outcome)
             }
             Event::TxnVerify(e) => {
-                let state = self.state.filter(|state| state.producer.id == e.producer.id);
-                let reply = state.map_or(Reply::Fenced, |state| {
-                    guards::verify(stored(state), epoch_of(state, e.producer), includes(state, &e.partitions))
+                let reply = self.state.map_or(Reply::Fenced, |state| {
+                    self.guards(state, None).verify(e.producer, includes(state, &e.partitions))
                 });
                 invariant(Invariant::TxnZombieFenced, reply != Reply::Fenced, "this is not the current producer")?;
                 need(!e.partitions.is_empty(), "a response that confirms nothing is not traced")?;
@@ -133,16 +143,14 @@ impl Before<'_> {
         need(!self.pending, "the previous change is not committed yet")?;
         let (due, found) = match event {
             Event::TxnTimeout(e) => {
-                let next = guards::time_out(self.rules, stored(state));
+                let next = self.guards(state, None).time_out();
                 (changed(state, next.ok_or_else(|| Reason::new("no transaction is open"))?), &e.state)
             }
             Event::TxnComplete(e) => {
                 // A trace does not show which decision caused a completion.
                 let awaited = guards::may_complete(self.rules, state.phase.into(), false);
                 guard(awaited, "no transaction waits for its completion")?;
-                let phase = guards::completed(decision(state) == Some(true)).into();
-                let producer = state.next_id.map_or(state.producer, |id| Producer { id, epoch: 0 });
-                (TxnState { producer, phase, ..TxnState::default() }, &e.state)
+                (changed(state, self.guards(state, None).entry.completed(decision(state) == Some(true))), &e.state)
             }
             _ => {
                 let idle = state.phase != TxnPhase::Ongoing && decision(state).is_none();
@@ -158,69 +166,51 @@ impl Before<'_> {
         if self.state.is_some_and(|state| state.producer.id == chosen) { chosen.wrapping_add(1) } else { chosen }
     }
 
-    /// Whether the request comes from the producer whose id has just run out of epochs.
-    fn is_replaced(self, state: &TxnState, producer: Producer) -> bool {
-        self.own_id && producer.id != state.producer.id && producer.epoch >= EXHAUSTED - 1 && state.producer.epoch == 0
+    /// The model's coordinator in this state, before a request that may repeat one of `sender`. A trace does not show
+    /// the cluster's transaction.version, so this assumes KIP-890, with which a coordinator recognises more retries.
+    fn guards(self, state: &TxnState, sender: Option<Producer>) -> Coordinator {
+        let may_be_replaced = |id: &i64| self.own_id && *id != state.producer.id && state.producer.epoch == 0;
+        let previous_id = state.previous_id.or(sender.map(|sender| sender.id).filter(may_be_replaced));
+        let entry = Entry { previous_id, previous_epoch: state.previous_epoch.or(self.retry_epoch), ..entry(state) };
+        Coordinator { entry, rules: self.rules, older: false, max_epoch: i16::MAX, unused_id: 0 }
     }
 
-    /// Converts a guard's reply to the expected outcome, or to `None` if the request must wait. `store` builds the new
-    /// state from the phase and epoch that the guard has chosen.
-    fn outcome(self, reply: Reply, store: impl FnOnce(Stored) -> TxnState) -> Option<TxnOutcome> {
+    /// Converts a guard's reply to the expected outcome, or to `None` if the request must wait.
+    fn outcome(self, reply: Reply, refusal: TxnError, next: TxnState) -> Option<TxnOutcome> {
         match reply {
-            Reply::Fenced => Some(Refuses(TxnError::ProducerFenced)),
+            Reply::Fenced => Some(Refuses(refusal)),
             _ if self.pending => None,
             Reply::Waits => None,
-            Reply::Stores(next) | Reply::StoresAndWaits(next) => Some(Stores(store(next))),
+            Reply::Stores(_) | Reply::StoresAndWaits(_) => Some(Stores(next)),
             Reply::Repeats => Some(Repeats),
             Reply::Invalid => Some(Refuses(TxnError::InvalidTxnState)),
         }
     }
 
-    /// InitProducerId. `claimed` is the producer that the request names (KIP-360).
-    fn init(self, claimed: Option<Producer>, new_id: i64) -> Option<TxnOutcome> {
-        let empty = |id, epoch| TxnState { producer: Producer { id, epoch }, ..TxnState::default() };
+    fn init(self, e: &TxnInit) -> Option<TxnOutcome> {
+        let unused_id = self.new_id(&e.outcome);
         let Some(state) = self.state.filter(|_| !self.pending) else {
-            return (!self.pending).then(|| Stores(empty(new_id, 0)));
+            let first = TxnState { producer: Producer { id: unused_id, epoch: 0 }, ..TxnState::default() };
+            return (!self.pending).then_some(Stores(first));
         };
-        let Producer { id, epoch } = state.producer;
-        let stranger = claimed.is_some_and(|claimed| claimed.id != id && !self.is_replaced(state, claimed));
-        let earlier = claimed.map(|claimed| claimed.epoch).filter(|claimed| *claimed != epoch);
-        let reply = match guards::init(self.rules, stored(state)) {
-            Reply::Waits => Reply::Waits,
-            _ if stranger => Reply::Fenced,
-            Reply::Stores(_) if earlier.is_some() && earlier != self.retry_epoch => Reply::Fenced,
-            // The request is repeated, and gets the same epoch again.
-            Reply::Stores(next) if earlier.is_some() => Reply::Stores(Stored { epoch: epoch.into(), ..next }),
-            reply => reply,
-        };
-        self.outcome(reply, |next| match changed(state, next) {
-            abort if next.phase != Phase::Empty => abort,
-            fresh if fresh.producer.epoch == EXHAUSTED => empty(new_id, 0),
-            fresh => empty(id, fresh.producer.epoch),
-        })
+        let (reply, next) = Coordinator { unused_id, ..self.guards(state, e.producer) }.init(e.producer);
+        self.outcome(reply, TxnError::ProducerFenced, changed(state, next))
     }
 
     fn add(self, e: &TxnAdd) -> Option<TxnOutcome> {
-        let Some(state) = self.state.filter(|state| state.producer.id == e.producer.id) else {
-            return Some(Refuses(TxnError::InvalidProducerIdMapping));
-        };
-        let reply = guards::add(self.rules, stored(state), epoch_of(state, e.producer), includes(state, &e.partitions));
-        self.outcome(reply, |next| {
-            let partitions: BTreeSet<_> = state.partitions.iter().chain(&e.partitions).cloned().collect();
-            TxnState { partitions: partitions.into_iter().collect(), ..changed(state, next) }
-        })
+        let Some(state) = self.state else { return Some(Refuses(TxnError::InvalidProducerIdMapping)) };
+        let guards = self.guards(state, None);
+        let (reply, next) = guards.add(e.producer, includes(state, &e.partitions));
+        let partitions: BTreeSet<_> = state.partitions.iter().chain(&e.partitions).cloned().collect();
+        let next = TxnState { partitions: partitions.into_iter().collect(), ..changed(state, next) };
+        self.outcome(reply, guards.refusal(e.producer, false), next)
     }
 
     fn end(self, e: &TxnEnd) -> Option<TxnOutcome> {
-        let replaced = |state| guards::raises(self.rules, e.older) && self.is_replaced(state, e.producer);
-        let Some(state) = self.state.filter(|state| state.producer.id == e.producer.id || replaced(state)) else {
-            return Some(Refuses(TxnError::InvalidProducerIdMapping));
-        };
-        // The last epoch of the replaced id comes just before the first one of the new id.
-        let epoch = if replaced(state) { -1 } else { epoch_of(state, e.producer) };
-        self.outcome(guards::end(self.rules, stored(state), epoch, e.commit, e.older), |next| {
-            let next = changed(state, next);
-            TxnState { next_id: (next.producer.epoch == EXHAUSTED).then(|| self.new_id(&e.outcome)), ..next }
-        })
+        let Some(state) = self.state else { return Some(Refuses(TxnError::InvalidProducerIdMapping)) };
+        let guards =
+            Coordinator { older: e.older, unused_id: self.new_id(&e.outcome), ..self.guards(state, Some(e.producer)) };
+        let (reply, next) = guards.end(e.producer, e.commit);
+        self.outcome(reply, guards.refusal(e.producer, true), changed(state, next))
     }
 }

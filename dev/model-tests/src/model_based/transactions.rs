@@ -9,25 +9,26 @@ mod trace;
 
 use bellwether_core::{Millis, Rules};
 use bellwether_model::transactions::facts::Fact;
+use bellwether_model::transactions::ids::Epochs;
 use bellwether_model::transactions::step::facts;
 use bellwether_model::transactions::{
-    Action, Call, LATE, MessageKind, OUTPUT, PARTITIONS, PRODUCERS, State, Transactions,
+    Action, Call, ExtendedTransactions, LATE, MessageKind, OUTPUT, PARTITIONS, PRODUCERS, State,
 };
-use bellwether_trace::{Line, Producer};
+use bellwether_trace::{Line, Producer, TxnError};
 use stateright::Model;
 
 use super::Mismatch;
 use super::walker::{self, Protocol};
 use crate::scenarios::transactions::logs::Topic;
-use crate::scenarios::transactions::{BEGINNING, TIMEOUT};
+use crate::scenarios::transactions::{BEGINNING, Cluster, TIMEOUT, skip_to_epoch};
 pub use choices::{bound, forbidden, random};
 use trace::Trace;
 
 /// A path of the model of transactions.
-pub type Path = walker::Path<Transactions>;
+pub type Path = walker::Path<ExtendedTransactions>;
 type Step = walker::Step<State, Action>;
 
-impl Protocol for Transactions {
+impl Protocol for ExtendedTransactions {
     fn after(&self, state: &State, action: Action) -> Option<State> {
         let sends_message = || !facts(state, &action, &self.config).is_empty();
         self.next_state(state, action).or_else(|| sends_message().then_some(*state))
@@ -43,17 +44,27 @@ impl Protocol for Transactions {
 }
 
 /// The messages of a step, each with its outcome.
-pub fn messages(model: &Transactions, step: &walker::Step<State, Action>) -> Vec<Fact> {
+pub fn messages(model: &ExtendedTransactions, step: &walker::Step<State, Action>) -> Vec<Fact> {
     facts(&step.before, &step.action, &model.config)
 }
 
-/// The transactional id, and its producer id.
+/// The transactional id, and its first producer id.
 const ID: &str = "a";
-const PRODUCER_ID: i64 = 7;
+const PRODUCER_ID: i64 = 1;
 
-/// The producer with one of the model's epochs, which are counted from 1.
-fn producer(epoch: impl Into<i32>) -> Producer {
-    Producer { id: PRODUCER_ID, epoch: epoch.into() as i16 - 1 }
+/// The core's epoch for an epoch of the model's first producer id. If that id runs out, it does so in both.
+fn shifted(epochs: Epochs, epoch: i16) -> i16 {
+    if epochs.max == 0 { epoch } else { i16::MAX - i16::from(epochs.max) + epoch }
+}
+
+/// The cluster before the first step of a path.
+fn cluster(path: &Path, rules: Rules) -> Cluster {
+    Cluster::after(rules, |cluster| {
+        cluster.older_cluster = path.model.config.older;
+        if path.model.bound.max_epoch > 0 {
+            skip_to_epoch(cluster, shifted(path.model.bound.epochs(), -1));
+        }
+    })
 }
 
 /// The topic of one of the model's partitions.
@@ -76,9 +87,22 @@ struct DetailedStep {
     attempt: usize,
     /// For [`Action::Forget`]: producers whose last write is before this time are forgotten. In ms since 1970.
     since: i64,
+    /// The error if the coordinator fences the step's request.
+    refusal: TxnError,
 }
 
 impl DetailedStep {
+    /// The core's producer for one of the model's epochs.
+    fn producer(&self, epoch: impl Into<i32>) -> Producer {
+        let Producer { id, epoch } = self.before.epochs.producer(epoch.into() as u8);
+        Producer { id: PRODUCER_ID + id, epoch: if id == 0 { shifted(self.before.epochs, epoch) } else { epoch } }
+    }
+
+    /// The producer id that the coordinator may give out in this step.
+    fn unused_id(&self) -> i64 {
+        self.producer(self.before.txn.epoch).id + i64::from(self.before.txn.epoch > 0)
+    }
+
     fn wall(&self) -> i64 {
         BEGINNING + self.now as i64
     }
@@ -95,6 +119,12 @@ fn detailed_steps(path: &Path) -> Vec<DetailedStep> {
     for (nth, taken @ Step { before, action, after }) in path.steps.iter().enumerate() {
         let facts = messages(&path.model, taken);
         now += if *action == Action::Timeout { 2 * TIMEOUT } else { 1 };
+        let refusal = |epoch, ends| before.guards(&path.model.config).refusal(before.epochs.producer(epoch), ends);
+        let refusal = match facts.last() {
+            Some(Fact::Add { epoch, .. } | Fact::Verify { epoch, .. }) => refusal(*epoch, false),
+            Some(Fact::End { epoch, .. }) => refusal(*epoch, true),
+            _ => TxnError::ProducerFenced,
+        };
         let mut step = DetailedStep {
             action: *action,
             facts,
@@ -104,6 +134,7 @@ fn detailed_steps(path: &Path) -> Vec<DetailedStep> {
             place: None,
             attempt: 0,
             since: 0,
+            refusal,
         };
         match *action {
             Action::Begin { producer } => begun[usize::from(producer)] = nth,

@@ -4,6 +4,7 @@
 //! marker arrives.
 
 mod clients;
+mod epochs;
 mod lifecycle;
 pub(crate) mod logs;
 mod rules;
@@ -14,11 +15,13 @@ use bellwether_core::{
     GroupConfig, GroupCoordinator, HostEffect, Machine, Markers, Millis, Permit, Rules, StepContext, Topics,
     TransactionConfig, TransactionCoordinator, TxnEffect, TxnReply, TxnResponse,
 };
-use bellwether_trace::{Line, Rule};
+use bellwether_trace::{Event, Line, Rule, TxnAdd, TxnEnd, TxnInit, TxnOutcome, TxnState};
 use bellwether_wire::{ResponseError, Uuid};
 
 use super::TopicTable;
-pub use lifecycle::{epoch_exhaustion, lifecycle, near_last_epoch, random_steps};
+pub(crate) use epochs::skip_to_epoch;
+pub use epochs::{epoch_exhaustion, every_epoch, near_last_epoch};
+pub use lifecycle::{lifecycle, random_steps};
 use logs::{Batch, Logs, Topic};
 pub use rules::{SCENARIOS, Scenario};
 
@@ -112,6 +115,18 @@ fn load<M: Machine>(machine: &mut M, logs: &Logs, topic: Topic, now: Millis) -> 
     }
     let leader = logs.leader(topic);
     effects(now, |at, fx| machine.loaded(at, leader.log_end(), leader.high_watermark(), fx))
+}
+
+/// The states of transactional ids that an event shows.
+pub fn states_in(event: &mut Event) -> Vec<&mut TxnState> {
+    match event {
+        Event::TxnInit(TxnInit { outcome: TxnOutcome::Stores(state), .. })
+        | Event::TxnAdd(TxnAdd { outcome: TxnOutcome::Stores(state), .. })
+        | Event::TxnEnd(TxnEnd { outcome: TxnOutcome::Stores(state), .. }) => vec![state],
+        Event::TxnTimeout(e) | Event::TxnComplete(e) => vec![&mut e.state],
+        Event::TxnLoad(e) => e.transactions.iter_mut().map(|txn| &mut txn.state).collect(),
+        _ => Vec::new(),
+    }
 }
 
 impl Cluster {

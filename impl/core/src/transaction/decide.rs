@@ -38,9 +38,9 @@ pub(super) struct Situation<'a> {
 
 impl Transaction {
     /// Whether a producer with this epoch is the current one.
-    fn has_epoch(&self, epoch: i16) -> bool {
+    fn has_epoch(&self, rules: Rules, epoch: i16) -> bool {
         // No producer may use the epoch above `LAST_EPOCH`, because it could not be fenced (KAFKA-20090).
-        epoch == self.producer.epoch && epoch <= LAST_EPOCH
+        epoch == self.producer.epoch && rules.holds(Rule::TxnLastEpoch, epoch <= LAST_EPOCH)
     }
 
     /// Whether the last change replaced this producer's id, because that id had run out of epochs.
@@ -73,25 +73,24 @@ impl Situation<'_> {
         // The abort raises the epoch, so its markers make the partitions refuse the earlier process. Otherwise that
         // process could commit the rest of a transaction whose beginning was aborted (KAFKA-5231).
         if !self.rules.holds(Rule::TxnInitAborts, txn.phase != TxnPhase::Ongoing) {
-            return RequestDecision::Fence(txn.decided(
-                false,
-                self.rules.on(Rule::TxnFenceEpoch),
-                self.older_cluster,
-                self.wall,
-            ));
+            let next = txn.fenced(self.rules, self.rules.on(Rule::TxnFenceEpoch), self.older_cluster, self.wall);
+            return next.map_or(RequestDecision::Busy, RequestDecision::Fence);
         }
         // A producer that missed the response claims the same epoch again, and gets the current epoch without another
         // raise. Any other old epoch belongs to a zombie.
         let previous_epoch = claimed.map(|claimed| claimed.epoch);
         let repeated = previous_epoch.is_some_and(|claimed| claimed != epoch);
-        if repeated && previous_epoch != txn.previous_epoch {
+        let is_previous = self.rules.holds(Rule::TxnBumpEpoch, previous_epoch == txn.previous_epoch);
+        if repeated && !(is_previous && self.rules.on(Rule::TxnBumpRetry)) {
             return RequestDecision::Refuse(TxnError::ProducerFenced);
         }
         let raises = !repeated && self.rules.on(Rule::TxnInitEpoch);
         // When the epochs are used up, the transactional id continues with a new producer id. The old one is remembered
         // for a repeated request.
         let (next, previous_id) = match (epoch.saturating_add(i16::from(raises)), self.unused_id) {
-            (epoch @ ..=LAST_EPOCH, _) => (empty(id, epoch), txn.previous_id.filter(|_| repeated)),
+            (epoch, _) if self.rules.holds(Rule::TxnInitNewId, epoch <= LAST_EPOCH) => {
+                (empty(id, epoch), txn.previous_id.filter(|_| repeated))
+            }
             (_, Some(unused)) => (empty(unused, 0), Some(id)),
             (_, None) => return RequestDecision::NeedsProducerId,
         };
@@ -100,14 +99,16 @@ impl Situation<'_> {
 
     /// AddPartitionsToTxn.
     pub fn add(&self, producer: Producer, partitions: &BTreeSet<TxnPartition>, older: bool) -> RequestDecision {
+        // The producer may already use the id that the completion is about to store (KAFKA-18660).
+        let waits = self.rules.on(Rule::TxnNewIdWaits) || self.txn.is_none_or(|txn| txn.next_id != Some(producer.id));
         // The decision has fixed which partitions get a marker. One that is added later would get none.
-        if self.pending || !self.rules.holds(Rule::TxnAddWaits, !self.is_prepared()) {
+        if self.pending || waits && !self.rules.holds(Rule::TxnAddWaits, !self.is_prepared()) {
             return RequestDecision::Busy;
         }
         let Some(txn) = self.txn.filter(|txn| txn.producer.id == producer.id) else {
             return RequestDecision::Refuse(TxnError::InvalidProducerIdMapping);
         };
-        if !self.rules.holds(Rule::TxnAddEpoch, txn.has_epoch(producer.epoch)) {
+        if !self.rules.holds(Rule::TxnAddEpoch, txn.has_epoch(self.rules, producer.epoch)) {
             return RequestDecision::Refuse(TxnError::ProducerFenced);
         }
         if txn.phase == TxnPhase::Ongoing && partitions.is_subset(&txn.partitions) {
@@ -122,7 +123,7 @@ impl Situation<'_> {
     /// The transaction, if this is its current producer.
     pub fn owned_by(&self, producer: Producer) -> Result<&Transaction, TxnError> {
         let txn = self.txn.filter(|txn| txn.producer.id == producer.id).ok_or(TxnError::InvalidProducerIdMapping)?;
-        if txn.has_epoch(producer.epoch) { Ok(txn) } else { Err(TxnError::ProducerFenced) }
+        if txn.has_epoch(self.rules, producer.epoch) { Ok(txn) } else { Err(TxnError::ProducerFenced) }
     }
 
     /// EndTxn.
@@ -144,9 +145,9 @@ impl Situation<'_> {
         }
         // With KIP-890 the first EndTxn has raised the epoch, so a retry has the previous epoch. The retry is accepted
         // only until the next transaction begins, and so cannot end that transaction (KAFKA-17754).
-        let previous = replaced || txn.has_epoch(producer.epoch.saturating_add(1));
+        let previous = replaced || txn.has_epoch(self.rules, producer.epoch.saturating_add(1));
         let repeated = raises && previous && txn.outcome().is_some() && self.rules.on(Rule::TxnEndRetry);
-        if !self.rules.holds(Rule::TxnEndEpoch, repeated || txn.has_epoch(producer.epoch)) {
+        if !self.rules.holds(Rule::TxnEndEpoch, repeated || txn.has_epoch(self.rules, producer.epoch)) {
             return RequestDecision::Refuse(TxnError::ProducerFenced);
         }
         if busy {
@@ -162,7 +163,7 @@ impl Situation<'_> {
             let next = txn.decided(commit, raises, older, self.wall);
             // If the markers take the very last epoch, the producer continues with a new producer id.
             return match (next.producer.epoch, self.unused_id) {
-                (..=LAST_EPOCH, _) => RequestDecision::Store(next),
+                (epoch, _) if self.rules.holds(Rule::TxnEndNewId, epoch <= LAST_EPOCH) => RequestDecision::Store(next),
                 (_, None) => RequestDecision::NeedsProducerId,
                 (_, next_id) => RequestDecision::Store(Transaction { next_id, ..next }),
             };

@@ -75,7 +75,7 @@ impl TransactionCoordinator {
     /// Stores the completion: event `txn-complete`.
     pub(super) fn complete(&mut self, at: &StepContext<'_>, id: &str, fx: &mut Vec<TxnEffect>) {
         let Some(next) = self.transactions.get(id).map(|txn| txn.completed(at.wall)) else { return };
-        let event = Event::TxnComplete(TxnChange { tp: self.tp, id: id.to_owned(), state: next.traced() });
+        let event = Event::TxnComplete(TxnChange { tp: self.tp, id: id.to_owned(), state: next.traced_record(at) });
         self.store(at, id, Pending { next: Some(next), waiter: None }, event, fx);
     }
 }

@@ -65,7 +65,8 @@
 //!   (`txn.decision-committed`). The next coordinator reads the whole log first (`txn.load-first`), and sends the
 //!   markers of decided transactions again (`txn.resume-markers`).
 //! - **A producer id runs out of epochs.** Epochs have 16 bits. The highest is kept for the markers that fence the last
-//!   producer, and the transactional id continues with a new producer id.
+//!   producer (`txn.last-epoch`), and the transactional id continues with a new producer id (`txn.init-new-id`,
+//!   `txn.end-new-id`).
 //!
 //! # What the host does
 //!
@@ -270,7 +271,7 @@ impl Machine for TransactionCoordinator {
             TransactionRecord::decode(key, value).map_err(|e| e.to_string())?
         {
             match value {
-                Some(value) => self.transactions.insert(id, Transaction::from_record(value)?),
+                Some(value) => self.transactions.insert(id, Transaction::from_record(value, self.rules)?),
                 None => self.transactions.remove(&id),
             };
         }

@@ -108,7 +108,7 @@ impl TransactionCoordinator {
             RequestDecision::Busy => return Err(ResponseError::ConcurrentTransactions),
             RequestDecision::NeedsProducerId => return Ok(Some(TxnReply::NeedsProducerId)),
         };
-        let event = event(TxnOutcome::Stores(next.traced()));
+        let event = event(TxnOutcome::Stores(next.traced_record(at)));
         // The request waits for the commit, but no longer than the transaction's timeout.
         let waiter = Waiter { token, response, deadline: at.now + Millis::try_from(next.timeout_ms).unwrap_or(0) };
         self.store(at, id, Pending { next: Some(next), waiter: Some(waiter) }, event, fx);

@@ -2,10 +2,11 @@
 
 use std::collections::BTreeSet;
 
-use bellwether_trace::{Producer, TxnPartition, TxnPhase, TxnState};
+use bellwether_trace::{Producer, Rule, TxnPartition, TxnPhase, TxnState};
 use bellwether_wire::coordinator::{TransactionTopic, TransactionValue};
 
 use super::by_topic;
+use crate::{Rules, StepContext};
 
 /// The last epoch that a producer gets. The epoch above it is reserved for the markers that fence that producer.
 /// deviation[broker.txn-last-epoch]
@@ -31,7 +32,7 @@ pub(super) struct Transaction {
     pub previous_id: Option<i64>,
     /// The producer id that takes over when this transaction is complete.
     pub next_id: Option<i64>,
-    /// The epoch that a repeated InitProducerId would claim (KIP-360). It is not stored in the record.
+    /// The epoch that a repeated InitProducerId would claim (KIP-360).
     pub previous_epoch: Option<i16>,
     pub timeout_ms: i32,
     pub phase: TxnPhase,
@@ -96,6 +97,14 @@ impl Transaction {
         next
     }
 
+    /// The transaction after an abort that no EndTxn has asked for.
+    pub fn fenced(&self, rules: Rules, raises: bool, older: bool, wall: i64) -> Option<Transaction> {
+        let mut next = self.decided(false, raises, older, wall);
+        // Only a mutant raises the epoch again, which fails if there is none left (KAFKA-19367).
+        next.producer.epoch = next.producer.epoch.checked_add((!older && !rules.on(Rule::TxnFenceOnce)).into())?;
+        Some(next)
+    }
+
     /// The transaction after its markers.
     pub fn completed(&self, wall: i64) -> Transaction {
         Transaction {
@@ -115,7 +124,16 @@ impl Transaction {
 
     pub fn traced(&self) -> TxnState {
         let partitions = self.partitions.iter().cloned().collect();
-        TxnState { producer: self.producer, phase: self.phase, partitions, next_id: self.next_id }
+        let Transaction { producer, phase, next_id, previous_id, previous_epoch, .. } = *self;
+        TxnState { producer, phase, partitions, next_id, previous_id, previous_epoch }
+    }
+
+    /// The state for the event that stores it. With transaction.version 0, records have no tagged fields.
+    pub fn traced_record(&self, at: &StepContext<'_>) -> TxnState {
+        match at.topics.transaction_version() {
+            0 => TxnState { previous_id: None, previous_epoch: None, ..self.traced() },
+            _ => self.traced(),
+        }
     }
 
     pub fn to_record(&self) -> TransactionValue {
@@ -126,6 +144,7 @@ impl Transaction {
             previous_producer_id: self.previous_id.unwrap_or(-1),
             next_producer_id: self.next_id.unwrap_or(-1),
             producer_epoch: self.producer.epoch,
+            previous_producer_epoch: self.previous_epoch.unwrap_or(-1),
             timeout_ms: self.timeout_ms,
             status: PHASES.iter().position(|(phase, _)| *phase == self.phase).unwrap_or(0) as i8,
             partitions: (self.phase != TxnPhase::Empty).then(|| topics.collect()),
@@ -136,7 +155,7 @@ impl Transaction {
         }
     }
 
-    pub fn from_record(value: TransactionValue) -> Result<Transaction, String> {
+    pub fn from_record(value: TransactionValue, rules: Rules) -> Result<Transaction, String> {
         let phase = usize::try_from(value.status).ok().and_then(|place| PHASES.get(place));
         let (phase, _) = *phase.ok_or_else(|| format!("unknown transaction status {}", value.status))?;
         let each = |TransactionTopic { topic, partitions }| {
@@ -144,9 +163,9 @@ impl Transaction {
         };
         Ok(Transaction {
             producer: Producer { id: value.producer_id, epoch: value.producer_epoch },
-            previous_id: Some(value.previous_producer_id).filter(|id| *id >= 0),
-            next_id: Some(value.next_producer_id).filter(|id| *id >= 0),
-            previous_epoch: None,
+            previous_id: Some(value.previous_producer_id).filter(|id| *id >= 0 && rules.on(Rule::TxnIdsStored)),
+            next_id: Some(value.next_producer_id).filter(|id| *id >= 0 && rules.on(Rule::TxnIdsStored)),
+            previous_epoch: Some(value.previous_producer_epoch).filter(|e| *e >= 0 && rules.on(Rule::TxnBumpStored)),
             timeout_ms: value.timeout_ms,
             phase,
             partitions: value.partitions.into_iter().flatten().flat_map(each).collect(),

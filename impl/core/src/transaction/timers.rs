@@ -99,8 +99,10 @@ impl TransactionCoordinator {
             // The producer may be alive and unaware of the abort. A new epoch keeps it from committing the other half
             // of the transaction (KAFKA-6119).
             let older = at.topics.transaction_version() < KIP_890;
-            let next = txn.decided(false, self.rules.on(Rule::TxnTimeoutEpoch), older, at.wall);
-            let event = Event::TxnTimeout(TxnChange { tp: self.tp, id: id.to_owned(), state: next.traced() });
+            let Some(next) = txn.fenced(self.rules, self.rules.on(Rule::TxnTimeoutEpoch), older, at.wall) else {
+                return;
+            };
+            let event = Event::TxnTimeout(TxnChange { tp: self.tp, id: id.to_owned(), state: next.traced_record(at) });
             self.store(at, id, Pending { next: Some(next), waiter: None }, event, fx);
         } else if txn.has_expired(at.wall, &self.config) {
             let event = Event::TxnExpire(TxnName { tp: self.tp, id: id.to_owned() });

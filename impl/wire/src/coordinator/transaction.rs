@@ -10,6 +10,8 @@ use super::{GroupRecordError, Result};
 const STATE: i16 = 0;
 /// The newest version of its value, and the first with tagged fields.
 const FLEXIBLE: i16 = 1;
+/// The tag of our own field, which Kafka skips. deviation[broker.txn-previous-epoch]
+const PREVIOUS_EPOCH: u16 = 0x5045;
 
 /// One record of a transaction coordinator.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -38,6 +40,8 @@ pub struct TransactionValue {
     pub producer_epoch: i16,
     /// The epoch of `next_producer_id`, or -1. Not in version 0.
     pub next_producer_epoch: i16,
+    /// The epoch with which InitProducerId may be repeated, or -1. Not in version 0, nor in Kafka's records.
+    pub previous_producer_epoch: i16,
     /// How long a transaction may stay open, in ms.
     pub timeout_ms: i32,
     /// The state of the transaction, by its number in Kafka's `TransactionState`.
@@ -70,6 +74,7 @@ impl Default for TransactionValue {
             next_producer_id: -1,
             producer_epoch: 0,
             next_producer_epoch: -1,
+            previous_producer_epoch: -1,
             timeout_ms: 0,
             status: 0,
             partitions: None,
@@ -125,12 +130,15 @@ impl TransactionValue {
         }
         w.i64(self.updated_ms);
         w.i64(self.started_ms);
-        w.tagged_fields(&[
-            (self.previous_producer_id != -1).then_some(&self.previous_producer_id.to_be_bytes()[..]),
-            (self.next_producer_id != -1).then_some(&self.next_producer_id.to_be_bytes()[..]),
-            (self.client_version != 0).then_some(&self.client_version.to_be_bytes()[..]),
-            (self.next_producer_epoch != -1).then_some(&self.next_producer_epoch.to_be_bytes()[..]),
-        ]);
+        if version == FLEXIBLE {
+            w.end_with(&[
+                (0, self.previous_producer_id != -1, &|w| w.i64(self.previous_producer_id)),
+                (1, self.next_producer_id != -1, &|w| w.i64(self.next_producer_id)),
+                (2, self.client_version != 0, &|w| w.i16(self.client_version)),
+                (3, self.next_producer_epoch != -1, &|w| w.i16(self.next_producer_epoch)),
+                (PREVIOUS_EPOCH.into(), self.previous_producer_epoch != -1, &|w| w.i16(self.previous_producer_epoch)),
+            ]);
+        }
         w.done()
     }
 
@@ -152,6 +160,7 @@ impl TransactionValue {
             previous_producer_id: r.clone().tagged(0, Reader::i64)?.unwrap_or(-1),
             next_producer_id: r.clone().tagged(1, Reader::i64)?.unwrap_or(-1),
             client_version: r.clone().tagged(2, Reader::i16)?.unwrap_or(0),
+            previous_producer_epoch: r.clone().tagged(PREVIOUS_EPOCH.into(), Reader::i16)?.unwrap_or(-1),
             next_producer_epoch: r.tagged(3, Reader::i16)?.unwrap_or(-1),
         })
     }

@@ -151,20 +151,6 @@ impl Writer {
         }
     }
 
-    /// Ends a struct with the encoded fields for the tags 0, 1, 2, … Those that are `None` are left out.
-    pub(crate) fn tagged_fields(&mut self, fields: &[Option<&[u8]>]) {
-        if !self.flexible {
-            return;
-        }
-        put_u32(&mut self.out, fields.iter().flatten().count() as u32);
-        for (tag, field) in (0..).zip(fields) {
-            let Some(field) = field else { continue };
-            put_u32(&mut self.out, tag);
-            put_u32(&mut self.out, field.len() as u32);
-            self.out.extend_from_slice(field);
-        }
-    }
-
     /// Ends a flexible struct with those of these fields that differ from their defaults. Tags must ascend.
     pub(crate) fn end_with(&mut self, fields: &[Tagged<'_>]) {
         let set = || fields.iter().filter(|(_, is_set, _)| *is_set);

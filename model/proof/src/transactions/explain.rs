@@ -31,6 +31,7 @@ pub(super) fn step(names: &Names, before: &State, action: Action, after: &State,
         {
             calls.push(names.stop, &[producer.into()]);
         }
+        Action::Bump { producer } => calls.push(names.stop, &[producer.into()]),
         Action::Init { producer } if stage(producer) == Stage::Ready => {
             calls.push(names.receive_epoch, &[producer.into(), after.epoch_of(producer).into()]);
         }
@@ -68,12 +69,12 @@ fn handle(names: &Names, action: Action, fact: Fact, after: &State, calls: &mut 
     let next = after.model.txn.epoch.into();
     let produce = |epoch, partition| [after.sender(epoch), record(epoch, partition), epoch.into()];
     match fact {
-        Fact::Init { reply: Reply::Stores(_) } => {
+        Fact::Init { reply: Reply::Stores(_), .. } => {
             // The response to a late request is lost, so any process can stand for its sender.
             let process = if let Action::Init { producer } = action { producer.into() } else { 0 };
             calls.push(names.init, &[process, next]);
         }
-        Fact::Init { reply: Reply::StoresAndWaits(_) } => calls.push(names.fence, &[next]),
+        Fact::Init { reply: Reply::StoresAndWaits(_), .. } => calls.push(names.fence, &[next]),
         Fact::Add { epoch, partition, reply: Reply::Stores(_) | Reply::Repeats } => {
             calls.push(names.add, &produce(epoch, partition));
         }

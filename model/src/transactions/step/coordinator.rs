@@ -1,17 +1,15 @@
 //! The coordinator: it stores the state of the transactional id, decides, and writes markers.
 
-use super::super::guards::{self, Reply, Stored};
-use super::super::state::{Message, MessageKind, Set, State, Txn};
+use super::super::epochs::Entry;
+use super::super::guards::{self, Reply};
+use super::super::state::{Message, MessageKind, Producer, Set, Stage, State, Txn};
 use super::{Config, Fact, Response, partition};
-
-fn stored(state: &State) -> Stored {
-    Stored { phase: state.txn.phase, epoch: state.txn.epoch.into() }
-}
+use crate::rules::Rules;
 
 /// Stores a new state of the transaction. The coordinator acts on a state only after it is replicated, so appending and
 /// replicating are one step.
-fn store(state: &mut State, next: Stored, partitions: Set, config: &Config) {
-    state.txn = Txn { phase: next.phase, epoch: next.epoch as u8, partitions };
+fn store(state: &mut State, next: Entry, partitions: Set, config: &Config) {
+    state.txn = state.epochs.txn(next, partitions);
     // The offsets 1 and 0 stand for a new record that the high watermark has not passed yet. Only the mutant without
     // txn.decision-committed may act on such a record.
     let early = next.phase.is_prepared() && guards::may_act(config.rules, 1, 0).is_ok();
@@ -22,7 +20,7 @@ fn store(state: &mut State, next: Stored, partitions: Set, config: &Config) {
 
 /// Stores a new state for any change except adding a partition. After a decision, all partitions of the transaction
 /// need a marker. In the other states the transaction has no partitions.
-fn conclude(state: &mut State, next: Stored, config: &Config) {
+fn conclude(state: &mut State, next: Entry, config: &Config) {
     state.unmarked = if next.phase.is_prepared() { state.txn.partitions } else { Set::default() };
     store(state, next, state.unmarked, config);
 }
@@ -38,22 +36,31 @@ fn response(reply: Reply, epoch: u8) -> Response {
 }
 
 /// Carries out the reply to InitProducerId or EndTxn.
-fn carry_out(state: &mut State, reply: Reply, config: &Config) -> Response {
-    if let Reply::Stores(next) | Reply::StoresAndWaits(next) = reply {
+fn carry_out(state: &mut State, reply: Reply, next: Entry, config: &Config) -> Response {
+    if let Reply::Stores(_) | Reply::StoresAndWaits(_) = reply {
         conclude(state, next, config);
     }
-    response(reply, state.txn.epoch)
+    response(reply, state.epochs.number(next.next_producer()))
 }
 
-/// InitProducerId.
-pub(super) fn init(state: &mut State, config: &Config, see: &mut impl FnMut(Fact)) -> Response {
-    let reply = match guards::init(config.rules, stored(state)) {
-        // The first process gets the epoch 1, whatever the rules.
-        Reply::Stores(next) => Reply::Stores(Stored { epoch: next.epoch.max(1), ..next }),
-        reply => reply,
-    };
-    see(Fact::Init { reply });
-    carry_out(state, reply, config)
+/// The producers for which txn.no-false-fencing notes the causes of fencing.
+fn watched(state: &mut State) -> impl Iterator<Item = &mut Producer> {
+    let is_checked = state.epochs.are_extended();
+    state.producers.iter_mut().filter(move |producer| is_checked && producer.epoch > 0)
+}
+
+/// InitProducerId. `epoch` is the one to bump, or 0 for a new process.
+pub(super) fn init(state: &mut State, epoch: u8, config: &Config, see: &mut impl FnMut(Fact)) -> Response {
+    // The first process gets the first epoch, whatever the rules.
+    let rules = if state.txn.epoch == 0 { Rules::ALL } else { config.rules };
+    let before = state.guards(&Config { rules, ..*config });
+    let (reply, next) = before.init((epoch > 0).then(|| state.epochs.producer(epoch)));
+    see(Fact::Init { epoch, reply });
+    for producer in watched(state).filter(|_| next != before.entry) {
+        producer.displaced |= producer.stage != Stage::Starting || producer.epoch != epoch;
+        producer.aborted |= next.phase.is_prepared();
+    }
+    carry_out(state, reply, next, config)
 }
 
 /// AddPartitionsToTxn, from a producer or, with KIP-890, from the partition's leader.
@@ -64,26 +71,27 @@ pub(super) fn add(
     config: &Config,
     see: &mut impl FnMut(Fact),
 ) -> Response {
-    let reply = guards::add(config.rules, stored(state), epoch.into(), state.txn.partitions.contains(partition));
+    let (reply, next) =
+        state.guards(config).add(state.epochs.producer(epoch), state.txn.partitions.contains(partition));
     see(Fact::Add { epoch, partition, reply });
-    if let Reply::Stores(next) = reply {
+    if let Reply::Stores(_) = reply {
         store(state, next, state.txn.partitions.with(partition), config);
     }
     response(reply, epoch)
 }
 
 /// Older protocol: a partition's leader asks whether the partition is in the open transaction.
-pub(super) fn verify(state: &State, epoch: u8, partition: u8, see: &mut impl FnMut(Fact)) -> Response {
-    let reply = guards::verify(stored(state), epoch.into(), state.txn.partitions.contains(partition));
+pub(super) fn verify(state: &State, epoch: u8, partition: u8, config: &Config, see: &mut impl FnMut(Fact)) -> Response {
+    let reply = state.guards(config).verify(state.epochs.producer(epoch), state.txn.partitions.contains(partition));
     see(Fact::Verify { epoch, partition, reply });
     response(reply, epoch)
 }
 
 /// EndTxn.
 pub(super) fn end(state: &mut State, epoch: u8, commit: bool, config: &Config, see: &mut impl FnMut(Fact)) -> Response {
-    let reply = guards::end(config.rules, stored(state), epoch.into(), commit, config.older);
+    let (reply, next) = state.guards(config).end(state.epochs.producer(epoch), commit);
     see(Fact::End { epoch, commit, reply });
-    carry_out(state, reply, config)
+    carry_out(state, reply, next, config)
 }
 
 /// Writes the decision to a partition.
@@ -115,13 +123,14 @@ pub(super) fn complete(state: &mut State, config: &Config) -> Option<()> {
 /// which txn.complete-once forbids.
 pub(super) fn write_completion(state: &mut State, commit: bool, again: bool, config: &Config) {
     if guards::may_complete(config.rules, state.txn.phase, again).is_ok() {
-        conclude(state, Stored { phase: guards::completed(commit), ..stored(state) }, config);
+        conclude(state, state.epochs.entry(state.txn).completed(commit), config);
     }
 }
 
 /// Aborts a transaction that has been open for too long.
 pub(super) fn time_out(state: &mut State, config: &Config) -> Option<()> {
-    let next = guards::time_out(config.rules, stored(state))?;
+    let next = state.guards(config).time_out()?;
+    watched(state).for_each(|producer| producer.aborted = true);
     let abandoned = state.producers.iter().all(|producer| !producer.is_busy());
     conclude(state, next, config);
     state.used.timeouts += u8::from(!abandoned);
@@ -138,6 +147,7 @@ pub(super) fn fail_over(state: &mut State, config: &Config, see: &mut impl FnMut
     if !loaded {
         state.logged = Txn::default();
     }
+    state.logged = state.epochs.txn(state.epochs.entry(state.logged).loaded(config.rules), state.logged.partitions);
     state.txn = state.logged;
     let resumes = guards::may_take_over(config.rules, state.txn.phase, false).is_err();
     state.unmarked = if resumes { state.txn.partitions } else { Set::default() };

@@ -4,12 +4,19 @@ use bellwether_trace::TxnError;
 
 use super::super::facts::Appended;
 use super::super::guards::{self, Known, Marker};
+use super::super::ids::IDS;
 use super::super::state::{Guard, Message, MessageKind, OFFSETS, OUTPUT, Partition, RecordStatus, State};
 use super::{Config, Fact, Response, coordinator};
 
-fn known(state: &State, partition: u8) -> Known {
-    let Partition { epoch, coordinator, .. } = state.partitions[usize::from(partition)];
-    Known { epoch: epoch.into(), coordinator: coordinator.into(), open: state.is_open(partition) }
+/// What a partition knows about the producer id of this epoch. It keeps all producer ids apart.
+fn known(state: &State, partition: u8, epoch: u8) -> Known {
+    let id = state.epochs.id(epoch);
+    let Partition { epoch, coordinator, .. } = state.known(partition, id);
+    Known {
+        epoch: epoch.into(),
+        coordinator: coordinator.into(),
+        open: state.open_ids(partition).any(|open| open == id),
+    }
 }
 
 /// The leader gets a verification guard for a record. Unless the record's transaction is already open in the partition,
@@ -21,7 +28,7 @@ pub(super) fn ask(
     config: &Config,
     see: &mut impl FnMut(Fact),
 ) -> Result<Guard, Response> {
-    let (rules, known) = (config.rules, known(state, partition));
+    let (rules, known) = (config.rules, known(state, partition, epoch));
     let asks = match guards::may_write(rules, known, epoch.into()) {
         Ok(()) => Ok(guards::may_skip_question(rules, known, epoch.into()).is_err()),
         Err(_) => Err(TxnError::InvalidProducerEpoch),
@@ -31,7 +38,7 @@ pub(super) fn ask(
         Err(_) => Response::Fenced,
         Ok(false) if guards::is_ongoing(rules, known, epoch.into()) => return Ok(Guard::Unneeded),
         Ok(false) => Response::Done(epoch),
-        Ok(true) if config.older => coordinator::verify(state, epoch, partition, see),
+        Ok(true) if config.older => coordinator::verify(state, epoch, partition, config, see),
         Ok(true) => coordinator::add(state, epoch, partition, config, see),
     };
     match response {
@@ -49,7 +56,7 @@ fn admit(
     guard: Guard,
     config: &Config,
 ) -> Result<Appended, TxnError> {
-    let (rules, known, epoch) = (config.rules, known(state, partition), i32::from(epoch));
+    let (rules, known, epoch) = (config.rules, known(state, partition, epoch), i32::from(epoch));
     guards::may_write(rules, known, epoch).map_err(|_| TxnError::InvalidProducerEpoch)?;
     if record != RecordStatus::Missing && known.epoch == epoch {
         return Ok(Appended::Duplicate { open: record == RecordStatus::Open });
@@ -86,7 +93,7 @@ pub(super) fn append(
     set_status(state, attempt, partition, RecordStatus::Open, config);
     state.zombie |= epoch < state.newest;
     learn(state, epoch, partition);
-    spend_guards(state, partition, |_| false);
+    spend_guards(state, partition, epoch, |_| false);
     Response::Done(epoch)
 }
 
@@ -103,11 +110,12 @@ fn set_status(state: &mut State, attempt: usize, partition: u8, status: RecordSt
     }
 }
 
-/// Invalidates the verification guards of delayed records for a partition, except for the epochs for which `stays` is
-/// true.
-fn spend_guards(state: &mut State, partition: u8, stays: impl Fn(u8) -> bool) {
+/// Invalidates the verification guards of delayed records for a partition and the producer id of `epoch`, except for
+/// the epochs for which `stays` is true.
+fn spend_guards(state: &mut State, partition: u8, epoch: u8, stays: impl Fn(u8) -> bool) {
+    let epochs = state.epochs;
     for message in state.late.iter_mut().filter(|l| l.kind == MessageKind::Asked && l.partition == partition) {
-        if message.guard == Guard::Valid && !stays(message.epoch) {
+        if message.guard == Guard::Valid && epochs.id(message.epoch) == epochs.id(epoch) && !stays(message.epoch) {
             message.guard = Guard::Spent;
         }
     }
@@ -115,8 +123,9 @@ fn spend_guards(state: &mut State, partition: u8, stays: impl Fn(u8) -> bool) {
 
 /// The partition stores the producer epoch of a record or a marker.
 fn learn(state: &mut State, epoch: u8, partition: u8) {
-    let known = &mut state.partitions[usize::from(partition)];
-    state.regressed |= epoch < known.seen;
+    let id = state.epochs.id(epoch);
+    state.regressed |= epoch < state.known(partition, id).seen;
+    let known = state.known_mut(partition, id);
     known.epoch = epoch;
     known.seen = known.seen.max(epoch);
 }
@@ -124,7 +133,7 @@ fn learn(state: &mut State, epoch: u8, partition: u8) {
 /// A marker ends the open transaction. Returns whether the partition accepts it.
 pub(super) fn mark(state: &mut State, message: &Message, config: &Config, see: &mut impl FnMut(Fact)) -> bool {
     let Message { partition, epoch, coordinator, commit, .. } = *message;
-    let (at, known) = (usize::from(partition), known(state, partition));
+    let (at, id, known) = (usize::from(partition), state.epochs.id(epoch), known(state, partition, epoch));
     let marker = Marker { epoch: epoch.into(), coordinator: coordinator.into(), raised: config.raises() };
     let outcome = guards::objection(config.rules, known, marker).map_or(Ok(()), |(error, _)| Err(error));
     see(Fact::Marker { partition, marker, commit, outcome });
@@ -135,7 +144,7 @@ pub(super) fn mark(state: &mut State, message: &Message, config: &Config, see: &
         state.zombie |= known.epoch < state.newest.into();
     }
     for attempt in 0..state.attempts.len() {
-        if state.attempts[attempt].records[at] == RecordStatus::Open {
+        if state.attempts[attempt].records[at] == RecordStatus::Open && state.attempts[attempt].id == id {
             set_status(
                 state,
                 attempt,
@@ -148,22 +157,24 @@ pub(super) fn mark(state: &mut State, message: &Message, config: &Config, see: &
     if guards::may_have_epoch(config.rules, known.epoch, marker).is_err() {
         learn(state, epoch, partition);
     }
-    state.partitions[at].coordinator = coordinator;
-    spend_guards(state, partition, |asked| guards::outlives_marker(marker.raised, asked.into(), marker.epoch));
+    state.known_mut(partition, id).coordinator = coordinator;
+    spend_guards(state, partition, epoch, |asked| guards::outlives_marker(marker.raised, asked.into(), marker.epoch));
     true
 }
 
 /// Forgets a producer that was silent for longer than any message takes.
 pub(super) fn forget(state: &mut State, partition: u8, config: &Config) -> Option<()> {
-    let known = state.partitions[usize::from(partition)];
-    if known.epoch == 0 || state.is_open(partition) {
+    if state.latest_epoch(partition) == 0 || state.is_open(partition) {
         return None;
     }
     // The model has no clock, so it gives every marker the time 0. Time 0 counts as long enough ago once no delayed
     // message is left.
     let since = state.late.iter().all(|message| message.kind == MessageKind::Nothing).then_some(0);
     guards::may_forget(config.rules, 0, since).ok()?;
-    state.partitions[usize::from(partition)] = Partition { seen: known.seen, ..Partition::default() };
+    for id in 0..IDS as u8 {
+        let known = state.known_mut(partition, id);
+        *known = Partition { seen: known.seen, ..Partition::default() };
+    }
     state.used.expiries += 1;
     Some(())
 }

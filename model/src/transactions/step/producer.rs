@@ -25,6 +25,14 @@ fn stop(state: &mut State, producer: u8) -> Option<()> {
     Some(())
 }
 
+/// A process stops because its id or epoch is refused. With KIP-890, a bump must recover from an abort.
+fn fenced(state: &mut State, producer: u8, config: &Config) -> Option<()> {
+    let this = *of(state, producer)?;
+    let has_cause = this.displaced || this.aborted && (config.older || this.stage != Stage::Starting);
+    state.falsely_fenced |= state.epochs.are_extended() && !has_cause;
+    stop(state, producer)
+}
+
 pub(super) fn crash(state: &mut State, producer: u8) -> Option<()> {
     if of(state, producer)?.stage == Stage::Out {
         return None;
@@ -34,13 +42,24 @@ pub(super) fn crash(state: &mut State, producer: u8) -> Option<()> {
 }
 
 pub(super) fn init(state: &mut State, producer: u8, config: &Config, see: &mut impl FnMut(Fact)) -> Option<()> {
-    if of(state, producer)?.stage != Stage::Starting {
-        return None;
+    let message = next_message(state, Call::Init(producer), config)?;
+    match coordinator::init(state, message.epoch, config, see) {
+        Response::Done(epoch) => {
+            state.newest = state.newest.max(epoch);
+            *of(state, producer)? = Producer { stage: Stage::Ready, epoch, fresh: true, ..Producer::default() };
+            Some(())
+        }
+        Response::Again => Some(()),
+        Response::Fenced | Response::Invalid => fenced(state, producer, config),
     }
-    if let Response::Done(epoch) = coordinator::init(state, config, see) {
-        state.newest = state.newest.max(epoch);
-        *of(state, producer)? = Producer { stage: Stage::Ready, epoch, fresh: true, ..Producer::default() };
-    }
+}
+
+/// The Java client aborts before it bumps its epoch. A producer may also leave the abort to the coordinator.
+pub(super) fn bump(state: &mut State, producer: u8) -> Option<()> {
+    let this = of(state, producer).filter(|p| matches!(p.stage, Stage::Ready | Stage::Open))?;
+    let Producer { epoch, displaced, aborted, .. } = *this;
+    *this = Producer { stage: Stage::Starting, epoch, displaced, aborted, ..Producer::default() };
+    state.used.bumps += 1;
     Some(())
 }
 
@@ -52,7 +71,8 @@ pub(super) fn begin(state: &mut State, producer: u8, config: &Config) -> Option<
         return None;
     }
     let place = state.attempts.iter().position(|attempt| !attempt.used)?;
-    state.attempts[place] = Attempt { used: true, input: position, ..Attempt::default() };
+    state.attempts[place] =
+        Attempt { used: true, input: position, id: state.epochs.id(this.epoch), ..Attempt::default() };
     let attempt = place as u8;
     *of(state, producer)? =
         Producer { stage: Stage::Open, fresh: false, position, attempt, added: Set::default(), ..this };
@@ -74,7 +94,8 @@ pub(super) fn add(
             Some(())
         }
         Response::Again => None,
-        Response::Fenced | Response::Invalid => stop(state, producer),
+        Response::Fenced => fenced(state, producer, config),
+        Response::Invalid => stop(state, producer),
     }
 }
 
@@ -98,7 +119,8 @@ pub(super) fn produce(
             Some(())
         }
         Response::Again => None,
-        Response::Fenced | Response::Invalid => stop(state, producer),
+        Response::Fenced => fenced(state, producer, config),
+        Response::Invalid => stop(state, producer),
     }
 }
 
@@ -127,7 +149,8 @@ pub(super) fn end(
             this.stage = if commit { Stage::Committing } else { Stage::Aborting };
             Some(())
         }
-        Response::Fenced | Response::Invalid => stop(state, producer),
+        Response::Fenced => fenced(state, producer, config),
+        Response::Invalid => stop(state, producer),
     }
 }
 
@@ -144,8 +167,8 @@ pub(super) fn next_message(state: &mut State, call: Call, config: &Config) -> Op
     };
     match call {
         Call::Init(producer) => {
-            of(state, producer).filter(|p| p.stage == Stage::Starting)?;
-            Some(Message { kind: MessageKind::Init, ..Message::default() })
+            let epoch = of(state, producer).filter(|p| p.stage == Stage::Starting)?.epoch;
+            Some(Message { kind: MessageKind::Init, epoch, ..Message::default() })
         }
         Call::Add(producer, partition) => {
             let this = *of(state, producer).filter(|p| p.stage == Stage::Open)?;

@@ -2,7 +2,9 @@
 
 use bellwether_model::transactions::facts::{Appended, Fact};
 use bellwether_model::transactions::scopes::BASE;
-use bellwether_model::transactions::{Action, Bound, Call, Guard, MessageKind, OFFSETS, RecordStatus, Transactions};
+use bellwether_model::transactions::{
+    Action, Bound, Call, Extended, ExtendedTransactions, Guard, MessageKind, OFFSETS, RecordStatus,
+};
 use bellwether_trace::Rule;
 
 use super::{Path, Step, messages};
@@ -13,25 +15,30 @@ const LENGTH: usize = 60;
 
 /// The bound for a seed. Together these bounds allow every fault; a single bound with all faults would have too many
 /// epochs.
-pub fn bound(seed: u64) -> Bound {
+pub fn bound(seed: u64) -> Extended {
     let base = Bound { older: seed % 2 == 1, inputs: 3, aborts: 2, failovers: 2, expiries: 1, reads: true, ..BASE };
-    match seed / 2 % 4 {
-        0 => Bound { overlaps: 2, crashes: 1, timeouts: 1, ..base },
-        1 => Bound { late: 2, overlaps: 1, timeouts: 1, ..base },
-        2 => Bound { late: 2, crashes: 1, reads: false, ..base },
-        _ => Bound { late: 2, ..base },
+    let short = Bound { inputs: 2, aborts: 1, ..base };
+    match seed / 2 % 8 {
+        0 => Bound { overlaps: 2, crashes: 1, timeouts: 1, ..base }.into(),
+        1 => Bound { late: 2, overlaps: 1, timeouts: 1, ..base }.into(),
+        2 => Bound { late: 2, crashes: 1, reads: false, ..base }.into(),
+        3 => Bound { late: 2, ..base }.into(),
+        4 => Extended { bumps: 2, max_epoch: 0, base: Bound { late: 1, overlaps: 1, ..base } },
+        5 => Extended { bumps: 1, max_epoch: 2, base: Bound { late: 2, ..short } },
+        6 => Extended { bumps: 1, max_epoch: 2, base: Bound { overlaps: 1, timeouts: 1, ..short } },
+        _ => Extended { bumps: 1, max_epoch: 3, base: Bound { inputs: 3, late: 1, timeouts: 1, ..short } },
     }
 }
 
 /// A random path that is replayable.
-pub fn random(model: Transactions, seed: u64) -> Path {
+pub fn random(model: ExtendedTransactions, seed: u64) -> Path {
     Path::weighted_walk(model, seed, LENGTH, is_replayable, weight)
 }
 
 /// The paths of the model without a rule that end with the first step that the rule forbids, shortest first.
-pub fn forbidden(bound: Bound, rule: Rule) -> impl Iterator<Item = Path> {
-    let full = Transactions::new(bound);
-    Path::search(Transactions::mutant(bound, rule), move |path, state, next| {
+pub fn forbidden(bound: Extended, rule: Rule) -> impl Iterator<Item = Path> {
+    let full = ExtendedTransactions::new(bound);
+    Path::search(ExtendedTransactions::mutant(bound, rule), move |path, state, next| {
         let sent = messages(&path.model, next);
         let is_allowed = full.after(state, next.action) == Some(next.after) && messages(&full, next) == sent;
         match is_allowed {
@@ -45,6 +52,10 @@ pub fn forbidden(bound: Bound, rule: Rule) -> impl Iterator<Item = Path> {
 /// Whether the core can take a step. deviation[trace.transaction-paths]
 fn is_replayable(path: &Path, next: &Step) -> bool {
     let (model, before) = (&path.model, &next.before);
+    // In the core, only the first producer id starts near its last epoch.
+    if before.epochs.max > 0 && next.after.txn.epoch >= 2 * (before.epochs.max + 1) {
+        return false;
+    }
     // A record that has to wait leaves a verification open at its leader, which the model does not keep.
     if matches!(next.action, Action::Produce { .. }) && next.after == *before {
         return false;
@@ -69,7 +80,7 @@ fn weight(next: &Step) -> usize {
         _ if next.after == *before => 2,
         Action::Crash { .. } | Action::Failover | Action::Delay { call: Call::Init(_) | Call::Add(..) } => 1,
         Action::Start { .. } if before.running() > 0 => 1,
-        Action::Timeout | Action::Look => 2,
+        Action::Timeout | Action::Look | Action::Bump { .. } => 2,
         Action::Arrive { nth } => match before.late[usize::from(nth)] {
             letter if letter.kind == MessageKind::Asked && letter.guard != Guard::Spent => 2,
             _ => 4,
@@ -83,5 +94,7 @@ fn weight(next: &Step) -> usize {
 /// Whether the core may tell the step's request to wait, so that the model's response does not show.
 fn may_wait(next: &Step, messages: &[Fact]) -> bool {
     let is_request = matches!(messages.last(), Some(Fact::Add { .. } | Fact::End { .. }));
-    is_request && next.before.txn.phase.is_prepared() && next.after.txn == next.before.txn
+    // A request with the next producer id must wait, so a refusal does show.
+    let is_early = matches!(messages.last(), Some(Fact::Add { epoch, .. }) if *epoch > next.before.txn.epoch);
+    is_request && !is_early && next.before.txn.phase.is_prepared() && next.after.txn == next.before.txn
 }

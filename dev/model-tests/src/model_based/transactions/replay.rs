@@ -13,10 +13,10 @@ use bellwether_model::transactions::{Action, Call, LATE, MessageKind, OUTPUT};
 use bellwether_trace::{Event, Line, NodeId, TxnAdd, TxnEnd, TxnError, TxnOutcome};
 use bellwether_wire::ResponseError;
 
-use super::{DetailedStep, ID, PRODUCER_ID, Path, Trace, detailed_steps, producer, topic};
+use super::{DetailedStep, ID, Path, Trace, cluster, detailed_steps, topic};
 use crate::model_based::{Compared, Mismatch, same};
 use crate::scenarios::transactions::logs::Topic;
-use crate::scenarios::transactions::{Cluster, TIMEOUT};
+use crate::scenarios::transactions::{Cluster, TIMEOUT, states_in};
 
 struct Replay {
     cluster: Cluster,
@@ -42,7 +42,7 @@ struct Replay {
 /// Replays a path in a core with these rules.
 pub(super) fn replay(path: &Path, rules: Rules) -> Result<(), Mismatch> {
     let older = path.model.config.older;
-    let cluster = Cluster::after(rules, |cluster| cluster.older_cluster = older);
+    let cluster = cluster(path, rules);
     let (permits, sequences, markers, unreported, decisions, postponed, look, position) = Default::default();
     let mut replay =
         Replay { cluster, older, permits, sequences, markers, unreported, decisions, postponed, look, position };
@@ -70,10 +70,12 @@ fn is_refusal(event: &Event) -> bool {
     matches!(event, Event::TxnAdd(TxnAdd { outcome, .. }) | Event::TxnEnd(TxnEnd { outcome, .. }) if refuses(outcome))
 }
 
-/// A partition's refusal as clients get it.
+/// A refusal as clients get it.
 fn error(error: TxnError) -> ResponseError {
     match error {
         TxnError::InvalidProducerEpoch => ResponseError::InvalidProducerEpoch,
+        TxnError::ProducerFenced => ResponseError::ProducerFenced,
+        TxnError::InvalidProducerIdMapping => ResponseError::InvalidProducerIdMapping,
         TxnError::TransactionCoordinatorFenced => ResponseError::TransactionCoordinatorFenced,
         _ => ResponseError::InvalidTxnState,
     }
@@ -81,10 +83,11 @@ fn error(error: TxnError) -> ResponseError {
 
 /// The response that stands for a reply of the model's coordinator.
 fn response(step: &DetailedStep, reply: Reply) -> TxnResponse {
+    let next = step.after.txn.epoch + u8::from(step.after.txn.has_next_id);
     match reply {
-        Reply::Stores(_) | Reply::Repeats => Ok(TxnReply::Done(producer(step.after.txn.epoch))),
+        Reply::Stores(_) | Reply::Repeats => Ok(TxnReply::Done(step.producer(next))),
         Reply::StoresAndWaits(_) | Reply::Waits => Err(ResponseError::ConcurrentTransactions),
-        Reply::Fenced => Err(ResponseError::ProducerFenced),
+        Reply::Fenced => Err(error(step.refusal)),
         Reply::Invalid => Err(ResponseError::InvalidTxnState),
     }
 }
@@ -101,10 +104,17 @@ impl Replay {
         if self.postponed.len() > postponed {
             expected.retain(|(_, event)| !is_refusal(event));
         }
-        same("the events", modelled(&self.cluster.lines()[lines..]), expected)?;
+        let mut actual = modelled(&self.cluster.lines()[lines..]);
+        // The model keeps the previous epoch only if a bump can read it.
+        for state in actual.iter_mut().flat_map(|(_, event)| states_in(event)) {
+            state.previous_epoch.take_if(|_| !step.after.epochs.bumps);
+        }
+        same("the events", actual, expected)?;
         if step.action == Action::Complete {
             for (request, error) in std::mem::take(&mut self.postponed) {
-                same("a postponed refusal", self.cluster.respond(PRODUCER_ID, request), Some(Err(error)))?;
+                let is_replaced = error == ResponseError::ProducerFenced && step.after.txn.has_previous_id;
+                let error = if is_replaced { ResponseError::InvalidProducerIdMapping } else { error };
+                same("a postponed refusal", self.cluster.respond(step.unused_id(), request), Some(Err(error)))?;
             }
         }
         Ok(())
@@ -125,7 +135,7 @@ impl Replay {
             }
             Action::Arrive { .. } if step.before.late[place].kind == MessageKind::Complete => {
                 let report = TxnRequest::Marked { id: ID.into(), decision: self.decisions[place], partitions: vec![] };
-                self.cluster.respond(PRODUCER_ID, report);
+                self.cluster.respond(step.unused_id(), report);
             }
             Action::Replicate => self.cluster.replicate(Topic::State),
             Action::Forget { partition } => {
@@ -141,21 +151,24 @@ impl Replay {
     fn send(&mut self, step: &DetailedStep, fact: Fact) -> Compared {
         let (id, older) = (ID.to_owned(), self.older);
         match fact {
-            Fact::Init { reply } => {
-                let request = TxnRequest::Init { id, timeout_ms: TIMEOUT as i32, producer: None };
-                self.request(request, response(step, reply))
+            Fact::Init { epoch, reply } => {
+                let producer = (epoch > 0).then(|| step.producer(epoch));
+                let request = TxnRequest::Init { id, timeout_ms: TIMEOUT as i32, producer };
+                self.request(step, request, response(step, reply))
             }
             Fact::Add { epoch, partition, reply } => {
                 let partitions = [topic(partition).name()].into();
                 self.request_unless_busy(
                     step,
-                    TxnRequest::Add { id, producer: producer(epoch), partitions, older },
+                    TxnRequest::Add { id, producer: step.producer(epoch), partitions, older },
                     reply,
                 )
             }
-            Fact::End { epoch, commit, reply } => {
-                self.request_unless_busy(step, TxnRequest::End { id, producer: producer(epoch), commit, older }, reply)
-            }
+            Fact::End { epoch, commit, reply } => self.request_unless_busy(
+                step,
+                TxnRequest::End { id, producer: step.producer(epoch), commit, older },
+                reply,
+            ),
             Fact::Verify { epoch, partition, reply } => {
                 let expected = match reply {
                     Reply::Repeats => Ok(TxnReply::Missing([].into())),
@@ -163,11 +176,11 @@ impl Replay {
                     _ => response(step, reply),
                 };
                 let partitions = [topic(partition).name()].into();
-                self.request(TxnRequest::Verify { id, producer: producer(epoch), partitions }, expected)
+                self.request(step, TxnRequest::Verify { id, producer: step.producer(epoch), partitions }, expected)
             }
             Fact::Ask { epoch, partition, asks } => {
                 let how = if older { Verification::Confirm } else { Verification::Add };
-                let permit = self.cluster.permit(producer(epoch), topic(partition), how);
+                let permit = self.cluster.permit(step.producer(epoch), topic(partition), how);
                 self.permits.extend(permit.ok().map(|permit| (step.place, permit)));
                 same("whether the leader asks", permit.map(|permit| permit.needs_verification()), asks.map_err(error))
             }
@@ -182,16 +195,19 @@ impl Replay {
         }
     }
 
-    fn request(&mut self, request: TxnRequest, expected: TxnResponse) -> Compared {
-        same("the response", self.cluster.respond(PRODUCER_ID, request), Some(expected))
+    fn request(&mut self, step: &DetailedStep, request: TxnRequest, expected: TxnResponse) -> Compared {
+        same("the response", self.cluster.respond(step.unused_id(), request), Some(expected))
     }
 
     /// While markers are being written, the core responds with CONCURRENT_TRANSACTIONS to some requests that the model
     /// refuses at once. After the transaction has completed, the core must give the model's response.
     /// deviation[trace.transaction-paths]
     fn request_unless_busy(&mut self, step: &DetailedStep, request: TxnRequest, reply: Reply) -> Compared {
-        let (expected, actual) = (response(step, reply), self.cluster.respond(PRODUCER_ID, request.clone()));
-        let waits = step.before.txn.phase.is_prepared() && actual == Some(Err(ResponseError::ConcurrentTransactions));
+        let (expected, actual) = (response(step, reply), self.cluster.respond(step.unused_id(), request.clone()));
+        let is_early = matches!(request, TxnRequest::Add { producer, .. } if producer.id == step.unused_id());
+        let waits = !is_early
+            && step.before.txn.phase.is_prepared()
+            && actual == Some(Err(ResponseError::ConcurrentTransactions));
         match (reply, expected) {
             (Reply::Fenced | Reply::Invalid, Err(error)) if waits => {
                 self.postponed.push((request, error));
@@ -236,7 +252,7 @@ impl Replay {
         outcome: Result<(), TxnError>,
     ) -> Compared {
         let source = if marker.raised { MarkerSource::Coordinator } else { MarkerSource::OlderProtocol };
-        let (producer, coordinator_epoch, topic) = (producer(marker.epoch), marker.coordinator, topic(partition));
+        let (producer, coordinator_epoch, topic) = (step.producer(marker.epoch), marker.coordinator, topic(partition));
         let marker = TransactionMarker { producer, coordinator_epoch, commit, source };
         // The core's refusal has an event, which is compared.
         same("whether the marker is taken", self.cluster.mark(topic, marker), outcome.is_ok())?;
@@ -264,11 +280,11 @@ impl Replay {
         }
         self.cluster.elect(Topic::State);
         let partitions = [Topic::Data.name()].into();
-        let early = TxnRequest::Add { id: ID.into(), producer: producer(1), partitions, older: self.older };
+        let early = TxnRequest::Add { id: ID.into(), producer: step.producer(1), partitions, older: self.older };
         if !loaded {
-            return self.request(early, Err(ResponseError::InvalidProducerIdMapping));
+            return self.request(step, early, Err(ResponseError::InvalidProducerIdMapping));
         }
-        self.request(early, Err(ResponseError::CoordinatorLoadInProgress))?;
+        self.request(step, early, Err(ResponseError::CoordinatorLoadInProgress))?;
         self.cluster.load(Topic::State);
         self.cluster.replicate(Topic::State);
         Ok(())

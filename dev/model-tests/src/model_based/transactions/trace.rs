@@ -1,19 +1,20 @@
-//! Writes a path as a trace. Every event of transactions and offsets comes from the model's states and facts. The model
-//! takes replication for granted, so its events come from [`Logs`], which sees only plain batches here.
+//! Writes a path as a trace. In a step, every event of transactions and offsets comes from the model's states and facts.
+//! The model takes replication for granted, so its events come from [`Logs`], which sees only plain batches here.
 
 use std::collections::BTreeMap;
 
 use bellwether_core::Rules;
 use bellwether_model::transactions::facts::{Appended, Fact};
 use bellwether_model::transactions::guards::{Marker, Reply, outlives_marker};
-use bellwether_model::transactions::{Action, OFFSETS, OUTPUT, PARTITIONS, Txn};
+use bellwether_model::transactions::ids::IDS;
+use bellwether_model::transactions::{Action, OFFSETS, OUTPUT, PARTITIONS};
 use bellwether_trace::{
-    AbortedTxn, ErrorCode, Event, GroupLoad, GroupOffset, GroupReply, Line, LoadedTxn, MarkerOutcome, OffsetCommit,
-    OffsetFetch, ProducerBatch, TxnAdd, TxnAppend, TxnAsk, TxnChange, TxnEnd, TxnError, TxnForget, TxnInit, TxnLoad,
+    AbortedTxn, ErrorCode, Event, GroupOffset, GroupReply, Line, LoadedTxn, MarkerOutcome, OffsetCommit, OffsetFetch,
+    Producer, ProducerBatch, TxnAdd, TxnAppend, TxnAsk, TxnChange, TxnEnd, TxnError, TxnForget, TxnInit, TxnLoad,
     TxnMarker, TxnName, TxnOffsetCommit, TxnOutcome, TxnRead, TxnState, TxnVerify,
 };
 
-use super::{DetailedStep, ID, PRODUCER_ID, Path, detailed_steps, producer, topic};
+use super::{DetailedStep, ID, PRODUCER_ID, Path, cluster, detailed_steps, shifted, topic};
 use crate::scenarios::transactions::GROUP;
 use crate::scenarios::transactions::logs::{Batch, Logs, Topic};
 
@@ -30,12 +31,12 @@ pub(super) struct Trace {
 }
 
 /// How a leader numbers its verifications, which are its requests to the coordinator about a producer.
-#[derive(Clone, Copy, Default)]
+#[derive(Default)]
 struct Leader {
     /// The number of the last verification.
     count: u64,
-    /// The highest epoch in that verification, while it is open.
-    open: Option<u8>,
+    /// The number and the highest epoch of each open verification, by producer id.
+    open: BTreeMap<i64, (u64, u8)>,
 }
 
 /// The offsets and sequence numbers in the output partition. The model has neither.
@@ -43,18 +44,31 @@ struct Leader {
 struct Output {
     /// The last batch, unless the partition has forgotten it.
     last: Option<ProducerBatch>,
-    open_since: Option<i64>,
-    /// The first offset and the marker of each aborted transaction.
-    aborted: Vec<(i64, i64)>,
+    open: Option<AbortedTxn>,
+    /// Each aborted transaction, with the offset of its marker.
+    aborted: Vec<(AbortedTxn, i64)>,
     /// The consumer's position, and the log end when its fetch arrived.
     position: i64,
     looked_at: i64,
 }
 
-fn state_of(txn: Txn) -> TxnState {
+fn state_after(step: &DetailedStep) -> TxnState {
+    let (txn, epochs) = (step.after.txn, step.after.epochs);
+    let entry = epochs.entry(txn);
+    let [next_id, previous_id] = [entry.next_id, entry.previous_id].map(|id| id.map(|id| PRODUCER_ID + id));
+    // A previous epoch above the current one is that of the replaced id.
+    let is_of_first_id = |epoch| entry.producer.id == 0 || epoch > entry.producer.epoch;
+    let previous_epoch = entry.previous_epoch.map(|e| if is_of_first_id(e) { shifted(epochs, e) } else { e });
     let mut partitions: Vec<_> = txn.partitions.iter().map(|partition| topic(partition).name()).collect();
     partitions.sort();
-    TxnState { producer: producer(txn.epoch), phase: txn.phase.into(), partitions, next_id: None }
+    TxnState {
+        producer: step.producer(txn.epoch),
+        phase: txn.phase.into(),
+        partitions,
+        next_id,
+        previous_id,
+        previous_epoch,
+    }
 }
 
 /// The input's offset, as a group stores it.
@@ -65,12 +79,9 @@ fn offsets(offset: u8) -> Vec<GroupOffset> {
 impl Trace {
     /// Writes a path.
     pub fn of(path: &Path) -> Trace {
-        let (logs, older) = (Logs::new(Rules::all()), path.model.config.older);
+        let (logs, older) = (cluster(path, Rules::all()).logs, path.model.config.older);
         let (ends, leaders, verifications, output) = Default::default();
         let mut trace = Trace { logs, ends, older, leaders, verifications, output };
-        trace.load(Vec::new());
-        let load = GroupLoad { tp: Topic::Offsets.tp(), leader_epoch: 0, log_end: 0, groups: Vec::new() };
-        trace.logs.record(Topic::Offsets, Event::GroupLoad(load));
         trace.ends.push(trace.logs.lines.len());
         for step in detailed_steps(path) {
             trace.write(&step);
@@ -89,14 +100,14 @@ impl Trace {
     }
 
     fn write(&mut self, step: &DetailedStep) {
-        let change = || TxnChange { tp: Topic::State.tp(), id: ID.into(), state: state_of(step.after.txn) };
+        let change = || TxnChange { tp: Topic::State.tp(), id: ID.into(), state: state_after(step) };
         match step.action {
             Action::Timeout => self.store(step, Event::TxnTimeout(change())),
             Action::Complete | Action::Arrive { .. } if step.facts.is_empty() && step.after.txn != step.before.txn => {
                 self.store(step, Event::TxnComplete(change()));
             }
             Action::Replicate => _ = self.logs.replicate(Topic::State),
-            Action::Forget { partition } => self.forget(partition, step.since),
+            Action::Forget { partition } => self.forget(step, partition),
             Action::Look => self.output.looked_at = self.log_end(Topic::Data),
             _ => step.facts.iter().for_each(|fact| self.write_message(step, *fact)),
         }
@@ -105,19 +116,21 @@ impl Trace {
     fn write_message(&mut self, step: &DetailedStep, fact: Fact) {
         let (tp, id) = (Topic::State.tp(), ID.to_owned());
         match fact {
-            Fact::Init { reply } => {
-                self.reply(step, reply, |outcome| Event::TxnInit(TxnInit { tp, id, producer: None, outcome }));
+            Fact::Init { epoch, reply } => {
+                let producer = (epoch > 0).then(|| step.producer(epoch));
+                self.reply(step, reply, |outcome| Event::TxnInit(TxnInit { tp, id, producer, outcome }));
             }
             Fact::Add { epoch, partition, reply } => self.reply(step, reply, |outcome| {
                 let partitions = if reply == Reply::Fenced { Vec::new() } else { vec![topic(partition).name()] };
-                Event::TxnAdd(TxnAdd { tp, id, producer: producer(epoch), partitions, outcome })
+                Event::TxnAdd(TxnAdd { tp, id, producer: step.producer(epoch), partitions, outcome })
             }),
             Fact::Verify { epoch, partition, reply: Reply::Repeats } => {
-                let verify = TxnVerify { tp, id, producer: producer(epoch), partitions: vec![topic(partition).name()] };
+                let verify =
+                    TxnVerify { tp, id, producer: step.producer(epoch), partitions: vec![topic(partition).name()] };
                 self.logs.record(Topic::State, Event::TxnVerify(verify));
             }
             Fact::End { epoch, commit, reply } => {
-                let (producer, older) = (producer(epoch), self.older);
+                let (producer, older) = (step.producer(epoch), self.older);
                 self.reply(step, reply, |outcome| Event::TxnEnd(TxnEnd { tp, id, producer, commit, older, outcome }));
             }
             Fact::Ask { epoch, partition, asks: Ok(true) } => self.ask(step, epoch, partition),
@@ -150,11 +163,11 @@ impl Trace {
     fn reply(&mut self, step: &DetailedStep, reply: Reply, event: impl FnOnce(TxnOutcome) -> Event) {
         let outcome = match reply {
             Reply::Stores(_) | Reply::StoresAndWaits(_) => {
-                return self.store(step, event(TxnOutcome::Stores(state_of(step.after.txn))));
+                return self.store(step, event(TxnOutcome::Stores(state_after(step))));
             }
             Reply::Waits => return,
             Reply::Repeats => TxnOutcome::Repeats,
-            Reply::Fenced => TxnOutcome::Refuses(TxnError::ProducerFenced),
+            Reply::Fenced => TxnOutcome::Refuses(step.refusal),
             Reply::Invalid => TxnOutcome::Refuses(TxnError::InvalidTxnState),
         };
         self.logs.record(Topic::State, event(outcome));
@@ -183,21 +196,23 @@ impl Trace {
             // The coordinator has not loaded its log. The trace shows this through the refusal of a request that the
             // replay sends before each load.
             let outcome = TxnOutcome::Refuses(TxnError::InvalidProducerIdMapping);
-            let add = TxnAdd { tp, id: ID.into(), producer: producer(1), partitions: Vec::new(), outcome };
+            let add = TxnAdd { tp, id: ID.into(), producer: step.producer(1), partitions: Vec::new(), outcome };
             return self.logs.record(Topic::State, Event::TxnAdd(add));
         }
         self.logs.replicate(Topic::State);
-        let found = LoadedTxn { id: ID.into(), state: state_of(txn), resumes: !step.after.unmarked.is_empty() };
-        self.load((txn.epoch > 0).then_some(found).into_iter().collect());
+        let found = LoadedTxn { id: ID.into(), state: state_after(step), resumes: !step.after.unmarked.is_empty() };
+        self.load((txn.epoch > 0 || step.after.epochs.max > 0).then_some(found).into_iter().collect());
     }
 
     fn ask(&mut self, step: &DetailedStep, epoch: u8, partition: u8) {
         let leader = &mut self.leaders[usize::from(partition)];
-        leader.count += u64::from(leader.open.is_none());
-        leader.open = leader.open.max(Some(epoch));
-        self.verifications.insert(step.place, leader.count);
-        let (topic, guard) = (topic(partition), leader.count);
-        let ask = TxnAsk { tp: topic.tp(), producer: producer(epoch), guard, older: self.older };
+        let id = step.producer(epoch).id;
+        leader.count += u64::from(!leader.open.contains_key(&id));
+        let (guard, highest) = leader.open.entry(id).or_insert((leader.count, epoch));
+        *highest = epoch.max(*highest);
+        self.verifications.insert(step.place, *guard);
+        let (topic, guard) = (topic(partition), *guard);
+        let ask = TxnAsk { tp: topic.tp(), producer: step.producer(epoch), guard, older: self.older };
         self.logs.record(topic, Event::TxnAsk(ask));
     }
 
@@ -211,9 +226,9 @@ impl Trace {
         batch: Option<ProducerBatch>,
     ) {
         let guard = self.verifications.get(&step.place).copied().filter(|_| appended == Appended::Opens);
-        self.leaders[usize::from(partition)].open = None;
+        self.leaders[usize::from(partition)].open.remove(&step.producer(epoch).id);
         let topic = topic(partition);
-        let append = TxnAppend { tp: topic.tp(), producer: producer(epoch), guard, unverified: false };
+        let append = TxnAppend { tp: topic.tp(), producer: step.producer(epoch), guard, unverified: false };
         self.logs.record(topic, Event::TxnAppend(append));
         self.append(topic, batch);
         self.logs.replicate(topic);
@@ -221,10 +236,15 @@ impl Trace {
 
     fn write_output(&mut self, step: &DetailedStep, epoch: u8, outcome: Result<Appended, TxnError>) {
         let Ok(appended @ (Appended::Opens | Appended::Joins)) = outcome else { return };
-        let (id, number) = (PRODUCER_ID, producer(epoch).epoch);
-        let sequence = self.output.last.filter(|last| last.epoch == number).map_or(0, |last| last.last_sequence + 1);
+        let Producer { id, epoch: number } = step.producer(epoch);
+        let sequence = self
+            .output
+            .last
+            .filter(|last| (last.id, last.epoch) == (id, number))
+            .map_or(0, |last| last.last_sequence + 1);
         self.output.last = Some(ProducerBatch { id, epoch: number, base_sequence: sequence, last_sequence: sequence });
-        self.output.open_since = self.output.open_since.or(Some(self.log_end(Topic::Data)));
+        let first_offset = self.log_end(Topic::Data);
+        self.output.open.get_or_insert(AbortedTxn { producer: id, first_offset });
         self.accept(step, epoch, OUTPUT, appended, self.output.last);
     }
 
@@ -233,7 +253,10 @@ impl Trace {
         let (tp, offsets) = (Topic::Offsets.tp(), offsets(input + 1));
         let (group, member, error) = (GROUP.into(), String::new(), ErrorCode::None);
         let commit = OffsetCommit { tp, group, member, instance: None, epoch: -1, error, offsets };
-        self.logs.record(Topic::Offsets, Event::TxnOffsetCommit(TxnOffsetCommit { producer: PRODUCER_ID, commit }));
+        self.logs.record(
+            Topic::Offsets,
+            Event::TxnOffsetCommit(TxnOffsetCommit { producer: step.producer(epoch).id, commit }),
+        );
         let Ok(appended) = outcome else { return self.logs.record(Topic::Offsets, Event::GroupRefused { tp }) };
         self.accept(step, epoch, OFFSETS, appended, None);
         self.logs.record(Topic::Offsets, Event::GroupReply(GroupReply { tp, end: self.log_end(Topic::Offsets) }));
@@ -256,11 +279,12 @@ impl Trace {
         outcome: Result<(), TxnError>,
     ) {
         let (at, topic) = (usize::from(partition), topic(partition));
-        let appends =
-            MarkerOutcome::Appends { epoch: producer(step.after.partitions[at].epoch).epoch, timestamp: step.wall() };
+        let id = step.producer(marker.epoch).id;
+        let known = step.after.known(partition, (id - PRODUCER_ID) as u8);
+        let appends = MarkerOutcome::Appends { epoch: step.producer(known.epoch).epoch, timestamp: step.wall() };
         let event = TxnMarker {
             tp: topic.tp(),
-            producer: producer(marker.epoch),
+            producer: step.producer(marker.epoch),
             coordinator_epoch: marker.coordinator,
             commit,
             raised: marker.raised,
@@ -271,36 +295,40 @@ impl Trace {
         if outcome.is_err() {
             return;
         }
-        self.leaders[at].open.take_if(|asked| !outlives_marker(marker.raised, (*asked).into(), marker.epoch));
+        self.leaders[at]
+            .open
+            .retain(|of, (_, asked)| *of != id || outlives_marker(marker.raised, (*asked).into(), marker.epoch));
         let offset = self.log_end(topic);
         self.append(topic, None);
         self.logs.replicate(topic);
         if partition == OFFSETS {
             self.show_offset(step);
-        } else if let Some(first) = self.output.open_since.take().filter(|_| !commit) {
-            self.output.aborted.push((first, offset));
+        } else if let Some(txn) = self.output.open.take_if(|txn| txn.producer == id).filter(|_| !commit) {
+            self.output.aborted.push((txn, offset));
         }
     }
 
-    fn forget(&mut self, partition: u8, since: i64) {
+    fn forget(&mut self, step: &DetailedStep, partition: u8) {
+        let known = (0..IDS as u8).filter(|id| step.before.known(partition, *id).epoch > 0);
+        let producers = known.map(|id| PRODUCER_ID + i64::from(id)).collect();
         let (topic, tp) = (topic(partition), topic(partition).tp());
-        self.leaders[usize::from(partition)].open = None;
+        self.leaders[usize::from(partition)].open.clear();
         self.output.last.take_if(|_| partition == OUTPUT);
-        self.logs.record(topic, Event::TxnForget(TxnForget { tp, since }));
-        self.logs.record(topic, Event::ForgetProducers { tp, producers: vec![PRODUCER_ID] });
+        self.logs.record(topic, Event::TxnForget(TxnForget { tp, since: step.since }));
+        self.logs.record(topic, Event::ForgetProducers { tp, producers });
     }
 
     fn read(&mut self, unstable: bool, unlisted: bool) {
         let (tp, high_watermark) = (Topic::Data.tp(), self.log_end(Topic::Data));
-        let Output { open_since, position: from, looked_at, .. } = self.output;
-        let last_stable = open_since.unwrap_or(high_watermark);
+        let Output { open, position: from, looked_at, .. } = self.output;
+        let last_stable = open.map_or(high_watermark, |txn| txn.first_offset);
         let end = if unstable { high_watermark } else { last_stable };
         if end <= from {
             return;
         }
         let listed = from..if unlisted { looked_at } else { end };
         let aborted = self.output.aborted.iter().filter(|(_, marker)| listed.contains(marker));
-        let aborted = aborted.map(|(first, _)| AbortedTxn { producer: PRODUCER_ID, first_offset: *first }).collect();
+        let aborted = aborted.map(|(txn, _)| *txn).collect();
         self.output.position = end;
         let read =
             Event::Read { tp, fetch_offset: from, leader_epoch: -1, last_fetched_epoch: -1, end, high_watermark };

@@ -2,7 +2,6 @@
 
 use bellwether_core::{MarkerSource, Markers, TransactionMarker, Verification};
 use bellwether_trace::Producer;
-use bellwether_wire::coordinator::TransactionRecord;
 
 use super::logs::Topic::{self, Data, Offsets, State};
 use super::rules::{deposed, overtaken};
@@ -59,35 +58,6 @@ pub fn lifecycle(c: &mut Cluster) {
     c.read(5, |_| {});
     c.pass(2 * EXPIRATION);
     c.forget(1_000);
-}
-
-/// Leaves a transactional id with only one unused epoch. That would take 32,765 requests, so this rewrites the id's
-/// record instead. The oracle accepts the rewrite because the log start has moved: it then trusts whatever the next
-/// coordinator loads.
-pub fn near_last_epoch(c: &mut Cluster) {
-    c.start();
-    c.start();
-    c.logs.step(State, |p, fx| p.advance_log_start(1, fx));
-    for record in c.logs.last_records(State) {
-        let mut decoded = TransactionRecord::decode(&record.0, record.1.as_ref()).expect("a record of ours");
-        if let TransactionRecord::State { value: Some(state), .. } = &mut decoded {
-            state.producer_epoch = i16::MAX - 2;
-        }
-        *record = decoded.encode(1).expect("the record was encoded before");
-    }
-    c.fail_over(State);
-}
-
-/// A producer id runs out of epochs at the end of a transaction, and the request is repeated.
-pub fn epoch_exhaustion(c: &mut Cluster) {
-    near_last_epoch(c);
-    let last = c.begin();
-    c.end(last, true);
-    c.fail_over(State);
-    c.complete();
-    let next = c.end(last, true);
-    c.write(next);
-    c.finish(next, false);
 }
 
 /// A random scenario, with one step for each element of `choices`. It has two transactional ids and a zombie, late

@@ -3,6 +3,7 @@
 use bellwether_core::Markers;
 use bellwether_trace::{Producer, Rule};
 
+use super::epochs::{begin_last, epoch_exhaustion, near_last_epoch};
 use super::logs::Topic::{Data, Offsets, State};
 use super::{Cluster, TIMEOUT};
 
@@ -122,7 +123,41 @@ pub const SCENARIOS: &[(Rule, Scenario)] = &[
         let producer = c.begin();
         c.read(0, |c| _ = c.finish(producer, false));
     }),
+    (Rule::TxnBumpEpoch, |c| {
+        let zombie = c.start();
+        c.start();
+        c.init(Some(zombie));
+    }),
+    (Rule::TxnBumpRetry, repeated_bump),
+    (Rule::TxnBumpStored, repeated_bump),
+    (Rule::TxnInitNewId, |c| {
+        near_last_epoch(c);
+        repeated_bump(c);
+    }),
+    (Rule::TxnEndNewId, epoch_exhaustion),
+    (Rule::TxnNewIdWaits, |c| {
+        let last = begin_last(c);
+        let next = c.end(last, true);
+        c.write(next);
+    }),
+    (Rule::TxnIdsStored, epoch_exhaustion),
+    (Rule::TxnLastEpoch, |c| {
+        let last = begin_last(c);
+        c.pass(2 * TIMEOUT);
+        c.complete();
+        c.end(last, false);
+        c.init(Some(last));
+    }),
+    (Rule::TxnFenceOnce, overtaken),
 ];
+
+/// A producer bumps its epoch, and repeats the request at the next coordinator.
+fn repeated_bump(c: &mut Cluster) {
+    let producer = c.start();
+    c.init(Some(producer));
+    c.fail_over(State);
+    c.init(Some(producer));
+}
 
 /// A transaction is committed, and its marker is not written yet. Returns the producer afterwards.
 fn decided(c: &mut Cluster) -> Producer {

@@ -3,9 +3,9 @@
 use std::collections::BTreeSet;
 
 use bellwether_model::transactions::facts::{Appended, Fact};
-use bellwether_model::transactions::mutants::mutant;
+use bellwether_model::transactions::mutants::extended as mutant;
 use bellwether_model::transactions::scopes::BASE;
-use bellwether_model::transactions::{Action, Bound, Call, OUTPUT, Transactions};
+use bellwether_model::transactions::{Action, Bound, Call, Extended, ExtendedTransactions, OUTPUT};
 use bellwether_model_tests::model_based::transactions::{Path, bound, forbidden, messages, random};
 use bellwether_trace::Rule;
 
@@ -14,7 +14,8 @@ use super::{accepted_and_replayed, check_each, first, refused_at_last_step};
 /// A message and its outcome, such as "End Fenced".
 fn kind(fact: &Fact) -> String {
     let text = match fact {
-        Fact::Init { reply } => format!("Init {reply:?}"),
+        Fact::Init { epoch: 0, reply } => format!("Init {reply:?}"),
+        Fact::Init { reply, .. } => format!("Bump {reply:?}"),
         Fact::Add { reply, .. } => format!("Add {reply:?}"),
         Fact::Verify { reply, .. } => format!("Verify {reply:?}"),
         Fact::End { reply, .. } => format!("End {reply:?}"),
@@ -28,19 +29,23 @@ fn kind(fact: &Fact) -> String {
 
 #[test]
 fn random_paths_are_accepted_and_replayed_and_together_take_every_action() {
-    let (mut actions, mut kinds) = (BTreeSet::new(), BTreeSet::new());
+    let (mut actions, mut kinds, mut replaced) = (BTreeSet::new(), BTreeSet::new(), BTreeSet::new());
     check_each(0..1_000, |seed| {
         assert_eq!(bound(seed).check(), Ok(()));
-        let path = random(Transactions::new(bound(seed)), seed);
-        actions.extend(path.actions().map(|action| Action::NAMES[action.kind()]));
+        let path = random(ExtendedTransactions::new(bound(seed)), seed);
+        actions.extend(path.actions().map(|action| Action::ALL_NAMES[action.kind()]));
         kinds.extend(path.steps.iter().flat_map(|step| messages(&path.model, step)).map(|fact| kind(&fact)));
+        let replacing = path.steps.iter().find(|step| step.after.txn.has_previous_id);
+        replaced.extend(replacing.map(|step| (path.model.config.older, Action::ALL_NAMES[step.action.kind()])));
         accepted_and_replayed(&path)
     });
     // Only a mutant has a decision to replicate: see the next test.
-    assert_eq!(Vec::from_iter(Action::NAMES.into_iter().filter(|name| !actions.contains(name))), ["replicate"]);
-    // Everything that the full protocol can do with a message: 3 for Init, 4 for Add, 4 for Verify, 5 for End, 3 for
-    // Ask, 6 for Append, 3 for Marker, and one each for Serve and Read.
-    assert_eq!(kinds.len(), 30, "{kinds:#?}");
+    assert_eq!(Vec::from_iter(Action::ALL_NAMES.into_iter().filter(|name| !actions.contains(name))), ["replicate"]);
+    // Everything that the full protocol can do with a message: 3 for Init, 4 each for Bump, Add and Verify, 5 for End,
+    // 3 for Ask, 6 for Append, 3 for Marker, and one each for Serve and Read.
+    assert_eq!(kinds.len(), 34, "{kinds:#?}");
+    // Only with KIP-890 does the completion of a transaction replace an id.
+    assert!(replaced.is_superset(&[(false, "complete"), (false, "init"), (true, "init")].into()), "{replaced:?}");
 }
 
 #[cfg(feature = "mutants")]
@@ -48,7 +53,7 @@ fn random_paths_are_accepted_and_replayed_and_together_take_every_action() {
 fn paths_with_decisions_that_are_replicated_later_are_accepted_and_replayed_without_that_rule() {
     let rule = Rule::TxnDecisionCommitted;
     let paths = check_each(0..40, |seed| {
-        let path = random(Transactions::mutant(bound(seed), rule), seed);
+        let path = random(ExtendedTransactions::mutant(bound(seed), rule), seed);
         super::accepted(&path, path.model.config.rules)?;
         super::replayed(&path, bellwether_core::Rules::without(rule)).map(|()| path)
     });
@@ -61,7 +66,10 @@ fn rules() -> impl Iterator<Item = Rule> {
 
 /// The paths up to a step that a rule forbids. Some mutants need an abort to behave the same in model and core.
 fn forbidden_by(rule: Rule) -> impl Iterator<Item = Path> {
-    forbidden(Bound { aborts: 1, ..mutant(rule).unwrap().bound }, rule)
+    let bound = mutant(rule).unwrap().bound;
+    // Without the previous epoch, a trace looks like one of transaction.version 0, which stores no ids.
+    let bumps = bound.bumps.max((rule == Rule::TxnIdsStored).into());
+    forbidden(Extended { base: Bound { aborts: 1, ..bound.base }, bumps, ..bound }, rule)
 }
 
 #[test]
@@ -70,7 +78,7 @@ fn a_step_that_a_rule_forbids_is_refused_by_the_core() {
         for path in first(3, forbidden_by(rule))? {
             refused_at_last_step(&path)?;
             // If the full model allows the same actions, its last step is one in which the rule matters.
-            if let Some(allowed) = Path::of(Transactions::new(path.model.bound), path.actions()) {
+            if let Some(allowed) = Path::of(ExtendedTransactions::new(path.model.bound), path.actions()) {
                 accepted_and_replayed(&allowed)?;
             }
         }
@@ -117,7 +125,7 @@ fn a_repeated_marker_leaves_the_verification_of_the_next_transaction_open() {
         Action::Arrive { nth: 0 },
         Action::Arrive { nth: 1 },
     ];
-    let path = Path::of(Transactions::new(Bound { late: 2, aborts: 1, ..BASE }), actions).unwrap();
+    let path = Path::of(ExtendedTransactions::new(Bound { late: 2, aborts: 1, ..BASE }), actions).unwrap();
     assert_eq!(accepted_and_replayed(&path).err(), None);
     let last = messages(&path.model, path.steps.last().unwrap());
     assert!(matches!(last[..], [Fact::Append { outcome: Ok(Appended::Opens), .. }]), "{last:?}");

@@ -2,7 +2,7 @@
 
 use bellwether_core::Rules;
 use bellwether_model_tests::scenarios::transactions::{
-    Cluster, SCENARIOS, epoch_exhaustion, lifecycle, near_last_epoch, random_steps,
+    Cluster, SCENARIOS, epoch_exhaustion, every_epoch, lifecycle, near_last_epoch, random_steps, states_in,
 };
 use bellwether_oracle::{OF_TRANSACTIONS, Oracle};
 use bellwether_trace::{Event, Invariant, Line, MarkerOutcome, Rule, TxnChange, TxnName};
@@ -44,6 +44,25 @@ fn a_producer_id_without_epochs_is_replaced() {
     let cluster = Cluster::after(Rules::all(), epoch_exhaustion);
     assert_eq!(rejected(cluster.lines()), None);
     assert!(cluster.lines().iter().any(|line| matches!(&line.event, Event::TxnAppend(e) if e.producer.id != 1)));
+}
+
+/// Traces of earlier releases show neither, and their coordinators lost the previous epoch in a failover.
+#[cfg(feature = "mutants")]
+#[test]
+fn states_need_not_show_the_previous_id_and_epoch() {
+    for (rule, scenario) in SCENARIOS {
+        let mut lines = Cluster::after(Rules::without(Rule::TxnBumpStored), scenario).lines().to_vec();
+        for state in lines.iter_mut().flat_map(|line| states_in(&mut line.event)) {
+            (state.previous_id, state.previous_epoch) = (None, None);
+        }
+        assert_eq!(rejected(&lines), None, "{rule}");
+    }
+}
+
+#[test]
+fn a_wrong_previous_id_or_epoch_is_rejected() {
+    assert!(rejected_after(|e| states_in(e).into_iter().for_each(|state| state.previous_id = Some(99))).is_some());
+    assert!(rejected_after(|e| states_in(e).into_iter().for_each(|state| state.previous_epoch = Some(99))).is_some());
 }
 
 /// The verdict on the good trace after a change to its events.
@@ -108,5 +127,17 @@ proptest! {
             random_steps(c, &choices);
         });
         prop_assert_eq!(rejected(cluster.lines()), None);
+    }
+}
+
+mod deep {
+    use super::*;
+
+    #[test]
+    fn a_producer_that_uses_every_epoch_of_two_ids_is_accepted() {
+        let cluster = Cluster::after(Rules::all(), every_epoch);
+        assert_eq!(rejected(cluster.lines()), None);
+        let epoch = |line: &Line| if let Event::TxnAppend(e) = &line.event { Some(e.producer.epoch) } else { None };
+        assert_eq!(Vec::from_iter(cluster.lines().iter().filter_map(epoch)), [32_766, 0, 32_766, 0]);
     }
 }

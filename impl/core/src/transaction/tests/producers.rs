@@ -36,6 +36,19 @@ fn a_repeated_init_gets_the_same_epoch_until_another_process_starts() {
     assert_eq!(w.init(Some(at(4))), refused(ProducerFenced));
 }
 
+/// KAFKA-20357.
+#[test]
+fn a_repeated_init_is_recognised_after_a_failover() {
+    for (epoch, next) in [(3, at(4)), (LAST_EPOCH, SUCCESSOR)] {
+        guards(Rule::TxnBumpStored, done(next), refused(ProducerFenced), |rules| {
+            let mut w = idle(rules, epoch);
+            w.init(Some(at(epoch)));
+            w.fail_over();
+            w.init(Some(at(epoch)))
+        });
+    }
+}
+
 #[test]
 fn a_new_process_first_aborts_the_open_transaction() {
     let aborts = (refused(ConcurrentTransactions), Some(TxnPhase::PrepareAbort));
