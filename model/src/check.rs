@@ -46,7 +46,7 @@ use crate::checked::{Checked, for_model};
 use crate::compaction::{self, Compaction};
 use crate::counterexample::Counterexample;
 use crate::engine::{Cut, Explore, Level, Options, Outcome, Progress, Trail, explore};
-use crate::groups::{self, Groups};
+use crate::groups::{self, ExtendedGroups};
 use crate::kafka::Protocol;
 use crate::keys;
 use crate::quorum::{self, Quorum};
@@ -87,7 +87,7 @@ pub fn planned(rule: Rule) -> Option<Planned> {
         Some(Planned { rule, model: M::NAME, bound: M::values(&bound), least: M::values(&M::least()), fate: expected })
     }
     of::<Replication>(rule)
-        .or_else(|| of::<Groups>(rule))
+        .or_else(|| of::<ExtendedGroups>(rule))
         .or_else(|| of::<ExtendedTransactions>(rule))
         .or_else(|| of::<Quorum>(rule))
         .or_else(|| of::<Shares>(rule))

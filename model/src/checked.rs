@@ -9,7 +9,7 @@ use crate::check::Harms;
 use crate::compaction::{self, Compaction};
 use crate::counterexample::Show;
 use crate::engine::liveness::Live;
-use crate::groups::{self, Groups};
+use crate::groups::{self, ExtendedGroups};
 use crate::quorum::{self, Quorum};
 use crate::replication::kafka::KafkaReplication;
 use crate::replication::{self, Replication};
@@ -112,7 +112,7 @@ macro_rules! checked {
 
 checked!(Replication, Invariant::Convergence, replication, config.rules);
 checked!(KafkaReplication, Invariant::Convergence, replication, shared.config.rules);
-checked!(Groups, Invariant::GroupsConvergence, groups, config.rules);
+checked!(ExtendedGroups, Invariant::GroupsConvergence, groups, config.rules, extended);
 checked!(ExtendedTransactions, Invariant::TxnConvergence, transactions, config.rules, extended);
 checked!(Quorum, Invariant::QuorumConvergence, quorum, rules);
 checked!(Shares, Invariant::ShareConvergence, shares, config.rules);
@@ -122,7 +122,7 @@ checked!(Compaction, Invariant::CompactionConvergence, compaction, config.rules)
 macro_rules! for_model {
     ($name:expr, $protocol:expr, $function:ident($($argument:expr),*)) => {
         match ($name, $protocol) {
-            (crate::groups::NAME, _) => $function::<crate::groups::Groups>($($argument),*),
+            (crate::groups::NAME, _) => $function::<crate::groups::ExtendedGroups>($($argument),*),
             (crate::transactions::NAME, _) => $function::<crate::transactions::ExtendedTransactions>($($argument),*),
             (crate::quorum::NAME, _) => $function::<crate::quorum::Quorum>($($argument),*),
             (crate::shares::NAME, _) => $function::<crate::shares::Shares>($($argument),*),

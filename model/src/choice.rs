@@ -7,6 +7,13 @@ pub(crate) fn left(used: u8, of: u32) -> bool {
     u32::from(used) < of
 }
 
+/// One bit for each use of these budgets, which are given as for [`left`]. None if they need more than 32 bits.
+#[inline(always)]
+pub(crate) fn spent<const N: usize>(budgets: [(u8, u32); N]) -> Option<u32> {
+    let fits = budgets.iter().map(|(_, of)| of).sum::<u32>() <= u32::BITS;
+    fits.then(|| budgets.iter().fold(0u64, |all, (used, of)| all << of | ((1 << used) - 1)) as u32)
+}
+
 /// Lists an action if the condition is true.
 #[inline(always)]
 pub(crate) fn offer<A>(out: &mut Vec<A>, condition: bool, action: A) {

@@ -81,7 +81,8 @@
 //! - Real assignors. Any assignment is allowed in which the members' numbers of partitions differ by at most one.
 //! - Groups that mix or change protocols, cooperative rebalancing (KIP-429), and late JoinGroup requests.
 //!
-//! There are at most three clients and two partitions. `specs/deviations.md` gives the reasons.
+//! `specs/deviations.md` gives the reasons. `check` allows four clients, four partitions and four records. [`Groups`]
+//! allows three, two and two.
 //!
 //! # Files
 //!
@@ -96,7 +97,8 @@
 //! | `step/client.rs` | the clients |
 //! | `step/offsets.rs` | commits, offset fetches, and the processing of records |
 //! | `step/request.rs` | the request behind an action, for model-based tests |
-//! | `symmetry.rs` | renumbers members and partitions |
+//! | `symmetry.rs` | a hash that ignores the numbering of members and partitions |
+//! | `reduced.rs` | the reduction, and what it relies on |
 
 pub mod action;
 pub mod bounds;
@@ -108,6 +110,7 @@ mod model;
 pub mod mutants;
 mod pack;
 pub mod properties;
+mod reduced;
 pub mod scopes;
 pub mod state;
 pub mod step;
@@ -123,3 +126,9 @@ pub use state::{
     RequestKind, Set, Stage, State, Status, Used,
 };
 pub use step::step;
+#[doc(hidden)]
+pub use {
+    bounds::Extended,
+    model::{ExtendedGroups, GroupsOf, SmallGroups},
+    state::ExtendedState,
+};

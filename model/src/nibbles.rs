@@ -81,6 +81,7 @@ pub(crate) fn write<const N: usize>(out: &mut Vec<u8>, visit: impl FnOnce(&mut N
     }
 }
 
+#[inline(always)]
 fn word(numbers: [u8; 8]) -> u64 {
     // Only recovery can produce a number above 15, and only if epochs grow forever. Capping the number makes such a
     // recovery repeat a state, so that the engine notices the loop.
@@ -90,6 +91,14 @@ fn word(numbers: [u8; 8]) -> u64 {
     }
     let word = u64::from_le_bytes(numbers);
     if word & !LOWER == 0 { word } else { capped(numbers) }
+}
+
+/// Packs up to 16 numbers into a word. Like [`write()`], it caps them.
+#[inline(always)]
+pub(crate) fn of<const N: usize>(numbers: [u8; N]) -> u64 {
+    let mut halves = [[0; 8]; 2];
+    halves.as_flattened_mut()[..N].copy_from_slice(&numbers);
+    word(halves[0]) | word(halves[1]) << 4
 }
 
 /// Unpacks what [`write()`] has packed.
@@ -106,16 +115,20 @@ pub(crate) fn read<const N: usize, S: Default>(
     state
 }
 
-/// `out` has one packed state from `start` to `middle`, which may be empty, and another one after `middle`. Keeps only
-/// the state whose bytes sort first.
-pub(crate) fn keep_least(out: &mut Vec<u8>, start: usize, middle: usize) {
-    if middle == start {
-        return;
+/// A set of epochs, with which a reduction renumbers them and keeps their order. 0 stays 0.
+#[derive(Clone, Copy, Default)]
+pub(crate) struct Ranks(u64);
+
+impl Ranks {
+    #[inline(always)]
+    pub(crate) fn add(&mut self, epoch: u8) {
+        self.0 |= 1 << epoch.min(63);
     }
-    if out[middle..] < out[start..middle] {
-        out.drain(start..middle);
-    } else {
-        out.truncate(middle);
+
+    /// An epoch that is not in the set gets the rank of the next one that is.
+    #[inline(always)]
+    pub(crate) fn of(self, epoch: u8) -> u8 {
+        ((self.0 | 1) & ((1 << epoch.min(63)) - 1)).count_ones() as u8
     }
 }
 

@@ -9,7 +9,7 @@ use stateright::{Model, Property};
 
 use crate::compaction::{self, Compaction};
 use crate::engine::{Ask, Asked};
-use crate::groups::{self, Groups};
+use crate::groups::{self, GroupsOf};
 use crate::quorum::{self, Quorum};
 use crate::replication::kafka::KafkaReplication;
 use crate::replication::{self, Replication};
@@ -109,7 +109,7 @@ impl Harms for KafkaReplication {
     }
 }
 
-impl Harms for Groups {
+impl<const M: usize, const P: usize> Harms for GroupsOf<M, P> {
     fn harmful(&self) -> Vec<Invariant> {
         let first = self.bound.commit_first;
         chosen([(Invariant::RecordSkipped, first), (Invariant::ProcessedTwice, !first)])

@@ -3,18 +3,18 @@
 use bellwether_trace::Invariant;
 
 use super::{Fact, Node, Show};
-use crate::groups::state::Used;
-use crate::groups::{Action, Group, Groups, Stage, State};
+use crate::groups::state::{GroupOf, Used};
+use crate::groups::{Action, ExtendedGroups, ExtendedState, Stage};
 use crate::rules::Rules;
 
-impl Groups {
+impl ExtendedGroups {
     /// A fact with one entry for each partition.
     fn by_partition(&self, text: impl Fn(usize) -> String) -> Fact {
         Fact::Texts((0..self.bound.partitions as usize).map(|nth| format!("p{nth}: {}", text(nth))).collect())
     }
 
-    fn coordinator(&self, state: &State) -> Node {
-        let offsets = |group: &Group| self.by_partition(|nth| group.offsets[nth].offset.to_string());
+    fn coordinator(&self, state: &ExtendedState) -> Node {
+        let offsets = |group: &GroupOf<_, _>| self.by_partition(|nth| group.offsets[nth].offset.to_string());
         let member = |id| {
             let member = state.group.member(id);
             let epoch = if self.bound.consumer { format!(" in epoch {}", member.epoch) } else { String::new() };
@@ -39,8 +39,8 @@ impl Groups {
     }
 }
 
-impl Show for Groups {
-    fn nodes(&self, state: &State) -> Vec<Node> {
+impl Show for ExtendedGroups {
+    fn nodes(&self, state: &ExtendedState) -> Vec<Node> {
         let mut nodes = vec![self.coordinator(state)];
         for (id, client) in state.clients.iter().enumerate().take(self.bound.members as usize) {
             let is = match client.stage {
@@ -74,12 +74,12 @@ impl Show for Groups {
         model
     }
 
-    fn is_fault(&self, before: &State, action: &Action, after: &State) -> bool {
-        let faults = |state: &State| Used { joins: 0, ..state.used };
+    fn is_fault(&self, before: &ExtendedState, action: &Action, after: &ExtendedState) -> bool {
+        let faults = |state: &ExtendedState| Used { joins: 0, ..state.used };
         faults(before) != faults(after) || matches!(action, Action::Arrive { .. })
     }
 
-    fn wrong(&self, invariant: Invariant, state: &State) -> Option<String> {
+    fn wrong(&self, invariant: Invariant, state: &ExtendedState) -> Option<String> {
         match invariant {
             Invariant::ProcessedTwice | Invariant::AtMostOnce => Some("A record has been processed twice.".to_owned()),
             Invariant::RecordSkipped => (0..self.bound.partitions as usize).find_map(|nth| {

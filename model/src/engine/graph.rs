@@ -5,6 +5,7 @@ use std::hash::{BuildHasher, Hasher};
 use foldhash::quality::FixedState;
 use stateright::Model;
 
+use super::visited::BUCKET_BITS;
 use super::{Explore, Pace, Reduction};
 
 type Reduced<'a, M> = (&'a dyn Reduction<<M as Model>::State, <M as Model>::Action>, Pace);
@@ -40,7 +41,12 @@ impl<M: Explore> Graph<'_, M> {
         }
     }
 
-    /// The 64-bit hash by which the search recognises a state. `bytes` is a scratch buffer.
+    /// The bits of [`Reduction::spent`], where they are flipped in the fingerprint of a visited state.
+    pub(super) fn spent(&self, state: &M::State) -> u64 {
+        self.reduction.map_or(0, |(reduction, _)| u64::from(reduction.spent(state)) << BUCKET_BITS)
+    }
+
+    /// The 64-bit hash by which the search recognises a state, apart from [`Graph::spent`]. `bytes` is a scratch buffer.
     pub(super) fn fingerprint(&self, state: &M::State, bytes: &mut Vec<u8>) -> u64 {
         bytes.clear();
         match self.reduction {

@@ -42,8 +42,15 @@ pub trait Reduction<State, Action>: Sync {
     fn move_into(&self, pace: Pace, state: &State, action: Action, next: &mut State, taken: &mut [u64]) -> bool;
 
     /// Writes the bytes from which the state's fingerprint is computed. Two states may have the same bytes only if they
-    /// have the same future.
+    /// have the same future, given the same [`Reduction::spent`].
     fn identify(&self, state: &State, out: &mut Vec<u8>);
+
+    /// One bit for each use of the budgets that [`Reduction::identify`] leaves out. Of two states with the same bytes,
+    /// the one with a subset of the bits *subsumes* the other. It must be able to do all that the other can, in as few
+    /// steps, and must recover in the same way. The search skips a state that a visited one subsumes.
+    fn spent(&self, _state: &State) -> u32 {
+        0
+    }
 
     /// Whether the two paces differ. If not, the first search already has the paths, and no second one runs.
     fn has_leaps(&self) -> bool {

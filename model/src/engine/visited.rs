@@ -18,6 +18,8 @@ const LEAST_LANES: usize = 8;
 pub(super) const AT_ONCE: usize = 16;
 /// Number of fingerprints in a cache line.
 const SLOTS: usize = 8;
+/// At most this many low bits of a fingerprint choose its bucket. The next 32 choose neither the bucket nor the shard.
+pub(super) const BUCKET_BITS: u32 = 32 - SHARDS.ilog2();
 
 /// A set of non-zero 64-bit fingerprints.
 pub(super) struct Visited {
@@ -87,8 +89,8 @@ impl Lane<'_> {
 
 impl Bucket {
     #[inline(always)]
-    fn contains(&self, fingerprint: u64) -> bool {
-        self.0.iter().fold(false, |found, slot| found | (*slot == fingerprint))
+    fn contains(&self, fingerprint: u64, ignored: u64) -> bool {
+        self.0.iter().fold(false, |found, slot| found | (*slot | ignored == fingerprint | ignored))
     }
 
     #[inline(always)]
@@ -110,10 +112,10 @@ impl Shard {
 
     /// The bucket into which a fingerprint would be inserted. None if the shard already has the fingerprint.
     #[inline(always)]
-    fn vacancy(&self, fingerprint: u64) -> Option<usize> {
+    fn vacancy(&self, fingerprint: u64, ignored: u64) -> Option<usize> {
         let mask = self.buckets.len() - 1;
         let mut at = fingerprint as usize & mask;
-        while !self.buckets[at].contains(fingerprint) {
+        while !self.buckets[at].contains(fingerprint, ignored) {
             if self.buckets[at].has_room() {
                 return Some(at);
             }
@@ -125,7 +127,7 @@ impl Shard {
     /// Adds a fingerprint. Returns false if it was already there.
     #[inline(always)]
     fn insert(&mut self, fingerprint: u64) -> bool {
-        let Some(at) = self.vacancy(fingerprint) else { return false };
+        let Some(at) = self.vacancy(fingerprint, 0) else { return false };
         self.buckets[at].push(fingerprint);
         self.len += 1;
         // Keep shards at most two thirds full, so that few buckets overflow.
@@ -140,7 +142,7 @@ impl Shard {
         let larger = vec![Bucket::default(); self.buckets.len() * 2];
         for bucket in std::mem::replace(&mut self.buckets, larger) {
             for fingerprint in bucket.0.into_iter().take_while(|slot| *slot != 0) {
-                if let Some(at) = self.vacancy(fingerprint) {
+                if let Some(at) = self.vacancy(fingerprint, 0) {
                     self.buckets[at].push(fingerprint);
                 }
             }
@@ -168,7 +170,13 @@ impl Visited {
 
     #[inline(always)]
     pub(super) fn contains(&self, fingerprint: u64) -> bool {
-        self.shards[shard_of(fingerprint)].vacancy(fingerprint).is_none()
+        self.contains_apart_from(fingerprint, 0)
+    }
+
+    /// Whether a fingerprint differs from this one only in the bits of `ignored`: see [`BUCKET_BITS`].
+    #[inline(always)]
+    pub(super) fn contains_apart_from(&self, fingerprint: u64, ignored: u64) -> bool {
+        self.shards[shard_of(fingerprint)].vacancy(fingerprint, ignored).is_none()
     }
 
     /// Sorts fingerprints by the thread that will insert them.

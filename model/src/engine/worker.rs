@@ -19,6 +19,7 @@ const RECENT: usize = 1 << 14;
 #[derive(Clone, Copy)]
 struct Reached {
     fingerprint: u64,
+    spent: u64,
     parent: u32,
     action: u16,
 }
@@ -83,7 +84,8 @@ impl<'a, M: Explore> Worker<'a, M> {
             let state = model.unpack(bytes);
             if self.options.convergence {
                 ahead.next().into_iter().for_each(|later| self.tables.healed.announce(later));
-                recovery.begin(node, &state, fingerprint);
+                // Recovery needs no budget.
+                recovery.begin(node, &state, fingerprint ^ self.graph.spent(&state));
             }
             let before = self.out.generated;
             self.graph.actions(&state, &mut actions);
@@ -111,9 +113,11 @@ impl<'a, M: Explore> Worker<'a, M> {
     /// Queues a lookup for the successor that was just written to `states[reached.len()]`.
     fn reach(&mut self, parent: u32, action: usize) {
         self.out.generated += 1;
-        let fingerprint = self.graph.fingerprint(&self.states[self.reached.len()], &mut self.bytes);
+        let state = &self.states[self.reached.len()];
+        let spent = self.graph.spent(state);
+        let fingerprint = (self.graph.fingerprint(state, &mut self.bytes) ^ spent).max(1);
         self.tables.visited.announce(fingerprint);
-        self.reached.push(Reached { fingerprint, parent, action: action as u16 });
+        self.reached.push(Reached { fingerprint, spent, parent, action: action as u16 });
         if self.reached.len() == AT_ONCE {
             self.look_up();
         }
@@ -132,8 +136,8 @@ impl<'a, M: Explore> Worker<'a, M> {
             count += usize::from(recent != fingerprint);
         }
         for &place in &places[..count] {
-            let (Reached { fingerprint, parent, action }, state) = (self.reached[place], &self.states[place]);
-            if visited.contains(fingerprint) {
+            let (Reached { fingerprint, spent, parent, action }, state) = (self.reached[place], &self.states[place]);
+            if visited.contains_apart_from(fingerprint, spent) {
                 continue;
             }
             for (nth, property) in &self.open {

@@ -7,7 +7,20 @@ use super::state::{MemberId, PARTITIONS};
 pub use crate::rules::Rules;
 
 /// A target assignment: for each partition, the id of its new owner plus 1. 0 means no owner.
+///
+/// `check` allows two more partitions, whose owners are in the upper four bits.
 pub type Target = [u8; PARTITIONS];
+
+/// The entry of each partition in a target assignment.
+pub(super) fn owners<const P: usize>(target: Target) -> [u8; P] {
+    std::array::from_fn(|p| target[p % PARTITIONS] >> (4 * (p / PARTITIONS)) & 15)
+}
+
+/// Gives a member a partition that has no owner.
+pub(super) fn with_owner(mut target: Target, partition: usize, member: MemberId) -> Target {
+    target[partition % PARTITIONS] |= (member + 1) << (4 * (partition / PARTITIONS));
+    target
+}
 
 /// A client's request to the coordinator.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]

@@ -3,12 +3,16 @@
 use bellwether_trace::{Invariant, Kind};
 
 use super::action::{Config, Rules};
-use super::state::{MEMBERS, PARTITIONS};
+use super::state::{MEMBERS, MOST, PARTITIONS};
 use crate::bound::declare_bound;
+use crate::extended::extend_bound;
 
 declare_bound! {
     /// The limits of an exploration. Recovery steps are never limited: heartbeats, rejoining, commits, the end of a
     /// failover.
+    ///
+    /// The limits of the keys are those of `check`. [`Groups`](super::Groups) allows three members, two partitions and
+    /// two records.
     pub struct Bound;
     /// The minimal bound: two KIP-848 clients that never join.
     pub const NOTHING;
@@ -16,12 +20,12 @@ declare_bound! {
     "consumer" consumer: bool = true, "the protocol of KIP-848, instead of the classic one",
         settings(&["group.protocol"]), on_off(&["consumer"], &["classic"]);
     /// Each client has its own member id.
-    "members" members: u32 = 2, "clients: at most 3";
+    "members" members: u32 = 2, "clients: at most 4";
     /// With 2, the first two clients share the id, as if one process had been started twice.
     "instances" instances: u32 = 0, "clients that share one instance id (KIP-345): 0 or 2";
     /// Each partition is in its own topic.
-    "partitions" partitions: u32 = 2, "partitions: 1 or 2";
-    "records" records: u32 = 0, "records in each partition: at most 2; with 0 there are no offsets";
+    "partitions" partitions: u32 = 2, "partitions: 1 to 4";
+    "records" records: u32 = 0, "records in each partition: at most 4; with 0 there are no offsets";
     "commit-first" commit_first: bool = false, "clients commit before they process a record, instead of after";
     /// An orderly client commits a record that it has processed, and processes a record that it has committed.
     "orderly" orderly: bool = false, "clients finish their work on a partition before they give it up";
@@ -40,6 +44,14 @@ declare_bound! {
     "lost" lost: u32 = 0, "responses that are lost", fault("lost responses");
     "late" late: u32 = 0, "requests that arrive after their client has stopped waiting", fault("late requests");
     "retention" retention: u32 = 0, "times that the offsets of an empty group expire", fault("expired offsets");
+}
+
+extend_bound! {}
+
+impl Extended {
+    pub fn check(&self) -> Result<(), String> {
+        self.fits(MOST, MOST, MOST)
+    }
 }
 
 impl Bound {
@@ -65,17 +77,21 @@ impl Bound {
     /// This is only an estimate: if a search reaches an epoch that does not fit,
     /// member.epoch-committed fails, so no state is left out silently.
     pub fn check(&self) -> Result<(), String> {
+        self.fits(MEMBERS, PARTITIONS, 2)
+    }
+
+    fn fits(&self, members: usize, partitions: usize, records: usize) -> Result<(), String> {
         let silent_removals = self.expiries + self.timeouts + self.lost + self.late;
         let (each, failovers) = if self.consumer { (2, "2 failovers") } else { (1, "failovers") };
         let epochs = self.joins + self.leaves + self.crashes + each * self.failovers + 2 * silent_removals;
-        if self.members == 0 || self.members as usize > MEMBERS {
-            Err(format!("members: 1 to {MEMBERS}"))
+        if self.members == 0 || self.members as usize > members {
+            Err(format!("members: 1 to {members}"))
         } else if self.instances == 1 || self.instances > 2 || self.instances > self.members {
             Err("instances: 0 or 2, and no more than members".to_owned())
-        } else if self.partitions == 0 || self.partitions as usize > PARTITIONS {
-            Err(format!("partitions: 1 to {PARTITIONS}"))
-        } else if self.records > 2 {
-            Err("records: at most 2".to_owned())
+        } else if self.partitions == 0 || self.partitions as usize > partitions {
+            Err(format!("partitions: 1 to {partitions}"))
+        } else if self.records as usize > records {
+            Err(format!("records: at most {records}"))
         } else if !(1..=2).contains(&self.uncommitted) {
             Err("uncommitted: 1 or 2".to_owned())
         } else if self.timeouts > 0 && self.consumer {

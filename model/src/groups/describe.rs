@@ -1,14 +1,15 @@
 //! Describes steps in words: who sends what to whom.
 
-use super::action::{Action, Call, Config, Target};
+use super::action::{Action, Call, Config, Target, owners};
 use super::state::{
-    Client, Group, MEMBERS, MemberId, PARTITIONS, Phase, ReplyKind, Request, RequestKind, Set, Stage, State, Status,
+    ClientOf, GroupOf, MOST, MemberId, Phase, ReplyKind, Request, RequestKind, Set, Stage, StateOf, Status,
 };
+use super::step::reported;
 
 /// A set of partitions.
 fn parts(set: Set) -> String {
     let names: Vec<String> = set.iter().map(|p| format!("p{p}")).collect();
-    if names.len() > PARTITIONS {
+    if reported(set).is_none() {
         return "partitions that it does not report".to_owned();
     }
     if names.is_empty() { "nothing".to_owned() } else { names.join(" and ") }
@@ -16,15 +17,14 @@ fn parts(set: Set) -> String {
 
 fn shares(target: &Target) -> String {
     let of = |m: MemberId| {
-        (0..PARTITIONS as u8).filter(|p| target[usize::from(*p)] == m + 1).fold(Set::default(), Set::with)
+        (0..MOST as u8).filter(|p| owners::<MOST>(*target)[usize::from(*p)] == m + 1).fold(Set::default(), Set::with)
     };
-    let all =
-        (0..MEMBERS as MemberId).filter(|m| !of(*m).is_empty()).map(|m| format!("{} to member {m}", parts(of(m))));
+    let all = (0..MOST as MemberId).filter(|m| !of(*m).is_empty()).map(|m| format!("{} to member {m}", parts(of(m))));
     all.collect::<Vec<_>>().join(", ")
 }
 
 /// Describes a client's state after a rejection, with the name of the error.
-fn refusal(before: &Client, after: &Client, consumer: bool) -> &'static str {
+fn refusal<const P: usize>(before: &ClientOf<P>, after: &ClientOf<P>, consumer: bool) -> &'static str {
     match after.stage {
         Stage::Gone => "FENCED_INSTANCE_ID",
         Stage::Joining if consumer && before.epoch > 0 => "refused, it gives up its partitions and rejoins",
@@ -34,7 +34,7 @@ fn refusal(before: &Client, after: &Client, consumer: bool) -> &'static str {
     }
 }
 
-fn member_state(group: &Group, m: MemberId) -> String {
+fn member_state<const M: usize, const P: usize>(group: &GroupOf<M, P>, m: MemberId) -> String {
     let known = group.member(m);
     let status = match known.status {
         Status::Stable => "stable",
@@ -47,7 +47,7 @@ fn member_state(group: &Group, m: MemberId) -> String {
 }
 
 /// Describes the new phase of a classic group.
-fn phase(before: &Group, after: &Group) -> String {
+fn phase<const M: usize, const P: usize>(before: &GroupOf<M, P>, after: &GroupOf<M, P>) -> String {
     let name = |p: Phase| match p {
         Phase::Empty => "Empty",
         Phase::Preparing => "PreparingRebalance",
@@ -70,7 +70,12 @@ fn request(l: &Request) -> String {
 }
 
 /// Describes a step in one line. `after` is the state that the step leads to.
-pub fn describe(before: &State, action: &Action, after: &State, config: &Config) -> String {
+pub fn describe<const M: usize, const P: usize>(
+    before: &StateOf<M, P>,
+    action: &Action,
+    after: &StateOf<M, P>,
+    config: &Config,
+) -> String {
     let c = |m: MemberId| before.client(m);
     let then = |m: MemberId| after.client(m);
     let moves = || if config.consumer { String::new() } else { phase(&before.group, &after.group) };

@@ -5,13 +5,15 @@ use bellwether_trace::{Invariant, Kind, Rule};
 use stateright::{Model, Property};
 
 use super::action::{Action, Call, Config, Target};
-use super::bounds::Bound;
+use super::bounds::{Bound, Extended};
 use super::describe::describe;
-use super::state::{MemberId, ReplyKind, RequestKind, Stage, State};
+use super::state::{MEMBERS, MOST, MemberId, PARTITIONS, ReplyKind, RequestKind, Stage, State, StateOf};
 use super::step::{choices, is_silent, step, step_into};
 use super::{pack, properties, symmetry};
+use crate::check::Harms;
 use crate::choice::{best_possible, left, offer};
-use crate::engine::Explore;
+use crate::engine::{Explore, Reduction};
+use crate::extended::forward_model;
 
 /// The model's name.
 pub const NAME: &str = "groups";
@@ -37,9 +39,37 @@ impl Groups {
         model.config.rules = model.config.rules.without(rule);
         model
     }
+}
+
+forward_model!(Groups => SmallGroups);
+
+/// A group within an extended bound, whose states have room for `M` members and `P` partitions.
+#[doc(hidden)]
+#[derive(Clone, Debug)]
+pub struct GroupsOf<const M: usize, const P: usize> {
+    pub bound: Extended,
+    pub config: Config,
+}
+
+/// The model that `check` explores.
+#[doc(hidden)]
+pub type ExtendedGroups = GroupsOf<MOST, MOST>;
+
+/// The model whose state is [`State`].
+#[doc(hidden)]
+pub type SmallGroups = GroupsOf<MEMBERS, PARTITIONS>;
+
+impl<const M: usize, const P: usize> GroupsOf<M, P> {
+    /// Stateright needs a plain function for each property.
+    const CONDITIONS: Conditions<Self> = crate::engine::conditions!(condition<Self>);
+
+    pub fn new(bound: impl Into<Extended>) -> Self {
+        let bound = bound.into();
+        GroupsOf { bound, config: bound.config() }
+    }
 
     /// The actions of the coordinator that the bound has a budget for.
-    fn coordinator_actions(&self, state: &State, out: &mut Vec<Action>) {
+    fn coordinator_actions(&self, state: &StateOf<M, P>, out: &mut Vec<Action>) {
         let (used, bound) = (&state.used, &self.bound);
         offer(out, state.appended > 0, Action::Replicate);
         offer(out, !state.loaded, Action::Load);
@@ -52,7 +82,7 @@ impl Groups {
     }
 
     /// The actions that fit a client's stage, and that the bound has a budget for.
-    fn member_actions(&self, state: &State, member: MemberId, out: &mut Vec<Action>) {
+    fn member_actions(&self, state: &StateOf<M, P>, member: MemberId, out: &mut Vec<Action>) {
         let (used, bound, client) = (&state.used, &self.bound, state.client(member));
         let (has_reply, delays) = (client.reply.said != ReplyKind::Nothing, left(used.late, bound.late));
         let sends = client.stage.wants() && !has_reply;
@@ -91,31 +121,31 @@ impl Groups {
 
     /// Lists the action once for each assignment that the assignor may choose, or once without an assignment if the
     /// assignor is not called.
-    fn with_targets(&self, state: &State, action: impl Fn(Option<Target>) -> Action, out: &mut Vec<Action>) {
+    fn with_targets(&self, state: &StateOf<M, P>, action: impl Fn(Option<Target>) -> Action, out: &mut Vec<Action>) {
         let targets = choices(state, &action(None), &self.config);
         offer(out, targets.is_empty(), action(None));
         out.extend(targets.into_iter().map(Some).map(action));
     }
 }
 
-impl Model for Groups {
-    type State = State;
+impl<const M: usize, const P: usize> Model for GroupsOf<M, P> {
+    type State = StateOf<M, P>;
     type Action = Action;
 
-    fn init_states(&self) -> Vec<State> {
-        vec![State { loaded: true, ..State::default() }]
+    fn init_states(&self) -> Vec<StateOf<M, P>> {
+        vec![StateOf { loaded: true, ..StateOf::default() }]
     }
 
-    fn actions(&self, state: &State, out: &mut Vec<Action>) {
+    fn actions(&self, state: &StateOf<M, P>, out: &mut Vec<Action>) {
         self.coordinator_actions(state, out);
         self.config.ids().for_each(|member| self.member_actions(state, member, out));
     }
 
-    fn next_state(&self, state: &State, action: Action) -> Option<State> {
+    fn next_state(&self, state: &StateOf<M, P>, action: Action) -> Option<StateOf<M, P>> {
         step(state, &action, &self.config)
     }
 
-    fn within_boundary(&self, state: &State) -> bool {
+    fn within_boundary(&self, state: &StateOf<M, P>) -> bool {
         // Allow one epoch beyond `MOST_EPOCHS`. A search that gets there violates member.epoch-committed, instead of
         // silently leaving states out.
         state.group.epoch <= properties::MOST_EPOCHS + 1
@@ -132,23 +162,26 @@ impl Model for Groups {
                 _ => stateright::Expectation::Sometimes,
             },
             name: i.id(),
-            condition: CONDITIONS[*i as usize],
+            condition: Self::CONDITIONS[*i as usize],
         };
         self.bound.properties().iter().map(with).collect()
     }
 }
 
-fn condition<const I: usize>(model: &Groups, state: &State) -> bool {
-    let invariant = Invariant::ALL[I];
-    let excused = invariant.kind() == Kind::Always && !properties::is_guaranteed(invariant, state, &model.config);
-    excused || properties::holds(invariant, state, &model.config)
+fn condition<G: Harms, const I: usize>(model: &G, state: &G::State) -> bool {
+    model.gives_up(Invariant::ALL[I], state) || model.holds(Invariant::ALL[I], state)
 }
 
-/// Stateright needs a plain function for each property.
-const CONDITIONS: [fn(&Groups, &State) -> bool; Invariant::ALL.len()] = crate::engine::conditions!(condition);
+type Conditions<G> = [fn(&G, &<G as Model>::State) -> bool; Invariant::ALL.len()];
+
+const CONDITIONS: Conditions<SmallGroups> = SmallGroups::CONDITIONS;
 
 /// The order of recovery steps. None for faults, and for steps that clients take on their own initiative.
-fn recovery_rank(model: &Groups, state: &State, action: &Action) -> Option<u32> {
+fn recovery_rank<const M: usize, const P: usize>(
+    model: &GroupsOf<M, P>,
+    state: &StateOf<M, P>,
+    action: &Action,
+) -> Option<u32> {
     Some(match *action {
         Action::Load => 0,
         Action::Replicate => 1,
@@ -167,7 +200,7 @@ fn recovery_rank(model: &Groups, state: &State, action: &Action) -> Option<u32> 
     })
 }
 
-impl Explore for Groups {
+impl<const M: usize, const P: usize> Explore for GroupsOf<M, P> {
     fn action_names(&self) -> &'static [&'static str] {
         &Action::NAMES
     }
@@ -176,31 +209,35 @@ impl Explore for Groups {
         action.kind()
     }
 
-    fn step_into(&self, state: &State, action: Action, next: &mut State) -> bool {
+    fn step_into(&self, state: &StateOf<M, P>, action: Action, next: &mut StateOf<M, P>) -> bool {
         step_into(state, &action, &self.config, next)
     }
 
-    fn pack(&self, state: &State, out: &mut Vec<u8>) {
+    fn reduction(&self) -> Option<&dyn Reduction<StateOf<M, P>, Action>> {
+        self.is_reducible().then_some(self)
+    }
+
+    fn pack(&self, state: &StateOf<M, P>, out: &mut Vec<u8>) {
         pack::pack(state, &self.config, out);
     }
 
-    fn unpack(&self, bytes: &[u8]) -> State {
+    fn unpack(&self, bytes: &[u8]) -> StateOf<M, P> {
         pack::unpack(bytes, &self.config)
     }
 
-    fn symmetric(&self, state: &State, out: &mut Vec<u8>) {
+    fn symmetric(&self, state: &StateOf<M, P>, out: &mut Vec<u8>) {
         symmetry::symmetric(state, &self.config, out);
     }
 
-    fn heal(&self, state: &State) -> Option<Action> {
+    fn heal(&self, state: &StateOf<M, P>) -> Option<Action> {
         best_possible(self, state, |action| recovery_rank(self, state, action))
     }
 
-    fn settled(&self, state: &State) -> bool {
+    fn settled(&self, state: &StateOf<M, P>) -> bool {
         properties::settled(state, &self.config)
     }
 
-    fn describe(&self, before: &State, action: &Action, after: &State) -> String {
+    fn describe(&self, before: &StateOf<M, P>, action: &Action, after: &StateOf<M, P>) -> String {
         describe(before, action, after, &self.config)
     }
 }

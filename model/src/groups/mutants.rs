@@ -3,7 +3,7 @@
 
 use bellwether_trace::{Invariant, Rule};
 
-use super::bounds::Bound;
+use super::bounds::{Bound, Extended};
 use super::scopes::BASE;
 use crate::rules::ExpectedResult;
 
@@ -113,4 +113,11 @@ pub fn mutant(rule: Rule) -> Option<Mutant> {
         _ => return None,
     };
     Some(Mutant { rule, bound, fate: expected })
+}
+
+/// Like [`mutant`], and also for the rules that need the keys of an extended bound.
+#[doc(hidden)]
+pub fn extended(rule: Rule) -> Option<crate::rules::Mutant<Extended>> {
+    let (bound, fate) = mutant(rule).map(|mutant| (mutant.bound.extended(), mutant.fate))?;
+    Some(crate::rules::Mutant { rule, bound, fate })
 }

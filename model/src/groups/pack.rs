@@ -2,15 +2,16 @@
 
 use super::action::Config;
 use super::state::{
-    Batch, Client, Committed, Group, Member, Phase, Reply, ReplyKind, Request, RequestKind, Stage, State, Status,
+    BatchOf, ClientOf, Committed, GroupOf, MemberOf, Phase, Reply, ReplyKind, Request, RequestKind, Stage, StateOf,
+    Status,
 };
 use crate::nibbles::{self, Visit, code};
 
 /// An upper limit on the numbers in one state.
-const NUMBERS: usize = 256;
+const NUMBERS: usize = 384;
 
 #[inline(always)]
-fn member(v: &mut impl Visit, m: &mut Member, consumer: bool) {
+fn member<const P: usize>(v: &mut impl Visit, m: &mut MemberOf<P>, consumer: bool) {
     v.flag(&mut m.present);
     if !m.present {
         return;
@@ -31,7 +32,7 @@ fn member(v: &mut impl Visit, m: &mut Member, consumer: bool) {
 }
 
 #[inline(always)]
-fn group(v: &mut impl Visit, g: &mut Group, config: &Config) {
+fn group<const M: usize, const P: usize>(v: &mut impl Visit, g: &mut GroupOf<M, P>, config: &Config) {
     v.number(&mut g.epoch);
     for m in &mut g.members[..config.members as usize] {
         member(v, m, config.consumer);
@@ -52,7 +53,7 @@ fn group(v: &mut impl Visit, g: &mut Group, config: &Config) {
         v.number(&mut g.leader);
     }
     if config.records > 0 {
-        for Committed { offset, by, epoch } in &mut g.offsets {
+        for Committed { offset, by, epoch } in &mut g.offsets[..config.partitions as usize] {
             v.number(offset);
             v.number(by);
             v.number(epoch);
@@ -61,13 +62,16 @@ fn group(v: &mut impl Visit, g: &mut Group, config: &Config) {
 }
 
 #[inline(always)]
-fn client(v: &mut impl Visit, c: &mut Client, config: &Config) {
+fn client<const P: usize>(v: &mut impl Visit, c: &mut ClientOf<P>, config: &Config) {
     code!(v, c.stage, Stage);
     code!(v, c.late.kind, RequestKind);
     if c.late.kind != RequestKind::Nothing {
         let Request { kind: _, epoch, set, offset } = &mut c.late;
         v.number(epoch);
-        v.set(set);
+        // The mark of a heartbeat without a report needs more than four bits.
+        let mut halves = [set.0 >> 4, set.0 & 15];
+        halves.iter_mut().for_each(|half| v.number(half));
+        set.0 = halves[0] << 4 | halves[1];
         v.number(offset);
     }
     if matches!(c.stage, Stage::Out | Stage::Gone) {
@@ -91,15 +95,15 @@ fn client(v: &mut impl Visit, c: &mut Client, config: &Config) {
 }
 
 #[inline(always)]
-fn visit(v: &mut impl Visit, s: &mut State, config: &Config) {
+fn visit<const M: usize, const P: usize>(v: &mut impl Visit, s: &mut StateOf<M, P>, config: &Config) {
     v.flag(&mut s.loaded);
     v.number(&mut s.appended);
     group(v, &mut s.committed, config);
-    for Batch { group: g, assigns, returns, loaded } in &mut s.pending[..usize::from(s.appended)] {
+    for BatchOf { group: g, assigns, returns, loaded } in &mut s.pending[..usize::from(s.appended)] {
         group(v, g, config);
-        let mut all = *returns << 2 | u8::from(*loaded) << 1 | u8::from(*assigns);
-        v.number(&mut all);
-        (*returns, *loaded, *assigns) = (all >> 2, all & 2 != 0, all & 1 != 0);
+        v.number(returns);
+        v.flag(loaded);
+        v.flag(assigns);
     }
     if !config.consumer {
         group(v, &mut s.group, config);
@@ -132,19 +136,13 @@ fn visit(v: &mut impl Visit, s: &mut State, config: &Config) {
 }
 
 /// Packs a state.
-pub fn pack(state: &State, config: &Config, out: &mut Vec<u8>) {
-    pack_copy(&mut { *state }, config, out);
-}
-
-/// Packs a state. The visitor needs a mutable reference, but changes nothing.
-#[inline(never)]
-pub(super) fn pack_copy(state: &mut State, config: &Config, out: &mut Vec<u8>) {
-    nibbles::write::<NUMBERS>(out, |write| visit(write, state, config));
+pub fn pack<const M: usize, const P: usize>(state: &StateOf<M, P>, config: &Config, out: &mut Vec<u8>) {
+    nibbles::write::<NUMBERS>(out, |write| visit(write, &mut { *state }, config));
 }
 
 /// Unpacks a state.
-pub fn unpack(bytes: &[u8], config: &Config) -> State {
-    nibbles::read::<NUMBERS, _>(bytes, |read, state: &mut State| {
+pub fn unpack<const M: usize, const P: usize>(bytes: &[u8], config: &Config) -> StateOf<M, P> {
+    nibbles::read::<NUMBERS, _>(bytes, |read, state: &mut StateOf<M, P>| {
         visit(read, state, config);
         if config.consumer {
             // With KIP-848, the coordinator's memory equals the state according to the log.

@@ -1,6 +1,6 @@
 //! The bounds explored by the scopes `quick`, `standard` and `deep`.
 
-use super::bounds::{Bound, NOTHING};
+use super::bounds::{Bound, Extended, NOTHING};
 use crate::bound::Scope;
 
 /// The defaults of a custom bound: two KIP-848 clients join, without faults.
@@ -59,5 +59,21 @@ pub fn bounds(scope: Scope) -> Vec<Bound> {
         Scope::Quick => quick.to_vec(),
         Scope::Standard => [&quick[..], &standard].concat(),
         Scope::Deep => [&quick[..], &standard, &deep].concat(),
+    }
+}
+
+/// The bounds that `check` explores: [`bounds`], and those that need an extended bound or the reduction.
+#[doc(hidden)]
+pub fn extended(scope: Scope) -> Vec<Extended> {
+    bounds(scope).into_iter().chain(larger(scope)).map(Bound::extended).collect()
+}
+
+fn larger(scope: Scope) -> Vec<Bound> {
+    let standard = [Bound { partitions: 3, joins: 3, leaves: 1, ..BASE }];
+    let deep = [Bound { members: 4, joins: 4, ..BASE }];
+    match scope {
+        Scope::Quick => Vec::new(),
+        Scope::Standard => standard.to_vec(),
+        Scope::Deep => [&standard[..], &deep].concat(),
     }
 }

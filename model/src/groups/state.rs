@@ -1,6 +1,8 @@
 //! The state: the coordinator's memory and log, the clients, and the messages between them.
 //!
 //! Every number of a state within a bound fits into four bits, so packed states use half a byte for each.
+//!
+//! The types have room for `M` members and `P` partitions. [`State`] and its parts fix these numbers.
 
 use super::guards::{AWAY, Progress, Round};
 use crate::nibbles::enumerated;
@@ -8,10 +10,27 @@ use crate::nibbles::enumerated;
 pub use crate::released::groups_state::*;
 pub use crate::set::Set;
 
-/// Maximum number of members of a group.
+/// Maximum number of members in a [`State`].
 pub const MEMBERS: usize = 3;
-/// Maximum number of partitions, each in its own topic.
+/// Maximum number of partitions in a [`State`], each in its own topic.
 pub const PARTITIONS: usize = 2;
+
+/// Maximum number of members, partitions and records in an extended bound. A set of each must fit into four bits.
+pub(super) const MOST: usize = 4;
+
+/// A state with room for [`MEMBERS`] and [`PARTITIONS`].
+pub type State = StateOf<MEMBERS, PARTITIONS>;
+/// A group in a [`State`].
+pub type Group = GroupOf<MEMBERS, PARTITIONS>;
+/// A batch in a [`State`].
+pub type Batch = BatchOf<MEMBERS, PARTITIONS>;
+/// A member in a [`State`].
+pub type Member = MemberOf<PARTITIONS>;
+/// A client in a [`State`].
+pub type Client = ClientOf<PARTITIONS>;
+/// The state of an extended bound.
+#[doc(hidden)]
+pub type ExtendedState = StateOf<MOST, MOST>;
 
 /// A member, and the client with its id, counted from 0.
 pub type MemberId = u8;
@@ -63,8 +82,8 @@ impl From<Status> for bellwether_trace::Status {
 }
 
 /// A member's state in the coordinator.
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
-pub struct Member {
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+pub struct MemberOf<const P: usize> {
     /// Whether it is in the group. If not, all other fields have their defaults.
     pub present: bool,
     /// KIP-848: its member epoch. 0 for a static member that has just replaced another one.
@@ -79,7 +98,7 @@ pub struct Member {
     pub revoking: Set,
     /// KIP-848: for each partition that the member holds, the member epoch in which it got the partition. 0 for other
     /// partitions, and in bounds without records.
-    pub since: [u8; PARTITIONS],
+    pub since: [u8; P],
     /// KIP-848: whether it is a static member that has left temporarily (epoch -2).
     pub away: bool,
     /// Classic: whether its JoinGroup is waiting for a response.
@@ -88,7 +107,7 @@ pub struct Member {
     pub synced: bool,
 }
 
-impl Member {
+impl<const P: usize> MemberOf<P> {
     /// KIP-848: the partitions that no other member may have.
     pub fn holds(&self) -> Set {
         self.assigned.union(self.revoking)
@@ -102,18 +121,18 @@ impl Member {
     /// KIP-848: the member as the guards see it.
     #[doc(hidden)]
     pub fn progress(&self) -> Progress<Set> {
-        let Member { previous, status, assigned, revoking, .. } = *self;
+        let MemberOf { previous, status, assigned, revoking, .. } = *self;
         let epoch = if self.away { AWAY } else { self.epoch.into() };
         Progress { epoch, previous: previous.into(), status, assigned, revoking }
     }
 
     /// KIP-848: the member with the state that a guard returned. [`AWAY`] is negative and cannot be stored as an epoch,
     /// so the flag `away` stands for it.
-    pub(super) fn with(self, progress: Progress<Set>) -> Member {
+    pub(super) fn with(self, progress: Progress<Set>) -> MemberOf<P> {
         let Progress { epoch, previous, status, assigned, revoking } = progress;
         let stored = |epoch| u8::try_from(epoch).unwrap_or(self.epoch);
         let away = epoch == AWAY;
-        Member { epoch: stored(epoch), previous: stored(previous), status, assigned, revoking, away, ..self }
+        MemberOf { epoch: stored(epoch), previous: stored(previous), status, assigned, revoking, away, ..self }
     }
 }
 
@@ -129,8 +148,8 @@ pub struct Committed {
 }
 
 /// A group, either in the coordinator's memory or according to a log.
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
-pub struct Group {
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+pub struct GroupOf<const M: usize, const P: usize> {
     /// Classic protocol only.
     pub phase: Phase,
     /// Classic: whether the rebalance began with an empty group, so that it only ends by timeout.
@@ -140,28 +159,28 @@ pub struct Group {
     /// KIP-848: the group epoch of the target assignment.
     pub target_epoch: u8,
     /// KIP-848: the target owner of each partition, plus 1; 0 for none.
-    pub target: [u8; PARTITIONS],
+    pub target: [u8; P],
     /// Classic: the leader, plus 1; 0 for none.
     pub leader: u8,
     /// The members, by id.
-    pub members: [Member; MEMBERS],
+    pub members: [MemberOf<P>; M],
     /// KIP-848: the epoch of each partition's owner, plus 1; 0 if the partition is free.
-    pub partition_epoch: [u8; PARTITIONS],
+    pub partition_epoch: [u8; P],
     /// KIP-848: the static members whose place another client has taken in this group epoch.
     pub replaced: Set,
     /// The committed offsets, by partition.
-    pub offsets: [Committed; PARTITIONS],
+    pub offsets: [Committed; P],
 }
 
-impl Group {
+impl<const M: usize, const P: usize> GroupOf<M, P> {
     /// The current members.
     pub fn present(&self) -> Set {
-        (0..MEMBERS as u8).filter(|m| self.members[usize::from(*m)].present).fold(Set::default(), Set::with)
+        (0..M as u8).filter(|m| self.members[usize::from(*m)].present).fold(Set::default(), Set::with)
     }
 
     /// A member's partitions in the target assignment.
     pub fn target_of(&self, member: MemberId) -> Set {
-        (0..PARTITIONS as u8).filter(|p| self.target[usize::from(*p)] == member + 1).fold(Set::default(), Set::with)
+        (0..P as u8).filter(|p| self.target[usize::from(*p)] == member + 1).fold(Set::default(), Set::with)
     }
 
     /// Classic: the group as the guards see it.
@@ -170,7 +189,7 @@ impl Group {
     }
 
     /// One member.
-    pub fn member(&self, member: MemberId) -> &Member {
+    pub fn member(&self, member: MemberId) -> &MemberOf<P> {
         &self.members[usize::from(member)]
     }
 }
@@ -253,8 +272,8 @@ pub struct Request {
 }
 
 /// A client.
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
-pub struct Client {
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+pub struct ClientOf<const P: usize> {
     /// Its state.
     pub stage: Stage,
     /// The member epoch or generation that it knows; 0 for none.
@@ -270,7 +289,7 @@ pub struct Client {
     /// The partitions whose next record it has committed and may now process, if it commits first.
     pub cleared: Set,
     /// The next offset of each partition.
-    pub positions: [u8; PARTITIONS],
+    pub positions: [u8; P],
     /// The response in flight to it.
     pub reply: Reply,
     /// A delayed request. The client has stopped waiting for it, but it may still arrive.
@@ -278,10 +297,10 @@ pub struct Client {
 }
 
 /// Appended records that may still be lost.
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
-pub struct Batch {
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+pub struct BatchOf<const M: usize, const P: usize> {
     /// The group's state after these records.
-    pub group: Group,
+    pub group: GroupOf<M, P>,
     /// Classic: whether they contain the leader's assignment, which makes the group stable once committed.
     pub assigns: bool,
     /// Classic: the id of the static member whose new member id these records store, plus 1; 0 for none. The member
@@ -307,24 +326,24 @@ pub struct Used {
 }
 
 /// The state of the model.
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
-pub struct State {
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+pub struct StateOf<const M: usize, const P: usize> {
     /// Whether the coordinator has loaded its log, and serves requests.
     pub loaded: bool,
     /// The group in the coordinator's memory.
-    pub group: Group,
+    pub group: GroupOf<M, P>,
     /// The group according to the committed part of the log.
-    pub committed: Group,
+    pub committed: GroupOf<M, P>,
     /// The batches that are appended but not committed, oldest first.
-    pub pending: [Batch; 2],
+    pub pending: [BatchOf<M, P>; 2],
     /// Number of batches in `pending`.
     pub appended: u8,
     /// The clients, by member id.
-    pub clients: [Client; MEMBERS],
+    pub clients: [ClientOf<P>; M],
     /// For each partition, the largest offset that was acknowledged or returned, unless its owner moved it back.
-    pub acked: [u8; PARTITIONS],
+    pub acked: [u8; P],
     /// For each partition, the records that were processed by any client.
-    pub processed: [Set; PARTITIONS],
+    pub processed: [Set; P],
     /// Whether a record was processed twice.
     pub twice: bool,
     /// Whether a commit has moved an offset backwards, although the previous offset came from another member, or from
@@ -338,9 +357,9 @@ pub struct State {
     pub used: Used,
 }
 
-impl State {
+impl<const M: usize, const P: usize> StateOf<M, P> {
     /// The group according to the whole log.
-    pub fn last(&self) -> &Group {
+    pub fn last(&self) -> &GroupOf<M, P> {
         match self.appended {
             0 => &self.committed,
             n => &self.pending[usize::from(n) - 1].group,
@@ -348,7 +367,24 @@ impl State {
     }
 
     /// The client with this id.
-    pub fn client(&self, member: MemberId) -> &Client {
+    pub fn client(&self, member: MemberId) -> &ClientOf<P> {
         &self.clients[usize::from(member)]
     }
 }
+
+/// Implements `Default`, which cannot be derived for arrays of a generic length. The arrays follow the semicolon.
+macro_rules! default {
+    ($name:ident<$($size:ident),*>: $($field:ident)*; $($array:ident)*) => {
+        impl<$(const $size: usize),*> Default for $name<$($size),*> {
+            fn default() -> Self {
+                $name { $($field: Default::default(),)* $($array: [Default::default(); _],)* }
+            }
+        }
+    };
+}
+
+default!(MemberOf<P>: present epoch previous status assigned revoking away joined synced; since);
+default!(GroupOf<M, P>: phase initial epoch target_epoch leader replaced; target members partition_epoch offsets);
+default!(ClientOf<P>: stage epoch owned given list resumed cleared reply late; positions);
+default!(BatchOf<M, P>: group assigns returns loaded;);
+default!(StateOf<M, P>: loaded group committed pending appended twice went_back stolen regressed used; clients acked processed);

@@ -9,9 +9,9 @@ mod request;
 
 use bellwether_trace::Rule;
 
-use super::action::{Action, Call, Config, Target};
+use super::action::{Action, Call, Config, Target, owners, with_owner};
 use super::guards::{self, Holder};
-use super::state::{Batch, Group, MEMBERS, MemberId, PARTITIONS, ReplyKind, Request, RequestKind, Set, Stage, State};
+use super::state::{BatchOf, GroupOf, MOST, MemberId, ReplyKind, Request, RequestKind, Set, Stage, StateOf};
 
 pub use client::is_zombie;
 pub use offsets::accepts;
@@ -19,18 +19,27 @@ pub use offsets::accepts;
 pub use {consumer::reported, request::request};
 
 /// Takes a step. None if the action is impossible or changes nothing.
-pub fn step(state: &State, action: &Action, config: &Config) -> Option<State> {
+pub fn step<const M: usize, const P: usize>(
+    state: &StateOf<M, P>,
+    action: &Action,
+    config: &Config,
+) -> Option<StateOf<M, P>> {
     let mut next = *state;
     step_into(state, action, config, &mut next).then_some(next)
 }
 
 /// Like [`step`], but overwrites `next`.
-pub(super) fn step_into(state: &State, action: &Action, config: &Config, next: &mut State) -> bool {
+pub(super) fn step_into<const M: usize, const P: usize>(
+    state: &StateOf<M, P>,
+    action: &Action,
+    config: &Config,
+    next: &mut StateOf<M, P>,
+) -> bool {
     *next = *state;
     apply(next, action, config).is_some() && (next.clients != state.clients || next != state)
 }
 
-fn apply(state: &mut State, action: &Action, config: &Config) -> Option<()> {
+fn apply<const M: usize, const P: usize>(state: &mut StateOf<M, P>, action: &Action, config: &Config) -> Option<()> {
     let handled = !matches!(
         action,
         Action::Enter { .. }
@@ -93,7 +102,11 @@ impl Config {
 
 /// The member that has a client's id: its instance id if the client is static, and otherwise its member id. None if the
 /// group has no such member.
-pub fn holder(group: &Group, member: MemberId, config: &Config) -> Option<MemberId> {
+pub fn holder<const M: usize, const P: usize>(
+    group: &GroupOf<M, P>,
+    member: MemberId,
+    config: &Config,
+) -> Option<MemberId> {
     let present = |m: &MemberId| group.member(*m).present;
     if config.is_static(member) {
         (0..config.instances as MemberId).find(present)
@@ -103,36 +116,41 @@ pub fn holder(group: &Group, member: MemberId, config: &Config) -> Option<Member
 }
 
 /// Whether the sender of a request is the [`holder`] of its id.
-fn holder_of(group: &Group, sender: MemberId, config: &Config) -> Holder {
+fn holder_of<const M: usize, const P: usize>(group: &GroupOf<M, P>, sender: MemberId, config: &Config) -> Holder {
     Holder::of(holder(group, sender, config), sender)
 }
 
 /// Appends a batch to the coordinator's log. None if the bound allows no further uncommitted batch, so that the request
 /// has to wait.
-fn append(state: &mut State, group: Group, assigns: bool, config: &Config) -> Option<()> {
+fn append<const M: usize, const P: usize>(
+    state: &mut StateOf<M, P>,
+    group: GroupOf<M, P>,
+    assigns: bool,
+    config: &Config,
+) -> Option<()> {
     if u32::from(state.appended) >= config.uncommitted {
         return None;
     }
-    state.pending[usize::from(state.appended)] = Batch { group, assigns, ..Batch::default() };
+    state.pending[usize::from(state.appended)] = BatchOf { group, assigns, ..BatchOf::default() };
     state.appended += 1;
     Some(())
 }
 
 /// Number of uncommitted batches that a response sent now must wait for.
-fn wait(state: &State, config: &Config) -> u8 {
+fn wait<const M: usize, const P: usize>(state: &StateOf<M, P>, config: &Config) -> u8 {
     if guards::may_reply(config.rules, state.appended.into(), 0).is_ok() { 0 } else { state.appended }
 }
 
 /// The high watermark passes the oldest batch.
-fn replicate(state: &mut State, config: &Config) -> Option<()> {
+fn replicate<const M: usize, const P: usize>(state: &mut StateOf<M, P>, config: &Config) -> Option<()> {
     if state.appended == 0 || !state.loaded {
         return None;
     }
     let batch = state.pending[0];
     state.committed = batch.group;
-    state.pending = [state.pending[1], Batch::default()];
+    state.pending = [state.pending[1], BatchOf::default()];
     state.appended -= 1;
-    for member in everybody() {
+    for member in everybody::<M>() {
         let reply = &mut state.clients[usize::from(member)].reply;
         if reply.wait > 0 {
             reply.wait -= 1;
@@ -155,12 +173,15 @@ fn replicate(state: &mut State, config: &Config) -> Option<()> {
 /// A second failover may still lose the uncommitted batches. With KIP-848, every response waits until the whole log is
 /// committed, so no client can see those batches while they can still be lost. The model therefore counts them as
 /// committed at once, which saves states.
-fn fail_over(state: &mut State, keep: u8, config: &Config) -> Option<()> {
+fn fail_over<const M: usize, const P: usize>(state: &mut StateOf<M, P>, keep: u8, config: &Config) -> Option<()> {
     if !state.loaded || keep > state.appended {
         return None;
     }
-    let kept =
-        std::mem::take(&mut state.pending).map(|batch| Batch { group: batch.group, loaded: true, ..Batch::default() });
+    let kept = std::mem::take(&mut state.pending).map(|batch| BatchOf {
+        group: batch.group,
+        loaded: true,
+        ..BatchOf::default()
+    });
     let kept = &kept[..usize::from(keep)];
     // Only the mutant without coordinator.load-first serves requests without loading. It starts with an empty group.
     let loads = guards::may_serve(config.rules, false).is_err();
@@ -178,7 +199,7 @@ fn fail_over(state: &mut State, keep: u8, config: &Config) -> Option<()> {
     state.loaded = false;
     if !loads {
         state.loaded = true;
-        state.committed = Group::default();
+        state.committed = GroupOf::default();
     }
     state.group = *state.last();
     state.used.failovers += 1;
@@ -187,7 +208,7 @@ fn fail_over(state: &mut State, keep: u8, config: &Config) -> Option<()> {
 
 /// Whether a member's session expires without a fault: its client sends nothing, or only heartbeats that the
 /// coordinator rejects.
-pub fn is_silent(state: &State, member: MemberId, config: &Config) -> bool {
+pub fn is_silent<const M: usize, const P: usize>(state: &StateOf<M, P>, member: MemberId, config: &Config) -> bool {
     let client = state.client(member);
     let away = matches!(client.stage, Stage::Gone | Stage::Out);
     let refused = || {
@@ -197,7 +218,7 @@ pub fn is_silent(state: &State, member: MemberId, config: &Config) -> bool {
     away || config.consumer && refused()
 }
 
-fn expire(state: &mut State, member: MemberId, config: &Config) -> Option<()> {
+fn expire<const M: usize, const P: usize>(state: &mut StateOf<M, P>, member: MemberId, config: &Config) -> Option<()> {
     let known = *state.group.member(member);
     // A session does not expire while the member's JoinGroup or SyncGroup is waiting for a response.
     if !known.present || known.joined || known.synced {
@@ -216,7 +237,12 @@ fn expire(state: &mut State, member: MemberId, config: &Config) -> Option<()> {
     }
 }
 
-fn arrive(state: &mut State, member: MemberId, target: Option<Target>, config: &Config) -> Option<()> {
+fn arrive<const M: usize, const P: usize>(
+    state: &mut StateOf<M, P>,
+    member: MemberId,
+    target: Option<Target>,
+    config: &Config,
+) -> Option<()> {
     let request = std::mem::take(&mut state.clients[usize::from(member)].late);
     match request.kind {
         RequestKind::Nothing => None,
@@ -249,35 +275,37 @@ fn arrive(state: &mut State, member: MemberId, target: Option<Target>, config: &
     }
 }
 
+/// KIP-848: whether this group refuses a heartbeat or a commit.
+pub(super) fn refuses<const M: usize, const P: usize>(
+    group: &GroupOf<M, P>,
+    member: MemberId,
+    request: Request,
+    config: &Config,
+) -> bool {
+    let Request { kind, epoch, set, .. } = request;
+    match kind {
+        RequestKind::Commit => set.iter().all(|p| offsets::check_offset(group, member, epoch, p, config).is_err()),
+        _ => consumer::admit(group, member, epoch, set, config).is_err(),
+    }
+}
+
 /// All ways to assign the partitions to these members so that their counts differ by at most one.
 pub fn targets(members: Set, config: &Config) -> Vec<Target> {
-    let ids: Vec<MemberId> = members.iter().collect();
-    let mut all: Vec<Target> = vec![[0; PARTITIONS]];
-    if ids.is_empty() {
-        return all;
-    }
+    let mut all = vec![Target::default()];
+    let Some(least) = config.partitions.checked_div(members.len()) else { return all };
+    let most = config.partitions.div_ceil(members.len());
+    let count = |target, member| owners::<MOST>(target).iter().filter(|to| **to == member + 1).count() as u32;
     for p in 0..config.partitions as usize {
-        let with = |t: &Target| {
-            let t = *t;
-            ids.iter().map(move |m| {
-                let mut t = t;
-                t[p] = m + 1;
-                t
-            })
-        };
-        all = all.iter().flat_map(with).collect();
+        for target in std::mem::take(&mut all) {
+            all.extend(members.iter().filter(|m| count(target, *m) < most).map(|m| with_owner(target, p, m)));
+        }
     }
-    let fair = |t: &Target| {
-        let count = |m: &MemberId| t.iter().filter(|to| **to == m + 1).count();
-        let counts = ids.iter().map(count);
-        counts.clone().max().unwrap_or(0) - counts.min().unwrap_or(0) <= 1
-    };
-    all.retain(fair);
+    all.retain(|target| members.iter().all(|m| count(*target, m) >= least));
     all
 }
 
 /// The assignments that an assignor may choose in this action; empty if it is not called.
-pub fn choices(state: &State, action: &Action, config: &Config) -> Vec<Target> {
+pub fn choices<const M: usize, const P: usize>(state: &StateOf<M, P>, action: &Action, config: &Config) -> Vec<Target> {
     let (member, request) = match *action {
         Action::Heartbeat { member, .. } if config.consumer => {
             (member, client::next_request(state, member, Call::Heartbeat, config))
@@ -303,7 +331,14 @@ pub fn choices(state: &State, action: &Action, config: &Config) -> Vec<Target> {
 }
 
 /// Sends a response, if the client is still waiting for one.
-fn send_reply(state: &mut State, member: MemberId, said: ReplyKind, epoch: u8, set: Set, wait: u8) {
+fn send_reply<const M: usize, const P: usize>(
+    state: &mut StateOf<M, P>,
+    member: MemberId,
+    said: ReplyKind,
+    epoch: u8,
+    set: Set,
+    wait: u8,
+) {
     let client = &mut state.clients[usize::from(member)];
     if matches!(client.stage, Stage::Joining | Stage::Syncing) {
         client.reply = super::Reply { said, wait, epoch, set };
@@ -311,6 +346,6 @@ fn send_reply(state: &mut State, member: MemberId, said: ReplyKind, epoch: u8, s
 }
 
 /// All member ids, including those without a client.
-fn everybody() -> impl Iterator<Item = MemberId> {
-    0..MEMBERS as MemberId
+fn everybody<const M: usize>() -> impl Iterator<Item = MemberId> {
+    0..M as MemberId
 }

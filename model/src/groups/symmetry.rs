@@ -1,134 +1,142 @@
 //! Symmetry: the partitions are interchangeable, and so are the members of a KIP-848 group.
+//!
+//! A state is read as a table, with a row for each member and a column for each partition. Its hash does not depend on
+//! the order of either. The patterns name every field, so that a new one cannot be missed.
 
 use super::action::Config;
-use super::pack::{pack, pack_copy};
-use super::state::{Group, MEMBERS, MemberId, PARTITIONS, ReplyKind, RequestKind, Set, State};
-use crate::nibbles;
+use super::state::{BatchOf, ClientOf, Committed, GroupOf, MemberOf, ReplyKind, RequestKind, Set, StateOf, Used};
+use super::step::reported;
+use crate::label::{Label, Labels, sum};
+use crate::nibbles::of;
 
-/// Writes bytes that do not depend on the numbering of the partitions or, with KIP-848, of the members.
+/// Writes a hash that does not depend on the numbering of the partitions or, with KIP-848, of the members.
 ///
 /// Classic members are not renumbered, because the model elects the group leader by number, where Kafka takes the first
-/// member in a hash map. To save time, only the numberings with the smallest [`signatures`] are packed and compared.
-pub fn symmetric(state: &State, config: &Config, out: &mut Vec<u8>) {
-    let (can_swap, numberings) = (config.partitions >= 2, numberings(config));
-    if !can_swap && numberings.len() == 1 {
-        return pack(state, config, out);
-    }
-    let signatures = [0, 1, 2].map(|member| signatures(state, member, config));
-    let (mut least, mut chosen) = (u64::MAX, 0u16);
-    for (nth, members) in numberings.iter().enumerate() {
-        for swap in [0, 1].into_iter().filter(|swap| *swap == 0 || can_swap) {
-            let key = (0..MEMBERS).map(|old| signatures[old][swap] << (SIGNATURE_BITS * members[old])).sum();
-            chosen = if key < least { 0 } else { chosen } | u16::from(key <= least) << (2 * nth + swap);
-            least = least.min(key);
-        }
-    }
-    let start = out.len();
-    while chosen != 0 {
-        let (nth, middle, mut copy) = (chosen.trailing_zeros() as usize, out.len(), *state);
-        if nth > 0 {
-            renumber(&mut copy, state, numberings[nth / 2], nth % 2 == 1, config);
-        }
-        pack_copy(&mut copy, config, out);
-        nibbles::keep_least(out, start, middle);
-        chosen &= chosen - 1;
-    }
-}
-
-/// The size of a signature. The signatures of all members must fit into one word.
-const SIGNATURE_BITS: u8 = 21;
-
-/// A cheap summary of a member that does not depend on its number. Returns two versions: with the partitions as they
-/// are, and with the partitions swapped.
-#[inline(always)]
-fn signatures(state: &State, member: MemberId, config: &Config) -> [u64; 2] {
-    let (client, known) = (state.client(member), state.committed.member(member));
-    let only_if = |condition: bool, fact: u8| u64::from(fact) * u64::from(condition);
-    let wants = client.stage.wants();
-    let both = (client.stage as u64) << 17
-        | only_if(wants, client.epoch.min(15)) << 13
-        | only_if(wants, client.reply.said as u8) << 10
-        | u64::from(known.present) << 7;
-    [false, true].map(|swap| {
-        both | only_if(wants, swapped(client.owned, swap).0) << 8
-            | only_if(known.present, swapped(known.assigned, swap).0) << 4
-            | only_if(config.records > 0, state.processed[usize::from(swap)].0.min(15))
-    })
-}
-
-fn swapped(set: Set, swap: bool) -> Set {
-    if swap { Set(set.0 & 4 | (set.0 & 1) << 1 | set.0 >> 1 & 1) } else { set }
-}
-
-/// The new number of each member.
-type Numbering = [MemberId; MEMBERS];
-
-const IDENTITY: Numbering = [0, 1, 2];
-
-fn numberings(config: &Config) -> &'static [Numbering] {
-    const TWO: &[Numbering] = &[IDENTITY, [1, 0, 2]];
-    const THREE: &[Numbering] = &[IDENTITY, [1, 0, 2], [0, 2, 1], [2, 1, 0], [1, 2, 0], [2, 0, 1]];
-    match (config.consumer, config.members, config.instances) {
-        (true, 3, 0) => THREE,
-        (true, 2.., _) => TWO,
-        _ => &[IDENTITY],
-    }
-}
-
-/// Renumbers the members, and perhaps swaps the partitions, in `s`. On entry `s` is a copy of `state`. Fields that are
-/// not packed may be left out.
-fn renumber(s: &mut State, state: &State, members: Numbering, swap: bool, config: &Config) {
-    let set = |set: &mut Set| *set = swapped(*set, swap);
-    let named = |n: &mut u8| {
-        if *n > 0 {
-            *n = members[usize::from(*n - 1)] + 1;
-        }
+/// member in a hash map.
+pub fn symmetric<const M: usize, const P: usize>(state: &StateOf<M, P>, config: &Config, out: &mut Vec<u8>) {
+    let StateOf {
+        loaded,
+        group,
+        committed,
+        pending,
+        appended,
+        clients,
+        acked,
+        processed,
+        twice,
+        went_back,
+        stolen,
+        regressed,
+        used,
+    } = state;
+    let flags = of([*loaded, *twice, *went_back, *stolen, *regressed].map(u8::from));
+    let Used { joins, leaves, crashes, expiries, timeouts, failovers, lost, late, retention } = *used;
+    let used = of([joins, leaves, crashes, expiries, timeouts, failovers, lost, late, retention]);
+    let mut table = Table {
+        config,
+        whole: Label::EMPTY.with(flags, used),
+        rows: [Label::EMPTY; M],
+        columns: std::array::from_fn(|p| u64::from(acked[p] << 4 | processed[p].0)),
+        cells: [[0; P]; M],
     };
-    let group = |g: &mut Group| {
-        let before = g.members;
-        for (m, known) in before.iter().enumerate() {
-            let mut known = *known;
-            set(&mut known.assigned);
-            set(&mut known.revoking);
-            if swap {
-                known.since.reverse();
-            }
-            g.members[usize::from(members[m])] = known;
-        }
-        g.target.iter_mut().for_each(named);
-        named(&mut g.leader);
-        g.replaced = g.replaced.iter().map(|m| members[usize::from(m)]).collect();
-        g.offsets.iter_mut().for_each(|o| named(&mut o.by));
-        if swap {
-            g.target.reverse();
-            g.partition_epoch.reverse();
-            g.offsets.reverse();
-        }
-    };
+    config.ids().zip(clients).for_each(|(member, client)| table.add_client(member, client));
+    table.add_group(committed, 0);
+    for BatchOf { group, assigns, returns, loaded } in &pending[..usize::from(*appended)] {
+        table.add_group(group, of([u8::from(*assigns), *returns, u8::from(*loaded)]));
+    }
+    // With KIP-848, the coordinator's memory equals the state according to the log.
     if !config.consumer {
-        group(&mut s.group);
+        table.add_group(group, 0);
     }
-    group(&mut s.committed);
-    s.pending[..usize::from(s.appended)].iter_mut().for_each(|b| group(&mut b.group));
-    for (m, before) in state.clients.iter().enumerate() {
-        let mut c = *before;
-        [&mut c.owned, &mut c.given, &mut c.resumed, &mut c.cleared].into_iter().for_each(set);
-        // In JoinGroup responses and SyncGroup requests, the set has members instead of partitions. Members of the
-        // classic protocol are not renumbered.
-        if c.reply.said != ReplyKind::Joined {
-            set(&mut c.reply.set);
-        }
-        if c.late.kind != RequestKind::Sync {
-            set(&mut c.late.set);
-        }
-        if swap {
-            c.positions.reverse();
-        }
-        s.clients[usize::from(members[m])] = c;
+    out.extend_from_slice(&table.hash().to_le_bytes());
+}
+
+/// The fields of a state, by what they concern. Each of up to four versions of the group adds 12 bits to a column, and
+/// 8 to a cell.
+struct Table<'a, const M: usize, const P: usize> {
+    config: &'a Config,
+    whole: Label,
+    rows: [Label; M],
+    columns: [u64; P],
+    cells: [[u64; P]; M],
+}
+
+impl<const M: usize, const P: usize> Table<'_, M, P> {
+    fn add_client(&mut self, member: u8, client: &ClientOf<P>) {
+        let ClientOf { stage, epoch, owned, given, list, resumed, cleared, positions, reply, late } = *client;
+        // The set in a message has either members or partitions.
+        let split = |set: Set, has_members: bool| if has_members { (set.0, Set(0)) } else { (0, set) };
+        let (joined, replied) = split(reply.set, reply.said == ReplyKind::Joined);
+        let (listed, sent) = split(late.set, late.kind == RequestKind::Sync);
+        let class = if self.config.consumer { self.config.is_static(member).into() } else { member };
+        let own = of([class, stage as u8, epoch, list.0, reply.said as u8, reply.wait, reply.epoch, joined]);
+        let request = of([late.kind as u8, late.epoch, late.offset, listed, reported(sent).is_some().into()]);
+        self.rows[usize::from(member)] = Label::EMPTY.with(own, request);
+        let sets =
+            [owned, given, resumed, cleared, replied, sent].iter().fold(0, |all, set| all << 4 | u64::from(set.0 & 15));
+        self.cells[usize::from(member)] =
+            std::array::from_fn(|p| (sets >> p & 0x1111_1111) << 3 | u64::from(positions[p]));
     }
-    if swap {
-        s.acked.reverse();
-        s.processed.reverse();
+
+    fn add_group(&mut self, group: &GroupOf<M, P>, batch: u64) {
+        let GroupOf {
+            phase,
+            initial,
+            epoch,
+            target_epoch,
+            target,
+            leader,
+            ref members,
+            partition_epoch,
+            replaced,
+            ref offsets,
+        } = *group;
+        self.whole = self.whole.with(of([phase as u8, initial.into(), epoch, target_epoch, leader]), batch);
+        let partitions = 0..P.min(self.config.partitions as usize);
+        for p in partitions.clone() {
+            let Committed { offset, epoch, by: _ } = offsets[p];
+            let numbers = [offset, epoch, partition_epoch[p]];
+            self.columns[p] = numbers.iter().fold(self.columns[p], |all, n| all << 4 | u64::from(*n.min(&15)));
+        }
+        for (m, member) in self.config.ids().zip(members) {
+            let MemberOf { present, epoch, previous, status, assigned, revoking, since, away, joined, synced } =
+                *member;
+            let (row, cells) = (&mut self.rows[usize::from(m)], &mut self.cells[usize::from(m)]);
+            *row = row.with(
+                of([epoch, previous, status as u8]),
+                append(0, [present, away, joined, synced, replaced.contains(m)]),
+            );
+            for p in partitions.clone() {
+                let has = [
+                    assigned.contains(p as u8),
+                    revoking.contains(p as u8),
+                    target[p] == m + 1,
+                    offsets[p].by == m + 1,
+                ];
+                cells[p] = append(cells[p] << 4 | u64::from(since[p].min(15)), has);
+            }
+        }
+    }
+
+    fn hash(&self) -> u64 {
+        let rows = || self.rows.iter().zip(&self.cells).take(self.config.members as usize);
+        let mut columns = Labels::new(self.config.partitions as usize);
+        for (p, label) in columns.all_mut().iter_mut().enumerate() {
+            *label = self.whole.with(self.columns[p], sum(rows().map(|(row, cells)| row.with(0, cells[p]))));
+        }
+        // If the members differ apart from their partitions, the columns say which member each cell belongs to.
+        if (1..self.config.members as usize).all(|m| !self.rows[..m].contains(&self.rows[m])) {
+            return sum(columns.all().iter().copied());
+        }
+        columns.least(&|columns| {
+            let across =
+                |cells: &[u64; P]| sum(columns.all().iter().zip(cells).map(|(column, cell)| column.with(0, *cell)));
+            sum(rows().map(|(row, cells)| row.with(0, across(cells))))
+        })
     }
 }
-const _: () = assert!(PARTITIONS == 2, "partitions are renumbered by a swap");
+
+#[inline(always)]
+fn append<const N: usize>(word: u64, flags: [bool; N]) -> u64 {
+    flags.iter().fold(word, |all, flag| all << 1 | u64::from(*flag))
+}

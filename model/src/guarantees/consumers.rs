@@ -10,9 +10,10 @@ use stateright::{Expectation, Property};
 
 use super::{Exploration, Limits, Witness};
 use crate::bound;
-use crate::engine::{Ask, Asked, Progress, explore};
+use crate::engine::{Ask, Asked, Options, Progress, explore};
 use crate::groups::bounds::NOTHING;
-use crate::groups::{Bound, Client, Groups, State, properties};
+use crate::groups::state::ClientOf;
+use crate::groups::{Bound, ExtendedGroups, ExtendedState, properties};
 use crate::set::Set;
 
 /// What goes wrong.
@@ -140,14 +141,14 @@ impl ConsumerSetting {
 pub(super) struct SkippedTwice;
 
 /// Whether a client has found no offset, although the first record is processed and the second is not.
-fn is_reset(state: &State) -> bool {
-    let starts_over = |client: &Client| client.resumed.contains(0) && client.positions[0] == 0;
+fn is_reset(state: &ExtendedState) -> bool {
+    let starts_over = |client: &ClientOf<_>| client.resumed.contains(0) && client.positions[0] == 0;
     state.processed[0] == Set::only(0) && state.clients.iter().any(starts_over)
 }
 
-impl Ask<Groups> for SkippedTwice {
-    fn properties(&self) -> Vec<Property<Asked<Groups, Self>>> {
-        type Condition = fn(&Asked<Groups, SkippedTwice>, &State) -> bool;
+impl Ask<ExtendedGroups> for SkippedTwice {
+    fn properties(&self) -> Vec<Property<Asked<ExtendedGroups, Self>>> {
+        type Condition = fn(&Asked<ExtendedGroups, SkippedTwice>, &ExtendedState) -> bool;
         let sometimes = |name, condition: Condition| Property { expectation: Expectation::Sometimes, name, condition };
         vec![
             sometimes("skipped", |m, s| properties::holds(Invariant::RecordSkipped, s, &m.model.config)),
@@ -168,7 +169,12 @@ pub fn derive_consumers(
 
 fn row(config: ConsumerSetting, limits: &Limits, progress: Option<Progress<'_>>) -> ConsumerRow {
     let bound = config.bound();
-    let outcome = explore(&Asked { model: Groups::new(bound), question: SkippedTwice }, &limits.options(), progress);
+    // These bounds are small, so their answers need not rest on the reduction.
+    let outcome = explore(
+        &Asked { model: ExtendedGroups::new(bound), question: SkippedTwice },
+        &Options { reduction: false, ..limits.options() },
+        progress,
+    );
     let (distinct, depth, exhausted) = (outcome.distinct, outcome.depth, outcome.complete());
     let mut witness = BTreeMap::new();
     let mut answers = [None, None];

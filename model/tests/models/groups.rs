@@ -7,8 +7,9 @@ use bellwether_model::check::{Mutants, PropertyResult, Report, planned, run};
 use bellwether_model::engine::{Asked, Explore, Options, Unjudged, explore};
 use bellwether_model::groups::bounds::NOTHING;
 use bellwether_model::groups::mutants::mutant;
-use bellwether_model::groups::scopes::{BASE, bounds};
-use bellwether_model::groups::{Action, Bound, Groups, State};
+use bellwether_model::groups::scopes::{BASE, bounds, extended};
+use bellwether_model::groups::step::targets;
+use bellwether_model::groups::{Action, Bound, Extended, ExtendedGroups, ExtendedState, Groups, Set};
 use bellwether_model::guarantees::{ConsumerSetting, Fault, Limits, derive_consumers};
 use bellwether_model::rules::ExpectedResult;
 use bellwether_trace::{Invariant, Kind, Rule};
@@ -94,7 +95,8 @@ fn the_number_of_states_is_the_same_as_in_stateright() {
 #[test]
 fn all_bounds_of_scopes_readings_and_walks_fit() {
     for scope in [Scope::Quick, Scope::Standard, Scope::Deep] {
-        for bound in bounds(scope) {
+        assert!(bounds(scope).iter().all(|bound| bound.check().is_ok()));
+        for bound in extended(scope) {
             assert_eq!(bound.check(), Ok(()), "{bound:?}");
         }
     }
@@ -104,6 +106,20 @@ fn all_bounds_of_scopes_readings_and_walks_fit() {
     for (consumer, static_members) in [(false, false), (false, true), (true, false), (true, true)] {
         assert_eq!(rough(consumer, static_members, true).check(), Ok(()));
     }
+}
+
+#[test]
+fn an_extended_bound_has_up_to_four_members_partitions_and_records() {
+    for key in ["members", "partitions", "records"] {
+        let mut bound = BASE.extended();
+        bound.set(key, "4").unwrap();
+        assert!(bound.check().is_ok() && bound.base.check().is_err(), "{key}");
+        bound.set(key, "5").unwrap();
+        assert!(bound.check().unwrap_err().starts_with(key));
+    }
+    let config = Bound { partitions: 4, ..BASE }.config();
+    let different = |members| HashSet::<_>::from_iter(targets(Set::all(members), &config)).len();
+    assert_eq!([1, 2, 3, 4].map(different), [1, 6, 36, 24]);
 }
 
 fn limits() -> Limits {
@@ -131,12 +147,12 @@ fn committing_after_processing_skips_nothing_and_committing_before_repeats_nothi
     }
 }
 
-fn walk(model: &Groups, choices: &[u16], mut visit: impl FnMut(&State)) {
+fn walk(model: &ExtendedGroups, choices: &[u16], mut visit: impl FnMut(&ExtendedState)) {
     let mut state = model.init_states().remove(0);
     for choice in choices {
         let mut actions = Vec::new();
         model.actions(&state, &mut actions);
-        let possible: Vec<State> = actions.into_iter().filter_map(|a| model.next_state(&state, a)).collect();
+        let possible: Vec<ExtendedState> = actions.into_iter().filter_map(|a| model.next_state(&state, a)).collect();
         let Some(next) = possible.get(usize::from(*choice) % possible.len().max(1)) else { return };
         state = *next;
         visit(&state);
@@ -144,16 +160,17 @@ fn walk(model: &Groups, choices: &[u16], mut visit: impl FnMut(&State)) {
 }
 
 /// A bound with all faults that the protocol can have.
-fn rough(consumer: bool, static_members: bool, commit_first: bool) -> Bound {
+fn rough(consumer: bool, static_members: bool, commit_first: bool) -> Extended {
     Bound {
         consumer,
         instances: 2 * u32::from(static_members),
         commit_first,
         timeouts: u32::from(!consumer),
-        members: 3,
-        records: 2,
+        members: 4,
+        partitions: 4,
+        records: 4,
         uncommitted: 2,
-        joins: 3,
+        joins: 3 + u32::from(consumer),
         leaves: 1,
         crashes: 1,
         expiries: 1,
@@ -163,12 +180,13 @@ fn rough(consumer: bool, static_members: bool, commit_first: bool) -> Bound {
         retention: 1,
         ..NOTHING
     }
+    .extended()
 }
 
 proptest! {
     #[test]
     fn packed_states_round_trip(choices in prop::collection::vec(any::<u16>(), 1..120), consumer: bool, static_members: bool, commit_first: bool) {
-        let model = Groups::new(rough(consumer, static_members, commit_first));
+        let model = ExtendedGroups::new(rough(consumer, static_members, commit_first));
         walk(&model, &choices, |state| {
             let mut bytes = Vec::new();
             model.pack(state, &mut bytes);
@@ -178,7 +196,7 @@ proptest! {
 
     #[test]
     fn invariants_hold_on_long_walks_with_every_fault(choices in prop::collection::vec(any::<u16>(), 1..200), consumer: bool, static_members: bool, commit_first: bool) {
-        let model = Groups::new(rough(consumer, static_members, commit_first));
+        let model = ExtendedGroups::new(rough(consumer, static_members, commit_first));
         let properties = model.properties();
         walk(&model, &choices, |state| {
             for p in properties.iter().filter(|p| p.expectation == stateright::Expectation::Always) {

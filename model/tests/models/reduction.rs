@@ -2,6 +2,7 @@
 //! The submodules have the comparisons, and the other models.
 
 mod compare;
+mod groups;
 mod quorum;
 mod shares;
 

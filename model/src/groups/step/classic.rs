@@ -3,27 +3,31 @@
 use bellwether_trace::ErrorCode;
 
 use super::{append, client, everybody, holder, holder_of, send_reply, wait};
-use crate::groups::action::{Config, Target};
+use crate::groups::action::{Config, Target, owners};
 use crate::groups::guards::{self, Holder, Return};
-use crate::groups::state::{Group, Member, MemberId, Phase, ReplyKind, Set, Stage, State};
+use crate::groups::state::{GroupOf, MemberId, MemberOf, Phase, ReplyKind, Set, Stage, StateOf};
 
 /// The group as stored in the log: without pending joins, with or without an assignment.
-fn stored(state: &State) -> Group {
+fn stored<const M: usize, const P: usize>(state: &StateOf<M, P>) -> GroupOf<M, P> {
     let mut group = state.group;
     for m in &mut group.members {
-        *m = Member { present: m.present, assigned: m.assigned, ..Member::default() };
+        *m = MemberOf { present: m.present, assigned: m.assigned, ..MemberOf::default() };
     }
     group.phase = if group.present().is_empty() { Phase::Empty } else { Phase::Stable };
     group.initial = false;
     group
 }
 
-fn all_joined(group: &Group) -> bool {
+fn all_joined<const M: usize, const P: usize>(group: &GroupOf<M, P>) -> bool {
     group.members.iter().all(|m| m.joined || !m.present)
 }
 
 /// A client sends JoinGroup.
-pub(super) fn join(state: &mut State, member: MemberId, config: &Config) -> Option<()> {
+pub(super) fn join<const M: usize, const P: usize>(
+    state: &mut StateOf<M, P>,
+    member: MemberId,
+    config: &Config,
+) -> Option<()> {
     let i = usize::from(member);
     let client = state.client(member);
     if client.stage != Stage::Joining || client.reply.said != ReplyKind::Nothing || state.group.members[i].joined {
@@ -35,7 +39,7 @@ pub(super) fn join(state: &mut State, member: MemberId, config: &Config) -> Opti
         if let Some(old) = holder(&state.group, member, config) {
             return replace(state, old, member, config);
         }
-        state.group.members[i] = Member { present: true, joined: true, ..Member::default() };
+        state.group.members[i] = MemberOf { present: true, joined: true, ..MemberOf::default() };
         if state.group.leader == 0 {
             state.group.leader = member + 1;
         }
@@ -59,7 +63,7 @@ pub(super) fn join(state: &mut State, member: MemberId, config: &Config) -> Opti
     }
 }
 
-fn respond_to_join(state: &mut State, member: MemberId) {
+fn respond_to_join<const M: usize, const P: usize>(state: &mut StateOf<M, P>, member: MemberId) {
     let group = &state.group;
     let leads = group.leader == member + 1 && group.phase == Phase::Completing;
     let list = if leads { group.present() } else { Set::default() };
@@ -67,14 +71,19 @@ fn respond_to_join(state: &mut State, member: MemberId) {
 }
 
 /// Responds to a member's JoinGroup, if one is waiting.
-pub(super) fn end_join(state: &mut State, member: MemberId) {
+pub(super) fn end_join<const M: usize, const P: usize>(state: &mut StateOf<M, P>, member: MemberId) {
     if std::mem::take(&mut state.group.members[usize::from(member)].joined) {
         respond_to_join(state, member);
     }
 }
 
 /// A client with a new member id replaces a static member.
-fn replace(state: &mut State, old: MemberId, new: MemberId, config: &Config) -> Option<()> {
+fn replace<const M: usize, const P: usize>(
+    state: &mut StateOf<M, P>,
+    old: MemberId,
+    new: MemberId,
+    config: &Config,
+) -> Option<()> {
     let before = std::mem::take(&mut state.group.members[usize::from(old)]);
     if before.joined || before.synced {
         send_reply(state, old, ReplyKind::Fenced, 0, Set::default(), 0);
@@ -84,7 +93,7 @@ fn replace(state: &mut State, old: MemberId, new: MemberId, config: &Config) -> 
     }
     // The new member counts as joined until it gets its response. That includes a rebalance that begins while its id is
     // being stored.
-    state.group.members[usize::from(new)] = Member { joined: true, synced: false, ..before };
+    state.group.members[usize::from(new)] = MemberOf { joined: true, synced: false, ..before };
     match guards::static_return(config.rules, state.group.phase) {
         Return::Stored => {
             let group = stored(state);
@@ -101,13 +110,13 @@ fn replace(state: &mut State, old: MemberId, new: MemberId, config: &Config) -> 
 }
 
 /// Begins a rebalance, or completes it if all members have joined.
-fn rebalance(state: &mut State, config: &Config) -> Option<()> {
+fn rebalance<const M: usize, const P: usize>(state: &mut StateOf<M, P>, config: &Config) -> Option<()> {
     if state.group.phase == Phase::Preparing {
         let done = !state.group.initial && all_joined(&state.group);
         return if done { complete(state, config) } else { Some(()) };
     }
     if state.group.phase == Phase::Completing {
-        for m in everybody() {
+        for m in everybody::<M>() {
             let known = &mut state.group.members[usize::from(m)];
             known.assigned = Set::default();
             if std::mem::take(&mut known.synced) {
@@ -124,7 +133,10 @@ fn rebalance(state: &mut State, config: &Config) -> Option<()> {
 }
 
 /// The rebalance timeout, or the end of the initial rebalance delay.
-pub(super) fn rebalance_timeout(state: &mut State, config: &Config) -> Option<()> {
+pub(super) fn rebalance_timeout<const M: usize, const P: usize>(
+    state: &mut StateOf<M, P>,
+    config: &Config,
+) -> Option<()> {
     if state.group.phase != Phase::Preparing {
         return None;
     }
@@ -135,15 +147,15 @@ pub(super) fn rebalance_timeout(state: &mut State, config: &Config) -> Option<()
     let absent = |m: MemberId| state.group.member(m).present && !state.group.member(m).joined;
     let stays = |m: MemberId| guards::stays(config.rules, false, config.is_static(m));
     let joined = state.group.members.iter().any(|m| m.joined);
-    if !joined && everybody().any(|m| absent(m) && stays(m)) {
+    if !joined && everybody::<M>().any(|m| absent(m) && stays(m)) {
         return None;
     }
     complete(state, config)
 }
 
 /// Completes a rebalance with the members that have joined.
-fn complete(state: &mut State, config: &Config) -> Option<()> {
-    for m in everybody() {
+fn complete<const M: usize, const P: usize>(state: &mut StateOf<M, P>, config: &Config) -> Option<()> {
+    for m in everybody::<M>() {
         let known = state.group.member(m);
         if known.present && !guards::stays(config.rules, known.joined, config.is_static(m)) {
             remove(state, m);
@@ -151,8 +163,8 @@ fn complete(state: &mut State, config: &Config) -> Option<()> {
     }
     let leads = |m: MemberId| state.group.leader == m + 1;
     let joined = |m: &MemberId| state.group.member(*m).joined;
-    if !everybody().any(|m| leads(m) && joined(&m)) {
-        state.group.leader = everybody().find(joined).map_or(state.group.leader, |m| m + 1);
+    if !everybody::<M>().any(|m| leads(m) && joined(&m)) {
+        state.group.leader = everybody::<M>().find(joined).map_or(state.group.leader, |m| m + 1);
     }
     state.group.epoch = guards::next_generation(config.rules, state.group.epoch.into()) as u8;
     state.group.initial = false;
@@ -162,14 +174,14 @@ fn complete(state: &mut State, config: &Config) -> Option<()> {
         return append(state, group, false, config);
     }
     state.group.phase = Phase::Completing;
-    everybody().for_each(|m| end_join(state, m));
+    everybody::<M>().for_each(|m| end_join(state, m));
     Some(())
 }
 
 /// Accepts or rejects a SyncGroup that assigns partitions to the members in `list`. Returns whether it contains the
 /// assignment that the group is waiting for. If not, it counts as a follower's.
-pub(super) fn check_sync(
-    state: &State,
+pub(super) fn check_sync<const M: usize, const P: usize>(
+    state: &StateOf<M, P>,
     member: MemberId,
     generation: u8,
     list: Set,
@@ -186,8 +198,8 @@ pub(super) fn check_sync(
 }
 
 /// Handles a SyncGroup. None if that is not possible yet.
-pub(super) fn sync(
-    state: &mut State,
+pub(super) fn sync<const M: usize, const P: usize>(
+    state: &mut StateOf<M, P>,
     member: MemberId,
     generation: u8,
     list: Set,
@@ -217,9 +229,9 @@ pub(super) fn sync(
     } else {
         state.group.members[i].synced = true;
     }
-    if let Some(target) = target {
+    if let Some(target) = target.map(owners::<P>) {
         let mut group = stored(state);
-        for m in everybody() {
+        for m in everybody::<M>() {
             let of_m = |p: &u8| target[usize::from(*p)] == m + 1 && list.contains(m);
             let assigned = (0..config.partitions as u8).filter(of_m).fold(Set::default(), Set::with);
             let known = &mut group.members[usize::from(m)];
@@ -236,11 +248,15 @@ pub(super) fn sync(
 }
 
 /// The leader's assignment is committed.
-pub(super) fn stabilise(state: &mut State, committed: &Group, config: &Config) {
+pub(super) fn stabilise<const M: usize, const P: usize>(
+    state: &mut StateOf<M, P>,
+    committed: &GroupOf<M, P>,
+    config: &Config,
+) {
     if guards::may_stabilise(config.rules, state.group.round(), committed.epoch.into()).is_err() {
         return;
     }
-    for m in everybody() {
+    for m in everybody::<M>() {
         let known = &mut state.group.members[usize::from(m)];
         known.assigned = if known.present { committed.member(m).assigned } else { Set::default() };
         let assigned = known.assigned;
@@ -252,7 +268,11 @@ pub(super) fn stabilise(state: &mut State, committed: &Group, config: &Config) {
 }
 
 /// A client sends a heartbeat. The response only matters if the client must rejoin.
-pub(super) fn heartbeat(state: &mut State, member: MemberId, config: &Config) -> Option<()> {
+pub(super) fn heartbeat<const M: usize, const P: usize>(
+    state: &mut StateOf<M, P>,
+    member: MemberId,
+    config: &Config,
+) -> Option<()> {
     let client = state.client(member);
     if !matches!(client.stage, Stage::In | Stage::Syncing) || client.reply.said != ReplyKind::Nothing {
         return None;
@@ -278,16 +298,20 @@ pub(super) fn heartbeat(state: &mut State, member: MemberId, config: &Config) ->
 }
 
 /// Removes a member from the group.
-pub(super) fn remove(state: &mut State, member: MemberId) {
-    state.group.members[usize::from(member)] = Member::default();
+pub(super) fn remove<const M: usize, const P: usize>(state: &mut StateOf<M, P>, member: MemberId) {
+    state.group.members[usize::from(member)] = MemberOf::default();
     if state.group.leader == member + 1 {
-        state.group.leader = everybody().find(|m| state.group.member(*m).present).map_or(0, |m| m + 1);
+        state.group.leader = everybody::<M>().find(|m| state.group.member(*m).present).map_or(0, |m| m + 1);
     }
 }
 
 /// Continues after a member was removed. Either the other members must rejoin, or the rebalance was waiting only for
 /// the removed member and can complete. An expired session also cuts the initial rebalance delay short.
-pub(super) fn after_removal(state: &mut State, expired: bool, config: &Config) -> Option<()> {
+pub(super) fn after_removal<const M: usize, const P: usize>(
+    state: &mut StateOf<M, P>,
+    expired: bool,
+    config: &Config,
+) -> Option<()> {
     if expired && state.group.phase == Phase::Preparing && all_joined(&state.group) {
         return complete(state, config);
     }

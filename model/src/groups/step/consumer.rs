@@ -4,13 +4,12 @@
 use bellwether_trace::{ErrorCode, Rule};
 
 use super::holder;
-use crate::groups::action::{Config, Target};
+use crate::groups::action::{Config, Target, owners};
 use crate::groups::guards::{self, Admission, Heartbeat, Holder};
-use crate::groups::state::{Group, Member, MemberId, Set};
+use crate::groups::state::{GroupOf, MemberId, MemberOf, Set};
 
-/// Marks a heartbeat that does not report its partitions. No real report has this value, because there are only two
-/// partitions.
-pub(super) const UNREPORTED: Set = Set(0b111);
+/// Marks a heartbeat that does not report its partitions. No real report has this value.
+pub(super) const UNREPORTED: Set = Set(u8::MAX);
 
 /// The partitions that a heartbeat reports, if it does.
 pub fn reported(owned: Set) -> Option<Set> {
@@ -19,13 +18,13 @@ pub fn reported(owned: Set) -> Option<Set> {
 
 /// Validates a heartbeat. Returns the group, which the sender has joined if necessary, and the member that the
 /// heartbeat applies to.
-pub fn admit(
-    group: &Group,
+pub fn admit<const M: usize, const P: usize>(
+    group: &GroupOf<M, P>,
     member: MemberId,
     epoch: u8,
     owned: Set,
     config: &Config,
-) -> Result<(Group, MemberId), ErrorCode> {
+) -> Result<(GroupOf<M, P>, MemberId), ErrorCode> {
     let holder = holder(group, member, config);
     let known = holder.unwrap_or(member);
     let heartbeat =
@@ -35,7 +34,7 @@ pub fn admit(
     let mut group = *group;
     match admission {
         Admission::New => {
-            group.members[usize::from(member)] = Member { present: true, ..Member::default() };
+            group.members[usize::from(member)] = MemberOf { present: true, ..MemberOf::default() };
             change(&mut group, config);
         }
         Admission::Replaces => take_place(&mut group, known, member, config),
@@ -45,20 +44,20 @@ pub fn admit(
 }
 
 /// Whether the assignor is called.
-pub(super) fn needs_target(group: &Group) -> bool {
+pub(super) fn needs_target<const M: usize, const P: usize>(group: &GroupOf<M, P>) -> bool {
     guards::needs_target(group.epoch.into(), group.target_epoch.into())
 }
 
 /// Handles a heartbeat. None if the step needs an assignor's choice and has none, or has a choice that it does not
 /// need.
-pub fn heartbeat(
-    group: &Group,
+pub fn heartbeat<const M: usize, const P: usize>(
+    group: &GroupOf<M, P>,
     member: MemberId,
     epoch: u8,
     owned: Set,
     target: Option<Target>,
     config: &Config,
-) -> Option<Result<(Group, MemberId), ErrorCode>> {
+) -> Option<Result<(GroupOf<M, P>, MemberId), ErrorCode>> {
     let (mut group, who) = match admit(group, member, epoch, owned, config) {
         Ok(admitted) => admitted,
         Err(refusal) => return target.is_none().then_some(Err(refusal)),
@@ -67,24 +66,24 @@ pub fn heartbeat(
         return None;
     }
     if let Some(target) = target {
-        (group.target, group.target_epoch) = (target, group.epoch);
+        (group.target, group.target_epoch) = (owners(target), group.epoch);
     }
     advance(&mut group, who, owned, config);
     Some(Ok((group, who)))
 }
 
 /// Members have joined or left, so a new target assignment is needed.
-fn change(group: &mut Group, config: &Config) {
+fn change<const M: usize, const P: usize>(group: &mut GroupOf<M, P>, config: &Config) {
     group.epoch = guards::next_group_epoch(config.rules, group.epoch.into()) as u8;
     group.replaced = Set::default();
 }
 
 /// Removes a member.
-pub fn remove(group: &mut Group, member: MemberId, config: &Config) {
+pub fn remove<const M: usize, const P: usize>(group: &mut GroupOf<M, P>, member: MemberId, config: &Config) {
     if config.holds(Rule::MemberRemovedFrees) {
         free(group, group.member(member).holds());
     }
-    group.members[usize::from(member)] = Member::default();
+    group.members[usize::from(member)] = MemberOf::default();
     for to in group.target.iter_mut().filter(|to| **to == member + 1) {
         *to = 0;
     }
@@ -92,15 +91,20 @@ pub fn remove(group: &mut Group, member: MemberId, config: &Config) {
 }
 
 /// A static member leaves temporarily.
-pub fn leave_for_now(group: &mut Group, member: MemberId) {
+pub fn leave_for_now<const M: usize, const P: usize>(group: &mut GroupOf<M, P>, member: MemberId) {
     let known = *group.member(member);
-    let after = Member { since: Default::default(), ..known.with(guards::go_away(known.progress())) };
+    let after = MemberOf { since: [0; P], ..known.with(guards::go_away(known.progress())) };
     free(group, known.holds().minus(after.holds()));
     group.members[usize::from(member)] = after;
 }
 
 /// A client replaces a static member.
-fn take_place(group: &mut Group, old: MemberId, new: MemberId, config: &Config) {
+fn take_place<const M: usize, const P: usize>(
+    group: &mut GroupOf<M, P>,
+    old: MemberId,
+    new: MemberId,
+    config: &Config,
+) {
     let before = std::mem::take(&mut group.members[usize::from(old)]);
     free(group, before.holds());
     for to in group.target.iter_mut().filter(|to| **to == old + 1) {
@@ -114,22 +118,27 @@ fn take_place(group: &mut Group, old: MemberId, new: MemberId, config: &Config) 
     }
 }
 
-fn free(group: &mut Group, partitions: Set) {
+fn free<const M: usize, const P: usize>(group: &mut GroupOf<M, P>, partitions: Set) {
     for p in partitions.iter() {
         group.partition_epoch[usize::from(p)] = 0;
     }
 }
 
-fn occupy(group: &mut Group, partitions: Set, epoch: u8) {
+fn occupy<const M: usize, const P: usize>(group: &mut GroupOf<M, P>, partitions: Set, epoch: u8) {
     for p in partitions.iter() {
         group.partition_epoch[usize::from(p)] = epoch + 1;
     }
 }
 
 /// Replaces a member's state, and updates the epochs of its partitions.
-fn update(group: &mut Group, member: MemberId, mut after: Member, config: &Config) {
+fn update<const M: usize, const P: usize>(
+    group: &mut GroupOf<M, P>,
+    member: MemberId,
+    mut after: MemberOf<P>,
+    config: &Config,
+) {
     let before = *group.member(member);
-    after.since = Default::default();
+    after.since = [0; P];
     // Only commits depend on the assignment epochs, so bounds without records leave them at 0.
     for p in after.holds().iter().filter(|_| config.records > 0) {
         let is_given_back = before.revoking.both(after.assigned).contains(p);
@@ -152,7 +161,7 @@ fn update(group: &mut Group, member: MemberId, mut after: Member, config: &Confi
 }
 
 /// Moves a member as close to its target assignment as possible.
-fn advance(group: &mut Group, who: MemberId, owned: Set, config: &Config) {
+fn advance<const M: usize, const P: usize>(group: &mut GroupOf<M, P>, who: MemberId, owned: Set, config: &Config) {
     let known = *group.member(who);
     let target = (group.target_epoch.into(), &group.target_of(who));
     let held = |wanted: &Set| wanted.iter().filter(|p| group.partition_epoch[usize::from(*p)] != 0).collect();

@@ -6,16 +6,21 @@ use bellwether_trace::ErrorCode;
 use super::{append, holder_of, wait};
 use crate::groups::action::Config;
 use crate::groups::guards;
-use crate::groups::state::{Committed, Group, MemberId, Reply, ReplyKind, Set, Stage, State};
+use crate::groups::state::{Committed, GroupOf, MemberId, Reply, ReplyKind, Set, Stage, StateOf};
 
 /// Whether an OffsetCommit from a member is accepted, whatever its partition.
-pub fn accepts(group: &Group, member: MemberId, epoch: u8, config: &Config) -> bool {
+pub fn accepts<const M: usize, const P: usize>(
+    group: &GroupOf<M, P>,
+    member: MemberId,
+    epoch: u8,
+    config: &Config,
+) -> bool {
     check_commit(group, member, epoch, config).is_ok()
 }
 
 /// Accepts or rejects a member's OffsetCommit for this partition.
-pub(super) fn check_offset(
-    group: &Group,
+pub(super) fn check_offset<const M: usize, const P: usize>(
+    group: &GroupOf<M, P>,
     member: MemberId,
     epoch: u8,
     partition: u8,
@@ -28,7 +33,12 @@ pub(super) fn check_offset(
     check_commit(group, member, epoch, config)
 }
 
-fn check_commit(group: &Group, member: MemberId, epoch: u8, config: &Config) -> Result<(), ErrorCode> {
+fn check_commit<const M: usize, const P: usize>(
+    group: &GroupOf<M, P>,
+    member: MemberId,
+    epoch: u8,
+    config: &Config,
+) -> Result<(), ErrorCode> {
     if config.consumer {
         let known = group.member(member);
         return guards::check_consumer_commit(
@@ -41,8 +51,8 @@ fn check_commit(group: &Group, member: MemberId, epoch: u8, config: &Config) -> 
 }
 
 /// Writes an accepted offset.
-pub(super) fn write(
-    state: &mut State,
+pub(super) fn write<const M: usize, const P: usize>(
+    state: &mut StateOf<M, P>,
     member: MemberId,
     epoch: u8,
     partition: u8,
@@ -71,7 +81,7 @@ pub(super) fn write(
 
 /// Marks an offset as acknowledged once the response to its commit is sent. If the partition's owner has committed a
 /// lower offset in the meantime, only that lower offset counts.
-pub(super) fn acknowledge(state: &mut State, member: MemberId) {
+pub(super) fn acknowledge<const M: usize, const P: usize>(state: &mut StateOf<M, P>, member: MemberId) {
     let reply = state.client(member).reply;
     if let (ReplyKind::Committed, 0, Some(p)) = (reply.said, reply.wait, reply.set.iter().next()) {
         let i = usize::from(p);
@@ -80,7 +90,12 @@ pub(super) fn acknowledge(state: &mut State, member: MemberId) {
 }
 
 /// A client commits.
-pub(super) fn commit(state: &mut State, member: MemberId, partition: u8, config: &Config) -> Option<()> {
+pub(super) fn commit<const M: usize, const P: usize>(
+    state: &mut StateOf<M, P>,
+    member: MemberId,
+    partition: u8,
+    config: &Config,
+) -> Option<()> {
     let client = state.client(member);
     let position = client.positions[usize::from(partition)];
     let able =
@@ -105,7 +120,12 @@ pub(super) fn commit(state: &mut State, member: MemberId, partition: u8, config:
 }
 
 /// A client fetches the committed offset.
-pub(super) fn resume(state: &mut State, member: MemberId, partition: u8, config: &Config) -> Option<()> {
+pub(super) fn resume<const M: usize, const P: usize>(
+    state: &mut StateOf<M, P>,
+    member: MemberId,
+    partition: u8,
+    config: &Config,
+) -> Option<()> {
     let client = state.client(member);
     let asks = client.stage == Stage::In && client.owned.contains(partition) && !client.resumed.contains(partition);
     let newest = guards::may_show_offsets(config.rules, state.appended.into(), 0).is_ok();
@@ -129,7 +149,12 @@ pub(super) fn resume(state: &mut State, member: MemberId, partition: u8, config:
 }
 
 /// A client processes a record.
-pub(super) fn process(state: &mut State, member: MemberId, partition: u8, config: &Config) -> Option<()> {
+pub(super) fn process<const M: usize, const P: usize>(
+    state: &mut StateOf<M, P>,
+    member: MemberId,
+    partition: u8,
+    config: &Config,
+) -> Option<()> {
     let client = &mut state.clients[usize::from(member)];
     let i = usize::from(partition);
     let able = client.stage == Stage::In && client.resumed.contains(partition);
@@ -146,15 +171,15 @@ pub(super) fn process(state: &mut State, member: MemberId, partition: u8, config
 }
 
 /// Removes expired offsets, which only happens in groups without members.
-pub(super) fn retain(state: &mut State, config: &Config) -> Option<()> {
+pub(super) fn retain<const M: usize, const P: usize>(state: &mut StateOf<M, P>, config: &Config) -> Option<()> {
     let members = state.group.present().len() as usize;
     if guards::may_expire(config.rules, members, true).is_err() || state.group.offsets.iter().all(|o| o.offset == 0) {
         return None;
     }
     if members == 0 {
-        state.acked = Default::default();
+        state.acked = [0; P];
     }
-    state.group.offsets = Default::default();
+    state.group.offsets = [Committed::default(); P];
     state.used.retention += 1;
     let mut group = if config.consumer { state.group } else { *state.last() };
     group.offsets = state.group.offsets;

@@ -9,7 +9,7 @@ use super::{Explored, Finding, Possibility};
 use crate::bound::{self, Value};
 use crate::counterexample::{Counterexample, Show};
 use crate::engine::{Ask, Asked, Explore, Options, Progress, explore};
-use crate::groups::{self, Groups};
+use crate::groups::{self, ExtendedGroups};
 use crate::guarantees::consumers::SkippedTwice;
 use crate::guarantees::transactions::{Isolation, OffsetCommit};
 use crate::guarantees::{GuaranteeModel, Limits, Question};
@@ -98,12 +98,14 @@ impl Search {
     }
 
     pub(super) fn run(&self, limits: &Limits, progress: Option<Progress<'_>>) -> SearchResult {
+        // The other bounds are small, so their answers need not rest on a reduction.
+        let options = Options { reduction: matches!(self.goal, Goal::Log(..)), ..limits.options() };
         match (self.goal, self.protocol) {
-            (Goal::Log(question, bound), Protocol::Design) => find(&in_design(question, bound), 0, limits, progress),
-            (Goal::Log(question, bound), _) => find(&on_kafka(question, bound), 0, limits, progress),
-            (Goal::Group(anomaly, bound), _) => find(&self.group(bound), anomaly as usize, limits, progress),
+            (Goal::Log(question, bound), Protocol::Design) => find(&in_design(question, bound), 0, options, progress),
+            (Goal::Log(question, bound), _) => find(&on_kafka(question, bound), 0, options, progress),
+            (Goal::Group(anomaly, bound), _) => find(&self.group(bound), anomaly as usize, options, progress),
             (Goal::Pipeline { twice, isolation, bound }, _) => {
-                find(&pipeline(bound), pipeline_property(twice, isolation), limits, progress)
+                find(&pipeline(bound), pipeline_property(twice, isolation), options, progress)
             }
         }
     }
@@ -158,8 +160,8 @@ impl Search {
         is_reached(&end).then_some(example)
     }
 
-    fn group(&self, bound: groups::Bound) -> Asked<Groups, SkippedTwice> {
-        let mut model = Groups::new(bound);
+    fn group(&self, bound: groups::Bound) -> Asked<ExtendedGroups, SkippedTwice> {
+        let mut model = ExtendedGroups::new(bound);
         model.config.rules = self.protocol.rules();
         Asked { model, question: SkippedTwice }
     }
@@ -169,10 +171,10 @@ impl Search {
 fn find<M: Explore + Sync>(
     model: &M,
     property: usize,
-    limits: &Limits,
+    options: Options,
     progress: Option<Progress<'_>>,
 ) -> SearchResult {
-    let mut outcome = explore(model, &Options { stop_at: 1 << property, ..limits.options() }, progress);
+    let mut outcome = explore(model, &Options { stop_at: 1 << property, ..options }, progress);
     // A violation or a deadlock may hide anomalies that lie beyond it.
     let always = |(property, _): &(Property<M>, _)| property.expectation == Expectation::Always;
     let violated = model.properties().into_iter().zip(&outcome.discoveries).filter(always).any(|(_, at)| at.is_some());

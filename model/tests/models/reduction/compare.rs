@@ -1,6 +1,6 @@
 //! Compares a model's reduced searches with its full one.
 
-use std::collections::{BTreeSet, HashMap, HashSet, VecDeque};
+use std::collections::{BTreeSet, HashMap, VecDeque};
 use std::fmt::Debug;
 use std::hash::{BuildHasher, Hash};
 
@@ -39,29 +39,36 @@ fn successors<M: Compared>(model: &M, search: Search<'_, M>, state: &M::State) -
     all
 }
 
-fn identity<M: Compared>(model: &M, search: Search<'_, M>, state: &M::State) -> Vec<u8> {
+/// The bytes that identify a state, and the budgets that they leave out.
+fn identity<M: Compared>(model: &M, search: Search<'_, M>, state: &M::State) -> (Vec<u8>, u32) {
     let mut bytes = Vec::new();
     match search {
         Some((reduction, _)) => reduction.identify(state, &mut bytes),
         None => model.symmetric(state, &mut bytes),
     }
-    bytes
+    (bytes, search.map_or(0, |(reduction, _)| reduction.spent(state)))
 }
 
 /// Visits each state with its depth, breadth first. `told_apart` selects the search whose notion of equal states is
-/// used.
+/// used. It skips every state that an earlier one subsumes.
 pub fn walk<M: Compared>(
     model: &M,
     search: Search<'_, M>,
     told_apart: Search<'_, M>,
     mut visit: impl FnMut(&M::State, u32),
 ) {
-    let mut seen = HashSet::new();
+    let mut seen = foldhash::HashMap::<_, Vec<u32>>::default();
+    let mut is_new = |state: &M::State| {
+        let (bytes, spent) = identity(model, told_apart, state);
+        let earlier = seen.entry(bytes).or_default();
+        let is_new = !earlier.iter().any(|other| other & !spent == 0);
+        earlier.extend(is_new.then_some(spent));
+        is_new
+    };
     let mut queue = VecDeque::from([(model.init_states().remove(0), 0)]);
     while let Some((state, depth)) = queue.pop_front() {
         visit(&state, depth);
-        let new =
-            successors(model, search, &state).into_iter().filter(|next| seen.insert(identity(model, told_apart, next)));
+        let new = successors(model, search, &state).into_iter().filter(&mut is_new);
         queue.extend(new.map(|next| (next, depth + 1)));
     }
 }
@@ -170,5 +177,9 @@ impl<M: Compared> Reduction<M::State, M::Action> for Unsound<'_, M> {
         let mut state = state.clone();
         (self.forget)(&mut state);
         self.model.reduction().unwrap().identify(&state, out);
+    }
+
+    fn spent(&self, state: &M::State) -> u32 {
+        self.model.reduction().unwrap().spent(state)
     }
 }

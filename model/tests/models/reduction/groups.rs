@@ -1,0 +1,107 @@
+//! The reduced search of groups, compared with the full one.
+
+use bellwether_model::bound::{Scope, line};
+use bellwether_model::engine::{Explore, Options, explore};
+use bellwether_model::groups::properties::holds;
+use bellwether_model::groups::scopes::{BASE, extended};
+use bellwether_model::groups::state::{Committed, GroupOf, MemberOf};
+use bellwether_model::groups::step::accepts;
+use bellwether_model::groups::{Bound, ExtendedGroups, ExtendedState, Request, Set};
+use bellwether_model::rules::Rules;
+use bellwether_trace::{Invariant, Rule};
+use stateright::Model;
+
+use super::compare::*;
+
+impl Compared for ExtendedGroups {
+    /// A hash of the clients, the members and the offsets, without epochs; and a bit for each property and harm.
+    type Fact = (Vec<u8>, u64);
+
+    fn facts(&self) -> impl Fn(&ExtendedState) -> Vec<Self::Fact> {
+        let properties = self.properties();
+        move |state| {
+            let group = GroupOf {
+                phase: state.group.phase,
+                members: state.group.members.map(|member| MemberOf { epoch: 0, previous: 0, since: [0; _], ..member }),
+                offsets: state.group.offsets.map(|Committed { offset, .. }| Committed { offset, by: 0, epoch: 0 }),
+                ..GroupOf::default()
+            };
+            let ExtendedState { mut clients, acked, processed, appended, .. } = *state;
+            for (member, client) in self.config.ids().zip(&mut clients) {
+                let may_commit = !client.owned.is_empty() && accepts(&state.group, member, client.epoch, &self.config);
+                (client.epoch, client.reply.epoch, client.list, client.late) =
+                    (may_commit.into(), 0, Set(0), Request::default());
+            }
+            let mut hash = Vec::new();
+            let seen = ExtendedState { committed: group, clients, acked, processed, appended, ..Default::default() };
+            self.symmetric(&seen, &mut hash);
+            // A late request or a loading coordinator only postpones the end of a rebalance, so that is a fact by itself.
+            let others = properties.iter().filter(|p| p.name != Invariant::RebalanceEnds.id());
+            let harms = [Invariant::ProcessedTwice, Invariant::RecordSkipped].map(|i| holds(i, state, &self.config));
+            let results = others.map(|p| (p.condition)(self, state)).chain(harms);
+            let settled = self.settled(state).then(|| (hash.clone(), u64::MAX));
+            [(hash, results.fold(0, |all, result| all << 1 | u64::from(result)))].into_iter().chain(settled).collect()
+        }
+    }
+
+    fn name(&self) -> String {
+        line(&self.bound.values())
+    }
+}
+
+fn drawn(seed: u64) -> Option<ExtendedGroups> {
+    let [partitions, records] = [1 + seed / 2 % 2, seed / 4 % 3].map(|count| count as u32);
+    let mut bound = Bound { consumer: seed.is_multiple_of(2), partitions, records, ..BASE }.extended();
+    draw(seed, &Vec::from_iter(bound.values().into_keys()), |key, value| bound.set(key, value));
+    bound.check().ok().map(|()| ExtendedGroups::new(bound))
+}
+
+#[test]
+fn nothing_is_lost_in_the_smallest_bounds() {
+    assert!(compare_up_to(10_000, extended(Scope::Quick).into_iter().map(ExtendedGroups::new)) >= 9);
+}
+
+#[test]
+fn nothing_is_lost_in_drawn_bounds() {
+    assert!(compare_up_to(4_000, (0..40).filter_map(drawn)) >= 5);
+}
+
+#[test]
+fn many_faults_need_few_states() {
+    let model =
+        ExtendedGroups::new(Bound { joins: 3, leaves: 1, crashes: 1, expiries: 1, failovers: 1, lost: 1, ..BASE });
+    let options = Options { reduction: true, convergence: true, ..Options::default() };
+    let [one, three] = [1, 3].map(|threads| explore(&model, &Options { threads, ..options }, None).distinct);
+    assert!(one == three && one < 30_000, "{one}, {three}");
+}
+
+#[test]
+fn mutants_are_explored_in_full() {
+    let mut model = ExtendedGroups::new(BASE);
+    for rule in Rule::ALL {
+        model.config.rules = Rules::ALL.without(*rule);
+        assert!(model.reduction().is_none(), "{rule}");
+    }
+}
+
+#[test]
+#[should_panic(expected = " has two futures ")]
+fn forgetting_the_previous_epoch_is_caught() {
+    let model = &ExtendedGroups::new(Bound { lost: 2, ..BASE });
+    let forget = |state: &mut ExtendedState| state.committed.members.iter_mut().for_each(|member| member.previous = 0);
+    assert_identity_decides_the_future(model, &Unsound { model, leap: |_, _| {}, forget });
+}
+
+mod deep {
+    use super::*;
+
+    #[test]
+    fn nothing_is_lost_in_small_bounds() {
+        assert!(compare_up_to(200_000, extended(Scope::Standard).into_iter().map(ExtendedGroups::new)) >= 20);
+    }
+
+    #[test]
+    fn nothing_is_lost_in_drawn_bounds() {
+        assert!(compare_up_to(60_000, (40..400).filter_map(drawn)) >= 80);
+    }
+}
