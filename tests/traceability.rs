@@ -60,6 +60,10 @@ fn code_of(text: &str) -> String {
     lines.flat_map(str::chars).filter(|c| !c.is_whitespace()).collect()
 }
 
+fn folder_of(model: &str) -> String {
+    format!("model/src/{}", model.replace('-', "_"))
+}
+
 /// One text per model.
 fn of_models(text: impl Fn(&'static str) -> String) -> BTreeMap<&'static str, String> {
     MODELS.iter().map(|model| (*model, text(model))).collect()
@@ -68,7 +72,7 @@ fn of_models(text: impl Fn(&'static str) -> String) -> BTreeMap<&'static str, St
 /// The step functions of the models. This leaves out `model.rs`, which reads rules only to try fewer actions, and
 /// `mutants.rs`, which lists all rules.
 fn steps() -> BTreeMap<&'static str, String> {
-    of_models(|model| source_without(&[&format!("model/src/{model}")], &["model.rs", "mutants.rs"]))
+    of_models(|model| source_without(&[&folder_of(model)], &["model.rs", "mutants.rs"]))
 }
 
 /// Whether this code contains the name itself, not only as part of a longer one.
@@ -395,7 +399,7 @@ fn invariants_that_break_later_break_without_the_rule_and_hold_with_it() {
 /// The predicates of the models: only the function `holds`, since the code around it may also name invariants.
 fn predicates() -> BTreeMap<&'static str, String> {
     of_models(|model| {
-        let text = fs::read_to_string(root().join(format!("model/src/{model}/properties.rs"))).unwrap();
+        let text = fs::read_to_string(root().join(folder_of(model)).join("properties.rs")).unwrap();
         code_of(holds_in(&text).unwrap_or_else(|| panic!("{model} has no predicates")))
     })
 }

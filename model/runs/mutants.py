@@ -23,7 +23,7 @@ def main():
     revision = subprocess.run(["git", "rev-parse", "--short", "HEAD"], cwd=ROOT, check=True, capture_output=True, text=True)
     page = ROOT / "specs/findings/found-again.md"
     found_again = page.read_text()
-    for model in ["replication", "groups", "transactions", "quorum", "shares", "compaction"]:
+    for model in ["replication", "groups", "transactions", "quorum", "shares", "compaction", "exactly-once"]:
         arguments = ["check", model, "--mutant", "all", "--format", "json"]
         report = json.loads(subprocess.run([program, *arguments], capture_output=True, text=True).stdout)
         head = {

@@ -46,6 +46,7 @@ use crate::checked::{Checked, for_model};
 use crate::compaction::{self, Compaction};
 use crate::counterexample::Counterexample;
 use crate::engine::{Cut, Explore, Level, Options, Outcome, Progress, Trail, explore};
+use crate::exactly_once::{self, ExactlyOnce};
 use crate::groups::{self, ExtendedGroups};
 use crate::kafka::Protocol;
 use crate::keys;
@@ -62,8 +63,21 @@ pub use harms::{GUARANTEES, when_not_guaranteed};
 pub(crate) use harms::{Harms, Watch, watched};
 
 /// All models.
-pub const MODELS: &[&str] =
-    &[replication::NAME, groups::NAME, transactions::NAME, quorum::NAME, shares::NAME, compaction::NAME];
+pub const MODELS: &[&str] = &[
+    replication::NAME,
+    groups::NAME,
+    transactions::NAME,
+    quorum::NAME,
+    shares::NAME,
+    compaction::NAME,
+    exactly_once::NAME,
+];
+
+/// Whether a model's steps may read a rule: one of its own, or one of a model that it builds on.
+#[doc(hidden)]
+pub fn has_rule(model: &str, rule: Rule) -> bool {
+    rule.model() == model || model == exactly_once::NAME && [groups::NAME, transactions::NAME].contains(&rule.model())
+}
 
 /// How a mutant is tested, and what is expected.
 #[derive(Clone, PartialEq, Debug)]
@@ -92,6 +106,7 @@ pub fn planned(rule: Rule) -> Option<Planned> {
         .or_else(|| of::<Quorum>(rule))
         .or_else(|| of::<Shares>(rule))
         .or_else(|| of::<Compaction>(rule))
+        .or_else(|| of::<ExactlyOnce>(rule))
 }
 
 /// Which rules to disable.

@@ -9,6 +9,7 @@ use crate::check::Harms;
 use crate::compaction::{self, Compaction};
 use crate::counterexample::Show;
 use crate::engine::liveness::Live;
+use crate::exactly_once::{self, ExactlyOnce};
 use crate::groups::{self, ExtendedGroups};
 use crate::quorum::{self, Quorum};
 use crate::replication::kafka::KafkaReplication;
@@ -117,6 +118,7 @@ checked!(ExtendedTransactions, Invariant::TxnConvergence, transactions, config.r
 checked!(Quorum, Invariant::QuorumConvergence, quorum, rules);
 checked!(Shares, Invariant::ShareConvergence, shares, config.rules);
 checked!(Compaction, Invariant::CompactionConvergence, compaction, config.rules);
+checked!(ExactlyOnce, Invariant::EosConvergence, exactly_once, groups.config.rules);
 
 /// Calls a generic function with the model of this name and protocol. The name must be a known one.
 macro_rules! for_model {
@@ -127,6 +129,7 @@ macro_rules! for_model {
             (crate::quorum::NAME, _) => $function::<crate::quorum::Quorum>($($argument),*),
             (crate::shares::NAME, _) => $function::<crate::shares::Shares>($($argument),*),
             (crate::compaction::NAME, _) => $function::<crate::compaction::Compaction>($($argument),*),
+            (crate::exactly_once::NAME, _) => $function::<crate::exactly_once::ExactlyOnce>($($argument),*),
             (_, crate::kafka::Protocol::Design) => $function::<crate::replication::Replication>($($argument),*),
             (_, crate::kafka::Protocol::Kafka44) => {
                 $function::<crate::replication::kafka::KafkaReplication>($($argument),*)

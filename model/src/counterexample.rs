@@ -2,6 +2,7 @@
 //! the state of each node after each step.
 
 mod compaction;
+mod exactly_once;
 mod groups;
 mod marks;
 mod quorum;

@@ -8,6 +8,7 @@
 //! | [`quorum`] | the controller quorum (KRaft) |
 //! | `shares` | share groups (KIP-932); its Rust interface is not stable, so use it through [`check`] |
 //! | `compaction` | the log cleaners of a replicated partition; its Rust interface is not stable either |
+//! | `exactly_once` | a group whose members use transactions (KIP-447); its Rust interface is not stable either |
 //!
 //! Each of these modules opens with an overview of its protocol. [`engine`] explains the search, [`check`] builds the
 //! report of `bellwether check`, and [`guarantees`] derives which guarantees hold with which settings.
@@ -108,6 +109,8 @@ pub mod compaction;
 #[doc(hidden)]
 pub mod counterexample;
 pub mod engine;
+#[doc(hidden)]
+pub mod exactly_once;
 mod extended;
 pub mod groups;
 pub mod guarantees;

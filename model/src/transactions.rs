@@ -77,7 +77,7 @@
 //! - Replication. The model assumes that whatever is in a log survives.
 //! - Time. A transaction can time out at any moment.
 //! - Several producers in one process, and records that a producer sends in parallel.
-//! - Groups whose members exchange partitions (KIP-447).
+//! - Groups whose members exchange partitions (KIP-447). The model `exactly-once` has them.
 //! - Copies of a TxnOffsetCommit. The model treats an offset like a record and recognises a copy, where Kafka appends
 //!   every copy.
 //!

@@ -223,7 +223,7 @@ TWINS = {
 }  # fmt: skip
 
 # The ids of models that have no twin at all begin like this.
-WITHOUT_TWIN = ("share.", "compaction.")
+WITHOUT_TWIN = ("share.", "compaction.", "eos.")
 
 # Rules that the model judges and invariants that no twin has, and why. The README has them too.
 NOT_IN_TWIN = {

@@ -5,7 +5,8 @@ use std::time::Duration;
 use bellwether_lint::place::abbreviated;
 use bellwether_model::bound;
 use bellwether_model::check::{
-    Examination, GUARANTEES, MODELS, ModelReport, MutantReport, Mutants, PropertyResult, Request, when_not_guaranteed,
+    Examination, GUARANTEES, MODELS, ModelReport, MutantReport, Mutants, PropertyResult, Request, has_rule,
+    when_not_guaranteed,
 };
 use bellwether_model::counterexample::Counterexample;
 use bellwether_model::kafka::{LACKING, Protocol};
@@ -212,7 +213,8 @@ fn result_of_mutants(found: &Examination, nothing_found: &str) -> String {
 fn protocol(found: &Examination) -> Option<String> {
     let explored =
         |model| found.unexplored.contains_key(model) || found.report.models.iter().any(|report| report.model == model);
-    let lacking = LACKING.iter().filter(|rule| explored(rule.model())).count();
+    let lacking =
+        LACKING.iter().filter(|rule| MODELS.iter().any(|model| explored(*model) && has_rule(model, **rule))).count();
     let rules = counted(lacking, "rule");
     (lacking > 0).then(|| match found.protocol {
         Protocol::Design => {

@@ -111,6 +111,7 @@ pub const EVENTS: &[(&str, &str)] = &[
     ("GroupAssign", "group-assign"),
     ("GroupOwners", "group-owners"),
     ("DiscardLog", "discard-log"),
+    ("StableFetch", "stable-fetch"),
     ("Launch", "launch"),
     ("Recover", "recover"),
     ("Activate", "activate"),
@@ -121,7 +122,7 @@ pub const EVENTS: &[(&str, &str)] = &[
 ];
 
 /// The index in [`EVENTS`] of the first event that only Apache Kafka has. The agent emits these.
-const FIRST_OF_KAFKA: usize = 102;
+const FIRST_OF_KAFKA: usize = 103;
 
 /// The index of an event in [`EVENTS`].
 fn listed(event: &Event) -> usize {
@@ -228,13 +229,14 @@ fn listed(event: &Event) -> usize {
         Event::GroupAssign(_) => 99,
         Event::GroupOwners(_) => 100,
         Event::DiscardLog(_) => 101,
-        Event::Launch(_) => 102,
-        Event::Recover(_) => 103,
-        Event::Activate(_) => 104,
-        Event::BumpEpoch(_) => 105,
-        Event::ApplyConfig(_) => 106,
-        Event::CheckFetch(_) => 107,
-        Event::RecordFetch(_) => 108,
+        Event::StableFetch(_) => 102,
+        Event::Launch(_) => 103,
+        Event::Recover(_) => 104,
+        Event::Activate(_) => 105,
+        Event::BumpEpoch(_) => 106,
+        Event::ApplyConfig(_) => 107,
+        Event::CheckFetch(_) => 108,
+        Event::RecordFetch(_) => 109,
     }
 }
 

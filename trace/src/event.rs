@@ -13,6 +13,7 @@ use crate::compaction::{Clean, CleanOffset, DiscardLog};
 use crate::group::{
     GroupAssign, GroupDelete, GroupGeneration, GroupHeartbeat, GroupJoin, GroupLoad, GroupName, GroupOwners,
     GroupRemove, GroupReply, GroupStable, GroupSync, GroupUpgrade, OffsetCommit, OffsetDelete, OffsetFetch,
+    StableFetch,
 };
 use crate::kafka::{Activate, ApplyConfig, BumpEpoch, CheckFetch, Launch, RecordFetch, Recover};
 use crate::quorum::{
@@ -667,4 +668,6 @@ pub enum Event {
     GroupOwners(GroupOwners),
     /// A broker that is being added to a partition deletes a log from before its removal.
     DiscardLog(DiscardLog),
+    /// A group coordinator looks up offsets for a consumer that waits for pending ones.
+    StableFetch(StableFetch),
 }

@@ -358,6 +358,28 @@ pub struct OffsetFetch {
     pub offsets: Vec<GroupOffset>,
 }
 
+/// A coordinator looks up offsets for an OffsetFetch with `require_stable` (KIP-447). The response is an [`OffsetFetch`].
+#[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct StableFetch {
+    /// The partition of the offsets topic.
+    pub tp: TopicPartition,
+    /// The group.
+    pub group: String,
+    /// The offsets to return, ascending.
+    pub offsets: Vec<GroupOffset>,
+    /// The partitions that get UNSTABLE_OFFSET_COMMIT, ascending.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub unstable: Vec<TopicPartition>,
+}
+
+impl StableFetch {
+    /// The event with these fields.
+    pub fn new(tp: TopicPartition, group: String, offsets: Vec<GroupOffset>, unstable: Vec<TopicPartition>) -> Self {
+        StableFetch { tp, group, offsets, unstable }
+    }
+}
+
 /// The records stored for a request are committed, and the coordinator sends the response.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
 pub struct GroupReply {

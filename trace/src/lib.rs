@@ -46,7 +46,7 @@ pub use event::{Change, EpochStart, ErrorCode, Event, IsrMember, PartitionState,
 pub use group::{
     GroupAssign, GroupAssignment, GroupDelete, GroupGeneration, GroupHeartbeat, GroupJoin, GroupLoad, GroupMember,
     GroupName, GroupOffset, GroupOwners, GroupRemove, GroupReply, GroupStable, GroupSync, GroupUpgrade, Joining,
-    LoadedGroup, LoadedMember, OffsetCommit, OffsetDelete, OffsetFetch, Status, Target,
+    LoadedGroup, LoadedMember, OffsetCommit, OffsetDelete, OffsetFetch, StableFetch, Status, Target,
 };
 pub use ids::{NodeId, TopicId, TopicPartition};
 #[doc(hidden)]

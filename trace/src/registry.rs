@@ -103,6 +103,7 @@ fn model_of(id: &str) -> &'static str {
         "quorum" => "quorum",
         "share" => "shares",
         "compaction" => "compaction",
+        "eos" => "exactly-once",
         "access" => "access",
         _ => "replication",
     }

@@ -257,6 +257,9 @@ pub const OF_SHARES: &[&str] = &[
 /// The events of compaction.
 pub const OF_COMPACTION: &[&str] = &["clean", "cleaned", "clean-report", "clean-bound", "discard-log"];
 
+/// Outcomes of an OffsetFetch that waits for the offsets of transactions.
+pub const OF_EXACTLY_ONCE: &[&str] = &["stable-fetch stable", "stable-fetch unstable"];
+
 /// Events that are not actions of the model.
 const NO_ACTIONS: &[&str] = &["create", "switch-elr", "delete-topic", "log-start", "forget-producers"];
 
@@ -266,7 +269,7 @@ pub struct Coverage {
     /// By the model's action names. A `start` of a node that ran before counts as a `crash` and a `restart`.
     pub actions: BTreeMap<&'static str, u64>,
     /// By the names in [`OUTCOMES`], [`OUTSIDE_MODEL`], [`OF_GROUPS`], [`OF_TRANSACTIONS`], [`OF_QUORUM`],
-    /// [`OF_SHARES`] and [`OF_COMPACTION`].
+    /// [`OF_SHARES`], [`OF_COMPACTION`] and [`OF_EXACTLY_ONCE`].
     pub outcomes: BTreeMap<&'static str, u64>,
 }
 
@@ -314,7 +317,8 @@ impl Coverage {
 
     /// Counts an outcome of groups, transactions, the quorum, share groups or the cleaner.
     pub(super) fn outcome(&mut self, step: &str, what: &str) {
-        let known = listed(&[OF_QUORUM, OF_GROUPS, OF_TRANSACTIONS, OF_SHARES, OF_COMPACTION], step, what);
+        let known =
+            listed(&[OF_QUORUM, OF_GROUPS, OF_TRANSACTIONS, OF_SHARES, OF_COMPACTION, OF_EXACTLY_ONCE], step, what);
         debug_assert!(known.is_some(), "the outcome {step} {what} is not listed");
         if let Some(name) = known {
             *self.outcomes.entry(name).or_default() += 1;
@@ -540,6 +544,8 @@ fn of_transaction(event: &Event) -> String {
         Event::TxnRead(_) => "aborted",
         Event::TxnOffsetCommit(e) if e.commit.error == ErrorCode::None => "accepted",
         Event::TxnOffsetCommit(_) => "refused",
+        Event::StableFetch(e) if e.unstable.is_empty() => "stable",
+        Event::StableFetch(_) => "unstable",
         _ => "",
     };
     word.to_owned()

@@ -90,7 +90,7 @@ pub use batches::Batches;
 #[doc(hidden)]
 pub use clients::records;
 pub use coverage::{
-    Coverage, OF_COMPACTION, OF_GROUPS, OF_QUORUM, OF_SHARES, OF_TRANSACTIONS, OUTCOMES, OUTSIDE_MODEL,
+    Coverage, OF_COMPACTION, OF_EXACTLY_ONCE, OF_GROUPS, OF_QUORUM, OF_SHARES, OF_TRANSACTIONS, OUTCOMES, OUTSIDE_MODEL,
 };
 #[doc(hidden)]
 pub use events::decided;

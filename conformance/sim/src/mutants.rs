@@ -51,5 +51,6 @@ pub const UNNOTICED: &[(Rule, &str)] = &[
         Rule::QuorumChangeAfterOwnEpoch,
         "only the active controller changes voters, and quorum.active-after-replay makes it wait as long",
     ),
+    (Rule::EosCommitFenced, "our transactions commit offsets for groups without members"),
     (Rule::ShareReadStable, "the replica already ends every read with read_committed at the last stable offset"),
 ];

@@ -1,14 +1,16 @@
-//! Writes the corpus traces of groups, transactions, the quorum and share groups: `cargo run -p bellwether-model-tests
-//! --features mutants --example coordinators [DIR]`.
+//! Writes the corpus traces of groups, transactions, exactly once, the quorum and share groups: `cargo run -p
+//! bellwether-model-tests --features mutants --example coordinators [DIR]`.
 
 use std::cmp::Reverse;
 use std::collections::BTreeSet;
 use std::path::PathBuf;
 
 use bellwether_core::Rules;
+use bellwether_model::exactly_once::mutants::mutant;
+use bellwether_model::rules::Mutant;
 use bellwether_model::shares::Shares;
-use bellwether_model_tests::model_based::ModelPath;
 use bellwether_model_tests::model_based::shares::{Path, bad_trace, bound, core_trace, random};
+use bellwether_model_tests::model_based::{ModelPath, exactly_once};
 use bellwether_model_tests::scenarios::groups::{GroupCluster, SCENARIOS, config, lifecycle};
 use bellwether_model_tests::scenarios::quorum::{self, Controllers};
 use bellwether_model_tests::scenarios::transactions::{self, Cluster};
@@ -36,6 +38,11 @@ fn main() -> std::io::Result<()> {
     std::fs::write(dir.join("good/quorum.ndjson"), good)?;
     for (rule, scenario) in quorum::SCENARIOS {
         let bad = Controllers::after(Rules::without(*rule), scenario).file(rule.id(), vec![*rule]);
+        std::fs::write(dir.join("bad").join(format!("{rule}.ndjson")), bad)?;
+    }
+    for Mutant { rule, bound, .. } in Rule::ALL.iter().filter_map(|rule| mutant(*rule)) {
+        let path = exactly_once::forbidden(bound, rule).next().expect("the rule forbids a step");
+        let bad = exactly_once::bad_trace(&path, Rules::without(rule), rule);
         std::fs::write(dir.join("bad").join(format!("{rule}.ndjson")), bad)?;
     }
     share_groups(&dir)

@@ -1,6 +1,6 @@
 //! Model-based tests: a path of a model is checked against the oracle and against the core.
 //!
-//! For each of the five protocols, a random walk of the model gives a path, and the path is used twice:
+//! For each protocol, a random walk of the model gives a path, and the path is used twice:
 //!
 //! 1. It is written as a trace, which the oracle must accept. A rejection means that the oracle is too strict.
 //! 2. It is replayed in the core's state machines, which must take the same steps. A [`Mismatch`] means that the core
@@ -15,7 +15,9 @@
 //! Each protocol has a module with the same files: `choices` selects the steps, `trace` writes the events, and `replay`
 //! runs the core. Each has a type `Path` that implements [`ModelPath`]. Four of these are a [`walker::Path`]. The
 //! path of replication is a type of its own, because it runs one copy of the model for each partition.
+//! [`exactly_once`] joins groups and transactions, and reuses their modules.
 
+pub mod exactly_once;
 pub mod groups;
 pub mod quorum;
 pub mod replication;

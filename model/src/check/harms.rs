@@ -9,6 +9,7 @@ use stateright::{Model, Property};
 
 use crate::compaction::{self, Compaction};
 use crate::engine::{Ask, Asked};
+use crate::exactly_once::{self, ExactlyOnce};
 use crate::groups::{self, GroupsOf};
 use crate::quorum::{self, Quorum};
 use crate::replication::kafka::KafkaReplication;
@@ -17,13 +18,14 @@ use crate::shares::{self, Shares};
 use crate::transactions::{self, ExtendedTransactions};
 
 /// The harms that clients notice, the worst first. Each comes with the wording of the guarantee that it contradicts.
-pub const GUARANTEES: [(Invariant, &str); 14] = [
+pub const GUARANTEES: [(Invariant, &str); 15] = [
     (Invariant::AckedAllIsDurable, "that a record acknowledged with acks=all survives"),
     (Invariant::AckedOneIsLost, "that a record acknowledged with acks=1 survives"),
     (Invariant::ConsistentRead, "that what a consumer has read stays the same"),
     (Invariant::LeaderCompleteness, "that the leader has every committed record"),
     (Invariant::RecordSkipped, "that every record is processed"),
     (Invariant::TxnExactlyOnce, "that every input has exactly one output"),
+    (Invariant::EosOneOutput, "that every input of a group has exactly one output"),
     (Invariant::TxnAllOrNothing, "that a transaction is atomic"),
     (Invariant::QuorumLeaderCompleteness, "that committed metadata survives"),
     (Invariant::CompactionStaysDeleted, "that a deleted key stays deleted"),
@@ -44,6 +46,9 @@ pub fn when_not_guaranteed(invariant: Invariant) -> Option<&'static str> {
         Invariant::RecordSkipped => "if a consumer commits first, and stops before it has processed the record",
         Invariant::TxnExactlyOnce | Invariant::TxnAllOrNothing => {
             "if a request arrives late, with transaction.version below 2"
+        }
+        Invariant::EosOneOutput => {
+            "if the application makes a mistake, or a request arrives late with transaction.version below 2"
         }
         Invariant::QuorumLeaderCompleteness => "if a controller of a static quorum loses its disk",
         Invariant::CompactionStaysDeleted => "if a replica is removed and added again while its broker is down",
@@ -175,6 +180,18 @@ impl Harms for Compaction {
     #[inline(never)]
     fn holds(&self, invariant: Invariant, state: &Self::State) -> bool {
         compaction::properties::holds(invariant, state)
+    }
+}
+
+impl Harms for ExactlyOnce {
+    fn gives_up(&self, invariant: Invariant, state: &Self::State) -> bool {
+        invariant == Invariant::EosOneOutput
+            && exactly_once::properties::why_not_guaranteed(state, &self.bound).is_some()
+    }
+
+    #[inline(never)]
+    fn holds(&self, invariant: Invariant, state: &Self::State) -> bool {
+        exactly_once::properties::holds(invariant, state, self)
     }
 }
 

@@ -3,17 +3,17 @@
 use bellwether_trace::Invariant;
 
 use super::{Fact, Node, Show};
-use crate::groups::state::{GroupOf, Used};
-use crate::groups::{Action, ExtendedGroups, ExtendedState, Stage};
+use crate::groups::state::{GroupOf, StateOf, Used};
+use crate::groups::{Action, GroupsOf, Stage};
 use crate::rules::Rules;
 
-impl ExtendedGroups {
+impl<const M: usize, const P: usize> GroupsOf<M, P> {
     /// A fact with one entry for each partition.
     fn by_partition(&self, text: impl Fn(usize) -> String) -> Fact {
         Fact::Texts((0..self.bound.partitions as usize).map(|nth| format!("p{nth}: {}", text(nth))).collect())
     }
 
-    fn coordinator(&self, state: &ExtendedState) -> Node {
+    fn coordinator(&self, state: &StateOf<M, P>) -> Node {
         let offsets = |group: &GroupOf<_, _>| self.by_partition(|nth| group.offsets[nth].offset.to_string());
         let member = |id| {
             let member = state.group.member(id);
@@ -39,8 +39,8 @@ impl ExtendedGroups {
     }
 }
 
-impl Show for ExtendedGroups {
-    fn nodes(&self, state: &ExtendedState) -> Vec<Node> {
+impl<const M: usize, const P: usize> Show for GroupsOf<M, P> {
+    fn nodes(&self, state: &StateOf<M, P>) -> Vec<Node> {
         let mut nodes = vec![self.coordinator(state)];
         for (id, client) in state.clients.iter().enumerate().take(self.bound.members as usize) {
             let is = match client.stage {
@@ -74,12 +74,12 @@ impl Show for ExtendedGroups {
         model
     }
 
-    fn is_fault(&self, before: &ExtendedState, action: &Action, after: &ExtendedState) -> bool {
-        let faults = |state: &ExtendedState| Used { joins: 0, ..state.used };
+    fn is_fault(&self, before: &StateOf<M, P>, action: &Action, after: &StateOf<M, P>) -> bool {
+        let faults = |state: &StateOf<M, P>| Used { joins: 0, ..state.used };
         faults(before) != faults(after) || matches!(action, Action::Arrive { .. })
     }
 
-    fn wrong(&self, invariant: Invariant, state: &ExtendedState) -> Option<String> {
+    fn wrong(&self, invariant: Invariant, state: &StateOf<M, P>) -> Option<String> {
         match invariant {
             Invariant::ProcessedTwice | Invariant::AtMostOnce => Some("A record has been processed twice.".to_owned()),
             Invariant::RecordSkipped => (0..self.bound.partitions as usize).find_map(|nth| {

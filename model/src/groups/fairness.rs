@@ -1,8 +1,9 @@
 //! What liveness means in this model, what it assumes, and the bounds in which `check --liveness` checks it.
 
 use super::scopes::BASE;
+use super::state::StateOf;
 use super::step::is_silent;
-use super::{Action, Bound, Extended, ExtendedGroups, ExtendedState};
+use super::{Action, Bound, Extended, GroupsOf};
 use crate::engine::liveness::{Fairness, Live};
 
 pub(crate) const GOAL: &str = "the rebalance has ended, and each partition has an owner unless the group is empty";
@@ -29,8 +30,8 @@ pub(crate) const BOUNDS: &[Extended] = &[
     Bound { records: 1, crashes: 1, timeouts: 1, ..CLASSIC }.extended(),
 ];
 
-impl Live for ExtendedGroups {
-    fn fairness(&self, state: &ExtendedState, action: &Action) -> Fairness {
+impl<const M: usize, const P: usize> Live for GroupsOf<M, P> {
+    fn fairness(&self, state: &StateOf<M, P>, action: &Action) -> Fairness {
         let (participants, is_due) = match *action {
             Action::Load | Action::Replicate => ([0, 0], true),
             Action::CompleteJoin => ([0, 0], state.group.initial),

@@ -15,6 +15,7 @@ use super::state::{BatchOf, GroupOf, MOST, MemberId, ReplyKind, Request, Request
 
 pub use client::is_zombie;
 pub use offsets::accepts;
+pub(crate) use offsets::check_offset;
 #[doc(hidden)]
 pub use {consumer::reported, request::request};
 
@@ -267,7 +268,7 @@ fn arrive<const M: usize, const P: usize>(
         }
         RequestKind::Commit => {
             let partition = request.set.iter().next()?;
-            if offsets::check_offset(&state.group, member, request.epoch, partition, config).is_ok() {
+            if check_offset(&state.group, member, request.epoch, partition, config).is_ok() {
                 offsets::write(state, member, request.epoch, partition, request.offset, config)?;
             }
             Some(())
@@ -284,7 +285,7 @@ pub(super) fn refuses<const M: usize, const P: usize>(
 ) -> bool {
     let Request { kind, epoch, set, .. } = request;
     match kind {
-        RequestKind::Commit => set.iter().all(|p| offsets::check_offset(group, member, epoch, p, config).is_err()),
+        RequestKind::Commit => set.iter().all(|p| check_offset(group, member, epoch, p, config).is_err()),
         _ => consumer::admit(group, member, epoch, set, config).is_err(),
     }
 }

@@ -2,6 +2,7 @@
 
 mod compaction;
 mod engine;
+mod exactly_once;
 mod groups;
 mod guarantees;
 mod kafka;

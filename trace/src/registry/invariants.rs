@@ -204,6 +204,14 @@ registry! {
         CompactionConvergence = "compaction.convergence", Kind::Convergence, "KIP-534";
         /// Every replica has removed a marker, or the tombstone that is the last write of a key.
         CompactionRemoves = "compaction.removes", Kind::Sometimes, "KIP-534";
+        /// No input of a group has two committed outputs, and each input below the committed offset gets one.
+        EosOneOutput = "eos.one-output", Kind::Always, "KIP-447";
+        /// Once faults stop, every transaction ends, and a group with members processes all its inputs.
+        EosConvergence = "eos.convergence", Kind::Convergence, "KIP-447";
+        /// A process has written a second output for an input, and must abort because the group has fenced it.
+        EosZombieRefused = "eos.zombie-refused", Kind::Sometimes, "KIP-447";
+        /// The new owner of a partition waits for the pending offset of a former owner.
+        EosOwnerWaits = "eos.owner-waits", Kind::Sometimes, "KIP-447";
     }
     kind: Kind
 }

@@ -425,6 +425,12 @@ registry! {
         CompactionFollowersLearn = "compaction.followers-learn", Judge::Model, "KIP-534";
         /// A replica that was removed and added again deletes its old log, even if it has missed its removal.
         CompactionDiscardOldLog = "compaction.discard-old-log", Judge::Model, "KIP-455";
+        /// A group checks the member and the epoch or generation of a TxnOffsetCommit that names them.
+        EosCommitFenced = "eos.commit-fenced", Judge::Model, "KIP-447, OffsetMetadataManager.java";
+        /// OffsetFetch with require_stable returns no offset of a partition while a transaction has one pending.
+        EosFetchStable = "eos.fetch-stable", Judge::Model, "KIP-447, OffsetMetadataManager.java";
+        /// An ABORT marker removes the pending offsets of its transaction.
+        EosAbortReleases = "eos.abort-releases", Judge::Model, "KIP-447, OffsetMetadataManager.java";
     }
     judge: Judge
 }

@@ -5,6 +5,7 @@
 
 use std::collections::BTreeSet;
 
+use bellwether_model::exactly_once::guards::check_commit;
 use bellwether_model::groups::Phase;
 use bellwether_model::groups::guards::{self, AWAY, Admission, Heartbeat, Holder, Progress, Return};
 use bellwether_model::rules::Rules;
@@ -292,15 +293,11 @@ fn joins(group: &Group, e: &GroupJoin, rules: Rules) -> Checked {
 
 // Offsets.
 
-/// Checks a TxnOffsetCommit. The request names its member only since KIP-447, and it is accepted even while a rebalance
-/// is completing.
+/// Checks a TxnOffsetCommit.
 fn commit_in_transaction(group: Option<&Group>, e: &OffsetCommit, rules: Rules) -> Checked {
     let no_epoch = if group.is_some_and(|g| g.consumer) { e.epoch == -1 } else { e.epoch < 0 };
-    if no_epoch && e.member.is_empty() && e.instance.is_none() {
-        return commit(e, Ok(()));
-    }
-    let due = match accepts(group, e, rules) {
-        Err(ErrorCode::RebalanceInProgress) => Ok(()),
+    let names_member = !no_epoch || !e.member.is_empty() || e.instance.is_some();
+    let due = match check_commit(rules, names_member, accepts(group, e, rules)) {
         // Kafka's error before version 6 of the request. The trace does not show the version.
         Err(ErrorCode::StaleMemberEpoch) if e.error == ErrorCode::IllegalGeneration => {
             Err(ErrorCode::IllegalGeneration)

@@ -14,6 +14,7 @@ mod state;
 
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
+use bellwether_model::exactly_once::guards::most_specific_first;
 use bellwether_model::groups::guards;
 use bellwether_model::replication::Log;
 use bellwether_model::rules::{GuardResult, Rules};
@@ -254,7 +255,7 @@ impl Coordinators {
         let judge = |rules| coordinator.judge(event, log, &deleted, rules);
         if let Err(why) = judge(rules) {
             let explains = |rule: &Rule| judge(rules.without(*rule)).is_ok();
-            let id = why.id.or_else(|| guards::most_specific_first().find(explains).map(|rule| rule.id()));
+            let id = why.id.or_else(|| most_specific_first().find(explains).map(|rule| rule.id()));
             return Err(Reason { id, ..why });
         }
         let violated = match event {
@@ -471,6 +472,7 @@ impl Coordinator {
                 committed(guards::may_show_offsets, e.end)?;
                 self.shows(e, log, deleted, rules)
             }
+            Event::StableFetch(e) => pending::check_stable(group, e, deleted, rules),
             Event::GroupStable(e) if self.has_loaded(e) => committed(guards::may_hand_out, e.end),
             Event::GroupStable(e) => {
                 if self.appended_assignment(e).is_none() {
@@ -607,6 +609,7 @@ impl Coordinator {
                 self.due.push((name, Change::Offsets { by, epoch, offsets, producer }));
             }
             Event::OffsetFetch(e) => self.shown(e.end),
+            Event::StableFetch(_) => {}
             Event::ShareGroup(_) => self.due.push((name, Change::Share)),
             Event::GroupAssign(e) => {
                 if let (Some((_, Change::Classic { assignment, .. })), Some(sync)) =

@@ -2,9 +2,13 @@
 
 use std::collections::BTreeMap;
 
-use bellwether_trace::TopicPartition;
+use bellwether_model::exactly_once::guards::{may_be_pending, may_return};
+use bellwether_model::rules::Rules;
+use bellwether_trace::{GroupOffset, StableFetch, TopicId, TopicPartition};
 
-use super::state::Committed;
+use super::super::partition::Reason;
+use super::broken_by;
+use super::state::{Committed, Group};
 
 /// For each partition, the pending commits in log order, each as a producer id and an offset. The offset becomes `None`
 /// when a later record takes effect, but the partition stays pending until the marker.
@@ -50,4 +54,28 @@ impl Pending {
             !records.is_empty()
         });
     }
+}
+
+/// Checks that a stable OffsetFetch withholds exactly the partitions with pending offsets, and finds the latest offsets
+/// of the others.
+pub(super) fn check_stable(
+    group: Option<&Group>,
+    e: &StableFetch,
+    deleted: impl Fn(TopicId) -> bool,
+    rules: Rules,
+) -> Result<(), Reason> {
+    let is_pending = |partition| group.is_some_and(|group| group.pending.contains(partition));
+    for shown @ GroupOffset { partition, offset } in e.offsets.iter().filter(|o| !deleted(o.partition.topic)) {
+        let latest = group.and_then(|group| group.offsets.get(partition)).map_or(-1, |committed| committed.offset);
+        if latest != *offset {
+            let why = format!("the committed offset of {partition} is {latest}");
+            return Err(Reason::named(broken_by(group, Some(shown), rules), why));
+        }
+        may_return(rules, is_pending(*partition))
+            .map_err(|rule| Reason::named(rule.id(), format!("an open transaction has an offset of {partition}")))?;
+    }
+    e.unstable.iter().filter(|partition| !deleted(partition.topic)).try_for_each(|partition| {
+        may_be_pending(rules, is_pending(*partition))
+            .map_err(|rule| Reason::named(rule.id(), format!("no open transaction has an offset of {partition}")))
+    })
 }

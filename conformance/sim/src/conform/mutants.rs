@@ -45,7 +45,7 @@ pub fn search(options: &Options, rule: Rule, shrinks: bool, stop: &AtomicBool) -
         return search_timed(options, rule, "replica-away");
     }
     let workload = match rule.id().split_once('.') {
-        Some(("txn", _)) => Workload::Transactional,
+        Some(("txn" | "eos", _)) => Workload::Transactional,
         Some(("quorum", _)) => Workload::Quorum,
         Some(("share", _)) => Workload::Shares,
         _ if ABOUT_RESTARTS.contains(&rule) => Workload::Restarts,

@@ -5,6 +5,7 @@
 
 mod choices;
 mod exchange;
+mod membership;
 mod messages;
 mod names;
 mod replay;
@@ -19,12 +20,14 @@ use stateright::Model;
 
 use super::Mismatch;
 use super::walker::{self, Protocol};
+pub(super) use choices::is_replayable;
 pub use choices::{bound, forbidden, random, unrestricted};
+pub(super) use membership::Membership;
 use script::script;
 
 /// A path of the model of groups.
 pub type Path = walker::Path<Groups>;
-type Step = walker::Step<State, Action>;
+pub(super) type Step = walker::Step<State, Action>;
 
 impl Protocol for Groups {
     fn after(&self, state: &State, action: Action) -> Option<State> {

@@ -12,13 +12,14 @@ mod rules;
 use std::sync::Arc;
 
 use bellwether_core::{
-    GroupConfig, GroupCoordinator, HostEffect, Machine, Markers, Millis, Permit, Rules, StepContext, Topics,
-    TransactionConfig, TransactionCoordinator, TxnEffect, TxnReply, TxnResponse,
+    GroupConfig, GroupCoordinator, GroupEffect, GroupResponse, HostEffect, Machine, Markers, Millis, Permit, Rules,
+    StepContext, Topics, TransactionConfig, TransactionCoordinator, TxnEffect, TxnReply, TxnResponse,
 };
 use bellwether_trace::{Event, Line, Rule, TxnAdd, TxnEnd, TxnInit, TxnOutcome, TxnState};
 use bellwether_wire::{ResponseError, Uuid};
 
 use super::TopicTable;
+pub(crate) use clients::caller;
 pub(crate) use epochs::skip_to_epoch;
 pub use epochs::{epoch_exhaustion, every_epoch, near_last_epoch};
 pub use lifecycle::{lifecycle, random_steps};
@@ -32,6 +33,8 @@ pub(crate) const TIMEOUT: Millis = 20_000;
 const EXPIRATION: Millis = 100_000;
 /// The group whose offsets transactions commit.
 pub(crate) const GROUP: &str = "g";
+/// The topics that members of that group read in model-based tests. They have no logs, and their ids count from 1.
+pub(crate) const INPUTS: [&str; 2] = ["t0", "t1"];
 
 /// Two brokers with one partition each of `__transaction_state`, `__consumer_offsets` and a topic `t`.
 pub struct Cluster {
@@ -68,7 +71,8 @@ fn group_coordinator(rules: Rules, leader_epoch: i32) -> GroupCoordinator {
 
 /// Runs a step of a coordinator at this time, and returns its effects.
 fn effects<R>(now: Millis, step: impl FnOnce(&StepContext<'_>, &mut Vec<HostEffect<R>>)) -> Vec<HostEffect<R>> {
-    let topics = TopicTable([(Topic::Data.name().topic, (Uuid::from_u128(Topic::Data.tp().topic.0), 1))].into());
+    let mut topics = TopicTable([(Topic::Data.name().topic, (Uuid::from_u128(Topic::Data.tp().topic.0), 1))].into());
+    topics.0.extend((1..).zip(INPUTS).map(|(id, name)| (name.into(), (Uuid::from_u128(id), 1))));
     let mut fx = Vec::new();
     step(&StepContext { now, wall: BEGINNING + now as i64, topics: &topics }, &mut fx);
     fx
@@ -256,6 +260,21 @@ impl Cluster {
                 }
             }
         }
+    }
+
+    /// Runs a step of the group coordinator, for which no time passes. Returns the response, if it comes at once.
+    pub(crate) fn step_groups(
+        &mut self,
+        permit: Option<Permit>,
+        step: impl FnOnce(&mut GroupCoordinator, &StepContext<'_>, &mut Vec<GroupEffect>),
+    ) -> Option<GroupResponse> {
+        let fx = effects(0, |at, fx| step(&mut self.groups, at, fx));
+        let response = fx.iter().find_map(|effect| match effect {
+            HostEffect::Reply { response, .. } => Some(response.clone()),
+            _ => None,
+        });
+        self.store_offsets(permit, fx);
+        response
     }
 
     /// Carries out the effects of the group coordinator. With a permit, its records belong to a transaction.

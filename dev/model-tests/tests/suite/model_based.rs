@@ -1,5 +1,6 @@
-//! The model-based tests of the five protocols, and the checks that they share.
+//! The model-based tests of the protocols, and the checks that they share.
 
+mod exactly_once;
 mod groups;
 mod quorum;
 mod replication;

@@ -223,6 +223,7 @@ impl GroupCoordinator {
             None if epoch < 0 => Ok(()),
             None if knows_epochs => Err(ResponseError::GroupIdNotFound),
             None => Err(ResponseError::IllegalGeneration),
+            Some(_) if transactional && !self.rules.on(Rule::EosCommitFenced) => Ok(()),
             Some(Group::Classic(_)) if anonymous && epoch < 0 => Ok(()),
             Some(Group::Classic(group)) => match check_classic_commit(group, member, instance, epoch, self.rules) {
                 // A transaction may commit during a rebalance, because the partition's next owner waits for pending
@@ -306,6 +307,7 @@ impl GroupCoordinator {
         };
         let unstable = |topic: &str, partition: i32| {
             stable
+                && self.rules.on(Rule::EosFetchStable)
                 && self.pending.get(group, topic, partition).is_some_and(|value| !is_of_another_topic(at, topic, value))
         };
         let row_of = |topic: &str, partition: i32, mut value: Option<&OffsetValue>| {

@@ -2,13 +2,15 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use bellwether_trace::Rule;
+use bellwether_trace::{Event, Rule, StableFetch, TopicPartition};
 use bellwether_wire::ResponseError;
 use bellwether_wire::coordinator::{GroupRecord, OffsetValue};
 use bellwether_wire::messages::OffsetCommitRequest;
 use bellwether_wire::messages::offset_fetch_request::OffsetFetchRequestGroup;
+use bellwether_wire::messages::offset_fetch_response::OffsetFetchResponseGroup;
 
-use super::{Caller, Continuation, GroupCoordinator, GroupEffect, GroupRequest, StepContext};
+use super::trace::topic_partition;
+use super::{Caller, Continuation, GroupCoordinator, GroupEffect, GroupRequest, GroupResponse, StepContext};
 use crate::Token;
 use crate::invariants::CHECKED;
 
@@ -120,7 +122,8 @@ impl GroupCoordinator {
         }
     }
 
-    /// OffsetFetch with `require_stable`: partitions with pending offsets get UNSTABLE_OFFSET_COMMIT (KIP-447).
+    /// OffsetFetch with `require_stable`: event `stable-fetch`. Partitions with pending offsets get
+    /// UNSTABLE_OFFSET_COMMIT (KIP-447).
     pub fn fetch_stable(
         &mut self,
         at: &StepContext<'_>,
@@ -133,6 +136,10 @@ impl GroupCoordinator {
             return fx.push(GroupEffect::Reply { token, response: GroupRequest::Fetch(group).refuse(error) });
         }
         let then = self.fetch(at, caller, token, group, &self.offsets, true);
+        if let Continuation::Fetched { response: GroupResponse::Fetch(response), group, shown, .. } = &then {
+            let event = StableFetch::new(self.tp, group.clone(), shown.clone(), unstable(at, response));
+            self.trace(Event::StableFetch(event), fx);
+        }
         self.write(at, Vec::new(), false, then, fx);
     }
 
@@ -163,8 +170,22 @@ impl GroupCoordinator {
 
     /// Applies a marker.
     pub(super) fn load_marker(&mut self, producer: i64, commit: bool) {
+        if !commit && !self.rules.on(Rule::EosAbortReleases) {
+            return;
+        }
         for ((group, topic, partition), value) in self.pending.end(producer, commit) {
             self.set_offset(group, topic, partition, Some(value));
         }
     }
+}
+
+/// The partitions that have UNSTABLE_OFFSET_COMMIT in a response, ascending.
+fn unstable(at: &StepContext<'_>, response: &OffsetFetchResponseGroup) -> Vec<TopicPartition> {
+    let mut all = BTreeSet::new();
+    for topic in &response.topics {
+        for row in topic.partitions.iter().filter(|row| row.error_code == ResponseError::UnstableOffsetCommit.code()) {
+            all.extend(at.topics.topic(&topic.name).map(|(id, _)| topic_partition(id, row.partition_index)));
+        }
+    }
+    all.into_iter().collect()
 }

@@ -8,6 +8,7 @@ use serde::{Serialize, Serializer};
 
 use super::locked;
 use super::subject::{Configuration, Limits, Searched, Subject};
+use crate::check::has_rule;
 use crate::kafka::{LACKING, Protocol};
 use crate::replication;
 use crate::rules::Rules;
@@ -64,7 +65,7 @@ enum Repair {
 
 impl Repair {
     fn all(model: &str) -> Vec<Repair> {
-        let rules = LACKING.into_iter().filter(|rule| rule.model() == model).map(Repair::Rule);
+        let rules = LACKING.into_iter().filter(|rule| has_rule(model, *rule)).map(Repair::Rule);
         let steps = [Repair::WholeFetch, Repair::ReassignmentLists].into_iter().filter(|_| model == replication::NAME);
         rules.chain(steps).collect()
     }

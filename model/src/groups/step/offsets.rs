@@ -19,7 +19,7 @@ pub fn accepts<const M: usize, const P: usize>(
 }
 
 /// Accepts or rejects a member's OffsetCommit for this partition.
-pub(super) fn check_offset<const M: usize, const P: usize>(
+pub(crate) fn check_offset<const M: usize, const P: usize>(
     group: &GroupOf<M, P>,
     member: MemberId,
     epoch: u8,

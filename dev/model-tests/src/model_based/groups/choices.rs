@@ -110,7 +110,7 @@ fn weight(step: &Step) -> usize {
 }
 
 /// Whether the core can take this step after the path. The deviation `trace.groups` lists the same three cases.
-fn is_replayable(path: &Path, step: &Step) -> bool {
+pub(crate) fn is_replayable(path: &Path, step: &Step) -> bool {
     let (state, config) = (&step.before, &path.model.config);
     match step.action {
         Action::Heartbeat { target: Some(target), .. } | Action::Arrive { target: Some(target), .. }

@@ -12,7 +12,7 @@ use super::logs::{Batch, Topic};
 use super::{Cluster, GROUP, TIMEOUT, effects};
 use crate::scenarios::groups::clients::{commit_request, text};
 
-fn caller() -> Caller {
+pub(crate) fn caller() -> Caller {
     Caller { client_id: "client".into(), client_host: "/127.0.0.1".into(), version: 9, fresh: Uuid::nil() }
 }
 
