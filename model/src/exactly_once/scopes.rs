@@ -30,9 +30,9 @@ pub fn bounds(scope: Scope) -> Vec<Bound> {
         Bound { late: 1, failovers: 1, uncommitted: 2, ..CLASSIC },
     ];
     let deep = [
-        Bound { partitions: 2, expiries: 1, failovers: 1, ..BASE },
+        Bound { partitions: 2, expiries: 1, ..BASE },
         Bound { members: 3, joins: 3, crashes: 1, ..BASE },
-        Bound { crashes: 1, expiries: 1, failovers: 1, txn_timeouts: 1, txn_late: 1, ..CLASSIC },
+        Bound { instances: 2, expiries: 1, failovers: 2, ..CLASSIC },
     ];
     match scope {
         Scope::Quick => quick.to_vec(),

@@ -59,7 +59,7 @@ fn stateright_counts_the_same_states() {
 #[test]
 fn the_guarantee_rests_on_the_rules_of_groups_and_of_transactions() {
     for (rule, bound) in
-        [(Rule::AssignmentReleaseFirst, BASE), (Rule::TxnTimeoutEpoch, Bound { txn_timeouts: 1, ..BASE })]
+        [(Rule::AssignmentReleaseFirst, BASE), (Rule::TxnTimeoutEpoch, Bound { txn_timeouts: 1, older: true, ..BASE })]
     {
         let mut model = ExactlyOnce::new(bound);
         model.groups.config.rules = Rules::ALL.without(rule);
