@@ -6,7 +6,7 @@ use bellwether_model::replication::EpochRuns;
 use bellwether_model::rules::Rules;
 use bellwether_model::transactions::epochs::Entry;
 use bellwether_model::transactions::guards;
-use bellwether_trace::{Event, IntoMap as _, Invariant, NodeId, Rule, TxnLoad, TxnOutcome, TxnState};
+use bellwether_trace::{Event, IntoMap as _, Invariant, NodeId, TxnLoad, TxnOutcome, TxnState};
 
 use super::super::ledger::Position;
 use super::super::partition::{PartitionOracle, Reason};
@@ -188,8 +188,8 @@ fn check_loaded(rules: Rules, id: &str, logged: Entry, found: Entry) -> Checked 
     if is_right(rules) {
         return Ok(());
     }
-    let rule = guards::broken_rule(rules, is_right).unwrap_or(Rule::TxnLoadFirst);
-    Err(Reason::named(rule.id(), format!("for {id}, the log has another previous epoch, or other producer ids")))
+    let verdict = guards::broken_rule(rules, is_right).map_or(guards::may_serve(rules, found, logged), Err);
+    guard(verdict, format!("for {id}, the log has another previous epoch, or other producer ids"))
 }
 
 impl Coordinator {
