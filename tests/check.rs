@@ -268,10 +268,11 @@ fn the_report_says_when_the_reduction_was_used() {
 }
 
 #[test]
-fn the_quorum_and_share_groups_have_a_reduction_except_as_kafka() {
-    for model in ["quorum", "shares"] {
-        let reduced =
-            |option: &[&str]| json(&[&[model, "--bound", "elections=1"], option].concat()).0["reduced"].take();
+fn four_more_models_have_a_reduction_except_as_kafka() {
+    for (model, key) in
+        [("quorum", "elections=1"), ("shares", "elections=1"), ("groups", "joins=1"), ("transactions", "inputs=1")]
+    {
+        let reduced = |option: &[&str]| json(&[&[model, "--bound", key], option].concat()).0["reduced"].take();
         assert_eq!(reduced(&[])[0]["model"], model);
         assert_eq!(reduced(&["--as", "kafka-4.4"]), serde_json::json!([]));
     }

@@ -30,6 +30,7 @@
 //! ```
 
 mod harms;
+mod larger;
 #[doc(hidden)]
 pub mod liveness;
 #[doc(hidden)]
@@ -382,7 +383,10 @@ fn run_model<M: Checked>(run: &mut Run<'_>) -> Result<Vec<ModelReport>, String> 
     let own = M::custom(&request.bound)?;
     let rules: Vec<Rule> = match request.mutants {
         Mutants::None => {
-            let explored = own.map_or_else(|| M::bounds(request.scope), |bound| vec![bound]);
+            let mut explored = own.map_or_else(|| M::bounds(request.scope), |bound| vec![bound]);
+            if own.is_none() && run.reduction && request.symmetry && run.rules == Rules::ALL {
+                explored.extend(larger::bounds::<M>(request.scope)?);
+            }
             return Ok(explored.iter().map(|b| check_bound::<M>(*b, run)).collect());
         }
         Mutants::One(rule) => vec![rule],
@@ -452,6 +456,7 @@ fn check_bound<M: Checked>(bound: M::Bound, run: &mut Run<'_>) -> ModelReport {
     let model = M::with(bound, run.rules);
     let always = own.iter().copied().filter(|invariant| invariant.kind() == Kind::Always);
     let harms: Vec<Invariant> = always.chain(model.harmful()).filter(|_| run.harms).collect();
+    let ignored_bits = model.reduction().filter(|_| run.reduction && request.symmetry).map_or(0, |r| r.most_spent());
     let model = watched(model, harms.clone());
     let mut options = options(run);
     if run.stops {
@@ -487,7 +492,7 @@ fn check_bound<M: Checked>(bound: M::Bound, run: &mut Run<'_>) -> ModelReport {
         seconds: outcome.elapsed.as_secs_f64(),
         peak_bytes: Some(outcome.peak_bytes),
         symmetry: request.symmetry,
-        collision_probability: Some(outcome.collision_probability()),
+        collision_probability: Some((outcome.collision_probability() * f64::from(ignored_bits).exp2()).min(1.0)),
         actions: counts.into_map(),
         levels: outcome.levels.iter().map(|Level { states, generated }| (*states, *generated).into()).collect(),
         properties,

@@ -7,11 +7,21 @@ pub(crate) fn left(used: u8, of: u32) -> bool {
     u32::from(used) < of
 }
 
-/// One bit for each use of these budgets, which are given as for [`left`]. None if they need more than 32 bits.
+/// The used part of some budgets, as a reduction reports it.
+#[derive(Default)]
+pub(crate) struct Spent {
+    /// One bit for each use.
+    pub(crate) bits: u32,
+    /// The sum of the budgets.
+    pub(crate) most: u32,
+}
+
+/// Each budget is given as for [`left`]. None if they need more than 32 bits.
 #[inline(always)]
-pub(crate) fn spent<const N: usize>(budgets: [(u8, u32); N]) -> Option<u32> {
-    let fits = budgets.iter().map(|(_, of)| of).sum::<u32>() <= u32::BITS;
-    fits.then(|| budgets.iter().fold(0u64, |all, (used, of)| all << of | ((1 << used) - 1)) as u32)
+pub(crate) fn spent<const N: usize>(budgets: [(u8, u32); N]) -> Option<Spent> {
+    let most = budgets.iter().map(|(_, of)| of).sum();
+    let bits = || budgets.iter().fold(0u64, |all, (used, of)| all << of | ((1 << used) - 1)) as u32;
+    (most <= u32::BITS).then(|| Spent { bits: bits(), most })
 }
 
 /// Lists an action if the condition is true.

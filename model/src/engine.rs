@@ -38,14 +38,15 @@
 //! The estimate counts only the final hash. With symmetry, the models of replication, groups and the quorum first
 //! reduce a state to a 64-bit hash of their own, and a reduction may hash parts of a state too. These hashes can also
 //! collide. The reductions of groups and transactions ignore one bit of a fingerprint for each join or fault on the
-//! state's path, and each such bit doubles the state's chance of a collision.
+//! state's path, and each such bit doubles the state's chance of a collision. The report of `check` allows for that.
 //!
 //! # Fewer states
 //!
 //! - **Symmetry.** States that differ only in the numbering of interchangeable nodes count as one. The fingerprint is
 //!   then computed from [`Explore::symmetric`].
 //! - **Reduction.** With symmetry, a model may also offer a smaller graph that leaves out orders of steps that cannot
-//!   matter. Every model but that of compaction has one. `engine/reduction.rs` explains how the engine uses it.
+//!   matter. Replication, groups, transactions, the quorum and share groups have one.
+//!   `engine/reduction.rs` explains how the engine uses it.
 //!
 //! # Convergence and deadlocks
 //!

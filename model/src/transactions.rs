@@ -95,6 +95,7 @@
 //! | `step/producer.rs`, `step/consumer.rs` | the application's process, and the consumer of its output |
 //! | `step/coordinator.rs`, `step/partition.rs` | the coordinator, and a partition's leader |
 //! | `epochs.rs`, `ids.rs` | the rules for bumps and new producer ids, and how a state numbers those ids |
+//! | `reduced.rs` | the reduction, and what it relies on |
 //! | `facts.rs` | the messages inside a step, for model-based tests |
 //! | `pipeline.rs`, `pipeline/` | a variant for [`crate::guarantees`], with other ways to commit offsets and to read |
 
@@ -115,6 +116,7 @@ pub mod mutants;
 mod pack;
 pub(crate) mod pipeline;
 pub mod properties;
+mod reduced;
 pub mod scopes;
 pub mod state;
 pub mod step;

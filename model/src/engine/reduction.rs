@@ -52,6 +52,11 @@ pub trait Reduction<State, Action>: Sync {
         0
     }
 
+    /// The most bits that [`Reduction::spent`] can have. Each can double the chance of a collision.
+    fn most_spent(&self) -> u32 {
+        0
+    }
+
     /// Whether the two paces differ. If not, the first search already has the paths, and no second one runs.
     fn has_leaps(&self) -> bool {
         true

@@ -23,7 +23,7 @@ use super::model::GroupsOf;
 use super::properties::holds;
 use super::state::{GroupOf, MemberId, MemberOf, ReplyKind, Request, RequestKind, Set, Stage, StateOf, Status, Used};
 use super::step::refuses;
-use crate::choice::{left, spent};
+use crate::choice::{Spent, left, spent};
 use crate::engine::{Explore, Pace, Reduction};
 use crate::nibbles::Ranks;
 use crate::rules::Rules;
@@ -69,23 +69,28 @@ impl<const M: usize, const P: usize> Reduction<StateOf<M, P>, Action> for Groups
             return self.pack(state, out);
         }
         let kept = &mut StateOf { loaded: true, used: Used::default(), ..*state };
-        if !self.may_fail_over(state) {
-            self.forget_older_versions(kept);
-        }
         each_version(kept, config.consumer, |group| {
             group.offsets.iter_mut().filter(|o| o.offset <= 1).for_each(|o| (o.by, o.epoch) = (0, 0));
         });
-        if config.consumer {
-            self.rank_epochs(kept);
-        } else {
+        if !config.consumer {
             kept.used.failovers = state.used.failovers;
             count_generations_from(self.lasting(state).epoch, kept);
+        }
+        if !self.may_fail_over(state) {
+            self.forget_older_versions(kept);
+        }
+        if config.consumer {
+            self.rank_epochs(kept);
         }
         self.symmetric(kept, out);
     }
 
     fn spent(&self, state: &StateOf<M, P>) -> u32 {
-        self.budgets(state.used, state.loaded).unwrap_or(0)
+        self.budgets(state.used, state.loaded).unwrap_or_default().bits
+    }
+
+    fn most_spent(&self) -> u32 {
+        self.budgets(Used::default(), true).unwrap_or_default().most
     }
 
     fn has_leaps(&self) -> bool {
@@ -98,7 +103,7 @@ impl<const M: usize, const P: usize> GroupsOf<M, P> {
         self.config.rules == Rules::ALL && self.budgets(Used::default(), true).is_some()
     }
 
-    fn budgets(&self, used: Used, loaded: bool) -> Option<u32> {
+    fn budgets(&self, used: Used, loaded: bool) -> Option<Spent> {
         let Used { joins, leaves, crashes, expiries, timeouts, failovers, lost, late, retention } = used;
         let bound = &self.bound;
         spent([

@@ -11,7 +11,7 @@ use super::state::{MessageKind, PARTITIONS, PRODUCERS, Stage, State};
 use super::step::{step, step_into};
 use super::{pack, properties};
 use crate::choice::{best_possible, left, offer};
-use crate::engine::Explore;
+use crate::engine::{Explore, Reduction};
 use crate::extended::forward_model;
 
 /// The model's name.
@@ -200,6 +200,10 @@ impl Explore for ExtendedTransactions {
 
     fn step_into(&self, state: &State, action: Action, next: &mut State) -> bool {
         step_into(state, &action, &self.config, next)
+    }
+
+    fn reduction(&self) -> Option<&dyn Reduction<State, Action>> {
+        self.is_reducible().then_some(self)
     }
 
     fn pack(&self, state: &State, out: &mut Vec<u8>) {

@@ -5,6 +5,7 @@ mod compare;
 mod groups;
 mod quorum;
 mod shares;
+mod transactions;
 
 use std::fmt::Debug;
 
