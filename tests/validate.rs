@@ -128,6 +128,8 @@ fn a_step_that_may_harm_a_client_is_reported_although_kafka_takes_it() {
         "group.sync-committed",
         "group.sync-members",
         "member.static-return",
+        "group.changed-return",
+        "group.missed-generation",
     ];
     for rule in of_shares.chain(others) {
         let output = validate(&["--format", "json", "--as", "kafka-4.4"], &bad(rule));

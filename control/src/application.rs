@@ -57,13 +57,15 @@ pub enum FindingKind {
     CommittedUnassigned,
     /// The leader of a classic group gave a partition to several members.
     AssignedTwice,
+    /// A cooperative leader gave a member a partition that another member had not revoked yet.
+    AssignedUnrevoked,
 }
 
 impl FindingKind {
     /// Orders the kinds, the worst first.
     fn rank(self) -> (FindingKind, FindingKind) {
         match self {
-            FindingKind::CommittedUnassigned | FindingKind::AssignedTwice => {
+            FindingKind::CommittedUnassigned | FindingKind::AssignedTwice | FindingKind::AssignedUnrevoked => {
                 (FindingKind::CommittedAfterFailedWrite, self)
             }
             _ => (self, self),

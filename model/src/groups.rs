@@ -40,6 +40,10 @@
 //!    group's leader, computes the assignment, and sends it with SyncGroup (`Sync`).
 //! 3. `Stable`: when the assignment is committed, each member gets its partitions in its SyncGroup response.
 //!
+//! *Cooperative* clients (KIP-429) keep their partitions in step 1. The leader gives a partition that must move to nobody
+//! (`assignment.withhold-owned`). Its owner revokes it (`Reconcile`) and starts a second rebalance
+//! (`member.rejoin-revoked`, `group.changed-join`).
+//!
 //! # What can go wrong
 //!
 //! **Two members read one partition.** With KIP-848, a partition is free only when its owner has reported that it
@@ -70,6 +74,13 @@
 //! **A partition is never read.** Each join and each removal leads to a new target assignment
 //! (`member.new-group-epoch`), and a removed member's partitions become free (`member.removed-frees`).
 //!
+//! **A subscription changes** (`Subscribe`). That needs a new assignment (`member.subscription-epoch`,
+//! `group.changed-join`), also when a static member restarts (`group.changed-return`, which Apache Kafka lacks).
+//!
+//! **A cooperative client keeps a partition that it has lost.** It gives up everything when it is refused
+//! (`member.lost-partitions`), as a static member that has missed a generation is (`group.missed-generation`, which
+//! Apache Kafka lacks). No rule covers every SyncGroup from a lost generation: see `group.partition-unread`.
+//!
 //! Offsets alone do not give exactly-once processing. A client that commits after processing may process a record
 //! twice, and a client that commits first may skip one. The model has a witness for each.
 //!
@@ -77,9 +88,9 @@
 //!
 //! - The replication of the offsets partition. The model assumes that committed batches survive a failover.
 //! - A former coordinator that does not know of the failover, and still responds.
-//! - Time, changing subscriptions, transactions, and the deletion of empty groups.
-//! - Real assignors. Any assignment is allowed in which the members' numbers of partitions differ by at most one.
-//! - Groups that mix or change protocols, cooperative rebalancing (KIP-429), and late JoinGroup requests.
+//! - Time, patterns, transactions, and the deletion of empty groups.
+//! - Real assignors. Any balanced assignment is allowed, and a cooperative leader moves as little as it can.
+//! - Groups that mix or change protocols, and late JoinGroup requests.
 //!
 //! `specs/deviations.md` gives the reasons. `check` allows four clients, four partitions and four records. [`Groups`]
 //! allows three, two and two.
@@ -95,6 +106,8 @@
 //! | `step/consumer.rs` | the coordinator with KIP-848, which Kafka calls the `consumer` protocol |
 //! | `step/classic.rs` | the coordinator with the classic protocol |
 //! | `step/client.rs` | the clients |
+//! | `step/rejoin.rs` | changes of subscription, and what classic clients give up |
+//! | `step/assignor.rs` | assignments for members with different subscriptions |
 //! | `step/offsets.rs` | commits, offset fetches, and the processing of records |
 //! | `step/request.rs` | the request behind an action, for model-based tests |
 //! | `symmetry.rs` | a hash that ignores the numbering of members and partitions |

@@ -46,13 +46,16 @@ const LACKING_FOR_SERVERS: &[Rule] = &[
 /// The rules in [`LACKING`] whose invariants are about what clients have seen. A trace does not show that, so the oracle
 /// cannot check these invariants. It reports the steps that break the rules instead.
 #[doc(hidden)]
-pub const LACKING_FOR_CLIENTS: [Rule; 19] = [
+pub const LACKING_FOR_CLIENTS: [Rule; 22] = [
     Rule::ReadFollowerInStep,
     Rule::ConsumerCommonEpoch,
     Rule::IdempotenceFirstSequence,
     Rule::GroupSyncCommitted,
     Rule::GroupSyncMembers,
     Rule::MemberStaticReturn,
+    Rule::GroupChangedReturn,
+    Rule::GroupMissedGeneration,
+    Rule::MemberRepeatSubscription,
     Rule::TxnBumpStored,
     Rule::ShareArchiveAdvances,
     Rule::ShareSessionReloads,

@@ -155,6 +155,8 @@ TWINS = {
             "orderly": (False, "offsets"),
             "timeouts": (0, "the classic protocol"),
             "retention": (0, "offsets"),
+            "cooperative": (False, "the classic protocol"),
+            "subscriptions": (0, "changes of subscription"),
         },
     ),
     "transactions": Twin(
@@ -263,6 +265,14 @@ NOT_IN_TWIN = {
             "group.sync-members",
         ],
         "about the classic protocol",
+    ),
+    **dict.fromkeys(
+        [
+            "group.changed-join", "group.changed-return", "group.missed-generation", "assignment.withhold-owned",
+            "member.rejoin-revoked", "member.lost-partitions", "member.subscription-epoch", "member.repeat-subscription",
+            "assignment.revoke-unsubscribed", "assignment.subscribed", "group.keeps-reading", "group.partition-unread",
+        ],
+        "about cooperative clients, or subscriptions that change",
     ),
     **dict.fromkeys(
         [

@@ -112,6 +112,7 @@ pub const EVENTS: &[(&str, &str)] = &[
     ("GroupOwners", "group-owners"),
     ("DiscardLog", "discard-log"),
     ("StableFetch", "stable-fetch"),
+    ("GroupSubscribe", "group-subscribe"),
     ("Launch", "launch"),
     ("Recover", "recover"),
     ("Activate", "activate"),
@@ -122,7 +123,7 @@ pub const EVENTS: &[(&str, &str)] = &[
 ];
 
 /// The index in [`EVENTS`] of the first event that only Apache Kafka has. The agent emits these.
-const FIRST_OF_KAFKA: usize = 103;
+const FIRST_OF_KAFKA: usize = 104;
 
 /// The index of an event in [`EVENTS`].
 fn listed(event: &Event) -> usize {
@@ -230,13 +231,14 @@ fn listed(event: &Event) -> usize {
         Event::GroupOwners(_) => 100,
         Event::DiscardLog(_) => 101,
         Event::StableFetch(_) => 102,
-        Event::Launch(_) => 103,
-        Event::Recover(_) => 104,
-        Event::Activate(_) => 105,
-        Event::BumpEpoch(_) => 106,
-        Event::ApplyConfig(_) => 107,
-        Event::CheckFetch(_) => 108,
-        Event::RecordFetch(_) => 109,
+        Event::GroupSubscribe(_) => 103,
+        Event::Launch(_) => 104,
+        Event::Recover(_) => 105,
+        Event::Activate(_) => 106,
+        Event::BumpEpoch(_) => 107,
+        Event::ApplyConfig(_) => 108,
+        Event::CheckFetch(_) => 109,
+        Event::RecordFetch(_) => 110,
     }
 }
 

@@ -12,8 +12,8 @@ pub use self::error::ErrorCode;
 use crate::compaction::{Clean, CleanOffset, DiscardLog};
 use crate::group::{
     GroupAssign, GroupDelete, GroupGeneration, GroupHeartbeat, GroupJoin, GroupLoad, GroupName, GroupOwners,
-    GroupRemove, GroupReply, GroupStable, GroupSync, GroupUpgrade, OffsetCommit, OffsetDelete, OffsetFetch,
-    StableFetch,
+    GroupRemove, GroupReply, GroupStable, GroupSubscribe, GroupSync, GroupUpgrade, OffsetCommit, OffsetDelete,
+    OffsetFetch, StableFetch,
 };
 use crate::kafka::{Activate, ApplyConfig, BumpEpoch, CheckFetch, Launch, RecordFetch, Recover};
 use crate::quorum::{
@@ -670,4 +670,6 @@ pub enum Event {
     DiscardLog(DiscardLog),
     /// A group coordinator looks up offsets for a consumer that waits for pending ones.
     StableFetch(StableFetch),
+    /// A member of a group names other topics, or other owned partitions.
+    GroupSubscribe(GroupSubscribe),
 }

@@ -198,6 +198,70 @@ pub struct GroupJoin {
     pub joining: Joining,
 }
 
+/// What a consumer has told its coordinator. Topics that the coordinator does not know are left out.
+#[derive(Clone, PartialEq, Eq, Hash, Debug, Default, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct Subscribed {
+    /// The topics that it subscribes to, ascending.
+    pub topics: Vec<TopicId>,
+    /// Classic: the partitions that it keeps during the rebalance (KIP-429), ascending.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub owned: Vec<TopicPartition>,
+}
+
+impl Subscribed {
+    /// A subscription with these topics and partitions.
+    pub fn new(topics: Vec<TopicId>, owned: Vec<TopicPartition>) -> Self {
+        Subscribed { topics, owned }
+    }
+}
+
+/// A request has another subscription than the one that the coordinator has for its member. Unless it is refused, the
+/// request's [`GroupJoin`] or [`GroupHeartbeat`] follows. Earlier releases lack this event.
+#[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct GroupSubscribe {
+    /// The partition of the offsets topic.
+    pub tp: TopicPartition,
+    /// The group.
+    pub group: String,
+    /// The sender.
+    pub member: String,
+    /// The subscription that the coordinator has.
+    pub before: Subscribed,
+    /// The subscription in the request.
+    pub after: Subscribed,
+    /// Classic: the last generation that the sender knows, if it names one and the group was not just downgraded.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub generation: Option<i32>,
+    /// Classic: whether the sender replaces a static member that owned partitions beyond its assignment.
+    #[serde(default, skip_serializing_if = "is_false")]
+    pub interrupts: bool,
+    /// Whether a new group epoch begins, or the member waits for the next generation.
+    #[serde(default, skip_serializing_if = "is_false")]
+    pub rebalances: bool,
+    /// NONE, or the reason for rejection.
+    #[serde(default = "no_error", skip_serializing_if = "is_none")]
+    pub error: ErrorCode,
+}
+
+impl GroupSubscribe {
+    /// The event before it has any consequences. None if nothing has changed.
+    pub fn of(tp: TopicPartition, group: &str, member: &str, before: Subscribed, after: Subscribed) -> Option<Self> {
+        (before != after).then(|| GroupSubscribe {
+            tp,
+            group: group.to_owned(),
+            member: member.to_owned(),
+            before,
+            after,
+            generation: None,
+            interrupts: false,
+            rebalances: false,
+            error: ErrorCode::None,
+        })
+    }
+}
+
 /// A generation begins, or a KIP-848 group is converted to a classic one.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
 pub struct GroupGeneration {

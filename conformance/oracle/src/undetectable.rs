@@ -10,6 +10,10 @@ pub const UNDETECTABLE: &[(Rule, &str)] = &[
     (Rule::AlterPartitionRefusedEpoch, KAFKA_TOO),
     (Rule::RegistrationKeepsProof, LIKE_A_CRASH),
     (Rule::MemberReconciledOwned, CLIENTS),
+    (Rule::AssignmentWithholdOwned, APPLICATION),
+    (Rule::MemberRejoinRevoked, APPLICATION),
+    (Rule::MemberLostPartitions, APPLICATION),
+    (Rule::MemberRepeatSubscription, APPLICATION),
     (Rule::MemberRemovedFrees, NO_PARTITION_EPOCHS),
     (Rule::AssignmentPartitionEpoch, NO_PARTITION_EPOCHS),
     (Rule::QuorumResignWithoutMajority, STUCK),
@@ -27,6 +31,10 @@ const LIKE_A_CRASH: &str = "A clean stop that leaves no proof looks like a crash
 /// The deviation `trace.groups`.
 const CLIENTS: &str =
     "This is a rule for clients: a coordinator cannot know which partitions a member has but does not report.";
+
+/// The verdict has findings about the application instead.
+const APPLICATION: &str =
+    "This is a rule for clients: a coordinator that serves a client without it takes no wrong step.";
 
 /// Also the deviation `trace.groups`.
 const NO_PARTITION_EPOCHS: &str = "This coordinator keeps no partition epochs: members report which partitions they have, so \

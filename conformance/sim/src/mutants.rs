@@ -27,6 +27,11 @@ pub const UNNOTICED: &[(Rule, &str)] = &[
     (Rule::GroupOneAssignment, "our leaders send one SyncGroup for each generation, and wait for its response"),
     (Rule::GroupSyncMembers, "a SyncGroup must reach the next coordinator, when that is in the same generation again"),
     (Rule::MemberStaticReturn, "our static members return with a new member id"),
+    (Rule::GroupChangedJoin, SAME_SUBSCRIPTION),
+    (Rule::GroupChangedReturn, SAME_SUBSCRIPTION),
+    (Rule::GroupMissedGeneration, SAME_SUBSCRIPTION),
+    (Rule::MemberSubscriptionEpoch, SAME_SUBSCRIPTION),
+    (Rule::AssignmentRevokeUnsubscribed, SAME_SUBSCRIPTION),
     (Rule::OffsetsExpireEmpty, "no offset expires within a simulation: offsets.retention.minutes is at least 1"),
     (
         Rule::TxnVerifyOnce,
@@ -54,3 +59,5 @@ pub const UNNOTICED: &[(Rule, &str)] = &[
     (Rule::EosCommitFenced, "our transactions commit offsets for groups without members"),
     (Rule::ShareReadStable, "the replica already ends every read with read_committed at the last stable offset"),
 ];
+
+const SAME_SUBSCRIPTION: &str = "our members never change their topics, and keep no partitions during a rebalance";

@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeSet, HashMap};
 
-use bellwether_wire::coordinator::ConsumerAssignment;
+use bellwether_wire::coordinator::{ConsumerAssignment, Subscription};
 use bellwether_wire::tree::Struct;
 use bellwether_wire::{ApiKey, Uuid};
 
@@ -18,6 +18,9 @@ pub(crate) const OF_OWNERS: [ApiKey; 5] = [
     ApiKey::TxnOffsetCommit,
 ];
 
+/// The assignors whose members revoke everything before they join, whatever they list as owned.
+const EAGER: [&str; 3] = ["range", "roundrobin", "sticky"];
+
 #[derive(Default)]
 pub(super) struct Owners {
     /// The classic groups whose members are consumers. Other groups, such as Connect's, assign other things.
@@ -26,6 +29,14 @@ pub(super) struct Owners {
     shares: HashMap<(String, String), Share>,
     /// By group and partition, the member to which it was last sent.
     latest: HashMap<(String, TopicPartition), String>,
+    /// By group, what its leader was told, until the leader assigns.
+    kept: HashMap<String, Kept>,
+}
+
+/// The partitions that the members keep during a cooperative rebalance (KIP-429).
+struct Kept {
+    generation: Option<i64>,
+    owners: HashMap<TopicPartition, BTreeSet<String>>,
 }
 
 /// What a member has been sent.
@@ -59,9 +70,15 @@ impl Owners {
             (ApiKey::JoinGroup, _) if request.text("protocol_type") != Some("consumer") => {
                 self.of_consumers.remove(group);
             }
-            (ApiKey::JoinGroup, _) if self.of_consumers.len() < FOLLOWED => _ = self.of_consumers.insert(group.clone()),
+            (ApiKey::JoinGroup, _) if self.of_consumers.len() < FOLLOWED => {
+                self.of_consumers.insert(group.clone());
+                self.kept.extend(Kept::of(response).map(|kept| (group.clone(), kept)));
+            }
             (ApiKey::SyncGroup, Some(member)) if self.of_consumers.contains(group) => {
                 find_shared(&summary.client, group, request, found);
+                if let Some(kept) = request.structs("assignments").next().and_then(|_| self.kept.remove(group)) {
+                    kept.find_unrevoked(&summary.client, group, request, found);
+                }
                 self.send(group, member, request.int("generation_id"), Some(decoded(response)));
             }
             (ApiKey::ConsumerGroupHeartbeat, Some(member)) => {
@@ -116,6 +133,43 @@ impl Owners {
                     let group = group.escape_debug();
                     let why = format!("committed a partition that the group '{group}' has assigned to another member");
                     Finding::new(FindingKind::CommittedUnassigned, &summary.client, &why).at(&place, Some(offset), None)
+                });
+            }
+        }
+    }
+}
+
+impl Kept {
+    /// Reads a JoinGroup response. None unless it is for a leader that may be cooperative.
+    fn of(response: &Struct) -> Option<Kept> {
+        response.text("protocol_name").filter(|name| !EAGER.contains(name))?;
+        let members = Vec::from_iter(response.structs("members").filter_map(|member| {
+            Some((member.text("member_id")?, Subscription::decode(&member.bytes("metadata").concat().into()).ok()?))
+        }));
+        // An assignor may ignore what a member owned in an earlier generation.
+        let latest = members.iter().map(|(_, sent)| sent.generation_id).max()?;
+        let mut owners: HashMap<_, BTreeSet<_>> = HashMap::new();
+        for (member, sent) in members.iter().filter(|(_, sent)| sent.generation_id == latest) {
+            for (topic, indexes) in &sent.owned {
+                for index in indexes.iter().take(FOLLOWED - owners.len()) {
+                    owners.entry((topic.clone(), *index)).or_default().insert((*member).to_owned());
+                }
+            }
+        }
+        Some(Kept { generation: response.int("generation_id"), owners })
+    }
+
+    /// Finds the partitions that a leader's SyncGroup moves straight from one member to another.
+    fn find_unrevoked(&self, client: &str, group: &str, request: &Struct, found: &mut Findings) {
+        for share in request.structs("assignments").filter(|_| request.int("generation_id") == self.generation) {
+            let member = share.text("member_id").unwrap_or_default();
+            for place in decoded(share).iter().filter(|p| self.owners.get(*p).is_some_and(|of| !of.contains(member))) {
+                found.add(FindingKind::AssignedUnrevoked, client, place, || {
+                    let group = group.escape_debug();
+                    let why = format!(
+                        "moved a partition before its owner had revoked it, as the leader of the group '{group}'"
+                    );
+                    Finding::new(FindingKind::AssignedUnrevoked, client, &why).at(place, None, None)
                 });
             }
         }

@@ -127,6 +127,15 @@ const BESIDE_THE_THEOREMS: &[&str] = &[
     "shutdown.leaves-isr",
     "group.static-join-rebalances",
     "group.sync-members",
+    // Cooperative clients, and subscriptions that change.
+    "assignment.withhold-owned",
+    "assignment.revoke-unsubscribed",
+    "group.changed-",
+    "group.missed-generation",
+    "member.lost-partitions",
+    "member.rejoin-revoked",
+    "member.repeat-subscription",
+    "member.subscription-epoch",
     // Unclean elections, and records that are read only when a response is sent.
     "read.leader-epoch",
     "read.follower-in-step",

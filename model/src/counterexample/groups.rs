@@ -4,7 +4,7 @@ use bellwether_trace::Invariant;
 
 use super::{Fact, Node, Show};
 use crate::groups::state::{GroupOf, StateOf, Used};
-use crate::groups::{Action, GroupsOf, Stage};
+use crate::groups::{Action, GroupsOf, Set, Stage};
 use crate::rules::Rules;
 
 impl<const M: usize, const P: usize> GroupsOf<M, P> {
@@ -55,6 +55,8 @@ impl<const M: usize, const P: usize> Show for GroupsOf<M, P> {
             let mut node = Node::new(format!("client {id}"), facts);
             let positions = || ("positions", self.by_partition(|nth| client.positions[nth].to_string()));
             node.facts.extend((self.bound.records > 0).then(positions));
+            let topics = Fact::Numbers(Set::all(self.bound.partitions as usize).minus(client.unsubscribed));
+            node.facts.extend((self.bound.subscriptions > 0).then_some(("subscribes to", topics)));
             nodes.push(node);
         }
         if self.bound.records > 0 {

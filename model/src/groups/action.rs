@@ -3,7 +3,7 @@
 //! A request that is neither lost nor late is sent, received and handled in one step: whatever its sender could do in
 //! between, it could also do before sending. Receiving the response is a separate step.
 
-use super::state::{MemberId, PARTITIONS};
+use super::state::{MemberId, PARTITIONS, Set};
 pub use crate::rules::Rules;
 
 /// A target assignment: for each partition, the id of its new owner plus 1. 0 means no owner.
@@ -70,6 +70,7 @@ pub enum Action {
         member: MemberId,
     },
     /// KIP-848: a client revokes partitions that are no longer assigned to it, and takes the newly assigned ones.
+    /// Classic: a client revokes partitions, or notices its new subscription, and decides to join again.
     Reconcile {
         /// The client.
         member: MemberId,
@@ -140,10 +141,24 @@ pub enum Action {
     Load,
     /// The committed offsets expire (offsets.retention.minutes), and are removed.
     Retain,
+    /// A client changes its subscription.
+    Subscribe {
+        /// The client.
+        member: MemberId,
+        /// The partitions of the topics that it leaves out.
+        unsubscribed: Set,
+    },
+    /// [`Action::Delay`] for a leader's SyncGroup, where the assignment depends on what the leader was told.
+    DelaySync {
+        /// The client.
+        member: MemberId,
+        /// The leader's assignment.
+        target: Target,
+    },
 }
 
 impl Action {
-    /// The names of all kinds of actions, in the order of [`Action::kind`].
+    /// The names of the kinds of actions of [`Groups`](super::Groups), in the order of [`Action::kind`].
     pub const NAMES: [&str; 20] = [
         "enter",
         "join",
@@ -167,7 +182,17 @@ impl Action {
         "retain",
     ];
 
-    /// The index of its kind in [`Action::NAMES`].
+    /// [`Action::NAMES`], and the kinds that need an extended bound.
+    #[doc(hidden)]
+    pub const ALL_NAMES: [&str; 22] = {
+        let mut all = [""; _];
+        let (released, more) = all.split_at_mut(Action::NAMES.len());
+        released.copy_from_slice(&Action::NAMES);
+        more.copy_from_slice(&["subscribe", "delay-sync"]);
+        all
+    };
+
+    /// The index of its kind in [`Action::NAMES`]. The kinds that only `check` explores come after those.
     pub fn kind(&self) -> usize {
         match self {
             Action::Enter { .. } => 0,
@@ -190,6 +215,8 @@ impl Action {
             Action::Failover { .. } => 17,
             Action::Load => 18,
             Action::Retain => 19,
+            Action::Subscribe { .. } => 20,
+            Action::DelaySync { .. } => 21,
         }
     }
 }

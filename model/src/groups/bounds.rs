@@ -46,11 +46,44 @@ declare_bound! {
     "retention" retention: u32 = 0, "times that the offsets of an empty group expire", fault("expired offsets");
 }
 
-extend_bound! {}
+extend_bound! {
+    "cooperative" cooperative: bool = false, "classic clients keep their partitions during a rebalance (KIP-429)";
+    "subscriptions" subscriptions: u32 = 0, "times that a client subscribes to other topics",
+        fault("changes of subscription");
+}
 
 impl Extended {
     pub fn check(&self) -> Result<(), String> {
-        self.fits(MOST, MOST, MOST)
+        self.fits(MOST, MOST, MOST)?;
+        // A late heartbeat can undo a change of subscription. A cooperative rebalance may need a second generation,
+        // unless it is the first.
+        let epochs =
+            self.epochs() + self.subscriptions + self.late * u32::from(self.consumer && self.subscriptions > 0);
+        let moves = self.joins.saturating_sub(1) + self.subscriptions + self.expiries + self.timeouts + self.failovers;
+        let epochs = epochs + moves * u32::from(self.cooperative);
+        if self.cooperative && self.consumer {
+            Err("cooperative: only in the classic protocol, so set consumer=false".to_owned())
+        } else if self.subscriptions > 0 && self.partitions < 2 {
+            Err("subscriptions: needs at least 2 partitions".to_owned())
+        } else if epochs > 14 {
+            Err(format!(
+                "with cooperative and subscriptions, the bound may reach {epochs} epochs, more than the 14 that fit"
+            ))
+        } else {
+            Ok(())
+        }
+    }
+
+    pub fn properties(&self) -> Vec<Invariant> {
+        let mut all = self.base.properties();
+        let moves = self.cooperative && all.contains(&Invariant::RebalanceEnds);
+        let more = [
+            (Invariant::AssignedSubscribed, self.subscriptions > 0),
+            (Invariant::KeepsReading, moves),
+            (Invariant::PartitionUnread, moves && self.late > 0 && self.failovers > 0),
+        ];
+        all.extend(more.into_iter().filter_map(|(invariant, applies)| applies.then_some(invariant)));
+        all
     }
 }
 
@@ -80,10 +113,13 @@ impl Bound {
         self.fits(MEMBERS, PARTITIONS, 2)
     }
 
-    fn fits(&self, members: usize, partitions: usize, records: usize) -> Result<(), String> {
+    fn epochs(&self) -> u32 {
         let silent_removals = self.expiries + self.timeouts + self.lost + self.late;
-        let (each, failovers) = if self.consumer { (2, "2 failovers") } else { (1, "failovers") };
-        let epochs = self.joins + self.leaves + self.crashes + each * self.failovers + 2 * silent_removals;
+        self.joins + self.leaves + self.crashes + (1 + u32::from(self.consumer)) * self.failovers + 2 * silent_removals
+    }
+
+    fn fits(&self, members: usize, partitions: usize, records: usize) -> Result<(), String> {
+        let (epochs, failovers) = (self.epochs(), if self.consumer { "2 failovers" } else { "failovers" });
         if self.members == 0 || self.members as usize > members {
             Err(format!("members: 1 to {members}"))
         } else if self.instances == 1 || self.instances > 2 || self.instances > self.members {
@@ -117,6 +153,7 @@ impl Bound {
             Invariant::OffsetsDurable | Invariant::OffsetsForward | Invariant::OffsetsByOwner => self.records > 0,
             Invariant::AtLeastOnce => self.records > 0 && !self.commit_first,
             Invariant::AtMostOnce => self.records > 0 && self.commit_first,
+            Invariant::AssignedSubscribed => false,
             _ if i.kind() == Kind::Always => true,
             Invariant::RebalanceEnds => self.joins > 1 && self.members > self.instances.max(1) && self.partitions > 1,
             Invariant::ZombieRefused => away && self.joins > 0,

@@ -20,7 +20,7 @@ fn shares(target: &Target) -> String {
         (0..MOST as u8).filter(|p| owners::<MOST>(*target)[usize::from(*p)] == m + 1).fold(Set::default(), Set::with)
     };
     let all = (0..MOST as MemberId).filter(|m| !of(*m).is_empty()).map(|m| format!("{} to member {m}", parts(of(m))));
-    all.collect::<Vec<_>>().join(", ")
+    if *target == Target::default() { "nothing".to_owned() } else { all.collect::<Vec<_>>().join(", ") }
 }
 
 /// Describes a client's state after a rejection, with the name of the error.
@@ -79,9 +79,31 @@ pub fn describe<const M: usize, const P: usize>(
     let c = |m: MemberId| before.client(m);
     let then = |m: MemberId| after.client(m);
     let moves = || if config.consumer { String::new() } else { phase(&before.group, &after.group) };
+    let topics = |unsubscribed| parts(Set::all(config.partitions as usize).minus(unsubscribed));
+    let only = |unsubscribed: Set| {
+        if unsubscribed.is_empty() { String::new() } else { format!(", for {} only", topics(unsubscribed)) }
+    };
     match *action {
         Action::Enter { member } => format!("client {member}: wants to join"),
-        Action::Join { member } => format!("client {member} → coordinator: JoinGroup{}", moves()),
+        Action::Subscribe { member, unsubscribed } => {
+            format!("client {member}: subscribes to {}", topics(unsubscribed))
+        }
+        Action::Join { member } => {
+            let (had, has) = (c(member).owned, then(member).owned);
+            let owns = match had {
+                _ if had.is_empty() => String::new(),
+                _ if had == has => format!(", it keeps {}", parts(had)),
+                _ => format!(": UNKNOWN_MEMBER_ID, it gives up {} and rejoins", parts(had)),
+            };
+            format!("client {member} → coordinator: JoinGroup{}{owns}{}", only(c(member).unsubscribed), moves())
+        }
+        Action::DelaySync { member, target } => {
+            format!(
+                "client {member}: gives up on its {}, which assigns {}",
+                request(&then(member).late),
+                shares(&target)
+            )
+        }
         Action::CompleteJoin => format!("coordinator: the time to join is over{}", moves()),
         Action::Sync { member, .. } if then(member).stage != Stage::Syncing => {
             format!("client {member} → coordinator: SyncGroup: {}", refusal(c(member), then(member), false))
@@ -101,7 +123,10 @@ pub fn describe<const M: usize, const P: usize>(
             let state = member_state(&after.group, member);
             let has =
                 if c(member).owned == c(member).given { parts(c(member).owned) } else { "not reconciled".to_owned() };
-            format!("{head}, it has {has}{chosen}; member {member}: {state}")
+            format!(
+                "{head}, it has {has}{}{chosen}; member {member}: {state}",
+                only(after.group.member(member).unsubscribed)
+            )
         }
         Action::Receive { member } => {
             let r = &c(member).reply;
@@ -117,7 +142,8 @@ pub fn describe<const M: usize, const P: usize>(
             format!("coordinator → client {member}: {content}")
         }
         Action::Reconcile { member } => {
-            format!("client {member}: had {}, has {}", parts(c(member).owned), parts(then(member).owned))
+            let rejoins = if then(member).stage == Stage::Joining { ", and will rejoin" } else { "" };
+            format!("client {member}: had {}, has {}{rejoins}", parts(c(member).owned), parts(then(member).owned))
         }
         Action::Leave { member } => format!("client {member} → coordinator: leaves{}", moves()),
         Action::Crash { member } => format!("client {member}: stops for good"),
@@ -141,7 +167,9 @@ pub fn describe<const M: usize, const P: usize>(
         }
         Action::Arrive { member, target } => {
             let chosen = target.map_or(String::new(), |t| format!("; assigned: {}", shares(&t)));
-            format!("client {member} → coordinator: late {}{chosen}{}", request(&c(member).late), moves())
+            let [was, is] = [before, after].map(|state| state.group.member(member).unsubscribed);
+            let back = if was == is { String::new() } else { format!(", subscribes to {}", topics(is)) };
+            format!("client {member} → coordinator: late {}{back}{chosen}{}", request(&c(member).late), moves())
         }
         Action::Lose { member } => format!("coordinator → client {member}: the response is lost"),
         Action::Replicate => format!("coordinator: the oldest batch is committed{}", moves()),

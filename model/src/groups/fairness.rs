@@ -1,6 +1,6 @@
 //! What liveness means in this model, what it assumes, and the bounds in which `check --liveness` checks it.
 
-use super::scopes::BASE;
+use super::scopes::{BASE, cooperative, resubscribing};
 use super::state::StateOf;
 use super::step::is_silent;
 use super::{Action, Bound, Extended, GroupsOf};
@@ -13,6 +13,8 @@ pub(crate) const ASSUMES: &[&str] = &[
     "each client sends heartbeats, joins, syncs, and revokes and takes the partitions that it is told to",
     "responses and late requests arrive, and an orderly client finishes its work",
     "a client that gets FENCED_INSTANCE_ID stops for good",
+    "a cooperative leader moves as few partitions as it can, and only the topics of some member need owners",
+    "a partition may stay unread if a generation is taken for a lost one (group.partition-unread)",
 ];
 
 const CLASSIC: Bound = Bound { consumer: false, ..BASE };
@@ -28,6 +30,9 @@ pub(crate) const BOUNDS: &[Extended] = &[
     Bound { joins: 3, leaves: 1, late: 1, failovers: 1, ..CLASSIC }.extended(),
     Bound { members: 3, instances: 2, timeouts: 1, failovers: 1, ..CLASSIC }.extended(),
     Bound { records: 1, crashes: 1, timeouts: 1, ..CLASSIC }.extended(),
+    cooperative(Bound { expiries: 1, lost: 1, ..BASE }),
+    Extended { subscriptions: 1, ..cooperative(Bound { failovers: 1, ..BASE }) },
+    resubscribing(1, Bound { lost: 1, ..BASE }),
 ];
 
 impl<const M: usize, const P: usize> Live for GroupsOf<M, P> {

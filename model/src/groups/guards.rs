@@ -404,6 +404,44 @@ pub fn may_stabilise(rules: Rules, group: Round, generation: i32) -> GuardResult
     require(rules, Rule::GroupStableSameGeneration, group == Round { phase: Phase::Completing, generation })
 }
 
+// Changes of subscription.
+
+/// KIP-848: whether a member's new subscription may take effect. `has_new_epoch` says that a group epoch begins.
+pub fn may_subscribe(rules: Rules, has_new_epoch: bool) -> GuardResult {
+    require(rules, Rule::MemberSubscriptionEpoch, has_new_epoch)
+}
+
+/// KIP-848: the next state of a member that [`advance`] leaves as it is. `unsubscribed` has its assigned partitions of
+/// the topics that it has just unsubscribed from. They join a revocation that is in progress.
+pub fn revoke_unsubscribed<P: Partitions>(rules: Rules, member: &Progress<P>, unsubscribed: &P) -> Option<Progress<P>> {
+    let is_due = member.status == Status::Unrevoked && !unsubscribed.is_empty();
+    (is_due && rules.holds(Rule::AssignmentRevokeUnsubscribed)).then(|| Progress {
+        previous: member.epoch,
+        assigned: member.assigned.except(unsubscribed),
+        revoking: member.revoking.or(unsubscribed),
+        ..*member
+    })
+}
+
+/// Classic: whether a member's JoinGroup needs a new generation. `has_changed` says that it has other topics or other
+/// owned partitions than the last one.
+pub fn join_rebalances(rules: Rules, has_changed: bool) -> bool {
+    require(rules, Rule::GroupChangedJoin, !has_changed).is_err()
+}
+
+/// Classic: whether a client that replaces a static member needs a new generation. `interrupts` says that the member
+/// had partitions to revoke: it would have asked for the rebalance that assigns them, and its successor will not.
+pub fn return_rebalances(rules: Rules, has_other_topics: bool, interrupts: bool) -> bool {
+    require(rules, Rule::GroupChangedReturn, !has_other_topics && !interrupts).is_err()
+}
+
+/// Classic: accepts or rejects the JoinGroup of a static member that knows this generation. `owns_more` says that it
+/// lists a partition that its last JoinGroup did not. A generation without the member may have given that to another.
+pub fn check_static_join(rules: Rules, group: Round, generation: i32, owns_more: bool) -> Result<(), ErrorCode> {
+    let is_outdated = owns_more && generation < group.generation;
+    refuse_unless(rules, Rule::GroupMissedGeneration, !is_outdated, ErrorCode::UnknownMemberId)
+}
+
 // Offsets.
 
 /// Whether a KIP-848 group accepts a commit with this epoch. `member_epoch` is the sender's, if it is a member.

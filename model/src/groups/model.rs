@@ -7,7 +7,7 @@ use stateright::{Model, Property};
 use super::action::{Action, Call, Config, Target};
 use super::bounds::{Bound, Extended};
 use super::describe::describe;
-use super::state::{MEMBERS, MOST, MemberId, PARTITIONS, ReplyKind, RequestKind, Stage, State, StateOf};
+use super::state::{MEMBERS, MOST, MemberId, PARTITIONS, ReplyKind, RequestKind, Set, Stage, State, StateOf};
 use super::step::{choices, is_silent, step, step_into};
 use super::{pack, properties, symmetry};
 use crate::check::Harms;
@@ -99,6 +99,11 @@ impl<const M: usize, const P: usize> GroupsOf<M, P> {
             self.with_targets(state, |target| Action::Arrive { member, target }, out);
         }
         offer(out, left(used.lost, bound.lost), Action::Lose { member });
+        if left(used.subscriptions, bound.subscriptions) && client.stage.wants() {
+            // Every set but the last, which would leave the client no topic.
+            let sets = (0..Set::all(bound.partitions as usize).0).map(Set);
+            out.extend(sets.map(|unsubscribed| Action::Subscribe { member, unsubscribed }));
+        }
         if self.config.consumer {
             offer(out, client.owned != client.given, Action::Reconcile { member });
             offer(out, sends && delays, Action::Delay { member, call: Call::Heartbeat });
@@ -106,7 +111,15 @@ impl<const M: usize, const P: usize> GroupsOf<M, P> {
             out.push(Action::Join { member });
         } else if sends && client.stage == Stage::Syncing {
             self.with_targets(state, |target| Action::Sync { member, target }, out);
-            offer(out, delays, Action::Delay { member, call: Call::Sync });
+            offer(out, delays && !state.has_subscriptions, Action::Delay { member, call: Call::Sync });
+            // While the group waits for the assignment, it has the subscriptions that the leader was told. A request
+            // that is sent later could have been sent then.
+            if delays && state.has_subscriptions {
+                let targets = choices(state, &Action::Sync { member, target: None }, &self.config);
+                out.extend(targets.into_iter().map(|target| Action::DelaySync { member, target }));
+            }
+        } else {
+            offer(out, client.resubscribes || !client.revoking.is_empty(), Action::Reconcile { member });
         }
         for partition in client.owned.union(client.resumed).iter().filter(|_| self.config.records > 0) {
             if client.resumed.contains(partition) {
@@ -133,7 +146,9 @@ impl<const M: usize, const P: usize> Model for GroupsOf<M, P> {
     type Action = Action;
 
     fn init_states(&self) -> Vec<StateOf<M, P>> {
-        vec![StateOf { loaded: true, ..StateOf::default() }]
+        let Extended { cooperative, subscriptions, .. } = self.bound;
+        let has_subscriptions = cooperative || subscriptions > 0;
+        vec![StateOf { loaded: true, cooperative, has_subscriptions, ..StateOf::default() }]
     }
 
     fn actions(&self, state: &StateOf<M, P>, out: &mut Vec<Action>) {
@@ -152,7 +167,7 @@ impl<const M: usize, const P: usize> Model for GroupsOf<M, P> {
     }
 
     fn format_action(&self, action: &Action) -> String {
-        Action::NAMES[action.kind()].to_owned()
+        Action::ALL_NAMES[action.kind()].to_owned()
     }
 
     fn properties(&self) -> Vec<Property<Self>> {
@@ -202,7 +217,7 @@ fn recovery_rank<const M: usize, const P: usize>(
 
 impl<const M: usize, const P: usize> Explore for GroupsOf<M, P> {
     fn action_names(&self) -> &'static [&'static str] {
-        &Action::NAMES
+        &Action::ALL_NAMES
     }
 
     fn action_kind(&self, action: &Action) -> usize {

@@ -4,7 +4,7 @@
 use bellwether_trace::{Invariant, Rule};
 
 use super::bounds::{Bound, Extended};
-use super::scopes::BASE;
+use super::scopes::{BASE, cooperative, resubscribing};
 use crate::rules::ExpectedResult;
 
 /// A rule, and the bound in which to test the protocol without it.
@@ -68,8 +68,8 @@ pub fn mutant(rule: Rule) -> Option<Mutant> {
         Rule::OffsetsCommitCompleting => (
             Bound { expiries: 1, late: 1, ..CLASSIC_READS },
             Explained(
-                "A client of the model revokes all its partitions before it joins, so it has nothing to commit until \
-                 it gets an assignment. The rule is about clients that keep partitions during a rebalance (KIP-429).",
+                "Like the Java client, a client of the model sends no commit between its JoinGroup and its assignment, \
+                 even if it is cooperative. The rule is about clients that do.",
             ),
         ),
         // A zombie fetches the offset.
@@ -118,6 +118,26 @@ pub fn mutant(rule: Rule) -> Option<Mutant> {
 /// Like [`mutant`], and also for the rules that need the keys of an extended bound.
 #[doc(hidden)]
 pub fn extended(rule: Rule) -> Option<crate::rules::Mutant<Extended>> {
-    let (bound, fate) = mutant(rule).map(|mutant| (mutant.bound.extended(), mutant.fate))?;
+    let by = |invariant| ExpectedResult::Caught(Some(invariant));
+    let (bound, fate) = match rule {
+        Rule::AssignmentWithholdOwned => (cooperative(BASE), by(Invariant::OneOwner)),
+        Rule::MemberRejoinRevoked => (cooperative(BASE), by(Invariant::GroupsConvergence)),
+        Rule::MemberLostPartitions => (cooperative(Bound { expiries: 1, ..BASE }), by(Invariant::OneOwner)),
+        Rule::GroupChangedJoin => (resubscribing(1, CLASSIC), by(Invariant::GroupsConvergence)),
+        Rule::GroupChangedReturn => {
+            (resubscribing(1, Bound { instances: 2, ..CLASSIC }), by(Invariant::StableGroupValid))
+        }
+        Rule::GroupMissedGeneration => (
+            cooperative(Bound { members: 3, instances: 2, partitions: 1, timeouts: 1, ..BASE }),
+            by(Invariant::OneOwner),
+        ),
+        Rule::MemberSubscriptionEpoch | Rule::AssignmentRevokeUnsubscribed => {
+            (resubscribing(1, BASE), by(Invariant::AssignedSubscribed))
+        }
+        Rule::MemberRepeatSubscription => {
+            (resubscribing(1, Bound { members: 1, joins: 1, late: 1, ..BASE }), by(Invariant::GroupsConvergence))
+        }
+        _ => mutant(rule).map(|mutant| (mutant.bound.extended(), mutant.fate))?,
+    };
     Some(crate::rules::Mutant { rule, bound, fate })
 }

@@ -8,7 +8,7 @@ use super::state::{
 use crate::nibbles::{self, Visit, code};
 
 /// An upper limit on the numbers in one state.
-const NUMBERS: usize = 384;
+const NUMBERS: usize = 464;
 
 #[inline(always)]
 fn member<const P: usize>(v: &mut impl Visit, m: &mut MemberOf<P>, consumer: bool) {
@@ -66,12 +66,10 @@ fn client<const P: usize>(v: &mut impl Visit, c: &mut ClientOf<P>, config: &Conf
     code!(v, c.stage, Stage);
     code!(v, c.late.kind, RequestKind);
     if c.late.kind != RequestKind::Nothing {
-        let Request { kind: _, epoch, set, offset } = &mut c.late;
+        let Request { epoch, set, offset, .. } = &mut c.late;
         v.number(epoch);
         // The mark of a heartbeat without a report needs more than four bits.
-        let mut halves = [set.0 >> 4, set.0 & 15];
-        halves.iter_mut().for_each(|half| v.number(half));
-        set.0 = halves[0] << 4 | halves[1];
+        byte(v, &mut set.0);
         v.number(offset);
     }
     if matches!(c.stage, Stage::Out | Stage::Gone) {
@@ -133,6 +131,38 @@ fn visit<const M: usize, const P: usize>(v: &mut impl Visit, s: &mut StateOf<M, 
     ] {
         v.number(n);
     }
+    v.flag(&mut s.has_subscriptions);
+    if s.has_subscriptions {
+        subscriptions(v, s, config);
+    }
+}
+
+/// The fields that only `cooperative` and `subscriptions` use.
+#[inline(always)]
+fn subscriptions<const M: usize, const P: usize>(v: &mut impl Visit, s: &mut StateOf<M, P>, config: &Config) {
+    v.flag(&mut s.cooperative);
+    v.flag(&mut s.mixed_generations);
+    v.number(&mut s.used.subscriptions);
+    let pending = s.pending[..usize::from(s.appended)].iter_mut().map(|batch| &mut batch.group);
+    for g in pending.chain([&mut s.committed]).chain((!config.consumer).then_some(&mut s.group)) {
+        for m in g.members.iter_mut().filter(|m| m.present) {
+            [&mut m.unsubscribed, &mut m.claimed, &mut m.revoking].into_iter().for_each(|set| v.set(set));
+        }
+    }
+    for c in &mut s.clients[..config.members as usize] {
+        v.flag(&mut c.resubscribes);
+        [&mut c.unsubscribed, &mut c.revoking, &mut c.late.unsubscribed].into_iter().for_each(|set| v.set(set));
+        if c.late.kind == RequestKind::Sync {
+            c.late.target.iter_mut().for_each(|owners| byte(v, owners));
+        }
+    }
+}
+
+#[inline(always)]
+fn byte(v: &mut impl Visit, byte: &mut u8) {
+    let mut halves = [*byte >> 4, *byte & 15];
+    halves.iter_mut().for_each(|half| v.number(half));
+    *byte = halves[0] << 4 | halves[1];
 }
 
 /// Packs a state.

@@ -15,6 +15,8 @@ pub const MOST_EPOCHS: u8 = 14;
 ///
 /// At-most-once processing has two exceptions. A commit has no sequence number, so a member's late commit can undo its
 /// newer one in the same epoch. And the offsets of a group that was empty for too long expire.
+///
+/// The exception for mixed generations is a defect: see `group.partition-unread` in `specs/groups.md`.
 #[inline(always)]
 pub fn is_guaranteed<const M: usize, const P: usize>(
     invariant: Invariant,
@@ -22,6 +24,17 @@ pub fn is_guaranteed<const M: usize, const P: usize>(
     _config: &Config,
 ) -> bool {
     match invariant {
+        Invariant::AssignedSubscribed | Invariant::StableGroupValid => !state.mixed_generations,
+        Invariant::OneOwner
+        | Invariant::AssignedOnce
+        | Invariant::OffsetsByOwner
+        | Invariant::OffsetsForward
+        | Invariant::OffsetsDurable
+        | Invariant::AtMostOnce
+            if state.mixed_generations && state.cooperative =>
+        {
+            false
+        }
         Invariant::AtMostOnce => state.used.late == 0 && state.used.retention == 0,
         _ => true,
     }
@@ -71,6 +84,14 @@ pub fn holds<const M: usize, const P: usize>(invariant: Invariant, state: &State
             let sharing = config.ids().filter(shares).count();
             sharing > 1 && settled(state, config)
         }
+        Invariant::AssignedSubscribed => {
+            let is_assigned = config.consumer || group.phase == Phase::Stable;
+            !is_assigned || group.members.iter().all(|m| m.assigned.both(m.unsubscribed).is_empty())
+        }
+        Invariant::KeepsReading => config.ids().any(|m| {
+            group.member(m).joined && !group.member(m).revoking.is_empty() && !state.client(m).owned.is_empty()
+        }),
+        Invariant::PartitionUnread => !stable_is_valid(group, config) && settled(state, config),
         Invariant::ZombieRefused => config.ids().any(|m| is_zombie(state, m, config)),
         Invariant::ProcessedTwice => state.twice,
         Invariant::RecordSkipped => (0..P as u8).any(|p| skipped(state, p)),
@@ -91,7 +112,9 @@ fn is_current<const M: usize, const P: usize>(state: &StateOf<M, P>, member: Mem
 
 fn one_owner<const M: usize, const P: usize>(state: &StateOf<M, P>, config: &Config) -> bool {
     let mut taken = Set::default();
-    config.ids().filter(|m| is_current(state, *m, config)).all(|m| {
+    // A cooperative client reads during a rebalance too.
+    let keeps = |m| state.cooperative && state.group.member(m).present && state.client(m).epoch == state.group.epoch;
+    config.ids().filter(|m| is_current(state, *m, config) || keeps(*m)).all(|m| {
         let owned = state.client(m).owned;
         let free = taken.both(owned).is_empty();
         taken = taken.union(owned);
@@ -107,20 +130,20 @@ fn stable_is_valid<const M: usize, const P: usize>(group: &GroupOf<M, P>, config
             !reached || m.assigned == group.target_of(i) && m.revoking.is_empty()
         });
     }
-    let assigned = group.members.iter().fold(Set::default(), |all, m| all.union(m.assigned));
-    group.phase != Phase::Stable || assigned == Set::all(config.partitions as usize)
+    let held = group.members.iter().fold(Set::default(), |all, m| all.union(m.holds()));
+    group.phase != Phase::Stable || !group.present().is_empty() && held.includes(group.subscribed(config.partitions))
 }
 
 /// Whether a committed record was processed by nobody, and no member is about to process it.
 fn skipped<const M: usize, const P: usize>(state: &StateOf<M, P>, p: u8) -> bool {
     let i = usize::from(p);
-    let pending = |c: &ClientOf<P>, r: u8| c.stage == Stage::In && c.resumed.contains(p) && c.positions[i] <= r;
+    let pending = |c: &ClientOf<P>, r: u8| c.resumed.contains(p) && c.positions[i] <= r;
     (0..state.committed.offsets[i].offset)
         .any(|r| !state.processed[i].contains(r) && !state.clients.iter().any(|c| pending(c, r)))
 }
 
 /// Whether the group has fully recovered: every client that wants to be a member is one, knows it, and reads its
-/// assignment; every partition is read if there are members; and no message is in flight.
+/// assignment; every partition of their topics is read; and no message is in flight.
 pub fn settled<const M: usize, const P: usize>(state: &StateOf<M, P>, config: &Config) -> bool {
     let group = &state.group;
     if !state.loaded || state.appended > 0 || state.clients.iter().any(|c| c.reply.said != ReplyKind::Nothing) {
@@ -139,7 +162,9 @@ pub fn settled<const M: usize, const P: usize>(state: &StateOf<M, P>, config: &C
     };
     let is_up_to_date = |m: MemberId| {
         let c = state.client(m);
-        current(m) && c.owned == group.member(m).assigned && (!config.consumer || c.owned == c.given)
+        let agrees = (c.owned, c.unsubscribed) == (group.member(m).assigned, group.member(m).unsubscribed);
+        let is_done = if config.consumer { c.owned == c.given } else { !c.resubscribes && c.revoking.is_empty() };
+        current(m) && is_done && (agrees || state.mixed_generations)
     };
     let wants = |m: &MemberId| state.client(*m).stage.wants();
     if !calm || !config.ids().filter(wants).all(|m| is_up_to_date(m) || shut_out(m)) {
@@ -150,5 +175,5 @@ pub fn settled<const M: usize, const P: usize>(state: &StateOf<M, P>, config: &C
         return false;
     }
     let read = config.ids().filter(|m| current(*m)).fold(Set::default(), |all, m| all.union(state.client(m).owned));
-    read == Set::all(config.partitions as usize) || group.present().is_empty()
+    read == group.subscribed(config.partitions) || state.mixed_generations
 }

@@ -8,7 +8,7 @@
 //!   coordinator loads, it can also do before the failover or after the loading.
 //! - **With KIP-848,** a member's epochs are compared only with 0, with each other and with the target epoch. Its next
 //!   epoch is above all that it has had, unless it is static. Once the group epoch has risen, no step reads the old target.
-//! - **Generations** are only tested for equality with the current one, which falls only in a failover. A client that
+//! - **Generations** are only compared with the current one, which falls only in a failover. A client that
 //!   is joining and has no partitions does not use its generation.
 //! - **Older versions of the group** are read only by a failover, by OffsetFetch, and for a classic assignment.
 //! - **The author of an offset** is read only by a commit of a lower offset, and no client commits offset 0.
@@ -63,7 +63,7 @@ impl<const M: usize, const P: usize> Reduction<StateOf<M, P>, Action> for Groups
         // These invariants read what is forgotten, so a state that breaks one is kept whole.
         let config = &self.config;
         if !holds(Invariant::EpochCommitted, state, config)
-            || !holds(Invariant::StableGroupValid, state, config)
+            || !holds(Invariant::StableGroupValid, state, config) && !state.mixed_generations
             || config.consumer && !holds(Invariant::PartitionEpochValid, state, config)
         {
             return self.pack(state, out);
@@ -104,7 +104,7 @@ impl<const M: usize, const P: usize> GroupsOf<M, P> {
     }
 
     fn budgets(&self, used: Used, loaded: bool) -> Option<Spent> {
-        let Used { joins, leaves, crashes, expiries, timeouts, failovers, lost, late, retention } = used;
+        let Used { joins, leaves, crashes, expiries, timeouts, failovers, lost, late, retention, subscriptions } = used;
         let bound = &self.bound;
         spent([
             (joins, bound.joins),
@@ -116,6 +116,7 @@ impl<const M: usize, const P: usize> GroupsOf<M, P> {
             (lost, bound.lost),
             (late, bound.late),
             (retention, bound.retention),
+            (subscriptions, bound.subscriptions),
             // A coordinator that is loading can do nothing that it cannot do afterwards.
             (u8::from(!loaded), 1),
         ])
@@ -244,11 +245,13 @@ fn each_epoch<const M: usize, const P: usize>(
 /// Classic: calls this generation 1, and all earlier ones 0.
 fn count_generations_from<const M: usize, const P: usize>(oldest: u8, state: &mut StateOf<M, P>) {
     let shift = |generation: &mut u8| *generation = (*generation + 1).saturating_sub(oldest);
+    // A cooperative member may move back an offset of an earlier generation, if that is its own.
+    let keeps_author = state.cooperative;
     each_version(state, false, |group| {
         shift(&mut group.epoch);
         for offset in group.offsets.iter_mut().filter(|offset| offset.by > 0) {
             shift(&mut offset.epoch);
-            offset.by *= u8::from(offset.epoch > 0);
+            offset.by *= u8::from(offset.epoch > 0 || keeps_author);
         }
     });
     for client in &mut state.clients {

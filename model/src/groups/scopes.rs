@@ -65,7 +65,7 @@ pub fn bounds(scope: Scope) -> Vec<Bound> {
 /// The bounds that `check` explores: [`bounds`], and those that need an extended bound or the reduction.
 #[doc(hidden)]
 pub fn extended(scope: Scope) -> Vec<Extended> {
-    bounds(scope).into_iter().chain(larger(scope)).map(Bound::extended).collect()
+    bounds(scope).into_iter().chain(larger(scope)).map(Bound::extended).chain(with_subscriptions(scope)).collect()
 }
 
 fn larger(scope: Scope) -> Vec<Bound> {
@@ -75,5 +75,42 @@ fn larger(scope: Scope) -> Vec<Bound> {
         Scope::Quick => Vec::new(),
         Scope::Standard => standard.to_vec(),
         Scope::Deep => [&standard[..], &deep].concat(),
+    }
+}
+
+/// This bound, with cooperative clients of the classic protocol.
+#[doc(hidden)]
+pub const fn cooperative(bound: Bound) -> Extended {
+    Extended { cooperative: true, ..Bound { consumer: false, ..bound }.extended() }
+}
+
+/// This bound, with changes of subscription.
+#[doc(hidden)]
+pub const fn resubscribing(subscriptions: u32, bound: Bound) -> Extended {
+    Extended { subscriptions, ..bound.extended() }
+}
+
+fn with_subscriptions(scope: Scope) -> Vec<Extended> {
+    let both = |bound| Extended { subscriptions: 1, ..cooperative(bound) };
+    let quick = [
+        cooperative(Bound { records: 1, expiries: 1, ..BASE }),
+        cooperative(Bound { late: 1, failovers: 1, ..BASE }),
+        cooperative(Bound { members: 3, instances: 2, timeouts: 1, ..BASE }),
+        both(BASE),
+        resubscribing(1, Bound { instances: 2, ..CLASSIC }),
+        resubscribing(1, Bound { late: 1, ..BASE }),
+    ];
+    let standard = [
+        // A static member restarts in the middle of a handover.
+        cooperative(Bound { members: 3, instances: 2, joins: 3, ..BASE }),
+        both(Bound { late: 1, failovers: 1, ..BASE }),
+        both(Bound { members: 3, instances: 2, timeouts: 1, failovers: 1, ..BASE }),
+        resubscribing(2, Bound { lost: 1, failovers: 1, ..BASE }),
+    ];
+    let deep = [both(Bound { records: 1, late: 1, ..BASE }), resubscribing(1, Bound { records: 1, late: 1, ..BASE })];
+    match scope {
+        Scope::Quick => quick.to_vec(),
+        Scope::Standard => [&quick[..], &standard].concat(),
+        Scope::Deep => [&quick[..], &standard, &deep].concat(),
     }
 }

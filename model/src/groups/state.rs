@@ -94,7 +94,7 @@ pub struct MemberOf<const P: usize> {
     pub status: Status,
     /// The partitions assigned to it.
     pub assigned: Set,
-    /// KIP-848: the partitions it must revoke first.
+    /// The partitions it must revoke first.
     pub revoking: Set,
     /// KIP-848: for each partition that the member holds, the member epoch in which it got the partition. 0 for other
     /// partitions, and in bounds without records.
@@ -105,10 +105,14 @@ pub struct MemberOf<const P: usize> {
     pub joined: bool,
     /// Classic: whether its SyncGroup is waiting for a response.
     pub synced: bool,
+    /// The partitions of the topics that it does not subscribe to.
+    pub unsubscribed: Set,
+    /// Classic: the partitions that its last JoinGroup listed as owned (KIP-429).
+    pub claimed: Set,
 }
 
 impl<const P: usize> MemberOf<P> {
-    /// KIP-848: the partitions that no other member may have.
+    /// The partitions that no other member may have.
     pub fn holds(&self) -> Set {
         self.assigned.union(self.revoking)
     }
@@ -176,6 +180,13 @@ impl<const M: usize, const P: usize> GroupOf<M, P> {
     /// The current members.
     pub fn present(&self) -> Set {
         (0..M as u8).filter(|m| self.members[usize::from(*m)].present).fold(Set::default(), Set::with)
+    }
+
+    /// The partitions that some member subscribes to, of the first `partitions`.
+    #[doc(hidden)]
+    pub fn subscribed(&self, partitions: u32) -> Set {
+        let all = Set::all(partitions as usize);
+        all.minus(self.members.iter().filter(|m| m.present).fold(all, |unread, m| unread.both(m.unsubscribed)))
     }
 
     /// A member's partitions in the target assignment.
@@ -269,6 +280,10 @@ pub struct Request {
     pub set: Set,
     /// For a commit, the offset.
     pub offset: u8,
+    /// For a heartbeat, the partitions of the topics that the client does not subscribe to.
+    pub unsubscribed: Set,
+    /// For a SyncGroup that [`DelaySync`](super::Action::DelaySync) has sent, the assignment.
+    pub target: super::Target,
 }
 
 /// A client.
@@ -294,6 +309,12 @@ pub struct ClientOf<const P: usize> {
     pub reply: Reply,
     /// A delayed request. The client has stopped waiting for it, but it may still arrive.
     pub late: Request,
+    /// The partitions of the topics that it does not subscribe to.
+    pub unsubscribed: Set,
+    /// Whether it has yet to send its subscription. A KIP-848 client that always sends it does not use this.
+    pub resubscribes: bool,
+    /// Classic: the partitions that it still reads, although its assignment lacks them (KIP-429).
+    pub revoking: Set,
 }
 
 /// Appended records that may still be lost.
@@ -323,6 +344,7 @@ pub struct Used {
     pub lost: u8,
     pub late: u8,
     pub retention: u8,
+    pub subscriptions: u8,
 }
 
 /// The state of the model.
@@ -355,6 +377,12 @@ pub struct StateOf<const M: usize, const P: usize> {
     pub regressed: bool,
     /// The used part of the budget.
     pub used: Used,
+    /// A parameter: whether classic clients keep their partitions during a rebalance (KIP-429).
+    pub cooperative: bool,
+    /// A parameter: whether the members' subscriptions can differ, in topics or in owned partitions.
+    pub has_subscriptions: bool,
+    /// Whether a generation was taken for a lost one with the same number, but with other subscriptions.
+    pub mixed_generations: bool,
 }
 
 impl<const M: usize, const P: usize> StateOf<M, P> {
@@ -383,8 +411,9 @@ macro_rules! default {
     };
 }
 
-default!(MemberOf<P>: present epoch previous status assigned revoking away joined synced; since);
+default!(MemberOf<P>: present epoch previous status assigned revoking away joined synced unsubscribed claimed; since);
 default!(GroupOf<M, P>: phase initial epoch target_epoch leader replaced; target members partition_epoch offsets);
-default!(ClientOf<P>: stage epoch owned given list resumed cleared reply late; positions);
+default!(ClientOf<P>: stage epoch owned given list resumed cleared reply late unsubscribed resubscribes revoking; positions);
 default!(BatchOf<M, P>: group assigns returns loaded;);
-default!(StateOf<M, P>: loaded group committed pending appended twice went_back stolen regressed used; clients acked processed);
+default!(StateOf<M, P>: loaded group committed pending appended twice went_back stolen regressed used
+    cooperative has_subscriptions mixed_generations; clients acked processed);

@@ -1,10 +1,12 @@
 //! The step function: whether an action is possible, and its effect. The coordinator's decisions are in
 //! [`super::guards`].
 
+mod assignor;
 mod classic;
 mod client;
 mod consumer;
 mod offsets;
+mod rejoin;
 mod request;
 
 use bellwether_trace::Rule;
@@ -49,6 +51,8 @@ fn apply<const M: usize, const P: usize>(state: &mut StateOf<M, P>, action: &Act
             | Action::Crash { .. }
             | Action::Process { .. }
             | Action::Delay { .. }
+            | Action::DelaySync { .. }
+            | Action::Subscribe { .. }
             | Action::Lose { .. }
             | Action::Replicate
             | Action::Failover { .. }
@@ -65,7 +69,11 @@ fn apply<const M: usize, const P: usize>(state: &mut StateOf<M, P>, action: &Act
         Action::Heartbeat { member, target } if config.consumer => client::heartbeat(state, member, target, config),
         Action::Heartbeat { member, .. } => classic::heartbeat(state, member, config),
         Action::Receive { member } => client::receive(state, member, config),
-        Action::Reconcile { member } => client::reconcile(state, member, config),
+        Action::Reconcile { member } if config.consumer => client::reconcile(state, member, config),
+        Action::Reconcile { member } => rejoin::reconcile(state, member, config),
+        Action::Subscribe { member, unsubscribed } => rejoin::subscribe(state, member, unsubscribed, config),
+        Action::DelaySync { member, target } => client::delay(state, member, Call::Sync, config)
+            .map(|()| state.clients[usize::from(member)].late.target = target),
         Action::Leave { member } => client::leave(state, member, config),
         Action::Crash { member } => client::crash(state, member),
         Action::Expire { member } => expire(state, member, config),
@@ -74,7 +82,7 @@ fn apply<const M: usize, const P: usize>(state: &mut StateOf<M, P>, action: &Act
         Action::Commit { member, partition } => offsets::commit(state, member, partition, config),
         Action::Delay { member, call } => client::delay(state, member, call, config),
         Action::Arrive { member, target } => arrive(state, member, target, config),
-        Action::Lose { member } => client::lose(state, member),
+        Action::Lose { member } => client::lose(state, member, config),
         Action::Replicate => replicate(state, config),
         Action::Failover { keep } => fail_over(state, keep, config),
         Action::Load => {
@@ -197,6 +205,7 @@ fn fail_over<const M: usize, const P: usize>(state: &mut StateOf<M, P>, keep: u8
     for client in state.clients.iter_mut().filter(|c| c.reply.wait > 0) {
         client.reply = super::Reply::default();
     }
+    config.ids().for_each(|member| rejoin::resend(state, member, config));
     state.loaded = false;
     if !loads {
         state.loaded = true;
@@ -214,7 +223,7 @@ pub fn is_silent<const M: usize, const P: usize>(state: &StateOf<M, P>, member: 
     let away = matches!(client.stage, Stage::Gone | Stage::Out);
     let refused = || {
         let sent = client::next_request(state, member, Call::Heartbeat, config);
-        sent.is_some_and(|l| consumer::admit(&state.group, member, l.epoch, l.set, config).is_err())
+        sent.is_some_and(|l| consumer::admit(&state.group, member, l, config).is_err())
     };
     away || config.consumer && refused()
 }
@@ -248,7 +257,7 @@ fn arrive<const M: usize, const P: usize>(
     match request.kind {
         RequestKind::Nothing => None,
         RequestKind::Heartbeat => {
-            let handled = consumer::heartbeat(&state.group, member, request.epoch, request.set, target, config)?;
+            let handled = consumer::heartbeat(&state.group, member, request, target, config)?;
             if let Ok((group, _)) = handled
                 && group != state.group
             {
@@ -258,6 +267,9 @@ fn arrive<const M: usize, const P: usize>(
             Some(())
         }
         RequestKind::Sync => {
+            state.mixed_generations |= state.has_subscriptions
+                && state.used.failovers > 0
+                && target.is_some_and(|target| !assignor::fits(&state.group, target, config));
             let waited = state.group.member(member).synced;
             let heard = state.client(member).reply;
             _ = classic::sync(state, member, request.epoch, request.set, target, config)?;
@@ -286,7 +298,7 @@ pub(super) fn refuses<const M: usize, const P: usize>(
     let Request { kind, epoch, set, .. } = request;
     match kind {
         RequestKind::Commit => set.iter().all(|p| check_offset(group, member, epoch, p, config).is_err()),
-        _ => consumer::admit(group, member, epoch, set, config).is_err(),
+        _ => consumer::admit(group, member, request, config).is_err(),
     }
 }
 
@@ -316,16 +328,19 @@ pub fn choices<const M: usize, const P: usize>(state: &StateOf<M, P>, action: &A
         _ => return Vec::new(),
     };
     match request {
-        Some(Request { kind: RequestKind::Heartbeat, epoch, set, .. }) => {
-            match consumer::admit(&state.group, member, epoch, set, config) {
-                Ok((group, _)) if consumer::needs_target(&group) => targets(group.present(), config),
+        Some(sent @ Request { kind: RequestKind::Heartbeat, .. }) => {
+            match consumer::admit(&state.group, member, sent, config) {
+                Ok((group, _)) if consumer::needs_target(&group) => {
+                    assignor::assignments(&group, group.present(), config)
+                }
                 _ => Vec::new(),
             }
         }
-        Some(Request { kind: RequestKind::Sync, epoch, set, .. })
+        Some(Request { kind: RequestKind::Sync, epoch, set, target, .. })
             if classic::check_sync(state, member, epoch, set, config) == Ok(true) =>
         {
-            targets(set, config)
+            let is_chosen = state.has_subscriptions && matches!(action, Action::Arrive { .. });
+            if is_chosen { vec![target] } else { assignor::assignments(&state.group, set, config) }
         }
         _ => Vec::new(),
     }

@@ -3,7 +3,7 @@
 //! A state is read as a table, with a row for each member and a column for each partition. Its hash does not depend on
 //! the order of either. The patterns name every field, so that a new one cannot be missed.
 
-use super::action::Config;
+use super::action::{Config, owners};
 use super::state::{BatchOf, ClientOf, Committed, GroupOf, MemberOf, ReplyKind, RequestKind, Set, StateOf, Used};
 use super::step::reported;
 use crate::label::{Label, Labels, sum};
@@ -28,10 +28,13 @@ pub fn symmetric<const M: usize, const P: usize>(state: &StateOf<M, P>, config: 
         stolen,
         regressed,
         used,
+        cooperative: _,
+        has_subscriptions,
+        mixed_generations,
     } = state;
-    let flags = of([*loaded, *twice, *went_back, *stolen, *regressed].map(u8::from));
-    let Used { joins, leaves, crashes, expiries, timeouts, failovers, lost, late, retention } = *used;
-    let used = of([joins, leaves, crashes, expiries, timeouts, failovers, lost, late, retention]);
+    let flags = of([*loaded, *twice, *went_back, *stolen, *regressed, *mixed_generations].map(u8::from));
+    let Used { joins, leaves, crashes, expiries, timeouts, failovers, lost, late, retention, subscriptions } = *used;
+    let used = of([joins, leaves, crashes, expiries, timeouts, failovers, lost, late, retention, subscriptions]);
     let mut table = Table {
         config,
         whole: Label::EMPTY.with(flags, used),
@@ -48,6 +51,9 @@ pub fn symmetric<const M: usize, const P: usize>(state: &StateOf<M, P>, config: 
     if !config.consumer {
         table.add_group(group, 0);
     }
+    if *has_subscriptions {
+        table.add_subscriptions(state);
+    }
     out.extend_from_slice(&table.hash().to_le_bytes());
 }
 
@@ -63,14 +69,35 @@ struct Table<'a, const M: usize, const P: usize> {
 
 impl<const M: usize, const P: usize> Table<'_, M, P> {
     fn add_client(&mut self, member: u8, client: &ClientOf<P>) {
-        let ClientOf { stage, epoch, owned, given, list, resumed, cleared, positions, reply, late } = *client;
+        let ClientOf {
+            stage,
+            epoch,
+            owned,
+            given,
+            list,
+            resumed,
+            cleared,
+            positions,
+            reply,
+            late,
+            resubscribes,
+            unsubscribed: _,
+            revoking: _,
+        } = *client;
         // The set in a message has either members or partitions.
         let split = |set: Set, has_members: bool| if has_members { (set.0, Set(0)) } else { (0, set) };
         let (joined, replied) = split(reply.set, reply.said == ReplyKind::Joined);
         let (listed, sent) = split(late.set, late.kind == RequestKind::Sync);
         let class = if self.config.consumer { self.config.is_static(member).into() } else { member };
         let own = of([class, stage as u8, epoch, list.0, reply.said as u8, reply.wait, reply.epoch, joined]);
-        let request = of([late.kind as u8, late.epoch, late.offset, listed, reported(sent).is_some().into()]);
+        let request = of([
+            late.kind as u8,
+            late.epoch,
+            late.offset,
+            listed,
+            reported(sent).is_some().into(),
+            resubscribes.into(),
+        ]);
         self.rows[usize::from(member)] = Label::EMPTY.with(own, request);
         let sets =
             [owned, given, resumed, cleared, replied, sent].iter().fold(0, |all, set| all << 4 | u64::from(set.0 & 15));
@@ -99,8 +126,20 @@ impl<const M: usize, const P: usize> Table<'_, M, P> {
             self.columns[p] = numbers.iter().fold(self.columns[p], |all, n| all << 4 | u64::from(*n.min(&15)));
         }
         for (m, member) in self.config.ids().zip(members) {
-            let MemberOf { present, epoch, previous, status, assigned, revoking, since, away, joined, synced } =
-                *member;
+            let MemberOf {
+                present,
+                epoch,
+                previous,
+                status,
+                assigned,
+                revoking,
+                since,
+                away,
+                joined,
+                synced,
+                unsubscribed: _,
+                claimed: _,
+            } = *member;
             let (row, cells) = (&mut self.rows[usize::from(m)], &mut self.cells[usize::from(m)]);
             *row = row.with(
                 of([epoch, previous, status as u8]),
@@ -114,6 +153,23 @@ impl<const M: usize, const P: usize> Table<'_, M, P> {
                     offsets[p].by == m + 1,
                 ];
                 cells[p] = append(cells[p] << 4 | u64::from(since[p].min(15)), has);
+            }
+        }
+    }
+
+    /// Adds the sets that the other functions skip. The cells are full by now, so each is replaced by a hash.
+    fn add_subscriptions(&mut self, state: &StateOf<M, P>) {
+        let pending = state.pending[..usize::from(state.appended)].iter().map(|batch| &batch.group);
+        let versions = pending.chain([&state.committed]).chain((!self.config.consumer).then_some(&state.group));
+        for (m, cells) in self.config.ids().zip(&mut self.cells) {
+            let ClientOf { unsubscribed, revoking, late, .. } = *state.client(m);
+            let known = versions.clone().flat_map(|group| [group.member(m).unsubscribed, group.member(m).claimed]);
+            let sets = known
+                .chain([unsubscribed, revoking, late.unsubscribed])
+                .fold(0, |all, set| all << 4 | u64::from(set.0));
+            for (p, owner) in owners::<P>(late.target).into_iter().enumerate() {
+                let more = (sets >> p & 0x111_1111_1111) << 4 | u64::from(owner);
+                cells[p] = sum([Label::EMPTY.with(cells[p], more)].into_iter());
             }
         }
     }

@@ -229,7 +229,7 @@ mod deep {
             m.actions.iter().for_each(|(name, n)| *seen.entry(name).or_default() += n);
         }
         assert!(report.ok);
-        for name in Action::NAMES {
+        for name in Action::ALL_NAMES {
             assert!(seen.get(name).is_some_and(|n| *n > 0), "no {name} in the whole scope");
         }
         for invariant in Invariant::ALL.iter().filter(|i| i.model() == "groups" && i.kind() == Kind::Sometimes) {

@@ -12,6 +12,7 @@ mod recorded;
 mod reduction;
 mod replication;
 mod shares;
+mod subscriptions;
 mod transactions;
 
 use std::time::Duration;

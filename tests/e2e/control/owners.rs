@@ -78,36 +78,53 @@ fn a_commit_for_the_partition_of_another_member_is_the_fault_of_the_application(
 
 /// Forms a classic group of two members, whose leader gives both of them this share.
 fn share_twice(kafka: &Controlled, group: &'static str, protocol_type: &'static str, share: &Bytes) {
+    assign(kafka, group, (protocol_type, "mine"), b"", [share, share]);
+}
+
+/// Forms a classic group of a leader and a follower with this metadata. They get these shares, the leader's first.
+fn assign(
+    kafka: &Controlled,
+    group: &'static str,
+    (protocol_type, assignor): (&'static str, &'static str),
+    metadata: &'static [u8],
+    shares: [&Bytes; 2],
+) {
     let connect = || RawConnection::connect(kafka.bootstrap.as_str(), TIMEOUT).unwrap();
     let (mut leader, mut follower, text) = (connect(), connect(), StrBytes::from_static_str);
-    let join = |member| {
+    let join = |member, metadata| {
+        let protocol = JoinGroupRequestProtocol::default().with_name(text(assignor)).with_metadata(metadata);
         JoinGroupRequest::default()
             .with_group_id(text(group).into())
             .with_member_id(member)
             .with_session_timeout_ms(LONG as i32)
             .with_rebalance_timeout_ms(LONG as i32)
             .with_protocol_type(text(protocol_type))
-            .with_protocols(vec![JoinGroupRequestProtocol::default().with_name(text("mine"))])
+            .with_protocols(vec![protocol])
     };
     let (mut id, deadline) = (text(""), Instant::now() + TIMEOUT);
     let joined = loop {
         assert!(Instant::now() < deadline, "the group does not form");
-        let Some(ResponseKind::JoinGroup(joined)) = leader.call(3, join(id.clone())).unwrap() else { panic!() };
+        let Some(ResponseKind::JoinGroup(joined)) = leader.call(3, join(id.clone(), Bytes::new())).unwrap() else {
+            panic!()
+        };
         if joined.members.len() == 2 {
             break joined;
         }
         if joined.error_code == 0 && std::mem::replace(&mut id, joined.member_id).is_empty() {
-            follower.send([(3, join(text("")).into())]).unwrap();
+            follower.send([(3, join(text(""), metadata.into()).into())]).unwrap();
         }
     };
-    let row = |id| SyncGroupRequestAssignment::default().with_member_id(id).with_assignment(share.clone());
+    let row = |to: StrBytes| {
+        let share = shares[usize::from(to != id)].clone();
+        SyncGroupRequestAssignment::default().with_member_id(to).with_assignment(share)
+    };
     let sync = SyncGroupRequest::default()
         .with_group_id(text(group).into())
-        .with_member_id(id)
+        .with_member_id(id.clone())
         .with_generation_id(joined.generation_id)
         .with_assignments(joined.members.into_iter().map(|member| row(member.member_id)).collect());
     let Some(ResponseKind::SyncGroup(synced)) = leader.call(3, sync).unwrap() else { panic!() };
-    assert_eq!((synced.error_code, &synced.assignment), (0, share));
+    assert_eq!((synced.error_code, &synced.assignment), (0, shares[0]));
 }
 
 #[test]
@@ -123,6 +140,25 @@ fn a_leader_that_gives_a_partition_to_two_consumers_is_at_fault() {
     assert_eq!(twice(), [""; 0]);
     share_twice(&kafka, "readers", "consumer", &share);
     assert_eq!(each(&json!(twice()), "/2"), json!([1]));
+}
+
+#[test]
+fn a_cooperative_leader_that_moves_a_partition_in_one_rebalance_is_at_fault() {
+    let kafka = cluster(1, LONG, "--topic t:2 --verify");
+    let app = Application::new(&kafka, "app");
+    app.runtime.block_on(reach(&mut member(&app, "creates the offsets topic", Protocol::Classic), 1));
+    let [first, second] = [0, 1].map(|partition| {
+        let partitions = [("t".into(), [partition].into())].into();
+        ConsumerAssignment { partitions, user_data: Bytes::new() }.encode(&Bytes::new()).unwrap()
+    });
+    // ConsumerProtocolSubscription, version 1: the topic, no user data, and its partition 1.
+    let owns_second = &[0, 1, 0, 0, 0, 1, 0, 1, b't', 0, 0, 0, 0, 0, 0, 0, 1, 0, 1, b't', 0, 0, 0, 1, 0, 0, 0, 1];
+    let moved = || Vec::from_iter(findings(&kafka).into_iter().filter(|found| found[0] == "assigned-unrevoked"));
+    assign(&kafka, "keeps", ("consumer", "mine"), owns_second, [&first, &second]);
+    assign(&kafka, "eager", ("consumer", "sticky"), owns_second, [&second, &first]);
+    assert_eq!(moved(), [""; 0]);
+    assign(&kafka, "moves", ("consumer", "mine"), owns_second, [&second, &first]);
+    assert_eq!(each(&json!(moved()), "/2"), json!([1]));
 }
 
 #[cfg(feature = "mutants")]

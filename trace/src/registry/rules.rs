@@ -195,6 +195,24 @@ registry! {
         GroupJoinDropsAbsent = "group.join-drops-absent", Judge::Model, "KIP-62, GroupMetadataManager.java";
         /// A static member that rejoins before the leader has sent the assignment triggers another rebalance.
         GroupStaticJoinRebalances = "group.static-join-rebalances", Judge::Model, "KAFKA-9801, KIP-345";
+        /// A JoinGroup with other topics or other owned partitions than the member's last one starts a rebalance.
+        GroupChangedJoin = "group.changed-join", Judge::Model, "KIP-429, GroupMetadataManager.java";
+        /// A static member that returns with other topics, or in the middle of a revocation, starts a rebalance.
+        GroupChangedReturn = "group.changed-return", Judge::Model, "KAFKA-12759";
+        /// A static member that has missed a generation cannot join with partitions that its leader did not know of.
+        GroupMissedGeneration = "group.missed-generation", Judge::Model, "KIP-345, KIP-429";
+        /// A cooperative leader assigns no partition that another member still owns.
+        AssignmentWithholdOwned = "assignment.withhold-owned", Judge::ModelAlone, "KIP-429";
+        /// A cooperative client joins again after it has revoked partitions.
+        MemberRejoinRevoked = "member.rejoin-revoked", Judge::ModelAlone, "KIP-429";
+        /// A cooperative client gives up all its partitions when its member id or its generation is refused.
+        MemberLostPartitions = "member.lost-partitions", Judge::ModelAlone, "KIP-429";
+        /// A change of a member's subscription starts a new group epoch.
+        MemberSubscriptionEpoch = "member.subscription-epoch", Judge::Model, "KIP-848";
+        /// A member that unsubscribes from a topic during a revocation must revoke that topic's partitions too.
+        AssignmentRevokeUnsubscribed = "assignment.revoke-unsubscribed", Judge::Model, "CurrentAssignmentBuilder.java";
+        /// A client repeats its subscription in its heartbeats.
+        MemberRepeatSubscription = "member.repeat-subscription", Judge::ModelAlone, "KIP-848";
         /// InitProducerId waits until a decided transaction is complete.
         TxnInitWaits = "txn.init-waits", Judge::Model, "KIP-98, TransactionCoordinator.scala";
         /// InitProducerId aborts a transaction that is still open before it gives out an epoch.

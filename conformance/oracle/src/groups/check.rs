@@ -17,6 +17,7 @@ use bellwether_trace::{
 use super::super::partition::Reason;
 use super::owners::check_decoded;
 use super::state::{Group, Member};
+use super::subscriptions;
 
 type Checked = Result<(), Reason>;
 
@@ -30,7 +31,7 @@ pub(super) fn need(condition: bool, why: impl FnOnce() -> String) -> Checked {
     if condition { Ok(()) } else { no(why()) }
 }
 
-fn same_error(due: Result<(), ErrorCode>, error: ErrorCode) -> Checked {
+pub(super) fn same_error(due: Result<(), ErrorCode>, error: ErrorCode) -> Checked {
     let due = due.err().unwrap_or(ErrorCode::None);
     need(due == error, || format!("the coordinator must respond with {due:?}"))
 }
@@ -47,6 +48,9 @@ pub(super) fn check(group: Option<&Group>, event: &Event, rules: Rules) -> Check
         && !(returned && guards::static_return(rules, group.phase) == Return::Answered)
     {
         return no("a member has joined or left, so a rebalance must begin first");
+    }
+    if let Some(change) = group.and_then(|g| g.subscribing.as_ref()) {
+        subscriptions::check_next(change, event)?;
     }
     match event {
         Event::GroupNew(_) => {
@@ -73,6 +77,7 @@ pub(super) fn check(group: Option<&Group>, event: &Event, rules: Rules) -> Check
                     };
                     e.partitions.iter().find(read).map_or(Ok(()), |p| no(format!("members are subscribed to {p}")))
                 }
+                Event::GroupSubscribe(e) => subscriptions::check(group, e, rules),
                 Event::GroupDowngrade(e) => downgrade(group, e),
                 _ if group.consumer => no("the group uses the KIP-848 protocol"),
                 _ => classic(group, event, rules),
@@ -105,7 +110,7 @@ pub(super) fn check_shares(assignment: &[Target], is_member: impl Fn(&str) -> bo
 /// new epoch.
 fn new_epoch(group: &Group, epoch: Option<i32>, due: bool, rules: Rules) -> Checked {
     match epoch {
-        // Changes of subscriptions and topics also start an epoch, and the trace does not show them.
+        // Changes of topics also start an epoch, and the trace does not show them.
         Some(epoch) => need(guards::follows(group.epoch, epoch), || format!("the group epoch is {}", group.epoch)),
         None if due && guards::next_group_epoch(rules, group.epoch) != group.epoch => {
             no("members have joined or left without a new group epoch")
@@ -223,6 +228,8 @@ fn consumer_heartbeat(group: Option<&Group>, e: &GroupHeartbeat, rules: Rules) -
     let target_epoch = if e.target.is_some() { epoch } else { group.target_epoch };
     let held = |wanted: &Partitions| wanted.iter().filter(|p| group.owners.contains_key(p)).copied().collect();
     let next = guards::advance(rules, &before, heartbeat.owned.as_ref(), (target_epoch, &target), held);
+    let unsubscribed = || before.assigned.iter().filter(|p| group.is_unsubscribed(p)).copied().collect();
+    let next = next.or_else(|| guards::revoke_unsubscribed(rules, &before, &unsubscribed()));
     let due = traced(next.unwrap_or(before), stored.classic);
     let changes = is_new || gone.is_some() || e.group_epoch.is_some() || e.target.is_some() || due != *stored;
     need(!e.about || !changes, || "more has changed than the member's own data".into())?;

@@ -36,6 +36,9 @@ fn heartbeat(group: &Group, e: &GroupHeartbeat) -> Vec<Violation> {
     if let Some((p, owner)) = after.assigned.iter().chain(&after.revoking).find_map(rival) {
         found.push((Invariant::AssignedOnce, format!("{member} gets {p}, which {owner} has")));
     }
+    if let Some(p) = after.assigned.iter().chain(target.into_iter().flatten()).find(|p| group.is_unsubscribed(p)) {
+        found.push((Invariant::AssignedSubscribed, format!("{member} is assigned {p}, but does not subscribe to it")));
+    }
     let has_target = after.assigned.iter().eq(target.into_iter().flatten()) && after.revoking.is_empty();
     if after.status == Status::Stable && epoch == target_epoch && !has_target {
         found.push((Invariant::StableGroupValid, format!("{member} is stable without its target assignment")));

@@ -11,6 +11,7 @@ mod invariants;
 mod owners;
 mod pending;
 mod state;
+mod subscriptions;
 
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
@@ -408,7 +409,7 @@ impl Coordinator {
             (_, Event::GroupRefused { .. }) => true,
             (Change::Classic { .. }, Event::GroupAssign(_)) => same,
             (Change::New, Event::GroupJoin(_) | Event::GroupRebalance(_) | Event::GroupGeneration(_)) => same,
-            (Change::Upgraded { .. }, Event::GroupHeartbeat(_)) => same,
+            (Change::Upgraded { .. }, Event::GroupHeartbeat(_) | Event::GroupSubscribe(_)) => same,
             (Change::Forgotten(_), Event::GroupDelete(_)) => event.group() >= Some(name),
             // Groups are processed in name order.
             (Change::Forgotten(_) | Change::Deleted(_), Event::OffsetDelete(_) | Event::GroupDelete(_)) => {
@@ -578,6 +579,9 @@ impl Coordinator {
             }
             return;
         };
+        if let Some(group) = self.groups.get_mut(&name) {
+            group.note_subscription(event);
+        }
         match event {
             Event::GroupHeartbeat(e) => {
                 let Some(state) = &e.state else { return };

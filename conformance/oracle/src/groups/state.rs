@@ -7,7 +7,8 @@ use std::fmt::Write as _;
 use bellwether_model::groups::Phase;
 use bellwether_model::groups::guards::{self, Holder, Round};
 use bellwether_trace::{
-    GroupMember, GroupOffset, IntoMap as _, LoadedGroup, LoadedMember, Status, Target, TopicId, TopicPartition,
+    GroupMember, GroupOffset, GroupSubscribe, IntoMap as _, LoadedGroup, LoadedMember, Status, Target, TopicId,
+    TopicPartition,
 };
 
 use super::pending::Pending;
@@ -71,6 +72,8 @@ pub(super) struct Group {
     pub owes_rebalance: Option<bool>,
     /// Classic: whether the coordinator has accepted an assignment for this generation.
     pub has_assignment: bool,
+    /// The change of subscription that the group's next event must carry out.
+    pub subscribing: Option<GroupSubscribe>,
     /// The topics that members subscribe to, as far as known.
     pub topics: BTreeSet<TopicId>,
     pub offsets: BTreeMap<TopicPartition, Committed>,

@@ -14,7 +14,7 @@ mod trace;
 
 use bellwether_core::Rules;
 use bellwether_model::groups::step::request;
-use bellwether_model::groups::{Action, Groups, State};
+use bellwether_model::groups::{Action, SmallGroups, State};
 use bellwether_trace::{ErrorCode, Line};
 use stateright::Model;
 
@@ -26,10 +26,10 @@ pub(super) use membership::Membership;
 use script::script;
 
 /// A path of the model of groups.
-pub type Path = walker::Path<Groups>;
+pub type Path = walker::Path<SmallGroups>;
 pub(super) type Step = walker::Step<State, Action>;
 
-impl Protocol for Groups {
+impl Protocol for SmallGroups {
     fn after(&self, state: &State, action: Action) -> Option<State> {
         let gets_response = || match (action, request(state, &action, &self.config)) {
             (Action::Heartbeat { .. }, Some(_)) if !self.config.consumer => true,

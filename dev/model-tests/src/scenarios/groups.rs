@@ -3,6 +3,7 @@
 pub(crate) mod clients;
 mod lifecycle;
 mod rules;
+mod subscriptions;
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -18,6 +19,7 @@ use super::replicas::Replicas;
 use super::{OFFSETS, Record, TopicTable, trace_file};
 pub use lifecycle::{edge_cases, lifecycle};
 pub use rules::{SCENARIOS, Scenario, config};
+pub use subscriptions::restart_while_revoking;
 
 /// Two brokers, with the group coordinator on the leader.
 pub struct GroupCluster {

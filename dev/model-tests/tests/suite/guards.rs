@@ -49,6 +49,8 @@ fn a_root_cause_is_searched_among_the_given_rules() {
 fn the_rules_that_no_trace_shows_do_not_become_more() {
     // No trace can show that a step is omitted. Each such rule has a scenario that is stuck without it.
     let is_about_liveness = |rule: Rule| LIVENESS_SCENARIOS.iter().any(|(known, _)| *known == rule);
-    let others = Vec::from_iter(UNDETECTABLE.iter().filter(|(rule, _)| !is_about_liveness(*rule)));
-    assert!(others.len() <= 7, "give the new rule a bad trace instead: {others:?}");
+    // A client's mistake must not get a broker's trace rejected.
+    let of_brokers = UNDETECTABLE.iter().filter(|(_, why)| !why.starts_with("This is a rule for clients"));
+    let others = Vec::from_iter(of_brokers.filter(|(rule, _)| !is_about_liveness(*rule)));
+    assert!(others.len() <= 6, "give the new rule a bad trace instead: {others:?}");
 }

@@ -47,7 +47,7 @@ const OURS: &[(&str, &str, Renamed)] = &[
     (
         "ConsumerProtocolSubscription",
         "Subscription",
-        &[("user_data", "_"), ("owned_partitions", "owned"), ("generation_id", "_"), ("rack_id", "rack")],
+        &[("user_data", "_"), ("owned_partitions", "owned"), ("rack_id", "rack")],
     ),
     ("ConsumerProtocolAssignment", "ConsumerAssignment", &[("assigned_partitions", "partitions")]),
 ];

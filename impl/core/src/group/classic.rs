@@ -45,6 +45,9 @@
 //!   is not a member (`group.sync-members`).
 //! - **A new coordinator finds an assignment that is not committed.** It sends that assignment to no member before the
 //!   commit (`group.sync-committed`).
+//! - **A member's topics or owned partitions change.** The group rebalances (`group.changed-join`), also if the member is
+//!   static and has restarted (`group.changed-return`). A static member that has missed a generation must first give up
+//!   its partitions (`group.missed-generation`).
 //! - **Two processes have the same instance id.** The later one replaces the earlier one, which is fenced
 //!   (`member.instance-fenced`).
 
@@ -173,6 +176,8 @@ pub(super) struct ClassicGroup {
     pub(super) pending_sync: BTreeSet<String>,
     /// The leader's assignment for this generation has been sent to the log.
     pub(super) has_assignment: bool,
+    /// The generation is the epoch of a former consumer group, which its members need not have reached.
+    pub(super) is_downgraded: bool,
     /// A member has joined during the initial delay.
     pub(super) new_member_added: bool,
     /// The members' subscribed topics, if they are consumers with valid consumer metadata.
@@ -194,6 +199,7 @@ impl ClassicGroup {
             pending_join: BTreeSet::new(),
             pending_sync: BTreeSet::new(),
             has_assignment: false,
+            is_downgraded: false,
             new_member_added: false,
             subscribed: None,
         }
@@ -209,6 +215,7 @@ impl ClassicGroup {
             protocol_type: Some(value.protocol_type).filter(|t| !t.is_empty()),
             protocol: value.protocol,
             generation: value.generation,
+            is_downgraded: value.current_state_timestamp < 0,
             leader: value.leader,
             ..ClassicGroup::new(0)
         };
@@ -385,6 +392,7 @@ impl ClassicGroup {
         self.turn(state, wall);
         self.pending_sync.clear();
         self.has_assignment = false;
+        self.is_downgraded = false;
     }
 
     /// The response to a member that has joined; `with_members` adds the member list for the leader.

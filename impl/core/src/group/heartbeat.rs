@@ -3,7 +3,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use bellwether_trace::{Event, GroupHeartbeat, GroupRemove, Rule, Target};
+use bellwether_trace::{Event, GroupHeartbeat, GroupRemove, GroupSubscribe, Rule, Subscribed, Target};
 use bellwether_wire::coordinator::{Assignment, GroupRecord, MemberMetadataValue};
 use bellwether_wire::messages::consumer_group_heartbeat_request::TopicPartitions as Owned;
 use bellwether_wire::messages::consumer_group_heartbeat_response::{Assignment as Assigned, TopicPartitions};
@@ -16,7 +16,8 @@ use super::consumer::{
 };
 use super::messages::{Caller, GroupConfig, GroupEffect, GroupResponse, StepContext};
 use super::patterns::resolve_patterns;
-use super::reconcile::reconcile;
+use super::reconcile::{reconcile, revoke_unsubscribed};
+use super::subscription::topic_ids;
 use super::timers::{Timer, TimerDetail};
 use super::trace::{partitions as traced, refusal};
 use super::{Continuation, Group, GroupCoordinator, TRY_AGAIN, millis};
@@ -175,6 +176,8 @@ impl GroupCoordinator {
         let unresolved = new.filter(|new| !group.patterns.contains_key(*new));
         let subscribes_anew = member.about.subscribed_topic_names != before.about.subscribed_topic_names
             || (pattern != old_pattern && unresolved.is_none());
+        let subscribed = |group: &ConsumerGroup, of| Subscribed::new(topic_ids(at, &group.topics_of(of)), Vec::new());
+        let old_topics = (subscribes_anew && !is_new && unresolved.is_none()).then(|| subscribed(&group, &before));
         let offered = self.config.assignors();
         let votes = member.about.server_assignor != before.about.server_assignor;
         let old_assignor = votes.then(|| group.assignor(&offered).to_owned());
@@ -192,7 +195,13 @@ impl GroupCoordinator {
         let outdated = later.is_some_and(|(topics, ..)| !topics.is_empty() || old_pattern.is_some());
         let hash = if outdated { OUTDATED } else { group.hash_of_topics(at.topics) };
         // Second, a new group epoch starts if the subscriptions, their topics or the assignor have changed.
-        let comes = subscribes_anew && self.rules.on(Rule::MemberNewGroupEpoch);
+        let change =
+            old_topics.and_then(|old| GroupSubscribe::of(self.tp, id, &member_id, old, subscribed(&group, &member)));
+        let comes = subscribes_anew
+            && match is_new {
+                true => self.rules.on(Rule::MemberNewGroupEpoch),
+                false => self.rules.on(Rule::MemberSubscriptionEpoch),
+            };
         let is_due = group.metadata_hash == OUTDATED || (!outdated && hash != group.metadata_hash);
         let reassigns = comes || is_due || has_new_assignor;
         let takes_place = !is_new && before.epoch == 0;
@@ -231,12 +240,19 @@ impl GroupCoordinator {
         // Fourth, this member takes a step towards its target. The others do so in their own heartbeats.
         let none = Assignment::new();
         let target = group.target.get(&member_id).unwrap_or(&none);
-        let next = match member.is_reconciled_to(group.assignment_epoch) {
+        let mut next = match member.is_reconciled_to(group.assignment_epoch) {
             true => member.clone(),
             false => reconcile(&group, &member, group.assignment_epoch, target, owned.as_ref(), self.rules).or_else(
                 |error| refuse(error, "The member is in an unknown state, it must give up its partitions and rejoin."),
             )?,
         };
+        if let Some(mut change) = change {
+            if next == member {
+                revoke_unsubscribed(&mut next, &change.after.topics, self.rules);
+            }
+            change.rebalances = event.group_epoch.is_some();
+            self.trace(Event::GroupSubscribe(change), fx);
+        }
         let changes = next != member || event.target.is_some() || event.group_epoch.is_some();
         event.about = !changes && !records.is_empty();
         if changes || event.about || (event.epoch, &event.member) != (next.epoch, &next.id) {

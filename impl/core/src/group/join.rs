@@ -1,12 +1,13 @@
 //! JoinGroup, and the completion of classic rebalances (GroupMetadataManager.classicGroupJoin and what it calls).
 
-use bellwether_trace::{Event, GroupJoin, GroupName, Joining, Rule};
+use bellwether_trace::{ErrorCode, Event, GroupJoin, GroupName, Joining, Rule};
 use bellwether_wire::messages::JoinGroupRequest;
 use bellwether_wire::{LONGEST_STRING, ResponseError, StrBytes};
 use bytes::Bytes;
 
 use super::classic::{ClassicGroup, ClassicMember, ClassicState, Waiter, not_joined};
 use super::messages::{Caller, GroupEffect, GroupResponse, StepContext};
+use super::subscription::{Subscriptions, is_outdated, was_revoking};
 use super::timers::{Timer, TimerDetail};
 use super::{Continuation, Group, GroupCoordinator, millis};
 use crate::host::coordinator_error;
@@ -190,14 +191,29 @@ impl GroupCoordinator {
         if let Err(error) = group.check_member(member_id, request.group_instance_id.as_deref(), self.rules) {
             return waiter.not_joined(member_id, error, fx);
         }
-        let same = group.members.get(member_id).is_some_and(|m| m.protocols == protocols(request));
+        let member = group.members.get(member_id);
+        let same = member.is_some_and(|m| self.rules.holds(Rule::GroupChangedJoin, m.protocols == protocols(request)));
         let is_leader = group.is_leader(member_id);
-        match group.state {
+        let repeats = match group.state {
             // The member has missed the response, so it gets the same response again.
-            ClassicState::CompletingRebalance if same => waiter.joined(group.joined(member_id, is_leader), fx),
+            ClassicState::CompletingRebalance => same,
             // A follower with unchanged protocols needs no rebalance. The leader joins again to request a rebalance,
             // for example because the topics have changed.
-            ClassicState::Stable if same && !is_leader => waiter.joined(group.joined(member_id, false), fx),
+            ClassicState::Stable => same && !is_leader,
+            _ => false,
+        };
+        let subscriptions = member.and_then(|member| Subscriptions::of(group, member, request));
+        if let Some(mut change) = subscriptions.and_then(|both| both.event(at, self.tp, id, group, member_id)) {
+            if member.is_some_and(|m| m.instance.is_some()) && is_outdated(&change, group.generation, self.rules) {
+                change.error = ErrorCode::UnknownMemberId;
+                self.trace(Event::GroupSubscribe(change), fx);
+                return waiter.not_joined(member_id, ResponseError::UnknownMemberId, fx);
+            }
+            change.rebalances = !repeats;
+            fx.push(GroupEffect::Trace(Event::GroupSubscribe(change)));
+        }
+        match group.state {
+            _ if repeats => waiter.joined(group.joined(member_id, is_leader), fx),
             ClassicState::Empty => waiter.not_joined(member_id, ResponseError::UnknownMemberId, fx),
             _ => {
                 group.update_member(member_id, request, waiter, fx);
@@ -262,7 +278,18 @@ impl GroupCoordinator {
         group.update_member(new_id, request, waiter, fx);
         self.timers.cancel(&Timer::session(id, old_id));
         self.timers.set(Timer::session(id, new_id), at.now + millis(request.session_timeout_ms));
-        let stored = group.state == ClassicState::Stable && group.select_protocol() == group.protocol;
+        let subscriptions = Subscriptions::of(group, &before, request);
+        let change = subscriptions.as_ref().and_then(|both| both.event(at, self.tp, id, group, new_id));
+        let is_stable = group.state == ClassicState::Stable;
+        let interrupts = is_stable && change.as_ref().is_some_and(|change| was_revoking(at, &before, change));
+        let has_other_topics = subscriptions.is_some_and(|both| both.differ_in_topics());
+        let stored = is_stable
+            && group.select_protocol() == group.protocol
+            && self.rules.holds(Rule::GroupChangedReturn, !has_other_topics && !interrupts);
+        if let Some(mut change) = change {
+            (change.interrupts, change.rebalances) = (interrupts, !stored);
+            self.trace(Event::GroupSubscribe(change), fx);
+        }
         let joining = if stored { Joining::Stored } else { Joining::Waits };
         self.joins(id, new_id, Some(instance.to_string()), Some(old_id), joining, fx);
         let Some(Group::Classic(group)) = self.groups.get_mut(id) else { return };
@@ -288,7 +315,7 @@ impl GroupCoordinator {
                     waiter.joined(response, fx);
                 }
             }
-            // A stable group gets here if the returning member's protocols make the group select a different protocol.
+            // A stable group gets here if it selects a different protocol, or if its assignment no longer fits.
             // In a group that is completing a rebalance, the leader is assigning partitions to the old member id, and
             // the new id would get none (KAFKA-9801).
             ClassicState::Stable | ClassicState::CompletingRebalance => self.prepare_rebalance(at, id, fx),

@@ -3,7 +3,7 @@
 
 use std::collections::BTreeSet;
 
-use bellwether_trace::{Event, GroupGeneration, GroupUpgrade, IntoMap as _, LoadedMember, TopicId, TopicPartition};
+use bellwether_trace::{Event, GroupGeneration, GroupUpgrade, IntoMap as _, LoadedMember, TopicPartition};
 use bellwether_wire::ResponseError;
 use bellwether_wire::coordinator::{
     Assignment, ClassicMemberMetadata, ConsumerAssignment, GroupRecord, MemberMetadataValue, Partitions, Subscription,
@@ -14,6 +14,7 @@ use super::classic::{CONSUMER, ClassicGroup, ClassicMember, ClassicState};
 use super::consumer::{ConsumerGroup, ConsumerMember, member_tombstones};
 use super::heartbeat::HeartbeatError;
 use super::messages::{GroupEffect, StepContext};
+use super::subscription::topic_ids;
 use super::timers::Timer;
 use super::{Group, GroupCoordinator, millis};
 
@@ -105,6 +106,7 @@ impl ClassicGroup {
             // A coordinator that loads the group in this state starts the rebalance.
             since: None,
             generation: consumer.epoch,
+            is_downgraded: true,
             ..ClassicGroup::new(at.wall)
         };
         for (id, member) in &consumer.members {
@@ -132,9 +134,7 @@ impl ClassicGroup {
 
     /// This generation for the trace.
     pub(super) fn traced(&self, at: &StepContext<'_>, tp: TopicPartition, id: &str) -> GroupGeneration {
-        let subscribed = self.subscribed.iter().flatten().filter_map(|name| at.topics.topic(name));
-        let mut topics: Vec<TopicId> = subscribed.map(|(id, _)| TopicId(id.as_u128())).collect();
-        topics.sort_unstable();
+        let topics = self.subscribed.as_ref().map(|names| topic_ids(at, names)).unwrap_or_default();
         let members = self.members.keys().cloned().collect();
         GroupGeneration { tp, group: id.to_string(), generation: self.generation, members, topics }
     }

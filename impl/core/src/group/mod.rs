@@ -66,6 +66,7 @@
 //! | `writes.rs`, `replay.rs` | appends and what waits for them, and how each record changes the state |
 //! | `classic.rs`, `join.rs`, `sync.rs`, `leave.rs` | classic groups and their requests |
 //! | `consumer.rs`, `heartbeat.rs`, `reconcile.rs` | consumer groups, their heartbeat, and a member's next step |
+//! | `subscription.rs` | classic members that join with other topics, or with other owned partitions |
 //! | `assignor.rs`, `patterns.rs` | target assignments, and subscriptions by regular expression |
 //! | `migrate.rs`, `mixed.rs` | changes of protocol, and classic members of consumer groups |
 //! | `share.rs`, `share/` | share groups |
@@ -89,6 +90,7 @@ mod patterns;
 mod reconcile;
 mod replay;
 mod share;
+mod subscription;
 mod sync;
 mod timers;
 mod trace;

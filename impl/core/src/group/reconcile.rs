@@ -3,7 +3,7 @@
 
 use std::collections::BTreeMap;
 
-use bellwether_trace::Rule;
+use bellwether_trace::{Rule, TopicId};
 use bellwether_wire::ResponseError;
 use bellwether_wire::coordinator::Assignment;
 
@@ -33,6 +33,21 @@ pub(super) fn reconcile(
             _ => return Err(ResponseError::FencedMemberEpoch),
         },
     })
+}
+
+/// Extends a revocation in progress to the partitions outside `topics`, the member's new subscription (ascending).
+pub(super) fn revoke_unsubscribed(member: &mut ConsumerMember, topics: &[TopicId], rules: Rules) {
+    if member.state != MemberState::UnrevokedPartitions || !rules.on(Rule::AssignmentRevokeUnsubscribed) {
+        return;
+    }
+    member.assigned.retain(|topic, partitions| {
+        let stays = topics.binary_search(&TopicId(topic.as_u128())).is_ok();
+        if !stays {
+            member.pending_revocation.entry(*topic).or_default().append(partitions);
+            member.previous_epoch = member.epoch;
+        }
+        stays
+    });
 }
 
 /// Whether the member reports any partition of `of`. A heartbeat without a list of partitions proves nothing, so the

@@ -45,7 +45,7 @@ pub(super) fn read_subscription(r: &mut Reader<'_>) -> Result<Subscription> {
     } else {
         Default::default()
     };
-    let _ = if r.version >= 2 { r.i32()? } else { -1 };
+    let generation_id = if r.version >= 2 { r.i32()? } else { -1 };
     let rack = if r.version >= 3 { r.nullable()? } else { None };
-    Ok(Subscription { topics, owned, rack })
+    Ok(Subscription { topics, owned, generation_id, rack })
 }

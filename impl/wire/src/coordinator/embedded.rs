@@ -21,6 +21,8 @@ pub struct Subscription {
     pub topics: BTreeSet<String>,
     /// The partitions that it owns, from version 1 on.
     pub owned: Partitions,
+    /// The last generation that it knows, from version 2 on; -1 for none.
+    pub generation_id: i32,
     /// Its rack, from version 3 on.
     pub rack: Option<String>,
 }

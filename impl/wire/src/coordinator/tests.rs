@@ -243,10 +243,16 @@ fn subscriptions_and_assignments_match_kafkas_bytes() {
         topics.iter().map(|(topic, ids)| (topic.to_string(), ids.iter().copied().collect())).collect()
     };
     let all = of(&[("t", &[0, 1]), ("u", &[2])]);
-    let newest = Subscription { topics: all.keys().cloned().collect(), owned: all.clone(), rack: Some("r".into()) };
+    let newest = Subscription {
+        topics: all.keys().cloned().collect(),
+        owned: all.clone(),
+        generation_id: 5,
+        rack: Some("r".into()),
+    };
     let older = Subscription { rack: None, ..newest.clone() };
-    let first = Subscription { owned: Partitions::new(), ..older.clone() };
-    let versions = [("subscription_v0", first), ("subscription_v1", older.clone()), ("subscription_v2", older)];
+    let second = Subscription { generation_id: -1, ..older.clone() };
+    let first = Subscription { owned: Partitions::new(), ..second.clone() };
+    let versions = [("subscription_v0", first), ("subscription_v1", second), ("subscription_v2", older)];
     for (name, expected) in versions.into_iter().chain([("subscription_v3", newest.clone())]) {
         let bytes = read(name);
         assert_eq!(Subscription::decode(&bytes), Ok(expected), "{name}");

@@ -2,16 +2,16 @@
 
 use bellwether_trace::ErrorCode;
 
-use super::{append, client, everybody, holder, holder_of, send_reply, wait};
+use super::{append, everybody, holder, holder_of, rejoin, send_reply, wait};
 use crate::groups::action::{Config, Target, owners};
 use crate::groups::guards::{self, Holder, Return};
-use crate::groups::state::{GroupOf, MemberId, MemberOf, Phase, ReplyKind, Set, Stage, StateOf};
+use crate::groups::state::{ClientOf, GroupOf, MemberId, MemberOf, Phase, ReplyKind, Set, Stage, StateOf};
 
 /// The group as stored in the log: without pending joins, with or without an assignment.
 fn stored<const M: usize, const P: usize>(state: &StateOf<M, P>) -> GroupOf<M, P> {
     let mut group = state.group;
     for m in &mut group.members {
-        *m = MemberOf { present: m.present, assigned: m.assigned, ..MemberOf::default() };
+        *m = MemberOf { joined: false, synced: false, ..*m };
     }
     group.phase = if group.present().is_empty() { Phase::Empty } else { Phase::Stable };
     group.initial = false;
@@ -33,34 +33,47 @@ pub(super) fn join<const M: usize, const P: usize>(
     if client.stage != Stage::Joining || client.reply.said != ReplyKind::Nothing || state.group.members[i].joined {
         return None;
     }
-    if !state.group.members[i].present {
+    let known = state.group.members[i];
+    if !client.owned.is_empty() {
+        let owns_more = config.is_static(member) && !known.claimed.includes(client.owned);
+        if !known.present {
+            // The client is refused under its old member id, and joins without one at once.
+            rejoin::refused(state, member, ErrorCode::UnknownMemberId, config);
+        } else if let Err(error) =
+            guards::check_static_join(config.rules, state.group.round(), client.epoch.into(), owns_more)
+        {
+            rejoin::refused(state, member, error, config);
+            return Some(());
+        }
+    }
+    state.clients[i].resubscribes = false;
+    let ClientOf { unsubscribed, owned: claimed, .. } = state.clients[i];
+    let joined = MemberOf { present: true, joined: true, unsubscribed, claimed, ..known };
+    if !known.present {
         // The client gets a new member id, so the coordinator would reject any delayed request with the old id.
         state.clients[i].late = super::Request::default();
         if let Some(old) = holder(&state.group, member, config) {
-            return replace(state, old, member, config);
+            return replace(state, old, member, joined, config);
         }
-        state.group.members[i] = MemberOf { present: true, joined: true, ..MemberOf::default() };
+        state.group.members[i] = joined;
         if state.group.leader == 0 {
             state.group.leader = member + 1;
         }
         return rebalance(state, config);
     }
-    match state.group.phase {
-        Phase::Preparing => {
-            state.group.members[i].joined = true;
-            rebalance(state, config)
-        }
-        Phase::Stable if state.group.leader == member + 1 => {
-            state.group.members[i].joined = true;
-            rebalance(state, config)
-        }
-        Phase::Completing | Phase::Stable => {
-            // Nothing has changed for this member, which only missed the response.
-            respond_to_join(state, member);
-            Some(())
-        }
-        Phase::Empty => None,
+    let rebalances = match state.group.phase {
+        Phase::Empty => return None,
+        Phase::Preparing => true,
+        Phase::Stable if state.group.leader == member + 1 => true,
+        _ => guards::join_rebalances(config.rules, (unsubscribed, claimed) != (known.unsubscribed, known.claimed)),
+    };
+    if rebalances {
+        state.group.members[i] = joined;
+        return rebalance(state, config);
     }
+    // Nothing has changed for this member, which only missed the response.
+    respond_to_join(state, member);
+    Some(())
 }
 
 fn respond_to_join<const M: usize, const P: usize>(state: &mut StateOf<M, P>, member: MemberId) {
@@ -82,6 +95,7 @@ fn replace<const M: usize, const P: usize>(
     state: &mut StateOf<M, P>,
     old: MemberId,
     new: MemberId,
+    joined: MemberOf<P>,
     config: &Config,
 ) -> Option<()> {
     let before = std::mem::take(&mut state.group.members[usize::from(old)]);
@@ -93,7 +107,11 @@ fn replace<const M: usize, const P: usize>(
     }
     // The new member counts as joined until it gets its response. That includes a rebalance that begins while its id is
     // being stored.
-    state.group.members[usize::from(new)] = MemberOf { joined: true, synced: false, ..before };
+    state.group.members[usize::from(new)] = MemberOf { assigned: before.assigned, ..joined };
+    if guards::return_rebalances(config.rules, before.unsubscribed != joined.unsubscribed, !before.revoking.is_empty())
+    {
+        return rebalance(state, config);
+    }
     match guards::static_return(config.rules, state.group.phase) {
         Return::Stored => {
             let group = stored(state);
@@ -118,7 +136,7 @@ fn rebalance<const M: usize, const P: usize>(state: &mut StateOf<M, P>, config: 
     if state.group.phase == Phase::Completing {
         for m in everybody::<M>() {
             let known = &mut state.group.members[usize::from(m)];
-            known.assigned = Set::default();
+            (known.assigned, known.revoking) = Default::default();
             if std::mem::take(&mut known.synced) {
                 send_reply(state, m, ReplyKind::Rejoin, 0, Set::default(), 0);
             }
@@ -174,8 +192,19 @@ fn complete<const M: usize, const P: usize>(state: &mut StateOf<M, P>, config: &
         return append(state, group, false, config);
     }
     state.group.phase = Phase::Completing;
+    state.mixed_generations |= state.has_subscriptions && config.ids().any(|m| is_in_lost_generation(state, m));
     everybody::<M>().for_each(|m| end_join(state, m));
     Some(())
+}
+
+/// Whether a static member is absent from the new generation, but has joined a lost one that it can take for the same,
+/// with a subscription that the coordinator does not have.
+fn is_in_lost_generation<const M: usize, const P: usize>(state: &StateOf<M, P>, member: MemberId) -> bool {
+    let (client, known, generation) = (state.client(member), state.group.member(member), state.group.epoch);
+    let knows = (client.stage == Stage::Syncing || !client.owned.is_empty()) && client.epoch >= generation;
+    let will_know = client.reply.said == ReplyKind::Joined && client.reply.epoch >= generation;
+    let differs = client.owned != known.claimed || !client.resubscribes && client.unsubscribed != known.unsubscribed;
+    known.present && !known.joined && (knows || will_know) && differs
 }
 
 /// Accepts or rejects a SyncGroup that assigns partitions to the members in `list`. Returns whether it contains the
@@ -236,6 +265,7 @@ pub(super) fn sync<const M: usize, const P: usize>(
             let assigned = (0..config.partitions as u8).filter(of_m).fold(Set::default(), Set::with);
             let known = &mut group.members[usize::from(m)];
             known.assigned = if known.present { assigned } else { Set::default() };
+            known.revoking = known.claimed.minus(assigned);
         }
         // The members get their assignments only when this batch is committed, so that a failover cannot take them
         // back.
@@ -260,6 +290,7 @@ pub(super) fn stabilise<const M: usize, const P: usize>(
         let known = &mut state.group.members[usize::from(m)];
         known.assigned = if known.present { committed.member(m).assigned } else { Set::default() };
         let assigned = known.assigned;
+        known.revoking = known.claimed.minus(assigned);
         if std::mem::take(&mut known.synced) {
             send_reply(state, m, ReplyKind::Synced, state.group.epoch, assigned, 0);
         }
@@ -281,19 +312,11 @@ pub(super) fn heartbeat<const M: usize, const P: usize>(
     let error = guards::check_heartbeat(config.rules, state.group.round(), holder, client.epoch.into()).err()?;
     // A member that has missed a rebalance has lost its partitions, and need not finish any work.
     let current = error == ErrorCode::RebalanceInProgress && holder == Holder::Sender;
-    if current && client::is_busy(state, member, client.owned, config) {
-        return None;
+    if current {
+        rejoin::revoke(state, member, config)?;
     }
-    let client = &mut state.clients[usize::from(member)];
-    match error {
-        ErrorCode::UnknownMemberId => client.reset(Stage::Joining),
-        ErrorCode::FencedInstanceId => client.reset(Stage::Gone),
-        _ => {
-            client.stage = Stage::Joining;
-            client.list = Set::default();
-            client.own(Set::default());
-        }
-    }
+    state.clients[usize::from(member)].list = Set::default();
+    rejoin::refused(state, member, error, config);
     Some(())
 }
 

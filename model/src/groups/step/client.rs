@@ -3,7 +3,7 @@
 use bellwether_trace::{ErrorCode, Rule};
 
 use super::consumer::{self, UNREPORTED};
-use super::{append, classic, holder, wait};
+use super::{append, classic, holder, rejoin, wait};
 use crate::groups::action::{Call, Config, Target};
 use crate::groups::state::{ClientOf, MemberId, Reply, ReplyKind, Request, RequestKind, Set, Stage, StateOf};
 
@@ -11,12 +11,14 @@ impl<const P: usize> ClientOf<P> {
     /// Resets a client that is not a member, or no longer one, so that it reads nothing. Its delayed request may still
     /// arrive.
     pub(super) fn reset(&mut self, stage: Stage) {
-        *self = ClientOf { stage, late: self.late, ..ClientOf::default() };
+        let unsubscribed = if stage.wants() { self.unsubscribed } else { Set::default() };
+        *self = ClientOf { stage, unsubscribed, late: self.late, ..ClientOf::default() };
     }
 
     /// Sets the partitions that the client reads, and forgets its position in the others.
     pub(super) fn own(&mut self, owned: Set) {
         self.owned = owned;
+        self.revoking = self.revoking.both(owned);
         self.resumed = self.resumed.both(owned);
         self.cleared = self.cleared.both(owned);
         for p in (0..P as u8).filter(|p| !owned.contains(*p)) {
@@ -69,14 +71,21 @@ pub(super) fn next_request<const M: usize, const P: usize>(
     if !idle(client) {
         return None;
     }
-    let request = |kind, set, offset| Request { kind, epoch: client.epoch, set, offset };
+    let request = |kind, set, offset| Request { kind, epoch: client.epoch, set, offset, ..Request::default() };
     match (call, client.stage) {
         (Call::Heartbeat, Stage::Joining | Stage::In) => {
             // A client reports its partitions only after it has applied its last assignment. The coordinator treats a
             // partition that is missing from the report as revoked, even if the client is just about to start reading
             // it.
             let told = client.owned == client.given || !config.holds(Rule::MemberReconciledOwned);
-            Some(request(RequestKind::Heartbeat, if told { client.owned } else { UNREPORTED }, 0))
+            // A heartbeat without a subscription leaves the coordinator's as it is.
+            let names_topics =
+                config.holds(Rule::MemberRepeatSubscription) || client.resubscribes || client.stage == Stage::Joining;
+            let unsubscribed = if names_topics { client.unsubscribed } else { state.group.member(member).unsubscribed };
+            Some(Request {
+                unsubscribed,
+                ..request(RequestKind::Heartbeat, if told { client.owned } else { UNREPORTED }, 0)
+            })
         }
         (Call::Sync, Stage::Syncing) => Some(request(RequestKind::Sync, client.list, 0)),
         (Call::Commit(p), Stage::In) if client.resumed.contains(p) => {
@@ -94,7 +103,7 @@ pub(super) fn heartbeat<const M: usize, const P: usize>(
     config: &Config,
 ) -> Option<()> {
     let sent = next_request(state, member, Call::Heartbeat, config)?;
-    match consumer::heartbeat(&state.group, member, sent.epoch, sent.set, target, config)? {
+    match consumer::heartbeat(&state.group, member, sent, target, config)? {
         Ok((group, who)) => {
             let changed = group != state.group;
             if changed {
@@ -110,6 +119,7 @@ pub(super) fn heartbeat<const M: usize, const P: usize>(
             let (epoch, set) = (known.epoch, known.assigned);
             let wait = wait(state, config);
             state.clients[usize::from(member)].reply = Reply { said: ReplyKind::Heartbeat, wait, epoch, set };
+            state.clients[usize::from(member)].resubscribes = false;
         }
         // The client retries until the other member has left.
         Err(ErrorCode::UnreleasedInstanceId) => return None,
@@ -130,12 +140,8 @@ pub(super) fn sync<const M: usize, const P: usize>(
     if state.group.member(member).synced {
         return None;
     }
-    match classic::sync(state, member, sent.epoch, sent.set, target, config)? {
-        Ok(()) => {}
-        Err(ErrorCode::UnknownMemberId) => state.clients[usize::from(member)].reset(Stage::Joining),
-        Err(ErrorCode::FencedInstanceId) => state.clients[usize::from(member)].reset(Stage::Gone),
-        // The client rejoins with the same member id.
-        Err(_) => state.clients[usize::from(member)].stage = Stage::Joining,
+    if let Err(error) = classic::sync(state, member, sent.epoch, sent.set, target, config)? {
+        rejoin::refused(state, member, error, config);
     }
     Some(())
 }
@@ -162,7 +168,11 @@ pub(super) fn receive<const M: usize, const P: usize>(
         ReplyKind::Synced if client.stage == Stage::Syncing => {
             client.stage = Stage::In;
             client.list = Set::default();
-            client.own(reply.set);
+            // A client ignores an assignment with a topic that it has unsubscribed from.
+            if reply.set.both(client.unsubscribed).is_empty() {
+                client.revoking = client.owned.minus(reply.set);
+                client.own(client.owned.union(reply.set));
+            }
         }
         ReplyKind::Joined | ReplyKind::Synced => {}
         ReplyKind::Committed => {
@@ -173,9 +183,8 @@ pub(super) fn receive<const M: usize, const P: usize>(
             }
         }
         ReplyKind::Rejoin => {
-            client.stage = Stage::Joining;
             client.list = Set::default();
-            client.own(Set::default());
+            rejoin::refused(state, member, ErrorCode::RebalanceInProgress, config);
         }
         ReplyKind::Fenced => client.reset(Stage::Gone),
     }
@@ -246,6 +255,7 @@ pub(super) fn delay<const M: usize, const P: usize>(
     call: Call,
     config: &Config,
 ) -> Option<()> {
+    rejoin::resend(state, member, config);
     let mut sent = next_request(state, member, call, config)?;
     let client = &mut state.clients[usize::from(member)];
     let other = match call {
@@ -269,13 +279,18 @@ pub(super) fn delay<const M: usize, const P: usize>(
     Some(())
 }
 
-pub(super) fn lose<const M: usize, const P: usize>(state: &mut StateOf<M, P>, member: MemberId) -> Option<()> {
+pub(super) fn lose<const M: usize, const P: usize>(
+    state: &mut StateOf<M, P>,
+    member: MemberId,
+    config: &Config,
+) -> Option<()> {
     let client = &mut state.clients[usize::from(member)];
     if idle(client) {
         return None;
     }
     client.reply = Reply::default();
     state.used.lost += 1;
+    rejoin::resend(state, member, config);
     Some(())
 }
 

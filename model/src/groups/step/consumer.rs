@@ -6,7 +6,7 @@ use bellwether_trace::{ErrorCode, Rule};
 use super::holder;
 use crate::groups::action::{Config, Target, owners};
 use crate::groups::guards::{self, Admission, Heartbeat, Holder};
-use crate::groups::state::{GroupOf, MemberId, MemberOf, Set};
+use crate::groups::state::{GroupOf, MemberId, MemberOf, Request, Set};
 
 /// Marks a heartbeat that does not report its partitions. No real report has this value.
 pub(super) const UNREPORTED: Set = Set(u8::MAX);
@@ -21,8 +21,7 @@ pub fn reported(owned: Set) -> Option<Set> {
 pub fn admit<const M: usize, const P: usize>(
     group: &GroupOf<M, P>,
     member: MemberId,
-    epoch: u8,
-    owned: Set,
+    Request { epoch, set: owned, unsubscribed, .. }: Request,
     config: &Config,
 ) -> Result<(GroupOf<M, P>, MemberId), ErrorCode> {
     let holder = holder(group, member, config);
@@ -31,16 +30,24 @@ pub fn admit<const M: usize, const P: usize>(
         Heartbeat { epoch: epoch.into(), owned: reported(owned), is_static: config.is_static(member), classic: false };
     let admission =
         guards::admit(config.rules, &heartbeat, Holder::of(holder, member), &group.member(known).progress())?;
-    let mut group = *group;
+    let (before, mut group) = (group, *group);
     match admission {
         Admission::New => {
-            group.members[usize::from(member)] = MemberOf { present: true, ..MemberOf::default() };
+            group.members[usize::from(member)] = MemberOf { present: true, unsubscribed, ..MemberOf::default() };
             change(&mut group, config);
         }
         Admission::Replaces => take_place(&mut group, known, member, config),
-        Admission::Known => return Ok((group, known)),
+        Admission::Known => {}
     }
-    Ok((group, member))
+    let who = if admission == Admission::Known { known } else { member };
+    if std::mem::replace(&mut group.members[usize::from(who)].unsubscribed, unsubscribed) != unsubscribed {
+        // Even without the rule, the coordinator notices that the group reads other topics.
+        let has_other_topics = group.subscribed(config.partitions) != before.subscribed(config.partitions);
+        if group.epoch == before.epoch && (has_other_topics || guards::may_subscribe(config.rules, false).is_err()) {
+            change(&mut group, config);
+        }
+    }
+    Ok((group, who))
 }
 
 /// Whether the assignor is called.
@@ -53,12 +60,11 @@ pub(super) fn needs_target<const M: usize, const P: usize>(group: &GroupOf<M, P>
 pub fn heartbeat<const M: usize, const P: usize>(
     group: &GroupOf<M, P>,
     member: MemberId,
-    epoch: u8,
-    owned: Set,
+    sent: Request,
     target: Option<Target>,
     config: &Config,
 ) -> Option<Result<(GroupOf<M, P>, MemberId), ErrorCode>> {
-    let (mut group, who) = match admit(group, member, epoch, owned, config) {
+    let (mut group, who) = match admit(group, member, sent, config) {
         Ok(admitted) => admitted,
         Err(refusal) => return target.is_none().then_some(Err(refusal)),
     };
@@ -68,11 +74,11 @@ pub fn heartbeat<const M: usize, const P: usize>(
     if let Some(target) = target {
         (group.target, group.target_epoch) = (owners(target), group.epoch);
     }
-    advance(&mut group, who, owned, config);
+    advance(&mut group, who, sent.set, config);
     Some(Ok((group, who)))
 }
 
-/// Members have joined or left, so a new target assignment is needed.
+/// The members or their subscriptions have changed, so a new target assignment is needed.
 fn change<const M: usize, const P: usize>(group: &mut GroupOf<M, P>, config: &Config) {
     group.epoch = guards::next_group_epoch(config.rules, group.epoch.into()) as u8;
     group.replaced = Set::default();
@@ -165,7 +171,9 @@ fn advance<const M: usize, const P: usize>(group: &mut GroupOf<M, P>, who: Membe
     let known = *group.member(who);
     let target = (group.target_epoch.into(), &group.target_of(who));
     let held = |wanted: &Set| wanted.iter().filter(|p| group.partition_epoch[usize::from(*p)] != 0).collect();
-    if let Some(after) = guards::advance(config.rules, &known.progress(), reported(owned).as_ref(), target, held) {
+    let (progress, unsubscribed) = (known.progress(), known.assigned.both(known.unsubscribed));
+    let after = guards::advance(config.rules, &progress, reported(owned).as_ref(), target, held);
+    if let Some(after) = after.or_else(|| guards::revoke_unsubscribed(config.rules, &progress, &unsubscribed)) {
         update(group, who, known.with(after), config);
     }
 }

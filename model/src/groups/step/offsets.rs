@@ -65,7 +65,10 @@ pub(super) fn write<const M: usize, const P: usize>(
     let known = *state.group.member(member);
     if after.offset < before.offset {
         let has_had = |since| config.consumer && since <= i32::from(before.epoch.min(epoch));
-        if after.by == before.by && (epoch == before.epoch || known.since(partition).is_some_and(has_had)) {
+        // A cooperative member keeps its position from one generation to the next.
+        if after.by == before.by
+            && (epoch == before.epoch || state.cooperative || known.since(partition).is_some_and(has_had))
+        {
             // The owner moves its own offset back, which offsets.forward allows.
             state.acked[i] = state.acked[i].min(offset);
         } else {
@@ -157,7 +160,7 @@ pub(super) fn process<const M: usize, const P: usize>(
 ) -> Option<()> {
     let client = &mut state.clients[usize::from(member)];
     let i = usize::from(partition);
-    let able = client.stage == Stage::In && client.resumed.contains(partition);
+    let able = client.resumed.contains(partition);
     let due = u32::from(client.positions[i]) < config.records;
     if !able || !due || config.commit_first && !client.cleared.contains(partition) {
         return None;

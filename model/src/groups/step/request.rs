@@ -37,9 +37,7 @@ pub fn request<const M: usize, const P: usize>(
     let (group, holder) = (&state.group, holder_of(&state.group, member, config));
     let error = match request.kind {
         RequestKind::Nothing => return None,
-        RequestKind::Heartbeat if config.consumer => {
-            consumer::admit(group, member, request.epoch, request.set, config).err()
-        }
+        RequestKind::Heartbeat if config.consumer => consumer::admit(group, member, request, config).err(),
         RequestKind::Heartbeat => {
             guards::check_heartbeat(config.rules, group.round(), holder, request.epoch.into()).err()
         }

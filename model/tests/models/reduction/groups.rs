@@ -3,7 +3,7 @@
 use bellwether_model::bound::{Scope, line};
 use bellwether_model::engine::{Explore, Options, explore};
 use bellwether_model::groups::properties::holds;
-use bellwether_model::groups::scopes::{BASE, extended};
+use bellwether_model::groups::scopes::{BASE, cooperative, extended, resubscribing};
 use bellwether_model::groups::state::{Committed, GroupOf, MemberOf};
 use bellwether_model::groups::step::accepts;
 use bellwether_model::groups::{Bound, ExtendedGroups, ExtendedState, Request, Set};
@@ -26,17 +26,27 @@ impl Compared for ExtendedGroups {
                 offsets: state.group.offsets.map(|Committed { offset, .. }| Committed { offset, by: 0, epoch: 0 }),
                 ..GroupOf::default()
             };
-            let ExtendedState { mut clients, acked, processed, appended, .. } = *state;
+            let ExtendedState { mut clients, acked, processed, appended, has_subscriptions, .. } = *state;
             for (member, client) in self.config.ids().zip(&mut clients) {
                 let may_commit = !client.owned.is_empty() && accepts(&state.group, member, client.epoch, &self.config);
                 (client.epoch, client.reply.epoch, client.list, client.late) =
                     (may_commit.into(), 0, Set(0), Request::default());
             }
             let mut hash = Vec::new();
-            let seen = ExtendedState { committed: group, clients, acked, processed, appended, ..Default::default() };
+            let seen = ExtendedState {
+                committed: group,
+                clients,
+                acked,
+                processed,
+                appended,
+                has_subscriptions,
+                ..Default::default()
+            };
             self.symmetric(&seen, &mut hash);
             // A late request or a loading coordinator only postpones the end of a rebalance, so that is a fact by itself.
-            let others = properties.iter().filter(|p| p.name != Invariant::RebalanceEnds.id());
+            let others = properties
+                .iter()
+                .filter(|p| ![Invariant::RebalanceEnds.id(), Invariant::PartitionUnread.id()].contains(&p.name));
             let harms = [Invariant::ProcessedTwice, Invariant::RecordSkipped].map(|i| holds(i, state, &self.config));
             let results = others.map(|p| (p.condition)(self, state)).chain(harms);
             let settled = self.settled(state).then(|| (hash.clone(), u64::MAX));
@@ -53,6 +63,8 @@ fn drawn(seed: u64) -> Option<ExtendedGroups> {
     let [partitions, records] = [1 + seed / 2 % 2, seed / 4 % 3].map(|count| count as u32);
     let mut bound = Bound { consumer: seed.is_multiple_of(2), partitions, records, ..BASE }.extended();
     draw(seed, &Vec::from_iter(bound.values().into_keys()), |key, value| bound.set(key, value));
+    bound.cooperative &= !bound.consumer;
+    bound.subscriptions *= u32::from(bound.partitions > 1);
     bound.check().ok().map(|()| ExtendedGroups::new(bound))
 }
 
@@ -63,7 +75,7 @@ fn nothing_is_lost_in_the_smallest_bounds() {
 
 #[test]
 fn nothing_is_lost_in_drawn_bounds() {
-    assert!(compare_up_to(4_000, (0..40).filter_map(drawn)) >= 5);
+    assert!(compare_up_to(4_000, (0..50).filter_map(drawn)) >= 5);
 }
 
 #[test]
@@ -101,7 +113,23 @@ mod deep {
     }
 
     #[test]
+    fn nothing_is_lost_with_cooperative_clients_or_changing_subscriptions() {
+        let absent = Bound { members: 3, instances: 2, partitions: 1, timeouts: 1, failovers: 1, ..BASE };
+        for bound in [
+            cooperative(Bound { late: 1, failovers: 1, ..BASE }),
+            cooperative(absent),
+            cooperative(Bound { partitions: 1, records: 2, late: 1, ..BASE }),
+            resubscribing(1, Bound { consumer: false, late: 1, failovers: 1, ..BASE }),
+            resubscribing(1, Bound { late: 1, ..BASE }),
+            resubscribing(1, Bound { instances: 2, leaves: 1, late: 1, ..BASE }),
+            resubscribing(2, Bound { members: 1, joins: 1, records: 1, late: 1, ..BASE }),
+        ] {
+            compare(&ExtendedGroups::new(bound));
+        }
+    }
+
+    #[test]
     fn nothing_is_lost_in_drawn_bounds() {
-        assert!(compare_up_to(60_000, (40..400).filter_map(drawn)) >= 80);
+        assert!(compare_up_to(60_000, (50..500).filter_map(drawn)) >= 80);
     }
 }

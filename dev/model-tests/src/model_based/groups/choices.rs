@@ -5,7 +5,9 @@ use std::cmp::Reverse;
 use bellwether_env::sim::Rng;
 use bellwether_model::groups::bounds::NOTHING;
 use bellwether_model::groups::step::{choices, request};
-use bellwether_model::groups::{Action, Bound, Config, Groups, MemberId, Phase, RequestKind, State, Target, step};
+use bellwether_model::groups::{
+    Action, Bound, Config, Extended, MemberId, Phase, RequestKind, SmallGroups, State, Target, step,
+};
 use bellwether_trace::{ErrorCode, Rule};
 
 use super::{Path, Step};
@@ -15,11 +17,11 @@ use crate::model_based::walker::InFullModel;
 const LENGTH: usize = 90;
 
 /// The bound for a seed. Epochs must fit into the model's states, so no single bound has many faults of every kind.
-pub fn bound(seed: u64) -> Bound {
+pub fn bound(seed: u64) -> Extended {
     let mut rng = Rng::new(!seed);
     let mut below = |n| rng.index(n) as u32;
     let members = 2 + below(2);
-    let mut bound = Bound {
+    let base = Bound {
         consumer: below(2) == 0,
         members,
         instances: if below(3) == 0 { 2 } else { 0 },
@@ -32,8 +34,10 @@ pub fn bound(seed: u64) -> Bound {
         retention: below(2),
         ..NOTHING
     };
+    let cooperative = !base.consumer && below(2) == 0;
+    let mut bound = Extended { base, cooperative, subscriptions: below(2) * (base.partitions - 1) * 2 };
     for _ in 0..10 {
-        let mut larger = bound;
+        let mut larger = bound.base;
         match below(9) {
             0 => (larger.joins, larger.leaves) = (larger.joins + 1, larger.leaves + 1),
             1 => larger.crashes += 1,
@@ -44,27 +48,28 @@ pub fn bound(seed: u64) -> Bound {
             _ => larger.failovers += 1,
         }
         // Each failover takes one more broker in a trace.
-        if larger.check().is_ok() && larger.failovers <= 2 {
-            bound = larger;
+        if (Extended { base: larger, ..bound }).check().is_ok() && larger.failovers <= 2 {
+            bound.base = larger;
         }
     }
     bound
 }
 
 /// A random path that is replayable.
-pub fn random(model: Groups, seed: u64) -> Path {
+pub fn random(model: SmallGroups, seed: u64) -> Path {
     Path::weighted_walk(model, seed, LENGTH, is_replayable, weight)
 }
 
 /// A random path that may also make choices that the core does not have.
-pub fn unrestricted(model: Groups, seed: u64) -> Path {
+pub fn unrestricted(model: SmallGroups, seed: u64) -> Path {
     Path::weighted_walk(model, seed, LENGTH, |_, _| true, weight)
 }
 
 /// The replayable paths of the model without a rule that end with the first step that the rule forbids, shortest first.
-pub fn forbidden(bound: Bound, rule: Rule) -> impl Iterator<Item = Path> {
+pub fn forbidden(bound: Extended, rule: Rule) -> impl Iterator<Item = Path> {
     let full = bound.config();
-    Path::search(Groups::mutant(bound, rule), move |path, state, next| {
+    let config = Config { rules: full.rules.without(rule), ..full };
+    Path::search(SmallGroups { bound, config }, move |path, state, next| {
         let config = &path.model.config;
         if !is_replayable(path, next) || replaces_itself(next, config) {
             return InFullModel::Skipped;
@@ -100,7 +105,11 @@ fn visible(state: &State) -> State {
 fn weight(step: &Step) -> usize {
     match step.action {
         _ if step.before == step.after => 2,
-        Action::Crash { .. } | Action::Leave { .. } | Action::Delay { .. } => 1,
+        Action::Crash { .. }
+        | Action::Leave { .. }
+        | Action::Delay { .. }
+        | Action::DelaySync { .. }
+        | Action::Subscribe { .. } => 1,
         Action::Failover { .. } if step.before.appended == 0 => 1,
         Action::Expire { .. } | Action::Arrive { .. } | Action::Failover { .. } => 2,
         Action::Lose { .. } | Action::CompleteJoin => 4,

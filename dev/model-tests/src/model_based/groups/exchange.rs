@@ -9,10 +9,14 @@ pub(super) enum Request {
     ConsumerHeartbeat {
         epoch: i32,
         owned: Option<Set>,
+        unsubscribed: Set,
     },
     /// `known`: the group has the sender's member id.
     Join {
         known: bool,
+        unsubscribed: Set,
+        owned: Set,
+        generation: Option<i32>,
     },
     /// `members`: those that the leader's assignment names.
     Sync {

@@ -1,7 +1,7 @@
 //! The model's requests as Kafka's messages, and Kafka's responses as the model's responses.
 
 use bellwether_core::{GroupRequest, GroupResponse};
-use bellwether_model::groups::{Config, MEMBERS, MemberId};
+use bellwether_model::groups::{Config, MEMBERS, MemberId, Set};
 use bellwether_wire::StrBytes;
 use bellwether_wire::coordinator::ConsumerAssignment;
 use bellwether_wire::messages::consumer_group_heartbeat_request::TopicPartitions;
@@ -17,7 +17,7 @@ use bytes::Bytes;
 
 use super::exchange::{Request, Response};
 use super::names::{GROUP, SPARE, UNREAD, id, instance, share, topic, topic_id};
-use crate::scenarios::groups::clients::{commit_request, text};
+use crate::scenarios::groups::clients::{commit_request, subscription, text};
 
 /// Shorter than the initial rebalance delay, so that new members do not extend the delay.
 const REBALANCE_TIMEOUT_MS: i32 = 1_000;
@@ -25,28 +25,26 @@ const REBALANCE_TIMEOUT_MS: i32 = 1_000;
 /// A client's request, with its version.
 pub(super) fn request(member: MemberId, request: Request, config: &Config) -> (i16, GroupRequest) {
     let (group, me, instance) = (text(GROUP).into(), text(&id(member)), instance(member, config).map(StrBytes::from));
-    let topics = (0..config.partitions as u8).map(topic);
+    let topics = |unsubscribed| Set::all(config.partitions as usize).minus(unsubscribed).iter().map(topic);
     match request {
-        Request::ConsumerHeartbeat { epoch, owned } => {
+        Request::ConsumerHeartbeat { epoch, owned, unsubscribed } => {
             let row = |p| TopicPartitions::default().with_topic_id(topic_id(p)).with_partitions(vec![0]);
             let mut r = ConsumerGroupHeartbeatRequest::default();
             (r.group_id, r.member_id, r.instance_id, r.member_epoch) = (group, me, instance, epoch);
             r.topic_partitions = owned.map(|owned| owned.iter().map(row).collect());
-            r.subscribed_topic_names = Some(topics.map(|name| text(&name).into()).collect());
+            r.subscribed_topic_names = Some(topics(unsubscribed).map(|name| text(&name).into()).collect());
             r.rebalance_timeout_ms = REBALANCE_TIMEOUT_MS;
             (1, GroupRequest::ConsumerHeartbeat(r))
         }
-        Request::Join { known } => {
-            // ConsumerProtocolSubscription, version 0: the topics, and no user data.
-            let mut subscription = vec![0, 0, 0, 0, 0, config.partitions as u8];
-            topics.for_each(|name| subscription.extend([0, name.len() as u8].into_iter().chain(name.bytes())));
-            subscription.extend([255; 4]);
+        Request::Join { known, unsubscribed, owned, generation } => {
+            let owned = Vec::from_iter(owned.iter().map(|p| (topic(p), &[0][..])));
+            let subscription = subscription(&Vec::from_iter(topics(unsubscribed)), &owned, generation.unwrap_or(-1));
             let mut r = JoinGroupRequest::default();
             (r.group_id, r.member_id, r.group_instance_id) = (group, if known { me } else { text("") }, instance);
             (r.session_timeout_ms, r.rebalance_timeout_ms) = (10_000, REBALANCE_TIMEOUT_MS);
             r.protocol_type = text("consumer");
             r.protocols =
-                vec![JoinGroupRequestProtocol::default().with_name(text("range")).with_metadata(subscription.into())];
+                vec![JoinGroupRequestProtocol::default().with_name(text("range")).with_metadata(subscription)];
             // The model has no MEMBER_ID_REQUIRED, which dynamic members get from version 4 on.
             (if config.is_static(member) { 5 } else { 3 }, GroupRequest::Join(r))
         }

@@ -1,7 +1,7 @@
 //! The names that the model's members and partitions have in traces and requests.
 
 use bellwether_model::groups::{Config, Member, MemberId, Set, Target};
-use bellwether_trace::{GroupMember, GroupOffset, TopicId, TopicPartition};
+use bellwether_trace::{GroupMember, GroupOffset, Subscribed, TopicId, TopicPartition};
 use bellwether_wire::Uuid;
 
 pub(super) const GROUP: &str = "g";
@@ -44,6 +44,12 @@ pub(super) fn topic(p: u8) -> String {
 
 pub(super) fn partitions(set: Set) -> Vec<TopicPartition> {
     set.iter().map(partition).collect()
+}
+
+/// A subscription to all topics but those of `unsubscribed`.
+pub(super) fn subscribed(unsubscribed: Set, owned: Set, config: &Config) -> Subscribed {
+    let topics = Set::all(config.partitions as usize).minus(unsubscribed).iter().map(|p| partition(p).topic);
+    Subscribed::new(topics.collect(), partitions(owned))
 }
 
 /// A member's part of an assignment.

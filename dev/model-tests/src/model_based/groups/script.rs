@@ -10,13 +10,13 @@ use bellwether_model::groups::{
 };
 use bellwether_trace::{
     self as trace, ErrorCode, Event, GroupAssign, GroupAssignment, GroupGeneration, GroupHeartbeat, GroupJoin,
-    GroupLoad, GroupName, GroupOffset, GroupOwners, GroupRemove, GroupReply, GroupStable, GroupSync, Joining,
-    LoadedGroup, OffsetCommit, OffsetDelete, OffsetFetch,
+    GroupLoad, GroupName, GroupOffset, GroupOwners, GroupRemove, GroupReply, GroupStable, GroupSubscribe, GroupSync,
+    Joining, LoadedGroup, OffsetCommit, OffsetDelete, OffsetFetch,
 };
 use bellwether_wire::ResponseError;
 
 use super::exchange::{Effect, Exchange, Input, Request, Response};
-use super::names::{GROUP, UNREAD, id, instance, partition, partitions, share, traced};
+use super::names::{GROUP, UNREAD, id, instance, partition, partitions, share, subscribed, traced};
 use super::{Path, Step};
 use crate::scenarios::OFFSETS;
 
@@ -129,7 +129,9 @@ impl Writer {
             | Action::Receive { .. }
             | Action::Reconcile { .. }
             | Action::Process { .. }
-            | Action::Delay { .. } => {}
+            | Action::Delay { .. }
+            | Action::DelaySync { .. }
+            | Action::Subscribe { .. } => {}
             Action::Crash { member } | Action::Lose { member } => self.begin(Input::Forget { member }),
             Action::Heartbeat { member, target }
             | Action::Sync { member, target }
@@ -183,7 +185,9 @@ impl Writer {
         let request = match sent.kind {
             RequestKind::Sync => Request::Sync { generation: epoch, members: sent.set, target },
             RequestKind::Commit => Request::Commit { epoch, partition, offset: sent.offset.into() },
-            _ if self.config.consumer => Request::ConsumerHeartbeat { epoch, owned: reported(sent.set) },
+            _ if self.config.consumer => {
+                Request::ConsumerHeartbeat { epoch, owned: reported(sent.set), unsubscribed: sent.unsubscribed }
+            }
             _ => Request::Heartbeat { generation: epoch },
         };
         // A coordinator keeps only the last SyncGroup of each member. If a late SyncGroup displaces a waiting one, the
@@ -245,10 +249,23 @@ impl Writer {
         event.target = (after.target_epoch != before.target_epoch).then(|| target.collect());
         event.group_epoch = new_epoch(step);
         event.state = Some(traced(after.member(member)));
+        if let Some(mut change) = self.change(before, member, sent.unsubscribed, Set(0)) {
+            change.rebalances = event.group_epoch.is_some();
+            event.about =
+                !change.rebalances && event.target.is_none() && event.state == Some(traced(before.member(member)));
+            self.emit(Event::GroupSubscribe(change));
+        }
         self.emit(Event::GroupHeartbeat(event));
         if before != after {
             self.store();
         }
+    }
+
+    /// The event of a request with this subscription, if the group has another for the sender.
+    fn change(&self, group: &Group, member: MemberId, unsubscribed: Set, owned: Set) -> Option<GroupSubscribe> {
+        let known = group.member(holder(group, member, &self.config)?);
+        let before = subscribed(known.unsubscribed, known.claimed, &self.config);
+        GroupSubscribe::of(OFFSETS, GROUP, &id(member), before, subscribed(unsubscribed, owned, &self.config))
     }
 
     fn sync(&mut self, step: &Step, member: MemberId, generation: u8, target: Option<Target>, error: ErrorCode) {
@@ -300,12 +317,32 @@ impl Writer {
     fn join(&mut self, step: &Step, member: MemberId) {
         let (before, after) = (&step.before.group, &step.after.group);
         let known = before.member(member).present;
-        self.begin(Input::Request { member, request: Request::Join { known }, awaited: true });
+        let client = step.before.client(member);
+        let (unsubscribed, owned) = (client.unsubscribed, if known { client.owned } else { Set(0) });
+        // The core compares bytes, so a generation in every request would make each one count as changed.
+        let is_behind = client.epoch < before.epoch && !before.member(member).claimed.includes(owned);
+        let generation = is_behind.then_some(client.epoch.into());
+        self.begin(Input::Request {
+            member,
+            request: Request::Join { known, unsubscribed, owned, generation },
+            awaited: true,
+        });
         let creates = !std::mem::replace(&mut self.exists, true);
         if creates {
             self.emit(Event::GroupNew(GroupName { tp: OFFSETS, group: GROUP.into() }));
         }
         let stored = step.after.appended > step.before.appended;
+        if let Some(mut change) = self.change(before, member, unsubscribed, owned) {
+            let revokes =
+                holder(before, member, &self.config).is_some_and(|old| !before.member(old).revoking.is_empty());
+            change.interrupts = !known && before.phase == Phase::Stable && revokes;
+            (change.generation, change.rebalances) = (generation, before != after && !stored);
+            if step.after.client(member).owned != owned {
+                change.error = ErrorCode::UnknownMemberId;
+                self.respond(member, Response::Code(change.error.code()));
+            }
+            self.emit(Event::GroupSubscribe(change));
+        }
         if before != after {
             let replaces = holder(before, member, &self.config).filter(|old| *old != member).map(id);
             let (tp, group, member, instance) = (OFFSETS, GROUP.into(), id(member), instance(member, &self.config));
@@ -321,7 +358,11 @@ impl Writer {
     fn leave(&mut self, step: &Step, member: MemberId) {
         let temporarily = self.config.is_static(member);
         let request = match self.config.consumer {
-            true => Request::ConsumerHeartbeat { epoch: if temporarily { AWAY } else { -1 }, owned: None },
+            true => Request::ConsumerHeartbeat {
+                epoch: if temporarily { AWAY } else { -1 },
+                owned: None,
+                unsubscribed: Set(0),
+            },
             false => Request::Leave,
         };
         self.begin(Input::Forget { member });
@@ -361,8 +402,7 @@ impl Writer {
         }
         if after.phase != Phase::Preparing {
             let (members, empty) = (after.present().iter().map(id).collect(), after.phase == Phase::Empty);
-            let read = if empty { Set::default() } else { Set::all(self.config.partitions as usize) };
-            let topics = partitions(read).iter().map(|p| p.topic).collect();
+            let topics = partitions(after.subscribed(self.config.partitions)).iter().map(|p| p.topic).collect();
             let (tp, group, generation) = (OFFSETS, GROUP.into(), after.epoch.into());
             self.emit(Event::GroupGeneration(GroupGeneration { tp, group, generation, members, topics }));
             if empty {

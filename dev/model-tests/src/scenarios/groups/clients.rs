@@ -26,6 +26,20 @@ fn rows(partitions: &[i32]) -> Vec<TopicPartitions> {
     if partitions.is_empty() { Vec::new() } else { vec![row] }
 }
 
+/// ConsumerProtocolSubscription, version 2, without user data.
+pub(crate) fn subscription<T: AsRef<str>>(topics: &[T], owned: &[(T, &[i32])], generation: i32) -> Bytes {
+    let name = |of: &T| [&[0, of.as_ref().len() as u8], of.as_ref().as_bytes()].concat();
+    let mut bytes = vec![0, 2, 0, 0, 0, topics.len() as u8];
+    bytes.extend(topics.iter().flat_map(name));
+    bytes.extend([255, 255, 255, 255, 0, 0, 0, owned.len() as u8]);
+    for (topic, partitions) in owned {
+        bytes.extend(name(topic));
+        bytes.extend([partitions.len() as i32].iter().chain(*partitions).flat_map(|n| n.to_be_bytes()));
+    }
+    bytes.extend(generation.to_be_bytes());
+    bytes.into()
+}
+
 pub(crate) fn commit_request(
     group: &str,
     member: &str,
@@ -67,6 +81,15 @@ impl GroupCluster {
             Some(GroupResponse::ConsumerHeartbeat(response)) => Some(response),
             _ => None,
         }
+    }
+
+    /// Sends a KIP-848 heartbeat that changes only the subscription.
+    pub(super) fn subscribe(&mut self, member: &str, epoch: i32, topics: &[&str]) {
+        let mut request = ConsumerGroupHeartbeatRequest::default();
+        (request.group_id, request.member_id, request.member_epoch) = (text(&self.group).into(), text(member), epoch);
+        request.subscribed_topic_names = Some(topics.iter().map(|name| text(name).into()).collect());
+        (request.rebalance_timeout_ms, request.topic_partitions) = (-1, None);
+        self.ask(1, GroupRequest::ConsumerHeartbeat(request));
     }
 
     /// The partitions that the coordinator assigns to a member in response to a heartbeat without changes.
@@ -122,14 +145,15 @@ impl GroupCluster {
 
     /// JoinGroup from a cooperative consumer, which keeps its partitions (KIP-429).
     pub(super) fn join_owning(&mut self, member: &str, partitions: &[i32]) {
-        // Version 1 adds the owned partitions.
-        let mut subscription = vec![0, 1, 0, 0, 0, 1, 0, 1, b't', 255, 255, 255, 255, 0, 0, 0, 1, 0, 1, b't'];
-        subscription.extend((partitions.len() as i32).to_be_bytes());
-        partitions.iter().for_each(|p| subscription.extend(p.to_be_bytes()));
-        self.join_with(member, None, subscription.into());
+        self.join_with(member, None, subscription(&["t"], &[("t", partitions)], -1));
     }
 
-    fn join_with(&mut self, member: &str, instance: Option<&str>, subscription: Bytes) -> Option<JoinGroupResponse> {
+    pub(super) fn join_with(
+        &mut self,
+        member: &str,
+        instance: Option<&str>,
+        subscription: Bytes,
+    ) -> Option<JoinGroupResponse> {
         let mut request = JoinGroupRequest::default();
         request.group_id = text(&self.group).into();
         (request.member_id, request.group_instance_id) = (text(member), instance.map(text));

@@ -4,8 +4,8 @@ use bellwether_core::GroupRequest;
 use bellwether_wire::messages::OffsetDeleteRequest;
 use bellwether_wire::messages::offset_delete_request::{OffsetDeleteRequestPartition, OffsetDeleteRequestTopic};
 
-use super::GroupCluster;
 use super::clients::{commit_request, text};
+use super::{GroupCluster, subscriptions};
 
 /// Both protocols, static members, rejected requests, a coordinator that loses uncommitted records, and expiring
 /// offsets.
@@ -93,6 +93,10 @@ pub fn lifecycle(c: &mut GroupCluster) {
     // All members time out, then the offsets expire.
     c.pass(70_000);
     c.fail_over(|_| {});
+    c.group = "missed".into();
+    subscriptions::miss_a_generation(c);
+    c.group = "topics".into();
+    subscriptions::unsubscribe_while_revoking(c);
 }
 
 /// Members of classic groups migrate to KIP-848 one by one, and back.

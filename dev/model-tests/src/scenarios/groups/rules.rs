@@ -3,7 +3,7 @@
 use bellwether_core::GroupConfig;
 use bellwether_trace::Rule;
 
-use super::GroupCluster;
+use super::{GroupCluster, subscriptions};
 
 /// A scenario, run on a [`GroupCluster`].
 pub type Scenario = fn(&mut GroupCluster);
@@ -176,4 +176,9 @@ pub const SCENARIOS: &[(Rule, Scenario)] = &[
         let again = c.join("", Some("i")).map(|r| r.member_id.to_string()).unwrap_or_default();
         c.sync(&again, 1, Some("i"));
     }),
+    (Rule::GroupChangedJoin, subscriptions::hand_over),
+    (Rule::GroupChangedReturn, subscriptions::restart_with_more_topics),
+    (Rule::GroupMissedGeneration, subscriptions::miss_a_generation),
+    (Rule::MemberSubscriptionEpoch, subscriptions::unsubscribe),
+    (Rule::AssignmentRevokeUnsubscribed, subscriptions::unsubscribe_while_revoking),
 ];

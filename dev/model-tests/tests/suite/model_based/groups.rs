@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use bellwether_model::groups::scopes::BASE;
-use bellwether_model::groups::{Action, Bound, Groups};
+use bellwether_model::groups::{Action, Bound, SmallGroups};
 use bellwether_model::rules::Rules as ModelRules;
 use bellwether_model_tests::model_based::groups::{Path, bound, random, unrestricted};
 
@@ -12,14 +12,14 @@ use super::{accepted, accepted_and_replayed, check_each};
 /// Asserts that each kind of action changes the state in one of these paths.
 fn assert_every_action(paths: &[Path]) {
     let steps = paths.iter().flat_map(|path| &path.steps).filter(|step| step.before != step.after);
-    let taken = BTreeSet::from_iter(steps.map(|step| Action::NAMES[step.action.kind()]));
-    assert_eq!(taken, BTreeSet::from(Action::NAMES));
+    let taken = BTreeSet::from_iter(steps.map(|step| Action::ALL_NAMES[step.action.kind()]));
+    assert_eq!(taken, BTreeSet::from(Action::ALL_NAMES));
 }
 
 #[test]
 fn random_paths_are_accepted_and_replayed_and_together_take_every_action() {
     assert_every_action(&check_each(0..1_000, |seed| {
-        let path = random(Groups::new(bound(seed)), seed);
+        let path = random(SmallGroups::new(bound(seed)), seed);
         accepted_and_replayed(&path).map(|_| path)
     }));
 }
@@ -27,7 +27,7 @@ fn random_paths_are_accepted_and_replayed_and_together_take_every_action() {
 #[test]
 fn paths_with_choices_that_the_core_lacks_are_accepted() {
     assert_every_action(&check_each(1_000..1_300, |seed| {
-        let path = unrestricted(Groups::new(bound(seed)), seed);
+        let path = unrestricted(SmallGroups::new(bound(seed)), seed);
         accepted(&path, ModelRules::ALL).map(|_| path)
     }));
 }
@@ -51,24 +51,24 @@ fn a_new_coordinator_may_show_committed_offsets_before_all_of_its_log_is_committ
         Action::Load,
         Action::Resume { member, partition: 1 },
     ];
-    let model = Groups::new(Bound { consumer: false, records: 1, failovers: 1, ..BASE });
+    let model = SmallGroups::new(Bound { consumer: false, records: 1, failovers: 1, ..BASE });
     assert_eq!(accepted(&Path::of(model, actions).unwrap(), ModelRules::ALL).err(), None);
 }
 
 #[cfg(feature = "mutants")]
 #[test]
 fn only_the_core_without_a_rule_follows_a_path_that_breaks_it() {
-    use bellwether_model::groups::mutants::mutant;
+    use bellwether_model::groups::mutants::extended;
     use bellwether_model_tests::model_based::groups::forbidden;
     use bellwether_trace::Rule;
 
     let rules =
         Rule::ALL.iter().filter(|rule| rule.model() == "groups" && bellwether_oracle::undetectable(**rule).is_none());
-    // Only scenarios break these two. The model's clients have nothing to commit while a rebalance completes. And of
+    // Only scenarios break these two. The model's clients send no commit while a rebalance completes. And of
     // two partitions, the core's assignor never takes both from a member, so there is no second revocation.
     let only_in_scenarios = [Rule::OffsetsCommitCompleting, Rule::AssignmentNextEpoch];
     check_each(rules.copied().filter(|rule| !only_in_scenarios.contains(rule)), |rule| {
-        let bound = mutant(rule).ok_or("the rule has no mutant")?.bound;
+        let bound = extended(rule).ok_or("the rule has no mutant")?.bound;
         for path in super::first(4, forbidden(bound, rule))? {
             super::refused_at_last_step(&path)?;
             super::replayed(&path, bellwether_core::Rules::without(rule))?;

@@ -63,6 +63,8 @@ fn the_model_without_a_rule_finds_the_invariants_that_a_trace_then_violates() {
         (Rule::AssignmentNextEpoch, &["offsets.by-owner", "offsets.forward"][..]),
         (Rule::GroupOneAssignment, &["assignment.one-owner", "offsets.by-owner"]),
         (Rule::AssignmentReleaseFirst, &["assignment.assigned-once"]),
+        (Rule::MemberSubscriptionEpoch, &["assignment.subscribed"]),
+        (Rule::AssignmentRevokeUnsubscribed, &["assignment.subscribed"]),
         (Rule::MemberEpoch, &["member.epoch-forward"]),
         (Rule::OffsetsCommitMember, &["offsets.by-owner"]),
         (Rule::OffsetsCommitEpoch, &["offsets.by-owner"]),
@@ -99,6 +101,17 @@ fn a_static_member_that_has_returned_must_not_commit_with_an_earlier_epoch() {
         c.beat("a", -2, Some("i"), None);
         c.beat("a", 0, Some("i"), Some(&[]));
         c.commit("a", 1, 0, 5);
+        assert_eq!(rejected(c).map(|at| at.id.unwrap_or_default()).as_deref(), expected);
+    }
+}
+
+#[cfg(feature = "mutants")]
+#[test]
+fn a_static_member_that_restarts_in_the_middle_of_a_handover_needs_a_rebalance() {
+    let rule = Rule::GroupChangedReturn;
+    for (rules, expected) in [(Rules::all(), None), (Rules::without(rule), Some(rule.id()))] {
+        let mut c = GroupCluster::new(config(), rules);
+        bellwether_model_tests::scenarios::groups::restart_while_revoking(&mut c);
         assert_eq!(rejected(c).map(|at| at.id.unwrap_or_default()).as_deref(), expected);
     }
 }

@@ -1,0 +1,73 @@
+//! Cooperative rebalancing and changes of subscription in the model of groups.
+
+use std::collections::{BTreeSet, HashMap, HashSet};
+
+use bellwether_model::engine::{Explore, Options, explore};
+use bellwether_model::groups::scopes::{BASE, cooperative, resubscribing};
+use bellwether_model::groups::{Bound, Extended, ExtendedGroups, ExtendedState, mutants};
+use bellwether_trace::{Invariant, Kind, Rule};
+use stateright::Model;
+
+fn violated(model: &ExtendedGroups) -> Vec<Invariant> {
+    let out = explore(model, &Options { convergence: true, reduction: true, ..Options::default() }, None);
+    let found = model.bound.properties().into_iter().zip(&out.discoveries);
+    let wrong = found.filter(|(i, path)| (i.kind() == Kind::Always) == path.is_some()).map(|(i, _)| i);
+    wrong.chain((out.unhealed.is_some() || !out.complete()).then_some(Invariant::GroupsConvergence)).collect()
+}
+
+#[test]
+fn the_full_protocol_holds_in_the_bounds_of_the_mutants() {
+    let rules = Rule::ALL.iter().copied().filter(|rule| mutants::mutant(*rule).is_none());
+    let bounds: HashSet<Extended> = rules.filter_map(|rule| Some(mutants::extended(rule)?.bound)).collect();
+    assert!(bounds.len() > 5);
+    bounds.into_iter().for_each(|bound| assert_eq!(violated(&ExtendedGroups::new(bound)), [], "{bound:?}"));
+}
+
+#[test]
+fn a_restart_between_two_cooperative_rebalances_needs_a_rebalance() {
+    let mut model = ExtendedGroups::new(cooperative(Bound { members: 3, instances: 2, joins: 3, ..BASE }));
+    assert_eq!(violated(&model), []);
+    model.config.rules = model.config.rules.without(Rule::GroupChangedReturn);
+    assert!(violated(&model).contains(&Invariant::StableGroupValid));
+}
+
+/// Visits every state, without symmetry.
+#[test]
+fn packing_loses_nothing_and_symmetric_states_have_symmetric_successors() {
+    let alone = Bound { members: 1, joins: 1, late: 1, ..BASE };
+    for bound in [
+        cooperative(Bound { late: 1, ..BASE }),
+        Extended { subscriptions: 1, ..cooperative(BASE) },
+        Extended { subscriptions: 2, ..cooperative(Bound { failovers: 1, ..alone }) },
+        resubscribing(1, BASE),
+        resubscribing(2, Bound { partitions: 3, ..alone }),
+    ] {
+        let model = ExtendedGroups::new(bound);
+        let hash = |state: &ExtendedState| {
+            let mut bytes = Vec::new();
+            model.symmetric(state, &mut bytes);
+            bytes
+        };
+        let (mut open, mut seen, mut futures) = (model.init_states(), HashSet::new(), HashMap::new());
+        while let Some(state) = open.pop() {
+            let mut bytes = Vec::new();
+            model.pack(&state, &mut bytes);
+            assert_eq!(model.unpack(&bytes), state);
+            if seen.insert(bytes) {
+                let next = model.next_states(&state);
+                let future = BTreeSet::from_iter(next.iter().map(hash));
+                assert_eq!(futures.entry(hash(&state)).or_insert_with(|| future.clone()), &future, "{state:?}");
+                open.extend(next);
+            }
+        }
+        assert!(futures.len() * 3 < seen.len() * 2, "{bound:?}");
+    }
+}
+
+#[test]
+fn keys_that_cannot_apply_are_rejected() {
+    let with_kip_848 = Extended { cooperative: true, ..BASE.extended() };
+    for wrong in [with_kip_848, resubscribing(1, Bound { partitions: 1, ..BASE }), resubscribing(13, BASE)] {
+        assert!(wrong.check().is_err(), "{wrong:?}");
+    }
+}
