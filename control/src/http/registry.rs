@@ -43,6 +43,7 @@ pub fn local_url(mut address: SocketAddr) -> String {
 
 impl ControlService {
     /// Switches the Schema Registry on. Returns its URL, and a future that serves it until the future is dropped.
+    #[doc(hidden)]
     pub fn schema_registry(self: Arc<Self>, listener: TcpListener) -> io::Result<(String, Boxed<'static, ()>)> {
         self.registry_at(listener, true)
     }
