@@ -20,10 +20,9 @@ mod script;
 mod traces;
 
 use std::path::{Path, PathBuf};
-use std::process::{Command, ExitCode};
+use std::process::ExitCode;
 
-use anyhow::{Context as _, ensure};
-use bellwether_kafka::Kafka;
+use bellwether_kafka::{Kafka, build_agent};
 use clap::Parser;
 
 use crate::cluster::Setup;
@@ -109,15 +108,6 @@ fn run(args: Args) -> anyhow::Result<bool> {
             Task::Overhead => overhead::run(&setup).await,
         }
     })
-}
-
-fn build_agent(root: &Path) -> anyhow::Result<PathBuf> {
-    let project = root.join("conformance/agent");
-    let mut maven = Command::new("mvn");
-    maven.args(["-q", "-B", "package", "-f"]).arg(project.join("pom.xml")).stdout(std::io::stderr());
-    let status = maven.status().context("mvn")?;
-    ensure!(status.success(), "Maven could not build the agent: {status}");
-    Ok(project.join("target/bellwether-agent.jar"))
 }
 
 #[cfg(test)]

@@ -45,6 +45,12 @@ impl Kafka {
         &self.version
     }
 
+    /// The folder with all jars.
+    #[doc(hidden)]
+    pub fn jars(&self) -> &Path {
+        &self.jars
+    }
+
     /// One of Kafka's own jars, such as `kafka-clients`.
     pub fn jar(&self, name: &str) -> PathBuf {
         self.jars.join(format!("{name}-{}.jar", self.version))
@@ -76,4 +82,15 @@ impl Kafka {
         command.arg("kafka.Kafka").arg(properties);
         command
     }
+}
+
+/// Builds our Java agent in the repository at `root`, and returns its jar.
+#[doc(hidden)]
+pub fn build_agent(root: &Path) -> anyhow::Result<PathBuf> {
+    let project = root.join("conformance/agent");
+    let mut maven = Command::new("mvn");
+    maven.args(["-q", "-B", "package", "-f"]).arg(project.join("pom.xml")).stdout(std::io::stderr());
+    let status = maven.status().context("mvn")?;
+    ensure!(status.success(), "Maven could not build the agent: {status}");
+    Ok(project.join("target/bellwether-agent.jar"))
 }

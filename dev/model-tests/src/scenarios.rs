@@ -7,7 +7,8 @@
 
 pub mod groups;
 pub mod quorum;
-pub(crate) mod replicas;
+#[doc(hidden)]
+pub mod replicas;
 pub mod shares;
 pub mod transactions;
 
@@ -51,7 +52,8 @@ const CONTROLLER: NodeId = 100;
 const BROKER_EPOCHS: [i64; 2] = [0, 2];
 
 /// Adds an event of node `n` to a trace.
-pub(crate) fn record(lines: &mut Vec<Line>, n: NodeId, event: Event) {
+#[doc(hidden)]
+pub fn record(lines: &mut Vec<Line>, n: NodeId, event: Event) {
     let s = lines.len() as u64;
     lines.push(Line { n, s, l: 1_000 + s, event });
 }

@@ -48,6 +48,9 @@ cargo xtask kafka-tests …
                          run Apache Kafka's own integration tests against our broker; see `--help`. Needs a JDK and Maven
 cargo xtask kafka-traces …
                          run Apache Kafka with our Java agent, and validate its traces; see `--help`. Needs a JDK and Maven
+cargo xtask kafka-search …
+                         drive Apache Kafka's coordinators through seeded histories, and judge each; see `--help`. Needs a
+                         JDK and Maven
 cargo xtask systems …    run the conformance suite on Apache Kafka and other systems, and write docs/systems.md; see
                          `--help`. Needs a JDK, Maven, Go and Python 3
 cargo xtask power …      put mistakes into a copy of the broker, and count those that `conform` catches; see `--help`
@@ -97,6 +100,7 @@ fn dispatch() -> Result<bool, String> {
         ["responses" | "answers", options @ ..] => responses(options),
         ["kafka-tests", options @ ..] => kafka_tests::kafka_tests(&root(), options),
         ["kafka-traces", options @ ..] => kafka_traces(options),
+        ["kafka-search", options @ ..] => built_tool("bellwether-kafka-search", options),
         ["systems", options @ ..] => built_tool("bellwether-systems", options),
         ["power", options @ ..] => power(options),
         ["dist", options @ ..] => dist::dist(&root(), options),

@@ -32,7 +32,7 @@ impl<R> Log<R> {
 }
 
 /// Brokers that are all in sync, with records of type `R`. Each method adds its events to a trace.
-pub(crate) struct Replicas<R> {
+pub struct Replicas<R> {
     logs: Vec<Log<R>>,
     leader: usize,
     state: PartitionState,
@@ -46,12 +46,12 @@ fn node(at: usize) -> NodeId {
 
 impl<R: Clone> Replicas<R> {
     /// Creates at least two brokers, of which the first leads. Also returns the trace of their start.
-    pub(crate) fn new(brokers: usize) -> (Self, Vec<Line>) {
+    pub fn new(brokers: usize) -> (Self, Vec<Line>) {
         Self::of_topic("__consumer_offsets", brokers)
     }
 
     /// Like [`Replicas::new`], for a topic with another name and the same id.
-    pub(crate) fn of_topic(topic: &str, brokers: usize) -> (Self, Vec<Line>) {
+    pub fn of_topic(topic: &str, brokers: usize) -> (Self, Vec<Line>) {
         let (mut lines, mut metadata) = two_brokers();
         let mut epochs = BROKER_EPOCHS.to_vec();
         for broker in (epochs.len()..brokers).map(node) {
@@ -77,37 +77,38 @@ impl<R: Clone> Replicas<R> {
         (replicas, lines)
     }
 
-    pub(crate) fn leader_epoch(&self) -> i32 {
+    /// The current leader epoch.
+    pub fn leader_epoch(&self) -> i32 {
         self.state.leader_epoch
     }
 
     /// The leader's records.
-    pub(crate) fn records(&self) -> impl Iterator<Item = &R> {
+    pub fn records(&self) -> impl Iterator<Item = &R> {
         self.logs[self.leader].records.iter().map(|(_, record)| record)
     }
 
     /// The end of the leader's log.
-    pub(crate) fn end(&self) -> i64 {
+    pub fn end(&self) -> i64 {
         self.logs[self.leader].end()
     }
 
     /// The leader's high watermark.
-    pub(crate) fn high_watermark(&self) -> i64 {
+    pub fn high_watermark(&self) -> i64 {
         self.logs[self.leader].high_watermark
     }
 
     /// The broker that leads next.
-    pub(crate) fn successor(&self) -> usize {
+    pub fn successor(&self) -> usize {
         (self.leader + 1) % self.logs.len()
     }
 
     /// Adds an event of the leader.
-    pub(crate) fn trace(&self, lines: &mut Vec<Line>, event: Event) {
+    pub fn trace(&self, lines: &mut Vec<Line>, event: Event) {
         record(lines, node(self.leader), event);
     }
 
     /// The leader appends a batch. Returns its end.
-    pub(crate) fn append(&mut self, lines: &mut Vec<Line>, records: Vec<R>) -> i64 {
+    pub fn append(&mut self, lines: &mut Vec<Line>, records: Vec<R>) -> i64 {
         let (leader_epoch, base_offset) = (self.state.leader_epoch, self.end());
         self.logs[self.leader].records.extend(records.into_iter().map(|record| (leader_epoch, record)));
         let log_end = self.end();
@@ -116,7 +117,7 @@ impl<R: Clone> Replicas<R> {
     }
 
     /// Moves leadership to the successor, with its copy of the log.
-    pub(crate) fn elect(&mut self, lines: &mut Vec<Line>) {
+    pub fn elect(&mut self, lines: &mut Vec<Line>) {
         self.leader = self.successor();
         self.state.leader = Some(node(self.leader));
         self.state.leader_epoch += 1;
@@ -128,13 +129,13 @@ impl<R: Clone> Replicas<R> {
     }
 
     /// The successor copies the log up to `end`, learns the high watermark, and is elected.
-    pub(crate) fn hand_over(&mut self, lines: &mut Vec<Line>, end: i64) {
+    pub fn hand_over(&mut self, lines: &mut Vec<Line>, end: i64) {
         while self.fetch(lines, self.successor(), end, false).is_none() {}
         self.elect(lines);
     }
 
     /// The followers copy the log up to `end` and fetch again, and the leader commits up to `end`.
-    pub(crate) fn commit(&mut self, lines: &mut Vec<Line>, end: i64) {
+    pub fn commit(&mut self, lines: &mut Vec<Line>, end: i64) {
         let leader = self.leader;
         for follower in (0..self.logs.len()).filter(|at| *at != leader) {
             while self.fetch(lines, follower, end, false).is_none_or(|offset| offset < end) {}
@@ -159,7 +160,7 @@ impl<R: Clone> Replicas<R> {
 
     /// A follower fetches once, and gets only records below `limit`. With `commits`, the leader raises its high
     /// watermark to the fetch offset before it responds. Returns that offset, or None if the logs diverge.
-    pub(crate) fn fetch(&mut self, lines: &mut Vec<Line>, f: usize, limit: i64, commits: bool) -> Option<i64> {
+    pub fn fetch(&mut self, lines: &mut Vec<Line>, f: usize, limit: i64, commits: bool) -> Option<i64> {
         let (l, tp) = (self.leader, OFFSETS);
         let (leader, follower, leader_epoch) = (node(l), node(f), self.state.leader_epoch);
         let (fetch_offset, last_fetched_epoch) = (self.logs[f].end(), self.logs[f].last_epoch());

@@ -1,0 +1,43 @@
+package bellwether.search;
+
+import java.io.BufferedOutputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.FileDescriptor;
+import java.io.FileOutputStream;
+import java.nio.ByteBuffer;
+
+/** Passes messages from standard input to a {@link Driver}, and its replies to standard output. Each begins with its length. */
+public final class Main {
+    private Main() {}
+
+    /** The argument is the driver's class. */
+    public static void main(String[] arguments) {
+        System.setOut(System.err);
+        // Kafka's classes may have started threads, which would keep the JVM alive.
+        try {
+            serve((Driver) Class.forName(arguments[0]).getConstructor().newInstance());
+            System.exit(0);
+        } catch (Throwable failure) {
+            failure.printStackTrace();
+            System.exit(1);
+        }
+    }
+
+    private static void serve(Driver driver) throws Exception {
+        var input = new DataInputStream(System.in);
+        var output = new DataOutputStream(new BufferedOutputStream(new FileOutputStream(FileDescriptor.out), 1 << 16));
+        var reply = new ByteArrayOutputStream();
+        byte[] length = new byte[Integer.BYTES];
+        while (input.readNBytes(length, 0, length.length) == length.length) {
+            byte[] message = new byte[ByteBuffer.wrap(length).getInt()];
+            input.readFully(message);
+            reply.reset();
+            driver.call(ByteBuffer.wrap(message), new DataOutputStream(reply));
+            output.writeInt(reply.size());
+            reply.writeTo(output);
+            output.flush();
+        }
+    }
+}
