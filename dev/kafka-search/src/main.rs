@@ -9,8 +9,10 @@
 //! | [`search`], [`shrink`] | the loop over seeds, and its report |
 //! | [`outcome`] | the failures of one history, and the call of the oracle |
 //! | [`jvm`], [`fields`] | the drivers' process, and its messages |
+//! | [`compaction`] | what the cleaner leaves of a coordinator's log |
 //! | [`coverage`] | the branches that were reached |
 
+mod compaction;
 mod coordinator;
 mod coverage;
 mod fields;
