@@ -82,6 +82,12 @@ impl<R: Clone> Replicas<R> {
         self.state.leader_epoch
     }
 
+    /// Leaves offsets of the metadata log to records of other topics. Returns the last of them.
+    pub fn reserve_metadata(&mut self, records: i64) -> i64 {
+        self.metadata += records;
+        self.metadata
+    }
+
     /// The leader's records.
     pub fn records(&self) -> impl Iterator<Item = &R> {
         self.logs[self.leader].records.iter().map(|(_, record)| record)
@@ -118,6 +124,17 @@ impl<R: Clone> Replicas<R> {
 
     /// Moves leadership to the successor, with its copy of the log.
     pub fn elect(&mut self, lines: &mut Vec<Line>) {
+        self.choose_successor(lines);
+        self.apply(lines);
+    }
+
+    /// Leadership goes round and returns to the leader. The brokers learn only of the last election.
+    pub fn reelect(&mut self, lines: &mut Vec<Line>) {
+        (0..self.logs.len()).for_each(|_| self.choose_successor(lines));
+        self.apply(lines);
+    }
+
+    fn choose_successor(&mut self, lines: &mut Vec<Line>) {
         self.leader = self.successor();
         self.state.leader = Some(node(self.leader));
         self.state.leader_epoch += 1;
@@ -125,7 +142,6 @@ impl<R: Clone> Replicas<R> {
         self.metadata += 1;
         let change = Change { tp: OFFSETS, state: self.state.clone() };
         record(lines, CONTROLLER, Event::Elect { unclean: false, metadata_offset: self.metadata, change });
-        self.apply(lines);
     }
 
     /// The successor copies the log up to `end`, learns the high watermark, and is elected.
@@ -179,8 +195,10 @@ impl<R: Clone> Replicas<R> {
         let received =
             Event::Receive { tp, follower, leader_epoch, fetch_offset, last_fetched_epoch, broker_epoch, answer };
         record(lines, leader, received);
-        let effect = if let FetchResult::Diverging { end, .. } = answer {
+        let effect = if let FetchResult::Diverging { epoch, end } = answer {
             let log = &mut self.logs[f];
+            // The epoch may end earlier in the follower's log.
+            let end = log.epochs.iter().find(|(own, _)| *own > epoch).map_or(end, |(_, start)| end.min(*start));
             log.records.truncate(end as usize);
             log.epochs.retain(|(_, start)| *start < end);
             log.high_watermark = log.high_watermark.min(end);
