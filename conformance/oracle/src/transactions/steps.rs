@@ -73,11 +73,23 @@ fn compare(due: Option<TxnOutcome>, outcome: &TxnOutcome) -> Checked {
     }
     Err(Reason::new(match due {
         Some(due) if due == *outcome => return Ok(()),
+        Some(Stores(state)) if is_fence_with_new_id(&state, outcome) => return Ok(()),
         Some(Stores(state)) => format!("the coordinator must store {}", describe(&state)),
         Some(Repeats) => "the coordinator has done this already, and must report success".into(),
         Some(Refuses(error)) => format!("the coordinator must respond with {error:?}"),
         None => "the coordinator must respond with ConcurrentTransactions".into(),
     }))
+}
+
+/// Whether the outcome is this abort of the last epoch's transaction, but already names the next producer id, as
+/// Kafka's does (KAFKA-20090). deviation[broker.txn-last-epoch]
+fn is_fence_with_new_id(due: &TxnState, outcome: &TxnOutcome) -> bool {
+    let Stores(found @ TxnState { phase: TxnPhase::PrepareAbort, next_id: Some(next_id @ 0..), .. }) = outcome else {
+        return false;
+    };
+    (due.producer, due.phase, &due.partitions) == (found.producer, found.phase, &found.partitions)
+        && due.producer.epoch == i16::MAX
+        && due.producer.id != *next_id
 }
 
 /// A state as text, for reports.
