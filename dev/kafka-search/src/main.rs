@@ -20,6 +20,7 @@ mod jvm;
 mod outcome;
 mod search;
 mod shrink;
+mod transactions;
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -38,7 +39,7 @@ const SHORT: u32 = 20_000;
 
 type Task = fn(&Args, &Path) -> anyhow::Result<bool>;
 
-const COORDINATORS: &[(&str, Task)] = &[];
+const COORDINATORS: &[(&str, Task)] = &[entry::<transactions::Transactions>()];
 
 const fn entry<C: Coordinator>() -> (&'static str, Task) {
     (C::NAME, run_one::<C>)
