@@ -30,6 +30,7 @@ final class Experiments {
         known.put("read.high-watermark", () -> Method.READ_RECORDS.hook(call -> call.arguments[5] = FetchIsolation.LOG_END));
         known.put("isr.expand-high-watermark", () -> returns(Method.IS_FOLLOWER_IN_SYNC, true));
         known.put("election.in-sync", () -> Method.IS_VALID_LEADER.hook(Experiments::electAnyLiveReplica));
+        TransactionMistakes.addTo(known);
         // Delays.
         known.put("hold-fetch", () -> Method.UPDATE_FOLLOWER.hook(
                 call -> hold(options.directory(), "fetch-" + ((Replica) call.arguments[0]).brokerId() + "-" + LeaderFetchHooks.current().fetchOffset)));

@@ -59,6 +59,8 @@ enum Method {
 
     // Only experiments use these.
     IS_FOLLOWER_IN_SYNC(In.PARTITION, "isFollowerInSync", 1, false),
+    HAS_PENDING_MARKERS("kafka.coordinator.transaction.TransactionMarkerChannelManager", "hasPendingMarkersToWrite", 1, false),
+    CHECK_COORDINATOR_EPOCH(In.LOG + "ProducerAppendInfo", "checkCoordinatorEpoch", 2, false),
     SET_ISR(In.PARTITION, "updateAssignmentAndIsr", 6, false),
     RESET_FOLLOWER("org.apache.kafka.server.replica.Replica", "resetReplicaState", 4, false),
     IS_VALID_LEADER(In.CONTROLLER + "PartitionChangeBuilder", "isValidNewLeader", 1, false),
