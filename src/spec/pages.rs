@@ -63,6 +63,7 @@ pub(super) const PAGES: &[(&str, &str)] = pages![
     "findings/share-groups.md",
     "findings/blocked-elections.md",
     "findings/stuck-reassignment.md",
+    "findings/transaction-coordinator.md",
     "findings/compaction.md",
     "findings/consumer-groups.md",
     "clients.md",

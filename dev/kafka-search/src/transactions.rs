@@ -52,23 +52,30 @@ impl Coordinator for Transactions {
         Known { kind: "rejected: txn.decision-committed at a load", page: FINDINGS },
         Known { kind: "violated: txn.open-is-known after a loaded record is lost", page: FINDINGS },
         Known { kind: "violated: txn.all-or-nothing after a loaded record is lost", page: FINDINGS },
+        Known { kind: "violated: txn.outcome-kept after a loaded record is lost", page: FINDINGS },
+        Known { kind: "violated: txn.convergence after a loaded record is lost", page: FINDINGS },
         Known {
             kind: "thrown: UnknownServerError for InitProducerId with an earlier epoch, when none is left",
             page: FINDINGS,
         },
         Known { kind: "differs: InitProducerId: Kafka UnknownServerError, ours ProducerFenced", page: FINDINGS },
-        Known { kind: "differs: InitProducerId: Kafka UnknownServerError, ours writes", page: FINDINGS },
+        Known { kind: "differs: InitProducerId: Kafka UnknownServerError, ours waits", page: FINDINGS },
         Known { kind: "differs: only ours has prevProducerId in a record of Empty", page: FINDINGS },
         Known { kind: "load: lastProducerEpoch is lost", page: FINDINGS },
         Known { kind: "load: prevProducerId, in version 0", page: FINDINGS },
         Known { kind: "load: one of several loads outlives a resignation", page: FINDINGS },
         Known { kind: "thrown: NullPointerException in writeTombstonesForExpiredTransactionalIds", page: FINDINGS },
+        Known { kind: "thrown: IllegalStateException in completeTransitionTo", page: FINDINGS },
+        Known {
+            kind: "differs: EndTxn for a new id: Kafka ConcurrentTransactions, ours InvalidProducerIdMapping",
+            page: COMMITTED_ONLY,
+        },
         Known { kind: "differs: a producer is fenced before the record is committed", page: COMMITTED_ONLY },
         Known { kind: "load: producerEpoch, after the write of a fence has failed", page: COMMITTED_ONLY },
         Known { kind: "load: the record of a write that has timed out", page: COMMITTED_ONLY },
         Known { kind: "differs: only Kafka has nextProducerId in a record of PrepareAbort", page: LAST_EPOCH },
     ];
-    const MISTAKES: &'static [&'static str] = &[];
+    const MISTAKES: &'static [&'static str] = &["txn.complete-marked", "txn.marker-coordinator"];
 
     type Step = steps::Step;
 

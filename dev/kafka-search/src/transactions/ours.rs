@@ -195,7 +195,9 @@ impl Ours {
             let both_moved = (response, ours)
                 == (Some(Err(ResponseError::CoordinatorLoadInProgress)), Some(Err(ResponseError::NotCoordinator)));
             if ours != response && !both_moved {
-                differs(format!("{}: Kafka {}, ours {}", request.api.name(), shown(response), shown(ours)));
+                let is_new = kafka.cache[request.id].as_ref().is_some_and(|txn| txn.state.producer.epoch == -1);
+                let of = if is_new { " for a new id" } else { "" };
+                differs(format!("{}{of}: Kafka {}, ours {}", request.api.name(), shown(response), shown(ours)));
                 return theirs.is_empty() && written.is_empty();
             }
         }
@@ -253,7 +255,7 @@ fn as_kafka(request: Request, ours: &TxnResponse) -> Response {
 
 fn shown(response: Option<Response>) -> String {
     match response {
-        None => "writes".into(),
+        None => "waits".into(),
         Some(Ok(_)) => "succeeds".into(),
         Some(Err(error)) => format!("{error:?}"),
     }
