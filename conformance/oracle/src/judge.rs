@@ -165,15 +165,21 @@ fn root_of(run: &Run, rules: Rules, hindsight: &Hindsight, nth: usize, id: Optio
 
 /// For each rule of [`LACKING_FOR_CLIENTS`], the first of the run's first `steps` that it would have rejected.
 fn harmful_to_clients(run: &Run, rules: Rules, hindsight: &Hindsight, steps: usize) -> Vec<RejectedAt> {
-    // Most runs break none of them, and one pass shows that.
-    if first_rejection(run, LACKING_FOR_CLIENTS.into_iter().fold(rules, Rules::with), hindsight, steps).is_none() {
-        return Vec::new();
+    // Most runs break few of them or none, and one pass clears all the others.
+    let mut kept = LACKING_FOR_CLIENTS.to_vec();
+    while !kept.is_empty()
+        && let Some(report) = first_rejection(run, kept.iter().copied().fold(rules, Rules::with), hindsight, steps)
+    {
+        match kept.iter().position(|rule| report.id.as_deref() == Some(rule.id())) {
+            Some(broken) => drop(kept.remove(broken)),
+            None => kept.clear(),
+        }
     }
     let first_breaking = |rule: Rule| {
         let report = first_rejection(run, rules.with(rule), hindsight, steps)?;
         Some(RejectedAt { id: Some(rule.id().into()), nearest: Vec::new(), ..report })
     };
-    LACKING_FOR_CLIENTS.into_iter().filter_map(first_breaking).collect()
+    LACKING_FOR_CLIENTS.into_iter().filter(|rule| !kept.contains(rule)).filter_map(first_breaking).collect()
 }
 
 /// Validates only the run's first `steps`.
