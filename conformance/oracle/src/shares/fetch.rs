@@ -24,7 +24,7 @@ impl Leader {
         )?;
         let hidden = aborted.iter().chain(&log.aborted).filter(|_| stable.is_some());
         let hidden: RangeSet<i64> = hidden.map(offsets).collect::<Result<_, _>>()?;
-        let (end, mut acquired_end) = (self.end, 0);
+        let (end, mut acquired_end, mut taken_end) = (self.end, 0, last.end);
         for (range, &(stage, count)) in changes.iter() {
             for (offsets, known) in pieces(&self.records, range.clone()) {
                 let record = known.unwrap_or(Record::unlocked(Stage::Available, 0));
@@ -40,6 +40,10 @@ impl Leader {
                     need(offsets.end <= guards::readable(rules, offsets.end, *stable), "a transaction is open")?;
                     need(!guards::archives(rules, hidden.overlaps(&offsets)), "a record is aborted")?;
                     (after.lock, acquired_end) = (Some((*lock, member.as_str().into())), offsets.end);
+                } else if (stage, count) == (Stage::Available, 0) {
+                    // With `record_limit`, Kafka takes the rest of the last batch into its window.
+                    need(count == record.count && range == last, "only the rest of a new batch can become Available")?;
+                    taken_end = range.start;
                 } else {
                     // An archived record keeps its delivery count only if compaction has removed it.
                     let is_aborted = is_delivery && hidden.gaps(&offsets).next().is_none();
@@ -55,7 +59,7 @@ impl Leader {
             need(guards::extend(rules, in_flight, window, first.start < end), "the window is full")?;
         }
         self.end = end.max(last.end);
-        for (_, record) in pieces(&self.records, self.start..last.end) {
+        for (_, record) in pieces(&self.records, self.start..taken_end) {
             let record = record.ok_or_else(|| Reason::new("new records were passed over"))?;
             let is_free = guards::acquire(Rules::ALL, record.stage, record.pending());
             need(!is_free || !guards::returns_to_released(rules), "an Available record was passed over")?;

@@ -74,8 +74,10 @@ pub(super) fn next(rules: Rules, before: Option<&Stored>, e: &ShareStore) -> Res
             need(*state_epoch >= stored.state_epoch, "the state epoch is older than the stored one")?;
             guard(guards::initialize(rules, *state_epoch > stored.state_epoch), "this state epoch is initialised")?;
             stored.state_epoch = *state_epoch;
-            if *start >= 0 {
-                (stored.start, stored.records) = (Some(*start), Entries::new());
+            // Kafka replaces the state even if the request has no start offset.
+            let erases = guards::initialize(rules, false).is_ok() && e.state.as_ref().is_some_and(|s| s.start == -1);
+            if *start >= 0 || erases {
+                (stored.start, stored.records) = ((*start >= 0).then_some(*start), Entries::new());
             }
         }
         ShareCall::Read { leader_epoch } => {
