@@ -67,6 +67,11 @@ impl Outcome {
 
     /// Judges events, in this order, as `validate --as kafka-4.4` does.
     pub fn validate(&mut self, lines: Vec<Line>) {
+        self.validate_naming(lines, |_, _| None);
+    }
+
+    /// Like [`Outcome::validate`]. `narrower` may name a failure after its cause, instead of its rule or invariant.
+    pub fn validate_naming(&mut self, lines: Vec<Line>, narrower: impl Fn(Judge, &RejectedAt) -> Option<String>) {
         self.count("trace events", lines.len());
         let order = (0..lines.len()).map(|line| (0, line)).collect();
         let header = Header { format: FORMAT, run: String::new(), nodes: Vec::new(), rules_off: Vec::new() };
@@ -75,21 +80,21 @@ impl Outcome {
         let rules = Protocol::Kafka44.rules();
         let judgement = judge_as(&run, rules);
         for violation in &judgement.violations {
-            self.fail_at(Judge::Violated, violation);
+            self.fail_at(Judge::Violated, violation, &narrower);
         }
         let rejects = |added: &[Rule]| {
             !added.is_empty() && !judge_with(&run, added.iter().fold(rules, |rules, rule| rules.with(*rule))).accepted
         };
         if let Some(rejection) = &judgement.verdict.rejected_at {
-            self.fail_at(Judge::Rejected, rejection);
+            self.fail_at(Judge::Rejected, rejection, &narrower);
         } else if rejects(&self.wanted) {
             self.lacking.extend(self.wanted.iter().filter(|rule| rejects(&[**rule])));
         }
         self.trace = run.into_iter().flat_map(|run| run.files).flat_map(|file| file.lines).collect();
     }
 
-    fn fail_at(&mut self, judge: Judge, at: &RejectedAt) {
-        let what = at.id.clone().unwrap_or_else(|| format!("the event {}", at.event));
+    fn fail_at(&mut self, judge: Judge, at: &RejectedAt, narrower: impl Fn(Judge, &RejectedAt) -> Option<String>) {
+        let what = narrower(judge, at).or_else(|| at.id.clone()).unwrap_or_else(|| format!("the event {}", at.event));
         self.fail(judge, what, || format!("line {}, {}: {}", at.line, at.shown, at.why));
     }
 }
