@@ -19,6 +19,7 @@ mod fields;
 mod jvm;
 mod outcome;
 mod search;
+mod shares;
 mod shrink;
 mod transactions;
 
@@ -39,7 +40,7 @@ const SHORT: u32 = 20_000;
 
 type Task = fn(&Args, &Path) -> anyhow::Result<bool>;
 
-const COORDINATORS: &[(&str, Task)] = &[entry::<transactions::Transactions>()];
+const COORDINATORS: &[(&str, Task)] = &[entry::<transactions::Transactions>(), entry::<shares::Shares>()];
 
 const fn entry<C: Coordinator>() -> (&'static str, Task) {
     (C::NAME, run_one::<C>)
