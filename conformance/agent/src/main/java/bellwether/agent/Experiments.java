@@ -36,6 +36,7 @@ final class Experiments {
                 call -> hold(options.directory(), "fetch-" + ((Replica) call.arguments[0]).brokerId() + "-" + LeaderFetchHooks.current().fetchOffset)));
         known.put("hold-alter-partition", () -> Method.RECEIVE_ALTER_PARTITION.hook(call -> hold(options.directory(), "alter-partition")));
         known.put("hold-load-logs", () -> Method.LOAD_LOGS.hook(call -> hold(options.directory(), "load-logs")));
+        ShareMistakes.addTo(known);
         Repairs.addTo(known);
         for (String name : options.changes()) {
             if (!known.containsKey(name)) {

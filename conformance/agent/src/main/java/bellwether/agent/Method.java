@@ -62,6 +62,8 @@ enum Method {
     HAS_PENDING_MARKERS("kafka.coordinator.transaction.TransactionMarkerChannelManager", "hasPendingMarkersToWrite", 1, false),
     CHECK_COORDINATOR_EPOCH(In.LOG + "ProducerAppendInfo", "checkCoordinatorEpoch", 2, false),
     SET_ISR(In.PARTITION, "updateAssignmentAndIsr", 6, false),
+    CHECK_LOCK_HOLDER("kafka.server.share.SharePartition", "validateAcknowledgementBatchMemberId", 2, false),
+    CHECK_SHARE_WRITE("org.apache.kafka.coordinator.share.ShareCoordinatorShard", "maybeGetWriteStateError", 1, false),
     RESET_FOLLOWER("org.apache.kafka.server.replica.Replica", "resetReplicaState", 4, false),
     IS_VALID_LEADER(In.CONTROLLER + "PartitionChangeBuilder", "isValidNewLeader", 1, false),
     POPULATE_ELR(In.CONTROLLER + "PartitionChangeBuilder", "maybePopulateTargetElr", 0, false),
