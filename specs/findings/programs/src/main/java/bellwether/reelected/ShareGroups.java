@@ -1,6 +1,6 @@
 package bellwether.reelected;
 
-// Three counterexamples of the model of share groups, each with a control, on one real broker and Kafka's own clients.
+// Findings about share groups, each with a control, on one real broker and Kafka's own clients.
 
 import java.io.File;
 import java.nio.file.Files;
@@ -16,6 +16,7 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.clients.consumer.KafkaShareConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -33,7 +34,9 @@ public final class ShareGroups {
     private static final Duration PATIENCE = Duration.ofSeconds(40);
     private static final Duration POLL = Duration.ofMillis(200);
     private static final Map<String, String> EARLIEST = Map.of("share.auto.offset.reset", "earliest");
-    private static final List<String> FINDINGS = List.of("abort", "reset", "crash");
+    private static final List<String> FINDINGS = List.of("abort", "reset", "crash", "gap", "deleted", "within");
+    /** The default of share.partition.max.record.locks. */
+    private static final int WINDOW = 2_000;
 
     private final Node node;
     private final String bootstrap;
@@ -45,7 +48,7 @@ public final class ShareGroups {
         admin = Admin.create(Map.of("bootstrap.servers", bootstrap));
     }
 
-    /** Tries the findings that the arguments name, or all three, and prints a verdict for each. {@link Trial} has the exit codes. */
+    /** Tries the findings that the arguments name, or all of them, and prints a verdict for each. {@link Trial} has the exit codes. */
     public static void main(String[] args) {
         Trial.exitAfter(() -> confirms(args.length == 0 ? FINDINGS : List.of(args)));
     }
@@ -64,13 +67,22 @@ public final class ShareGroups {
             node.waitFor("Kafka Server started");
             ShareGroups runs = new ShareGroups(node, "127.0.0.1:" + ports[0]);
             if (findings.contains("abort")) {
-                confirmed &= verdict(runs.afterAbort(1_000), runs.afterAbort(3_000), "a large aborted transaction stops the partition");
+                confirmed &= verdict(runs.afterAbort(1_000, 0), runs.afterAbort(3_000, 0), "a large aborted transaction stops the partition");
             }
             if (findings.contains("reset")) {
                 confirmed &= verdict(runs.afterReset(true), runs.afterReset(false), "a reset has no effect while a connection stays open");
             }
             if (findings.contains("crash")) {
                 confirmed &= verdict(runs.afterCrash(true), runs.afterCrash(false), "a crash before the first write skips a delivered record");
+            }
+            if (findings.contains("gap")) {
+                confirmed &= verdict(runs.afterGap(1_000, false), runs.afterGap(3_000, false), "a full window after a gap stops the partition");
+            }
+            if (findings.contains("deleted")) {
+                confirmed &= verdict(runs.afterGap(1, false), runs.afterGap(1, true), "a deleted gap stops the partition");
+            }
+            if (findings.contains("within")) {
+                confirmed &= verdict(runs.afterAbort(10, 0), runs.afterAbort(10, 5), "a start within an aborted batch holds up the next record");
             }
         } catch (Exception e) {
             throw new IllegalStateException(e + "; logs and data are in " + root, e);
@@ -90,10 +102,10 @@ public final class ShareGroups {
     }
 
     /** Whether a member with read_committed gets the record that follows an aborted transaction of this size. */
-    private boolean afterAbort(int aborted) throws Exception {
-        String name = create("aborted-" + aborted,
+    private boolean afterAbort(int aborted, int start) throws Exception {
+        String name = create("aborted-" + aborted + "-" + start,
             Map.of("share.auto.offset.reset", "earliest", "share.isolation.level", "read_committed"));
-        try (var producer = producer(Map.of("bootstrap.servers", bootstrap, "transactional.id", name))) {
+        try (var producer = producer(Map.of("bootstrap.servers", bootstrap, "transactional.id", name, "linger.ms", 1_000))) {
             producer.initTransactions();
             producer.beginTransaction();
             for (int nth = 0; nth < aborted; nth++) {
@@ -103,9 +115,12 @@ public final class ShareGroups {
             producer.abortTransaction();
         }
         produce(name, "after");
+        if (start > 0) {
+            require(reset(name, start), "the reset");
+        }
         try (var member = member(name, "implicit")) {
             List<String> got = pollFor(member, "after");
-            System.out.println(aborted + " aborted records, then \"after\": a member gets " + got);
+            System.out.println(aborted + " aborted records, then \"after\"" + (start > 0 ? "; a reset to " + start : "") + ": a member gets " + got);
             return got.contains("after");
         }
     }
@@ -122,7 +137,7 @@ public final class ShareGroups {
         } else {
             former.unsubscribe();
         }
-        Node.until("the group is empty, and reset", () -> reset(name));
+        Node.until("the group is empty, and reset", () -> reset(name, 0));
         try (var member = member(name, "implicit")) {
             List<String> got = pollFor(member, "first");
             System.out.println("a member accepts \"first\" and " + (closes ? "closes" : "unsubscribes")
@@ -133,9 +148,9 @@ public final class ShareGroups {
         }
     }
 
-    private boolean reset(String name) {
+    private boolean reset(String name, long to) {
         try {
-            admin.alterShareGroupOffsets(name, Map.of(new TopicPartition(name, 0), 0L)).all().get();
+            admin.alterShareGroupOffsets(name, Map.of(new TopicPartition(name, 0), to)).all().get();
             return true;
         } catch (ExecutionException | InterruptedException e) {
             if (e.getCause() instanceof GroupNotEmptyException) {
@@ -154,11 +169,7 @@ public final class ShareGroups {
             require(former.commitSync().values().stream().allMatch(error -> error.isEmpty()), "the accept");
             held = receiveOne(former, name, "held", false);
         }
-        int starts = node.said("Kafka Server started").size();
-        node.signal("KILL");
-        former.close(Duration.ZERO);
-        node.start();
-        Node.until("the node has started again", () -> started() > starts);
+        restart(former);
         try (var member = member(name, "implicit")) {
             // The second record shows that the member is served.
             List<String> got = pollFor(member, held);
@@ -169,6 +180,45 @@ public final class ShareGroups {
                 + "\"; the broker is killed and restarts: a new member gets " + got);
             return got.contains(held);
         }
+    }
+
+    /** One member holds the first record, another accepts later ones, and the broker is killed. Whether a new record is delivered. */
+    private boolean afterGap(int following, boolean deletes) throws Exception {
+        String name = create("gap-" + following + (deletes ? "-deleted" : ""), EARLIEST);
+        produce(name, "held");
+        var slow = member(name, "explicit");
+        require(pollFor(slow, "held").contains("held"), "the first delivery");
+        int accepted;
+        try (var producer = producer(Map.of("bootstrap.servers", bootstrap)); var quick = member(name, "implicit")) {
+            for (int nth = 1; nth <= following; nth++) {
+                producer.send(new ProducerRecord<>(name, Integer.toString(nth)));
+            }
+            producer.flush();
+            List<String> got = pollFor(quick, Integer.toString(Math.min(following, WINDOW)));
+            accepted = got.size();
+            require(accepted >= Math.min(following, WINDOW) && !got.contains("held"), "the delivery of only the later records");
+            require(quick.commitSync().values().stream().allMatch(error -> error.isEmpty()), "the accept");
+        }
+        restart(slow);
+        produce(name, "later");
+        if (deletes) {
+            admin.deleteRecords(Map.of(new TopicPartition(name, 0), RecordsToDelete.beforeOffset(1))).all().get();
+        }
+        try (var member = member(name, "implicit")) {
+            List<String> got = pollFor(member, "later");
+            System.out.println("a member holds \"held\", and another accepts the next " + accepted + "; the broker is killed and restarts"
+                + (deletes ? "; \"held\" is deleted" : "") + ": a new member gets " + got);
+            return got.contains("later");
+        }
+    }
+
+    /** Kills the broker before this member can release its records, and starts it again. */
+    private void restart(KafkaShareConsumer<String, String> former) throws Exception {
+        int starts = node.said("Kafka Server started").size();
+        node.signal("KILL");
+        former.close(Duration.ZERO);
+        node.start();
+        Node.until("the node has started again", () -> started() > starts);
     }
 
     private int started() {
