@@ -96,7 +96,7 @@ pub(super) struct Coordinators {
     /// The groups according to the committed log, up to its last batch (`last`: end offset and leader epoch).
     committed: Groups,
     last: Option<(i64, i32)>,
-    /// Batches appended after that by any leader; each is in the logs of some nodes.
+    /// Batches appended after that by any leader, by end offset; each is in the logs of some nodes.
     writes: VecDeque<Write>,
     nodes: BTreeMap<NodeId, Coordinator>,
     /// The leaders of each leader epoch.
@@ -210,7 +210,9 @@ impl Coordinators {
             apply(&mut coordinator.groups, group, change);
         }
         coordinator.ends.push_back((end, coordinator.syncs.take()));
-        self.writes.push_back(Write { end, leader_epoch, changes });
+        // Batches that a failover has lost may end after this one.
+        let place = self.writes.partition_point(|write| write.end <= end);
+        self.writes.insert(place, Write { end, leader_epoch, changes });
         Ok(())
     }
 
