@@ -31,6 +31,7 @@ final class Experiments {
         known.put("isr.expand-high-watermark", () -> returns(Method.IS_FOLLOWER_IN_SYNC, true));
         known.put("election.in-sync", () -> Method.IS_VALID_LEADER.hook(Experiments::electAnyLiveReplica));
         TransactionMistakes.addTo(known);
+        GroupMistakes.addTo(known);
         // Delays.
         known.put("hold-fetch", () -> Method.UPDATE_FOLLOWER.hook(
                 call -> hold(options.directory(), "fetch-" + ((Replica) call.arguments[0]).brokerId() + "-" + LeaderFetchHooks.current().fetchOffset)));

@@ -58,6 +58,8 @@ enum Method {
     AFTER_SHUTDOWN(In.REPLICATION_CONTROL, "handleBrokerShutdown", 3),
 
     // Only experiments use these.
+    OWNS_REVOKED("org.apache.kafka.coordinator.group.modern.consumer.CurrentAssignmentBuilder", "ownsRevokedPartitions", 1, false),
+    DEFER_RESPONSE("org.apache.kafka.deferred.DeferredEventQueue", "add", 2, false),
     IS_FOLLOWER_IN_SYNC(In.PARTITION, "isFollowerInSync", 1, false),
     HAS_PENDING_MARKERS("kafka.coordinator.transaction.TransactionMarkerChannelManager", "hasPendingMarkersToWrite", 1, false),
     CHECK_COORDINATOR_EPOCH(In.LOG + "ProducerAppendInfo", "checkCoordinatorEpoch", 2, false),
