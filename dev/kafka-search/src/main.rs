@@ -16,6 +16,7 @@ mod compaction;
 mod coordinator;
 mod coverage;
 mod fields;
+mod groups;
 mod jvm;
 mod outcome;
 mod search;
@@ -40,7 +41,8 @@ const SHORT: u32 = 20_000;
 
 type Task = fn(&Args, &Path) -> anyhow::Result<bool>;
 
-const COORDINATORS: &[(&str, Task)] = &[entry::<transactions::Transactions>(), entry::<shares::Shares>()];
+const COORDINATORS: &[(&str, Task)] =
+    &[entry::<groups::Groups>(), entry::<transactions::Transactions>(), entry::<shares::Shares>()];
 
 const fn entry<C: Coordinator>() -> (&'static str, Task) {
     (C::NAME, run_one::<C>)

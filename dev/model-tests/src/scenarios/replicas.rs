@@ -1,7 +1,9 @@
 //! The replicas of one partition of a coordinator's topic. This is minimal replication with the usual events: appends,
 //! fetches and leader changes.
 
-use bellwether_trace::{Change, ErrorCode, Event, FetchEffect, FetchResult, Line, NodeId, PartitionState};
+use bellwether_trace::{
+    Change, ErrorCode, Event, FetchEffect, FetchResult, Line, NodeId, PartitionState, TopicId, TopicPartition,
+};
 
 use super::{BROKER_EPOCHS, CONTROLLER, OFFSETS, record, two_brokers};
 
@@ -142,6 +144,17 @@ impl<R: Clone> Replicas<R> {
         self.metadata += 1;
         let change = Change { tp: OFFSETS, state: self.state.clone() };
         record(lines, CONTROLLER, Event::Elect { unclean: false, metadata_offset: self.metadata, change });
+    }
+
+    /// The controller creates another topic, and deletes it.
+    pub fn delete_topic(&mut self, lines: &mut Vec<Line>, topic: TopicId) {
+        let (tp, name, metadata_offset) =
+            (TopicPartition { topic, partition: 0 }, topic.to_string(), self.metadata + 2);
+        let state = PartitionState { leader: Some(1), isr: vec![1], replicas: vec![1], ..PartitionState::default() };
+        let created = Event::Create { tp, topic: name, min_isr: 1, unclean: false, elr: false, metadata_offset, state };
+        record(lines, CONTROLLER, created);
+        self.metadata += 3;
+        record(lines, CONTROLLER, Event::DeleteTopic { topic, metadata_offset: self.metadata });
     }
 
     /// The successor copies the log up to `end`, learns the high watermark, and is elected.

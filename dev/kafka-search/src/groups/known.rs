@@ -1,0 +1,38 @@
+//! The kinds of failure that have a finding.
+
+use crate::coordinator::Known;
+
+const fn finding(kind: &'static str) -> Known {
+    Known { kind, page: "specs/findings/group-coordinator.md" }
+}
+
+const fn earlier(kind: &'static str) -> Known {
+    Known { kind, page: "specs/findings/consumer-groups.md" }
+}
+
+pub const KNOWN: &[Known] = &[
+    finding("load: whole: a downgraded group is stable with an unread partition"),
+    finding("load: whole: sessions of the type consumer"),
+    finding("load: whole: sessions of the type share"),
+    finding("load: whole: sessions of the type streams"),
+    finding("load: whole: subscribedTopics of the type classic"),
+    finding("load: compacted during the load: a deleted or converted group fails the load"),
+    finding("load: compacted during the load: a deleted or converted group changes the state"),
+    finding("load: compacted during the load: currentActiveTaskToProcessId of the type streams"),
+    finding(
+        "load: compacted during the load: addPartitionEpochs: Cannot set the epoch of to because the partition is \
+         still owned at epoch",
+    ),
+    finding("rejected: the event group-upgrade: The assignment of g in the log is"),
+    finding("thrown: fromClassicGroup: No value present"),
+    finding("violated: group.sync-committed"),
+    finding("load: compacted: subscriptionType of the type consumer"),
+    finding("load: compacted without tombstones: subscriptionType of the type consumer"),
+    finding("load: compacted during the load: subscriptionType of the type consumer"),
+    finding("thrown: initializeShareGroupState: Cannot invoke"),
+    earlier("violated: member.static-return"),
+    earlier("violated: group.sync-members"),
+    earlier("violated: offsets.by-owner, without a rule of ours"),
+    earlier("violated: offsets.forward, without a rule of ours"),
+    earlier("violated: assignment.one-owner, without a rule of ours"),
+];

@@ -1,0 +1,294 @@
+//! Takes the steps of a history: plays the network, the clock and the followers, and calls the judges.
+
+use std::collections::BTreeMap;
+
+use bellwether_trace::{GroupOffset, TopicId, TopicPartition};
+use bellwether_wire::Uuid;
+
+use super::client::Client;
+use super::compare::{self, Comparison};
+use super::kafka::{Input, Kafka};
+use super::messages::{Body, Request, Response};
+use super::ours::Ours;
+use super::step::{Call, Protocol, Step};
+use super::topics::{FIRST_U, T, Topics, name};
+use super::tracer::Tracer;
+use super::{loads, plain};
+use crate::jvm::Jvm;
+use crate::outcome::{Judge, Outcome};
+
+/// What both coordinators know in a step.
+#[derive(Default)]
+pub struct Context {
+    /// The step's number, from 1.
+    pub step: usize,
+    pub now: u64,
+    /// Appends fail.
+    pub refuses: bool,
+    /// The followers do not fetch.
+    pub is_held: bool,
+    pub topics: Topics,
+    /// All that have arrived. A request's index is its token.
+    pub requests: Vec<Request>,
+    /// The last of them has arrived in this step.
+    pub has_sent: bool,
+}
+
+struct World<'a> {
+    at: Context,
+    kafka: Kafka<'a>,
+    ours: Ours,
+    tracer: Tracer,
+    comparison: Comparison,
+    outcome: &'a mut Outcome,
+    clients: BTreeMap<u8, Client>,
+    /// Kafka's, by token.
+    responses: BTreeMap<usize, Response>,
+    /// The steps at which segments end.
+    segments: Vec<usize>,
+
+    is_loaded: bool,
+    /// An append of the running coordinator has failed or timed out.
+    has_failed: bool,
+    cannot_load: bool,
+}
+
+pub fn run(jvm: &mut Jvm, steps: &[Step], outcome: &mut Outcome) -> anyhow::Result<()> {
+    let settings =
+        Vec::from_iter(steps.iter().filter_map(|step| if let Step::Set(one) = step { Some(*one) } else { None }));
+    let mut protocols = steps.iter().filter_map(|step| match step {
+        Step::Start(_, protocol) | Step::StartStatic(_, protocol) => Some(protocol),
+        _ => None,
+    });
+    let is_migration = protocols.next().is_some_and(|first| protocols.any(|other| other != first));
+    let mut world = World {
+        at: Context { now: 1_000_000, ..Context::default() },
+        kafka: Kafka::new(jvm),
+        ours: Ours::new(&settings),
+        tracer: Tracer::new(),
+        comparison: Comparison::default(),
+        outcome,
+        clients: BTreeMap::new(),
+        responses: BTreeMap::new(),
+        segments: Vec::new(),
+
+        is_loaded: false,
+        has_failed: false,
+        cannot_load: false,
+    };
+    world.give(Input::Begin(&settings))?;
+    world.set_topic(T, 1)?;
+    world.set_topic(FIRST_U, 1)?;
+    world.take(Step::Load)?;
+    for step in steps.iter().chain(&[Step::Load, Step::Release]) {
+        // No two steps have the same time, so the order of timers seldom depends on a tie.
+        (world.at.step, world.at.now, world.at.has_sent) = (world.at.step + 1, world.at.now + 1, false);
+        world.take(*step)?;
+        if world.cannot_load {
+            return Ok(());
+        }
+        world.settle()?;
+        world.at.refuses = *step == Step::Refuse;
+        // A migration goes from one deployment to the next, and each has its own processes.
+        if is_migration && world.kafka.view.members.is_empty() {
+            world.clients.values_mut().for_each(|client| client.restart(world.at.step));
+        }
+    }
+    world.finish()
+}
+
+impl World<'_> {
+    fn take(&mut self, step: Step) -> anyhow::Result<()> {
+        let partitions = self.at.topics.partitions().filter(|p| p.topic == T).count() as i32;
+        let partition = |number| TopicPartition { topic: T, partition: i32::from(number) % partitions };
+        match step {
+            Step::Set(_) | Step::Refuse => {}
+            Step::Start(n, protocol) | Step::StartStatic(n, protocol) => {
+                self.clients.insert(n, Client::new(n, protocol, matches!(step, Step::StartStatic(..)), self.at.step));
+            }
+            Step::Send(n, _) | Step::SendSlowly(n, _) | Step::Delay(n, _) | Step::Subscribe(n, _) => {
+                self.act(n, step)?
+            }
+            Step::Receive(n) | Step::Lose(n) | Step::Arrive(n) | Step::Reconcile(n) | Step::Expire(n) => {
+                self.act(n, step)?
+            }
+            Step::CommitTransaction(n) | Step::AbortTransaction(n) => {
+                if self.is_loaded && self.kafka.log.has_open_transaction(n.into()) {
+                    self.give(Input::Marker { producer: n.into(), commit: step == Step::CommitTransaction(n) })?;
+                }
+            }
+            Step::ResetOffset(n) => {
+                let offset = GroupOffset { partition: partition(n), offset: self.at.step as i64 };
+                self.send(Request::of_operator(Body::Commit { offset, producer: None }))?;
+            }
+            Step::DeleteOffset(n) => self.send(Request::of_operator(Body::DeleteOffset(partition(n))))?,
+            Step::DeleteGroup => self.send(Request::of_operator(Body::DeleteGroup))?,
+            Step::AddPartition => self.set_topic(T, partitions + 1)?,
+            Step::ToggleTopic => match self.at.topics.id("u") {
+                Some(id) => self.set_topic(id, 0)?,
+                None => self.set_topic(TopicId(FIRST_U.0 + self.at.step as u128), 1)?,
+            },
+            Step::Wait(ms) => self.wait(self.at.now + u64::from(ms))?,
+            Step::EndRebalance => self.give(Input::EndRebalance)?,
+            Step::Hold | Step::Release => self.at.is_held = step == Step::Hold,
+            Step::Replicate if self.is_loaded => self.give(Input::Commit(self.kafka.log.after_uncommitted(1)))?,
+            Step::Failover(keep) => [Step::Elect(keep), Step::Load].into_iter().try_for_each(|step| self.take(step))?,
+            Step::Elect(keep) => {
+                // A request that still waits for its commit has not set its timers.
+                if self.is_loaded && self.kafka.log.high_watermark == self.kafka.log.end() {
+                    let whole = (self.kafka.log.end(), Vec::new());
+                    loads::judge(self.outcome, Judge::Load, whole, self.has_failed, |kept| {
+                        self.kafka.fields(&self.at, kept)
+                    })?;
+                }
+                let end = self.tracer.elect(&self.kafka.log, self.kafka.log.after_uncommitted(keep), self.is_loaded);
+                self.give(Input::Elect(end))?;
+                (self.is_loaded, self.has_failed) = (false, false);
+            }
+            Step::Load if !self.is_loaded => {
+                self.is_loaded = true;
+                self.give(Input::Load)?;
+            }
+            Step::Load | Step::Replicate => {}
+            Step::Roll => self.segments.push(self.at.step),
+        }
+        Ok(())
+    }
+
+    fn act(&mut self, number: u8, step: Step) -> anyhow::Result<()> {
+        let Some(client) = self.clients.get_mut(&number) else { return Ok(()) };
+        match step {
+            Step::Send(_, call) | Step::SendSlowly(_, call) => {
+                let Some(request) = client.request(call, &self.at.topics, self.at.step) else { return Ok(()) };
+                if matches!(call, Call::Next | Call::Join) {
+                    // The model has no step in which a classic member gets the response to a heartbeat.
+                    let is_slow =
+                        matches!(step, Step::SendSlowly(..)) && !matches!(request.body, Body::ClassicHeartbeat);
+                    (client.awaited, client.is_slow) = (Some(self.at.requests.len()), is_slow);
+                }
+                self.send(request)?;
+            }
+            Step::Delay(_, call) if client.delayed.is_none() => {
+                client.delayed = client.request(call, &self.at.topics, self.at.step)
+            }
+            Step::Arrive(_) => client.delayed.take().into_iter().try_for_each(|request| self.send(request))?,
+            Step::Receive(_) => client.is_slow = false,
+            Step::Lose(_) => client.awaited = None,
+            Step::Reconcile(_) => client.reconcile(),
+            Step::Subscribe(_, subscription) => client.subscribe(subscription),
+            // A member that waits for the next generation has no running session.
+            Step::Expire(_)
+                if !self.kafka.view.members.get(&client.me.member).is_some_and(|member| member.is_joining) =>
+            {
+                let member = client.me.member.clone();
+                self.give(Input::EndSession(&member))?;
+            }
+            _ => {}
+        }
+        Ok(())
+    }
+
+    fn send(&mut self, request: Request) -> anyhow::Result<()> {
+        let named = match &request.body {
+            Body::Commit { offset, .. } => &[offset.partition][..],
+            Body::Fetch { partitions, .. } => partitions,
+            _ => &[],
+        };
+        // The broker answers for a deleted topic, without its coordinator.
+        if named.iter().any(|p| self.at.topics.id(name(p.topic)) != Some(p.topic)) {
+            return Ok(());
+        }
+        if request.from.protocol == Protocol::Streams {
+            self.comparison.end(self.outcome, "comparisons ended by a streams client");
+        }
+        let token = self.at.requests.len();
+        self.at.requests.push(request);
+        self.at.has_sent = true;
+        self.comparison.open.insert(token);
+        self.outcome.count("requests", 1);
+        self.give(Input::Request(token))
+    }
+
+    fn set_topic(&mut self, id: TopicId, partitions: i32) -> anyhow::Result<()> {
+        self.at.topics.changes += 1;
+        self.at.topics.table.0.insert(name(id).into(), (Uuid::from_u128(id.0), partitions));
+        self.at.topics.table.0.retain(|_, (_, partitions)| *partitions > 0);
+        self.give(Input::Topic(id, partitions))
+    }
+
+    fn wait(&mut self, until: u64) -> anyhow::Result<()> {
+        self.give(Input::Wait(until))?;
+        while let Some(now) = self.kafka.woke.take() {
+            self.at.now = now;
+            self.replicate()?;
+            self.give(Input::Wait(until))?;
+        }
+        self.at.now = until;
+        Ok(())
+    }
+
+    fn give(&mut self, input: Input) -> anyhow::Result<()> {
+        let turns = self.kafka.give(&self.at, input)?;
+        self.tracer.follow(&self.at, input, &turns, &self.kafka.log)?;
+        for turn in turns {
+            self.has_failed |=
+                self.at.refuses && !turn.records.is_empty() || turn.responses.iter().any(|(_, r)| r.is_retriable());
+            if let Some(why) = compare::parting(&self.at, input, &turn, &self.kafka.log) {
+                self.comparison.end(self.outcome, why);
+            }
+            self.responses.extend(turn.responses);
+            if let Some(thrown) = turn.thrown {
+                self.cannot_load |= matches!(input, Input::Load);
+                self.comparison.end(self.outcome, "comparisons ended by an exception");
+                self.outcome.fail(Judge::Thrown, plain(&thrown), || format!("step {}: {thrown}", self.at.step));
+            }
+        }
+        self.ours.give(&self.at, self.kafka.woke.map_or(input, Input::Wait))
+    }
+
+    fn replicate(&mut self) -> anyhow::Result<()> {
+        while self.is_loaded
+            && !self.at.is_held
+            && [&self.kafka.log, &self.ours.log].iter().any(|log| log.high_watermark < log.end())
+        {
+            self.give(Input::Commit(usize::MAX))?;
+        }
+        Ok(())
+    }
+
+    /// What follows each step.
+    fn settle(&mut self) -> anyhow::Result<()> {
+        self.replicate()?;
+        for client in self.clients.values_mut().filter(|client| !client.is_slow) {
+            if let Some((token, response)) = client.awaited.and_then(|token| self.responses.get_key_value(&token)) {
+                client.receive(&self.at.requests[*token], response);
+            }
+        }
+        if self.tracer.cut.is_some() {
+            self.comparison.end(self.outcome, "comparisons ended with the trace");
+        }
+        if !self.comparison.has_ended {
+            let groups = self.is_loaded.then(|| (&*self.kafka.view, self.ours.describe(&self.at)));
+            self.comparison.step(
+                self.outcome,
+                &self.at,
+                [&self.responses, &self.ours.responses],
+                groups,
+                &self.tracer.lines,
+            );
+        }
+        Ok(())
+    }
+
+    fn finish(mut self) -> anyhow::Result<()> {
+        let [kafkas, ours] = [&self.kafka.log, &self.ours.log].map(|log| (log.end(), log.compactions(&self.segments)));
+        loads::judge(self.outcome, Judge::Load, kafkas, self.has_failed, |kept| self.kafka.fields(&self.at, kept))?;
+        loads::judge(self.outcome, Judge::OurLoad, ours, self.ours.has_failed, |kept| {
+            self.ours.fields(&self.at, kept)
+        })?;
+        self.comparison.end(self.outcome, "whole comparisons");
+        self.outcome.count("requests that were not compared", self.comparison.open.len());
+        self.tracer.judge(self.outcome);
+        Ok(())
+    }
+}
