@@ -66,6 +66,7 @@ pub(super) const PAGES: &[(&str, &str)] = pages![
     "findings/transaction-coordinator.md",
     "findings/compaction.md",
     "findings/consumer-groups.md",
+    "findings/group-coordinator.md",
     "clients.md",
 ];
 
