@@ -103,6 +103,7 @@ pub fn parting(
         || log.records.iter().flat_map(|record| record.producer).any(|id| log.has_open_transaction(id));
     let has_other_timers = match input {
         Input::Load => has_classic || after.is(Protocol::Share) && at.is_held,
+        Input::EndSession(_) if has_classic && lags => true,
         Input::Request(token) if matches!(at.requests[token].body, Body::DeleteGroup) => lags,
         Input::Wait(until) if until > at.now + WRITE_TIMEOUT_MS && lags => true,
         _ => at.refuses && !after.is(Protocol::Classic) && after.members.iter().any(is_restored),

@@ -1,4 +1,4 @@
-//! A coordinator's log. Kafka and our core write different numbers of records, so a place in both logs is a step's number.
+//! A coordinator's log. Kafka and our core write different numbers of records, so a step marks a place in both.
 
 use bytes::Bytes;
 
@@ -65,7 +65,10 @@ impl Log {
                 let deletes = |r: &Record| {
                     r.value.is_none() && GROUP_KEYS.iter().any(|key| r.key.starts_with(&key.to_be_bytes()))
                 };
-                let passes_deletion = matches!(compaction, Compaction::During { read, end } if self.records[read..end].iter().any(deletes));
+                let passes_deletion = match compaction {
+                    Compaction::During { read, end } => self.records[read..end].iter().any(deletes),
+                    _ => false,
+                };
                 all.push(Compacted { compaction, kept, passes_deletion });
             }
         }

@@ -79,20 +79,16 @@ impl Tracer {
             });
         }
         self.lines.truncate(length);
-        outcome.validate(self.lines);
+        // An event's name alone would make one kind of many causes.
+        outcome.validate_naming(self.lines, |_, at| {
+            at.id.is_none().then(|| format!("the event {}: {}", at.event, plain(&at.why)))
+        });
         // These follow from the rules that Kafka lacks. With any other cause, they are a new kind.
         for invariant in [Invariant::OffsetsByOwner, Invariant::OffsetsForward, Invariant::OneOwner] {
             if let Some((kind, detail)) = outcome.failures.remove_entry(&Judge::Violated.kind(invariant.id())) {
                 let cause = if lacks_rule(&outcome.trace) { ", without a rule of ours" } else { "" };
                 outcome.failures.insert(kind + cause, detail);
             }
-        }
-        // An event's name alone would make one kind of many causes.
-        let unnamed =
-            outcome.failures.keys().find(|kind| kind.starts_with(&Judge::Rejected.kind("the event"))).cloned();
-        if let Some((kind, detail)) = unnamed.and_then(|kind| outcome.failures.remove_entry(&kind)) {
-            let why = detail.split_once(": ").map_or(&detail[..], |(_, why)| why);
-            outcome.failures.insert(format!("{kind}: {}", plain(why)), detail);
         }
     }
 

@@ -71,7 +71,11 @@ public final class GroupDriver implements Driver {
             case MARKER -> Requests.endTransaction(node.service, message.getLong(), message.get() != 0);
             case COMMIT -> node.listener.onHighWatermarkUpdated(Node.PARTITION, message.getLong());
             case WAIT -> waitForAppend(message.getLong());
-            case TIMER -> node.runTimer(Fields.text(message));
+            case TIMER -> {
+                node.runTimer(Fields.text(message));
+                // The search also needs a report if the timer is not set.
+                endEvent();
+            }
             case TOPIC -> topics.change(node, Fields.text(message), new Uuid(0, message.getLong()), message.getInt());
             case FIELDS -> State.writeFields(node.shard(), reply);
             case TRY_LOAD -> tryLoad(message);
