@@ -62,7 +62,7 @@ pub fn decision(now: &MetaEntry, broker: BrokerId, alter: &Alter, config: &Confi
 pub fn altered(entry: &MetaEntry, isr: BrokerSet, config: &Config) -> (MetaEntry, bool) {
     let mut next = MetaEntry { isr, ..*entry };
     let completed = complete(&mut next, config);
-    populate_elr(&mut next, entry.isr, None, config);
+    populate_elr(&mut next, entry, None, config);
     (next, completed)
 }
 

@@ -75,7 +75,9 @@ fn lead(entry: &mut MetaEntry, leader: Option<BrokerId>, config: &Config) -> Ele
         entry.elr = entry.elr.without(l);
         // min.insync.replicas may have been lowered while there was no leader.
         if entry.isr.len() >= entry.min_isr() && config.rules.holds(Rule::ElrBelowMinIsr) {
-            entry.elr = BrokerSet::default();
+            // In Kafka the ELR can only have removed replicas here, and they stay.
+            entry.elr =
+                if config.rules.has_kafka_steps() { entry.elr.minus(entry.replicas) } else { BrokerSet::default() };
         }
         return ElectionCost::default();
     }
@@ -90,20 +92,22 @@ fn lead(entry: &mut MetaEntry, leader: Option<BrokerId>, config: &Config) -> Ele
 /// The ELR is empty while the ISR has at least min.insync.replicas members. With fewer members the high watermark does
 /// not advance, so a replica that leaves the ISR still has every committed record, and stays eligible. `unclean` is a
 /// broker that has registered after a crash: it may have lost records, so it is not eligible.
-pub(super) fn populate_elr(entry: &mut MetaEntry, old_isr: BrokerSet, unclean: Option<BrokerId>, config: &Config) {
+pub(super) fn populate_elr(entry: &mut MetaEntry, old: &MetaEntry, unclean: Option<BrokerId>, config: &Config) {
     if !config.elr {
         return;
     }
     let rules = config.rules;
     let unclean = unclean.filter(|_| rules.holds(Rule::ElrUncleanLeaves)).map_or(BrokerSet::default(), BrokerSet::only);
-    entry.elr = if entry.isr.len() < entry.min_isr() {
-        let from = if rules.holds(Rule::ElrFromIsr) { entry.elr.union(old_isr) } else { entry.replicas };
+    // Kafka limits min.insync.replicas by the number of replicas before the change.
+    let replicas = if rules.has_kafka_steps() { old.replicas } else { entry.replicas };
+    entry.elr = if entry.isr.len() < entry.min_isr.min(replicas.len()) {
+        let from = if rules.holds(Rule::ElrFromIsr) { entry.elr.union(old.isr) } else { entry.replicas };
         from.minus(entry.isr).minus(unclean)
     } else if rules.holds(Rule::ElrBelowMinIsr) {
         BrokerSet::default()
     } else {
         // Without the rule nothing is removed from the ELR, not even members that have rejoined the ISR.
-        entry.elr.union(old_isr.minus(entry.isr)).minus(unclean)
+        entry.elr.union(old.isr.minus(entry.isr)).minus(unclean)
     };
     if rules.holds(Rule::ElrAssigned) {
         entry.elr = entry.elr.both(entry.replicas);
@@ -200,7 +204,7 @@ pub fn departed(
         next.isr = next.isr.without(broker);
     }
     if touched && leaves_isr {
-        populate_elr(&mut next, entry.isr, unclean.then_some(broker), config);
+        populate_elr(&mut next, entry, unclean.then_some(broker), config);
     }
     let orphan = config.elr && touched && entry.leader.is_none() && !electable(&next, config).0.is_empty();
     (next, entry.leader == Some(broker) || orphan)

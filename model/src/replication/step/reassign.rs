@@ -37,7 +37,7 @@ pub fn reassigned(entry: &MetaEntry, target: Option<BrokerSet>, config: &Config)
             }
         }
     }
-    populate_elr(&mut next, entry.isr, None, config);
+    populate_elr(&mut next, entry, None, config);
     let changes = (next.replicas, next.adding, next.removing) != (entry.replicas, entry.adding, entry.removing);
     // Requesting the current replicas may still lead to an election.
     let elects = !keeps_leader(entry, &next, config);
@@ -128,7 +128,7 @@ pub(super) fn configure<L: Log>(
     let mut entry = MetaEntry { min_isr, unclean, ..old };
     if min_isr != old.min_isr {
         if config.rules.holds(Rule::ConfigKeepsElr) {
-            populate_elr(&mut entry, old.isr, None, config);
+            populate_elr(&mut entry, &old, None, config);
         } else {
             entry.elr = BrokerSet::default();
             entry.last_known_leader = None;
