@@ -195,6 +195,12 @@ impl Default for Oracle {
 }
 
 impl Oracle {
+    /// An oracle for the models with only these rules.
+    #[doc(hidden)]
+    pub fn with_rules(rules: Rules) -> Self {
+        Oracle { rules, ..Oracle::default() }
+    }
+
     /// Checks the next event. Events must come in the order of (Lamport time, node, sequence number). After a
     /// rejection, no more events can be checked.
     ///

@@ -621,6 +621,12 @@ impl PartitionOracle {
     pub fn state(&self) -> &State<EpochRuns> {
         &self.state
     }
+
+    /// What [`event_of`] needs to describe a further step from that state.
+    #[doc(hidden)]
+    pub fn names_and_config(&self) -> (&Names, &Config) {
+        (&self.names, &self.config)
+    }
 }
 
 /// Normalises an event for comparison with the model's event `due`: equivalent values are made equal.

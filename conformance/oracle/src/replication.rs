@@ -175,7 +175,12 @@ impl Oracle {
 
     /// Checks which partitions change with a broker's status.
     fn change_broker(&self, broker: NodeId, changes: &[Change], registers: bool, seen: &mut Seen) -> Affected {
-        let replicas = self.replicas.get(&broker).cloned().unwrap_or_default();
+        let mut replicas = self.replicas.get(&broker).cloned().unwrap_or_default();
+        if self.nodes.are_kafka {
+            // Kafka may elect a leader for a partition that has no replica on the broker.
+            let is_foreign = |tp: &_| self.partitions.get(tp).is_some_and(|p| p.names.replica(broker).is_none());
+            replicas.extend(changes.iter().map(|change| change.tp).filter(is_foreign));
+        }
         let mut unchanged = BTreeSet::from_iter(&replicas);
         let may_repeat = self.nodes.are_kafka && registers;
         for change in changes {

@@ -3,12 +3,13 @@
 //! The events say how Kafka divides its work into steps. Which rules those steps must follow is a separate choice: such a
 //! trace can be validated against either protocol. It has only the events of replication.
 
+mod controller;
 mod fetches;
 mod lifecycle;
 
-use bellwether_model::replication::kafka::{advance_with_min_isr, bump_partition_epoch};
+use bellwether_model::replication::kafka::advance_with_min_isr;
 use bellwether_model::replication::{Action, BrokerId, MAX_BROKERS, Refusal, advance};
-use bellwether_trace::{ApplyConfig, BumpEpoch, ErrorCode, Event, NodeId};
+use bellwether_trace::{ApplyConfig, Change, ErrorCode, Event, NodeId};
 
 use self::fetches::Fetches;
 pub(crate) use self::fetches::as_whole_steps;
@@ -54,7 +55,10 @@ impl PartitionOracle {
     /// Handles the events that need more than an action of the model in a trace of Apache Kafka; None for the others.
     pub(crate) fn kafka_step(&mut self, nodes: &Nodes, node: NodeId, event: &Event) -> Option<Result<(), Reason>> {
         match event {
-            Event::BumpEpoch(bump) => return Some(self.bump_epoch(nodes, bump)),
+            Event::BumpEpoch(bump) => {
+                self.next_epoch(nodes);
+                return Some(self.check_decided(&bump.change));
+            }
             Event::Register { changes, .. } if changes.len() > 1 => {
                 return Some(self.register_with_repeats(nodes, node, event));
             }
@@ -66,6 +70,9 @@ impl PartitionOracle {
                 ..
             } => return Some(Ok(())),
             _ => {}
+        }
+        if let Some(result) = self.compound_decision(nodes, node, event) {
+            return Some(result);
         }
         if let Some(named) = with_proposers_epoch(nodes, node, event) {
             return Some(self.take(nodes, node, &named));
@@ -114,13 +121,12 @@ impl PartitionOracle {
         }))
     }
 
-    fn bump_epoch(&mut self, nodes: &Nodes, bump: &BumpEpoch) -> Result<(), Reason> {
-        bump_partition_epoch(&mut self.state, &self.config);
-        self.names.offsets.push(nodes.metadata_end());
+    /// Compares a change with the last entry of the metadata log.
+    fn check_decided(&self, change: &Change) -> Result<(), Reason> {
         // An `elect` has the same fields.
-        let shown = |change| Event::Elect { unclean: false, metadata_offset: bump.metadata_offset, change };
-        let due = shown(bellwether_trace::Change { tp: self.tp, state: decided(&self.names, &self.state) });
-        let is = as_compared(&self.names, &due, &shown(bump.change.clone()));
+        let shown = |change| Event::Elect { unclean: false, metadata_offset: 0, change };
+        let due = shown(Change { tp: self.tp, state: decided(&self.names, &self.state) });
+        let is = as_compared(&self.names, &due, &shown(change.clone()));
         difference(&due, &is).map_or(Ok(()), |why| Err(Reason::new(why)))
     }
 
@@ -134,9 +140,11 @@ impl PartitionOracle {
             if changes.len() > 1 {
                 return Err(Reason::new("a registration must not make two different changes to a partition"));
             }
+            // Each copy of an election starts a leader epoch too.
+            let leader = self.state.controller().leader.map(|leader| self.names.node(leader));
+            let elects = changes.iter().any(|change| change.state.leader != leader);
             for _ in 1..copies {
-                bump_partition_epoch(&mut self.state, &self.config);
-                self.names.offsets.push(nodes.metadata_end());
+                self.next_epoch(nodes).leader_epoch += u32::from(elects);
             }
         }
         self.take(nodes, node, &once)

@@ -71,8 +71,10 @@ const BEGINNING: &str = r#"
     1 "e":"apply",TP,"metadata_offset":6,FIRST,"partition_epoch":0,EMPTY
     2 "e":"apply",TP,"metadata_offset":6,FIRST,"partition_epoch":0,EMPTY"#;
 
-const ABBREVIATIONS: [(&str, &str); 7] = [
+const ABBREVIATIONS: [(&str, &str); 9] = [
     ("TP", r#""tp":"AAAAAAAAAAAAAAAAAAAAAg:0""#),
+    ("SECOND", r#""tp":"AAAAAAAAAAAAAAAAAAAAAw:0""#),
+    ("OFFLINE", r#""leader":null,"leader_epoch":1,"isr":[]"#),
     ("FIRST", r#""leader":1,"leader_epoch":0,"isr":[1,2],"replicas":[1,2]"#),
     ("ELECTED", r#""leader":2,"leader_epoch":1,"isr":[1,2],"replicas":[1,2],"partition_epoch":1"#),
     ("ALONE", r#""leader":1,"leader_epoch":0,"isr":[1],"replicas":[1,2],"partition_epoch":1"#),
@@ -189,4 +191,54 @@ fn a_leader_uses_the_old_min_isr_until_it_has_applied_the_new_one() {
     let differs = "The leader uses min.insync.replicas=1, but its metadata says 2.";
     assert_eq!(why(&[&uses(1), raised, &uses(1)]).unwrap(), differs);
     assert_eq!(why(&[&uses(1), raised, r#"1 "e":"apply",TP,"metadata_offset":10,ALONE,EMPTY"#]).unwrap(), differs);
+}
+
+/// Replaces the topic with one on these brokers, with eligible leader replicas. Broker 1 leads.
+fn second_topic(replicas: &str, unclean: bool) -> String {
+    let state = format!(r#""leader":1,"leader_epoch":0,"isr":{replicas},"replicas":{replicas},"partition_epoch":0"#);
+    format!(
+        r#"9 "e":"delete-topic","topic":"AAAAAAAAAAAAAAAAAAAAAg","metadata_offset":7
+        9 "e":"create","topic":"u","min_isr":2,"unclean":{unclean},"elr":true,SECOND,"metadata_offset":9,{state}"#
+    )
+}
+
+const ONLY_REPLICA_FENCED: &str = r#"9 "e":"fence","broker":1,"metadata_offset":11,"changes":[{SECOND,OFFLINE,"elr":[1],"last_known_leader":1,"replicas":[1],"partition_epoch":1}]"#;
+
+#[test]
+fn the_elr_goes_by_the_number_of_replicas_before_a_reassignment() {
+    let with_elr = |elr: &str| {
+        let state = format!(r#""leader":1,"leader_epoch":1,"isr":[1],"elr":{elr},"replicas":[1],"partition_epoch":1"#);
+        let shrinks = format!(r#"9 "e":"reassign","target":[1],"metadata_offset":10,"change":{{SECOND,{state}}}"#);
+        why(&[&second_topic("[1,2]", false), &shrinks])
+    };
+    assert_eq!(with_elr("[2]"), None);
+    assert!(with_elr("[]").is_some());
+}
+
+#[test]
+fn an_unchanged_min_isr_may_clear_the_elr() {
+    let with_elr = |elr: &str| {
+        let settings = r#""topic":"AAAAAAAAAAAAAAAAAAAAAw","min_isr":2,"unclean":false,"metadata_offset":13"#;
+        let change = format!(r#"{{SECOND,OFFLINE,"elr":{elr},"replicas":[1],"partition_epoch":2}}"#);
+        let sets = format!(r#"9 "e":"configure",{settings},"changes":[{change}]"#);
+        why(&[&second_topic("[1]", false), ONLY_REPLICA_FENCED, &sets])
+    };
+    assert_eq!(with_elr("[]"), None);
+    assert!(with_elr("[1]").is_some());
+}
+
+#[test]
+fn an_unclean_election_comes_with_any_unfencing_and_not_with_a_reassignment() {
+    let adds = r#"9 "e":"reassign","target":[1,2],"metadata_offset":12,"change":{SECOND,OFFLINE,"elr":[1],"last_known_leader":1,"replicas":[1,2],"adding":[2],"partition_epoch":2}
+        9 "e":"register","broker":8,"broker_epoch":13,"metadata_offset":13,"changes":[]"#;
+    let unfencing = |broker: i32, unclean| {
+        let change =
+            r#"{SECOND,"leader":2,"leader_epoch":2,"isr":[2],"replicas":[1,2],"adding":[2],"partition_epoch":3}"#;
+        let elects = format!(r#"9 "e":"unfence","broker":{broker},"metadata_offset":15,"changes":[{change}]"#);
+        why(&[&second_topic("[1]", unclean), ONLY_REPLICA_FENCED, adds, &elects])
+    };
+    assert_eq!(unfencing(8, true), None);
+    assert!(unfencing(8, false).is_some());
+    // Broker 1 is eligible, so it must be elected itself.
+    assert!(unfencing(1, true).is_some());
 }
