@@ -13,6 +13,7 @@
 //! | [`coverage`] | the branches that were reached |
 
 mod compaction;
+mod controller;
 mod coordinator;
 mod coverage;
 mod fields;
@@ -41,8 +42,12 @@ const SHORT: u32 = 20_000;
 
 type Task = fn(&Args, &Path) -> anyhow::Result<bool>;
 
-const COORDINATORS: &[(&str, Task)] =
-    &[entry::<groups::Groups>(), entry::<transactions::Transactions>(), entry::<shares::Shares>()];
+const COORDINATORS: &[(&str, Task)] = &[
+    entry::<groups::Groups>(),
+    entry::<transactions::Transactions>(),
+    entry::<shares::Shares>(),
+    entry::<controller::Controller>(),
+];
 
 const fn entry<C: Coordinator>() -> (&'static str, Task) {
     (C::NAME, run_one::<C>)

@@ -30,6 +30,7 @@ final class Experiments {
         known.put("read.high-watermark", () -> Method.READ_RECORDS.hook(call -> call.arguments[5] = FetchIsolation.LOG_END));
         known.put("isr.expand-high-watermark", () -> returns(Method.IS_FOLLOWER_IN_SYNC, true));
         known.put("election.in-sync", () -> Method.IS_VALID_LEADER.hook(Experiments::electAnyLiveReplica));
+        known.put("elr.unclean-leaves", () -> Method.AFTER_SHUTDOWN.hook(call -> call.arguments[1] = true));
         TransactionMistakes.addTo(known);
         GroupMistakes.addTo(known);
         // Delays.
