@@ -67,6 +67,7 @@ pub(super) const PAGES: &[(&str, &str)] = pages![
     "findings/compaction.md",
     "findings/consumer-groups.md",
     "findings/group-coordinator.md",
+    "findings/controller.md",
     "clients.md",
 ];
 
