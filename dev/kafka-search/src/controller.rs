@@ -62,6 +62,11 @@ impl Coordinator for Controller {
         Known { kind: "differs: a registration changes a partition twice", page: KAFKA },
         Known { kind: "differs: min.insync.replicas clears the ELR", page: FINDINGS },
         Known { kind: "violated: min.insync.replicas clears the ELR", page: FINDINGS },
+        Known { kind: "violated: the last known leader is elected after the ELR was cleared", page: FINDINGS },
+        Known {
+            kind: "violated: acks.all-is-durable, because the last known leader is elected after the ELR was cleared",
+            page: FINDINGS,
+        },
         Known { kind: "differs: an unchanged min.insync.replicas clears the ELR", page: FINDINGS },
         Known { kind: "differs: a reassignment removes a replica of its target", page: FINDINGS },
         Known { kind: "differs: the ELR goes by the replicas of partition 0", page: FINDINGS },

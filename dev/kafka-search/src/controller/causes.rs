@@ -12,6 +12,7 @@ use super::replicas::Replicas;
 use crate::outcome::Judge;
 
 const DROPPED: &str = "any change drops a removed replica from the ELR";
+const LAST_KNOWN: &str = "the last known leader is elected after the ELR was cleared";
 const RAISED: &str = "a leader has a lower min.insync.replicas";
 const TWICE: &str = "a refused ISR is accepted later";
 
@@ -32,7 +33,10 @@ impl Causes {
         let proposal = if let Request::AlterPartition(proposal) = request { Some(proposal) } else { None };
         for ((tp, was), (_, is)) in before.partitions().zip(after.partitions()).filter(|(was, is)| was != is) {
             let is_enough = was.isr.len() >= minimum(before, tp);
+            let was_cleared = self.noted.iter().any(|(_, of, cause)| *of == Some(tp) && cause == CLEARED);
+            let is_last_known = is.leader.is_some_and(|b| was.last_known_leader == Some(b) && !was.elr.contains(&b));
             let causes = [
+                (LAST_KNOWN, was_cleared && is_last_known),
                 (REMOVED, !within(&is.elr, &is.replicas)),
                 (DROPPED, !within(&was.elr, &was.replicas) && is.elr.is_empty() && is_enough),
                 (FIRST_PARTITION, has_other_minimum(before, tp)),
@@ -86,7 +90,7 @@ fn causes_of(invariant: Invariant) -> &'static [&'static str] {
         | Invariant::WeakIsr
         | Invariant::LeaderCompleteness
         | Invariant::CommittedSurvives
-        | Invariant::AckedAllIsDurable => &[REMOVED, RAISED, TWICE],
+        | Invariant::AckedAllIsDurable => &[REMOVED, RAISED, TWICE, LAST_KNOWN],
         _ => &[],
     }
 }

@@ -165,6 +165,8 @@ fn of_partition(
         _ if completes && was.isr.len() == 1 && within(&was.adding, &was.isr) => LATE,
         _ if has_other_minimum(kafka.before, tp) && only(&["ELR"]) => FIRST_PARTITION,
         _ if has_removed && only(&["ELR"]) && assigned(&theirs.elr) == assigned(&own.elr) => REMOVED,
+        // The removed replica keeps the last known leader from being elected.
+        _ if has_removed && is_election && theirs.leader.is_none() && own.leader == was.last_known_leader => REMOVED,
         _ if is_unclean && is_election && was.leader.is_none() && theirs.leader != own.leader => {
             "an unclean election comes at another time"
         }
