@@ -1,8 +1,8 @@
 //! Decisions of Apache Kafka's controller that stand for several steps of the model.
 
 use bellwether_model::replication::kafka::bump_partition_epoch;
-use bellwether_model::replication::{BrokerSet, MetaEntry, electable};
-use bellwether_trace::{Change, Event, NodeId, Rule};
+use bellwether_model::replication::{Action, MetaEntry, electable};
+use bellwether_trace::{Change, Event, NodeId};
 
 use crate::names::Nodes;
 use crate::partition::{PartitionOracle, Reason};
@@ -72,17 +72,16 @@ impl PartitionOracle {
 
     /// Any record of min.insync.replicas clears the ELR, as if the topic's value had changed and changed back.
     fn clear_elr(&mut self, nodes: &Nodes, changes: &[Change]) -> Result<(), Reason> {
-        let now = self.state.controller();
+        let now = *self.state.controller();
         let change = match (changes, now.elr.is_empty() && now.last_known_leader.is_none()) {
             ([], true) => return Ok(()),
             ([change], false) => change,
             _ => return Err(Reason::new("the configuration does not change, and no ELR is cleared")),
         };
-        if self.config.rules.holds(Rule::ConfigKeepsElr) {
-            return Err(Reason::breaks(Rule::ConfigKeepsElr, "the partition changes, but not its configuration"));
+        for min_isr in [now.min_isr + 1, now.min_isr] {
+            self.advance(&Action::Configure { min_isr, unclean: now.unclean })?;
+            self.names.offsets.push(nodes.metadata_end());
         }
-        let next = self.next_epoch(nodes);
-        (next.elr, next.last_known_leader) = (BrokerSet::default(), None);
         self.check_decided(change)
     }
 
