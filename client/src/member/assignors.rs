@@ -133,7 +133,7 @@ mod tests {
         (prop::collection::btree_set(topic(), 1..3), owned).prop_map(|(topics, owned)| Subscription {
             topics,
             owned,
-            rack: None,
+            ..Subscription::default()
         })
     }
 

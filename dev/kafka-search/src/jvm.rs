@@ -50,6 +50,8 @@ impl Program {
         let mut java = Command::new("java");
         // The kind of a failure may come from its stack trace, which the JVM leaves out of frequent exceptions.
         java.args(["-XX:+UseSerialGC", "-XX:-OmitStackTraceInFastThrow"]).args(&self.flags);
+        // The JVM must not print between the replies.
+        java.args(["-XX:+DisplayVMOutputToStderr", "-Xlog:disable", "-Xlog:all=warning:stderr"]);
         java.args(agent.map(|agent| format!("-javaagent:{agent}")));
         java.arg("-cp").arg(env::join_paths([&self.classes, &self.jars.join("*")])?).args([MAIN, self.driver]);
         let mut process = java.stdin(Stdio::piped()).stdout(Stdio::piped()).spawn().context("java")?;

@@ -119,7 +119,8 @@ impl Random {
 
 /// The actions of a path. Kafka chooses its own assignments, and the clients follow its responses.
 pub fn of_model(seed: u64) -> Vec<Step> {
-    let bound = bound(seed);
+    // The clients of the search are not cooperative.
+    let bound = model::Extended { cooperative: false, ..bound(seed) };
     let protocol = if bound.consumer { Consumer } else { Classic };
     let mut steps = vec![Step::Hold];
     for client in 0..bound.members as u8 {
@@ -141,7 +142,11 @@ pub fn of_model(seed: u64) -> Vec<Step> {
             Action::Delay { member, call: model::Call::Commit(partition) } => {
                 Step::Delay(member, Call::Commit(partition))
             }
-            Action::Delay { member, .. } => Step::Delay(member, Call::Next),
+            Action::Subscribe { member, unsubscribed } => Step::Subscribe(
+                member,
+                [Subscription::Both, Subscription::U, Subscription::T][usize::from(unsubscribed.0)],
+            ),
+            Action::Delay { member, .. } | Action::DelaySync { member, .. } => Step::Delay(member, Call::Next),
             Action::Arrive { member, .. } => Step::Arrive(member),
             Action::Expire { member } => Step::Expire(member),
             Action::CompleteJoin => Step::EndRebalance,
@@ -151,7 +156,7 @@ pub fn of_model(seed: u64) -> Vec<Step> {
             Action::Retain => Step::Wait(65_000),
         })
     };
-    steps.extend(unrestricted(model::Groups::new(bound), seed).actions().filter_map(step));
+    steps.extend(unrestricted(model::SmallGroups::new(bound), seed).actions().filter_map(step));
     with_segments(steps, &mut Rng::new(seed))
 }
 

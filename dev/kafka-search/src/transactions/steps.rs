@@ -171,6 +171,7 @@ pub fn random(seed: u64) -> Vec<Step> {
 pub fn of_model(seed: u64) -> Vec<Step> {
     let bound = paths::bound(seed);
     let mut steps = vec![Step::Version(if bound.older { 1 } else { 2 })];
+    steps.extend((bound.max_epoch > 0).then(|| Step::Epoch(i16::MAX - 1 - bound.max_epoch as i16)));
     let send = |call, network| {
         let (client, call) = match call {
             model::Call::Init(client) => (client, Call::Init),
@@ -184,7 +185,7 @@ pub fn of_model(seed: u64) -> Vec<Step> {
     let deliver = |call| send(call, Network::Delivers);
     // The model's places of the late messages, in our order.
     let mut late = Vec::new();
-    for step in paths::random(model::Transactions::new(bound), seed).steps {
+    for step in paths::random(model::ExtendedTransactions::new(bound), seed).steps {
         let next = match step.action {
             Action::Start { producer } => Some(Step::Start { client: producer.into(), older: bound.older }),
             Action::Init { producer } => deliver(model::Call::Init(producer)),
