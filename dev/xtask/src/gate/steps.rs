@@ -93,6 +93,7 @@ pub(super) fn gate(readme: &str) -> Result<Vec<Step>, String> {
         step("clients", "cargo xtask clients --ci").needs_build().after("test"),
         step("applications", APPLICATIONS).needs_build().after("clients"),
         step("kafka-tests", KAFKA_TESTS).needs_build().after("applications"),
+        step("kafka-search", "cargo xtask kafka-search --histories 30").needs_build().after("kafka-tests"),
         step("databases", "cargo xtask databases --fixed 0 stored_offset/sqlite").needs_build().after("recipes"),
     ])
 }
@@ -199,6 +200,8 @@ pub(super) fn deep() -> Vec<Step> {
         step("kafka-traces-mistakes", "cargo xtask kafka-traces mistakes"),
         step("kafka-traces-findings", "cargo xtask kafka-traces finding"),
         step("kafka-traces-repairs", "cargo xtask kafka-traces finding --repaired"),
+        step("kafka-search", "cargo xtask kafka-search --histories 5000 --coverage"),
+        step("kafka-search-mistakes", "cargo xtask kafka-search --mistakes"),
         finding("leader", "ReelectedLeader"),
         finding("split-fetch", "SplitFetch"),
         finding("request-twice", "RequestTwice"),
