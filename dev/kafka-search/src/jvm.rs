@@ -83,13 +83,17 @@ pub struct Jvm {
 impl Jvm {
     /// Sends a message, and waits for the reply.
     pub fn call(&mut self, message: &[u8]) -> anyhow::Result<Bytes> {
-        self.exchange(message).context("the JVM has ended")
+        self.exchange(message).context("the JVM has not replied")
     }
 
     fn exchange(&mut self, message: &[u8]) -> io::Result<Bytes> {
         self.input.write_all(&[&(message.len() as u32).to_be_bytes(), message].concat())?;
         let mut length = [0; 4];
         self.output.read_exact(&mut length)?;
+        // No reply has 16 MiB, and any text reads as a greater length.
+        if length[0] != 0 {
+            return Err(io::Error::other("it has printed text to standard output, perhaps because of a flag"));
+        }
         let mut reply = vec![0; u32::from_be_bytes(length) as usize];
         self.output.read_exact(&mut reply)?;
         Ok(reply.into())
