@@ -84,7 +84,7 @@ impl Coordinator for Transactions {
     }
 
     fn run(jvm: &mut Jvm, steps: &[Self::Step], outcome: &mut Outcome) -> anyhow::Result<()> {
-        cluster::run(Run { jvm, outcome, now: 1_000_000, lines: Vec::new(), judged: None }, steps)
+        cluster::run(Run { jvm, outcome, now: 1_000_000, lines: Vec::new(), judged: None, has_thrown: false }, steps)
     }
 }
 
@@ -97,6 +97,8 @@ struct Run<'a> {
     lines: Vec<Line>,
     /// The number of lines before a step that a trace cannot show.
     judged: Option<usize>,
+    /// An exception has left a step of Kafka half done.
+    has_thrown: bool,
 }
 
 impl Run<'_> {

@@ -127,6 +127,7 @@ impl Broker {
         input.encode(&mut message);
         let mut reply = run.call(&message)?;
         if let Some((kind, detail)) = fields::text(&mut reply)?.split_once('\n') {
+            run.has_thrown = true;
             run.outcome.fail(Judge::Thrown, kind, || detail.into());
         }
         Output::decode(&mut reply)

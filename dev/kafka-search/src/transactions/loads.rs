@@ -23,8 +23,8 @@ pub fn read(replicas: &Replicas<usize>, records: &[Record], compaction: Option<C
 }
 
 pub fn compare(run: &mut Run, host: &Host, compaction: Option<Compaction>) -> anyhow::Result<()> {
-    if host.loads > 0 || !host.waiting.is_empty() {
-        run.outcome.count("loads skipped during a load or a write", 1);
+    if host.loads > 0 || !host.waiting.is_empty() || run.has_thrown {
+        run.outcome.count("loads skipped for a load or write or exception", 1);
         return Ok(());
     }
     run.outcome.count("loads compared", 1);
