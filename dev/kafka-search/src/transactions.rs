@@ -62,6 +62,7 @@ impl Coordinator for Transactions {
         Known { kind: "differs: InitProducerId: Kafka UnknownServerError, ours waits", page: FINDINGS },
         Known { kind: "differs: only ours has prevProducerId in a record of Empty", page: FINDINGS },
         Known { kind: "load: lastProducerEpoch is lost", page: FINDINGS },
+        Known { kind: "differs: InitProducerId: Kafka ProducerFenced, ours waits", page: FINDINGS },
         Known { kind: "load: prevProducerId, in version 0", page: FINDINGS },
         Known { kind: "load: one of several loads outlives a resignation", page: FINDINGS },
         Known { kind: "thrown: NullPointerException in writeTombstonesForExpiredTransactionalIds", page: FINDINGS },

@@ -115,11 +115,21 @@ pub fn parting(
         Some("comparisons ended by broker.offsets-of-deleted-topics")
     } else if before.state.ends_with("Rebalance") && after.is(Protocol::Consumer) {
         Some("comparisons ended by broker.upgrade-in-a-rebalance")
+    } else if after.state == "Stable" && before.static_member() != after.static_member() && has_other_topics(at) {
+        Some("comparisons ended by broker.static-changes")
     } else if is_heartbeat && after.is(Protocol::Share) && after.target_epoch < after.epoch {
         Some("comparisons ended by broker.assigns-at-once")
     } else {
         None
     }
+}
+
+/// Whether the last request is a static member's JoinGroup, with other topics than an earlier one.
+fn has_other_topics(at: &Context) -> bool {
+    let topics = |Request { from, body }: &Request| {
+        (from.instance.is_some() && matches!(body, Body::Join { .. })).then(|| from.subscription.topics())
+    };
+    at.requests.last().and_then(topics).is_some_and(|last| at.requests.iter().filter_map(topics).any(|t| t != last))
 }
 
 /// Whether Kafka has taken a step that one of our core's further rules forbids.
