@@ -130,6 +130,8 @@ fn a_step_that_may_harm_a_client_is_reported_although_kafka_takes_it() {
         "member.static-return",
         "group.changed-return",
         "group.missed-generation",
+        "group.sync-fits",
+        "group.failover-drops-absent",
     ];
     for rule in of_shares.chain(others) {
         let output = validate(&["--format", "json", "--as", "kafka-4.4"], &bad(rule));

@@ -79,7 +79,11 @@
 //!
 //! **A cooperative client keeps a partition that it has lost.** It gives up everything when it is refused
 //! (`member.lost-partitions`), as a static member that has missed a generation is (`group.missed-generation`, which
-//! Apache Kafka lacks). No rule covers every SyncGroup from a lost generation: see `group.partition-unread`.
+//! Apache Kafka lacks).
+//!
+//! **A generation is taken for one that a failover has lost,** although subscriptions have changed. The coordinator
+//! removes the members that could confuse the two (`group.sync-fits`, `group.failover-drops-absent`). Apache Kafka
+//! lacks both rules.
 //!
 //! Offsets alone do not give exactly-once processing. A client that commits after processing may process a record
 //! twice, and a client that commits first may skip one. The model has a witness for each.

@@ -46,7 +46,7 @@ const LACKING_FOR_SERVERS: &[Rule] = &[
 /// The rules in [`LACKING`] whose invariants are about what clients have seen. A trace does not show that, so the oracle
 /// cannot check these invariants. It reports the steps that break the rules instead.
 #[doc(hidden)]
-pub const LACKING_FOR_CLIENTS: [Rule; 22] = [
+pub const LACKING_FOR_CLIENTS: [Rule; 24] = [
     Rule::ReadFollowerInStep,
     Rule::ConsumerCommonEpoch,
     Rule::IdempotenceFirstSequence,
@@ -55,6 +55,8 @@ pub const LACKING_FOR_CLIENTS: [Rule; 22] = [
     Rule::MemberStaticReturn,
     Rule::GroupChangedReturn,
     Rule::GroupMissedGeneration,
+    Rule::GroupSyncFits,
+    Rule::GroupFailoverDropsAbsent,
     Rule::MemberRepeatSubscription,
     Rule::TxnBumpStored,
     Rule::ShareArchiveAdvances,

@@ -270,7 +270,8 @@ NOT_IN_TWIN = {
         [
             "group.changed-join", "group.changed-return", "group.missed-generation", "assignment.withhold-owned",
             "member.rejoin-revoked", "member.lost-partitions", "member.subscription-epoch", "member.repeat-subscription",
-            "assignment.revoke-unsubscribed", "assignment.subscribed", "group.keeps-reading", "group.partition-unread",
+            "assignment.revoke-unsubscribed", "assignment.subscribed", "group.keeps-reading", "group.sync-fits",
+            "group.failover-drops-absent",
         ],
         "about cooperative clients, or subscriptions that change",
     ),

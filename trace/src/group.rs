@@ -326,19 +326,22 @@ pub struct GroupAssign {
     pub tp: TopicPartition,
     /// The assignment.
     pub assignment: GroupAssignment,
+    /// It does not fit the members' subscriptions (`group.sync-fits`). Only set in a group that was loaded from the log.
+    #[serde(default, skip_serializing_if = "is_false")]
+    pub unfit: bool,
 }
 
 impl GroupAssign {
     /// The event for this assignment.
     pub fn new(tp: TopicPartition, assignment: GroupAssignment) -> Self {
-        GroupAssign { tp, assignment }
+        GroupAssign { tp, assignment, unfit: false }
     }
 }
 
 /// The assignments of classic groups that a coordinator has found in its log. It follows every [`GroupLoad`].
 ///
 /// The releases without this event also lack the rules `assignment.next-epoch`, `group.one-assignment`,
-/// `group.sync-members` and `member.static-return`.
+/// `group.sync-members`, `group.failover-drops-absent` and `member.static-return`.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct GroupOwners {

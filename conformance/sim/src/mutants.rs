@@ -30,6 +30,11 @@ pub const UNNOTICED: &[(Rule, &str)] = &[
     (Rule::GroupChangedJoin, SAME_SUBSCRIPTION),
     (Rule::GroupChangedReturn, SAME_SUBSCRIPTION),
     (Rule::GroupMissedGeneration, SAME_SUBSCRIPTION),
+    (Rule::GroupSyncFits, SAME_SUBSCRIPTION),
+    (
+        Rule::GroupFailoverDropsAbsent,
+        "a static member must miss the first rebalance after a failover, within its session",
+    ),
     (Rule::MemberSubscriptionEpoch, SAME_SUBSCRIPTION),
     (Rule::AssignmentRevokeUnsubscribed, SAME_SUBSCRIPTION),
     (Rule::OffsetsExpireEmpty, "no offset expires within a simulation: offsets.retention.minutes is at least 1"),

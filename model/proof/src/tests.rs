@@ -132,6 +132,8 @@ const BESIDE_THE_THEOREMS: &[&str] = &[
     "assignment.revoke-unsubscribed",
     "group.changed-",
     "group.missed-generation",
+    "group.sync-fits",
+    "group.failover-drops-absent",
     "member.lost-partitions",
     "member.rejoin-revoked",
     "member.repeat-subscription",

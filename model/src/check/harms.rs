@@ -18,7 +18,7 @@ use crate::shares::{self, Shares};
 use crate::transactions::{self, ExtendedTransactions};
 
 /// The harms that clients notice, the worst first. Each comes with the wording of the guarantee that it contradicts.
-pub const GUARANTEES: [(Invariant, &str); 16] = [
+pub const GUARANTEES: [(Invariant, &str); 15] = [
     (Invariant::AckedAllIsDurable, "that a record acknowledged with acks=all survives"),
     (Invariant::AckedOneIsLost, "that a record acknowledged with acks=1 survives"),
     (Invariant::ConsistentRead, "that what a consumer has read stays the same"),
@@ -29,7 +29,6 @@ pub const GUARANTEES: [(Invariant, &str); 16] = [
     (Invariant::TxnAllOrNothing, "that a transaction is atomic"),
     (Invariant::QuorumLeaderCompleteness, "that committed metadata survives"),
     (Invariant::CompactionStaysDeleted, "that a deleted key stays deleted"),
-    (Invariant::PartitionUnread, "that every partition has a reader"),
     (Invariant::ProducerDuplicates, "that a record is written only once"),
     (Invariant::ProducerReorders, "that records keep their order"),
     (Invariant::ProcessedTwice, "that a record is processed only once"),
@@ -54,9 +53,6 @@ pub fn when_not_guaranteed(invariant: Invariant) -> Option<&'static str> {
         Invariant::QuorumLeaderCompleteness => "if a controller of a static quorum loses its disk",
         Invariant::CompactionStaysDeleted => "if a replica is removed and added again while its broker is down",
         Invariant::ProducerDuplicates | Invariant::ProducerReorders => "if a producer without idempotence retries",
-        Invariant::PartitionUnread => {
-            "if a SyncGroup arrives after a failover, and subscriptions or owners have changed"
-        }
         Invariant::ProcessedTwice => "if a consumer loses its partition before it has committed",
         Invariant::AtMostOnce => "if a commit arrives late, or the group's offsets expire",
         Invariant::ShareFormerLeaderRepeats => "in a share group",
@@ -121,12 +117,7 @@ impl Harms for KafkaReplication {
 impl<const M: usize, const P: usize> Harms for GroupsOf<M, P> {
     fn harmful(&self) -> Vec<Invariant> {
         let first = self.bound.commit_first;
-        let differ = self.bound.cooperative || self.bound.subscriptions > 0;
-        chosen([
-            (Invariant::RecordSkipped, first),
-            (Invariant::ProcessedTwice, !first),
-            (Invariant::PartitionUnread, differ),
-        ])
+        chosen([(Invariant::RecordSkipped, first), (Invariant::ProcessedTwice, !first)])
     }
 
     #[inline(always)]

@@ -77,11 +77,7 @@ impl Extended {
     pub fn properties(&self) -> Vec<Invariant> {
         let mut all = self.base.properties();
         let moves = self.cooperative && all.contains(&Invariant::RebalanceEnds);
-        let more = [
-            (Invariant::AssignedSubscribed, self.subscriptions > 0),
-            (Invariant::KeepsReading, moves),
-            (Invariant::PartitionUnread, moves && self.late > 0 && self.failovers > 0),
-        ];
+        let more = [(Invariant::AssignedSubscribed, self.subscriptions > 0), (Invariant::KeepsReading, moves)];
         all.extend(more.into_iter().filter_map(|(invariant, applies)| applies.then_some(invariant)));
         all
     }

@@ -165,6 +165,10 @@ pub fn describe<const M: usize, const P: usize>(
         Action::Delay { member, call: Call::Heartbeat | Call::Sync | Call::Commit(_) } => {
             format!("client {member}: gives up on its {}", request(&then(member).late))
         }
+        Action::Arrive { member, .. } if before.group.member(member).present && !after.group.member(member).present => {
+            let late = request(&c(member).late);
+            format!("client {member} → coordinator: late {late}, which does not fit; the member is removed{}", moves())
+        }
         Action::Arrive { member, target } => {
             let chosen = target.map_or(String::new(), |t| format!("; assigned: {}", shares(&t)));
             let [was, is] = [before, after].map(|state| state.group.member(member).unsubscribed);

@@ -14,7 +14,6 @@ pub(crate) const ASSUMES: &[&str] = &[
     "responses and late requests arrive, and an orderly client finishes its work",
     "a client that gets FENCED_INSTANCE_ID stops for good",
     "a cooperative leader moves as few partitions as it can, and only the topics of some member need owners",
-    "a partition may stay unread if a generation is taken for a lost one (group.partition-unread)",
 ];
 
 const CLASSIC: Bound = Bound { consumer: false, ..BASE };
@@ -31,6 +30,7 @@ pub(crate) const BOUNDS: &[Extended] = &[
     Bound { members: 3, instances: 2, timeouts: 1, failovers: 1, ..CLASSIC }.extended(),
     Bound { records: 1, crashes: 1, timeouts: 1, ..CLASSIC }.extended(),
     cooperative(Bound { expiries: 1, lost: 1, ..BASE }),
+    cooperative(Bound { late: 1, failovers: 1, ..BASE }),
     Extended { subscriptions: 1, ..cooperative(Bound { failovers: 1, ..BASE }) },
     resubscribing(1, Bound { lost: 1, ..BASE }),
 ];

@@ -392,7 +392,7 @@ pub fn may_store_assignment(rules: Rules, has_one: bool) -> GuardResult {
 /// a member, and `has_failed_over` that the coordinator is not the first of its partition.
 ///
 /// A failover can lose a generation, and the next coordinator then uses the same number again. A late SyncGroup from
-/// the lost generation shows only by its members.
+/// the lost generation shows by its members, or by [its partitions](may_assign).
 #[doc(hidden)]
 pub fn check_assignees(rules: Rules, has_failed_over: bool, has_strangers: bool) -> Result<(), ErrorCode> {
     refuse_unless(rules, Rule::GroupSyncMembers, !(has_failed_over && has_strangers), ErrorCode::IllegalGeneration)
@@ -442,6 +442,19 @@ pub fn check_static_join(rules: Rules, group: Round, generation: i32, owns_more:
     refuse_unless(rules, Rule::GroupMissedGeneration, !is_outdated, ErrorCode::UnknownMemberId)
 }
 
+/// Classic: whether the leader may stay, and its assignment be stored. `is_loaded` says that an earlier coordinator gave
+/// out its member id, so that the SyncGroup may be from a lost generation. `fits` says that the assignment agrees with the
+/// members' topics and owned partitions.
+pub fn may_assign(rules: Rules, is_loaded: bool, fits: bool) -> GuardResult {
+    require(rules, Rule::GroupSyncFits, !is_loaded || fits)
+}
+
+/// Classic: whether a static member may stay in a generation that it has not joined. `is_loaded` says that the
+/// coordinator knows it only from the log. It may then have joined a lost generation, with another subscription.
+pub fn may_stay_absent(rules: Rules, is_loaded: bool) -> GuardResult {
+    require(rules, Rule::GroupFailoverDropsAbsent, !is_loaded)
+}
+
 // Offsets.
 
 /// Whether a KIP-848 group accepts a commit with this epoch. `member_epoch` is the sender's, if it is a member.
@@ -484,7 +497,13 @@ pub fn may_expire(rules: Rules, members: usize, subscribed: bool) -> GuardResult
 /// valid.
 #[doc(hidden)]
 pub fn of_earlier_releases(rules: Rules) -> Rules {
-    let later = [Rule::MemberStaticReturn, Rule::AssignmentNextEpoch, Rule::GroupOneAssignment, Rule::GroupSyncMembers];
+    let later = [
+        Rule::MemberStaticReturn,
+        Rule::AssignmentNextEpoch,
+        Rule::GroupOneAssignment,
+        Rule::GroupSyncMembers,
+        Rule::GroupFailoverDropsAbsent,
+    ];
     later.into_iter().fold(rules, Rules::without)
 }
 

@@ -131,6 +131,11 @@ pub fn extended(rule: Rule) -> Option<crate::rules::Mutant<Extended>> {
             cooperative(Bound { members: 3, instances: 2, partitions: 1, timeouts: 1, ..BASE }),
             by(Invariant::OneOwner),
         ),
+        Rule::GroupSyncFits => (cooperative(Bound { late: 1, failovers: 1, ..BASE }), by(Invariant::StableGroupValid)),
+        Rule::GroupFailoverDropsAbsent => (
+            cooperative(Bound { members: 3, instances: 2, partitions: 1, timeouts: 1, failovers: 1, ..BASE }),
+            by(Invariant::OneOwner),
+        ),
         Rule::MemberSubscriptionEpoch | Rule::AssignmentRevokeUnsubscribed => {
             (resubscribing(1, BASE), by(Invariant::AssignedSubscribed))
         }

@@ -115,7 +115,9 @@ fn visit<const M: usize, const P: usize>(v: &mut impl Visit, s: &mut StateOf<M, 
         v.flag(&mut s.twice);
     }
     let mut flags = u8::from(s.went_back) << 2 | u8::from(s.stolen) << 1 | u8::from(s.regressed);
+    flags |= u8::from(s.static_is_loaded) << 3;
     v.number(&mut flags);
+    s.static_is_loaded = flags & 8 != 0;
     (s.went_back, s.stolen, s.regressed) = (flags & 4 != 0, flags & 2 != 0, flags & 1 != 0);
     let u = &mut s.used;
     for n in [
@@ -141,7 +143,6 @@ fn visit<const M: usize, const P: usize>(v: &mut impl Visit, s: &mut StateOf<M, 
 #[inline(always)]
 fn subscriptions<const M: usize, const P: usize>(v: &mut impl Visit, s: &mut StateOf<M, P>, config: &Config) {
     v.flag(&mut s.cooperative);
-    v.flag(&mut s.mixed_generations);
     v.number(&mut s.used.subscriptions);
     let pending = s.pending[..usize::from(s.appended)].iter_mut().map(|batch| &mut batch.group);
     for g in pending.chain([&mut s.committed]).chain((!config.consumer).then_some(&mut s.group)) {

@@ -15,8 +15,6 @@ pub const MOST_EPOCHS: u8 = 14;
 ///
 /// At-most-once processing has two exceptions. A commit has no sequence number, so a member's late commit can undo its
 /// newer one in the same epoch. And the offsets of a group that was empty for too long expire.
-///
-/// The exception for mixed generations is a defect: see `group.partition-unread` in `specs/groups.md`.
 #[inline(always)]
 pub fn is_guaranteed<const M: usize, const P: usize>(
     invariant: Invariant,
@@ -24,17 +22,6 @@ pub fn is_guaranteed<const M: usize, const P: usize>(
     _config: &Config,
 ) -> bool {
     match invariant {
-        Invariant::AssignedSubscribed | Invariant::StableGroupValid => !state.mixed_generations,
-        Invariant::OneOwner
-        | Invariant::AssignedOnce
-        | Invariant::OffsetsByOwner
-        | Invariant::OffsetsForward
-        | Invariant::OffsetsDurable
-        | Invariant::AtMostOnce
-            if state.mixed_generations && state.cooperative =>
-        {
-            false
-        }
         Invariant::AtMostOnce => state.used.late == 0 && state.used.retention == 0,
         _ => true,
     }
@@ -91,7 +78,6 @@ pub fn holds<const M: usize, const P: usize>(invariant: Invariant, state: &State
         Invariant::KeepsReading => config.ids().any(|m| {
             group.member(m).joined && !group.member(m).revoking.is_empty() && !state.client(m).owned.is_empty()
         }),
-        Invariant::PartitionUnread => !stable_is_valid(group, config) && settled(state, config),
         Invariant::ZombieRefused => config.ids().any(|m| is_zombie(state, m, config)),
         Invariant::ProcessedTwice => state.twice,
         Invariant::RecordSkipped => (0..P as u8).any(|p| skipped(state, p)),
@@ -164,7 +150,7 @@ pub fn settled<const M: usize, const P: usize>(state: &StateOf<M, P>, config: &C
         let c = state.client(m);
         let agrees = (c.owned, c.unsubscribed) == (group.member(m).assigned, group.member(m).unsubscribed);
         let is_done = if config.consumer { c.owned == c.given } else { !c.resubscribes && c.revoking.is_empty() };
-        current(m) && is_done && (agrees || state.mixed_generations)
+        current(m) && is_done && agrees
     };
     let wants = |m: &MemberId| state.client(*m).stage.wants();
     if !calm || !config.ids().filter(wants).all(|m| is_up_to_date(m) || shut_out(m)) {
@@ -175,5 +161,5 @@ pub fn settled<const M: usize, const P: usize>(state: &StateOf<M, P>, config: &C
         return false;
     }
     let read = config.ids().filter(|m| current(*m)).fold(Set::default(), |all, m| all.union(state.client(m).owned));
-    read == group.subscribed(config.partitions) || state.mixed_generations
+    read == group.subscribed(config.partitions)
 }

@@ -12,8 +12,8 @@
 //!   is joining and has no partitions does not use its generation.
 //! - **Older versions of the group** are read only by a failover, by OffsetFetch, and for a classic assignment.
 //! - **The author of an offset** is read only by a commit of a lower offset, and no client commits offset 0.
-//! - **A late request** that is refused changes nothing. Only a static KIP-848 member can get back an epoch that it has
-//!   left.
+//! - **A late request** that is refused for its epoch changes nothing. Only a static KIP-848 member can get back an
+//!   epoch that it has left.
 
 use bellwether_trace::Invariant;
 use stateright::Model;
@@ -63,7 +63,7 @@ impl<const M: usize, const P: usize> Reduction<StateOf<M, P>, Action> for Groups
         // These invariants read what is forgotten, so a state that breaks one is kept whole.
         let config = &self.config;
         if !holds(Invariant::EpochCommitted, state, config)
-            || !holds(Invariant::StableGroupValid, state, config) && !state.mixed_generations
+            || !holds(Invariant::StableGroupValid, state, config)
             || config.consumer && !holds(Invariant::PartitionEpochValid, state, config)
         {
             return self.pack(state, out);

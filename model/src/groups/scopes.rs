@@ -107,7 +107,11 @@ fn with_subscriptions(scope: Scope) -> Vec<Extended> {
         both(Bound { members: 3, instances: 2, timeouts: 1, failovers: 1, ..BASE }),
         resubscribing(2, Bound { lost: 1, failovers: 1, ..BASE }),
     ];
-    let deep = [both(Bound { records: 1, late: 1, ..BASE }), resubscribing(1, Bound { records: 1, late: 1, ..BASE })];
+    let deep = [
+        cooperative(Bound { late: 2, failovers: 2, ..BASE }),
+        both(Bound { records: 1, late: 1, ..BASE }),
+        resubscribing(1, Bound { records: 1, late: 1, ..BASE }),
+    ];
     match scope {
         Scope::Quick => quick.to_vec(),
         Scope::Standard => [&quick[..], &standard].concat(),

@@ -381,8 +381,8 @@ pub struct StateOf<const M: usize, const P: usize> {
     pub cooperative: bool,
     /// A parameter: whether the members' subscriptions can differ, in topics or in owned partitions.
     pub has_subscriptions: bool,
-    /// Whether a generation was taken for a lost one with the same number, but with other subscriptions.
-    pub mixed_generations: bool,
+    /// Classic: whether the static member's id and the generation are still those that the coordinator has loaded.
+    pub static_is_loaded: bool,
 }
 
 impl<const M: usize, const P: usize> StateOf<M, P> {
@@ -416,4 +416,4 @@ default!(GroupOf<M, P>: phase initial epoch target_epoch leader replaced; target
 default!(ClientOf<P>: stage epoch owned given list resumed cleared reply late unsubscribed resubscribes revoking; positions);
 default!(BatchOf<M, P>: group assigns returns loaded;);
 default!(StateOf<M, P>: loaded group committed pending appended twice went_back stolen regressed used
-    cooperative has_subscriptions mixed_generations; clients acked processed);
+    cooperative has_subscriptions static_is_loaded; clients acked processed);

@@ -19,7 +19,7 @@ pub use client::is_zombie;
 pub use offsets::accepts;
 pub(crate) use offsets::check_offset;
 #[doc(hidden)]
-pub use {consumer::reported, request::request};
+pub use {assignor::fits, consumer::reported, request::request};
 
 /// Takes a step. None if the action is impossible or changes nothing.
 pub fn step<const M: usize, const P: usize>(
@@ -212,6 +212,9 @@ fn fail_over<const M: usize, const P: usize>(state: &mut StateOf<M, P>, keep: u8
         state.committed = GroupOf::default();
     }
     state.group = *state.last();
+    // Without a dynamic client, no generation begins that the static member has not joined.
+    let may_be_absent = !config.consumer && (1..config.members).contains(&config.instances);
+    state.static_is_loaded = may_be_absent && holder(&state.group, 0, config).is_some();
     state.used.failovers += 1;
     Some(())
 }
@@ -266,10 +269,11 @@ fn arrive<const M: usize, const P: usize>(
             }
             Some(())
         }
+        RequestKind::Sync if classic::removes_leader(state, member, request, config) => {
+            classic::remove(state, member);
+            classic::after_removal(state, false, config)
+        }
         RequestKind::Sync => {
-            state.mixed_generations |= state.has_subscriptions
-                && state.used.failovers > 0
-                && target.is_some_and(|target| !assignor::fits(&state.group, target, config));
             let waited = state.group.member(member).synced;
             let heard = state.client(member).reply;
             _ = classic::sync(state, member, request.epoch, request.set, target, config)?;

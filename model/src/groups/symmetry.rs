@@ -30,9 +30,9 @@ pub fn symmetric<const M: usize, const P: usize>(state: &StateOf<M, P>, config: 
         used,
         cooperative: _,
         has_subscriptions,
-        mixed_generations,
+        static_is_loaded,
     } = state;
-    let flags = of([*loaded, *twice, *went_back, *stolen, *regressed, *mixed_generations].map(u8::from));
+    let flags = of([*loaded, *twice, *went_back, *stolen, *regressed, *static_is_loaded].map(u8::from));
     let Used { joins, leaves, crashes, expiries, timeouts, failovers, lost, late, retention, subscriptions } = *used;
     let used = of([joins, leaves, crashes, expiries, timeouts, failovers, lost, late, retention, subscriptions]);
     let mut table = Table {

@@ -116,8 +116,6 @@ registry! {
         AssignedSubscribed = "assignment.subscribed", Kind::Always, "KIP-848";
         /// A cooperative client keeps reading one partition while another moves to its next owner.
         KeepsReading = "group.keeps-reading", Kind::Sometimes, "KIP-429";
-        /// A group is at rest with a partition that nobody reads, because a failover has lost a generation.
-        PartitionUnread = "group.partition-unread", Kind::Sometimes, "KIP-429";
         /// The records of a transaction are committed in all its partitions or in none.
         TxnAllOrNothing = "txn.all-or-nothing", Kind::Always, "KIP-98";
         /// Every record has the outcome that its producer was told.

@@ -201,6 +201,10 @@ registry! {
         GroupChangedReturn = "group.changed-return", Judge::Model, "KAFKA-12759";
         /// A static member that has missed a generation cannot join with partitions that its leader did not know of.
         GroupMissedGeneration = "group.missed-generation", Judge::Model, "KIP-345, KIP-429";
+        /// A leader from before a failover is removed if its assignment does not fit the members' subscriptions.
+        GroupSyncFits = "group.sync-fits", Judge::Model, "KIP-429, GroupMetadataManager.java";
+        /// A static member from before a failover is removed if it misses the new coordinator's first rebalance.
+        GroupFailoverDropsAbsent = "group.failover-drops-absent", Judge::Model, "KIP-345, GroupMetadataManager.java";
         /// A cooperative leader assigns no partition that another member still owns.
         AssignmentWithholdOwned = "assignment.withhold-owned", Judge::ModelAlone, "KIP-429";
         /// A cooperative client joins again after it has revoked partitions.

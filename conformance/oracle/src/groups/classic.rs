@@ -54,7 +54,7 @@ impl Group {
                     member.joined = false;
                     member.lost_in_epoch.clear();
                 }
-                self.has_assignment = false;
+                (self.has_assignment, self.has_rebalanced) = (false, true);
                 self.topics = e.topics.iter().copied().collect();
                 self.phase = if e.members.is_empty() { Phase::Empty } else { Phase::Completing };
                 e.members.is_empty()
@@ -69,6 +69,7 @@ impl Group {
             }
             Event::GroupSync(e) if e.error == ErrorCode::None => {
                 self.has_assignment = true;
+                self.leader_is_loaded = self.members.get(&e.member).is_some_and(|m| m.is_loaded);
                 true
             }
             _ => false,

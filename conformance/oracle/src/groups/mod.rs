@@ -314,6 +314,8 @@ impl Coordinators {
         let aborted = Group { implied: true, ..Group::default() };
         groups.retain(|name, group| *group != aborted || load.groups.binary_search_by(|g| g.group.cmp(name)).is_ok());
         compare(&groups, load, deleted, self.rules)?;
+        let classic = groups.values_mut().filter(|group| !group.consumer);
+        classic.flat_map(|group| group.members.values_mut()).for_each(|member| member.is_loaded = true);
         let mut open: BTreeMap<i64, BTreeSet<String>> = BTreeMap::new();
         for (name, group) in &groups {
             group.pending.all().for_each(|(_, producer)| _ = open.entry(producer).or_default().insert(name.clone()));
@@ -454,6 +456,9 @@ impl Coordinator {
             Event::GroupAssign(e) => {
                 let is_due = self.syncs.as_ref().is_some_and(|sync| sync.members.is_empty());
                 need(is_due, || "it must directly follow the leader's `group-sync`".into())?;
+                need(guards::may_assign(rules, group.is_some_and(|g| g.leader_is_loaded), !e.unfit).is_ok(), || {
+                    "the assignment does not fit the subscriptions, and may be from a lost generation".into()
+                })?;
                 owners::check_assignment(group, &e.assignment, refusal_of_strangers.is_none())
             }
             // A refused SyncGroup does not show its assignment, which may have named a client outside the group.

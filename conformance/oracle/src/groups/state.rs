@@ -28,6 +28,8 @@ pub(super) struct Member {
     pub inherited: BTreeSet<TopicPartition>,
     /// Classic: whether its JoinGroup is waiting for a response.
     pub joined: bool,
+    /// Classic: whether an earlier coordinator gave out its id.
+    pub is_loaded: bool,
     /// Classic: its partitions in the last assignment that took effect, ascending, as far as the trace shows them.
     pub given: Vec<TopicPartition>,
     /// The partitions that it was given in its current epoch or generation, and no longer has. With all rules, there
@@ -72,6 +74,10 @@ pub(super) struct Group {
     pub owes_rebalance: Option<bool>,
     /// Classic: whether the coordinator has accepted an assignment for this generation.
     pub has_assignment: bool,
+    /// Classic: whether the sender of that assignment has its id from an earlier coordinator.
+    pub leader_is_loaded: bool,
+    /// Classic: whether this coordinator has begun a generation.
+    pub has_rebalanced: bool,
     /// The change of subscription that the group's next event must carry out.
     pub subscribing: Option<GroupSubscribe>,
     /// The topics that members subscribe to, as far as known.

@@ -151,6 +151,11 @@ fn of_groups(at: &Context, kafka: &View, ours: &Described) -> Option<Difference>
     let members = BTreeMap::from_iter(
         kafka.members.iter().map(|(id, m)| (member_id(id), Vec::from_iter(m.target.iter().copied().filter(exists)))),
     );
+    let syncs = at.has_sent && matches!(at.requests.last(), Some(Request { body: Body::Sync(_), .. }));
+    let is_removed = |id: String| members.contains_key(&id) && !ours.members.contains_key(&id);
+    if at.has_failed_over && syncs && at.requests.last().is_some_and(|sync| is_removed(member_id(&sync.from.member))) {
+        return Some(Difference::Declared("comparisons ended by broker.lost-generation"));
+    }
     let what = if kind != ours.kind {
         format!("the type is {kind}, and ours {}", ours.kind)
     } else if !members.keys().eq(ours.members.keys()) {

@@ -32,6 +32,7 @@ pub const KNOWN: &[Known] = &[
     finding("thrown: initializeShareGroupState: Cannot invoke"),
     earlier("violated: member.static-return"),
     earlier("violated: group.sync-members"),
+    earlier("violated: group.failover-drops-absent"),
     earlier("violated: offsets.by-owner, without a rule of ours"),
     earlier("violated: offsets.forward, without a rule of ours"),
     earlier("violated: assignment.one-owner, without a rule of ours"),

@@ -27,6 +27,7 @@ pub struct Context {
     pub refuses: bool,
     /// The followers do not fetch.
     pub is_held: bool,
+    pub has_failed_over: bool,
     pub topics: Topics,
     /// All that have arrived. A request's index is its token.
     pub requests: Vec<Request>,
@@ -143,7 +144,7 @@ impl World<'_> {
                 }
                 let end = self.tracer.elect(&self.kafka.log, self.kafka.log.after_uncommitted(keep), self.is_loaded);
                 self.give(Input::Elect(end))?;
-                (self.is_loaded, self.has_failed) = (false, false);
+                (self.is_loaded, self.has_failed, self.at.has_failed_over) = (false, false, true);
             }
             Step::Load if !self.is_loaded => {
                 self.is_loaded = true;

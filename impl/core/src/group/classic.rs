@@ -42,7 +42,10 @@
 //! - **The leader sends a second assignment while the first is being replicated.** The members would get the first, and
 //!   the next coordinator would load the second. So the second is ignored (`group.one-assignment`).
 //! - **An assignment from a generation that a failover has lost arrives late.** It is refused if it names a client that
-//!   is not a member (`group.sync-members`).
+//!   is not a member (`group.sync-members`). If it does not fit the subscriptions, its sender is removed
+//!   (`group.sync-fits`).
+//! - **A static member is still in such a generation.** It is removed if it misses the new coordinator's first rebalance
+//!   (`group.failover-drops-absent`).
 //! - **A new coordinator finds an assignment that is not committed.** It sends that assignment to no member before the
 //!   commit (`group.sync-committed`).
 //! - **A member's topics or owned partitions change.** The group rebalances (`group.changed-join`), also if the member is
@@ -139,6 +142,8 @@ pub(super) struct ClassicMember {
     pub(super) syncing: Option<Waiter>,
     /// It has not been in any generation yet.
     pub(super) is_new: bool,
+    /// An earlier coordinator gave out its id.
+    pub(super) is_loaded: bool,
 }
 
 impl ClassicMember {
@@ -166,6 +171,8 @@ pub(super) struct ClassicGroup {
     pub(super) protocol_type: Option<String>,
     pub(super) protocol: Option<String>,
     pub(super) generation: i32,
+    /// The generation in the log that the coordinator has loaded, if that has the group.
+    pub(super) loaded_generation: Option<i32>,
     pub(super) leader: Option<String>,
     pub(super) members: BTreeMap<String, ClassicMember>,
     /// Member ids by group.instance.id.
@@ -193,6 +200,7 @@ impl ClassicGroup {
             protocol_type: None,
             protocol: None,
             generation: 0,
+            loaded_generation: None,
             leader: None,
             members: BTreeMap::new(),
             static_members: BTreeMap::new(),
@@ -237,6 +245,7 @@ impl ClassicGroup {
                 joining: None,
                 syncing: None,
                 is_new: false,
+                is_loaded: false,
             };
             group.members.insert(m.member_id, member);
         }

@@ -251,6 +251,7 @@ impl GroupCoordinator {
             joining: Some(waiter),
             syncing: None,
             is_new: true,
+            is_loaded: false,
         };
         let instance = member.instance.clone();
         group.add(member, &request.protocol_type);
@@ -451,9 +452,10 @@ impl GroupCoordinator {
         self.complete_join(at, id, fx);
     }
 
-    /// Starts a generation with the members that have joined, and with all static members.
+    /// Starts a generation with the members that have joined, and with the static members that may stay.
     pub(super) fn complete_join(&mut self, at: &StepContext<'_>, id: &str, fx: &mut Vec<GroupEffect>) {
         self.timers.cancel(&Timer::Join { group: id.to_string() });
+        self.drop_absent_after_failover(id, fx);
         let Some(Group::Classic(group)) = self.groups.get_mut(id) else { return };
         let rules = self.rules;
         // Static members keep their place until their session ends (KIP-345).
@@ -583,7 +585,7 @@ impl ClassicGroup {
             waiter.not_synced(ResponseError::FencedInstanceId, fx);
         }
         self.pending_sync.remove(old_id);
-        member.id = new_id.to_string();
+        (member.id, member.is_loaded) = (new_id.to_string(), false);
         self.members.insert(new_id.to_string(), member);
         if self.is_leader(old_id) {
             self.leader = Some(new_id.to_string());

@@ -67,6 +67,7 @@
 //! | `classic.rs`, `join.rs`, `sync.rs`, `leave.rs` | classic groups and their requests |
 //! | `consumer.rs`, `heartbeat.rs`, `reconcile.rs` | consumer groups, their heartbeat, and a member's next step |
 //! | `subscription.rs` | classic members that join with other topics, or with other owned partitions |
+//! | `lost_generation.rs` | classic members that may be in a generation that a failover has lost |
 //! | `assignor.rs`, `patterns.rs` | target assignments, and subscriptions by regular expression |
 //! | `migrate.rs`, `mixed.rs` | changes of protocol, and classic members of consumer groups |
 //! | `share.rs`, `share/` | share groups |
@@ -82,6 +83,7 @@ mod heartbeat;
 mod invariants;
 mod join;
 mod leave;
+mod lost_generation;
 mod messages;
 mod migrate;
 mod mixed;
@@ -198,6 +200,7 @@ impl GroupCoordinator {
         self.trace(self.owners_event(at), fx);
         self.timers.set(Timer::Expiration, at.now + self.config.offsets_retention_check_ms);
         self.start_share_sessions(at);
+        self.mark_loaded();
         let mut rebalances = Vec::new();
         for (id, group) in &self.groups {
             match group {

@@ -37,6 +37,10 @@ impl GroupCoordinator {
         }
         let checked = self.check_sync(caller, &request);
         let assigns = self.classic(&id).is_some_and(|group| group.awaits_assignment(&member_id, self.rules));
+        let unfit = checked.is_ok() && assigns && self.classic(&id).is_some_and(|group| group.is_unfit(at, &request));
+        if unfit && self.drop_loaded_leader(at, &id, &member_id, fx) {
+            return waiter.not_synced(ResponseError::UnknownMemberId, fx);
+        }
         // A SyncGroup gets a trace event if it has the leader's assignment, names a wrong generation, or is refused
         // with an error that the model covers.
         let shows = |group: &ClassicGroup| match checked {
@@ -88,7 +92,9 @@ impl GroupCoordinator {
         }
         let record = group.record(&id, |m| assignment.get(&m.id).cloned().unwrap_or_default());
         if let Some(traced) = group.traced_assignment(at, &id, assignment.iter()) {
-            fx.push(GroupEffect::Trace(Event::GroupAssign(GroupAssign::new(self.tp, traced))));
+            let mut event = GroupAssign::new(self.tp, traced);
+            event.unfit = unfit;
+            fx.push(GroupEffect::Trace(Event::GroupAssign(event)));
         }
         let then = Continuation::Sync { group: id, generation: group.generation, assignment };
         self.write(at, vec![record], false, then, fx);

@@ -32,7 +32,7 @@ pub(super) fn assignments<const M: usize, const P: usize>(
 }
 
 /// Whether an assignment agrees with the members' topics and owned partitions.
-pub(super) fn fits<const M: usize, const P: usize>(group: &GroupOf<M, P>, target: Target, config: &Config) -> bool {
+pub fn fits<const M: usize, const P: usize>(group: &GroupOf<M, P>, target: Target, config: &Config) -> bool {
     let given = pairs::<P>(target).map(|(p, _)| p).collect();
     let covered = group.members.iter().fold(given, |all: Set, m| all.union(m.claimed));
     covered.includes(group.subscribed(config.partitions))

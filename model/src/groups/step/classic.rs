@@ -2,10 +2,10 @@
 
 use bellwether_trace::ErrorCode;
 
-use super::{append, everybody, holder, holder_of, rejoin, send_reply, wait};
+use super::{append, everybody, fits, holder, holder_of, rejoin, send_reply, wait};
 use crate::groups::action::{Config, Target, owners};
 use crate::groups::guards::{self, Holder, Return};
-use crate::groups::state::{ClientOf, GroupOf, MemberId, MemberOf, Phase, ReplyKind, Set, Stage, StateOf};
+use crate::groups::state::{ClientOf, GroupOf, MemberId, MemberOf, Phase, ReplyKind, Request, Set, Stage, StateOf};
 
 /// The group as stored in the log: without pending joins, with or without an assignment.
 fn stored<const M: usize, const P: usize>(state: &StateOf<M, P>) -> GroupOf<M, P> {
@@ -51,7 +51,7 @@ pub(super) fn join<const M: usize, const P: usize>(
     let joined = MemberOf { present: true, joined: true, unsubscribed, claimed, ..known };
     if !known.present {
         // The client gets a new member id, so the coordinator would reject any delayed request with the old id.
-        state.clients[i].late = super::Request::default();
+        state.clients[i].late = Request::default();
         if let Some(old) = holder(&state.group, member, config) {
             return replace(state, old, member, joined, config);
         }
@@ -99,6 +99,7 @@ fn replace<const M: usize, const P: usize>(
     config: &Config,
 ) -> Option<()> {
     let before = std::mem::take(&mut state.group.members[usize::from(old)]);
+    state.static_is_loaded = false;
     if before.joined || before.synced {
         send_reply(state, old, ReplyKind::Fenced, 0, Set::default(), 0);
     }
@@ -173,9 +174,10 @@ pub(super) fn rebalance_timeout<const M: usize, const P: usize>(
 
 /// Completes a rebalance with the members that have joined.
 fn complete<const M: usize, const P: usize>(state: &mut StateOf<M, P>, config: &Config) -> Option<()> {
+    let keeps_static = guards::may_stay_absent(config.rules, std::mem::take(&mut state.static_is_loaded)).is_ok();
     for m in everybody::<M>() {
         let known = state.group.member(m);
-        if known.present && !guards::stays(config.rules, known.joined, config.is_static(m)) {
+        if known.present && !guards::stays(config.rules, known.joined, config.is_static(m) && keeps_static) {
             remove(state, m);
         }
     }
@@ -192,19 +194,21 @@ fn complete<const M: usize, const P: usize>(state: &mut StateOf<M, P>, config: &
         return append(state, group, false, config);
     }
     state.group.phase = Phase::Completing;
-    state.mixed_generations |= state.has_subscriptions && config.ids().any(|m| is_in_lost_generation(state, m));
     everybody::<M>().for_each(|m| end_join(state, m));
     Some(())
 }
 
-/// Whether a static member is absent from the new generation, but has joined a lost one that it can take for the same,
-/// with a subscription that the coordinator does not have.
-fn is_in_lost_generation<const M: usize, const P: usize>(state: &StateOf<M, P>, member: MemberId) -> bool {
-    let (client, known, generation) = (state.client(member), state.group.member(member), state.group.epoch);
-    let knows = (client.stage == Stage::Syncing || !client.owned.is_empty()) && client.epoch >= generation;
-    let will_know = client.reply.said == ReplyKind::Joined && client.reply.epoch >= generation;
-    let differs = client.owned != known.claimed || !client.resubscribes && client.unsubscribed != known.unsubscribed;
-    known.present && !known.joined && (knows || will_know) && differs
+/// Whether a late SyncGroup has an assignment for which its sender is removed. The model's leaders choose only
+/// assignments that fit, so any other is from a lost generation, and has a member id from before the failover.
+pub(super) fn removes_leader<const M: usize, const P: usize>(
+    state: &StateOf<M, P>,
+    member: MemberId,
+    late: Request,
+    config: &Config,
+) -> bool {
+    state.has_subscriptions
+        && check_sync(state, member, late.epoch, late.set, config) == Ok(true)
+        && guards::may_assign(config.rules, state.used.failovers > 0, fits(&state.group, late.target, config)).is_err()
 }
 
 /// Accepts or rejects a SyncGroup that assigns partitions to the members in `list`. Returns whether it contains the

@@ -41,6 +41,11 @@ pub fn request<const M: usize, const P: usize>(
         RequestKind::Heartbeat => {
             guards::check_heartbeat(config.rules, group.round(), holder, request.epoch.into()).err()
         }
+        RequestKind::Sync
+            if matches!(action, Action::Arrive { .. }) && classic::removes_leader(state, member, request, config) =>
+        {
+            Some(ErrorCode::UnknownMemberId)
+        }
         RequestKind::Sync => classic::check_sync(state, member, request.epoch, request.set, config).err(),
         RequestKind::Commit => {
             offsets::check_offset(group, member, request.epoch, request.set.iter().next()?, config).err()

@@ -44,9 +44,7 @@ impl Compared for ExtendedGroups {
             };
             self.symmetric(&seen, &mut hash);
             // A late request or a loading coordinator only postpones the end of a rebalance, so that is a fact by itself.
-            let others = properties
-                .iter()
-                .filter(|p| ![Invariant::RebalanceEnds.id(), Invariant::PartitionUnread.id()].contains(&p.name));
+            let others = properties.iter().filter(|p| p.name != Invariant::RebalanceEnds.id());
             let harms = [Invariant::ProcessedTwice, Invariant::RecordSkipped].map(|i| holds(i, state, &self.config));
             let results = others.map(|p| (p.condition)(self, state)).chain(harms);
             let settled = self.settled(state).then(|| (hash.clone(), u64::MAX));

@@ -3,7 +3,7 @@
 //! Everything here is derived from the model's states. Only the offsets of the log are added, since the model has none.
 
 use bellwether_model::groups::guards::{self, AWAY};
-use bellwether_model::groups::step::{holder, reported, request};
+use bellwether_model::groups::step::{fits, holder, reported, request};
 use bellwether_model::groups::{
     Action, Config, Group, MemberId, Phase, Reply, ReplyKind, Request as ModelRequest, RequestKind, Set, Stage, State,
     Target,
@@ -142,7 +142,10 @@ impl Writer {
             Action::Join { member } => self.join(step, member),
             Action::CompleteJoin => {
                 self.begin(Input::RebalanceEnds);
-                self.rebalance(step);
+                match before.group.present().minus(after.group.present()).iter().find(|m| self.config.is_static(*m)) {
+                    Some(member) => self.remove(step, member),
+                    None => self.rebalance(step),
+                }
             }
             Action::Leave { member } => self.leave(step, member),
             Action::Expire { member } => {
@@ -202,6 +205,7 @@ impl Writer {
         }
         self.begin(Input::Request { member, request, awaited: !late || displaces });
         match request {
+            Request::Sync { .. } if target.is_some() && error != ErrorCode::None => self.remove(step, member),
             Request::Sync { .. } => self.sync(step, member, sent.epoch, target, error),
             Request::Commit { offset, .. } => self.commit_offset(member, epoch, (partition, offset), error),
             _ => self.heartbeat(step, member, sent, error),
@@ -277,7 +281,9 @@ impl Writer {
         }
         if let Some(target) = target {
             let assignment = self.assignment(before.epoch, |m| share(&target, m));
-            self.emit(Event::GroupAssign(GroupAssign::new(OFFSETS, assignment)));
+            let mut event = GroupAssign::new(OFFSETS, assignment);
+            event.unfit = step.before.used.failovers > 0 && !fits(before, target, &self.config);
+            self.emit(Event::GroupAssign(event));
             let end = self.append(1);
             stabilised(step, before.epoch, end).into_iter().for_each(|event| self.emit(event));
         } else if error == ErrorCode::None && before.phase == Phase::Stable && step.before.pending[0].loaded {

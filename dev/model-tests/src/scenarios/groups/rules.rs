@@ -179,6 +179,8 @@ pub const SCENARIOS: &[(Rule, Scenario)] = &[
     (Rule::GroupChangedJoin, subscriptions::hand_over),
     (Rule::GroupChangedReturn, subscriptions::restart_with_more_topics),
     (Rule::GroupMissedGeneration, subscriptions::miss_a_generation),
+    (Rule::GroupSyncFits, subscriptions::sync_from_a_lost_generation),
+    (Rule::GroupFailoverDropsAbsent, subscriptions::stay_in_a_lost_generation),
     (Rule::MemberSubscriptionEpoch, subscriptions::unsubscribe),
     (Rule::AssignmentRevokeUnsubscribed, subscriptions::unsubscribe_while_revoking),
 ];

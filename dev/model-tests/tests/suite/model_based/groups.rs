@@ -2,10 +2,12 @@
 
 use std::collections::BTreeSet;
 
-use bellwether_model::groups::scopes::BASE;
+use bellwether_model::groups::mutants::extended;
+use bellwether_model::groups::scopes::{BASE, resubscribing};
 use bellwether_model::groups::{Action, Bound, SmallGroups};
 use bellwether_model::rules::Rules as ModelRules;
-use bellwether_model_tests::model_based::groups::{Path, bound, random, unrestricted};
+use bellwether_model_tests::model_based::groups::{Path, bound, forbidden, random, unrestricted};
+use bellwether_trace::Rule;
 
 use super::{accepted, accepted_and_replayed, check_each};
 
@@ -55,13 +57,26 @@ fn a_new_coordinator_may_show_committed_offsets_before_all_of_its_log_is_committ
     assert_eq!(accepted(&Path::of(model, actions).unwrap(), ModelRules::ALL).err(), None);
 }
 
+/// Random paths rarely reach these steps.
+#[test]
+fn the_core_removes_the_members_that_may_be_in_a_lost_generation() {
+    let alone = Bound { consumer: false, members: 1, joins: 1, late: 1, failovers: 1, ..BASE };
+    for (rule, bound) in [
+        // The assignment lacks a topic or has one too many.
+        (Rule::GroupSyncFits, resubscribing(3, alone)),
+        (Rule::GroupFailoverDropsAbsent, extended(Rule::GroupFailoverDropsAbsent).unwrap().bound),
+    ] {
+        for without in super::first(40, forbidden(bound, rule)).unwrap() {
+            let actions = without.steps.iter().filter(|step| step.before != step.after).map(|step| step.action);
+            let path = Path::of(SmallGroups::new(bound), actions).unwrap();
+            assert_eq!(accepted_and_replayed(&path).err(), None, "{bound:?}");
+        }
+    }
+}
+
 #[cfg(feature = "mutants")]
 #[test]
 fn only_the_core_without_a_rule_follows_a_path_that_breaks_it() {
-    use bellwether_model::groups::mutants::extended;
-    use bellwether_model_tests::model_based::groups::forbidden;
-    use bellwether_trace::Rule;
-
     let rules =
         Rule::ALL.iter().filter(|rule| rule.model() == "groups" && bellwether_oracle::undetectable(**rule).is_none());
     // Only scenarios break these two. The model's clients send no commit while a rebalance completes. And of
