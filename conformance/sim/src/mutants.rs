@@ -2,6 +2,7 @@
 
 use bellwether_trace::Rule;
 
+const NO_BUMP: &str = "our producers never bump their epoch; scenarios of the core do";
 const LAST_EPOCH: &str = "no producer id uses up its 32,767 epochs within a simulation";
 
 /// Each rule that can be switched off in the broker without failing a simulation, with the reason.
@@ -48,6 +49,9 @@ pub const UNNOTICED: &[(Rule, &str)] = &[
     ),
     (Rule::TxnCompleteOnce, "our brokers report each marker to its coordinator once, so none follows the completion"),
     (Rule::TxnExpireSilent, "no producer expires within a simulation: producer.id.expiration.ms is 24 hours"),
+    (Rule::TxnBumpEpoch, NO_BUMP),
+    (Rule::TxnBumpRetry, NO_BUMP),
+    (Rule::TxnBumpStored, NO_BUMP),
     (Rule::TxnInitNewId, LAST_EPOCH),
     (Rule::TxnEndNewId, LAST_EPOCH),
     (Rule::TxnNewIdWaits, LAST_EPOCH),

@@ -157,6 +157,13 @@ impl<const M: usize, const P: usize> Model for GroupsOf<M, P> {
     }
 
     fn next_state(&self, state: &StateOf<M, P>, action: Action) -> Option<StateOf<M, P>> {
+        // Counterexamples are also replayed with other rules, under which a leader may not choose this assignment.
+        if let Action::Sync { target: Some(target), .. } = action
+            && state.cooperative
+            && !choices(state, &action, &self.config).contains(&target)
+        {
+            return None;
+        }
         step(state, &action, &self.config)
     }
 

@@ -126,7 +126,9 @@ impl Answer {
         let (mut with, mut without) = (Vec::new(), Vec::new());
         for explored in &self.explored {
             for key in keys::keys(explored.model) {
-                let list = if explored.bound[key.key].is_set() { &mut with } else { &mut without };
+                // These bounds lack the keys of an extended bound.
+                let is_set = explored.bound.get(key.key).is_some_and(|value| value.is_set());
+                let list = if is_set { &mut with } else { &mut without };
                 list.extend(key.fault.filter(|fault| !list.contains(fault)));
             }
         }

@@ -15,7 +15,7 @@ use super::{GroupRecordError, Result, consumer_protocol};
 pub type Partitions = BTreeMap<String, BTreeSet<i32>>;
 
 /// What a consumer tells the leader of its group.
-#[derive(Clone, PartialEq, Eq, Debug, Default)]
+#[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Subscription {
     /// The topics that it subscribes to.
     pub topics: BTreeSet<String>,
@@ -25,6 +25,12 @@ pub struct Subscription {
     pub generation_id: i32,
     /// Its rack, from version 3 on.
     pub rack: Option<String>,
+}
+
+impl Default for Subscription {
+    fn default() -> Self {
+        Subscription { topics: BTreeSet::new(), owned: Partitions::new(), generation_id: -1, rack: None }
+    }
 }
 
 impl Subscription {
