@@ -41,6 +41,10 @@ async fn a_replica_waits_while(list: &'static str, rate: &'static str) {
         until("a record is written", written).await;
     }
     assert_eq!(alter(&client, (2, "t"), 0, (list, Some("0:1,0:2"))).await.0, 0);
+    // The response does not say that the leader has applied the list. It has once it serves a later topic.
+    assert_eq!(client.create("later", 1, 1).await, 0);
+    let served = async || (client.produce("later", 0, 1, values(&["a"])).await.0 == 0).then_some(());
+    until("the leader has the list", served).await;
     let second = start_node(2, Some(&first), config).await;
     let follower = Client::connect(second.address()).await;
     until("a batch was copied", async || (log_end(&follower).await == 1).then_some(())).await;
