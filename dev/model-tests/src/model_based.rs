@@ -17,9 +17,11 @@
 //! path of replication is a type of its own, because it runs one copy of the model for each partition.
 //! [`exactly_once`] joins groups and transactions, and reuses their modules.
 
+#[doc(hidden)]
 pub mod exactly_once;
 pub mod groups;
 pub mod quorum;
+mod released;
 pub mod replication;
 pub mod shares;
 pub mod transactions;

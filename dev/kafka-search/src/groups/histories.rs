@@ -2,7 +2,7 @@
 
 use bellwether_env::sim::Rng;
 use bellwether_model::groups::{self as model, Action};
-use bellwether_model_tests::model_based::groups::{bound, unrestricted};
+use bellwether_model_tests::model_based::groups::choices::{bound, unrestricted};
 
 use super::step::Protocol::{Classic, Consumer, Share, Streams};
 use super::step::{Call, Protocol, Setting, Step, Subscription};

@@ -2,7 +2,7 @@
 
 use bellwether_env::sim::Rng;
 use bellwether_model::transactions::{self as model, Action, MessageKind};
-use bellwether_model_tests::model_based::transactions as paths;
+use bellwether_model_tests::model_based::transactions::choices as paths;
 use serde::{Deserialize, Serialize};
 
 use crate::compaction::Compaction;

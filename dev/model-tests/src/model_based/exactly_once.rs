@@ -96,8 +96,11 @@ fn of_group(step: &Step) -> Option<groups::Step> {
     Some(groups::Step { before: step.before.group, action, after: step.after.group })
 }
 
-fn group_path(model: &ExactlyOnce, steps: &[Step]) -> groups::Path {
-    groups::Path { model: SmallGroups::new(model.bound.groups()), steps: steps.iter().filter_map(of_group).collect() }
+fn group_path(model: &ExactlyOnce, steps: &[Step]) -> groups::ExtendedPath {
+    groups::ExtendedPath {
+        model: SmallGroups::new(model.bound.groups()),
+        steps: steps.iter().filter_map(of_group).collect(),
+    }
 }
 
 fn is_replayable(path: &Path, step: &Step) -> bool {

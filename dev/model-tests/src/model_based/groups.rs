@@ -3,7 +3,8 @@
 //! `script` derives from the model's states what reaches the coordinator in each step, and what leaves it. `trace` puts
 //! that script on a replicated log. `replay` gives the script's inputs to the core, and expects the script's outputs.
 
-mod choices;
+#[doc(hidden)]
+pub mod choices;
 mod exchange;
 mod membership;
 mod messages;
@@ -19,14 +20,15 @@ use bellwether_trace::{ErrorCode, Line};
 use stateright::Model;
 
 use super::Mismatch;
+pub use super::released::groups::*;
 use super::walker::{self, Protocol};
 pub(super) use choices::is_replayable;
-pub use choices::{bound, forbidden, random, unrestricted};
 pub(super) use membership::Membership;
 use script::script;
 
-/// A path of the model of groups.
-pub type Path = walker::Path<SmallGroups>;
+/// A path of the model of groups, within an extended bound.
+#[doc(hidden)]
+pub type ExtendedPath = walker::Path<SmallGroups>;
 pub(super) type Step = walker::Step<State, Action>;
 
 impl Protocol for SmallGroups {
@@ -39,11 +41,11 @@ impl Protocol for SmallGroups {
         self.next_state(state, action).or_else(|| gets_response().then_some(*state))
     }
 
-    fn trace(path: &Path) -> Vec<Line> {
+    fn trace(path: &ExtendedPath) -> Vec<Line> {
         trace::lines(path)
     }
 
-    fn replay(path: &Path, rules: Rules) -> Result<(), Mismatch> {
+    fn replay(path: &ExtendedPath, rules: Rules) -> Result<(), Mismatch> {
         replay::replay(&script(path), &path.model.config, rules)
     }
 }

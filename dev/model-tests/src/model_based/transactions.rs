@@ -3,7 +3,8 @@
 //! `trace` derives the events from the model's states and messages alone. `replay` sends each message to the core, and
 //! expects the model's response and the trace's events.
 
-mod choices;
+#[doc(hidden)]
+pub mod choices;
 mod replay;
 mod trace;
 
@@ -18,14 +19,15 @@ use bellwether_trace::{Line, Producer, TxnError};
 use stateright::Model;
 
 use super::Mismatch;
+pub use super::released::transactions::*;
 use super::walker::{self, Protocol};
 use crate::scenarios::transactions::logs::Topic;
 use crate::scenarios::transactions::{BEGINNING, Cluster, TIMEOUT, skip_to_epoch};
-pub use choices::{bound, forbidden, random};
 use trace::Trace;
 
-/// A path of the model of transactions.
-pub type Path = walker::Path<ExtendedTransactions>;
+/// A path of the model of transactions, within an extended bound.
+#[doc(hidden)]
+pub type ExtendedPath = walker::Path<ExtendedTransactions>;
 type Step = walker::Step<State, Action>;
 
 impl Protocol for ExtendedTransactions {
@@ -34,17 +36,18 @@ impl Protocol for ExtendedTransactions {
         self.next_state(state, action).or_else(|| sends_message().then_some(*state))
     }
 
-    fn trace(path: &Path) -> Vec<Line> {
+    fn trace(path: &ExtendedPath) -> Vec<Line> {
         Trace::of(path).into_lines()
     }
 
-    fn replay(path: &Path, rules: Rules) -> Result<(), Mismatch> {
+    fn replay(path: &ExtendedPath, rules: Rules) -> Result<(), Mismatch> {
         replay::replay(path, rules)
     }
 }
 
 /// The messages of a step, each with its outcome.
-pub fn messages(model: &ExtendedTransactions, step: &walker::Step<State, Action>) -> Vec<Fact> {
+#[doc(hidden)]
+pub fn extended_messages(model: &ExtendedTransactions, step: &walker::Step<State, Action>) -> Vec<Fact> {
     facts(&step.before, &step.action, &model.config)
 }
 
@@ -58,7 +61,7 @@ fn shifted(epochs: Epochs, epoch: i16) -> i16 {
 }
 
 /// The cluster before the first step of a path.
-fn cluster(path: &Path, rules: Rules) -> Cluster {
+fn cluster(path: &ExtendedPath, rules: Rules) -> Cluster {
     Cluster::after(rules, |cluster| {
         cluster.older_cluster = path.model.config.older;
         if path.model.bound.max_epoch > 0 {
@@ -113,11 +116,11 @@ impl DetailedStep {
     }
 }
 
-fn detailed_steps(path: &Path) -> Vec<DetailedStep> {
+fn detailed_steps(path: &ExtendedPath) -> Vec<DetailedStep> {
     let (mut steps, mut now) = (Vec::new(), 0);
     let (mut begun, mut delayed, mut marked) = ([0; PRODUCERS], [0; LATE], [0; PARTITIONS]);
     for (nth, taken @ Step { before, action, after }) in path.steps.iter().enumerate() {
-        let facts = messages(&path.model, taken);
+        let facts = extended_messages(&path.model, taken);
         now += if *action == Action::Timeout { 2 * TIMEOUT } else { 1 };
         let refusal = |epoch, ends| before.guards(&path.model.config).refusal(before.epochs.producer(epoch), ends);
         let refusal = match facts.last() {

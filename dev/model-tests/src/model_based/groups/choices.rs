@@ -10,7 +10,7 @@ use bellwether_model::groups::{
 };
 use bellwether_trace::{ErrorCode, Rule};
 
-use super::{Path, Step};
+use super::{ExtendedPath, Step};
 use crate::model_based::walker::InFullModel;
 
 /// The most steps of a random path.
@@ -56,20 +56,20 @@ pub fn bound(seed: u64) -> Extended {
 }
 
 /// A random path that is replayable.
-pub fn random(model: SmallGroups, seed: u64) -> Path {
-    Path::weighted_walk(model, seed, LENGTH, is_replayable, weight)
+pub fn random(model: SmallGroups, seed: u64) -> ExtendedPath {
+    ExtendedPath::weighted_walk(model, seed, LENGTH, is_replayable, weight)
 }
 
 /// A random path that may also make choices that the core does not have.
-pub fn unrestricted(model: SmallGroups, seed: u64) -> Path {
-    Path::weighted_walk(model, seed, LENGTH, |_, _| true, weight)
+pub fn unrestricted(model: SmallGroups, seed: u64) -> ExtendedPath {
+    ExtendedPath::weighted_walk(model, seed, LENGTH, |_, _| true, weight)
 }
 
 /// The replayable paths of the model without a rule that end with the first step that the rule forbids, shortest first.
-pub fn forbidden(bound: Extended, rule: Rule) -> impl Iterator<Item = Path> {
+pub fn forbidden(bound: Extended, rule: Rule) -> impl Iterator<Item = ExtendedPath> {
     let full = bound.config();
     let config = Config { rules: full.rules.without(rule), ..full };
-    Path::search(SmallGroups { bound, config }, move |path, state, next| {
+    ExtendedPath::search(SmallGroups { bound, config }, move |path, state, next| {
         let config = &path.model.config;
         if !is_replayable(path, next) || replaces_itself(next, config) {
             return InFullModel::Skipped;
@@ -119,7 +119,7 @@ fn weight(step: &Step) -> usize {
 }
 
 /// Whether the core can take this step after the path. The deviation `trace.groups` lists the same three cases.
-pub(crate) fn is_replayable(path: &Path, step: &Step) -> bool {
+pub(crate) fn is_replayable(path: &ExtendedPath, step: &Step) -> bool {
     let (state, config) = (&step.before, &path.model.config);
     match step.action {
         Action::Heartbeat { target: Some(target), .. } | Action::Arrive { target: Some(target), .. }

@@ -17,11 +17,11 @@ use bellwether_wire::ResponseError;
 
 use super::exchange::{Effect, Exchange, Input, Request, Response};
 use super::names::{GROUP, UNREAD, id, instance, partition, partitions, share, subscribed, traced};
-use super::{Path, Step};
+use super::{ExtendedPath, Step};
 use crate::scenarios::OFFSETS;
 
 /// The exchanges of a path.
-pub(super) fn script(path: &Path) -> Vec<Exchange> {
+pub(super) fn script(path: &ExtendedPath) -> Vec<Exchange> {
     let mut writer = Writer {
         config: path.model.config,
         exchanges: Vec::new(),

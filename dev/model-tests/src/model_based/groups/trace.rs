@@ -3,10 +3,10 @@
 use bellwether_trace::Line;
 
 use super::exchange::{Effect, Input};
-use super::{Path, script};
+use super::{ExtendedPath, script};
 use crate::scenarios::replicas::Replicas;
 
-pub(super) fn lines(path: &Path) -> Vec<Line> {
+pub(super) fn lines(path: &ExtendedPath) -> Vec<Line> {
     // Each failover goes to a broker that has only the committed records. One more such broker keeps the high watermark
     // from rising before the path says so.
     let brokers = usize::from(path.end().used.failovers) + 2;

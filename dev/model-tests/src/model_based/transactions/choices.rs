@@ -7,7 +7,7 @@ use bellwether_model::transactions::{
 };
 use bellwether_trace::Rule;
 
-use super::{Path, Step, messages};
+use super::{ExtendedPath, Step, extended_messages};
 use crate::model_based::walker::{InFullModel, Protocol};
 
 /// The most steps of a random path.
@@ -31,16 +31,16 @@ pub fn bound(seed: u64) -> Extended {
 }
 
 /// A random path that is replayable.
-pub fn random(model: ExtendedTransactions, seed: u64) -> Path {
-    Path::weighted_walk(model, seed, LENGTH, is_replayable, weight)
+pub fn random(model: ExtendedTransactions, seed: u64) -> ExtendedPath {
+    ExtendedPath::weighted_walk(model, seed, LENGTH, is_replayable, weight)
 }
 
 /// The paths of the model without a rule that end with the first step that the rule forbids, shortest first.
-pub fn forbidden(bound: Extended, rule: Rule) -> impl Iterator<Item = Path> {
+pub fn forbidden(bound: Extended, rule: Rule) -> impl Iterator<Item = ExtendedPath> {
     let full = ExtendedTransactions::new(bound);
-    Path::search(ExtendedTransactions::mutant(bound, rule), move |path, state, next| {
-        let sent = messages(&path.model, next);
-        let is_allowed = full.after(state, next.action) == Some(next.after) && messages(&full, next) == sent;
+    ExtendedPath::search(ExtendedTransactions::mutant(bound, rule), move |path, state, next| {
+        let sent = extended_messages(&path.model, next);
+        let is_allowed = full.after(state, next.action) == Some(next.after) && extended_messages(&full, next) == sent;
         match is_allowed {
             true if is_replayable(path, next) => InFullModel::Allowed(next.after),
             false if !may_wait(next, &sent) => InFullModel::Forbidden,
@@ -50,7 +50,7 @@ pub fn forbidden(bound: Extended, rule: Rule) -> impl Iterator<Item = Path> {
 }
 
 /// Whether the core can take a step. deviation[trace.transaction-paths]
-fn is_replayable(path: &Path, next: &Step) -> bool {
+fn is_replayable(path: &ExtendedPath, next: &Step) -> bool {
     let (model, before) = (&path.model, &next.before);
     // In the core, only the first producer id starts near its last epoch.
     if before.epochs.max > 0 && next.after.txn.epoch >= 2 * (before.epochs.max + 1) {
@@ -60,7 +60,8 @@ fn is_replayable(path: &Path, next: &Step) -> bool {
     if matches!(next.action, Action::Produce { .. }) && next.after == *before {
         return false;
     }
-    let Some(Fact::Append { partition: OFFSETS, input, outcome: Ok(appended), .. }) = messages(model, next).pop()
+    let Some(Fact::Append { partition: OFFSETS, input, outcome: Ok(appended), .. }) =
+        extended_messages(model, next).pop()
     else {
         return true;
     };

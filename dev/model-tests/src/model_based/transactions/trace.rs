@@ -14,7 +14,7 @@ use bellwether_trace::{
     TxnMarker, TxnName, TxnOffsetCommit, TxnOutcome, TxnRead, TxnState, TxnVerify,
 };
 
-use super::{DetailedStep, ID, PRODUCER_ID, Path, cluster, detailed_steps, shifted, topic};
+use super::{DetailedStep, ExtendedPath, ID, PRODUCER_ID, cluster, detailed_steps, shifted, topic};
 use crate::scenarios::transactions::GROUP;
 use crate::scenarios::transactions::logs::{Batch, Logs, Topic};
 
@@ -78,7 +78,7 @@ fn offsets(offset: u8) -> Vec<GroupOffset> {
 
 impl Trace {
     /// Writes a path.
-    pub fn of(path: &Path) -> Trace {
+    pub fn of(path: &ExtendedPath) -> Trace {
         let (logs, older) = (cluster(path, Rules::all()).logs, path.model.config.older);
         let (ends, leaders, verifications, output) = Default::default();
         let mut trace = Trace { logs, ends, older, leaders, verifications, output };

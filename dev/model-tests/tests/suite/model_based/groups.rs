@@ -6,13 +6,14 @@ use bellwether_model::groups::mutants::extended;
 use bellwether_model::groups::scopes::{BASE, resubscribing};
 use bellwether_model::groups::{Action, Bound, SmallGroups};
 use bellwether_model::rules::Rules as ModelRules;
-use bellwether_model_tests::model_based::groups::{Path, bound, forbidden, random, unrestricted};
+use bellwether_model_tests::model_based::groups::ExtendedPath;
+use bellwether_model_tests::model_based::groups::choices::{bound, forbidden, random, unrestricted};
 use bellwether_trace::Rule;
 
 use super::{accepted, accepted_and_replayed, check_each};
 
 /// Asserts that each kind of action changes the state in one of these paths.
-fn assert_every_action(paths: &[Path]) {
+fn assert_every_action(paths: &[ExtendedPath]) {
     let steps = paths.iter().flat_map(|path| &path.steps).filter(|step| step.before != step.after);
     let taken = BTreeSet::from_iter(steps.map(|step| Action::ALL_NAMES[step.action.kind()]));
     assert_eq!(taken, BTreeSet::from(Action::ALL_NAMES));
@@ -54,7 +55,7 @@ fn a_new_coordinator_may_show_committed_offsets_before_all_of_its_log_is_committ
         Action::Resume { member, partition: 1 },
     ];
     let model = SmallGroups::new(Bound { consumer: false, records: 1, failovers: 1, ..BASE });
-    assert_eq!(accepted(&Path::of(model, actions).unwrap(), ModelRules::ALL).err(), None);
+    assert_eq!(accepted(&ExtendedPath::of(model, actions).unwrap(), ModelRules::ALL).err(), None);
 }
 
 /// Random paths rarely reach these steps.
@@ -68,7 +69,7 @@ fn the_core_removes_the_members_that_may_be_in_a_lost_generation() {
     ] {
         for without in super::first(40, forbidden(bound, rule)).unwrap() {
             let actions = without.steps.iter().filter(|step| step.before != step.after).map(|step| step.action);
-            let path = Path::of(SmallGroups::new(bound), actions).unwrap();
+            let path = ExtendedPath::of(SmallGroups::new(bound), actions).unwrap();
             assert_eq!(accepted_and_replayed(&path).err(), None, "{bound:?}");
         }
     }

@@ -6,7 +6,8 @@ use bellwether_model::transactions::facts::{Appended, Fact};
 use bellwether_model::transactions::mutants::extended as mutant;
 use bellwether_model::transactions::scopes::BASE;
 use bellwether_model::transactions::{Action, Bound, Call, Extended, ExtendedTransactions, OUTPUT};
-use bellwether_model_tests::model_based::transactions::{Path, bound, forbidden, messages, random};
+use bellwether_model_tests::model_based::transactions::choices::{bound, forbidden, random};
+use bellwether_model_tests::model_based::transactions::{ExtendedPath, extended_messages};
 use bellwether_trace::Rule;
 
 use super::{accepted_and_replayed, check_each, first, refused_at_last_step};
@@ -34,7 +35,7 @@ fn random_paths_are_accepted_and_replayed_and_together_take_every_action() {
         assert_eq!(bound(seed).check(), Ok(()));
         let path = random(ExtendedTransactions::new(bound(seed)), seed);
         actions.extend(path.actions().map(|action| Action::ALL_NAMES[action.kind()]));
-        kinds.extend(path.steps.iter().flat_map(|step| messages(&path.model, step)).map(|fact| kind(&fact)));
+        kinds.extend(path.steps.iter().flat_map(|step| extended_messages(&path.model, step)).map(|fact| kind(&fact)));
         let replacing = path.steps.iter().find(|step| step.after.txn.has_previous_id);
         replaced.extend(replacing.map(|step| (path.model.config.older, Action::ALL_NAMES[step.action.kind()])));
         accepted_and_replayed(&path)
@@ -57,7 +58,7 @@ fn paths_with_decisions_that_are_replicated_later_are_accepted_and_replayed_with
         super::accepted(&path, path.model.config.rules)?;
         super::replayed(&path, bellwether_core::Rules::without(rule)).map(|()| path)
     });
-    assert!(paths.iter().flat_map(Path::actions).any(|action| action == Action::Replicate));
+    assert!(paths.iter().flat_map(ExtendedPath::actions).any(|action| action == Action::Replicate));
 }
 
 fn rules() -> impl Iterator<Item = Rule> {
@@ -65,7 +66,7 @@ fn rules() -> impl Iterator<Item = Rule> {
 }
 
 /// The paths up to a step that a rule forbids. Some mutants need an abort to behave the same in model and core.
-fn forbidden_by(rule: Rule) -> impl Iterator<Item = Path> {
+fn forbidden_by(rule: Rule) -> impl Iterator<Item = ExtendedPath> {
     let bound = mutant(rule).unwrap().bound;
     // Without the previous epoch, a trace looks like one of transaction.version 0, which stores no ids.
     let bumps = bound.bumps.max((rule == Rule::TxnIdsStored).into());
@@ -78,7 +79,7 @@ fn a_step_that_a_rule_forbids_is_refused_by_the_core() {
         for path in first(3, forbidden_by(rule))? {
             refused_at_last_step(&path)?;
             // If the full model allows the same actions, its last step is one in which the rule matters.
-            if let Some(allowed) = Path::of(ExtendedTransactions::new(path.model.bound), path.actions()) {
+            if let Some(allowed) = ExtendedPath::of(ExtendedTransactions::new(path.model.bound), path.actions()) {
                 accepted_and_replayed(&allowed)?;
             }
         }
@@ -93,8 +94,10 @@ fn a_core_without_the_rule_takes_such_a_step_and_the_oracle_names_the_rule() {
 
     check_each(rules(), |rule| {
         let core = bellwether_core::Rules::without(rule);
-        let rejected_for = |path: &Path| super::verdict(path, bellwether_model::rules::Rules::ALL).rejected_at?.id;
-        let shows_it = |path: Path| path.replay(core).is_ok() && rejected_for(&path).as_deref() == Some(rule.id());
+        let rejected_for =
+            |path: &ExtendedPath| super::verdict(path, bellwether_model::rules::Rules::ALL).rejected_at?.id;
+        let shows_it =
+            |path: ExtendedPath| path.replay(core).is_ok() && rejected_for(&path).as_deref() == Some(rule.id());
         // Try many paths that the rule forbids. Without the rule, the core may behave differently from the model, and
         // the oracle may blame another rule for the trace.
         if forbidden_by(rule).take(5_000).any(shows_it) {
@@ -125,8 +128,8 @@ fn a_repeated_marker_leaves_the_verification_of_the_next_transaction_open() {
         Action::Arrive { nth: 0 },
         Action::Arrive { nth: 1 },
     ];
-    let path = Path::of(ExtendedTransactions::new(Bound { late: 2, aborts: 1, ..BASE }), actions).unwrap();
+    let path = ExtendedPath::of(ExtendedTransactions::new(Bound { late: 2, aborts: 1, ..BASE }), actions).unwrap();
     assert_eq!(accepted_and_replayed(&path).err(), None);
-    let last = messages(&path.model, path.steps.last().unwrap());
+    let last = extended_messages(&path.model, path.steps.last().unwrap());
     assert!(matches!(last[..], [Fact::Append { outcome: Ok(Appended::Opens), .. }]), "{last:?}");
 }
