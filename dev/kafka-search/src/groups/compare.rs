@@ -103,6 +103,8 @@ pub fn parting(
         || log.records.iter().flat_map(|record| record.producer).any(|id| log.has_open_transaction(id));
     let has_other_timers = match input {
         Input::Load => has_classic || after.is(Protocol::Share) && at.is_held,
+        // The end of a pending member may cut an initial delay short.
+        Input::EndSession(id) if !before.members.contains_key(id) && after.epoch != before.epoch => true,
         Input::EndSession(_) if has_classic && lags => true,
         Input::Request(token) if matches!(at.requests[token].body, Body::DeleteGroup) => lags,
         Input::Wait(until) if until > at.now + WRITE_TIMEOUT_MS && lags => true,
