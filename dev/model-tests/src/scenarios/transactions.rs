@@ -122,6 +122,7 @@ fn load<M: Machine>(machine: &mut M, logs: &Logs, topic: Topic, now: Millis) -> 
 }
 
 /// The states of transactional ids that an event shows.
+#[doc(hidden)]
 pub fn states_in(event: &mut Event) -> Vec<&mut TxnState> {
     match event {
         Event::TxnInit(TxnInit { outcome: TxnOutcome::Stores(state), .. })
