@@ -50,6 +50,8 @@ impl Program {
         let mut java = Command::new("java");
         // The kind of a failure may come from its stack trace, which the JVM leaves out of frequent exceptions.
         java.args(["-XX:+UseSerialGC", "-XX:-OmitStackTraceInFastThrow"]).args(&self.flags);
+        // Little outlives a history, and a small young generation stays in the processor's cache.
+        java.arg("-Xmn16m").args(cfg!(target_os = "linux").then_some("-XX:+UseTransparentHugePages"));
         // The JVM must not print between the replies.
         java.args(["-XX:+DisplayVMOutputToStderr", "-Xlog:disable", "-Xlog:all=warning:stderr"]);
         java.args(agent.map(|agent| format!("-javaagent:{agent}")));

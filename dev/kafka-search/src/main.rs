@@ -38,7 +38,7 @@ use crate::coordinator::Coordinator;
 use crate::jvm::Program;
 
 /// Runs of fewer histories do not repay the JVM's optimising compiler.
-const SHORT: u32 = 20_000;
+const SHORT: usize = 20_000;
 
 type Task = fn(&Args, &Path) -> anyhow::Result<bool>;
 
@@ -69,6 +69,9 @@ struct Args {
     /// The seed of the first history. Each further history has the next seed
     #[arg(long, default_value_t = 1)]
     seed: u32,
+    /// Take the seeds from this file, in which each line begins with one, such as `new-failures.txt` of a search
+    #[arg(long, value_name = "FILE", requires = "coordinator", conflicts_with_all = ["histories", "seed", "replay", "mistakes"])]
+    seeds: Option<PathBuf>,
     /// The release whose jars Maven downloads
     #[arg(long, default_value = "4.4.0")]
     version: String,
@@ -87,7 +90,7 @@ struct Args {
     /// Measure with JaCoCo which branches the histories reach
     #[arg(long)]
     coverage: bool,
-    /// Shrink the known failures too
+    /// Shrink the known failures too, and a history for each rule that is seen to be lacking
     #[arg(long)]
     shrink_known: bool,
 }
@@ -124,15 +127,18 @@ fn run_one<C: Coordinator>(args: &Args, jars: &Path) -> anyhow::Result<bool> {
     let out = root().join("target/kafka-search").join(release).join(C::NAME);
     fs::create_dir_all(&out).with_context(|| out.display().to_string())?;
     let mut program = Program::compile(C::DRIVER, jars, &out)?;
-    program.flags.extend((args.histories < SHORT).then(|| "-XX:TieredStopAtLevel=1".to_owned()));
+    let listed = args.seeds.as_deref().map(search::read_seeds).transpose()?;
+    let histories = listed.as_ref().map_or(args.histories as usize, |seeds| seeds.len());
+    program.flags.extend((histories < SHORT).then(|| "-XX:TieredStopAtLevel=1".to_owned()));
     let seeds = u64::from(args.seed)..u64::from(args.seed) + u64::from(args.histories);
     if let Some(agent) = &args.agent {
         return search::mistakes::<C>(&program, agent, seeds, &out);
     }
     let mut jvm = program.start(args.coverage.then(|| coverage::agent(C::CLASSES, &out)).transpose()?)?;
-    let as_expected = match &args.replay {
-        Some(file) => search::replay::<C>(&mut jvm, file)?,
-        None => search::search::<C>(&mut jvm, seeds, args.shrink_known, &out)?,
+    let as_expected = match (&args.replay, listed) {
+        (Some(file), _) => search::replay::<C>(&mut jvm, file)?,
+        (_, Some(seeds)) => search::search::<C>(&mut jvm, seeds, args.shrink_known, &out)?,
+        _ => search::search::<C>(&mut jvm, seeds, args.shrink_known, &out)?,
     };
     jvm.stop()?;
     if args.coverage {

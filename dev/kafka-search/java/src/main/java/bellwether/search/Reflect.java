@@ -10,16 +10,17 @@ import java.lang.reflect.Proxy;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** Reaches the parts of Kafka that are not public, or that differ between its releases. */
 public final class Reflect {
     private static final Map<Class<?>, Map<String, Field>> FIELDS = new HashMap<>();
-    private static final Map<Signature, Optional<Method>> METHODS = new HashMap<>();
-
-    private record Signature(Class<?> type, String name, int parameters) {}
+    private static final Map<Class<?>, Map<String, List<Method>>> METHODS = new HashMap<>();
+    private static final Map<Class<?>, Constructor<?>> CONSTRUCTORS = new HashMap<>();
 
     private Reflect() {}
 
@@ -75,11 +76,19 @@ public final class Reflect {
 
     /** Calls the longest constructor. Each parameter gets the first offer of its type, or null. */
     public static <T> T create(Class<T> type, Object... offers) {
-        Constructor<?> longest = Arrays.stream(type.getDeclaredConstructors()).max((a, b) -> a.getParameterCount() - b.getParameterCount()).orElseThrow();
-        var arguments = Arrays.stream(longest.getParameterTypes()).map(wanted -> Arrays.stream(offers).filter(wanted::isInstance).findFirst().orElse(null));
+        Constructor<?> longest = CONSTRUCTORS.computeIfAbsent(type, own -> Arrays.stream(own.getDeclaredConstructors())
+                .filter(Constructor::trySetAccessible).max((a, b) -> a.getParameterCount() - b.getParameterCount()).orElseThrow());
+        Class<?>[] wanted = longest.getParameterTypes();
+        Object[] arguments = new Object[wanted.length];
+        for (Object offer : offers) {
+            for (int at = 0; at < wanted.length; at++) {
+                if (arguments[at] == null && wanted[at].isInstance(offer)) {
+                    arguments[at] = offer;
+                }
+            }
+        }
         try {
-            longest.setAccessible(true);
-            return type.cast(longest.newInstance(arguments.toArray()));
+            return type.cast(longest.newInstance(arguments));
         } catch (ReflectiveOperationException cause) {
             throw unchecked(cause);
         }
@@ -90,8 +99,14 @@ public final class Reflect {
     }
 
     private static Optional<Method> method(Object owner, String name, int parameters) {
-        return METHODS.computeIfAbsent(new Signature(owner.getClass(), name, parameters), wanted -> Arrays.stream(wanted.type.getMethods())
-                .filter(method -> method.getName().equals(name) && method.getParameterCount() == parameters && method.trySetAccessible()).findFirst());
+        var byName = METHODS.computeIfAbsent(owner.getClass(),
+                type -> Arrays.stream(type.getMethods()).filter(Method::trySetAccessible).collect(Collectors.groupingBy(Method::getName)));
+        for (Method method : byName.getOrDefault(name, List.of())) {
+            if (method.getParameterCount() == parameters) {
+                return Optional.of(method);
+            }
+        }
+        return Optional.empty();
     }
 
     private static RuntimeException unchecked(ReflectiveOperationException failure) {
