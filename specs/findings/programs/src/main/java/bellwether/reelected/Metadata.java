@@ -25,6 +25,8 @@ final class Metadata {
     static final String TOPIC = "t";
     static final Uuid TOPIC_ID = new Uuid(7, 7);
     static final long BROKER_EPOCH = 100;
+    /** Nobody listens there, so the fetcher of a control run finds no leader to fetch from. */
+    private static final int CLOSED_PORT = Ports.reserve(1)[0];
 
     /** A delta, and the image that comes out of it: what Kafka's metadata loader hands to its publishers. */
     record Update(MetadataDelta delta, MetadataImage image) { }
@@ -67,8 +69,7 @@ final class Metadata {
 
     private static RegisterBrokerRecord register(int broker) {
         RegisterBrokerRecord.BrokerEndpointCollection endpoints = new RegisterBrokerRecord.BrokerEndpointCollection();
-        // Port 1: nobody listens there, so the fetcher of the control run finds no leader to fetch from.
-        endpoints.add(new RegisterBrokerRecord.BrokerEndpoint().setName("PLAINTEXT").setHost("127.0.0.1").setPort(1)
+        endpoints.add(new RegisterBrokerRecord.BrokerEndpoint().setName("PLAINTEXT").setHost("127.0.0.1").setPort(CLOSED_PORT)
             .setSecurityProtocol(SecurityProtocol.PLAINTEXT.id));
         return new RegisterBrokerRecord().setBrokerId(broker).setBrokerEpoch(BROKER_EPOCH + broker)
             .setIncarnationId(new Uuid(9, broker + 1)).setEndPoints(endpoints).setFenced(false)

@@ -58,6 +58,16 @@ final class Node implements AutoCloseable {
         }
     }
 
+    /** Sends SIGTERM, and waits until the process has ended. */
+    void stop() throws Exception {
+        process.destroy();
+        until("node " + name + " has stopped", () -> !process.isAlive());
+    }
+
+    Path data() {
+        return home.resolve("data");
+    }
+
     /** The lines of its log that contain all of these words, as they are. */
     List<String> said(String... words) throws IOException {
         try (var lines = Files.lines(out)) {

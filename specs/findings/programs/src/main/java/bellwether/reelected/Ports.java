@@ -1,6 +1,7 @@
 package bellwether.reelected;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.util.ArrayList;
@@ -18,13 +19,17 @@ final class Ports {
 
     private Ports() { }
 
-    static int[] reserve(int count) throws IOException {
+    static int[] reserve(int count) {
         int[] ports = new int[count];
         for (int i = 0; i < count; i++) {
             Socket socket = new Socket();
             HELD.add(socket);
-            socket.setReuseAddress(true);
-            socket.bind(new InetSocketAddress("127.0.0.1", 0));
+            try {
+                socket.setReuseAddress(true);
+                socket.bind(new InetSocketAddress("127.0.0.1", 0));
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
             ports[i] = socket.getLocalPort();
         }
         return ports;

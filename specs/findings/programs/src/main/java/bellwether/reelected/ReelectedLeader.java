@@ -27,7 +27,7 @@ public final class ReelectedLeader {
         Trial.exitAfter(ReelectedLeader::confirms);
     }
 
-    private static boolean confirms() throws Exception {
+    static boolean confirms() throws Exception {
         System.out.println("Apache Kafka " + AppInfoParser.getVersion() + ", Java " + Runtime.version().feature());
         End fenced = run("A. epochs 1 and 2 in one delta; the controller has fenced 2, so the ISR of epoch 2 is {0,1}", true, true);
         End fencedControl = run("B. control of A: the same records in two deltas, so 0 follows 2 in between", true, false);

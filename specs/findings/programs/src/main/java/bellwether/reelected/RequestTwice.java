@@ -29,7 +29,7 @@ public final class RequestTwice {
         Trial.exitAfter(RequestTwice::confirms);
     }
 
-    private static boolean confirms() throws Exception {
+    static boolean confirms() throws Exception {
         System.out.println("Apache Kafka " + AppInfoParser.getVersion() + ", Java " + Runtime.version().feature());
         End twice = run("A. the request is decided twice", true);
         End once = run("B. control of A: the first copy never arrives", false);
@@ -87,7 +87,7 @@ public final class RequestTwice {
     }
 
     /** What DefaultAlterPartitionManager.buildRequest makes of a proposal. */
-    private static AlterPartitionRequestData request(LeaderAndIsr asked) {
+    static AlterPartitionRequestData request(LeaderAndIsr asked) {
         var partition = new AlterPartitionRequestData.PartitionData().setPartitionIndex(0).setLeaderEpoch(asked.leaderEpoch())
             .setNewIsrWithEpochs(asked.isrWithBrokerEpoch()).setPartitionEpoch(asked.partitionEpoch())
             .setLeaderRecoveryState(asked.leaderRecoveryState().value());

@@ -51,7 +51,7 @@ public final class SplitFetch {
         Trial.exitAfter(SplitFetch::confirms);
     }
 
-    private static boolean confirms() throws Exception {
+    static boolean confirms() throws Exception {
         System.out.println("Apache Kafka " + AppInfoParser.getVersion() + ", Java " + Runtime.version().feature());
         End split = run("A. the elections arrive while the leader handles the fetch", true);
         End control = run("B. control: the same fetch arrives after them", false);

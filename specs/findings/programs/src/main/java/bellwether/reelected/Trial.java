@@ -10,6 +10,13 @@ final class Trial {
 
     private Trial() { }
 
+    /** Ends a trial without a verdict, unless a step has done what the next one needs. */
+    static void require(boolean condition, String expected) {
+        if (!condition) {
+            throw new IllegalStateException("expected that " + expected);
+        }
+    }
+
     /** Runs a trial and ends the JVM. The trial returns whether it confirmed every finding, or throws if it cannot tell. */
     static void exitAfter(Callable<Boolean> trial) {
         int code = NO_VERDICT;

@@ -4,11 +4,16 @@ package org.apache.kafka.controller;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalLong;
+import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.message.AlterPartitionReassignmentsRequestData;
 import org.apache.kafka.common.message.AlterPartitionRequestData;
 import org.apache.kafka.common.message.BrokerHeartbeatRequestData;
 import org.apache.kafka.common.message.RequestHeaderData;
 import org.apache.kafka.common.metadata.BrokerRegistrationChangeRecord;
+import org.apache.kafka.common.metadata.ClearElrRecord;
 import org.apache.kafka.common.metadata.ConfigRecord;
 import org.apache.kafka.common.metadata.FeatureLevelRecord;
 import org.apache.kafka.common.metadata.PartitionChangeRecord;
@@ -20,6 +25,7 @@ import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.security.auth.KafkaPrincipal;
 import org.apache.kafka.common.utils.internals.LogContext;
+import org.apache.kafka.metadata.PartitionRegistration;
 import org.apache.kafka.server.common.ApiMessageAndVersion;
 import org.apache.kafka.timeline.SnapshotRegistry;
 
@@ -34,7 +40,8 @@ public final class PlayedController {
     /** A controller that has replayed these records. */
     public PlayedController(ApiMessage... records) {
         SnapshotRegistry registry = new SnapshotRegistry(new LogContext());
-        features = new FeatureControlManager.Builder().setSnapshotRegistry(registry).build();
+        features = new FeatureControlManager.Builder().setSnapshotRegistry(registry)
+            .setQuorumFeatures(new QuorumFeatures(0, QuorumFeatures.defaultSupportedFeatureMap(false), List.of(0))).build();
         configs = new ConfigurationControlManager.Builder().setSnapshotRegistry(registry).setFeatureControl(features)
             .setKafkaConfigSchema(kafka.server.KafkaRaftServer.configSchema()).build();
         cluster = new ClusterControlManager.Builder().setSnapshotRegistry(registry).setFeatureControlManager(features)
@@ -61,6 +68,8 @@ public final class PlayedController {
             } else if (message instanceof PartitionRecord record) {
                 replication.replay(record);
             } else if (message instanceof PartitionChangeRecord record) {
+                replication.replay(record);
+            } else if (message instanceof ClearElrRecord record) {
                 replication.replay(record);
             } else {
                 throw new IllegalArgumentException(message.toString());
@@ -98,6 +107,25 @@ public final class PlayedController {
     /** Elects preferred leaders, as the controller does every five minutes. */
     public List<ApiMessage> balance() {
         return decide(replication.maybeBalancePartitionLeaders().records());
+    }
+
+    public Errors reassign(String topic, Integer... replicas) {
+        var partition = new AlterPartitionReassignmentsRequestData.ReassignablePartition().setReplicas(List.of(replicas));
+        var result = replication.alterPartitionReassignments(new AlterPartitionReassignmentsRequestData().setTopics(
+            List.of(new AlterPartitionReassignmentsRequestData.ReassignableTopic().setName(topic).setPartitions(List.of(partition)))));
+        decide(result.records());
+        return Errors.forCode(result.response().responses().get(0).partitions().get(0).errorCode());
+    }
+
+    public Errors configure(String topic, String key, String value) {
+        var resource = new ConfigResource(ConfigResource.Type.TOPIC, topic);
+        var result = configs.incrementalAlterConfigs(Map.of(resource, Map.of(key, Map.entry(AlterConfigOp.OpType.SET, value))), false, true);
+        decide(result.records());
+        return result.response().get(resource).error();
+    }
+
+    public PartitionRegistration registration(org.apache.kafka.common.Uuid topic) {
+        return replication.getPartition(topic, 0);
     }
 
     /** The partition as the controller has it. */

@@ -1,0 +1,118 @@
+package bellwether.reelected;
+
+import static bellwether.reelected.Trial.require;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Properties;
+import java.util.concurrent.Callable;
+import java.util.concurrent.TimeUnit;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.common.TopicPartitionInfo;
+import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.serialization.StringDeserializer;
+import org.apache.kafka.common.serialization.StringSerializer;
+
+/** Kafka's processes. Node 0 is the controller and a broker, and others reach it only through relays. */
+final class Cluster implements AutoCloseable {
+    final List<Node> nodes = new ArrayList<>();
+    final Relay toController;
+    final Relay toBroker;
+    final Admin admin;
+
+    Cluster(int size, Map<String, String> settings) throws IOException {
+        int[] ports = Ports.reserve(size + 1);
+        toBroker = new Relay(ports[0]);
+        toController = new Relay(ports[size]);
+        Path root = Files.createTempDirectory("cluster");
+        String clusterId = Uuid.randomUuid().toString();
+        for (int id = 0; id < size; id++) {
+            Properties all = new Properties();
+            all.putAll(Map.of(
+                "node.id", Integer.toString(id),
+                "process.roles", id == 0 ? "broker,controller" : "broker",
+                "listeners", "PLAINTEXT://127.0.0.1:" + ports[id] + (id == 0 ? ",CONTROLLER://127.0.0.1:" + ports[size] : ""),
+                "advertised.listeners", "PLAINTEXT://127.0.0.1:" + (id == 0 ? toBroker.port() : ports[id]),
+                "controller.listener.names", "CONTROLLER",
+                "controller.quorum.voters", "0@127.0.0.1:" + toController.port(),
+                "log.cleaner.dedupe.buffer.size", "2000000"));
+            all.putAll(settings);
+            Node node = new Node(root, "node" + id, clusterId, all, RealNodes.classPath());
+            Runtime.getRuntime().addShutdownHook(new Thread(node::close));
+            nodes.add(node);
+        }
+        admin = Admin.create(client(Map.of()));
+    }
+
+    /** Starts a node, and waits until it answers requests. Before that, SIGTERM does not stop it cleanly. */
+    void start(int id) throws Exception {
+        nodes.get(id).start();
+        await("broker " + id + " runs", () -> isUnfenced(id));
+        admin.describeLogDirs(List.of(id)).allDescriptions().get();
+    }
+
+    void stop(int id) throws Exception {
+        nodes.get(id).stop();
+        await("broker " + id + " has stopped after SIGTERM", () -> !isUnfenced(id));
+    }
+
+    /** Creates a topic with one partition. */
+    void create(String topic, Map<String, String> settings, Integer... replicas) throws Exception {
+        admin.createTopics(List.of(new NewTopic(topic, Map.of(0, List.of(replicas))).configs(settings))).all().get();
+        await("the topic " + topic + " exists", () -> admin.listTopics().names().get().contains(topic));
+    }
+
+    TopicPartitionInfo partition(String topic) throws Exception {
+        return admin.describeTopics(List.of(topic)).allTopicNames().get().get(topic).partitions().get(0);
+    }
+
+    KafkaProducer<String, String> producer(Map<String, Object> settings) {
+        return new KafkaProducer<>(client(settings), new StringSerializer(), new StringSerializer());
+    }
+
+    KafkaConsumer<String, String> consumer(Map<String, Object> settings) {
+        return new KafkaConsumer<>(client(settings), new StringDeserializer(), new StringDeserializer());
+    }
+
+    /** Waits for a step that the test needs, and prints it. */
+    static void await(String step, Callable<Boolean> condition) throws Exception {
+        require(within(120, condition), step);
+        System.out.println("  " + step);
+    }
+
+    static boolean within(int seconds, Callable<Boolean> condition) throws Exception {
+        for (long start = System.nanoTime(); System.nanoTime() - start < TimeUnit.SECONDS.toNanos(seconds); Thread.sleep(200)) {
+            if (condition.call()) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private boolean isUnfenced(int id) throws Exception {
+        return admin.describeCluster().nodes().get().stream().anyMatch(node -> node.id() == id);
+    }
+
+    private Map<String, Object> client(Map<String, Object> settings) {
+        Map<String, Object> all = new HashMap<>(settings);
+        all.put("bootstrap.servers", "127.0.0.1:" + toBroker.port());
+        return all;
+    }
+
+    @Override
+    public void close() throws IOException {
+        admin.close(Duration.ZERO);
+        nodes.forEach(Node::close);
+        toBroker.close();
+        toController.close();
+    }
+}
