@@ -99,6 +99,7 @@ fn a_loss_on_kafka_follows_the_model_of_kafka_but_not_the_design() {
         ("request-twice", "replication.quorum-superset"),
         ("dropped-proposal", "isr.keeps-proposal"),
         ("raised-min-isr", "config.new-partition-epoch"),
+        ("fetch-without-epoch", "registration.catch-up"),
         // Bellwether's protocol would not complete the reassignment, and no guard names that.
         ("removed-replica", ""),
     ] {

@@ -68,6 +68,7 @@ pub(super) const PAGES: &[(&str, &str)] = pages![
     "findings/consumer-groups.md",
     "findings/group-coordinator.md",
     "findings/controller.md",
+    "findings/fetch-without-epoch.md",
     "clients.md",
 ];
 

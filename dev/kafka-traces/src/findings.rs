@@ -1,7 +1,7 @@
 //! Makes a real cluster lose an acknowledged record, in the ways that `specs/findings/` describes.
 //!
-//! Each program delays messages or threads, and kills processes. Only in `clean-stop` does a disk lose anything, and only
-//! there is an election unclean: that of the last known leader.
+//! Each program delays messages or threads, and kills processes. One disk loses data in `fetch-without-epoch` and in
+//! `clean-stop`. Only `clean-stop` has an unclean election: that of the last known leader.
 
 use std::time::Duration;
 
@@ -32,6 +32,7 @@ pub enum Finding {
     DroppedProposal,
     RaisedMinIsr,
     RemovedReplica,
+    FetchWithoutEpoch,
     CleanStop,
 }
 
@@ -40,7 +41,7 @@ impl Finding {
         self.to_possible_value().map(|value| value.get_name().to_owned()).unwrap_or_default()
     }
 
-    /// The rule that Kafka lacks, and follows after the repair. None if our broker does the same as Kafka.
+    /// The rule that Kafka lacks, and follows after the repair. None if a trace can show no such rule.
     fn rule(self) -> Option<Rule> {
         Some(match self {
             Finding::ReelectedLeader | Finding::SplitFetch => Rule::LeaderForgetsFollowers,
@@ -48,7 +49,7 @@ impl Finding {
             Finding::DroppedProposal => Rule::IsrKeepsProposal,
             Finding::RaisedMinIsr => Rule::ConfigNewPartitionEpoch,
             Finding::RemovedReplica => Rule::ElrAssigned,
-            Finding::CleanStop => return None,
+            Finding::FetchWithoutEpoch | Finding::CleanStop => return None,
         })
     }
 
@@ -60,6 +61,7 @@ impl Finding {
             Finding::SplitFetch => &["hold-fetch", "repair-reelected-leader"],
             Finding::RequestTwice => &["hold-alter-partition"],
             Finding::DroppedProposal => &["hold-alter-partition", "hold-fetch"],
+            Finding::FetchWithoutEpoch => &["hold-fetch"],
             Finding::CleanStop => &["hold-load-logs"],
         }
     }
@@ -68,7 +70,7 @@ impl Finding {
         match self {
             Finding::ReelectedLeader | Finding::SplitFetch => "replica.lag.time.max.ms=60000\n",
             Finding::RaisedMinIsr => "replica.lag.time.max.ms=4000\n",
-            Finding::RemovedReplica | Finding::CleanStop => "",
+            Finding::RemovedReplica | Finding::FetchWithoutEpoch | Finding::CleanStop => "",
             // The retry must come after the follower's session has expired.
             Finding::RequestTwice => "replica.lag.time.max.ms=4000\ncontroller.socket.timeout.ms=10000\n",
             // A response has one batch, so the returning follower passes the high watermark before it gets the record.
@@ -100,6 +102,7 @@ async fn run_one(setup: &Setup, finding: Finding, repaired: bool) -> anyhow::Res
         Finding::DroppedProposal => dropped_proposal(&mut script).await?,
         Finding::RaisedMinIsr => raised_min_isr(&mut script).await?,
         Finding::RemovedReplica => removed_replica(&mut script).await?,
+        Finding::FetchWithoutEpoch => fetch_without_epoch(&mut script).await?,
         Finding::CleanStop => clean_stop(&mut script).await?,
     };
     script.recover().await?;
@@ -110,14 +113,17 @@ async fn run_one(setup: &Setup, finding: Finding, repaired: bool) -> anyhow::Res
     );
 
     let folder = script.cluster.end()?;
-    let Some(rule) = finding.rule() else {
+    // The oracle counts its second stop as a crash, so the loss breaks no invariant.
+    if finding == Finding::CleanStop {
         let judgement = traces::validate(&folder, Protocol::Kafka44.rules())?;
         println!("  --as kafka-4.4: {}", traces::describe(&judgement));
         return Ok(lost != repaired && judgement.verdict.accepted);
-    };
+    }
     if repaired {
-        let judgement = traces::validate(&folder, Protocol::Kafka44.rules().with(rule))?;
-        println!("  as kafka-4.4 with {rule}: {}", traces::describe(&judgement));
+        let (rules, rule) = (Protocol::Kafka44.rules(), finding.rule());
+        let judgement = traces::validate(&folder, rule.map_or(rules, |rule| rules.with(rule)))?;
+        let with = rule.map(|rule| format!(" with {rule}")).unwrap_or_default();
+        println!("  as kafka-4.4{with}: {}", traces::describe(&judgement));
         return Ok(!lost && judgement.verdict.accepted && judgement.violations.is_empty());
     }
     let design = traces::validate(&folder, Protocol::Design.rules())?;
@@ -206,7 +212,7 @@ async fn elect_preferred(script: &mut Script) -> anyhow::Result<()> {
         script.elect_preferred().await?;
     }
     let step = format!("broker {preferred} is in the ISR, and is elected as the preferred leader");
-    script.applied(&step, follower, |state| state.leader == Some(preferred)).await
+    script.leads(&step, preferred).await
 }
 
 /// The controller refuses the retry of a request to add a follower, and then accepts the first copy.
@@ -301,6 +307,41 @@ async fn removed_replica(script: &mut Script) -> anyhow::Result<bool> {
     script.expire_session(target).await?;
     let step = format!("broker {leader} learns who leads now, if anybody does");
     script.applied(&step, leader, |state| state.leader != Some(target)).await?;
+    Ok(acknowledged)
+}
+
+/// A follower fetches before it has a broker epoch, and the leader records that fetch after the follower's next start.
+async fn fetch_without_epoch(script: &mut Script) -> anyhow::Result<bool> {
+    let Script { leader, preferred, .. } = *script;
+    script.cluster.nodes.stop(preferred, TIMEOUT)?;
+    let step = format!("broker {preferred} stops cleanly");
+    script.applied(&step, leader, |state| !state.isr.contains(&preferred)).await?;
+    let acknowledged = is_acknowledged(script, script.send(RECORD, Acks::All)).await;
+
+    let fetch = format!("fetch-{preferred}-2");
+    script.hold(&fetch)?;
+    script.cut(Link::Controller(preferred));
+    script.cluster.nodes.start(preferred)?;
+    let has_loaded = |_, event: &Event| matches!(event, Event::Recover(_));
+    script.wait(&format!("broker {preferred} starts, and its registration is delayed"), has_loaded).await?;
+    let is_early = |_, event: &Event| matches!(event, Event::Fetch { fetch_offset: 2, broker_epoch: -1, .. });
+    let fetched = script.wait("it fetches with broker epoch -1", is_early);
+    tokio::time::timeout(SHORT_TIMEOUT, fetched).await.unwrap_or(Ok(()))?;
+    script.heal(Link::Controller(preferred));
+    script.wait_until_held(&fetch, "it has the record; the leader's thread with its next fetch stalls").await?;
+
+    script.cluster.nodes.kill(preferred)?;
+    script.cluster.cut_log(preferred, TOPIC, 1)?;
+    script.cut(script.fetches_of(preferred));
+    script.cluster.nodes.start(preferred)?;
+    script.wait("it crashes, and starts without the record", has_loaded).await?;
+    script.wait("it is unfenced, but cannot fetch", |_, event| matches!(event, Event::Unfence { .. })).await?;
+    script.applied("the leader learns its new broker epoch", leader, |_| true).await?;
+    script.release(&fetch)?;
+    script.say("the stalled thread goes on");
+    let joined = script.applied("the leader adds it to the ISR", leader, |state| state.isr == BROKERS);
+    tokio::time::timeout(SHORT_TIMEOUT, joined).await.unwrap_or(Ok(()))?;
+    elect_preferred(script).await?;
     Ok(acknowledged)
 }
 

@@ -131,6 +131,14 @@ impl Script {
             .await
     }
 
+    /// Waits until a broker knows that it leads. Others may learn that first, so the next wait still sees their events.
+    pub async fn leads(&mut self, step: &str, broker: NodeId) -> anyhow::Result<()> {
+        let before = self.now;
+        self.applied(step, broker, |state| state.leader == Some(broker)).await?;
+        self.now = before;
+        Ok(())
+    }
+
     /// Keeps metadata from the first leader. Its fetch of the metadata log has returned before this function does, so
     /// everything that the controller decides from now on reaches it in one update.
     pub async fn stall_metadata(&self) {

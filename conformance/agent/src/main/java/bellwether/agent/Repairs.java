@@ -28,6 +28,7 @@ final class Repairs {
         changes.put("repair-request-twice", () -> Method.ALTER_PARTITION.hook(call -> call.afterReturn(() -> bumpEpochOfRefused(call))));
         changes.put("repair-raised-min-isr", () -> Method.CLEAR_ELRS.hook(call -> call.afterReturn(() -> bumpEpochsOfConfigured(call))));
         changes.put("repair-removed-replica", () -> Method.POPULATE_ELR.hook(call -> call.afterReturn(() -> keepOnlyReplicasEligible(call.self))));
+        changes.put("repair-fetch-without-epoch", () -> Method.BUILD_FETCH.hook(Repairs::fetchNothingWithoutEpoch));
         changes.put("repair-clean-stop", () -> Method.LOAD_LOGS.hook(Repairs::waitForRegistration));
         changes.put("repair-dropped-proposal", () -> {
             Method.MAKE_LEADER.hook(call -> call.set(METADATA, (PartitionRegistration) call.arguments[0]));
@@ -76,6 +77,13 @@ final class Repairs {
     private static void keepOnlyReplicasEligible(Object builder) {
         List<?> replicas = (List<?>) Members.get(builder, "targetReplicas");
         Members.set(builder, "targetElr", ((List<?>) Members.get(builder, "targetElr")).stream().filter(replicas::contains).toList());
+    }
+
+    /** Without partitions there is no request, and the fetcher backs off. */
+    private static void fetchNothingWithoutEpoch(Call call) {
+        if (Broker.of(Members.get(call.self, "replicaManager")).server.lifecycleManager().brokerEpoch() < 0) {
+            call.arguments[0] = Map.of();
+        }
     }
 
     private static void waitForRegistration(Call call) {

@@ -98,7 +98,7 @@ final class Cluster implements AutoCloseable {
         return false;
     }
 
-    private boolean isUnfenced(int id) throws Exception {
+    boolean isUnfenced(int id) throws Exception {
         return admin.describeCluster().nodes().get().stream().anyMatch(node -> node.id() == id);
     }
 

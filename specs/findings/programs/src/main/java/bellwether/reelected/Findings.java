@@ -38,6 +38,7 @@ final class Findings {
         add("second-revocation", ConsumerGroups::secondRevocation);
         add("static-return", ConsumerGroups::staticReturn);
         add("old-subscription", OldSubscription::harms);
+        add("fetch-without-epoch", FetchWithoutEpoch::harms);
         add("clean-stop", CleanStop::harms);
         add("compaction", Compaction::harms);
     }
