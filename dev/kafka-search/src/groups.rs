@@ -7,7 +7,7 @@
 //! | [`messages`], [`topics`] | requests and responses, and the topics that they name |
 //! | [`kafka`], [`view`] | the calls of the driver, and the group in Kafka's memory |
 //! | [`loads`] | the first judge |
-//! | [`tracer`], [`events`] | the trace for the oracle |
+//! | [`tracer`], [`events`], [`subscriptions`] | the trace for the oracle |
 //! | [`ours`], [`compare`] | our core, and the third judge |
 //! | [`known`] | the failures that are explained |
 
@@ -22,6 +22,7 @@ mod log;
 mod messages;
 mod ours;
 mod step;
+mod subscriptions;
 mod topics;
 mod tracer;
 mod view;

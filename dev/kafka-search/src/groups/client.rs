@@ -1,9 +1,9 @@
 //! A client that follows its protocol, and knows only what the responses tell it.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
 use bellwether_trace::{GroupOffset, Target, TopicPartition};
-use bellwether_wire::ResponseError;
+use bellwether_wire::{ResponseError, coordinator};
 
 use super::messages::{Body, Request, Response, Sender};
 use super::step::{Call, Protocol, Subscription};
@@ -17,6 +17,7 @@ pub struct Client {
     /// That response waits for the step `Receive`.
     pub is_slow: bool,
     pub delayed: Option<Request>,
+    pub is_cooperative: bool,
     number: u8,
     stage: Stage,
     owned: Vec<TopicPartition>,
@@ -28,8 +29,8 @@ pub struct Client {
 enum Stage {
     #[default]
     Join,
-    /// The leader knows the topics of each member.
-    Sync(BTreeMap<String, BTreeSet<String>>),
+    /// The leader knows the subscription of each member.
+    Sync(BTreeMap<String, coordinator::Subscription>),
     Heartbeat,
 }
 
@@ -60,11 +61,19 @@ impl Client {
             (Call::Leave, _) => return self.leave(),
             (Call::Next | Call::Join, _) if self.awaited.is_some() => return None,
             (Call::Join, _) | (Call::Next, Stage::Join) if is_classic => {
-                self.give_up();
+                if !self.is_cooperative {
+                    self.give_up();
+                }
+                self.stage = Stage::Join;
+                self.assigned.retain(|p| self.me.subscription.topics().contains(&name(p.topic)));
+                self.reconcile();
                 // Version 3 is the last in which a dynamic member joins with one request, as in the model.
-                Body::Join { version: if self.me.instance.is_some() || self.number == 2 { 9 } else { 3 } }
+                let version = if self.me.instance.is_some() || self.number == 2 { 9 } else { 3 };
+                Body::Join { version, metadata: self.me.metadata(self.is_cooperative.then_some(&self.owned)) }
             }
-            (Call::Next, Stage::Sync(members)) => Body::Sync(assign(members, topics, step)),
+            (Call::Next, Stage::Sync(members)) => {
+                Body::Sync(assign(members, topics, if self.is_cooperative { 0 } else { step }))
+            }
             (Call::Next, Stage::Heartbeat) => Body::ClassicHeartbeat,
             (Call::Next | Call::Join, _) => {
                 if call == Call::Join {
@@ -95,7 +104,9 @@ impl Client {
                 self.stage = Stage::Sync(response.members.clone());
             }
             (None, Body::Sync(_)) => {
-                (self.stage, self.assigned) = (Stage::Heartbeat, response.assigned.clone().unwrap_or_default());
+                self.assigned = response.assigned.clone().unwrap_or_default();
+                let revokes = self.owned.iter().any(|p| !self.assigned.contains(p));
+                self.stage = if revokes { Stage::Join } else { Stage::Heartbeat };
                 self.reconcile();
             }
             (None, Body::Heartbeat { .. }) => {
@@ -128,14 +139,17 @@ impl Client {
     }
 }
 
-/// Deals the partitions to their subscribers in turn.
-fn assign(members: &BTreeMap<String, BTreeSet<String>>, topics: &Topics, first: usize) -> Vec<Target> {
+/// Deals the partitions to their subscribers in turn, but withholds those that another member still owns.
+fn assign(members: &BTreeMap<String, coordinator::Subscription>, topics: &Topics, first: usize) -> Vec<Target> {
     let mut targets =
         Vec::from_iter(members.keys().map(|member| Target { member: member.clone(), partitions: vec![] }));
     for (turn, partition) in (first..).zip(topics.partitions()) {
         let mut readers =
-            Vec::from_iter(targets.iter_mut().filter(|t| members[&t.member].contains(name(partition.topic))));
-        if let Some(index) = turn.checked_rem(readers.len()) {
+            Vec::from_iter(targets.iter_mut().filter(|t| members[&t.member].topics.contains(name(partition.topic))));
+        let mut owners = members.iter().filter(|(_, of)| topics.subscribed(of).owned.contains(&partition));
+        if let Some(index) = turn.checked_rem(readers.len())
+            && owners.all(|(id, _)| *id == readers[index].member)
+        {
             readers[index].partitions.push(partition);
         }
     }

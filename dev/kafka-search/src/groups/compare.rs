@@ -50,7 +50,9 @@ impl Comparison {
         trace: &[Line],
     ) {
         let is_assigning = groups.as_ref().is_some_and(|(kafka, _)| kafka.state == "Assigning");
-        let mut found = groups.and_then(|(kafka, ours)| of_groups(at, kafka, &ours));
+        let last = responses.map(|all| all.get(&at.requests.len().wrapping_sub(1)).and_then(|response| response.error));
+        let is_refused = last.map(|error| error == Some(ResponseError::IllegalGeneration)) == [false, true];
+        let mut found = groups.and_then(|(kafka, ours)| of_groups(at, kafka, &ours, is_refused));
         self.open.retain(|token| {
             let (kafka, ours) = match (responses.map(|all| all.get(token)), &at.requests[*token].body) {
                 ([Some(_), None], Body::Fetch { stable: false, .. }) if at.is_held => {
@@ -92,7 +94,7 @@ impl Comparison {
 pub fn parting(
     at: &Context,
     input: Input,
-    Turn { before, appending, after, .. }: &Turn,
+    Turn { before, appending, after, responses, .. }: &Turn,
     log: &Log,
 ) -> Option<&'static str> {
     let has_classic = after.members.values().flat_map(|member| &member.progress).any(|progress| progress.classic);
@@ -111,7 +113,15 @@ pub fn parting(
         _ => at.refuses && !after.is(Protocol::Classic) && after.members.iter().any(is_restored),
     };
     let is_heartbeat = matches!(input, Input::Request(token) if at.requests[token].from.epoch >= 0);
-    if has_other_timers {
+    // Nobody has joined or left, so Kafka has waited for the SyncGroup of an id that was replaced.
+    let misses_replaced = before.state == "Stable"
+        && after.state == "PreparingRebalance"
+        && before.is(Protocol::Classic)
+        && responses.is_empty()
+        && after.static_member().is_some()
+        && before.members.len() == after.members.len()
+        && after.members.values().all(|member| !member.is_joining);
+    if has_other_timers || misses_replaced {
         Some("comparisons ended by broker.group-timers")
     } else if matches!(input, Input::Topic(_, 0)) && (at.refuses || at.is_held || has_transaction()) {
         Some("comparisons ended by broker.offsets-of-deleted-topics")
@@ -142,7 +152,8 @@ pub fn lacks_rule(trace: &[Line]) -> bool {
     !outcome.lacking.is_empty()
 }
 
-fn of_groups(at: &Context, kafka: &View, ours: &Described) -> Option<Difference> {
+/// `is_refused` says that only we have responded to the last request with ILLEGAL_GENERATION.
+fn of_groups(at: &Context, kafka: &View, ours: &Described, is_refused: bool) -> Option<Difference> {
     let kind = match kafka.protocol {
         Some(Protocol::Classic) if kafka.state != "Empty" => "classic",
         Some(Protocol::Consumer) => "consumer",
@@ -157,6 +168,14 @@ fn of_groups(at: &Context, kafka: &View, ours: &Described) -> Option<Difference>
     let is_removed = |id: String| members.contains_key(&id) && !ours.members.contains_key(&id);
     if at.has_failed_over && syncs && at.requests.last().is_some_and(|sync| is_removed(member_id(&sync.from.member))) {
         return Some(Difference::Declared("comparisons ended by broker.lost-generation"));
+    }
+    // A trace shows only those strangers that get partitions.
+    if let Some(Request { body: Body::Sync(sent), .. }) = at.requests.last().filter(|_| at.has_failed_over && syncs)
+        && sent.iter().any(|target| !kafka.members.contains_key(&target.member))
+        && ours.state == "CompletingRebalance"
+        && is_refused
+    {
+        return Some(Difference::Declared("comparisons ended by broker.group-owners"));
     }
     let what = if kind != ours.kind {
         format!("the type is {kind}, and ours {}", ours.kind)

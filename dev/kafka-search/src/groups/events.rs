@@ -10,6 +10,7 @@ use bellwether_wire::coordinator::GroupRecord;
 use super::GROUP;
 use super::messages::{Body, Request, Sender};
 use super::step::Protocol::{Classic, Consumer, Share};
+use super::subscriptions;
 use super::topics::{self, Topics};
 use super::view::View;
 
@@ -183,10 +184,18 @@ impl Change<'_> {
             })
         };
         match self.request {
-            Some(Request { from, body: Body::Join { .. } }) => {
+            Some(Request { from, body: Body::Join { metadata, .. } }) => {
                 let waits =
                     |id: &String| after.members.get(id).is_some_and(|m| m.is_joining || after.epoch != before.epoch);
                 let joining = if after.state == "Stable" { Joining::Stored } else { Joining::Waits };
+                if let Some(id) = self.sender(from)
+                    && let Some(known) = before.members.get(replaced.unwrap_or(&id))
+                    && let Some(mut change) = subscriptions::change(self.topics, &id, known, metadata)?
+                {
+                    change.interrupts &= replaced.is_some() && before.state == "Stable";
+                    change.rebalances = waits(&id) && joining == Joining::Waits;
+                    events.push(Event::GroupSubscribe(change));
+                }
                 events.extend(self.sender(from).filter(waits).map(|id| join(&id, joining)));
             }
             Some(Request { from, body: Body::Sync(sent) }) => {
@@ -203,10 +212,9 @@ impl Change<'_> {
                     members.retain(|target| !target.partitions.is_empty());
                     members.sort_by(|a, b| a.member.cmp(&b.member));
                     let assignment = trace::GroupAssignment::new(GROUP.into(), value.generation, members);
-                    events.extend([
-                        sync(from, ErrorCode::None),
-                        Event::GroupAssign(trace::GroupAssign::new(TP, assignment)),
-                    ]);
+                    let mut assign = trace::GroupAssign::new(TP, assignment);
+                    assign.unfit = !subscriptions::fits(self.topics, after, &assign.assignment.members)?;
+                    events.extend([sync(from, ErrorCode::None), Event::GroupAssign(assign)]);
                 } else if from.epoch != after.epoch {
                     events.push(sync(from, ErrorCode::None));
                 }

@@ -47,9 +47,17 @@ pub fn random(seed: u64) -> Vec<Step> {
     let (protocols, clients) = (APPLICATIONS[rng.index(APPLICATIONS.len())], 2 + rng.index(2));
     let mut random = Random { has_static: rng.below(3) == 0, rng, protocols, clients, steps };
     (0..clients as u8).for_each(|client| random.start(client));
+    let has_rebalances = protocols == [Classic] && random.rng.below(2) == 0;
+    if has_rebalances && random.rng.below(2) == 0 {
+        random.steps.push(Step::StartStatic(0, Classic));
+        random.steps.insert(0, Step::Set(Setting::Cooperative));
+    }
     for _ in 0..15 + random.rng.index(40) {
         let client = random.rng.index(random.clients) as u8;
         let kind = random.pick(&kinds);
+        if has_rebalances && random.rng.below(10) == 0 {
+            random.rebalance(client);
+        }
         if random.rng.below(5) < 2 { random.disturb(kind, client) } else { random.work(client) }
     }
     with_segments(random.steps, &mut random.rng)
@@ -74,6 +82,30 @@ impl Random {
             3 | 4 => self.steps.extend([next, Step::Wait(1_100), next]),
             _ => self.steps.extend([next, Step::Reconcile(client)]),
         }
+    }
+
+    /// One or two rebalances of a classic group. A failover may lose a generation while the client's SyncGroup is late.
+    fn rebalance(&mut self, client: u8) {
+        self.join(client);
+        if self.rng.below(3) == 0 {
+            self.steps.extend([Step::Delay(client, Call::Next), Step::Failover(0)]);
+            self.join(client);
+            self.steps.push(Step::Arrive(client));
+        } else if self.rng.below(2) == 0 {
+            self.join((client + 1) % self.clients as u8);
+        }
+        self.steps.extend((0..self.clients as u8).map(|client| Step::Send(client, Call::Next)));
+    }
+
+    /// The client joins, perhaps after a restart or with other topics. Some of the others join in time.
+    fn join(&mut self, client: u8) {
+        if self.rng.below(4) == 0 {
+            self.start(client);
+        }
+        let topics = self.pick(&[Subscription::Both, Subscription::T]);
+        self.steps.extend((self.rng.below(3) == 0).then_some(Step::Subscribe(client, topics)));
+        let joining = (0..self.clients as u8).filter(|other| *other == client || self.rng.below(3) > 0);
+        self.steps.extend(joining.map(|client| Step::Send(client, Call::Join)).chain([Step::EndRebalance]));
     }
 
     fn disturb(&mut self, kind: usize, client: u8) {
@@ -119,10 +151,10 @@ impl Random {
 
 /// The actions of a path. Kafka chooses its own assignments, and the clients follow its responses.
 pub fn of_model(seed: u64) -> Vec<Step> {
-    // The clients of the search are not cooperative.
-    let bound = model::Extended { cooperative: false, ..bound(seed) };
+    let bound = bound(seed);
     let protocol = if bound.consumer { Consumer } else { Classic };
     let mut steps = vec![Step::Hold];
+    steps.extend(bound.cooperative.then_some(Step::Set(Setting::Cooperative)));
     for client in 0..bound.members as u8 {
         let start = if bound.config().is_static(client) { Step::StartStatic } else { Step::Start };
         steps.push(start(client, protocol));

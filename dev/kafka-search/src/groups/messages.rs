@@ -7,7 +7,7 @@ use bellwether_trace::{GroupOffset, Target, TopicPartition};
 use bellwether_wire::coordinator::{self, ConsumerAssignment};
 use bellwether_wire::messages as m;
 use bellwether_wire::{RequestKind, ResponseError, ResponseKind, StrBytes, Uuid};
-use bytes::Bytes;
+use bytes::{BufMut as _, Bytes};
 
 use super::GROUP;
 use super::step::{Protocol, Subscription};
@@ -36,6 +36,8 @@ pub struct Request {
 pub enum Body {
     Join {
         version: i16,
+        /// The encoded subscription.
+        metadata: Bytes,
     },
     Sync(Vec<Target>),
     ClassicHeartbeat,
@@ -62,8 +64,8 @@ pub struct Response {
     pub member: String,
     pub epoch: i32,
     pub leader: String,
-    /// For the leader: the topics of each member.
-    pub members: BTreeMap<String, BTreeSet<String>>,
+    /// For the leader: the subscription of each member.
+    pub members: BTreeMap<String, coordinator::Subscription>,
     pub assigned: Option<Vec<TopicPartition>>,
     /// Those without an error.
     pub offsets: Vec<GroupOffset>,
@@ -89,6 +91,27 @@ fn by_topic(partitions: &[TopicPartition]) -> impl Iterator<Item = (TopicPartiti
     partitions.chunk_by(|a, b| a.topic == b.topic).map(|of| (of[0], of.iter().map(|p| p.partition).collect()))
 }
 
+impl Sender {
+    /// A ConsumerProtocolSubscription without user data: version 0, or version 2 with partitions and the generation.
+    pub fn metadata(&self, owned: Option<&[TopicPartition]>) -> Bytes {
+        let string = |name: &'static str| [0, name.len() as u8].into_iter().chain(name.bytes());
+        let mut bytes = vec![0, if owned.is_some() { 2 } else { 0 }];
+        bytes.put_u32(self.subscription.topics().len() as u32);
+        bytes.extend(self.subscription.topics().iter().copied().flat_map(string));
+        bytes.put_i32(-1);
+        if let Some(owned) = owned {
+            bytes.put_u32(by_topic(owned).count() as u32);
+            for (first, partitions) in by_topic(owned) {
+                bytes.extend(string(name(first.topic)));
+                bytes.put_u32(partitions.len() as u32);
+                bytes.extend(partitions.into_iter().flat_map(i32::to_be_bytes));
+            }
+            bytes.put_i32(if self.epoch > 0 { self.epoch } else { -1 });
+        }
+        bytes.into()
+    }
+}
+
 impl Request {
     pub fn of_operator(body: Body) -> Request {
         Request { from: Sender { epoch: -1, ..Sender::default() }, body }
@@ -100,16 +123,12 @@ impl Request {
         let (group, member, instance) = (text(GROUP), text(&self.from.member), self.from.instance.as_deref().map(text));
         let names = || subscription.topics().iter().map(|name| text(name)).collect();
         Ok(match &self.body {
-            Body::Join { version } => {
-                // ConsumerProtocolSubscription, version 0: the topics, and no user data.
-                let mut metadata = vec![0, 0, 0, 0, 0, subscription.topics().len() as u8];
-                subscription.topics().iter().for_each(|name| metadata.extend([0, 1].into_iter().chain(name.bytes())));
-                metadata.extend([255; 4]);
+            Body::Join { version, metadata } => {
                 let mut r = m::JoinGroupRequest::default().with_protocol_type(text("consumer"));
                 (r.group_id, r.member_id, r.group_instance_id) = (group, member, instance);
                 (r.session_timeout_ms, r.rebalance_timeout_ms) = (SESSION_TIMEOUT_MS, REBALANCE_TIMEOUT_MS);
                 let assignor = row(&mut r.protocols);
-                (assignor.name, assignor.metadata) = (text("range"), metadata.into());
+                (assignor.name, assignor.metadata) = (text("range"), metadata.clone());
                 (*version, RequestKind::JoinGroup(r))
             }
             Body::Sync(targets) => {
@@ -210,7 +229,7 @@ impl Response {
                     (r.member_id.to_string(), r.generation_id, r.leader.to_string());
                 for member in r.members.iter().filter(|_| !r.skip_assignment) {
                     read.members
-                        .insert(member.member_id.to_string(), coordinator::Subscription::topics(&member.metadata)?);
+                        .insert(member.member_id.to_string(), coordinator::Subscription::decode(&member.metadata)?);
                 }
                 Some(r.error_code)
             }

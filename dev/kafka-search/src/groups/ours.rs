@@ -51,7 +51,7 @@ pub struct Described {
 
 /// Our form of a member id. For a classic member of a consumer group, Kafka writes the UUID in Base64.
 pub fn member_id(kafkas: &str) -> String {
-    kafkas.parse::<TopicId>().map_or(kafkas.into(), |id| Uuid::from_u128(id.0).to_string())
+    kafkas.parse::<TopicId>().map_or_else(|_| kafkas.into(), |id| Uuid::from_u128(id.0).to_string())
 }
 
 fn context(at: &Context, now: u64) -> StepContext<'_> {
@@ -73,7 +73,7 @@ impl Ours {
         };
         for setting in settings {
             match setting {
-                Setting::AssignmentInterval => {}
+                Setting::AssignmentInterval | Setting::Cooperative => {}
                 Setting::RangeAssignor => config.consumer_assignors = vec!["range".into()],
                 Setting::NoDowngrade => config.consumer_migration_policy = MigrationPolicy::Upgrade,
                 Setting::TwoMembersAtMost => (config.max_size, config.consumer_max_size) = (2, 2),

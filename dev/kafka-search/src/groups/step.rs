@@ -70,6 +70,8 @@ pub enum Setting {
     RangeAssignor,
     NoDowngrade,
     TwoMembersAtMost,
+    /// Classic clients keep their partitions during a rebalance (KIP-429).
+    Cooperative,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
@@ -87,7 +89,7 @@ pub enum Protocol {
 pub enum Call {
     /// What the protocol calls for: JoinGroup, SyncGroup or a heartbeat.
     Next,
-    /// Gives up all partitions, and joins.
+    /// Gives up all partitions, unless it is cooperative, and joins.
     Join,
     Leave,
     /// Commits an offset of the nth partition that the client has.

@@ -1,9 +1,9 @@
 //! The two topics that the group reads. `t` keeps its id, and `u` gets a new one whenever it is created.
 
 use bellwether_model_tests::scenarios::TopicTable;
-use bellwether_trace::{TopicId, TopicPartition};
+use bellwether_trace::{Subscribed, TopicId, TopicPartition};
 use bellwether_wire::Uuid;
-use bellwether_wire::coordinator::ConsumerAssignment;
+use bellwether_wire::coordinator::{ConsumerAssignment, Partitions, Subscription};
 use bytes::Bytes;
 
 pub const T: TopicId = TopicId(10);
@@ -43,8 +43,16 @@ impl Topics {
 
     /// The existing partitions in a classic member's assignment, ascending.
     pub fn decode(&self, assignment: &Bytes) -> anyhow::Result<Vec<TopicPartition>> {
-        let given = ConsumerAssignment::decode(assignment)?.partitions;
-        Ok(self.partitions().filter(|p| given.get(name(p.topic)).is_some_and(|of| of.contains(&p.partition))).collect())
+        Ok(self.existing(&ConsumerAssignment::decode(assignment)?.partitions))
+    }
+
+    /// The existing topics and partitions in a classic member's subscription, ascending.
+    pub fn subscribed(&self, Subscription { topics, owned, .. }: &Subscription) -> Subscribed {
+        Subscribed::new(topics.iter().filter_map(|name| self.id(name)).collect(), self.existing(owned))
+    }
+
+    fn existing(&self, named: &Partitions) -> Vec<TopicPartition> {
+        self.partitions().filter(|p| named.get(name(p.topic)).is_some_and(|of| of.contains(&p.partition))).collect()
     }
 }
 

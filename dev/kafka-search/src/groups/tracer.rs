@@ -1,4 +1,4 @@
-//! Builds the trace for the second judge: Kafka's events, on a log with three replicas.
+//! Builds the trace for the second judge: Kafka's events, on a replicated log.
 
 use std::collections::BTreeMap;
 
@@ -33,8 +33,9 @@ pub struct Tracer {
 }
 
 impl Tracer {
-    pub fn new() -> Tracer {
-        let (replicas, lines) = Replicas::new(3);
+    /// Most events are fetches, and a third replica matters only in a failover.
+    pub fn new(has_failover: bool) -> Tracer {
+        let (replicas, lines) = Replicas::new(if has_failover { 3 } else { 2 });
         Tracer { replicas, lines, cut: None, ends: BTreeMap::new(), assignment: None, loaded_end: 0, unread: None }
     }
 

@@ -30,6 +30,8 @@ pub struct Member {
     pub instance: Option<String>,
     /// Classic: its JoinGroup waits.
     pub is_joining: bool,
+    /// Classic: its encoded subscription.
+    pub metadata: Bytes,
     /// Only in a consumer group.
     pub progress: Option<GroupMember>,
     /// Its part of the target assignment, or of the leader's.
@@ -86,6 +88,7 @@ fn member(bytes: &mut Bytes, protocol: Protocol, topics: &Topics) -> anyhow::Res
     let mut member = Member { instance: Some(fields::text(bytes)?).filter(|id| !id.is_empty()), ..Member::default() };
     if protocol == Protocol::Classic {
         (member.is_joining, member.target) = (bytes.try_get_u8()? != 0, topics.decode(&fields::bytes(bytes)?)?);
+        member.metadata = fields::bytes(bytes)?;
     } else if protocol == Protocol::Consumer {
         let (epoch, previous) = (bytes.try_get_i32()?, bytes.try_get_i32()?);
         let status = match bytes.try_get_u8()? {

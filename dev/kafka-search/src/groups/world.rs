@@ -10,7 +10,7 @@ use super::compare::{self, Comparison};
 use super::kafka::{Input, Kafka};
 use super::messages::{Body, Request, Response};
 use super::ours::Ours;
-use super::step::{Call, Protocol, Step};
+use super::step::{Call, Protocol, Setting, Step};
 use super::topics::{FIRST_U, T, Topics, name};
 use super::tracer::Tracer;
 use super::{loads, plain};
@@ -47,11 +47,13 @@ struct World<'a> {
     responses: BTreeMap<usize, Response>,
     /// The steps at which segments end.
     segments: Vec<usize>,
-
+    is_cooperative: bool,
     is_loaded: bool,
     /// An append of the running coordinator has failed or timed out.
     has_failed: bool,
     cannot_load: bool,
+    /// The coordinators have had no input since their last comparison.
+    is_compared: bool,
 }
 
 pub fn run(jvm: &mut Jvm, steps: &[Step], outcome: &mut Outcome) -> anyhow::Result<()> {
@@ -66,16 +68,17 @@ pub fn run(jvm: &mut Jvm, steps: &[Step], outcome: &mut Outcome) -> anyhow::Resu
         at: Context { now: 1_000_000, ..Context::default() },
         kafka: Kafka::new(jvm),
         ours: Ours::new(&settings),
-        tracer: Tracer::new(),
+        tracer: Tracer::new(steps.iter().any(|step| matches!(step, Step::Failover(_) | Step::Elect(_)))),
         comparison: Comparison::default(),
         outcome,
         clients: BTreeMap::new(),
         responses: BTreeMap::new(),
         segments: Vec::new(),
-
+        is_cooperative: settings.contains(&Setting::Cooperative),
         is_loaded: false,
         has_failed: false,
         cannot_load: false,
+        is_compared: false,
     };
     world.give(Input::Begin(&settings))?;
     world.set_topic(T, 1)?;
@@ -105,7 +108,9 @@ impl World<'_> {
         match step {
             Step::Set(_) | Step::Refuse => {}
             Step::Start(n, protocol) | Step::StartStatic(n, protocol) => {
-                self.clients.insert(n, Client::new(n, protocol, matches!(step, Step::StartStatic(..)), self.at.step));
+                let mut client = Client::new(n, protocol, matches!(step, Step::StartStatic(..)), self.at.step);
+                client.is_cooperative = self.is_cooperative;
+                self.clients.insert(n, client);
             }
             Step::Send(n, _) | Step::SendSlowly(n, _) | Step::Delay(n, _) | Step::Subscribe(n, _) => {
                 self.act(n, step)?
@@ -229,6 +234,7 @@ impl World<'_> {
     }
 
     fn give(&mut self, input: Input) -> anyhow::Result<()> {
+        self.is_compared = false;
         let turns = self.kafka.give(&self.at, input)?;
         self.tracer.follow(&self.at, input, &turns, &self.kafka.log)?;
         for turn in turns {
@@ -268,7 +274,8 @@ impl World<'_> {
         if self.tracer.cut.is_some() {
             self.comparison.end(self.outcome, "comparisons ended with the trace");
         }
-        if !self.comparison.has_ended {
+        let is_compared = std::mem::replace(&mut self.is_compared, true) && self.comparison.open.is_empty();
+        if !self.comparison.has_ended && !is_compared {
             let groups = self.is_loaded.then(|| (&*self.kafka.view, self.ours.describe(&self.at)));
             self.comparison.step(
                 self.outcome,

@@ -1,10 +1,10 @@
 package bellwether.search.groups;
 
+import bellwether.search.Buffer;
 import bellwether.search.Clock;
 import bellwether.search.Driver;
 import bellwether.search.Fields;
 import bellwether.search.Reflect;
-import java.io.ByteArrayOutputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -37,6 +37,7 @@ public final class GroupDriver implements Driver {
     private final MemberIds ids = new MemberIds();
     private final Clock clock = new Clock();
     private final Map<String, Node.Settings> knownSettings = new HashMap<>();
+    private final Buffer viewBytes = new Buffer();
     private Node.Settings settings;
     private Topics topics;
     private Log log;
@@ -173,9 +174,9 @@ public final class GroupDriver implements Driver {
 
     private void reportView() {
         report(Report.VIEW, out -> {
-            var bytes = new ByteArrayOutputStream(512);
-            State.writeView(node.shard(), new DataOutputStream(bytes));
-            byte[] view = bytes.toByteArray();
+            viewBytes.reset();
+            State.writeView(node.shard(), new DataOutputStream(viewBytes));
+            byte[] view = viewBytes.toByteArray();
             Fields.write(out, Arrays.equals(view, lastView) ? null : view);
             lastView = view;
         });

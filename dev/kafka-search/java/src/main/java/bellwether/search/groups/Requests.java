@@ -1,6 +1,7 @@
 package bellwether.search.groups;
 
 import bellwether.search.Reflect;
+import java.lang.reflect.Method;
 import java.net.InetAddress;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -41,6 +42,8 @@ final class Requests {
     /** For the calls that take one in older releases. */
     static final Duration TIMEOUT = Duration.ofSeconds(5);
     private static final List<String> SUBTOPOLOGIES = List.of("t", "u");
+    private static final Method COMPLETE =
+            Arrays.stream(GroupCoordinatorService.class.getMethods()).filter(method -> method.getName().equals("completeTransaction")).findFirst().orElseThrow();
 
     private Requests() {}
 
@@ -70,14 +73,10 @@ final class Requests {
     }
 
     static void endTransaction(GroupCoordinatorService service, long producer, boolean commit) {
-        for (var method : GroupCoordinatorService.class.getMethods()) {
-            if (method.getName().equals("completeTransaction")) {
-                List<Object> arguments = new ArrayList<>(List.of(Node.PARTITION, producer, (short) 0, 0, TransactionResult.forId(commit)));
-                // Depending on the release, a transaction version follows, or a timeout, or both.
-                Arrays.stream(method.getParameterTypes()).skip(arguments.size()).forEach(type -> arguments.add(type == short.class ? (Object) (short) 1 : TIMEOUT));
-                Reflect.call(service, method.getName(), arguments.toArray());
-            }
-        }
+        List<Object> arguments = new ArrayList<>(List.of(Node.PARTITION, producer, (short) 0, 0, TransactionResult.forId(commit)));
+        // Depending on the release, a transaction version follows, or a timeout, or both.
+        Arrays.stream(COMPLETE.getParameterTypes()).skip(arguments.size()).forEach(type -> arguments.add(type == short.class ? (Object) (short) 1 : TIMEOUT));
+        Reflect.call(service, COMPLETE.getName(), arguments.toArray());
     }
 
     private static <T> T withIds(Topics topics, T request) {

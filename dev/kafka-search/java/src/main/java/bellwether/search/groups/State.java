@@ -16,7 +16,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import org.apache.kafka.common.Uuid;
-import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.coordinator.group.Group;
 import org.apache.kafka.coordinator.group.GroupCoordinatorShard;
 import org.apache.kafka.coordinator.group.OffsetAndMetadata;
@@ -44,6 +43,7 @@ final class State {
                 writeIds(out, member.memberId(), member.groupInstanceId().orElse(null));
                 out.writeBoolean(member.isAwaitingJoin());
                 Fields.write(out, member.assignment());
+                Fields.write(out, member.supportedProtocols().iterator().next().metadata());
             }
         } else if (group instanceof ConsumerGroup consumer) {
             writeGroup(out, group, consumer.groupEpoch(), consumer.assignmentEpoch(), Set.of(), consumer.members().size());
@@ -128,17 +128,17 @@ final class State {
 
     /** A text that does not depend on the order within a collection. */
     private static String text(Object value) {
-        if (value == null || value instanceof String || value instanceof Number || value instanceof Enum || value instanceof ApiMessage) {
+        if (value == null || value instanceof String || value instanceof Number || value instanceof Enum) {
             return String.valueOf(value);
         } else if (value instanceof Map<?, ?> map) {
-            return text(map.entrySet());
+            return map.isEmpty() ? "[]" : text(map.entrySet());
         } else if (value instanceof Map.Entry<?, ?> entry) {
             return entry.getKey() + "=" + text(entry.getValue());
         } else if (value instanceof Collection<?> items) {
             List<String> texts = new ArrayList<>();
             items.forEach(item -> texts.add(text(item)));
             Collections.sort(texts);
-            return texts.toString();
+            return "[" + String.join(", ", texts) + "]";
         } else if (value instanceof Optional<?> optional) {
             return text(optional.orElse(null));
         } else if (value instanceof byte[] bytes) {
