@@ -181,8 +181,9 @@ pub(super) struct ClassicGroup {
     pub(super) pending_join: BTreeSet<String>,
     /// Members of this generation that have not sent SyncGroup yet.
     pub(super) pending_sync: BTreeSet<String>,
-    /// The leader's assignment for this generation has been sent to the log.
-    pub(super) has_assignment: bool,
+    /// The end of the log when the leader's assignment for this generation was sent to it. Unlike the generation, it
+    /// distinguishes the group from a deleted one of the same name.
+    pub(super) assigned_at: Option<i64>,
     /// The generation is the epoch of a former consumer group, which its members need not have reached.
     pub(super) is_downgraded: bool,
     /// A member has joined during the initial delay.
@@ -206,7 +207,7 @@ impl ClassicGroup {
             static_members: BTreeMap::new(),
             pending_join: BTreeSet::new(),
             pending_sync: BTreeSet::new(),
-            has_assignment: false,
+            assigned_at: None,
             is_downgraded: false,
             new_member_added: false,
             subscribed: None,
@@ -293,7 +294,7 @@ impl ClassicGroup {
     pub(super) fn awaits_assignment(&self, member: &str, rules: Rules) -> bool {
         self.state == ClassicState::CompletingRebalance
             && self.is_leader(member)
-            && rules.holds(Rule::GroupOneAssignment, !self.has_assignment)
+            && rules.holds(Rule::GroupOneAssignment, self.assigned_at.is_none())
     }
 
     /// The longest rebalance timeout of any member.
@@ -400,7 +401,7 @@ impl ClassicGroup {
         let state = if self.members.is_empty() { ClassicState::Empty } else { ClassicState::CompletingRebalance };
         self.turn(state, wall);
         self.pending_sync.clear();
-        self.has_assignment = false;
+        self.assigned_at = None;
         self.is_downgraded = false;
     }
 

@@ -85,7 +85,7 @@ impl GroupCoordinator {
         if !assigns {
             return;
         }
-        group.has_assignment = true;
+        let start = *group.assigned_at.get_or_insert(self.commits.end());
         let mut assignment: BTreeMap<String, Bytes> = BTreeMap::new();
         for given in request.assignments {
             assignment.insert(given.member_id.to_string(), given.assignment);
@@ -96,7 +96,7 @@ impl GroupCoordinator {
             event.unfit = unfit;
             fx.push(GroupEffect::Trace(Event::GroupAssign(event)));
         }
-        let then = Continuation::Sync { group: id, generation: group.generation, assignment };
+        let then = Continuation::Sync { group: id, generation: group.generation, start, assignment };
         self.write(at, vec![record], false, then, fx);
     }
 
@@ -137,7 +137,7 @@ impl GroupCoordinator {
         &mut self,
         at: &StepContext<'_>,
         id: &str,
-        generation: i32,
+        (generation, start): (i32, i64),
         assignment: BTreeMap<String, Bytes>,
         end: i64,
         fx: &mut Vec<GroupEffect>,
@@ -145,7 +145,7 @@ impl GroupCoordinator {
         let Some(Group::Classic(group)) = self.groups.get_mut(id) else { return };
         // Another rebalance may have begun while the record was being replicated. The assignment is then for other
         // members.
-        let awaited = group.state == ClassicState::CompletingRebalance && group.generation == generation;
+        let awaited = group.state == ClassicState::CompletingRebalance && group.assigned_at == Some(start);
         if !self.rules.holds(Rule::GroupStableSameGeneration, awaited) {
             return;
         }
@@ -170,12 +170,12 @@ impl GroupCoordinator {
         &mut self,
         at: &StepContext<'_>,
         id: &str,
-        generation: i32,
+        start: i64,
         error: ResponseError,
         fx: &mut Vec<GroupEffect>,
     ) {
         let Some(group) = self.classic(id) else { return };
-        if group.state != ClassicState::CompletingRebalance || group.generation != generation {
+        if group.state != ClassicState::CompletingRebalance || group.assigned_at != Some(start) {
             return;
         }
         self.refuse_syncs(at, id, coordinator_error(error), fx);

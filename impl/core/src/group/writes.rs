@@ -28,8 +28,8 @@ pub(super) enum Continuation {
     Fetched { token: Token, response: GroupResponse, group: String, shown: Vec<GroupOffset> },
     /// A classic group was created; `before` is the group that it replaced.
     NewGroup { group: String, joining: Waiter, before: Option<Box<Group>> },
-    /// Applies the leader's assignment.
-    Sync { group: String, generation: i32, assignment: BTreeMap<String, Bytes> },
+    /// Applies the leader's assignment; `start` is the group's `assigned_at`.
+    Sync { group: String, generation: i32, start: i64, assignment: BTreeMap<String, Bytes> },
     /// Sends a member the assignment that was in the loaded log.
     Loaded { token: Token, response: GroupResponse, assignment: GroupStable },
     /// Completes the JoinGroup of a static member that has returned with a new member id.
@@ -154,8 +154,8 @@ impl GroupCoordinator {
                 self.trace(Event::OffsetFetch(OffsetFetch { tp: self.tp, group, end, offsets }), fx);
                 fx.push(GroupEffect::Reply { token, response });
             }
-            Continuation::Sync { group, generation, assignment } => {
-                self.synced(at, &group, generation, assignment, end, fx);
+            Continuation::Sync { group, generation, start, assignment } => {
+                self.synced(at, &group, (generation, start), assignment, end, fx);
             }
             Continuation::Loaded { token, response, assignment } => {
                 self.trace(Event::GroupStable(assignment), fx);
@@ -182,7 +182,7 @@ impl GroupCoordinator {
                 fx.push(GroupEffect::Reply { token, response: response.failed(error) });
             }
             Continuation::NewGroup { group, joining, before } => self.not_created(&group, &joining, before, error, fx),
-            Continuation::Sync { group, generation, .. } => self.not_synced(at, &group, generation, error, fx),
+            Continuation::Sync { group, start, .. } => self.not_synced(at, &group, start, error, fx),
             Continuation::StaticRejoin(rejoin) => self.static_not_rejoined(at, *rejoin, error, fx),
         }
     }

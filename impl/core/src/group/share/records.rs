@@ -44,7 +44,18 @@ impl GroupCoordinator {
                     deleting: value.deleting_topics.into_iter().map(|(id, _)| id).collect(),
                 };
             }
-            // The other tombstones need no action, because the tombstone of their member or group follows.
+            // The tombstone of the member or the group follows, but the cleaner removes it if that is created again.
+            GroupRecord::ShareAssignment { group, member, value: None } => {
+                if let Some(member) = shares.get_mut(&group).and_then(|group| group.members.get_mut(&member)) {
+                    member.current = Default::default();
+                }
+            }
+            GroupRecord::ShareTargetEpoch { group, value: None } => {
+                shares.entry(group).and_modify(|group| group.assignment_epoch = ShareGroup::default().assignment_epoch);
+            }
+            GroupRecord::SharePartitions { group, value: None } => {
+                shares.entry(group).and_modify(|group| group.states = States::default());
+            }
             _ => {}
         }
     }

@@ -1,5 +1,7 @@
 //! Appends that fail or are never replicated, and coordinator failovers.
 
+use bellwether_wire::coordinator::SharePartitionsValue;
+
 use super::*;
 use ResponseError::*;
 
@@ -471,4 +473,37 @@ fn every_request_type_can_be_refused_while_loading_or_by_another_broker() {
         let expected = (!matches!(request, GroupRequest::Heartbeat(_))).then_some(CoordinatorLoadInProgress);
         assert_eq!(loading, expected, "{request:?}");
     }
+}
+
+#[test]
+fn the_assignment_of_a_deleted_group_does_not_affect_a_new_group_in_the_same_generation() {
+    for times_out in [false, true] {
+        let mut w = world();
+        let (a, _) = w.newcomer();
+        w.held = true;
+        w.sync(&a, 1, &[(&a, b"old")]);
+        w.pass(1_000);
+        let mut leave = LeaveGroupRequest::default().with_group_id(group_id());
+        leave.members.push(Default::default());
+        leave.members[0].member_id = text(&a);
+        w.ask(GroupRequest::Leave(leave));
+        w.ask(GroupRequest::DeleteGroups(vec![group_id().to_string()]));
+        let (b, _) = w.newcomer();
+        let sync = w.sync(&b, 1, &[(&b, b"new")]);
+        w.pass(if times_out { w.config.offsets_commit_timeout_ms - 500 } else { 0 });
+        w.held = false;
+        w.replicate();
+        assert_eq!(w.synced(sync).assignment, "new");
+    }
+}
+
+#[test]
+fn a_share_group_loses_its_states_even_if_the_cleaner_has_removed_its_other_tombstones() {
+    let (mut c, group) = (world().coordinator, || "g".to_owned());
+    let initialized_topics = vec![(Uuid::from_u128(1), "t".into(), [0].into())];
+    let states = SharePartitionsValue { initialized_topics, initializing_topics: vec![], deleting_topics: vec![] };
+    c.load(GroupRecord::SharePartitions { group: group(), value: Some(states) });
+    c.load(GroupRecord::SharePartitions { group: group(), value: None });
+    c.load(GroupRecord::ShareGroupMetadata { group: group(), value: Some((1, 0)) });
+    assert_eq!(c.share_partitions("g"), Ok(Assignment::new()));
 }
