@@ -34,6 +34,8 @@ impl Group {
                     };
                     if let Some(before) = before {
                         member.given = before.given;
+                        member.is_loaded = e.joining == Joining::Back && before.replaces_loaded;
+                        member.replaces_loaded = before.is_loaded;
                     }
                 }
                 if e.joining == Joining::Waits && self.phase != Phase::Preparing {

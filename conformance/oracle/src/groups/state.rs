@@ -30,6 +30,8 @@ pub(super) struct Member {
     pub joined: bool,
     /// Classic: whether an earlier coordinator gave out its id.
     pub is_loaded: bool,
+    /// Classic: the same of the id that it has replaced, which returns if the new one cannot be stored.
+    pub replaces_loaded: bool,
     /// Classic: its partitions in the last assignment that took effect, ascending, as far as the trace shows them.
     pub given: Vec<TopicPartition>,
     /// The partitions that it was given in its current epoch or generation, and no longer has. With all rules, there

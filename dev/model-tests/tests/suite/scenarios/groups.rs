@@ -121,6 +121,27 @@ fn a_static_member_that_restarts_in_the_middle_of_a_handover_needs_a_rebalance()
     }
 }
 
+#[cfg(feature = "mutants")]
+#[test]
+fn a_static_member_whose_replacement_was_not_stored_still_counts_as_loaded() {
+    let rule = Rule::GroupFailoverDropsAbsent;
+    for (rules, expected) in [(Rules::all(), None), (Rules::without(rule), Some(rule.id()))] {
+        let mut c = GroupCluster::new(config(), rules);
+        let a = c.join("", Some("i")).unwrap().member_id.to_string();
+        c.sync(&a, 1, Some("i"));
+        c.fail_over(|_| {});
+        c.refuses = true;
+        c.join("", Some("i"));
+        c.refuses = false;
+        c.newcomer();
+        for _ in 0..12 {
+            c.live(&a, 1);
+            c.pass(5_000);
+        }
+        assert_eq!(rejected(c).map(|at| at.id.unwrap_or_default()).as_deref(), expected);
+    }
+}
+
 #[test]
 fn what_an_application_does_wrong_is_no_fault_of_the_coordinator() {
     let mut c = GroupCluster::new(config(), Rules::all());
