@@ -9,8 +9,9 @@
 //! | [`loads`] | the first judge |
 //! | [`tracer`], [`events`], [`subscriptions`] | the trace for the oracle |
 //! | [`ours`], [`compare`] | our core, and the third judge |
-//! | [`known`] | the failures that are explained |
+//! | [`known`], [`causes`] | the failures that are explained |
 
+mod causes;
 mod client;
 mod compare;
 mod events;
@@ -33,6 +34,8 @@ use crate::jvm::Jvm;
 use crate::outcome::Outcome;
 
 const GROUP: &str = "g";
+/// The interval of the check for expired offsets. Other timers seldom end at its multiples.
+const RETENTION_CHECK_MS: u64 = 31_777;
 
 pub struct Groups;
 

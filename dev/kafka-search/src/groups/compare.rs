@@ -5,9 +5,10 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use bellwether_model::kafka::LACKING;
-use bellwether_trace::Line;
+use bellwether_trace::{Line, Status};
 use bellwether_wire::ResponseError;
 
+use super::causes::Causes;
 use super::kafka::{Input, Turn};
 use super::log::Log;
 use super::messages::{Body, Request, Response};
@@ -17,16 +18,17 @@ use super::view::{Member, View};
 use super::world::Context;
 use crate::outcome::{Judge, Outcome};
 
-const WRITE_TIMEOUT_MS: u64 = 5_000;
+pub const WRITE_TIMEOUT_MS: u64 = 5_000;
 
 #[derive(Default)]
 pub struct Comparison {
     pub has_ended: bool,
+    pub causes: Causes,
     /// The tokens of the requests whose two responses have not been compared.
     pub open: BTreeSet<usize>,
 }
 
-enum Difference {
+pub enum Difference {
     /// One that `specs/deviations.md` declares, as it is counted.
     Declared(&'static str),
     /// Its kind and its details.
@@ -52,7 +54,11 @@ impl Comparison {
         let is_assigning = groups.as_ref().is_some_and(|(kafka, _)| kafka.state == "Assigning");
         let last = responses.map(|all| all.get(&at.requests.len().wrapping_sub(1)).and_then(|response| response.error));
         let is_refused = last.map(|error| error == Some(ResponseError::IllegalGeneration)) == [false, true];
-        let mut found = groups.and_then(|(kafka, ours)| of_groups(at, kafka, &ours, is_refused));
+        let is_preparing = groups.as_ref().is_some_and(|(kafka, _)| kafka.state == "PreparingRebalance");
+        let mut found = groups.and_then(|(kafka, ours)| match of_groups(at, kafka, &ours, is_refused)? {
+            other @ Difference::Other(..) => self.causes.of_groups(at, kafka, &ours).or(Some(other)),
+            declared => Some(declared),
+        });
         self.open.retain(|token| {
             let (kafka, ours) = match (responses.map(|all| all.get(token)), &at.requests[*token].body) {
                 ([Some(_), None], Body::Fetch { stable: false, .. }) if at.is_held => {
@@ -61,6 +67,16 @@ impl Comparison {
                 }
                 ([_, Some(ours)], _) if is_assigning && ours.error == Some(ResponseError::RebalanceInProgress) => {
                     found.get_or_insert(Difference::Declared("comparisons ended by broker.assigns-at-once"));
+                    return false;
+                }
+                // Only a static member that has returned leads without a list of the members.
+                ([None, Some(ours)], Body::Join { .. })
+                    if is_preparing
+                        && ours.error.is_none()
+                        && ours.leader == ours.member
+                        && ours.members.is_empty() =>
+                {
+                    found.get_or_insert(Difference::Declared("comparisons ended by broker.group-timers"));
                     return false;
                 }
                 ([Some(kafka), Some(ours)], _) => (kafka, ours),
@@ -72,7 +88,9 @@ impl Comparison {
                 outcome.count("responses that only one coordinator waited with", 1);
             } else if found.is_none() {
                 outcome.count("compared responses", 1);
-                found = of_responses(&at.requests[*token], kafka, ours);
+                let request = &at.requests[*token];
+                found = of_responses(request, kafka, ours)
+                    .map(|other| self.causes.of_responses(request, [kafka, ours]).unwrap_or(other));
             }
             false
         });
@@ -97,13 +115,15 @@ pub fn parting(
     Turn { before, appending, after, responses, .. }: &Turn,
     log: &Log,
 ) -> Option<&'static str> {
-    let has_classic = after.members.values().flat_map(|member| &member.progress).any(|progress| progress.classic);
+    let states = || after.members.values().flat_map(|member| &member.progress);
+    let has_classic = states().any(|state| state.classic);
     let lags = at.is_held && log.high_watermark < log.end();
     let status = |member: &Member| member.progress.as_ref().map(|progress| progress.status);
     let is_restored = |(id, member): (&String, &Member)| appending.members.get(id).map(status) != Some(status(member));
     let has_transaction =
         || log.records.iter().flat_map(|record| record.producer).any(|id| log.has_open_transaction(id));
     let has_other_timers = match input {
+        Input::Load if states().any(|state| state.epoch == -2 && state.status == Status::Unrevoked) => true,
         Input::Load => has_classic || after.is(Protocol::Share) && at.is_held,
         // The end of a pending member may cut an initial delay short.
         Input::EndSession(id) if !before.members.contains_key(id) && after.epoch != before.epoch => true,
@@ -127,7 +147,7 @@ pub fn parting(
         Some("comparisons ended by broker.offsets-of-deleted-topics")
     } else if before.state.ends_with("Rebalance") && after.is(Protocol::Consumer) {
         Some("comparisons ended by broker.upgrade-in-a-rebalance")
-    } else if after.state == "Stable" && before.static_member() != after.static_member() && has_other_topics(at) {
+    } else if after.state == "Stable" && before.static_member() != appending.static_member() && has_other_topics(at) {
         Some("comparisons ended by broker.static-changes")
     } else if is_heartbeat && after.is(Protocol::Share) && after.target_epoch < after.epoch {
         Some("comparisons ended by broker.assigns-at-once")

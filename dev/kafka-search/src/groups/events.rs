@@ -34,7 +34,7 @@ pub struct Change<'a> {
     pub topics: &'a Topics,
 }
 
-fn name() -> trace::GroupName {
+pub fn name() -> trace::GroupName {
     trace::GroupName { tp: TP, group: GROUP.into() }
 }
 

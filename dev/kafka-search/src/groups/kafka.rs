@@ -8,7 +8,6 @@ use bellwether_wire::ApiKey;
 use bellwether_wire::frame::{decode_response, encode_request};
 use bytes::{Buf as _, BufMut as _, Bytes};
 
-use super::GROUP;
 use super::loads::Fields;
 use super::log::{Log, Record};
 use super::messages::{Response, fresh};
@@ -16,6 +15,7 @@ use super::step::{Protocol, Setting};
 use super::topics::name;
 use super::view::View;
 use super::world::Context;
+use super::{GROUP, RETENTION_CHECK_MS};
 use crate::fields;
 use crate::jvm::Jvm;
 
@@ -67,11 +67,11 @@ pub struct Kafka<'a> {
 
 fn properties(settings: &[Setting]) -> String {
     let interval = if settings.contains(&Setting::AssignmentInterval) { 1_000 } else { 0 };
-    let mut all =
+    let mut all = format!(
         "group.coordinator.append.linger.ms=0 group.initial.rebalance.delay.ms=500 offsets.retention.minutes=1 \
-        offsets.retention.check.interval.ms=31777 group.streams.initial.rebalance.delay.ms=1000 \
+        offsets.retention.check.interval.ms={RETENTION_CHECK_MS} group.streams.initial.rebalance.delay.ms=1000 \
         group.streams.num.standby.replicas=1"
-            .to_owned();
+    );
     all.extend(["consumer", "share", "streams"].map(|kind| format!(" group.{kind}.assignment.interval.ms={interval}")));
     let optional = [
         (Setting::RangeAssignor, " group.consumer.assignors=range"),

@@ -12,18 +12,19 @@ fn field<'a>(fields: &'a Fields, name: &str) -> Option<&'a str> {
 }
 
 /// `state` loads the records at some offsets, or without any returns the state of the running coordinator.
+/// `may_differ` excuses a classic group, but not its offsets.
 pub fn judge(
     outcome: &mut Outcome,
     judge: Judge,
     (end, compactions): (usize, Vec<Compacted>),
-    has_failed: bool,
+    may_differ: bool,
     mut state: impl FnMut(Option<&[usize]>) -> anyhow::Result<Fields>,
 ) -> anyhow::Result<()> {
     let (mut running, whole) = (state(None)?, state(Some(&Vec::from_iter(0..end)))?);
     let is_classic = |fields| matches!(field(fields, "type"), Some("classic" | "none"));
     let is_rebalancing = field(&running, "state").is_some_and(|state| state.ends_with("Rebalance"));
     // A classic group changes in memory, stores only the outcome of a rebalance, and goes on if that write fails.
-    if is_classic(&running) && is_classic(&whole) && (is_rebalancing || has_failed) {
+    if is_classic(&running) && is_classic(&whole) && (is_rebalancing || may_differ) {
         outcome.count("classic groups of which only the offsets had to load", 1);
         running.retain(|(name, _)| name.ends_with("offsets"));
     }

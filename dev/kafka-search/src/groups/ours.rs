@@ -14,7 +14,6 @@ use bellwether_wire::messages::{DeleteGroupsResponse, OffsetFetchResponse};
 use bellwether_wire::{RequestKind, ResponseError, ResponseKind, Uuid};
 use bytes::Bytes;
 
-use super::GROUP;
 use super::kafka::Input;
 use super::loads::Fields;
 use super::log::{Log, Record};
@@ -22,6 +21,7 @@ use super::messages::{Body, Request, Response, fresh};
 use super::step::Setting;
 use super::topics::flatten;
 use super::world::Context;
+use super::{GROUP, RETENTION_CHECK_MS};
 
 /// The token of a request whose response no client waits for.
 const NOBODY: Token = Token::MAX;
@@ -32,7 +32,7 @@ pub struct Ours {
     pub has_failed: bool,
     /// By token.
     pub responses: BTreeMap<usize, Response>,
-    config: Arc<GroupConfig>,
+    pub config: Arc<GroupConfig>,
     coordinator: GroupCoordinator,
     /// By token: the replies of a share group that wait for their commit.
     provisional: BTreeMap<usize, ShareGroupReply>,
@@ -67,7 +67,7 @@ impl Ours {
         let mut config = GroupConfig {
             initial_rebalance_delay_ms: 500,
             offsets_retention_ms: 60_000,
-            offsets_retention_check_ms: 31_777,
+            offsets_retention_check_ms: RETENTION_CHECK_MS,
             consumer_counts_creation: true,
             ..GroupConfig::default()
         };

@@ -59,6 +59,8 @@ impl Tracer {
                 self.loaded_end = self.replicas.end();
                 self.assignment = Some(self.stable(after.epoch));
                 self.add(events::loaded(after, self.replicas.leader_epoch(), self.loaded_end));
+                // A group with too many members begins a rebalance.
+                self.add((after.state == "PreparingRebalance").then(|| Event::GroupRebalance(events::name())));
                 return rest.iter().try_for_each(|turn| self.turn(at, None, turn));
             }
             (Input::Commit(_), _) if log.high_watermark as i64 > self.replicas.high_watermark() => {
@@ -128,7 +130,7 @@ impl Tracer {
         } else if !at.refuses && !turn.records.is_empty() {
             self.append(&turn.records);
             if before.is(Consumer) && !before.members.is_empty() && after.state == "PreparingRebalance" {
-                self.add([Event::GroupRebalance(trace::GroupName { tp: TP, group: GROUP.into() })]);
+                self.add([Event::GroupRebalance(events::name())]);
             }
         }
         if let Some((token, request)) = token.zip(request) {

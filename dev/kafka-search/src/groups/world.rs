@@ -8,12 +8,13 @@ use bellwether_wire::Uuid;
 use super::client::Client;
 use super::compare::{self, Comparison};
 use super::kafka::{Input, Kafka};
+use super::log::Compacted;
 use super::messages::{Body, Request, Response};
 use super::ours::Ours;
 use super::step::{Call, Protocol, Setting, Step};
 use super::topics::{FIRST_U, T, Topics, name};
 use super::tracer::Tracer;
-use super::{loads, plain};
+use super::{RETENTION_CHECK_MS, loads, plain};
 use crate::jvm::Jvm;
 use crate::outcome::{Judge, Outcome};
 
@@ -49,6 +50,7 @@ struct World<'a> {
     segments: Vec<usize>,
     is_cooperative: bool,
     is_loaded: bool,
+    loaded_at: u64,
     /// An append of the running coordinator has failed or timed out.
     has_failed: bool,
     cannot_load: bool,
@@ -76,6 +78,7 @@ pub fn run(jvm: &mut Jvm, steps: &[Step], outcome: &mut Outcome) -> anyhow::Resu
         segments: Vec::new(),
         is_cooperative: settings.contains(&Setting::Cooperative),
         is_loaded: false,
+        loaded_at: 0,
         has_failed: false,
         cannot_load: false,
         is_compared: false,
@@ -142,17 +145,14 @@ impl World<'_> {
             Step::Elect(keep) => {
                 // A request that still waits for its commit has not set its timers.
                 if self.is_loaded && self.kafka.log.high_watermark == self.kafka.log.end() {
-                    let whole = (self.kafka.log.end(), Vec::new());
-                    loads::judge(self.outcome, Judge::Load, whole, self.has_failed, |kept| {
-                        self.kafka.fields(&self.at, kept)
-                    })?;
+                    self.judge_loads(Vec::new())?;
                 }
                 let end = self.tracer.elect(&self.kafka.log, self.kafka.log.after_uncommitted(keep), self.is_loaded);
                 self.give(Input::Elect(end))?;
                 (self.is_loaded, self.has_failed, self.at.has_failed_over) = (false, false, true);
             }
             Step::Load if !self.is_loaded => {
-                self.is_loaded = true;
+                (self.is_loaded, self.loaded_at) = (true, self.at.now);
                 self.give(Input::Load)?;
             }
             Step::Load | Step::Replicate => {}
@@ -243,6 +243,12 @@ impl World<'_> {
             if let Some(why) = compare::parting(&self.at, input, &turn, &self.kafka.log) {
                 self.comparison.end(self.outcome, why);
             }
+            let is_at_check =
+                self.kafka.woke.is_some_and(|now| (now - self.loaded_at).is_multiple_of(RETENTION_CHECK_MS));
+            if is_at_check && turn.before.members.len() != turn.after.members.len() {
+                self.comparison.end(self.outcome, "comparisons ended by two timers with the same time");
+            }
+            self.comparison.causes.note(&self.at, input, &turn, &self.kafka.log);
             self.responses.extend(turn.responses);
             if let Some(thrown) = turn.thrown {
                 self.cannot_load |= matches!(input, Input::Load);
@@ -288,10 +294,28 @@ impl World<'_> {
         Ok(())
     }
 
+    fn judge_loads(&mut self, compactions: Vec<Compacted>) -> anyhow::Result<()> {
+        let (logs, earlier) = ((self.kafka.log.end(), compactions), std::mem::take(&mut self.outcome.failures));
+        loads::judge(self.outcome, Judge::Load, logs, self.has_failed, |kept| self.kafka.fields(&self.at, kept))?;
+        for (kind, detail) in std::mem::replace(&mut self.outcome.failures, earlier) {
+            let is_about = |field: &&str| kind == Judge::Load.kind(format!("whole: {field} of the type classic"));
+            let kind =
+                match self.comparison.causes.of_load(&self.kafka.view, &self.kafka.log, self.ours.config.max_size) {
+                    Some((fields, cause)) if fields.iter().any(is_about) => Judge::Load.kind(format!("whole: {cause}")),
+                    _ => kind,
+                };
+            self.outcome.failures.entry(kind).or_insert(detail);
+        }
+        Ok(())
+    }
+
     fn finish(mut self) -> anyhow::Result<()> {
-        let [kafkas, ours] = [&self.kafka.log, &self.ours.log].map(|log| (log.end(), log.compactions(&self.segments)));
-        loads::judge(self.outcome, Judge::Load, kafkas, self.has_failed, |kept| self.kafka.fields(&self.at, kept))?;
-        loads::judge(self.outcome, Judge::OurLoad, ours, self.ours.has_failed, |kept| {
+        self.judge_loads(self.kafka.log.compactions(&self.segments))?;
+        let ours = (self.ours.log.end(), self.ours.log.compactions(&self.segments));
+        // Our groups exceed their limit as Kafka's do, and a load then begins a rebalance on purpose.
+        let is_too_large = self.ours.describe(&self.at).members.len() > self.ours.config.max_size;
+        self.outcome.count("groups of our core above group.max.size", is_too_large.into());
+        loads::judge(self.outcome, Judge::OurLoad, ours, self.ours.has_failed || is_too_large, |kept| {
             self.ours.fields(&self.at, kept)
         })?;
         self.comparison.end(self.outcome, "whole comparisons");
