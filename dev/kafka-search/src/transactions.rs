@@ -61,6 +61,7 @@ impl Coordinator for Transactions {
         Known { kind: "differs: InitProducerId: Kafka UnknownServerError, ours ProducerFenced", page: FINDINGS },
         Known { kind: "differs: InitProducerId: Kafka UnknownServerError, ours waits", page: FINDINGS },
         Known { kind: "differs: only ours has prevProducerId in a record of Empty", page: FINDINGS },
+        Known { kind: "violated: txn.bump-stored", page: FINDINGS },
         Known { kind: "load: lastProducerEpoch is lost", page: FINDINGS },
         Known { kind: "differs: InitProducerId: Kafka ProducerFenced, ours waits", page: FINDINGS },
         Known { kind: "load: prevProducerId, in version 0", page: FINDINGS },

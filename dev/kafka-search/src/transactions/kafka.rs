@@ -250,10 +250,12 @@ impl Txn {
         let (producer, status, set) = (producer(reply)?, reply.try_get_i8()?, reply.try_get_u8()?);
         let partitions = (0..TOPICS.len()).filter(|partition| set & (1 << partition) != 0).map(partition_name);
         let previous_id = reply.try_get_i64()?;
+        let state = state(producer, status, partitions.collect(), reply.try_get_i64()?)?;
+        let last_epoch = reply.try_get_i16()?;
         Ok(Txn {
-            state: state(producer, status, partitions.collect(), reply.try_get_i64()?)?,
+            state: TxnState { previous_epoch: (last_epoch >= 0).then_some(last_epoch), ..state },
             previous_id: replaced(previous_id, producer),
-            last_epoch: reply.try_get_i16()?,
+            last_epoch,
             timeout_ms: reply.try_get_i32()?,
             started_ms: reply.try_get_i64()?,
             updated_ms: reply.try_get_i64()?,
@@ -299,10 +301,16 @@ fn state(producer: Producer, status: i8, partitions: Vec<TxnPartition>, next_id:
     Ok(state)
 }
 
+/// A batch, and the previous epoch that Kafka will have in memory once it is committed.
 fn records(reply: &mut Bytes) -> anyhow::Result<Vec<Record>> {
     let bytes = fields::bytes(reply)?;
     let records = batch::records(&batch::Batch { header: batch::validate(&bytes)?, bytes })?;
-    records.into_iter().map(|record| Record::decode(record.key.unwrap_or_default(), record.value)).collect()
+    let records = records.into_iter().map(|record| Record::decode(record.key.unwrap_or_default(), record.value));
+    let (mut records, last_epoch) = (records.collect::<anyhow::Result<Vec<_>>>()?, reply.try_get_i16()?);
+    for txn in records.iter_mut().flat_map(|record| &mut record.txn) {
+        txn.state.previous_epoch = (last_epoch >= 0).then_some(last_epoch);
+    }
+    Ok(records)
 }
 
 fn producer(reply: &mut Bytes) -> anyhow::Result<Producer> {

@@ -170,8 +170,8 @@ final class Broker {
         return BoxedUnit.UNIT;
     }
 
-    private void write(ByteBuffer batch, Consumer<Errors> done) {
-        output(refusesWrite ? 'F' : 'W', 4 + batch.remaining()).putInt(batch.remaining()).put(batch);
+    private void write(ByteBuffer batch, short lastEpoch, Consumer<Errors> done) {
+        output(refusesWrite ? 'F' : 'W', 6 + batch.remaining()).putInt(batch.remaining()).put(batch).putShort(lastEpoch);
         if (refusesWrite) {
             refusesWrite = false;
             done.accept(Errors.NOT_ENOUGH_REPLICAS);

@@ -7,7 +7,6 @@ import java.lang.invoke.MethodHandles;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.TreeMap;
-import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import kafka.server.ReplicaManager;
 import org.apache.kafka.common.TopicIdPartition;
@@ -32,15 +31,19 @@ final class StateLog extends UnifiedLog {
 
     private TreeMap<Long, ByteBuffer> batches;
     private long end;
-    /** Gets each batch that the coordinator writes, and the callback for its result. */
-    private BiConsumer<ByteBuffer, Consumer<Errors>> writer;
+    private Writer writer;
+
+    interface Writer {
+        /** Gets a batch that the coordinator writes, the {@code lastProducerEpoch} of its change, and the callback for its result. */
+        void write(ByteBuffer batch, short lastEpoch, Consumer<Errors> done);
+    }
 
     /** Never runs, because Kafka's constructor needs files. */
     private StateLog() throws IOException {
         super(0, null, null, 0, null, null, null, false, null);
     }
 
-    static StateLog writingTo(BiConsumer<ByteBuffer, Consumer<Errors>> writer) throws ReflectiveOperationException {
+    static StateLog writingTo(Writer writer) throws ReflectiveOperationException {
         StateLog log = allocate(StateLog.class);
         log.writer = writer;
         return log;
@@ -89,6 +92,12 @@ final class StateLog extends UnifiedLog {
         return "\0" + (char) type.getName().length() + type.getName().replace('.', '/');
     }
 
+    /** The record lacks this field, but the callback of its write holds the whole change. That of tombstones holds none. */
+    private static short lastEpoch(Object callback) {
+        return Reflect.fields(callback).values().stream().filter(field -> field.getType().getSimpleName().equals("TxnTransitMetadata"))
+                .map(field -> Reflect.<Short>get(callback, field.getName(), "lastProducerEpoch")).findFirst().orElse((short) -1);
+    }
+
     static class Superclass {}
 
     /** Overrides the methods of {@link ReplicaManager} that the coordinator calls. */
@@ -114,7 +123,7 @@ final class StateLog extends UnifiedLog {
         public void appendRecords(long timeout, short acks, boolean internal, AppendOrigin origin, Map<?, ?> records, Function1<Object, ?> done,
                 Function1<?, ?> statistics, RequestLocal local, Map<?, ?> guards) {
             var only = records.iterator().next();
-            log.writer.accept(Reflect.call(only._2(), "buffer"), error -> done.apply(Release.map(only._1(), new PartitionResponse(error))));
+            log.writer.write(Reflect.call(only._2(), "buffer"), lastEpoch(done), error -> done.apply(Release.map(only._1(), new PartitionResponse(error))));
         }
 
         public void appendRecords(long timeout, short acks, boolean internal, AppendOrigin origin, Map<?, ?> records, Function1<Object, ?> done,
