@@ -29,9 +29,13 @@ impl Path {
             self.reject_sequence_gap(place);
         }
         let mut by_kind: BTreeMap<&'static str, Vec<Action>> = BTreeMap::new();
-        for action in candidates(&self.partitions[place].2, &self.config, &self.plan, &mut self.rng) {
+        let state = &self.partitions[place].2;
+        // Most candidates are refused, and leave this copy as it was.
+        let mut copy = state.clone();
+        for action in candidates(state, &self.config, &self.plan, &mut self.rng) {
             let unfit = self.splits_a_batch(place, &action) || self.overtakes(place, &action);
-            if !unfit && self.is_possible(place, &action) {
+            if !unfit && self.try_step(&mut copy, place, &action) {
+                copy.copy_from(state);
                 by_kind.entry(action.name()).or_default().push(action);
             }
         }
@@ -100,8 +104,13 @@ impl Path {
     }
 
     pub(super) fn is_possible(&self, place: usize, action: &Action) -> bool {
+        self.try_step(&mut self.partitions[place].2.clone(), place, action)
+    }
+
+    /// Takes a step in a copy of the partition's state, if it is possible.
+    fn try_step(&self, copy: &mut State<EpochRuns>, place: usize, action: &Action) -> bool {
         let has_machine = !self.plan.drivable || self.has_machine(place, action);
-        has_machine && advance(&mut self.partitions[place].2.clone(), action, &self.config).is_ok()
+        has_machine && advance(copy, action, &self.config).is_ok()
     }
 
     /// Whether the broker has a replica for this step: the model lets other brokers take steps without effect.
