@@ -6,7 +6,9 @@ use bellwether_model::replication::EpochRuns;
 use bellwether_model::rules::Rules;
 use bellwether_model::transactions::epochs::Entry;
 use bellwether_model::transactions::guards;
-use bellwether_trace::{Event, IntoMap as _, Invariant, NodeId, TxnLoad, TxnOutcome, TxnState};
+use bellwether_trace::{
+    Event, IntoMap as _, Invariant, NodeId, Producer, TxnEnd, TxnError, TxnLoad, TxnOutcome, TxnState,
+};
 
 use super::super::ledger::Position;
 use super::super::partition::{PartitionOracle, Reason};
@@ -34,6 +36,8 @@ struct Coordinator {
     leader_epoch: i32,
     states: BTreeMap<String, TxnState>,
     retry_epochs: BTreeMap<String, i16>,
+    /// For each id, the sender of the last EndTxn that has taken effect here.
+    ended: BTreeMap<String, Producer>,
     /// The step whose `produce` must follow.
     due: Option<(String, Event)>,
     /// Steps that are appended, but have not taken effect yet.
@@ -111,6 +115,7 @@ impl Coordinators {
             Event::TxnUnload { .. } => _ = self.nodes.remove(&node),
             Event::TxnRefused { .. } => need(coordinator.due.take().is_some(), "no append was pending")?,
             _ if coordinator.due.is_some() => return Err(Reason::new("the previous change is not in the log yet")),
+            Event::TxnEnd(e) if coordinator.fences_zombie(e) => {}
             Event::TxnStored(e) => {
                 let pending = coordinator.pending.remove(&e.id);
                 let (position, step) = pending.ok_or_else(|| Reason::new("no change of this id is pending"))?;
@@ -193,8 +198,21 @@ fn check_loaded(rules: Rules, id: &str, logged: Entry, found: Entry) -> Checked 
 }
 
 impl Coordinator {
+    /// Whether a request is fenced that has the epoch of a retry, although nothing else shows it to be one. The model's
+    /// producers all use one protocol, so there the epoch is enough. deviation[broker.txn-zombie-retry]
+    fn fences_zombie(&self, e: &TxnEnd) -> bool {
+        let next = e.producer.epoch.checked_add(1).map(|epoch| Producer { epoch, ..e.producer });
+        let is_of_successor = |s: &TxnState| Some(s.producer) == next && s.previous_epoch != Some(e.producer.epoch);
+        e.outcome == TxnOutcome::Refuses(TxnError::ProducerFenced)
+            && self.states.get(&e.id).is_some_and(is_of_successor)
+            && self.ended.get(&e.id) != Some(&e.producer)
+    }
+
     /// A committed step takes effect.
     fn apply(&mut self, id: &str, step: &Event) {
+        if let Event::TxnEnd(e) = step {
+            self.ended.insert(id.to_owned(), e.producer);
+        }
         let (before, retry_epoch) = (self.states.remove(id), self.retry_epochs.remove(id));
         let retry_epoch = before.as_ref().and_then(|before| before.previous_epoch).or(retry_epoch);
         let Some(state) = stored_by(step) else { return };

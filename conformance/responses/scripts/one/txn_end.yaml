@@ -85,6 +85,7 @@
   EndTxn 4: {transactionalId: c5, producerId: $c5, producerEpoch: 1, committed: true}
 - step: The commit of version 4 is repeated in version 5 with the epoch before
   EndTxn 5: {transactionalId: c4, producerId: $c4, producerEpoch: 0, committed: true}
+  deviation: broker.txn-zombie-retry
 - step: A commit with an earlier epoch after the commit
   EndTxn all: {transactionalId: c$v, producerId: $c$v, producerEpoch: 0, committed: true}
 - step: An abort with an earlier epoch after the commit
@@ -134,6 +135,7 @@
   EndTxn 4: {transactionalId: d5, producerId: $d5, producerEpoch: 1, committed: false}
 - step: The abort of version 4 is repeated in version 5 with the epoch before
   EndTxn 5: {transactionalId: d4, producerId: $d4, producerEpoch: 0, committed: false}
+  deviation: broker.txn-zombie-retry
 - step: A commit with an earlier epoch after the abort
   EndTxn all: {transactionalId: d$v, producerId: $d$v, producerEpoch: 0, committed: true}
 - step: An abort with an earlier epoch after the abort

@@ -22,7 +22,7 @@ use super::TopicTable;
 pub(crate) use clients::caller;
 pub(crate) use epochs::skip_to_epoch;
 pub use epochs::{epoch_exhaustion, every_epoch, near_last_epoch};
-pub use lifecycle::{lifecycle, random_steps};
+pub use lifecycle::{lifecycle, older_successor, random_steps};
 use logs::{Batch, Logs, Topic};
 pub use rules::{SCENARIOS, Scenario};
 

@@ -145,7 +145,9 @@ impl Situation<'_> {
         }
         // With KIP-890 the first EndTxn has raised the epoch, so a retry has the previous epoch. The retry is accepted
         // only until the next transaction begins, and so cannot end that transaction (KAFKA-17754).
-        let previous = replaced || txn.has_epoch(self.rules, producer.epoch.saturating_add(1));
+        // If the decision has kept the epoch, the epoch before it may be a zombie's. deviation[broker.txn-zombie-retry]
+        let may_retry = !txn.older || self.older_cluster || txn.previous_epoch == Some(producer.epoch);
+        let previous = replaced || may_retry && txn.has_epoch(self.rules, producer.epoch.saturating_add(1));
         let repeated = raises && previous && txn.outcome().is_some() && self.rules.on(Rule::TxnEndRetry);
         if !self.rules.holds(Rule::TxnEndEpoch, repeated || txn.has_epoch(self.rules, producer.epoch)) {
             return RequestDecision::Refuse(TxnError::ProducerFenced);

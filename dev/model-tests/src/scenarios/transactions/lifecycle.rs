@@ -60,6 +60,18 @@ pub fn lifecycle(c: &mut Cluster) {
     c.forget(1_000);
 }
 
+/// A zombie with KIP-890 aborts after its successor without KIP-890 has done so, and again after a failover.
+pub fn older_successor(c: &mut Cluster) {
+    let zombie = c.start();
+    c.older = true;
+    let successor = c.begin();
+    c.finish(successor, false);
+    c.older = false;
+    c.end(zombie, false);
+    c.fail_over(State);
+    c.end(zombie, false);
+}
+
 /// A random scenario, with one step for each element of `choices`. It has two transactional ids and a zombie, late
 /// records and markers, failovers that lose uncommitted records, expiry and retention.
 pub fn random_steps(c: &mut Cluster, choices: &[[u8; 3]]) {

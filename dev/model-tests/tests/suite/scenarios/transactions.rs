@@ -2,10 +2,11 @@
 
 use bellwether_core::Rules;
 use bellwether_model_tests::scenarios::transactions::{
-    Cluster, SCENARIOS, epoch_exhaustion, every_epoch, lifecycle, near_last_epoch, random_steps, states_in,
+    Cluster, SCENARIOS, epoch_exhaustion, every_epoch, lifecycle, near_last_epoch, older_successor, random_steps,
+    states_in,
 };
 use bellwether_oracle::{OF_TRANSACTIONS, Oracle};
-use bellwether_trace::{Event, Invariant, Line, MarkerOutcome, Rule, TxnChange, TxnName};
+use bellwether_trace::{Event, Invariant, Line, MarkerOutcome, Rule, TxnChange, TxnError, TxnName, TxnOutcome};
 use proptest::prelude::*;
 
 use super::{assert_in_corpus, rejected};
@@ -44,6 +45,15 @@ fn a_producer_id_without_epochs_is_replaced() {
     let cluster = Cluster::after(Rules::all(), epoch_exhaustion);
     assert_eq!(rejected(cluster.lines()), None);
     assert!(cluster.lines().iter().any(|line| matches!(&line.event, Event::TxnAppend(e) if e.producer.id != 1)));
+}
+
+#[test]
+fn a_zombie_does_not_get_the_epoch_of_an_older_successor() {
+    let cluster = Cluster::after(Rules::all(), older_successor);
+    let fenced = TxnOutcome::Refuses(TxnError::ProducerFenced);
+    let is_fenced = |line: &&Line| matches!(&line.event, Event::TxnEnd(e) if e.outcome == fenced);
+    assert_eq!(cluster.lines().iter().filter(is_fenced).count(), 2);
+    assert_eq!(rejected(cluster.lines()), None);
 }
 
 /// Traces of earlier releases show neither, and their coordinators lost the previous epoch in a failover.
