@@ -54,6 +54,9 @@ impl Coordinator for Transactions {
         Known { kind: "violated: txn.all-or-nothing after a loaded record is lost", page: FINDINGS },
         Known { kind: "violated: txn.outcome-kept after a loaded record is lost", page: FINDINGS },
         Known { kind: "violated: txn.convergence after a loaded record is lost", page: FINDINGS },
+        Known { kind: "differs: EndTxn of a zombie: Kafka succeeds, ours ProducerFenced", page: FINDINGS },
+        Known { kind: "differs: EndTxn of a zombie: Kafka InvalidTxnState, ours ProducerFenced", page: FINDINGS },
+        Known { kind: "violated: txn.outcome-kept after a zombie has got the epoch", page: FINDINGS },
         Known {
             kind: "thrown: UnknownServerError for InitProducerId with an earlier epoch, when none is left",
             page: FINDINGS,
@@ -66,6 +69,8 @@ impl Coordinator for Transactions {
         Known { kind: "differs: InitProducerId: Kafka ProducerFenced, ours waits", page: FINDINGS },
         Known { kind: "load: prevProducerId, in version 0", page: FINDINGS },
         Known { kind: "load: one of several loads outlives a resignation", page: FINDINGS },
+        Known { kind: "rejected: txn.load-first at an expiry", page: FINDINGS },
+        Known { kind: "differs: Kafka writes a tombstone, ours nothing, before the load", page: FINDINGS },
         Known { kind: "thrown: NullPointerException in writeTombstonesForExpiredTransactionalIds", page: FINDINGS },
         Known { kind: "thrown: IllegalStateException in completeTransitionTo", page: FINDINGS },
         Known {

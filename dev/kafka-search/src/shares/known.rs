@@ -38,6 +38,9 @@ pub const KNOWN: &[Known] = &[
     finding("differs: a leader, after the log start has passed records in flight"),
     finding("violated: share.convergence, at a deleted record"),
     finding("violated: share.convergence, with a full window after a deletion"),
+    // The log start splits a batch whose release is being written.
+    finding("rejected: share.acquire-waits, after the log start has passed records in flight"),
+    finding("thrown: Existing acquisition lock timeout exists, cannot override."),
     // A start within an aborted batch.
     finding("thrown: Batch record not found. The request batch offsets are not found in the cache."),
     finding("rejected: share.archives-aborted, after a start within an aborted batch"),

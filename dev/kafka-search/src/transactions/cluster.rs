@@ -227,17 +227,21 @@ impl Cluster<'_> {
             _ => self.results.violation(outcome),
         };
         if let Some((invariant, detail)) = violation {
-            let when = if self.host.lost_loaded { "after a loaded record is lost" } else { "at the end" };
+            let when = match self.host {
+                Host { lost_loaded: true, .. } => "after a loaded record is lost",
+                Host { revived_zombie: true, .. } => "after a zombie has got the epoch",
+                _ => "at the end",
+            };
             outcome.fail(Judge::Violated, format!("{} {when}", invariant.id()), || detail);
         }
         lines.truncate(judged.unwrap_or(usize::MAX));
-        outcome.validate(lines);
-        // Kafka breaks this rule only when it loads. Any other way must not pass as known.
-        let kind = Judge::Rejected.kind(Rule::TxnDecisionCommitted);
-        if let Some(detail) = outcome.failures.remove(&kind) {
-            let at_load = detail.contains(", txn-load ");
-            outcome.failures.insert(if at_load { kind + " at a load" } else { kind }, detail);
-        }
+        // Kafka breaks each of these rules in one step only. Any other way must not pass as known.
+        let known =
+            [(Rule::TxnDecisionCommitted, "txn-load", "a load"), (Rule::TxnLoadFirst, "txn-expire", "an expiry")];
+        outcome.validate_naming(lines, |_, at| {
+            let found = known.iter().find(|(rule, event, _)| at.id.as_deref() == Some(rule.id()) && at.event == *event);
+            found.map(|(rule, _, step)| format!("{rule} at {step}"))
+        });
         Ok(())
     }
 }

@@ -30,6 +30,8 @@ pub struct Host {
     /// The end of the last log that was loaded, and whether a failover has lost a part of such a log.
     loaded_end: i64,
     pub lost_loaded: bool,
+    /// A response has given a zombie its successor's epoch.
+    pub revived_zombie: bool,
     pub cache: [Option<Txn>; IDS.len()],
     /// Each id's producer in the last record that has taken effect.
     stored: [Option<Producer>; IDS.len()],
@@ -57,6 +59,7 @@ impl Host {
             loaded: false,
             loaded_end: 0,
             lost_loaded: false,
+            revived_zombie: false,
             cache: Default::default(),
             stored: Default::default(),
             timed_out: Default::default(),
@@ -211,6 +214,8 @@ impl Host {
             self.records.push(record.clone());
         }
         if let Some((request, (_, response))) = request.zip(output.response) {
+            let txn = self.cache[request.id].as_ref();
+            self.revived_zombie |= response.is_ok() && txn.is_some_and(|txn| txn.is_false_retry(request));
             self.trace_response(run, request, response);
         }
         run.outcome.count(if self.ours.is_some() { "steps compared" } else { "steps not compared" }, 1);

@@ -227,6 +227,13 @@ impl Txn {
         matches!(self.state.phase, TxnPhase::PrepareCommit | TxnPhase::PrepareAbort)
     }
 
+    /// Whether an EndTxn has the epoch of a retry with KIP-890, although the last decision was made without KIP-890.
+    pub fn is_false_retry(&self, request: Request) -> bool {
+        let before = Producer { epoch: self.state.producer.epoch - 1, ..self.state.producer };
+        let is_end = matches!(request.api, Api::End { .. });
+        is_end && !request.older && self.client_version < 2 && request.producer == before
+    }
+
     /// The fields that differ, by Kafka's names.
     pub fn differences(&self, other: &Txn) -> impl Iterator<Item = &'static str> + use<> {
         let fields = [

@@ -195,8 +195,11 @@ impl Ours {
             let both_moved = (response, ours)
                 == (Some(Err(ResponseError::CoordinatorLoadInProgress)), Some(Err(ResponseError::NotCoordinator)));
             if ours != response && !both_moved {
-                let is_new = kafka.cache[request.id].as_ref().is_some_and(|txn| txn.state.producer.epoch == -1);
-                let of = if is_new { " for a new id" } else { "" };
+                let of = match &kafka.cache[request.id] {
+                    Some(txn) if txn.state.producer.epoch == -1 => " for a new id",
+                    Some(txn) if txn.is_false_retry(*request) => " of a zombie",
+                    _ => "",
+                };
                 differs(format!("{}{of}: Kafka {}, ours {}", request.api.name(), shown(response), shown(ours)));
                 return theirs.is_empty() && written.is_empty();
             }
@@ -208,7 +211,7 @@ impl Ours {
         for id in 0..IDS.len() {
             let (theirs, ours) = (theirs.iter().find(|one| one.id == id), written.iter().find(|one| one.id == id));
             if let Some(kind) = difference(theirs.copied(), ours) {
-                differs(kind);
+                differs(if kafka.epoch < self.epoch { kind + ", before the load" } else { kind });
                 return false;
             }
         }

@@ -106,7 +106,8 @@ pub fn random(seed: u64) -> Vec<Step> {
         3 if lossy => Network::Stalls,
         _ => Network::Delivers,
     };
-    let start = |rng: &mut Rng, client| Step::Start { client, older: mixed && rng.below(2) == 0 };
+    // With late messages, one older client would keep all outcomes of a history from being judged.
+    let start = |rng: &mut Rng, client| Step::Start { client, older: mixed && rng.below(2) == 0 && !lossy };
     steps.extend([start(rng, 0), start(rng, CLIENTS - 1)]);
     let (mut newest, mut loading, mut held) = (0, false, false);
     for _ in 0..40 + rng.below(100) {
