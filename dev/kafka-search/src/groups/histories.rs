@@ -18,7 +18,7 @@ const APPLICATIONS: [&[Protocol]; 10] = [
     &[Classic, Consumer],
     &[Share],
     &[Streams],
-    &[Classic, Consumer, Share, Streams],
+    &[Classic, Consumer, Share],
 ];
 
 /// The number of cases in [`Random::disturb`].
