@@ -19,7 +19,7 @@ pub struct Causes {
     expired: BTreeMap<String, u64>,
     /// An initialisation of a share group has overlapped with another change, or a record of it was refused.
     has_slow_initialisation: bool,
-    /// The JoinGroup of a consumer group's member was committed in a later step.
+    /// The JoinGroup of a consumer group's member was committed in a later step, or its append has failed.
     has_slow_join: bool,
     /// A stable classic group has lost members, and has stayed stable.
     has_lost_members: bool,
@@ -47,7 +47,7 @@ impl Causes {
         let new_type_end = (before.protocol != after.protocol).then(|| log.end());
         self.new_type_end = new_type_end.or(self.new_type_end).filter(|end| *end > log.high_watermark);
         let joins = responses.iter().any(|(token, _)| matches!(at.requests[*token].body, Body::Join { .. }));
-        self.has_slow_join |= joins && after.is(Consumer) && !at.has_sent;
+        self.has_slow_join |= joins && after.is(Consumer) && (!at.has_sent || at.refuses);
         let is_stable = [before, after].iter().all(|view| view.is(Classic) && view.state == "Stable");
         self.has_lost_members = is_stable
             && (self.has_lost_members || after.members.len() < before.members.len() && !matches!(input, Input::Load));
