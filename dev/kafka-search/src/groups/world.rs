@@ -313,7 +313,8 @@ impl World<'_> {
         self.judge_loads(self.kafka.log.compactions(&self.segments))?;
         let ours = (self.ours.log.end(), self.ours.log.compactions(&self.segments));
         // Our groups exceed their limit as Kafka's do, and a load then begins a rebalance on purpose.
-        let is_too_large = self.ours.describe(&self.at).members.len() > self.ours.config.max_size;
+        let group = self.ours.describe(&self.at);
+        let is_too_large = group.kind == "classic" && group.members.len() > self.ours.config.max_size;
         self.outcome.count("groups of our core above group.max.size", is_too_large.into());
         loads::judge(self.outcome, Judge::OurLoad, ours, self.ours.has_failed || is_too_large, |kept| {
             self.ours.fields(&self.at, kept)
