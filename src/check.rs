@@ -16,7 +16,7 @@ use bellwether_model::check::survey::Survey;
 use bellwether_model::check::{self, Examination, MODELS, Mutants, Report, Request};
 use bellwether_model::counterexample::{Counterexample, ReducedSearch, reduced_searches};
 use bellwether_model::kafka::Protocol;
-use bellwether_model::keys::keys;
+use bellwether_model::keys::keys_as;
 use bellwether_trace::{Invariant, Rule};
 use clap::builder::PossibleValuesParser;
 use indicatif::{ProgressBar, ProgressDrawTarget, ProgressStyle};
@@ -204,9 +204,10 @@ struct Json<'a> {
 /// Runs the exploration and prints the report.
 pub fn run(args: Args) -> anyhow::Result<ExitCode> {
     if let Some(model) = &args.bounds {
+        let keys = keys_as(model, args.protocol.into());
         print(&match args.format {
-            Format::Human => text::keys(model, &keys(model)),
-            Format::Json => format!("{}\n", json!({"command": "check", "model": model, "bounds": keys(model)})),
+            Format::Human => text::keys(model, &keys),
+            Format::Json => format!("{}\n", json!({"command": "check", "model": model, "bounds": keys})),
         })?;
         return Ok(ExitCode::SUCCESS);
     }

@@ -29,8 +29,6 @@ pub(crate) trait Checked: Live + Show + Harms + Send + Sync + Sized + 'static {
     const GOAL: &'static str;
     /// What liveness assumes, in words.
     const ASSUMES: &'static [&'static str];
-    /// Bounds whose whole graph fits in memory.
-    const LIVENESS_BOUNDS: &'static [Self::Bound];
     type Bound: Copy;
 
     /// The defaults for a custom bound.
@@ -42,6 +40,8 @@ pub(crate) trait Checked: Live + Show + Harms + Send + Sync + Sized + 'static {
     fn values(bound: &Self::Bound) -> BTreeMap<&'static str, Value>;
     fn properties_of(bound: &Self::Bound) -> Vec<Invariant>;
     fn bounds(scope: Scope) -> Vec<Self::Bound>;
+    /// Bounds whose whole graph fits in memory.
+    fn liveness_bounds() -> Vec<Self::Bound>;
     /// The protocol with these rules.
     fn with(bound: Self::Bound, rules: Rules) -> Self;
     /// The bound in which to test a mutant, and the expected result.
@@ -63,19 +63,21 @@ pub(crate) trait Checked: Live + Show + Harms + Send + Sync + Sized + 'static {
 
 macro_rules! checked {
     ($model:ty, $convergence:expr, $module:ident, $($rules:ident).+) => {
-        checked!($model, $convergence, $module, $($rules).+, Bound, bounds, mutant);
+        checked!($model, $convergence, $module, $($rules).+, Bound, bounds, mutant, new);
     };
     ($model:ty, $convergence:expr, $module:ident, $($rules:ident).+, extended) => {
-        checked!($model, $convergence, $module, $($rules).+, Extended, extended, extended);
+        checked!($model, $convergence, $module, $($rules).+, Extended, extended, extended, new);
     };
-    ($model:ty, $convergence:expr, $module:ident, $($rules:ident).+, $bound:ident, $scopes:ident, $mutant:ident) => {
+    (
+        $model:ty, $convergence:expr, $module:ident, $($rules:ident).+,
+        $bound:ident, $scopes:ident, $mutant:ident, $new:ident
+    ) => {
         impl Checked for $model {
             const NAME: &'static str = $module::NAME;
             const CONVERGENCE: Invariant = $convergence;
             const DECLARED: &'static [Declaration] = $module::bounds::$bound::DECLARED;
             const GOAL: &'static str = $module::fairness::GOAL;
             const ASSUMES: &'static [&'static str] = $module::fairness::ASSUMES;
-            const LIVENESS_BOUNDS: &'static [Self::Bound] = $module::fairness::BOUNDS;
             type Bound = $module::bounds::$bound;
 
             fn base() -> Self::Bound {
@@ -99,20 +101,23 @@ macro_rules! checked {
             fn bounds(scope: Scope) -> Vec<Self::Bound> {
                 $module::scopes::$scopes(scope)
             }
+            fn liveness_bounds() -> Vec<Self::Bound> {
+                $module::fairness::BOUNDS.iter().map(|bound| (*bound).into()).collect()
+            }
             fn with(bound: Self::Bound, rules: Rules) -> Self {
-                let mut model = Self::new(bound);
+                let mut model = Self::$new(bound);
                 model.$($rules).+ = rules;
                 model
             }
             fn mutant_of(rule: Rule) -> Option<(Self::Bound, ExpectedResult)> {
-                $module::mutants::$mutant(rule).map(|m| (m.bound, m.fate))
+                $module::mutants::$mutant(rule).map(|m| (m.bound.into(), m.fate))
             }
         }
     };
 }
 
 checked!(Replication, Invariant::Convergence, replication, config.rules);
-checked!(KafkaReplication, Invariant::Convergence, replication, shared.config.rules);
+checked!(KafkaReplication, Invariant::Convergence, replication, shared.config.rules, Extended, kafka, mutant, extended);
 checked!(ExtendedGroups, Invariant::GroupsConvergence, groups, config.rules, extended);
 checked!(ExtendedTransactions, Invariant::TxnConvergence, transactions, config.rules, extended);
 checked!(Quorum, Invariant::QuorumConvergence, quorum, rules);

@@ -27,11 +27,11 @@ pub struct Key {
 }
 
 /// A model's keys, and the default of each. None if there is no such model.
-fn declared(model: &str) -> Option<(&'static [Declaration], BTreeMap<&'static str, Value>)> {
+fn declared(model: &str, protocol: Protocol) -> Option<(&'static [Declaration], BTreeMap<&'static str, Value>)> {
     fn of<M: Checked>() -> (&'static [Declaration], BTreeMap<&'static str, Value>) {
         (M::DECLARED, M::values(&M::base()))
     }
-    MODELS.contains(&model).then(|| for_model!(model, Protocol::Design, of()))
+    MODELS.contains(&model).then(|| for_model!(model, protocol, of()))
 }
 
 /// The keys of all models.
@@ -39,12 +39,18 @@ pub(crate) fn all_declared() -> impl Iterator<Item = &'static Declaration> {
     fn of<M: Checked>() -> &'static [Declaration] {
         M::DECLARED
     }
-    MODELS.iter().flat_map(|model| for_model!(*model, Protocol::Design, of()))
+    MODELS.iter().flat_map(|model| for_model!(*model, Protocol::Kafka44, of()))
 }
 
 /// The keys of a model, in the order of their declaration. Empty if there is no such model.
 pub fn keys(model: &str) -> Vec<Key> {
-    let (declarations, defaults) = declared(model).unwrap_or_default();
+    keys_as(model, Protocol::Design)
+}
+
+/// Like [`keys`], for a protocol. Kafka's model of replication has further keys, which come last.
+#[doc(hidden)]
+pub fn keys_as(model: &str, protocol: Protocol) -> Vec<Key> {
+    let (declarations, defaults) = declared(model, protocol).unwrap_or_default();
     let key = |&Declaration { key, meaning, fault, settings, .. }| Key {
         key,
         default: defaults[key],
@@ -58,7 +64,7 @@ pub fn keys(model: &str) -> Vec<Key> {
 /// The defaults of the model that has exactly these keys, with or without those of its extended bound.
 pub(crate) fn defaults(values: &BTreeMap<&'static str, Value>) -> Option<BTreeMap<&'static str, Value>> {
     MODELS.iter().find_map(|model| {
-        let (declarations, defaults) = declared(model)?;
+        let (declarations, defaults) = declared(model, Protocol::Kafka44)?;
         declarations.get(..values.len())?.iter().all(|known| values.contains_key(known.key)).then_some(defaults)
     })
 }
@@ -68,7 +74,9 @@ pub(crate) fn unexplored(model: &str, bounds: &[&BTreeMap<&'static str, Value>])
     let is_explored = |known: &Declaration| {
         bounds.iter().any(|bound| bound[known.key].is_set() && known.needs.is_none_or(|other| bound[other].is_set()))
     };
-    let (declarations, _) = declared(model).unwrap_or_default();
+    let (design, _) = declared(model, Protocol::Design).unwrap_or_default();
+    let (kafka, _) = declared(model, Protocol::Kafka44).unwrap_or_default();
+    let declarations = if bounds.iter().any(|bound| bound.len() > design.len()) { kafka } else { design };
     declarations.iter().filter(|known| !is_explored(known)).filter_map(|known| known.fault).collect()
 }
 
@@ -94,7 +102,7 @@ pub(crate) fn translated(written: &[(String, String)]) -> Result<Vec<(String, St
                 _ if !on.is_empty() => {
                     return Err(format!("{name}: '{value}' is none of {}", [on, off].concat().join(", ")));
                 }
-                "" if MODELS.iter().copied().flat_map(keys).any(is_count) => {
+                "" if MODELS.iter().flat_map(|model| keys_as(model, Protocol::Kafka44)).any(is_count) => {
                     return Err(format!("{name} needs a number, as in {name}=1"));
                 }
                 "" => "true",

@@ -106,7 +106,7 @@
 //! | `normal.rs`, `symmetry.rs`, `reduced.rs` | three ways to visit fewer states |
 //! | `reduced/offsets.rs`, `reduced/kafka.rs` | the reduction of Kafka's kept offsets and split fetches |
 //! | `whole_states.rs` | the same search on states that keep their whole metadata log, for the proofs |
-//! | `kafka.rs` | the steps in which Apache Kafka differs |
+//! | `kafka.rs`, `kafka/own_steps.rs` | the steps in which Apache Kafka differs |
 //! | `copy.rs` | a fast copy of a state |
 
 pub mod action;

@@ -14,13 +14,21 @@ pub struct Rules {
     off: [u64; WORDS],
     kafka_steps: bool,
     whole_fetches: bool,
+    whole_applies: bool,
+    epochs_in_fetches: bool,
     new_reassignment_lists: bool,
 }
 
 impl Rules {
     /// The full protocol.
-    pub const ALL: Rules =
-        Rules { off: [0; WORDS], kafka_steps: false, whole_fetches: false, new_reassignment_lists: false };
+    pub const ALL: Rules = Rules {
+        off: [0; WORDS],
+        kafka_steps: false,
+        whole_fetches: false,
+        whole_applies: false,
+        epochs_in_fetches: false,
+        new_reassignment_lists: false,
+    };
 
     /// These rules without the given one.
     #[must_use]
@@ -51,6 +59,26 @@ impl Rules {
 
     pub(crate) fn has_whole_fetches(self) -> bool {
         self.whole_fetches
+    }
+
+    /// The same rules, for a model of Kafka whose brokers apply min.insync.replicas together with other metadata.
+    #[must_use]
+    pub(crate) fn with_whole_applies(self) -> Self {
+        Rules { whole_applies: true, ..self }
+    }
+
+    pub(crate) fn has_whole_applies(self) -> bool {
+        self.whole_applies
+    }
+
+    /// The same rules, for a model of Kafka whose brokers fetch only once they know their broker epoch.
+    #[must_use]
+    pub(crate) fn with_epochs_in_fetches(self) -> Self {
+        Rules { epochs_in_fetches: true, ..self }
+    }
+
+    pub(crate) fn has_epochs_in_fetches(self) -> bool {
+        self.epochs_in_fetches
     }
 
     /// The same rules, for a model of Kafka in which a reassignment replaces both lists of an earlier one.

@@ -110,7 +110,7 @@ impl Harms for KafkaReplication {
 
     #[inline(never)]
     fn holds(&self, invariant: Invariant, state: &Self::State) -> bool {
-        Harms::holds(&self.shared, invariant, &state.shared)
+        Harms::holds(&self.shared, invariant, &state.shared) || self.suspends(invariant, state)
     }
 }
 

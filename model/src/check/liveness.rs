@@ -78,7 +78,7 @@ fn run_model<M: Checked>(run: &Run<'_>) -> Result<Liveness, String> {
     let (request, rules) = (run.request, run.protocol.rules());
     let (own, mut searches) = (M::custom(&request.bound)?, Vec::new());
     if request.mutants == Mutants::None {
-        let usual = if run.uses_scope { M::bounds(request.scope) } else { M::LIVENESS_BOUNDS.to_vec() };
+        let usual = if run.uses_scope { M::bounds(request.scope) } else { M::liveness_bounds() };
         for bound in own.map_or(usual, |bound| vec![bound]) {
             searches.push(run.search(&M::with(bound, rules), M::values(&bound)));
         }

@@ -3,7 +3,7 @@
 use bellwether_trace::Invariant;
 
 use super::{Fact, Node, Show};
-use crate::replication::kafka::{KafkaAction, KafkaReplication, KafkaState};
+use crate::replication::kafka::{KafkaAction, KafkaReplication, KafkaState, OwnStep};
 use crate::replication::producers::{in_order, no_duplicate};
 use crate::replication::properties::excused;
 use crate::replication::step::step;
@@ -163,16 +163,14 @@ impl Show for KafkaReplication {
     }
 
     fn is_fault(&self, before: &KafkaState, action: &KafkaAction, after: &KafkaState) -> bool {
-        matches!(action, KafkaAction::Shared(action) if self.shared.is_fault(&before.shared, action, &after.shared))
+        match action {
+            KafkaAction::Shared(action) => self.shared.is_fault(&before.shared, action, &after.shared),
+            _ => matches!(action, KafkaAction::Own(OwnStep::BumpEpoch | OwnStep::ReassignOnly { .. })),
+        }
     }
 
     fn effect(&self, state: &KafkaState, action: &KafkaAction) -> Option<KafkaState> {
-        // No rule applies to the two steps that only Kafka has.
-        let mut next = state.clone();
-        if let KafkaAction::Shared(action) = action {
-            next.shared = self.shared.effect(&state.shared, action)?;
-        }
-        Some(next)
+        self.take(state, *action)
     }
 
     fn wrong(&self, invariant: Invariant, state: &KafkaState) -> Option<String> {

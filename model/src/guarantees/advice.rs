@@ -61,7 +61,7 @@ pub enum Possibility {
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[non_exhaustive]
 pub struct Finding {
-    /// The rule.
+    /// The rule, unless Kafka differs in a step.
     pub rule: Option<Rule>,
     /// The page about it, below `specs/`.
     pub page: &'static str,
@@ -79,6 +79,11 @@ const DROPPED_PROPOSAL: Finding = Finding {
     rule: Some(Rule::IsrKeepsProposal),
     page: "findings/dropped-proposal.md",
     cause: "a leader stops waiting for a follower that it has asked the controller to add to the ISR",
+};
+const WITHOUT_EPOCH: Finding = Finding {
+    rule: None,
+    page: "findings/fetch-without-epoch.md",
+    cause: "a follower that has lost records joins the ISR through a late fetch without a broker epoch",
 };
 /// The placeholder that is reported when Kafka differs in a bound that was not chosen for any known finding.
 const UNNAMED: Finding =
@@ -125,7 +130,8 @@ impl Answer {
     pub fn faults(&self) -> (Vec<&'static str>, Vec<&'static str>) {
         let (mut with, mut without) = (Vec::new(), Vec::new());
         for explored in &self.explored {
-            for key in keys::keys(explored.model) {
+            let has_own_steps = explored.bound.len() > keys::keys(explored.model).len();
+            for key in keys::keys_as(explored.model, if has_own_steps { Protocol::Kafka44 } else { Protocol::Design }) {
                 // These bounds lack the keys of an extended bound.
                 let is_set = explored.bound.get(key.key).is_some_and(|value| value.is_set());
                 let list = if is_set { &mut with } else { &mut without };
@@ -239,6 +245,7 @@ impl<'a> Advisor<'a> {
             let design = self.evidence(setup, anomaly, Protocol::Design);
             let allowed = design.searched.last().filter(|_| design.possibility == Possibility::May);
             searches.sort_by_key(|search| (Some(search) != allowed, search.finding.is_none()));
+            searches.extend(plan::with_own_steps(&searches));
         }
         let mut evidence = Evidence { possibility: Possibility::Never, searched: Vec::new() };
         for search in searches {

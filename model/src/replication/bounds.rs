@@ -7,6 +7,7 @@ use super::action::{Acks, Budget, Config, Noted, Rules};
 use super::log::PackedLog;
 use super::producers::WINDOW;
 use crate::bound::declare_bound;
+use crate::extended::extend_bound;
 
 /// The maximum number of brokers: a packed state has five bits for a set of them.
 pub const MAX_BROKERS: usize = 5;
@@ -77,6 +78,22 @@ declare_bound! {
     "late-reads" late_reads: bool = false, "a response's records are read only when it is sent",
         fault("logs that change during a response");
     "deletes" deletes: bool = false, "replicas delete old records";
+}
+
+// Only Apache Kafka's model has these keys.
+extend_bound! {
+    "early-starts" early_starts: bool = false, "a starting broker may apply old metadata, and fetch without a broker epoch",
+        fault("steps of starting brokers"), needs("crashes");
+    "late-configs" late_configs: bool = false, "a leader may use a new min.insync.replicas later than its other metadata",
+        fault("late changes of min.insync.replicas"), needs("configures");
+    "reorders" reorders: u32 = 0, "new partition epochs without another change, as when the replicas are reordered",
+        fault("reordered replicas");
+}
+
+impl Extended {
+    pub fn check(&self) -> Result<(), String> {
+        if self.reorders > 3 { Err("reorders: at most 3".to_owned()) } else { self.base.check() }
+    }
 }
 
 impl Bound {

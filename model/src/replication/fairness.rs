@@ -1,7 +1,7 @@
 //! What liveness means in this model, what it assumes, and the bounds in which `check --liveness` checks it.
 
 use super::bounds::NOTHING;
-use super::kafka::{KafkaAction, KafkaReplication, KafkaState};
+use super::kafka::{KafkaAction, KafkaReplication, KafkaState, OwnStep};
 use super::model::healing_rank;
 use super::scopes::BASE;
 use super::{Action, Bound, Packed, Replication};
@@ -72,6 +72,10 @@ impl Live for KafkaReplication {
     fn fairness(&self, state: &KafkaState, action: &KafkaAction) -> Fairness {
         match action {
             KafkaAction::Shared(action) => self.shared.fairness(&state.shared, action),
+            KafkaAction::Own(OwnStep::ApplyConfig { broker } | OwnStep::ElectLater { leader: broker }) => {
+                Fairness::of(self.action_kind(action), [*broker, 0], true)
+            }
+            KafkaAction::Own(_) => Fairness::Optional,
             _ => Fairness::of(self.action_kind(action), [0, 0], matches!(action, KafkaAction::Record(_))),
         }
     }

@@ -1,16 +1,29 @@
 //! Replication with Apache Kafka's own steps, where they differ from Bellwether's protocol by more than a missing rule.
 //!
-//! Most of these are variants of the shared steps, which `Rules::has_kafka_steps` selects. This model adds one more: a
+//! Most of these are variants of the shared steps, which `Rules::has_kafka_steps` selects. This model adds another: a
 //! leader handles a fetch in two steps. `Partition.fetchRecords` checks the leader epoch and releases its lock, and
-//! `updateFollowerFetchState` then records the follower's offset without checking again.
+//! `updateFollowerFetchState` then records the follower's offset without checking again. The module `own_steps` has
+//! further steps, which only some bounds allow.
+
+mod own_steps;
 
 use std::sync::LazyLock;
 
 use bellwether_trace::{FetchResult, Invariant};
 use stateright::{Model, Property};
 
+use self::own_steps::OwnState;
+#[doc(hidden)]
+pub use self::own_steps::OwnStep;
+use super::bounds::Extended;
+use super::properties::is_suspended;
+#[doc(hidden)]
+pub use super::step::kafka::reader_of_min_isr;
+use super::step::kafka::{NO_BROKER_EPOCH, is_starting};
 pub use super::step::kafka::{advance_with_min_isr, bump_partition_epoch, record_fetch, rules_of_first_half};
-use super::{Action, Bound, BrokerId, MAX_BROKERS, Offset, Packed, Phase, Remote, Replication, fetch_verdict, normal};
+use super::{
+    Action, Bound, BrokerId, MAX_BROKERS, Offset, Packed, Phase, Remote, Replication, fetch_verdict, symmetry,
+};
 use crate::engine::{Explore, Reduction};
 use crate::kafka::Protocol;
 
@@ -24,6 +37,10 @@ pub struct KafkaReplication {
     pub split_fetch: bool,
     /// A proposed fix: a leader forgets its followers' offsets if it has skipped a leader epoch. False in Kafka.
     pub forgets_after_missed_epoch: bool,
+    // The keys of `Extended`.
+    early_starts: bool,
+    late_configs: bool,
+    reorders: u32,
 }
 
 /// A fetch whose epoch the leader has checked, but whose offset it has not recorded yet.
@@ -33,6 +50,7 @@ pub struct Checked {
     pub(super) leader: BrokerId,
     pub(super) follower: BrokerId,
     pub(super) offset: Offset,
+    pub(super) has_broker_epoch: bool,
 }
 
 /// A state of [`KafkaReplication`].
@@ -40,6 +58,7 @@ pub struct Checked {
 pub struct KafkaState {
     pub(crate) shared: Packed,
     pub(super) checked: Option<Checked>,
+    own: OwnState,
 }
 
 /// An action of [`KafkaReplication`].
@@ -52,14 +71,30 @@ pub enum KafkaAction {
     Check(Checked),
     /// The second half: the leader records the follower's offset.
     Record(Checked),
+    /// Another step that only Kafka has.
+    #[doc(hidden)]
+    Own(OwnStep),
 }
 
 impl KafkaReplication {
     /// Kafka 4.4 within a bound.
     pub fn new(bound: Bound) -> Self {
-        let mut shared = Replication::new(bound);
+        Self::extended(bound.extended())
+    }
+
+    /// The same, with the keys that only Kafka's model has.
+    #[doc(hidden)]
+    pub fn extended(Extended { base, early_starts, late_configs, reorders }: Extended) -> Self {
+        let mut shared = Replication::new(base);
         shared.config.rules = Protocol::Kafka44.rules();
-        KafkaReplication { shared, split_fetch: true, forgets_after_missed_epoch: false }
+        KafkaReplication {
+            shared,
+            split_fetch: true,
+            forgets_after_missed_epoch: false,
+            early_starts,
+            late_configs,
+            reorders,
+        }
     }
 
     pub(super) fn splits_fetches(&self) -> bool {
@@ -78,13 +113,15 @@ impl KafkaReplication {
     /// Lists the fetches that may be split. These are only the fetches to a leader that was elected again and does not
     /// know it yet.
     fn splits(&self, state: &Packed, out: &mut Vec<KafkaAction>) {
-        let Some(leader) = elected_again(state) else { return };
+        let Some(leader) = elected_again(state).filter(|leader| !is_starting(state, *leader)) else { return };
         for (follower, broker) in state.ids().zip(&state.brokers) {
-            let own = broker.fetch_to(leader).filter(|fetch| broker.alive && fetch.incarnation == broker.incarnation);
-            if let Some(fetch) = own
+            if let Some(fetch) = broker.fetch_to(leader)
+                && broker.alive
+                && [broker.incarnation, NO_BROKER_EPOCH].contains(&fetch.incarnation)
                 && let Some((FetchResult::Ok, _)) = fetch_verdict(state, follower, leader, 0, &self.shared.config)
             {
-                out.push(KafkaAction::Check(Checked { leader, follower, offset: fetch.fetch_offset }));
+                let (offset, has_broker_epoch) = (fetch.fetch_offset, fetch.incarnation != NO_BROKER_EPOCH);
+                out.push(KafkaAction::Check(Checked { leader, follower, offset, has_broker_epoch }));
             }
         }
     }
@@ -98,20 +135,27 @@ impl KafkaReplication {
         forgets.then_some(broker)
     }
 
-    fn shared_step(&self, before: &Packed, action: Action) -> Option<Packed> {
-        let mut after = self.shared.next_state(before, action)?;
-        if let Some(leader) = self.forgetting_leader(before, action) {
-            after.brokers[usize::from(leader)].remote = [None; MAX_BROKERS];
+    /// The state after an action, without its normal form.
+    pub(crate) fn take(&self, before: &KafkaState, action: KafkaAction) -> Option<KafkaState> {
+        let mut after = before.clone();
+        match action {
+            KafkaAction::Shared(action) => {
+                self.take_shared(&mut after, action)?;
+                if let Some(leader) = self.forgetting_leader(&before.shared, action) {
+                    after.shared.brokers[usize::from(leader)].remote = [None; MAX_BROKERS];
+                }
+            }
+            KafkaAction::Check(checked) => checked.check(&mut after.shared),
+            KafkaAction::Record(checked) => checked.record(&mut after.shared),
+            KafkaAction::Own(step) => self.take_own(&mut after, step)?,
         }
+        after.checked = before.checked_after(action, &after.shared);
         Some(after)
     }
 
-    /// A changed copy of a state, in normal form.
-    fn changed(&self, before: &Packed, change: impl FnOnce(&mut Packed)) -> Packed {
-        let mut after = before.clone();
-        change(&mut after);
-        normal::normalise(&mut after, &self.shared.config);
-        after
+    /// Whether an invariant about leaders does not apply, because a starting broker takes itself for the leader.
+    pub(crate) fn suspends(&self, invariant: Invariant, state: &KafkaState) -> bool {
+        self.early_starts && is_suspended(invariant, &state.shared, &self.shared.config)
     }
 }
 
@@ -130,7 +174,7 @@ impl KafkaState {
     /// The fetch that is split after an action, which has led to `after`.
     pub(super) fn checked_after(&self, action: KafkaAction, after: &Packed) -> Option<Checked> {
         let checked = match action {
-            KafkaAction::Shared(_) => self.checked,
+            KafkaAction::Shared(_) | KafkaAction::Own(_) => self.checked,
             KafkaAction::Check(checked) => Some(checked),
             KafkaAction::Record(_) => None,
         };
@@ -147,7 +191,8 @@ impl Checked {
     /// The effect of [`KafkaAction::Record`] on the shared state.
     pub(super) fn record(self, state: &mut Packed) {
         let (Checked { leader, offset, .. }, follower) = (self, usize::from(self.follower));
-        let remote = Remote { end: offset, incarnation: state.brokers[follower].incarnation };
+        let incarnation = if self.has_broker_epoch { state.brokers[follower].incarnation } else { NO_BROKER_EPOCH };
+        let remote = Remote { end: offset, incarnation };
         state.brokers[usize::from(leader)].remote[follower] = Some(remote);
         // A newer fetch may be waiting in the leader's purgatory. The follower repeats that fetch after
         // replica.fetch.wait.max.ms, which corrects the offset.
@@ -169,23 +214,25 @@ impl Model for KafkaReplication {
     type Action = KafkaAction;
 
     fn init_states(&self) -> Vec<KafkaState> {
-        self.shared.init_states().into_iter().map(|shared| KafkaState { shared, checked: None }).collect()
+        let initial = |shared| KafkaState { shared, checked: None, own: OwnState::default() };
+        self.shared.init_states().into_iter().map(initial).collect()
     }
 
     fn actions(&self, state: &KafkaState, out: &mut Vec<KafkaAction>) {
         let mut shared = Vec::new();
         self.shared.actions(&state.shared, &mut shared);
-        out.extend(shared.into_iter().map(KafkaAction::Shared));
+        if self.has_own_steps() {
+            self.list_with_own_steps(state, shared, out);
+        } else {
+            out.extend(shared.into_iter().map(KafkaAction::Shared));
+        }
         self.split_actions(state, out);
     }
 
     fn next_state(&self, state: &KafkaState, action: KafkaAction) -> Option<KafkaState> {
-        let shared = match action {
-            KafkaAction::Shared(action) => self.shared_step(&state.shared, action)?,
-            KafkaAction::Check(checked) => self.changed(&state.shared, |shared| checked.check(shared)),
-            KafkaAction::Record(checked) => self.changed(&state.shared, |shared| checked.record(shared)),
-        };
-        Some(KafkaState { checked: state.checked_after(action, &shared), shared })
+        let mut next = self.take(state, action)?;
+        self.normalise(&mut next);
+        Some(next)
     }
 
     fn properties(&self) -> Vec<Property<Self>> {
@@ -199,7 +246,7 @@ impl Model for KafkaReplication {
 }
 
 fn condition<const I: usize>(model: &KafkaReplication, state: &KafkaState) -> bool {
-    super::model::CONDITIONS[I](&model.shared, &state.shared)
+    super::model::CONDITIONS[I](&model.shared, &state.shared) || model.suspends(Invariant::ALL[I], state)
 }
 
 const CONDITIONS: [fn(&KafkaReplication, &KafkaState) -> bool; Invariant::ALL.len()] =
@@ -210,7 +257,8 @@ const WHOLE: u8 = u8::MAX;
 
 impl Explore for KafkaReplication {
     fn action_names(&self) -> &'static [&'static str] {
-        static NAMES: LazyLock<Vec<&str>> = LazyLock::new(|| [&Action::NAMES[..], &["check", "record"]].concat());
+        static NAMES: LazyLock<Vec<&str>> =
+            LazyLock::new(|| [&Action::NAMES[..], &["check", "record"], &OwnStep::NAMES].concat());
         &NAMES
     }
 
@@ -219,12 +267,15 @@ impl Explore for KafkaReplication {
             KafkaAction::Shared(action) => action.kind(),
             KafkaAction::Check(_) => Action::NAMES.len(),
             KafkaAction::Record(_) => Action::NAMES.len() + 1,
+            KafkaAction::Own(step) => Action::NAMES.len() + 2 + step.kind(),
         }
     }
 
     fn step_into(&self, state: &KafkaState, action: KafkaAction, next: &mut KafkaState) -> bool {
         match action {
-            KafkaAction::Shared(shared) if self.forgetting_leader(&state.shared, shared).is_none() => {
+            KafkaAction::Shared(shared)
+                if !self.has_own_steps() && self.forgetting_leader(&state.shared, shared).is_none() =>
+            {
                 let is_possible = self.shared.step_into(&state.shared, shared, &mut next.shared);
                 next.checked = state.checked_after(action, &next.shared);
                 is_possible
@@ -239,16 +290,29 @@ impl Explore for KafkaReplication {
 
     fn pack(&self, state: &KafkaState, out: &mut Vec<u8>) {
         match state.checked {
-            Some(Checked { leader, follower, offset }) => out.extend([leader, follower, offset as u8]),
+            Some(Checked { leader, follower, offset, has_broker_epoch }) => {
+                out.extend([leader, follower, offset as u8, has_broker_epoch.into()]);
+            }
             None => out.push(WHOLE),
+        }
+        if self.has_own_steps() {
+            state.own.pack(out);
         }
         self.shared.pack(&state.shared, out);
     }
 
     fn unpack(&self, bytes: &[u8]) -> KafkaState {
-        let checked =
-            (bytes[0] != WHOLE).then(|| Checked { leader: bytes[0], follower: bytes[1], offset: bytes[2].into() });
-        KafkaState { shared: self.shared.unpack(&bytes[if checked.is_some() { 3 } else { 1 }..]), checked }
+        let (checked, bytes) = match *bytes {
+            [leader, follower, offset, named, ref rest @ ..] if leader != WHOLE => {
+                (Some(Checked { leader, follower, offset: offset.into(), has_broker_epoch: named == 1 }), rest)
+            }
+            _ => (None, &bytes[1..]),
+        };
+        let (own, bytes) = match self.has_own_steps() {
+            true => (OwnState::unpack(bytes), &bytes[OwnState::BYTES..]),
+            false => (OwnState::default(), bytes),
+        };
+        KafkaState { shared: self.shared.unpack(bytes), checked, own }
     }
 
     /// A split fetch names brokers by number, so a state with such a fetch is not merged with its symmetric variants.
@@ -257,8 +321,8 @@ impl Explore for KafkaReplication {
         if state.checked.is_some() {
             return self.pack(state, out);
         }
-        out.push(WHOLE);
-        self.shared.symmetric(&state.shared, out);
+        out.extend([WHOLE, state.own.reorders]);
+        out.extend(symmetry::hash(&state.shared, &state.own.marks()).to_le_bytes());
     }
 
     fn settled(&self, state: &KafkaState) -> bool {
@@ -271,18 +335,24 @@ impl Explore for KafkaReplication {
     }
 
     fn heal(&self, state: &KafkaState) -> Option<KafkaAction> {
-        state.checked.map(KafkaAction::Record).or_else(|| self.shared.heal(&state.shared).map(KafkaAction::Shared))
+        let own = || self.due_steps(state).next().map(KafkaAction::Own);
+        state
+            .checked
+            .map(KafkaAction::Record)
+            .or_else(own)
+            .or_else(|| self.shared.heal(&state.shared).map(KafkaAction::Shared))
     }
 
     fn describe(&self, before: &KafkaState, action: &KafkaAction, after: &KafkaState) -> String {
         match *action {
             KafkaAction::Shared(action) => self.shared.describe(&before.shared, &action, &after.shared),
-            KafkaAction::Check(Checked { leader, follower, offset }) => {
+            KafkaAction::Own(step) => self.describe_own(&before.shared, step, &after.shared),
+            KafkaAction::Check(Checked { leader, follower, offset, .. }) => {
                 format!(
                     "broker {leader}: checks the epoch in the fetch of broker {follower}, whose log ends at {offset}"
                 )
             }
-            KafkaAction::Record(Checked { leader, follower, offset }) => {
+            KafkaAction::Record(Checked { leader, follower, offset, .. }) => {
                 format!(
                     "broker {leader}: records that the log of broker {follower} ends at {offset}, without checking again"
                 )

@@ -16,6 +16,7 @@ use super::producers::{Batch, BatchOutcome, verdict};
 use super::state::{
     Alter, AlterStatus, Broker, BrokerId, BrokerSet, Consumer, Flight, MetaEntry, Phase, Remote, State,
 };
+use super::step::kafka::NO_BROKER_EPOCH;
 use super::step::{self, Departure, high_watermark_limit};
 use super::{normal, pack, properties, symmetry};
 use crate::engine::{Explore, Reduction};
@@ -254,7 +255,7 @@ impl Replication {
         }
     }
 
-    fn client_actions(&self, state: &Packed, broker: BrokerId, leads: bool, out: &mut Vec<Action>) {
+    pub(super) fn client_actions(&self, state: &Packed, broker: BrokerId, leads: bool, out: &mut Vec<Action>) {
         let b = &state.brokers[usize::from(broker)];
         let (budget, used) = (&self.config.budget, &state.used);
         let enough = b.isr.len() >= step::min_isr(state, broker);
@@ -331,7 +332,8 @@ impl Replication {
             let joins = (remote.end >= b.high_watermark || !self.holds(Rule::IsrExpandHighWatermark))
                 && (remote.end >= b.epoch_start || !self.holds(Rule::IsrExpandEpochStart))
                 && (view.active().contains(m) || !self.holds(Rule::IsrExpandUnfenced))
-                && (remote.incarnation == view.incarnations[usize::from(m)] || !self.holds(Rule::IsrExpandBrokerEpoch));
+                && ([view.incarnations[usize::from(m)], NO_BROKER_EPOCH].contains(&remote.incarnation)
+                    || !self.holds(Rule::IsrExpandBrokerEpoch));
             if joins {
                 out.push(Action::ProposeIsr { broker, isr: b.isr.with(m) });
             }
@@ -524,7 +526,7 @@ impl Explore for Replication {
     }
 
     fn symmetric(&self, state: &Packed, out: &mut Vec<u8>) {
-        out.extend(symmetry::hash(state).to_le_bytes());
+        out.extend(symmetry::hash(state, &[]).to_le_bytes());
     }
 
     /// Recovery begins with brokers restarting, registering and applying the metadata. Without new faults, these steps

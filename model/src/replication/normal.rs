@@ -10,9 +10,14 @@ use super::state::{Alter, AlterStatus, Broker, BrokerId, BrokerSet, FetchRespons
 
 /// Brings a state into its normal form.
 pub fn normalise(state: &mut State<PackedLog>, config: &Config) {
+    normalise_keeping(state, state.metadata.last_index(), config);
+}
+
+/// Like [`normalise`], but keeps the metadata from the index `needed` on.
+pub(super) fn normalise_keeping(state: &mut State<PackedLog>, needed: u32, config: &Config) {
     drop_messages(state, config);
     clear_unused_fields(state, config);
-    state.trim_under(config.rules);
+    state.trim_before(needed, config.rules.holds(Rule::RegistrationCatchUp));
     rebase(state);
 }
 

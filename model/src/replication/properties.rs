@@ -21,15 +21,21 @@ pub fn violations<L: Log>(state: &State<L>, config: &Config) -> Vec<Invariant> {
         let of_the_model = |i: &Invariant| i.kind() == Kind::Always && i.model() == super::NAME;
         Invariant::ALL.iter().copied().filter(of_the_model).collect()
     });
-    // A broker of Apache Kafka may consider itself the leader while it starts, and may have lost records. It serves
-    // nobody until it has learned better.
-    let is_idle = config.rules.has_kafka_steps() && state.ids().any(|b| state.leads(b) && is_starting(state, b));
-    let is_due = |i: &Invariant| is_guaranteed(*i, state, config) && !(is_idle && OF_LEADERS.contains(i));
-    ALWAYS.iter().copied().filter(|i| is_due(i) && !holds(*i, state, config)).collect()
+    let is_broken = |i: &Invariant| is_guaranteed(*i, state, config) && !holds(*i, state, config);
+    ALWAYS.iter().copied().filter(|i| is_broken(i) && !is_suspended(*i, state, config)).collect()
+}
+
+/// A broker of Apache Kafka may consider itself the leader while it starts, and may have lost records. It serves nobody
+/// until it has learned better, so the invariants about leaders do not apply meanwhile.
+pub(super) fn is_suspended<L: Log>(invariant: Invariant, state: &State<L>, config: &Config) -> bool {
+    config.rules.has_kafka_steps()
+        && OF_LEADERS.contains(&invariant)
+        && state.ids().any(|b| state.leads(b) && is_starting(state, b))
 }
 
 /// The invariants about a leader's own state.
-const OF_LEADERS: [Invariant; 5] = [
+const OF_LEADERS: [Invariant; 6] = [
+    Invariant::ConsumerOneHistory,
     Invariant::LeaderCompleteness,
     Invariant::WeakIsr,
     Invariant::ConsistentRead,

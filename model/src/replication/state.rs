@@ -492,8 +492,12 @@ impl<L: Log> State<L> {
 
     /// Drops the metadata entries that no broker can act on any more. Indices do not change.
     pub fn trim(&mut self, catch_up: bool) {
+        self.trim_before(self.metadata.last_index(), catch_up);
+    }
+
+    /// Like [`State::trim`], but keeps the entries from the index `needed` on.
+    pub(super) fn trim_before(&mut self, mut needed: u32, catch_up: bool) {
         let last = self.metadata.last_index();
-        let mut needed = last;
         for (i, b) in self.brokers.iter().enumerate() {
             let from = match b.applied {
                 Some(index) => index,

@@ -4,7 +4,8 @@ use super::{Alter, AlterStatus, Broker, FetchResponse, Flight, Log, MetaEntry, P
 use crate::label::{Label, Labels, flags, memberships, sum, word};
 
 /// A hash of a state in normal form. States that differ only in the numbering of their brokers have the same hash.
-pub(super) fn hash(state: &Packed) -> u64 {
+/// `marks` is empty, or has further state of each broker.
+pub(super) fn hash(state: &Packed, marks: &[u16]) -> u64 {
     let State { metadata, brokers, seen, consumer, acked_all, acked_one, sent: _, used: _ } = state;
     let [counters @ .., asked, changed] = pack::counters(state);
     let ends = word([asked.into(), changed.into(), seen.end(), acked_all.end(), acked_one.end()]);
@@ -14,6 +15,7 @@ pub(super) fn hash(state: &Packed) -> u64 {
     }
     let mut labels = Labels::new(brokers.len());
     labels.all_mut().iter_mut().zip(brokers).for_each(|(label, broker)| *label = own(broker));
+    labels.all_mut().iter_mut().zip(marks).for_each(|(label, mark)| *label = label.with((*mark).into(), 0));
     for entry in &metadata.entries {
         let MetaEntry {
             leader,

@@ -1,8 +1,9 @@
 //! The model of Apache Kafka: what it breaks, and which fix for a re-elected leader is enough.
 
-use bellwether_model::engine::{Options, explore};
+use bellwether_model::engine::{Explore as _, Options, explore};
 use bellwether_model::kafka::LACKING;
 use bellwether_model::replication::Bound;
+use bellwether_model::replication::bounds::Extended;
 use bellwether_model::replication::kafka::KafkaReplication;
 use bellwether_model::replication::scopes::BASE;
 use bellwether_trace::{Invariant, Kind, Rule};
@@ -46,8 +47,28 @@ fn forgetting_the_followers_is_enough_only_if_a_fetch_is_one_step() {
 fn an_outdated_offset_that_is_recorded_late_is_corrected() {
     let model = KafkaReplication::new(Bound { brokers: 2, ..AGAIN });
     let outcome = explore(&model, &Options { convergence: true, ..Options::default() }, None);
-    assert!(outcome.complete() && outcome.actions.last() > Some(&0));
+    let record = model.action_names().iter().position(|name| *name == "record").unwrap();
+    assert!(outcome.complete() && outcome.actions[record] > 0);
     assert_eq!((outcome.deadlock, outcome.unhealed), (None, None));
+}
+
+#[test]
+fn the_search_takes_each_step_that_only_kafka_has_and_recovers_from_it() {
+    let two = Bound { brokers: 2, reads: false, ..BASE };
+    let restart = Bound { crashes: 1, lossy: 1, reads: true, consumers: 1, ..two };
+    let offline = Bound { brokers: 1, spares: 1, unclean: true, crashes: 1, reassigns: 1, records: 0, ..two };
+    for (step, bound) in [
+        ("fetch-without-epoch", Extended { early_starts: true, ..restart.extended() }),
+        ("apply-config", Extended { late_configs: true, ..Bound { configures: 1, ..two }.extended() }),
+        ("bump-epoch", Extended { reorders: 1, ..Bound { fences: 1, ..two }.extended() }),
+        ("elect-later", offline.extended()),
+    ] {
+        let model = KafkaReplication::extended(bound);
+        let outcome = explore(&model, &Options { convergence: true, reduction: true, ..Options::default() }, None);
+        let kind = model.action_names().iter().position(|name| *name == step).unwrap();
+        assert!(outcome.complete() && outcome.actions[kind] > 0, "{step}");
+        assert_eq!((outcome.deadlock, outcome.unhealed, broken(&model)), (None, None, None), "{step}");
+    }
 }
 
 #[test]

@@ -116,7 +116,7 @@ impl PartitionOracle {
         let Event::Fetch { leader, broker_epoch, .. } = &mut event else { return Ok(()) };
         let (leader, as_sent) = (self.replica(*leader)?, *broker_epoch);
         // The controller's response to the registration may still be on its way.
-        if as_sent == NO_EPOCH && self.state.controller().fenced.contains(here) {
+        if as_sent == NO_EPOCH && self.state.controller().fenced.minus(self.kafka.know_epoch).contains(here) {
             *broker_epoch = nodes.broker_epoch(node, nodes.incarnation(node));
         }
         self.follow(nodes, node, &event)?;

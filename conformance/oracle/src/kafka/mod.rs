@@ -7,8 +7,8 @@ mod controller;
 mod fetches;
 mod lifecycle;
 
-use bellwether_model::replication::kafka::advance_with_min_isr;
-use bellwether_model::replication::{Action, BrokerId, MAX_BROKERS, Refusal, advance};
+use bellwether_model::replication::kafka::{advance_with_min_isr, reader_of_min_isr};
+use bellwether_model::replication::{Action, BrokerId, BrokerSet, MAX_BROKERS, Refusal, advance};
 use bellwether_trace::{ApplyConfig, Change, ErrorCode, Event, NodeId};
 
 use self::fetches::Fetches;
@@ -27,6 +27,10 @@ pub(crate) struct KafkaPartition {
     fetches: Fetches,
     /// The min.insync.replicas that each replica uses, once it has said so.
     min_isr: [Option<u32>; MAX_BROKERS],
+    /// The metadata entry that each replica had applied when it last stopped.
+    resumes_at: [u32; MAX_BROKERS],
+    /// The brokers whose session has ended since they registered. They had a session, so they know their broker epoch.
+    know_epoch: BrokerSet,
 }
 
 impl KafkaPartition {
@@ -34,6 +38,8 @@ impl KafkaPartition {
     pub(crate) fn assign(&mut self, broker: BrokerId) {
         self.fetches.forget(broker);
         self.min_isr[usize::from(broker)] = None;
+        self.resumes_at[usize::from(broker)] = 0;
+        self.know_epoch = self.know_epoch.without(broker);
     }
 }
 
@@ -54,6 +60,12 @@ fn with_proposers_epoch(nodes: &Nodes, node: NodeId, event: &Event) -> Option<Ev
 impl PartitionOracle {
     /// Handles the events that need more than an action of the model in a trace of Apache Kafka; None for the others.
     pub(crate) fn kafka_step(&mut self, nodes: &Nodes, node: NodeId, event: &Event) -> Option<Result<(), Reason>> {
+        if let Event::Fence { broker, .. } | Event::Register { broker, .. } = *event
+            && let Some(broker) = self.names.replica(broker)
+        {
+            let known = self.kafka.know_epoch.without(broker);
+            self.kafka.know_epoch = if matches!(event, Event::Fence { .. }) { known.with(broker) } else { known };
+        }
         match event {
             Event::BumpEpoch(bump) => {
                 self.next_epoch(nodes);
@@ -82,7 +94,9 @@ impl PartitionOracle {
             Event::Start { logs, .. } => {
                 return self.restart(nodes, node, here, logs.first().map(|log| log.log_end), event);
             }
-            Event::Apply { .. } => return self.check_configured(here).err().map(Err),
+            Event::Apply { metadata_offset, .. } => {
+                return self.check_resumes(here, *metadata_offset).and(self.check_configured(here)).err().map(Err);
+            }
             Event::ApplyConfig(config) => self.apply_config(here, config),
             Event::Fetch { .. } => self.send_fetch(nodes, node, here, event),
             Event::CheckFetch(check) => self.check_fetch(nodes, node, here, check),
@@ -94,10 +108,7 @@ impl PartitionOracle {
 
     /// Takes a step of the model. A leader goes by the min.insync.replicas that it has said it uses.
     pub(crate) fn advance_as_configured(&mut self, action: &Action) -> Result<(), Refusal> {
-        if let Action::Produce { broker, .. }
-        | Action::Reject { broker }
-        | Action::Ack { broker, .. }
-        | Action::HighWatermark { broker, .. } = *action
+        if let Some(broker) = reader_of_min_isr(action)
             && let Some(&Some(min_isr)) = self.kafka.min_isr.get(usize::from(broker))
         {
             return advance_with_min_isr(&mut self.state, broker, min_isr, action, &self.config);
@@ -113,6 +124,9 @@ impl PartitionOracle {
         log_end: Option<i64>,
         event: &Event,
     ) -> Option<Result<(), Reason>> {
+        if let Some(applied) = self.state.broker(here)?.applied {
+            self.kafka.resumes_at[usize::from(here)] = applied;
+        }
         self.finish_append(here, log_end.unwrap_or(0));
         self.state.brokers.get_mut(usize::from(here))?.incarnation = nodes.incarnation(node).saturating_sub(1);
         Some(self.follow(nodes, node, event).map(|()| {
@@ -154,6 +168,16 @@ impl PartitionOracle {
         self.check_min_isr(here, config.min_isr)?;
         self.kafka.min_isr[usize::from(here)] = Some(config.min_isr);
         Ok(())
+    }
+
+    /// Checks that a broker does not go back behind what its previous incarnation has applied.
+    fn check_resumes(&self, here: BrokerId, metadata_offset: i64) -> Result<(), Reason> {
+        match self.names.index(metadata_offset) {
+            Some(index) if index < self.kafka.resumes_at[usize::from(here)] => {
+                Err(Reason::new("the broker had applied later metadata before it stopped"))
+            }
+            _ => Ok(()),
+        }
     }
 
     /// Checks that a leader has applied the configuration of its last metadata, before it applies more.

@@ -136,6 +136,27 @@ fn a_starting_broker_may_take_its_old_role_but_serves_nobody() {
     assert_eq!(why(&[launch]).unwrap(), "No `recover` follows, so the broker's logs are unknown.");
 }
 
+const RESTART: &str = r#"2 "e":"launch","previous_broker_epoch":-1
+    2 "e":"recover","logs":[{TP,EMPTY,"epochs":[]}]"#;
+const FENCED: &str = r#"9 "e":"fence","broker":2,"metadata_offset":8,"changes":[{TP,ALONE}]"#;
+const APPLIES_FENCING: &str = r#"2 "e":"apply",TP,"metadata_offset":8,ALONE,EMPTY"#;
+
+#[test]
+fn a_starting_broker_does_not_go_back_behind_its_previous_incarnation() {
+    let old = r#"2 "e":"apply",TP,"metadata_offset":6,FIRST,"partition_epoch":0,EMPTY"#;
+    assert_eq!(why(&[FENCED, RESTART, old]), None);
+    let goes_back = why(&[FENCED, APPLIES_FENCING, RESTART, old]);
+    assert_eq!(goes_back.unwrap(), "The broker had applied later metadata before it stopped.");
+}
+
+#[test]
+fn only_a_starting_broker_fetches_without_a_broker_epoch() {
+    let fetch = r#"2 "e":"fetch",TP,"leader":1,FROM_0,"broker_epoch":-1"#;
+    let registers = r#"9 "e":"register","broker":2,"broker_epoch":9,"clean":false,"metadata_offset":9,"changes":[]"#;
+    assert_eq!(why(&[FENCED, RESTART, APPLIES_FENCING, fetch, registers, fetch]), None);
+    assert_eq!(why(&[FENCED, fetch]).unwrap(), "`broker_epoch` is -1, but in the model it is 2.");
+}
+
 #[test]
 fn a_starting_leader_may_propose_without_a_broker_epoch_but_is_refused() {
     let request = r#"TP,"leader_epoch":0,"partition_epoch":0,"isr":[{"broker":1,"broker_epoch":-1}]"#;

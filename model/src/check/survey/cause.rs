@@ -61,13 +61,15 @@ enum Repair {
     Rule(Rule),
     WholeFetch,
     ReassignmentLists,
+    WholeApply,
+    EpochInFetch,
 }
 
 impl Repair {
     fn all(model: &str) -> Vec<Repair> {
         let rules = LACKING.into_iter().filter(|rule| has_rule(model, *rule)).map(Repair::Rule);
-        let steps = [Repair::WholeFetch, Repair::ReassignmentLists].into_iter().filter(|_| model == replication::NAME);
-        rules.chain(steps).collect()
+        let steps = [Repair::WholeFetch, Repair::ReassignmentLists, Repair::WholeApply, Repair::EpochInFetch];
+        rules.chain(steps.into_iter().filter(|_| model == replication::NAME)).collect()
     }
 
     fn id(self) -> &'static str {
@@ -75,6 +77,8 @@ impl Repair {
             Repair::Rule(rule) => rule.id(),
             Repair::WholeFetch => "model.fetch-is-one-step",
             Repair::ReassignmentLists => "broker.reassignment-lists",
+            Repair::WholeApply => "model.apply-is-one-step",
+            Repair::EpochInFetch => "model.fetch-has-broker-epoch",
         }
     }
 
@@ -83,6 +87,8 @@ impl Repair {
             Repair::Rule(rule) => rules.with(*rule),
             Repair::WholeFetch => rules.with_whole_fetches(),
             Repair::ReassignmentLists => rules.with_new_reassignment_lists(),
+            Repair::WholeApply => rules.with_whole_applies(),
+            Repair::EpochInFetch => rules.with_epochs_in_fetches(),
         }
     }
 }
@@ -201,10 +207,14 @@ mod tests {
 
     const LIMITS: Limits = Limits { states: 100_000, memory: u64::MAX, end: None };
 
+    fn with(subject: &Subject, bound: &[(&str, u32)]) -> Configuration {
+        let key = |name| subject.keys.iter().position(|known| known.key == name).unwrap();
+        bound.iter().fold(subject.base.clone(), |bound, (name, value)| bound.with(key(*name), *value))
+    }
+
     fn cause(rules: Rules, limits: Limits, bound: &[(&str, u32)]) -> Option<Cause> {
         let subject = Subject::of(replication::NAME, Protocol::Kafka44);
-        let key = |name| subject.keys.iter().position(|known| known.key == name).unwrap();
-        let bound = bound.iter().fold(subject.base.clone(), |bound, (name, value)| bound.with(key(*name), *value));
+        let bound = with(&subject, bound);
         let Searched::Violated(invariant) = subject.search(&bound, rules, None, LIMITS) else { panic!("no violation") };
         Diagnostician::new(Protocol::Kafka44, rules, limits).diagnose(&subject, &bound, invariant).cause
     }
@@ -222,6 +232,34 @@ mod tests {
         let there_and_back = [("brokers", 1), ("spares", 1), ("reassigns", 2), ("records", 0), ("reads", 0)];
         let lists = Cause::Known(vec!["broker.reassignment-lists"]);
         assert_eq!(cause(Protocol::Kafka44.rules(), LIMITS, &there_and_back), Some(lists));
+    }
+
+    /// The repairs that a bound needs, if it is not shrunk first.
+    fn traced(invariant: Invariant, bound: &[(&str, u32)], candidates: Vec<Repair>) -> Cause {
+        let subject = Subject::of(replication::NAME, Protocol::Kafka44);
+        let rules = Protocol::Kafka44.rules().with(Rule::IsrKeepsProposal);
+        Diagnostician::new(Protocol::Kafka44, rules, LIMITS).trace(
+            &subject,
+            &with(&subject, bound),
+            invariant,
+            candidates,
+        )
+    }
+
+    #[test]
+    fn a_raised_min_isr_needs_a_second_repair_if_it_is_applied_late() {
+        let bound =
+            [("brokers", 2), ("min-isr", 1), ("elr", 1), ("shrinks", 1), ("configures", 1), ("late-configs", 1)];
+        let repairs = vec![Repair::Rule(Rule::ConfigNewPartitionEpoch), Repair::WholeApply];
+        let both = Cause::Known(vec!["config.new-partition-epoch", "model.apply-is-one-step"]);
+        assert_eq!(traced(Invariant::LeaderCandidateCompleteness, &bound, repairs), both);
+    }
+
+    #[test]
+    fn a_follower_that_starts_twice_is_traced_to_its_fetch_without_an_epoch() {
+        let bound = [("brokers", 2), ("reads", 0), ("crashes", 2), ("lossy", 1), ("early-starts", 1)];
+        let known = Cause::Known(vec!["model.fetch-has-broker-epoch"]);
+        assert_eq!(traced(Invariant::StrongIsr, &bound, vec![Repair::EpochInFetch]), known);
     }
 
     #[test]

@@ -1,7 +1,7 @@
 //! Chooses the searches for each answer: the table's basic bounds, adapted to the user's settings.
 
 use super::search::{Goal, GroupAnomaly, Search};
-use super::{Anomaly, DROPPED_PROPOSAL, Log, REELECTED, Setup};
+use super::{Anomaly, DROPPED_PROPOSAL, Log, REELECTED, Setup, WITHOUT_EPOCH};
 use crate::guarantees::transactions::{self, Isolation};
 use crate::guarantees::{ConsumerSetting, Election, Fault, Question, Setting, bounds};
 use crate::replication::bounds::NOTHING;
@@ -34,6 +34,24 @@ pub(super) fn searches(setup: &Setup, anomaly: Anomaly) -> Vec<Search> {
     };
     // With few replicas, some bounds become equal.
     all.iter().enumerate().filter(|(nth, search)| !all[..*nth].contains(search)).map(|(_, search)| *search).collect()
+}
+
+/// The further searches for Apache Kafka, with the steps that only it has. They have no reduction, so they repeat only
+/// the bounds with at most two faults.
+pub(super) fn with_own_steps(searches: &[Search]) -> Vec<Search> {
+    let mut all = Vec::new();
+    for search in searches {
+        let Goal::Log(question, bound) = search.goal else { continue };
+        let faults = bound.crashes + bound.fences + bound.shrinks + bound.elections;
+        let search = Search { own_steps: true, finding: None, ..*search };
+        all.extend((faults <= 2).then_some(search));
+        if question == Question::Lose && (bound.brokers, bound.records, bound.lossy, faults) == (2, 1, 1, 1) {
+            // The follower starts twice, and is elected.
+            let goal = Goal::Log(question, Bound { stops: 1, elections: 1, ..bound });
+            all.insert(0, Search { goal, finding: Some(WITHOUT_EPOCH), ..search });
+        }
+    }
+    all
 }
 
 fn election(unclean: bool, elr: bool) -> Election {

@@ -131,6 +131,7 @@ mod tests {
         for setting in Setting::all() {
             all.extend(Question::ALL.into_iter().filter_map(|question| plan::reelection(&setting, question)));
         }
+        all.extend(plan::with_own_steps(&all));
         let both = |search| [Protocol::Design, Protocol::Kafka44].map(|protocol| Search { protocol, ..search });
         all.into_iter().flat_map(both).map(|search| (search.key(), search)).collect()
     }
@@ -155,7 +156,8 @@ mod tests {
         let mut chosen: Vec<_> =
             records.iter().filter(|(key, _)| !matches!(searches[*key].goal, Goal::Log(..))).collect();
         for protocol in ["Design", "Kafka44"] {
-            for kind in ["crashes", "resends", "unclean"] {
+            let own_steps = ["early-starts", "reorders"].into_iter().filter(|_| protocol != "Design");
+            for kind in ["crashes", "resends", "unclean"].into_iter().chain(own_steps) {
                 let of_kind = records.iter().filter(|(key, _)| key.starts_with(protocol) && key.contains(kind));
                 let long = of_kind.filter(|(_, found)| found.distinct >= LONG);
                 chosen.push(long.min_by_key(|(_, found)| found.distinct).expect("a record of each kind"));

@@ -14,6 +14,7 @@ use crate::guarantees::consumers::SkippedTwice;
 use crate::guarantees::transactions::{Isolation, OffsetCommit};
 use crate::guarantees::{GuaranteeModel, Limits, Question};
 use crate::kafka::Protocol;
+use crate::replication::bounds::Extended;
 use crate::replication::kafka::{KafkaReplication, KafkaState};
 use crate::replication::{self, Noted};
 use crate::transactions::pipeline::Pipeline;
@@ -46,6 +47,8 @@ pub(super) struct Search {
     pub(super) protocol: Protocol,
     /// The finding that this bound was chosen to show.
     pub(super) finding: Option<Finding>,
+    /// Whether the bound also has the steps that only Kafka's model of replication has.
+    pub(super) own_steps: bool,
 }
 
 /// The result of a search.
@@ -70,7 +73,17 @@ impl SearchResult {
 
 impl Search {
     pub(super) fn new(goal: Goal) -> Search {
-        Search { goal, protocol: Protocol::Design, finding: None }
+        Search { goal, protocol: Protocol::Design, finding: None, own_steps: false }
+    }
+
+    /// These searches have no reduction, so each gets one kind of step: early starts if a broker crashes, and otherwise
+    /// a new partition epoch. No bound here changes min.insync.replicas.
+    fn extended(&self, bound: replication::Bound) -> Extended {
+        match (self.own_steps, bound.crashes) {
+            (false, _) => bound.extended(),
+            (true, 0) => Extended { reorders: 1, ..bound.extended() },
+            (true, _) => Extended { early_starts: true, ..bound.extended() },
+        }
     }
 
     /// Identifies the search in `recorded.txt`. The key includes the `Debug` names of variants, so renaming one makes
@@ -86,6 +99,7 @@ impl Search {
 
     fn place(&self) -> (&'static str, BTreeMap<&'static str, Value>) {
         match self.goal {
+            Goal::Log(_, bound) if self.own_steps => (replication::NAME, self.extended(bound).values()),
             Goal::Log(_, bound) => (replication::NAME, bound.values()),
             Goal::Group(_, bound) => (groups::NAME, bound.values()),
             Goal::Pipeline { bound, .. } => (transactions::NAME, bound.values()),
@@ -102,7 +116,7 @@ impl Search {
         let options = Options { reduction: matches!(self.goal, Goal::Log(..)), ..limits.options() };
         match (self.goal, self.protocol) {
             (Goal::Log(question, bound), Protocol::Design) => find(&in_design(question, bound), 0, options, progress),
-            (Goal::Log(question, bound), _) => find(&on_kafka(question, bound), 0, options, progress),
+            (Goal::Log(question, bound), _) => find(&on_kafka(question, self.extended(bound)), 0, options, progress),
             (Goal::Group(anomaly, bound), _) => find(&self.group(bound), anomaly as usize, options, progress),
             (Goal::Pipeline { twice, isolation, bound }, _) => {
                 find(&pipeline(bound), pipeline_property(twice, isolation), options, progress)
@@ -118,7 +132,7 @@ impl Search {
                 self.replay(&asked.model, choices, |state| asked.broken(state))
             }
             (Goal::Log(question, bound), _) => {
-                let asked = on_kafka(question, bound);
+                let asked = on_kafka(question, self.extended(bound));
                 self.replay(&asked.model, choices, |state| broken_on_kafka(&asked, state))
             }
             (Goal::Group(anomaly, bound), _) => {
@@ -192,14 +206,16 @@ fn in_design(question: Question, bound: replication::Bound) -> GuaranteeModel {
     GuaranteeModel::new(bound, noted, question)
 }
 
-fn on_kafka(question: Question, bound: replication::Bound) -> Asked<KafkaReplication, GuaranteeModel> {
-    let (mut model, question) = (KafkaReplication::new(bound), in_design(question, bound));
+fn on_kafka(question: Question, bound: Extended) -> Asked<KafkaReplication, GuaranteeModel> {
+    let (mut model, question) = (KafkaReplication::extended(bound), in_design(question, bound.base));
     model.shared.config.noted = question.model.config.noted;
     Asked { model, question }
 }
 
 fn broken_on_kafka(asked: &Asked<KafkaReplication, GuaranteeModel>, state: &KafkaState) -> bool {
+    let is_about_leader = !asked.question.question.is_about_resends();
     asked.question.broken(&state.shared)
+        && !(is_about_leader && asked.model.suspends(Invariant::LeaderCompleteness, state))
 }
 
 impl Ask<KafkaReplication> for GuaranteeModel {

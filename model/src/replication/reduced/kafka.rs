@@ -21,7 +21,9 @@ impl KafkaReplication {
     /// the offsets of an old epoch, from which the first search takes its split fetches. With
     /// isr.keeps-proposal, the reduction has not been compared with the full search.
     pub(in crate::replication) fn is_reducible(&self) -> bool {
-        self.shared.meets_premises() && LACKING_IN_KAFKA.iter().all(|rule| !self.shared.config.rules.holds(*rule))
+        self.shared.meets_premises()
+            && !self.has_own_steps()
+            && LACKING_IN_KAFKA.iter().all(|rule| !self.shared.config.rules.holds(*rule))
     }
 }
 
@@ -33,7 +35,7 @@ fn splits_of_received_fetches(state: &Packed) -> impl Iterator<Item = Checked> {
         let leader = leader?;
         let remote = state.brokers[usize::from(leader)].remote[usize::from(follower)]?;
         let is_own = f.alive && remote.incarnation == f.incarnation;
-        (is_own && remote.end > 0).then_some(Checked { leader, follower, offset: remote.end })
+        (is_own && remote.end > 0).then_some(Checked { leader, follower, offset: remote.end, has_broker_epoch: true })
     })
 }
 

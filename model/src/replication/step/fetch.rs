@@ -2,6 +2,7 @@
 
 use bellwether_trace::{ErrorCode, FetchEffect, FetchResult, Rule};
 
+use super::kafka::NO_BROKER_EPOCH;
 use super::{me, me_mut, require};
 use crate::replication::action::{Config, Refusal};
 use crate::replication::log::{Epoch, Log, Offset};
@@ -99,7 +100,7 @@ pub fn fetch_verdict<L: Log>(
 /// records that the fetch claims (KAFKA-15221). Kafka compares only if the broker is unfenced, and if the fetch
 /// names a broker epoch.
 pub(super) fn is_from_earlier_incarnation(view: &MetaEntry, follower: BrokerId, sender: u16, config: &Config) -> bool {
-    let compares = !config.rules.has_kafka_steps() || sender != 0 && !view.fenced.contains(follower);
+    let compares = !config.rules.has_kafka_steps() || sender != NO_BROKER_EPOCH && !view.fenced.contains(follower);
     compares && sender < view.incarnations[usize::from(follower)] && config.rules.holds(Rule::FetchBrokerEpoch)
 }
 
@@ -114,6 +115,15 @@ fn flight_mut<L: Log>(state: &mut State<L>, follower: BrokerId, leader: BrokerId
 /// Whether the follower's incarnation that sent this message is gone.
 fn is_orphan<L: Log>(follower: &Broker<L>, sender: u16) -> bool {
     !follower.alive || follower.incarnation != sender
+}
+
+/// The incarnation that gets the response to a fetch. A fetch without a broker epoch counts as one of the running
+/// incarnation, if that would send it for the same log.
+fn sender<L: Log>(follower: &Broker<L>, leader: BrokerId, nth: u8, config: &Config) -> Option<u16> {
+    let flight = follower.flight(leader, nth)?;
+    let is_own = flight.incarnation == NO_BROKER_EPOCH
+        && (flight.fetch_offset, flight.last_fetched_epoch) == (follower.log.end(), compared_epoch(follower, config));
+    Some(if is_own { follower.incarnation } else { flight.incarnation })
 }
 
 /// Removes a fetch that is in flight.
@@ -134,6 +144,7 @@ pub(super) fn receive<L: Log>(
 ) -> Result<(), Refusal> {
     let nothing = Refusal { rule: None, why: "the follower has no fetch in flight to a running broker" };
     let (verdict, _) = fetch_verdict(state, follower, leader, nth, config).ok_or(nothing)?;
+    let sender = sender(me(state, follower), leader, nth, config).ok_or(nothing)?;
     let flight = flight_mut(state, follower, leader, nth).ok_or(nothing)?;
     flight.phase = match verdict {
         FetchResult::Ok => Phase::Received,
@@ -142,7 +153,7 @@ pub(super) fn receive<L: Log>(
             Phase::Answered(FetchResponse::Diverging { epoch: epoch as u32, end: end as Offset })
         }
     };
-    let now = Remote { end: flight.fetch_offset, incarnation: flight.incarnation };
+    let now = Remote { end: flight.fetch_offset, incarnation: std::mem::replace(&mut flight.incarnation, sender) };
     // A diverging follower has other records below its fetch offset. Recording that offset would let the high watermark
     // pass records that the follower lacks (KAFKA-13141).
     let update = match verdict {
@@ -155,7 +166,7 @@ pub(super) fn receive<L: Log>(
     }
     // If the follower has stopped, the fetch still had its effect on the leader, but nobody receives the response.
     let parked = config.answers_orphans && verdict == FetchResult::Ok;
-    if is_orphan(me(state, follower), now.incarnation) && !parked {
+    if is_orphan(me(state, follower), sender) && !parked {
         take_flight(state, follower, leader, nth);
     }
     Ok(())

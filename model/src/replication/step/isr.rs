@@ -3,6 +3,7 @@
 use bellwether_trace::{ErrorCode, Rule};
 
 use super::alter::keep_copy;
+use super::kafka::NO_BROKER_EPOCH;
 use super::{guard, in_budget, leading, me, me_mut, require};
 use crate::replication::action::{Config, Refusal};
 use crate::replication::log::Log;
@@ -44,7 +45,7 @@ pub(super) fn propose<L: Log>(
         let active = view.active().contains(m);
         guard(config, Rule::IsrExpandUnfenced, active, "the follower is fenced or shutting down")?;
         // Kafka also trusts a fetch without a broker epoch, which a broker sends before it has registered.
-        let is_unnamed = remote.incarnation == 0 && config.rules.has_kafka_steps();
+        let is_unnamed = remote.incarnation == NO_BROKER_EPOCH && config.rules.has_kafka_steps();
         let current = remote.incarnation == view.incarnations[usize::from(m)] || is_unnamed;
         guard(config, Rule::IsrExpandBrokerEpoch, current, "the follower's last fetch came from another incarnation")?;
     }

@@ -10,6 +10,9 @@ use crate::replication::log::Log;
 use crate::replication::state::{BrokerId, FetchResponse, Flight, MetaEntry, Phase, Remote, State};
 use crate::rules::Rules;
 
+/// The incarnation in a fetch that names no broker epoch.
+pub(in crate::replication) const NO_BROKER_EPOCH: u16 = 0;
+
 /// Whether a broker has applied only metadata from before its own registration. Kafka applies what the log has at its
 /// start, and so may take its previous incarnation's role. (`BrokerServer.startup`)
 pub(in crate::replication) fn is_starting<L: Log>(state: &State<L>, broker: BrokerId) -> bool {
@@ -17,9 +20,18 @@ pub(in crate::replication) fn is_starting<L: Log>(state: &State<L>, broker: Brok
 }
 
 /// Kafka's form of registration.catch-up: a broker opens its listeners only when it has been unfenced.
-pub(super) fn may_serve<L: Log>(state: &State<L>, action: &Action, config: &Config) -> Result<(), Refusal> {
-    let (Action::Produce { broker, .. } | Action::Read { broker, .. } | Action::Receive { leader: broker, .. }) =
-        *action
+pub(in crate::replication) fn may_serve<L: Log>(
+    state: &State<L>,
+    action: &Action,
+    config: &Config,
+) -> Result<(), Refusal> {
+    let (Action::Produce { broker, .. }
+    | Action::Duplicate { broker, .. }
+    | Action::OutOfOrder { broker, .. }
+    | Action::Reject { broker }
+    | Action::Read { broker, .. }
+    | Action::Validate { broker }
+    | Action::Receive { leader: broker, .. }) = *action
     else {
         return Ok(());
     };
@@ -80,10 +92,25 @@ pub fn advance_with_min_isr<L: Log>(
     action: &Action,
     config: &Config,
 ) -> Result<(), Refusal> {
-    let applied = state.broker(broker).and_then(|b| b.applied?.checked_sub(state.metadata.base));
-    let Some(view) = applied.map(|at| at as usize) else { return advance(state, action, config) };
-    let in_metadata = std::mem::replace(&mut state.metadata.entries[view].min_isr, min_isr);
+    let in_metadata = set_min_isr(state, broker, min_isr);
     let result = advance(state, action, config);
-    state.metadata.entries[view].min_isr = in_metadata;
+    set_min_isr(state, broker, in_metadata.unwrap_or(min_isr));
     result
+}
+
+/// Overwrites min.insync.replicas in the entry that a broker has applied, if there is one. Returns the old value.
+pub(in crate::replication) fn set_min_isr<L: Log>(state: &mut State<L>, broker: BrokerId, min_isr: u32) -> Option<u32> {
+    let at = state.broker(broker)?.applied?.checked_sub(state.metadata.base)?;
+    Some(std::mem::replace(&mut state.metadata.entries[at as usize].min_isr, min_isr))
+}
+
+/// The broker whose min.insync.replicas an action depends on.
+pub fn reader_of_min_isr(action: &Action) -> Option<BrokerId> {
+    match *action {
+        Action::Produce { broker, .. }
+        | Action::Reject { broker }
+        | Action::Ack { broker, .. }
+        | Action::HighWatermark { broker, .. } => Some(broker),
+        _ => None,
+    }
 }
