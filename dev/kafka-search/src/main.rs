@@ -81,6 +81,9 @@ struct Args {
     /// Run only the history in this file. The exit code is 1 for any failure, also for a known one
     #[arg(long, value_name = "FILE", requires = "coordinator", conflicts_with_all = ["histories", "seed"])]
     replay: Option<PathBuf>,
+    /// Run the saved history of each finding. The exit code is 1 if one shows nothing, or a new kind of failure
+    #[arg(long, conflicts_with_all = ["histories", "seed", "seeds", "replay", "mistakes"])]
+    findings: bool,
     /// Plant one mistake after the other with our agent. The exit code is 1 unless the oracle names each
     #[arg(long, conflicts_with_all = ["replay", "coverage"])]
     mistakes: bool,
@@ -136,6 +139,7 @@ fn run_one<C: Coordinator>(args: &Args, jars: &Path) -> anyhow::Result<bool> {
     }
     let mut jvm = program.start(args.coverage.then(|| coverage::agent(C::CLASSES, &out)).transpose()?)?;
     let as_expected = match (&args.replay, listed) {
+        _ if args.findings => search::findings::<C>(&mut jvm)?,
         (Some(file), _) => search::replay::<C>(&mut jvm, file)?,
         (_, Some(seeds)) => search::search::<C>(&mut jvm, seeds, args.shrink_known, &out)?,
         _ => search::search::<C>(&mut jvm, seeds, args.shrink_known, &out)?,

@@ -135,15 +135,39 @@ fn save_shrunk<C: Coordinator>(
     Ok(())
 }
 
-/// Runs the history in a file. Returns whether it has no failure, not even a known one.
-pub fn replay<C: Coordinator>(jvm: &mut Jvm, file: &Path) -> anyhow::Result<bool> {
+fn run_file<C: Coordinator>(jvm: &mut Jvm, file: &Path) -> anyhow::Result<Outcome> {
     let name = || file.display().to_string();
     let text = fs::read_to_string(file).with_context(name)?;
     let steps = serde_json::Deserializer::from_str(text.trim_start_matches('\u{feff}')).into_iter();
     let steps = steps.collect::<Result<Vec<C::Step>, _>>().with_context(name)?;
     ensure!(!steps.is_empty(), "{} has no steps", name());
-    let Outcome { failures, lacking, .. } = run::<C>(jvm, &steps, &lacking_rules::<C>())?;
-    println!("{}: {} steps; kinds of failure: {}", C::NAME, steps.len(), failures.len());
+    run::<C>(jvm, &steps, &lacking_rules::<C>()).with_context(name)
+}
+
+/// Runs the saved history of each finding. Returns whether each shows a known failure or a missing rule, and no new one.
+pub fn findings<C: Coordinator>(jvm: &mut Jvm) -> anyhow::Result<bool> {
+    let folder = crate::root().join("specs/findings/histories").join(C::NAME);
+    let mut files = fs::read_dir(&folder)?.map(|entry| Ok(entry?.path())).collect::<anyhow::Result<BTreeSet<_>>>()?;
+    // A folder has the histories of an older release.
+    files.retain(|file| file.is_file());
+    ensure!(!files.is_empty(), "{} has no histories", folder.display());
+    let mut shown = 0;
+    for file in &files {
+        let Outcome { failures, lacking, .. } = run_file::<C>(jvm, file)?;
+        match failures.keys().find(|kind| C::KNOWN.iter().all(|known| known.kind != *kind)) {
+            Some(kind) => println!("{} has a new kind of failure: {kind}", file.display()),
+            None if failures.is_empty() && lacking.is_empty() => println!("{} shows nothing", file.display()),
+            None => shown += 1,
+        }
+    }
+    println!("{}: {shown} of {} saved histories show a known failure or a missing rule", C::NAME, files.len());
+    Ok(shown == files.len())
+}
+
+/// Runs the history in a file. Returns whether it has no failure, not even a known one.
+pub fn replay<C: Coordinator>(jvm: &mut Jvm, file: &Path) -> anyhow::Result<bool> {
+    let Outcome { failures, lacking, .. } = run_file::<C>(jvm, file)?;
+    println!("{}: kinds of failure: {}", C::NAME, failures.len());
     print_list("seen to lack", lacking.iter().map(Rule::to_string).collect());
     for (kind, detail) in &failures {
         println!("  {kind}\n    {detail}");

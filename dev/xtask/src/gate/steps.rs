@@ -34,6 +34,10 @@ const APPLICATIONS: &str = "cargo xtask applications charge_twice slow_accept re
 const KAFKA_TESTS: &str =
     "cargo xtask kafka-tests --jobs 1 OffsetCommitRequestTest DeleteTopicsRequestTest DeleteRecordsCommandTest";
 
+/// Reproduces the findings about share groups on a running Kafka.
+const SHARE_GROUPS: &str =
+    "mvn -q -f specs/findings/programs/pom.xml compile exec:java -Dexec.mainClass=bellwether.reelected.ShareGroups";
+
 const LOOM: Variables = &[("RUSTFLAGS", "--cfg loom")];
 const EXPLORE: &str = "cargo test -p bellwether-sync --test loom --target-dir target/loom";
 
@@ -122,8 +126,8 @@ fn loom() -> [Step; 2] {
     [Step::new("loom", EXPLORE).with(LOOM), Step::new("seeded", &format!("{EXPLORE} --features seeded")).with(LOOM)]
 }
 
-/// The released names of steps, each with today's name.
-pub(super) const RENAMED: [(&str, &str); 8] = [
+/// The released names of steps, each with the step that has its check today.
+pub(super) const RENAMED: [(&str, &str); 11] = [
     ("days", "simulations"),
     ("audits", "differential"),
     ("drills", "timed"),
@@ -132,6 +136,9 @@ pub(super) const RENAMED: [(&str, &str); 8] = [
     ("twin-of-transactions", "tla-transactions"),
     ("twin-of-quorum", "tla-quorum"),
     ("sim-audits", "sim-differential"),
+    ("leader", "findings"),
+    ("split-fetch", "findings"),
+    ("request-twice", "findings"),
 ];
 
 /// The slow checks: larger bounds, TLC besides the engine, all clients, and Kafka's own code.
@@ -202,17 +209,10 @@ pub(super) fn deep() -> Vec<Step> {
         step("kafka-traces-repairs", "cargo xtask kafka-traces finding --repaired"),
         step("kafka-search", "cargo xtask kafka-search --histories 5000 --coverage"),
         step("kafka-search-mistakes", "cargo xtask kafka-search --mistakes"),
-        finding("leader", "ReelectedLeader"),
-        finding("split-fetch", "SplitFetch"),
-        finding("request-twice", "RequestTwice"),
-        finding("share-groups", "ShareGroups"),
+        step("kafka-search-findings", "cargo xtask kafka-search --findings"),
+        step("findings", "specs/findings/programs/test.sh --confirm"),
+        step("share-groups", SHARE_GROUPS),
     ]
-}
-
-/// A step that reproduces findings on Apache Kafka. It fails if a finding is refuted, or gets no verdict.
-fn finding(name: &'static str, program: &str) -> Step {
-    let maven = "mvn -q -f specs/findings/programs/pom.xml compile exec:java";
-    Step::new(name, &format!("{maven} -Dexec.mainClass=bellwether.reelected.{program}"))
 }
 
 /// The README's command that begins like this, word for word: the gate runs what is documented.
