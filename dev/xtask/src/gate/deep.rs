@@ -63,7 +63,8 @@ fn select(all: &[Step], arguments: &[&str], has_passed: impl Fn(&str) -> bool) -
             _ => names.push(argument),
         }
     }
-    let named = if names.is_empty() { all.to_vec() } else { choose(all.to_vec(), &names)? };
+    let named =
+        if names.is_empty() { all.to_vec() } else { choose([all, &steps::deep_on_request()].concat(), &names)? };
     let of_shard = named.into_iter().skip(shard.0 - 1).step_by(shard.1);
     Ok(of_shard.filter(|step| !(only_remaining && has_passed(step.name))).collect())
 }
@@ -117,6 +118,7 @@ mod tests {
         assert_eq!(selected("--remaining --shard=1/2").unwrap(), "c, e");
         assert_eq!(selected("--remaining --shard 2/2").unwrap(), "b, d");
         assert_eq!(selected("e a --remaining").unwrap(), "e");
+        assert_eq!(selected("avro b").unwrap(), "b, avro");
         for wrong in ["--shard", "--shard 0/2", "--shard 3/2", "--shard 1/0", "--shard 1", "--remain"] {
             assert!(selected(wrong).is_err(), "{wrong}");
         }

@@ -162,7 +162,6 @@ pub(super) fn deep() -> Vec<Step> {
             "cargo run --release -- conform --level cluster --seconds 120 --only responses,guarantees,histories",
         ),
         step("systems", "cargo xtask systems"),
-        step("standard", "cargo run --release -- check --scope standard"),
         step("scope", "cargo run --release -- check --scope deep"),
         step("survey", "cargo run --release -- check --survey --seed 1 --mixes 3000"),
         step("guarantees", "cargo run --release -- guarantees --check specs/guarantees.md"),
@@ -191,13 +190,11 @@ pub(super) fn deep() -> Vec<Step> {
         step("databases", "cargo xtask databases --repeats 10"),
         step("frameworks", "cargo xtask frameworks"),
         step("precedence", "cargo xtask precedence"),
-        step("avro", "cargo test -p bellwether-registry --lib avro::deep -- --nocapture"),
         step("serializers", "cargo xtask serializers"),
         step("tutorials", "cargo xtask tutorials"),
         step("packages", "cargo xtask packages --quick --test"),
-        step("packages-lint", "cargo xtask packages --lint"),
         step("packages-git", "cargo xtask packages --quick --git"),
-        step("release", "cargo xtask release --repository example.com/owner/bellwether --quick --stand-ins --rehearse"),
+        step("release", "cargo xtask release --repository example.com/owner/bellwether --stand-ins --rehearse"),
         step("engine", "cargo xtask image --quick --engine"),
         step("platforms", "cargo xtask platforms"),
         step("page", "npm --prefix tests/page run deep"),
@@ -212,6 +209,16 @@ pub(super) fn deep() -> Vec<Step> {
         step("kafka-search-findings", "cargo xtask kafka-search --findings"),
         step("findings", "specs/findings/programs/test.sh --confirm"),
         step("share-groups", SHARE_GROUPS),
+    ]
+}
+
+/// Steps that `deep` runs only if they are named, because `scope`, `tests` and the gate's `lint` include them.
+pub(super) fn deep_on_request() -> Vec<Step> {
+    let step = Step::new;
+    vec![
+        step("standard", "cargo run --release -- check --scope standard"),
+        step("avro", "cargo test -p bellwether-registry --lib avro::deep -- --nocapture"),
+        step("packages-lint", "cargo xtask packages --lint"),
     ]
 }
 
