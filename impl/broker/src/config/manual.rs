@@ -103,7 +103,7 @@ fn of_groups() -> String {
         .map(|group| [code(group.name), code(group.default), list(group.synonym), group.documentation.to_owned()]);
     section(
         "Group settings",
-        "These apply to groups of the consumer protocol (KIP-848).",
+        "The `consumer.` settings apply to groups of the consumer protocol (KIP-848), and the others to share groups.",
         ["setting", "default", "broker setting", "meaning"],
         rows.collect(),
     )
