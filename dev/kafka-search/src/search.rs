@@ -50,7 +50,7 @@ pub fn search<C: Coordinator>(
             }
         };
         outcome.counts.into_iter().for_each(|(what, more)| *counts.entry(what).or_default() += more);
-        wanted.retain(|rule| !outcome.lacking.contains(rule));
+        wanted.retain(|rule| outcome.wanted.contains(rule) && !outcome.lacking.contains(rule));
         lacking.extend(outcome.lacking.iter().map(|rule| (*rule, seed)));
         for kind in outcome.failures.into_keys() {
             if page(&kind).is_none() {
