@@ -15,6 +15,7 @@ mod test;
 
 use std::path::{Path, PathBuf};
 use std::process::{Command, ExitCode};
+use std::sync::LazyLock;
 
 const USAGE: &str = "\
 cargo xtask test [ARG…]  run the tests, their programs side by side. `--deep` runs the long ones instead; other
@@ -72,6 +73,7 @@ cargo xtask schemas      regenerate the code for Kafka's messages and records fr
                          compares it. Needs a JDK, and Maven for the first run";
 
 fn main() -> ExitCode {
+    LazyLock::force(&THIS_PROGRAM);
     match build::become_rustc_if_asked().and_then(|()| build::forget_own_package()).and_then(|()| dispatch()) {
         Ok(true) => ExitCode::SUCCESS,
         Ok(false) => ExitCode::from(1),
@@ -126,8 +128,11 @@ fn root() -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).ancestors().nth(2).map(Path::to_path_buf).unwrap_or_default()
 }
 
+/// Read at the start: once a step has rebuilt this program, Linux reports the path of the running one as deleted.
+static THIS_PROGRAM: LazyLock<std::io::Result<PathBuf>> = LazyLock::new(std::env::current_exe);
+
 fn this_program() -> Result<PathBuf, String> {
-    std::env::current_exe().map_err(|e| format!("cannot find this program: {e}"))
+    THIS_PROGRAM.as_ref().cloned().map_err(|e| format!("cannot find this program: {e}"))
 }
 
 fn usage() -> String {
