@@ -1,6 +1,7 @@
 //! Prints findings as a compiler does.
 
 use std::io::IsTerminal as _;
+use std::path::Path;
 
 use annotate_snippets::{AnnotationKind, Group, Level, Origin, Renderer, Snippet};
 use bellwether_lint::checks::{Check, Severity};
@@ -39,7 +40,9 @@ pub(super) fn text(report: &Report) -> String {
         advice.push(format!("To see how it happens, run `bellwether lint --explain {id}`."));
         advice.push(how_to_accept("a finding", &id, &finding.place));
     }
-    advice.extend(report.unread.first().map(|unread| how_to_accept("an unread setting", UNREAD, &unread.place)));
+    // A folder cannot hold a comment.
+    let in_a_file = report.unread.iter().find(|unread| !Path::new(&*unread.place.file).is_dir());
+    advice.extend(in_a_file.map(|unread| how_to_accept("an unread setting", UNREAD, &unread.place)));
     if !advice.is_empty() {
         advice.push(
             "To accept all of these, run once with `--write-baseline FILE`, and then with `--baseline FILE`.".into(),

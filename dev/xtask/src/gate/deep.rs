@@ -34,6 +34,8 @@ fn run_steps(root: &Path, all: &[Step], arguments: &[&str]) -> Result<bool, Stri
             // A step that has changed the tree, or seen it change, has checked no commit.
             let passed = ending == Ending::Passed && results::revision(root) == before;
             let run = LastRun { passed, revision: before, ended: results::now()?, seconds: time.as_secs() };
+            // Another run in this checkout may have added results meanwhile.
+            results = Results::read(&page)?;
             results.0.insert(step.name.to_owned(), run);
             write(&results)?;
             outcomes.push(outcome);
@@ -151,6 +153,16 @@ mod tests {
         let folder = repository();
         assert_eq!(run_steps(folder.path(), &[Step::new("writes", "touch new.rs")], &[]), Ok(false));
         assert!(!Results::read(&folder.path().join(PAGE)).unwrap().0["writes"].passed);
+    }
+
+    #[test]
+    fn a_result_that_another_run_writes_meanwhile_is_kept() {
+        let folder = repository();
+        let (root, row) = (folder.path(), "| `b` | passed | 0123abcd | 2026-12-20 12:00:00 | 7 |\n");
+        fs::write(root.join("target/other.md"), row).unwrap();
+        let all = [Step::new("a", &format!("cp target/other.md {PAGE}")), Step::new("b", "false")];
+        assert_eq!(run_steps(root, &all, &["a"]), Ok(true));
+        assert!(fs::read_to_string(root.join(PAGE)).unwrap().ends_with(row));
     }
 
     #[test]

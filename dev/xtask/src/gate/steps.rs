@@ -161,7 +161,7 @@ pub(super) fn deep() -> Vec<Step> {
             "cluster",
             "cargo run --release -- conform --level cluster --seconds 120 --only responses,guarantees,histories",
         ),
-        step("systems", "cargo xtask systems"),
+        step("systems", "cargo xtask systems --out target/systems.md"),
         step("scope", "cargo run --release -- check --scope deep"),
         step("survey", "cargo run --release -- check --survey --seed 1 --mixes 3000"),
         step("guarantees", "cargo run --release -- guarantees --check specs/guarantees.md"),
@@ -176,7 +176,7 @@ pub(super) fn deep() -> Vec<Step> {
         step("growth", "cargo test --release --test e2e control::growth -- --nocapture")
             .with(&[("BELLWETHER_GROWTH", "full")]),
         step("tools", "cargo test --release --test kafka_tools"),
-        step("clients", "cargo xtask clients --kafka"),
+        step("clients", "cargo xtask clients --kafka --out target/clients.md"),
         step("client-guarantees", "cargo xtask clients --guarantees"),
         step("client-guarantees-kafka", "cargo xtask clients --guarantees --kafka"),
         step("client-defaults", "cargo xtask clients --defaults"),

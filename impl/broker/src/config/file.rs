@@ -76,7 +76,7 @@ impl Config {
             if !is_known(key) {
                 match key.starts_with("zookeeper.") && named("process.roles").is_none() {
                     true => taken.push(key.as_str()),
-                    false => tracing::warn!("{}: {}; it is ignored", at(*line), unknown(key)),
+                    false => tracing::warn!("{} is ignored: {}", at(*line), unknown(key)),
                 }
                 self.others.insert(key.clone(), value.clone());
                 continue;

@@ -105,7 +105,7 @@ fn apply(config: &mut Config, settings: Settings) -> anyhow::Result<()> {
 fn set(config: &mut Config, key: &str, variable: &str, value: &str) -> anyhow::Result<()> {
     match config.set(key, value) {
         Err(error) if error.0.starts_with("unknown configuration") => {
-            tracing::warn!("{variable}: {error}; it is ignored");
+            tracing::warn!("{variable} is ignored: {error}");
             Ok(())
         }
         outcome => outcome.with_context(|| variable.to_owned()),
