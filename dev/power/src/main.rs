@@ -30,10 +30,10 @@ const MEMORY: u64 = 8 << 20;
 ///
 /// Exit codes: 0 at least 85 % of the observable mistakes were caught; 1 fewer were; 2 the measurement failed.
 #[derive(Parser)]
-#[command(max_term_width = 120, after_help = "Example: cargo xtask power --seed 7")]
+#[command(max_term_width = 120, after_help = "Example: cargo xtask power --seed 8")]
 struct Args {
     /// The seed of the sample. The suite has been tuned to the samples of the seeds below the default
-    #[arg(long, value_name = "S", default_value_t = 6)]
+    #[arg(long, value_name = "S", default_value_t = 7)]
     seed: u32,
     /// The number of mistakes
     #[arg(long, value_name = "N", default_value_t = 100, value_parser = clap::value_parser!(u16).range(1..=3_000))]
