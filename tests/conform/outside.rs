@@ -4,17 +4,18 @@ use std::collections::BTreeMap;
 use std::io::Write as _;
 use std::net::TcpListener;
 use std::process::Command;
+use std::sync::{Mutex, mpsc};
 use std::time::Duration;
 
 use bellwether_client::raw::framed;
 use bellwether_client::{Client, ClientConfig, TransactionProtocol, TransactionalProducer};
-use bellwether_wire::ResponseKind;
 use bellwether_wire::messages::{ListGroupsRequest, ListTransactionsRequest};
+use bellwether_wire::{RequestKind, ResponseKind};
 use bellwether_workload::launcher::Process;
 use bellwether_workload::ports::Ports;
 
 use crate::support::{BELLWETHER, PROCESS_TIMEOUT, launch_broker, spawn, stop};
-use crate::{check, conform, judged, names};
+use crate::{check, conform, judged, names, proxy};
 
 const LATE_END: &str = "guarantees.transactions.late-end";
 const RELEASED_LATE_END: &str = "promises.transactions.late-end";
@@ -74,6 +75,25 @@ async fn our_cluster_passes_and_keeps_exactly_what_it_had() {
     // The scripts send requests that no client would. The broker's exit code shows whether the oracle accepts how it
     // handled them.
     stop(broker);
+}
+
+#[test]
+fn a_member_takes_notice_of_each_slow_response_to_its_heartbeats() {
+    let (epochs, (ignored, all_ignored)) = (Mutex::new(BTreeMap::new()), mpsc::channel());
+    let proxied = proxy::start(move |request, forward| {
+        let RequestKind::ConsumerGroupHeartbeat(heartbeat) = request.clone() else { return forward(request) };
+        let response = forward(request)?;
+        let ResponseKind::ConsumerGroupHeartbeat(told) = &response else { return None };
+        let earlier = epochs.lock().unwrap().insert(heartbeat.member_id.to_string(), told.member_epoch);
+        if earlier.is_some_and(|earlier| (1..earlier).contains(&heartbeat.member_epoch)) {
+            ignored.send(heartbeat).ok()?;
+        }
+        // Records arrive meanwhile.
+        std::thread::sleep(Duration::from_millis(100));
+        Some(response)
+    });
+    judged(0, &["--bootstrap", &proxied.address, "--seconds", "8", "--only", "histories.calm.consumer-group"]);
+    assert_eq!(all_ignored.try_recv().ok(), None);
 }
 
 #[tokio::test]

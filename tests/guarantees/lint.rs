@@ -67,6 +67,9 @@ fn the_first_line_says_what_was_not_checked() {
         assert!(text.starts_with(start) && text.lines().next().unwrap().ends_with(end), "{text}");
         assert_eq!(text.contains("`bellwether: allow unread`") && text.contains("--write-baseline"), code == 3);
     }
+    // There is no file in which a comment could accept this.
+    let (code, text) = lint(&[("notes.md", "Hello")], "--require no-loss");
+    assert!(code == 3 && text.starts_with("INCOMPLETE") && !text.contains("allow unread"), "{text}");
 }
 
 #[test]

@@ -89,11 +89,16 @@ impl Reads {
         let (mut context, mut last_error) = (self.context.clone(), None);
         loop {
             let draining = self.context.is(Stage::Draining);
+            // Like a real client, the member waits for the response to each heartbeat. librdkafka's mock cluster repeats
+            // an assignment only after a connection has broken.
+            let is_due = self.member.due() <= time::now();
+            let is_reading = !is_due && !self.reading.is_empty();
             tokio::select! {
                 biased;
                 () = context.reaches(Stage::Ending) => return Ok(()),
                 () = at(leaves), if !draining => return Ok(()),
-                change = next_beat(&mut self.member) => match change {
+                () = time::sleep_until(self.member.due()), if !is_due => {}
+                change = self.member.beat(), if is_due => match change {
                     Ok(change) => self.take(change).await,
                     Err(error) if may_come_again(&error) => {
                         // The heartbeat is retried every few milliseconds, so note each error only once.
@@ -108,13 +113,11 @@ impl Reads {
                     }
                     Err(error) => return Err(error),
                 },
-                // These two branches would cancel a JoinGroup that is waiting for its response. A joining member has no
-                // partitions, so they are disabled then.
-                () = time::sleep_until(self.commits), if !self.reading.is_empty() => {
+                () = time::sleep_until(self.commits), if is_reading => {
                     self.commit(|_| true).await;
                     self.commits = time::now() + Duration::from_millis(self.plan.commit_every_ms.max(1));
                 }
-                Some((partition, number, event)) = self.inbox.recv(), if !self.reading.is_empty() => {
+                Some((partition, number, event)) = self.inbox.recv(), if is_reading => {
                     self.on_event(partition, number, event);
                 }
             }
@@ -267,11 +270,6 @@ async fn at(moment: Option<Instant>) {
         Some(moment) => time::sleep_until(moment).await,
         None => std::future::pending().await,
     }
-}
-
-async fn next_beat(member: &mut Member) -> Result<Change, ClientError> {
-    time::sleep_until(member.due()).await;
-    member.beat().await
 }
 
 /// Errors after which a client retries. UNRELEASED_INSTANCE_ID is one of them: the previous member's session has not
