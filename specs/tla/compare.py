@@ -478,9 +478,11 @@ class Runner:
     def __init__(self, args):
         self.args = args
         self.jar = None if args.names else fetch_tlc()
-        self.engine = Path(args.engine).resolve()
+        if not args.engine and subprocess.run(["cargo", "build", "--release", "--target-dir", "target"], cwd=ROOT).returncode:
+            raise Trouble("the engine could not be built")
+        self.engine = Path(args.engine or ROOT / "target" / "release" / "bellwether").resolve()
         if not self.engine.exists():
-            raise Trouble(f"{self.engine} does not exist: cargo build --release")
+            raise Trouble(f"{self.engine} does not exist")
         self.twin, self.registry = TWINS[args.model], Registry(self.engine, args.model)
         self.registry.check()
         self.results, self.disagreements = [], []
@@ -730,7 +732,7 @@ def main():
     parser.add_argument("--liveness", action="store_true", help="only liveness under weak fairness")
     parser.add_argument("--names", action="store_true", help="only see to it that nothing is left out silently; needs no JVM")
     parser.add_argument("--symmetry", choices=["both", "on", "off"], default="both")
-    parser.add_argument("--engine", default=str(ROOT / "target" / "release" / "bellwether"))
+    parser.add_argument("--engine", help="a binary of Bellwether; by default, the checkout is built")
     parser.add_argument("--java", action="append", default=[], metavar="OPTION", help="for the JVM, as --java=-Xmx1g")
     parser.add_argument("--limit", type=float, default=3600, metavar="SECONDS", help="for each run")
     parser.add_argument("--tables", action="store_true", help="the results as Markdown too")
