@@ -5,6 +5,7 @@
 
 mod launcher;
 
+use std::fs::{self, File};
 use std::path::{Path, PathBuf};
 use std::process::{Child, Command, Stdio};
 
@@ -88,9 +89,17 @@ impl Kafka {
 #[doc(hidden)]
 pub fn build_agent(root: &Path) -> anyhow::Result<PathBuf> {
     let project = root.join("conformance/agent");
+    let target = project.join("target");
+    fs::create_dir_all(&target)?;
+    let lock = File::create(target.join("build.lock"))?;
+    lock.lock()?;
     let mut maven = Command::new("mvn");
     maven.args(["-q", "-B", "package", "-f"]).arg(project.join("pom.xml")).stdout(std::io::stderr());
     let status = maven.status().context("mvn")?;
     ensure!(status.success(), "Maven could not build the agent: {status}");
-    Ok(project.join("target/bellwether-agent.jar"))
+    // Maven rewrites its jar in place, which breaks a JVM of another run that has it open. A rename does not.
+    let (next, used) = (target.join("next.jar"), target.join("in-use.jar"));
+    fs::copy(target.join("bellwether-agent.jar"), &next)?;
+    fs::rename(next, &used)?;
+    Ok(used)
 }
