@@ -138,9 +138,9 @@ impl Job {
         processes.0.set_test(output.spawn(command, if setup.app.is_some() { &direct } else { &relayed })?);
         let began = Instant::now();
         let cut_short = self.watch(&run, trial, &processes.0, &relayed, limit.saturating_add(delay), delay).await?;
-        run.test_ended(cut_short.is_some());
-        run.hold_writes(None);
         let took = began.elapsed();
+        run.test_ended(cut_short.is_some()).await;
+        run.hold_writes(None);
         while run.have_kills_hit().is_none() {
             sleep(POLL).await;
         }

@@ -1,6 +1,7 @@
 //! The evidence for a loss: a result is missing although the application has moved past its input.
 
 use std::collections::BTreeMap;
+use std::time::Instant;
 
 use bellwether_wire::ApiKey;
 
@@ -27,7 +28,9 @@ impl<'a> Case<'a> {
 
     /// A loss of invisible results: the application crashed after a commit, and repeats do not explain the failure.
     pub(super) fn lost_unseen(&self) -> Option<Diagnosis> {
-        let commit = self.commit_before(self.crash()?).filter(|_| self.has_only_unseen_results())?;
+        // A commit that was sent while the kill was under way arrives after it.
+        let restart = self.redelivery_after_crash().or(self.crash())?;
+        let commit = self.commit_before(restart).filter(|_| self.has_only_unseen_results())?;
         let why = match (self.run.history.redeliveries.is_empty(), self.survives_redelivery) {
             (true, _) => "Nothing came again after the restart.",
             // A declared point may lie between the work and the note that prevents its repeat.
@@ -41,6 +44,12 @@ impl<'a> Case<'a> {
         let is_shared = self.run.history.committers.is_empty();
         let cause = if is_shared { cause::UNACCEPTED } else { cause::EARLY_COMMIT };
         Some(Diagnosis::new(FailureKind::Lost, what, (cause, why.into())))
+    }
+
+    /// When records first came again after the crash.
+    fn redelivery_after_crash(&self) -> Option<Instant> {
+        let crash = self.crash()?;
+        self.run.history.redeliveries.iter().map(|again| again.at).find(|at| *at > crash)
     }
 
     /// A sentence on a topic to which the application may have moved the work that failed.
@@ -132,10 +141,10 @@ impl<'a> Case<'a> {
     /// record came again, and its commit is not to blame.
     fn early_commit(&self, done: u64, all: u64) -> Option<&'a Commit> {
         let (history, crash) = (&self.run.history, self.crash()?);
-        let Some(again) = history.redeliveries.iter().find(|again| again.at > crash) else {
+        let Some(again) = self.redelivery_after_crash() else {
             return self.commit_before(crash);
         };
-        let before = history.commits.iter().filter(|one| one.began < again.at && history.is_committed(one.transaction));
+        let before = history.commits.iter().filter(|one| one.began < again && history.is_committed(one.transaction));
         let mut offsets = BTreeMap::new();
         offsets.extend(before.filter_map(|commit| commit.offset.clone()));
         let below = |((topic, partition), offset): (Place, i64)| {
@@ -145,7 +154,7 @@ impl<'a> Case<'a> {
         };
         let committed: u64 = offsets.into_iter().map(below).sum();
         let is_ahead = committed.saturating_mul(all) > done.saturating_mul(self.input().total as u64);
-        self.commit_before(again.at).filter(|_| is_ahead)
+        self.commit_before(again).filter(|_| is_ahead)
     }
 
     /// Why the last attempt to write a record has left nothing in the topic.

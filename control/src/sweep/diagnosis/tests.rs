@@ -165,6 +165,11 @@ fn another_run_tells_an_invisible_loss_from_an_invisible_repeat() {
     assert!(case(None).needs_redelivery_test());
     let kinds = [true, false].map(|survives| case(Some(survives)).diagnose().kind);
     assert_eq!(kinds, [FailureKind::Lost, FailureKind::Repeated]);
+
+    // The commit may also reach the broker just after the kill.
+    failed.history.commits[0].began += Duration::from_millis(4);
+    let case = Case { schedule, options, run: &failed, clean: Some(&clean), survives_redelivery: Some(true) };
+    assert_eq!(case.diagnose().cause, cause::EARLY_COMMIT);
 }
 
 #[test]

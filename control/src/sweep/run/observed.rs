@@ -10,6 +10,7 @@ use super::{Run, State};
 use crate::application::{Finding, FindingKind};
 use crate::error::Error;
 use crate::service::ControlService;
+use crate::summary::ConnectionState;
 use crate::sweep::contents::{Committed, Content};
 use crate::sweep::fault::{Circumstances, SweepFault};
 use crate::sweep::history::History;
@@ -23,6 +24,8 @@ use crate::target::Target as _;
 const TOPICS: usize = 100;
 /// The time for reading such a topic. One that cannot be read gives no evidence.
 const READ_WITHIN: Duration = Duration::from_secs(2);
+/// The time in which a broker on a busy machine notices that a client has closed its connection.
+const CLOSES_WITHIN: Duration = Duration::from_millis(200);
 
 /// What the cluster saw of a run.
 #[derive(Clone, Default, Debug)]
@@ -75,12 +78,22 @@ impl SeriesCount {
 
 impl Run {
     /// Notes that the test has ended, or is cut short. Call it before killing what is left of the test's processes.
-    pub(crate) fn test_ended(&self, is_cut_short: bool) {
-        let State { observed, progress, is_over, .. } = &mut *self.state.lock();
-        (*is_over, observed.is_cut_short, observed.pace) = (true, is_cut_short, progress.pace());
-        let polls = [ApiKey::Fetch, ApiKey::Heartbeat, ApiKey::ConsumerGroupHeartbeat, ApiKey::OffsetCommit];
-        let mut polls = polls.iter().filter_map(|api| observed.history.latest.get(&(*api as i16))).peekable();
-        observed.has_no_consumers = polls.peek().is_some() && polls.all(|(_, connection)| connection.is_closed());
+    pub(crate) async fn test_ended(&self, is_cut_short: bool) {
+        let (connections, has_failed_commit) = {
+            let State { observed, progress, is_over, .. } = &mut *self.state.lock();
+            (*is_over, observed.is_cut_short, observed.pace) = (true, is_cut_short, progress.pace());
+            let polls = [ApiKey::Fetch, ApiKey::Heartbeat, ApiKey::ConsumerGroupHeartbeat, ApiKey::OffsetCommit];
+            let latest = polls.iter().filter_map(|api| observed.history.latest.get(&(*api as i16)));
+            let has_failed_commit = observed.history.refusals.values().any(|one| one.api == ApiKey::OffsetCommit);
+            (Vec::from_iter(latest.map(|(_, connection)| connection.clone())), has_failed_commit)
+        };
+        let are_closed = || connections.iter().all(ConnectionState::is_closed);
+        // A consumer that exits at a failed commit can end the test before the broker sees its connections close.
+        let deadline = Instant::now() + CLOSES_WITHIN;
+        while has_failed_commit && !is_cut_short && !are_closed() && Instant::now() < deadline {
+            tokio::time::sleep(Duration::from_millis(2)).await;
+        }
+        self.state.lock().observed.has_no_consumers = !connections.is_empty() && are_closed();
     }
 
     /// Ends the run when its test has ended.
