@@ -15,6 +15,7 @@ mod limits;
 mod logins;
 mod memory;
 mod observers;
+mod producers;
 mod quotas;
 mod reloads;
 mod revocations;
@@ -105,6 +106,7 @@ scenarios! {
     "controller-disk-fails": fail_controller_disk,
     "voters-change": change_voters,
     "broker-stops": stop_broker,
+    "two-brokers-stop": stop_two_brokers,
     "broker-falls-silent": silence_broker,
     "broker-killed": kill_broker,
     "follower-lags": delay_follower,
@@ -114,6 +116,7 @@ scenarios! {
     "fetch-sessions": evict_sessions,
     "observers": describe_observers,
     "steady-load": keep_up_under_load with [("replica.lag.time.max.ms", "3000"), ("replica.fetch.max.bytes", "100000")],
+    "fetches-of-a-write": count_fetches,
     "catching-up": catch_up with [("replica.fetch.response.max.bytes", "2000")],
     "brokers-join": grow_internal_topics,
     "waiting-consumers": serve_waiting_consumers,
@@ -134,9 +137,11 @@ scenarios! {
     "unclean-election": truncate_shortened_log with cleaner::SETTINGS,
     "long-transaction": outlive_segments with cleaner::SETTINGS,
     "replica-away": keep_tombstones with cleaner::SETTINGS,
+    "replica-returns": remove_withheld_tombstone with cleaner::SETTINGS,
     "cleaners-and-faults": compact_through_faults with cleaner::SETTINGS,
     "damaged-directory": damage_directory,
     "topic-created-again": create_topic_again with [("replica.high.watermark.checkpoint.interval.ms", "600000")],
+    "producer-outlives-topic": outlive_topic,
 }
 
 struct TimedScenario<'a> {

@@ -32,7 +32,7 @@ const MEMORY: u64 = 8 << 20;
 #[derive(Parser)]
 #[command(max_term_width = 120, after_help = "Example: cargo xtask power --seed 8")]
 struct Args {
-    /// The seed of the sample. The suite has been tuned to the samples of the seeds below the default
+    /// The seed of the sample. The suite has been tuned to the samples of the seeds up to the default
     #[arg(long, value_name = "S", default_value_t = 7)]
     seed: u32,
     /// The number of mistakes

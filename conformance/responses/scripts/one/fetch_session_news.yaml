@@ -21,3 +21,14 @@
   Fetch 12: {sessionId: $s, sessionEpoch: 3, topics: [{topic: t, partitions: [{partition: 1, fetchOffset: 9, lastFetchedEpoch: 0, partitionMaxBytes: 100}]}]}
 - step: It is sent again
   Fetch 12: {sessionId: $s, sessionEpoch: 4, topics: []}
+- step: A session of three partitions, whose responses have room for one batch
+  Fetch 12: {sessionEpoch: 0, maxBytes: 1, topics: [{topic: t, partitions: [{partition: 2, partitionMaxBytes: 100}, {partition: 3, partitionMaxBytes: 100}, {partition: 4, partitionMaxBytes: 100}]}]}
+  keep: {turns: sessionId}
+- step: The first partition has its turn
+  Fetch 12: {sessionId: $turns, sessionEpoch: 1, maxBytes: 1, topics: []}
+- step: Then the second
+  Fetch 12: {sessionId: $turns, sessionEpoch: 2, maxBytes: 1, topics: []}
+- step: Then the third
+  Fetch 12: {sessionId: $turns, sessionEpoch: 3, maxBytes: 1, topics: []}
+- step: Then the first again
+  Fetch 12: {sessionId: $turns, sessionEpoch: 4, maxBytes: 1, topics: []}

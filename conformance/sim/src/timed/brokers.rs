@@ -9,7 +9,7 @@ use bellwether_trace::{Event, Line};
 
 use super::{TOPIC, TimedScenario};
 use crate::cluster::host;
-use crate::expect::{Checked, expect, promptly, takes};
+use crate::expect::{Checked, expect, promptly, takes, within};
 
 /// How many ms a follower may take to rejoin the ISR. It may first have to finish a waiting fetch, or back off after a
 /// failed fetch.
@@ -40,6 +40,33 @@ impl TimedScenario<'_> {
             takes("rejoining the ISR", REJOINS, self.until(TOPIC, is_whole)).await?;
         }
         Ok(())
+    }
+
+    /// A leader may stop only when the other brokers have reported that they know of its shutdown. Node 2 may learn of
+    /// the second shutdown while its report of the first is on its way, and must then report again at once.
+    pub(super) async fn stop_two_brokers(&mut self) -> Checked {
+        self.client.reassign(TOPIC, 0, Some(&[1, 3, 2])).await?;
+        for apart_ms in 1..=12 {
+            self.cluster.stop(1);
+            time::sleep(Duration::from_millis(apart_ms)).await;
+            promptly("the second broker's stop", self.cluster.shut_down(3)).await?;
+            promptly("the first broker's stop", self.cluster.shut_down(1)).await?;
+            self.cluster.start_all();
+            time::sleep(Duration::from_secs(2)).await;
+            self.restore_leader(TOPIC).await?;
+        }
+        Ok(())
+    }
+
+    /// A follower's fetch waits at the leader until there is something new, so that a write costs no empty responses.
+    pub(super) async fn count_fetches(&mut self) -> Checked {
+        let (writes, before) = (100, self.cluster.world.counts().messages);
+        for _ in 0..writes {
+            self.write(TOPIC, Acks::All, 1).await?;
+            time::sleep(Duration::from_millis(40)).await;
+        }
+        // The producer and both followers each send a request, and get a response. Heartbeats add a few.
+        within("the number of messages for each write", (self.cluster.world.counts().messages - before) / writes, 6..=8)
     }
 
     /// A silent broker is fenced when its session expires. The session was last renewed up to one heartbeat interval

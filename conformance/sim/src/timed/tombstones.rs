@@ -70,6 +70,26 @@ impl TimedScenario<'_> {
         self.check_table(table).await
     }
 
+    /// A tombstone that has waited for a replica is removed when that replica reports, although nothing is dirty by then.
+    pub(super) async fn remove_withheld_tombstone(&mut self) -> Checked {
+        let table = &mut self.create_table().await?;
+        self.cluster.shut_down(3).await?;
+        self.put(table, "deleted", None).await?;
+        self.fill(table, 5).await?;
+        expect("the leader's tombstones while a replica is away", self.expiring(1)?.0, 1)?;
+        self.cluster.start(3);
+        self.idle(5).await?;
+        // Node 3 reports only after it has cleaned the segment that was active at its return.
+        self.fill(table, 1).await?;
+        self.idle(5).await?;
+        self.expect_no_tombstones()
+    }
+
+    fn expect_no_tombstones(&self) -> Checked {
+        (1..=BROKERS)
+            .try_for_each(|node| expect(format_args!("the tombstones of node {node}"), self.expiring(node)?.0, 0))
+    }
+
     /// Node 2 is removed and added again without learning of it: once while it is stopped, and once while it is cut off
     /// from the controller. In between, the others remove the tombstone of a key whose value it has.
     async fn miss_removal(&mut self, table: &mut Table) -> Checked {
@@ -154,8 +174,7 @@ impl TimedScenario<'_> {
             self.check_table(table).await?;
         }
         self.fill(table, 5).await?;
-        (1..=BROKERS)
-            .try_for_each(|node| expect(format_args!("the tombstones of node {node}"), self.expiring(node)?.0, 0))
+        self.expect_no_tombstones()
     }
 
     async fn create_table(&self) -> Checked<Table> {

@@ -67,3 +67,55 @@
       }],
     }],
   }
+- step: "A session of three partitions, whose responses have room for one batch"
+  12: {
+    sessionId: $turns,
+    responses: [{
+      topic: t,
+      partitions: [
+        {partitionIndex: 2, highWatermark: 2, lastStableOffset: 2, logStartOffset: 0, abortedTransactions: null, records: [{offset: 0, records: [a]}]},
+        {partitionIndex: 3, highWatermark: 2, lastStableOffset: 2, logStartOffset: 0, abortedTransactions: null, records: []},
+        {partitionIndex: 4, highWatermark: 2, lastStableOffset: 2, logStartOffset: 0, abortedTransactions: null, records: []},
+      ],
+    }],
+  }
+- step: The first partition has its turn
+  12: {
+    sessionId: $turns,
+    responses: [{
+      topic: t,
+      partitions: [{
+        partitionIndex: 2, highWatermark: 2, lastStableOffset: 2, logStartOffset: 0, abortedTransactions: null, records: [{offset: 0, records: [a]}],
+      }],
+    }],
+  }
+- step: Then the second
+  12: {
+    sessionId: $turns,
+    responses: [{
+      topic: t,
+      partitions: [{
+        partitionIndex: 3, highWatermark: 2, lastStableOffset: 2, logStartOffset: 0, abortedTransactions: null, records: [{offset: 0, records: [a]}],
+      }],
+    }],
+  }
+- step: Then the third
+  12: {
+    sessionId: $turns,
+    responses: [{
+      topic: t,
+      partitions: [{
+        partitionIndex: 4, highWatermark: 2, lastStableOffset: 2, logStartOffset: 0, abortedTransactions: null, records: [{offset: 0, records: [a]}],
+      }],
+    }],
+  }
+- step: Then the first again
+  12: {
+    sessionId: $turns,
+    responses: [{
+      topic: t,
+      partitions: [{
+        partitionIndex: 2, highWatermark: 2, lastStableOffset: 2, logStartOffset: 0, abortedTransactions: null, records: [{offset: 0, records: [a]}],
+      }],
+    }],
+  }
