@@ -101,6 +101,9 @@ fn without_clients(mut line: serde_json::Value) -> serde_json::Value {
             fields.remove("leader_epoch");
             fields.remove("last_fetched_epoch");
         }
+        if fields.get("e").is_some_and(|e| e == "group-subscribe") {
+            fields.remove("generation");
+        }
     }
     line
 }
