@@ -62,6 +62,10 @@ impl Network {
         self.cuts.send_modify(|cuts| _ = cuts.insert(link));
     }
 
+    pub fn is_cut(&self, link: Link) -> bool {
+        self.cuts.borrow().contains(&link)
+    }
+
     pub fn heal(&self, link: Link) {
         self.cuts.send_modify(|cuts| _ = cuts.remove(&link));
     }

@@ -89,9 +89,16 @@ impl Script {
         self.cluster.client.elect_leader(TOPIC, 0, false).await
     }
 
-    /// Sends the request through the first leader, because another broker may be cut off from the controller.
-    pub async fn reassign(&self, replicas: &[NodeId]) -> Result<(), ClientError> {
-        self.leaders_client().reassign(TOPIC, 0, Some(replicas)).await
+    /// The request may go through any broker that the first leader lists. So this first waits until that leader has
+    /// learned of the fencing of each broker that is cut off from the controller.
+    pub async fn reassign(&self, replicas: &[NodeId]) -> anyhow::Result<()> {
+        let deadline = Instant::now() + TIMEOUT;
+        let is_cut_off = |broker: &NodeId| self.cluster.network.is_cut(Link::Controller(*broker));
+        while self.leaders_client().refresh(&[]).await?.brokers.keys().any(is_cut_off) {
+            ensure!(Instant::now() < deadline, "a broker that is cut off from the controller was not fenced");
+            tokio::time::sleep(Duration::from_millis(50)).await;
+        }
+        Ok(self.leaders_client().reassign(TOPIC, 0, Some(replicas)).await?)
     }
 
     /// Cuts a broker off from the controller, and waits until it is fenced.
