@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::io::Write as _;
 use std::net::TcpListener;
 use std::process::Command;
-use std::sync::{Mutex, mpsc};
+use std::sync::mpsc;
 use std::time::Duration;
 
 use bellwether_client::raw::framed;
@@ -78,22 +78,22 @@ async fn our_cluster_passes_and_keeps_exactly_what_it_had() {
 }
 
 #[test]
-fn a_member_takes_notice_of_each_slow_response_to_its_heartbeats() {
-    let (epochs, (ignored, all_ignored)) = (Mutex::new(BTreeMap::new()), mpsc::channel());
+fn a_member_waits_for_the_slow_response_to_each_heartbeat() {
+    let (sender, heartbeats) = mpsc::channel();
     let proxied = proxy::start(move |request, forward| {
-        let RequestKind::ConsumerGroupHeartbeat(heartbeat) = request.clone() else { return forward(request) };
-        let response = forward(request)?;
-        let ResponseKind::ConsumerGroupHeartbeat(told) = &response else { return None };
-        let earlier = epochs.lock().unwrap().insert(heartbeat.member_id.to_string(), told.member_epoch);
-        if earlier.is_some_and(|earlier| (1..earlier).contains(&heartbeat.member_epoch)) {
-            ignored.send(heartbeat).ok()?;
+        if let RequestKind::ConsumerGroupHeartbeat(heartbeat) = &request
+            && heartbeat.member_epoch > 0
+        {
+            sender.send(heartbeat.clone()).ok()?;
+            // Records arrive meanwhile.
+            std::thread::sleep(Duration::from_millis(100));
         }
-        // Records arrive meanwhile.
-        std::thread::sleep(Duration::from_millis(100));
-        Some(response)
+        forward(request)
     });
     judged(0, &["--bootstrap", &proxied.address, "--seconds", "8", "--only", "histories.calm.consumer-group"]);
-    assert_eq!(all_ignored.try_recv().ok(), None);
+    // A member repeats its subscription only after it has missed a response.
+    let repeats = Vec::from_iter(heartbeats.try_iter().map(|heartbeat| heartbeat.subscribed_topic_names.is_some()));
+    assert!(!repeats.is_empty() && !repeats.contains(&true), "{repeats:?}");
 }
 
 #[tokio::test]
