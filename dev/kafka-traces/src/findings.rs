@@ -3,6 +3,7 @@
 //! Each program delays messages or threads, and kills processes. One disk loses data in `fetch-without-epoch` and in
 //! `clean-stop`. Only `clean-stop` has an unclean election: that of the last known leader.
 
+use std::cell::Cell;
 use std::time::Duration;
 
 use bellwether_client::{Acks, ClientError};
@@ -335,8 +336,19 @@ async fn fetch_without_epoch(script: &mut Script) -> anyhow::Result<bool> {
     script.cut(script.fetches_of(preferred));
     script.cluster.nodes.start(preferred)?;
     script.wait("it crashes, and starts without the record", has_loaded).await?;
-    script.wait("it is unfenced, but cannot fetch", |_, event| matches!(event, Event::Unfence { .. })).await?;
-    script.applied("the leader learns its new broker epoch", leader, |_| true).await?;
+    let unfenced_at = Cell::new(0);
+    let is_unfenced = |_, event: &Event| {
+        let Event::Unfence { metadata_offset, .. } = event else { return false };
+        unfenced_at.set(*metadata_offset);
+        true
+    };
+    script.wait("it is unfenced, but cannot fetch", is_unfenced).await?;
+    // The leader's next update may still be an earlier one.
+    let has_learned = |node, event: &Event| match event {
+        Event::Apply { metadata_offset, .. } => node == leader && *metadata_offset >= unfenced_at.get(),
+        _ => false,
+    };
+    script.wait("the leader learns its new broker epoch", has_learned).await?;
     script.release(&fetch)?;
     script.say("the stalled thread goes on");
     let joined = script.applied("the leader adds it to the ISR", leader, |state| state.isr == BROKERS);
