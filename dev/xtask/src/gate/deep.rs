@@ -4,7 +4,7 @@ use std::fs;
 use std::path::Path;
 
 use super::results::{self, LastRun, PAGE, Results};
-use super::run::{self, Ending, Outcome};
+use super::run::{self, Ending};
 use super::steps::{self, Step};
 use super::{choose, watched};
 use crate::dist::at;
@@ -30,10 +30,14 @@ fn run_steps(root: &Path, all: &[Step], arguments: &[&str]) -> Result<bool, Stri
         let mut outcomes = Vec::new();
         for step in &chosen {
             let before = results::revision(root);
-            let outcome @ Outcome { ending, time, .. } = run::alone(root, step)?;
+            let mut outcome = run::alone(root, step)?;
             // A step that has changed the tree, or seen it change, has checked no commit.
-            let passed = ending == Ending::Passed && results::revision(root) == before;
-            let run = LastRun { passed, revision: before, ended: results::now()?, seconds: time.as_secs() };
+            if results::revision(root) != before {
+                println!("FAILED: the tree changed while `{}` ran", step.name);
+                outcome.ending = Ending::Failed;
+            }
+            let passed = outcome.ending == Ending::Passed;
+            let run = LastRun { passed, revision: before, ended: results::now()?, seconds: outcome.time.as_secs() };
             // Another run in this checkout may have added results meanwhile.
             results = Results::read(&page)?;
             results.0.insert(step.name.to_owned(), run);
@@ -153,6 +157,14 @@ mod tests {
         let folder = repository();
         assert_eq!(run_steps(folder.path(), &[Step::new("writes", "touch new.rs")], &[]), Ok(false));
         assert!(!Results::read(&folder.path().join(PAGE)).unwrap().0["writes"].passed);
+    }
+
+    #[test]
+    fn a_step_during_which_another_commit_is_checked_out_has_failed() {
+        let folder = repository();
+        fs::write(folder.path().join("new.rs"), "").unwrap();
+        commit(folder.path());
+        assert_eq!(run_steps(folder.path(), &[Step::new("moves", "git checkout -q HEAD~")], &[]), Ok(false));
     }
 
     #[test]
