@@ -22,7 +22,13 @@ jobs:
           fetch-depth: 0
           persist-credentials: false
       - uses: ./.github/actions/toolchains
-      - run: cargo xtask deep --shard ${{ matrix.shard }}/${{ strategy.job-total }}
+      - name: Install what the steps `platforms` and `page` need
+        run: |
+          sudo apt-get update
+          sudo apt-get install --yes --no-install-recommends prometheus \
+            gcc-aarch64-linux-gnu libc6-dev-arm64-cross qemu-user-static gcc-mingw-w64-x86-64 wine64
+      # The step `engine` needs root.
+      - run: sudo --preserve-env env "PATH=$PATH" cargo xtask deep --shard ${{ matrix.shard }}/${{ strategy.job-total }}
         # Less than the limit of a job, so that the results so far are still uploaded.
         timeout-minutes: 340
       - uses: actions/upload-artifact@v7
