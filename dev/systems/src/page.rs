@@ -28,6 +28,13 @@ Apache Kafka 3.9.1 fails the histories of transactions in some runs, because of 
 while its transaction is being committed, the group coordinator also forgets the offsets of the first copy
 (`GroupMetadata.failPendingTxnOffsetCommit`). The output is then committed, but the group's offsets are the old ones, so the input is processed
 twice. We have not seen this with Kafka 4, which has a new group coordinator.
+
+librdkafka's mock cluster fails `histories.requests.consumer-group` in some runs. It fences a member whose heartbeat has the previous
+epoch. When that member joins again, the mock leaves out an assignment that it has sent before, so nobody reads those partitions
+(`rd_kafka_mock_cgrp_consumer_member_next_assignment`).
+
+Bellwether does not finish `responses.txn-end`, because it
+[fences a zombie producer that Kafka accepts](../specs/deviations.md#deviationbrokertxn-zombie-retry).
 ";
 
 pub fn text(value: &Value) -> &str {
