@@ -48,11 +48,14 @@ pub fn log(data: &[u8]) {
     let (start, end) = (log.start_offset(), log.end_offset());
     assert!(0 <= start && start <= end);
     drop(log);
-    let (mut log, _) = Log::open(&dir, LogConfig::default()).expect("it opens again");
-    assert_eq!((log.start_offset(), log.end_offset()), (start, end), "the offsets are the same again");
-    if !recovery.clean {
-        assert!(content(&log, false) == found, "it has the same bytes again");
+    let (mut log, second) = Log::open(&dir, LogConfig::default()).expect("it opens again");
+    let found_again = content(&log, false);
+    // As in Kafka, no CRC is checked after a clean shutdown. Only the second start may then find a damaged batch.
+    if !(recovery.clean && second.reason.is_some()) {
+        assert_eq!((log.start_offset(), log.end_offset()), (start, end), "the offsets are the same again");
     }
+    assert!(recovery.clean || found_again == found, "it has the same bytes again");
+    let end = log.end_offset();
     let bytes = batch::build(&[(None, Some(Bytes::from_static(b"v")), 5)], -1, -1, -1);
     let one = batch::split(&bytes, true).expect("a batch").remove(0);
     if log.append(&one, end, i32::MAX).is_ok() {
