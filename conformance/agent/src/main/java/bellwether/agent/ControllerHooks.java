@@ -54,10 +54,7 @@ final class ControllerHooks {
         QuorumController controller = (QuorumController) Members.get(call.self, "this$0");
         Node node = Node.of(controller.clusterId(), controller.nodeId());
         if (node != null) {
-            Decision decision = new Decision(node, new ControllerState(controller));
-            call.set(DECISION, decision);
-            // Rejections have no records, so no batch has written them.
-            call.afterReturn(decision::write);
+            call.set(DECISION, new Decision(node, new ControllerState(controller)));
         }
     }
 }

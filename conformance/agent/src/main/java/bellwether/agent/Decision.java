@@ -37,7 +37,6 @@ final class Decision {
     private final Map<String, List<Integer>> targets = new HashMap<>();
     /** The start of each partition's {@code alter-partition}. */
     private final Map<String, Json> alterations = new LinkedHashMap<>();
-    private final Map<String, Json> rejections = new LinkedHashMap<>();
     private Batch batch = new Batch();
 
     Decision(Node node, ControllerState state) {
@@ -69,12 +68,14 @@ final class Decision {
                     Json event = Json.event("alter-partition").put("tp", name).put("broker", request.brokerId()).put("broker_epoch", request.brokerEpoch());
                     event.put("leader_epoch", partition.leaderEpoch()).put("partition_epoch", partition.partitionEpoch());
                     event.put("isr", Fields.members(partition.newIsrWithEpochs())).put("error", Fields.error(error));
-                    (error == Errors.NONE || error == Errors.NEW_LEADER_ELECTED ? alterations : rejections).put(name, event);
+                    if (error == Errors.NONE || error == Errors.NEW_LEADER_ELECTED) {
+                        alterations.put(name, event);
+                    } else {
+                        // A rejection has no record to wait for, so the controller may respond at once. The event must come first.
+                        node.write(event.put("metadata_offset", null));
+                    }
                 }
             }
-        }
-        if (thrown != null) {
-            write();
         }
     }
 
@@ -125,8 +126,6 @@ final class Decision {
 
     /** Writes the events of the records so far. */
     void write() {
-        rejections.values().forEach(event -> node.write(event.put("metadata_offset", null)));
-        rejections.clear();
         if (batch.ofBroker != null) {
             List<Json> changes = batch.changes.stream().map(change -> partition(change.topic, change.index)).toList();
             node.write(batch.ofBroker.put("metadata_offset", batch.lastOffset).put("changes", changes));
