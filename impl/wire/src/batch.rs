@@ -257,7 +257,7 @@ pub fn validate(data: &[u8]) -> Result<BatchHeader, BatchError> {
 }
 
 fn count(h: &BatchHeader) -> Result<(), BatchError> {
-    if i64::from(h.record_count) != i64::from(h.last_offset_delta) + 1 {
+    if h.record_count < 1 || i64::from(h.record_count) != i64::from(h.last_offset_delta) + 1 {
         return Err(BatchError::Count);
     }
     if h.is_idempotent() && h.base_sequence < 0 && !h.is_control() {

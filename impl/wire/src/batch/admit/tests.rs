@@ -242,6 +242,7 @@ fn a_partition_has_one_batch_that_begins_at_zero() {
     assert_eq!(reason(Some(old.into()), 1000), Err(ResponseError::InvalidRecord));
     let control = forged(&plain(&[NOW]), 22, &[0x20]);
     assert_eq!(reason(Some(control), 1000), Err(ResponseError::InvalidRecord));
+    assert_eq!(reason(Some(build(&[], -1, -1, -1)), 1000), Err(ResponseError::InvalidRecord));
 }
 
 #[test]
