@@ -74,7 +74,6 @@ impl Coordinator for Controller {
         Known { kind: "differs: a broker that has shut down is unfenced", page: FINDINGS },
         Known { kind: "rejected: a broker that has shut down is unfenced", page: FINDINGS },
         Known { kind: "differs: a reassignment completes only after its election", page: FINDINGS },
-        Known { kind: "rejected: a reassignment completes only after its election", page: FINDINGS },
         Known { kind: "differs: a removed replica is eligible", page: REMOVED },
         Known { kind: "violated: a removed replica is eligible", page: REMOVED },
         Known { kind: "violated: acks.all-is-durable, because a removed replica is eligible", page: REMOVED },

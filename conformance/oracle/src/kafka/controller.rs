@@ -4,6 +4,7 @@ use bellwether_model::replication::kafka::bump_partition_epoch;
 use bellwether_model::replication::{Action, MetaEntry, electable};
 use bellwether_trace::{Change, Event, NodeId};
 
+use crate::events::decided;
 use crate::names::Nodes;
 use crate::partition::{PartitionOracle, Reason};
 
@@ -17,12 +18,24 @@ impl PartitionOracle {
     ) -> Option<Result<(), Reason>> {
         let now = self.state.controller();
         let awaits_unclean_election = now.leader.is_none() && now.unclean;
+        let completes = |Change { state, .. }: &Change| {
+            now.is_reassigning() && state.adding.is_empty() && state.removing.is_empty()
+        };
         match event {
+            Event::Register { clean: false, changes, .. } if changes.len() == 1 && completes(&changes[0]) => {
+                Some(self.register_and_complete(nodes, node, event, &changes[0]))
+            }
+            Event::Unfence { changes, .. } if now.leader.is_none() && changes.len() == 1 && completes(&changes[0]) => {
+                Some(self.complete_and_elect(nodes, node, event, &changes[0]))
+            }
+            Event::Elect { change, .. } if completes(change) => {
+                Some(self.complete_and_elect(nodes, node, event, change))
+            }
             Event::Unfence { .. } | Event::Fence { .. } | Event::Register { .. } if awaits_unclean_election => {
                 self.elect_another_broker(nodes, node, event)
             }
             Event::Reassign { target: Some(_), .. } if awaits_unclean_election => {
-                Some(self.without_unclean_election(nodes, node, event))
+                Some(self.without_unclean_election(|oracle| oracle.follow(nodes, node, event)))
             }
             Event::Configure { min_isr, unclean, changes, .. }
                 if (i64::from(*min_isr), *unclean) == (now.min_isr.into(), now.unclean) =>
@@ -30,6 +43,70 @@ impl PartitionOracle {
                 Some(self.clear_elr(nodes, changes))
             }
             _ => None,
+        }
+    }
+
+    /// Completes the reassignment, as if an operator had asked for its target again. An election from outside the ISR
+    /// can make that possible, and Kafka then does it with the partition's next change (`PartitionChangeBuilder.build`).
+    fn complete_reassignment(&mut self, nodes: &Nodes) -> Result<(), Reason> {
+        let now = self.state.controller();
+        let again = Action::Reassign { target: Some(now.replicas.minus(now.removing)), leader: None };
+        if self.without_unclean_election(|oracle| oracle.advance(&again)).is_err() || self.last_entry().is_reassigning()
+        {
+            return Err(Reason::new("the reassignment cannot complete with this ISR"));
+        }
+        self.names.offsets.push(nodes.metadata_end());
+        Ok(())
+    }
+
+    /// One record takes a broker out of the ELR, and completes the reassignment.
+    fn register_and_complete(
+        &mut self,
+        nodes: &Nodes,
+        node: NodeId,
+        event: &Event,
+        change: &Change,
+    ) -> Result<(), Reason> {
+        let (mut alone, partition_epoch) = (event.clone(), self.state.controller().partition_epoch);
+        if let Event::Register { broker, changes, .. } = &mut alone
+            && self.names.replica(*broker).is_some()
+        {
+            let mut state = decided(&self.names, &self.state);
+            changes.clear();
+            if state.elr.contains(broker) {
+                state.elr.retain(|eligible| eligible != broker);
+                state.partition_epoch += 1;
+                changes.push(Change { tp: self.tp, state });
+            }
+            self.take(nodes, node, &alone)?;
+        }
+        self.complete_reassignment(nodes)?;
+        self.last_entry().partition_epoch = partition_epoch + 1;
+        self.check_decided(change)
+    }
+
+    /// One record completes the reassignment, and may elect one of the remaining replicas.
+    fn complete_and_elect(
+        &mut self,
+        nodes: &Nodes,
+        node: NodeId,
+        event: &Event,
+        change: &Change,
+    ) -> Result<(), Reason> {
+        let before = *self.state.controller();
+        self.complete_reassignment(nodes)?;
+        if change.state.leader != before.leader.map(|leader| self.names.node(leader)) {
+            // The election starts the new epochs.
+            let entry = self.last_entry();
+            (entry.leader_epoch, entry.partition_epoch) = (before.leader_epoch, before.partition_epoch);
+            return self.take(nodes, node, event);
+        }
+        self.check_decided(change)?;
+        match *event {
+            Event::Unfence { broker, metadata_offset, .. } if self.names.replica(broker).is_some() => {
+                self.take(nodes, node, &Event::Unfence { broker, metadata_offset, changes: Vec::new() })
+            }
+            _ => Ok(()),
         }
     }
 
@@ -62,11 +139,11 @@ impl PartitionOracle {
     }
 
     /// A reassignment makes no unclean election, as if the setting were off for that step.
-    fn without_unclean_election(&mut self, nodes: &Nodes, node: NodeId, event: &Event) -> Result<(), Reason> {
+    fn without_unclean_election(&mut self, step: impl FnOnce(&mut Self) -> Result<(), Reason>) -> Result<(), Reason> {
         let last = self.state.metadata.entries.len() - 1;
-        self.state.metadata.entries[last].unclean = false;
-        let result = self.follow(nodes, node, event);
-        self.state.metadata.entries[last..].iter_mut().for_each(|entry| entry.unclean = true);
+        let unclean = std::mem::take(&mut self.last_entry().unclean);
+        let result = step(self);
+        self.state.metadata.entries[last..].iter_mut().for_each(|entry| entry.unclean = unclean);
         result
     }
 
@@ -89,6 +166,10 @@ impl PartitionOracle {
     pub(super) fn next_epoch(&mut self, nodes: &Nodes) -> &mut MetaEntry {
         bump_partition_epoch(&mut self.state, &self.config);
         self.names.offsets.push(nodes.metadata_end());
+        self.last_entry()
+    }
+
+    fn last_entry(&mut self) -> &mut MetaEntry {
         let last = self.state.metadata.entries.len() - 1;
         &mut self.state.metadata.entries[last]
     }

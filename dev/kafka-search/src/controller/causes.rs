@@ -5,7 +5,7 @@ use bellwether_oracle::RejectedAt;
 use bellwether_trace::{ErrorCode, Invariant, TopicPartition};
 
 use super::differences::{
-    CLEARED, EARLY, FIRST_PARTITION, LATE, REMOVED, STOPPED, UNCLEAN_CANCEL, has_other_minimum, minimum, within,
+    CLEARED, EARLY, FIRST_PARTITION, REMOVED, STOPPED, UNCLEAN_CANCEL, has_other_minimum, minimum, within,
 };
 use super::kafka::{Decided, Proposal, Request};
 use super::replicas::Replicas;
@@ -74,7 +74,7 @@ impl Causes {
 fn explains_rejection(cause: &str, why: &str) -> bool {
     match cause {
         DROPPED | FIRST_PARTITION => why.contains("elr` is") || why.starts_with("`changes` is"),
-        _ => [LATE, STOPPED, UNCLEAN_CANCEL].contains(&cause),
+        _ => [STOPPED, UNCLEAN_CANCEL].contains(&cause),
     }
 }
 

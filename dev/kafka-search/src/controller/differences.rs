@@ -12,7 +12,6 @@ pub const CLEARED: &str = "min.insync.replicas clears the ELR";
 pub const EARLY: &str = "a reassignment completes without a replica that stays";
 pub const FIRST_PARTITION: &str = "the ELR goes by the replicas of partition 0";
 pub const REMOVED: &str = "a removed replica is eligible";
-pub const LATE: &str = "a reassignment completes only after its election";
 pub const STOPPED: &str = "a broker that has shut down is unfenced";
 pub const UNCLEAN_CANCEL: &str = "a reassignment is cancelled without a replica in the ISR";
 
@@ -162,7 +161,9 @@ fn of_partition(
             }
         }
         Request::AlterPartition(_) if completes && theirs.isr.len() < theirs.replicas.len() => EARLY,
-        _ if completes && was.isr.len() == 1 && within(&was.adding, &was.isr) => LATE,
+        _ if completes && was.isr.len() == 1 && within(&was.adding, &was.isr) => {
+            "a reassignment completes only after its election"
+        }
         _ if has_other_minimum(kafka.before, tp) && only(&["ELR"]) => FIRST_PARTITION,
         _ if has_removed && only(&["ELR"]) && assigned(&theirs.elr) == assigned(&own.elr) => REMOVED,
         // The removed replica keeps the last known leader from being elected.

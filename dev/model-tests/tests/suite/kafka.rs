@@ -263,3 +263,31 @@ fn an_unclean_election_comes_with_any_unfencing_and_not_with_a_reassignment() {
     // Broker 1 is eligible, so it must be elected itself.
     assert!(unfencing(1, true).is_some());
 }
+
+/// The partition moves from broker 1, which is down, to broker 2.
+const MOVES: &str = r#"9 "e":"reassign","target":[2],"metadata_offset":12,"change":{SECOND,OFFLINE,"elr":[1],"last_known_leader":1,"replicas":[2,1],"adding":[2],"removing":[1],"partition_epoch":2}"#;
+
+#[test]
+fn a_later_change_completes_a_reassignment_only_once_the_new_replica_is_in_the_isr() {
+    let elected = r#"9 "e":"elect","unclean":true,"metadata_offset":13,"change":{SECOND,"leader":2,"leader_epoch":2,"isr":[2],"replicas":[2,1],"adding":[2],"removing":[1],"partition_epoch":3}"#;
+    let election = r#"9 "e":"elect","unclean":false,"metadata_offset":14,"change":CHANGE"#;
+    let registration = r#"1 "e":"launch","previous_broker_epoch":-1
+        1 "e":"recover","logs":[]
+        9 "e":"register","broker":1,"broker_epoch":14,"clean":false,"metadata_offset":15,"changes":[CHANGE]"#;
+    for decision in [election, registration] {
+        let completing = |before: &str, leader_epoch: i32, partition_epoch: i32| {
+            let epochs = format!(r#""leader_epoch":{leader_epoch},"partition_epoch":{partition_epoch}"#);
+            let change = format!(r#"{{SECOND,"leader":2,"isr":[2],"replicas":[2],{epochs}}}"#);
+            why(&[
+                &second_topic("[1]", false),
+                ONLY_REPLICA_FENCED,
+                MOVES,
+                before,
+                &decision.replace("CHANGE", &change),
+            ])
+        };
+        assert_eq!(completing(elected, 3, 4), None);
+        assert!(completing(elected, 2, 4).is_some() && completing(elected, 3, 5).is_some());
+        assert_eq!(completing("", 2, 3).unwrap(), "The reassignment cannot complete with this ISR.");
+    }
+}
