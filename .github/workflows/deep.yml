@@ -22,10 +22,10 @@ jobs:
           fetch-depth: 0
           persist-credentials: false
       - uses: ./.github/actions/toolchains
-      - name: Install what the steps `platforms` and `page` need
+      - name: Install what the steps `tests`, `page` and `platforms` need
         run: |
           sudo apt-get update
-          sudo apt-get install --yes --no-install-recommends prometheus \
+          sudo apt-get install --yes --no-install-recommends cvc5 prometheus \
             gcc-aarch64-linux-gnu libc6-dev-arm64-cross qemu-user-static gcc-mingw-w64-x86-64 wine64
       # The step `engine` needs root.
       - run: sudo --preserve-env env "PATH=$PATH" cargo xtask deep --shard ${{ matrix.shard }}/${{ strategy.job-total }}
