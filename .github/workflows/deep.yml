@@ -26,7 +26,7 @@ jobs:
         run: |
           sudo apt-get update
           sudo apt-get install --yes --no-install-recommends cvc5 prometheus \
-            gcc-aarch64-linux-gnu libc6-dev-arm64-cross qemu-user-static gcc-mingw-w64-x86-64 wine64
+            gcc-aarch64-linux-gnu libc6-dev-arm64-cross qemu-user-static gcc-mingw-w64-x86-64 wine64 wine64-preloader
       # The step `engine` needs root.
       - run: sudo --preserve-env env "PATH=$PATH" cargo xtask deep --shard ${{ matrix.shard }}/${{ strategy.job-total }}
         # Less than the limit of a job, so that the results so far are still uploaded.

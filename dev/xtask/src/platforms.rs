@@ -38,12 +38,14 @@ const WINDOWS: &str = "x86_64-pc-windows-gnu";
 const ONLY_CHECKED: [&str; 3] = ["aarch64-apple-darwin", "x86_64-apple-darwin", "x86_64-pc-windows-msvc"];
 
 /// Debian's packages, each with a file that shows that it is installed.
-const DEBIAN: [(&str, &str); 5] = [
+const DEBIAN: [(&str, &str); 6] = [
     ("gcc-aarch64-linux-gnu", "/usr/bin/aarch64-linux-gnu-gcc"),
     ("libc6-dev-arm64-cross", "/usr/aarch64-linux-gnu/lib/libc.a"),
     ("qemu-user-static", "/usr/bin/qemu-aarch64-static"),
     ("gcc-mingw-w64-x86-64", "/usr/bin/x86_64-w64-mingw32-gcc"),
     ("wine64", WINE),
+    // Without it, a process now and then fails to start, because Linux has put its heap at an address that wine needs.
+    ("wine64-preloader", "/usr/lib/wine/wine64-preloader"),
 ];
 const WINE: &str = "/usr/lib/wine/wine64";
 const QEMU: &str = "qemu-aarch64-static -L /usr/aarch64-linux-gnu";
