@@ -83,6 +83,10 @@ impl<'a> Player<'a> {
                 Step::Node(what, ms) if what == WAIT => host::sleep(Duration::from_millis(ms.unsigned_abs().into()))?,
                 Step::Node(what, node) => {
                     self.cluster.act(what, *node)?;
+                    // Wine may leave a killed process's connection open, and a request on it would wait for ever.
+                    if what == "kill" {
+                        self.session.close_idle(*node);
+                    }
                     // A broker lists itself before it leads its partitions. A controller without brokers has no
                     // partitions.
                     if what == "start" && Topology::of(&script.name).is_some() {

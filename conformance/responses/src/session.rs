@@ -74,6 +74,11 @@ impl<'a> Session<'a> {
         self.connections.keys().filter(|(_, own)| name.is_none_or(|name| name == own)).cloned().collect()
     }
 
+    /// Closes the connections to a node on which no response is pending.
+    pub fn close_idle(&mut self, node: i32) {
+        self.connections.retain(|(to, _), (_, pending)| *to != node || !pending.is_empty());
+    }
+
     /// Sends a request. `address` is that of the link's node.
     pub fn send(&mut self, link: &Link, address: &str, mut request: Request<'a>) -> anyhow::Result<()> {
         let Request { sent_as: version, ref body, .. } = request;
