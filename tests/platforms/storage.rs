@@ -1,5 +1,6 @@
 //! The broker's files on other platforms.
 
+use std::os::unix::process::ExitStatusExt as _;
 use std::path::Path;
 use std::process::Command;
 use std::time::{Duration, Instant};
@@ -13,6 +14,8 @@ use crate::{TIMEOUT, connect, program};
 
 const PLATFORMS: [&str; 3] = ["native", "aarch64", "windows"];
 const SMALL_SEGMENTS: (&str, &str) = ("internal.segment.bytes", "2000");
+const CLEAN_SHUTDOWN: &str = ".kafka_cleanshutdown";
+const SIGKILL: i32 = 9;
 
 fn broker(platform: &str, dir: &Path) -> Command {
     let mut command = Command::new(program(platform));
@@ -27,8 +30,13 @@ async fn start(platform: &str, dir: &Path) -> (Process, Client) {
     (process, client)
 }
 
-fn stop(mut process: Process) {
-    assert!(process.stop(TIMEOUT).unwrap().success());
+fn stop(mut process: Process, platform: &str, dir: &Path) {
+    let status = process.stop(TIMEOUT).unwrap();
+    // Half a second after a Windows program has exited, wine kills its Linux process if that is still there. On a busy
+    // machine, the exit code is then lost.
+    let is_killed_by_wine = platform == "windows" && status.signal() == Some(SIGKILL);
+    assert!(status.success() || is_killed_by_wine, "{status}: {}", process.stderr());
+    assert!(dir.join(CLEAN_SHUTDOWN).exists(), "no clean shutdown, {status}: {}", process.stderr());
     assert!(!process.stderr().contains("ERROR"), "{}", process.stderr());
 }
 
@@ -56,11 +64,11 @@ async fn a_directory_that_one_platform_wrote_opens_on_the_others() {
         client.create_topic("orders", 1, 1, &[SMALL_SEGMENTS]).await.unwrap();
         append(&client, "orders", &numbered(writer)).await;
         if is_killed {
-            process.kill()
+            process.kill();
+            assert!(!original.join(CLEAN_SHUTDOWN).exists(), "{writer}");
         } else {
-            stop(process)
+            stop(process, writer, &original);
         }
-        assert_eq!(original.join(".kafka_cleanshutdown").exists(), !is_killed, "{writer}");
 
         for reader in PLATFORMS.into_iter().filter(|reader| *reader != writer) {
             let copy = original.with_extension(reader);
@@ -68,7 +76,7 @@ async fn a_directory_that_one_platform_wrote_opens_on_the_others() {
             let (process, client) = start(reader, &copy).await;
             append(&client, "orders", &numbered(reader)).await;
             assert!(values(&client, "orders").await == [writer, reader].map(numbered).concat(), "{}", copy.display());
-            stop(process);
+            stop(process, reader, &copy);
         }
     }
 }
@@ -103,10 +111,10 @@ pub async fn topics_are_compacted_deleted_and_created_again(platform: &str) {
     client.create_topic("orders", 1, 1, &[SMALL_SEGMENTS]).await.unwrap();
     append(&client, "orders", &numbered("new")).await;
     client.delete_records("orders", 0, 200).await.unwrap();
-    stop(process);
+    stop(process, platform, dir.path());
     let (process, client) = start(platform, dir.path()).await;
     assert!(values(&client, "orders").await == numbered("new")[200..]);
-    stop(process);
+    stop(process, platform, dir.path());
 }
 
 /// Wine ignores case, like the usual file systems of Windows and macOS.
@@ -117,5 +125,5 @@ async fn on_windows_a_topic_that_differs_only_in_case_is_refused() {
     client.create_topic("orders", 1, 1, &[]).await.unwrap();
     let error = client.create_topic("Orders", 1, 1, &[]).await.unwrap_err();
     assert_eq!(error.broker_error(), Some(ResponseError::InvalidTopicException), "{error}");
-    stop(process);
+    stop(process, "windows", dir.path());
 }
