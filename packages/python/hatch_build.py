@@ -27,7 +27,9 @@ def build(workspace: Path) -> str:
     if not shutil.which("cargo"):
         raise RuntimeError("building from source needs Rust, or the absolute path of a binary in BELLWETHER_BINARY")
     target = workspace / "target" / "wheel"
-    command = ["cargo", "build", "--release", "--locked", "--bin", "bellwether", "--target-dir", str(target)]
+    # Without --package, Cargo would add the features that other members of the workspace ask for.
+    only_the_binary = ["--package", "bellwether", "--bin", "bellwether"]
+    command = ["cargo", "build", "--release", "--locked", *only_the_binary, "--target-dir", str(target)]
     stripped = {"CARGO_PROFILE_RELEASE_DEBUG": "false", "CARGO_PROFILE_RELEASE_STRIP": "true"}
     subprocess.run(command, cwd=workspace, env={**os.environ, **stripped}, check=True)
     return str(target / "release" / ("bellwether.exe" if os.name == "nt" else "bellwether"))
