@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# The Action's only step: installs the binary, starts it, and returns when it is ready. The runner stops it after the job.
+# The Action's last step: installs the binary, starts it, and returns when it is ready. The runner stops it after the job.
 set -euf -o pipefail
 
 fail() {
@@ -7,9 +7,34 @@ fail() {
     exit 1
 }
 
+case ${INPUT_START:=true} in
+true) ;;
+false)
+    [[ -z $INPUT_LISTEN$INPUT_ARGS && ${INPUT_SCHEMA_REGISTRY:-false} == false ]] ||
+        fail "the inputs 'listen', 'schema-registry' and 'args' have no effect with 'start: false'"
+    ;;
+*) fail "the input 'start' must be true or false, not '$INPUT_START'" ;;
+esac
+
+# Later steps may run in another shell, which on Windows knows neither this one's paths nor its process ids.
+native() { if [[ ${RUNNER_OS-} == Windows ]]; then cygpath -w "$1"; else echo "$1"; fi; }
+
+# Tells later steps where the binary and the packages are.
+announce_installation() {
+    local binary packages=
+    binary=$(native "$program")
+    # A copy of the Action's folder has no packages beside it.
+    if [[ -f ${GITHUB_ACTION_PATH-}/../python/hatch_build.py ]]; then
+        packages=$(native "$(cd "$GITHUB_ACTION_PATH/.." && pwd)")
+        echo "BELLWETHER_PACKAGES=$packages" >>"$GITHUB_ENV"
+    fi
+    native "$folder" >>"$GITHUB_PATH"
+    echo "BELLWETHER_BINARY=$binary" >>"$GITHUB_ENV"
+    printf '%s\n' "binary=$binary" "packages=$packages" >>"$GITHUB_OUTPUT"
+}
+
 folder=$(mktemp -d "$RUNNER_TEMP/bellwether.XXXXXX")
 case $INPUT_BINARY in
-"") fail "the input 'binary' is required: a path or a URL" ;;
 http://* | https://*)
     curl --fail --silent --show-error --location --retry 3 --max-time 300 --output "$folder/file" "$INPUT_BINARY" ||
         fail "cannot download the binary"
@@ -42,6 +67,11 @@ fi
 rm -f "$folder/file"
 [[ -f $program ]] || fail "the archive has no ${program##*/}: is it the one for this platform?"
 chmod +x "$program"
+if [[ $INPUT_START == false ]]; then
+    "$program" --version || fail "cannot run the binary: is it the one for this platform?"
+    announce_installation
+    exit
+fi
 
 log=$folder/broker.log
 : >"$log"
@@ -70,11 +100,9 @@ done
 bootstrap=${BASH_REMATCH[1]} control=${BASH_REMATCH[2]} registry=${BASH_REMATCH[4]-}
 
 cat "$log"
-if [[ ${RUNNER_OS-} == Windows ]]; then
-    # Later steps may run in another shell, which knows neither this one's paths nor its process ids.
-    folder=$(cygpath -w "$folder") log=$(cygpath -w "$log") pid=$(<"/proc/$pid/winpid")
-fi
-echo "$folder" >>"$GITHUB_PATH"
+log=$(native "$log")
+[[ ${RUNNER_OS-} == Windows ]] && pid=$(<"/proc/$pid/winpid")
 printf '%s\n' "BELLWETHER_BOOTSTRAP=$bootstrap" "BELLWETHER_CONTROL=$control" >>"$GITHUB_ENV"
 [[ $registry ]] && echo "BELLWETHER_SCHEMA_REGISTRY_URL=$registry" >>"$GITHUB_ENV"
 printf '%s\n' "bootstrap=$bootstrap" "control=$control" "schema-registry-url=$registry" "log=$log" "pid=$pid" >>"$GITHUB_OUTPUT"
+announce_installation
