@@ -255,6 +255,19 @@ mod tests {
     }
 
     #[test]
+    fn the_manual_shows_the_files_that_are_added_to_the_existing_suites() {
+        for file in [
+            "node/tests/jest/jest.config.cjs",
+            "node/tests/jest/start-kafka.cjs",
+            "node/tests/jest/stop-kafka.cjs",
+            "go/tests/suite/main_test.go",
+            "java/tests/src/test/java/WithKafka.java",
+        ] {
+            assert!(read("../docs/ci.md").contains(&format!("\n{}```\n", read(file))), "{file}");
+        }
+    }
+
+    #[test]
     fn the_manual_shows_the_two_lines_that_differ_between_the_spring_tests() {
         let [before, after] = ["embedded", "replaced"]
             .map(|folder| read(&format!("java/tests/spring-boot/src/test/java/shop/{folder}/OrdersTest.java")));

@@ -1,4 +1,4 @@
-"""The first examples in the project's README and in docs/installing.md, as they are written there."""
+"""The examples in the project's README, docs/installing.md and docs/ci.md, as they are written there."""
 
 import os
 import re
@@ -7,6 +7,7 @@ import sys
 from pathlib import Path
 
 import pytest
+from addresses import free_address
 
 pytest_plugins = ["pytester"]
 
@@ -46,3 +47,41 @@ def test_the_pytest_example(pytester: pytest.Pytester) -> None:
     (example,) = blocks("README.md", "Getting started", "python")
     pytester.makepyfile(example)
     pytester.runpytest("-Werror::bellwether.BellwetherWarning").assert_outcomes(passed=1)
+
+
+def test_a_fixture_that_is_already_called_kafka(pytester: pytest.Pytester) -> None:
+    conftest, _ = blocks("docs/ci.md", "Under an existing suite", "python")
+    pytester.makeconftest(conftest)
+    pytester.makepyfile("""
+        from client import write_and_read
+
+        def test_old(kafka):
+            assert write_and_read(kafka, "one") == ["one"]
+
+        def test_with_a_fault(kafka, kafka_session):
+            kafka_session.fault("error", api="Produce", error="NOT_ENOUGH_REPLICAS", times=1)
+            assert write_and_read(kafka, "two") == ["one", "two"]
+            kafka_session.clear()
+    """)
+    pytester.runpytest("-Werror::bellwether.BellwetherWarning").assert_outcomes(passed=2)
+
+
+def test_a_fixed_port_and_settings_for_the_session(pytester: pytest.Pytester) -> None:
+    _, conftest = blocks("docs/ci.md", "Under an existing suite", "python")
+    with free_address() as address:
+        pytester.makeconftest(conftest.replace("127.0.0.1:9092", address))
+        pytester.makepyfile(f"""
+            from client import write_and_read
+            from confluent_kafka import Producer
+
+            def test_without_a_fixture():
+                assert write_and_read("{address}", "one") == ["one"]
+
+            def test_the_settings(kafka):
+                assert len(kafka.records("orders")) == 1
+                producer = Producer(kafka.client_config())
+                producer.produce("new", b"one")
+                assert producer.flush(60) == 0
+                assert len(producer.list_topics("new", timeout=60).topics["new"].partitions) == 3
+        """)
+        pytester.runpytest("-Werror::bellwether.BellwetherWarning").assert_outcomes(passed=2)

@@ -39,6 +39,7 @@ fn test(job: &Job, binary: &Binary, source: Source) -> Result<Installed, String>
     };
     job.command("go", "mod edit -replace").arg(format!("bellwether={}", module.display())).run()?;
     job.command("go", "test -c -vet=off -o tests").run()?;
+    job.command("go", "test -c -vet=off -o existing ./suite").run()?;
     job.command("go", "build -o parent").run()?;
     let user = |program, arguments| {
         let mut command = job.as_user(job.command(job.project.join(program), arguments), binary, source);
@@ -46,5 +47,6 @@ fn test(job: &Job, binary: &Binary, source: Source) -> Result<Installed, String>
         command
     };
     user("tests", "-test.timeout=5m").run()?;
+    user("existing", "-test.timeout=5m").run()?;
     Ok(Installed { parent: user("parent", ""), cost: None })
 }

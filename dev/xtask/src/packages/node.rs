@@ -64,6 +64,12 @@ fn test(job: &Job, binary: &Binary, source: Source) -> Result<Installed, String>
     let user = |arguments| job.as_user(job.command("node", arguments), binary, source);
     let files = ["example", "broker", "command", "sweep", "registry"].map(|name| format!("{name}.test.mjs"));
     user("--test --test-reporter=spec").args(files).run()?;
+    // Installing Jest takes long, so the gate leaves it out. It finds the package and the client in the folder above.
+    if let Source::Git(_) = source {
+        let suite = job.project.join("jest");
+        npm(job, "ci --include=dev --ignore-scripts").current_dir(&suite).run()?;
+        user("node_modules/jest/bin/jest.js --no-cache --maxWorkers=2").current_dir(&suite).run()?;
+    }
     Ok(Installed { parent: user("parent.cjs"), cost: None })
 }
 

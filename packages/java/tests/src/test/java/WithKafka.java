@@ -1,0 +1,9 @@
+import bellwether.Broker;
+
+abstract class WithKafka {
+    static final Broker KAFKA = Broker.builder().topics("orders").start();
+
+    static {
+        System.setProperty("kafka.bootstrap.servers", KAFKA.address());
+    }
+}

@@ -1,0 +1,2 @@
+// jest.config.cjs
+module.exports = { globalSetup: "./start-kafka.cjs", globalTeardown: "./stop-kafka.cjs" };

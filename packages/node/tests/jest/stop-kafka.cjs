@@ -1,0 +1,2 @@
+// stop-kafka.cjs
+module.exports = () => globalThis.kafka.stop();
