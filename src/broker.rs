@@ -96,7 +96,7 @@ pub(crate) struct Args {
     #[command(flatten)]
     serve: serve::Options,
     /// Disable one protocol rule.
-    #[cfg(feature = "mutants")]
+    #[cfg(any(debug_assertions, feature = "mutants"))]
     #[arg(long, value_name = "RULE")]
     mutant: Option<bellwether_trace::Rule>,
     #[command(flatten)]
@@ -122,11 +122,14 @@ struct SecurityArgs {
 pub(crate) fn run(args: Args) -> anyhow::Result<ExitCode> {
     let began = Instant::now();
     serve::start_log();
+    if cfg!(debug_assertions) {
+        tracing::warn!("this build is unoptimised: to measure the broker, build it with --release");
+    }
     if args.from_env && args.config.is_none() && args.nodes.is_none() && ZooKeeper::is_configured() {
         return crate::zookeeper::stand_in(ZooKeeper::read(None)?, true);
     }
     let setup = args.serve.configure(|| args.options().resolve())?;
-    #[cfg(feature = "mutants")]
+    #[cfg(any(debug_assertions, feature = "mutants"))]
     let setup = args.mutated(setup);
     match args.serve.control().is_some() || args.schema_registry.is_some() || args.verify || !args.topics.is_empty() {
         true => serve::run_on_this_thread(controlled::run(&args, setup, began)),
@@ -163,7 +166,7 @@ impl Args {
         }
     }
 
-    #[cfg(feature = "mutants")]
+    #[cfg(any(debug_assertions, feature = "mutants"))]
     fn mutated(&self, mut setup: Setup) -> Setup {
         if let Some(rule) = self.mutant {
             setup.config.rules = bellwether_broker::Rules::without(rule);
@@ -172,9 +175,9 @@ impl Args {
     }
 
     fn rules_off(&self) -> Vec<bellwether_trace::Rule> {
-        #[cfg(feature = "mutants")]
+        #[cfg(any(debug_assertions, feature = "mutants"))]
         return self.mutant.into_iter().collect();
-        #[cfg(not(feature = "mutants"))]
+        #[cfg(not(any(debug_assertions, feature = "mutants")))]
         Vec::new()
     }
 }

@@ -1,7 +1,7 @@
 //! `bellwether conform`: the conformance suite, on simulated clusters, on our processes, or on anybody's cluster.
 
 mod cluster;
-#[cfg(feature = "mutants")]
+#[cfg(any(debug_assertions, feature = "mutants"))]
 mod mutants;
 mod outside;
 mod pages;
@@ -17,11 +17,11 @@ use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
 
 use anyhow::ensure;
+use bellwether_check::Format;
 use bellwether_process::Interrupts;
 use bellwether_sim::conform::watchdog;
 use serde_json::Value;
 
-use crate::check::Format;
 use crate::report::{check_writable, print, save};
 
 /// Run the conformance suite: on simulated clusters of ours, on real processes of ours, or on any running cluster.
@@ -63,7 +63,7 @@ pub struct Args {
     /// with --level cluster, the data, logs and traces of the nodes
     #[arg(long, value_name = "DIR")]
     out: Option<PathBuf>,
-    /// Disable one broker rule, or each in turn, and find a seed that detects it (build with --features mutants)
+    /// Disable one broker rule, or each in turn, and find a seed that detects it (a release build needs --features mutants)
     #[arg(long, value_name = "RULE|all")]
     mutant: Option<String>,
     /// With --level cluster, start the nodes with this older binary, and upgrade one after the other under load
@@ -101,7 +101,7 @@ pub fn run(args: Args) -> anyhow::Result<ExitCode> {
     if !args.bootstrap.bootstrap.is_empty() {
         return outside::run(&args, stop);
     }
-    let can_run_mutant = args.mutant.is_none() || cfg!(feature = "mutants");
+    let can_run_mutant = args.mutant.is_none() || cfg!(any(debug_assertions, feature = "mutants"));
     ensure!(can_run_mutant, "--mutant: this build cannot disable rules; build with --features mutants");
     if args.level == Some(Level::Cluster) {
         ensure!(!args.sim.are_given(), "--level cluster takes none of the options for simulations");
@@ -115,7 +115,7 @@ pub fn run(args: Args) -> anyhow::Result<ExitCode> {
         std::process::exit(1);
     });
     match &args.mutant {
-        #[cfg(feature = "mutants")]
+        #[cfg(any(debug_assertions, feature = "mutants"))]
         Some(mutant) => mutants::run(&args, mutant, &stop),
         _ => simulated::run(&args, &stop),
     }

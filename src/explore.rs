@@ -8,6 +8,7 @@ use std::sync::OnceLock;
 use std::time::Duration;
 
 use anyhow::{Context as _, anyhow, ensure};
+use bellwether_check::{As, BoundArgs, Format};
 use bellwether_model::check::MODELS;
 use bellwether_model::counterexample::Step;
 use bellwether_model::stepper::{Position, Stepper, stepper};
@@ -16,7 +17,6 @@ use clap::builder::PossibleValuesParser;
 use serde_json::json;
 use stateright::{Model, Path, Property};
 
-use crate::check::{As, BoundArgs, Format};
 use crate::report::diagram::diagram;
 use crate::report::print;
 

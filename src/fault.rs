@@ -5,11 +5,11 @@ mod show;
 
 use std::process::ExitCode;
 
+use bellwether_check::Format;
 use bellwether_control::client::{Call, StatusCode};
 use clap::{ArgMatches, Command};
 use serde_json::{Value, json};
 
-use crate::check::Format;
 use crate::report::print;
 
 /// The arguments. They come from the table in `bellwether_control::fields`, so they cannot be derived.

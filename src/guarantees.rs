@@ -11,12 +11,12 @@ use std::process::ExitCode;
 use std::time::{Duration, Instant};
 
 use anyhow::Context as _;
+use bellwether_check::{Format, bytes, progress_bar};
 use bellwether_model::guarantees::{self, ConsumerSetting, Limits, Report, Setting, shares};
 use bellwether_model::{groups, replication, transactions};
 use clap::builder::PossibleValuesParser;
 
 use self::args::OwnArgs;
-use crate::check::{Format, bytes, progress_bar};
 use crate::report::{counted, print};
 
 /// Say whether your settings can lose, repeat or reorder a record, or derive the table for all configurations.

@@ -1,7 +1,6 @@
 //! The `bellwether` command line: parses arguments, runs a subcommand, prints errors. Each subcommand has its own file.
 
 mod broker;
-mod check;
 mod conform;
 mod environment;
 mod explore;
@@ -32,7 +31,7 @@ static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
 /// Exit codes: 0 everything that was checked holds; 1 a violation was found; 2 wrong usage or unsuitable environment; 3
 /// the check is incomplete.
 #[derive(Parser)]
-#[command(version, max_term_width = 120)]
+#[command(version = bellwether_check::VERSION, max_term_width = 120)]
 struct Cli {
     #[command(subcommand)]
     command: Command,
@@ -41,7 +40,7 @@ struct Cli {
 #[derive(Subcommand)]
 enum Command {
     Broker(broker::Args),
-    Check(check::Args),
+    Check(bellwether_check::Args),
     Conform(conform::Args),
     Explore(explore::Args),
     Fault(fault::Args),
@@ -65,7 +64,7 @@ fn main() -> ExitCode {
 fn run() -> ExitCode {
     let outcome = tool::run_by_file_name().unwrap_or_else(|| match Cli::parse().command {
         Command::Broker(args) => broker::run(args),
-        Command::Check(args) => check::run(args),
+        Command::Check(args) => bellwether_check::run(args),
         Command::Conform(args) => conform::run(args),
         Command::Explore(args) => explore::run(args),
         Command::Fault(args) => fault::run(args),
@@ -81,8 +80,5 @@ fn run() -> ExitCode {
         Command::Verify(args) => verify::run(args),
         Command::Zookeeper(args) => zookeeper::run(args),
     });
-    outcome.unwrap_or_else(|error| {
-        eprintln!("error: {error:#}");
-        ExitCode::from(2)
-    })
+    report::exit_code(outcome)
 }

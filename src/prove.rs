@@ -6,13 +6,13 @@ use std::process::ExitCode;
 use std::time::{Duration, Instant};
 
 use anyhow::{Context as _, anyhow};
+use bellwether_check::{Format, Scope, progress_bar};
 use bellwether_model::kafka::Protocol;
 use bellwether_proof::{Models, Outcome, Proof, Proved, Selection, Solver, SolverName};
 use bellwether_trace::Rule;
 use clap::builder::{PossibleValuesParser, TypedValueParser as _};
 use serde_json::json;
 
-use crate::check::{Format, Scope, progress_bar};
 use crate::report::{counted, listed, print};
 
 /// Prove that Bellwether's protocol is safe for any number of nodes, records and faults.

@@ -8,6 +8,7 @@ use std::fmt::Write as _;
 use std::path::PathBuf;
 use std::process::ExitCode;
 
+use bellwether_check::Format;
 use bellwether_model::bound;
 use bellwether_model::check::{Planned, planned};
 use bellwether_model::rules::ExpectedResult;
@@ -17,7 +18,6 @@ pub(crate) use pages::introduction;
 use serde_json::{Value, json};
 
 use self::pages::PAGES;
-use crate::check::Format;
 use crate::prove::assumed_theorem;
 use crate::report::{listed, print};
 

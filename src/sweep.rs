@@ -11,13 +11,13 @@ use std::time::{Duration, Instant};
 
 use anyhow::ensure;
 use bellwether_broker::{Config, HostPort};
+use bellwether_check::Format;
 use bellwether_control::NewTopic;
 use bellwether_control::fields::millis;
 use bellwether_control::runner::{self, Setup};
 use bellwether_control::sweep::{Expectation, Options, Schedule};
 use bellwether_process::{CAN_PAUSE, Interrupts};
 
-use crate::check::Format;
 use crate::report::{check_writable, progress_bar, shard};
 use crate::{broker, serve};
 

@@ -7,6 +7,7 @@ use std::collections::BTreeSet;
 use std::path::PathBuf;
 use std::process::ExitCode;
 
+use bellwether_check::{As, Format};
 use bellwether_model::kafka::Protocol;
 use bellwether_oracle::reader::read_runs;
 use bellwether_oracle::{Coverage, Judgement, RejectedAt, Verdict, judge_as};
@@ -15,7 +16,6 @@ use maud::html;
 use serde_json::{Value, json};
 
 use self::input::Topics;
-use crate::check::{As, Format};
 use crate::report::{self, counted, print, save};
 
 /// Check recorded traces: is each one a behaviour of the model?

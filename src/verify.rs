@@ -6,10 +6,9 @@ use std::path::PathBuf;
 use std::process::ExitCode;
 
 use anyhow::Context as _;
+use bellwether_check::{Format, progress_bar};
 use bellwether_process::Interrupts;
 use bellwether_suite::verify::{self, Conclusion, Options};
-
-use crate::check::{Format, progress_bar};
 
 /// Check the model, drive a cluster through faults, and validate its traces.
 ///
@@ -26,7 +25,7 @@ pub(crate) struct Args {
     #[arg(long, value_name = "DIR")]
     keep: Option<PathBuf>,
     /// Disable one protocol rule in the brokers
-    #[cfg(feature = "mutants")]
+    #[cfg(any(debug_assertions, feature = "mutants"))]
     #[arg(long, value_name = "RULE")]
     mutant: Option<bellwether_trace::Rule>,
     /// Output format
@@ -37,7 +36,7 @@ pub(crate) struct Args {
 impl Args {
     /// Extra arguments for every broker.
     fn broker_arguments(&self) -> Vec<String> {
-        #[cfg(feature = "mutants")]
+        #[cfg(any(debug_assertions, feature = "mutants"))]
         if let Some(rule) = self.mutant {
             return vec!["--mutant".into(), rule.id().into()];
         }

@@ -74,7 +74,7 @@ fn usage_errors_exit_with_2() {
 #[test]
 fn the_steps_of_the_findings_and_the_tour_are_those_that_their_commands_print() {
     for page in [
-        include_str!("../README.md"),
+        &include_str!("../README.md").replace("$ cargo run --bin bellwether-check --", "$ bellwether check"),
         include_str!("../specs/reassignment.md"),
         include_str!("../specs/findings/request-twice.md"),
         include_str!("../specs/findings/dropped-proposal.md"),

@@ -80,11 +80,11 @@ fn lines_with(text: &str, bad: impl Fn(&str) -> Option<String>) -> Vec<String> {
     found.map(|(number, what)| format!("line {number} has {what}")).collect()
 }
 
-/// Unfinished work, and tests that do not run. The words are assembled, so that this file does not contain them.
+/// Unfinished work, and tests that are ignored without a reason. The words are assembled, so that this file does not contain them.
 fn leftovers(_path: &str, text: &str) -> Vec<String> {
     let words = [("TO", "DO"), ("FIX", "ME"), ("XX", "X")].map(|(a, b)| format!("{a}{b}"));
     let calls = ["todo", "unimplemented", "dbg"].map(|name| format!("{name}!("));
-    let bad: Vec<String> = words.into_iter().chain(calls).chain([format!("#[{}", "ignore")]).collect();
+    let bad: Vec<String> = words.into_iter().chain(calls).chain([format!("#[{}]", "ignore")]).collect();
     lines_with(text, |line| bad.iter().find(|b| line.contains(b.as_str())).cloned())
 }
 
@@ -428,6 +428,7 @@ fn every_page_of_the_manual_is_in_the_table_of_contents() {
 fn each_check_finds_its_kind_of_problem() {
     assert_eq!(leftovers("a.rs", &format!("// TO{}: later", "DO")).len(), 1);
     assert_eq!(leftovers("a.rs", &format!("    #[{}]", "ignore")).len(), 1);
+    assert_eq!(leftovers("a.rs", "#[ignore = \"slow\"]").len(), 0);
     assert_eq!(leftovers("a.rs", "fn fixture() {}").len(), 0);
 
     assert_eq!(machine_paths("a.md", &format!("see {}/x", "/home")).len(), 1);

@@ -22,7 +22,7 @@ from generate import source
 from rustdoc import Release
 
 #: Oldest first. Add each new release here.
-RELEASES = ["f10a7ca", "28c3ce1", "d4cf6f6", "dd3ae87"]
+RELEASES = ["f10a7ca", "28c3ce1", "d4cf6f6", "dd3ae87", "7521fc7"]
 #: The version of rustdoc's JSON that rustdoc.py reads, and a Rust that writes it. The format is not stable.
 FORMAT, RUST = 57, "1.95"
 #: Libraries whose types appear in the released interface.
@@ -51,7 +51,7 @@ def documented(commit: str) -> Path:
     run("tar", "-x", "-m", "-f", OUT / "checkout.tar", folder=checkout)
     # Cargo would merge its aliases with those of this checkout, and fail.
     shutil.rmtree(checkout / ".cargo")
-    # Nothing is run, so no library needs to be optimised.
+    # Nothing is run, so no library needs to be optimised, as those of older releases were.
     cargo = ["cargo", "--quiet", "--config", 'profile.dev.package."*".opt-level=0']
     document = ["doc", "--locked", "--workspace", "--lib", "--no-deps", "--all-features"]
     as_json = "-Zunstable-options --output-format json --cap-lints allow"

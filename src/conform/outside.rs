@@ -9,6 +9,7 @@ use std::time::{Duration, Instant};
 
 use anyhow::{Context as _, anyhow, ensure};
 use bellwether_broker::{HostPort, properties};
+use bellwether_check::{Format, progress_bar};
 use bellwether_lint::command_config;
 use bellwether_lint::place::printable;
 use bellwether_suite::evaluation::Evaluation;
@@ -19,7 +20,6 @@ use indicatif::ProgressBar;
 
 use super::Args;
 use super::results::Results;
-use crate::check::{Format, progress_bar};
 
 /// Leaves room for the rest of a topic's name, which may have 249 characters.
 const LONGEST_PREFIX: usize = 100;

@@ -1,6 +1,7 @@
 //! The subcommands of `bellwether fault`, and the call that each one makes.
 
 use anyhow::{Context as _, bail};
+use bellwether_check::Format;
 use bellwether_control::client::{ADDRESS_VARIABLE, Call, DEFAULT_ADDRESS, Method};
 use bellwether_control::fields::{self, Field, Form, OFFSETS, POINT, RECORDS, REQUESTS, RESET, TOPIC, Type};
 use clap::builder::{PossibleValuesParser, TypedValueParser as _};
@@ -8,7 +9,6 @@ use clap::{Arg, ArgAction, ArgMatches, Command, value_parser};
 use serde_json::{Value, json};
 
 use super::show::{self, Show};
-use crate::check::Format;
 
 const EPILOGUE: &str = "\
 Examples:

@@ -3,6 +3,7 @@
 use std::path::PathBuf;
 
 use bellwether_broker::HostPort;
+use bellwether_check::As;
 use bellwether_lint::claim::Guarantee;
 use bellwether_lint::clients::Client;
 use bellwether_lint::question::Request;
@@ -10,8 +11,6 @@ use bellwether_lint::settings::{Entry, Origin};
 use bellwether_lint::version::Version;
 use bellwether_model::guarantees::advice::MAX_CRASHES_WITH_DATA_LOSS;
 use bellwether_model::kafka::Protocol;
-
-use crate::check::As;
 
 #[derive(clap::Args, PartialEq, Debug, Default)]
 #[group(id = "own", multiple = true, conflicts_with_all = ["models", "write", "check"])]

@@ -4,6 +4,7 @@ use std::fmt::Write as _;
 use std::process::ExitCode;
 use std::time::Instant;
 
+use bellwether_check::{Format, progress_bar};
 use bellwether_lint::answers::Answers;
 use bellwether_lint::question::Question;
 use bellwether_lint::settings::{Entry, Origin};
@@ -14,7 +15,6 @@ use serde_json::{Value, json};
 
 use super::args::OwnArgs;
 use super::sentences::{self, Explanation};
-use crate::check::{Format, progress_bar};
 use crate::report::{answer as evidence, counterexample, itf, page, print, save};
 
 pub(super) fn run(args: &OwnArgs, limits: Limits, format: Format) -> anyhow::Result<ExitCode> {

@@ -5,6 +5,7 @@ use std::path::Path;
 use std::time::Duration;
 
 use anyhow::{Context as _, anyhow};
+use bellwether_check::progress_bar;
 use bellwether_model::bound::{Scope, line};
 use bellwether_model::check::{Mutants, Request, examine};
 use bellwether_model::kafka::Protocol;
@@ -12,7 +13,6 @@ use maud::{Markup, PreEscaped, html};
 use pulldown_cmark::{Event, Options, Parser, Tag, TagEnd};
 
 use super::pages::PAGES;
-use crate::check::progress_bar;
 use crate::report::{page, save};
 
 /// The markup to add at the end of a section, by the anchor of its heading.

@@ -3,11 +3,11 @@
 use std::process::ExitCode;
 use std::time::Duration;
 
+use bellwether_check::Format;
 use bellwether_control::sweep::{Failure, Report, Schedule, ScheduleResult, Tried};
 use maud::{Markup, html};
 
 use super::Args;
-use crate::check::Format;
 use crate::report::junit::{Case, CaseResult, junit};
 use crate::report::page::page;
 use crate::report::{plain, print, save};

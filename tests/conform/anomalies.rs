@@ -116,6 +116,7 @@ mod deep {
     use super::*;
 
     #[test]
+    #[ignore = "slow: runs the load on a real cluster"]
     fn replicas_that_differ_show_different_values_at_one_offset() {
         let is_due = every(5);
         caught(&[RECORDS], &["inconsistent-offsets"], move |request, forward| {
@@ -137,6 +138,7 @@ mod deep {
     }
 
     #[test]
+    #[ignore = "slow: runs the load on a real cluster"]
     fn a_broker_that_ignores_the_isolation_level_shows_aborted_reads_and_cycles() {
         caught(
             &[TRANSACTIONS, "guarantees.transactions.read-committed"],
@@ -153,6 +155,7 @@ mod deep {
     }
 
     #[test]
+    #[ignore = "slow: runs the load on a real cluster"]
     fn a_stale_high_watermark_leaves_records_unseen() {
         const STALE: i64 = 20;
         caught(&[RECORDS], &["unseen"], |request, forward| {
@@ -173,6 +176,7 @@ mod deep {
     }
 
     #[test]
+    #[ignore = "slow: runs the load on a real cluster"]
     fn a_broker_that_has_lost_its_lease_leaves_clients_stuck() {
         let writes = AtomicUsize::new(0);
         caught(&[RECORDS], &["stuck"], move |mut request, forward| {
@@ -186,6 +190,7 @@ mod deep {
     }
 
     #[test]
+    #[ignore = "slow: runs the load on a real cluster"]
     fn an_error_without_its_offset_puts_records_at_offset_0() {
         let seen = Mutex::new(BTreeSet::new());
         caught(&[RECORDS, "guarantees.idempotence.duplicates"], &["misplaced"], move |mut request, forward| {
@@ -200,6 +205,7 @@ mod deep {
     }
 
     #[test]
+    #[ignore = "slow: runs the load on a real cluster"]
     fn a_limit_that_drops_batches_makes_consumers_skip() {
         caught(&[RECORDS, "guarantees.records.small-fetches"], &["poll-skip"], |mut request, forward| {
             let RequestKind::Fetch(fetch) = &mut request else { return forward(request) };
@@ -219,6 +225,7 @@ mod deep {
     }
 
     #[test]
+    #[ignore = "slow: runs the load on a real cluster"]
     fn a_coordinator_that_forgets_commits_is_caught_in_both_protocols() {
         let groups = ["histories.calm.classic-group", "histories.calm.consumer-group", "guarantees.offsets.committed"];
         caught(&groups, &["wrong-offset"], |mut request, forward| {

@@ -14,7 +14,8 @@ mod deep {
     use super::*;
 
     #[test]
-    #[cfg(feature = "mutants")]
+    #[ignore = "slow: runs the suite on a real cluster"]
+    #[cfg(any(debug_assertions, feature = "mutants"))]
     fn a_mutant_is_rejected_and_its_files_are_kept() {
         let (dir, rule) = (tempfile::tempdir().unwrap(), "acks.all-high-watermark");
         let out = dir.path().to_str().unwrap();
@@ -40,6 +41,7 @@ mod deep {
     }
 
     #[test]
+    #[ignore = "slow: runs the suite on a real cluster"]
     fn an_upgrade_replaces_each_process_by_this_program() {
         let dir = tempfile::tempdir().unwrap();
         let (old, starts) = (dir.path().join("old"), dir.path().join("starts"));

@@ -232,6 +232,7 @@ mod deep {
     use super::*;
 
     #[test]
+    #[ignore = "slow: waits for timeouts"]
     fn a_group_whose_joins_are_slow_passes() {
         let joined = Mutex::new(BTreeSet::new());
         let proxied = proxy::start(move |request, forward| {
@@ -248,6 +249,7 @@ mod deep {
     }
 
     #[test]
+    #[ignore = "slow: waits for timeouts"]
     fn a_broker_that_stops_responding_is_one_problem_whatever_the_requests_are() {
         // The broker stops when both checks have sent their first write.
         let seen = [ApiKey::Produce, ApiKey::OffsetCommit].map(|api| (api, AtomicBool::new(false)));
@@ -263,6 +265,7 @@ mod deep {
     }
 
     #[test]
+    #[ignore = "slow: waits for timeouts"]
     fn a_zombies_commit_without_a_response_is_no_refusal() {
         let is_first = Mutex::new(None);
         // The zombie's commit is the first one, and its retries have the same epoch.

@@ -74,7 +74,7 @@ fn usage_errors_exit_with_2() {
 }
 
 #[test]
-#[cfg(feature = "mutants")]
+#[cfg(any(debug_assertions, feature = "mutants"))]
 fn the_simulation_that_detects_a_mutant_is_kept() {
     let (dir, rule) = (tempfile::tempdir().unwrap(), "acks.all-high-watermark");
     assert!(conform(&["--mutant", rule, "--light", "--out", dir.path().to_str().unwrap()]).status.success());
@@ -100,7 +100,7 @@ fn a_passing_run_names_its_faults_in_each_report() {
 }
 
 #[test]
-#[cfg(feature = "mutants")]
+#[cfg(any(debug_assertions, feature = "mutants"))]
 fn a_failed_simulation_shrinks_to_a_few_faults_and_its_command_repeats_it() {
     let report =
         |arguments: &[&str]| crate::json(&conform(&[arguments, &["--format", "json"]].concat()))["mutants"][0].clone();

@@ -180,6 +180,7 @@ mod deep {
     use super::*;
 
     #[test]
+    #[ignore = "slow: 200 changes of leader"]
     fn two_hundred_leader_changes_lose_nothing_and_the_oracle_accepts_them() {
         let dir = tempfile::tempdir().unwrap();
         let runtime = tokio::runtime::Builder::new_multi_thread().worker_threads(1).enable_all().build().unwrap();

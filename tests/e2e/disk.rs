@@ -15,7 +15,7 @@ use bellwether_workload::cluster::{Cluster, ClusterSpec};
 use bellwether_workload::launcher::Process;
 
 use crate::common::assert_valid;
-use crate::support::{BELLWETHER, launch, run, stop};
+use crate::support::{BELLWETHER, launch, run, skipped, stop};
 
 /// Maximum size of broker 1's files, in blocks of 512 bytes. A write beyond it fails, as on a full disk.
 const BLOCKS: u32 = 1_000;
@@ -112,6 +112,9 @@ async fn a_full_disk_only_affects_partitions_that_need_space() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_controller_with_a_full_disk_continues_once_there_is_space() {
+    if Command::new("prlimit").arg("--version").output().is_err() {
+        return skipped("a controller with a full disk", "that needs `prlimit`");
+    }
     let dir = tempfile::tempdir().unwrap();
     let mut command = Command::new("sh");
     command.args(["-c", "trap '' XFSZ; exec \"$0\" \"$@\"", BELLWETHER, "broker", "--listen", "127.0.0.1:0"]);
@@ -149,8 +152,7 @@ async fn retention_frees_space_on_a_full_disk() {
         command
     };
     if !alone(mount).status().is_ok_and(|status| status.success()) {
-        println!("NOT CHECKED: cannot mount a small disk here");
-        return;
+        return skipped("retention on a full disk", "`unshare` cannot mount a small disk here");
     }
     let mut command = alone(&format!("{mount} && exec \"$@\""));
     command.args([BELLWETHER, "broker", "--listen", "127.0.0.1:0", "--test-timeouts", "--data-dir"]).arg(dir.path());

@@ -1,5 +1,5 @@
 //! Rules are disabled in the broker, one at a time. The oracle or the clients must notice each.
-#![cfg(feature = "mutants")]
+#![cfg(any(debug_assertions, feature = "mutants"))]
 
 use std::time::Duration;
 
@@ -58,6 +58,9 @@ macro_rules! caught {
     ($($test:ident $rule:ident;)*) => {
         $(#[test] fn $test() { assert_caught(Rule::$rule); })*
     };
+    (slow: $($test:ident $rule:ident;)*) => {
+        $(#[test] #[ignore = "slow: a real cluster for each rule"] fn $test() { assert_caught(Rule::$rule); })*
+    };
 }
 
 caught! {
@@ -88,6 +91,7 @@ mod deep {
     use super::*;
 
     caught! {
+        slow:
         a_broker_that_serves_records_above_the_high_watermark_is_caught ReadHighWatermark;
         a_broker_that_advances_the_high_watermark_alone_is_caught HighWatermarkReplicated;
         a_broker_that_accepts_acks_all_with_too_few_replicas_is_caught AckMinIsr;

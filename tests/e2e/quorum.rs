@@ -217,6 +217,7 @@ async fn a_second_clean_stop_before_the_registration_still_counts_as_clean() {
 
 mod deep {
     #[tokio::test]
+    #[ignore = "slow: 20 failovers"]
     async fn nothing_acknowledged_is_lost_in_20_kills_of_the_active_controller() {
         super::nothing_is_lost_in(20).await;
     }

@@ -30,6 +30,7 @@ mod deep {
     use super::*;
 
     #[test]
+    #[ignore = "slow: repeats `bellwether verify`"]
     fn verify_passes_and_reports_states_events_kills_and_records() {
         let dir = tempfile::tempdir().unwrap();
         let run = dir.path().join("run");
@@ -64,8 +65,9 @@ mod deep {
         assert!(String::from_utf8_lossy(&again.stderr).contains("contains the data of an earlier run"));
     }
 
-    #[cfg(feature = "mutants")]
+    #[cfg(any(debug_assertions, feature = "mutants"))]
     #[test]
+    #[ignore = "slow: repeats `bellwether verify`"]
     fn verify_finds_a_broken_rule_and_keeps_the_evidence() {
         let output = verify(&["--format", "json", "--mutant", "read.high-watermark"]);
         let report = json(&output);

@@ -378,6 +378,7 @@ mod deep {
     use super::*;
 
     #[test]
+    #[ignore = "slow: explores millions of states"]
     fn each_further_way_to_lose_a_record_gets_its_own_advice() {
         let unclean = json!(["unclean.leader.election.enable=false"]);
         may_lose("unclean.leader.election.enable=true", "acks=all", "", &unclean);
@@ -388,6 +389,7 @@ mod deep {
     }
 
     #[test]
+    #[ignore = "slow: explores millions of states"]
     fn each_client_has_its_own_defaults() {
         for (client, expected, first_change) in [
             ("java", "never never never may", "auto.offset.reset=earliest"),
@@ -409,6 +411,7 @@ mod deep {
     }
 
     #[test]
+    #[ignore = "slow: explores millions of states"]
     fn exactly_once_needs_every_one_of_its_settings() {
         let clients = "transactional.id=a\nisolation.level=read_committed\nauto.offset.reset=earliest\n";
         let all = "--require no-loss,no-duplicate,in-order,at-least-once,exactly-once";

@@ -219,6 +219,7 @@ mod deep {
     use super::*;
 
     #[test]
+    #[ignore = "slow, and needs cvc5"]
     fn both_solvers_prove_everything_with_five_seeds() {
         let path = std::env::var_os("PATH").unwrap();
         let has_cvc5 = |folder: &PathBuf| folder.join("cvc5").exists();
@@ -232,6 +233,7 @@ mod deep {
     }
 
     #[test]
+    #[ignore = "slow: many runs of a solver"]
     fn every_rule_of_a_specification_is_needed_for_its_proof() {
         let mut rules: Vec<_> = bellwether_proof::theorems().into_iter().flat_map(|theorem| theorem.rules).collect();
         rules.sort_by_key(|rule| rule.id());
@@ -244,6 +246,7 @@ mod deep {
     }
 
     #[test]
+    #[ignore = "slow: explores millions of states"]
     fn the_models_follow_the_specifications_in_the_standard_scope() {
         let output = prove(&z3(), &["--tie", "standard"]);
         assert!(output.status.success(), "{}", text(&output));

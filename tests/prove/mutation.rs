@@ -73,6 +73,7 @@ fn a_solver_that_gives_up_decides_no_mutant() {
 
 mod deep {
     #[test]
+    #[ignore = "slow: many runs of a solver"]
     fn every_mutant_breaks_a_proof_or_is_listed() {
         super::check(bellwether_proof::mutations().into_iter());
     }

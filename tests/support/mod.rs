@@ -2,6 +2,7 @@
 #![allow(dead_code, reason = "not every test program needs all of it")]
 
 use std::ffi::OsStr;
+use std::io::Write as _;
 use std::process::{Command, Output};
 use std::time::Duration;
 
@@ -22,6 +23,11 @@ pub fn bellwether(args: impl IntoIterator<Item: AsRef<OsStr>>) -> Output {
 pub fn run(command: &mut Command) {
     let output = command.output().unwrap_or_else(|e| panic!("{command:?}: {e}"));
     assert!(output.status.success(), "{command:?}: {}", String::from_utf8_lossy(&output.stderr));
+}
+
+/// Says what a test leaves out on this machine, and why. `cargo test` would hide `eprintln!` in a test that passes.
+pub fn skipped(what: &str, why: &str) {
+    writeln!(std::io::stderr(), "SKIPPED: {what}, because {why}").expect("standard error is open");
 }
 
 /// Starts a command, and does not wait for it.

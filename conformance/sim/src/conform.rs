@@ -1,6 +1,6 @@
 //! The work of `bellwether conform --level sim`: chooses the seeds, runs all parts, and shrinks failures.
 
-#[cfg(feature = "mutants")]
+#[cfg(any(debug_assertions, feature = "mutants"))]
 pub mod mutants;
 mod parts;
 mod report;

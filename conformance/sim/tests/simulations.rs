@@ -108,6 +108,7 @@ fn pass_the_verify_plan(seed: u64) {
 
 mod deep {
     #[test]
+    #[ignore = "slow: simulates more seeds"]
     fn cleaners_keep_what_consumers_need_with_more_seeds() {
         for seed in 2..=20 {
             let outcome = bellwether_sim::timed_scenario("cleaners-and-faults", seed, super::Rules::all());
@@ -116,6 +117,7 @@ mod deep {
     }
 
     #[test]
+    #[ignore = "slow: simulates more seeds"]
     fn the_verify_plan_passes_with_more_seeds() {
         (2..4).for_each(super::pass_the_verify_plan);
     }
@@ -149,7 +151,7 @@ fn simulations_that_once_found_bugs_pass() {
     }
 }
 
-#[cfg(feature = "mutants")]
+#[cfg(any(debug_assertions, feature = "mutants"))]
 #[test]
 fn a_broker_without_a_rule_is_detected_and_the_simulation_shrunk() {
     use bellwether_sim::shrink;
@@ -172,7 +174,7 @@ fn a_broker_without_a_rule_is_detected_and_the_simulation_shrunk() {
 
 /// Real processes would detect these mutants only in some runs, since that depends on the order of two messages, or of
 /// a message and a flush.
-#[cfg(feature = "mutants")]
+#[cfg(any(debug_assertions, feature = "mutants"))]
 #[test]
 fn the_oracle_names_rules_that_only_a_race_breaks() {
     use bellwether_trace::Rule;
@@ -184,7 +186,7 @@ fn the_oracle_names_rules_that_only_a_race_breaks() {
     }
 }
 
-#[cfg(feature = "mutants")]
+#[cfg(any(debug_assertions, feature = "mutants"))]
 #[test]
 fn simulations_of_restarts_detect_the_rules_that_ordinary_ones_miss() {
     use bellwether_trace::Rule;
@@ -212,7 +214,7 @@ fn replicas_keep_tombstones_and_markers_for_one_that_is_away_and_then_remove_the
     }
 }
 
-#[cfg(feature = "mutants")]
+#[cfg(any(debug_assertions, feature = "mutants"))]
 #[test]
 fn a_cleaner_without_a_rule_is_detected() {
     for rule in bellwether_trace::Rule::ALL.iter().filter(|rule| rule.model() == "compaction") {

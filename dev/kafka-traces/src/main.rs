@@ -118,6 +118,7 @@ mod tests {
         use std::process::Command;
 
         #[test]
+        #[ignore = "needs a JDK and Maven"]
         fn the_agent_refuses_a_version_that_it_does_not_know() {
             let agent = crate::build_agent(&Path::new(env!("CARGO_MANIFEST_DIR")).join("../..")).unwrap();
             let kafka = tempfile::tempdir().unwrap();

@@ -1,48 +1,20 @@
-//! The one build that the tests and the gate share, with the profile `gate`.
-//!
-//! Optimising the libraries pays off in the tests, but optimising the test programs too would take a third of the
-//! build. A Cargo profile cannot distinguish the two, so this program wraps rustc and lowers the optimisation level of
-//! test programs.
-//!
-//! A profile also cannot separate our debug assertions from those that guard the standard library's unsafe functions.
-//! The library's checks are expensive, and we have no unsafe code. So the profile disables all debug assertions, and
-//! this program enables ours again.
+//! The build that `cargo run`, `cargo test` and the gate share: that of Cargo's default profile.
 
 use std::ffi::OsString;
 use std::process::Command;
 use std::{env, io};
 
 /// Where the build puts its programs.
-pub(crate) const BUILT: &str = "target/gate";
-
-/// Selects the build. Any other packages or features would rebuild the libraries.
-const SELECTION: &str = "--workspace --features mutants --profile gate --target-dir target";
-
-/// Set while this program wraps rustc. Its value is the user's own wrapper, or empty.
-const WRAPPING: &str = "XTASK_WRAPS_RUSTC";
-
-/// Enables `debug_assert!`, and nothing in the standard library.
-const OUR_ASSERTIONS: [&str; 3] = ["--cfg", "debug_assertions", "--allow=explicit_builtin_cfgs_in_flags"];
+pub(crate) const BUILT: &str = "target/debug";
 
 /// A Cargo command on this build, such as `test --no-run`.
-pub(crate) fn cargo(subcommand: &str) -> Result<Command, String> {
-    let mut cargo = crate::command(&format!("cargo {subcommand} {SELECTION}"));
-    cargo.env(WRAPPING, env::var_os("RUSTC_WRAPPER").unwrap_or_default()).env("RUSTC_WRAPPER", crate::this_program()?);
-    Ok(cargo)
+pub(crate) fn cargo(subcommand: &str) -> Command {
+    crate::command(&format!("cargo {subcommand} --target-dir target"))
 }
 
-/// Builds all programs and tests. False if they do not compile.
-pub(crate) fn everything() -> Result<bool, String> {
-    crate::passes(cargo("build --quiet --bins --tests")?)
-}
-
-/// If Cargo started this program in place of rustc, becomes rustc. Returns an error only if that fails.
-pub(crate) fn become_rustc_if_asked() -> Result<(), String> {
-    let Some(wrapper) = env::var_os(WRAPPING) else { return Ok(()) };
-    let mut line = [wrapper].into_iter().filter(|wrapper| !wrapper.is_empty()).chain(lowered(env::args_os().skip(1)));
-    let program = line.next().ok_or("no compiler was named")?;
-    let ours = env::var_os("CARGO_PRIMARY_PACKAGE").map(|_| OUR_ASSERTIONS).into_iter().flatten();
-    Err(format!("{}: {}", program.display(), exec(Command::new(&program).args(line).args(ours))))
+/// Builds the binary and the tools in `dev/`. False if they do not compile.
+pub(crate) fn programs() -> Result<bool, String> {
+    crate::passes(cargo("build --quiet"))
 }
 
 /// Restarts this program without the `CARGO_MANIFEST_*` and `CARGO_PKG_*` variables that `cargo run` sets. The build
@@ -78,40 +50,43 @@ fn exec(command: &mut Command) -> io::Error {
     }
 }
 
-/// The compiler's command line, with the optimisation lowered by one level for a test program. The model's tests keep
-/// some optimisation, because the generic search is compiled as part of them.
-fn lowered(line: impl Iterator<Item = OsString>) -> Vec<OsString> {
-    let mut line: Vec<OsString> = line.collect();
-    if line.iter().any(|word| word == "--test") {
-        for word in &mut line {
-            match word.to_str() {
-                Some("opt-level=s") => *word = "opt-level=0".into(),
-                Some("opt-level=2") => *word = "opt-level=s".into(),
-                _ => {}
-            }
-        }
-    }
-    line
-}
-
 #[cfg(test)]
 mod tests {
-    use super::*;
+    use std::collections::BTreeSet;
 
-    #[test]
-    #[should_panic(expected = "it is checked")]
-    fn our_assertions_are_on() {
-        debug_assert!(env::args().next().is_none(), "it is checked");
+    use crate::command;
+    use crate::dist::{output, printed_json};
+
+    /// The crates that Cargo would compile for this selection, each with its features.
+    fn crates(selection: &str) -> BTreeSet<String> {
+        let mut tree = command(&format!("cargo tree --quiet --locked --prefix none {selection}"));
+        let printed = String::from_utf8(output(tree.args(["--format", "{p} [{f}]"])).unwrap()).unwrap();
+        printed.lines().map(|line| line.trim_end_matches(" (*)").to_owned()).collect()
     }
 
     #[test]
-    fn only_test_programs_lose_a_level_of_optimisation() {
-        for (line, expected) in [
-            ("rustc a.rs -C opt-level=s --test", "rustc a.rs -C opt-level=0 --test"),
-            ("rustc a.rs -C opt-level=2 --test", "rustc a.rs -C opt-level=s --test"),
-            ("rustc a.rs -C opt-level=s", "rustc a.rs -C opt-level=s"),
-        ] {
-            assert_eq!(lowered(line.split(' ').map(OsString::from)).join(" ".as_ref()), expected);
-        }
+    fn the_tests_and_the_tools_reuse_every_library_of_the_binary() {
+        let of_binary = crates("--package bellwether --edges normal,build");
+        let of_tests = crates("--workspace --edges normal,build,dev");
+        let compiled_again = Vec::from_iter(of_binary.difference(&of_tests));
+        assert!(of_binary.len() > 100, "{of_binary:?}");
+        assert!(compiled_again.is_empty(), "give these the features that the tests select: {compiled_again:#?}");
+    }
+
+    #[test]
+    fn the_checker_needs_nothing_of_the_broker() {
+        let all = crates("--package bellwether-check --edges normal,build");
+        let names = all.iter().filter_map(|line| line.split(' ').next());
+        let ours = Vec::from_iter(names.filter(|name| name.starts_with("bellwether")));
+        assert_eq!(ours, ["bellwether-check", "bellwether-model", "bellwether-trace"]);
+    }
+
+    #[test]
+    fn cargo_test_selects_every_crate_of_the_workspace() {
+        let metadata = printed_json(command("cargo metadata --no-deps --format-version 1")).unwrap().remove(0);
+        let selected = metadata["workspace_default_members"].as_array().unwrap();
+        let members = metadata["workspace_members"].as_array().unwrap();
+        let left_out = Vec::from_iter(members.iter().filter(|member| !selected.contains(member)));
+        assert!(left_out.is_empty(), "add these to default-members: {left_out:?}");
     }
 }

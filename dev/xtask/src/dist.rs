@@ -77,12 +77,11 @@ pub(crate) fn link_flags(target: &str) -> &'static [&'static str] {
     if target.contains("-linux-gnu") { &STATIC_GLIBC } else { &[] }
 }
 
-/// A binary that is linked and stripped like [`binary`], but from the libraries of the tests' build. It is larger and
-/// slower, but builds in seconds. This calls rustc directly, because `cargo rustc` would select other features and
-/// rebuild all libraries.
+/// A binary that is linked and stripped like [`binary`], but from the libraries of the default profile. It is larger and
+/// slower, but builds in seconds. This calls rustc directly, because `cargo rustc` would replace the binary that other
+/// steps of the gate are running.
 pub(crate) fn quick(root: &Path) -> Result<PathBuf, String> {
-    // Naming any test selects the features of the tests' build.
-    let built = printed_json(cargo("build --quiet --test tidy --message-format json-render-diagnostics")?)?;
+    let built = printed_json(cargo("build --quiet --bin bellwether --message-format json-render-diagnostics"))?;
     let folder = root.join("target/dist/quick");
     let host = host()?;
     let path = folder.join(program(&host));

@@ -14,7 +14,7 @@ const SOURCES: &str = "src/main/java/bellwether/kafkatests";
 /// Returns whether every result is as the known failures say.
 pub fn kafka_tests(root: &Path, options: &[&str]) -> Result<bool, String> {
     let builds = !options.iter().any(|option| option.starts_with("--binary") || ["--help", "-h"].contains(option));
-    if builds && !build::everything()? {
+    if builds && !build::programs()? {
         return Ok(false);
     }
     let (folder, class_path) = (root.join(FOLDER), compile(root)?);

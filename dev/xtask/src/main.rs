@@ -18,9 +18,9 @@ use std::process::{Command, ExitCode};
 use std::sync::LazyLock;
 
 const USAGE: &str = "\
-cargo xtask test [ARG…]  run the tests, their programs side by side. `--deep` runs the long ones instead; other
+cargo xtask test [ARG…]  run `cargo test` to its end, and print a total. `--deep` runs the slow tests instead; other
                          arguments, such as a filter, go to each program
-cargo xtask build        only build what the tests need, in target/gate
+cargo xtask build        only build the programs and the tests, in target/debug
 cargo xtask ci [STEP…]   check everything, or only these steps; never changes the source tree
 cargo xtask deep [STEP…] run the checks that are too slow for ci: several hours; needs a JDK, Maven and Python 3.
                          Writes the results to docs/deep.md. `--shard I/N` runs every Nth step, and `--remaining` only
@@ -56,7 +56,7 @@ cargo xtask systems …    run the conformance suite on Apache Kafka and other s
                          `--help`. Needs a JDK, Maven, Go and Python 3
 cargo xtask power …      put mistakes into a copy of the broker, and count those that `conform` catches; see `--help`
 cargo xtask dist         build the static binary target/dist/bellwether and print its size; `--target TARGET` builds for
-                         another platform, `--quick` links a larger one from the tests' build
+                         another platform, `--quick` links a larger one from the default build
 cargo xtask image        write the container image, from that binary, from `--quick` or from each `--binary FILE`;
                          `--test` tests it, and `--engine` does so under Docker. Needs apt-get
 cargo xtask packages …   write the packages for Python, Node.js, Java, Go and Rust; `--test` tests them; see `--help`
@@ -74,7 +74,7 @@ cargo xtask schemas      regenerate the code for Kafka's messages and records fr
 
 fn main() -> ExitCode {
     LazyLock::force(&THIS_PROGRAM);
-    match build::become_rustc_if_asked().and_then(|()| build::forget_own_package()).and_then(|()| dispatch()) {
+    match build::forget_own_package().and_then(|()| dispatch()) {
         Ok(true) => ExitCode::SUCCESS,
         Ok(false) => ExitCode::from(1),
         Err(why) => {
@@ -88,7 +88,7 @@ fn dispatch() -> Result<bool, String> {
     let args: Vec<String> = std::env::args().skip(1).collect();
     let args: Vec<&str> = args.iter().map(String::as_str).collect();
     match args.as_slice() {
-        ["build"] => build::everything(),
+        ["build"] => passes(build::cargo("build --quiet --bins --tests")),
         ["test", arguments @ ..] => test::test(arguments),
         ["ci", wanted @ ..] => gate::ci(&root(), wanted),
         ["deep", arguments @ ..] => gate::deep(&root(), arguments),
@@ -145,7 +145,7 @@ fn bench(args: &[&str]) -> Result<bool, String> {
     let compares = args.iter().any(|arg| arg.starts_with("--baseline"));
     let is_named = args.iter().any(|arg| arg.starts_with("--bellwether"));
     // Built alone, so that the load generator does not change the features of the broker's libraries.
-    if !(is_named || run("cargo build --release")?) {
+    if !(is_named || run("cargo build --release --package bellwether")?) {
         return if compares { Err("the broker could not be built".into()) } else { Ok(false) };
     }
     let mut measure = Command::new("cargo");
@@ -161,7 +161,7 @@ fn bench(args: &[&str]) -> Result<bool, String> {
 /// Builds the broker, and compares its responses with Apache Kafka's. Exit code 1 means a difference, 2 that something is
 /// missing.
 fn responses(options: &[&str]) -> Result<bool, String> {
-    Ok(build::everything()? && run_tool("bellwether-recorder", build::BUILT, options)?)
+    Ok(build::programs()? && run_tool("bellwether-recorder", build::BUILT, options)?)
 }
 
 /// Runs Apache Kafka with the agent. Kafka's own tests need the jars and the harness of `kafka-tests`.
@@ -179,7 +179,7 @@ fn kafka_traces(options: &[&str]) -> Result<bool, String> {
 
 /// Builds everything, and runs one of the programs that `dev/` has.
 fn built_tool(name: &str, options: &[&str]) -> Result<bool, String> {
-    Ok(build::everything()? && run_tool(name, build::BUILT, options)?)
+    Ok(build::programs()? && run_tool(name, build::BUILT, options)?)
 }
 
 /// Exit code 1 means that too few mistakes were caught.
@@ -193,7 +193,7 @@ fn power(options: &[&str]) -> Result<bool, String> {
 fn clients(options: &[&str]) -> Result<bool, String> {
     let release = "cargo build --release --package bellwether --package bellwether-clients --target-dir target";
     let (compiles, built) = match options.contains(&"--ci") {
-        true => (build::everything()?, build::BUILT),
+        true => (build::programs()?, build::BUILT),
         false => (run(release)?, "target/release"),
     };
     if !compiles {
@@ -206,7 +206,7 @@ fn clients(options: &[&str]) -> Result<bool, String> {
 /// failed, 2 that something is missing.
 fn with_clients(name: &str, options: &[&str]) -> Result<bool, String> {
     let builds = !options.iter().any(|option| option.starts_with("--binary") || ["--help", "-h"].contains(option));
-    if builds && !build::everything()? {
+    if builds && !build::programs()? {
         return Ok(false);
     }
     // -B keeps compiled files out of the source tree.

@@ -50,14 +50,6 @@ const DEBIAN: [(&str, &str); 6] = [
 const WINE: &str = "/usr/lib/wine/wine64";
 const QEMU: &str = "qemu-aarch64-static -L /usr/aarch64-linux-gnu";
 
-/// For clippy and the unit tests, a quick build will do.
-const UNOPTIMISED: [&str; 4] = [
-    "--config",
-    "profile.dev.package.\"*\".opt-level=0",
-    "--config",
-    "profile.dev.package.bellwether-model.opt-level=1",
-];
-
 struct Platforms {
     root: PathBuf,
     folder: PathBuf,
@@ -120,14 +112,14 @@ impl Platforms {
         let own = env::var_os("PATH").unwrap_or_default();
         let path = env::join_paths([self.rust.clone()].into_iter().chain(env::split_paths(&own)));
         cargo.env("PATH", path.map_err(|e| e.to_string())?).env("CARGO", self.rust.join("cargo"));
-        cargo.env("CARGO_TARGET_DIR", self.folder.join("build")).env("CARGO_PROFILE_DEV_DEBUG", "0");
+        cargo.env("CARGO_TARGET_DIR", self.folder.join("build"));
         cargo.env("CARGO_TARGET_AARCH64_UNKNOWN_LINUX_GNU_LINKER", "aarch64-linux-gnu-gcc");
         cargo.env("CARGO_TARGET_AARCH64_UNKNOWN_LINUX_GNU_RUNNER", QEMU);
         cargo.env("CARGO_TARGET_X86_64_PC_WINDOWS_GNU_RUNNER", WINE);
         // conda-forge has no standard library for MinGW, and building one is an unstable feature of Cargo.
         cargo.env("RUSTC_BOOTSTRAP", "1").args((target == WINDOWS).then_some("-Zbuild-std=std,panic_unwind"));
         // Files are slow under wine.
-        cargo.env("PROPTEST_CASES", "8").args(UNOPTIMISED).arg("--").args(after);
+        cargo.env("PROPTEST_CASES", "8").arg("--").args(after);
         Ok(cargo)
     }
 
@@ -153,17 +145,17 @@ impl Platforms {
 
     /// Also writes a script for each platform that runs its binary.
     fn build(&self) -> Result<bool, String> {
-        let line = "rustc --quiet --profile gate --package bellwether --bin bellwether";
+        let line = "rustc --quiet --release --package bellwether --bin bellwether";
         let flags = [dist::link_flags(AARCH64), &["-Cstrip=symbols"]].concat();
         if !(self.run_cargo(line, AARCH64, &flags)? && self.run_cargo(line, WINDOWS, &["-Cstrip=symbols"])?) {
             return Ok(false);
         }
         let built = self.folder.join("build");
-        crate::packages::copy(&built.join(WINDOWS).join("gate/bellwether.exe"), &self.windows_binary())?;
+        crate::packages::copy(&built.join(WINDOWS).join("release/bellwether.exe"), &self.windows_binary())?;
         let sigterm = self.folder.join("sigterm.so");
         self.command("cc", "-shared -fPIC tests/platforms/sigterm.c -o").arg(&sigterm).run()?;
         for (name, runner, binary) in [
-            ("aarch64", QEMU.to_owned(), built.join(AARCH64).join("gate/bellwether")),
+            ("aarch64", QEMU.to_owned(), built.join(AARCH64).join("release/bellwether")),
             ("windows", format!("env LD_PRELOAD='{}' {WINE}", sigterm.display()), self.windows_binary()),
         ] {
             let script = self.folder.join(name);
@@ -178,12 +170,11 @@ impl Platforms {
         let test = "test --quiet --no-fail-fast --lib --tests --package bellwether-env --package bellwether-log";
         // The code for processes and for paths is the same on both processors.
         let more = "--package bellwether-process --package bellwether-workload --package bellwether-lint";
-        let skip = ["--skip", "deep::"];
-        Ok(self.run_cargo(test, AARCH64, &skip)? & self.run_cargo(&format!("{test} {more}"), WINDOWS, &skip)?)
+        Ok(self.run_cargo(test, AARCH64, &[])? & self.run_cargo(&format!("{test} {more}"), WINDOWS, &[])?)
     }
 
     fn test_binaries(&self) -> Result<bool, String> {
-        let mut test = with_wine(build::cargo("test --quiet --test platforms")?, &self.wine);
+        let mut test = with_wine(build::cargo("test --quiet --test platforms"), &self.wine);
         // One at a time: an emulated cluster needs the cores.
         test.args(["--", "--nocapture", "--test-threads=1"]).args(env::var_os("TESTS"));
         test.env("BELLWETHER_PLATFORMS", &self.folder);

@@ -16,8 +16,8 @@
 //!   writes it before any result of the step leaves the node. `bellwether validate` checks the events against the
 //!   model.
 //! - **Rules.** Each guard of the protocol names its rule, as in `rules.holds(Rule::AckMinIsr, condition)`. The rules
-//!   have permanent ids such as `acks.min-isr`, and `bellwether spec ID` explains each. With the feature `mutants`, a
-//!   test can switch one off to see what breaks. Without it, [`Rules`] is zero-sized and every rule holds.
+//!   have permanent ids such as `acks.min-isr`, and `bellwether spec ID` explains each. With debug assertions or the
+//!   feature `mutants`, a test can switch one off to see what breaks. Otherwise [`Rules`] is zero-sized and every rule holds.
 //!
 //! # Example
 //!

@@ -1,16 +1,17 @@
-//! The rules in effect: all of them, unless the feature `mutants` lets a test switch one off.
+//! The rules in effect: all of them, unless a test switches one off. That needs a build with debug assertions,
+//! as in Cargo's default profile, or the feature `mutants`.
 
 use bellwether_trace::Rule;
 
-/// The rules of this machine. Zero-sized, and every rule holds, unless the feature `mutants` is on.
+/// The rules of this machine. In a release build without the feature `mutants`, it is zero-sized, and every rule holds.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub struct Rules {
-    #[cfg(feature = "mutants")]
+    #[cfg(any(debug_assertions, feature = "mutants"))]
     off: Option<Rule>,
 }
 
 // Rules cost nothing in a published build: otherwise this does not compile.
-#[cfg(not(feature = "mutants"))]
+#[cfg(not(any(debug_assertions, feature = "mutants")))]
 const _: () = assert!(size_of::<Rules>() == 0);
 
 impl Rules {
@@ -20,7 +21,7 @@ impl Rules {
     }
 
     /// All rules but one hold: a mutant.
-    #[cfg(feature = "mutants")]
+    #[cfg(any(debug_assertions, feature = "mutants"))]
     pub fn without(rule: Rule) -> Rules {
         Rules { off: Some(rule) }
     }
@@ -34,9 +35,9 @@ impl Rules {
     /// Whether the rule is on. This is for rules that choose a behaviour instead of checking a condition.
     #[inline(always)]
     pub fn on(&self, rule: Rule) -> bool {
-        #[cfg(feature = "mutants")]
+        #[cfg(any(debug_assertions, feature = "mutants"))]
         return self.off != Some(rule);
-        #[cfg(not(feature = "mutants"))]
+        #[cfg(not(any(debug_assertions, feature = "mutants")))]
         {
             let _ = rule;
             true
@@ -55,7 +56,7 @@ mod tests {
         }
     }
 
-    #[cfg(feature = "mutants")]
+    #[cfg(any(debug_assertions, feature = "mutants"))]
     #[test]
     fn a_mutant_lacks_one_rule() {
         let rules = Rules::without(Rule::FetchLeaderEpoch);

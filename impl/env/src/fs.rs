@@ -12,6 +12,7 @@ use std::time::SystemTime;
 
 pub use std::fs::TryLockError;
 
+use bytes::Bytes;
 #[doc(hidden)]
 pub use region::Region;
 
@@ -157,18 +158,26 @@ impl File {
         }
     }
 
-    /// Reads exactly this many bytes from a position on, into memory that need not be cleared first.
+    /// Reads exactly this many bytes from a position on. A file in memory shares most of them instead of copying them.
     #[doc(hidden)]
-    pub fn read_new(&self, len: usize, from: u64) -> io::Result<Vec<u8>> {
-        let mut bytes = Vec::with_capacity(len);
+    pub fn read_pieces(&self, len: usize, from: u64) -> io::Result<Vec<Bytes>> {
         match &self.0 {
-            _ if len == 0 => {}
-            Handle::Real(file) => system::read_into_spare(file, &mut bytes, from)?,
-            Handle::Sim(file) => file.read_onto(&mut bytes, len, from)?,
+            _ if len == 0 => Ok(Vec::new()),
+            Handle::Real(file) => {
+                // The memory need not be cleared first.
+                let mut bytes = Vec::with_capacity(len);
+                system::read_into_spare(file, &mut bytes, from)?;
+                let read = bytes.len().min(len);
+                bytes.resize(len, 0);
+                self.read_exact_at(&mut bytes[read..], from + read as u64)?;
+                Ok(vec![bytes.into()])
+            }
+            Handle::Sim(file) => {
+                let pieces = file.share(len, from)?;
+                let is_complete = pieces.iter().map(Bytes::len).sum::<usize>() == len;
+                if is_complete { Ok(pieces) } else { Err(io::ErrorKind::UnexpectedEof.into()) }
+            }
         }
-        let read = bytes.len().min(len);
-        bytes.resize(len, 0);
-        self.read_exact_at(&mut bytes[read..], from + read as u64).map(|()| bytes)
     }
 
     /// Writes at a position, as much as one system call accepts.

@@ -1,5 +1,6 @@
 //! A log in Kafka's file format: a list of segments, of which the last one is active.
 
+mod pieces;
 mod producers;
 mod unread;
 
@@ -11,10 +12,11 @@ use std::path::{Path, PathBuf};
 use bellwether_env::fs::{self, File};
 use bellwether_env::random;
 use bellwether_env::spare::{self, with_spare_fd};
-use bellwether_wire::batch::{HEADER_LEN, marker, parse_header};
-use bellwether_wire::{Batch, BatchError, BatchHeader};
+use bellwether_wire::batch::marker;
+use bellwether_wire::{Batch, BatchHeader};
 use bytes::Bytes;
 
+use self::pieces::Pieces;
 use crate::aborted::{self, Search};
 use crate::checkpoint::{self, CleanMarker};
 use crate::compact::{self, Cleaned, Content, Leftovers, Source};
@@ -280,18 +282,20 @@ impl Files {
                 break;
             }
             let wanted = usize::try_from(left).unwrap_or(usize::MAX).min(room);
-            let mut bytes = segment.read(position, wanted).map_err(io())?;
-            let (whole, until) = whole_batches(&mut bytes, below, limit)?;
-            end = until.unwrap_or(end);
+            let mut bytes = Pieces(segment.read(position, wanted).map_err(io())?);
+            let whole;
+            (whole, end) = bytes.whole_batches(below, limit)?;
             // Any bytes after the whole batches are the beginning of a batch that does not fit or lies above the bound.
             if !limit.exact || whole == bytes.len() || !segment.ends_by(position + whole as u64, below).map_err(io())? {
                 bytes.truncate(whole);
             }
-            if bytes.capacity() > 2 * bytes.len() {
-                bytes.shrink_to_fit();
-            }
             len += bytes.len();
-            pieces.push(bytes.into());
+            // A few bytes must not keep a large buffer alive.
+            if wanted > 2 * bytes.len() {
+                pieces.push(bytes.0.concat().into());
+            } else {
+                pieces.extend(bytes.0);
+            }
             if limit.exact || (whole as u64) < left {
                 break;
             }
@@ -554,28 +558,4 @@ pub fn delete_folder(dir: &Path) -> Result<Leftovers, LogError> {
     let aside = dir.with_file_name(format!("{DELETED}{:x}", random::uuid().as_u128() as u64));
     fs::rename(dir, &aside).map_err(LogError::io(dir))?;
     Ok(Leftovers(vec![aside]))
-}
-
-/// Returns the length of the whole batches at the front of `bytes` that end at or below `below`, and the end offset of
-/// the last such batch. Truncates `bytes` at the first hidden batch.
-fn whole_batches(bytes: &mut Vec<u8>, below: i64, limit: Limit<'_>) -> Result<(usize, Option<i64>), LogError> {
-    let (mut at, mut end) = (0, None);
-    while let Some(rest) = bytes.get(at..).filter(|rest| rest.len() >= HEADER_LEN) {
-        let header = match parse_header(rest) {
-            Ok(header) => header,
-            // Return the good batches; the next read starts with the bad one.
-            Err(_) if at > 0 => break,
-            Err(why) => return Err(LogError::Corrupt { offset: end.unwrap_or(-1), why }),
-        };
-        if limit.hides(&header) {
-            bytes.truncate(at);
-            break;
-        }
-        if header.size() > rest.len() || header.next_offset() > below {
-            break;
-        }
-        at += header.size();
-        end = Some(header.next_offset());
-    }
-    if end.is_none() { Err(LogError::Corrupt { offset: -1, why: BatchError::Truncated }) } else { Ok((at, end)) }
 }

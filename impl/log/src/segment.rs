@@ -10,6 +10,7 @@ use bellwether_env::spare::with_spare_fd;
 use bellwether_state::AbortedTransaction;
 use bellwether_wire::BatchHeader;
 use bellwether_wire::batch::HEADER_LEN;
+use bytes::Bytes;
 
 use crate::aborted;
 use crate::index::{Index, OffsetEntry, TimeEntry, time_of};
@@ -325,8 +326,8 @@ impl Segment {
     }
 
     /// Reads exactly `len` bytes from `position` on.
-    pub fn read(&self, position: u64, len: usize) -> io::Result<Vec<u8>> {
-        self.file.read_new(len, position)
+    pub fn read(&self, position: u64, len: usize) -> io::Result<Vec<Bytes>> {
+        self.file.read_pieces(len, position)
     }
 
     /// Reads what there is from `position` on, up to the length of `out`.

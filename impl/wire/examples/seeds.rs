@@ -1,7 +1,7 @@
 //! Writes seed inputs for the fuzz targets: frames of every API and version, batches, compressed bytes, the files of a
 //! log.
 //!
-//! `cargo run -p bellwether-wire --features sample --example seeds -- DIR`; `dev/fuzz/corpus` has what libFuzzer's
+//! `cargo run -p bellwether-wire --example seeds -- DIR`; `dev/fuzz/corpus` has what libFuzzer's
 //! `-merge=1` keeps of them and of what it has found since.
 
 use std::path::Path;

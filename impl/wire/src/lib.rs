@@ -57,7 +57,6 @@ pub mod frame;
 pub mod messages;
 pub mod metadata;
 mod released;
-#[cfg(any(test, feature = "sample"))]
 pub mod sample;
 mod schema;
 #[cfg(test)]

@@ -1,6 +1,5 @@
 //! Names from earlier releases, which keep working.
 
-#[cfg(any(test, feature = "sample"))]
 pub(crate) mod sample {
     #[doc(hidden)]
     #[deprecated = "renamed to `SampleRng`"]

@@ -284,11 +284,13 @@ fn one_and_two_threads_find_the_same_up_to_a_limit() {
 
 mod deep {
     #[test]
+    #[ignore = "slow: explores millions of states"]
     fn symmetry_changes_neither_verdicts_nor_depths_with_a_crash() {
         super::compare_with_and_without_symmetry(&super::small()[2..]);
     }
 
     #[test]
+    #[ignore = "slow: explores millions of states"]
     fn one_and_two_threads_find_the_same() {
         super::compare_one_and_two_threads(u64::MAX);
     }

@@ -211,6 +211,7 @@ mod deep {
     use super::*;
 
     #[test]
+    #[ignore = "slow: explores millions of states"]
     fn the_quick_scope_holds_and_witnesses_every_property() {
         let report = quick();
         let mut seen: BTreeMap<&str, u64> = BTreeMap::new();

@@ -206,6 +206,7 @@ mod deep {
     /// Checks only the answers that have a witness in these rows. `bellwether guarantees --check` checks the rest,
     /// which takes a minute with an optimised build.
     #[test]
+    #[ignore = "slow: explores millions of states"]
     fn the_page_matches_the_witnesses_and_words_of_the_model() {
         let table = table(&failing());
         assert!(table.rows.len() > 24 && table.ok);

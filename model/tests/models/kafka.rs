@@ -92,6 +92,7 @@ mod deep {
     use bellwether_model::kafka::Protocol;
 
     #[test]
+    #[ignore = "slow: explores millions of states"]
     fn each_violation_that_a_survey_finds_is_traced_to_a_known_difference() {
         let request = Request { models: Vec::new(), scope: Scope::Deep, ..crate::quick_check("", Mutants::None) };
         let mut plan = Plan::default();

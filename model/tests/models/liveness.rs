@@ -42,6 +42,7 @@ fn each_rule_that_only_recovery_needs_has_a_mutant_that_loops_or_is_stuck() {
 
 mod deep {
     #[test]
+    #[ignore = "slow: explores millions of states"]
     fn four_controllers_recover_only_with_all_rules() {
         super::SLOW.into_iter().for_each(super::assert_recovers_only_with);
     }

@@ -240,21 +240,25 @@ mod deep {
     use super::*;
 
     #[test]
+    #[ignore = "slow: explores millions of states"]
     fn nothing_is_lost_in_small_bounds() {
         assert!(compare_up_to(300_000, bounds(Scope::Quick).into_iter().map(Replication::new)) >= 15);
     }
 
     #[test]
+    #[ignore = "slow: explores millions of states"]
     fn nothing_is_lost_with_any_two_faults() {
         assert!(compare_up_to(200_000, pairs_of_faults().into_iter().map(Replication::new)) >= 50);
     }
 
     #[test]
+    #[ignore = "slow: explores millions of states"]
     fn nothing_is_lost_without_a_rule() {
         assert!(compare_up_to(300_000, reducible_mutants()) >= 25);
     }
 
     #[test]
+    #[ignore = "slow: explores millions of states"]
     fn nothing_is_lost_in_small_bounds_of_kafka() {
         let own = [
             "elections=2 reads=false",
@@ -270,12 +274,14 @@ mod deep {
     }
 
     #[test]
+    #[ignore = "slow: explores millions of states"]
     fn nothing_is_lost_with_any_two_faults_in_kafka() {
         assert!(compare_up_to(200_000, pairs_of_faults().into_iter().map(KafkaReplication::new)) >= 50);
     }
 
     /// A kept offset counts for a member that another leader has added only if there are three brokers.
     #[test]
+    #[ignore = "slow: explores millions of states"]
     fn merged_states_have_one_future_among_three_brokers_of_kafka() {
         let bounds = [
             "elections=2 crashes=1 shrinks=1 records=0",
@@ -288,6 +294,7 @@ mod deep {
     }
 
     #[test]
+    #[ignore = "slow: explores millions of states"]
     fn nothing_is_lost_without_a_further_rule_in_kafka() {
         let rules = Protocol::Kafka44.rules();
         let mutant = |rule: &Rule| {

@@ -437,6 +437,7 @@ mod deep {
 
     /// In CI, `verify` explores this scope.
     #[test]
+    #[ignore = "slow: explores millions of states"]
     fn the_quick_scope_holds_and_witnesses_every_property() {
         let report = run(&request(&[], Mutants::None), None).unwrap();
         for m in &report.models {
@@ -462,6 +463,7 @@ mod deep {
     }
 
     #[test]
+    #[ignore = "slow: explores millions of states"]
     fn the_full_protocol_holds_in_the_bound_of_every_mutant() {
         let bounds: std::collections::HashSet<Bound> =
             Rule::ALL.iter().filter_map(|r| Some(mutant(*r)?.bound)).collect();

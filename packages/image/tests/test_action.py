@@ -29,7 +29,7 @@ PAGE = (ROOT / "docs/ci.md").read_text()
 CARGO = """#!/bin/bash
 set -eu
 [[ $1 == -vV ]] && exec echo "host: some-host"
-{ pwd; echo "$*"; env; } >"$(mktemp "$BUILDS/cargo.XXXXXX")"
+{ pwd; echo "$*"; env; } >"$(mktemp -p "$BUILDS")"
 while (($#)); do
     case $1 in
     --target-dir) folder=$2/some-host/release ;;

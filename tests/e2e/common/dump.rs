@@ -1,8 +1,10 @@
 //! Runs Kafka's `DumpLogSegments` on our files. It must read all of them without complaint.
 
 use std::path::{Path, PathBuf};
-use std::process::{Command, Output};
+use std::process::Command;
 use std::sync::LazyLock;
+
+use crate::support::skipped;
 
 /// The tool, if it can run here.
 pub struct Dump {
@@ -58,20 +60,17 @@ fn class_path() -> Option<String> {
     maven.args(["-q", "-B", "-f"]).arg(pom).arg("dependency:build-classpath");
     maven.env("MAVEN_OPTS", format!("-XX:TieredStopAtLevel=1 {}", std::env::var("MAVEN_OPTS").unwrap_or_default()));
     maven.arg(format!("-Dmdep.outputFile={}", out.display()));
-    match (Command::new("java").arg("-version").output(), maven.output()) {
+    let why = match (Command::new("java").arg("-version").output(), maven.output()) {
         (Ok(java), Ok(maven)) if java.status.success() && maven.status.success() => {
-            Some(std::fs::read_to_string(out).expect("the class path"))
+            return Some(std::fs::read_to_string(out).expect("the class path"));
         }
-        (java, maven) => {
-            let why = |output: std::io::Result<Output>| match output {
-                Ok(output) => format!("{} {}", output.status, String::from_utf8_lossy(&output.stdout).trim()),
-                Err(e) => e.to_string(),
-            };
-            println!("NOT CHECKED: Kafka's dump tool cannot run here, so it does not read the files.");
-            println!("  java: {}\n  mvn: {}", why(java), why(maven));
-            None
+        (Ok(java), Ok(maven)) if java.status.success() => {
+            format!("Maven could not fetch the tool: {}", String::from_utf8_lossy(&maven.stdout).trim())
         }
-    }
+        _ => "that needs a JDK and Maven".to_owned(),
+    };
+    skipped("reading our files with Kafka's dump tool", &why);
+    None
 }
 
 fn files(folders: &[PathBuf], suffixes: &[&str]) -> Vec<String> {

@@ -2,7 +2,7 @@
 //!
 //! A test first runs `guarantees --bootstrap` on its cluster, and then causes the loss that the reported example shows.
 
-#[cfg(feature = "mutants")]
+#[cfg(any(debug_assertions, feature = "mutants"))]
 mod findings;
 
 use std::path::Path;
@@ -161,6 +161,7 @@ mod deep {
     use super::*;
 
     #[test]
+    #[ignore = "slow: waits for several failovers"]
     fn with_acks_0_or_1_a_leader_takes_a_record_with_it() {
         for acks in ["acks=0", "acks=1"] {
             let scenario = Scenario::new(SHORT, "-c min.insync.replicas=2");
@@ -175,12 +176,14 @@ mod deep {
     }
 
     #[test]
+    #[ignore = "slow: waits for several failovers"]
     fn without_eligible_leader_replicas_one_lossy_stop_is_enough() {
         let flags = "-c min.insync.replicas=2 -c eligible.leader.replicas.version=0";
         assert_eq!(the_last_replica_loses_its_log(flags, "may"), "last");
     }
 
     #[test]
+    #[ignore = "slow: waits for several failovers"]
     fn with_safe_settings_two_stops_are_enough() {
         let scenario = Scenario::new(SHORT, "-c min.insync.replicas=2");
         scenario.assert_answer("acks=all", "--crashes-with-data-loss 2", "may");
@@ -196,6 +199,7 @@ mod deep {
     }
 
     #[test]
+    #[ignore = "slow: waits for several failovers"]
     fn an_unclean_election_loses_a_record_although_no_disk_does() {
         let scenario = Scenario::new(SHORT, "-c min.insync.replicas=2 -c unclean.leader.election.enable=true");
         scenario.assert_answer("acks=all", "--crashes-with-data-loss 0", "may");

@@ -161,7 +161,7 @@ fn a_cooperative_leader_that_moves_a_partition_in_one_rebalance_is_at_fault() {
     assert_eq!(each(&json!(moved()), "/2"), json!([1]));
 }
 
-#[cfg(feature = "mutants")]
+#[cfg(any(debug_assertions, feature = "mutants"))]
 #[test]
 fn a_second_revocation_in_one_epoch_is_the_fault_of_the_broker() {
     let rule = bellwether_trace::Rule::AssignmentNextEpoch.id();

@@ -77,7 +77,7 @@ fn a_record_that_a_full_disk_refused_is_not_lost() {
     assert_eq!(good_verdict(&kafka)["lost"], json!([]));
 }
 
-#[cfg(feature = "mutants")]
+#[cfg(any(debug_assertions, feature = "mutants"))]
 #[test]
 fn a_broker_without_a_rule_fails_until_the_next_reset() {
     let rule = bellwether_trace::Rule::IdempotenceWindow.id();
@@ -154,7 +154,7 @@ fn the_model_explains_a_cluster_whose_eligible_leader_replicas_are_switched() {
     assert_eq!(good_verdict(&kafka)["lost"], json!([]));
 }
 
-#[cfg(feature = "mutants")]
+#[cfg(any(debug_assertions, feature = "mutants"))]
 #[test]
 fn a_verdict_notices_that_the_first_batch_of_a_producer_is_lost() {
     let rule = bellwether_trace::Rule::IdempotenceFirstSequence.id();

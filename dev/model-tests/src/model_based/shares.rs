@@ -18,7 +18,7 @@ use stateright::Model;
 use super::Mismatch;
 use super::walker::{self, Protocol};
 pub use choices::{bound, forbidden, random};
-#[cfg(feature = "mutants")]
+#[cfg(any(debug_assertions, feature = "mutants"))]
 pub use trace::bad_trace;
 pub use trace::core_trace;
 

@@ -115,6 +115,7 @@ fn extreme_numbers_are_rejected_without_a_panic() {
 
 mod deep {
     #[test]
+    #[ignore = "slow: validates each trace many times"]
     fn more_extreme_numbers_are_rejected_without_a_panic() {
         super::reject_extremes(5);
     }

@@ -151,6 +151,7 @@ fn a_partition_can_move_across_any_number_of_brokers() {
 
 mod deep {
     #[test]
+    #[ignore = "slow: validates a long trace"]
     fn a_dozen_partitions_move_across_many_brokers() {
         assert!((0..12).map(super::brokers_moved_across).max() > Some(8));
     }

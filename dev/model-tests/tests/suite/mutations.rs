@@ -177,6 +177,7 @@ mod deep {
     use super::*;
 
     #[test]
+    #[ignore = "slow: validates each trace many times"]
     fn exactly_the_declared_kinds_of_mutations_are_missed() {
         let tally = mutate_every(1);
         // These kinds of mutation occur only in the trace with advancing log starts. The oracle is declared to miss

@@ -51,7 +51,7 @@ pub(super) fn in_turn(root: &Path, steps: &[Step]) -> Result<Vec<Outcome>, Strin
 pub(super) fn alone(root: &Path, step: &Step) -> Result<Outcome, String> {
     println!("\n── {}: {}", step.name, step.command);
     let start = Instant::now();
-    let ending = match !step.needs_build || build::everything()? {
+    let ending = match !step.needs_build || build::programs()? {
         true => Ending::of(crate::passes(command(root, step)?)?),
         false => Ending::Skipped,
     };

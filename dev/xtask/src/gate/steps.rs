@@ -27,6 +27,10 @@ const IN_THE_GATE: Variables = &[("PROPTEST_RNG_SEED", "1")];
 /// The documentation is for people who work on this code, so it includes private items, which may be linked to.
 const RUSTDOC: Variables = &[("RUSTDOCFLAGS", "-D warnings -A rustdoc::private_intra_doc_links")];
 
+/// Without debug assertions, the binary has no mutants.
+const CLIPPY_SHIPPED: &str =
+    "cargo clippy --config profile.dev.debug-assertions=false --package bellwether -- -D warnings";
+
 /// Sweeps a few applications that are quick to sweep, including a consumer, a transactional processor and a producer.
 const APPLICATIONS: &str = "cargo xtask applications charge_twice slow_accept read_uncommitted batch_again";
 
@@ -71,7 +75,7 @@ fn ours(name: &'static str, arguments: &str) -> Step {
 /// The gate. Each step starts as soon as what it waits for has ended.
 pub(super) fn gate(readme: &str) -> Result<Vec<Step>, String> {
     let step = Step::new;
-    let verify = command_of(readme, "cargo run --release -- verify")?;
+    let verify = command_of(readme, "cargo run -- verify")?;
     Ok(vec![
         step("fmt", "cargo fmt --all --check"),
         step("lint", "cargo xtask lint").background(),
@@ -79,11 +83,11 @@ pub(super) fn gate(readme: &str) -> Result<Vec<Step>, String> {
         // The fuzz targets are not built here, so nothing else would notice that their lock file is out of date.
         step("fuzz-lock", "cargo update --workspace --locked --manifest-path dev/fuzz/Cargo.toml"),
         // These share the build's directory, so that macros and C libraries are compiled once.
-        step("clippy", "cargo clippy --profile gate --workspace --all-targets --features mutants -- -D warnings"),
-        step("clippy-shipped", "cargo clippy --profile gate --package bellwether -- -D warnings").after("clippy"),
+        step("clippy", "cargo clippy --workspace --all-targets --features mutants -- -D warnings"),
+        step("clippy-shipped", CLIPPY_SHIPPED).after("clippy"),
         step(BUILD_STEP, "cargo xtask build").after("clippy-shipped"),
-        step("test", &command_of(readme, "cargo xtask test")?).with(IN_THE_GATE).needs_build(),
-        ours("verify", verify.trim_start_matches("cargo run --release -- ")),
+        step("test", &command_of(readme, "cargo test")?).with(IN_THE_GATE).needs_build(),
+        ours("verify", verify.trim_start_matches("cargo run -- ")),
         ours("survey", "check --survey --shard 1/50").background(),
         ours("sim", "conform --level sim --seeds 10 --twice --lasts 4000").background(),
         ours("sim-parts", "conform --only responses,guarantees,timed,focused --seeds 1").background(),
@@ -117,7 +121,7 @@ pub(super) fn on_request() -> Vec<Step> {
 }
 
 fn doc() -> Step {
-    let command = "cargo doc --profile gate --workspace --no-deps --document-private-items --features mutants";
+    let command = "cargo doc --workspace --no-deps --document-private-items --features mutants";
     Step::new("doc", command).with(RUSTDOC)
 }
 
@@ -217,7 +221,7 @@ pub(super) fn deep_on_request() -> Vec<Step> {
     let step = Step::new;
     vec![
         step("standard", "cargo run --release -- check --scope standard"),
-        step("avro", "cargo test -p bellwether-registry --lib avro::deep -- --nocapture"),
+        step("avro", "cargo test -p bellwether-registry --lib avro::deep -- --ignored --nocapture"),
         step("packages-lint", "cargo xtask packages --lint"),
     ]
 }
@@ -248,8 +252,8 @@ mod tests {
     fn the_gate_runs_the_commands_of_the_readme() {
         let steps = gate(&std::fs::read_to_string(crate::root().join("README.md")).unwrap()).unwrap();
         let command = |name| steps.iter().find(|s| s.name == name).map(|s| s.command.as_str());
-        assert_eq!(command("test"), Some("cargo xtask test"));
-        assert_eq!(command("verify"), Some("target/gate/bellwether verify"));
+        assert_eq!(command("test"), Some("cargo test"));
+        assert_eq!(command("verify"), Some("target/debug/bellwether verify"));
     }
 
     #[test]

@@ -83,7 +83,7 @@ pub(super) fn choose(path: &str, head: &[u8], in_workspace: impl FnOnce() -> boo
     if Path::new(path).starts_with(CORPUS) || path == LINTED_WHEN_BUILT {
         return Choice::Nothing;
     }
-    if path == "deny.toml" {
+    if path == ".cargo/deny.toml" {
         return Choice::Run(vec![Linter::CargoDeny]);
     } else if path == "book.toml" {
         return Choice::Run(vec![Linter::Mdbook]);
@@ -179,7 +179,7 @@ mod tests {
             (".ci/setup.sh", &[Shellcheck]),
             ("scripts/start.sh.in", &[Shellcheck]),
             ("shim.c", &[Cc]),
-            ("deny.toml", &[CargoDeny]),
+            (".cargo/deny.toml", &[CargoDeny]),
             ("book.toml", &[Mdbook]),
             (".github/workflows/release.yml", &[Actionlint]),
             ("include/shim.hpp", &[Cc]),

@@ -56,7 +56,7 @@ pub(crate) fn stage_user(job: &Job) -> Result<(), String> {
     copy(&job.root.join("packages/python/tests/client.py"), &job.project.join("client.py"))?;
     super::python::installer(job, &job.root.join("tests/clients/confluent/requirements.txt"))?.run()?;
     // With the workspace's lock file, the dependencies are those that are already downloaded.
-    ["Cargo.lock", "rustfmt.toml"].iter().try_for_each(|name| copy(&job.root.join(name), &job.project.join(name)))
+    ["Cargo.lock", ".rustfmt.toml"].iter().try_for_each(|name| copy(&job.root.join(name), &job.project.join(name)))
 }
 
 pub(crate) fn cargo(job: &Job, arguments: &str) -> Command {

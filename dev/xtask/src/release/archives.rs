@@ -107,7 +107,7 @@ mod tests {
         step("bellwether").unwrap();
         let outputs = read(&folder.path().join("GITHUB_OUTPUT")).unwrap();
         let pid = outputs.lines().find_map(|line| line.strip_prefix("pid=")).unwrap();
-        Command::new("kill").arg(pid).run().unwrap();
+        Command::new("bash").args(["-c", "kill $0", pid]).run().unwrap();
         assert!(outputs.starts_with("bootstrap=host:1\ncontrol=host:2\n"), "{outputs}");
     }
 }

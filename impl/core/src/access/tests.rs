@@ -75,7 +75,7 @@ fn every_decision_is_the_stated_one() {
     assert_eq!(compare(Rules::all()), Ok(592_896));
 }
 
-#[cfg(feature = "mutants")]
+#[cfg(any(debug_assertions, feature = "mutants"))]
 #[test]
 fn each_rule_is_needed() {
     for rule in [Rule::AccessDenyWins, Rule::AccessImplied, Rule::AccessPrefix, Rule::AccessDefault] {

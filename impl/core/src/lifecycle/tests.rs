@@ -61,7 +61,7 @@ fn a_broker_does_not_serve_before_it_applies_its_registration() {
     assert_eq!(lifecycle.step(0, In::MetadataOffset(10)), vec![], "it already serves");
 }
 
-#[cfg(feature = "mutants")]
+#[cfg(any(debug_assertions, feature = "mutants"))]
 #[test]
 fn without_registration_catch_up_a_broker_serves_older_metadata() {
     let mut lifecycle = Lifecycle::new(Rules::without(Rule::RegistrationCatchUp), INTERVAL);

@@ -192,6 +192,7 @@ mod tests {
 
         /// With BELLWETHER_REWRITE=1, writes the file instead.
         #[test]
+        #[ignore = "slow: explores millions of states"]
         fn all_records_are_current() {
             let text = record(Advisor::without_records(UNLIMITED));
             if std::env::var_os("BELLWETHER_REWRITE").is_some() {

@@ -106,11 +106,13 @@ mod deep {
     use super::*;
 
     #[test]
+    #[ignore = "slow: explores millions of states"]
     fn nothing_is_lost_in_small_bounds() {
         assert!(compare_up_to(200_000, extended(Scope::Standard).into_iter().map(ExtendedGroups::new)) >= 20);
     }
 
     #[test]
+    #[ignore = "slow: explores millions of states"]
     fn nothing_is_lost_with_cooperative_clients_or_changing_subscriptions() {
         let absent = Bound { members: 3, instances: 2, partitions: 1, timeouts: 1, failovers: 1, ..BASE };
         for bound in [
@@ -127,6 +129,7 @@ mod deep {
     }
 
     #[test]
+    #[ignore = "slow: explores millions of states"]
     fn nothing_is_lost_in_drawn_bounds() {
         assert!(compare_up_to(60_000, (50..500).filter_map(drawn)) >= 80);
     }

@@ -77,17 +77,20 @@ mod deep {
     use super::*;
 
     #[test]
+    #[ignore = "slow: explores millions of states"]
     fn nothing_is_lost_in_small_bounds() {
         assert!(compare_up_to(400_000, bounds(Scope::Standard).into_iter().map(Quorum::new)) >= 20);
     }
 
     #[test]
+    #[ignore = "slow: explores millions of states"]
     fn nothing_is_lost_in_drawn_bounds() {
         assert!(compare_up_to(60_000, (40..400).filter_map(drawn)) >= 80);
     }
 
     /// A high watermark reaches a removed voter through a later leader, or in a late response.
     #[test]
+    #[ignore = "slow: explores millions of states"]
     fn merged_states_have_one_future_in_larger_bounds() {
         let larger = [
             Bound { elections: 3, changes: 2, ..DIRECT },

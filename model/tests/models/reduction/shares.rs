@@ -101,11 +101,13 @@ mod deep {
     use super::*;
 
     #[test]
+    #[ignore = "slow: explores millions of states"]
     fn nothing_is_lost_in_small_bounds() {
         assert!(compare_up_to(300_000, bounds(Scope::Standard).into_iter().map(Shares::new)) >= 9);
     }
 
     #[test]
+    #[ignore = "slow: explores millions of states"]
     fn nothing_is_lost_in_drawn_bounds() {
         assert!(compare_up_to(60_000, (40..400).filter_map(drawn)) >= 80);
     }

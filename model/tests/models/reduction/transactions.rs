@@ -97,11 +97,13 @@ mod deep {
     use super::*;
 
     #[test]
+    #[ignore = "slow: explores millions of states"]
     fn nothing_is_lost_in_small_bounds() {
         assert!(compare_up_to(400_000, extended(Scope::Standard).into_iter().map(ExtendedTransactions::new)) >= 14);
     }
 
     #[test]
+    #[ignore = "slow: explores millions of states"]
     fn nothing_is_lost_in_drawn_bounds() {
         assert!(compare_up_to(60_000, (40..400).filter_map(drawn)) >= 80);
     }

@@ -114,6 +114,7 @@ mod deep {
     }
 
     #[test]
+    #[ignore = "needs an idle machine"]
     fn a_late_copy_of_a_refused_request_lets_a_replica_lead_that_lacks_a_record() {
         let ports = Ports::reserve(1).unwrap();
         let controller = format!("127.0.0.1:{}", ports.numbers().next().unwrap());

@@ -13,7 +13,7 @@ pub fn core_trace(path: &Path, rules: Rules) -> Vec<Line> {
 
 /// A short trace of a core without this rule, up to the line that the oracle rejects for the rule. The candidates are
 /// the shortest paths with a forbidden step, and random paths, since the missing rule may show only later.
-#[cfg(feature = "mutants")]
+#[cfg(any(debug_assertions, feature = "mutants"))]
 pub fn bad_trace(rule: bellwether_trace::Rule) -> Option<Vec<Line>> {
     use super::choices::{bound, forbidden, random, without};
     let own = bellwether_model::shares::mutants::mutant(rule)?.bound;

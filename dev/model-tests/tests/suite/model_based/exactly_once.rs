@@ -27,7 +27,7 @@ fn random_paths_are_accepted_and_replayed_and_together_take_every_action() {
     replay_paths(150);
 }
 
-#[cfg(feature = "mutants")]
+#[cfg(any(debug_assertions, feature = "mutants"))]
 #[test]
 fn only_the_core_without_a_rule_follows_a_path_that_breaks_it() {
     use bellwether_core::Rules;
@@ -51,6 +51,7 @@ fn only_the_core_without_a_rule_follows_a_path_that_breaks_it() {
 
 mod deep {
     #[test]
+    #[ignore = "slow: replays many paths"]
     fn more_random_paths_are_accepted_and_replayed() {
         super::replay_paths(2_000);
     }

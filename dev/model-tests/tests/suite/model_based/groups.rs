@@ -75,7 +75,7 @@ fn the_core_removes_the_members_that_may_be_in_a_lost_generation() {
     }
 }
 
-#[cfg(feature = "mutants")]
+#[cfg(any(debug_assertions, feature = "mutants"))]
 #[test]
 fn only_the_core_without_a_rule_follows_a_path_that_breaks_it() {
     let rules =

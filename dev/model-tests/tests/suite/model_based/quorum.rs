@@ -45,7 +45,7 @@ fn paths_with_choices_that_the_core_lacks_are_accepted() {
     assert_accepted_and_complete(400, |model, seed| Ok(unrestricted(model, seed)));
 }
 
-#[cfg(feature = "mutants")]
+#[cfg(any(debug_assertions, feature = "mutants"))]
 #[test]
 fn each_mutants_path_is_followed_without_the_rule_and_refused_with_it() {
     use bellwether_core::Rules;

@@ -1,12 +1,12 @@
 //! Tests that paths of the model of replication are accepted as traces, and replayed in the core.
 
-#[cfg(feature = "mutants")]
+#[cfg(any(debug_assertions, feature = "mutants"))]
 use std::collections::BTreeMap;
 
-#[cfg(feature = "mutants")]
+#[cfg(any(debug_assertions, feature = "mutants"))]
 use bellwether_core::Rules;
 use bellwether_model::replication;
-#[cfg(feature = "mutants")]
+#[cfg(any(debug_assertions, feature = "mutants"))]
 use bellwether_model_tests::model_based::replication::replay_trace;
 use bellwether_model_tests::model_based::replication::{Path, Plan};
 use bellwether_oracle::judge;
@@ -64,7 +64,7 @@ fn paths_with_choices_that_the_core_lacks_are_accepted_and_cover_the_whole_model
 
 /// The bad traces. Each is a behaviour of the model without a rule that ends with a broken invariant or, if another
 /// rule prevents that, with the first step that the rule forbids.
-#[cfg(feature = "mutants")]
+#[cfg(any(debug_assertions, feature = "mutants"))]
 fn counterexamples() -> BTreeMap<bellwether_trace::Rule, Vec<bellwether_trace::Line>> {
     let mut out = BTreeMap::new();
     for (name, text) in crate::bad::corpus() {
@@ -80,7 +80,7 @@ fn counterexamples() -> BTreeMap<bellwether_trace::Rule, Vec<bellwether_trace::L
     out
 }
 
-#[cfg(feature = "mutants")]
+#[cfg(any(debug_assertions, feature = "mutants"))]
 #[test]
 fn each_mutants_path_is_followed_without_the_rule_and_refused_with_it() {
     let paths = counterexamples();
@@ -99,7 +99,7 @@ fn each_mutants_path_is_followed_without_the_rule_and_refused_with_it() {
     assert!(wrong.is_empty(), "{wrong:#?}");
 }
 
-#[cfg(feature = "mutants")]
+#[cfg(any(debug_assertions, feature = "mutants"))]
 #[test]
 fn every_rule_checked_by_the_model_is_replayed_or_untold() {
     use bellwether_oracle::undetectable;

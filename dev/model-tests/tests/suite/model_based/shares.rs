@@ -38,7 +38,7 @@ fn a_step_that_a_rule_forbids_is_refused_by_the_core() {
     check_each(rules(), |rule| first(3, forbidden_by(rule))?.iter().try_for_each(refused_at_last_step));
 }
 
-#[cfg(feature = "mutants")]
+#[cfg(any(debug_assertions, feature = "mutants"))]
 #[test]
 fn a_core_without_the_rule_takes_such_a_step() {
     check_each(rules(), |rule| {

@@ -49,7 +49,7 @@ fn random_paths_are_accepted_and_replayed_and_together_take_every_action() {
     assert!(replaced.is_superset(&[(false, "complete"), (false, "init"), (true, "init")].into()), "{replaced:?}");
 }
 
-#[cfg(feature = "mutants")]
+#[cfg(any(debug_assertions, feature = "mutants"))]
 #[test]
 fn paths_with_decisions_that_are_replicated_later_are_accepted_and_replayed_without_that_rule() {
     let rule = Rule::TxnDecisionCommitted;
@@ -87,7 +87,7 @@ fn a_step_that_a_rule_forbids_is_refused_by_the_core() {
     });
 }
 
-#[cfg(feature = "mutants")]
+#[cfg(any(debug_assertions, feature = "mutants"))]
 #[test]
 fn a_core_without_the_rule_takes_such_a_step_and_the_oracle_names_the_rule() {
     use bellwether_model_tests::model_based::ModelPath;

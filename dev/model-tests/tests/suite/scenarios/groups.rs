@@ -33,7 +33,7 @@ fn coordinators_with_all_rules_are_accepted() {
     }
 }
 
-#[cfg(feature = "mutants")]
+#[cfg(any(debug_assertions, feature = "mutants"))]
 #[test]
 fn a_coordinator_without_a_rule_is_rejected_for_that_rule() {
     let mut wrong = Vec::new();
@@ -49,14 +49,14 @@ fn a_coordinator_without_a_rule_is_rejected_for_that_rule() {
 }
 
 /// The trace of a coordinator without a rule, in that rule's scenario.
-#[cfg(feature = "mutants")]
+#[cfg(any(debug_assertions, feature = "mutants"))]
 fn without(rule: Rule) -> GroupCluster {
     let mut cluster = GroupCluster::new(config(), Rules::without(rule));
     SCENARIOS.iter().find(|(of, _)| *of == rule).unwrap().1(&mut cluster);
     cluster
 }
 
-#[cfg(feature = "mutants")]
+#[cfg(any(debug_assertions, feature = "mutants"))]
 #[test]
 fn the_model_without_a_rule_finds_the_invariants_that_a_trace_then_violates() {
     for (rule, expected) in [
@@ -76,7 +76,7 @@ fn the_model_without_a_rule_finds_the_invariants_that_a_trace_then_violates() {
     }
 }
 
-#[cfg(feature = "mutants")]
+#[cfg(any(debug_assertions, feature = "mutants"))]
 #[test]
 fn a_release_that_traces_no_assignments_need_not_follow_the_rules_that_came_with_them() {
     use bellwether_trace::Event;
@@ -95,7 +95,7 @@ fn a_release_that_traces_no_assignments_need_not_follow_the_rules_that_came_with
     }
 }
 
-#[cfg(feature = "mutants")]
+#[cfg(any(debug_assertions, feature = "mutants"))]
 #[test]
 fn a_static_member_that_has_returned_must_not_commit_with_an_earlier_epoch() {
     let rule = Rule::MemberStaticReturn;
@@ -110,7 +110,7 @@ fn a_static_member_that_has_returned_must_not_commit_with_an_earlier_epoch() {
     }
 }
 
-#[cfg(feature = "mutants")]
+#[cfg(any(debug_assertions, feature = "mutants"))]
 #[test]
 fn a_static_member_that_restarts_in_the_middle_of_a_handover_needs_a_rebalance() {
     let rule = Rule::GroupChangedReturn;
@@ -121,7 +121,7 @@ fn a_static_member_that_restarts_in_the_middle_of_a_handover_needs_a_rebalance()
     }
 }
 
-#[cfg(feature = "mutants")]
+#[cfg(any(debug_assertions, feature = "mutants"))]
 #[test]
 fn a_static_member_whose_replacement_was_not_stored_still_counts_as_loaded() {
     let rule = Rule::GroupFailoverDropsAbsent;

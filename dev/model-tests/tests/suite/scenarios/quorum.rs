@@ -41,7 +41,7 @@ fn every_rule_has_a_scenario_that_is_accepted_with_the_rule() {
     }
 }
 
-#[cfg(feature = "mutants")]
+#[cfg(any(debug_assertions, feature = "mutants"))]
 #[test]
 fn a_quorum_without_a_rule_of_safety_is_rejected_for_that_rule() {
     for (rule, scenario) in SCENARIOS {
@@ -52,7 +52,7 @@ fn a_quorum_without_a_rule_of_safety_is_rejected_for_that_rule() {
     }
 }
 
-#[cfg(feature = "mutants")]
+#[cfg(any(debug_assertions, feature = "mutants"))]
 #[test]
 fn a_quorum_without_a_rule_of_liveness_is_stuck() {
     for (rule, scenario) in LIVENESS_SCENARIOS {

@@ -21,7 +21,7 @@ fn the_scenarios_are_accepted() {
     assert_in_corpus("good/share-group", &after(Rules::all(), lifecycle).file("share-group", vec![]));
 }
 
-#[cfg(feature = "mutants")]
+#[cfg(any(debug_assertions, feature = "mutants"))]
 #[test]
 fn a_coordinator_without_a_rule_is_rejected_for_that_rule() {
     for (rule, scenario) in SCENARIOS {

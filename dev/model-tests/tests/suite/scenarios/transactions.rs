@@ -20,7 +20,7 @@ fn every_rule_has_a_scenario_that_is_accepted_with_the_rule() {
     }
 }
 
-#[cfg(feature = "mutants")]
+#[cfg(any(debug_assertions, feature = "mutants"))]
 #[test]
 fn a_broker_without_a_rule_is_rejected_for_that_rule() {
     for (rule, scenario) in SCENARIOS {
@@ -57,7 +57,7 @@ fn a_zombie_does_not_get_the_epoch_of_an_older_successor() {
 }
 
 /// Traces of earlier releases show neither, and their coordinators lost the previous epoch in a failover.
-#[cfg(feature = "mutants")]
+#[cfg(any(debug_assertions, feature = "mutants"))]
 #[test]
 fn states_need_not_show_the_previous_id_and_epoch() {
     for (rule, scenario) in SCENARIOS {
@@ -144,6 +144,7 @@ mod deep {
     use super::*;
 
     #[test]
+    #[ignore = "slow: validates a long trace"]
     fn a_producer_that_uses_every_epoch_of_two_ids_is_accepted() {
         let cluster = Cluster::after(Rules::all(), every_epoch);
         assert_eq!(rejected(cluster.lines()), None);

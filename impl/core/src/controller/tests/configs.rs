@@ -228,7 +228,7 @@ fn cluster_wide_configs_cannot_be_set_for_one_broker() {
     assert_eq!(image.configs(&ConfigResource::Broker(2)), None);
 }
 
-#[cfg(feature = "mutants")]
+#[cfg(any(debug_assertions, feature = "mutants"))]
 mod mutants {
     use super::*;
 

@@ -118,7 +118,7 @@ fn an_unclean_topic_elects_any_replica_if_isr_and_elr_are_inactive() {
 }
 
 /// Runs each scenario with and without one rule, and compares the leader, ISR, ELR and last known leader.
-#[cfg(feature = "mutants")]
+#[cfg(any(debug_assertions, feature = "mutants"))]
 #[test]
 fn each_rule_of_the_elr_makes_a_difference() {
     let differs = |rule: Rule, scenario: &dyn Fn(&mut Fixture)| {

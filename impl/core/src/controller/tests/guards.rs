@@ -38,7 +38,7 @@ fn refused_by_rule(rule: Rule, error: ErrorCode, scenario: impl Fn(&mut Fixture)
     before.partition_epoch += i32::from(error == ErrorCode::IneligibleReplica);
     assert_eq!(*fixture.state(), before);
     let _ = rule;
-    #[cfg(feature = "mutants")]
+    #[cfg(any(debug_assertions, feature = "mutants"))]
     {
         let mut fixture = Fixture::new(Rules::without(rule));
         let request = scenario(&mut fixture);
@@ -167,7 +167,7 @@ fn a_late_copy_of_a_refused_request_is_refused_after_the_member_returns() {
         fixture.run(|c, _| c.alter_partition(request)).reply.err()
     };
     assert_eq!(refused(Rules::all()), Some(ErrorCode::InvalidUpdateVersion));
-    #[cfg(feature = "mutants")]
+    #[cfg(any(debug_assertions, feature = "mutants"))]
     assert_eq!(refused(Rules::without(Rule::AlterPartitionRefusedEpoch)), None);
 }
 
@@ -379,7 +379,7 @@ fn producer_ids_are_never_handed_out_twice() {
     assert_eq!(block(&mut fixture, epoch + 1), Err(ResponseError::StaleBrokerEpoch));
 }
 
-#[cfg(feature = "mutants")]
+#[cfg(any(debug_assertions, feature = "mutants"))]
 mod mutants {
     use super::*;
 

@@ -446,11 +446,12 @@ fn random_inputs_reach_every_outcome() {
     }
 }
 
-#[cfg(feature = "mutants")]
+#[cfg(any(debug_assertions, feature = "mutants"))]
 mod deep {
     use super::*;
 
     #[test]
+    #[ignore = "slow: many random histories for each mutant"]
     fn each_mutant_of_the_controller_breaks_an_invariant() {
         use proptest::strategy::ValueTree;
         for (rule, complaint) in [

@@ -151,7 +151,7 @@ fn removed_replicas_leave_the_elr() {
 }
 
 /// The outcome differs without each rule.
-#[cfg(feature = "mutants")]
+#[cfg(any(debug_assertions, feature = "mutants"))]
 mod mutants {
     use super::*;
 

@@ -108,7 +108,7 @@ fn without_eligible_leader_replicas_the_last_member_stays_in_the_isr() {
     assert_eq!(fixture.summary(), (None, 1, vec![1], 2));
 }
 
-#[cfg(feature = "mutants")]
+#[cfg(any(debug_assertions, feature = "mutants"))]
 #[test]
 fn without_shutdown_leaves_isr_the_broker_keeps_leading() {
     let mut fixture = Fixture::new(Rules::without(Rule::ShutdownLeavesIsr));

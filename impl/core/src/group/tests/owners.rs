@@ -10,7 +10,7 @@ use ResponseError::*;
 fn check<T: PartialEq + std::fmt::Debug>(rule: Rule, scenario: fn(&mut World) -> T, with: T, without: T) {
     assert_eq!(scenario(&mut world()), with, "with {rule}");
     assert_ne!(with, without);
-    #[cfg(feature = "mutants")]
+    #[cfg(any(debug_assertions, feature = "mutants"))]
     {
         let mut w = world();
         (w.rules, w.coordinator.rules) = (Rules::without(rule), Rules::without(rule));

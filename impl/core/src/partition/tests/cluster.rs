@@ -120,7 +120,7 @@ fn random_runs_reach_every_outcome() {
 }
 
 /// The check above can fail: it finds a leader that does not wait for its followers, and other mutants.
-#[cfg(feature = "mutants")]
+#[cfg(any(debug_assertions, feature = "mutants"))]
 #[test]
 fn random_runs_catch_these_mutants() {
     for rule in [

@@ -229,7 +229,7 @@ fn check(p: &Partition, log_end: &mut i64, fx: &mut Effects) {
     let leads = p.applied().is_some() && p.leader() == Some(2) && !p.is_removed();
     assert_eq!(p.is_leader(), leads);
     assert!(!p.is_removed() || p.log_end() == 0 && p.waiting() == 0 && p.epochs().entries().is_empty());
-    assert!(p.is_leader() || p.waiting() == 0 || cfg!(feature = "mutants"));
+    assert!(p.is_leader() || p.waiting() == 0 || cfg!(any(debug_assertions, feature = "mutants")));
     *log_end = p.log_end();
 }
 
@@ -258,7 +258,7 @@ proptest! {
         survives(Rules::all(), recovered(log_end, high_watermark, &[]), &ops);
     }
 
-    #[cfg(feature = "mutants")]
+    #[cfg(any(debug_assertions, feature = "mutants"))]
     #[test]
     fn no_input_sequence_breaks_a_mutant(
         rule in prop::sample::select(Rule::ALL),

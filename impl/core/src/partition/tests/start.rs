@@ -43,7 +43,7 @@ fn the_log_start_only_rises_and_stays_within_committed_records() {
     assert_eq!(p.epochs().entries(), [(0, 3)], "the epoch cache starts with the log");
 }
 
-#[cfg(feature = "mutants")]
+#[cfg(any(debug_assertions, feature = "mutants"))]
 #[test]
 fn without_the_rule_the_log_start_passes_the_high_watermark() {
     let mut p = leader(Rules::without(Rule::LogStartBelowHighWatermark), &[1, 2]);

@@ -5,6 +5,8 @@ use std::io::IoSlice;
 use std::ops::Range;
 use std::time::Duration;
 
+use bytes::Bytes;
+
 use super::Lock;
 use super::journal::{self, Journal, Reached};
 use super::pages::Pages;
@@ -69,11 +71,9 @@ impl Content {
         usize::try_from(at).map_or(0, |at| self.bytes.read(at, out))
     }
 
-    /// Like [`Content::read`], to the end of a vector.
-    pub(super) fn read_onto(&self, at: u64, len: usize, out: &mut Vec<u8>) {
-        self.bytes
-            .slices(usize::try_from(at).unwrap_or(usize::MAX), len)
-            .for_each(|slice| out.extend_from_slice(slice));
+    /// Up to `len` bytes from `at` on, in pieces that later writes do not change.
+    pub(super) fn share(&mut self, at: u64, len: usize) -> Vec<Bytes> {
+        self.bytes.share(usize::try_from(at).unwrap_or(usize::MAX), len)
     }
 
     /// Writes the first `most` bytes of these slices. A gap between the end of the file and `at` is filled with zeros.

@@ -4,6 +4,7 @@ use std::io::{self, IoSlice, SeekFrom};
 use std::path::{Path, PathBuf};
 use std::sync::{Arc, OnceLock};
 
+use bytes::Bytes;
 use parking_lot::{Mutex, MutexGuard};
 
 use super::content::Content;
@@ -49,17 +50,17 @@ impl Opened {
         self.reading(|content| content.read(at, out))
     }
 
-    /// Appends up to `len` bytes to `out`.
-    pub(crate) fn read_onto(&self, out: &mut Vec<u8>, len: usize, at: u64) -> io::Result<()> {
-        self.reading(|content| content.read_onto(at, len, out))
+    /// Up to `len` bytes, mostly without a copy.
+    pub(crate) fn share(&self, len: usize, at: u64) -> io::Result<Vec<Bytes>> {
+        self.reading(|content| content.share(at, len))
     }
 
-    fn reading<T>(&self, read: impl FnOnce(&Content) -> T) -> io::Result<T> {
+    fn reading<T>(&self, read: impl FnOnce(&mut Content) -> T) -> io::Result<T> {
         if !self.reads {
             return Err(Errno::BADF.into());
         }
         let _state = self.begin()?;
-        Ok(read(&*self.content()?))
+        Ok(read(&mut *self.content()?))
     }
 
     pub(crate) fn read(&self, out: &mut [u8]) -> io::Result<usize> {

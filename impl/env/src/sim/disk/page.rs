@@ -1,7 +1,8 @@
 //! One page of a file in memory. Getting fresh memory from the system is the largest cost of a write.
 
-use std::ops::{Deref, DerefMut};
+use std::ops::{Deref, Range};
 
+use bytes::Bytes;
 use memmap2::MmapMut;
 
 /// How many bytes of a mapped page are populated at once. That costs less than a page fault for every 4 KiB.
@@ -16,6 +17,8 @@ pub(super) enum Page {
         /// How many bytes are populated. The rest of the mapping is only address space.
         provided: usize,
     },
+    /// A full page that readers may hold. A change goes to a copy, so they keep what they have read.
+    Shared(Bytes),
 }
 
 impl Page {
@@ -39,6 +42,7 @@ impl Page {
                 map[*len..end].copy_from_slice(bytes);
                 *len = end;
             }
+            Page::Shared(all) => *self = Page::Allocated([all, bytes].concat()),
         }
     }
 
@@ -46,7 +50,32 @@ impl Page {
         match self {
             Page::Allocated(all) => all.truncate(to),
             Page::Mapped { len, .. } => *len = to,
+            Page::Shared(all) if to == all.len() => {}
+            Page::Shared(all) => *self = Page::Allocated(all[..to].to_vec()),
         }
+    }
+
+    pub(super) fn overwrite(&mut self, part: Range<usize>, bytes: &[u8]) {
+        match self {
+            Page::Allocated(all) => all[part].copy_from_slice(bytes),
+            Page::Mapped { map, .. } => map[part].copy_from_slice(bytes),
+            Page::Shared(all) => {
+                *self = Page::Allocated(all.to_vec());
+                self.overwrite(part, bytes);
+            }
+        }
+    }
+
+    /// A part of a full page, without a copy.
+    pub(super) fn share(&mut self, part: Range<usize>) -> Bytes {
+        let all = match std::mem::replace(self, Page::Allocated(Vec::new())) {
+            Page::Allocated(all) => Bytes::from(all),
+            Page::Mapped { map, .. } => Bytes::from_owner(map),
+            Page::Shared(all) => all,
+        };
+        let shared = all.slice(part);
+        *self = Page::Shared(all);
+        shared
     }
 
     /// The memory that it takes.
@@ -54,6 +83,7 @@ impl Page {
         match self {
             Page::Allocated(all) => all.capacity(),
             Page::Mapped { provided, .. } => *provided,
+            Page::Shared(all) => all.len(),
         }
     }
 }
@@ -72,15 +102,7 @@ impl Deref for Page {
         match self {
             Page::Allocated(all) => all,
             Page::Mapped { map, len, .. } => &map[..*len],
-        }
-    }
-}
-
-impl DerefMut for Page {
-    fn deref_mut(&mut self) -> &mut [u8] {
-        match self {
-            Page::Allocated(all) => all,
-            Page::Mapped { map, len, .. } => &mut map[..*len],
+            Page::Shared(all) => all,
         }
     }
 }

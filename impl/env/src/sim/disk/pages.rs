@@ -2,6 +2,8 @@
 
 use std::ops::Range;
 
+use bytes::Bytes;
+
 use super::page::{Page, STEP};
 use crate::memory::Held;
 
@@ -75,11 +77,20 @@ impl Pages {
         parts(at..at.saturating_add(len).min(self.len)).map(|(number, part)| &self.pages[number][part])
     }
 
+    /// Like [`Pages::slices`], for a reader that keeps the bytes. Only those of a page that still grows are copied.
+    pub(super) fn share(&mut self, at: usize, len: usize) -> Vec<Bytes> {
+        let piece = |(number, part): (usize, Range<usize>)| match &mut self.pages[number] {
+            page if page.len() == size_of(number) => page.share(part),
+            page => Bytes::copy_from_slice(&page[part]),
+        };
+        parts(at..at.saturating_add(len).min(self.len)).map(piece).collect()
+    }
+
     /// Replaces the bytes from `at` on, as far as there are any. Returns their number.
     pub(super) fn overwrite(&mut self, at: usize, bytes: &[u8]) -> usize {
         let mut done = 0;
         for (number, part) in parts(at..(at + bytes.len()).min(self.len)) {
-            self.pages[number][part.clone()].copy_from_slice(&bytes[done..done + part.len()]);
+            self.pages[number].overwrite(part.clone(), &bytes[done..done + part.len()]);
             done += part.len();
         }
         done
@@ -143,6 +154,7 @@ mod tests {
         let pattern: Vec<u8> = (0..3 * STEP).map(|i| (i % 251) as u8).collect();
         for step in 0..500 {
             let (at, bytes) = (place(), &pattern[step..step + place()]);
+            let (shared, before) = (pages.share(step, usize::MAX), plain[step.min(plain.len())..].to_vec());
             let inside = at.min(plain.len())..(at + bytes.len()).min(plain.len());
             match step % 5 {
                 0 | 3 => {
@@ -159,6 +171,7 @@ mod tests {
                     plain.resize(at, 0);
                 }
             }
+            assert!(shared.concat() == before, "step {step} has changed what a reader holds");
             for from in [0, place()] {
                 let mut out = vec![1; plain.len() + 1];
                 let read = pages.read(from, &mut out);
@@ -167,6 +180,15 @@ mod tests {
             assert_eq!(pages.len(), plain.len());
             assert_eq!(pages.pages.iter().map(Page::capacity).sum::<usize>() as u64, pages.held.bytes());
         }
+    }
+
+    #[test]
+    fn readers_of_a_full_page_get_the_same_memory() {
+        let mut pages = Pages::default();
+        pages.append(&vec![7; 2 * STEP + 1]);
+        let (first, second) = (pages.share(0, usize::MAX), pages.share(0, usize::MAX));
+        let is_shared = Vec::from_iter(first.iter().zip(&second).map(|(a, b)| a.as_ptr() == b.as_ptr()));
+        assert_eq!(is_shared, [true, true, false]);
     }
 
     #[test]

@@ -28,6 +28,7 @@ const COVERAGE: [(&str, usize); 12] = [
 type Outcome<'a> = Result<Vec<&'a str>, String>;
 
 #[test]
+#[ignore = "slow, and needs a JDK and Maven"]
 fn java_gives_the_same_answers() {
     let script = concat!(env!("CARGO_MANIFEST_DIR"), "/../../tests/avro/cases.sh");
     let java = Command::new("sh").arg(script).output().unwrap();

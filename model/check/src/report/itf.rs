@@ -10,7 +10,7 @@ use serde_json::{Map, Value, json};
 const STEP: &str = "step";
 
 /// Writes the first counterexample of a command, or says that there is none.
-pub(crate) fn save_first(path: &Path, first: Option<&Counterexample>) -> anyhow::Result<()> {
+pub fn save_first(path: &Path, first: Option<&Counterexample>) -> anyhow::Result<()> {
     let Some(example) = first else {
         eprintln!("there is no counterexample, so {} was not written", path.display());
         return Ok(());

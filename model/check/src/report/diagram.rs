@@ -19,7 +19,7 @@ const CHARACTER: usize = 8;
 
 /// Draws the steps, and highlights those with `marks`. `nodes` gives the order of the lines. A node that takes part in
 /// no step is left out.
-pub(crate) fn diagram(nodes: &[Node], steps: &[Step], marks: &[Mark]) -> Markup {
+pub fn diagram(nodes: &[Node], steps: &[Step], marks: &[Mark]) -> Markup {
     let lanes = lanes(nodes, steps);
     let x = |name: &String| lanes.iter().position(|lane| *lane == name).unwrap_or(0) * LANE + LANE / 2;
     let text_at = lanes.len() * LANE + NUMBER;

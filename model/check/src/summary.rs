@@ -2,7 +2,6 @@
 
 use std::time::Duration;
 
-use bellwether_lint::place::abbreviated;
 use bellwether_model::bound;
 use bellwether_model::check::{
     Examination, GUARANTEES, MODELS, ModelReport, MutantReport, Mutants, PropertyResult, Request, has_rule,
@@ -13,6 +12,9 @@ use bellwether_model::kafka::{LACKING, Protocol};
 use bellwether_trace::Invariant;
 
 use crate::report::counted;
+
+/// The result names this many mutants that were not caught, and counts the others.
+const NAMED_RULES: usize = 5;
 
 pub(super) struct Summary<'a> {
     /// The result in one sentence.
@@ -193,8 +195,12 @@ fn result_of_mutants(found: &Examination, nothing_found: &str) -> String {
     let caught = all.iter().filter(|mutant| mutant.caught_by.is_some()).count();
     let open = |complete: bool| {
         let open = all.iter().filter(|m| m.caught_by.is_none() && m.explained.is_none() && m.complete == complete);
-        let rules: Vec<String> = open.map(|mutant| mutant.rule.to_owned()).collect();
-        (!rules.is_empty()).then(|| abbreviated(&rules))
+        let rules: Vec<&str> = open.map(|mutant| mutant.rule).collect();
+        match rules.len() {
+            0 => None,
+            1..=NAMED_RULES => Some(rules.join(", ")),
+            all => Some(format!("{} and {} more", rules[..NAMED_RULES].join(", "), all - NAMED_RULES)),
+        }
     };
     let explained = all.iter().filter(|mutant| mutant.explained.is_some()).count();
     let counts = format!("{caught} caught, {explained} explained, {} open", all.len() - caught - explained);

@@ -1,6 +1,12 @@
 //! `bellwether check`: explores the models, or their mutants, and prints which properties hold.
+//!
+//! This part of the command line is a crate, so that the program `bellwether-check` builds without the broker. The other
+//! commands use its options and its [`report`] too. Nothing here is an interface for other programs: they use
+//! `bellwether_model::check`.
+#![doc(hidden)]
 
 mod liveness;
+pub mod report;
 mod summary;
 mod survey;
 mod text;
@@ -25,6 +31,12 @@ use serde_json::json;
 
 use self::summary::{List, Summary};
 use crate::report::{check_writable, itf, page, print, save};
+
+/// What `--version` prints after the program's name.
+pub const VERSION: &str = match cfg!(debug_assertions) {
+    true => concat!(env!("CARGO_PKG_VERSION"), " (unoptimised build: do not measure it)"),
+    false => env!("CARGO_PKG_VERSION"),
+};
 
 /// Explore every state of a model within a bound, and check the model's properties in each state.
 ///
@@ -103,13 +115,13 @@ pub struct Args {
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug, clap::ValueEnum)]
-pub(crate) enum Format {
+pub enum Format {
     Human,
     Json,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug, clap::ValueEnum)]
-pub(crate) enum Scope {
+pub enum Scope {
     /// A few seconds
     Quick,
     /// About a minute
@@ -129,7 +141,7 @@ impl From<Scope> for bound::Scope {
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug, clap::ValueEnum)]
-pub(crate) enum As {
+pub enum As {
     /// Bellwether's protocol, which its broker follows
     Design,
     /// Apache Kafka 4.4, which lacks some rules of Bellwether's protocol
@@ -147,7 +159,7 @@ impl From<As> for Protocol {
 }
 
 #[derive(clap::Args, Debug)]
-pub(crate) struct BoundArgs {
+pub struct BoundArgs {
     /// Explore a custom bound: only the faults set here can happen. Takes the keys that `check --bounds MODEL` lists,
     /// Kafka's names for them, such as min.insync.replicas=2 and acks=all, and any bound as it is printed
     #[arg(long, value_name = "KEY=VALUE", value_parser = pairs, num_args = 1.., value_delimiter = ',')]
@@ -158,7 +170,7 @@ pub(crate) struct BoundArgs {
 type Pairs = Vec<(String, String)>;
 
 impl BoundArgs {
-    pub(crate) fn pairs(&self) -> Pairs {
+    pub fn pairs(&self) -> Pairs {
         self.bound.concat()
     }
 }
@@ -177,7 +189,7 @@ fn mutants(text: &str) -> Result<Mutants, String> {
     if text == "all" { Ok(Mutants::All) } else { text.parse::<Rule>().map(Mutants::One) }
 }
 
-pub(crate) fn bytes(text: &str) -> Result<u64, String> {
+pub fn bytes(text: &str) -> Result<u64, String> {
     let digits = text.trim_end_matches(|c: char| !c.is_ascii_digit());
     let unit: u64 = match text[digits.len()..].to_ascii_uppercase().trim_end_matches('B').trim_end_matches('I') {
         "" => 1,
@@ -298,7 +310,7 @@ fn exit_code(report: &Report, survey: Option<&Survey>) -> ExitCode {
 }
 
 /// A spinner for work of unknown length. It is shown only on a terminal, and never with JSON output.
-pub(crate) fn progress_bar(human: bool) -> ProgressBar {
+pub fn progress_bar(human: bool) -> ProgressBar {
     let shown = human && std::io::stderr().is_terminal();
     let target = if shown { ProgressDrawTarget::stderr() } else { ProgressDrawTarget::hidden() };
     let bar = ProgressBar::with_draw_target(None, target);

@@ -5,7 +5,7 @@ use std::fmt::{Result, Write as _};
 use bellwether_model::counterexample::{Counterexample, Mark, MarkKind};
 
 /// Writes what went wrong, `origin`, the marked steps, the legend, and the last state. Each line begins with `indent`.
-pub(crate) fn write(out: &mut String, indent: &str, example: &Counterexample, origin: &str) -> Result {
+pub fn write(out: &mut String, indent: &str, example: &Counterexample, origin: &str) -> Result {
     writeln!(out, "{indent}{}\n{indent}{origin}\n", example.wrong)?;
     for (number, step) in (1..).zip(&example.steps) {
         writeln!(out, "{indent}{:<3}{number:>3}. {}", symbols(&example.marks, number), step.text)?;

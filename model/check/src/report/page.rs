@@ -28,7 +28,7 @@ rect.cause { fill: var(--mark); }
 .wrong { border-left: 4px solid var(--wrong); padding: 0.4rem 0.8rem; font-size: 1.1em; }
 ";
 
-pub(crate) fn page(title: &str, body: Markup) -> String {
+pub fn page(title: &str, body: Markup) -> String {
     let page = html! {
         (DOCTYPE)
         html lang="en" {
@@ -46,7 +46,7 @@ pub(crate) fn page(title: &str, body: Markup) -> String {
 }
 
 /// A counterexample of a model. `origin` says where it comes from. With `open`, the table of states is unfolded.
-pub(crate) fn counterexample(example: &Counterexample, origin: Markup, open: bool) -> Markup {
+pub fn counterexample(example: &Counterexample, origin: Markup, open: bool) -> Markup {
     html! {
         p.wrong { (example.wrong) }
         @if !origin.0.is_empty() { p { (origin) } }
@@ -55,12 +55,12 @@ pub(crate) fn counterexample(example: &Counterexample, origin: Markup, open: boo
 }
 
 /// What went wrong, and the steps that led there, without marks.
-pub(crate) fn steps(start: &[Node], steps: &[Step], wrong: &str, open: bool) -> Markup {
+pub fn steps(start: &[Node], steps: &[Step], wrong: &str, open: bool) -> Markup {
     html! { p.wrong { (wrong) } (marked_steps(start, steps, &[], open)) }
 }
 
 /// A diagram, the legend of its marks, and a table of the nodes after each step. With `open`, the table is unfolded.
-pub(crate) fn marked_steps(start: &[Node], steps: &[Step], marks: &[Mark], open: bool) -> Markup {
+pub fn marked_steps(start: &[Node], steps: &[Step], marks: &[Mark], open: bool) -> Markup {
     let mut columns: Vec<&str> = Vec::new();
     for node in start.iter().chain(steps.iter().flat_map(|step| &step.nodes)) {
         if !columns.contains(&node.name.as_str()) {

@@ -1,0 +1,92 @@
+//! What a read from a segment returns: bytes in pieces, which may end in the middle of a batch or of its header.
+
+use std::borrow::Cow;
+
+use bellwether_wire::BatchError;
+use bellwether_wire::batch::{HEADER_LEN, parse_header};
+use bytes::Bytes;
+
+use crate::error::LogError;
+use crate::log::Limit;
+
+pub(super) struct Pieces(pub(super) Vec<Bytes>);
+
+impl Pieces {
+    pub(super) fn len(&self) -> usize {
+        self.0.iter().map(Bytes::len).sum()
+    }
+
+    pub(super) fn truncate(&mut self, len: usize) {
+        let mut left = len;
+        self.0.retain_mut(|piece| {
+            piece.truncate(left);
+            left -= piece.len();
+            !piece.is_empty()
+        });
+    }
+
+    /// Returns the length of the whole batches at the front that end at or below `below`, and the end offset of the
+    /// last such batch. Truncates the bytes at the first hidden batch.
+    pub(super) fn whole_batches(&mut self, below: i64, limit: Limit<'_>) -> Result<(usize, i64), LogError> {
+        let (mut at, mut end, len) = (0, None, self.len());
+        while let Some(parsed) = self.header_at(at).map(|bytes| parse_header(&bytes)) {
+            let header = match parsed {
+                Ok(header) => header,
+                // Return the good batches; the next read starts with the bad one.
+                Err(_) if at > 0 => break,
+                Err(why) => return Err(LogError::Corrupt { offset: -1, why }),
+            };
+            if limit.hides(&header) {
+                self.truncate(at);
+                break;
+            }
+            if header.size() > len - at || header.next_offset() > below {
+                break;
+            }
+            at += header.size();
+            end = Some(header.next_offset());
+        }
+        end.map(|end| (at, end)).ok_or(LogError::Corrupt { offset: -1, why: BatchError::Truncated })
+    }
+
+    /// The bytes of a batch header at this position, if all are there. They are copied only if they span pieces.
+    fn header_at(&self, mut position: usize) -> Option<Cow<'_, [u8]>> {
+        let mut pieces = self.0.iter();
+        let rest = loop {
+            let piece = pieces.next()?;
+            match piece.get(position..) {
+                Some(rest) => break rest,
+                None => position -= piece.len(),
+            }
+        };
+        if let Some(header) = rest.get(..HEADER_LEN) {
+            return Some(header.into());
+        }
+        let joined = Vec::from_iter(rest.iter().chain(pieces.flatten()).copied().take(HEADER_LEN));
+        (joined.len() == HEADER_LEN).then(|| joined.into())
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use bellwether_wire::{BatchHeader, batch};
+
+    use super::*;
+
+    #[test]
+    fn batches_are_found_wherever_the_pieces_end() {
+        let one = batch::build(&[(None, Some("a".into()), 0), (None, None, 0)], -1, -1, -1);
+        let at = |offset: i64| [&offset.to_be_bytes()[..], &one[8..]].concat();
+        let all = [at(4), at(6), at(8)].concat();
+        let limit =
+            Limit { max_bytes: usize::MAX, at_least_one: true, exact: true, is_hidden: &|_: &BatchHeader| false };
+        for size in 1..=all.len() {
+            let mut pieces = Pieces(all.chunks(size).map(Bytes::copy_from_slice).collect());
+            assert_eq!(pieces.whole_batches(10, limit).unwrap(), (all.len(), 10), "pieces of {size}");
+            assert_eq!(pieces.whole_batches(9, limit).unwrap(), (2 * one.len(), 8), "pieces of {size}");
+            pieces.truncate(all.len() - 1);
+            assert_eq!(pieces.0.concat(), all[..all.len() - 1]);
+            assert_eq!(pieces.whole_batches(10, limit).unwrap(), (2 * one.len(), 8), "pieces of {size}");
+        }
+    }
+}
