@@ -130,6 +130,7 @@ fn the_report_of_a_bound_opens_with_the_result_and_ends_with_the_worst_that_it_a
 }
 
 #[test]
+#[ignore = "slow: repeats the search of `bellwether verify`"]
 fn the_report_of_a_scope_fits_on_a_screen_and_has_no_counterexample_without_a_violation() {
     let (printed, code) = text(&[]);
     let lines: Vec<&str> = printed.lines().collect();

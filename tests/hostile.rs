@@ -467,6 +467,7 @@ fn create_many_topics(address: &str) {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "slow: sends very large requests"]
 async fn attacks_that_once_stopped_a_broker_do_no_harm() {
     // In memory, because there will be more topics than the process can have open files.
     let broker = Broker::launch("-n 1024", &[]);

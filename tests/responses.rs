@@ -13,6 +13,7 @@ use crate::support::BELLWETHER;
 const DEVIATIONS: usize = 20;
 
 #[test]
+#[ignore = "slow: plays every recorded script"]
 fn every_response_matches_apache_kafka_or_is_declared_and_the_readme_has_the_figure() {
     let scripts = scripts(&[]).unwrap();
     let comparison = check(Path::new(BELLWETHER), &scripts);

@@ -42,6 +42,7 @@ async fn contents(client: &Client) -> Vec<String> {
 }
 
 #[tokio::test]
+#[ignore = "slow: runs the suite on a real cluster"]
 async fn our_cluster_passes_and_keeps_exactly_what_it_had() {
     let timers = ["log.retention.check.interval.ms=100", "log.initial.task.delay.ms=0", "log.cleaner.backoff.ms=100"];
     let broker = launch_broker(

@@ -67,6 +67,7 @@ fn check_outcome(what: &str, outcome: Result<(), client::ClientError>) -> bool {
 }
 
 #[test]
+#[ignore = "slow: moves partitions of a real cluster under load"]
 fn partitions_move_and_leaders_change_while_records_are_written_and_a_broker_is_killed() {
     let dir = tempfile::tempdir().unwrap();
     let runtime = tokio::runtime::Builder::new_multi_thread().worker_threads(1).enable_all().build().unwrap();

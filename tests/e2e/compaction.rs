@@ -79,6 +79,7 @@ async fn check(client: &Client, batches: usize) {
 }
 
 #[test]
+#[ignore = "slow: waits for the cleaners of a real cluster"]
 fn a_compacted_topic_keeps_the_last_value_of_each_key_on_every_replica() {
     let dir = tempfile::tempdir().unwrap();
     let runtime = tokio::runtime::Builder::new_multi_thread().worker_threads(1).enable_all().build().unwrap();

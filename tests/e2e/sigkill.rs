@@ -227,6 +227,7 @@ fn start(listen: &str, dir: &Path) -> Process {
 const KILLS: u64 = 20;
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "slow: kills a broker many times"]
 async fn acknowledged_records_survive_every_sigkill() {
     let kills = setting("BELLWETHER_KILLS").unwrap_or(KILLS) as usize;
     let clock = || std::time::SystemTime::now().duration_since(std::time::UNIX_EPOCH).unwrap().as_nanos() as u64;

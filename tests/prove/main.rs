@@ -36,6 +36,7 @@ fn text(output: &Output) -> String {
 }
 
 #[test]
+#[ignore = "slow: proves every theorem"]
 fn all_theorems_are_proved_and_say_what_they_leave_out() {
     let (code, results, report) = json(&z3(), &[]);
     assert_eq!((code, results), (Some(0), vec!["proved".to_owned(); 6]), "{report:#}");
@@ -80,6 +81,7 @@ fn a_mutant_gets_a_small_counterexample_in_words_and_fails_its_tie() {
 }
 
 #[test]
+#[ignore = "slow: proves several theorems"]
 fn a_rule_that_kafka_lacks_refutes_only_the_theorems_that_rely_on_it() {
     let (code, results, report) = json(&z3(), &["--mutant", "leader.forgets-followers"]);
     assert_eq!((code, results), (Some(1), vec!["refuted".to_owned(); 2]), "{report:#}");

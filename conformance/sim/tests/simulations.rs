@@ -188,6 +188,7 @@ fn the_oracle_names_rules_that_only_a_race_breaks() {
 
 #[cfg(any(debug_assertions, feature = "mutants"))]
 #[test]
+#[ignore = "slow: simulates many seeds"]
 fn simulations_of_restarts_detect_the_rules_that_ordinary_ones_miss() {
     use bellwether_trace::Rule;
 

@@ -109,12 +109,7 @@ pub(crate) fn quick(root: &Path) -> Result<PathBuf, String> {
 
 /// The file of a library, according to Cargo's messages.
 fn library<'a>(messages: &'a [Value], name: &str) -> Result<&'a str, String> {
-    let mut builds = Vec::from_iter(messages.iter().filter(|m| m["target"]["name"] == name));
-    // A library that a procedural macro uses too has a second build, without optimisation.
-    if builds.iter().any(|m| m["profile"]["opt_level"] == "s") {
-        builds.retain(|m| m["profile"]["opt_level"] == "s");
-    }
-    let files = builds.into_iter().flat_map(|m| items(&m["filenames"]));
+    let files = messages.iter().filter(|m| m["target"]["name"] == name).flat_map(|m| items(&m["filenames"]));
     match files.filter_map(Value::as_str).filter(|file| file.ends_with(".rlib")).collect::<Vec<_>>()[..] {
         [one] => Ok(one),
         ref found => Err(format!("expected one build of {name}, found {found:?}")),

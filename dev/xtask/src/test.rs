@@ -30,8 +30,8 @@ pub(crate) fn test(arguments: &[&str]) -> Result<bool, String> {
 /// The arguments of each test program. A filter with `deep::` names slow tests, so it selects them too.
 fn selection<'a>(arguments: &[&'a str]) -> Vec<&'a str> {
     let mut selection = Vec::from_iter(arguments.iter().map(|word| if *word == "--deep" { "--ignored" } else { word }));
-    if selection.iter().any(|word| word.contains("deep::")) && !selection.iter().any(|word| word.ends_with("-ignored"))
-    {
+    let names_slow_tests = selection.iter().any(|word| word.contains("deep::")) && !selection.contains(&"--skip");
+    if names_slow_tests && !selection.iter().any(|word| word.ends_with("-ignored")) {
         selection.push("--include-ignored");
     }
     selection
@@ -48,7 +48,7 @@ mod tests {
 
     #[test]
     fn slow_tests_run_only_on_request() {
-        assert_eq!(selection(&["quorum"]), ["quorum"]);
+        assert_eq!(selection(&["quorum", "--skip", "deep::"]), ["quorum", "--skip", "deep::"]);
         assert_eq!(selection(&["--deep", "verify::deep::"]), ["--ignored", "verify::deep::"]);
         assert_eq!(selection(&["verify::deep::"]), ["verify::deep::", "--include-ignored"]);
     }

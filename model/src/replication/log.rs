@@ -245,7 +245,7 @@ impl EpochRuns {
         let mut rebuilt = EpochRuns::default();
         for (run, end) in self.spans().filter(|(_, end)| *end > start) {
             rebuilt.assign(run.epoch, run.start.max(start));
-            debug_assert!(end <= self.end);
+            assert!(end <= self.end);
         }
         self.with_epochs(rebuilt.starts)
     }

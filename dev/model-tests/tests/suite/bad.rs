@@ -109,6 +109,7 @@ fn without_clients(mut line: serde_json::Value) -> serde_json::Value {
 }
 
 #[test]
+#[ignore = "slow: validates each trace many times"]
 fn extreme_numbers_are_rejected_without_a_panic() {
     reject_extremes(59);
 }

@@ -38,6 +38,7 @@ fn each_planted_mistake_is_rejected_under_the_rule_in_its_name() {
 }
 
 #[test]
+#[ignore = "slow: validates a trace many times"]
 fn extreme_numbers_cause_no_panic_and_are_rejected_in_fetches() {
     let (run, mut kinds) = (recorded(&from_root("specs/findings/traces/reelected-leader")), BTreeSet::new());
     for ((file, at), line) in run.lines().filter(|(_, line)| kinds.insert((line.n, line.event.name()))) {

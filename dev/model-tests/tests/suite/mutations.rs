@@ -169,6 +169,7 @@ fn mutate_every(nth: usize) -> Tally {
 }
 
 #[test]
+#[ignore = "slow: validates each trace many times"]
 fn a_sample_of_mutations_is_missed_only_as_declared() {
     assert!(mutate_every(13).len() > 100);
 }

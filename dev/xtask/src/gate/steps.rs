@@ -87,6 +87,7 @@ pub(super) fn gate(readme: &str) -> Result<Vec<Step>, String> {
         step("clippy-shipped", CLIPPY_SHIPPED).after("clippy"),
         step(BUILD_STEP, "cargo xtask build").after("clippy-shipped"),
         step("test", &command_of(readme, "cargo test")?).with(IN_THE_GATE).needs_build(),
+        step("slow-tests", "cargo xtask test --ignored --skip deep::").with(IN_THE_GATE).needs_build(),
         ours("verify", verify.trim_start_matches("cargo run -- ")),
         ours("survey", "check --survey --shard 1/50").background(),
         ours("sim", "conform --level sim --seeds 10 --twice --lasts 4000").background(),
@@ -174,8 +175,9 @@ pub(super) fn deep() -> Vec<Step> {
         step("tla-groups", "python3 specs/tla/compare.py --model groups --tables"),
         step("tla-transactions", "python3 specs/tla/compare.py --model transactions --tables"),
         step("tla-quorum", "python3 specs/tla/compare.py --model quorum --tables"),
-        step("sigkill", "cargo test --release --test e2e sigkill -- --nocapture").with(&[("BELLWETHER_KILLS", "1000")]),
-        step("hostile", "cargo test --release --test hostile -- --nocapture")
+        step("sigkill", "cargo test --release --test e2e sigkill -- --include-ignored --nocapture")
+            .with(&[("BELLWETHER_KILLS", "1000")]),
+        step("hostile", "cargo test --release --test hostile -- --include-ignored --nocapture")
             .with(&[("BELLWETHER_HOSTILE_SECONDS", "60")]),
         step("growth", "cargo test --release --test e2e control::growth -- --nocapture")
             .with(&[("BELLWETHER_GROWTH", "full")]),

@@ -20,6 +20,7 @@ fn assert_every_action(paths: &[ExtendedPath]) {
 }
 
 #[test]
+#[ignore = "slow: replays 1,000 paths"]
 fn random_paths_are_accepted_and_replayed_and_together_take_every_action() {
     assert_every_action(&check_each(0..1_000, |seed| {
         let path = random(SmallGroups::new(bound(seed)), seed);

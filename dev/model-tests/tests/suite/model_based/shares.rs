@@ -11,6 +11,7 @@ use bellwether_trace::Rule;
 use super::{accepted_and_replayed, check_each, first, refused_at_last_step};
 
 #[test]
+#[ignore = "slow: replays 1,000 paths"]
 fn random_paths_are_accepted_and_replayed_and_together_take_every_action() {
     let mut actions = BTreeSet::new();
     check_each(0..1_000, |seed| {

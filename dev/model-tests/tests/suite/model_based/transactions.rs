@@ -29,6 +29,7 @@ fn kind(fact: &Fact) -> String {
 }
 
 #[test]
+#[ignore = "slow: replays 1,000 paths"]
 fn random_paths_are_accepted_and_replayed_and_together_take_every_action() {
     let (mut actions, mut kinds, mut replaced) = (BTreeSet::new(), BTreeSet::new(), BTreeSet::new());
     check_each(0..1_000, |seed| {
