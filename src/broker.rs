@@ -2,6 +2,7 @@
 
 mod controlled;
 
+use std::io::Write as _;
 use std::path::PathBuf;
 use std::process::ExitCode;
 use std::sync::Arc;
@@ -122,15 +123,16 @@ struct SecurityArgs {
 pub(crate) fn run(args: Args) -> anyhow::Result<ExitCode> {
     let began = Instant::now();
     serve::start_log();
-    if cfg!(debug_assertions) {
-        tracing::warn!("this build is unoptimised: to measure the broker, build it with --release");
-    }
     if args.from_env && args.config.is_none() && args.nodes.is_none() && ZooKeeper::is_configured() {
         return crate::zookeeper::stand_in(ZooKeeper::read(None)?, true);
     }
     let setup = args.serve.configure(|| args.options().resolve())?;
     #[cfg(any(debug_assertions, feature = "mutants"))]
     let setup = args.mutated(setup);
+    if cfg!(debug_assertions) {
+        // Standard error may be closed, or on a full disk.
+        let _ = writeln!(std::io::stderr(), "note: this build is unoptimised; to measure it, build with --release");
+    }
     match args.serve.control().is_some() || args.schema_registry.is_some() || args.verify || !args.topics.is_empty() {
         true => serve::run_on_this_thread(controlled::run(&args, setup, began)),
         false if setup.nodes == Some(1) && setup.config.log_dir.is_none() => {

@@ -129,22 +129,6 @@ fn the_report_of_a_bound_opens_with_the_result_and_ends_with_the_worst_that_it_a
     assert!(stopped.starts_with("INCOMPLETE: "), "{stopped}");
 }
 
-#[test]
-#[ignore = "slow: repeats the search of `bellwether verify`"]
-fn the_report_of_a_scope_fits_on_a_screen_and_has_no_counterexample_without_a_violation() {
-    let (printed, code) = text(&[]);
-    let lines: Vec<&str> = printed.lines().collect();
-    assert!(code == Some(0) && lines.len() <= 40 && lines[0].contains(": no invariant is violated ("), "{printed}");
-    for (model, line) in MODELS.iter().zip(&lines[2..]) {
-        assert!(line.starts_with(model) && line.ends_with("configurations: no invariant is violated"), "{line}");
-    }
-    assert!(printed.contains("\n  that a record is written only once, if a producer without idempotence retries\n"));
-    assert!(!printed.contains(" 1. "), "{printed}");
-
-    let (verbose, _) = text(&["transactions", "--verbose"]);
-    assert!(verbose.contains("     1. ") && verbose.contains("\n  txn.zombie-fenced "), "{verbose}");
-}
-
 fn survey(args: &str) -> (Value, Option<i32>) {
     json(&Vec::from_iter(["--survey"].into_iter().chain(args.split(' '))))
 }
@@ -439,4 +423,26 @@ fn a_counterexample_to_liveness_ends_in_a_loop_or_a_stuck_state() {
     let text = String::from_utf8(stuck.stdout).unwrap();
     assert!(text.starts_with("VIOLATED") && text.contains("Then the system is stuck"), "{text}");
     assert_eq!(stuck.status.code(), Some(1));
+}
+
+mod deep {
+    use super::*;
+
+    #[test]
+    #[ignore = "slow: repeats the search of `bellwether verify`"]
+    fn the_report_of_a_scope_fits_on_a_screen_and_has_no_counterexample_without_a_violation() {
+        let (printed, code) = text(&[]);
+        let lines: Vec<&str> = printed.lines().collect();
+        assert!(code == Some(0) && lines.len() <= 40 && lines[0].contains(": no invariant is violated ("), "{printed}");
+        for (model, line) in MODELS.iter().zip(&lines[2..]) {
+            assert!(line.starts_with(model) && line.ends_with("configurations: no invariant is violated"), "{line}");
+        }
+        assert!(
+            printed.contains("\n  that a record is written only once, if a producer without idempotence retries\n")
+        );
+        assert!(!printed.contains(" 1. "), "{printed}");
+
+        let (verbose, _) = text(&["transactions", "--verbose"]);
+        assert!(verbose.contains("     1. ") && verbose.contains("\n  txn.zombie-fenced "), "{verbose}");
+    }
 }

@@ -69,9 +69,7 @@ fn spec_explains_a_rule_in_both_formats() {
 fn only_an_unoptimised_binary_says_so_in_its_version_and_when_it_starts_a_broker() {
     let version = stdout(&bellwether(["--version"]));
     assert!(version.starts_with(concat!("bellwether ", env!("CARGO_PKG_VERSION"))), "{version}");
-    let mut broker = Command::new(BELLWETHER);
-    broker.args(["broker", "--listen", "127.0.0.1:0"]).env_remove("RUST_LOG");
-    let log = support::stop(support::launch(&mut broker));
+    let log = support::stop(launch_broker(&["--listen", "127.0.0.1:0"]));
     for text in [version, log] {
         assert_eq!(text.contains("unoptimised"), cfg!(debug_assertions), "{text}");
     }

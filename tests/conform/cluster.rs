@@ -3,7 +3,7 @@
 use crate::{check, judged, names};
 
 #[test]
-#[ignore = "slow: mostly repeats `bellwether verify`"]
+#[ignore = "slow: runs the suite on a real cluster"]
 fn nodes_are_killed_stopped_and_paused_and_their_traces_are_accepted() {
     let report = judged(0, &["--level", "cluster", "--only", "histories.nodes", "--seconds", "1"]);
     assert_eq!(names(&report, "passed").len(), 9, "{report:#}");

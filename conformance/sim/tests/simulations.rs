@@ -94,11 +94,6 @@ fn a_shorter_scenario_is_the_beginning_of_a_longer_one() {
 }
 
 /// Uses the same plan, load and history as with real processes. Leaders are killed, and two of three brokers at once.
-#[test]
-fn the_verify_plan_passes_in_simulated_time() {
-    pass_the_verify_plan(1);
-}
-
 fn pass_the_verify_plan(seed: u64) {
     let outcome = verify(seed, &Plan { starve: true, ..Plan::default() }, Rules::all());
     assert_eq!(outcome.complaint(), None, "seed {seed}");
@@ -117,9 +112,9 @@ mod deep {
     }
 
     #[test]
-    #[ignore = "slow: simulates more seeds"]
-    fn the_verify_plan_passes_with_more_seeds() {
-        (2..4).for_each(super::pass_the_verify_plan);
+    #[ignore = "slow: mostly repeats `bellwether verify`"]
+    fn the_verify_plan_passes_in_simulated_time() {
+        (1..4).for_each(super::pass_the_verify_plan);
     }
 }
 

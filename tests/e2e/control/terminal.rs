@@ -11,9 +11,11 @@ fn outputs(stdout: &str, stderr: &str, flags: &[&str]) -> [String; 2] {
     let script = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/e2e/control/terminal.py");
     let mut command = Command::new("python3");
     command.args([script, stdout, stderr, BELLWETHER, "broker", "--listen", "127.0.0.1:0", "--until-stdin-closes"]);
-    let output = command.args(flags).env("RUST_LOG", "error").output().unwrap();
+    let output = command.args(flags).env_remove("RUST_LOG").output().unwrap();
     let json: Value = serde_json::from_slice(&output.stdout).unwrap_or_else(|_| panic!("{output:?}"));
-    [0, 1].map(|at| json[at].as_str().unwrap().replace("\r\n", "\n"))
+    let [stdout, stderr] = [0, 1].map(|at| json[at].as_str().unwrap().replace("\r\n", "\n"));
+    let without_note = stderr.split_inclusive('\n').filter(|line| !line.starts_with("note: this build is unoptimised"));
+    [stdout, without_note.collect()]
 }
 
 /// The value of a field of the ready line, which must be the only line.

@@ -27,6 +27,9 @@ const IN_THE_GATE: Variables = &[("PROPTEST_RNG_SEED", "1")];
 /// The documentation is for people who work on this code, so it includes private items, which may be linked to.
 const RUSTDOC: Variables = &[("RUSTDOCFLAGS", "-D warnings -A rustdoc::private_intra_doc_links")];
 
+/// The gate usually starts without a cache, and then incremental compilation only costs time.
+const CLIPPY_ONCE: Variables = &[("CARGO_INCREMENTAL", "0")];
+
 /// Without debug assertions, the binary has no mutants.
 const CLIPPY_SHIPPED: &str =
     "cargo clippy --config profile.dev.debug-assertions=false --package bellwether -- -D warnings";
@@ -83,8 +86,8 @@ pub(super) fn gate(readme: &str) -> Result<Vec<Step>, String> {
         // The fuzz targets are not built here, so nothing else would notice that their lock file is out of date.
         step("fuzz-lock", "cargo update --workspace --locked --manifest-path dev/fuzz/Cargo.toml"),
         // These share the build's directory, so that macros and C libraries are compiled once.
-        step("clippy", "cargo clippy --workspace --all-targets --features mutants -- -D warnings"),
-        step("clippy-shipped", CLIPPY_SHIPPED).after("clippy"),
+        step("clippy", "cargo clippy --workspace --all-targets --features mutants -- -D warnings").with(CLIPPY_ONCE),
+        step("clippy-shipped", CLIPPY_SHIPPED).with(CLIPPY_ONCE).after("clippy"),
         step(BUILD_STEP, "cargo xtask build").after("clippy-shipped"),
         step("test", &command_of(readme, "cargo test")?).with(IN_THE_GATE).needs_build(),
         step("slow-tests", "cargo xtask test --ignored --skip deep::").with(IN_THE_GATE).needs_build(),
