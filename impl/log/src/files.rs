@@ -292,10 +292,9 @@ impl Files {
             len += bytes.len();
             // A few bytes must not keep a large buffer alive.
             if wanted > 2 * bytes.len() {
-                pieces.push(bytes.0.concat().into());
-            } else {
-                pieces.extend(bytes.0);
+                bytes.shrink_to_fit();
             }
+            pieces.extend(bytes.0);
             if limit.exact || (whole as u64) < left {
                 break;
             }

@@ -25,6 +25,13 @@ impl Pieces {
         });
     }
 
+    /// Frees what [`Pieces::truncate`] has cut off the last piece, unless a file in memory holds those bytes anyway.
+    pub(super) fn shrink_to_fit(&mut self) {
+        if let Some(last) = self.0.pop_if(|last| last.is_unique()) {
+            self.0.push(Vec::from(last).into_boxed_slice().into());
+        }
+    }
+
     /// Returns the length of the whole batches at the front that end at or below `below`, and the end offset of the
     /// last such batch. Truncates the bytes at the first hidden batch.
     pub(super) fn whole_batches(&mut self, below: i64, limit: Limit<'_>) -> Result<(usize, i64), LogError> {
@@ -72,6 +79,25 @@ mod tests {
     use bellwether_wire::{BatchHeader, batch};
 
     use super::*;
+
+    fn first_ten_bytes(read: Bytes) -> Bytes {
+        let mut pieces = Pieces(vec![read]);
+        pieces.truncate(10);
+        pieces.shrink_to_fit();
+        pieces.0.remove(0)
+    }
+
+    #[test]
+    fn a_few_bytes_do_not_keep_the_buffer_of_a_read() {
+        let kept = first_ten_bytes(Bytes::from(vec![7; 1_000]));
+        assert_eq!(Vec::from(kept).capacity(), 10);
+    }
+
+    #[test]
+    fn a_few_bytes_of_a_shared_page_are_not_copied() {
+        let page = Bytes::from(vec![7; 1_000]);
+        assert_eq!(first_ten_bytes(page.clone()).as_ptr(), page.as_ptr());
+    }
 
     #[test]
     fn batches_are_found_wherever_the_pieces_end() {
