@@ -1,4 +1,4 @@
-//! `cargo xtask test`: `cargo test`, which goes on after a failure and ends with a total.
+//! `cargo xtask test`: `cargo test`, which goes on after a failure and ends with the failures and a total.
 
 use std::io::{BufRead as _, BufReader};
 use std::process::Stdio;
@@ -12,18 +12,19 @@ pub(crate) fn test(arguments: &[&str]) -> Result<bool, String> {
     let mut command = build::cargo("test --no-fail-fast");
     command.arg("--").args(selection(arguments)).stdout(Stdio::piped());
     let mut cargo = command.spawn().map_err(failed_to_run)?;
-    let mut passed = 0;
+    let mut results = Results::default();
     for line in cargo.stdout.take().into_iter().flat_map(|output| BufReader::new(output).split(b'\n')) {
         let line = String::from_utf8_lossy(&line.map_err(failed_to_run)?).into_owned();
         println!("{line}");
-        passed += number_passed(&line).unwrap_or(0);
+        results.read(&line);
     }
+    let Results { passed, failures, .. } = results;
     let all_passed = cargo.wait().map_err(failed_to_run)?.success();
     if all_passed && passed == 0 {
         return Err("no test was run".into());
     }
     let others = if all_passed { "none failed" } else { "and the targets above FAILED" };
-    println!("{passed} tests passed, {others}, {} s", start.elapsed().as_secs());
+    println!("{failures}{passed} tests passed, {others}, {} s", start.elapsed().as_secs());
     Ok(all_passed)
 }
 
@@ -35,6 +36,27 @@ fn selection<'a>(arguments: &[&'a str]) -> Vec<&'a str> {
         selection.push("--include-ignored");
     }
     selection
+}
+
+/// What the test programs have reported so far.
+#[derive(Default)]
+struct Results {
+    passed: usize,
+    /// The output of the failed tests. The output of later programs would bury it.
+    failures: String,
+    is_in_failures: bool,
+}
+
+impl Results {
+    fn read(&mut self, line: &str) {
+        if let Some(passed) = number_passed(line) {
+            self.passed += passed;
+            self.is_in_failures = false;
+        } else if self.is_in_failures || line == "failures:" {
+            self.is_in_failures = true;
+            self.failures.extend([line, "\n"]);
+        }
+    }
 }
 
 /// The number of tests that passed, if this is the last line of a test program.
@@ -54,8 +76,19 @@ mod tests {
     }
 
     #[test]
-    fn only_the_last_line_of_a_program_counts() {
-        assert_eq!(number_passed("test result: FAILED. 3 passed; 1 failed"), Some(3));
-        assert_eq!(number_passed("test a ... ok"), None);
+    fn the_results_of_all_programs_are_added_up() {
+        let mut results = Results::default();
+        for line in [
+            "test a ... FAILED",
+            "failures:",
+            "thread 'a' panicked",
+            "test result: FAILED. 3 passed; 1 failed",
+            "test b ... ok",
+            "test result: ok. 1 passed; 0 failed",
+        ] {
+            results.read(line);
+        }
+        assert_eq!(results.passed, 4);
+        assert_eq!(results.failures, "failures:\nthread 'a' panicked\n");
     }
 }

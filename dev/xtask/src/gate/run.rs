@@ -3,13 +3,16 @@
 use std::fs::{self, File};
 use std::path::Path;
 use std::process::{Command, Stdio};
-use std::sync::OnceLock;
+use std::sync::{OnceLock, mpsc};
 use std::thread;
 use std::time::{Duration, Instant};
 
 use super::steps::{BUILD_STEP, Step};
 use crate::build;
 use crate::dist::at;
+
+/// How many lines of a failed step's output are printed again, after all other steps.
+const REPEATED_LINES: usize = 80;
 
 /// How a step ended.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -59,7 +62,7 @@ pub(super) fn alone(root: &Path, step: &Step) -> Result<Outcome, String> {
 }
 
 /// Runs each step as soon as the steps that it waits for have ended, and prints its output when it ends. Until then,
-/// the output is in `target/steps/`.
+/// the output is in `target/steps/`. Failures are repeated at the end, because a CI service may show only that.
 pub(super) fn side_by_side(root: &Path, steps: &[Step]) -> Result<Vec<Outcome>, String> {
     let folder = root.join("target/steps");
     fs::create_dir_all(&folder).map_err(at(&folder))?;
@@ -74,9 +77,11 @@ pub(super) fn side_by_side(root: &Path, steps: &[Step]) -> Result<Vec<Outcome>, 
         };
         waits.push((step.after.map(earlier).transpose()?, step.needs_build.then(|| earlier(BUILD_STEP)).transpose()?));
     }
+    let (failed, failures) = mpsc::channel();
     thread::scope(|scope| {
         for ((step, (after, build)), end) in steps.iter().zip(waits).zip(&ended) {
             let log = folder.join(format!("{}.log", step.name));
+            let failed = &failed;
             scope.spawn(move || {
                 after.map(OnceLock::wait);
                 if build.is_some_and(|build| build.wait().ending != Ending::Passed) {
@@ -88,9 +93,17 @@ pub(super) fn side_by_side(root: &Path, steps: &[Step]) -> Result<Vec<Outcome>, 
                 let ending =
                     end.get_or_init(|| Outcome { name: step.name, ending: Ending::of(passed), time: start.elapsed() });
                 print!("\n── {} {}: {}\n{printed}", step.name, ending.ending.word(), step.command);
+                if !passed {
+                    failed.send((step.name, printed)).ok();
+                }
             });
         }
     });
+    for (name, printed) in failures.try_iter() {
+        let lines = Vec::from_iter(printed.lines());
+        let last = &lines[lines.len().saturating_sub(REPEATED_LINES)..];
+        println!("\n── {name} FAILED, and its output ended with:\n{}", last.join("\n"));
+    }
     Ok(ended.iter().map(|end| *end.wait()).collect())
 }
 
