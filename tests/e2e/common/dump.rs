@@ -14,7 +14,6 @@ pub struct Dump {
 impl Dump {
     /// Gets the tool and its dependencies with Maven. Without a JDK or Maven it is skipped, and a message says so.
     pub fn find() -> Dump {
-        // Only once: tests that run side by side would write the same file.
         static CLASS_PATH: LazyLock<Option<String>> = LazyLock::new(class_path);
         Dump { class_path: CLASS_PATH.clone() }
     }
@@ -56,6 +55,9 @@ impl Dump {
 fn class_path() -> Option<String> {
     let pom = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/kafka-dump/pom.xml");
     let out = Path::new(env!("CARGO_TARGET_TMPDIR")).join("kafka-dump.classpath");
+    // The gate runs this program twice at the same time, and two Mavens would write the same files.
+    let lock = std::fs::File::create(out.with_extension("lock")).expect("the lock file");
+    lock.lock().expect("the lock");
     let mut maven = Command::new("mvn");
     maven.args(["-q", "-B", "-f"]).arg(pom).arg("dependency:build-classpath");
     maven.env("MAVEN_OPTS", format!("-XX:TieredStopAtLevel=1 {}", std::env::var("MAVEN_OPTS").unwrap_or_default()));
