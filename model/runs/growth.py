@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """Counts the states of bounds that differ in one parameter, and draws how they grow: docs/growth.md and its picture.
 
-    cargo build --release && model/runs/growth.py [BELLWETHER]
+    cargo build --release -p bellwether && model/runs/growth.py [BELLWETHER]
 
 The counts are the same on every machine; a bound that takes longer than LIMIT seconds is left out, and the page says so.
 Needs Python 3.9.

@@ -2,7 +2,7 @@
 """Runs all mutants of each model, and saves the results next to this file as MODEL_mutants.json. Also updates the
 figures in specs/findings/found-again.md.
 
-    cargo build --release && model/runs/mutants.py [BELLWETHER]
+    cargo build --release -p bellwether && model/runs/mutants.py [BELLWETHER]
 
 A test compares the saved depths with the current ones. Needs Python 3.9.
 """

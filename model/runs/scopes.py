@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """Explores a scope of a model, and saves the result of each bound next to this file as MODEL_scope-SCOPE.json.
 
-    cargo build --release && model/runs/scopes.py replication standard [BELLWETHER]
+    cargo build --release -p bellwether && model/runs/scopes.py replication standard [BELLWETHER]
 
 The machine should be otherwise idle. Needs Python 3.9.
 """

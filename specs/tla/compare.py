@@ -478,7 +478,7 @@ class Runner:
     def __init__(self, args):
         self.args = args
         self.jar = None if args.names else fetch_tlc()
-        if not args.engine and subprocess.run(["cargo", "build", "--release", "--target-dir", "target"], cwd=ROOT).returncode:
+        if not args.engine and subprocess.run(["cargo", "build", "--release", "-p", "bellwether", "--target-dir", "target"], cwd=ROOT).returncode:
             raise Trouble("the engine could not be built")
         self.engine = Path(args.engine or ROOT / "target" / "release" / "bellwether").resolve()
         if not self.engine.exists():
