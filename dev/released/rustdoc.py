@@ -88,6 +88,11 @@ class Release:
             raise Unnameable("::".join(entry["path"]) if entry else str(key))
         return self.paths[key][0]
 
+    def constant(self, expression: str, module: Iterable[str]) -> str:
+        """rustdoc gives a constant argument as it was written. If it names a constant of this module, adds its path."""
+        key = self.defined.get(("constant", *module, expression))
+        return f"{{ {self.paths[key][0]} }}" if key in self.paths else expression
+
     def _walk(self, root: str) -> None:
         modules = deque([(root, (root, self.crates[root]["root"]))])
         while modules:
@@ -158,9 +163,12 @@ class Printer:
         return self.elided if name == "'_" else name
 
     def path(self, path: Json, more: Iterable[str] = ()) -> str:
-        return self.release.name(self.crate, path["id"]) + self.arguments(path["args"], more)
+        name = self.release.name(self.crate, path["id"])
+        module = self.release.crates[self.crate]["paths"][str(path["id"])]["path"][:-1]
+        return name + self.arguments(path["args"], more, module)
 
-    def arguments(self, arguments: Json | None, more: Iterable[str] = ()) -> str:
+    def arguments(self, arguments: Json | None, more: Iterable[str] = (), module: Iterable[str] = ()) -> str:
+        """`module` is where the item with these arguments is defined."""
         if arguments is None:
             return angled(more)
         kind, inner = variant(arguments)
@@ -168,9 +176,10 @@ class Printer:
             return self.call(inner["inputs"], inner["output"])
         parts = []
         for kind, value in map(variant, inner["args"]):
-            parts.append(
-                self.type(value) if kind == "type" else value["expr"] if kind == "const" else self.lifetime(value)
-            )
+            if kind == "const":
+                parts.append(self.release.constant(value["expr"], module))
+            else:
+                parts.append(self.type(value) if kind == "type" else self.lifetime(value))
         for constraint in inner["constraints"]:
             kind, value = variant(constraint["binding"])
             parts.append(
