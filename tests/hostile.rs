@@ -259,6 +259,11 @@ fn fetch_all() -> Bytes {
     framed(&request)
 }
 
+/// Opening a connection includes a request, so it may take as long as any other.
+fn patient_client() -> ClientConfig {
+    ClientConfig { request_timeout: TIMEOUT, connect_timeout: TIMEOUT, ..ClientConfig::default() }
+}
+
 /// A producer that waits as long as the test does. If it gave up on a slow request, it would write its batch twice.
 fn patient() -> ProducerConfig {
     ProducerConfig { request_timeout: TIMEOUT, ..ProducerConfig::plain(Acks::All) }
@@ -289,11 +294,11 @@ async fn good(client: Client, attack: Arc<Attack>) -> Good {
         assert_eq!(read.iter().map(|r| r.value.clone().unwrap()).collect::<Vec<_>>(), values);
         seen.records += values.len() as u64;
         seen.rounds += 1;
-        seen.slowest = seen.slowest.max(began.elapsed());
         // New connections are accepted too.
         if seen.rounds.is_multiple_of(20) {
             client.sibling().refresh(&["good"]).await.expect("a new connection is served");
         }
+        seen.slowest = seen.slowest.max(began.elapsed());
     }
     seen
 }
@@ -324,13 +329,7 @@ async fn random_hostile_input_does_no_harm_on_a_listener_with_tls_and_sasl() {
 
 async fn withstands(broker: Broker, security: ClientSecurity) {
     let securities = vec![ClientSecurity::default(), security.without_login(), security.clone()];
-    let config = ClientConfig {
-        request_timeout: TIMEOUT,
-        connect_timeout: TIMEOUT,
-        patience: Duration::ZERO,
-        security,
-        ..ClientConfig::default()
-    };
+    let config = ClientConfig { patience: Duration::ZERO, security, ..patient_client() };
     let client = Client::connect(&broker.process.addresses(), config).await.unwrap();
     for topic in ["good", "big"] {
         client.create_topic(topic, 1, 1, &[]).await.unwrap();
@@ -471,7 +470,7 @@ fn create_many_topics(address: &str) {
 async fn attacks_that_once_stopped_a_broker_do_no_harm() {
     // In memory, because there will be more topics than the process can have open files.
     let broker = Broker::launch("-n 1024", &[]);
-    let config = ClientConfig { request_timeout: TIMEOUT, patience: Duration::ZERO, ..ClientConfig::default() };
+    let config = ClientConfig { patience: Duration::ZERO, ..patient_client() };
     let client = Client::connect(&broker.process.addresses(), config).await.unwrap();
     for topic in ["good", "bombs"] {
         client.create_topic(topic, 1, 1, &[]).await.unwrap();
@@ -499,7 +498,7 @@ async fn attacks_that_once_stopped_a_broker_do_no_harm() {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_broker_out_of_file_descriptors_serves_existing_connections() {
     let broker = Broker::start(512, &["log.segment.bytes=10000"]);
-    let config = ClientConfig { request_timeout: TIMEOUT, ..ClientConfig::default() };
+    let config = patient_client();
     let client = Client::connect(&broker.process.addresses(), config).await.unwrap();
     client.create_topic("t", 1, 1, &[]).await.unwrap();
     let mut crowd = Vec::new();
@@ -525,7 +524,7 @@ async fn a_broker_out_of_file_descriptors_serves_existing_connections() {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn logs_that_use_up_all_file_descriptors_keep_working() {
     let broker = Broker::start(100, &["log.segment.bytes=10000"]);
-    let config = ClientConfig { request_timeout: TIMEOUT, ..ClientConfig::default() };
+    let config = patient_client();
     let client = Client::connect(&broker.process.addresses(), config).await.unwrap();
     for topic in ["old", "new"] {
         client.create_topic(topic, 1, 1, &[("flush.messages", "1")]).await.unwrap();
@@ -568,7 +567,7 @@ fn served(address: &str) -> Option<RawConnection> {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_topic_with_more_partitions_than_file_descriptors_can_be_deleted() {
     let broker = Broker::start(100, &[]);
-    let config = ClientConfig { request_timeout: TIMEOUT, ..ClientConfig::default() };
+    let config = patient_client();
     let client = Client::connect(&broker.process.addresses(), config).await.unwrap();
     client.create_topic("large", 100, 1, &[]).await.unwrap();
     let deadline = Instant::now() + TIMEOUT;

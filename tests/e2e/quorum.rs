@@ -126,8 +126,12 @@ async fn five_voters_work_with_two_dead_and_wait_with_three_dead() {
 
     // The brokers must respond with an error, not leave the client waiting.
     let third = kill_active(&mut cluster, &client).await;
-    let once =
-        ClientConfig { patience: Duration::ZERO, request_timeout: Duration::from_secs(30), ..Default::default() };
+    let once = ClientConfig {
+        patience: Duration::ZERO,
+        request_timeout: Duration::from_secs(30),
+        connect_timeout: Duration::from_secs(30),
+        ..Default::default()
+    };
     let once = Client::connect(&cluster.bootstrap(), once).await.unwrap();
     let other = once.sibling();
     let (created, described) = tokio::join!(once.request_topic("three-dead", 1, 1, &[]), other.describe_quorum());
