@@ -107,6 +107,8 @@ mod choice;
 #[doc(hidden)]
 pub mod compaction;
 #[doc(hidden)]
+pub mod coordinator_log;
+#[doc(hidden)]
 pub mod counterexample;
 pub mod engine;
 #[doc(hidden)]

@@ -10,6 +10,7 @@ use serde::{Deserialize, Serialize};
 
 pub use self::error::ErrorCode;
 use crate::compaction::{Clean, CleanOffset, DiscardLog};
+use crate::coordinator::HeldResponse;
 use crate::group::{
     GroupAssign, GroupDelete, GroupGeneration, GroupHeartbeat, GroupJoin, GroupLoad, GroupName, GroupOwners,
     GroupRemove, GroupReply, GroupStable, GroupSubscribe, GroupSync, GroupUpgrade, OffsetCommit, OffsetDelete,
@@ -672,4 +673,8 @@ pub enum Event {
     StableFetch(StableFetch),
     /// A member of a group names other topics, or other owned partitions.
     GroupSubscribe(GroupSubscribe),
+    /// A coordinator holds back the response of its next step, until it has confirmed that it has no successor.
+    CoordinatorHold(HeldResponse),
+    /// A coordinator has confirmed that, and sends a response that it has held back.
+    CoordinatorRelease(HeldResponse),
 }

@@ -28,6 +28,7 @@
 
 mod codec;
 mod compaction;
+mod coordinator;
 mod event;
 mod group;
 mod ids;
@@ -42,6 +43,7 @@ mod transaction;
 
 pub use codec::{FORMAT, Header, Line, ParseError, parse_header, parse_line, write_header, write_line};
 pub use compaction::{Clean, CleanOffset, DiscardLog};
+pub use coordinator::HeldResponse;
 pub use event::{Change, EpochStart, ErrorCode, Event, IsrMember, PartitionState, RecoveredLog};
 pub use group::{
     GroupAssign, GroupAssignment, GroupDelete, GroupGeneration, GroupHeartbeat, GroupJoin, GroupLoad, GroupMember,

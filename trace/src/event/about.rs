@@ -117,6 +117,8 @@ impl Event {
             Event::CleanReport(_) => "clean-report",
             Event::CleanBound(_) => "clean-bound",
             Event::DiscardLog(_) => "discard-log",
+            Event::CoordinatorHold(_) => "coordinator-hold",
+            Event::CoordinatorRelease(_) => "coordinator-release",
         }
     }
 
@@ -180,6 +182,7 @@ impl Event {
             Event::RecordFetch(e) => Some(e.tp),
             Event::Clean(e) => Some(e.tp),
             Event::DiscardLog(e) => Some(e.tp),
+            Event::CoordinatorHold(e) | Event::CoordinatorRelease(e) => Some(e.tp),
             Event::Cleaned(e) | Event::CleanReport(e) | Event::CleanBound(e) => Some(e.tp),
             _ => self.coordinator(),
         }

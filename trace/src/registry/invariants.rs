@@ -247,6 +247,9 @@ registry! {
         EosZombieRefused = "eos.zombie-refused", Kind::Sometimes, "KIP-447";
         /// An offset in a former owner's unfinished transaction can keep the partition's new owner waiting.
         EosOwnerWaits = "eos.owner-waits", Kind::Sometimes, "KIP-447";
+        /// OffsetFetch never returns an offset that is older than a commit that was confirmed before the request was
+        /// sent.
+        OffsetsNoStaleRead = "offsets.no-stale-read", Kind::Always, "KIP-447";
     }
     kind: Kind
 }

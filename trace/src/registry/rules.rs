@@ -518,6 +518,20 @@ registry! {
         EosFetchStable = "eos.fetch-stable", Judge::Model, "KIP-447, OffsetMetadataManager.java";
         /// An ABORT marker removes the pending offsets of its transaction.
         EosAbortReleases = "eos.abort-releases", Judge::Model, "KIP-447, OffsetMetadataManager.java";
+        /// A group coordinator responds to OffsetFetch only after confirming that it had no successor when it read the
+        /// offsets.
+        OffsetsFetchCurrent = "offsets.fetch-current", Judge::Model, "KIP-447, GroupCoordinatorService.java";
+        /// A new transaction coordinator acts on the records that it has loaded only once they are committed.
+        TxnLoadCommitted = "txn.load-committed", Judge::Model, "TransactionStateManager.scala";
+        /// If a transaction coordinator accepts or finally refuses a producer's request without storing anything, it
+        /// responds only after confirming that it had no successor when it decided.
+        TxnReplyCurrent = "txn.reply-current", Judge::Model, "KIP-98, TransactionCoordinator.scala";
+        /// A transaction coordinator responds to a verification only after confirming that it had no successor when it
+        /// looked up the transaction.
+        TxnVerifyCurrent = "txn.verify-current", Judge::Model, "KIP-890";
+        /// A share coordinator responds to a leader's read only after committing a record for it, even if the leader
+        /// epoch is unchanged.
+        ShareReadCurrent = "share.read-current", Judge::Model, "KIP-932, ShareCoordinatorShard.java";
     }
     judge: Judge
 }

@@ -1,0 +1,22 @@
+//! The events that group and transaction coordinators have in common.
+
+use serde::{Deserialize, Serialize};
+
+use crate::TopicPartition;
+
+/// A response from a coordinator's memory. It is sent only if the coordinator turns out not to be deposed.
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct HeldResponse {
+    /// The coordinator's partition.
+    pub tp: TopicPartition,
+    /// Distinguishes the response from the others that this coordinator holds.
+    pub response: u64,
+}
+
+impl HeldResponse {
+    /// The response with this number.
+    pub fn new(tp: TopicPartition, response: u64) -> HeldResponse {
+        HeldResponse { tp, response }
+    }
+}
