@@ -46,7 +46,7 @@ const LACKING_FOR_SERVERS: &[Rule] = &[
 /// The rules in [`LACKING`] whose invariants are about what clients have seen. A trace does not show that, so the oracle
 /// cannot check these invariants. It reports the steps that break the rules instead.
 #[doc(hidden)]
-pub const LACKING_FOR_CLIENTS: [Rule; 24] = [
+pub const LACKING_FOR_CLIENTS: [Rule; 26] = [
     Rule::ReadFollowerInStep,
     Rule::ConsumerCommonEpoch,
     Rule::IdempotenceFirstSequence,
@@ -58,7 +58,9 @@ pub const LACKING_FOR_CLIENTS: [Rule; 24] = [
     Rule::GroupSyncFits,
     Rule::GroupFailoverDropsAbsent,
     Rule::MemberRepeatSubscription,
+    Rule::OffsetsFetchCurrent,
     Rule::TxnBumpStored,
+    Rule::TxnLoadCommitted,
     Rule::ShareArchiveAdvances,
     Rule::ShareSessionReloads,
     Rule::ShareStartStored,
