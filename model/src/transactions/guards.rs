@@ -63,6 +63,14 @@ pub enum Reply {
     Invalid,
 }
 
+impl Reply {
+    /// Whether the reply is final although nothing is stored. No commit shows that its coordinator still leads, so
+    /// [`crate::coordinator_log::may_respond`] applies.
+    pub fn is_from_memory(self) -> bool {
+        matches!(self, Reply::Repeats | Reply::Fenced | Reply::Invalid)
+    }
+}
+
 /// Finds the rule that a wrong reply breaks: the rule without which the reply would be correct. If several rules
 /// qualify, this returns the last one in the registry, which is the more specific.
 pub fn broken_rule(rules: Rules, is_right: impl Fn(Rules) -> bool) -> Option<Rule> {
@@ -176,6 +184,12 @@ pub fn may_act(rules: Rules, end: i64, high_watermark: i64) -> GuardResult {
     require(rules, Rule::TxnDecisionCommitted, end <= high_watermark)
 }
 
+/// Whether a new coordinator may act on the log that it has loaded up to `end`. The next election can still remove the
+/// records above the high watermark.
+pub fn may_act_on_loaded(rules: Rules, end: i64, high_watermark: i64) -> GuardResult {
+    require(rules, Rule::TxnLoadCommitted, end <= high_watermark)
+}
+
 /// Whether a coordinator may send a marker, given the [`decision`] in its committed log.
 pub fn may_send_marker(rules: Rules, committed: Option<bool>, commit: bool) -> GuardResult {
     require(rules, Rule::TxnDecisionCommitted, committed == Some(commit))
@@ -249,10 +263,10 @@ pub fn may_open(rules: Rules, guard: Guard, another: bool) -> GuardResult {
     }
 }
 
-/// Whether a verification in the epoch `asked` stays valid after a marker. With KIP-890 (`raises`), a verification in
-/// the marker's own epoch belongs to the next transaction, so the marker does not end it.
-pub fn outlives_marker(raises: bool, asked: i32, marker: i32) -> bool {
-    raises && asked == marker
+/// Whether a verification in the epoch `asked` stays valid after a marker. If the marker has `raised` the epoch
+/// (KIP-890), a verification in the marker's own epoch belongs to the next transaction, so the marker does not end it.
+pub fn outlives_marker(raised: bool, asked: i32, marker: i32) -> bool {
+    raised && asked == marker
 }
 
 /// A marker, without its outcome.
