@@ -14,6 +14,7 @@
 //! A [`State`] has these parts:
 //!
 //! - **The coordinator's transaction** ([`Txn`]): its [`Phase`], the producer epoch, and the partitions in it.
+//! - **Its log** ([`crate::coordinator_log`]): the last committed record, and the uncommitted ones after it.
 //! - **Two processes** ([`Producer`]) with the same transactional id. If both run, the older one is a *zombie*.
 //! - **Two partitions** ([`Partition`]), each with the latest epochs that it has seen.
 //! - **The attempts** ([`Attempt`]): the transactions as the application means them. They replace the partitions' logs,
@@ -61,6 +62,18 @@
 //! (`txn.load-first`), and writes all markers again (`txn.resume-markers`). Partitions must accept the repeated markers
 //! (`txn.marker-again`).
 //!
+//! **A failover interrupts an append** (the key `deposed`). The successor may have the record, and the next failover
+//! can still lose it, so the successor waits for the commit (`txn.load-committed`). Without that rule, two failovers
+//! are enough to explore this. A lost record can also return, until a later one is committed.
+//!
+//! **A deposed coordinator goes on running** (the same key). Partitions refuse its markers once they have one of its
+//! successor (`txn.marker-coordinator`). Its memory is outdated, so it must not respond from it (`txn.reply-current`,
+//! `txn.verify-current`).
+//!
+//! **A copy of an offset commit arrives late** (the key `offset-commits`). It is appended again, and the last offset
+//! counts. If a transaction commits two offsets, a copy of the first can replace the second, even with KIP-890. No rule
+//! prevents that, so `txn.exactly-once` is not guaranteed there.
+//!
 //! **A batch fails for good** (the key `bumps`). Its producer asks for a new epoch, and names the one that it has
 //! (KIP-360). A zombie must not succeed with that (`txn.bump-epoch`), and a retry must (`txn.bump-retry`).
 //!
@@ -74,12 +87,11 @@
 //!
 //! # What the model leaves out
 //!
-//! - Replication. The model assumes that whatever is in a log survives.
+//! - Replication of the two partitions. The model assumes that whatever is in their logs survives.
+//! - More than one deposed coordinator at a time, or more than one lost record that can return.
 //! - Time. A transaction can time out at any moment.
 //! - Several producers in one process, and records that a producer sends in parallel.
 //! - Groups whose members exchange partitions (KIP-447). The model `exactly-once` has them.
-//! - Copies of a TxnOffsetCommit. The model treats an offset like a record and recognises a copy, where Kafka appends
-//!   every copy.
 //!
 //! A lost response needs no action of its own: it looks like a request that is sent again while its first copy is
 //! delayed. `model/deviations.md` has more on the differences from Kafka.
@@ -94,6 +106,7 @@
 //! | `step.rs` | delayed messages, and the normal form of a state |
 //! | `step/producer.rs`, `step/consumer.rs` | the application's process, and the consumer of its output |
 //! | `step/coordinator.rs`, `step/partition.rs` | the coordinator, and a partition's leader |
+//! | `step/failover.rs` | uncommitted records, and a deposed coordinator |
 //! | `epochs.rs`, `ids.rs` | the rules for bumps and new producer ids, and how a state numbers those ids |
 //! | `reduced.rs` | the reduction, and what it relies on |
 //! | `facts.rs` | the messages inside a step, for model-based tests |
@@ -123,6 +136,8 @@ pub mod step;
 
 #[doc(hidden)]
 pub use crate::released::transactions_state::*;
+#[doc(hidden)]
+pub use action::Trigger;
 pub use action::{Action, Call, Config};
 pub use bounds::Bound;
 #[doc(hidden)]

@@ -6,7 +6,7 @@ use super::{Fact, Node, Show, Step};
 use crate::engine::Explore as _;
 use crate::rules::Rules;
 use crate::transactions::pipeline::{Pipeline, PipelineAction, PipelineState};
-use crate::transactions::{Action, ExtendedTransactions, OFFSETS, OUTPUT, RecordStatus, State};
+use crate::transactions::{Action, ExtendedTransactions, OFFSETS, OUTPUT, RecordStatus, State, step};
 
 fn epoch(state: &State, number: u8) -> Fact {
     match state.epochs.max {
@@ -38,6 +38,11 @@ impl Show for ExtendedTransactions {
             partition("the output", state, OUTPUT, ("committed outputs of each input", Fact::Texts(outputs))),
             partition("the offsets", state, OFFSETS, ("committed offset", Fact::number(state.offset))),
         ]);
+        if self.bound.deposed {
+            let memory = state.deposed.0.and_then(|memory| memory.txn);
+            let phase = memory.map_or(Fact::Texts(Vec::new()), |txn| Fact::name(txn.phase));
+            nodes.push(Node::new("deposed coordinator", [("transaction", phase)]));
+        }
         nodes
     }
 
@@ -52,7 +57,12 @@ impl Show for ExtendedTransactions {
     }
 
     fn is_fault(&self, before: &State, action: &Action, after: &State) -> bool {
-        before.used != after.used || matches!(action, Action::Arrive { .. })
+        before.used != after.used || matches!(action, Action::Arrive { .. } | Action::Deposed { .. })
+    }
+
+    /// How much of a deposed coordinator's memory a state keeps depends on the rules, but is no effect of a rule.
+    fn effect(&self, state: &State, action: &Action) -> Option<State> {
+        Some(State { deposed: Default::default(), ..step(state, action, &self.config)? })
     }
 
     fn wrong(&self, invariant: Invariant, _: &State) -> Option<String> {

@@ -22,6 +22,35 @@ pub enum Call {
     Complete,
 }
 
+/// What makes a coordinator act.
+#[doc(hidden)]
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+#[non_exhaustive]
+pub enum Trigger {
+    /// A message that is not late.
+    Call(Call),
+    /// The message with this index in [`super::State::late`].
+    Late(u8),
+    /// The transaction has been open for too long.
+    Timeout,
+}
+
+/// The action in which the current coordinator handles the trigger, and nothing fails.
+impl From<Trigger> for Action {
+    fn from(trigger: Trigger) -> Action {
+        match trigger {
+            Trigger::Call(Call::Init(producer)) => Action::Init { producer },
+            Trigger::Call(Call::Add(producer, partition)) => Action::Add { producer, partition },
+            Trigger::Call(Call::Produce(producer, partition)) => Action::Produce { producer, partition },
+            Trigger::Call(Call::End(producer, commit)) => Action::End { producer, commit },
+            Trigger::Call(Call::Marker(partition)) => Action::Marker { partition },
+            Trigger::Call(Call::Complete) => Action::Complete,
+            Trigger::Late(nth) => Action::Arrive { nth },
+            Trigger::Timeout => Action::Timeout,
+        }
+    }
+}
+
 /// An action.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum Action {
@@ -76,10 +105,10 @@ pub enum Action {
     Complete,
     /// The coordinator aborts a transaction that has been open for too long.
     Timeout,
-    /// The coordinator's latest decision is replicated. This is a separate step only in the mutant without
-    /// txn.decision-committed.
+    /// A record that the coordinator has loaded is committed. For the coordinator's own decision, this is a separate
+    /// step only in the mutant without txn.decision-committed.
     Replicate,
-    /// Another broker becomes the coordinator and loads the log.
+    /// Another broker becomes the coordinator and loads the log. It has only the committed records.
     Failover,
     /// A message is delayed in the network. Its sender stops waiting for it, and will send it again.
     Delay {
@@ -105,6 +134,22 @@ pub enum Action {
     /// and epoch (KIP-360). Only an extended bound has this action.
     #[doc(hidden)]
     Bump { producer: u8 },
+    /// The coordinator appends a record, and is replaced before the record is committed. Its successor has the first
+    /// `keep` uncommitted records.
+    #[doc(hidden)]
+    Interrupt { trigger: Trigger, keep: u8 },
+    /// A failover to a broker that has the first `keep` uncommitted records.
+    #[doc(hidden)]
+    Elect { keep: u8 },
+    /// A failover to a broker that still has a record which an earlier failover has lost.
+    #[doc(hidden)]
+    Restore,
+    /// Like `Elect`, but the old coordinator does not learn of it.
+    #[doc(hidden)]
+    Depose { keep: u8 },
+    /// The deposed coordinator sends a marker, or responds from memory.
+    #[doc(hidden)]
+    Deposed { trigger: Trigger },
 }
 
 impl Action {
@@ -131,11 +176,27 @@ impl Action {
 
     /// [`Action::NAMES`], followed by the actions of an extended bound.
     #[doc(hidden)]
-    pub const ALL_NAMES: [&str; 18] = {
-        let mut all = ["bump"; _];
-        all.split_at_mut(Self::NAMES.len()).0.copy_from_slice(&Self::NAMES);
+    pub const ALL_NAMES: [&str; 23] = {
+        let mut all = [""; _];
+        let (released, more) = all.split_at_mut(Self::NAMES.len());
+        released.copy_from_slice(&Self::NAMES);
+        more.copy_from_slice(&["bump", "interrupt", "elect", "restore", "depose", "deposed"]);
         all
     };
+
+    /// The trigger of an action in which the coordinator may store something, or respond.
+    pub(super) fn trigger(self) -> Option<Trigger> {
+        Some(match self {
+            Action::Init { producer } => Trigger::Call(Call::Init(producer)),
+            Action::Add { producer, partition } => Trigger::Call(Call::Add(producer, partition)),
+            Action::Produce { producer, partition } => Trigger::Call(Call::Produce(producer, partition)),
+            Action::End { producer, commit } => Trigger::Call(Call::End(producer, commit)),
+            Action::Complete => Trigger::Call(Call::Complete),
+            Action::Arrive { nth } => Trigger::Late(nth),
+            Action::Timeout => Trigger::Timeout,
+            _ => return None,
+        })
+    }
 
     /// The index of its kind in [`Action::NAMES`].
     pub fn kind(&self) -> usize {
@@ -158,6 +219,11 @@ impl Action {
             Action::Look => 15,
             Action::Read => 16,
             Action::Bump { .. } => 17,
+            Action::Interrupt { .. } => 18,
+            Action::Elect { .. } => 19,
+            Action::Restore => 20,
+            Action::Depose { .. } => 21,
+            Action::Deposed { .. } => 22,
         }
     }
 }

@@ -35,6 +35,11 @@ extend_bound! {
         fault("epoch bumps");
     "max-epoch" max_epoch: u32 = 0, "the largest epoch of a producer id: 2 or 3, or 0 if epochs never run out",
         fault("exhausted epochs");
+    "deposed" deposed: bool = false, "a failover may interrupt an append, or leave the old coordinator running",
+        fault("deposed coordinators"), needs("failovers");
+    "offset-commits" offset_commits: u32 = 0,
+        "offset commits in a transaction, whose late copies are appended too: 1 or 2, or 0 if copies are dropped",
+        fault("copies of offset commits"), needs("late");
 }
 
 impl Bound {
@@ -91,12 +96,18 @@ impl Extended {
     /// Like [`Bound::check`]. Each producer id that runs out also uses up its largest epoch.
     pub fn check(&self) -> Result<(), String> {
         self.base.check()?;
-        let raised = self.most_epochs() + 2 * self.bumps;
+        // An InitProducerId that a failover interrupts can take effect, and is sent again.
+        let interrupted = if self.deposed { self.failovers } else { 0 };
+        let raised = self.most_epochs() + 2 * self.bumps + interrupted;
         let epochs = raised + (raised - 1).checked_div(self.max_epoch).unwrap_or(0);
         if !matches!(self.max_epoch, 0 | 2 | 3) {
             Err("max-epoch: 0, 2 or 3".to_owned())
+        } else if self.offset_commits > 2 {
+            Err("offset-commits: at most 2".to_owned())
         } else if epochs > 14 {
-            Err(format!("with bumps and max-epoch, the bound may reach {epochs} epochs, more than the 14 that fit"))
+            Err(format!(
+                "with bumps, deposed and max-epoch, the bound may reach {epochs} epochs, more than the 14 that fit"
+            ))
         } else {
             Ok(())
         }
@@ -133,7 +144,11 @@ mod tests {
             assert!(wrong.check().is_err(), "{wrong:?}");
         }
         for (bumps, max_epoch, fits) in [(0, 1, false), (0, 4, false), (4, 2, true), (5, 2, false), (7, 0, false)] {
-            assert_eq!(Extended { base: NOTHING, bumps, max_epoch }.check().is_ok(), fits, "{bumps} {max_epoch}");
+            assert_eq!(
+                Extended { bumps, max_epoch, ..NOTHING.extended() }.check().is_ok(),
+                fits,
+                "{bumps} {max_epoch}"
+            );
         }
     }
 }

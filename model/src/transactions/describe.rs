@@ -1,7 +1,7 @@
 //! Describes steps in words: who sends what to whom.
 
-use super::action::{Action, Call};
-use super::state::{Guard, Message, MessageKind, OUTPUT, PARTITIONS, Phase, RecordStatus, Stage, State};
+use super::action::{Action, Call, Trigger};
+use super::state::{Guard, Message, MessageKind, OUTPUT, PARTITIONS, Phase, RecordStatus, Stage, State, Txn};
 
 fn partition_name(partition: u8) -> &'static str {
     if partition == OUTPUT { "the output" } else { "the offsets" }
@@ -27,14 +27,61 @@ fn moves(before: &State, after: &State) -> String {
     if before.txn == after.txn {
         return String::new();
     }
-    let partitions: Vec<&str> = after.txn.partitions.iter().map(partition_name).collect();
+    format!("; the transaction is {}", transaction(after.txn, before))
+}
+
+fn transaction(txn: Txn, state: &State) -> String {
+    let partitions: Vec<&str> = txn.partitions.iter().map(partition_name).collect();
     let with = if partitions.is_empty() { String::new() } else { format!(" with {}", partitions.join(" and ")) };
-    let next = if after.txn.has_next_id { ", and a new producer id follows" } else { "" };
-    format!(
-        "; the transaction is {} in {}{with}{next}",
-        phase_name(after.txn.phase),
-        before.epochs.name(after.txn.epoch)
-    )
+    let next = if txn.has_next_id { ", and a new producer id follows" } else { "" };
+    format!("{} in {}{with}{next}", phase_name(txn.phase), state.epochs.name(txn.epoch))
+}
+
+/// A failover while the log has this many uncommitted records.
+fn failover(before: &State, uncommitted: u8, after: &State) -> String {
+    let record = transaction(after.last_record(), after);
+    match after.appended_len {
+        0 if uncommitted == 0 => format!("another broker takes over{}", moves(before, after)),
+        0 => format!("another broker takes over, and lacks what is not committed{}", moves(before, after)),
+        _ if after.is_loading() => format!("another broker takes over, and waits for the commit of {record}"),
+        _ => format!("another broker takes over, and acts on an uncommitted record: {record}"),
+    }
+}
+
+/// What makes the coordinator append a record.
+fn cause(trigger: Trigger, state: &State) -> String {
+    match trigger {
+        Trigger::Call(Call::Init(producer)) => format!("process {producer} → coordinator: InitProducerId"),
+        Trigger::Call(Call::Add(producer, partition)) => {
+            format!("process {producer} → coordinator: AddPartitionsToTxn for {}", partition_name(partition))
+        }
+        Trigger::Call(Call::Produce(producer, partition)) => {
+            format!("{} → coordinator: AddPartitionsToTxn for process {producer}", partition_name(partition))
+        }
+        Trigger::Call(Call::End(producer, commit)) => {
+            format!("process {producer} → coordinator: EndTxn {}", outcome(commit))
+        }
+        Trigger::Call(Call::Marker(_) | Call::Complete) => "coordinator: all markers are written".to_owned(),
+        Trigger::Late(nth) => format!("late: {} arrives", message(&state.late[usize::from(nth)], state)),
+        Trigger::Timeout => "coordinator: the transaction has taken too long".to_owned(),
+    }
+}
+
+/// A step of the deposed coordinator.
+fn deposed(before: &State, trigger: Trigger, after: &State) -> String {
+    let usual = || describe(before, &trigger.into(), after);
+    match trigger {
+        Trigger::Call(Call::Marker(partition)) => {
+            let marker = before.deposed.0.unwrap_or_default().markers[usize::from(partition)];
+            let (to, epoch) = (partition_name(partition), before.epochs.name(marker.epoch));
+            let then = records(before, after, partition);
+            format!("deposed coordinator → {to}: marker {} of {epoch}{then}", outcome(marker.commit))
+        }
+        Trigger::Call(Call::Produce(..)) | Trigger::Late(_) => {
+            usual() + "; the leader has asked the deposed coordinator"
+        }
+        _ => usual().replacen("coordinator", "deposed coordinator", 1),
+    }
 }
 
 /// What a step did to the records of a partition.
@@ -56,6 +103,10 @@ fn message(l: &Message, state: &State) -> String {
         MessageKind::Init if l.epoch > 0 => format!("InitProducerId to bump {epoch}"),
         MessageKind::Init => "InitProducerId".to_owned(),
         MessageKind::Add => format!("AddPartitionsToTxn for {to} in {epoch}"),
+        MessageKind::Produce | MessageKind::Asked if state.delays_first_commit(l.partition) => {
+            let offset = state.attempts[usize::from(l.attempt)].input;
+            format!("the first of two offset commits (offset {offset}) in {epoch}")
+        }
         MessageKind::Produce => format!("a record for {to} in {epoch}"),
         MessageKind::Asked => match l.guard {
             Guard::Unneeded => format!("a record for {to} in {epoch}, whose transaction was open"),
@@ -113,6 +164,7 @@ pub fn describe(before: &State, action: &Action, after: &State) -> String {
             let told = match after.producers[usize::from(producer)].stage {
                 Stage::Ready => ": done",
                 Stage::Out => ": refused, the process stops",
+                _ if before.is_loading() => ": COORDINATOR_LOAD_IN_PROGRESS",
                 _ => ": CONCURRENT_TRANSACTIONS",
             };
             format!("process {producer} → coordinator: {asked}{told}{}", moves())
@@ -129,10 +181,25 @@ pub fn describe(before: &State, action: &Action, after: &State) -> String {
         }
         Action::Complete => format!("coordinator: all markers are written{}", moves()),
         Action::Timeout => format!("coordinator: the transaction has taken too long{}", moves()),
+        Action::Interrupt { trigger, .. } => {
+            let failover = failover(before, before.appended_len + 1, after);
+            format!("{}; before the append is committed, {failover}", cause(trigger, before))
+        }
+        Action::Elect { .. } | Action::Restore => {
+            format!("coordinator: {}", failover(before, before.appended_len, after))
+        }
+        Action::Depose { .. } => {
+            format!("coordinator: does not learn that {}", failover(before, before.appended_len, after))
+        }
+        Action::Deposed { trigger } => deposed(before, trigger, after),
+        Action::Replicate if before.appended_len > 0 => {
+            format!("coordinator: a record that it has loaded is committed{}", moves())
+        }
         Action::Replicate => "coordinator: its decision is replicated".to_owned(),
         Action::Failover
             if (before.txn.phase, before.txn.epoch) == (after.txn.phase, after.txn.epoch)
-                && before.txn != after.txn =>
+                && before.txn != after.txn
+                && before.appended_len == 0 =>
         {
             let lost = if before.txn.previous_epoch == after.txn.previous_epoch {
                 "other producer id"
@@ -141,7 +208,7 @@ pub fn describe(before: &State, action: &Action, after: &State) -> String {
             };
             format!("coordinator: another broker takes over, and does not find the {lost} in the log")
         }
-        Action::Failover => format!("coordinator: another broker takes over{}", moves()),
+        Action::Failover => format!("coordinator: {}", failover(before, before.appended_len, after)),
         Action::Delay { call } => {
             let sent = after
                 .late

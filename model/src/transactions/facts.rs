@@ -24,11 +24,24 @@ pub enum Fact {
     Append { epoch: u8, partition: u8, input: u8, outcome: Result<Appended, TxnError> },
     /// A marker reaches its leader.
     Marker { partition: u8, marker: Marker, commit: bool, outcome: Result<(), TxnError> },
-    /// A new coordinator begins to serve requests. `loaded` says whether it has read its log.
+    /// A new coordinator takes over. `loaded` says whether it reads its log before it serves requests.
     Serve { loaded: bool },
     /// A fetch returns. The flags say whether it has records above the last stable offset, and aborted records that the
     /// response does not list as aborted.
     Read { unstable: bool, unlisted: bool },
+}
+
+impl Fact {
+    /// The coordinator's reply, if the message is a request to it.
+    pub fn reply(&self) -> Option<Reply> {
+        match *self {
+            Fact::Init { reply, .. }
+            | Fact::Add { reply, .. }
+            | Fact::Verify { reply, .. }
+            | Fact::End { reply, .. } => Some(reply),
+            _ => None,
+        }
+    }
 }
 
 /// What becomes of a record that is not refused.

@@ -1,7 +1,7 @@
 //! What liveness means in this model, what it assumes, and the bounds in which `check --liveness` checks it.
 
 use super::model::is_abandoned;
-use super::scopes::BASE;
+use super::scopes::{BASE, deposed};
 use super::state::Stage;
 use super::{Action, Bound, Extended, ExtendedTransactions, State};
 use crate::engine::Explore;
@@ -11,8 +11,9 @@ pub(crate) const GOAL: &str = "every transaction is complete, and every input is
 
 pub(crate) const ASSUMES: &[&str] = &[
     "the coordinator writes each marker, completes its transaction, and aborts one whose producer is gone",
+    "the records that a new coordinator has loaded are committed",
     "a producer starts if none runs, each producer takes its next step, and late messages arrive",
-    "before KIP-890, an input may stay unprocessed after a late message",
+    "before KIP-890, or with two offset commits in a transaction, an input may stay unprocessed after a late message",
 ];
 
 pub(crate) const BOUNDS: &[Extended] = &[
@@ -23,9 +24,10 @@ pub(crate) const BOUNDS: &[Extended] = &[
     Bound { aborts: 1, expiries: 1, reads: true, ..BASE }.extended(),
     Bound { older: true, overlaps: 1, crashes: 1, timeouts: 1, failovers: 1, ..BASE }.extended(),
     Bound { older: true, late: 1, aborts: 1, ..BASE }.extended(),
-    Extended { bumps: 1, max_epoch: 2, base: Bound { timeouts: 1, failovers: 1, ..BASE } },
-    Extended { bumps: 1, max_epoch: 2, base: Bound { late: 1, ..BASE } },
-    Extended { bumps: 1, max_epoch: 2, base: Bound { older: true, overlaps: 1, ..BASE } },
+    Extended { bumps: 1, max_epoch: 2, ..Bound { timeouts: 1, failovers: 1, ..BASE }.extended() },
+    Extended { bumps: 1, max_epoch: 2, ..Bound { late: 1, ..BASE }.extended() },
+    Extended { bumps: 1, max_epoch: 2, ..Bound { older: true, overlaps: 1, ..BASE }.extended() },
+    deposed(Bound { failovers: 2, ..BASE }),
 ];
 
 impl Live for ExtendedTransactions {

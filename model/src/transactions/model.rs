@@ -4,13 +4,14 @@
 use bellwether_trace::{Invariant, Kind, Rule};
 use stateright::{Model, Property};
 
-use super::action::{Action, Call, Config};
+use super::action::{Action, Call, Config, Trigger};
 use super::bounds::{Bound, Extended};
 use super::describe::describe;
 use super::state::{MessageKind, PARTITIONS, PRODUCERS, Stage, State};
 use super::step::{step, step_into};
 use super::{pack, properties};
 use crate::choice::{best_possible, left, offer};
+use crate::coordinator_log::survivors;
 use crate::engine::{Explore, Reduction};
 use crate::extended::forward_model;
 
@@ -62,6 +63,35 @@ impl ExtendedTransactions {
         model
     }
 
+    /// The failovers that [`Action::Failover`] does not cover, and the steps of a deposed coordinator. The state's other
+    /// actions begin at `first` in `out`.
+    fn failover_actions(&self, state: &State, first: usize, out: &mut Vec<Action>) {
+        let (bound, uncommitted) = (&self.bound, state.appended_len);
+        let fails_over = left(state.used.failovers, bound.failovers);
+        // Without the key, an append is interrupted only if the successor would act on it, and could then lose it.
+        let is_at_risk =
+            !self.config.rules.holds(Rule::TxnLoadCommitted) && left(state.used.failovers + 1, bound.failovers);
+        if !bound.deposed && !is_at_risk {
+            return;
+        }
+        let responds = state.deposed.0.is_some_and(|memory| memory.txn.is_some());
+        for nth in first..out.len() {
+            let Some(trigger) = out[nth].trigger() else { continue };
+            offer(out, responds, Action::Deposed { trigger });
+            for keep in survivors(uncommitted + 1).filter(|_| fails_over) {
+                offer(out, bound.deposed || keep > uncommitted, Action::Interrupt { trigger, keep });
+            }
+        }
+        for keep in survivors(uncommitted).filter(|_| fails_over) {
+            offer(out, keep > 0, Action::Elect { keep });
+            offer(out, bound.deposed, Action::Depose { keep });
+        }
+        offer(out, fails_over && state.lost.is_some(), Action::Restore);
+        for partition in (0..PARTITIONS as u8).filter(|_| state.deposed.0.is_some()) {
+            out.push(Action::Deposed { trigger: Trigger::Call(Call::Marker(partition)) });
+        }
+    }
+
     /// The actions that fit a producer's stage, and that the bound has a budget for.
     fn producer_actions(&self, state: &State, producer: u8, out: &mut Vec<Action>) {
         let (used, bound, this) = (&state.used, &self.bound, &state.producers[usize::from(producer)]);
@@ -107,16 +137,17 @@ impl Model for ExtendedTransactions {
     type Action = Action;
 
     fn init_states(&self) -> Vec<State> {
-        vec![State { epochs: self.bound.epochs(), ..State::default() }]
+        vec![State { epochs: self.bound.epochs(), offset_commits: self.bound.offset_commits as u8, ..State::default() }]
     }
 
     fn actions(&self, state: &State, out: &mut Vec<Action>) {
         let (used, bound) = (&state.used, &self.bound);
         let (prepared, delays) = (state.txn.phase.is_prepared(), left(used.late, bound.late));
+        let first = out.len();
         offer(out, prepared, Action::Complete);
         // Only the timeout ends a transaction whose producer is gone, so that timeout does not count as a fault.
         offer(out, left(used.timeouts, bound.timeouts) || is_abandoned(state), Action::Timeout);
-        offer(out, state.logged != state.txn, Action::Replicate);
+        offer(out, state.logged != state.txn || state.appended_len > 0, Action::Replicate);
         offer(out, left(used.failovers, bound.failovers), Action::Failover);
         offer(out, bound.reads, Action::Look);
         offer(out, state.reader.waits, Action::Read);
@@ -131,6 +162,7 @@ impl Model for ExtendedTransactions {
             offer(out, message.kind != MessageKind::Nothing, Action::Arrive { nth });
         }
         (0..PRODUCERS as u8).for_each(|producer| self.producer_actions(state, producer, out));
+        self.failover_actions(state, first, out);
     }
 
     fn next_state(&self, state: &State, action: Action) -> Option<State> {

@@ -4,7 +4,7 @@
 use bellwether_trace::{Invariant, Rule};
 
 use super::bounds::{Bound, Extended};
-use super::scopes::BASE;
+use super::scopes::{BASE, deposed};
 use crate::rules::ExpectedResult;
 
 /// A rule, and the bound in which to test the protocol without it.
@@ -12,6 +12,8 @@ pub type Mutant = crate::rules::Mutant<Bound>;
 
 /// The protocol before KIP-890, in which an epoch protects a transaction only from other producers.
 const OLDER: Bound = Bound { older: true, ..BASE };
+/// The coordinator moves, in that protocol.
+const MOVED: Bound = Bound { failovers: 1, ..OLDER };
 /// A second process starts.
 const TWO: Bound = Bound { overlaps: 1, ..BASE };
 
@@ -49,6 +51,8 @@ pub fn mutant(rule: Rule) -> Option<Mutant> {
         Rule::TxnCompleteOnce => (Bound { late: 1, ..BASE }, Caught(Some(Invariant::TxnOpenIsKnown))),
         Rule::TxnResumeMarkers => (Bound { failovers: 1, ..BASE }, Caught(Some(Invariant::TxnOpenIsKnown))),
         Rule::TxnLoadFirst => (Bound { failovers: 1, ..BASE }, Caught(Some(Invariant::TxnOpenIsKnown))),
+        // The second failover loses a partition of the transaction, so the commit leaves that partition out.
+        Rule::TxnLoadCommitted => (Bound { failovers: 2, ..BASE }, Caught(Some(Invariant::TxnAllOrNothing))),
         // A record arrives after the marker of its transaction.
         Rule::TxnVerifyFirst => (Bound { late: 1, aborts: 1, ..OLDER }, Caught(Some(Invariant::TxnOpenIsKnown))),
         Rule::TxnVerifyGuard => (Bound { late: 1, aborts: 1, ..OLDER }, Caught(Some(Invariant::TxnOpenIsKnown))),
@@ -94,8 +98,8 @@ pub fn mutant(rule: Rule) -> Option<Mutant> {
 /// Like [`mutant`], and also for the rules that need the keys of an extended bound.
 #[doc(hidden)]
 pub fn extended(rule: Rule) -> Option<crate::rules::Mutant<Extended>> {
-    let bumped = |base| Extended { base, bumps: 1, max_epoch: 0 };
-    let exhausted = |base| Extended { base, bumps: 0, max_epoch: 2 };
+    let bumped = |base: Bound| Extended { bumps: 1, ..base.extended() };
+    let exhausted = |base: Bound| Extended { max_epoch: 2, ..base.extended() };
     let breaks = |invariant| ExpectedResult::Caught(Some(invariant));
     let (fenced, stuck) = (breaks(Invariant::TxnNoFalseFencing), breaks(Invariant::TxnConvergence));
     let (bound, fate) = match rule {
@@ -109,6 +113,12 @@ pub fn extended(rule: Rule) -> Option<crate::rules::Mutant<Extended>> {
         // No marker can have a higher epoch than the transaction that it must end.
         Rule::TxnLastEpoch => (exhausted(Bound { aborts: 1, timeouts: 1, ..BASE }), stuck),
         Rule::TxnFenceOnce => (exhausted(Bound { crashes: 1, ..BASE }), stuck),
+        // A deposed coordinator takes the commit of the next transaction for a retry.
+        Rule::TxnReplyCurrent => (deposed(MOVED), breaks(Invariant::TxnOutcomeKept)),
+        // It refuses an epoch that its successor has given out. Only a bound with bumps checks for that.
+        Rule::TxnVerifyCurrent => (Extended { bumps: 1, ..deposed(Bound { failovers: 1, ..BASE }) }, fenced),
+        // The marker of a deposed coordinator ends the next transaction.
+        Rule::TxnMarkerCoordinator => (deposed(Bound { aborts: 1, ..MOVED }), breaks(Invariant::TxnAllOrNothing)),
         _ => mutant(rule).map(|mutant| (mutant.bound.extended(), mutant.fate))?,
     };
     Some(crate::rules::Mutant { rule, bound, fate })

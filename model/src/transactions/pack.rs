@@ -7,7 +7,7 @@ use super::state::{
 use crate::nibbles::{self, Visit, code};
 
 /// An upper limit on the numbers in one state.
-const NUMBERS: usize = 128;
+const NUMBERS: usize = 144;
 
 #[inline(always)]
 fn txn(v: &mut impl Visit, t: &mut Txn) {
@@ -74,7 +74,8 @@ fn message(v: &mut impl Visit, l: &mut Message) {
 pub(super) fn visit(v: &mut impl Visit, s: &mut State) {
     txn(v, &mut s.txn);
     let mut same = s.logged == s.txn;
-    v.flag(&mut same);
+    let mut is_rare = s.appended_len > 0 || s.lost.is_some() || s.deposed.0.is_some() || s.offset_commits > 0;
+    two_flags(v, &mut is_rare, &mut same);
     if same {
         s.logged = s.txn;
     } else {
@@ -104,8 +105,12 @@ pub(super) fn visit(v: &mut impl Visit, s: &mut State) {
     if flags & 8 != 0 {
         extension(v, s);
     }
+    if is_rare {
+        rare(v, s);
+    }
 }
 
+#[inline(always)]
 fn two_flags(v: &mut impl Visit, first: &mut bool, second: &mut bool) {
     let mut both = u8::from(*first) << 1 | u8::from(*second);
     v.number(&mut both);
@@ -129,6 +134,33 @@ fn extension(v: &mut impl Visit, s: &mut State) {
     if s.epochs.max > 0 {
         s.attempts.iter_mut().for_each(|attempt| v.number(&mut attempt.id));
         s.later_ids.as_flattened_mut().iter_mut().for_each(|p| partition(v, p));
+    }
+}
+
+/// The fields that only the keys `deposed` and `offset-commits`, or the lack of txn.load-committed, bring into use.
+fn rare(v: &mut impl Visit, s: &mut State) {
+    v.number(&mut s.offset_commits);
+    v.number(&mut s.pending_offset);
+    v.number(&mut s.appended_len);
+    s.appended[..usize::from(s.appended_len)].iter_mut().for_each(|t| record(v, t));
+    optional(v, &mut s.lost, record);
+    optional(v, &mut s.deposed.0, |v, memory| {
+        optional(v, &mut memory.txn, record);
+        memory.markers.iter_mut().for_each(|marker| message(v, marker));
+    });
+}
+
+fn record(v: &mut impl Visit, t: &mut Txn) {
+    txn(v, t);
+    two_flags(v, &mut t.has_next_id, &mut t.has_previous_id);
+    v.number(&mut t.previous_epoch);
+}
+
+fn optional<V: Visit, T: Default>(v: &mut V, value: &mut Option<T>, visit: impl FnOnce(&mut V, &mut T)) {
+    let mut is_some = value.is_some();
+    v.flag(&mut is_some);
+    if is_some {
+        visit(v, value.get_or_insert_default());
     }
 }
 

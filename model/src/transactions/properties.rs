@@ -15,22 +15,28 @@ pub const MOST_EPOCHS: u8 = 14;
 /// Whether the protocol guarantees an `always` invariant, given the faults that have happened.
 ///
 /// Before KIP-890, all transactions of a producer have the same epoch. So a late message of one transaction can end or
-/// join the next one (KAFKA-17754).
+/// join the next one (KAFKA-17754). In both protocols, a late offset commit can replace a later one of the same
+/// transaction.
 #[inline(always)]
 pub fn is_guaranteed(invariant: Invariant, state: &State, config: &Config) -> bool {
     match invariant {
-        Invariant::TxnAllOrNothing | Invariant::TxnOutcomeKept | Invariant::TxnExactlyOnce => {
-            !config.older || state.used.late == 0
-        }
+        Invariant::TxnExactlyOnce => !may_have_wrong_offset(state, config),
+        Invariant::TxnAllOrNothing | Invariant::TxnOutcomeKept => !config.older || state.used.late == 0,
         _ => true,
     }
+}
+
+/// Whether a late message may have made the committed offset disagree with the committed outputs.
+#[inline(always)]
+pub(super) fn may_have_wrong_offset(state: &State, config: &Config) -> bool {
+    state.used.late > 0 && (config.older || state.delays_first_commit(OFFSETS))
 }
 
 /// Whether an invariant is true in a state or, for kind `sometimes`, whether the state is a witness.
 #[inline(always)]
 pub fn holds(invariant: Invariant, state: &State, config: &Config) -> bool {
     match invariant {
-        Invariant::TxnAllOrNothing => state.attempts.iter().all(is_atomic),
+        Invariant::TxnAllOrNothing => state.attempts.iter().all(|a| is_atomic(a) && !hangs_in_part(state, a)),
         Invariant::TxnOutcomeKept => state.attempts.iter().all(is_as_told),
         Invariant::TxnOpenIsKnown => (0..PARTITIONS as u8).all(|p| state.open_ids(p).all(|id| is_known(state, p, id))),
         Invariant::TxnZombieFenced => !state.zombie,
@@ -63,6 +69,14 @@ fn is_atomic(attempt: &Attempt) -> bool {
     let has = |status| attempt.records.contains(&status);
     let lost = || attempt.acked.iter().any(|p| attempt.records[usize::from(p)] == RecordStatus::Missing);
     !has(RecordStatus::Committed) || !has(RecordStatus::Aborted) && !lost()
+}
+
+/// Whether a confirmed commit has taken effect in one partition, while another is not going to get its marker.
+fn hangs_in_part(state: &State, attempt: &Attempt) -> bool {
+    let hangs = |p: u8| attempt.records[usize::from(p)] == RecordStatus::Open && !is_known(state, p, attempt.id);
+    attempt.told == ReportedOutcome::Committed
+        && attempt.records.contains(&RecordStatus::Committed)
+        && attempt.acked.iter().any(hangs)
 }
 
 /// Whether every record's status agrees with the outcome that the producer was told.
@@ -101,15 +115,16 @@ fn is_exactly_once(state: &State) -> bool {
     })
 }
 
-/// Whether all inputs are processed, and nothing is open or on its way. Before KIP-890, a late message can make a
-/// producer skip an input until it starts again.
+/// Whether all inputs are processed, and nothing is open or on its way. If a late message has left a wrong offset, a
+/// producer may not notice that until it starts again.
 pub fn settled(state: &State, config: &Config) -> bool {
     let calm = |p: &super::Producer| matches!(p.stage, Stage::Out | Stage::Ready);
-    let skips = config.older && state.used.late > 0;
+    let skips = may_have_wrong_offset(state, config);
     (u32::from(state.offset) == config.inputs || skips)
         && !state.txn.phase.is_prepared()
         && state.txn.phase != Phase::Ongoing
         && state.logged == state.txn
+        && state.uncommitted().is_empty()
         && !state.is_open(OUTPUT)
         && !state.is_open(OFFSETS)
         && state.late.iter().all(|message| message.kind == MessageKind::Nothing)

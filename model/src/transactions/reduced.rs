@@ -3,11 +3,13 @@
 //! The search takes the model's own steps. `specs/decisions/0015-reduction.md` has the argument. It needs all rules, and
 //! a change to the model must keep these facts true:
 //!
-//! - **Budgets** only allow steps, and recovery needs none. The exception is whether a message was late before KIP-890.
+//! - **Budgets** only allow steps, and recovery needs none. The exception is whether a message was late, where that
+//!   ends a guarantee.
 //! - **Producer epochs** that never run out are only compared, or tested for being just below the coordinator's.
 //! - **The coordinator's** producer epoch never falls, and only InitProducerId has an effect with an earlier one.
 //! - **A partition's** producer epoch does not fall while a message is late, and it refuses earlier ones.
-//! - **The epoch of the coordinator itself** matters only to late markers.
+//! - **The epoch of the coordinator itself** matters only to late markers, and those of a deposed coordinator.
+//! - **A deposed coordinator** only sends markers, and an uncommitted record has no effect before its commit.
 //! - **The two producers** are interchangeable, and so are the late messages.
 
 use stateright::Model;
@@ -15,7 +17,7 @@ use stateright::Model;
 use super::action::Action;
 use super::ids::IDS;
 use super::model::ExtendedTransactions;
-use super::properties::MOST_EPOCHS;
+use super::properties::{MOST_EPOCHS, may_have_wrong_offset};
 use super::state::{Message, MessageKind, PARTITIONS, State, Used};
 use super::step::tidy;
 use crate::choice::{Spent, spent};
@@ -44,7 +46,7 @@ impl Reduction<State, Action> for ExtendedTransactions {
         if state.txn.epoch > MOST_EPOCHS || state.logged != state.txn {
             return self.pack(state, out);
         }
-        let late = u8::from(self.config.older && state.used.late > 0);
+        let late = u8::from(may_have_wrong_offset(state, &self.config));
         let kept = &mut State { used: Used { late, ..Used::default() }, ..*state };
         self.forget_old_epochs(state, kept);
         let has_previous = rank_epochs(kept);
@@ -96,9 +98,9 @@ impl ExtendedTransactions {
     /// over.
     fn forget_old_epochs(&self, state: &State, kept: &mut State) {
         let fenced_by =
-            |epoch| state.late.iter().filter(|l| l.kind == MessageKind::Marker && l.coordinator < epoch).count() as u8;
+            |epoch| state.in_flight().filter(|l| l.kind == MessageKind::Marker && l.coordinator < epoch).count() as u8;
         kept.coordinator = fenced_by(state.coordinator);
-        kept.late.iter_mut().for_each(|message| message.coordinator = fenced_by(message.coordinator));
+        kept.in_flight_mut().for_each(|message| message.coordinator = fenced_by(message.coordinator));
         for partition in 0..PARTITIONS as u8 {
             for id in 0..if state.epochs.max == 0 { 1 } else { IDS as u8 } {
                 let known = kept.known_mut(partition, id);
@@ -120,7 +122,7 @@ fn is_over(state: &State, partition: u8, epoch: u8) -> bool {
     let is_agreed = |l: &Message| {
         matches!(l.kind, MessageKind::Asked | MessageKind::Marker) && (l.partition, l.epoch) == (partition, epoch)
     };
-    epoch < state.txn.epoch && !is_open() && !state.late.iter().any(is_agreed)
+    epoch < state.txn.epoch && !is_open() && !state.in_flight().any(is_agreed)
 }
 
 /// Whether a late message will have no effect, whenever it arrives.
@@ -153,7 +155,11 @@ fn each_epoch(state: &mut State, mut visit: impl FnMut(&mut u8)) {
     visit(&mut state.txn.epoch);
     visit(&mut state.txn.previous_epoch);
     state.producers.iter_mut().for_each(|producer| visit(&mut producer.epoch));
-    state.late.iter_mut().for_each(|message| visit(&mut message.epoch));
+    for record in state.appended[..usize::from(state.appended_len)].iter_mut().chain(&mut state.lost) {
+        visit(&mut record.epoch);
+        visit(&mut record.previous_epoch);
+    }
+    state.in_flight_mut().for_each(|message| visit(&mut message.epoch));
     for partition in &mut state.partitions {
         visit(&mut partition.epoch);
         visit(&mut partition.seen);

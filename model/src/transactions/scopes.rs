@@ -9,6 +9,12 @@ pub const BASE: Bound = Bound { inputs: 2, ..NOTHING };
 /// The protocol before KIP-890.
 const OLDER: Bound = Bound { older: true, ..BASE };
 
+/// The same bound with the key `deposed`.
+#[doc(hidden)]
+pub const fn deposed(bound: Bound) -> Extended {
+    Extended { deposed: true, ..bound.extended() }
+}
+
 /// The bounds of a scope. Together they witness every `sometimes` invariant and take every kind of action.
 pub fn bounds(scope: Scope) -> Vec<Bound> {
     let quick = [
@@ -48,19 +54,37 @@ pub fn bounds(scope: Scope) -> Vec<Bound> {
 #[doc(hidden)]
 pub fn extended(scope: Scope) -> Vec<Extended> {
     let quick = [
-        Extended { bumps: 1, max_epoch: 2, base: Bound { overlaps: 1, timeouts: 1, ..BASE } },
-        Extended { bumps: 1, max_epoch: 2, base: Bound { late: 1, failovers: 1, ..BASE } },
-        Extended { bumps: 1, max_epoch: 2, base: Bound { aborts: 1, timeouts: 1, ..OLDER } },
-        Extended { bumps: 1, max_epoch: 0, base: Bound { overlaps: 1, ..BASE } },
+        Extended { bumps: 1, max_epoch: 2, ..Bound { overlaps: 1, timeouts: 1, ..BASE }.extended() },
+        Extended { bumps: 1, max_epoch: 2, ..Bound { late: 1, failovers: 1, ..BASE }.extended() },
+        Extended { bumps: 1, max_epoch: 2, ..Bound { aborts: 1, timeouts: 1, ..OLDER }.extended() },
+        Extended { bumps: 1, ..Bound { overlaps: 1, ..BASE }.extended() },
+        deposed(Bound { failovers: 2, timeouts: 1, ..BASE }),
+        deposed(Bound { failovers: 1, aborts: 1, ..OLDER }),
+        Extended { offset_commits: 1, ..Bound { late: 1, crashes: 1, ..BASE }.extended() },
     ];
     let standard = [
-        Extended { bumps: 1, max_epoch: 2, base: Bound { late: 1, aborts: 1, timeouts: 1, failovers: 1, ..BASE } },
-        Extended { bumps: 2, max_epoch: 3, base: Bound { overlaps: 1, timeouts: 1, ..BASE } },
-        Extended { bumps: 2, max_epoch: 2, base: Bound { late: 1, failovers: 1, ..OLDER } },
+        Extended {
+            bumps: 1,
+            max_epoch: 2,
+            ..Bound { late: 1, aborts: 1, timeouts: 1, failovers: 1, ..BASE }.extended()
+        },
+        Extended { bumps: 2, max_epoch: 3, ..Bound { overlaps: 1, timeouts: 1, ..BASE }.extended() },
+        Extended { bumps: 2, max_epoch: 2, ..Bound { late: 1, failovers: 1, ..OLDER }.extended() },
+        deposed(Bound { failovers: 2, overlaps: 1, aborts: 1, timeouts: 1, ..BASE }),
+        deposed(Bound { failovers: 2, late: 1, aborts: 1, ..OLDER }),
+        Extended { bumps: 1, max_epoch: 2, ..deposed(Bound { failovers: 2, timeouts: 1, ..BASE }) },
+        Extended { offset_commits: 1, ..Bound { late: 2, crashes: 1, aborts: 1, ..BASE }.extended() },
+        Extended { offset_commits: 2, ..Bound { late: 1, crashes: 1, ..BASE }.extended() },
     ];
     let deep = [
-        Extended { bumps: 1, max_epoch: 2, base: Bound { late: 1, overlaps: 1, aborts: 1, failovers: 1, ..BASE } },
-        Extended { bumps: 1, max_epoch: 2, base: Bound { late: 1, overlaps: 1, ..OLDER } },
+        Extended {
+            bumps: 1,
+            max_epoch: 2,
+            ..Bound { late: 1, overlaps: 1, aborts: 1, failovers: 1, ..BASE }.extended()
+        },
+        Extended { bumps: 1, max_epoch: 2, ..Bound { late: 1, overlaps: 1, ..OLDER }.extended() },
+        deposed(Bound { failovers: 2, late: 1, overlaps: 1, aborts: 1, ..BASE }),
+        deposed(Bound { failovers: 3, overlaps: 1, aborts: 1, timeouts: 1, ..OLDER }),
     ];
     let more = match scope {
         Scope::Quick => quick.to_vec(),

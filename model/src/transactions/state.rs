@@ -3,6 +3,7 @@
 //! Every number of a state within a bound fits into four bits, so packed states use half a byte for each.
 
 use super::ids::{Epochs, IDS};
+use crate::coordinator_log::{Deposed, Uncommitted};
 use crate::nibbles::enumerated;
 #[doc(hidden)]
 pub use crate::released::transactions_state::*;
@@ -22,6 +23,8 @@ pub const INPUTS: usize = 3;
 pub const ATTEMPTS: usize = 4;
 /// Maximum number of late messages at the same time.
 pub const LATE: usize = 2;
+/// Maximum number of uncommitted records. With txn.load-committed there is at most one.
+const UNCOMMITTED: usize = 2;
 
 enumerated! {
     /// The state of the transactional id in its coordinator.
@@ -227,6 +230,23 @@ pub struct Message {
     pub guard: Guard,
 }
 
+/// What a deposed coordinator can still use of its memory.
+#[doc(hidden)]
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
+#[non_exhaustive]
+pub struct Memory {
+    /// The transaction. None if the rules let it send no response.
+    pub txn: Option<Txn>,
+    /// The marker that it has yet to send to each partition.
+    pub markers: [Message; PARTITIONS],
+}
+
+impl Memory {
+    pub(super) fn if_useful(self) -> Option<Memory> {
+        (self != Memory::default()).then_some(self)
+    }
+}
+
 /// A consumer with `read_committed`, between the two halves of a fetch.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
 pub struct Reader {
@@ -256,7 +276,7 @@ pub struct Used {
 /// The state of the model.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
 pub struct State {
-    /// The transaction in the coordinator's memory.
+    /// The transaction in the coordinator's memory. While a new coordinator waits for a commit, this equals `logged`.
     pub txn: Txn,
     /// The transaction according to the committed log.
     pub logged: Txn,
@@ -297,6 +317,23 @@ pub struct State {
     /// Whether a producer was fenced without a cause.
     #[doc(hidden)]
     pub falsely_fenced: bool,
+    /// The records after `logged`, which earlier coordinators have appended, and their number.
+    #[doc(hidden)]
+    pub appended: [Txn; UNCOMMITTED],
+    #[doc(hidden)]
+    pub appended_len: u8,
+    /// A record directly after `logged` that the coordinator lacks. Another replica may have it until the next commit.
+    #[doc(hidden)]
+    pub lost: Option<Txn>,
+    /// An earlier coordinator that still runs.
+    #[doc(hidden)]
+    pub deposed: Deposed<Memory>,
+    /// The bound's key `offset-commits`. It is the same in all states of a search.
+    #[doc(hidden)]
+    pub offset_commits: u8,
+    /// With that key: the last offset that the open transaction has written.
+    #[doc(hidden)]
+    pub pending_offset: u8,
 }
 
 impl State {
@@ -308,5 +345,43 @@ impl State {
     /// The number of running producers.
     pub fn running(&self) -> usize {
         self.producers.iter().filter(|producer| producer.stage != Stage::Out).count()
+    }
+
+    /// The uncommitted records that the coordinator has loaded, oldest first.
+    #[doc(hidden)]
+    pub fn uncommitted(&self) -> &[Txn] {
+        &self.appended[..usize::from(self.appended_len)]
+    }
+
+    /// The transaction according to the committed log and [`State::uncommitted`].
+    #[doc(hidden)]
+    pub fn last_record(&self) -> Txn {
+        *self.uncommitted().last().unwrap_or(&self.logged)
+    }
+
+    /// Whether the coordinator does nothing until the records that it has loaded are committed.
+    #[doc(hidden)]
+    pub fn is_loading(&self) -> bool {
+        self.uncommitted().last().is_some_and(|record| *record != self.txn)
+    }
+
+    /// Whether a late record for this partition is the first of a transaction's two offset commits. That one has the
+    /// offset from before the transaction's input.
+    #[doc(hidden)]
+    pub fn delays_first_commit(&self, partition: u8) -> bool {
+        partition == OFFSETS && self.offset_commits > 1
+    }
+
+    pub(super) fn log(&mut self) -> Uncommitted<'_, Txn> {
+        Uncommitted::new(&mut self.appended, &mut self.appended_len)
+    }
+
+    /// The late messages, and the markers of a deposed coordinator.
+    pub(super) fn in_flight(&self) -> impl Iterator<Item = &Message> {
+        self.late.iter().chain(self.deposed.0.as_ref().map_or(&[][..], |memory| &memory.markers))
+    }
+
+    pub(super) fn in_flight_mut(&mut self) -> impl Iterator<Item = &mut Message> {
+        self.late.iter_mut().chain(self.deposed.0.iter_mut().flat_map(|memory| &mut memory.markers))
     }
 }

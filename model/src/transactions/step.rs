@@ -2,6 +2,7 @@
 
 mod consumer;
 mod coordinator;
+mod failover;
 mod partition;
 mod producer;
 
@@ -15,7 +16,7 @@ use super::state::{ATTEMPTS, Attempt, Message, MessageKind, RecordStatus, State}
 pub(crate) enum Response {
     /// Success, with the producer epoch to use from now on.
     Done(u8),
-    /// CONCURRENT_TRANSACTIONS: the sender must try again.
+    /// CONCURRENT_TRANSACTIONS or COORDINATOR_LOAD_IN_PROGRESS: the sender must try again.
     Again,
     /// The producer epoch is not the current one.
     Fenced,
@@ -57,11 +58,13 @@ pub(super) fn apply(state: &mut State, action: &Action, config: &Config, see: &m
         Action::Marker { partition } => coordinator::mark(state, partition, config, see),
         Action::Complete => coordinator::complete(state, config),
         Action::Timeout => coordinator::time_out(state, config),
-        Action::Replicate => {
-            state.logged = state.txn;
-            Some(())
-        }
-        Action::Failover => coordinator::fail_over(state, config, see),
+        Action::Replicate => failover::replicate(state, config),
+        Action::Failover => failover::elect(state, 0, config, see),
+        Action::Elect { keep } => failover::elect(state, keep, config, see),
+        Action::Interrupt { trigger, keep } => failover::interrupt(state, trigger, keep, config, see),
+        Action::Restore => failover::restore(state, config, see),
+        Action::Depose { keep } => failover::depose(state, keep, config, see),
+        Action::Deposed { trigger } => failover::act_deposed(state, trigger, config, see),
         Action::Delay { call } => {
             let message = producer::next_message(state, call, config)?;
             let place = state.late.iter_mut().find(|place| place.kind == MessageKind::Nothing)?;
@@ -85,25 +88,30 @@ impl Config {
 
 /// A delayed message arrives and is handled. Nobody receives the response.
 fn arrive(state: &mut State, nth: u8, config: &Config, see: &mut impl FnMut(Fact)) -> Option<()> {
-    let place = state.late.get_mut(usize::from(nth))?;
+    let place = state.late.get_mut(usize::from(nth)).filter(|place| place.kind != MessageKind::Nothing)?;
     let message = std::mem::take(place);
-    let Message { epoch, partition, attempt, commit, .. } = message;
+    state.late[usize::from(nth)] = deliver(state, message, config, see).unwrap_or_default();
+    Some(())
+}
+
+/// Hands a message to its receiver, and drops the response. Returns a record that its leader has yet to append.
+fn deliver(state: &mut State, message: Message, config: &Config, see: &mut impl FnMut(Fact)) -> Option<Message> {
+    let Message { epoch, partition, commit, .. } = message;
     match message.kind {
-        MessageKind::Nothing => return None,
+        MessageKind::Nothing => {}
         MessageKind::Init => drop(coordinator::init(state, epoch, config, see)),
         MessageKind::Add => drop(coordinator::add(state, epoch, partition, config, see)),
         MessageKind::Produce => {
             // The append is a later step, so that a marker can arrive between the verification and the append.
-            if let Ok(guard) = partition::ask(state, epoch, partition, config, see) {
-                state.late[usize::from(nth)] = Message { kind: MessageKind::Asked, guard, ..message };
-            }
+            let guard = partition::ask(state, epoch, partition, config, see).ok()?;
+            return Some(Message { kind: MessageKind::Asked, guard, ..message });
         }
-        MessageKind::Asked => drop(partition::append(state, attempt, epoch, partition, message.guard, config, see)),
+        MessageKind::Asked => drop(partition::append(state, &message, config, see)),
         MessageKind::End => drop(coordinator::end(state, epoch, commit, config, see)),
         MessageKind::Marker => drop(partition::mark(state, &message, config, see)),
         MessageKind::Complete => coordinator::write_completion(state, commit, true, config),
     }
-    Some(())
+    None
 }
 
 /// Whether a producer or a late message may still write a record of this attempt.

@@ -6,9 +6,11 @@ use std::collections::{BTreeMap, HashSet};
 use bellwether_model::bound::Scope;
 use bellwether_model::check::{Mutants, PropertyResult, planned, run};
 use bellwether_model::engine::{Asked, Explore, Options, Unjudged, explore};
+use bellwether_model::kafka::Protocol;
 use bellwether_model::rules::ExpectedResult;
 use bellwether_model::transactions::mutants::extended as mutant;
-use bellwether_model::transactions::scopes::{BASE, extended};
+use bellwether_model::transactions::properties::holds;
+use bellwether_model::transactions::scopes::{BASE, deposed, extended};
 use bellwether_model::transactions::{Action, Bound, Extended, ExtendedTransactions, State, Transactions};
 use bellwether_trace::{Invariant, Kind, Rule};
 use proptest::prelude::*;
@@ -36,8 +38,7 @@ fn the_quick_scope_holds_and_witnesses_every_property() {
         m.actions.iter().for_each(|(name, n)| *seen.entry(name).or_default() += n);
     }
     assert!(report.ok);
-    // Only a mutant has a decision that is not replicated.
-    for name in Action::ALL_NAMES.into_iter().filter(|name| *name != "replicate") {
+    for name in Action::ALL_NAMES {
         assert!(seen.get(name).is_some_and(|n| *n > 0), "no {name} in the whole scope");
     }
     for invariant in Invariant::ALL.iter().filter(|i| i.model() == "transactions" && i.kind() == Kind::Sometimes) {
@@ -87,6 +88,64 @@ fn a_late_message_tears_transactions_only_before_kip_890() {
     assert!(!torn(false, Invariant::TxnAllOrNothing));
 }
 
+/// Whether a search finds a state in which the invariant is guaranteed, and false.
+fn violates(model: &ExtendedTransactions, invariant: Invariant) -> bool {
+    let at = model.bound.properties().iter().position(|i| *i == invariant).unwrap();
+    explore(model, &Options { stop_at: 1 << at, ..Options::default() }, None).discoveries[at].is_some()
+}
+
+#[test]
+fn kafka_commits_part_of_a_transaction_after_two_failovers_but_not_after_one() {
+    let kafka = |bound: Extended| {
+        let mut model = ExtendedTransactions::new(bound);
+        model.config.rules = Protocol::Kafka44.rules();
+        model
+    };
+    assert!(violates(&kafka(Bound { failovers: 2, ..BASE }.extended()), Invariant::TxnAllOrNothing));
+    assert!(!violates(&kafka(deposed(Bound { failovers: 1, ..BASE })), Invariant::TxnAllOrNothing));
+}
+
+#[test]
+fn a_deposed_coordinator_that_responds_fences_a_current_producer() {
+    let bound = Extended { bumps: 1, ..deposed(Bound { failovers: 1, ..BASE }) };
+    assert!(violates(&ExtendedTransactions::mutant(bound, Rule::TxnReplyCurrent), Invariant::TxnNoFalseFencing));
+}
+
+/// The states of a model, found without packing them.
+fn reachable_up_to_epoch(model: &ExtendedTransactions, epoch: u8) -> HashSet<State> {
+    let (mut seen, mut next) = (HashSet::new(), model.init_states());
+    while let Some(state) = next.pop() {
+        next.extend(
+            model.next_states(&state).into_iter().filter(|state| state.txn.epoch <= epoch && seen.insert(*state)),
+        );
+    }
+    seen
+}
+
+#[test]
+fn packing_keeps_uncommitted_records_and_the_memory_of_a_deposed_coordinator() {
+    let bound = Extended { bumps: 1, offset_commits: 1, ..deposed(Bound { inputs: 1, failovers: 1, ..BASE }) };
+    let model = ExtendedTransactions::mutant(bound, Rule::TxnReplyCurrent);
+    let states = reachable_up_to_epoch(&model, 4);
+    assert!(states.iter().any(|state| state.deposed.0.is_some()) && states.iter().any(State::is_loading));
+    for state in states {
+        let mut bytes = Vec::new();
+        model.pack(&state, &mut bytes);
+        assert_eq!(model.unpack(&bytes), state);
+    }
+}
+
+#[test]
+fn with_kip_890_a_late_offset_commit_repeats_an_output_only_if_its_transaction_has_two() {
+    let repeats = |offset_commits| {
+        let bound = Extended { offset_commits, ..Bound { inputs: 1, late: 1, crashes: 1, ..BASE }.extended() };
+        let model = ExtendedTransactions::new(bound);
+        reachable_up_to_epoch(&model, 14).iter().any(|state| !holds(Invariant::TxnExactlyOnce, state, &model.config))
+    };
+    assert!(repeats(2));
+    assert!(!repeats(1));
+}
+
 #[test]
 fn the_number_of_states_is_the_same_as_in_stateright() {
     for bound in [
@@ -129,7 +188,7 @@ fn rough(older: bool, runs_out: bool) -> Extended {
         reads: true,
     };
     match runs_out {
-        true => Extended { bumps: 1, max_epoch: 2, base: Bound { inputs: 2, crashes: 0, timeouts: 0, ..all } },
+        true => Extended { bumps: 1, max_epoch: 2, ..Bound { inputs: 2, crashes: 0, timeouts: 0, ..all }.extended() },
         false => all.into(),
     }
 }

@@ -68,9 +68,7 @@ impl Pipeline {
                 let verb = if message.kind == MessageKind::Asked { "is handled" } else { "arrives" };
                 format!("the late {} {verb}", self.message(message))
             }
-            Action::Replicate | Action::Bump { .. } | Action::Forget { .. } | Action::Look | Action::Read => {
-                describe(&before.protocol, &action, &after.protocol)
-            }
+            _ => describe(&before.protocol, &action, &after.protocol),
         }
     }
 

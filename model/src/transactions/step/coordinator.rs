@@ -2,13 +2,18 @@
 
 use super::super::epochs::Entry;
 use super::super::guards::{self, Reply};
-use super::super::state::{Message, MessageKind, Producer, Set, Stage, State, Txn};
+use super::super::state::{Message, MessageKind, Producer, Set, Stage, State};
 use super::{Config, Fact, Response, partition};
 use crate::rules::Rules;
 
 /// Stores a new state of the transaction. The coordinator acts on a state only after it is replicated, so appending and
 /// replicating are one step.
 fn store(state: &mut State, next: Entry, partitions: Set, config: &Config) {
+    // A commit covers all earlier records, and every replica that could be elected has dropped what differs.
+    while let Some(record) = state.log().commit() {
+        state.logged = record;
+    }
+    state.lost = None;
     state.txn = state.epochs.txn(next, partitions);
     // The offsets 1 and 0 stand for a new record that the high watermark has not passed yet. Only the mutant without
     // txn.decision-committed may act on such a record.
@@ -51,6 +56,9 @@ fn watched(state: &mut State) -> impl Iterator<Item = &mut Producer> {
 
 /// InitProducerId. `epoch` is the one to bump, or 0 for a new process.
 pub(super) fn init(state: &mut State, epoch: u8, config: &Config, see: &mut impl FnMut(Fact)) -> Response {
+    if state.is_loading() {
+        return Response::Again;
+    }
     // The first process gets the first epoch, whatever the rules.
     let rules = if state.txn.epoch == 0 { Rules::ALL } else { config.rules };
     let before = state.guards(&Config { rules, ..*config });
@@ -71,6 +79,9 @@ pub(super) fn add(
     config: &Config,
     see: &mut impl FnMut(Fact),
 ) -> Response {
+    if state.is_loading() {
+        return Response::Again;
+    }
     let (reply, next) =
         state.guards(config).add(state.epochs.producer(epoch), state.txn.partitions.contains(partition));
     see(Fact::Add { epoch, partition, reply });
@@ -82,6 +93,9 @@ pub(super) fn add(
 
 /// Older protocol: a partition's leader asks whether the partition is in the open transaction.
 pub(super) fn verify(state: &State, epoch: u8, partition: u8, config: &Config, see: &mut impl FnMut(Fact)) -> Response {
+    if state.is_loading() {
+        return Response::Again;
+    }
     let reply = state.guards(config).verify(state.epochs.producer(epoch), state.txn.partitions.contains(partition));
     see(Fact::Verify { epoch, partition, reply });
     response(reply, epoch)
@@ -89,6 +103,9 @@ pub(super) fn verify(state: &State, epoch: u8, partition: u8, config: &Config, s
 
 /// EndTxn.
 pub(super) fn end(state: &mut State, epoch: u8, commit: bool, config: &Config, see: &mut impl FnMut(Fact)) -> Response {
+    if state.is_loading() {
+        return Response::Again;
+    }
     let (reply, next) = state.guards(config).end(state.epochs.producer(epoch), commit);
     see(Fact::End { epoch, commit, reply });
     carry_out(state, reply, next, config)
@@ -105,15 +122,16 @@ pub(super) fn mark(state: &mut State, partition: u8, config: &Config, see: &mut 
 
 /// The marker that a partition needs.
 pub(super) fn marker(state: &State, partition: u8, config: &Config) -> Option<Message> {
-    let commit = guards::decision(state.txn.phase).filter(|_| state.unmarked.contains(partition))?;
-    guards::may_send_marker(config.rules, guards::decision(state.logged.phase), commit).ok()?;
+    let is_due = state.unmarked.contains(partition) && !state.is_loading();
+    let commit = guards::decision(state.txn.phase).filter(|_| is_due)?;
+    guards::may_send_marker(config.rules, guards::decision(state.last_record().phase), commit).ok()?;
     let (epoch, coordinator) = (state.txn.epoch, state.coordinator);
     Some(Message { kind: MessageKind::Marker, epoch, partition, commit, coordinator, ..Message::default() })
 }
 
 /// All partitions have their marker.
 pub(super) fn complete(state: &mut State, config: &Config) -> Option<()> {
-    let commit = guards::decision(state.txn.phase)?;
+    let commit = guards::decision(state.txn.phase).filter(|_| !state.is_loading())?;
     guards::is_marked(config.rules, state.unmarked.len() as usize).ok()?;
     write_completion(state, commit, false, config);
     Some(())
@@ -129,33 +147,10 @@ pub(super) fn write_completion(state: &mut State, commit: bool, again: bool, con
 
 /// Aborts a transaction that has been open for too long.
 pub(super) fn time_out(state: &mut State, config: &Config) -> Option<()> {
-    let next = state.guards(config).time_out()?;
+    let next = state.guards(config).time_out().filter(|_| !state.is_loading())?;
     watched(state).for_each(|producer| producer.aborted = true);
     let abandoned = state.producers.iter().all(|producer| !producer.is_busy());
     conclude(state, next, config);
     state.used.timeouts += u8::from(!abandoned);
-    Some(())
-}
-
-/// Another broker becomes the coordinator, and loads the replicated state. The log does not say which partitions have
-/// their marker, so a decided transaction gets all its markers again.
-pub(super) fn fail_over(state: &mut State, config: &Config, see: &mut impl FnMut(Fact)) -> Option<()> {
-    state.coordinator += 1;
-    state.used.failovers += 1;
-    let loaded = guards::may_serve(config.rules, None, Some(state.logged)).is_err();
-    see(Fact::Serve { loaded });
-    if !loaded {
-        state.logged = Txn::default();
-    }
-    state.logged = state.epochs.txn(state.epochs.entry(state.logged).loaded(config.rules), state.logged.partitions);
-    state.txn = state.logged;
-    let resumes = guards::may_take_over(config.rules, state.txn.phase, false).is_err();
-    state.unmarked = if resumes { state.txn.partitions } else { Set::default() };
-    // A delayed completion is work inside the old coordinator, so it is lost in the failover.
-    state
-        .late
-        .iter_mut()
-        .filter(|message| message.kind == MessageKind::Complete)
-        .for_each(|message| *message = Message::default());
     Some(())
 }

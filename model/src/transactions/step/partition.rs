@@ -47,6 +47,11 @@ pub(super) fn ask(
     }
 }
 
+/// Whether a partition appends every copy of a record. Offset commits have no sequence numbers.
+fn appends_copies(state: &State, partition: u8) -> bool {
+    partition == OFFSETS && state.offset_commits > 0
+}
+
 /// What the leader does with a record. `record` is the status of an earlier copy of the same record.
 fn admit(
     state: &State,
@@ -58,7 +63,7 @@ fn admit(
 ) -> Result<Appended, TxnError> {
     let (rules, known, epoch) = (config.rules, known(state, partition, epoch), i32::from(epoch));
     guards::may_write(rules, known, epoch).map_err(|_| TxnError::InvalidProducerEpoch)?;
-    if record != RecordStatus::Missing && known.epoch == epoch {
+    if record != RecordStatus::Missing && known.epoch == epoch && !appends_copies(state, partition) {
         return Ok(Appended::Duplicate { open: record == RecordStatus::Open });
     }
     if guards::is_ongoing(rules, known, epoch) {
@@ -71,15 +76,8 @@ fn admit(
 }
 
 /// Appends a record, unless it is already there.
-pub(super) fn append(
-    state: &mut State,
-    attempt: u8,
-    epoch: u8,
-    partition: u8,
-    guard: Guard,
-    config: &Config,
-    see: &mut impl FnMut(Fact),
-) -> Response {
+pub(super) fn append(state: &mut State, message: &Message, config: &Config, see: &mut impl FnMut(Fact)) -> Response {
+    let Message { attempt, epoch, partition, guard, .. } = *message;
     let (attempt, at) = (usize::from(attempt), usize::from(partition));
     let input = state.attempts[attempt].input;
     let outcome = admit(state, state.attempts[attempt].records[at], epoch, partition, guard, config);
@@ -89,6 +87,10 @@ pub(super) fn append(
         Err(_) => return Response::Invalid,
         Ok(Appended::Duplicate { .. }) => return Response::Done(epoch),
         Ok(Appended::Opens | Appended::Joins) => {}
+    }
+    if appends_copies(state, partition) {
+        let is_first = message.kind == MessageKind::Asked && state.delays_first_commit(partition);
+        state.pending_offset = if is_first { input } else { input + 1 };
     }
     set_status(state, attempt, partition, RecordStatus::Open, config);
     state.zombie |= epoch < state.newest;
@@ -106,7 +108,8 @@ fn set_status(state: &mut State, attempt: usize, partition: u8, status: RecordSt
         *outputs = (*outputs + 1).min(2);
     }
     if partition == OFFSETS && guards::may_count_offset(config.rules, status).is_ok() {
-        state.offset = state.offset.max(attempt.input + 1);
+        let highest = state.offset.max(attempt.input + 1);
+        state.offset = if appends_copies(state, partition) { state.pending_offset } else { highest };
     }
 }
 
@@ -154,6 +157,9 @@ pub(super) fn mark(state: &mut State, message: &Message, config: &Config, see: &
             );
         }
     }
+    if partition == OFFSETS && known.open {
+        state.pending_offset = 0;
+    }
     if guards::may_have_epoch(config.rules, known.epoch, marker).is_err() {
         learn(state, epoch, partition);
     }
@@ -171,6 +177,8 @@ pub(super) fn forget(state: &mut State, partition: u8, config: &Config) -> Optio
     // message is left.
     let since = state.late.iter().all(|message| message.kind == MessageKind::Nothing).then_some(0);
     guards::may_forget(config.rules, 0, since).ok()?;
+    // In that time, a deposed coordinator has learned of its successor too.
+    state.deposed.0 = None;
     for id in 0..IDS as u8 {
         let known = state.known_mut(partition, id);
         *known = Partition { seen: known.seen, ..Partition::default() };

@@ -109,7 +109,7 @@ pub(super) fn produce(
     let message = next_message(state, Call::Produce(producer, partition), config)?;
     let asked = partition::ask(state, message.epoch, partition, config, see);
     let response = match asked {
-        Ok(guard) => partition::append(state, message.attempt, message.epoch, partition, guard, config, see),
+        Ok(guard) => partition::append(state, &Message { guard, ..message }, config, see),
         Err(refused) => refused,
     };
     match response {
@@ -204,7 +204,7 @@ pub(super) fn next_message(state: &mut State, call: Call, config: &Config) -> Op
         }
         Call::Marker(partition) => coordinator::marker(state, partition, config),
         Call::Complete => {
-            let due = state.txn.phase.is_prepared() && state.unmarked.is_empty();
+            let due = !state.is_loading() && state.txn.phase.is_prepared() && state.unmarked.is_empty();
             let commit = state.txn.phase == Phase::PrepareCommit;
             due.then_some(Message { kind: MessageKind::Complete, commit, ..Message::default() })
         }

@@ -4,9 +4,9 @@ use bellwether_model::bound::{Scope, line};
 use bellwether_model::engine::{Explore, Options, explore};
 use bellwether_model::rules::Rules;
 use bellwether_model::transactions::properties::holds;
-use bellwether_model::transactions::scopes::{BASE, extended};
+use bellwether_model::transactions::scopes::{BASE, deposed, extended};
 use bellwether_model::transactions::state::{Attempt, Phase, RecordStatus, Set, Stage};
-use bellwether_model::transactions::{Bound, ExtendedTransactions, State};
+use bellwether_model::transactions::{Bound, Extended, ExtendedTransactions, State};
 use bellwether_trace::Rule;
 use stateright::Model;
 
@@ -66,6 +66,18 @@ fn nothing_is_lost_in_the_smallest_bounds() {
 #[test]
 fn nothing_is_lost_in_drawn_bounds() {
     assert!(compare_up_to(5_000, (0..40).filter_map(drawn)) >= 5);
+}
+
+#[test]
+fn nothing_is_lost_with_deposed_coordinators_or_copies_of_offset_commits() {
+    let one = Bound { inputs: 1, ..BASE };
+    let bounds = [
+        deposed(Bound { failovers: 2, aborts: 1, older: true, ..one }),
+        deposed(Bound { failovers: 1, late: 1, ..one }),
+        Extended { bumps: 1, ..deposed(Bound { failovers: 2, ..one }) },
+        Extended { offset_commits: 2, ..Bound { late: 1, crashes: 1, ..one }.extended() },
+    ];
+    assert_eq!(compare_up_to(15_000, bounds.into_iter().map(ExtendedTransactions::new)), 4);
 }
 
 #[test]

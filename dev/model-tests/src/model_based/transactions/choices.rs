@@ -23,10 +23,10 @@ pub fn bound(seed: u64) -> Extended {
         1 => Bound { late: 2, overlaps: 1, timeouts: 1, ..base }.into(),
         2 => Bound { late: 2, crashes: 1, reads: false, ..base }.into(),
         3 => Bound { late: 2, ..base }.into(),
-        4 => Extended { bumps: 2, max_epoch: 0, base: Bound { late: 1, overlaps: 1, ..base } },
-        5 => Extended { bumps: 1, max_epoch: 2, base: Bound { late: 2, ..short } },
-        6 => Extended { bumps: 1, max_epoch: 2, base: Bound { overlaps: 1, timeouts: 1, ..short } },
-        _ => Extended { bumps: 1, max_epoch: 3, base: Bound { inputs: 3, late: 1, timeouts: 1, ..short } },
+        4 => Extended { bumps: 2, max_epoch: 0, ..Bound { late: 1, overlaps: 1, ..base }.extended() },
+        5 => Extended { bumps: 1, max_epoch: 2, ..Bound { late: 2, ..short }.extended() },
+        6 => Extended { bumps: 1, max_epoch: 2, ..Bound { overlaps: 1, timeouts: 1, ..short }.extended() },
+        _ => Extended { bumps: 1, max_epoch: 3, ..Bound { inputs: 3, late: 1, timeouts: 1, ..short }.extended() },
     }
 }
 
