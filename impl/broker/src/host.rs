@@ -1,8 +1,10 @@
 //! Runs replicated state machines on the partitions of their topic that this broker leads.
 //!
 //! A machine is loaded when this broker becomes its partition's leader, and resigns when that leader epoch ends. A task
-//! feeds it the high watermark and the time; requests come from the connections.
+//! feeds it the high watermark and the time, and confirms the leadership for responses from memory. Requests come from
+//! the connections.
 
+mod confirm;
 mod groups;
 mod log;
 mod shard;
@@ -103,7 +105,14 @@ where
         let log = Led { metadata: self.metadata.clone(), replica: replica.clone(), topic: self.topic };
         let shard = Arc::new(Shard::new(self.metadata.runtime.clone(), log, epoch, machine));
         shards.insert(partition, shard.clone());
-        self.metadata.runtime.spawn(shard.clone().run());
+        let running = shard.clone();
+        self.metadata.runtime.spawn(async move {
+            tokio::select! {
+                biased;
+                () = running.clone().run() => {}
+                () = confirm::run_rounds(&running) => {}
+            }
+        });
         Some(shard)
     }
 

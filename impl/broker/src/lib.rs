@@ -68,6 +68,9 @@
 //! coordinator's records are appended to that partition like a producer's, and the member gets its response once they
 //! are committed.
 //!
+//! **An OffsetFetch** appends nothing, so the coordinator holds its response. `host` asks other nodes, through
+//! `metadata`, whether the partition has a later leader, and then has the coordinator release the response.
+//!
 //! **A transaction's first record** in a partition needs a permit: `host` gets one from the replica, and returns it
 //! once the coordinator has verified the transaction. After EndTxn, `host` fetches the markers from the coordinator,
 //! delivers them to the leaders, and reports back.

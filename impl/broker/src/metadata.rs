@@ -10,6 +10,7 @@ mod follow;
 mod forward;
 mod initial_topics;
 mod leaders;
+mod probes;
 mod producer_ids;
 mod refusals;
 mod registration;
@@ -36,9 +37,12 @@ pub(crate) use advertised::{advertised, live_endpoint};
 pub(crate) use brokers::BrokerLinks;
 pub(crate) use controller_link::ControllerLink;
 pub(crate) use description::{CLUSTER_OPERATIONS, EndpointType, cluster_description};
+use follow::Followed;
 pub(crate) use forward::for_controller;
 pub(crate) use initial_topics::{CREATE_TOPICS, TOPIC_SEPARATOR, create_initial_topics};
 pub(crate) use leaders::Leaders;
+pub(crate) use probes::LOG_END_TAG;
+use probes::ProbeLinks;
 use producer_ids::ProducerIds;
 pub(crate) use refusals::not_controller;
 pub(crate) use registration::{Registration, Signals};
@@ -60,6 +64,9 @@ pub(crate) struct Metadata {
     pub(crate) image: RwLock<MetadataImage>,
     /// Offset up to which the partitions have applied the image.
     pub(crate) image_offset: watch::Sender<i64>,
+    /// How much of the metadata log the image has at least.
+    pub(crate) followed: watch::Sender<Followed>,
+    probes: ProbeLinks,
     producer_ids: ProducerIds,
 }
 
@@ -74,6 +81,8 @@ impl Metadata {
         Arc::new(Metadata {
             image: RwLock::new(MetadataImage::new(runtime.config.topic_defaults())),
             image_offset: watch::Sender::new(-1),
+            followed: watch::Sender::default(),
+            probes: ProbeLinks::default(),
             producer_ids: ProducerIds::default(),
             runtime,
             replicas,

@@ -159,6 +159,8 @@ pub use group::{
 pub use group::{PendingOperation, ShareGroupReply, ShareGroupRequest, ShareRefusal, Timer as GroupTimer};
 pub use growth::more_replicas;
 pub use host::{Commits, HostEffect, Machine};
+#[doc(hidden)]
+pub use host::{Confirmation, ControllerLogEnd, HeldResponses, Round, RoundOutcome};
 pub use image::{Broker, MetadataChanges, MetadataImage, ReplayError, Topic, TopicDefaults};
 pub use lifecycle::{Lifecycle, LifecycleInput, LifecycleOutput, LifecycleState, clean_stop_proof};
 pub use metadata::{

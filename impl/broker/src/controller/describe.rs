@@ -1,16 +1,17 @@
 //! DescribeCluster on a controller's listener: how tools find the active controller without a broker (KIP-919).
 
-use bellwether_core::{Endpoint, Quorum};
+use bellwether_core::{ControllerLogEnd, Endpoint, Quorum};
 use bellwether_trace::NodeId;
 use bellwether_wire::messages::describe_cluster_response::DescribeClusterBroker;
 use bellwether_wire::messages::{DescribeClusterRequest, DescribeClusterResponse};
 
 use super::ControllerNode;
-use crate::metadata::{EndpointType, cluster_description};
+use crate::metadata::{EndpointType, LOG_END_TAG, cluster_description};
 use crate::net::RequestContext;
 
 impl ControllerNode {
-    /// Lists the voters and the leader. Any controller responds, with what it knows.
+    /// Lists the voters and the leader. Any controller responds, with what it knows. A node also gets the end of the
+    /// metadata log.
     pub(super) fn describe_cluster(
         &self,
         context: &RequestContext,
@@ -19,6 +20,11 @@ impl ControllerNode {
         cluster_description(EndpointType::Controller, context.version, request, |response| {
             response.cluster_id = self.store.cluster().unwrap_or_default().into();
             self.quorum.look(|quorum| list_controllers(quorum, context.listener(), response));
+            if context.is_from_node()
+                && let Some(log_end) = self.quorum.look(ControllerLogEnd::of)
+            {
+                response.unknown_tagged_fields.insert(LOG_END_TAG, log_end.encode().into());
+            }
         })
     }
 }

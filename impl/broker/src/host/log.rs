@@ -26,6 +26,11 @@ pub(crate) trait MachineLog: Send + Sync + 'static {
     /// Whether this node leads the partition in this epoch.
     fn leads(&self, epoch: i32) -> bool;
 
+    /// Whether this node leads in this epoch, and is known to be the only replica.
+    fn leads_alone(&self, _epoch: i32) -> bool {
+        false
+    }
+
     /// The log's start and end and the high watermark, if this node leads in this epoch. The notifier fires once, when
     /// the high watermark advances or the epoch ends.
     fn watch(&self, epoch: i32, notifier: Option<&Arc<Notifier>>) -> Option<(i64, i64, i64)>;
@@ -63,6 +68,10 @@ impl MachineLog for Led {
 
     fn leads(&self, epoch: i32) -> bool {
         self.replica.leading() == Some(epoch)
+    }
+
+    fn leads_alone(&self, epoch: i32) -> bool {
+        self.replica.ask(epoch, true, |partition, _| Ok(partition.replicas().len())) == Ok(1)
     }
 
     fn watch(&self, epoch: i32, notifier: Option<&Arc<Notifier>>) -> Option<(i64, i64, i64)> {

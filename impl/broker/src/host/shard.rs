@@ -9,7 +9,7 @@ use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
 
-use bellwether_core::{HostEffect, Machine, Millis, Permit, StepContext, Token};
+use bellwether_core::{HeldResponses, HostEffect, Machine, Millis, Permit, StepContext, Token};
 use bellwether_env::random::HashMap;
 use bellwether_env::{task, time};
 use bellwether_sync::Notifier;
@@ -55,6 +55,8 @@ pub(crate) struct Shard<M: Machine, L> {
     sooner: Notify,
     /// Notified when the background task has fed the machine the high watermark and the time.
     caught_up: Notify,
+    /// Notified after each step that leaves responses held.
+    pub(super) needs_round: Notify,
     /// The machine has read its log.
     is_loaded: AtomicBool,
 }
@@ -79,6 +81,7 @@ where
             state: Mutex::new(state),
             sooner: Notify::new(),
             caught_up: Notify::new(),
+            needs_round: Notify::new(),
             is_loaded: AtomicBool::new(false),
         }
     }
@@ -114,6 +117,9 @@ where
         }
         let state = &mut *self.state.lock();
         let State::Active(machine, waiting) = state else { return Err(request) };
+        if let Some(held) = machine.held() {
+            held.require_confirmation(!self.log.leads_alone(self.epoch));
+        }
         let token = token();
         let (sender, receiver) = oneshot::channel();
         waiting.insert(token, sender);
@@ -130,6 +136,17 @@ where
             State::Active(machine, _) => Some(change(machine)),
             State::Over => None,
         }
+    }
+
+    /// Runs the step that releases or refuses held responses.
+    pub(super) fn end_round(&self, end: impl FnOnce(&mut HeldResponses<M::Response>, &mut Effects<M>)) {
+        let State::Active(machine, waiting) = &mut *self.state.lock() else { return };
+        // This step appends nothing, so it cannot fail.
+        let _ = self.step(machine, waiting, None, |machine, _, fx| {
+            if let Some(held) = machine.held() {
+                end(held, fx);
+            }
+        });
     }
 
     /// Completes the next time that the background task feeds the machine the high watermark and the time.
@@ -361,6 +378,9 @@ where
         }
         if done != Err(ResponseError::KafkaStorageError) {
             self.runtime.assert_invariants(|| machine.broken_invariant(waiting.len()));
+        }
+        if machine.held().is_some_and(|held| held.waiting() > 0) {
+            self.needs_round.notify_one();
         }
         let after = machine.next_timer();
         if after.is_some_and(|after| before.is_none_or(|before| after < before)) {

@@ -17,14 +17,21 @@ use crate::quorum::{Outage, ask};
 /// The first pause after no controller was found to be the leader. It doubles up to the second value.
 const PAUSES: (Duration, Duration) = (Duration::from_millis(5), Duration::from_millis(50));
 
+/// A position in the metadata log.
+#[derive(Clone, Default)]
+pub(crate) struct Followed {
+    /// The offset after the last record.
+    pub(crate) end: i64,
+    /// The voters according to the records up to there.
+    pub(crate) voters: Arc<Voters>,
+}
+
 /// How far this process has read the metadata log. The content is in the image.
 struct Follower {
     metadata: Arc<Metadata>,
     log: LogEnd,
     /// The latest epoch that is known to have had a leader. The broker never goes back to an earlier leader.
     epoch: i32,
-    /// The voters according to the log.
-    voters: Voters,
     /// The latest leader that another controller has named, until it has been tried.
     named: Option<HostPort>,
     /// How many controllers were asked since the last response from a leader.
@@ -34,11 +41,11 @@ struct Follower {
 
 /// Runs until the broker stops.
 pub(crate) async fn follow_metadata(metadata: Arc<Metadata>) {
-    let (log, voters, outage) = Default::default();
-    let mut follower = Follower { metadata: metadata.clone(), log, epoch: -1, voters, named: None, misses: 0, outage };
+    let (log, outage) = Default::default();
+    let mut follower = Follower { metadata: metadata.clone(), log, epoch: -1, named: None, misses: 0, outage };
     let (node, mut turn, mut reported) = (metadata.runtime.node(), 0, String::new());
     loop {
-        let all = follower.controllers();
+        let all = metadata.controllers();
         let Some(next) = all.iter().cycle().nth(turn % all.len().max(1)) else { return };
         turn += usize::from(follower.named.is_none());
         let address = follower.named.take().unwrap_or_else(|| next.clone());
@@ -60,21 +67,24 @@ pub(crate) async fn follow_metadata(metadata: Arc<Metadata>) {
     }
 }
 
-impl Follower {
+impl Metadata {
     /// The addresses of all known controllers.
-    fn controllers(&self) -> Vec<HostPort> {
-        let (config, link) = (&self.metadata.runtime.config, &self.metadata.controller);
+    pub(crate) fn controllers(&self) -> Vec<HostPort> {
+        let (config, link) = (&self.runtime.config, &self.controller);
+        let voters = self.followed.borrow().voters.clone();
         let listener = config.controller_listener().unwrap_or_default();
-        let unlisted = self.voters.iter().filter(|(key, _)| self.configured(key.id).is_none());
+        let unlisted = voters.iter().filter(|(key, _)| self.configured(key.id).is_none());
         let learned = unlisted.filter_map(|(_, all)| Some(all.get(&listener).or(all.values().next())?.clone().into()));
         let configured = link.voters.iter().map(|voter| &voter.address).chain(&config.bootstrap_servers);
         configured.cloned().chain(learned).collect()
     }
 
     fn configured(&self, node: NodeId) -> Option<HostPort> {
-        self.metadata.controller.voters.iter().find(|voter| voter.id == node).map(|voter| voter.address.clone())
+        self.controller.voters.iter().find(|voter| voter.id == node).map(|voter| voter.address.clone())
     }
+}
 
+impl Follower {
     /// Fetches from a controller for as long as it leads.
     async fn follow(&mut self, address: &HostPort) -> Result<(), PeerError> {
         let metadata = self.metadata.clone();
@@ -105,7 +115,8 @@ impl Follower {
                 (Ok(QuorumReply::Chunk { size, bytes }), Some(started)) => {
                     if let Some(snapshot) = started.add(size, &bytes) {
                         let voters = apply::snapshot(&metadata, &snapshot).map_err(PeerError::Malformed)?;
-                        (self.voters, self.log, download) = (voters.unwrap_or_default(), snapshot.end, None);
+                        self.advance(snapshot.end, Some(voters.unwrap_or_default()));
+                        download = None;
                     }
                 }
                 (Ok(_), _) => {
@@ -123,7 +134,7 @@ impl Follower {
     }
 
     fn address_of(&self, known: Leadership) -> Option<HostPort> {
-        self.configured(known.leader?).or(known.endpoint.map(HostPort::from))
+        self.metadata.configured(known.leader?).or(known.endpoint.map(HostPort::from))
     }
 
     async fn ask(&self, peer: &Peer, request: &QuorumRequest) -> Result<QuorumResponse, PeerError> {
@@ -144,12 +155,21 @@ impl Follower {
             }
             end = LogEnd { epoch: header.leader_epoch, offset: header.next_offset() };
         }
-        if !batches.is_empty()
-            && let Some(voters) = apply::batches(&self.metadata, &batches)?
-        {
-            self.voters = voters;
+        if !batches.is_empty() {
+            let voters = apply::batches(&self.metadata, &batches)?;
+            self.advance(end, voters);
         }
-        self.log = end;
         Ok(())
+    }
+
+    /// Notes that the image has the log up to `end`, with the voters if the new records name any.
+    fn advance(&mut self, end: LogEnd, voters: Option<Voters>) {
+        self.log = end;
+        self.metadata.followed.send_modify(|followed| {
+            followed.end = end.offset;
+            if let Some(voters) = voters {
+                followed.voters = Arc::new(voters);
+            }
+        });
     }
 }

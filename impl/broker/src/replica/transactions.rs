@@ -25,6 +25,11 @@ impl Replica {
         permit
     }
 
+    /// Whether a marker has cancelled this permit, and another verification can replace it.
+    pub(crate) fn should_verify_again(&self, permit: &Permit) -> bool {
+        self.lock_to_look().partition.should_verify_again(permit)
+    }
+
     /// Appends a marker in this leader epoch (-1: in any), and returns the offset after it. Its acknowledgement goes to
     /// `slot` of `call`.
     pub(crate) fn mark(

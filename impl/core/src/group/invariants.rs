@@ -51,7 +51,7 @@ fn waiters(coordinator: &GroupCoordinator) -> Option<usize> {
         Group::Consumer(_) => Some(0),
     };
     let members: Option<usize> = few(coordinator.groups.values())?.map(of_group).sum();
-    Some(members? + few(coordinator.commits.waiting())?.filter(has_request).count())
+    Some(members? + coordinator.held.waiting() + few(coordinator.commits.waiting())?.filter(has_request).count())
 }
 
 fn few<I: ExactSizeIterator>(all: I) -> Option<I> {

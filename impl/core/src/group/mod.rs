@@ -40,6 +40,8 @@
 //! - **The coordinator fails over.** Its successor is sure to have only the committed records, so no response may
 //!   depend on uncommitted records (`coordinator.reply-committed`). OffsetFetch returns the offsets as of the high
 //!   watermark (`offsets.fetch-committed`).
+//! - **A deposed coordinator does not know it.** It lacks the offsets that its successor has stored, so OffsetFetch
+//!   waits until the coordinator has confirmed that it has no successor (`offsets.fetch-current`).
 //! - **A new coordinator has not read its whole log.** Members and offsets would seem to be missing, so it refuses
 //!   requests until it has read everything (`coordinator.load-first`).
 //! - **A zombie commits an offset.** A client that was removed may not know it, and keeps reading. Nothing can stop
@@ -58,6 +60,7 @@
 //!   Each step gets a view of the topics, and each request a random id for a new member.
 //! - It carries out the effects in order, and sends every response among them. A step requests at most one append, and
 //!   the host reports its outcome before it passes in anything else.
+//! - It confirms its leadership for the responses in [`Machine::held`].
 //! - It calls [`GroupCoordinator::resign`] when the partition gets a new leader epoch.
 //!
 //! # Files
@@ -116,7 +119,7 @@ use bellwether_wire::coordinator::GroupRecord;
 use bytes::Bytes;
 
 use crate::host::TRY_AGAIN;
-use crate::{Commits, Machine, Millis, Rules, Token};
+use crate::{Commits, HeldResponses, Machine, Millis, Rules, Token};
 use classic::ClassicGroup;
 use consumer::ConsumerGroup;
 use heartbeat::HeartbeatError;
@@ -168,6 +171,7 @@ pub struct GroupCoordinator {
     replaced: BTreeMap<String, BTreeSet<String>>,
     /// Appended records, each with the producer id of its transaction, and what waits for them.
     commits: Commits<(Option<i64>, GroupRecord), Continuation>,
+    held: HeldResponses<GroupResponse>,
 }
 
 impl GroupCoordinator {
@@ -189,6 +193,7 @@ impl GroupCoordinator {
             checked: BTreeMap::new(),
             replaced: BTreeMap::new(),
             commits: Commits::default(),
+            held: HeldResponses::new(tp, rules, |response| response.failed(ResponseError::NotCoordinator)),
         }
     }
 
@@ -362,6 +367,7 @@ impl GroupCoordinator {
         if self.loaded {
             self.trace(Event::GroupUnload { tp: self.tp }, fx);
         }
+        self.held.refuse(fx);
         for then in std::mem::take(&mut self.commits).give_up() {
             if let Continuation::Reply(token, response)
             | Continuation::Stored(token, response)
@@ -437,6 +443,10 @@ impl Machine for GroupCoordinator {
 
     fn high_watermark(&mut self, at: &StepContext<'_>, high_watermark: i64, fx: &mut Vec<GroupEffect>) {
         self.high_watermark(at, high_watermark, fx);
+    }
+
+    fn held(&mut self) -> Option<&mut HeldResponses<GroupResponse>> {
+        Some(&mut self.held)
     }
 
     fn broken_invariant(&self, unanswered: usize) -> Option<&'static str> {

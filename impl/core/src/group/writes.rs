@@ -145,14 +145,18 @@ impl GroupCoordinator {
         match then {
             Continuation::Nothing | Continuation::NewGroup { .. } => {}
             Continuation::ExpireMore => self.timers.set(Timer::Expiration, at.now),
+            // A deposed coordinator may refuse an OffsetFetch only because it does not know the member's current epoch.
+            Continuation::Reply(token, response @ GroupResponse::Fetch(_)) => {
+                self.held.respond(Rule::OffsetsFetchCurrent, None, token, response, fx);
+            }
             Continuation::Reply(token, response) => fx.push(GroupEffect::Reply { token, response }),
             Continuation::Stored(token, response) => {
                 self.trace(Event::GroupReply(GroupReply { tp: self.tp, end }), fx);
                 fx.push(GroupEffect::Reply { token, response });
             }
             Continuation::Fetched { token, response, group, shown: offsets } => {
-                self.trace(Event::OffsetFetch(OffsetFetch { tp: self.tp, group, end, offsets }), fx);
-                fx.push(GroupEffect::Reply { token, response });
+                let event = Event::OffsetFetch(OffsetFetch { tp: self.tp, group, end, offsets });
+                self.held.respond(Rule::OffsetsFetchCurrent, Some(event), token, response, fx);
             }
             Continuation::Sync { group, generation, start, assignment } => {
                 self.synced(at, &group, (generation, start), assignment, end, fx);

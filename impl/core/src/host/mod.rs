@@ -4,10 +4,17 @@
 //! first reads the log, then handles requests: it appends its decisions, and responds once they are committed. A later
 //! leader reads the same log and reaches the same state. [`Machine`] is the interface between host and machine;
 //! [`Commits`] is shared by machines, and tracks appends and what waits for their commit.
+//!
+//! A leader can be deposed without knowing it. So a coordinator keeps responses that come from its memory alone in
+//! [`HeldResponses`], until a [`Confirmation`] has shown that it had no successor.
 
 mod commits;
+mod confirmation;
+mod held;
 
 pub use commits::Commits;
+pub use confirmation::{Confirmation, ControllerLogEnd, RoundOutcome};
+pub use held::{HeldResponses, Round};
 
 use bellwether_trace::Event;
 use bellwether_wire::ResponseError;
@@ -92,6 +99,12 @@ pub trait Machine: Sized {
 
     /// Everything below `high_watermark` is committed.
     fn high_watermark(&mut self, at: &StepContext<'_>, high_watermark: i64, fx: &mut Vec<HostEffect<Self::Response>>);
+
+    /// The responses that wait until the host has confirmed its leadership. `None` if the machine never holds any.
+    #[doc(hidden)]
+    fn held(&mut self) -> Option<&mut HeldResponses<Self::Response>> {
+        None
+    }
 
     /// The first of the machine's invariants that does not hold, if any. Tests and simulations call this after each
     /// step. `unanswered` is the number of requests that still wait for their response.

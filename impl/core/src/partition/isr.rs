@@ -4,7 +4,7 @@ use bellwether_trace::{ErrorCode, Event, IsrMember, NodeId, Rule};
 
 use super::Partition;
 use super::role::Remote;
-use crate::{AcceptedIsr, BrokerStatus, Effect, Effects, Millis};
+use crate::{AcceptedIsr, BrokerStatus, Confirmation, Effect, Effects, Millis};
 
 /// An AlterPartition request in flight.
 #[derive(Clone, Copy, Debug)]
@@ -101,6 +101,17 @@ impl Partition {
         let (tp, isr, partition_epoch) = (self.tp, self.isr.clone(), self.partition_epoch);
         fx.trace(Event::LearnIsr { tp, error, isr, partition_epoch });
         true
+    }
+
+    /// Begins a round in which this leader asks the replicas that the controller could have elected in its place.
+    #[doc(hidden)]
+    pub fn begin_confirmation(&self, allows_unclean_election: bool) -> Confirmation {
+        // Below min.insync.replicas, replicas outside the ISR are eligible too (KIP-966). Pending members do not count
+        // towards that minimum, because the controller may not have accepted them.
+        let only_isr = !allows_unclean_election && self.isr.len() >= self.effective_min_isr();
+        let known = if only_isr { &self.isr } else { &self.replicas };
+        let electable = known.iter().chain(self.pending.iter().flatten()).copied();
+        Confirmation::new(self.leader_epoch, electable.filter(|id| *id != self.node).collect())
     }
 
     /// The replicas that are eligible to join the ISR.

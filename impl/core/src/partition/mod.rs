@@ -86,7 +86,7 @@
 //! | `role.rs` | metadata, changes of role, and what a leader knows of its followers |
 //! | `leader.rs` | produce requests, acknowledgements and the high watermark |
 //! | `fetch.rs`, `follower.rs` | the leader's and the follower's side of a fetch |
-//! | `isr.rs` | ISR proposals and the controller's responses |
+//! | `isr.rs` | ISR proposals, the controller's responses, and which replicas it could elect |
 //! | `consumer.rs`, `stable.rs` | consumers' fetches, and the last stable offset |
 //! | `transactions.rs` | verification of transactions, and markers |
 //! | `cleaning.rs` | how far the log cleaner may go, and which tombstones and markers it may remove |

@@ -177,22 +177,38 @@ impl Partition {
         if permit.verification == Verification::Off {
             return Ok(TxnAppend { unverified: true, ..event });
         }
-        // A marker since the verification has removed the guard. Another request may have created a new one, so the
-        // numbers must match too (KAFKA-14884).
-        let guard = self.guards.open.get(&producer.id);
-        let valid = guard
-            .zip(permit.guard)
-            .is_some_and(|(guard, own)| self.rules.holds(Rule::TxnVerifyOnce, guard.number == own));
-        if self.rules.on(Rule::TxnVerifyFirst) && !self.rules.holds(Rule::TxnVerifyGuard, valid) {
+        if !self.is_verified(permit) {
             return Err(ResponseError::InvalidTxnState);
         }
         // An unknown producer may normally start with any sequence number, but with KIP-890 every transaction starts at
         // 0.
-        let begins_at_0 = guard.is_some_and(|guard| guard.added.is_some());
+        let begins_at_0 = self.guards.open.get(&producer.id).is_some_and(|guard| guard.added.is_some());
         if begins_at_0 && batch.base_sequence > 0 && self.producers.producer(producer.id).is_none() {
             return Err(ResponseError::OutOfOrderSequenceNumber);
         }
         Ok(TxnAppend { guard: permit.guard, ..event })
+    }
+
+    /// Whether a permit's verification is still open.
+    fn is_verified(&self, permit: &Permit) -> bool {
+        // A marker since the verification has removed the guard. Another request may have created a new one, so the
+        // numbers must match too (KAFKA-14884).
+        let guard = self.guards.open.get(&permit.producer.id);
+        let valid = guard
+            .zip(permit.guard)
+            .is_some_and(|(guard, own)| self.rules.holds(Rule::TxnVerifyOnce, guard.number == own));
+        !self.rules.on(Rule::TxnVerifyFirst) || self.rules.holds(Rule::TxnVerifyGuard, valid)
+    }
+
+    /// Whether the shell should ask for another permit, because a marker has cancelled this one without fencing its
+    /// producer. If the leader adds the partition, that marker may belong to the producer's previous transaction.
+    #[doc(hidden)]
+    pub fn should_verify_again(&self, permit: &Permit) -> bool {
+        permit.verification == Verification::Add
+            && permit.needs_verification()
+            && permit.leader_epoch == self.leader_epoch
+            && self.is_open_for(permit.producer) == Ok(false)
+            && !self.is_verified(permit)
     }
 
     /// Notes that a batch joins its transaction. The transaction is then open here, so its verification is over.
@@ -234,9 +250,10 @@ impl Partition {
                 noted.max_timestamp = known.last_timestamp;
             }
         }
-        // The marker ends the transaction, so it cancels any open verification. With KIP-890, a verification in the
-        // marker's own epoch is for the next transaction, and stays.
-        if self.guards.open.get(&producer.id).is_some_and(|guard| guard.added != Some(producer.epoch)) {
+        // The marker ends the transaction, so it cancels any open verification. If the marker has raised the epoch
+        // (KIP-890), a verification in the marker's own epoch is for the next transaction, and stays.
+        let is_for_next = |guard: &VerificationGuard| raised && guard.added == Some(producer.epoch);
+        if !self.guards.open.get(&producer.id).is_some_and(is_for_next) {
             self.guards.open.remove(&producer.id);
         }
         fx.trace(event(MarkerOutcome::Appends { epoch: noted.producer_epoch, timestamp: batch.max_timestamp }));

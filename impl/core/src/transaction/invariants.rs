@@ -25,6 +25,9 @@ pub(super) fn first(coordinator: &TransactionCoordinator, unanswered: usize) -> 
         (pending.len() == coordinator.commits.waiting().len(), "each pending change waits for its commit"),
         (marker_request.is_none() || coordinator.outbox.is_empty(), "markers are handed over as soon as the host asks"),
         (timers.keeps_invariant(), "an id has one timer"),
-        (pending.len() > CHECKED || waiters() == unanswered, "each request that waits will get a response"),
+        (
+            pending.len() > CHECKED || waiters() + coordinator.held.waiting() == unanswered,
+            "each request that waits will get a response",
+        ),
     ])
 }

@@ -62,8 +62,12 @@
 //!   (`txn.add-waits`), and the transaction is complete only when all have their marker (`txn.complete-marked`,
 //!   `txn.complete-once`).
 //! - **The coordinator fails over.** No response or marker reveals a decision before it is committed
-//!   (`txn.decision-committed`). The next coordinator reads the whole log first (`txn.load-first`), and sends the
-//!   markers of decided transactions again (`txn.resume-markers`).
+//!   (`txn.decision-committed`). The next coordinator reads the whole log first (`txn.load-first`), waits until
+//!   that log is committed (`txn.load-committed`), and sends the markers of decided transactions again
+//!   (`txn.resume-markers`).
+//! - **A deposed coordinator does not know it.** It can store nothing, but its memory is outdated. A final response
+//!   that stores nothing waits until the coordinator has confirmed that it has no successor (`txn.reply-current`,
+//!   `txn.verify-current`).
 //! - **A producer id runs out of epochs.** Epochs have 16 bits. The highest is kept for the markers that fence the last
 //!   producer (`txn.last-epoch`), and the transactional id continues with a new producer id (`txn.init-new-id`,
 //!   `txn.end-new-id`).
@@ -73,7 +77,7 @@
 //! [`TransactionCoordinator`] is a [`Machine`]: the host appends its records and reports the high watermark. The host
 //! also supplies an unused producer id when a request needs one ([`TxnReply::NeedsProducerId`]), and delivers the
 //! markers. It fetches them with [`TxnRequest::NextMarkers`], and reports each partition that has committed its marker
-//! with [`TxnRequest::Marked`].
+//! with [`TxnRequest::Marked`]. It confirms its leadership for the responses in [`Machine::held`].
 //!
 //! # Files
 //!
@@ -112,7 +116,7 @@ use bellwether_wire::coordinator::TransactionRecord;
 use bytes::Bytes;
 
 use crate::host::{TRY_AGAIN, coordinator_error};
-use crate::{Commits, Machine, Millis, Rules, StepContext, Token};
+use crate::{Commits, HeldResponses, Machine, Millis, Rules, StepContext, Token};
 use state::Transaction;
 use timers::Timers;
 
@@ -131,6 +135,7 @@ pub struct TransactionCoordinator {
     pending: BTreeMap<String, Pending>,
     /// The ids of the pending changes, in the order of their records.
     commits: Commits<(), String>,
+    held: HeldResponses<TxnResponse>,
     /// For each decided transaction: the number of its decision, and the partitions that lack their marker.
     unmarked: BTreeMap<String, (u64, BTreeSet<TxnPartition>)>,
     /// The number of decisions so far.
@@ -186,6 +191,7 @@ impl TransactionCoordinator {
             transactions: BTreeMap::new(),
             pending: BTreeMap::new(),
             commits: Commits::default(),
+            held: HeldResponses::new(tp, rules, |_| Err(ResponseError::NotCoordinator)),
             unmarked: BTreeMap::new(),
             decisions: 0,
             outbox: Vec::new(),
@@ -322,12 +328,16 @@ impl Machine for TransactionCoordinator {
         self.commits.commit(high_watermark);
         // The loaded log may end with a decision that the next leader lacks. No marker is sent for it before the
         // commit.
-        if self.stage == Stage::Loaded && self.rules.holds(Rule::TxnDecisionCommitted, self.commits.is_committed()) {
+        if self.stage == Stage::Loaded && self.rules.holds(Rule::TxnLoadCommitted, self.commits.is_committed()) {
             self.activate(at, fx);
         }
         while let Some((id, _)) = self.commits.next_committed() {
             self.stored(at, id, fx);
         }
+    }
+
+    fn held(&mut self) -> Option<&mut HeldResponses<TxnResponse>> {
+        Some(&mut self.held)
     }
 
     fn broken_invariant(&self, unanswered: usize) -> Option<&'static str> {
@@ -350,6 +360,7 @@ impl Machine for TransactionCoordinator {
         }
         let error = ResponseError::NotCoordinator;
         self.pending.values_mut().for_each(|change| change.fail(error, fx));
+        self.held.refuse(fx);
         fx.extend(self.marker_request.map(|token| TxnEffect::Reply { token, response: Err(error) }));
     }
 }

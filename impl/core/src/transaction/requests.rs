@@ -1,6 +1,8 @@
 //! Turns the decision about a request into its event, its record and its response.
 
-use bellwether_trace::{Event, TxnAdd, TxnEnd, TxnInit, TxnOutcome, TxnVerify};
+use std::collections::BTreeSet;
+
+use bellwether_trace::{Event, Producer, Rule, TxnAdd, TxnEnd, TxnInit, TxnOutcome, TxnPartition, TxnVerify};
 use bellwether_wire::ResponseError;
 
 use super::decide::{RequestDecision, Situation};
@@ -8,8 +10,15 @@ use super::state::KIP_890;
 use super::{Pending, TransactionCoordinator, TxnEffect, TxnReply, TxnRequest, Waiter, response_error};
 use crate::{Millis, StepContext, Token};
 
-/// The immediate response. `None` if the response comes in a later step.
+/// The immediate response. `None` if the response is among the effects, or comes in a later step.
 type Handled = Result<Option<TxnReply>, ResponseError>;
+
+/// Who waits for a response.
+struct Requester {
+    token: Token,
+    /// The rule that applies if the response comes from memory.
+    rule: Rule,
+}
 
 impl TransactionCoordinator {
     /// Handles a request: event `txn-init`, `txn-add`, `txn-verify`, `txn-end` or `txn-complete`.
@@ -23,40 +32,28 @@ impl TransactionCoordinator {
     ) -> Handled {
         request.check(&self.config)?;
         let tp = self.tp;
+        let from_producer = Requester { token, rule: Rule::TxnReplyCurrent };
         match request {
             TxnRequest::Init { id, timeout_ms, producer } => {
                 let decision = self.situation(at, &id, unused_id)?.init(timeout_ms, producer);
                 let event = |outcome| Event::TxnInit(TxnInit { tp, id: id.clone(), producer, outcome });
-                self.carry_out(at, token, &id, decision, event, fx)
+                self.carry_out(at, from_producer, &id, decision, event, fx)
             }
             TxnRequest::Add { id, producer, partitions, older } => {
                 let decision = self.situation(at, &id, unused_id)?.add(producer, &partitions, older);
                 let refused = matches!(decision, RequestDecision::Refuse(_));
                 let partitions = if refused { Vec::new() } else { partitions.into_iter().collect() };
                 let event = |outcome| Event::TxnAdd(TxnAdd { tp, id: id.clone(), producer, partitions, outcome });
-                self.carry_out(at, token, &id, decision, event, fx)
+                // With KIP-890, this request is a leader's verification.
+                let requester = if older { from_producer } else { Requester { token, rule: Rule::TxnVerifyCurrent } };
+                self.carry_out(at, requester, &id, decision, event, fx)
             }
             TxnRequest::End { id, producer, commit, older } => {
                 let decision = self.situation(at, &id, unused_id)?.end(producer, commit, older);
                 let event = |outcome| Event::TxnEnd(TxnEnd { tp, id: id.clone(), producer, commit, older, outcome });
-                self.carry_out(at, token, &id, decision, event, fx)
+                self.carry_out(at, from_producer, &id, decision, event, fx)
             }
-            // A decision that is not committed yet need not block the verification. If the decision's marker reaches
-            // the partition before the record, it invalidates the leader's permit (`txn.verify-guard`). Otherwise the
-            // marker follows the record, and ends the transaction that includes it.
-            TxnRequest::Verify { id, producer, partitions } => {
-                let situation = self.situation(at, &id, unused_id)?;
-                let txn = situation.owned_by(producer).map_err(response_error)?;
-                if txn.is_prepared() {
-                    return Err(ResponseError::ConcurrentTransactions);
-                }
-                let (partitions, missing): (Vec<_>, Vec<_>) =
-                    partitions.into_iter().partition(|p| txn.partitions.contains(p));
-                if !partitions.is_empty() {
-                    fx.push(TxnEffect::Trace(Event::TxnVerify(TxnVerify { tp, id, producer, partitions })));
-                }
-                Ok(Some(TxnReply::Missing(missing.into_iter().collect())))
-            }
+            TxnRequest::Verify { id, producer, partitions } => self.verify(at, token, id, producer, partitions, fx),
             TxnRequest::NextMarkers => {
                 self.await_markers(token, fx);
                 Ok(None)
@@ -66,6 +63,33 @@ impl TransactionCoordinator {
                 Ok(Some(TxnReply::Noted))
             }
         }
+    }
+
+    /// Tells a leader which of its partitions are not in the producer's transaction.
+    fn verify(
+        &mut self,
+        at: &StepContext<'_>,
+        token: Token,
+        id: String,
+        producer: Producer,
+        partitions: BTreeSet<TxnPartition>,
+        fx: &mut Vec<TxnEffect>,
+    ) -> Handled {
+        // A decision that is not committed yet need not block the verification. If the decision's marker reaches the
+        // partition before the record, it invalidates the leader's permit (`txn.verify-guard`). Otherwise the marker
+        // follows the record, and ends the transaction that includes it.
+        let (event, response) = match self.situation(at, &id, None)?.owned_by(producer) {
+            Err(error) => (None, Err(response_error(error))),
+            Ok(txn) if txn.is_prepared() => return Err(ResponseError::ConcurrentTransactions),
+            Ok(txn) => {
+                let (partitions, missing): (Vec<_>, Vec<_>) =
+                    partitions.into_iter().partition(|p| txn.partitions.contains(p));
+                let verified = (!partitions.is_empty()).then_some(TxnVerify { tp: self.tp, id, producer, partitions });
+                (verified.map(Event::TxnVerify), Ok(TxnReply::Missing(missing.into_iter().collect())))
+            }
+        };
+        self.held.respond(Rule::TxnVerifyCurrent, event, token, response, fx);
+        Ok(None)
     }
 
     fn situation(
@@ -88,7 +112,7 @@ impl TransactionCoordinator {
     fn carry_out(
         &mut self,
         at: &StepContext<'_>,
-        token: Token,
+        Requester { token, rule }: Requester,
         id: &str,
         decision: RequestDecision,
         event: impl FnOnce(TxnOutcome) -> Event,
@@ -98,12 +122,12 @@ impl TransactionCoordinator {
             RequestDecision::Store(next) => (Ok(TxnReply::Done(next.next_producer())), next),
             RequestDecision::Fence(next) => (Err(ResponseError::ConcurrentTransactions), next),
             RequestDecision::Repeat(producer) => {
-                fx.push(TxnEffect::Trace(event(TxnOutcome::Repeats)));
-                return Ok(Some(TxnReply::Done(producer)));
+                self.held.respond(rule, Some(event(TxnOutcome::Repeats)), token, Ok(TxnReply::Done(producer)), fx);
+                return Ok(None);
             }
             RequestDecision::Refuse(error) => {
-                fx.push(TxnEffect::Trace(event(TxnOutcome::Refuses(error))));
-                return Err(response_error(error));
+                self.held.respond(rule, Some(event(TxnOutcome::Refuses(error))), token, Err(response_error(error)), fx);
+                return Ok(None);
             }
             RequestDecision::Busy => return Err(ResponseError::ConcurrentTransactions),
             RequestDecision::NeedsProducerId => return Ok(Some(TxnReply::NeedsProducerId)),

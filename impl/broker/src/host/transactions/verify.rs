@@ -36,9 +36,33 @@ pub(crate) enum TxnProtocol {
 type Codes = BTreeMap<TxnPartition, i16>;
 
 impl Transactions {
-    /// Gets a permit to append to each of these replicas, with a single request to the coordinator. Each replica comes
-    /// with the first sequence number of its batch, if the batch has one.
+    /// Gets a permit to append to each of these replicas. Each replica comes with the first sequence number of its
+    /// batch, if the batch has one.
     pub(crate) async fn permits(
+        &self,
+        id: &TransactionalId,
+        producer: Producer,
+        txn_protocol: TxnProtocol,
+        batches: &[(Arc<Replica>, Option<i32>)],
+    ) -> Vec<Result<Permit, ResponseError>> {
+        let mut permits = self.verify(id, producer, txn_protocol, batches).await;
+        // The coordinator adds a partition only after the markers of the previous transaction, so one more attempt is
+        // enough.
+        let (cancelled, again): (Vec<_>, Vec<_>) = permits
+            .iter_mut()
+            .zip(batches)
+            .filter(|(permit, (replica, _))| permit.is_ok_and(|permit| replica.should_verify_again(&permit)))
+            .map(|(permit, batch)| (permit, batch.clone()))
+            .unzip();
+        if !again.is_empty() {
+            let renewed = self.verify(id, producer, txn_protocol, &again).await;
+            cancelled.into_iter().zip(renewed).for_each(|(permit, renewed)| *permit = renewed);
+        }
+        permits
+    }
+
+    /// One attempt of [`Transactions::permits`], with a single request to the coordinator.
+    async fn verify(
         &self,
         id: &TransactionalId,
         producer: Producer,
