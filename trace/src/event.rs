@@ -677,4 +677,9 @@ pub enum Event {
     CoordinatorHold(HeldResponse),
     /// A coordinator has confirmed that, and sends a response that it has held back.
     CoordinatorRelease(HeldResponse),
+    /// The request behind a replica's last `read` has asked for `read_committed`, whichever way it was served.
+    TxnIsolation {
+        /// The partition.
+        tp: TopicPartition,
+    },
 }

@@ -1,12 +1,14 @@
 //! Counts what traces exercised: the model's actions, and their outcomes.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use bellwether_model::replication::Action;
 use bellwether_trace::{
     ErrorCode, Event, FetchEffect, FetchResult, MarkerOutcome, NodeId, ShareAction, ShareCall, ShareGroupChange,
     TxnOutcome,
 };
+
+use crate::Unchecked;
 
 /// All outcomes that are distinguished, as "action outcome". Outcomes that the full model cannot reach are left out,
 /// such as AlterPartition with INVALID_REQUEST (a leader's epoch is never the older one).
@@ -262,6 +264,9 @@ pub const OF_COMPACTION: &[&str] = &["clean", "cleaned", "clean-report", "clean-
 /// Outcomes of an OffsetFetch that waits for the offsets of transactions.
 pub const OF_EXACTLY_ONCE: &[&str] = &["stable-fetch stable", "stable-fetch unstable"];
 
+/// Events that depend on a broker's shell, so that a trace of the core alone may lack them.
+const OF_SHELL: &[&str] = &["coordinator-hold", "coordinator-release", "txn-isolation"];
+
 /// Events that are not actions of the model.
 const NO_ACTIONS: &[&str] = &["create", "switch-elr", "delete-topic", "log-start", "forget-producers"];
 
@@ -271,8 +276,10 @@ pub struct Coverage {
     /// By the model's action names. A `start` of a node that ran before counts as a `crash` and a `restart`.
     pub actions: BTreeMap<&'static str, u64>,
     /// By the names in [`OUTCOMES`], [`OUTSIDE_MODEL`], [`OF_GROUPS`], [`OF_TRANSACTIONS`], [`OF_QUORUM`],
-    /// [`OF_SHARES`], [`OF_COMPACTION`] and [`OF_EXACTLY_ONCE`].
+    /// [`OF_SHARES`], [`OF_COMPACTION`] and [`OF_EXACTLY_ONCE`], or else by the name of the event.
     pub outcomes: BTreeMap<&'static str, u64>,
+    /// The checks that the oracle had to skip.
+    pub unchecked: BTreeSet<Unchecked>,
 }
 
 impl Coverage {
@@ -290,6 +297,7 @@ impl Coverage {
 
     /// Adds the coverage of another trace.
     pub fn add(&mut self, other: &Coverage) {
+        self.unchecked.extend(&other.unchecked);
         for (name, n) in &other.actions {
             *self.actions.entry(name).or_default() += n;
         }
@@ -320,8 +328,8 @@ impl Coverage {
 
     /// Counts an outcome of groups, transactions, the quorum, share groups or the cleaner.
     pub(super) fn outcome(&mut self, step: &str, what: &str) {
-        let known =
-            listed(&[OF_QUORUM, OF_GROUPS, OF_TRANSACTIONS, OF_SHARES, OF_COMPACTION, OF_EXACTLY_ONCE], step, what);
+        let lists = [OF_QUORUM, OF_GROUPS, OF_TRANSACTIONS, OF_SHARES, OF_COMPACTION, OF_EXACTLY_ONCE, OF_SHELL];
+        let known = listed(&lists, step, what);
         debug_assert!(known.is_some(), "the outcome {step} {what} is not listed");
         if let Some(name) = known {
             *self.outcomes.entry(name).or_default() += 1;

@@ -25,7 +25,7 @@
 //! # Main types
 //!
 //! - [`validate_files`] and [`judge()`] validate whole runs, and return a [`Verdict`] for each. [`RejectedAt`] explains a
-//!   rejection, and [`Coverage`] counts the actions that occurred.
+//!   rejection, and [`Coverage`] counts the actions that occurred. It also lists what went [`Unchecked`].
 //! - [`LiveOracle`] validates a cluster while it is running.
 //! - [`Oracle`] takes one event at a time.
 //!
@@ -55,6 +55,7 @@ mod compaction;
 mod coverage;
 mod events;
 mod explain;
+mod gaps;
 mod groups;
 mod hindsight;
 mod judge;
@@ -73,10 +74,12 @@ mod registration;
 mod released;
 mod removals;
 mod replication;
+mod responses;
 mod shares;
 mod snapshot;
 mod starts;
 mod transactions;
+mod unchecked;
 mod undetectable;
 mod usage;
 
@@ -108,6 +111,7 @@ pub use partition::PartitionOracle;
 pub use partition::assignments;
 #[doc(hidden)]
 pub use released::*;
+pub use unchecked::Unchecked;
 pub use undetectable::{UNDETECTABLE, undetectable};
 pub use usage::PartitionUsage;
 
@@ -115,6 +119,7 @@ use compaction::Cleaners;
 use groups::Coordinators;
 use projection::Projections;
 use quorum::Quorum;
+use responses::Held;
 use shares::Shares;
 use transactions::Transactions;
 
@@ -169,6 +174,7 @@ pub struct Oracle {
     /// The log cleaners of each partition that has been cleaned.
     cleaners: BTreeMap<TopicPartition, Cleaners>,
     transactions: Transactions,
+    held: Held,
     shares: Shares,
     quorum: Quorum,
     /// The last events of the quorum.
@@ -186,6 +192,7 @@ impl Default for Oracle {
             groups: BTreeMap::new(),
             cleaners: BTreeMap::new(),
             transactions: Transactions::default(),
+            held: Held::default(),
             shares: Shares::default(),
             quorum: Quorum::default(),
             recent: VecDeque::new(),
@@ -212,6 +219,9 @@ impl Oracle {
             return self.step_quorum(file, line);
         }
         self.quorum.observe(self.rules, node, event).map_err(Rejection::of_quorum)?;
+        if let Event::CoordinatorHold(e) | Event::CoordinatorRelease(e) = event {
+            return self.confirm(file, line, e.tp, e.response);
+        }
         if let Some(tp) = event.coordinator() {
             return self.coordinate(file, line, tp);
         }
@@ -245,6 +255,7 @@ impl Oracle {
         let outcome = self.quorum.step(self.rules, line.n, &line.event).map_err(Rejection::of_quorum)?;
         self.nodes.committed = self.quorum.committed();
         self.coverage.outcome(line.event.name(), outcome);
+        self.coverage.unchecked.extend((outcome == "inherited").then_some(unchecked::INHERITED_METADATA));
         if self.recent.len() == RECENT_OF_QUORUM {
             self.recent.pop_front();
         }
@@ -254,18 +265,22 @@ impl Oracle {
 
     /// Checks the next event of a group coordinator.
     fn coordinate(&mut self, file: usize, line: &Line, tp: TopicPartition) -> Result<(), Rejection> {
-        // Ignore deleted topics.
         if self.nodes.is_deleted(tp.topic) {
+            if !matches!(line.event, Event::GroupUnload { .. }) {
+                self.coverage.unchecked.insert(unchecked::DELETED_COORDINATORS);
+            }
             return Ok(());
         }
         let rejection = |why| Rejection::of(tp, why);
         let (Some(coordinators), Some(partition)) = (self.groups.get_mut(&tp), self.partitions.get(&tp)) else {
             return Err(rejection(partition::Reason::new("the offsets topic has no such partition")));
         };
-        let nodes = &self.nodes;
-        let judged = coordinators.step(partition, line.n, &line.event, |topic| nodes.is_deleted(topic));
+        let deleted = |topic| self.nodes.is_deleted(topic);
+        let judged = coordinators.step(partition, line.n, &line.event, deleted, &mut self.coverage.unchecked);
         let judged = judged.map_err(rejection)?;
+        let outdated = coordinators.outdated(line.n, &line.event, deleted);
         self.shares.coordinated(self.rules, partition, line.n, &line.event).map_err(rejection)?;
+        self.respond(tp, line, outdated).map_err(rejection)?;
         // With a rule switched off, the model has outcomes that the coverage does not list.
         if judged && self.rules == Rules::ALL {
             self.coverage.coordinated(&line.event);
@@ -279,8 +294,12 @@ impl Oracle {
         if self.nodes.is_deleted(tp.topic) {
             return Ok(());
         }
-        let checked = self.transactions.step(&self.partitions, tp, line.n, &line.event);
+        let checked = self.transactions.step(&self.partitions, tp, line.n, &line.event, &mut self.coverage.unchecked);
         checked.map_err(|why| Rejection::of(tp, why))?;
+        if transactions::is_of_coordinator(&line.event) {
+            let outdated = self.transactions.outdated(self.rules, tp, line.n, &line.event);
+            self.respond(tp, line, outdated).map_err(|why| Rejection::of(tp, why))?;
+        }
         // With a rule switched off, the model has outcomes that the coverage does not list.
         if self.rules == Rules::ALL {
             self.coverage.coordinated(&line.event);
@@ -309,9 +328,10 @@ impl Oracle {
         if self.nodes.is_deleted(tp.topic) {
             return Ok(());
         }
-        let partition = self.partitions.get(&tp).ok_or_else(|| Rejection::never_created(tp))?;
+        let partition = self.partitions.get_mut(&tp).ok_or_else(|| Rejection::never_created(tp))?;
         let checked = self.cleaners.entry(tp).or_default().step(partition, &self.nodes, line.n, &line.event);
         checked.map_err(|why| Rejection::of(tp, why))?;
+        partition.gaps.follow(line.n, &line.event, 0);
         self.coverage.outcome(line.event.name(), "");
         self.remember(file, line, &[tp]);
         Ok(())
@@ -336,6 +356,7 @@ impl Oracle {
         let cleaners = partition.and_then(|tp| self.cleaners.get(&tp)).filter(|_| compaction::handles(&line.event));
         let is_others = coordinators.is_some()
             || cleaners.is_some()
+            || matches!(line.event, Event::CoordinatorHold(_) | Event::CoordinatorRelease(_))
             || transactions::handles(&line.event)
             || shares::handles(&line.event);
         let replication = oracle.filter(|_| !is_others);
@@ -374,7 +395,7 @@ impl Oracle {
         (&self.partitions, &self.nodes, &self.replicas, &self.groups)
             == (&other.partitions, &other.nodes, &other.replicas, &other.groups)
             && (&self.transactions, &self.shares, &self.quorum) == (&other.transactions, &other.shares, &other.quorum)
-            && self.cleaners == other.cleaners
+            && (&self.cleaners, &self.held) == (&other.cleaners, &other.held)
     }
 
     /// Like [`Oracle::explains_the_same`], but ignores which of two records from different leaders was written first.
@@ -382,7 +403,7 @@ impl Oracle {
         let renumbered = |o: &Oracle| o.partitions.values().map(PartitionOracle::renumbered).collect::<Vec<_>>();
         (&self.nodes, &self.replicas, &self.groups) == (&other.nodes, &other.replicas, &other.groups)
             && (&self.transactions, &self.shares, &self.quorum) == (&other.transactions, &other.shares, &other.quorum)
-            && self.cleaners == other.cleaners
+            && (&self.cleaners, &self.held) == (&other.cleaners, &other.held)
             && renumbered(self) == renumbered(other)
     }
 

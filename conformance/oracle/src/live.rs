@@ -4,14 +4,14 @@
 //! the oracle holds back all events from the oldest open decision on. An interim result comes from a copy of the oracle
 //! that treats the open decisions as lost.
 
-use std::collections::VecDeque;
+use std::collections::{BTreeSet, VecDeque};
 use std::path::PathBuf;
 
 use bellwether_trace::{Line, LogEnd, TopicPartition};
 
 use super::lost::DecisionTracker;
 use super::usage::{PartitionUsage, Usage};
-use super::{Oracle, RejectedAt};
+use super::{Oracle, RejectedAt, Unchecked};
 
 /// An oracle for the events of a cluster that started empty, in an order in which causes precede their effects.
 #[derive(Debug, Default)]
@@ -30,6 +30,8 @@ pub struct Interim {
     pub rejected_at: Option<RejectedAt>,
     /// How each partition was used, up to that event. A deleted partition appears only if it had lost records.
     pub partitions: Vec<PartitionUsage>,
+    /// The checks that the oracle had to skip.
+    pub unchecked: BTreeSet<Unchecked>,
 }
 
 #[derive(Clone, Debug, Default)]
@@ -90,6 +92,10 @@ impl Judged {
     }
 
     fn interim(&self, unwritten: &[(TopicPartition, LogEnd)]) -> Interim {
-        Interim { rejected_at: self.rejected_at.clone(), partitions: self.usage.partitions(&self.oracle, unwritten) }
+        Interim {
+            rejected_at: self.rejected_at.clone(),
+            partitions: self.usage.partitions(&self.oracle, unwritten),
+            unchecked: self.oracle.coverage.unchecked.clone(),
+        }
     }
 }

@@ -17,6 +17,7 @@ use super::batches::Batches;
 use super::clients;
 use super::events::{action_of, difference, event_of, request_now, request_of};
 use super::explain::{self, Shown};
+use super::gaps::Gaps;
 use super::kafka::KafkaPartition;
 use super::late::is_answered;
 use super::ledger::Ledger;
@@ -90,6 +91,7 @@ pub struct PartitionOracle {
     pub(super) ledger: Ledger,
     /// The log starts, which the model does not know.
     pub(super) starts: LogStarts,
+    pub(super) gaps: Gaps,
     pub(super) kafka: KafkaPartition,
     pub(super) recent: VecDeque<Shown>,
 }
@@ -159,6 +161,7 @@ impl PartitionOracle {
             batches: Batches::new(starts.len()),
             ledger: Ledger::default(),
             starts: LogStarts::new(starts.len()),
+            gaps: Gaps::default(),
             kafka: KafkaPartition::default(),
             recent: VecDeque::new(),
         })
@@ -605,6 +608,15 @@ impl PartitionOracle {
     pub(super) fn leads_in(&self, node: NodeId) -> Option<u32> {
         let leader = self.names.replica(node).filter(|b| self.state.leads(*b))?;
         Some(self.state.view(leader)?.leader_epoch)
+    }
+
+    /// The log of a node's replica.
+    pub(super) fn log_of(&self, node: NodeId) -> Option<&EpochRuns> {
+        Some(&self.state.broker(self.names.replica(node)?)?.log)
+    }
+
+    pub(super) fn had_unclean_election(&self) -> bool {
+        self.state.used.unclean > 0
     }
 
     /// The state as text.

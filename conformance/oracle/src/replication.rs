@@ -10,7 +10,8 @@ use super::coverage::Seen;
 use super::groups::{Coordinators, OFFSETS_TOPIC};
 use super::partition::PartitionOracle;
 use super::projection::Projections;
-use super::{Oracle, Rejection};
+use super::transactions::STATE_TOPIC;
+use super::{Oracle, Rejection, unchecked};
 
 /// The partitions whose oracles must see an event, or why the event is wrong as a whole.
 type Affected = Result<Vec<TopicPartition>, Rejection>;
@@ -107,6 +108,7 @@ impl Oracle {
             partition.check_return(node, event).map_err(rejection)?;
         }
         partition.step(&self.nodes, node, event).map_err(rejection)?;
+        partition.gaps.follow(node, event, before.map_or(0, i64::from));
         let entry = self.transactions.replicated(partition, node, event).map_err(rejection)?;
         self.shares.replicated(tp, partition, node, event);
         if let Some(cleaners) = self.cleaners.get_mut(&tp) {
@@ -120,9 +122,6 @@ impl Oracle {
             lost.for_each(|(_, assigned)| assigned.retain(|other| *other != tp));
         }
         if let Some(coordinators) = self.groups.get_mut(&tp) {
-            if matches!(event, Event::LogStart { .. }) {
-                coordinators.shortened();
-            }
             coordinators.replicated(partition, node, event, entry).map_err(rejection)?;
         }
         Ok(())
@@ -152,6 +151,7 @@ impl Oracle {
         seen.first = self.nodes.incarnation(node) == 0;
         self.nodes.started(node, clean);
         self.groups.values_mut().for_each(|coordinators| coordinators.started(node));
+        self.held.started(node);
         self.shares.started(node);
         Ok(replicas)
     }
@@ -248,6 +248,8 @@ impl Oracle {
             if topic == OFFSETS_TOPIC {
                 self.groups.insert(tp, Coordinators::new(self.rules));
             }
+        } else if [OFFSETS_TOPIC, STATE_TOPIC].contains(&topic) {
+            self.coverage.unchecked.insert(unchecked::KAFKA_COORDINATORS);
         }
         Ok(())
     }

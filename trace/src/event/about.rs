@@ -119,6 +119,7 @@ impl Event {
             Event::DiscardLog(_) => "discard-log",
             Event::CoordinatorHold(_) => "coordinator-hold",
             Event::CoordinatorRelease(_) => "coordinator-release",
+            Event::TxnIsolation { .. } => "txn-isolation",
         }
     }
 
@@ -155,7 +156,7 @@ impl Event {
             | Event::LearnIsr { tp, .. } => Some(*tp),
             Event::TxnLoad(e) => Some(e.tp),
             Event::TxnUnload { tp } => Some(*tp),
-            Event::TxnRefused { tp } => Some(*tp),
+            Event::TxnRefused { tp } | Event::TxnIsolation { tp } => Some(*tp),
             Event::TxnInit(e) => Some(e.tp),
             Event::TxnAdd(e) => Some(e.tp),
             Event::TxnVerify(e) => Some(e.tp),

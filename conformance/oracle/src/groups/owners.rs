@@ -66,10 +66,10 @@ pub(super) fn check_assignment(
 }
 
 /// Checks that a new coordinator has the assignments that are in its log.
-pub(super) fn check_loaded(groups: &Groups, e: &GroupOwners) -> Result<(), Reason> {
+pub(super) fn check_loaded(groups: &Groups, adopted: &BTreeSet<String>, e: &GroupOwners) -> Result<(), Reason> {
     let names: Vec<&String> = e.assignments.iter().map(|assignment| &assignment.group).collect();
     need(ascending(&names), || "groups must be sorted and unique".into())?;
-    for loaded in &e.assignments {
+    for loaded in e.assignments.iter().filter(|loaded| !adopted.contains(&loaded.group)) {
         let group = groups.get(&loaded.group);
         check_assignment(group, loaded, false)?;
         group.map_or(Ok(()), |group| check_decoded(&loaded.group, group, &loaded.members))?;

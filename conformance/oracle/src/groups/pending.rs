@@ -7,7 +7,7 @@ use bellwether_model::rules::Rules;
 use bellwether_trace::{GroupOffset, StableFetch, TopicId, TopicPartition};
 
 use super::super::partition::Reason;
-use super::broken_by;
+use super::fetches::broken_by;
 use super::state::{Committed, Group};
 
 /// For each partition, the pending commits in log order, each as a producer id and an offset. The offset becomes `None`

@@ -257,7 +257,7 @@ impl Group {
     }
 
     /// KIP-848: sets the state of a member, adding it if necessary.
-    fn put(&mut self, member: &str, instance: Option<&String>, state: &GroupMember) {
+    pub(super) fn put(&mut self, member: &str, instance: Option<&String>, state: &GroupMember) {
         let known = self.members.entry(member.to_owned()).or_default();
         let before = std::mem::replace(&mut known.state, state.clone());
         let is_given_back =

@@ -118,6 +118,16 @@ impl Ledger {
             .collect()
     }
 
+    /// Whether a replica's log has a batch of this transaction that begins at one of these offsets.
+    pub fn has_batch(&self, state: &State<EpochRuns>, broker: BrokerId, span: &Span, offsets: Range<i64>) -> bool {
+        let offsets = offsets.start.max(span.first)..offsets.end.min(span.last + 1);
+        let Some(log) = state.broker(broker).map(|b| &b.log).filter(|_| !offsets.is_empty()) else { return false };
+        let later = self.entries.range(Position { end: offsets.start + 1, leader_epoch: 0 }..);
+        let own = later.filter(|(position, _)| position.is_in(log)).map(|(_, batch)| batch);
+        own.take_while(|(base, _)| *base < offsets.end)
+            .any(|(base, entry)| *base >= offsets.start && entry.producer.id == span.producer)
+    }
+
     /// A leader has appended a batch.
     pub fn insert(&mut self, position: Position, base_offset: i64, entry: Entry) {
         self.entries.insert(position, (base_offset, entry));

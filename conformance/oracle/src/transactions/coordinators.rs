@@ -12,6 +12,7 @@ use bellwether_trace::{
 
 use super::super::ledger::Position;
 use super::super::partition::{PartitionOracle, Reason};
+use super::super::unchecked::{ADOPTED_TRANSACTIONS, LATE_LOAD, Skipped};
 use super::steps::{Before, decision, describe, entry, is_same_transaction};
 use super::{Checked, guard, need, transactional_id};
 
@@ -25,9 +26,10 @@ pub(super) struct Coordinators {
     nodes: BTreeMap<NodeId, Coordinator>,
     /// The high watermark of each leader, by node and leader epoch.
     led: BTreeMap<(NodeId, i64), i64>,
-    /// Committed records were lost or deleted. With compaction a log may then lack any record, so what a coordinator
-    /// loads is taken as given, unless it is only a part of the last record.
-    lost: bool,
+    /// The latest of the coordinators that have stopped.
+    stopped: Option<Coordinator>,
+    /// A coordinator has loaded a log that lacks committed records.
+    pub lost: bool,
 }
 
 /// The coordinator on one node.
@@ -63,6 +65,35 @@ impl Coordinators {
         Some((coordinator.leader_epoch, coordinator.states.get(id)?))
     }
 
+    /// The coordinator with the highest epoch so far.
+    fn latest(&self) -> Option<&Coordinator> {
+        self.stopped.iter().chain(self.nodes.values()).max_by_key(|coordinator| coordinator.leader_epoch)
+    }
+
+    /// The state of a transactional id at the latest coordinator.
+    pub(super) fn current(&self, id: &str) -> Option<&TxnState> {
+        self.latest()?.states.get(id)
+    }
+
+    /// Whether a later coordinator than this node's has begun to serve.
+    pub(super) fn has_successor(&self, node: NodeId) -> bool {
+        self.nodes.get(&node).zip(self.latest()).is_some_and(|(own, latest)| own.leader_epoch < latest.leader_epoch)
+    }
+
+    /// Whether the latest coordinator has another state than this node's, which does not allow the event's response.
+    pub(super) fn contradicts(&self, rules: Rules, node: NodeId, event: &Event, own_id: bool) -> bool {
+        let Some((latest, id)) = self.latest().zip(transactional_id(event)) else { return false };
+        let (state, retry_epoch) = (latest.states.get(id), latest.retry_epochs.get(id).copied());
+        state != self.state(node, id).map(|(_, own)| own)
+            && !matches!(event, Event::TxnEnd(e) if latest.fences_zombie(e))
+            && Before { state, pending: false, retry_epoch, own_id, rules }.judge(event).is_err()
+    }
+
+    fn stop(&mut self, node: NodeId) {
+        let stopped = self.stopped.take().into_iter().chain(self.nodes.remove(&node));
+        self.stopped = stopped.max_by_key(|coordinator| coordinator.leader_epoch);
+    }
+
     /// The coordinator that takes a step on a node, in this leader epoch if the event names one.
     fn serving(&mut self, rules: Rules, node: NodeId, leader_epoch: Option<i32>) -> Result<&mut Coordinator, Reason> {
         let loaded = self.nodes.get(&node).map(|coordinator| coordinator.leader_epoch);
@@ -76,10 +107,9 @@ impl Coordinators {
     pub(super) fn replicated(&mut self, partition: &PartitionOracle, node: NodeId, event: &Event) -> Checked {
         match *event {
             Event::Start { .. } => {
-                self.nodes.remove(&node);
+                self.stop(node);
                 self.led.retain(|(leader, _), _| *leader != node);
             }
-            Event::LogStart { .. } => self.lost = true,
             Event::Apply { high_watermark, .. } | Event::HighWatermark { high_watermark, .. } => {
                 self.led.extend(partition.leads_in(node).map(|epoch| ((node, epoch.into()), high_watermark)));
             }
@@ -105,14 +135,15 @@ impl Coordinators {
         node: NodeId,
         event: &Event,
         own_id: bool,
+        skipped: &mut Skipped,
     ) -> Result<Option<Event>, Reason> {
         if let Event::TxnLoad(load) = event {
-            return self.load(partition, node, load).map(|()| None);
+            return self.load(partition, node, load, skipped).map(|()| None);
         }
         let rules = partition.config.rules;
         let coordinator = self.serving(rules, node, None)?;
         match event {
-            Event::TxnUnload { .. } => _ = self.nodes.remove(&node),
+            Event::TxnUnload { .. } => self.stop(node),
             Event::TxnRefused { .. } => need(coordinator.due.take().is_some(), "no append was pending")?,
             _ if coordinator.due.is_some() => return Err(Reason::new("the previous change is not in the log yet")),
             Event::TxnEnd(e) if coordinator.fences_zombie(e) => {}
@@ -139,13 +170,13 @@ impl Coordinators {
         Ok(None)
     }
 
-    fn load(&mut self, partition: &PartitionOracle, node: NodeId, load: &TxnLoad) -> Checked {
+    fn load(&mut self, partition: &PartitionOracle, node: NodeId, load: &TxnLoad, skipped: &mut Skipped) -> Checked {
         let (rules, leader_epoch) = (partition.config.rules, load.leader_epoch);
         need(!self.nodes.contains_key(&node), "the previous coordinator has not unloaded the partition")?;
-        let Some(high_watermark) = self.led.get(&(node, leader_epoch.into())) else {
+        let Some(&high_watermark) = self.led.get(&(node, leader_epoch.into())) else {
             return Err(Reason::new(format!("the node is not the leader in epoch {leader_epoch}")));
         };
-        guard(guards::may_act(rules, load.log_end, *high_watermark), "what it has read is not all committed")?;
+        guard(guards::may_act_on_loaded(rules, load.log_end, high_watermark), "what it has read is not all committed")?;
         need(load.transactions.is_sorted_by(|a, b| a.id < b.id), "transactional ids must be sorted and unique")?;
         let states = load.transactions.iter().map(|txn| (txn.id.clone(), txn.state.clone())).into_map();
         // If the node has lost leadership in the meantime, its log may have changed since the coordinator read it.
@@ -155,33 +186,49 @@ impl Coordinators {
             let last = Position::last_of(&broker.log);
             guard(guards::may_serve(rules, load.log_end, last.end), "it has not read the log to its end")?;
             self.lost |= self.committed.leader_epoch < leader_epoch && !self.committed.is_in(&broker.log);
-            self.committed = self.committed.max(last);
-            self.compare(rules, &broker.log, &states)?;
+            if last.end <= high_watermark {
+                self.committed = self.committed.max(last);
+            }
+            if !self.compare(rules, &broker.log, partition.gaps.uncertain_below(node, self.lost), &states)? {
+                self.lost = true;
+                skipped.insert(ADOPTED_TRANSACTIONS);
+            }
+        } else if !self.records.is_empty() || !states.is_empty() {
+            skipped.insert(LATE_LOAD);
         }
         for txn in &load.transactions {
             let resumed = guards::may_take_over(rules, txn.state.phase.into(), txn.resumes);
             guard(resumed, "exactly the decided transactions must get their markers again")?;
         }
+        self.stopped.take_if(|stopped| stopped.leader_epoch <= leader_epoch);
         self.nodes.insert(node, Coordinator { leader_epoch, states, ..Coordinator::default() });
         Ok(())
     }
 
-    /// Checks that a new coordinator has found what is in its log.
-    fn compare(&self, rules: Rules, log: &EpochRuns, found: &BTreeMap<String, TxnState>) -> Checked {
+    /// Checks that a new coordinator has found what is in its log. The log may lack any record below the offset
+    /// `uncertain`. Returns false if that has to excuse a difference.
+    fn compare(
+        &self,
+        rules: Rules,
+        log: &EpochRuns,
+        uncertain: i64,
+        found: &BTreeMap<String, TxnState>,
+    ) -> Result<bool, Reason> {
+        let mut is_exact = true;
         for id in self.records.keys().chain(found.keys()).collect::<BTreeSet<_>>() {
             let last = self.records.get(id).and_then(|records| records.iter().rfind(|(at, _)| at.is_in(log)));
             let (due, found) = (last.and_then(|(_, state)| state.as_ref()), found.get(id));
             if let Some((due, found)) = due.zip(found).filter(|(due, found)| is_same_transaction(due, found)) {
                 check_loaded(rules, id, entry(due), entry(found))?;
-            } else if !self.lost
-                && let Err(rule) = guards::may_serve(rules, found, due)
-            {
+            } else if last.is_some_and(|(at, _)| at.end <= uncertain) {
+                is_exact &= found == due;
+            } else if let Err(rule) = guards::may_serve(rules, found, due) {
                 let why = format!("for {id}, the log has {}", due.map_or("nothing".into(), describe));
                 let decided = due.and_then(decision).is_some();
                 return Err(Reason::named(if decided { Invariant::TxnOutcomeKept.id() } else { rule.id() }, why));
             }
         }
-        Ok(())
+        Ok(is_exact)
     }
 }
 

@@ -83,6 +83,11 @@ impl Verifications {
         }
     }
 
+    /// Whether the leader waits for a coordinator to add its partition to the producer's transaction.
+    pub(super) fn is_adding(&self, producer: Producer) -> bool {
+        self.open.get(&producer.id).is_some_and(|open| open.asked.contains(&(Asked::Add, producer.epoch)))
+    }
+
     pub(super) fn append(&mut self, rules: Rules, view: &View, e: &TxnAppend) -> Checked {
         let Producer { id, epoch } = e.producer;
         check_epoch(rules, view, e.producer)?;
@@ -140,7 +145,7 @@ impl Verifications {
                 guard(raised, "the producer must get the marker's epoch")?;
                 let last = self.open.get(&id).and_then(|verification| verification.asked.last());
                 if !last.is_some_and(|(how, asked)| {
-                    guards::outlives_marker(*how == Asked::Add, (*asked).into(), marker.epoch)
+                    guards::outlives_marker(marker.raised && *how == Asked::Add, (*asked).into(), marker.epoch)
                 }) {
                     self.open.remove(&id);
                 }

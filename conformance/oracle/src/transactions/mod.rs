@@ -4,10 +4,11 @@
 //! The steps of a coordinator are in [`steps`], those of a partition in [`leader`], and those of a consumer in
 //! [`reads`]. This module connects them: a transaction's first record needs a coordinator's confirmation, a marker
 //! needs a committed decision, and a completion needs committed markers. The logs that [`PartitionOracle`] tracks
-//! determine what is stored and committed.
+//! determine what is stored and committed. [`endings`] compares how a transaction ends on both sides.
 
 mod coordinators;
 mod decisions;
+mod endings;
 mod leader;
 mod reads;
 mod replicas;
@@ -15,21 +16,24 @@ mod steps;
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use bellwether_model::coordinator_log::may_respond;
 use bellwether_model::rules::Rules;
 use bellwether_model::transactions::guards::{self, GuardResult};
 use bellwether_trace::{
-    Event, Invariant, NodeId, Producer, TopicId, TopicPartition, TxnOutcome, TxnPartition, TxnState,
+    Event, Invariant, NodeId, Producer, Rule, TopicId, TopicPartition, TxnOutcome, TxnPartition, TxnState,
 };
 
 use super::ledger::Entry;
 use super::partition::{PartitionOracle, Reason};
+use super::responses::is_from_memory;
+use super::unchecked::{DELETED_COORDINATORS, RECREATED_TOPIC, Skipped};
 use coordinators::{Coordinators, stored_by};
 use decisions::Decisions;
 use leader::Asked;
 use replicas::Replicas;
 
 /// The topic that stores the states of transactional ids.
-const STATE_TOPIC: &str = "__transaction_state";
+pub(super) const STATE_TOPIC: &str = "__transaction_state";
 
 type Checked = Result<(), Reason>;
 type Partitions = BTreeMap<TopicPartition, PartitionOracle>;
@@ -44,21 +48,33 @@ pub(super) struct Transactions {
     topics: BTreeMap<String, TopicId>,
     /// The names of deleted topics. A coordinator may treat such a topic as missing even after it was created again.
     deleted: BTreeSet<String>,
-    /// The transactional id that each producer id was given to.
-    owners: BTreeMap<i64, String>,
+    /// The transactional id that each producer id was given to, with its coordinator's partition.
+    owners: BTreeMap<i64, (String, TopicPartition)>,
+    /// The producer ids that have opened a transaction without a verification.
+    unverified: BTreeSet<i64>,
+    /// The producer ids whose undecided transaction an administrator has committed in some partition.
+    forced_commits: BTreeSet<i64>,
 }
 
 /// Whether this oracle checks the event. Transactional offset commits belong to the oracle for groups.
 pub(super) fn handles(event: &Event) -> bool {
-    is_of_replica(event)
-        || transactional_id(event).is_some()
+    is_of_replica(event) || is_of_coordinator(event)
+}
+
+pub(super) fn is_of_coordinator(event: &Event) -> bool {
+    transactional_id(event).is_some()
         || matches!(event, Event::TxnLoad(_) | Event::TxnUnload { .. } | Event::TxnRefused { .. })
 }
 
 fn is_of_replica(event: &Event) -> bool {
     matches!(
         event,
-        Event::TxnAsk(_) | Event::TxnAppend(_) | Event::TxnMarker(_) | Event::TxnForget(_) | Event::TxnRead(_)
+        Event::TxnAsk(_)
+            | Event::TxnAppend(_)
+            | Event::TxnMarker(_)
+            | Event::TxnForget(_)
+            | Event::TxnRead(_)
+            | Event::TxnIsolation { .. }
     )
 }
 
@@ -139,15 +155,25 @@ impl Transactions {
     }
 
     /// Checks an event that this oracle [`handles`].
-    pub(super) fn step(&mut self, partitions: &Partitions, tp: TopicPartition, node: NodeId, event: &Event) -> Checked {
+    pub(super) fn step(
+        &mut self,
+        partitions: &Partitions,
+        tp: TopicPartition,
+        node: NodeId,
+        event: &Event,
+        skipped: &mut Skipped,
+    ) -> Checked {
         let (Some(partition), Some(replicas)) = (partitions.get(&tp), self.replicas.get_mut(&tp)) else {
             return Err(Reason::new("the partition was never created"));
         };
         if !is_of_replica(event) {
-            return self.coordinate(partitions, partition, node, event);
+            return self.coordinate(partitions, partition, node, event, skipped);
         }
         // The coordinators of a deleted topic go on for a while, and their events are ignored.
         let unseen = self.deleted.contains(STATE_TOPIC);
+        if unseen && matches!(event, Event::TxnMarker(_) | Event::TxnAppend(_)) {
+            skipped.insert(DELETED_COORDINATORS);
+        }
         match event {
             Event::TxnMarker(e) if !e.forced && !unseen => {
                 self.decisions.check(partition.config.rules, &replicas.name, e)?
@@ -157,17 +183,77 @@ impl Transactions {
             }
             _ => {}
         }
-        replicas.step(partition, node, event)
+        replicas.step(partition, node, event, skipped)?;
+        match event {
+            Event::TxnAppend(e) => self.check_opened(partitions, partition, node, e, skipped),
+            Event::TxnMarker(e) if e.forced => self.check_forced(partition, node, e, skipped),
+            _ => Ok(()),
+        }
     }
 
-    fn coordinate(&mut self, partitions: &Partitions, log: &PartitionOracle, node: NodeId, event: &Event) -> Checked {
+    pub(super) fn is_state_partition(&self, tp: TopicPartition) -> bool {
+        self.coordinators.contains_key(&tp)
+    }
+
+    /// Why the response of an accepted step must not be sent, if a later coordinator would respond otherwise.
+    pub(super) fn outdated(&self, rules: Rules, tp: TopicPartition, node: NodeId, event: &Event) -> Option<Reason> {
+        let coordinators = self.coordinators.get(&tp).filter(|_| is_from_memory(event))?;
+        let broken = |rule| may_respond(rules, rule, coordinators.has_successor(node)).err();
+        let (to_leader, to_producer) = (broken(Rule::TxnVerifyCurrent), broken(Rule::TxnReplyCurrent));
+        let rule = match event {
+            Event::TxnVerify(_) => to_leader?,
+            // The event does not say who has asked, so both rules must forbid the response.
+            Event::TxnAdd(e) => {
+                let (to_leader, to_producer) = to_leader.zip(to_producer)?;
+                if self.replicas.values().any(|of| of.is_adding(e.producer)) { to_leader } else { to_producer }
+            }
+            _ => to_producer?,
+        };
+        let id = transactional_id(event)?;
+        coordinators.contradicts(rules, node, event, self.has_own_id(event)).then(|| {
+            let current = coordinators.current(id).map_or("nothing".into(), steps::describe);
+            Reason::breaks(rule, format!("the response is outdated: for {id}, a later coordinator has {current}"))
+        })
+    }
+
+    /// A coordinator sends a response from memory.
+    pub(super) fn told(&mut self, response: &Event) {
+        match response {
+            Event::TxnVerify(e) => self.agree(Asked::Verify, e.producer, &e.partitions),
+            Event::TxnAdd(e) if e.outcome == TxnOutcome::Repeats => self.agree(Asked::Add, e.producer, &e.partitions),
+            _ => {}
+        }
+    }
+
+    /// Whether the producer id in a request has belonged to the request's transactional id.
+    fn has_own_id(&self, event: &Event) -> bool {
+        let owner = producer_of(event).and_then(|producer| self.owners.get(&producer.id));
+        owner.is_some_and(|(id, _)| Some(id.as_str()) == transactional_id(event))
+    }
+
+    fn coordinate(
+        &mut self,
+        partitions: &Partitions,
+        log: &PartitionOracle,
+        node: NodeId,
+        event: &Event,
+        skipped: &mut Skipped,
+    ) -> Checked {
         let id = transactional_id(event).unwrap_or_default();
-        let own_id = producer_of(event).and_then(|p| self.owners.get(&p.id)).is_some_and(|owner| owner == id);
+        let own_id = self.has_own_id(event);
         let coordinators = self.coordinators.get_mut(&log.tp);
         let coordinators = coordinators.ok_or_else(|| Reason::new(format!("{STATE_TOPIC} has no such partition")))?;
-        let stored = coordinators.step(log, node, event, own_id)?;
+        let stored = coordinators.step(log, node, event, own_id, skipped)?;
+        let is_deposed = coordinators.has_successor(node);
+        match (event, stored.as_ref().and_then(stored_by)) {
+            _ if is_deposed => {}
+            (Event::TxnLoad(e), _) => e.transactions.iter().try_for_each(|txn| self.check_decided(&txn.state))?,
+            (_, Some(state)) => self.check_decided(state)?,
+            _ => {}
+        }
         if let Some(state) = stored_by(event) {
-            let owner = self.owners.entry(state.next_id.unwrap_or(state.producer.id)).or_insert_with(|| id.to_owned());
+            let producer = state.next_id.unwrap_or(state.producer.id);
+            let (owner, _) = self.owners.entry(producer).or_insert_with(|| (id.to_owned(), log.tp));
             need(owner == id, "another transactional id has this producer id")?;
         }
         let current = self.coordinators.get(&log.tp).and_then(|coordinators| coordinators.state(node, id));
@@ -175,12 +261,11 @@ impl Transactions {
             (Event::TxnLoad(e), ..) => {
                 e.transactions.iter().for_each(|txn| self.decisions.send(e.leader_epoch, &txn.state, None));
             }
-            (Event::TxnVerify(e), ..) => self.agree(Asked::Verify, e.producer, &e.partitions),
-            (Event::TxnAdd(e), ..) if e.outcome == TxnOutcome::Repeats => {
-                self.agree(Asked::Add, e.producer, &e.partitions)
-            }
             (Event::TxnComplete(_), _, Some((epoch, state))) => {
-                self.check_marked(log.config.rules, partitions, epoch, state)?
+                self.check_marked(log.config.rules, partitions, epoch, state, skipped)?;
+                if !is_deposed {
+                    self.check_closed(partitions, epoch, state, skipped)?;
+                }
             }
             (_, Some(Event::TxnAdd(e)), _) => self.agree(Asked::Add, e.producer, &e.partitions),
             (_, Some(Event::TxnEnd(e)), Some((epoch, state))) => self.decisions.send(epoch, state, Some(e.older)),
@@ -204,14 +289,22 @@ impl Transactions {
     }
 
     /// Checks that each partition of a decided transaction has committed its marker, or does not exist.
-    fn check_marked(&self, rules: Rules, partitions: &Partitions, coordinator_epoch: i32, state: &TxnState) -> Checked {
+    fn check_marked(
+        &self,
+        rules: Rules,
+        partitions: &Partitions,
+        coordinator_epoch: i32,
+        state: &TxnState,
+        skipped: &mut Skipped,
+    ) -> Checked {
         let lacks_marker = |name: &&TxnPartition| {
             let found = self.find(name).and_then(|tp| self.replicas.get(&tp).zip(partitions.get(&tp)));
             let markers = self.decisions.markers(coordinator_epoch, state, name);
             found.is_some_and(|(replicas, partition)| !markers.iter().any(|at| replicas.has_committed(partition, *at)))
         };
-        let existing = state.partitions.iter().filter(|name| !self.deleted.contains(&name.topic));
-        let unmarked: Vec<_> = existing.filter(lacks_marker).collect();
+        let (excused, unmarked): (Vec<_>, Vec<_>) =
+            state.partitions.iter().filter(lacks_marker).partition(|name| self.deleted.contains(&name.topic));
+        skipped.extend(excused.first().map(|_| RECREATED_TOPIC));
         let why =
             unmarked.first().map(|name| format!("{}-{} has not committed its marker", name.topic, name.partition));
         guard(guards::is_marked(rules, unmarked.len()), why.unwrap_or_default())

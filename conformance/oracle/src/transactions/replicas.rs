@@ -5,16 +5,18 @@ use std::collections::BTreeMap;
 use bellwether_model::replication::guards::may_produce;
 use bellwether_model::rules::Rules;
 use bellwether_model::transactions::guards;
-use bellwether_trace::{Event, Invariant, MarkerOutcome, NodeId, Producer, ProducerBatch, TxnPartition};
+use bellwether_trace::{Event, Invariant, MarkerOutcome, NodeId, Producer, ProducerBatch, TxnPartition, TxnRead};
 
 use super::super::groups::OFFSETS_TOPIC;
 use super::super::ledger::{Content, Entry, Position, View};
 use super::super::partition::{PartitionOracle, Reason};
+use super::super::unchecked::{CLEANED_ABORTS, Skipped};
 use super::leader::{Asked, Verifications, check_epoch};
 use super::reads::Read;
 use super::{Checked, guard, invariant, need};
 
 const UNFINISHED: &str = "the previous event of this replica announces another one";
+const NO_READ: &str = "the previous event of this replica is not a `read`";
 
 /// What the replicas of a partition have in memory, besides what follows from their logs.
 #[derive(Clone, Debug)]
@@ -25,6 +27,8 @@ pub(super) struct Replicas {
     announced: BTreeMap<NodeId, Announced>,
     /// The replicas whose last event is a `read`.
     reads: BTreeMap<NodeId, Read>,
+    /// The replicas whose last event is a `txn-read`, each with the result if every cleaner's runs are traced.
+    isolated: BTreeMap<NodeId, Checked>,
     /// The highest high watermark of each leader epoch since the first transaction.
     committed: BTreeMap<i64, i64>,
     /// A replica has said that the log is compacted.
@@ -50,13 +54,18 @@ enum Announced {
 
 impl Replicas {
     pub(super) fn new(name: TxnPartition) -> Replicas {
-        let (verifications, announced, reads, committed) = Default::default();
-        Replicas { name, verifications, announced, reads, committed, compacted: false }
+        let (verifications, announced, reads, isolated, committed) = Default::default();
+        Replicas { name, verifications, announced, reads, isolated, committed, compacted: false }
     }
 
     /// A coordinator says that this partition is in the producer's transaction.
     pub(super) fn agree(&mut self, asked: Asked, producer: Producer) {
         self.verifications.values_mut().for_each(|(_, verifications)| verifications.agree(asked, producer));
+    }
+
+    /// Whether a leader waits for a coordinator to add this partition to the producer's transaction.
+    pub(super) fn is_adding(&self, producer: Producer) -> bool {
+        self.verifications.values().any(|(_, verifications)| verifications.is_adding(producer))
     }
 
     /// Whether a batch is committed, or was committed before the replicas lost it.
@@ -66,16 +75,26 @@ impl Replicas {
     }
 
     /// Checks a replica's event of transactions.
-    pub(super) fn step(&mut self, partition: &PartitionOracle, node: NodeId, event: &Event) -> Checked {
+    pub(super) fn step(
+        &mut self,
+        partition: &PartitionOracle,
+        node: NodeId,
+        event: &Event,
+        skipped: &mut Skipped,
+    ) -> Checked {
         let here =
             partition.names.replica(node).ok_or_else(|| Reason::new("the node has no replica of the partition"))?;
         need(!self.announced.contains_key(&node), UNFINISHED)?;
         let (rules, view, read) = (partition.config.rules, partition.ledger.view(here), self.reads.remove(&node));
+        let isolated = self.isolated.remove(&node);
         let next = match event {
             Event::TxnRead(e) => {
-                self.compacted |= e.compacted;
-                let read = read.ok_or_else(|| Reason::new("the previous event of this replica is not a `read`"))?;
-                return read.check(rules, view, e, self.compacted);
+                let read = read.ok_or_else(|| Reason::new(NO_READ))?;
+                return self.check_read(partition, node, read, e, skipped);
+            }
+            Event::TxnIsolation { .. } => {
+                let ignored = || read.map_or_else(|| Reason::new(NO_READ), |read| read.ignores_isolation(partition));
+                return isolated.ok_or_else(ignored)?;
             }
             Event::TxnAsk(e) => return self.leader(partition, node)?.ask(rules, view, e),
             Event::TxnAppend(e) => {
@@ -93,6 +112,29 @@ impl Replicas {
             _ => return Err(Reason::new("it is not a step of a replica")),
         };
         self.announced.insert(node, next);
+        Ok(())
+    }
+
+    fn check_read(
+        &mut self,
+        partition: &PartitionOracle,
+        node: NodeId,
+        read: Read,
+        e: &TxnRead,
+        skipped: &mut Skipped,
+    ) -> Checked {
+        self.compacted |= e.compacted;
+        let mut traced = Read { cleaned: 0, ..read }.check(partition, e);
+        if traced.is_err() {
+            traced = read.check(partition, e);
+            // The cleaners of earlier releases have no events. A `txn-isolation` shows that this is a later one.
+            let may_be_untraced = self.compacted && read.cleaned == 0;
+            if !may_be_untraced || (Read { cleaned: i64::MAX, ..read }).check(partition, e).is_err() {
+                traced.clone()?;
+            }
+            skipped.insert(CLEANED_ABORTS);
+        }
+        self.isolated.insert(node, traced);
         Ok(())
     }
 
@@ -119,6 +161,7 @@ impl Replicas {
         let (view, log_start) = (partition.ledger.view(here), partition.starts.of(here).into());
         let rules = partition.config.rules;
         self.reads.remove(&node);
+        self.isolated.remove(&node);
         let mut appended = None;
         match (self.announced.remove(&node), event) {
             (_, Event::Start { .. }) => _ = self.verifications.remove(&node),
@@ -136,8 +179,8 @@ impl Replicas {
             }
             (Some(_), _) => return Err(Reason::new(UNFINISHED)),
             (None, &Event::Read { fetch_offset: from, end, high_watermark, .. }) => {
-                self.reads
-                    .insert(node, Read { from, end, high_watermark, log_start, leads: partition.state.leads(here) });
+                let (leads, cleaned) = (partition.state.leads(here), partition.gaps.cleaned(node));
+                self.reads.insert(node, Read { replica: here, from, end, high_watermark, log_start, cleaned, leads });
             }
             (None, Event::HighWatermark { high_watermark, .. }) if !partition.ledger.is_empty() => {
                 self.committed.extend(partition.leads_in(node).map(|epoch| (epoch.into(), *high_watermark)));

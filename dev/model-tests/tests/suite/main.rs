@@ -3,6 +3,7 @@
 
 mod bad;
 mod deleted;
+mod edited;
 mod guards;
 mod kafka;
 mod late;

@@ -35,6 +35,8 @@ struct Requested {
     fetch: ConsumerFetch,
     /// Set if the consumer reads only committed records.
     committed: Option<ReadCommitted>,
+    /// What the request has asked for. Only the trace uses this.
+    read_committed: bool,
     max_bytes: i32,
     /// A follower in the consumer's rack that it should read from instead (KIP-392).
     preferred: Option<NodeId>,
@@ -141,7 +143,7 @@ fn consume(
         };
         let preferred = replica.as_ref().ok().and_then(|r| r.preferred_read_replica(&fetch, &in_rack));
         let committed = replica.as_ref().ok().filter(|_| read_committed).map(|r| r.look());
-        asked.push(Requested { replica, fetch, committed, max_bytes: partition.max_bytes, preferred });
+        asked.push(Requested { replica, fetch, committed, read_committed, max_bytes: partition.max_bytes, preferred });
     }
     if asked.iter().any(Requested::is_missing) {
         // As in Kafka, missing partitions come last.
@@ -334,6 +336,7 @@ fn read(api: &Api, response: &mut FetchResponse, session: &SessionFetch, asked: 
         let consumed = replica.consume(
             &one.fetch,
             one.committed.as_ref(),
+            one.read_committed,
             usize::try_from(one.max_bytes.min(left)).ok(),
             none_yet,
             response.context.takes_regions,

@@ -92,6 +92,7 @@ impl Replica {
         self: &Arc<Self>,
         fetch: &ConsumerFetch,
         committed: Option<&ReadCommitted>,
+        read_committed: bool,
         max: Option<usize>,
         at_least_one: bool,
         takes_region: bool,
@@ -130,7 +131,9 @@ impl Replica {
                 let whole =
                     || inner.log.read_visible(offset, bound, max, at_least_one, |empty| !inner.kafka_keeps(empty));
                 let slice = begun.map_or_else(whole, Ok).map_err(|error| self.read_failed(inner, &error));
-                match slice.and_then(|slice| Ok((self.serve(inner, fetch, committed, slice.end)?, slice))) {
+                match slice
+                    .and_then(|slice| Ok((self.serve(inner, fetch, committed, read_committed, slice.end)?, slice)))
+                {
                     Ok((aborted, slice)) => {
                         consumed.region = region;
                         (consumed.records, consumed.bytes, consumed.aborted) = (slice.bytes, slice.len, aborted)
@@ -170,7 +173,7 @@ impl Replica {
                 inner.log.read_bytes(fetch.offset, below, max.min(wanted), at_least_one)
             })
             .map_err(|error| self.read_failed(inner, &error))?;
-        let aborted = self.serve(inner, fetch, committed.as_ref(), slice.end)?;
+        let aborted = self.serve(inner, fetch, committed.as_ref(), read_committed, slice.end)?;
         Ok(Shared::Batches(batch::in_pieces(slice.bytes), aborted, bound))
     }
 
@@ -180,6 +183,7 @@ impl Replica {
         inner: &mut Inner,
         fetch: &ConsumerFetch,
         committed: Option<&ReadCommitted>,
+        read_committed: bool,
         end: i64,
     ) -> Result<Vec<AbortedTransaction>, ResponseError> {
         let served = match committed {
@@ -191,6 +195,9 @@ impl Replica {
             }
             None => inner.partition.read(fetch, end, &mut inner.fx).map(|_| Vec::new()),
         };
+        if read_committed && served.is_ok() && end > fetch.offset {
+            inner.partition.report_isolation(&mut inner.fx);
+        }
         let _ = self.carry_out(inner, &[]);
         Ok(served?
             .iter()
