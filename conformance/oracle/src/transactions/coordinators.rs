@@ -189,7 +189,8 @@ impl Coordinators {
             if last.end <= high_watermark {
                 self.committed = self.committed.max(last);
             }
-            if !self.compare(rules, &broker.log, partition.gaps.uncertain_below(node, self.lost), &states)? {
+            let has_gaps = partition.gaps.uncertain_below(node, self.lost) > 0;
+            if !self.compare(rules, &broker.log, has_gaps, &states)? {
                 self.lost = true;
                 skipped.insert(ADOPTED_TRANSACTIONS);
             }
@@ -205,13 +206,13 @@ impl Coordinators {
         Ok(())
     }
 
-    /// Checks that a new coordinator has found what is in its log. The log may lack any record below the offset
-    /// `uncertain`. Returns false if that has to excuse a difference.
+    /// Checks that a new coordinator has found what is in its log. If the log `has_gaps`, another transaction than
+    /// the last record's is taken as given, and the result is false.
     fn compare(
         &self,
         rules: Rules,
         log: &EpochRuns,
-        uncertain: i64,
+        has_gaps: bool,
         found: &BTreeMap<String, TxnState>,
     ) -> Result<bool, Reason> {
         let mut is_exact = true;
@@ -220,7 +221,7 @@ impl Coordinators {
             let (due, found) = (last.and_then(|(_, state)| state.as_ref()), found.get(id));
             if let Some((due, found)) = due.zip(found).filter(|(due, found)| is_same_transaction(due, found)) {
                 check_loaded(rules, id, entry(due), entry(found))?;
-            } else if last.is_some_and(|(at, _)| at.end <= uncertain) {
+            } else if has_gaps {
                 is_exact &= found == due;
             } else if let Err(rule) = guards::may_serve(rules, found, due) {
                 let why = format!("for {id}, the log has {}", due.map_or("nothing".into(), describe));
