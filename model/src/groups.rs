@@ -125,7 +125,7 @@ pub(crate) mod fairness;
 pub mod guards;
 mod model;
 pub mod mutants;
-mod pack;
+pub(crate) mod pack;
 pub mod properties;
 mod reduced;
 pub mod scopes;
@@ -135,7 +135,7 @@ mod symmetry;
 
 #[doc(hidden)]
 pub use crate::released::groups_state::*;
-pub use action::{Action, Call, Config, Target};
+pub use action::{Action, Call, Config, DeposedStep, Target};
 pub use bounds::Bound;
 pub use model::{Groups, NAME};
 pub use state::{

@@ -1,7 +1,9 @@
 //! The nodes of a group whose members use transactions: those of the group, the transaction coordinator, and the output.
 
 use bellwether_trace::Invariant;
+use stateright::Model as _;
 
+use super::groups::without_memory;
 use super::{Fact, Node, Show};
 use crate::exactly_once::describe::COORDINATOR;
 use crate::exactly_once::properties::{repeated, skipped, why_not_guaranteed};
@@ -31,6 +33,7 @@ impl Show for ExactlyOnce {
         nodes.push(Node::new(COORDINATOR, [("transactions", Fact::Texts(phases.collect()))]));
         let open = Fact::Texts(state.txns.iter().flat_map(|txn| results(&txn.outputs)).collect());
         nodes.push(Node::new("output", [("committed", Fact::Texts(results(&state.outputs))), ("open", open)]));
+        nodes.extend(self.groups.deposed(&state.group));
         nodes
     }
 
@@ -46,6 +49,13 @@ impl Show for ExactlyOnce {
         match action {
             Action::Group(action) => self.groups.is_fault(&before.group, action, &after.group),
             _ => before.used != after.used || matches!(action, Action::Arrive { .. }),
+        }
+    }
+
+    fn effect(&self, state: &State, action: &Action) -> Option<State> {
+        match *action {
+            Action::Group(action) => self.next_state(state, Action::Group(without_memory(action))),
+            action => self.next_state(state, action),
         }
     }
 

@@ -1,9 +1,12 @@
 //! The nodes of a group: its coordinator and its clients.
 
 use bellwether_trace::Invariant;
+use stateright::Model as _;
 
 use super::{Fact, Node, Show};
+use crate::groups::describe::DEPOSED;
 use crate::groups::state::{GroupOf, StateOf, Used};
+use crate::groups::step::deposed_can_act;
 use crate::groups::{Action, GroupsOf, Set, Stage};
 use crate::rules::Rules;
 
@@ -37,6 +40,22 @@ impl<const M: usize, const P: usize> GroupsOf<M, P> {
         }
         node
     }
+
+    /// The node of a deposed coordinator. None if the bound and the rules give it no steps.
+    pub(super) fn deposed(&self, state: &StateOf<M, P>) -> Option<Node> {
+        let can_act = self.bound.deposed > 0 || deposed_can_act(state, &self.config);
+        let mut node = (can_act && self.bound.failovers > 0).then(|| Node::new(DEPOSED, []))?;
+        if self.bound.deposed > 0 {
+            let members = state.deposed.0.map(|memory| memory.group.present());
+            node.facts.push(("members", Fact::Numbers(members.unwrap_or_default())));
+        }
+        if self.bound.records > 0 {
+            let offsets =
+                state.deposed_offsets.0.map(|memory| self.by_partition(|nth| memory.offsets[nth].to_string()));
+            node.facts.push(("returns offsets", offsets.unwrap_or(Fact::Texts(Vec::new()))));
+        }
+        Some(node)
+    }
 }
 
 impl<const M: usize, const P: usize> Show for GroupsOf<M, P> {
@@ -63,6 +82,7 @@ impl<const M: usize, const P: usize> Show for GroupsOf<M, P> {
             let processed = self.by_partition(|nth| state.processed[nth].to_string());
             nodes.push(Node::new("all clients", [("have processed records", processed)]));
         }
+        nodes.extend(self.deposed(state));
         nodes
     }
 
@@ -81,6 +101,10 @@ impl<const M: usize, const P: usize> Show for GroupsOf<M, P> {
         faults(before) != faults(after) || matches!(action, Action::Arrive { .. })
     }
 
+    fn effect(&self, state: &StateOf<M, P>, action: &Action) -> Option<StateOf<M, P>> {
+        self.next_state(state, without_memory(*action))
+    }
+
     fn wrong(&self, invariant: Invariant, state: &StateOf<M, P>) -> Option<String> {
         match invariant {
             Invariant::ProcessedTwice | Invariant::AtMostOnce => Some("A record has been processed twice.".to_owned()),
@@ -92,4 +116,9 @@ impl<const M: usize, const P: usize> Show for GroupsOf<M, P> {
             _ => None,
         }
     }
+}
+
+/// The rules decide how much of a deposed coordinator's memory a state keeps, but a failover breaks no rule for that.
+pub(super) fn without_memory(action: Action) -> Action {
+    if let Action::Depose { keep } = action { Action::Failover { keep } } else { action }
 }

@@ -46,7 +46,7 @@ impl Action {
     /// The index of its kind in [`Action::NAMES`].
     pub fn kind(&self) -> usize {
         match self {
-            Action::Group(groups::Action::Resume { .. }) => 1,
+            Action::Group(groups::Action::Resume { .. } | groups::Action::ResumeDeposed { .. }) => 1,
             Action::Group(_) => 0,
             Action::Transform { .. } => 2,
             Action::Send { call, .. } => 3 + *call as usize,

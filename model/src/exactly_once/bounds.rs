@@ -7,7 +7,7 @@ use crate::bound::declare_bound;
 use crate::groups;
 
 declare_bound! {
-    /// The limits of an exploration. The keys up to `late` are those of the model of groups.
+    /// The limits of an exploration. The keys up to `loads-uncommitted` are those of the model of groups.
     pub struct Bound;
     /// The minimal bound: one input, and two processes that never join.
     pub const NOTHING;
@@ -29,6 +29,11 @@ declare_bound! {
     "failovers" failovers: u32 = 0, "times that the group's coordinator moves", fault("group coordinator failovers");
     "lost" lost: u32 = 0, "responses to consumers that are lost", fault("lost responses");
     "late" late: u32 = 0, "heartbeats and SyncGroup requests that arrive late", fault("late requests of consumers");
+    "deposed" deposed: u32 = 0, "heartbeats, joins, syncs and timeouts that a deposed group coordinator handles",
+        fault("deposed group coordinators"), needs("failovers");
+    "loads-uncommitted" loads_uncommitted: bool = false,
+        "a failover can lose offsets and markers, and what the previous group coordinator has loaded",
+        needs("failovers");
     "older" older: bool = false, "transactions as before KIP-890",
         settings(&["transaction.version"]), on_off(&["0", "1"], &["2"]);
     "aborts" aborts: u32 = 0, "transactions that a process chooses to abort", fault("aborts");
@@ -48,8 +53,8 @@ declare_bound! {
 
 impl Bound {
     /// The bound of the group.
-    pub fn groups(&self) -> groups::Bound {
-        groups::Bound {
+    pub fn groups(&self) -> groups::Extended {
+        let base = groups::Bound {
             consumer: self.consumer,
             members: self.members,
             instances: self.instances,
@@ -65,7 +70,8 @@ impl Bound {
             lost: self.lost,
             late: self.late,
             ..groups::bounds::NOTHING
-        }
+        };
+        groups::Extended { deposed: self.deposed, loads_uncommitted: self.loads_uncommitted, ..base.extended() }
     }
 
     /// Checks that every state within the bound fits its packed form.
@@ -76,6 +82,7 @@ impl Bound {
         if [self.aborts, self.txn_timeouts, self.txn_failovers, self.txn_late].iter().any(|count| *count > 15) {
             return Err("aborts, txn-timeouts, txn-failovers, txn-late: at most 15".to_owned());
         }
+        self.groups().base.check()?;
         self.groups().check()
     }
 

@@ -14,6 +14,7 @@ pub(super) fn describe(model: &ExactlyOnce, before: &State, action: Action, afte
         Some(Response::Again) => "CONCURRENT_TRANSACTIONS",
         Some(Response::Fenced) => "refused, the transaction has ended",
         Some(Response::Refused(_)) => "refused, the group has fenced this consumer",
+        _ if after.group.appended > before.group.appended => "appended",
         _ => "accepted",
     };
     let sends = |member, late, sent: Request| {

@@ -12,7 +12,7 @@ use crate::engine::Explore;
 use crate::engine::liveness::{Fairness, Live};
 use crate::groups::{self, MemberId, SmallGroups};
 use crate::rules::Rules;
-use crate::transactions::Phase;
+use crate::transactions::{OFFSETS, Phase};
 
 /// The model's name.
 pub const NAME: &str = "exactly-once";
@@ -53,11 +53,16 @@ impl ExactlyOnce {
         let (bound, used, client) = (&self.bound, &state.used, state.group.client(member));
         let (process, txn, must_abort) = (state.process(member), state.txn(member), state.must_abort(member));
         let is_in = |stages: &[Stage]| stages.contains(&process.stage);
-        out.extend(txn.unmarked.iter().map(|log| Action::Marker { member, log }));
+        let awaits_marker = state.awaited(member).any(|write| write.is_marker);
+        let unsent = if awaits_marker { txn.unmarked.without(OFFSETS) } else { txn.unmarked };
+        out.extend(unsent.iter().map(|log| Action::Marker { member, log }));
         let times_out = left(used.timeouts, bound.txn_timeouts) || state.is_abandoned(member);
         offer(out, txn.phase == Phase::Ongoing && times_out, Action::Timeout { member });
         offer(out, process.late.is_some(), Action::Arrive { member });
         offer(out, is_in(&[Stage::Fenced]), Action::Init { member });
+        if state.awaited(member).any(|write| !write.is_marker) {
+            return;
+        }
         let may_abort = is_in(&[Stage::Writing, Stage::Sending, Stage::Sent]) && left(used.aborts, bound.aborts);
         for (call, fits) in [
             (Call::Offsets, is_in(&[Stage::Writing, Stage::Sending]) && !must_abort),
@@ -87,7 +92,8 @@ impl Model for ExactlyOnce {
     fn actions(&self, state: &State, out: &mut Vec<Action>) {
         self.groups.config.ids().for_each(|member| self.process_actions(state, member, out));
         // At any other time, the next transaction coordinator has the same state as this one.
-        let is_marking = state.txns.iter().any(|txn| txn.phase.is_prepared() && txn.unmarked != txn.logs);
+        let is_marking = state.txns.iter().any(|txn| txn.phase.is_prepared() && txn.unmarked != txn.logs)
+            || state.writes.iter().flatten().any(|write| write.is_marker && write.is_awaited);
         offer(out, is_marking && left(state.used.failovers, self.bound.txn_failovers), Action::Failover);
         self.group_actions(state, out);
     }

@@ -1,25 +1,28 @@
 //! Packs states into bytes: the group as its own model packs it, then the rest, and last the length of the rest.
 
-use super::state::{Call, Stage, State, Used};
+use super::state::{Call, PendingOffsets, Stage, State, Used, Write};
 use super::{Bound, ExactlyOnce};
 use crate::engine::Explore as _;
+use crate::groups::pack::optional;
 use crate::nibbles::{self, Visit, code};
 use crate::transactions::Phase;
 
 /// An upper limit on the numbers in one state, without its group.
-const NUMBERS: usize = 96;
-
-/// Visits whether there is a value, and returns the value.
-#[inline(always)]
-fn optional<'a, T: Default>(v: &mut impl Visit, value: &'a mut Option<T>) -> Option<&'a mut T> {
-    let mut is_some = value.is_some();
-    v.flag(&mut is_some);
-    is_some.then(|| value.get_or_insert_default())
-}
+const NUMBERS: usize = 144;
 
 #[inline(always)]
 fn numbers(v: &mut impl Visit, all: &mut [u8]) {
     all.iter_mut().for_each(|n| v.number(n));
+}
+
+#[inline(always)]
+fn pending_offsets(v: &mut impl Visit, all: &mut PendingOffsets) {
+    for entry in all.as_flattened_mut() {
+        if let Some(pending) = optional(v, entry) {
+            v.number(&mut pending.member);
+            v.number(&mut pending.offset);
+        }
+    }
 }
 
 fn visit(v: &mut impl Visit, state: &mut State, bound: &Bound) {
@@ -38,10 +41,12 @@ fn visit(v: &mut impl Visit, state: &mut State, bound: &Bound) {
         numbers(v, &mut txn.ages);
         numbers(v, txn.outputs.as_flattened_mut());
     }
-    for entry in state.pending.as_flattened_mut() {
-        if let Some(pending) = optional(v, entry) {
-            v.number(&mut pending.member);
-            v.number(&mut pending.offset);
+    pending_offsets(v, &mut state.pending);
+    for write in state.writes.iter_mut().filter(|_| bound.loads_uncommitted) {
+        if let Some(Write { member, is_marker, is_awaited, pending, was_open, age }) = optional(v, write) {
+            [member, age].into_iter().for_each(|n| v.number(n));
+            [is_marker, is_awaited, was_open].into_iter().for_each(|flag| v.flag(flag));
+            pending_offsets(v, pending);
         }
     }
     numbers(v, state.outputs.as_flattened_mut());

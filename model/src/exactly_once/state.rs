@@ -105,6 +105,26 @@ pub struct Pending {
     pub offset: u8,
 }
 
+/// For each partition, the pending offsets in the order of the log.
+pub type PendingOffsets = [[Option<Pending>; MEMBERS]; PARTITIONS];
+
+/// A transaction's offsets or marker in an uncommitted batch of the group's log, with what a failover restores if it
+/// loses the batch.
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
+#[non_exhaustive]
+pub struct Write {
+    pub member: MemberId,
+    pub is_marker: bool,
+    /// Whether its sender waits for the response.
+    pub is_awaited: bool,
+    /// The pending offsets before the batch.
+    pub pending: PendingOffsets,
+    /// Whether the transaction was open in the log.
+    pub was_open: bool,
+    /// The age of the last epoch that the log had seen.
+    pub age: u8,
+}
+
 /// How much of the bound's budget for transactions is used.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
 pub struct Used {
@@ -122,8 +142,10 @@ pub struct State {
     pub processes: [Process; MEMBERS],
     /// The transactional id of each process.
     pub txns: [Txn; MEMBERS],
-    /// For each partition, the pending offsets in the order of the log.
-    pub pending: [[Option<Pending>; MEMBERS]; PARTITIONS],
+    /// The pending offsets in the coordinator's memory.
+    pub pending: PendingOffsets,
+    /// For each uncommitted batch of the group, what a transaction has written in it.
+    pub writes: [Option<Write>; 2],
     /// The committed outputs.
     pub outputs: Outputs,
     pub used: Used,
@@ -155,6 +177,11 @@ impl State {
     /// The committed offset of a partition.
     pub fn offset(&self, partition: u8) -> u8 {
         self.group.committed.offsets[usize::from(partition)].offset
+    }
+
+    /// The writes of a process's transaction whose senders wait for their commit.
+    pub(super) fn awaited(&self, member: MemberId) -> impl Iterator<Item = &Write> {
+        self.writes.iter().flatten().filter(move |write| write.member == member && write.is_awaited)
     }
 
     /// Whether a process has left its transaction open, so that a timeout is no fault.

@@ -1,12 +1,13 @@
 //! The step function, and what a process does. `step/` has the brokers' side.
 
+mod log;
 mod offsets;
 mod transaction;
 
 use bellwether_trace::ErrorCode;
 
 use super::state::{Call, Process, Request, Stage, State, partitions};
-use super::{Action, ExactlyOnce, guards};
+use super::{Action, ExactlyOnce};
 use crate::engine::Explore as _;
 use crate::groups::{self, MemberId};
 use crate::transactions::OUTPUT;
@@ -60,13 +61,11 @@ impl ExactlyOnce {
     }
 
     fn group_step(&self, before: &State, action: groups::Action, state: &mut State) -> Option<()> {
-        if let groups::Action::Resume { partition, .. } = action
-            && !self.bound.no_stable
-        {
-            offsets::is_committed(before).then_some(())?;
-            guards::may_return(self.rules(), before.is_pending(partition)).ok()?;
+        if let groups::Action::Resume { partition, .. } = action {
+            self.returns_offset(before, partition).then_some(())?;
         }
         self.groups.step_into(&before.group, action, &mut state.group).then_some(())?;
+        self.follow_log(before, action, state)?;
         // Only the invariants of groups read this history.
         state.group.acked = Default::default();
         for member in self.groups.config.ids() {
@@ -104,7 +103,8 @@ impl ExactlyOnce {
             (Response::Again, _) => return None,
             (Response::Fenced, _) => self.start_over(state, member, Stage::Fenced),
             (Response::Refused(_), _) => state.processes[usize::from(member)].stage = Stage::Aborting,
-            (Response::Done, Call::Offsets) => state.processes[usize::from(member)].stage = Stage::Sent,
+            // The process gets this response when the offsets are committed.
+            (Response::Done, Call::Offsets) => {}
             (Response::Done, Call::Commit) => forget_transaction(state, member, Stage::Idle),
             (Response::Done, Call::Abort) => self.start_over(state, member, Stage::Idle),
         }

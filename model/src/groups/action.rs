@@ -155,6 +155,57 @@ pub enum Action {
         /// The leader's assignment.
         target: Target,
     },
+    /// A [`Action::Failover`] of which the old coordinator does not learn.
+    Depose {
+        /// How many of the uncommitted batches the next leader has.
+        keep: u8,
+    },
+    /// [`Action::Resume`] at the deposed coordinator.
+    ResumeDeposed {
+        /// The client.
+        member: MemberId,
+        /// The partition.
+        partition: u8,
+    },
+    /// The deposed coordinator handles another request, or a timeout.
+    Deposed(DeposedStep),
+}
+
+/// What a deposed coordinator can do without committing anything.
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+#[non_exhaustive]
+pub enum DeposedStep {
+    /// It responds to a client's heartbeat.
+    Heartbeat(MemberId),
+    /// Classic: it handles a member's JoinGroup.
+    Join(MemberId),
+    /// Classic: it responds to a client's SyncGroup.
+    Sync(MemberId),
+    /// It removes a member whose session has expired.
+    Expire(MemberId),
+    /// Classic: its rebalance times out.
+    CompleteJoin,
+}
+
+impl DeposedStep {
+    /// The same step of a coordinator that leads.
+    pub fn action(self) -> Action {
+        match self {
+            DeposedStep::Heartbeat(member) => Action::Heartbeat { member, target: None },
+            DeposedStep::Join(member) => Action::Join { member },
+            DeposedStep::Sync(member) => Action::Sync { member, target: None },
+            DeposedStep::Expire(member) => Action::Expire { member },
+            DeposedStep::CompleteJoin => Action::CompleteJoin,
+        }
+    }
+
+    /// The client that sends the request. None for a timeout.
+    pub fn sender(self) -> Option<MemberId> {
+        match self {
+            DeposedStep::Heartbeat(member) | DeposedStep::Join(member) | DeposedStep::Sync(member) => Some(member),
+            DeposedStep::Expire(_) | DeposedStep::CompleteJoin => None,
+        }
+    }
 }
 
 impl Action {
@@ -184,11 +235,11 @@ impl Action {
 
     /// [`Action::NAMES`], and the kinds that need an extended bound.
     #[doc(hidden)]
-    pub const ALL_NAMES: [&str; 22] = {
+    pub const ALL_NAMES: [&str; 23] = {
         let mut all = [""; _];
         let (released, more) = all.split_at_mut(Action::NAMES.len());
         released.copy_from_slice(&Action::NAMES);
-        more.copy_from_slice(&["subscribe", "delay-sync"]);
+        more.copy_from_slice(&["subscribe", "delay-sync", "deposed"]);
         all
     };
 
@@ -205,18 +256,19 @@ impl Action {
             Action::Leave { .. } => 7,
             Action::Crash { .. } => 8,
             Action::Expire { .. } => 9,
-            Action::Resume { .. } => 10,
+            Action::Resume { .. } | Action::ResumeDeposed { .. } => 10,
             Action::Process { .. } => 11,
             Action::Commit { .. } => 12,
             Action::Delay { .. } => 13,
             Action::Arrive { .. } => 14,
             Action::Lose { .. } => 15,
             Action::Replicate => 16,
-            Action::Failover { .. } => 17,
+            Action::Failover { .. } | Action::Depose { .. } => 17,
             Action::Load => 18,
             Action::Retain => 19,
             Action::Subscribe { .. } => 20,
             Action::DelaySync { .. } => 21,
+            Action::Deposed(_) => 22,
         }
     }
 }

@@ -50,6 +50,10 @@ extend_bound! {
     "cooperative" cooperative: bool = false, "classic clients keep their partitions during a rebalance (KIP-429)";
     "subscriptions" subscriptions: u32 = 0, "times that a client subscribes to other topics",
         fault("changes of subscription");
+    "deposed" deposed: u32 = 0, "heartbeats, joins, syncs and timeouts that a deposed coordinator handles",
+        fault("deposed coordinators"), needs("failovers");
+    "loads-uncommitted" loads_uncommitted: bool = false,
+        "with KIP-848 too, a second failover can lose what a new coordinator has loaded", needs("failovers");
 }
 
 impl Extended {
@@ -61,13 +65,16 @@ impl Extended {
             self.epochs() + self.subscriptions + self.late * u32::from(self.consumer && self.subscriptions > 0);
         let moves = self.joins.saturating_sub(1) + self.subscriptions + self.expiries + self.timeouts + self.failovers;
         let epochs = epochs + moves * u32::from(self.cooperative);
+        // A client that a deposed coordinator refuses may be removed, and joins again.
+        let epochs = epochs + self.deposed * (1 + u32::from(self.consumer));
         if self.cooperative && self.consumer {
             Err("cooperative: only in the classic protocol, so set consumer=false".to_owned())
         } else if self.subscriptions > 0 && self.partitions < 2 {
             Err("subscriptions: needs at least 2 partitions".to_owned())
         } else if epochs > 14 {
             Err(format!(
-                "with cooperative and subscriptions, the bound may reach {epochs} epochs, more than the 14 that fit"
+                "with cooperative, subscriptions and deposed, the bound may reach {epochs} epochs, more than the 14 \
+                 that fit"
             ))
         } else {
             Ok(())
@@ -146,7 +153,10 @@ impl Bound {
         let again = self.expiries + self.crashes + self.failovers > 0 && self.joins > 1;
         let applies = |i: &Invariant| match i {
             Invariant::PartitionEpochValid | Invariant::MemberEpochForward => self.consumer,
-            Invariant::OffsetsDurable | Invariant::OffsetsForward | Invariant::OffsetsByOwner => self.records > 0,
+            Invariant::OffsetsDurable
+            | Invariant::OffsetsForward
+            | Invariant::OffsetsByOwner
+            | Invariant::OffsetsNoStaleRead => self.records > 0,
             Invariant::AtLeastOnce => self.records > 0 && !self.commit_first,
             Invariant::AtMostOnce => self.records > 0 && self.commit_first,
             Invariant::AssignedSubscribed => false,

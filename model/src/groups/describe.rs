@@ -2,9 +2,12 @@
 
 use super::action::{Action, Call, Config, Target, owners};
 use super::state::{
-    ClientOf, GroupOf, MOST, MemberId, Phase, ReplyKind, Request, RequestKind, Set, Stage, StateOf, Status,
+    ClientOf, GroupOf, MOST, MemberId, Phase, Reply, ReplyKind, Request, RequestKind, Set, Stage, StateOf, Status,
 };
-use super::step::reported;
+use super::step::{deposed_view, reported};
+
+/// The name of a coordinator that has a successor.
+pub(crate) const DEPOSED: &str = "old coordinator";
 
 /// A set of partitions.
 fn parts(set: Set) -> String {
@@ -69,6 +72,18 @@ fn request(l: &Request) -> String {
     }
 }
 
+fn response(r: &Reply) -> String {
+    match r.said {
+        ReplyKind::Nothing => "nothing".to_owned(),
+        ReplyKind::Heartbeat => format!("epoch {}, {}", r.epoch, parts(r.set)),
+        ReplyKind::Joined => format!("generation {}", r.epoch),
+        ReplyKind::Synced => format!("assigned {}", parts(r.set)),
+        ReplyKind::Committed => format!("{} is committed at {}", parts(r.set), r.epoch),
+        ReplyKind::Rejoin => "REBALANCE_IN_PROGRESS".to_owned(),
+        ReplyKind::Fenced => "FENCED_INSTANCE_ID".to_owned(),
+    }
+}
+
 /// Describes a step in one line. `after` is the state that the step leads to.
 pub fn describe<const M: usize, const P: usize>(
     before: &StateOf<M, P>,
@@ -128,19 +143,7 @@ pub fn describe<const M: usize, const P: usize>(
                 only(after.group.member(member).unsubscribed)
             )
         }
-        Action::Receive { member } => {
-            let r = &c(member).reply;
-            let content = match r.said {
-                ReplyKind::Nothing => "nothing".to_owned(),
-                ReplyKind::Heartbeat => format!("epoch {}, {}", r.epoch, parts(r.set)),
-                ReplyKind::Joined => format!("generation {}", r.epoch),
-                ReplyKind::Synced => format!("assigned {}", parts(r.set)),
-                ReplyKind::Committed => format!("{} is committed at {}", parts(r.set), r.epoch),
-                ReplyKind::Rejoin => "REBALANCE_IN_PROGRESS".to_owned(),
-                ReplyKind::Fenced => "FENCED_INSTANCE_ID".to_owned(),
-            };
-            format!("coordinator → client {member}: {content}")
-        }
+        Action::Receive { member } => format!("coordinator → client {member}: {}", response(&c(member).reply)),
         Action::Reconcile { member } => {
             let rejoins = if then(member).stage == Stage::Joining { ", and will rejoin" } else { "" };
             format!("client {member}: had {}, has {}{rejoins}", parts(c(member).owned), parts(then(member).owned))
@@ -183,5 +186,21 @@ pub fn describe<const M: usize, const P: usize>(
         }
         Action::Load => "coordinator: has read the log".to_owned(),
         Action::Retain => "coordinator: removes offsets that are too old".to_owned(),
+        Action::Depose { keep } => {
+            format!("{}; the {DEPOSED} does not know", describe(before, &Action::Failover { keep }, after, config))
+        }
+        Action::ResumeDeposed { member, partition } => {
+            describe(before, &Action::Resume { member, partition }, after, config).replacen("coordinator", DEPOSED, 1)
+        }
+        Action::Deposed(step) => {
+            let [before, after] = deposed_view(before, step, config).unwrap_or([*before, *after]);
+            let text = describe(&before, &step.action(), &after, config).replacen("coordinator", DEPOSED, 1);
+            match step.sender().map(|member| &after.client(member).reply) {
+                Some(reply) if matches!(reply.said, ReplyKind::Joined | ReplyKind::Synced) => {
+                    format!("{text}: {}", response(reply))
+                }
+                _ => text,
+            }
+        }
     }
 }

@@ -4,14 +4,15 @@
 use bellwether_trace::{Invariant, Kind, Rule};
 use stateright::{Model, Property};
 
-use super::action::{Action, Call, Config, Target};
+use super::action::{Action, Call, Config, DeposedStep, Target};
 use super::bounds::{Bound, Extended};
 use super::describe::describe;
 use super::state::{MEMBERS, MOST, MemberId, PARTITIONS, ReplyKind, RequestKind, Set, Stage, State, StateOf};
-use super::step::{choices, is_silent, step, step_into};
+use super::step::{choices, deposed_can_act, is_silent, step, step_into};
 use super::{pack, properties, symmetry};
 use crate::check::Harms;
 use crate::choice::{best_possible, left, offer};
+use crate::coordinator_log::survivors;
 use crate::engine::{Explore, Reduction};
 use crate::extended::forward_model;
 
@@ -75,10 +76,24 @@ impl<const M: usize, const P: usize> GroupsOf<M, P> {
         offer(out, !state.loaded, Action::Load);
         offer(out, left(used.retention, bound.retention), Action::Retain);
         if left(used.failovers, bound.failovers) {
-            out.extend((0..=state.appended).map(|keep| Action::Failover { keep }));
+            out.extend(survivors(state.appended).map(|keep| Action::Failover { keep }));
+            if deposed_can_act(state, &self.config) {
+                out.extend(survivors(state.appended).map(|keep| Action::Depose { keep }));
+            }
         }
         let times_out = left(used.timeouts, bound.timeouts) || state.group.initial;
         offer(out, !self.config.consumer && times_out, Action::CompleteJoin);
+    }
+
+    /// The actions of a deposed coordinator, apart from OffsetFetch.
+    fn deposed_actions(&self, out: &mut Vec<Action>) {
+        for member in self.config.ids() {
+            out.extend([DeposedStep::Heartbeat(member), DeposedStep::Expire(member)].map(Action::Deposed));
+            if !self.config.consumer {
+                out.extend([DeposedStep::Join(member), DeposedStep::Sync(member)].map(Action::Deposed));
+            }
+        }
+        offer(out, !self.config.consumer, Action::Deposed(DeposedStep::CompleteJoin));
     }
 
     /// The actions that fit a client's stage, and that the bound has a budget for.
@@ -128,6 +143,7 @@ impl<const M: usize, const P: usize> GroupsOf<M, P> {
                 offer(out, sends && delays, Action::Delay { member, call: Call::Commit(partition) });
             } else {
                 out.push(Action::Resume { member, partition });
+                offer(out, state.deposed_offsets.0.is_some(), Action::ResumeDeposed { member, partition });
             }
         }
     }
@@ -146,14 +162,24 @@ impl<const M: usize, const P: usize> Model for GroupsOf<M, P> {
     type Action = Action;
 
     fn init_states(&self) -> Vec<StateOf<M, P>> {
-        let Extended { cooperative, subscriptions, .. } = self.bound;
+        let Extended { cooperative, subscriptions, deposed, loads_uncommitted, .. } = self.bound;
         let has_subscriptions = cooperative || subscriptions > 0;
-        vec![StateOf { loaded: true, cooperative, has_subscriptions, ..StateOf::default() }]
+        vec![StateOf {
+            loaded: true,
+            cooperative,
+            has_subscriptions,
+            deposed_steps: deposed as u8,
+            loads_uncommitted,
+            ..StateOf::default()
+        }]
     }
 
     fn actions(&self, state: &StateOf<M, P>, out: &mut Vec<Action>) {
         self.coordinator_actions(state, out);
         self.config.ids().for_each(|member| self.member_actions(state, member, out));
+        if state.deposed.0.is_some() {
+            self.deposed_actions(out);
+        }
     }
 
     fn next_state(&self, state: &StateOf<M, P>, action: Action) -> Option<StateOf<M, P>> {

@@ -76,6 +76,8 @@ pub fn mutant(rule: Rule) -> Option<Mutant> {
         Rule::OffsetsFetchCommitted => {
             (Bound { expiries: 1, failovers: 1, ..CLASSIC_READS }, Caught(Some(Invariant::OffsetsDurable)))
         }
+        // The partition's former owner commits at the successor, and its new owner asks the deposed coordinator.
+        Rule::OffsetsFetchCurrent => (Bound { failovers: 1, ..READS }, Caught(Some(Invariant::OffsetsNoStaleRead))),
         Rule::OffsetsExpireEmpty => {
             (Bound { members: 1, joins: 1, retention: 1, ..READS }, Caught(Some(Invariant::OffsetsDurable)))
         }

@@ -2,13 +2,13 @@
 
 use super::action::Config;
 use super::state::{
-    BatchOf, ClientOf, Committed, GroupOf, MemberOf, Phase, Reply, ReplyKind, Request, RequestKind, Stage, StateOf,
-    Status,
+    BatchOf, ClientOf, Committed, DeposedGroup, DeposedOffsets, GroupOf, MemberOf, Phase, Reply, ReplyKind, Request,
+    RequestKind, Stage, StateOf, Status,
 };
 use crate::nibbles::{self, Visit, code};
 
 /// An upper limit on the numbers in one state.
-const NUMBERS: usize = 464;
+const NUMBERS: usize = 576;
 
 #[inline(always)]
 fn member<const P: usize>(v: &mut impl Visit, m: &mut MemberOf<P>, consumer: bool) {
@@ -137,6 +137,38 @@ fn visit<const M: usize, const P: usize>(v: &mut impl Visit, s: &mut StateOf<M, 
     if s.has_subscriptions {
         subscriptions(v, s, config);
     }
+    let mut has_more = s.deposed_steps > 0 || s.deposed_offsets.0.is_some() || s.loads_uncommitted || s.stale_read;
+    v.flag(&mut has_more);
+    if has_more {
+        deposed(v, s, config);
+    }
+}
+
+/// The fields that only `deposed`, `loads-uncommitted` and mutants use.
+fn deposed<const M: usize, const P: usize>(v: &mut impl Visit, s: &mut StateOf<M, P>, config: &Config) {
+    v.flag(&mut s.loads_uncommitted);
+    v.flag(&mut s.stale_read);
+    v.number(&mut s.deposed_steps);
+    v.number(&mut s.used.deposed);
+    if let Some(DeposedGroup { group: g, is_blocked, static_is_loaded, renamed }) = optional(v, &mut s.deposed.0) {
+        group(v, g, config);
+        subscriptions_of(v, g);
+        v.flag(is_blocked);
+        v.flag(static_is_loaded);
+        v.set(renamed);
+    }
+    if let Some(DeposedOffsets { offsets, epochs, unstable }) = optional(v, &mut s.deposed_offsets.0) {
+        offsets.iter_mut().chain(epochs).for_each(|n| v.number(n));
+        v.set(unstable);
+    }
+}
+
+/// Visits whether there is a value, and returns the value.
+#[inline(always)]
+pub(crate) fn optional<'a, T: Default>(v: &mut impl Visit, value: &'a mut Option<T>) -> Option<&'a mut T> {
+    let mut is_some = value.is_some();
+    v.flag(&mut is_some);
+    is_some.then(|| value.get_or_insert_default())
 }
 
 /// The fields that only `cooperative` and `subscriptions` use.
@@ -146,9 +178,7 @@ fn subscriptions<const M: usize, const P: usize>(v: &mut impl Visit, s: &mut Sta
     v.number(&mut s.used.subscriptions);
     let pending = s.pending[..usize::from(s.appended)].iter_mut().map(|batch| &mut batch.group);
     for g in pending.chain([&mut s.committed]).chain((!config.consumer).then_some(&mut s.group)) {
-        for m in g.members.iter_mut().filter(|m| m.present) {
-            [&mut m.unsubscribed, &mut m.claimed, &mut m.revoking].into_iter().for_each(|set| v.set(set));
-        }
+        subscriptions_of(v, g);
     }
     for c in &mut s.clients[..config.members as usize] {
         v.flag(&mut c.resubscribes);
@@ -156,6 +186,13 @@ fn subscriptions<const M: usize, const P: usize>(v: &mut impl Visit, s: &mut Sta
         if c.late.kind == RequestKind::Sync {
             c.late.target.iter_mut().for_each(|owners| byte(v, owners));
         }
+    }
+}
+
+#[inline(always)]
+fn subscriptions_of<const M: usize, const P: usize>(v: &mut impl Visit, g: &mut GroupOf<M, P>) {
+    for m in g.members.iter_mut().filter(|m| m.present) {
+        [&mut m.unsubscribed, &mut m.claimed, &mut m.revoking].into_iter().for_each(|set| v.set(set));
     }
 }
 

@@ -60,6 +60,7 @@ pub fn holds<const M: usize, const P: usize>(invariant: Invariant, state: &State
         Invariant::MemberEpochForward => !state.regressed,
         Invariant::OffsetsByOwner => !state.stolen,
         Invariant::OffsetsForward => !state.went_back,
+        Invariant::OffsetsNoStaleRead => !state.stale_read,
         Invariant::OffsetsDurable => (0..P).all(|p| state.committed.offsets[p].offset >= state.acked[p]),
         Invariant::AtLeastOnce => (0..P).all(|p| {
             let committed = state.group.offsets[p].offset;

@@ -1,7 +1,7 @@
 //! The reduction: epochs lose their numbers, and a state is skipped if it was reached before with fewer faults.
 //!
 //! The search takes the model's own steps. `specs/decisions/0015-reduction.md` has the argument. It needs
-//! all rules, and a change to the model must keep these facts true:
+//! all rules and a bound without `deposed`, and a change to the model must keep these facts true:
 //!
 //! - **Budgets** only allow steps, and recovery needs none. The exception is whether a classic group has failed over.
 //! - **A failover** of a KIP-848 group without uncommitted batches changes nothing. What a client does while the
@@ -100,11 +100,23 @@ impl<const M: usize, const P: usize> Reduction<StateOf<M, P>, Action> for Groups
 
 impl<const M: usize, const P: usize> GroupsOf<M, P> {
     pub(super) fn is_reducible(&self) -> bool {
-        self.config.rules == Rules::ALL && self.budgets(Used::default(), true).is_some()
+        self.config.rules == Rules::ALL && self.bound.deposed == 0 && self.budgets(Used::default(), true).is_some()
     }
 
     fn budgets(&self, used: Used, loaded: bool) -> Option<Spent> {
-        let Used { joins, leaves, crashes, expiries, timeouts, failovers, lost, late, retention, subscriptions } = used;
+        let Used {
+            joins,
+            leaves,
+            crashes,
+            expiries,
+            timeouts,
+            failovers,
+            lost,
+            late,
+            retention,
+            subscriptions,
+            deposed: _,
+        } = used;
         let bound = &self.bound;
         spent([
             (joins, bound.joins),

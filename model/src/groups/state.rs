@@ -5,6 +5,7 @@
 //! The types have room for `M` members and `P` partitions. [`State`] and its parts fix these numbers.
 
 use super::guards::{AWAY, Progress, Round};
+use crate::coordinator_log::Deposed;
 use crate::nibbles::enumerated;
 #[doc(hidden)]
 pub use crate::released::groups_state::*;
@@ -331,6 +332,32 @@ pub struct BatchOf<const M: usize, const P: usize> {
     pub loaded: bool,
 }
 
+/// What a deposed coordinator knows about the members.
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
+#[non_exhaustive]
+pub struct DeposedGroup<const M: usize, const P: usize> {
+    /// The group in its memory, without the offsets.
+    pub group: GroupOf<M, P>,
+    /// Whether it has a batch that it will never commit, and that an assignment must wait for.
+    pub is_blocked: bool,
+    /// See [`StateOf::static_is_loaded`].
+    pub static_is_loaded: bool,
+    /// Classic: the clients that have got a new member id from a successor.
+    pub renamed: Set,
+}
+
+/// What a deposed coordinator reads for OffsetFetch. That is the committed part of its log, so it never changes.
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+#[non_exhaustive]
+pub struct DeposedOffsets<const M: usize, const P: usize> {
+    /// The offset of each partition.
+    pub offsets: [u8; P],
+    /// KIP-848: the epoch with which each member may fetch; 0 for none.
+    pub epochs: [u8; M],
+    /// The partitions whose offsets a client with `require_stable` does not get. Only exactly once has such clients.
+    pub unstable: Set,
+}
+
 /// How much of the bound's budget for faults and client decisions is used.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
 #[allow(missing_docs, reason = "named as the keys of the bound are")]
@@ -345,6 +372,7 @@ pub struct Used {
     pub late: u8,
     pub retention: u8,
     pub subscriptions: u8,
+    pub deposed: u8,
 }
 
 /// The state of the model.
@@ -383,6 +411,16 @@ pub struct StateOf<const M: usize, const P: usize> {
     pub has_subscriptions: bool,
     /// Classic: whether the static member's id and the generation are still those that the coordinator has loaded.
     pub static_is_loaded: bool,
+    /// A deposed coordinator's group, while the bound allows that coordinator another step.
+    pub deposed: Deposed<DeposedGroup<M, P>>,
+    /// A deposed coordinator's offsets, if the rules let it return them.
+    pub deposed_offsets: Deposed<DeposedOffsets<M, P>>,
+    /// Whether OffsetFetch has returned an older offset than one that was acknowledged or returned before.
+    pub stale_read: bool,
+    /// A parameter: the number of steps that deposed coordinators may take, apart from OffsetFetch.
+    pub deposed_steps: u8,
+    /// A parameter: whether the batches that a KIP-848 coordinator loads stay uncommitted.
+    pub loads_uncommitted: bool,
 }
 
 impl<const M: usize, const P: usize> StateOf<M, P> {
@@ -415,5 +453,7 @@ default!(MemberOf<P>: present epoch previous status assigned revoking away joine
 default!(GroupOf<M, P>: phase initial epoch target_epoch leader replaced; target members partition_epoch offsets);
 default!(ClientOf<P>: stage epoch owned given list resumed cleared reply late unsubscribed resubscribes revoking; positions);
 default!(BatchOf<M, P>: group assigns returns loaded;);
+default!(DeposedOffsets<M, P>: unstable; offsets epochs);
 default!(StateOf<M, P>: loaded group committed pending appended twice went_back stolen regressed used
-    cooperative has_subscriptions static_is_loaded; clients acked processed);
+    cooperative has_subscriptions static_is_loaded deposed deposed_offsets stale_read deposed_steps loads_uncommitted;
+    clients acked processed);

@@ -5,6 +5,7 @@ mod assignor;
 mod classic;
 mod client;
 mod consumer;
+mod deposed;
 mod offsets;
 mod rejoin;
 mod request;
@@ -14,12 +15,14 @@ use bellwether_trace::Rule;
 use super::action::{Action, Call, Config, Target, owners, with_owner};
 use super::guards::{self, Holder};
 use super::state::{BatchOf, GroupOf, MOST, MemberId, ReplyKind, Request, RequestKind, Set, Stage, StateOf};
+use crate::coordinator_log::Uncommitted;
 
 pub use client::is_zombie;
+pub(crate) use deposed::deposed_can_act;
 pub use offsets::accepts;
-pub(crate) use offsets::check_offset;
+pub(crate) use offsets::{check_offset, store_offsets};
 #[doc(hidden)]
-pub use {assignor::fits, consumer::reported, request::request};
+pub use {assignor::fits, consumer::reported, deposed::deposed_view, request::request};
 
 /// Takes a step. None if the action is impossible or changes nothing.
 pub fn step<const M: usize, const P: usize>(
@@ -57,6 +60,9 @@ fn apply<const M: usize, const P: usize>(state: &mut StateOf<M, P>, action: &Act
             | Action::Replicate
             | Action::Failover { .. }
             | Action::Load
+            | Action::Depose { .. }
+            | Action::ResumeDeposed { .. }
+            | Action::Deposed(_)
     );
     if handled && guards::may_serve(config.rules, state.loaded).is_err() {
         return None;
@@ -90,6 +96,9 @@ fn apply<const M: usize, const P: usize>(state: &mut StateOf<M, P>, action: &Act
             Some(())
         }
         Action::Retain => offsets::retain(state, config),
+        Action::Depose { keep } => deposed::depose(state, keep, config),
+        Action::ResumeDeposed { member, partition } => deposed::resume(state, member, partition, config),
+        Action::Deposed(step) => deposed::handle(state, step, config),
     }
 }
 
@@ -137,12 +146,15 @@ fn append<const M: usize, const P: usize>(
     assigns: bool,
     config: &Config,
 ) -> Option<()> {
-    if u32::from(state.appended) >= config.uncommitted {
-        return None;
-    }
-    state.pending[usize::from(state.appended)] = BatchOf { group, assigns, ..BatchOf::default() };
-    state.appended += 1;
-    Some(())
+    uncommitted(state, config).append(BatchOf { group, assigns, ..BatchOf::default() })
+}
+
+fn uncommitted<'a, const M: usize, const P: usize>(
+    state: &'a mut StateOf<M, P>,
+    config: &Config,
+) -> Uncommitted<'a, BatchOf<M, P>> {
+    let room = state.pending.len().min(config.uncommitted as usize);
+    Uncommitted::new(&mut state.pending[..room], &mut state.appended)
 }
 
 /// Number of uncommitted batches that a response sent now must wait for.
@@ -152,13 +164,9 @@ fn wait<const M: usize, const P: usize>(state: &StateOf<M, P>, config: &Config) 
 
 /// The high watermark passes the oldest batch.
 fn replicate<const M: usize, const P: usize>(state: &mut StateOf<M, P>, config: &Config) -> Option<()> {
-    if state.appended == 0 || !state.loaded {
-        return None;
-    }
-    let batch = state.pending[0];
+    state.loaded.then_some(())?;
+    let batch = uncommitted(state, config).commit()?;
     state.committed = batch.group;
-    state.pending = [state.pending[1], BatchOf::default()];
-    state.appended -= 1;
     for member in everybody::<M>() {
         let reply = &mut state.clients[usize::from(member)].reply;
         if reply.wait > 0 {
@@ -181,25 +189,18 @@ fn replicate<const M: usize, const P: usize>(state: &mut StateOf<M, P>, config: 
 ///
 /// A second failover may still lose the uncommitted batches. With KIP-848, every response waits until the whole log is
 /// committed, so no client can see those batches while they can still be lost. The model therefore counts them as
-/// committed at once, which saves states.
+/// committed at once, which saves states, unless the bound has `loads-uncommitted`.
 fn fail_over<const M: usize, const P: usize>(state: &mut StateOf<M, P>, keep: u8, config: &Config) -> Option<()> {
-    if !state.loaded || keep > state.appended {
-        return None;
+    state.loaded.then_some(())?;
+    for batch in uncommitted(state, config).fail_over(keep)? {
+        *batch = BatchOf { group: batch.group, loaded: true, ..BatchOf::default() };
     }
-    let kept = std::mem::take(&mut state.pending).map(|batch| BatchOf {
-        group: batch.group,
-        loaded: true,
-        ..BatchOf::default()
-    });
-    let kept = &kept[..usize::from(keep)];
     // Only the mutant without coordinator.load-first serves requests without loading. It starts with an empty group.
     let loads = guards::may_serve(config.rules, false).is_err();
-    state.appended = 0;
-    if config.consumer {
-        state.committed = kept.last().map_or(state.committed, |batch| batch.group);
-    } else if loads {
-        state.pending[..kept.len()].copy_from_slice(kept);
-        state.appended = keep;
+    if !loads || config.consumer && !state.loads_uncommitted {
+        while let Some(batch) = uncommitted(state, config).commit() {
+            state.committed = batch.group;
+        }
     }
     // The responses that were waiting for a commit are lost with the old coordinator.
     for client in state.clients.iter_mut().filter(|c| c.reply.wait > 0) {

@@ -4,7 +4,10 @@
 //! the order of either. The patterns name every field, so that a new one cannot be missed.
 
 use super::action::{Config, owners};
-use super::state::{BatchOf, ClientOf, Committed, GroupOf, MemberOf, ReplyKind, RequestKind, Set, StateOf, Used};
+use super::state::{
+    BatchOf, ClientOf, Committed, DeposedGroup, DeposedOffsets, GroupOf, MemberOf, ReplyKind, RequestKind, Set,
+    StateOf, Used,
+};
 use super::step::reported;
 use crate::label::{Label, Labels, sum};
 use crate::nibbles::of;
@@ -31,10 +34,27 @@ pub fn symmetric<const M: usize, const P: usize>(state: &StateOf<M, P>, config: 
         cooperative: _,
         has_subscriptions,
         static_is_loaded,
+        deposed,
+        deposed_offsets,
+        stale_read,
+        deposed_steps: _,
+        loads_uncommitted: _,
     } = state;
-    let flags = of([*loaded, *twice, *went_back, *stolen, *regressed, *static_is_loaded].map(u8::from));
-    let Used { joins, leaves, crashes, expiries, timeouts, failovers, lost, late, retention, subscriptions } = *used;
-    let used = of([joins, leaves, crashes, expiries, timeouts, failovers, lost, late, retention, subscriptions]);
+    let flags = of([*loaded, *twice, *went_back, *stolen, *regressed, *static_is_loaded, *stale_read].map(u8::from));
+    let Used {
+        joins,
+        leaves,
+        crashes,
+        expiries,
+        timeouts,
+        failovers,
+        lost,
+        late,
+        retention,
+        subscriptions,
+        deposed: steps,
+    } = *used;
+    let used = of([joins, leaves, crashes, expiries, timeouts, failovers, lost, late, retention, subscriptions, steps]);
     let mut table = Table {
         config,
         whole: Label::EMPTY.with(flags, used),
@@ -53,6 +73,12 @@ pub fn symmetric<const M: usize, const P: usize>(state: &StateOf<M, P>, config: 
     }
     if *has_subscriptions {
         table.add_subscriptions(state);
+    }
+    if let Some(memory) = &deposed.0 {
+        table.add_deposed_group(memory);
+    }
+    if let Some(memory) = &deposed_offsets.0 {
+        table.add_deposed_offsets(memory);
     }
     out.extend_from_slice(&table.hash().to_le_bytes());
 }
@@ -169,8 +195,33 @@ impl<const M: usize, const P: usize> Table<'_, M, P> {
                 .fold(0, |all, set| all << 4 | u64::from(set.0));
             for (p, owner) in owners::<P>(late.target).into_iter().enumerate() {
                 let more = (sets >> p & 0x111_1111_1111) << 4 | u64::from(owner);
-                cells[p] = sum([Label::EMPTY.with(cells[p], more)].into_iter());
+                cells[p] = mix(cells[p], more);
             }
+        }
+    }
+
+    fn add_deposed_group(&mut self, memory: &DeposedGroup<M, P>) {
+        let DeposedGroup { group, is_blocked, static_is_loaded, renamed } = memory;
+        // This table has no room for a fifth version, so the version gets a table of its own.
+        let mut own = Table { columns: [0; P], cells: [[0; P]; M], ..*self };
+        own.add_group(group, append(1, [*is_blocked, *static_is_loaded]));
+        self.whole = own.whole;
+        self.columns = std::array::from_fn(|p| mix(self.columns[p], own.columns[p]));
+        for (m, member) in group.members.iter().enumerate() {
+            self.rows[m] = own.rows[m].with(renamed.contains(m as u8).into(), 0);
+            for (p, cell) in self.cells[m].iter_mut().enumerate() {
+                let sets = [member.unsubscribed, member.claimed].map(|set| set.contains(p as u8));
+                *cell = mix(*cell, append(own.cells[m][p], sets));
+            }
+        }
+    }
+
+    fn add_deposed_offsets(&mut self, DeposedOffsets { offsets, epochs, unstable }: &DeposedOffsets<M, P>) {
+        for (row, epoch) in self.rows.iter_mut().zip(epochs) {
+            *row = row.with((*epoch).into(), 1);
+        }
+        for (p, column) in self.columns.iter_mut().enumerate() {
+            *column = mix(*column, append(offsets[p].into(), [unstable.contains(p as u8)]));
         }
     }
 
@@ -190,6 +241,12 @@ impl<const M: usize, const P: usize> Table<'_, M, P> {
             sum(rows().map(|(row, cells)| row.with(0, across(cells))))
         })
     }
+}
+
+/// A hash of a full word and of more bits.
+#[inline(always)]
+fn mix(word: u64, more: u64) -> u64 {
+    sum([Label::EMPTY.with(word, more)].into_iter())
 }
 
 #[inline(always)]

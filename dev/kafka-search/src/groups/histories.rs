@@ -183,7 +183,9 @@ pub fn of_model(seed: u64) -> Vec<Step> {
             Action::Expire { member } => Step::Expire(member),
             Action::CompleteJoin => Step::EndRebalance,
             Action::Replicate => Step::Replicate,
-            Action::Failover { keep } => Step::Elect(keep),
+            Action::Failover { keep } | Action::Depose { keep } => Step::Elect(keep),
+            // The search runs one coordinator at a time.
+            Action::ResumeDeposed { .. } | Action::Deposed(_) => return None,
             Action::Load => Step::Load,
             Action::Retain => Step::Wait(65_000),
         })

@@ -3,17 +3,13 @@
 use bellwether_trace::ErrorCode;
 
 use super::Response;
-use crate::exactly_once::state::{Pending, Request, State, partitions};
+use super::log::is_committed;
+use crate::exactly_once::state::{Pending, Request, State, Write, partitions};
 use crate::exactly_once::{ExactlyOnce, guards};
 use crate::groups::step::check_offset;
 use crate::groups::{MEMBERS, MemberId};
 use crate::set::Set;
 use crate::transactions::OFFSETS;
-
-/// Whether the coordinator has loaded its log, and all of the log is committed.
-pub(super) fn is_committed(state: &State) -> bool {
-    state.group.loaded && state.group.appended == 0
-}
 
 impl ExactlyOnce {
     /// Whether the group would refuse a process's offsets for the partitions that it reads.
@@ -25,6 +21,12 @@ impl ExactlyOnce {
     fn check_offsets(&self, state: &State, member: MemberId, generation: u8, inputs: Set) -> Result<(), ErrorCode> {
         let check = |partition| check_offset(&state.group.group, member, generation, partition, &self.groups.config);
         guards::check_commit(self.rules(), !self.bound.no_metadata, inputs.iter().try_for_each(check))
+    }
+
+    /// Whether OffsetFetch returns the offset of a partition without waiting.
+    pub(super) fn returns_offset(&self, state: &State, partition: u8) -> bool {
+        self.bound.no_stable
+            || is_committed(state) && guards::may_return(self.rules(), state.is_pending(partition)).is_ok()
     }
 
     /// TxnOffsetCommit. None if the request has to wait.
@@ -43,31 +45,29 @@ impl ExactlyOnce {
         if let Err(error) = self.check_offsets(state, member, generation, partitions(offsets)) {
             return Some(Response::Refused(error));
         }
-        is_committed(state).then_some(())?;
+        let write = Write { is_awaited: !is_late, ..Write::begin(state, member) };
         state.txns[usize::from(member)].append(OFFSETS, age);
         for (pending, offset) in state.pending.iter_mut().zip(offsets).filter(|(_, offset)| *offset > 0) {
             // The request has no sequence number, so even a late one replaces the transaction's offset.
             remove(pending, member);
             pending[pending.iter().flatten().count()] = Some(Pending { member, offset });
         }
+        self.store(state, write)?;
         Some(Response::Done)
     }
 
-    /// Applies a marker to the pending offsets. None if the marker has to wait.
-    pub(super) fn end_offsets(&self, state: &mut State, member: MemberId, commit: bool) -> Option<()> {
-        is_committed(state).then_some(())?;
+    /// Applies a marker to the pending offsets.
+    pub(super) fn end_offsets(&self, state: &mut State, member: MemberId, commit: bool) {
         if !commit && guards::may_be_pending(self.rules(), false).is_ok() {
-            return Some(());
+            return;
         }
         for (p, pending) in state.pending.iter_mut().enumerate() {
             if let Some((place, offset @ 1..)) = remove(pending, member).filter(|_| commit) {
                 // The order of the records decides which offset wins, not the order of the markers.
                 pending[..place].iter_mut().flatten().for_each(|earlier| earlier.offset = 0);
                 state.group.group.offsets[p].offset = offset;
-                state.group.committed.offsets[p].offset = offset;
             }
         }
-        Some(())
     }
 }
 

@@ -2,7 +2,7 @@
 
 use super::Response;
 use crate::exactly_once::ExactlyOnce;
-use crate::exactly_once::state::{OLDEST, State, Txn};
+use crate::exactly_once::state::{OLDEST, State, Txn, Write};
 use crate::groups::MemberId;
 use crate::set::Set;
 use crate::transactions::OFFSETS;
@@ -23,6 +23,14 @@ impl Txn {
         Known { epoch: epoch(self.ages[usize::from(log)]), coordinator: 0, open: self.open.contains(log) }
     }
 
+    /// The coordinator learns that a log has committed its marker. The last marker completes the transaction.
+    pub(super) fn marked(&mut self, log: u8) {
+        self.unmarked = self.unmarked.without(log);
+        if let Some(commit) = guards::decision(self.phase).filter(|_| self.unmarked.is_empty()) {
+            (self.phase, self.logs) = (guards::completed(commit), Set::default());
+        }
+    }
+
     /// A log takes a record.
     pub(super) fn append(&mut self, log: u8, age: u8) {
         (self.open, self.ages[usize::from(log)]) = (self.open.with(log), age);
@@ -39,7 +47,9 @@ fn carry_out(state: &mut State, member: MemberId, reply: Reply) -> Response {
         }
         if next.epoch > epoch(0) {
             let late = process.late.as_mut().map(|late| &mut late.age);
-            txn.ages.iter_mut().chain([&mut process.age]).chain(late).for_each(|age| *age = OLDEST.min(*age + 1));
+            let writes = state.writes.iter_mut().flatten().filter(|write| write.member == member);
+            let ages = txn.ages.iter_mut().chain([&mut process.age]).chain(late);
+            ages.chain(writes.map(|write| &mut write.age)).for_each(|age| *age = OLDEST.min(*age + 1));
         }
     }
     match reply {
@@ -89,17 +99,17 @@ impl ExactlyOnce {
     }
 
     pub(super) fn mark(&self, state: &mut State, member: MemberId, log: u8) -> Option<()> {
+        let write = Write { is_marker: true, ..Write::begin(state, member) };
         let (rules, txn) = (self.rules(), &mut state.txns[usize::from(member)]);
         let commit = guards::decision(txn.phase)?;
         let marker = Marker { epoch: epoch(0), coordinator: 0, raised: guards::raises(rules, self.bound.older) };
         guards::objection(rules, txn.known(log), marker).is_none().then_some(())?;
-        (txn.open, txn.unmarked, txn.ages[usize::from(log)]) = (txn.open.without(log), txn.unmarked.without(log), 0);
-        if txn.unmarked.is_empty() {
-            (txn.phase, txn.logs) = (guards::completed(commit), Set::default());
-        }
+        (txn.open, txn.ages[usize::from(log)]) = (txn.open.without(log), 0);
         if log == OFFSETS {
-            return self.end_offsets(state, member, commit);
+            self.end_offsets(state, member, commit);
+            return self.store(state, write);
         }
+        txn.marked(log);
         let ended = std::mem::take(&mut txn.outputs);
         for (count, more) in state.outputs.as_flattened_mut().iter_mut().zip(ended.as_flattened()).filter(|_| commit) {
             *count = (*count + more).min(2);
@@ -110,6 +120,7 @@ impl ExactlyOnce {
     /// The new coordinator writes all markers of each decided transaction again.
     pub(super) fn fail_over(&self, state: &mut State) {
         state.used.failovers += 1;
+        state.writes.iter_mut().flatten().for_each(|write| write.is_awaited &= !write.is_marker);
         for txn in &mut state.txns {
             let resumes = guards::may_take_over(self.rules(), txn.phase, false).is_err();
             txn.unmarked = if resumes { txn.logs } else { Set::default() };

@@ -35,7 +35,7 @@ pub(super) fn join<const M: usize, const P: usize>(
     }
     let known = state.group.members[i];
     if !client.owned.is_empty() {
-        let owns_more = config.is_static(member) && !known.claimed.includes(client.owned);
+        let owns_more = !known.claimed.includes(client.owned);
         if !known.present {
             // The client is refused under its old member id, and joins without one at once.
             rejoin::refused(state, member, ErrorCode::UnknownMemberId, config);
@@ -52,6 +52,9 @@ pub(super) fn join<const M: usize, const P: usize>(
     if !known.present {
         // The client gets a new member id, so the coordinator would reject any delayed request with the old id.
         state.clients[i].late = Request::default();
+        if let Some(deposed) = &mut state.deposed.0 {
+            deposed.renamed = deposed.renamed.with(member);
+        }
         if let Some(old) = holder(&state.group, member, config) {
             return replace(state, old, member, joined, config);
         }
@@ -209,6 +212,18 @@ pub(super) fn removes_leader<const M: usize, const P: usize>(
     state.has_subscriptions
         && check_sync(state, member, late.epoch, late.set, config) == Ok(true)
         && guards::may_assign(config.rules, state.used.failovers > 0, fits(&state.group, late.target, config)).is_err()
+}
+
+/// Like [`removes_leader`], for a timely SyncGroup. Its sender may have the generation from a deposed coordinator, which
+/// had other members or another leader.
+pub(super) fn removes_misled_leader<const M: usize, const P: usize>(
+    state: &StateOf<M, P>,
+    target: Option<Target>,
+    config: &Config,
+) -> bool {
+    state.used.deposed > 0
+        && target
+            .is_some_and(|target| guards::may_assign(config.rules, true, fits(&state.group, target, config)).is_err())
 }
 
 /// Accepts or rejects a SyncGroup that assigns partitions to the members in `list`. Returns whether it contains the

@@ -77,6 +77,11 @@ pub(super) fn write<const M: usize, const P: usize>(
     }
     state.stolen |= !known.holds().contains(partition);
     state.group.offsets[i] = after;
+    store_offsets(state, config)
+}
+
+/// Appends a batch with the offsets in the coordinator's memory. None if the log has no room.
+pub(crate) fn store_offsets<const M: usize, const P: usize>(state: &mut StateOf<M, P>, config: &Config) -> Option<()> {
     let mut group = if config.consumer { state.group } else { *state.last() };
     group.offsets = state.group.offsets;
     append(state, group, false, config)
@@ -122,6 +127,18 @@ pub(super) fn commit<const M: usize, const P: usize>(
     Some(())
 }
 
+fn shows_newest<const M: usize, const P: usize>(state: &StateOf<M, P>, config: &Config) -> bool {
+    guards::may_show_offsets(config.rules, state.appended.into(), 0).is_ok()
+}
+
+/// The version of the group that OffsetFetch reads.
+pub(super) fn fetched_version<'a, const M: usize, const P: usize>(
+    state: &'a StateOf<M, P>,
+    config: &Config,
+) -> &'a GroupOf<M, P> {
+    if shows_newest(state, config) { &state.group } else { &state.committed }
+}
+
 /// A client fetches the committed offset.
 pub(super) fn resume<const M: usize, const P: usize>(
     state: &mut StateOf<M, P>,
@@ -130,22 +147,36 @@ pub(super) fn resume<const M: usize, const P: usize>(
     config: &Config,
 ) -> Option<()> {
     let client = state.client(member);
-    let asks = client.stage == Stage::In && client.owned.contains(partition) && !client.resumed.contains(partition);
-    let newest = guards::may_show_offsets(config.rules, state.appended.into(), 0).is_ok();
-    let source = if newest { &state.group } else { &state.committed };
+    let source = fetched_version(state, config);
     let known = source.member(member);
     let refused = config.consumer && !(known.present && known.epoch == client.epoch && !known.away);
-    if !asks || refused {
+    if refused {
         return None;
     }
     let i = usize::from(partition);
     let offset = source.offsets[i].offset;
     // The returned offset must stay durable, unless a later batch has already moved it back. That may be any of the
     // uncommitted batches, even if the last one moves the offset forward again.
-    let later = if newest { &[] } else { &state.pending[..usize::from(state.appended)] };
+    let later = if shows_newest(state, config) { &[] } else { &state.pending[..usize::from(state.appended)] };
     let stays = later.iter().fold(offset, |least, batch| least.min(batch.group.offsets[i].offset));
     state.acked[i] = state.acked[i].max(stays);
+    resume_at(state, member, partition, offset)
+}
+
+/// OffsetFetch returns this offset. None if the client has no reason to ask.
+pub(super) fn resume_at<const M: usize, const P: usize>(
+    state: &mut StateOf<M, P>,
+    member: MemberId,
+    partition: u8,
+    offset: u8,
+) -> Option<()> {
+    let i = usize::from(partition);
     let client = &mut state.clients[usize::from(member)];
+    if client.stage != Stage::In || !client.owned.contains(partition) || client.resumed.contains(partition) {
+        return None;
+    }
+    // Once offsets.forward is violated, a lower offset may be the newer one.
+    state.stale_read |= offset < state.acked[i] && !state.went_back;
     client.resumed = client.resumed.with(partition);
     client.positions[i] = offset;
     Some(())
@@ -184,7 +215,5 @@ pub(super) fn retain<const M: usize, const P: usize>(state: &mut StateOf<M, P>, 
     }
     state.group.offsets = [Committed::default(); P];
     state.used.retention += 1;
-    let mut group = if config.consumer { state.group } else { *state.last() };
-    group.offsets = state.group.offsets;
-    append(state, group, false, config)
+    store_offsets(state, config)
 }

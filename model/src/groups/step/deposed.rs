@@ -1,0 +1,127 @@
+//! A deposed coordinator: it takes the steps of any coordinator on its own memory, but commits nothing.
+//!
+//! Any request may go to it, even from a client that has talked to its successor: a broker that is cut off still names
+//! itself in response to FindCoordinator.
+
+use bellwether_trace::Rule;
+
+use super::{apply, fail_over, offsets};
+use crate::coordinator_log::{Deposed, may_respond};
+use crate::groups::action::{Config, DeposedStep};
+use crate::groups::state::{BatchOf, Committed, DeposedGroup, DeposedOffsets, GroupOf, MemberId, Set, StateOf};
+
+fn has_steps_left<const M: usize, const P: usize>(state: &StateOf<M, P>) -> bool {
+    state.used.deposed < state.deposed_steps
+}
+
+fn returns_offsets(config: &Config) -> bool {
+    config.records > 0 && may_respond(config.rules, Rule::OffsetsFetchCurrent, true).is_ok()
+}
+
+/// Whether a deposed coordinator could take a step. If not, it is like one that has stopped.
+pub(crate) fn deposed_can_act<const M: usize, const P: usize>(state: &StateOf<M, P>, config: &Config) -> bool {
+    has_steps_left(state) || returns_offsets(config)
+}
+
+/// KIP-848 waits for the whole log, but a classic assignment only for the batches that were loaded.
+fn is_blocked<const M: usize, const P: usize>(state: &StateOf<M, P>, config: &Config) -> bool {
+    if config.consumer { state.appended > 0 } else { state.pending[0].loaded }
+}
+
+fn memory_of<const M: usize, const P: usize>(
+    state: &StateOf<M, P>,
+    renamed: Set,
+    config: &Config,
+) -> DeposedGroup<M, P> {
+    let group = GroupOf { offsets: [Committed::default(); P], ..state.group };
+    DeposedGroup { group, is_blocked: is_blocked(state, config), static_is_loaded: state.static_is_loaded, renamed }
+}
+
+/// Elects a successor, and keeps the parts of the old coordinator's memory that a later step can read.
+pub(super) fn depose<const M: usize, const P: usize>(
+    state: &mut StateOf<M, P>,
+    keep: u8,
+    config: &Config,
+) -> Option<()> {
+    state.deposed = Deposed(has_steps_left(state).then(|| memory_of(state, Set::default(), config)));
+    let source = offsets::fetched_version(state, config);
+    state.deposed_offsets = Deposed(returns_offsets(config).then(|| DeposedOffsets {
+        offsets: source.offsets.map(|committed| committed.offset),
+        epochs: source.members.map(|member| if member.away { 0 } else { member.epoch }),
+        unstable: Set::default(),
+    }));
+    fail_over(state, keep, config)
+}
+
+/// A client fetches an offset from the deposed coordinator.
+pub(super) fn resume<const M: usize, const P: usize>(
+    state: &mut StateOf<M, P>,
+    member: MemberId,
+    partition: u8,
+    config: &Config,
+) -> Option<()> {
+    let memory = *state.deposed_offsets.responds_without(config.rules, Rule::OffsetsFetchCurrent)?;
+    let is_refused = config.consumer && memory.epochs[usize::from(member)] != state.client(member).epoch;
+    if is_refused || memory.unstable.contains(partition) {
+        return None;
+    }
+    offsets::resume_at(state, member, partition, memory.offsets[usize::from(partition)])
+}
+
+/// The states before and after a step, as the deposed coordinator sees them. None if the step is impossible.
+pub fn deposed_view<const M: usize, const P: usize>(
+    state: &StateOf<M, P>,
+    step: DeposedStep,
+    config: &Config,
+) -> Option<[StateOf<M, P>; 2]> {
+    let DeposedGroup { group, is_blocked, static_is_loaded, .. } = state.deposed.0?;
+    // One batch stands for all that it cannot commit, which leaves room for another.
+    let pending = [BatchOf { group, loaded: is_blocked, ..BatchOf::default() }, BatchOf::default()];
+    let before = StateOf { loaded: true, group, pending, appended: is_blocked.into(), static_is_loaded, ..*state };
+    let mut after = before;
+    apply(&mut after, &step.action(), &Config { uncommitted: 2, ..*config })?;
+    Some([before, after])
+}
+
+/// Whether a client can send this request to the deposed coordinator.
+fn can_send<const M: usize, const P: usize>(
+    state: &StateOf<M, P>,
+    memory: &DeposedGroup<M, P>,
+    step: DeposedStep,
+) -> bool {
+    let Some(member) = step.sender() else { return true };
+    let waits_for_successor = state.group.member(member).joined || state.group.member(member).synced;
+    // A new member could get no assignment here, and the successor would not know its id.
+    let has_old_id =
+        memory.group.member(member).present && !memory.renamed.contains(member) && state.client(member).epoch > 0;
+    !waits_for_successor && (has_old_id || matches!(step, DeposedStep::Heartbeat(_)))
+}
+
+/// The deposed coordinator handles a request or a timeout. Only the sender gets a response. A client that was waiting
+/// for one has given up, and gets the same response if it asks again.
+pub(super) fn handle<const M: usize, const P: usize>(
+    state: &mut StateOf<M, P>,
+    step: DeposedStep,
+    config: &Config,
+) -> Option<()> {
+    let memory = state.deposed.0.filter(|memory| can_send(state, memory, step))?;
+    let [_, after] = deposed_view(state, step, config)?;
+    if let Some(member) = step.sender() {
+        let client = after.client(member);
+        let has_response = client != state.client(member) && client.reply.wait == 0;
+        // Of the requests that wait, only JoinGroup can lead to anything but refusals, which an expiry causes too.
+        if !has_response && step != DeposedStep::Join(member) {
+            return None;
+        }
+        state.clients[usize::from(member)] = *client;
+        // A delay of the response would change nothing, because the memory does not depend on the successor.
+        _ = super::client::receive(state, member, config);
+    }
+    state.used.deposed += 1;
+    // A last step that no client notices is left out.
+    if step.sender().is_none() && !has_steps_left(state) {
+        return None;
+    }
+    state.deposed = Deposed(has_steps_left(state).then(|| memory_of(&after, memory.renamed, config)));
+    Some(())
+}
