@@ -23,12 +23,18 @@
 //! **The partition moves while offsets are pending.** Their transaction may still commit, so the new owner waits for the
 //! marker (`eos.fetch-stable`). An ABORT marker ends that wait too (`eos.abort-releases`).
 //!
+//! **The group's coordinator is deposed.** A process that rewinds after an abort must not get that coordinator's old
+//! offset (`offsets.fetch-current`, which Apache Kafka lacks).
+//!
+//! **A failover loses offsets or a marker** (the key `loads-uncommitted`). Their sender has had no response
+//! (`coordinator.reply-committed`), and tries again.
+//!
 //! **The application makes a mistake.** Each mistake is a key of the bound, and ends the guarantee.
 //!
 //! # What the model leaves out
 //!
-//! - Uncommitted offsets and markers. Each is appended and committed in one step, after the group's earlier records. A
-//!   stable OffsetFetch also waits for those. A failover can still lose changes of membership.
+//! - Offsets that are sent to a deposed coordinator. It could only refuse them, and the process would abort.
+//! - The transaction coordinator's log, and a deposed transaction coordinator. The model of transactions has both.
 //! - What the model of transactions checks: late outputs and markers, and two processes with one transactional id. A
 //!   process that crashes never returns, so its transaction has to time out.
 //! - Cooperative rebalancing in the classic protocol, and changes of subscription.

@@ -15,6 +15,7 @@
 //!   uncommitted [`Batch`]. A [`Group`] has an epoch, its [`Member`]s with their partitions, and the committed offsets.
 //! - **The clients** ([`Client`]). Each has the epoch that it knows, the partitions that it reads, at most one response
 //!   in flight, and at most one delayed request. A client's belief can differ from the coordinator's `Member`.
+//! - **A deposed coordinator's memory**, as far as some step can still read it.
 //! - **A history** that the invariants read, such as the records that were processed.
 //!
 //! # The normal path with KIP-848
@@ -67,6 +68,10 @@
 //! (`group.sync-committed`), and refuses a late assignment from a generation that the failover has lost
 //! (`group.sync-members`). Apache Kafka lacks these last two rules.
 //!
+//! **The old coordinator goes on responding** (`Depose`). It commits nothing, but it has old offsets
+//! (`offsets.fetch-current`), and can begin generations in its memory (`group.missed-generation`). Apache Kafka lacks both
+//! rules. With them, it can only refuse a client, or repeat an assignment under an old epoch (`Deposed`).
+//!
 //! **Two processes use one instance id** (KIP-345). The replaced process is fenced (`member.instance-fenced`). With
 //! KIP-848, the second process is refused until the first has left (`member.instance-unreleased`). If the first
 //! returns, its late commits are refused (`member.static-return`), which Apache Kafka does not do.
@@ -90,8 +95,8 @@
 //!
 //! # What the model leaves out
 //!
-//! - The replication of the offsets partition. The model assumes that committed batches survive a failover.
-//! - A former coordinator that does not know of the failover, and still responds.
+//! - The replication of the offsets partition. [`crate::coordinator_log`] says what the model assumes of it.
+//! - Two deposed coordinators at once, and new members of a deposed one.
 //! - Time, patterns, transactions, and the deletion of empty groups.
 //! - Real assignors. Any balanced assignment is allowed, and a cooperative leader moves as little as it can.
 //! - Groups that mix or change protocols, and late JoinGroup requests.
@@ -109,6 +114,7 @@
 //! | `step.rs` | the coordinator's log, failovers, session expiry and late requests |
 //! | `step/consumer.rs` | the coordinator with KIP-848, which Kafka calls the `consumer` protocol |
 //! | `step/classic.rs` | the coordinator with the classic protocol |
+//! | `step/deposed.rs` | a coordinator that does not know of its successor |
 //! | `step/client.rs` | the clients |
 //! | `step/rejoin.rs` | changes of subscription, and what classic clients give up |
 //! | `step/assignor.rs` | assignments for members with different subscriptions |

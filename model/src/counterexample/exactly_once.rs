@@ -3,7 +3,6 @@
 use bellwether_trace::Invariant;
 use stateright::Model as _;
 
-use super::groups::without_memory;
 use super::{Fact, Node, Show};
 use crate::exactly_once::describe::COORDINATOR;
 use crate::exactly_once::properties::{repeated, skipped, why_not_guaranteed};
@@ -53,10 +52,7 @@ impl Show for ExactlyOnce {
     }
 
     fn effect(&self, state: &State, action: &Action) -> Option<State> {
-        match *action {
-            Action::Group(action) => self.next_state(state, Action::Group(without_memory(action))),
-            action => self.next_state(state, action),
-        }
+        self.next_state(state, action.without_memory())
     }
 
     fn wrong(&self, invariant: Invariant, state: &State) -> Option<String> {

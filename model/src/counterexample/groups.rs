@@ -102,7 +102,7 @@ impl<const M: usize, const P: usize> Show for GroupsOf<M, P> {
     }
 
     fn effect(&self, state: &StateOf<M, P>, action: &Action) -> Option<StateOf<M, P>> {
-        self.next_state(state, without_memory(*action))
+        self.next_state(state, action.without_memory())
     }
 
     fn wrong(&self, invariant: Invariant, state: &StateOf<M, P>) -> Option<String> {
@@ -116,9 +116,4 @@ impl<const M: usize, const P: usize> Show for GroupsOf<M, P> {
             _ => None,
         }
     }
-}
-
-/// The rules decide how much of a deposed coordinator's memory a state keeps, but a failover breaks no rule for that.
-pub(super) fn without_memory(action: Action) -> Action {
-    if let Action::Depose { keep } = action { Action::Failover { keep } } else { action }
 }

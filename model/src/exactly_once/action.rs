@@ -43,6 +43,11 @@ impl Action {
         "failover",
     ];
 
+    /// See [`groups::Action::without_memory`].
+    pub(crate) fn without_memory(self) -> Action {
+        if let Action::Group(action) = self { Action::Group(action.without_memory()) } else { self }
+    }
+
     /// The index of its kind in [`Action::NAMES`].
     pub fn kind(&self) -> usize {
         match self {

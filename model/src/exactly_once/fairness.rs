@@ -22,6 +22,7 @@ pub(crate) const BOUNDS: &[Bound] = &[
     Bound { txn_late: 1, txn_timeouts: 1, ..BASE },
     Bound { timeouts: 1, failovers: 1, ..CLASSIC },
     Bound { leaves: 1, aborts: 1, older: true, ..CLASSIC },
+    Bound { failovers: 1, loads_uncommitted: true, ..BASE },
 ];
 
 /// Added to the kind of an action, so that its task differs from the tasks of the model of groups.

@@ -102,7 +102,7 @@ impl Model for ExactlyOnce {
     fn next_state(&self, state: &State, action: Action) -> Option<State> {
         let (mut next, mut listed) = (*state, Vec::new());
         self.actions(state, &mut listed);
-        (listed.contains(&action) && self.step_into(state, action, &mut next)).then_some(next)
+        (listed.contains(&action.without_memory()) && self.step_into(state, action, &mut next)).then_some(next)
     }
 
     fn within_boundary(&self, state: &State) -> bool {

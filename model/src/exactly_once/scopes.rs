@@ -18,6 +18,17 @@ pub fn bounds(scope: Scope) -> Vec<Bound> {
         Bound { late: 1, lost: 1, ..CLASSIC },
         Bound { timeouts: 1, failovers: 1, ..CLASSIC },
         Bound { leaves: 1, aborts: 1, older: true, ..CLASSIC },
+        // A process aborts and rewinds, while the group's coordinator is deposed and its last write may be lost.
+        Bound {
+            members: 1,
+            joins: 1,
+            records: 2,
+            aborts: 1,
+            failovers: 1,
+            deposed: 1,
+            loads_uncommitted: true,
+            ..BASE
+        },
     ];
     let standard = [
         // A member keeps one partition, and gives up the other.
@@ -28,11 +39,15 @@ pub fn bounds(scope: Scope) -> Vec<Bound> {
         Bound { instances: 2, joins: 3, leaves: 2, txn_late: 1, ..BASE },
         // In Apache Kafka, two members own the partition after this late SyncGroup.
         Bound { late: 1, failovers: 1, uncommitted: 2, ..CLASSIC },
+        Bound { failovers: 2, uncommitted: 2, loads_uncommitted: true, ..BASE },
+        Bound { failovers: 1, deposed: 1, ..CLASSIC },
     ];
     let deep = [
         Bound { partitions: 2, expiries: 1, ..BASE },
         Bound { members: 3, joins: 3, crashes: 1, ..BASE },
         Bound { instances: 2, expiries: 1, failovers: 2, ..CLASSIC },
+        Bound { failovers: 1, deposed: 2, loads_uncommitted: true, ..BASE },
+        Bound { failovers: 1, txn_failovers: 1, txn_late: 1, loads_uncommitted: true, ..BASE },
     ];
     match scope {
         Scope::Quick => quick.to_vec(),

@@ -155,7 +155,7 @@ pub enum Action {
         /// The leader's assignment.
         target: Target,
     },
-    /// A [`Action::Failover`] of which the old coordinator does not learn.
+    /// An [`Action::Failover`] of which the old coordinator does not learn.
     Depose {
         /// How many of the uncommitted batches the next leader has.
         keep: u8,
@@ -242,6 +242,12 @@ impl Action {
         more.copy_from_slice(&["subscribe", "delay-sync", "deposed"]);
         all
     };
+
+    /// The same action, except that a coordinator stops instead of being deposed. The rules decide how much of its memory
+    /// a state keeps, so comparisons between sets of rules use this.
+    pub(crate) fn without_memory(self) -> Action {
+        if let Action::Depose { keep } = self { Action::Failover { keep } } else { self }
+    }
 
     /// The index of its kind in [`Action::NAMES`]. The kinds that only `check` explores come after those.
     pub fn kind(&self) -> usize {

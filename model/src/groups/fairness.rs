@@ -1,6 +1,6 @@
 //! What liveness means in this model, what it assumes, and the bounds in which `check --liveness` checks it.
 
-use super::scopes::{BASE, cooperative, resubscribing};
+use super::scopes::{BASE, cooperative, deposing, resubscribing};
 use super::state::StateOf;
 use super::step::is_silent;
 use super::{Action, Bound, Extended, GroupsOf};
@@ -12,6 +12,7 @@ pub(crate) const ASSUMES: &[&str] = &[
     "the coordinator loads, commits its log, ends the first rebalance's delay, and removes each silent member",
     "each client sends heartbeats, joins, syncs, and revokes and takes the partitions that it is told to",
     "responses and late requests arrive, and an orderly client finishes its work",
+    "a client of a deposed coordinator finds the successor",
     "a client that gets FENCED_INSTANCE_ID stops for good",
     "a cooperative leader moves as few partitions as it can, and only the topics of some member need owners",
 ];
@@ -33,6 +34,7 @@ pub(crate) const BOUNDS: &[Extended] = &[
     cooperative(Bound { late: 1, failovers: 1, ..BASE }),
     Extended { subscriptions: 1, ..cooperative(Bound { failovers: 1, ..BASE }) },
     resubscribing(1, Bound { lost: 1, ..BASE }),
+    deposing(1, BASE.extended()),
 ];
 
 impl<const M: usize, const P: usize> Live for GroupsOf<M, P> {

@@ -435,7 +435,7 @@ pub fn return_rebalances(rules: Rules, has_other_topics: bool, interrupts: bool)
     require(rules, Rule::GroupChangedReturn, !has_other_topics && !interrupts).is_err()
 }
 
-/// Classic: accepts or rejects the JoinGroup of a static member that knows this generation. `owns_more` says that it
+/// Classic: accepts or rejects the JoinGroup of a member that knows this generation. `owns_more` says that it
 /// lists a partition that its last JoinGroup did not. A generation without the member may have given that to another.
 pub fn check_static_join(rules: Rules, group: Round, generation: i32, owns_more: bool) -> Result<(), ErrorCode> {
     let is_outdated = owns_more && generation < group.generation;

@@ -65,7 +65,13 @@ pub fn bounds(scope: Scope) -> Vec<Bound> {
 /// The bounds that `check` explores: [`bounds`], and those that need an extended bound or the reduction.
 #[doc(hidden)]
 pub fn extended(scope: Scope) -> Vec<Extended> {
-    bounds(scope).into_iter().chain(larger(scope)).map(Bound::extended).chain(with_subscriptions(scope)).collect()
+    bounds(scope)
+        .into_iter()
+        .chain(larger(scope))
+        .map(Bound::extended)
+        .chain(with_subscriptions(scope))
+        .chain(with_deposed(scope))
+        .collect()
 }
 
 fn larger(scope: Scope) -> Vec<Bound> {
@@ -111,6 +117,33 @@ fn with_subscriptions(scope: Scope) -> Vec<Extended> {
         cooperative(Bound { late: 2, failovers: 2, ..BASE }),
         both(Bound { records: 1, late: 1, ..BASE }),
         resubscribing(1, Bound { records: 1, late: 1, ..BASE }),
+    ];
+    match scope {
+        Scope::Quick => quick.to_vec(),
+        Scope::Standard => [&quick[..], &standard].concat(),
+        Scope::Deep => [&quick[..], &standard, &deep].concat(),
+    }
+}
+
+/// This bound, with at least one failover and this many steps of a deposed coordinator.
+#[doc(hidden)]
+pub const fn deposing(deposed: u32, bound: Extended) -> Extended {
+    let failovers = if bound.base.failovers == 0 { 1 } else { bound.base.failovers };
+    Extended { deposed, base: Bound { failovers, ..bound.base }, ..bound }
+}
+
+fn with_deposed(scope: Scope) -> Vec<Extended> {
+    let loading = |bound| Extended { loads_uncommitted: true, ..Bound { failovers: 2, ..bound }.extended() };
+    let quick = [deposing(2, BASE.extended()), deposing(1, CLASSIC.extended()), loading(BASE)];
+    let standard = [
+        // Both coordinators begin a generation of the same number.
+        deposing(2, cooperative(BASE)),
+        deposing(1, Bound { partitions: 1, records: 1, commit_first: true, ..BASE }.extended()),
+        loading(Bound { partitions: 1, records: 1, uncommitted: 2, ..BASE }),
+    ];
+    let deep = [
+        deposing(2, Bound { lost: 1, late: 1, ..BASE }.extended()),
+        deposing(2, Bound { instances: 2, partitions: 1, records: 1, ..CLASSIC }.extended()),
     ];
     match scope {
         Scope::Quick => quick.to_vec(),

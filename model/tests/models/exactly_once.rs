@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 
 use bellwether_model::check::{Examination, Mutants, PropertyResult, Request, examine, planned, run};
+use bellwether_model::engine::{Options, explore};
 use bellwether_model::exactly_once::scopes::{BASE, CLASSIC};
 use bellwether_model::exactly_once::{Action, Bound, ExactlyOnce, NAME};
 use bellwether_model::kafka::Protocol;
@@ -49,7 +50,16 @@ fn every_mutant_breaks_the_expected_invariant() {
 #[test]
 fn stateright_counts_the_same_states() {
     let alone = Bound { members: 1, joins: 1, partitions: 2, txn_late: 1, txn_timeouts: 1, txn_failovers: 1, ..BASE };
-    for bound in [BASE, Bound { no_stable: true, ..CLASSIC }, alone] {
+    let failing = Bound {
+        partitions: 1,
+        txn_late: 0,
+        failovers: 1,
+        uncommitted: 2,
+        deposed: 1,
+        loads_uncommitted: true,
+        ..alone
+    };
+    for bound in [BASE, Bound { no_stable: true, ..CLASSIC }, alone, failing] {
         let ours = within(&bellwether_model::bound::line(&bound.values()), Protocol::Design).unwrap();
         let theirs = ExactlyOnce::new(bound).checker().spawn_bfs().join();
         assert_eq!(ours.report.models[0].distinct, Some(theirs.unique_state_count() as u64), "{bound:?}");
@@ -83,12 +93,34 @@ fn each_mistake_does_harm_and_is_not_blamed_on_the_broker() {
 }
 
 #[test]
-fn kafkas_model_repeats_an_output_after_a_second_assignment() {
+fn kafkas_model_repeats_an_output_after_an_abort_and_a_stale_read() {
     let command = "$ bellwether check exactly-once --as kafka-4.4 --breaks eos.one-output --bound ";
     let bound = PAGE.lines().find_map(|line| line.strip_prefix(command)).unwrap();
     let found = within(bound, Protocol::Kafka44).unwrap().counterexamples.remove(0);
     assert!(found.promised && found.invariant == Some(Invariant::EosOneOutput.id()), "{}", found.wrong);
-    assert!(found.marks.iter().any(|mark| mark.rule == Some(Rule::GroupOneAssignment)));
+    let blamed = found.marks.iter().find(|mark| mark.rule == Some(Rule::OffsetsFetchCurrent)).unwrap();
+    assert_eq!(found.steps[blamed.step - 1].text, "client 0 → old coordinator: OffsetFetch of p0: 0");
+}
+
+/// Whether the model with these rules violates `eos.one-output`, which is its first property.
+fn breaks_exactly_once(bound: Bound, rules: Rules) -> bool {
+    let mut model = ExactlyOnce::new(bound);
+    model.groups.config.rules = rules;
+    explore(&model, &Options { stop_at: 1, ..Options::default() }, None).discoveries[0].is_some()
+}
+
+#[test]
+fn kafkas_model_repeats_an_output_after_a_second_assignment() {
+    let bound = Bound { late: 1, failovers: 1, uncommitted: 2, ..CLASSIC };
+    assert!(breaks_exactly_once(bound, Protocol::Kafka44.rules().with(Rule::OffsetsFetchCurrent)));
+}
+
+#[test]
+fn offsets_that_are_acknowledged_and_then_lost_repeat_an_output() {
+    let early = Rules::ALL.without(Rule::CoordinatorReplyCommitted);
+    let bound = Bound { members: 1, joins: 1, records: 2, aborts: 1, failovers: 1, ..BASE };
+    assert!(!breaks_exactly_once(bound, early));
+    assert!(breaks_exactly_once(Bound { loads_uncommitted: true, ..bound }, early));
 }
 
 #[test]

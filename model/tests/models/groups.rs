@@ -53,6 +53,19 @@ fn the_full_protocol_holds_in_the_bound_of_every_mutant() {
     }
 }
 
+/// Stateright keeps whole states, so this also shows that packing loses nothing of the deposed coordinator.
+#[test]
+fn one_failover_gives_a_stale_read_in_kafkas_model() {
+    let mut model = Groups::new(Bound { partitions: 1, records: 1, failovers: 1, ..BASE });
+    model.config.rules = bellwether_model::kafka::Protocol::Kafka44.rules();
+    let ours = explore(&model, &Options { symmetry: false, ..Options::default() }, None);
+    let found = model.bound.properties().into_iter().zip(&ours.discoveries);
+    let violated = found.filter(|(invariant, path)| invariant.kind() == Kind::Always && path.is_some());
+    assert_eq!(Vec::from_iter(violated.map(|(invariant, _)| invariant)), [Invariant::OffsetsNoStaleRead]);
+    let theirs = Asked { model, question: Unjudged }.checker().spawn_bfs().join();
+    assert_eq!(ours.distinct, theirs.unique_state_count() as u64);
+}
+
 /// Symmetry merges states without changing the result for any property.
 #[test]
 fn only_symmetric_states_are_merged() {

@@ -3,7 +3,7 @@
 use std::collections::{BTreeSet, HashMap, HashSet};
 
 use bellwether_model::engine::{Explore, Options, explore};
-use bellwether_model::groups::scopes::{BASE, cooperative, resubscribing};
+use bellwether_model::groups::scopes::{BASE, cooperative, deposing, resubscribing};
 use bellwether_model::groups::{Bound, Extended, ExtendedGroups, ExtendedState, mutants};
 use bellwether_trace::{Invariant, Kind, Rule};
 use stateright::Model;
@@ -31,6 +31,15 @@ fn a_restart_between_two_cooperative_rebalances_needs_a_rebalance() {
     assert!(violated(&model).contains(&Invariant::StableGroupValid));
 }
 
+#[test]
+#[ignore = "slow: explores 100,000 states without the reduction"]
+fn a_generation_of_a_deposed_coordinator_leaves_a_partition_unread() {
+    let mut model = ExtendedGroups::new(deposing(2, cooperative(BASE)));
+    assert_eq!(violated(&model), []);
+    model.config.rules = model.config.rules.without(Rule::GroupMissedGeneration);
+    assert_eq!(violated(&model), [Invariant::GroupsConvergence]);
+}
+
 /// Visits every state, without symmetry.
 #[test]
 fn packing_loses_nothing_and_symmetric_states_have_symmetric_successors() {
@@ -41,6 +50,8 @@ fn packing_loses_nothing_and_symmetric_states_have_symmetric_successors() {
         Extended { subscriptions: 2, ..cooperative(Bound { failovers: 1, ..alone }) },
         resubscribing(1, BASE),
         resubscribing(2, Bound { partitions: 3, ..alone }),
+        deposing(2, cooperative(alone)),
+        Extended { loads_uncommitted: true, ..deposing(1, BASE.extended()) },
     ] {
         let model = ExtendedGroups::new(bound);
         let hash = |state: &ExtendedState| {

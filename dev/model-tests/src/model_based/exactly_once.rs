@@ -69,6 +69,8 @@ pub fn random(seed: u64) -> Path {
         no_rewind: below(6) == 0,
         no_stable: below(6) == 0,
         offsets_twice: below(3) == 0,
+        deposed: below(3),
+        loads_uncommitted: below(2) == 0,
         ..BASE
     };
     Path::weighted_walk(ExactlyOnce::new(bound), seed, LENGTH, is_replayable, weight)
@@ -90,10 +92,11 @@ pub fn bad_trace(path: &Path, rules: Rules, rule: Rule) -> Vec<u8> {
     trace_file(replay::replay(path, rules).0, rule.id(), vec![rule])
 }
 
-/// The step of the model of groups within a step.
+/// The step of the model of groups within a step. That model does not know the batches of transactions.
 fn of_group(step: &Step) -> Option<groups::Step> {
     let Action::Group(action) = step.action else { return None };
-    Some(groups::Step { before: step.before.group, action, after: step.after.group })
+    let commits_write = action == GroupAction::Replicate && step.before.writes[0].is_some();
+    (!commits_write).then_some(groups::Step { before: step.before.group, action, after: step.after.group })
 }
 
 fn group_path(model: &ExactlyOnce, steps: &[Step]) -> groups::ExtendedPath {
@@ -116,13 +119,25 @@ fn is_replayable(path: &Path, step: &Step) -> bool {
 fn weight(step: &Step) -> usize {
     let is_open = step.before.txns.iter().any(|txn| !txn.open.is_empty());
     match step.action {
-        Action::Group(GroupAction::Expire { .. } | GroupAction::Failover { .. }) if is_open => 15,
+        Action::Group(GroupAction::Failover { .. }) if step.before.writes[0].is_some() => 40,
+        Action::Group(GroupAction::Failover { .. } | GroupAction::Depose { .. })
+            if step.before.group.loads_uncommitted =>
+        {
+            1
+        }
+        Action::Group(GroupAction::Expire { .. } | GroupAction::Failover { .. } | GroupAction::Depose { .. })
+            if is_open =>
+        {
+            15
+        }
         Action::Group(
             GroupAction::Expire { .. }
             | GroupAction::Failover { .. }
+            | GroupAction::Depose { .. }
             | GroupAction::Leave { .. }
             | GroupAction::Crash { .. },
         ) => 1,
+        Action::Group(GroupAction::Deposed(_)) => 4,
         Action::Group(_) | Action::Transform { .. } => 80,
         Action::Send { call: Call::Offsets, .. } => 40,
         Action::Send { call: Call::Commit, .. } | Action::Marker { .. } | Action::Init { .. } => 15,

@@ -5,10 +5,12 @@
 
 use bellwether_trace::Rule;
 
-use super::{apply, fail_over, offsets};
+use super::{apply, client, fail_over, offsets};
 use crate::coordinator_log::{Deposed, may_respond};
 use crate::groups::action::{Config, DeposedStep};
-use crate::groups::state::{BatchOf, Committed, DeposedGroup, DeposedOffsets, GroupOf, MemberId, Set, StateOf};
+use crate::groups::state::{
+    BatchOf, ClientOf, Committed, DeposedGroup, DeposedOffsets, GroupOf, MemberId, ReplyKind, Set, StateOf,
+};
 
 fn has_steps_left<const M: usize, const P: usize>(state: &StateOf<M, P>) -> bool {
     state.used.deposed < state.deposed_steps
@@ -80,6 +82,13 @@ pub fn deposed_view<const M: usize, const P: usize>(
     let before = StateOf { loaded: true, group, pending, appended: is_blocked.into(), static_is_loaded, ..*state };
     let mut after = before;
     apply(&mut after, &step.action(), &Config { uncommitted: 2, ..*config })?;
+    if may_respond(config.rules, Rule::GroupMissedGeneration, true).is_err() {
+        for (client, old) in after.clients.iter_mut().zip(&before.clients) {
+            if client.reply.said == ReplyKind::Joined {
+                client.reply = old.reply;
+            }
+        }
+    }
     Some([before, after])
 }
 
@@ -97,6 +106,11 @@ fn can_send<const M: usize, const P: usize>(
     !waits_for_successor && (has_old_id || matches!(step, DeposedStep::Heartbeat(_)))
 }
 
+/// Whether a step has sent a client a response that matters to it.
+fn is_told<const P: usize>(before: &ClientOf<P>, after: &ClientOf<P>) -> bool {
+    after.reply.wait == 0 && *before != ClientOf { resubscribes: before.resubscribes, ..*after }
+}
+
 /// The deposed coordinator handles a request or a timeout. Only the sender gets a response. A client that was waiting
 /// for one has given up, and gets the same response if it asks again.
 pub(super) fn handle<const M: usize, const P: usize>(
@@ -106,20 +120,13 @@ pub(super) fn handle<const M: usize, const P: usize>(
 ) -> Option<()> {
     let memory = state.deposed.0.filter(|memory| can_send(state, memory, step))?;
     let [_, after] = deposed_view(state, step, config)?;
-    if let Some(member) = step.sender() {
-        let client = after.client(member);
-        let has_response = client != state.client(member) && client.reply.wait == 0;
-        // Of the requests that wait, only JoinGroup can lead to anything but refusals, which an expiry causes too.
-        if !has_response && step != DeposedStep::Join(member) {
-            return None;
-        }
-        state.clients[usize::from(member)] = *client;
-        // A delay of the response would change nothing, because the memory does not depend on the successor.
-        _ = super::client::receive(state, member, config);
-    }
     state.used.deposed += 1;
-    // A last step that no client notices is left out.
-    if step.sender().is_none() && !has_steps_left(state) {
+    if let Some(member) = step.sender().filter(|member| is_told(state.client(*member), after.client(*member))) {
+        state.clients[usize::from(member)] = *after.client(member);
+        // A slow response is like a later request, because the memory does not depend on the successor.
+        _ = client::receive(state, member, config);
+    } else if !has_steps_left(state) || matches!(step, DeposedStep::Heartbeat(_) | DeposedStep::Sync(_)) {
+        // No client would notice the step, except by a refusal that an expiry can cause too.
         return None;
     }
     state.deposed = Deposed(has_steps_left(state).then(|| memory_of(&after, memory.renamed, config)));

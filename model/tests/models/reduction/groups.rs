@@ -60,7 +60,10 @@ impl Compared for ExtendedGroups {
 fn drawn(seed: u64) -> Option<ExtendedGroups> {
     let [partitions, records] = [1 + seed / 2 % 2, seed / 4 % 3].map(|count| count as u32);
     let mut bound = Bound { consumer: seed.is_multiple_of(2), partitions, records, ..BASE }.extended();
-    draw(seed, &Vec::from_iter(bound.values().into_keys()), |key, value| bound.set(key, value));
+    // A bound with a deposed coordinator is explored in full.
+    draw(seed, &Vec::from_iter(bound.values().into_keys().filter(|key| *key != "deposed")), |key, value| {
+        bound.set(key, value)
+    });
     bound.cooperative &= !bound.consumer;
     bound.subscriptions *= u32::from(bound.partitions > 1);
     bound.check().ok().map(|()| ExtendedGroups::new(bound))

@@ -11,7 +11,7 @@ use bellwether_trace::{Line, Producer};
 use bellwether_wire::ResponseError;
 use bellwether_wire::messages::offset_fetch_request::{OffsetFetchRequestGroup, OffsetFetchRequestTopics};
 
-use super::{Path, Step, group_path};
+use super::{Path, Step, group_path, of_group};
 use crate::model_based::groups::Membership;
 use crate::model_based::{Compared, Mismatch, same};
 use crate::scenarios::groups::clients::text;
@@ -69,6 +69,12 @@ impl Replay<'_> {
         self.cluster.held = (!is_committed).then_some(Topic::Offsets);
         let mut response = None;
         match *action {
+            Action::Group(_) if of_group(step).is_none() => {
+                self.cluster.replicate(Topic::Offsets);
+                if let Some(write) = before.writes[0].filter(|write| write.is_marker && write.is_awaited) {
+                    self.report(write.member, Topic::Offsets);
+                }
+            }
             Action::Group(action) => self.group_step(action, after)?,
             Action::Transform { member, partition } => response = Some((member, self.write(before, member, partition))),
             Action::Send { member, call } => {
@@ -146,7 +152,8 @@ impl Replay<'_> {
                 let position = after.group.client(member).positions[usize::from(partition)];
                 same("the fetched offset", fetched(response), Some(Ok(position)))?;
             }
-            GroupAction::Failover { keep } => {
+            // The tests of groups run the deposed coordinator. Here only its successor does.
+            GroupAction::Failover { keep } | GroupAction::Depose { keep } => {
                 if keep > 0 {
                     self.cluster.logs.replicate(Topic::Offsets);
                 }
@@ -229,9 +236,17 @@ impl Replay<'_> {
         let topic = if log == OUTPUT { Topic::Data } else { Topic::Offsets };
         let markers = self.markers.get(&id(member)).filter(|markers| markers.partitions.contains(&topic.name()));
         let markers = markers.ok_or("the core has no such marker")?;
-        same("whether the marker is written", self.cluster.mark(topic, markers.marker), true)?;
-        self.cluster.report(markers, topic);
-        self.cluster.pass(0);
+        let batches = self.cluster.logs.batches(topic).len();
+        let is_committed = self.cluster.mark(topic, markers.marker);
+        same("the number of batches", self.cluster.logs.batches(topic).len(), batches + 1)?;
+        if is_committed {
+            self.report(member, topic);
+        }
         Ok(())
+    }
+
+    fn report(&mut self, member: MemberId, topic: Topic) {
+        self.cluster.report(&self.markers[&id(member)], topic);
+        self.cluster.pass(0);
     }
 }

@@ -35,7 +35,7 @@ pub fn bound(seed: u64) -> Extended {
         ..NOTHING
     };
     let cooperative = !base.consumer && below(2) == 0;
-    let mut bound = Extended { base, cooperative, subscriptions: below(2) * (base.partitions - 1) * 2 };
+    let mut bound = Extended { cooperative, subscriptions: below(2) * (base.partitions - 1) * 2, ..base.extended() };
     for _ in 0..10 {
         let mut larger = bound.base;
         match below(9) {
@@ -53,6 +53,13 @@ pub fn bound(seed: u64) -> Extended {
         }
     }
     bound
+}
+
+/// The bound for a seed, with deposed coordinators in place of most other faults.
+pub fn deposed_bound(seed: u64) -> Extended {
+    let drawn = bound(seed);
+    let base = Bound { failovers: 2, leaves: 0, crashes: 0, expiries: 0, timeouts: 0, late: 0, ..drawn.base };
+    Extended { base, deposed: 4, loads_uncommitted: true, ..drawn }
 }
 
 /// A random path that is replayable.
@@ -78,7 +85,8 @@ pub fn forbidden(bound: Extended, rule: Rule) -> impl Iterator<Item = ExtendedPa
         let allowed = step(state, &next.action, &full).map_or(*state, |s| State { used: next.after.used, ..s });
         let error = |state, config| request(state, &next.action, config).map(|(_, error)| error);
         // The effect of a failover shows only in the next request.
-        let shows = visible(state) == visible(&next.before) && !matches!(next.action, Action::Failover { .. });
+        let shows = visible(state) == visible(&next.before)
+            && !matches!(next.action, Action::Failover { .. } | Action::Depose { .. });
         if shows && visible(&allowed) != visible(&next.after) || error(state, &full) != error(&next.before, config) {
             InFullModel::Forbidden
         } else if (allowed == *state) == (next.after == next.before) {
@@ -91,7 +99,7 @@ pub fn forbidden(bound: Extended, rule: Rule) -> impl Iterator<Item = ExtendedPa
 
 /// The state without what a coordinator only remembers for later requests. No event shows that.
 fn visible(state: &State) -> State {
-    let mut state = *state;
+    let mut state = State { deposed_offsets: Default::default(), ..*state };
     let pending = state.pending.iter_mut().map(|batch| &mut batch.group);
     for group in pending.chain([&mut state.group, &mut state.committed]) {
         group.replaced = Default::default();
@@ -110,15 +118,15 @@ fn weight(step: &Step) -> usize {
         | Action::Delay { .. }
         | Action::DelaySync { .. }
         | Action::Subscribe { .. } => 1,
-        Action::Failover { .. } if step.before.appended == 0 => 1,
-        Action::Expire { .. } | Action::Arrive { .. } | Action::Failover { .. } => 2,
-        Action::Lose { .. } | Action::CompleteJoin => 4,
+        Action::Failover { .. } | Action::Depose { .. } if step.before.appended == 0 => 1,
+        Action::Expire { .. } | Action::Arrive { .. } | Action::Failover { .. } | Action::Depose { .. } => 2,
+        Action::Lose { .. } | Action::CompleteJoin | Action::Deposed(_) => 4,
         Action::Enter { .. } | Action::Replicate => 10,
         _ => 20,
     }
 }
 
-/// Whether the core can take this step after the path. The deviation `trace.groups` lists the same three cases.
+/// Whether the core can take this step after the path. The deviation `trace.groups` lists the same cases.
 pub(crate) fn is_replayable(path: &ExtendedPath, step: &Step) -> bool {
     let (state, config) = (&step.before, &path.model.config);
     match step.action {
@@ -134,6 +142,8 @@ pub(crate) fn is_replayable(path: &ExtendedPath, step: &Step) -> bool {
             !completing.into_iter().any(|earlier| is_late_sync(earlier, member))
         }
         Action::Resume { .. } => !state.pending[0].loaded,
+        // Before the first join, the model has an empty group, and the core has none.
+        Action::Depose { .. } => state.group.epoch > 0,
         _ => true,
     }
 }

@@ -66,6 +66,10 @@ pub(super) enum Input {
     Failover {
         log_end: i64,
     },
+    /// The same, but the old coordinator does not learn of it.
+    Depose {
+        log_end: i64,
+    },
     Load {
         log_end: i64,
         high_watermark: i64,
@@ -103,6 +107,8 @@ pub(super) enum Response {
 pub(super) struct Exchange {
     /// The index of the step that the input belongs to.
     pub step: usize,
+    /// Whether the input reaches the deposed coordinator.
+    pub is_deposed: bool,
     pub input: Input,
     pub effects: Vec<Effect>,
     /// Sorted by member.

@@ -27,7 +27,7 @@ impl Membership {
 
     /// Gives the coordinator the request or the timeout of the step with this index.
     pub(crate) fn give(&self, step: usize, to: &mut GroupCoordinator, at: &StepContext<'_>, fx: &mut Vec<GroupEffect>) {
-        for exchange in self.script.iter().filter(|exchange| exchange.step == step) {
+        for exchange in self.script.iter().filter(|exchange| exchange.step == step && !exchange.is_deposed) {
             let timer = match exchange.input {
                 Input::Request { member, request, .. } => match messages::request(member, request, &self.config) {
                     (version, GroupRequest::Fetch(fetch)) if self.is_stable => {

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use bellwether_core::{
-    Caller, GroupConfig, GroupCoordinator, GroupEffect, GroupRequest, GroupTimer, Rules, StepContext, Token,
+    Caller, GroupConfig, GroupCoordinator, GroupEffect, GroupRequest, GroupTimer, Machine, Rules, StepContext, Token,
 };
 use bellwether_model::groups::{Config, MemberId};
 use bellwether_wire::coordinator::GroupRecord;
@@ -29,10 +29,12 @@ pub(super) fn replay(script: &[Exchange], config: &Config, rules: Rules) -> Resu
         log: Vec::new(),
         token: 0,
         awaited: BTreeMap::new(),
+        deposed: None,
     };
     for exchange in script {
-        let fx = replay.give(exchange.input, config);
-        let (effects, responses) = replay.carry_out(fx, exchange);
+        let receiver = if exchange.is_deposed { replay.deposed() } else { &mut replay };
+        let fx = receiver.give(exchange.input, config);
+        let (effects, responses) = receiver.carry_out(fx, exchange);
         if (&effects, &responses) != (&exchange.effects, &exchange.responses) {
             let Exchange { step, input, .. } = exchange;
             let model = (&exchange.effects, &exchange.responses);
@@ -55,6 +57,8 @@ struct Replay<'a> {
     token: Token,
     /// The requests whose responses clients wait for.
     awaited: BTreeMap<Token, (MemberId, Request)>,
+    /// The deposed coordinator, with its own log and clients.
+    deposed: Option<Box<Replay<'a>>>,
 }
 
 impl Replay<'_> {
@@ -73,11 +77,14 @@ impl Replay<'_> {
             Input::RebalanceEnds => self.fire(GroupTimer::Join { group: GROUP.into() }, &mut fx),
             Input::RetentionEnds => self.fire(GroupTimer::Expiration, &mut fx),
             Input::Commit { high_watermark } => self.coordinator.high_watermark(&self.at, high_watermark, &mut fx),
-            Input::Failover { log_end } => {
-                self.leader_epoch += 1;
-                self.log.retain(|(end, _)| *end <= log_end);
-                let next = GroupCoordinator::new(self.settings.clone(), self.rules, OFFSETS, self.leader_epoch);
-                std::mem::replace(&mut self.coordinator, next).resign(&mut fx);
+            Input::Failover { log_end } => self.elect(log_end).resign(&mut fx),
+            Input::Depose { log_end } => {
+                let mut coordinator = self.elect(log_end);
+                // It can never confirm its leadership, so nothing that it holds is released.
+                coordinator.held().expect("a group coordinator holds responses").require_confirmation(true);
+                let (settings, awaited) = (self.settings.clone(), std::mem::take(&mut self.awaited));
+                self.deposed =
+                    Some(Box::new(Replay { coordinator, settings, log: Vec::new(), awaited, deposed: None, ..*self }));
             }
             Input::Load { log_end, high_watermark } => {
                 self.log.iter().for_each(|(_, record)| self.coordinator.load(record.clone()));
@@ -85,6 +92,21 @@ impl Replay<'_> {
             }
         }
         fx
+    }
+
+    /// Starts a coordinator whose log ends here, and returns the previous one.
+    fn elect(&mut self, log_end: i64) -> GroupCoordinator {
+        self.leader_epoch += 1;
+        self.log.retain(|(end, _)| *end <= log_end);
+        let next = GroupCoordinator::new(self.settings.clone(), self.rules, OFFSETS, self.leader_epoch);
+        std::mem::replace(&mut self.coordinator, next)
+    }
+
+    /// The deposed coordinator. Its clients have given up on their earlier requests.
+    fn deposed(&mut self) -> &mut Self {
+        let deposed = self.deposed.as_deref_mut().expect("a coordinator has been deposed");
+        deposed.awaited.clear();
+        deposed
     }
 
     fn ask(&mut self, member: MemberId, (version, request): (i16, GroupRequest), fx: &mut Vec<GroupEffect>) {

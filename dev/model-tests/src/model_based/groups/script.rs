@@ -2,8 +2,10 @@
 //!
 //! Everything here is derived from the model's states. Only the offsets of the log are added, since the model has none.
 
+mod deposed;
+
 use bellwether_model::groups::guards::{self, AWAY};
-use bellwether_model::groups::step::{fits, holder, reported, request};
+use bellwether_model::groups::step::{deposed_view, fits, holder, reported, request};
 use bellwether_model::groups::{
     Action, Config, Group, MemberId, Phase, Reply, ReplyKind, Request as ModelRequest, RequestKind, Set, Stage, State,
     Target,
@@ -32,6 +34,7 @@ pub(super) fn script(path: &ExtendedPath) -> Vec<Exchange> {
         waiting: Vec::new(),
         exists: false,
         pinned: false,
+        deposed: None,
     };
     writer.load(&State::default());
     if path.model.bound.retention > 0 {
@@ -58,11 +61,19 @@ struct Writer {
     /// The committed log has a classic group of this name, with or without members.
     exists: bool,
     pinned: bool,
+    /// The writer for the deposed coordinator.
+    deposed: Option<Box<Writer>>,
 }
 
 impl Writer {
     fn begin(&mut self, input: Input) {
-        self.exchanges.push(Exchange { step: self.step, input, effects: Vec::new(), responses: Vec::new() });
+        self.exchanges.push(Exchange {
+            step: self.step,
+            is_deposed: false,
+            input,
+            effects: Vec::new(),
+            responses: Vec::new(),
+        });
     }
 
     fn current(&mut self) -> &mut Exchange {
@@ -123,6 +134,15 @@ impl Writer {
     }
 
     fn take(&mut self, step: &Step) {
+        self.write(step);
+        // The model has no batch for the first record of a classic group, or for the uncommitted records that a new
+        // coordinator of KIP-848 finds. So commit those records here.
+        if step.after.loaded && step.after.appended == 0 {
+            self.commit(self.ends.len(), None);
+        }
+    }
+
+    fn write(&mut self, step: &Step) {
         let (before, after) = (&step.before, &step.after);
         match step.action {
             Action::Enter { .. }
@@ -166,17 +186,20 @@ impl Writer {
             Action::Replicate => self.commit(1, stabilised(step, before.pending[0].group.epoch, self.ends[0])),
             Action::Failover { keep } => self.fail_over(before, keep),
             Action::Load => self.load(after),
+            Action::Depose { keep } => self.depose(keep),
+            Action::ResumeDeposed { member, partition } => {
+                self.write_deposed(&Step { action: Action::Resume { member, partition }, ..*step }, Some(member))
+            }
+            Action::Deposed(taken) => {
+                let [before, after] = deposed_view(before, taken, &self.config).expect("the step is possible");
+                self.write_deposed(&Step { before, action: taken.action(), after }, taken.sender());
+            }
         }
         for member in self.config.ids() {
             let reply = after.client(member).reply;
             if reply != before.client(member).reply {
                 response_of(reply).into_iter().for_each(|response| self.respond(member, response));
             }
-        }
-        // The model has no batch for the first record of a classic group, or for the uncommitted records that a new
-        // coordinator of KIP-848 finds. So commit those records here.
-        if after.loaded && after.appended == 0 {
-            self.commit(self.ends.len(), None);
         }
     }
 

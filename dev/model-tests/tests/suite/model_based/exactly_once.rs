@@ -10,12 +10,17 @@ use super::{accepted_and_replayed, check_each, total};
 
 fn replay_paths(count: u64) {
     let mut taken = BTreeSet::new();
+    let mut interrupted = BTreeSet::new();
     let seen = total(&check_each(0..count, |seed| {
         let path = random(seed);
         taken.extend(path.actions().map(|action| action.kind()));
+        for step in path.steps.iter().filter(|step| step.before.group.loaded && !step.after.group.loaded) {
+            interrupted.extend(step.before.writes[0].map(|write| (write.is_marker, step.after.writes[0].is_some())));
+        }
         accepted_and_replayed(&path)
     }));
     assert_eq!(taken.len(), Action::NAMES.len());
+    assert_eq!(interrupted.len(), 4, "failovers lose and keep both offsets and markers: {interrupted:?}");
     for outcome in OF_EXACTLY_ONCE.iter().chain(&["txn-offset-commit refused", "txn-load resumes", "group-load found"])
     {
         assert!(seen.outcomes.contains_key(outcome), "{outcome}");
