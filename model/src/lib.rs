@@ -100,6 +100,8 @@
 //! | `pack.rs` | a state as bytes |
 //! | `describe.rs` | a step in words |
 
+#[doc(hidden)]
+pub mod assumptions;
 pub mod bound;
 pub mod check;
 mod checked;
