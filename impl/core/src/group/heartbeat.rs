@@ -1,33 +1,27 @@
 //! ConsumerGroupHeartbeat, the only request that members need in KIP-848: for joining, staying and leaving
 //! (GroupMetadataManager.consumerGroupHeartbeat).
 
-use std::collections::{BTreeMap, BTreeSet};
+mod advance;
 
-use bellwether_trace::{Event, GroupHeartbeat, GroupRemove, GroupSubscribe, Rule, Subscribed, Target};
+use std::collections::BTreeSet;
+
+use bellwether_trace::{Event, GroupRemove, Rule};
 use bellwether_wire::coordinator::{Assignment, GroupRecord, MemberMetadataValue};
 use bellwether_wire::messages::consumer_group_heartbeat_request::TopicPartitions as Owned;
 use bellwether_wire::messages::consumer_group_heartbeat_response::{Assignment as Assigned, TopicPartitions};
 use bellwether_wire::messages::{ConsumerGroupHeartbeatRequest, ConsumerGroupHeartbeatResponse};
 use bellwether_wire::{ResponseError, StrBytes};
 
-use super::assignor::{Subscriber, assign};
-use super::consumer::{
-    ConsumerGroup, ConsumerMember, LEFT, LEFT_STATIC, MemberState, OUTDATED, is_subset, member_tombstones,
-};
+pub(super) use self::advance::MemberReport;
+use super::consumer::{ConsumerGroup, ConsumerMember, LEFT, LEFT_STATIC, MemberState, is_subset, member_tombstones};
 use super::messages::{Caller, GroupConfig, GroupEffect, GroupResponse, StepContext};
-use super::patterns::resolve_patterns;
-use super::reconcile::{reconcile, revoke_unsubscribed};
-use super::subscription::topic_ids;
 use super::timers::{Timer, TimerDetail};
 use super::trace::{partitions as traced, refusal};
-use super::{Continuation, Group, GroupCoordinator, TRY_AGAIN, millis};
+use super::{Continuation, Group, GroupCoordinator, TRY_AGAIN};
 use crate::Rules;
 
 /// The first version in which members choose their own id (KIP-1082).
 const MEMBER_MAKES_ITS_ID: i16 = 1;
-
-/// The most ids of replaced members that are remembered for a group. A new epoch makes them unnecessary.
-const MOST_REPLACED: usize = 10_000;
 
 /// Why a heartbeat is refused.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -48,21 +42,6 @@ fn refuse<T>(error: ResponseError, why: impl Into<String>) -> Result<T, Heartbea
 
 /// The records that a request writes, and its response.
 pub(super) type Written = (Vec<GroupRecord>, GroupResponse);
-
-/// What a member reports about itself, in a heartbeat or a JoinGroup.
-pub(super) struct MemberReport {
-    /// A working copy of the group. Its changes become records, and the group changes when they are loaded.
-    pub(super) group: ConsumerGroup,
-    /// The member before this request.
-    pub(super) before: ConsumerMember,
-    /// Its metadata according to this request.
-    pub(super) about: MemberMetadataValue,
-    /// The partitions that it reports to own, if any.
-    pub(super) owned: Option<Assignment>,
-    /// Records to write, so far.
-    pub(super) records: Vec<GroupRecord>,
-    pub(super) event: GroupHeartbeat,
-}
 
 impl GroupCoordinator {
     pub(super) fn consumer_heartbeat(
@@ -93,26 +72,8 @@ impl GroupCoordinator {
         let id = request.group_id.to_string();
         let joins = request.member_epoch == 0;
         let mut records = Vec::new();
-        let mut upgraded = None;
-        // The step works on a copy of the group. A joining member replaces an empty classic group, and upgrades one
-        // that has members.
-        let mut group = match self.groups.get(&id) {
-            Some(Group::Consumer(group)) => group.clone(),
-            None if joins && !self.is_share_group(&id) => ConsumerGroup::default(),
-            Some(before @ Group::Classic(classic)) if joins => {
-                records = before.tombstones_if_empty(&id);
-                match records.is_empty() {
-                    false => ConsumerGroup::default(),
-                    true => {
-                        let group = self.upgraded(at, &id, classic)?;
-                        records.push(GroupRecord::GroupMetadata { group: id.clone(), value: None });
-                        records.extend(group.records(&id));
-                        upgraded.insert(group).clone()
-                    }
-                }
-            }
-            _ => return refuse(ResponseError::GroupIdNotFound, format!("There is no consumer group {id}.")),
-        };
+        let (mut group, is_upgrade) = self.working_copy(at, &id, joins, &mut records)?;
+        let upgraded = is_upgrade.then(|| group.clone());
         let mut member_id = request.member_id.to_string();
         if !group.has_room(self.config.consumer_max_size, &member_id, request.instance_id.as_deref()) {
             return refuse(ResponseError::GroupMaxSizeReached, "The consumer group is full.");
@@ -153,134 +114,31 @@ impl GroupCoordinator {
         Ok((records, self.heartbeat_response(at, &id, &member, tells)))
     }
 
-    /// Handles a member's report: it may start a new group epoch, a new epoch gets a new target assignment, and the
-    /// member moves towards its target as far as it can. Returns the records of these changes, and the member's new
-    /// state.
-    pub(super) fn advance(
-        &mut self,
+    /// The copy of the group on which a heartbeat works, and whether it is an upgraded classic group. A joining member
+    /// replaces an empty classic group, and upgrades one that has members.
+    fn working_copy(
+        &self,
         at: &StepContext<'_>,
         id: &str,
-        report: MemberReport,
-        fx: &mut Vec<GroupEffect>,
-    ) -> Result<(Vec<GroupRecord>, ConsumerMember), HeartbeatError> {
-        let MemberReport { mut group, before, about, owned, mut records, mut event } = report;
-        let member_id = before.id.clone();
-        // First, the member's metadata and the patterns are brought up to date.
-        let member = ConsumerMember { about, ..before.clone() };
-        let is_new = !group.members.contains_key(&member_id);
-        if is_new || member.about != before.about {
-            records.push(member.metadata(id));
-        }
-        let (pattern, old_pattern) = (&member.about.subscribed_topic_regex, &before.about.subscribed_topic_regex);
-        let new = pattern.as_deref().filter(|_| pattern != old_pattern);
-        let unresolved = new.filter(|new| !group.patterns.contains_key(*new));
-        let subscribes_anew = member.about.subscribed_topic_names != before.about.subscribed_topic_names
-            || (pattern != old_pattern && unresolved.is_none());
-        let subscribed = |group: &ConsumerGroup, of| Subscribed::new(topic_ids(at, &group.topics_of(of)), Vec::new());
-        let old_topics = (subscribes_anew && !is_new && unresolved.is_none()).then(|| subscribed(&group, &before));
-        let offered = self.config.assignors();
-        let votes = member.about.server_assignor != before.about.server_assignor;
-        let old_assignor = votes.then(|| group.assignor(&offered).to_owned());
-        group.members.insert(member_id.clone(), member.clone());
-        let has_new_assignor = old_assignor.is_some_and(|old| old != group.assignor(&offered));
-        let written = records.len();
-        let checked = self.checked.get(id).copied();
-        resolve_patterns(at, id, &mut group, new, checked, &mut records)
-            .or_else(|why| refuse(ResponseError::InvalidRegularExpression, why))?;
-        let resolved = records.len() > written;
-        // Kafka resolves a pattern that is new to the group only after it has responded. To match that, this response
-        // ignores the pattern's topics, and a member that changes its pattern keeps its partitions until its next
-        // heartbeat.
-        let later = unresolved.and_then(|pattern| group.patterns.remove(pattern));
-        let outdated = later.is_some_and(|(topics, ..)| !topics.is_empty() || old_pattern.is_some());
-        let hash = if outdated { OUTDATED } else { group.hash_of_topics(at.topics) };
-        // Second, a new group epoch starts if the subscriptions, their topics or the assignor have changed.
-        let change =
-            old_topics.and_then(|old| GroupSubscribe::of(self.tp, id, &member_id, old, subscribed(&group, &member)));
-        let comes = subscribes_anew
-            && match is_new {
-                true => self.rules.on(Rule::MemberNewGroupEpoch),
-                false => self.rules.on(Rule::MemberSubscriptionEpoch),
-            };
-        let is_due = group.metadata_hash == OUTDATED || (!outdated && hash != group.metadata_hash);
-        let reassigns = comes || is_due || has_new_assignor;
-        let takes_place = !is_new && before.epoch == 0;
-        let changes = group.epoch == 0 || reassigns || (takes_place && self.return_needs_epoch(id, &member_id));
-        event.unsubscribed = is_new && !subscribes_anew;
-        if !changes && !resolved {
-            // Later heartbeats may skip these checks until the metadata changes. That is safe only if nothing is
-            // written: an append can fail, and the change must then be detected again.
-            self.checked.insert(id.to_string(), at.topics.offset());
-        }
-        if changes {
-            group.epoch += if group.epoch == 0 && reassigns && self.config.consumer_counts_creation { 2 } else { 1 };
-            event.group_epoch = Some(group.epoch);
-        }
-        if changes || outdated {
-            group.metadata_hash = hash;
-            let value = Some((group.epoch, hash));
-            records.push(GroupRecord::ConsumerGroupMetadata { group: id.to_string(), value });
-        }
-        // Third, a new group epoch gets a target assignment for all members.
-        if group.epoch > group.assignment_epoch {
-            let targets = targets(&group, at, &self.config);
-            let given = targets.iter().filter(|(_, target)| !target.is_empty());
-            let given = given.map(|(to, target)| Target { member: to.clone(), partitions: traced(target) });
-            event.target = Some(given.collect());
-            for (to, target) in targets {
-                if group.target.get(&to) != Some(&target) {
-                    let value = Some(target.clone());
-                    records.push(GroupRecord::TargetAssignment { group: id.to_string(), member: to.clone(), value });
-                    group.target.insert(to, target);
+        joins: bool,
+        records: &mut Vec<GroupRecord>,
+    ) -> Result<(ConsumerGroup, bool), HeartbeatError> {
+        match self.groups.get(id) {
+            Some(Group::Consumer(group)) => Ok((group.clone(), false)),
+            None if joins && !self.is_share_group(id) => Ok((ConsumerGroup::default(), false)),
+            Some(before @ Group::Classic(classic)) if joins => {
+                let tombstones = before.tombstones_if_empty(id);
+                if !tombstones.is_empty() {
+                    records.extend(tombstones);
+                    return Ok((ConsumerGroup::default(), false));
                 }
+                let group = self.upgraded(at, id, classic)?;
+                records.push(GroupRecord::GroupMetadata { group: id.to_owned(), value: None });
+                records.extend(group.records(id));
+                Ok((group, true))
             }
-            group.assignment_epoch = group.epoch;
-            records.push(GroupRecord::TargetAssignmentEpoch { group: id.to_string(), value: Some(group.epoch) });
+            _ => refuse(ResponseError::GroupIdNotFound, format!("There is no consumer group {id}.")),
         }
-        // Fourth, this member takes a step towards its target. The others do so in their own heartbeats.
-        let none = Assignment::new();
-        let target = group.target.get(&member_id).unwrap_or(&none);
-        let mut next = match member.is_reconciled_to(group.assignment_epoch) {
-            true => member.clone(),
-            false => reconcile(&group, &member, group.assignment_epoch, target, owned.as_ref(), self.rules).or_else(
-                |error| refuse(error, "The member is in an unknown state, it must give up its partitions and rejoin."),
-            )?,
-        };
-        if let Some(mut change) = change {
-            if next == member {
-                revoke_unsubscribed(&mut next, &change.after.topics, self.rules);
-            }
-            change.rebalances = event.group_epoch.is_some();
-            self.trace(Event::GroupSubscribe(change), fx);
-        }
-        let changes = next != member || event.target.is_some() || event.group_epoch.is_some();
-        event.about = !changes && !records.is_empty();
-        if changes || event.about || (event.epoch, &event.member) != (next.epoch, &next.id) {
-            event.state = Some(next.traced());
-            self.trace(Event::GroupHeartbeat(event), fx);
-        }
-        if next != member {
-            records.push(next.current(id));
-            if next.state == MemberState::UnrevokedPartitions {
-                let until = at.now + millis(next.about.rebalance_timeout_ms);
-                self.timers.set_for(Timer::rebalance(id, &member_id), until, next.epoch);
-            }
-        }
-        self.timers.set(Timer::session(id, &member_id), at.now + self.session_timeout(at, id, &next));
-        let turn = Timer::turn(id, &member_id);
-        match next.about.classic {
-            // A classic member has sent JoinGroup, and must send SyncGroup in time to get its assignment.
-            Some(_) => self.timers.set(turn, at.now + millis(next.about.rebalance_timeout_ms)),
-            None => self.timers.cancel(&turn),
-        }
-        Ok((records, next))
-    }
-
-    /// Whether a new group epoch must begin as this client takes the place of a static member. If it was itself
-    /// replaced in this epoch, its late commits could overwrite those of its successor. deviation[broker.group-owners]
-    fn return_needs_epoch(&self, id: &str, member_id: &str) -> bool {
-        let Some(replaced) = self.replaced.get(id) else { return false };
-        replaced.len() >= MOST_REPLACED || !self.rules.holds(Rule::MemberStaticReturn, !replaced.contains(member_id))
     }
 
     /// The response to a heartbeat that repeats the last one, while the group is stable and no topic has changed since
@@ -608,23 +466,6 @@ fn check_epoch(
             member.epoch
         ),
     )
-}
-
-/// All members' targets at the group's epoch.
-fn targets(group: &ConsumerGroup, at: &StepContext<'_>, config: &GroupConfig) -> BTreeMap<String, Assignment> {
-    let mut partitions = BTreeMap::new();
-    let subscriber = |member: &ConsumerMember| {
-        let known: Vec<_> = group.topics_of(member).iter().filter_map(|name| at.topics.topic(name)).collect();
-        partitions.extend(known.iter().copied());
-        Subscriber {
-            id: member.id.clone(),
-            instance: member.about.instance_id.clone(),
-            topics: known.into_iter().map(|(id, _)| id).collect(),
-            before: group.target.get(&member.id).cloned().unwrap_or_default(),
-        }
-    };
-    let members: Vec<Subscriber> = group.members.values().map(subscriber).collect();
-    assign(group.assignor(&config.assignors()), &members, &partitions)
 }
 
 fn assignment_of(owned: &[Owned]) -> Assignment {
