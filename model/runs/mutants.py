@@ -2,7 +2,7 @@
 """Runs all mutants of each model, and saves the results next to this file as MODEL_mutants.json. Also updates the
 figures in specs/findings/found-again.md.
 
-    cargo build --release -p bellwether && model/runs/mutants.py [BELLWETHER]
+    model/runs/mutants.py [BELLWETHER [MODEL…]]
 
 A test compares the saved depths with the current ones. Needs Python 3.9.
 """
@@ -20,16 +20,17 @@ ROOT = HERE.parent.parent
 
 def main():
     program = sys.argv[1] if len(sys.argv) > 1 else ROOT / "target/release/bellwether"
+    check = [] if Path(program).stem == "bellwether-check" else ["check"]
     revision = subprocess.run(["git", "rev-parse", "--short", "HEAD"], cwd=ROOT, check=True, capture_output=True, text=True)
     page = ROOT / "specs/findings/found-again.md"
     found_again = page.read_text()
-    for model in ["replication", "groups", "transactions", "quorum", "shares", "compaction", "exactly-once"]:
-        arguments = ["check", model, "--mutant", "all", "--format", "json"]
-        report = json.loads(subprocess.run([program, *arguments], capture_output=True, text=True).stdout)
+    for model in sys.argv[2:] or ["replication", "groups", "transactions", "quorum", "shares", "compaction", "exactly-once"]:
+        arguments = [model, "--mutant", "all", "--format", "json"]
+        report = json.loads(subprocess.run([program, *check, *arguments], capture_output=True, text=True).stdout)
         head = {
             "revision": revision.stdout.strip(),
             "date": datetime.date.today().isoformat(),
-            "command": " ".join(["bellwether", *arguments]),
+            "command": " ".join(["bellwether check", *arguments]),
             "build": Path(program).parent.name,
             "ok": report["ok"],
         }

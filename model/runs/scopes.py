@@ -44,8 +44,9 @@ def save(model, scope, report, machine, build):
 def main():
     model, scope, *program = sys.argv[1:]
     program = program[0] if program else ROOT / "target/release/bellwether"
+    check = [] if Path(program).stem == "bellwether-check" else ["check"]
     began = time.monotonic()
-    run = subprocess.run([program, "check", model, "--scope", scope, "--format", "json"], stdout=subprocess.PIPE, text=True)
+    run = subprocess.run([program, *check, model, "--scope", scope, "--format", "json"], stdout=subprocess.PIPE, text=True)
     took, used = time.monotonic() - began, resource.getrusage(resource.RUSAGE_CHILDREN)
     cpu, peak = used.ru_utime + used.ru_stime, used.ru_maxrss / 2**20
     machine = f"{os.cpu_count()} cores, nothing beside it; {cpu:.0f} CPU seconds, {peak:.2f} GiB resident at most, {took:.2f} s in all"

@@ -9,6 +9,7 @@ mod kafka_tests;
 mod lint;
 mod packages;
 mod platforms;
+mod record;
 mod release;
 mod schemas;
 mod test;
@@ -66,6 +67,8 @@ cargo xtask release …    write the archives, packages and image of a release, 
                          them from local registries; see `--help`
 cargo xtask lint …       run the linters and type checkers of all languages but the workspace's Rust, cargo deny and
                          actionlint, and build the book; see `--help`
+cargo xtask record [MODEL…] [PART…]
+                         write again what is generated from the models and their rules; `--help` lists the names
 cargo xtask fix          format the code and apply clippy's suggestions
 cargo xtask fuzz 30s     run each fuzz target for this long; a plain number is a total number of inputs; `--build` only
                          builds them
@@ -111,6 +114,7 @@ fn dispatch() -> Result<bool, String> {
         ["platforms", steps @ ..] => platforms::platforms(&root(), steps),
         ["release", options @ ..] => release::release(&root(), options),
         ["lint", options @ ..] => lint::lint(&root(), options),
+        ["record", words @ ..] => record::record(words),
         ["fix"] => fix(),
         ["fuzz", "--build"] => fuzz::build(&root(), fuzz::Amount::Seconds(0)),
         ["fuzz", amount] => match fuzz::Amount::parse(amount) {
