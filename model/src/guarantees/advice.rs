@@ -85,6 +85,16 @@ const WITHOUT_EPOCH: Finding = Finding {
     page: "findings/fetch-without-epoch.md",
     cause: "a follower that has lost records joins the ISR through a late fetch without a broker epoch",
 };
+pub(super) const DEPOSED: Finding = Finding {
+    rule: Some(Rule::OffsetsFetchCurrent),
+    page: "findings/deposed-coordinator.md",
+    cause: "a group coordinator that is cut off from the other nodes returns an old offset",
+};
+pub(super) const UNCOMMITTED_LOAD: Finding = Finding {
+    rule: Some(Rule::TxnLoadCommitted),
+    page: "findings/transaction-coordinator.md",
+    cause: "a new transaction coordinator acts on records that a second election then removes",
+};
 /// The placeholder that is reported when Kafka differs in a bound that was not chosen for any known finding.
 const UNNAMED: Finding =
     Finding { rule: None, page: "kafka.md", cause: "it lacks some rules of Bellwether's protocol" };

@@ -2,7 +2,7 @@
 
 use serde::Serialize;
 
-use super::advice::Finding;
+use super::advice::{DEPOSED, Finding, UNCOMMITTED_LOAD};
 use super::{Question, Row, Table, Witness, lines, page, shares, transactions};
 
 /// Everything that `bellwether guarantees` derives. Its JSON form is the command's output contract.
@@ -18,6 +18,8 @@ pub struct Report {
     pub shares: Vec<shares::Row>,
     /// The answers that do not hold on Apache Kafka.
     kafka: Vec<Difference>,
+    /// Why the answers about the failover of a coordinator do not hold on Apache Kafka.
+    kafka_failovers: &'static [Finding],
 }
 
 /// An answer of the table that is "never" or "same" only in Bellwether's protocol.
@@ -43,7 +45,13 @@ fn differences(rows: &[Row]) -> Vec<Difference> {
 impl Report {
     /// Puts the rows together.
     pub fn new(table: Table, transactions: Vec<transactions::Row>) -> Report {
-        Report { kafka: differences(&table.rows), table, transactions, shares: Vec::new() }.with_shares(Vec::new())
+        let kafka_failovers: &[Finding] = match (transactions.is_empty(), table.consumers.is_empty()) {
+            (false, _) => &[DEPOSED, UNCOMMITTED_LOAD],
+            (true, false) => &[DEPOSED],
+            (true, true) => &[],
+        };
+        Report { kafka: differences(&table.rows), kafka_failovers, table, transactions, shares: Vec::new() }
+            .with_shares(Vec::new())
     }
 
     /// Adds the rows about share groups.
@@ -100,7 +108,9 @@ impl Report {
     /// Whether the model of Apache Kafka 4.4 violates a guarantee that holds in Bellwether's protocol.
     #[doc(hidden)]
     pub fn kafka_differs(&self) -> bool {
-        !self.kafka.is_empty() || self.shares.iter().any(|row| !row.kafka.witnesses.is_empty())
+        !self.kafka.is_empty()
+            || !self.kafka_failovers.is_empty()
+            || self.shares.iter().any(|row| !row.kafka.witnesses.is_empty())
     }
 
     /// All rows as text for a terminal.
@@ -115,6 +125,11 @@ impl Report {
                 finding.cause,
                 finding.page
             );
+        }
+        if !self.kafka_failovers.is_empty() {
+            out +=
+                "\nFor coordinator failovers, \"never\" is the answer of Bellwether's protocol. On Apache Kafka 4.4:\n";
+            out.extend(self.kafka_failovers.iter().map(|each| format!("  {} (specs/{})\n", each.cause, each.page)));
         }
         out + &shares::lines(&self.shares)
     }

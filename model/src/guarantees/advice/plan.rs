@@ -1,7 +1,8 @@
 //! Chooses the searches for each answer: the table's basic bounds, adapted to the user's settings.
 
 use super::search::{Goal, GroupAnomaly, Search};
-use super::{Anomaly, DROPPED_PROPOSAL, Log, REELECTED, Setup, WITHOUT_EPOCH};
+use super::{Anomaly, DEPOSED, DROPPED_PROPOSAL, Log, REELECTED, Setup, UNCOMMITTED_LOAD, WITHOUT_EPOCH};
+use crate::exactly_once;
 use crate::guarantees::transactions::{self, Isolation};
 use crate::guarantees::{ConsumerSetting, Election, Fault, Question, Setting, bounds};
 use crate::replication::bounds::NOTHING;
@@ -29,7 +30,9 @@ pub(super) fn searches(setup: &Setup, anomaly: Anomaly) -> Vec<Search> {
         Anomaly::Missed => [in_group(setup, &GROUP_FAULTS, GroupAnomaly::Skipped), reset(setup)].concat(),
         // The model of transactions assumes that a committed offset is never lost, so also search for a loss in
         // `__consumer_offsets`.
-        Anomaly::Twice if transactional => [in_transactions(setup, true), lost(setup, Log::Offsets)].concat(),
+        Anomaly::Twice if transactional => {
+            [in_transactions(setup, true), rewind(setup), lost(setup, Log::Offsets)].concat()
+        }
         Anomaly::Twice => in_group(setup, &GROUP_FAULTS, GroupAnomaly::Twice),
     };
     // With few replicas, some bounds become equal.
@@ -139,9 +142,24 @@ fn reset(setup: &Setup) -> Vec<Search> {
 
 fn in_transactions(setup: &Setup, twice: bool) -> Vec<Search> {
     let isolation = if setup.consumer.read_committed { Isolation::ReadCommitted } else { Isolation::ReadUncommitted };
-    let search = |fault: transactions::Fault| {
-        let bound = crate::transactions::Bound { older: !setup.kip_890, ..fault.bound() };
+    let search = |bound| {
+        let bound = crate::transactions::Bound { older: !setup.kip_890, ..bound };
         Search::new(Goal::Pipeline { twice, isolation, bound })
     };
-    transactions::Fault::ALL.map(search).into()
+    let mut all = Vec::from(transactions::Fault::ALL.map(|fault| search(fault.bound())));
+    // The second election must choose a replica that has not led before.
+    if !twice && setup.transactions.replicas > 2 {
+        let bound = crate::transactions::Bound { failovers: 2, ..transactions::Fault::Failover.bound() };
+        all.push(Search { finding: Some(UNCOMMITTED_LOAD), ..search(bound) });
+    }
+    all
+}
+
+/// The search for a process that aborts and rewinds after its group's coordinator has moved to another replica.
+fn rewind(setup: &Setup) -> Vec<Search> {
+    let (consumer, older, nothing) = (setup.consumer.new_protocol, !setup.kip_890, exactly_once::bounds::NOTHING);
+    let bound =
+        exactly_once::Bound { consumer, older, members: 1, joins: 1, records: 2, failovers: 1, aborts: 1, ..nothing };
+    let search = Search { finding: Some(DEPOSED), ..Search::new(Goal::SecondOutput(bound)) };
+    Vec::from_iter((setup.offsets.replicas > 1).then_some(search))
 }

@@ -69,7 +69,11 @@ fn questions() -> Vec<(Setup, Anomaly)> {
             kip_890,
             ..of_logs[0]
         };
-        all.extend([Anomaly::Missed, Anomaly::Twice].map(|anomaly| (setup, anomaly)));
+        // Some searches are only for coordinators that have other replicas.
+        let replicated = Topic { replicas: 3, ..setup.topic };
+        for setup in [setup, Setup { offsets: replicated, transactions: replicated, ..setup }] {
+            all.extend([Anomaly::Missed, Anomaly::Twice].map(|anomaly| (setup, anomaly)));
+        }
     }
     all
 }
@@ -119,10 +123,19 @@ mod tests {
 
     use super::*;
     use crate::guarantees::Limits;
-    use crate::guarantees::advice::Possibility;
     use crate::guarantees::advice::search::Goal;
+    use crate::guarantees::advice::{DEPOSED, Possibility, UNCOMMITTED_LOAD};
 
     const UNLIMITED: Limits = Limits { threads: 2, max_memory: u64::MAX, max_time: Duration::MAX };
+
+    /// With BELLWETHER_REWRITE=1, writes the file instead.
+    fn assert_recorded(text: &str) {
+        if std::env::var_os("BELLWETHER_REWRITE").is_some() {
+            let path = concat!(env!("CARGO_MANIFEST_DIR"), "/src/guarantees/advice/recorded.txt");
+            return std::fs::write(path, text).unwrap();
+        }
+        assert_eq!(text, RECORDED, "run `cargo xtask record`");
+    }
 
     /// The recorded searches, by key.
     fn searches() -> BTreeMap<String, Search> {
@@ -148,13 +161,30 @@ mod tests {
         }
     }
 
+    #[test]
+    fn the_records_of_coordinators_are_current() {
+        let (searches, mut advisor) = (searches(), Advisor::with_all_records());
+        advisor.known.retain(|key, _| searches.get(key).is_some_and(|search| matches!(search.goal, Goal::Log(..))));
+        assert_recorded(&record(advisor));
+    }
+
+    #[test]
+    fn replicated_coordinators_keep_exactly_once_in_our_protocol_but_not_on_kafka() {
+        let is_safe = |setup: &Setup| setup.topic.min_isr == 2 && setup.topic.replicas == 3 && setup.elr;
+        let mut setup = setups().into_iter().find(is_safe).unwrap();
+        (setup.producer.transactional, setup.consumer.read_committed) = (true, true);
+        for (anomaly, finding) in [(Anomaly::Twice, DEPOSED), (Anomaly::Missed, UNCOMMITTED_LOAD)] {
+            let ours = Advisor::with_all_records().answer(&setup, anomaly, Protocol::Design);
+            assert_eq!((ours.possibility, ours.on_kafka), (Possibility::Never, Some(finding)));
+        }
+    }
+
     /// Almost any change to a model's steps changes the number of states in one of these searches. The test in `deep`
     /// checks all recorded searches.
     #[test]
-    fn the_records_of_groups_and_transactions_and_the_smallest_long_ones_are_current() {
+    fn the_smallest_long_records_of_replication_are_current() {
         let (searches, records) = (searches(), read(RECORDED));
-        let mut chosen: Vec<_> =
-            records.iter().filter(|(key, _)| !matches!(searches[*key].goal, Goal::Log(..))).collect();
+        let mut chosen = Vec::new();
         for protocol in ["Design", "Kafka44"] {
             let own_steps = ["early-starts", "reorders"].into_iter().filter(|_| protocol != "Design");
             for kind in ["crashes", "resends", "unclean"].into_iter().chain(own_steps) {
@@ -190,16 +220,10 @@ mod tests {
     mod deep {
         use super::*;
 
-        /// With BELLWETHER_REWRITE=1, writes the file instead.
         #[test]
         #[ignore = "slow: explores millions of states"]
         fn all_records_are_current() {
-            let text = record(Advisor::without_records(UNLIMITED));
-            if std::env::var_os("BELLWETHER_REWRITE").is_some() {
-                let path = concat!(env!("CARGO_MANIFEST_DIR"), "/src/guarantees/advice/recorded.txt");
-                return std::fs::write(path, text).unwrap();
-            }
-            assert_eq!(text, RECORDED, "run this test with BELLWETHER_REWRITE=1");
+            assert_recorded(&record(Advisor::without_records(UNLIMITED)));
         }
     }
 }

@@ -7,8 +7,10 @@ use stateright::{Expectation, Property};
 
 use super::{Explored, Finding, Possibility};
 use crate::bound::{self, Value};
+use crate::checked::Checked as _;
 use crate::counterexample::{Counterexample, Show};
 use crate::engine::{Ask, Asked, Explore, Options, Progress, explore};
+use crate::exactly_once::{self, ExactlyOnce};
 use crate::groups::{self, ExtendedGroups};
 use crate::guarantees::consumers::SkippedTwice;
 use crate::guarantees::transactions::{Isolation, OffsetCommit};
@@ -39,6 +41,8 @@ pub(super) enum Goal {
         isolation: Isolation,
         bound: transactions::Bound,
     },
+    /// An input of a group that has two committed outputs.
+    SecondOutput(exactly_once::Bound),
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -87,12 +91,13 @@ impl Search {
     }
 
     /// Identifies the search in `recorded.txt`. The key includes the `Debug` names of variants, so renaming one makes
-    /// the file stale. The model of transactions is the same in both protocols.
+    /// the file stale.
     pub(super) fn key(&self) -> String {
         let what = match self.goal {
             Goal::Log(question, _) => format!("{:?} {question:?}", self.protocol),
             Goal::Group(anomaly, _) => format!("{:?} {anomaly:?}", self.protocol),
-            Goal::Pipeline { twice, isolation, .. } => format!("{isolation:?} twice={twice}"),
+            Goal::Pipeline { twice, isolation, .. } => format!("{:?} {isolation:?} twice={twice}", self.protocol),
+            Goal::SecondOutput(_) => format!("{:?} SecondOutput", self.protocol),
         };
         format!("{what} {}", bound::line(&self.place().1))
     }
@@ -103,6 +108,7 @@ impl Search {
             Goal::Log(_, bound) => (replication::NAME, bound.values()),
             Goal::Group(_, bound) => (groups::NAME, bound.values()),
             Goal::Pipeline { bound, .. } => (transactions::NAME, bound.values()),
+            Goal::SecondOutput(bound) => (exactly_once::NAME, bound.values()),
         }
     }
 
@@ -119,8 +125,9 @@ impl Search {
             (Goal::Log(question, bound), _) => find(&on_kafka(question, self.extended(bound)), 0, options, progress),
             (Goal::Group(anomaly, bound), _) => find(&self.group(bound), anomaly as usize, options, progress),
             (Goal::Pipeline { twice, isolation, bound }, _) => {
-                find(&pipeline(bound), pipeline_property(twice, isolation), options, progress)
+                find(&self.pipeline(bound), pipeline_property(twice, isolation), options, progress)
             }
+            (Goal::SecondOutput(bound), _) => find(&self.exactly_once(bound), 0, options, progress),
         }
     }
 
@@ -141,9 +148,13 @@ impl Search {
                 self.replay(&asked.model, choices, |state| is_reached(&asked, state))
             }
             (Goal::Pipeline { twice, isolation, bound }, _) => {
-                let model = pipeline(bound);
+                let model = self.pipeline(bound);
                 let is_reached = stateright::Model::properties(&model)[pipeline_property(twice, isolation)].condition;
                 self.replay(&model, choices, |state| is_reached(&model, state))
+            }
+            (Goal::SecondOutput(bound), _) => {
+                let asked = self.exactly_once(bound);
+                self.replay(&asked.model, choices, |state| has_second_output(&asked, state))
             }
         }
     }
@@ -168,6 +179,7 @@ impl Search {
                 "The group has no offset, so this client starts at the end of the log, and nobody processes record 1."
                     .to_owned()
             }
+            Goal::SecondOutput(_) => describe(Invariant::EosOneOutput)?,
             Goal::Pipeline { twice: true, .. } => "A reader gets the output of one input twice.".to_owned(),
             Goal::Pipeline { .. } => "The committed offset has passed an input that has no output.".to_owned(),
         };
@@ -178,6 +190,28 @@ impl Search {
         let mut model = ExtendedGroups::new(bound);
         model.config.rules = self.protocol.rules();
         Asked { model, question: SkippedTwice }
+    }
+
+    fn pipeline(&self, bound: transactions::Bound) -> Pipeline {
+        let protocol = ExtendedTransactions::with(bound.extended(), self.protocol.rules());
+        Pipeline { protocol, commit: OffsetCommit::InTransaction }
+    }
+
+    fn exactly_once(&self, bound: exactly_once::Bound) -> Asked<ExactlyOnce, SecondOutput> {
+        Asked { model: ExactlyOnce::with(bound, self.protocol.rules()), question: SecondOutput }
+    }
+}
+
+/// The question for the model of exactly once.
+struct SecondOutput;
+
+fn has_second_output(asked: &Asked<ExactlyOnce, SecondOutput>, state: &exactly_once::state::State) -> bool {
+    exactly_once::properties::repeated(state, &asked.model.bound).is_some()
+}
+
+impl Ask<ExactlyOnce> for SecondOutput {
+    fn properties(&self) -> Vec<Property<Asked<ExactlyOnce, SecondOutput>>> {
+        vec![Property::sometimes("second output", has_second_output)]
     }
 }
 
@@ -222,10 +256,6 @@ impl Ask<KafkaReplication> for GuaranteeModel {
     fn properties(&self) -> Vec<Property<Asked<KafkaReplication, GuaranteeModel>>> {
         vec![Property::sometimes("broken", broken_on_kafka)]
     }
-}
-
-fn pipeline(bound: transactions::Bound) -> Pipeline {
-    Pipeline { protocol: ExtendedTransactions::new(bound), commit: OffsetCommit::InTransaction }
 }
 
 /// The index of a pipeline's property. Its one invariant comes first, followed by three questions for each isolation
