@@ -2,14 +2,17 @@
 //! groups.
 //!
 //! A coordinator is the leader of a partition. These models assume of that partition only what [`crate::replication`]
-//! shows for clean elections:
+//! shows for clean elections without a loss of the last replica:
 //!
 //! - **Committed batches survive a failover** (`replication.leader-completeness`).
 //! - **Of the others, any prefix may survive** (`replication.log-matching`). The successor loads them like committed
 //!   ones, although the next failover can still lose them. [`Uncommitted`] holds these batches.
 //! - **A deposed coordinator does not know of its successor**, and goes on responding from memory ([`Deposed`]). It can
-//!   commit nothing more, because its successor is one of the replicas that it must wait for
+//!   commit nothing that it appends from then on, because its successor is one of the replicas that it must wait for
 //!   (`replication.quorum-superset`). For the same reason, it cannot confirm that it still leads ([`may_respond`]).
+//!
+//! Until a successor has committed a batch of its own, a further election can bring back a batch that it lacks. A model
+//! that leaves this out says so among its assumptions.
 
 use std::ops::RangeInclusive;
 

@@ -46,7 +46,7 @@ const LACKING_FOR_SERVERS: &[Rule] = &[
 /// The rules in [`LACKING`] whose invariants are about what clients have seen. A trace does not show that, so the oracle
 /// cannot check these invariants. It reports the steps that break the rules instead.
 #[doc(hidden)]
-pub const LACKING_FOR_CLIENTS: [Rule; 26] = [
+pub const LACKING_FOR_CLIENTS: [Rule; 28] = [
     Rule::ReadFollowerInStep,
     Rule::ConsumerCommonEpoch,
     Rule::IdempotenceFirstSequence,
@@ -61,12 +61,14 @@ pub const LACKING_FOR_CLIENTS: [Rule; 26] = [
     Rule::OffsetsFetchCurrent,
     Rule::TxnBumpStored,
     Rule::TxnLoadCommitted,
+    Rule::TxnReplyCurrent,
     Rule::ShareArchiveAdvances,
     Rule::ShareSessionReloads,
     Rule::ShareStartStored,
     Rule::SharePassedStored,
     Rule::ShareFinalStays,
     Rule::ShareInitializeOnce,
+    Rule::ShareReadCurrent,
     Rule::CompactionKeepTombstones,
     Rule::CompactionKeepAborts,
     Rule::CompactionKeepCommits,

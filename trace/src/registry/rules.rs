@@ -222,8 +222,8 @@ registry! {
         /// In a classic group, a static member that restarts with different topics, or in the middle of a revocation,
         /// starts a rebalance.
         GroupChangedReturn = "group.changed-return", Judge::Model, "KAFKA-12759";
-        /// If a static member has missed a generation, its JoinGroup may claim to own only partitions that its previous
-        /// JoinGroup also listed.
+        /// If a member has missed a generation, its JoinGroup may claim to own only partitions that its previous
+        /// JoinGroup also listed. A deposed coordinator does not know the current generation, so it completes no JoinGroup.
         GroupMissedGeneration = "group.missed-generation", Judge::Model, "KIP-345, KIP-429";
         /// If a group's leader joined before a coordinator failover, its assignment must fit the members' JoinGroup
         /// requests. Otherwise the coordinator removes the leader from the group.

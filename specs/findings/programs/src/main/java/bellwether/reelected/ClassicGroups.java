@@ -103,6 +103,37 @@ final class ClassicGroups {
         return !a.revoked.contains(partition) && a.commit(partition, 5);
     }
 
+    /** In the control, A rejoins in time, and its old JoinGroup never arrives. */
+    static boolean lateJoin(boolean control) {
+        var run = new ClassicGroups();
+        ClassicMember a = run.member("A");
+        ClassicMember b = run.member("B");
+        run.settle(b);
+        a.join();
+        var delayed = a.joinRequest();
+        run.settle(b, a);
+        TopicPartition partition = a.owned.get(0);
+        // The assignor prefers the lower member id.
+        ClassicMember newcomer = run.member("0");
+        newcomer.join();
+        if (control) {
+            a.join();
+        } else {
+            System.out.println("  A's old JoinGroup arrives, which lists no partitions");
+            run.coordinator.write(run.coordinator.shard.classicGroupJoin(Coordinator.context(ApiKeys.JOIN_GROUP, "A"), delayed, new CompletableFuture<>(), false));
+        }
+        b.join();
+        List.of(b, newcomer).forEach(ClassicMember::step);
+        if (!newcomer.owned.contains(partition)) {
+            return false;
+        }
+        require(newcomer.commit(partition, 10), "the owner can commit");
+        newcomer.leave();
+        a.join();
+        run.settle(b, a);
+        return !a.revoked.contains(partition) && a.commit(partition, 5);
+    }
+
     /** The leader's SyncGroup is delayed until these members have joined a new coordinator. Returns whether a partition stays unread. */
     private boolean repeatGeneration(boolean control, ClassicMember... members) {
         require(members[0].state == ClassicMember.State.MUST_SYNC, "a generation has begun");

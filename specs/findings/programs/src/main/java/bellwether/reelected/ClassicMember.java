@@ -61,14 +61,18 @@ final class ClassicMember {
         }
     }
 
-    void join() {
+    JoinGroupRequestData joinRequest() {
         var request = new JoinGroupRequestData().setGroupId(Coordinator.GROUP).setMemberId(id).setGroupInstanceId(instance)
             .setProtocolType(ConsumerProtocol.PROTOCOL_TYPE).setSessionTimeoutMs(45_000).setRebalanceTimeoutMs(REBALANCE_SECONDS * 1_000);
         var subscription = ConsumerProtocol.serializeSubscription(new Subscription(topics, null, owned, generation, Optional.empty()));
         request.protocols().add(new JoinGroupRequestData.JoinGroupRequestProtocol().setName(ASSIGNOR.name()).setMetadata(Utils.toArray(subscription)));
+        return request;
+    }
+
+    void join() {
         var response = new CompletableFuture<JoinGroupResponseData>();
         state = State.WAITING;
-        coordinator.write(coordinator.shard.classicGroupJoin(Coordinator.context(ApiKeys.JOIN_GROUP, name), request, response, false));
+        coordinator.write(coordinator.shard.classicGroupJoin(Coordinator.context(ApiKeys.JOIN_GROUP, name), joinRequest(), response, false));
         response.thenAccept(this::joined);
     }
 

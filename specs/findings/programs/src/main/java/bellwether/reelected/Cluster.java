@@ -2,7 +2,10 @@ package bellwether.reelected;
 
 import static bellwether.reelected.Trial.require;
 
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
 import java.io.IOException;
+import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -21,8 +24,12 @@ import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.common.TopicPartitionInfo;
 import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.requests.AbstractRequest;
+import org.apache.kafka.common.requests.AbstractResponse;
+import org.apache.kafka.common.requests.RequestHeader;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
+import org.apache.kafka.common.utils.Utils;
 
 /** Kafka's processes. Node 0 is the controller and a broker, and others reach it only through relays. */
 final class Cluster implements AutoCloseable {
@@ -86,6 +93,19 @@ final class Cluster implements AutoCloseable {
         toController.delayedSenders = isCutOff;
         for (int to = 0; to < toBrokers.size(); to++) {
             toBrokers.get(to).delayedSenders = to == id ? isNode : isCutOff;
+        }
+    }
+
+    /** Sends one request to a broker that has a relay, as a client. */
+    AbstractResponse ask(int id, AbstractRequest request) throws IOException {
+        var header = new RequestHeader(request.apiKey(), request.version(), "producer-raw", 0);
+        byte[] bytes = Utils.toArray(request.serializeWithHeader(header));
+        try (var socket = new Socket("127.0.0.1", toBrokers.get(id).port())) {
+            socket.setSoTimeout(60_000);
+            var out = new DataOutputStream(socket.getOutputStream());
+            out.writeInt(bytes.length);
+            out.write(bytes);
+            return AbstractResponse.parseResponse(Relay.frame(new DataInputStream(socket.getInputStream())), header);
         }
     }
 

@@ -35,6 +35,7 @@ final class Findings {
         add("same-members", ClassicGroups::sameMembers);
         add("static-restart", ClassicGroups::staticRestart);
         add("missed-generation", ClassicGroups::missedGeneration);
+        add("late-join", ClassicGroups::lateJoin);
         add("second-revocation", ConsumerGroups::secondRevocation);
         add("static-return", ConsumerGroups::staticReturn);
         add("old-subscription", OldSubscription::harms);
@@ -42,6 +43,8 @@ final class Findings {
         add("clean-stop", CleanStop::harms);
         add("compaction", Compaction::harms);
         add("deposed-coordinator", DeposedCoordinator::harms);
+        add("deposed-transactions", OutdatedResponses::ofTransactions);
+        add("deposed-shares", OutdatedResponses::ofShareGroups);
     }
 
     private Findings() { }

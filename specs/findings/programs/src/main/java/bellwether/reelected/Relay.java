@@ -61,7 +61,7 @@ final class Relay implements AutoCloseable {
         }
     }
 
-    private static ByteBuffer frame(DataInputStream in) throws IOException {
+    static ByteBuffer frame(DataInputStream in) throws IOException {
         int size = in.readInt();
         ByteBuffer frame = ByteBuffer.allocate(Integer.BYTES + size).putInt(size);
         in.readFully(frame.array(), Integer.BYTES, size);
