@@ -136,6 +136,34 @@ fn a_pass_in_a_custom_bound_names_its_faults_in_the_first_line() {
 }
 
 #[test]
+fn an_invariant_with_a_counterexample_is_marked_as_not_guaranteed() {
+    let (report, code) = json(&["transactions", "--bound", "older", "late=1", "aborts=1"]);
+    let properties = report["models"][0]["properties"].as_array().unwrap();
+    for (id, is_guaranteed) in [("txn.all-or-nothing", false), ("txn.epoch-forward", true)] {
+        let property = properties.iter().find(|property| property["id"] == id).unwrap();
+        assert_eq!(
+            (code, &property["result"], &property["guaranteed"]),
+            (Some(0), &"holds".into(), &is_guaranteed.into())
+        );
+    }
+}
+
+#[test]
+fn a_pass_names_its_assumptions_and_the_findings_that_the_model_of_kafka_misses() {
+    let report = |more: &[&str]| text(&[&["groups", "--bound", "joins=1"], more].concat()).0;
+    let (assumption, finding) = ("[model.groups-never-deleted]", "A member without a session");
+    let (verbose, kafka) = (report(&["--verbose"]), report(&["--as", "kafka-4.4"]));
+    assert!(verbose.contains(assumption) && !verbose.contains(finding), "{verbose}");
+    assert!(kafka.contains(finding) && !kafka.contains("share-groups.md"), "{kafka}");
+}
+
+#[test]
+fn a_rule_of_groups_can_be_switched_off_in_the_model_of_exactly_once() {
+    let (report, _) = json(&["exactly-once", "--mutant", "offsets.fetch-current", "--bound", "failovers=1"]);
+    assert_eq!(report["models"][0]["mutants"][0]["caught_by"], "eos.one-output");
+}
+
+#[test]
 fn breaks_shows_the_steps_of_any_id_without_a_bound() {
     for (args, result, exit_code) in [
         ("--breaks acks.one-is-lost", "acks.one-is-lost can happen", 0),

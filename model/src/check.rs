@@ -325,14 +325,14 @@ pub fn examine_with(
 fn run_all(run: &mut Run<'_>) -> Result<Report, String> {
     let request = run.request;
     let mut reports = Vec::new();
-    let mut asked = selected(request)?;
+    let mut asked = if has_borrowed_mutant(request) { vec![exactly_once::NAME] } else { selected(request)? };
     if let Some(invariant) = request.breaks {
         let model = match request.mutants {
             Mutants::None => invariant.model(),
             _ if invariant.kind() == Kind::Sometimes => {
                 return Err(format!("{invariant} can happen with every rule on: leave out the mutant"));
             }
-            Mutants::One(rule) => rule.model(),
+            Mutants::One(_) => asked[0],
             Mutants::All => return Err(format!("a search for {invariant} takes one mutant, or none")),
         };
         if invariant.model() != model {
@@ -347,6 +347,13 @@ fn run_all(run: &mut Run<'_>) -> Result<Report, String> {
         reports.extend(for_model!(model, run.protocol, run_model(run))?);
     }
     Ok(conclude(reports, request.bound.is_empty() && request.mutants == Mutants::None))
+}
+
+/// Whether the request switches off a rule of groups or transactions in the model of exactly once. That model has no
+/// bounds for such mutants, so the request must have one.
+fn has_borrowed_mutant(request: &Request) -> bool {
+    let is_borrowed = matches!(request.mutants, Mutants::One(rule) if has_rule(exactly_once::NAME, rule));
+    is_borrowed && request.models == [exactly_once::NAME] && !request.bound.is_empty()
 }
 
 /// The models of a request, or the model of its mutant. An error says that they do not exist or do not match.
@@ -396,8 +403,9 @@ fn run_model<M: Checked>(run: &mut Run<'_>) -> Result<Vec<ModelReport>, String> 
         Mutants::All => Rule::ALL.iter().copied().filter(|r| r.model() == M::NAME).collect(),
     };
     let start = Instant::now();
-    let judged =
-        rules.into_iter().filter_map(|rule| M::mutant_of(rule).map(|(bound, expected)| (rule, bound, expected)));
+    let borrowed = own.filter(|_| has_borrowed_mutant(request)).map(|bound| (bound, ExpectedResult::Caught(None)));
+    let with_plan = |rule| M::mutant_of(rule).or(borrowed).map(|(bound, expected)| (rule, bound, expected));
+    let judged = rules.into_iter().filter_map(with_plan);
     let reports: Vec<MutantReport> =
         judged.map(|(rule, bound, expected)| check_mutant::<M>(rule, bound, expected, own, run)).collect();
     Ok(vec![ModelReport {
@@ -460,7 +468,7 @@ fn check_bound<M: Checked>(bound: M::Bound, run: &mut Run<'_>) -> ModelReport {
     let always = own.iter().copied().filter(|invariant| invariant.kind() == Kind::Always);
     let harms: Vec<Invariant> = match request.breaks {
         _ if !run.harms => Vec::new(),
-        Some(possibility) if possibility.kind() == Kind::Sometimes => vec![possibility],
+        Some(possibility) if possibility.kind() == Kind::Sometimes => always.chain([possibility]).collect(),
         _ => always.chain(model.harmful()).collect(),
     };
     let ignored_bits = model.reduction().filter(|_| run.reduction && request.symmetry).map_or(0, |r| r.most_spent());

@@ -61,6 +61,7 @@ pub(super) const PAGES: &[(&str, &str)] = pages![
     "decisions/0022-source-code-as-tokens.md",
     "decisions/0023-the-schema-registry.md",
     "decisions/0024-exactly-once-is-its-own-model.md",
+    "decisions/0025-coordinators-confirm.md",
     "kafka.md",
     "findings/dropped-proposal.md",
     "findings/raised-min-isr.md",

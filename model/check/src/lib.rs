@@ -7,7 +7,9 @@
 
 mod breaks;
 pub mod examples;
+mod json;
 mod liveness;
+mod not_covered;
 pub mod report;
 mod summary;
 mod survey;
@@ -21,8 +23,8 @@ use std::time::{Duration, Instant};
 use anyhow::anyhow;
 use bellwether_model::bound;
 use bellwether_model::check::survey::Survey;
-use bellwether_model::check::{self, Examination, MODELS, Mutants, Report, Request};
-use bellwether_model::counterexample::{Counterexample, ReducedSearch, reduced_searches};
+use bellwether_model::check::{self, MODELS, Mutants, Report, Request};
+use bellwether_model::counterexample::{Counterexample, reduced_searches};
 use bellwether_model::kafka::Protocol;
 use bellwether_model::keys::keys_as;
 use bellwether_trace::Rule;
@@ -109,7 +111,8 @@ pub struct Args {
     /// Also write one counterexample in the Informal Trace Format of Quint and Apalache
     #[arg(long, value_name = "FILE")]
     itf: Option<PathBuf>,
-    /// Also print the figures and properties of each search, and a counterexample to what the settings do not guarantee
+    /// Also print what the models assume, the figures and properties of each search, and a counterexample to what the
+    /// settings do not guarantee
     #[arg(long, short)]
     verbose: bool,
     /// Output format
@@ -207,17 +210,6 @@ pub fn bytes(text: &str) -> Result<u64, String> {
     number.checked_mul(unit).ok_or_else(|| format!("'{text}' is too large"))
 }
 
-/// The JSON form of the report.
-#[derive(serde::Serialize)]
-struct Json<'a> {
-    #[serde(flatten)]
-    found: &'a Examination,
-    summary: &'a str,
-    reduced: &'a [ReducedSearch<'a>],
-    #[serde(skip_serializing_if = "Option::is_none")]
-    survey: Option<&'a Survey>,
-}
-
 /// Runs the exploration and prints the report.
 pub fn run(args: Args) -> anyhow::Result<ExitCode> {
     if let Some(model) = &args.bounds {
@@ -269,16 +261,17 @@ pub fn run(args: Args) -> anyhow::Result<ExitCode> {
         found.report.ok && request.breaks.is_some_and(|invariant| !breaks::is_checked(&found, invariant));
     found.report.ok &= !is_unchecked;
     let reduced = if args.no_reduction || args.no_symmetry { Vec::new() } else { reduced_searches(&found) };
-    let summary = match &survey {
+    let mut summary = match &survey {
         None => Summary::new(&found, &request, reduced.len(), elapsed),
         Some(survey) => survey::summary(&found, survey, request.mutants, elapsed),
     };
+    summary.lists.extend(not_covered::list(&found));
+    if args.verbose {
+        summary.lists.extend(summary::assumptions(&found));
+    }
     print(&match args.format {
         Format::Human => text::report(&found, &summary, args.verbose),
-        Format::Json => {
-            let json = Json { found: &found, summary: &summary.result, reduced: &reduced, survey: survey.as_ref() };
-            format!("{}\n", serde_json::to_string(&json)?)
-        }
+        Format::Json => json::report(&found, &summary.result, &reduced, survey.as_ref()),
     })?;
     if let Some(path) = &args.html {
         save(path, &page::page("bellwether check", body(&summary)))?;

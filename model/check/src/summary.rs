@@ -2,6 +2,7 @@
 
 use std::time::Duration;
 
+use bellwether_model::assumptions::{self, Assumption};
 use bellwether_model::bound;
 use bellwether_model::check::{
     Examination, GUARANTEES, MODELS, ModelReport, MutantReport, Mutants, PropertyResult, Request, has_rule,
@@ -260,12 +261,33 @@ fn result_of_mutants(found: &Examination, nothing_found: &str) -> String {
     }
 }
 
+pub(super) fn explored_models(found: &Examination) -> impl Iterator<Item = &'static str> {
+    let has_report = |model: &str| found.report.models.iter().any(|report| report.model == model);
+    MODELS.iter().copied().filter(move |model| found.unexplored.contains_key(model) || has_report(model))
+}
+
+/// The counterexample that a search has found for an invariant: one that its settings guarantee, or one that they don't.
+pub(super) fn example_in<'a>(
+    found: &'a Examination,
+    search: &ModelReport,
+    invariant: Option<&str>,
+    is_guaranteed: bool,
+) -> Option<&'a Counterexample> {
+    let mut own = found.counterexamples.iter().filter(|example| example.bound == search.bound);
+    own.find(|example| (example.invariant, example.promised) == (invariant, is_guaranteed))
+}
+
+/// What each explored model assumes.
+pub(super) fn assumptions(found: &Examination) -> impl Iterator<Item = List> {
+    explored_models(found).map(|model| {
+        let lines = assumptions::of(model).map(|Assumption { id, statement, .. }| format!("{statement} [{id}]"));
+        List { title: Some(format!("Assumptions of the model {model}:")), lines: lines.collect() }
+    })
+}
+
 /// Says which protocol was explored, if the two differ in the explored models.
 fn protocol(found: &Examination) -> Option<String> {
-    let explored =
-        |model| found.unexplored.contains_key(model) || found.report.models.iter().any(|report| report.model == model);
-    let lacking =
-        LACKING.iter().filter(|rule| MODELS.iter().any(|model| explored(*model) && has_rule(model, **rule))).count();
+    let lacking = LACKING.iter().filter(|rule| explored_models(found).any(|model| has_rule(model, **rule))).count();
     let rules = counted(lacking, "rule");
     (lacking > 0).then(|| match found.protocol {
         Protocol::Design => {

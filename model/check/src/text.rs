@@ -7,7 +7,7 @@ use bellwether_model::check::{Examination, ModelReport, PropertyResult};
 use bellwether_model::counterexample::Counterexample;
 use bellwether_model::keys::Key;
 
-use super::summary::{List, Summary, title};
+use super::summary::{List, Summary, example_in, title};
 use crate::report::{counted, counterexample};
 
 const LINES_OF_A_SCREEN: usize = 60;
@@ -60,10 +60,7 @@ fn write_counterexample(out: &mut String, indent: &str, example: &Counterexample
 
 /// `shown` is the counterexample that the report has printed already.
 fn write_model(out: &mut String, model: &ModelReport, found: &Examination, shown: Option<&Counterexample>) -> Result {
-    let example = |invariant, guaranteed| {
-        let mut own = found.counterexamples.iter().filter(|example| example.bound == model.bound);
-        own.find(|example| (example.invariant, example.promised) == (invariant, guaranteed))
-    };
+    let example = |invariant, guaranteed| example_in(found, model, invariant, guaranteed);
     let write_violation = |out: &mut String, invariant| match example(invariant, true) {
         Some(violation) if Some(violation) == shown => writeln!(out, "    The counterexample is at the top."),
         Some(violation) => write_counterexample(out, "    ", violation).and_then(|()| writeln!(out)),

@@ -44,9 +44,10 @@ pub fn when_not_guaranteed(invariant: Invariant) -> Option<&'static str> {
         }
         Invariant::AckedOneIsLost => "if the leader changes or crashes",
         Invariant::RecordSkipped => "if a consumer commits first, and stops before it has processed the record",
-        Invariant::TxnExactlyOnce | Invariant::TxnAllOrNothing => {
-            "if a request arrives late, with transaction.version below 2"
+        Invariant::TxnExactlyOnce => {
+            "if a request arrives late, with transaction.version below 2 or offsets sent twice"
         }
+        Invariant::TxnAllOrNothing => "if a request arrives late, with transaction.version below 2",
         Invariant::EosOneOutput => {
             "if the application makes a mistake, or a request arrives late with transaction.version below 2"
         }
