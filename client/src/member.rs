@@ -156,6 +156,16 @@ impl Member {
         &mut self,
         offsets: &BTreeMap<i32, i64>,
     ) -> Result<(NodeId, BTreeMap<i32, Option<ResponseError>>), ClientError> {
+        self.commit_in(self.epoch, offsets).await
+    }
+
+    /// Like [`Member::commit`], for a request that was made in this generation or member epoch.
+    #[doc(hidden)]
+    pub async fn commit_in(
+        &mut self,
+        epoch: i32,
+        offsets: &BTreeMap<i32, i64>,
+    ) -> Result<(NodeId, BTreeMap<i32, Option<ResponseError>>), ClientError> {
         let row = |(partition, offset): (&i32, &i64)| {
             let row = OffsetCommitRequestPartition::default().with_partition_index(*partition);
             row.with_committed_offset(*offset).with_committed_leader_epoch(-1)
@@ -163,7 +173,7 @@ impl Member {
         let topic = OffsetCommitRequestTopic::default()
             .with_name(topic_name(&self.config.topic))
             .with_partitions(offsets.iter().map(row).collect());
-        let request = self.commit_request().with_topics(vec![topic]);
+        let request = self.commit_request().with_generation_id_or_member_epoch(epoch).with_topics(vec![topic]);
         if let Some(sent) = &mut self.sent {
             sent.commit = Some(request.clone());
         }

@@ -69,17 +69,23 @@ impl TransactionalProducer {
     /// Gets a new epoch, which aborts an open transaction and fences earlier producers. A producer that already has an
     /// epoch sends it along, and is refused if another producer has taken over (KIP-360).
     pub async fn init(&mut self) -> Result<(), ClientError> {
-        let body = InitProducerIdRequest::default()
-            .with_transactional_id(Some(self.id.clone()))
-            .with_transaction_timeout_ms(i32::try_from(self.timeout.as_millis()).unwrap_or(i32::MAX))
-            .with_producer_id(self.producer_id)
-            .with_producer_epoch(self.epoch);
-        let ResponseKind::InitProducerId(response) = self.route.send(&self.to_coordinator(body)).await? else {
+        let ResponseKind::InitProducerId(response) = self.route.send(&self.init_request()).await? else {
             return Err(ClientError::Incomplete("InitProducerId".into()));
         };
         self.added.clear();
         self.enter_epoch(response.producer_id, response.producer_epoch);
         Ok(())
+    }
+
+    /// The request that would get a new epoch.
+    #[doc(hidden)]
+    pub fn init_request(&self) -> Request {
+        let body = InitProducerIdRequest::default()
+            .with_transactional_id(Some(self.id.clone()))
+            .with_transaction_timeout_ms(i32::try_from(self.timeout.as_millis()).unwrap_or(i32::MAX))
+            .with_producer_id(self.producer_id)
+            .with_producer_epoch(self.epoch);
+        self.to_coordinator(body)
     }
 
     /// Gives its next records this key.

@@ -3,17 +3,14 @@
 use std::collections::BTreeMap;
 
 use bellwether_trace::IntoMap as _;
-use bellwether_wire::ResponseKind;
-use bellwether_wire::messages::offset_commit_request::{OffsetCommitRequestPartition, OffsetCommitRequestTopic};
 use bellwether_wire::messages::offset_fetch_request::OffsetFetchRequestTopic;
 use bellwether_wire::messages::txn_offset_commit_request::{
     TxnOffsetCommitRequestPartition, TxnOffsetCommitRequestTopic,
 };
-use bellwether_wire::messages::{
-    AddOffsetsToTxnRequest, OffsetCommitRequest, OffsetFetchRequest, TxnOffsetCommitRequest,
-};
+use bellwether_wire::messages::{AddOffsetsToTxnRequest, OffsetFetchRequest, TxnOffsetCommitRequest};
+use bellwether_wire::{ResponseError, ResponseKind};
 
-use super::{Target, TransactionProtocol, TransactionalProducer};
+use super::{Request, Route, Target, TransactionProtocol, TransactionalProducer};
 use crate::request::group_id;
 use crate::{ClientError, topic_name};
 
@@ -46,22 +43,16 @@ impl TransactionalProducer {
             .with_topics(vec![topic.with_partitions(partitions.collect())]);
         self.send(self.request(Target::group(group), body)).await.map(|_| ())
     }
+}
 
+impl Route {
     /// A group's committed offsets in a topic, once no transaction has any pending (`require_stable`).
-    ///
-    /// A coordinator that has been replaced and does not know it yet responds with old offsets, in Kafka too. So a newly
-    /// found coordinator must first accept a write: an offset for `unread`, a topic that the group does not read.
-    #[doc(hidden)]
     pub async fn stable_offsets(
         &self,
         group: &str,
-        (topic, partitions): (&str, i32),
-        unread: &str,
+        topic: &str,
+        partitions: i32,
     ) -> Result<BTreeMap<i32, i64>, ClientError> {
-        let written = OffsetCommitRequestTopic::default()
-            .with_name(topic_name(unread))
-            .with_partitions(vec![OffsetCommitRequestPartition::default()]);
-        let write = OffsetCommitRequest::default().with_group_id(group_id(group)).with_topics(vec![written]);
         let asked = OffsetFetchRequestTopic::default()
             .with_name(topic_name(topic))
             .with_partition_indexes((0..partitions).collect());
@@ -69,14 +60,14 @@ impl TransactionalProducer {
             .with_group_id(group_id(group))
             .with_topics(Some(vec![asked]))
             .with_require_stable(true);
-        let (write, fetch) = (self.request(Target::group(group), write), self.request(Target::group(group), fetch));
-        let response = self.route.retry(|| async {
-            if !self.route.knows(&fetch.target) {
-                self.route.send_once(&write).await?;
-            }
-            self.route.send_once(&fetch).await
-        });
-        let ResponseKind::OffsetFetch(response) = response.await? else {
+        // OffsetFetch is the same in both protocols.
+        let fetch = Request { target: Target::group(group), protocol: TransactionProtocol::Older, body: fetch.into() };
+        let response = self.send(&fetch).await;
+        // Some systems return GROUP_ID_NOT_FOUND for an unknown group. That means no offsets.
+        if response.as_ref().is_err_and(|error| error.broker_error() == Some(ResponseError::GroupIdNotFound)) {
+            return Ok(BTreeMap::new());
+        }
+        let ResponseKind::OffsetFetch(response) = response? else {
             return Err(ClientError::Incomplete("OffsetFetch".into()));
         };
         let found = response.topics.iter().flat_map(|topic| &topic.partitions).filter(|p| p.committed_offset >= 0);

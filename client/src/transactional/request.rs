@@ -83,20 +83,13 @@ impl Route {
         &self.client
     }
 
-    /// Sends a request until it succeeds, gets a permanent error, or the client's retry timeout expires.
+    /// Sends a request until it succeeds, gets a permanent error, or the client's retry timeout expires. The pauses
+    /// grow to eight times the client's backoff.
     pub async fn send(&self, request: &Request) -> Result<ResponseKind, ClientError> {
-        self.retry(|| self.send_once(request)).await
-    }
-
-    /// Repeats an attempt, with pauses that grow to eight times the client's backoff.
-    pub(super) async fn retry<T, F: Future<Output = Result<T, ClientError>>>(
-        &self,
-        attempt: impl Fn() -> F,
-    ) -> Result<T, ClientError> {
         let tries = self.client.tries();
         let mut pause = tries.backoff / 2;
         loop {
-            match attempt().await {
+            match self.send_once(request).await {
                 Err(error) if (error.is_retriable() || is_busy(&error)) && time::now() < tries.deadline => {}
                 outcome => return outcome,
             }
@@ -115,11 +108,6 @@ impl Route {
             }
         }
         response
-    }
-
-    /// Whether the next request to this coordinator goes to the broker that responded to the last one.
-    pub(super) fn knows(&self, coordinator: &Target) -> bool {
-        self.coordinators().contains_key(coordinator)
     }
 
     fn call<'a>(&'a self, request: &'a Request) -> Boxed<'a, Result<ResponseKind, ClientError>> {
@@ -178,7 +166,6 @@ fn error_codes(response: &ResponseKind) -> Vec<i16> {
             r.responses.iter().flat_map(|t| &t.partition_responses).map(|p| p.error_code).collect()
         }
         ResponseKind::TxnOffsetCommit(r) => r.topics.iter().flat_map(|t| &t.partitions).map(|p| p.error_code).collect(),
-        ResponseKind::OffsetCommit(r) => r.topics.iter().flat_map(|t| &t.partitions).map(|p| p.error_code).collect(),
         ResponseKind::OffsetFetch(r) => {
             r.topics.iter().flat_map(|t| &t.partitions).map(|p| p.error_code).chain([r.error_code]).collect()
         }

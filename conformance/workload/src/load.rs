@@ -66,6 +66,9 @@ pub struct LoadConfig {
     pub longest_session: Duration,
     /// Where clients note their operations.
     pub journal: Journal,
+    /// If set, some group members subscribe to this topic now and then, beside their own or in its place. They do not
+    /// read it, and it need not exist.
+    pub other_topic: Option<String>,
 }
 
 impl Default for LoadConfig {
@@ -80,6 +83,7 @@ impl Default for LoadConfig {
             leaves_within: Duration::ZERO,
             longest_session: Duration::ZERO,
             journal: Journal::default(),
+            other_topic: None,
         }
     }
 }
@@ -104,7 +108,7 @@ struct Context {
     config: LoadConfig,
     history: SharedHistory,
     stage: watch::Receiver<Stage>,
-    /// Whether group members resend some requests late.
+    /// Whether group members send some requests late, and watch the committed offsets.
     repeats: bool,
 }
 
@@ -177,7 +181,7 @@ impl Load {
     }
 
     /// Like [`Load::start`], for harsher conditions. `spawn` gets each client's index and work, and may run it on a
-    /// separate machine. Group members resend some requests late.
+    /// separate machine. Group members send some requests late, and watch the committed offsets.
     pub fn start_on(
         client: &Client,
         config: LoadConfig,
@@ -217,7 +221,7 @@ impl Load {
                     Box::pin(writer.run())
                 }
                 ClientPlan::Reader { topic, partition, rack } => Box::pin(reader::run(context, topic, partition, rack)),
-                ClientPlan::Member(member) => Box::pin(member::run(context, member)),
+                ClientPlan::Member(member) => Box::pin(member::run(context, member, rng)),
             };
             Running { plan: plan.clone(), task: spawn(nth, work) }
         };

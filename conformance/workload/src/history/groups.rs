@@ -167,8 +167,6 @@ impl Commit {
 struct FetchedOffset {
     place: TopicPartition,
     offset: Option<i64>,
-    /// None if the cluster was healthy, and all brokers agreed on the coordinator.
-    by: Option<NodeId>,
     began: Moment,
     ended: Moment,
 }
@@ -239,12 +237,11 @@ impl GroupHistory {
         self.tick()
     }
 
-    /// Adds the response to an OffsetFetch that was sent at `asked`: the committed offset, if any, and the broker that
-    /// returned it. A replaced coordinator that has not noticed its replacement knows only its own commits, so its
-    /// responses are compared only with those. If `by` is None, the response must reflect all commits.
-    pub fn told(&mut self, asked: Moment, by: Option<NodeId>, place: TopicPartition, offset: Option<i64>) {
+    /// Adds the response to an OffsetFetch that was sent at `asked`: the committed offset, if any. It must reflect
+    /// all commits that were acknowledged before then, whichever broker (`_by`) returned it.
+    pub fn told(&mut self, asked: Moment, _by: Option<NodeId>, place: TopicPartition, offset: Option<i64>) {
         let ended = self.tick();
-        self.told.push(FetchedOffset { place, offset, by, began: asked, ended });
+        self.told.push(FetchedOffset { place, offset, began: asked, ended });
     }
 
     /// A member received a record.
@@ -320,11 +317,7 @@ fn shared(place: &TopicPartition, acknowledged: &[&Commit]) -> Option<GroupAnoma
 /// Checks a fetched offset. It must match a commit that may still have been the latest when the OffsetFetch was sent.
 /// Likewise, "no offset" is correct only if no commit had certainly taken effect by then.
 fn wrong_offset(told: &FetchedOffset, commits: &[&Commit]) -> Option<GroupAnomaly> {
-    let known = |commit: &&&Commit| match (commit.outcome, told.by) {
-        (CommitOutcome::Acknowledged(_), None) => commit.ended < told.began,
-        (CommitOutcome::Acknowledged(one), Some(other)) => one == other && commit.ended < told.began,
-        _ => false,
-    };
+    let known = |commit: &&&Commit| commit.is_acknowledged() && commit.ended < told.began;
     let replaced = |ended: Moment| commits.iter().filter(known).any(|later| ended < later.began);
     let led_to_it = |commit: &&Commit| {
         let counts = commit.outcome != CommitOutcome::Refused && commit.began < told.ended;

@@ -23,6 +23,10 @@ pub(crate) type Position = (i32, i64);
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) struct TransactionIndex(usize);
 
+/// For each input partition, the lowest offset that an OffsetFetch may return, and the transaction that committed it.
+#[derive(Default)]
+pub(crate) struct ConfirmedOffsets(BTreeMap<i32, (i64, TransactionIndex)>);
+
 /// An entry of the final log.
 #[derive(Clone, Debug)]
 pub(crate) enum Entry {
@@ -86,8 +90,8 @@ impl TransactionHistory {
         open.for_each(|transaction| transaction.fenced = true);
     }
 
-    /// Adds a transaction. In the older protocol, `shares_epoch` is true for all but the first transaction of a
-    /// process.
+    /// Adds a transaction. In the older protocol, `shares_epoch` is true for all but the first transaction of an
+    /// epoch.
     pub(crate) fn begins(&mut self, id: &str, shares_epoch: bool) -> TransactionIndex {
         let (id, outputs) = (id.to_owned(), Vec::new());
         self.transactions.push(Transaction { id, state: State::Open, may_tear: shares_epoch, fenced: false, outputs });
@@ -126,6 +130,36 @@ impl TransactionHistory {
     pub(crate) fn confirmed(&self) -> (usize, usize) {
         let count = |state| self.transactions.iter().filter(|transaction| transaction.state == state).count();
         (count(State::Committed), count(State::Aborted))
+    }
+
+    /// A process is about to fetch its input offsets.
+    pub(crate) fn asks(&self, id: &str) -> ConfirmedOffsets {
+        let mut confirmed = ConfirmedOffsets::default();
+        for (index, transaction) in self.transactions.iter().enumerate().filter(|(_, t)| t.id == id) {
+            if transaction.may_tear {
+                // A late message may have aborted its offsets, or replaced them with earlier ones.
+                confirmed.0.clear();
+            } else if transaction.state == State::Committed {
+                for (_, (partition, input)) in &transaction.outputs {
+                    confirmed.0.insert(*partition, (input + 1, TransactionIndex(index)));
+                }
+            }
+        }
+        confirmed
+    }
+
+    /// Adds the response to an OffsetFetch. `confirmed` is the result of [`Self::asks`] before the request.
+    pub(crate) fn told(&mut self, confirmed: ConfirmedOffsets, offsets: &BTreeMap<i32, i64>) {
+        for (partition, (committed, index)) in confirmed.0 {
+            let told = offsets.get(&partition).copied();
+            if told < Some(committed) {
+                let told = told.map_or("no offset".to_owned(), |offset| offset.to_string());
+                let by = self.name_of(index);
+                let what =
+                    format!("{told} was returned for partition {partition} after {by} had committed {committed}");
+                self.anomalies.push(Kind::WrongOffset.with(what));
+            }
+        }
     }
 
     /// A consumer with `read_committed` has just passed these offsets, and got these records.

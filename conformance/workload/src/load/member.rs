@@ -1,22 +1,28 @@
 //! A group member: reads its assigned partitions, and commits its positions.
 
-use std::collections::BTreeMap;
+mod monitor;
+mod reader;
+mod subscription;
+
+use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
-use bellwether_env::task::{self, JoinHandle};
+use bellwether_env::sim::Rng;
+use bellwether_env::task::{self, JoinHandle, JoinSet};
 use bellwether_env::time::{self, Instant};
 use bellwether_trace::IntoMap as _;
-use bellwether_wire::batch::Record;
 use tokio::sync::mpsc;
 
 use super::plan::MemberPlan;
-use super::{Context, Stage, first_offset, is_expected_under_faults, lock};
-use crate::history::{CommitIndex, CommitOutcome, Log, ReaderIndex, TopicPartition};
+use super::{Context, Stage, is_expected_under_faults, lock};
+use crate::history::{CommitIndex, CommitOutcome, ReaderIndex, TopicPartition};
 use crate::journal::{Entry, Kind, Operation};
-use bellwether_client::{Change, Client, ClientError, Consumer, Member, MemberConfig, ResponseError};
+use bellwether_client::{Change, ClientError, Member, MemberConfig, Protocol, ResponseError};
+use reader::{Reader, ReaderEvent};
+use subscription::Subscription;
 
 /// Runs a member's plan.
-pub(super) async fn run(mut context: Context, plan: MemberPlan) -> Vec<String> {
+pub(super) async fn run(mut context: Context, plan: MemberPlan, rng: Rng) -> Vec<String> {
     let started = time::now();
     let after = |ms| started + Duration::from_millis(ms);
     if time::timeout_at(after(plan.joins_ms), context.reaches(Stage::Draining)).await.is_ok() {
@@ -37,7 +43,13 @@ pub(super) async fn run(mut context: Context, plan: MemberPlan) -> Vec<String> {
     let reading = BTreeMap::new();
     let member = Member::new(&context.client, config);
     let member = if context.repeats { member.that_repeats() } else { member };
-    let mut reads = Reads { member, context, plan, events, inbox, reading, commits, last: 0 };
+    let mut background = JoinSet::new();
+    if context.repeats {
+        background.spawn(monitor::run(context.clone(), plan.clone()));
+    }
+    let subscription = Subscription::new(plan.topic.clone(), context.config.other_topic.clone(), rng);
+    let late = LateCommit::default();
+    let mut reads = Reads { member, context, plan, subscription, late, events, inbox, reading, commits, last: 0 };
     match reads.until(leaves).await {
         Ok(()) => reads.go().await,
         Err(error) => vec![format!("a member of {} was rejected: {error}", reads.plan.group)],
@@ -61,13 +73,12 @@ impl Drop for Reading {
     }
 }
 
-/// A message from the reader of a partition.
-enum ReaderEvent {
-    /// The reader starts at an offset of this log. The last field is the committed offset, if any.
-    Begins(Log, i64, Option<i64>),
-    /// The reader's position is not in the log, and it continues at this offset.
-    Moves(i64),
-    Records(Vec<Record>),
+/// A commit that arrives only in the member's next epoch. It has all partitions that the member has read in its own
+/// epoch, so it is valid only if the member has kept them all (KIP-1251).
+#[derive(Default)]
+struct LateCommit {
+    epoch: i32,
+    offsets: BTreeMap<i32, i64>,
 }
 
 /// A member and its partitions.
@@ -75,6 +86,8 @@ struct Reads {
     context: Context,
     plan: MemberPlan,
     member: Member,
+    subscription: Subscription,
+    late: LateCommit,
     events: mpsc::Sender<(i32, u64, ReaderEvent)>,
     inbox: mpsc::Receiver<(i32, u64, ReaderEvent)>,
     reading: BTreeMap<i32, Reading>,
@@ -89,6 +102,10 @@ impl Reads {
         let (mut context, mut last_error) = (self.context.clone(), None);
         loop {
             let draining = self.context.is(Stage::Draining);
+            let new_topics = if draining { self.subscription.restore() } else { self.subscription.change() };
+            if let Some(topics) = new_topics {
+                self.subscribe(topics).await;
+            }
             // Like a real client, the member waits for the response to each heartbeat. librdkafka's mock cluster repeats
             // an assignment only after a connection has broken.
             let is_due = self.member.due() <= time::now();
@@ -99,7 +116,13 @@ impl Reads {
                 () = at(leaves), if !draining => return Ok(()),
                 () = time::sleep_until(self.member.due()), if !is_due => {}
                 change = self.member.beat(), if is_due => match change {
-                    Ok(change) => self.take(change).await,
+                    Ok(change) => {
+                        let late = self.late_commit();
+                        self.take(change).await;
+                        if let Some(LateCommit { epoch, offsets }) = late {
+                            self.commit_in(epoch, offsets).await;
+                        }
+                    }
                     Err(error) if may_come_again(&error) => {
                         // The heartbeat is retried every few milliseconds, so note each error only once.
                         if last_error.replace(error.clone()).as_ref() != Some(&error) {
@@ -124,6 +147,30 @@ impl Reads {
         }
     }
 
+    async fn subscribe(&mut self, topics: BTreeSet<String>) {
+        self.note(&format!("subscribes to {topics:?}")).end(&Ok(()));
+        if self.plan.protocol == Protocol::Classic {
+            self.commit(|_| true).await;
+            self.reading.clear();
+        }
+        self.member.subscribe(topics);
+    }
+
+    /// Notes the positions before a heartbeat's result is applied. Returns their commit if the member epoch has risen.
+    fn late_commit(&mut self) -> Option<LateCommit> {
+        if !self.context.repeats || self.plan.protocol == Protocol::Classic {
+            return None;
+        }
+        let positions = self.reading.iter().filter_map(|(partition, reading)| Some((*partition, reading.position?)));
+        self.late.offsets.extend(positions);
+        let epoch = self.member.epoch();
+        if epoch == self.late.epoch {
+            return None;
+        }
+        let late = std::mem::replace(&mut self.late, LateCommit { epoch, offsets: BTreeMap::new() });
+        (late.epoch < epoch).then_some(late)
+    }
+
     /// Applies an assignment.
     async fn take(&mut self, change: Change) {
         let assigned = match change {
@@ -144,7 +191,7 @@ impl Reads {
         history.group(&self.plan.group).assigned(self.member.name(), self.member.epoch(), places);
         drop(history);
         for partition in assigned.iter().filter(|partition| !self.reading.contains_key(partition)) {
-            self.context.config.journal.note(|| self.operation(Kind::Assign, *partition));
+            self.context.config.journal.note(|| self.operation(Kind::Assign, *partition, self.member.epoch()));
         }
         for partition in assigned {
             if !self.reading.contains_key(&partition) {
@@ -176,9 +223,9 @@ impl Reads {
             .begin(|| Operation::new(&self.context.name, Kind::Other).for_group(&self.plan.group).with(what))
     }
 
-    fn operation(&self, kind: Kind, partition: i32) -> Operation {
+    fn operation(&self, kind: Kind, partition: i32, epoch: i32) -> Operation {
         let operation = self.context.operation(kind, &self.plan.topic, partition);
-        operation.for_group(&self.plan.group).with(&format!("epoch {}", self.member.epoch()))
+        operation.for_group(&self.plan.group).with(&format!("epoch {epoch}"))
     }
 
     fn on_event(&mut self, partition: i32, number: u64, event: ReaderEvent) {
@@ -217,6 +264,11 @@ impl Reads {
             .filter(|(partition, reading)| which(partition) && reading.position != reading.committed);
         let due: BTreeMap<i32, i64> =
             due.filter_map(|(partition, reading)| Some((*partition, reading.position?))).into_map();
+        self.commit_in(self.member.epoch(), due).await;
+    }
+
+    /// Commits offsets in one request, which names this generation or member epoch.
+    async fn commit_in(&mut self, epoch: i32, due: BTreeMap<i32, i64>) {
         if due.is_empty() {
             return;
         }
@@ -224,17 +276,23 @@ impl Reads {
             let mut history = lock(&self.context.history);
             let group = history.group(&self.plan.group);
             let begin = |(partition, offset): (&i32, &i64)| {
-                let index = group.commits(self.member.name(), self.member.epoch(), self.place(*partition), *offset);
+                let index = group.commits(self.member.name(), epoch, self.place(*partition), *offset);
                 (*partition, index)
             };
             due.iter().map(begin).into_map()
         };
         let note = |(partition, offset): (&i32, &i64)| {
-            (*partition, self.context.config.journal.begin(|| self.operation(Kind::Commit, *partition).at(*offset)))
+            (
+                *partition,
+                self.context.config.journal.begin(|| self.operation(Kind::Commit, *partition, epoch).at(*offset)),
+            )
         };
         let mut entries: BTreeMap<i32, Entry> = due.iter().map(note).into_map();
-        // Without a response the outcome stays unknown.
-        let Ok((node, errors)) = self.member.commit(&due).await else { return };
+        // Without a response the outcome stays unknown, and so does the committed offset.
+        for (_, reading) in self.reading.iter_mut().filter(|(partition, _)| due.contains_key(partition)) {
+            reading.committed = None;
+        }
+        let Ok((node, errors)) = self.member.commit_in(epoch, &due).await else { return };
         let mut history = lock(&self.context.history);
         for (partition, error) in errors {
             let Some(index) = begun.get(&partition) else { continue };
@@ -294,70 +352,4 @@ fn is_refusal(error: ResponseError) -> bool {
         ResponseError::RebalanceInProgress,
     ];
     refusals.contains(&error)
-}
-
-/// Reads one partition for a member, from the group's committed offset.
-struct Reader {
-    context: Context,
-    client: Client,
-    group: String,
-    topic: String,
-    partition: i32,
-    number: u64,
-    events: mpsc::Sender<(i32, u64, ReaderEvent)>,
-}
-
-impl Reader {
-    /// Runs until the task is aborted or the receiver is gone.
-    async fn run(self) {
-        while !self.events.is_closed() {
-            // Errors are ignored: the reader starts again, and the group's progress is checked at the end.
-            let _ = self.read_incarnation().await;
-            self.context.pause().await;
-        }
-    }
-
-    async fn tell(&self, event: ReaderEvent) {
-        let _ = self.events.send((self.partition, self.number, event)).await;
-    }
-
-    async fn read_incarnation(&self) -> Result<(), ClientError> {
-        let Some((topic_id, partitions)) = self.context.topic(&self.topic).await? else {
-            return Err(ClientError::Incomplete(format!("Metadata: {}", self.topic)));
-        };
-        let committed = self.committed(partitions).await?;
-        let start = match committed {
-            Some(offset) => offset,
-            None => first_offset(&self.client, &self.topic, self.partition).await?,
-        };
-        self.tell(ReaderEvent::Begins(Log::new(&self.topic, topic_id, self.partition), start, committed)).await;
-        let wait = self.context.config.fetch_wait;
-        let consumer = |at| Consumer::new(&self.client, &self.topic, self.partition, at, wait).of(topic_id);
-        let mut reading = consumer(start);
-        loop {
-            match reading.poll().await {
-                Ok(fetched) if fetched.records.is_empty() => {}
-                Ok(fetched) => self.tell(ReaderEvent::Records(fetched.records)).await,
-                Err(error) if error.broker_error() == Some(ResponseError::OffsetOutOfRange) => {
-                    let start = first_offset(&self.client, &self.topic, self.partition).await?;
-                    self.tell(ReaderEvent::Moves(start)).await;
-                    reading = consumer(start);
-                }
-                Err(error @ ClientError::Replaced(_)) => return Err(error),
-                Err(_) => self.context.pause().await,
-            }
-        }
-    }
-
-    /// Fetches the group's committed offset.
-    async fn committed(&self, partitions: i32) -> Result<Option<i64>, ClientError> {
-        let asked = lock(&self.context.history).group(&self.group).asks();
-        let (node, offsets) = self.client.committed_at(&self.group, &self.topic, partitions).await?;
-        let offset = offsets.get(&self.partition).copied();
-        let place = TopicPartition { topic: self.topic.clone(), partition: self.partition };
-        lock(&self.context.history).group(&self.group).told(asked, Some(node), place, offset);
-        let fetch = || self.context.operation(Kind::FetchOffset, &self.topic, self.partition).told(&self.group, offset);
-        self.context.config.journal.note(fetch);
-        Ok(offset)
-    }
 }

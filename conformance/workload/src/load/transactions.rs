@@ -46,7 +46,7 @@ pub struct ProcessorPlan {
     pub id: String,
     /// The protocol.
     pub protocol: TransactionProtocol,
-    /// Whether each transaction has a new process. That protects the older protocol from late messages.
+    /// Whether each transaction has a new producer. That protects the older protocol from late messages.
     pub restarts: bool,
     /// `transaction.timeout.ms`.
     pub timeout_ms: u64,

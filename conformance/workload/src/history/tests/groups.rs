@@ -77,16 +77,12 @@ fn a_rejected_commit_must_never_be_visible() {
 }
 
 #[test]
-fn a_coordinator_that_was_replaced_knows_only_its_own_commits() {
+fn a_deposed_coordinator_must_not_return_an_offset_that_its_successor_has_replaced() {
     let mut group = GroupHistory::default();
     commit(&mut group, ("a", 1), 5, BY_1);
     commit(&mut group, ("a", 1), 6, BY_2);
     told(&mut group, Some(1), Some(5));
-    assert_eq!(kinds(&group), NONE);
-    told(&mut group, Some(2), Some(5));
-    // At the end all brokers agree on the coordinator.
-    told(&mut group, None, Some(5));
-    assert_eq!(kinds(&group), ["wrong-offset", "wrong-offset"]);
+    assert_eq!(kinds(&group), ["wrong-offset"]);
 }
 
 #[test]

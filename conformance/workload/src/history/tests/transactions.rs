@@ -144,6 +144,18 @@ fn each_consumed_input_has_one_output() {
 }
 
 #[test]
+fn a_fetched_offset_is_not_older_than_a_commit_that_was_confirmed_before_the_request() {
+    let mut case = Case::default().commits(0);
+    let concurrent = case.history.asks("a");
+    case = case.commits(1).aborts(2);
+    case.history.told(concurrent, &[(0, 1), (1, 1)].into());
+    case.history.told(case.history.asks("a"), &[(0, 2), (1, 2)].into());
+    assert!(case.anomalies().is_empty());
+    case.history.told(case.history.asks("a"), &[(0, 2), (1, 1)].into());
+    assert_eq!(case.anomalies(), ["wrong-offset"]);
+}
+
+#[test]
 fn a_transaction_that_stays_open_is_found() {
     let mut case = Case::default();
     case.history.settled(0, 3, 4);

@@ -116,6 +116,8 @@ pub enum TransactionAnomalyKind {
     Duplicated,
     /// A record in the log was never sent.
     Invented,
+    /// OffsetFetch returned an offset that is older than a commit that was confirmed before the request was sent.
+    WrongOffset,
 }
 
 impl TransactionAnomalyKind {
@@ -135,6 +137,7 @@ impl TransactionAnomalyKind {
             Self::Hanging => "hanging",
             Self::Duplicated => "duplicated",
             Self::Invented => "invented",
+            Self::WrongOffset => "wrong-offset",
         }
     }
 

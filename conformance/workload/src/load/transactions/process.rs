@@ -11,7 +11,7 @@ use bytes::Bytes;
 use super::{PARTITIONS, ProcessorPlan, Shared};
 use crate::history::TransactionIndex;
 use crate::journal::{Entry, Kind, Operation};
-use bellwether_client::{Acks, Client, ClientError, Consumer, TransactionProtocol, TransactionalProducer};
+use bellwether_client::{Acks, Client, ClientError, Consumer, Route, TransactionProtocol, TransactionalProducer};
 
 /// Number of records that a process adds to the input when it finds no more.
 const REFILL: usize = 30;
@@ -37,6 +37,9 @@ pub(super) struct Transaction {
 
 pub(super) struct Process {
     pub(super) producer: TransactionalProducer,
+    /// Fetches the committed offsets. As in real clients, it shares nothing with the producer, and stays with the
+    /// coordinator that it knows until a request fails.
+    consumer: Route,
     /// The committed input offsets.
     pub(super) offsets: BTreeMap<i32, i64>,
     /// By partition, the offset up to which it has fetched the input.
@@ -53,6 +56,7 @@ impl Process {
     /// Fences earlier processes, and finds out where they stopped.
     pub(super) async fn start(
         client: &Client,
+        consumer: Route,
         shared: &Arc<Shared>,
         plan: &ProcessorPlan,
     ) -> Result<Self, ClientError> {
@@ -60,6 +64,7 @@ impl Process {
         let id = format!("{}{}", shared.config.prefix, plan.id);
         let mut process = Process {
             producer: TransactionalProducer::new(client, &id, plan.protocol, timeout),
+            consumer,
             id,
             offsets: BTreeMap::new(),
             fetched: BTreeMap::new(),
@@ -75,14 +80,16 @@ impl Process {
     pub(super) async fn init(&mut self) -> Result<(), ClientError> {
         let entry = self.shared.config.journal.begin(|| Operation::new(&self.plan.id, Kind::Init));
         entry.ended(self.producer.init().await)?;
+        self.shares_epoch = false;
         self.shared.history().initialised(&self.plan.id);
         self.fetch_offsets().await
     }
 
     /// Continues at the group's committed offsets.
     pub(super) async fn fetch_offsets(&mut self) -> Result<(), ClientError> {
-        self.offsets =
-            self.producer.stable_offsets(&self.id, (&self.shared.input, PARTITIONS), &self.shared.output).await?;
+        let confirmed = self.shared.history().asks(&self.plan.id);
+        self.offsets = self.consumer.stable_offsets(&self.id, &self.shared.input, PARTITIONS).await?;
+        self.shared.history().told(confirmed, &self.offsets);
         Ok(())
     }
 

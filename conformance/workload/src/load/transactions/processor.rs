@@ -17,7 +17,12 @@ use bellwether_client::{Client, ClientError, Consumer, Request, ResponseError, R
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 enum Ending {
     Commit,
+    /// The process aborts, and rewinds to the committed offsets.
     Abort,
+    /// The process aborts, and its producer bumps its epoch, as after a record that has timed out (KIP-360).
+    AbortAndBump,
+    /// The process replaces its producer, and keeps its consumer. It also does so after any error.
+    NewProducer,
     /// The process aborts while a record is still on its way.
     HastyAbort,
     /// The process stalls for about the transaction's timeout, and then tries to commit.
@@ -32,13 +37,15 @@ enum Ending {
 
 impl Ending {
     fn choose(rng: &mut Rng) -> Ending {
-        match rng.below(24) {
+        match rng.below(28) {
             0..3 => Ending::Abort,
             3..6 => Ending::HastyAbort,
             6 => Ending::Stall,
             7 => Ending::Crash,
             8..10 => Ending::Zombie,
             10 => Ending::NewEpoch,
+            11..13 => Ending::AbortAndBump,
+            13 => Ending::NewProducer,
             _ => Ending::Commit,
         }
     }
@@ -75,7 +82,8 @@ pub(super) async fn run(client: Client, shared: Arc<Shared>, plan: ProcessorPlan
     let consumer =
         |partition| Consumer::new(&no_retries, &shared.output, partition, 0, Duration::ZERO).read_committed();
     let output = (0..PARTITIONS).filter(|_| shared.config.reads_output).map(consumer).collect();
-    let mut processor = Processor { client, shared, plan, rng, detours, output, background: JoinSet::new() };
+    let consumer = Route::new(client.sibling());
+    let mut processor = Processor { client, consumer, shared, plan, rng, detours, output, background: JoinSet::new() };
     while !processor.shared.is_stopping() {
         match processor.run_process().await {
             Ok(()) => {}
@@ -98,7 +106,7 @@ pub(super) async fn commit_once_more(
     let deadline = time::now() + client.config().patience;
     loop {
         let attempt = async {
-            let mut process = Process::start(client, shared, plan).await?;
+            let mut process = Process::start(client, Route::new(client.clone()), shared, plan).await?;
             let transaction = process.begin(&Vec::from_iter(0..PARTITIONS)).await?;
             process.commit(transaction).await?;
             process.fetch_offsets().await?;
@@ -117,6 +125,8 @@ pub(super) async fn commit_once_more(
 
 struct Processor {
     client: Client,
+    /// The consumer of the current process, which outlives its producers.
+    consumer: Route,
     shared: Arc<Shared>,
     plan: ProcessorPlan,
     rng: Rng,
@@ -130,7 +140,7 @@ struct Processor {
 
 impl Processor {
     async fn run_process(&mut self) -> Result<(), ClientError> {
-        let mut process = Process::start(&self.client, &self.shared, &self.plan).await?;
+        let mut process = Process::start(&self.client, self.consumer.clone(), &self.shared, &self.plan).await?;
         while !self.shared.is_stopping() {
             while self.background.try_join_next().is_some() {}
             let transaction = self.open(&mut process).await?;
@@ -195,7 +205,14 @@ impl Processor {
                 // An application that misses the response to its commit may try to abort.
                 self.maybe_repeat(Some(&abort));
             }
-            Ending::Abort => process.abort(transaction).await?,
+            Ending::Abort => {
+                process.abort(transaction).await?;
+                process.fetch_offsets().await?;
+            }
+            Ending::AbortAndBump => {
+                process.abort(transaction).await?;
+                self.bump(&mut process).await?;
+            }
             Ending::HastyAbort => {
                 if let Some(Step::Write(partition, value)) = transaction.steps.pop_front() {
                     let output = &self.shared.output;
@@ -214,13 +231,17 @@ impl Processor {
                 time::sleep(Duration::from_millis(self.plan.timeout_ms) + self.up_to(200)).await;
                 process.commit(transaction).await?;
             }
-            Ending::NewEpoch if !older => process.init().await?,
-            Ending::Crash | Ending::NewEpoch => return Ok(None),
+            Ending::NewEpoch if !older => self.bump(&mut process).await?,
+            Ending::NewProducer | Ending::NewEpoch => return Ok(None),
+            Ending::Crash => {
+                self.reconnect();
+                return Ok(None);
+            }
             Ending::Zombie => {
                 // The zombie wakes up while its successor is getting an epoch, or is already working.
                 let longest_ms = if self.rng.below(3) == 0 { 30 } else { 300 };
                 let asleep = self.up_to(longest_ms);
-                self.client = self.client.sibling();
+                self.reconnect();
                 self.background.spawn(async move {
                     time::sleep(asleep).await;
                     // The result is ignored here: the history checks what happened to the zombie's transaction.
@@ -230,6 +251,24 @@ impl Processor {
             }
         }
         Ok(Some(process))
+    }
+
+    /// Gives the next process its own connections, and a consumer that knows no coordinator.
+    fn reconnect(&mut self) {
+        self.client = self.client.sibling();
+        self.consumer = Route::new(self.client.sibling());
+    }
+
+    /// Bumps the producer's epoch. A copy of the request may arrive as a retry, or several epochs later.
+    async fn bump(&mut self, process: &mut Process) -> Result<(), ClientError> {
+        let request = process.producer.init_request();
+        process.init().await?;
+        match self.rng.below(3) {
+            0 => self.send_late(request, 5),
+            1 => self.send_late(request, 500),
+            _ => {}
+        }
+        Ok(())
     }
 
     fn maybe_repeat(&mut self, request: Option<&Request>) {
