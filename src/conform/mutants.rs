@@ -86,7 +86,7 @@ fn line(result: &MutantResult) -> String {
 
 fn entry(result: &MutantResult) -> Value {
     let smallest = result.smallest.as_ref().map(|(FailedSimulation { again, scenario, .. }, duration)| {
-        let faults = scenario.day.acts.len() + scenario.quorum.acts.len();
+        let faults = scenario.day.acts.len() + scenario.quorum.acts.len() + scenario.isolations.len();
         json!({"again": again, "clients": scenario.parts().len() - faults, "faults": faults, "seconds": duration.as_secs_f64()})
     });
     let by = result.caught.as_ref().map(|(seed, what)| format!("seed {seed}: {what}"));

@@ -171,6 +171,7 @@ pub(super) fn parts(scenario: &Scenario) -> Vec<String> {
         .chain(transactional)
         .chain(scenario.queue.iter().map(|(n, client)| format!("{n:>3}  {client:?}")))
         .chain(acts)
+        .chain(scenario.isolations.iter().map(|(n, isolation)| format!("{n:>3}  {isolation}")))
         .chain([String::new(), scenario.quorum.to_string()])
         .chain(of_quorum)
         .collect()

@@ -43,11 +43,14 @@ pub const SITUATIONS: &[(&str, &[&str])] = &[
             "offset-commit REBALANCE_IN_PROGRESS",
         ],
     ),
+    ("a commit that is refused for its member epoch", &["offset-commit STALE_MEMBER_EPOCH"]),
+    ("a member that changed its topics", &["group-subscribe NONE"]),
 ];
 /// Like [`SITUATIONS`], for simulations with transactions.
 const OF_TRANSACTIONS: &[(&str, &[&str])] = &[
     ("a transaction that timed out", &["txn-timeout"]),
     ("a transaction aborted by the next process", &["txn-init prepare-abort"]),
+    ("a bump of an epoch that is refused", &["txn-init PRODUCER_FENCED"]),
     ("an EndTxn that is sent again", &["txn-end repeats"]),
     ("a transaction coordinator that took over", &["txn-load found", "txn-load resumes"]),
     ("a transaction of the older protocol", &["txn-ask verify"]),

@@ -118,7 +118,7 @@ impl Cluster {
         self.journal.note_lasting(Duration::from_millis(lasts_ms), operation);
     }
 
-    fn nodes(&self) -> impl Iterator<Item = NodeId> + use<> {
+    pub(crate) fn nodes(&self) -> impl Iterator<Item = NodeId> + use<> {
         self.setup.nodes().into_iter()
     }
 

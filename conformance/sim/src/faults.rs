@@ -6,11 +6,12 @@ use std::time::Duration;
 
 use bellwether_client::Client;
 use bellwether_env::task::JoinSet;
-use bellwether_env::time;
+use bellwether_env::time::{self, Instant};
 use bellwether_trace::NodeId;
 use bellwether_workload::load::{self, CommandOutcome, SharedHistory};
 
 use crate::cluster::{BROKERS, Cluster, host};
+use crate::isolation::Isolation;
 use crate::quorum::Step;
 use crate::quorum::operator::Operator;
 use crate::scenario::Scenario;
@@ -27,6 +28,13 @@ enum Due {
     /// Repair the disk, and restart the process, which may have stopped using it.
     Repair(NodeId),
     Watch(Watch),
+    Isolate(Isolation),
+    /// An isolation that waits for events. The fields are those of [`Watch`].
+    IsolateAfter {
+        isolation: Isolation,
+        seen: usize,
+        left_ms: u64,
+    },
 }
 
 /// A crash that waits for an event.
@@ -43,7 +51,7 @@ type Later = Option<(u64, Due)>;
 
 /// Interval for checking whether a node has stopped, in ms.
 const POLL_MS: u64 = 5;
-/// How long a crash waits for its event, in ms.
+/// How long a fault waits for its event, in ms.
 const WATCH_MS: u64 = 1_500;
 
 fn ms(ms: u64) -> Duration {
@@ -58,10 +66,14 @@ pub(crate) async fn carry_out(
     operator: &mut Operator,
     history: &SharedHistory,
 ) -> Vec<String> {
-    let mut faults = Faults { cluster, client, operator, history, commands: JoinSet::new(), findings: Vec::new() };
+    let ends = time::now() + ms(scenario.day.lasts_ms);
+    let mut faults =
+        Faults { cluster, client, operator, history, ends, commands: JoinSet::new(), findings: Vec::new() };
     let acts = scenario.day.acts.iter().map(|(_, act)| (act.at_ms, Due::Begin(act.what.clone())));
     let steps = scenario.quorum.acts.iter().map(|(_, act)| (act.at_ms, Due::Step(act.step)));
-    let mut due: BTreeMap<_, _> = acts.chain(steps).enumerate().map(|(nth, (at, what))| ((at, nth), what)).collect();
+    let isolations = scenario.isolations.iter().map(|(_, isolation)| (isolation.at_ms, Due::Isolate(*isolation)));
+    let mut due: BTreeMap<_, _> =
+        acts.chain(steps).chain(isolations).enumerate().map(|(nth, (at, what))| ((at, nth), what)).collect();
     let (begun, mut number) = (time::now(), due.len());
     while let Some(((at, _), next)) = due.pop_first() {
         time::sleep_until(begun + ms(at)).await;
@@ -82,6 +94,8 @@ struct Faults<'a> {
     client: &'a Client,
     operator: &'a mut Operator,
     history: &'a SharedHistory,
+    /// The end of the load. No isolation outlasts it.
+    ends: Instant,
     commands: JoinSet<CommandOutcome>,
     findings: Vec<String>,
 }
@@ -96,6 +110,18 @@ impl Faults<'_> {
             }
             Due::Step(step) => return self.step(step),
             Due::Watch(watch) => return self.watch(watch),
+            Due::Isolate(isolation) => {
+                let seen = cluster.trace.lines().len();
+                return Some((0, Due::IsolateAfter { isolation, seen, left_ms: WATCH_MS }));
+            }
+            Due::IsolateAfter { mut isolation, seen, left_ms } => {
+                let limit = self.ends.checked_duration_since(time::now())?;
+                if left_ms > 0 && !isolation.is_due(cluster, seen) {
+                    let seen = cluster.trace.lines().len();
+                    return Some((1, Due::IsolateAfter { isolation, seen, left_ms: left_ms - 1 }));
+                }
+                isolation.begin(cluster, limit);
+            }
             Due::Start(node) => cluster.start(node),
             Due::Resume(node) => cluster.world.resume(host(node)),
             Due::Repair(node) => {

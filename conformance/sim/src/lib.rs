@@ -42,6 +42,7 @@ mod faults;
 mod generate;
 mod guarantees;
 mod inspect;
+mod isolation;
 mod mutants;
 mod quorum;
 mod released;
@@ -51,6 +52,7 @@ mod scenario;
 mod scripts;
 mod shrink;
 mod simulation;
+mod situations;
 mod timed;
 mod trace;
 
@@ -63,6 +65,7 @@ pub use diagram::diagram;
 pub use differential::differential_test;
 pub use generate::USUAL_MS;
 pub use guarantees::guarantees;
+pub use isolation::Isolation;
 pub use mutants::UNNOTICED;
 pub use quorum::{Quorum, QuorumFault};
 #[doc(hidden)]

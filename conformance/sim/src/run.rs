@@ -242,8 +242,12 @@ async fn run_load(scenario: &Scenario, cluster: &mut Cluster) -> Result<Observed
     let clients: Vec<_> = simulation.clients.iter().map(|(_, plan)| plan.clone()).collect();
     let begun = time::now();
     let mut rng = Rng::new(simulation.seed);
-    let config =
-        LoadConfig { rebalance_timeout: REBALANCE_TIMEOUT, journal: cluster.journal.clone(), ..LoadConfig::default() };
+    let config = LoadConfig {
+        rebalance_timeout: REBALANCE_TIMEOUT,
+        journal: cluster.journal.clone(),
+        other_topic: Some(generate::TEMPORARY.to_owned()),
+        ..LoadConfig::default()
+    };
     let load = Load::start_on(&client, config, &clients, &history, &mut rng, |nth, client| {
         let number = simulation.clients.get(nth).map_or(nth, |(number, _)| *number);
         cluster.world.start(host(CLIENTS + number as NodeId), client)

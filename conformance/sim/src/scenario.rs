@@ -10,6 +10,7 @@ use bellwether_workload::load::{Command, ProcessorPlan, QueuePlan, TransactionLo
 
 use crate::cluster::CLIENTS;
 use crate::generate::{USUAL_MS, any};
+use crate::isolation::{Isolation, with_isolations};
 use crate::quorum::Quorum;
 use crate::quorum::generate::with_quorum;
 use crate::restarts;
@@ -25,9 +26,9 @@ const QUORUM_FAULTS_MS: u64 = 5_000;
 /// The `transaction.version` of a new cluster.
 pub(crate) const KIP_890: i16 = 2;
 /// The topic whose leaders coordinate transactions.
-const STATE: &str = "__transaction_state";
+pub(crate) const STATE: &str = "__transaction_state";
 /// The topic whose leaders coordinate groups.
-const OFFSETS: &str = "__consumer_offsets";
+pub(crate) const OFFSETS: &str = "__consumer_offsets";
 
 /// A [`Simulation`] together with its controllers, its transactional clients and its share group.
 #[derive(Clone, PartialEq, Debug)]
@@ -43,12 +44,14 @@ pub struct Scenario {
     pub quorum: Quorum,
     /// The clients of a share group, numbered after the parts of [`Simulation::of`].
     pub queue: Vec<(usize, QueuePlan)>,
+    /// The faults that cut off a broker from other nodes, numbered after all other parts.
+    pub isolations: Vec<(usize, Isolation)>,
 }
 
 impl From<Simulation> for Scenario {
     fn from(simulation: Simulation) -> Scenario {
-        let (transactional, quorum, queue) = Default::default();
-        Scenario { day: simulation, transactional, transaction_version: KIP_890, quorum, queue }
+        let (transactional, quorum, queue, isolations) = Default::default();
+        Scenario { day: simulation, transactional, transaction_version: KIP_890, quorum, queue, isolations }
     }
 }
 
@@ -58,20 +61,25 @@ impl Scenario {
         let simulation = whole_simulation(seed, size);
         let chosen = Rng::new(seed).below(TRANSACTIONS_EVERY) == 0;
         let scenario = if size.full && chosen { with_transactions(simulation, 200) } else { simulation.into() };
-        with_quorum(scenario, &VOTERS, QUORUM_FAULTS_MS).until(size.lasts_ms)
+        let mut scenario = with_quorum(scenario, &VOTERS, QUORUM_FAULTS_MS);
+        if size.full {
+            scenario = with_isolations(scenario, if chosen { &[STATE, STATE, OFFSETS] } else { &[OFFSETS] });
+        }
+        scenario.until(size.lasts_ms)
     }
 
     /// The faults of a seed, with busy transactional clients and no other clients.
     pub fn of_transactions(seed: u64, lasts_ms: u64) -> Scenario {
         let simulation = only_faults(whole_simulation(seed, Size { lasts_ms, full: true }));
-        with_quorum(with_transactions(simulation, 40), &VOTERS, QUORUM_FAULTS_MS).until(lasts_ms)
+        let scenario = with_quorum(with_transactions(simulation, 40), &VOTERS, QUORUM_FAULTS_MS);
+        with_isolations(scenario, &[STATE, STATE, OFFSETS]).until(lasts_ms)
     }
 
     /// The faults of a seed, with one controller and only the clients of a share group.
     pub fn of_shares(seed: u64, lasts_ms: u64) -> Scenario {
         let simulation = whole_simulation(seed, Size { lasts_ms, full: true });
         let first = simulation.parts().len();
-        queue::with_queue(only_faults(simulation), first).until(lasts_ms)
+        with_isolations(queue::with_queue(only_faults(simulation), first), &[queue::STATE, OFFSETS]).until(lasts_ms)
     }
 
     /// The light load, with three or five voters and many more faults for them.
@@ -89,13 +97,15 @@ impl Scenario {
         self.day.lasts_ms = lasts_ms;
         self.day.acts.retain(|(_, act)| act.at_ms < lasts_ms);
         self.quorum.acts.retain(|(_, act)| act.at_ms < lasts_ms);
+        self.isolations.retain(|(_, isolation)| isolation.at_ms < lasts_ms);
         self
     }
 
     /// The numbers of all parts.
     pub fn parts(&self) -> Vec<usize> {
         let added = self.transactional.iter().map(|(n, _)| *n).chain(self.quorum.acts.iter().map(|(n, _)| *n));
-        self.day.parts().into_iter().chain(added).chain(self.queue.iter().map(|(n, _)| *n)).collect()
+        let added = added.chain(self.queue.iter().map(|(n, _)| *n)).chain(self.isolations.iter().map(|(n, _)| *n));
+        self.day.parts().into_iter().chain(added).collect()
     }
 
     /// The same scenario with only these parts.
@@ -104,7 +114,8 @@ impl Scenario {
         let mut quorum = self.quorum.clone();
         quorum.acts.retain(|(n, _)| parts.contains(n));
         let queue = self.queue.iter().filter(|(n, _)| parts.contains(n)).copied().collect();
-        Scenario { day: self.day.only(parts), transactional, quorum, queue, ..*self }
+        let isolations = self.isolations.iter().filter(|(n, _)| parts.contains(n)).copied().collect();
+        Scenario { day: self.day.only(parts), transactional, quorum, queue, isolations, ..*self }
     }
 }
 

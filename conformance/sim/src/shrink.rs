@@ -120,6 +120,7 @@ fn clients(scenario: &Scenario) -> Vec<usize> {
 fn faults(scenario: &Scenario) -> Vec<usize> {
     let of_simulation = scenario.day.acts.iter().map(|(n, act)| (act.at_ms, *n));
     let mut all: Vec<_> = of_simulation.chain(scenario.quorum.acts.iter().map(|(n, act)| (act.at_ms, *n))).collect();
+    all.extend(scenario.isolations.iter().map(|(n, isolation)| (isolation.at_ms, *n)));
     all.sort_unstable();
     all.into_iter().map(|(_, n)| n).collect()
 }

@@ -8,6 +8,7 @@ mod brokers;
 mod cleaner;
 mod consumers;
 mod controllers;
+mod coordinators;
 mod directory;
 mod disks;
 mod groups;
@@ -142,6 +143,8 @@ scenarios! {
     "damaged-directory": damage_directory,
     "topic-created-again": create_topic_again with [("replica.high.watermark.checkpoint.interval.ms", "600000")],
     "producer-outlives-topic": outlive_topic,
+    "coordinator-cut-off": cut_off_coordinator with coordinators::SETTINGS,
+    "earlier-epoch": commit_in_earlier_epoch,
 }
 
 struct TimedScenario<'a> {

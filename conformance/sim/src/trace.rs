@@ -3,7 +3,7 @@
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
 use bellwether_broker::TraceSink;
-use bellwether_trace::{Event, Line, NodeId, ReplicaKey};
+use bellwether_trace::{Event, Line, NodeId, ReplicaKey, TopicPartition};
 
 use crate::budget::Budget;
 
@@ -35,6 +35,25 @@ impl Trace {
     /// All events so far. No node may run while the guard is held.
     pub(crate) fn lines(&self) -> MutexGuard<'_, Vec<Line>> {
         self.lines.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+
+    /// A partition of the first topic that had this name.
+    pub(crate) fn partition(&self, name: &str, partition: i32) -> Option<TopicPartition> {
+        self.lines().iter().find_map(|line| match &line.event {
+            Event::Create { tp, topic, .. } if topic == name && tp.partition == partition => Some(*tp),
+            _ => None,
+        })
+    }
+
+    /// A partition's leader in the latest epoch that any broker knows.
+    pub(crate) fn leader(&self, topic: &str, partition: i32) -> Option<NodeId> {
+        let wanted = self.partition(topic, partition)?;
+        let lines = self.lines();
+        let states = lines.iter().filter_map(|line| match &line.event {
+            Event::Apply { tp, state, .. } if *tp == wanted => Some(state),
+            _ => None,
+        });
+        states.max_by_key(|state| state.leader_epoch)?.leader
     }
 
     /// A controller's id, with the directory id that it had at its latest start.

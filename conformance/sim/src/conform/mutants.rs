@@ -41,8 +41,13 @@ impl MutantResult {
 /// Looks for the first simulation that fails without `rule`, and passes with it. Fails only if the trace of that
 /// simulation cannot be written.
 pub fn search(options: &Options, rule: Rule, shrinks: bool, stop: &AtomicBool) -> io::Result<MutantResult> {
+    // Ordinary simulations have no compacted topic that is ever cleaned.
     if rule.model() == "compaction" {
         return search_timed(options, rule, "replica-away");
+    }
+    // Under load, a deposed coordinator soon has a change that it cannot commit, and then only tells producers to retry.
+    if rule == Rule::TxnReplyCurrent {
+        return search_timed(options, rule, "coordinator-cut-off");
     }
     let workload = match rule.id().split_once('.') {
         Some(("txn" | "eos", _)) => Workload::Transactional,
@@ -80,7 +85,7 @@ pub fn search(options: &Options, rule: Rule, shrinks: bool, stop: &AtomicBool) -
     Ok(MutantResult { rule, caught, smallest, runs })
 }
 
-/// Ordinary simulations have no compacted topic that is ever cleaned, so this runs a timed scenario once instead.
+/// Runs a timed scenario once, in place of simulations.
 fn search_timed(options: &Options, rule: Rule, name: &str) -> io::Result<MutantResult> {
     let seed = options.seed.unwrap_or(1);
     let result = timed_scenario(name, seed, Rules::without(rule));

@@ -1,6 +1,6 @@
 //! The results of a simulated run: what was run, what failed, and which situations never occurred.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
 use bellwether_oracle::Coverage;
@@ -10,7 +10,7 @@ use super::{Done, Workload};
 use crate::batch::missing_in_shares;
 use crate::{
     Activity, ENOUGH, ENOUGH_WITH_TRANSACTIONS, RunResult, Scenario, missing, missing_in_quorum,
-    missing_in_transactions,
+    missing_in_transactions, situations,
 };
 
 /// A simulation that failed, possibly after shrinking.
@@ -41,6 +41,8 @@ pub struct Report {
     pub transactions: TransactionCounts,
     pub queue: QueueCounts,
     pub coverage: Coverage,
+    /// The situations that have occurred, of those that the coverage does not show.
+    situations: BTreeSet<&'static str>,
     pub faults: BTreeMap<&'static str, u64>,
     pub duration: Duration,
 }
@@ -62,6 +64,7 @@ impl Report {
             transactions: TransactionCounts::default(),
             queue: QueueCounts::default(),
             coverage: Coverage::default(),
+            situations: BTreeSet::new(),
             faults: BTreeMap::new(),
             duration: Duration::ZERO,
         }
@@ -82,6 +85,7 @@ impl Report {
             *self.anomalies.entry(kind).or_default() += count;
         }
         self.coverage.add(&result.verdict.coverage);
+        self.situations.extend(situations::find(&result.trace.lines));
     }
 
     /// The expected situations that never occurred. A light load, or a run of few simulations, expects none.
@@ -92,12 +96,18 @@ impl Report {
         if self.workload == Workload::Shares {
             return missing_in_shares(&self.coverage);
         }
-        let mut situations = if self.workload == Workload::Full { missing(&self.coverage) } else { Vec::new() };
+        let is_missing = |situation: &&str| !self.situations.contains(situation);
+        let mut situations = Vec::new();
+        if self.workload == Workload::Full {
+            situations.extend(missing(&self.coverage));
+            situations.extend(situations::OF_GROUPS.into_iter().filter(is_missing));
+        }
         if self.workload != Workload::Transactional {
             situations.extend(missing_in_quorum(&self.coverage));
         }
         if self.runs_with_transactions >= ENOUGH_WITH_TRANSACTIONS {
             situations.extend(missing_in_transactions(&self.transactions, &self.coverage));
+            situations.extend(situations::OF_TRANSACTIONS.into_iter().filter(is_missing));
         }
         situations
     }

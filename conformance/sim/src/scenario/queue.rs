@@ -10,7 +10,7 @@ use crate::generate::any;
 use crate::simulation::Simulation;
 
 /// The topic whose leaders store the state of share groups.
-const STATE: &str = "__share_group_state";
+pub(super) const STATE: &str = "__share_group_state";
 
 /// Adds a share group to a simulation without clients. Its parts are numbered from `first`.
 pub(super) fn with_queue(mut simulation: Simulation, first: usize) -> Scenario {
