@@ -12,7 +12,7 @@ use bellwether_check::{As, Format};
 use bellwether_model::counterexample::Step;
 use bellwether_model::kafka::Protocol;
 use bellwether_oracle::reader::{Run, read_runs};
-use bellwether_oracle::{Coverage, Judgement, RejectedAt, Verdict, judge_as};
+use bellwether_oracle::{Coverage, Judgement, RejectedAt, Unchecked, Verdict, judge_as};
 use bellwether_trace::{Invariant, Rule};
 use maud::html;
 use serde_json::{Value, json};
@@ -23,7 +23,8 @@ use crate::report::{self, counted, print, save};
 
 /// Check recorded traces: is each one a behaviour of the model?
 ///
-/// Files with the same run id, one per process, are merged and checked as one trace.
+/// Files with the same run id, one per process, are merged and checked as one trace. If a check had to be skipped, the
+/// first line names it after NOT CHECKED.
 ///
 /// With --as kafka-4.4, the model lacks the rules that Apache Kafka lacks, so its steps can break an invariant. Such a
 /// trace is accepted, and the invariant is reported. A trace does not show what clients have seen, so for a missing rule
@@ -174,7 +175,7 @@ fn report(results: &[RunResult], protocol: Protocol) -> Value {
             traces.push(json!({
                 "file": file, "run": verdict.run, "events": events, "accepted": verdict.accepted,
                 "rejected_at": rejected_at, "rejected_in": verdict.rejected_at.as_ref().map(|r| &r.file),
-                "violations": violations, "seconds": verdict.seconds,
+                "violations": violations, "unchecked": verdict.coverage.unchecked, "seconds": verdict.seconds,
             }));
         }
     }
@@ -185,6 +186,7 @@ fn report(results: &[RunResult], protocol: Protocol) -> Value {
         "as": protocol,
         "summary": summary(results),
         "lost": Vec::from_iter(results.iter().filter_map(RunResult::lost)),
+        "unchecked": coverage.unchecked,
         "traces": traces,
         "coverage": {
             "actions": coverage.actions, "outcomes": coverage.outcomes,
@@ -212,7 +214,13 @@ fn worst_first(results: &[RunResult]) -> Vec<usize> {
 
 /// The lost record of the worst run, with which a report opens.
 fn opening_loss(results: &[RunResult]) -> Option<String> {
-    results[*worst_first(results).first()?].lost()
+    Some(results[*worst_first(results).first()?].lost()? + &unchecked(results))
+}
+
+/// A further sentence, if checks were skipped in a run that is accepted.
+fn unchecked(results: &[RunResult]) -> String {
+    let accepted = results.iter().map(|result| &result.verdict).filter(|verdict| verdict.accepted);
+    Unchecked::remark(&accepted.flat_map(|verdict| &verdict.coverage.unchecked).copied().collect())
 }
 
 /// The result in a sentence or two, with the reason for the first rejection.
@@ -221,7 +229,9 @@ fn summary(results: &[RunResult]) -> String {
     let mut rejections = results.iter().filter_map(|r| Some((r.verdict.rejected_at.as_ref()?, &r.topics)));
     let Some((first, topics)) = rejections.next() else {
         let events = counted(results.iter().map(|r| r.verdict.events()).sum::<u64>(), "event");
-        return format!("{traces} with {events} accepted: the model allows every event.{}", broken(results));
+        let (broken, unchecked) = (broken(results), unchecked(results));
+        let allowed = if unchecked.is_empty() { "every event" } else { "all that was checked" };
+        return format!("{traces} with {events} accepted: the model allows {allowed}.{broken}{unchecked}");
     };
     let (place, why) = (format!("{}:{}", first.file.display(), first.line), topics.named(&reason(first)));
     let rejected = match rejections.count() {
@@ -229,7 +239,7 @@ fn summary(results: &[RunResult]) -> String {
         0 => format!("1 of {traces} REJECTED, at {place}: {why}"),
         more => format!("{} of {traces} REJECTED, the first at {place}: {why}", more + 1),
     };
-    rejected + &broken(results)
+    rejected + &broken(results) + &unchecked(results)
 }
 
 /// Further sentences, if accepted events have broken invariants or rules.
@@ -251,6 +261,7 @@ fn heading(RunResult { verdict, violations, .. }: &RunResult) -> String {
         (false, _) => "REJECTED",
         (true, false) if violations.iter().all(is_of_rule) => "accepted, with BROKEN rules",
         (true, false) => "accepted, with BROKEN invariants",
+        (true, true) if !verdict.coverage.unchecked.is_empty() => "accepted, with parts NOT CHECKED",
         (true, true) => "accepted",
     };
     format!("{word}  {}: {} events, {:.2} s", files(verdict), verdict.events(), verdict.seconds)

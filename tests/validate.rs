@@ -31,6 +31,7 @@ fn good_traces_are_accepted() {
     assert_eq!(output.status.code(), Some(0));
     let report = json(&output);
     assert_eq!((&report["command"], &report["ok"]), (&"validate".into(), &true.into()));
+    assert_eq!(report["unchecked"], serde_json::json!([]));
     for (trace, file) in report["traces"].as_array().unwrap().iter().zip(&files) {
         assert_eq!(trace["file"], file.display().to_string());
         assert_eq!((&trace["accepted"], &trace["rejected_at"]), (&true.into(), &Value::Null));
@@ -38,6 +39,19 @@ fn good_traces_are_accepted() {
     }
     let output = validate(&[], &files);
     assert!(output.status.success() && output.stdout.starts_with(b"3 traces with "), "{output:?}");
+}
+
+#[test]
+fn a_skipped_check_is_in_the_first_line_and_in_the_json() {
+    let files = [corpus("good/transactions.ndjson")];
+    let (what, why) = ("whether coordinators know each open transaction", "a leader does not verify transactions");
+    let output = validate(&[], &files);
+    let text = String::from_utf8(output.stdout).unwrap();
+    let (_, skipped) = text.lines().next().unwrap().split_once("NOT CHECKED: ").expect(&text);
+    assert!(output.status.success() && skipped.contains(&format!("{what}, because {why}")), "{text}");
+    let report = json(&validate(&["--format", "json"], &files));
+    assert!(report["unchecked"].as_array().unwrap().contains(&serde_json::json!({"what": what, "why": why})));
+    assert_eq!((&report["ok"], &report["traces"][0]["unchecked"]), (&true.into(), &report["unchecked"]));
 }
 
 #[test]

@@ -201,7 +201,7 @@ pub(super) fn requests(response: &Value) -> Vec<String> {
 pub(super) fn verdict(verdict: &Value) -> Vec<String> {
     let summary: Vec<_> = verdict["summary"].as_str().unwrap_or_default().lines().map(printable).collect();
     let lost: Vec<_> = items(&verdict["lost"]).map(|lost| format!("lost:{}", pairs(lost, &[]))).collect();
-    let is_good_news = verdict["ok"] == true && lost.is_empty();
+    let is_good_news = verdict["ok"] == true && lost.is_empty() && items(&verdict["unchecked"]).next().is_none();
     let mut lines =
         if is_good_news { [findings(verdict), summary].concat() } else { [summary, lost, findings(verdict)].concat() };
     // A broker of an earlier release has only this name for `not_guaranteed`.

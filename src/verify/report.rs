@@ -3,6 +3,7 @@
 use std::time::Duration;
 
 use bellwether_model::kafka::Protocol;
+use bellwether_oracle::Unchecked;
 use bellwether_suite::verify::{Conclusion, Report};
 use bellwether_workload::verify::QuorumReport;
 use serde_json::{Value, json};
@@ -33,7 +34,8 @@ pub(super) fn human(report: &Report) -> String {
         ("traces", report.run.iter().map(|run| of_traces(report, run)).collect()),
         ("kept", kept),
     ];
-    let headline = format!("{} ({:.1} s).\n", headline(report), report.seconds);
+    let unchecked = Unchecked::remark(&report.coverage().unchecked);
+    let headline = format!("{} ({:.1} s).{unchecked}\n", headline(report), report.seconds);
     let paragraphs = [headline, labelled(&problems(report)), labelled(&statistics), NOT_KAFKA.to_owned()];
     Vec::from_iter(paragraphs.into_iter().filter(|text| !text.is_empty())).join("\n")
 }
@@ -184,6 +186,7 @@ pub(super) fn json(report: &Report) -> Value {
         "findings": cluster.map(|cluster| &cluster.findings),
         "events": report.events(),
         "accepted": report.accepted(),
+        "unchecked": coverage.unchecked,
         "rejected_at": report.rejected().map(|r| json!({
             "file": r.file, "line": r.line, "event": r.event, "id": r.id, "why": r.why,
         })),
@@ -280,6 +283,16 @@ mod tests {
             assert!(text.starts_with("VIOLATED: ") && text.lines().nth(2).unwrap().contains(problem), "{text}");
             assert_eq!(json(&report)["ok"], false, "case {i}");
         }
+    }
+
+    #[test]
+    fn a_skipped_check_is_in_the_first_line_and_in_the_json() {
+        let mut report = report();
+        report.verdicts[0].coverage.unchecked.insert(Unchecked::new("groups", "records were deleted"));
+        let text = human(&report);
+        assert!(text.lines().next().unwrap().ends_with("NOT CHECKED: groups, because records were deleted."), "{text}");
+        assert_eq!(json(&report)["unchecked"], json!([{"what": "groups", "why": "records were deleted"}]));
+        assert_eq!(json(&report)["ok"], true);
     }
 
     #[test]

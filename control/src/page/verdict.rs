@@ -11,6 +11,7 @@ pub fn view(location: &Location, verdict: &Value) -> Markup {
     let items = |field| list(verdict, field);
     let result = match (items("violations"), verdict.get("ok").and_then(Value::as_bool)) {
         ([], Some(true)) if !items("lost").is_empty() => badge(Tone::Bad, "records lost"),
+        ([], Some(true)) if !items("unchecked").is_empty() => badge(Tone::Warn, "partly checked"),
         ([], Some(true)) => badge(Tone::Good, "guarantees kept"),
         ([], _) => badge(Tone::Warn, "incomplete"),
         _ => badge(Tone::Bad, "guarantees violated"),

@@ -152,5 +152,7 @@ fn elsewhere() -> String {
 fn is_remembered(event: &Event) -> bool {
     use Event::{Ack, Fetch, Fetched, HighWatermark, OffsetFetch, QuorumFetch, Read, Receive, Respond, TxnRead};
     let replicates = matches!(event, Fetch { .. } | Receive { .. } | Respond { .. } | Fetched { .. } | QuorumFetch(_));
-    !replicates && !matches!(event, HighWatermark { .. } | Ack { .. } | Read { .. } | TxnRead(_) | OffsetFetch(_))
+    let confirms = matches!(event, Event::CoordinatorHold(_) | Event::CoordinatorRelease(_));
+    let reads = matches!(event, Read { .. } | TxnRead(_) | Event::TxnIsolation { .. } | OffsetFetch(_));
+    !replicates && !confirms && !reads && !matches!(event, HighWatermark { .. } | Ack { .. })
 }

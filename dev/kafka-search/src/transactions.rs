@@ -49,7 +49,7 @@ impl Coordinator for Transactions {
         "org.apache.kafka.storage.internals.log.ProducerAppendInfo",
     ];
     const KNOWN: &'static [Known] = &[
-        Known { kind: "rejected: txn.decision-committed at a load", page: FINDINGS },
+        Known { kind: "violated: txn.load-committed", page: FINDINGS },
         Known { kind: "violated: txn.open-is-known after a loaded record is lost", page: FINDINGS },
         Known { kind: "violated: txn.all-or-nothing after a loaded record is lost", page: FINDINGS },
         Known { kind: "violated: txn.outcome-kept after a loaded record is lost", page: FINDINGS },

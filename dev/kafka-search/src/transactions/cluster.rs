@@ -236,11 +236,9 @@ impl Cluster<'_> {
         }
         lines.truncate(judged.unwrap_or(usize::MAX));
         // Kafka breaks each of these rules in one step only. Any other way must not pass as known.
-        let known =
-            [(Rule::TxnDecisionCommitted, "txn-load", "a load"), (Rule::TxnLoadFirst, "txn-expire", "an expiry")];
         outcome.validate_naming(lines, |_, at| {
-            let found = known.iter().find(|(rule, event, _)| at.id.as_deref() == Some(rule.id()) && at.event == *event);
-            found.map(|(rule, _, step)| format!("{rule} at {step}"))
+            let rule = Rule::TxnLoadFirst;
+            (at.id.as_deref() == Some(rule.id()) && at.event == "txn-expire").then(|| format!("{rule} at an expiry"))
         });
         Ok(())
     }
