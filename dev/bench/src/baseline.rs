@@ -5,10 +5,12 @@ use std::time::Duration;
 use anyhow::Context as _;
 
 use crate::judgement::{Binary, Change, Judgement, judge, order};
+use crate::offsets::Api;
 use crate::plan::Group;
 use crate::report::number;
 use crate::scenario::{Better, Figure, Scenario, nodes_are};
 use crate::system::{Places, System};
+use crate::transactions::Protocol;
 use crate::{topic, transactions};
 
 /// What to compare.
@@ -85,7 +87,14 @@ impl Comparison<'_> {
             add(Group::Consume, System::Files, consume(), false);
             add(Group::Latency, System::Memory, Some(Scenario::Latency { rate: 1000 }), true);
             let partitions = topic::PARTITIONS as usize;
-            add(Group::Transactions, System::Memory, Some(Scenario::Transactions { partitions }), true);
+            for protocol in [Protocol::Kip890, Protocol::Older] {
+                add(Group::Transactions, System::Memory, Some(Scenario::Transactions { partitions, protocol }), true);
+            }
+            if self.only.contains(&Group::Offsets) {
+                for api in [Api::OffsetCommit, Api::OffsetFetch] {
+                    add(Group::Offsets, System::Memory, Some(Scenario::Offsets(api)), true);
+                }
+            }
         }
         cases
     }

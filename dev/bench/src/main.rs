@@ -9,12 +9,14 @@
 
 mod baseline;
 mod connection;
+mod coordinator;
 mod data;
 mod frames;
 mod judgement;
 mod kafka;
 mod load;
 mod machine;
+mod offsets;
 mod plan;
 mod process;
 mod report;

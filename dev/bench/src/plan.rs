@@ -10,6 +10,7 @@ use crate::load::{self, Amount};
 use crate::report::{Part, Report};
 use crate::scenario::{Scenario, nodes_are};
 use crate::system::{Cluster, Places, System};
+use crate::transactions::Protocol;
 use crate::{shares, tls, topic, transactions, whole_test};
 
 /// Numbers of partitions in a transaction: records without keys share a batch, and records with keys go everywhere.
@@ -32,6 +33,8 @@ pub(crate) enum Group {
     Transactions,
     /// A share group with four members on one node: its rate, CPU.
     Shares,
+    /// The latency of OffsetCommit and OffsetFetch. Only with --baseline, and only if named.
+    Offsets,
 }
 
 /// One run.
@@ -61,13 +64,16 @@ impl Plan {
         if only.contains(&Group::Test) && !nodes.contains(&1) {
             bail!("the whole test is measured only on one node");
         }
+        if only.contains(&Group::Offsets) {
+            bail!("offsets are measured only with --baseline");
+        }
         let groups = match only {
             [] => Group::value_variants().to_vec(),
             only => only.to_vec(),
         };
         let mut systems: Vec<_> = all.into_iter().filter(|s| !without.iter().any(|w| w == s.name())).collect();
         if groups.iter().all(|group| matches!(group, Group::Transactions | Group::Shares)) {
-            systems.retain(|system| Scenario::Transactions { partitions: 1 }.fits(*system));
+            systems.retain(|system| Scenario::Transactions { partitions: 1, protocol: Protocol::Kip890 }.fits(*system));
         }
         let repetitions = repetitions.unwrap_or(if quick { 3 } else { 5 }).max(1);
         Ok(Plan { quick, repetitions, groups, nodes: nodes.to_vec(), systems })
@@ -117,7 +123,7 @@ impl Plan {
         if !self.groups.contains(&Group::Transactions) {
             return Ok(());
         }
-        let scenarios = SPREADS.map(|partitions| Scenario::Transactions { partitions });
+        let scenarios = SPREADS.map(|partitions| Scenario::Transactions { partitions, protocol: Protocol::Kip890 });
         let kafka = self.has(System::Kafka).then(|| self.warm_kafka_with_transactions(places, nodes)).transpose()?;
         self.loads(places, nodes, &scenarios, kafka, report)
     }
@@ -278,8 +284,9 @@ impl Plan {
         let time = Duration::from_secs(if self.quick { 5 } else { 15 }) * if nodes == 1 { 1 } else { 2 };
         for partitions in SPREADS.repeat(2) {
             cluster.create_topic()?;
-            let outcome = transactions::run(&cluster, partitions, time).context("warming Kafka up")?;
-            let scenario = Scenario::Transactions { partitions };
+            let outcome =
+                transactions::run(&cluster, partitions, Protocol::Kip890, time).context("warming Kafka up")?;
+            let scenario = Scenario::Transactions { partitions, protocol: Protocol::Kip890 };
             eprintln!("warming Kafka up: {}: {}", scenario.name(nodes), scenario.line(&outcome));
             topic::delete(&cluster.bootstrap)?;
         }

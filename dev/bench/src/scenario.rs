@@ -4,14 +4,16 @@ use std::time::Duration;
 
 use crate::load::{self, Amount, Outcome};
 use crate::system::{Cluster, System};
-use crate::{shares, transactions};
+use crate::transactions::Protocol;
+use crate::{offsets, shares, transactions};
 
 /// A load.
 pub(crate) enum Scenario {
     Produce { acks: i16, size: usize },
     Consume { size: usize },
     Latency { rate: u32 },
-    Transactions { partitions: usize },
+    Transactions { partitions: usize, protocol: Protocol },
+    Offsets(offsets::Api),
     Shares { size: usize },
 }
 
@@ -53,8 +55,12 @@ impl Scenario {
             Scenario::Latency { rate } => {
                 format!("{nodes_are}, acks={}, {rate} a second", if nodes == 1 { "1" } else { "all" })
             }
-            Scenario::Transactions { partitions: 1 } => format!("{nodes_are}, 1 partition a transaction"),
-            Scenario::Transactions { partitions } => format!("{nodes_are}, {partitions} partitions a transaction"),
+            Scenario::Offsets(_) => nodes_are,
+            Scenario::Transactions { partitions, protocol: Protocol::Older } => {
+                format!("{nodes_are}, {partitions} partitions a transaction, before KIP-890")
+            }
+            Scenario::Transactions { partitions: 1, .. } => format!("{nodes_are}, 1 partition a transaction"),
+            Scenario::Transactions { partitions, .. } => format!("{nodes_are}, {partitions} partitions a transaction"),
         }
     }
 
@@ -79,6 +85,7 @@ impl Scenario {
         match self {
             Scenario::Transactions { .. } => transactions::settings(nodes),
             Scenario::Shares { .. } => shares::settings(),
+            Scenario::Offsets(_) => vec![format!("offsets.topic.replication.factor={nodes}")],
             _ => Vec::new(),
         }
     }
@@ -102,7 +109,10 @@ impl Scenario {
                 let time = if *rate == 100 { time(3000, 10_000) } else { time(1500, 5000) };
                 load::end_to_end(cluster, acks, *rate, time)
             }
-            Scenario::Transactions { partitions } => transactions::run(cluster, *partitions, time(1000, 5000)),
+            Scenario::Offsets(api) => offsets::run(cluster, *api, time(1000, 5000)),
+            Scenario::Transactions { partitions, protocol } => {
+                transactions::run(cluster, *partitions, *protocol, time(1000, 5000))
+            }
             Scenario::Shares { size } => {
                 load::fill(cluster, *size, if quick { 256 << 20 } else { 768 << 20 })?;
                 shares::run(cluster, *size, time(1000, 4000))
@@ -152,6 +162,13 @@ impl Scenario {
             Scenario::Shares { .. } => {
                 add("Share group: accepted records a second", Better::More, outcome.records as f64 / outcome.seconds);
                 add("Share group: broker CPU seconds per GB", Better::Less, cpu);
+            }
+            Scenario::Offsets(api) => {
+                for percent in [50.0, 99.0] {
+                    if let Some(ms) = outcome.percentile(percent) {
+                        add(&format!("{api:?}: p{percent}, ms"), Better::Less, ms);
+                    }
+                }
             }
             Scenario::Latency { .. } => {
                 for (percent, better) in [(50.0, Better::Less), (99.0, Better::Less), (99.9, Better::Neither)] {

@@ -26,7 +26,7 @@ const METADATA_WITH_IDS: i16 = 12;
 /// UNKNOWN_TOPIC_OR_PARTITION
 const UNKNOWN_TOPIC: i16 = 3;
 
-fn name() -> TopicName {
+pub(crate) fn name() -> TopicName {
     TopicName(StrBytes::from_static_str(TOPIC))
 }
 

@@ -22,8 +22,16 @@ const RECORDS: usize = 100;
 const SIZE: usize = 100;
 /// Number of transactions before the clock starts: enough to open the connections between all brokers.
 const UNMEASURED: usize = 2 * PARTITIONS as usize;
-/// How long a request is retried, and how long committed records may stay unreadable.
+/// How long committed records may stay unreadable.
 const TIMEOUT: Duration = Duration::from_secs(30);
+
+/// The producer's protocol.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Protocol {
+    Kip890,
+    /// The producer adds its partitions, and their leaders verify that with the coordinator.
+    Older,
+}
 
 /// The broker settings for this load, the same for all systems.
 pub(crate) fn settings(nodes: usize) -> Vec<String> {
@@ -51,9 +59,9 @@ pub(crate) fn are_served(cluster: &Cluster) -> anyhow::Result<bool> {
 
 /// Commits one transaction after another to an empty topic, each over this many partitions. Latencies are those of the
 /// commits.
-pub(crate) fn run(cluster: &Cluster, partitions: usize, time: Duration) -> anyhow::Result<Outcome> {
+pub(crate) fn run(cluster: &Cluster, partitions: usize, protocol: Protocol, time: Duration) -> anyhow::Result<Outcome> {
     ensure!(are_served(cluster)?, "the cluster has no transactions with transaction.version 2");
-    let mut producer = Producer::start(&cluster.bootstrap)?;
+    let mut producer = Producer::start(&cluster.bootstrap, protocol)?;
     let mut committed = [0; PARTITIONS as usize];
     let mut transact = |nth: usize| -> anyhow::Result<u32> {
         let batches = spread(nth, partitions);
