@@ -1,6 +1,7 @@
 //! Scenarios of consumer groups, on the core's group coordinators: two brokers, and one partition of the offsets topic.
 
 pub(crate) mod clients;
+mod deposed;
 mod lifecycle;
 mod rules;
 mod subscriptions;

@@ -33,7 +33,8 @@ impl<R> Log<R> {
     }
 }
 
-/// Brokers that are all in sync, with records of type `R`. Each method adds its events to a trace.
+/// Brokers that are in sync unless they are cut off, with records of type `R`. Each method adds its events to a
+/// trace.
 pub struct Replicas<R> {
     logs: Vec<Log<R>>,
     leader: usize,
@@ -136,14 +137,30 @@ impl<R: Clone> Replicas<R> {
         self.apply(lines);
     }
 
+    /// The controller fences the leader, which does not learn of that, and elects the successor. Returns the former.
+    pub(crate) fn cut_off_leader(&mut self, lines: &mut Vec<Line>) -> NodeId {
+        let broker = node(self.leader);
+        self.state.isr.retain(|member| *member != broker);
+        // One record fences the broker, and another changes the partition.
+        self.metadata += 1;
+        let changes = vec![self.next_leadership()];
+        record(lines, CONTROLLER, Event::Fence { broker, metadata_offset: self.metadata, changes });
+        self.apply(lines);
+        broker
+    }
+
     fn choose_successor(&mut self, lines: &mut Vec<Line>) {
+        let change = self.next_leadership();
+        record(lines, CONTROLLER, Event::Elect { unclean: false, metadata_offset: self.metadata, change });
+    }
+
+    fn next_leadership(&mut self) -> Change {
         self.leader = self.successor();
         self.state.leader = Some(node(self.leader));
         self.state.leader_epoch += 1;
         self.state.partition_epoch += 1;
         self.metadata += 1;
-        let change = Change { tp: OFFSETS, state: self.state.clone() };
-        record(lines, CONTROLLER, Event::Elect { unclean: false, metadata_offset: self.metadata, change });
+        Change { tp: OFFSETS, state: self.state.clone() }
     }
 
     /// The controller creates another topic, and deletes it.
@@ -166,7 +183,8 @@ impl<R: Clone> Replicas<R> {
     /// The followers copy the log up to `end` and fetch again, and the leader commits up to `end`.
     pub fn commit(&mut self, lines: &mut Vec<Line>, end: i64) {
         let leader = self.leader;
-        for follower in (0..self.logs.len()).filter(|at| *at != leader) {
+        let isr = self.state.isr.clone();
+        for follower in (0..self.logs.len()).filter(|at| *at != leader && isr.contains(&node(*at))) {
             while self.fetch(lines, follower, end, false).is_none_or(|offset| offset < end) {}
         }
         self.raise(lines, end);
@@ -177,10 +195,10 @@ impl<R: Clone> Replicas<R> {
         self.trace(lines, Event::HighWatermark { tp: OFFSETS, high_watermark });
     }
 
-    /// All brokers apply the current leadership.
+    /// The brokers in the ISR apply the current leadership.
     fn apply(&mut self, lines: &mut Vec<Line>) {
         self.logs[self.leader].begin(self.state.leader_epoch);
-        for (at, log) in self.logs.iter().enumerate() {
+        for (at, log) in self.logs.iter().enumerate().filter(|(at, _)| self.state.isr.contains(&node(*at))) {
             let (log_end, high_watermark) = (log.end(), log.high_watermark);
             let (metadata_offset, state) = (self.metadata, self.state.clone());
             record(lines, node(at), Event::Apply { tp: OFFSETS, metadata_offset, state, log_end, high_watermark });

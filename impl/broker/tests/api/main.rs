@@ -8,6 +8,7 @@ mod common;
 mod admin;
 mod compaction;
 mod configs;
+mod confirmation;
 mod disk;
 mod fetch;
 mod follower_reads;

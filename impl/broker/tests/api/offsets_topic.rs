@@ -11,9 +11,9 @@ use bellwether_wire::{ResponseError, ResponseKind, StrBytes};
 
 use crate::common::{Client, alter, config, name, start, until};
 
-const TOPIC: &str = "__consumer_offsets";
+pub(crate) const TOPIC: &str = "__consumer_offsets";
 
-fn text(value: &str) -> StrBytes {
+pub(crate) fn text(value: &str) -> StrBytes {
     StrBytes::from(value.to_owned())
 }
 
@@ -23,12 +23,12 @@ async fn find(client: &Client, key_type: i8) -> FindCoordinatorResponse {
     response
 }
 
-async fn is_found(client: &Client) -> Option<()> {
+pub(crate) async fn is_found(client: &Client) -> Option<()> {
     (find(client, 0).await.coordinators[0].error_code == 0).then_some(())
 }
 
 /// Commits an offset with metadata of this size for each of the partitions 0 to 9 of `t`. Returns their common error.
-async fn commit(client: &Client, offset: i64, metadata: usize) -> i16 {
+pub(crate) async fn commit(client: &Client, offset: i64, metadata: usize) -> i16 {
     let partition = |index| {
         let row = OffsetCommitRequestPartition::default().with_partition_index(index).with_committed_offset(offset);
         row.with_committed_metadata(Some(text(&"x".repeat(metadata))))
@@ -44,7 +44,7 @@ async fn commit(client: &Client, offset: i64, metadata: usize) -> i16 {
 }
 
 /// The committed offset of t-0, once a coordinator returns it.
-async fn committed(client: &Client) -> Option<i64> {
+pub(crate) async fn committed(client: &Client) -> Option<i64> {
     let group = OffsetFetchRequestGroup::default().with_group_id(text("g").into()).with_topics(None);
     let request = OffsetFetchRequest::default().with_groups(vec![group]);
     let ResponseKind::OffsetFetch(response) = client.call(8, request).await else { panic!("wrong response") };
@@ -85,7 +85,7 @@ impl Nodes {
 }
 
 /// Waits until every partition has this many replicas, all of them in sync.
-async fn has_replicas(client: &Client, wanted: usize) {
+pub(crate) async fn has_replicas(client: &Client, wanted: usize) {
     until(&format!("{wanted} replicas"), async || {
         let topics = client.metadata(TOPIC, false).await.topics;
         let partitions = &topics.first()?.partitions;

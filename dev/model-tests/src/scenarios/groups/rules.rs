@@ -3,7 +3,7 @@
 use bellwether_core::GroupConfig;
 use bellwether_trace::Rule;
 
-use super::{GroupCluster, subscriptions};
+use super::{GroupCluster, deposed, subscriptions};
 
 /// A scenario, run on a [`GroupCluster`].
 pub type Scenario = fn(&mut GroupCluster);
@@ -183,4 +183,5 @@ pub const SCENARIOS: &[(Rule, Scenario)] = &[
     (Rule::GroupFailoverDropsAbsent, subscriptions::stay_in_a_lost_generation),
     (Rule::MemberSubscriptionEpoch, subscriptions::unsubscribe),
     (Rule::AssignmentRevokeUnsubscribed, subscriptions::unsubscribe_while_revoking),
+    (Rule::OffsetsFetchCurrent, deposed::fetch_an_outdated_offset),
 ];

@@ -2,6 +2,7 @@
 
 mod classic;
 mod consumer;
+mod deposed;
 mod epochs;
 mod failures;
 mod migrate;

@@ -5,6 +5,7 @@
 mod assignment;
 mod cleaning;
 mod cluster;
+mod confirmation;
 mod garbage;
 mod replication;
 mod rules;

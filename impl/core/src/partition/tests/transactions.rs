@@ -81,6 +81,19 @@ fn a_marker_cancels_the_verification_unless_that_is_for_the_next_transaction() {
 }
 
 #[test]
+fn a_verification_is_repeated_after_a_marker_that_has_not_raised_the_epoch() {
+    let repeats_after = |rules, epoch, source| {
+        let mut p = leader(rules, &[1, 2, 3]);
+        let permit = ask(&mut p, 1, 0, Verification::Add);
+        mark(&mut p, epoch, source);
+        p.should_verify_again(&permit)
+    };
+    guards(Rule::TxnVerifyGuard, true, false, |rules| repeats_after(rules, 1, MarkerSource::OlderProtocol));
+    assert!(!repeats_after(Rules::all(), 1, MarkerSource::Coordinator), "the verification is still valid");
+    assert!(!repeats_after(Rules::all(), 2, MarkerSource::Coordinator), "the producer is fenced");
+}
+
+#[test]
 fn a_permit_of_an_earlier_leader_epoch_gets_an_error_that_producers_retry() {
     let mut p = leader(Rules::all(), &[1, 2, 3]);
     let old = ask(&mut p, 0, 0, Verification::Confirm);

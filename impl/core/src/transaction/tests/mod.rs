@@ -2,6 +2,7 @@
 //!
 //! There is one transactional id. Its producer has the id 7, and the host's next unused producer id is 8.
 
+mod deposed;
 mod ending;
 mod failures;
 mod producers;
