@@ -117,9 +117,7 @@ where
         }
         let state = &mut *self.state.lock();
         let State::Active(machine, waiting) = state else { return Err(request) };
-        if let Some(held) = machine.held() {
-            held.require_confirmation(!self.log.leads_alone(self.epoch));
-        }
+        self.report_replicas(machine);
         let token = token();
         let (sender, receiver) = oneshot::channel();
         waiting.insert(token, sender);
@@ -128,6 +126,13 @@ where
             self.end(state);
         }
         Ok(Reply::Later(receiver))
+    }
+
+    /// Tells the machine whether another replica could replace it.
+    fn report_replicas(&self, machine: &mut M) {
+        if let Some(held) = machine.held() {
+            held.require_confirmation(!self.log.leads_alone(self.epoch));
+        }
     }
 
     /// Changes the machine between its steps, without effects. `None` if it has ended.
@@ -263,6 +268,7 @@ where
         // Timers that become due during this loop wait for the next call, so that requests get the lock in between.
         let now = self.now();
         while stepped != Err(ResponseError::KafkaStorageError) && machine.next_timer().is_some_and(|due| due <= now) {
+            self.report_replicas(machine);
             stepped = self.step(machine, waiting, None, |machine, at, fx| machine.tick(at, fx));
             // Do not warn of NOT_CONTROLLER: the controller's log has already logged the cause, once.
             if let Err(error) = stepped

@@ -163,6 +163,19 @@ fn offset_fetch_is_prompt_without_controllers() {
 }
 
 #[test]
+fn offset_fetch_fails_until_the_follower_or_a_majority_of_the_controllers_is_back() {
+    simulate(1, DEDICATED, async |cluster| {
+        for node in [cluster.followers[0], DEDICATED[0], DEDICATED[1]] {
+            cluster.world.pause(host(node));
+        }
+        assert_eq!(cluster.fetch_error().await, Some(ResponseError::NotCoordinator));
+        cluster.world.resume(host(cluster.followers[0]));
+        assert_eq!(cluster.fetch_error().await, None);
+        cluster.assert_prompt().await;
+    });
+}
+
+#[test]
 fn a_coordinator_that_reaches_only_its_own_controller_refuses_offset_fetch() {
     simulate(1, BROKERS, async |cluster| {
         cluster.depose(&cluster.followers).await;

@@ -50,7 +50,8 @@
 //!   commit (`group.sync-committed`).
 //! - **A member's topics or owned partitions change.** The group rebalances (`group.changed-join`), also if the member is
 //!   static and has restarted (`group.changed-return`). A static member that has missed a generation must first give up
-//!   its partitions (`group.missed-generation`).
+//!   its partitions (`group.missed-generation`). For the same rule, a successful JoinGroup waits until the coordinator
+//!   has confirmed that it has no successor.
 //! - **Two processes have the same instance id.** The later one replaces the earlier one, which is fenced
 //!   (`member.instance-fenced`).
 
@@ -65,7 +66,7 @@ use bytes::Bytes;
 
 use super::messages::{GroupEffect, GroupResponse};
 use super::millis;
-use crate::{Millis, Rules, Token};
+use crate::{HeldResponses, Millis, Rules, Token};
 
 /// The protocol type of consumers.
 pub(super) const CONSUMER: &str = "consumer";
@@ -102,6 +103,17 @@ pub(super) struct Waiter {
 impl Waiter {
     pub(super) fn joined(&self, response: JoinGroupResponse, fx: &mut Vec<GroupEffect>) {
         fx.push(GroupEffect::Reply { token: self.token, response: GroupResponse::Join(response) });
+    }
+
+    /// Tells a member of a generation that is only in memory. A deposed coordinator could give that generation the same
+    /// number as one of its successor's, and so hide that the member has missed the latter.
+    pub(super) fn joined_once_confirmed(
+        &self,
+        response: JoinGroupResponse,
+        held: &mut HeldResponses<GroupResponse>,
+        fx: &mut Vec<GroupEffect>,
+    ) {
+        held.respond(Rule::GroupMissedGeneration, None, self.token, GroupResponse::Join(response), fx);
     }
 
     pub(super) fn not_joined(&self, member: &str, error: ResponseError, fx: &mut Vec<GroupEffect>) {

@@ -213,7 +213,7 @@ impl GroupCoordinator {
             fx.push(GroupEffect::Trace(Event::GroupSubscribe(change)));
         }
         match group.state {
-            _ if repeats => waiter.joined(group.joined(member_id, is_leader), fx),
+            _ if repeats => waiter.joined_once_confirmed(group.joined(member_id, is_leader), &mut self.held, fx),
             ClassicState::Empty => waiter.not_joined(member_id, ResponseError::UnknownMemberId, fx),
             _ => {
                 group.update_member(member_id, request, waiter, fx);
@@ -313,7 +313,7 @@ impl GroupCoordinator {
             ClassicState::CompletingRebalance if !self.rules.on(Rule::GroupStaticJoinRebalances) => {
                 let response = group.joined(new_id, group.is_leader(new_id));
                 if let Some(waiter) = group.members.get_mut(new_id).and_then(|m| m.joining.take()) {
-                    waiter.joined(response, fx);
+                    waiter.joined_once_confirmed(response, &mut self.held, fx);
                 }
             }
             // A stable group gets here if it selects a different protocol, or if its assignment no longer fits.
@@ -491,7 +491,7 @@ impl GroupCoordinator {
             let Some(member) = group.members.get_mut(member_id) else { continue };
             member.is_new = false;
             if let Some(waiter) = member.joining.take() {
-                waiter.joined(response, fx);
+                waiter.joined_once_confirmed(response, &mut self.held, fx);
             }
             self.timers.set(Timer::session(id, member_id), at.now + millis(member.session_timeout));
         }

@@ -46,8 +46,8 @@ impl<R> HeldResponses<R> {
         HeldResponses { tp, rules, not_coordinator, requires_confirmation: false, next: 0, queue: VecDeque::new() }
     }
 
-    /// The host says before each request whether the partition has other replicas. Without any, there can be no
-    /// successor, and no response is held. That is the initial state.
+    /// The host says before each request or timer whether the partition has other replicas. Without any, there can be
+    /// no successor, and no response is held. That is the initial state.
     pub fn require_confirmation(&mut self, has_other_replicas: bool) {
         self.requires_confirmation = has_other_replicas;
     }

@@ -1,4 +1,4 @@
-//! OffsetFetch waits until the coordinator has confirmed that it has no successor.
+//! OffsetFetch and JoinGroup wait until the coordinator has confirmed that it has no successor.
 
 use super::*;
 use crate::tests::guards;
@@ -6,7 +6,7 @@ use crate::tests::guards;
 /// A coordinator whose partition has other replicas.
 fn replicated(rules: Rules) -> World {
     let mut w = world();
-    w.coordinator = GroupCoordinator::new(Arc::default(), rules, TopicPartition::default(), 0);
+    w.coordinator = GroupCoordinator::new(w.config.clone(), rules, TopicPartition::default(), 0);
     w.step(|c, at, fx| c.loaded(at, 0, 0, fx));
     w.coordinator.held.require_confirmation(true);
     w
@@ -18,6 +18,16 @@ fn offset_fetch_waits() {
         let mut w = replicated(rules);
         let token = w.ask(GroupRequest::Fetch(fetch(Some("t"), None, -1)));
         w.waits(token)
+    });
+}
+
+#[test]
+fn a_successful_join_waits_and_so_does_its_repetition() {
+    guards(Rule::GroupMissedGeneration, [true, true], [false, false], |rules| {
+        let mut w = replicated(rules);
+        let (member, first) = w.newcomer();
+        let repeated = w.join(&member);
+        [w.waits(first), w.waits(repeated)]
     });
 }
 
