@@ -61,6 +61,10 @@
 //! **Writes arrive out of order, or twice.** The stored start offset never moves back (`share.stored-start`), and a
 //! final state is never replaced with Available (`share.final-stays`).
 //!
+//! **The share coordinator fails over** (`failovers`, [`crate::coordinator_log`]). Its uncommitted appends may be lost,
+//! or survive although their writes fail. The deposed coordinator still gets reads, but cannot commit the record that
+//! each response needs (`share.read-current`).
+//!
 //! **An administrator resets the start offset.** No leader is told. So the group must be empty (`share.reset-empty`),
 //! older writes are rejected (`share.reset-new-epoch`, `share.state-epoch`), and a leader loads the state again when a
 //! member returns (`share.session-reloads`).
@@ -69,13 +73,14 @@
 //! (`share.delivery-limit`). The start offset also moves past aborted records (`share.archive-advances`) and deleted
 //! ones (`share.follows-log-start`).
 //!
-//! Apache Kafka 4.4.0 lacks six of the model's rules, among them `share.final-stays`, `share.session-reloads` and
+//! Apache Kafka 4.4.0 lacks seven of the model's rules, among them `share.final-stays`, `share.session-reloads` and
 //! `share.archive-advances`. `specs/findings/share-groups.md` says which effects were seen on a running broker.
 //!
 //! # What the model leaves out
 //!
-//! - Replication. Every broker has the whole log, and whatever the share coordinator stores survives. To a leader, a
-//!   failover of the coordinator looks like a write that fails or arrives twice.
+//! - Replication of the partition that the group reads: every broker has the whole log.
+//! - Failovers in the middle of an initialisation, a reset or the write of a first start offset. Each is one step.
+//! - Deletions and summaries of the stored state.
 //! - Assignments. A member is in the group exactly while it has a share session.
 //! - Requests that acknowledge several records, and smaller fetches near the delivery limit.
 //! - Snapshots of the stored state, transaction markers, compacted topics and the dead-letter topic.
@@ -93,6 +98,7 @@
 //! | `step/acknowledge.rs` | the ways in which a lock ends |
 //! | `step/leader.rs` | elections, loads, writes and their responses, and the start offset |
 //! | `step/coordinator.rs` | the share coordinator, and resets |
+//! | `step/failover.rs` | its uncommitted appends, and its failovers |
 //! | `reduced.rs` | the steps that the reduction takes at once |
 //! | `symmetry.rs` | swaps the two members |
 

@@ -4,7 +4,7 @@ use bellwether_trace::Invariant;
 
 use super::{Fact, Node, Show};
 use crate::rules::Rules;
-use crate::shares::describe::entries;
+use crate::shares::describe::{DEPOSED, entries};
 use crate::shares::properties::{skipped, unfinished};
 use crate::shares::state::{Role, State, Used};
 use crate::shares::{Action, Shares};
@@ -35,6 +35,11 @@ impl Show for Shares {
         ];
         let log = [("start", Fact::number(state.log.start)), ("end", Fact::number(state.log.end))];
         nodes.extend([Node::new("share coordinator", stored), Node::new("log", log)]);
+        if self.config.bound.failovers > 0 {
+            let known = state.coordinator.deposed.0.unwrap_or_default().stored;
+            let facts = [("start offset", optional(known.start)), ("records", Fact::Texts(entries(known.entries)))];
+            nodes.push(Node::new(DEPOSED, facts));
+        }
         nodes
     }
 

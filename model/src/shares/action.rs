@@ -59,11 +59,21 @@ pub enum Action {
     InitializeAgain,
     /// The group coordinator finds a partition that was added to the topic, and has its state initialised.
     InitializeAdded,
+    /// The share coordinator appends a write, but does not commit it yet.
+    Append { nth: u8 },
+    /// The share coordinator appends the epoch of a leader that reads, but does not commit it yet.
+    AppendRead { broker: u8 },
+    /// The share coordinator's oldest uncommitted batch is committed.
+    Commit,
+    /// Another share coordinator takes over, with `keep` of the uncommitted batches. The former one does not know.
+    FailOver { keep: u8 },
+    /// A leader reads the state from the deposed share coordinator.
+    LoadFromDeposed { broker: u8 },
 }
 
 impl Action {
     /// The names of all kinds of actions, in the order of [`Action::kind`].
-    pub const NAMES: [&str; 25] = [
+    pub const NAMES: [&str; 29] = [
         "produce",
         "end-transaction",
         "delete",
@@ -89,6 +99,10 @@ impl Action {
         "reset",
         "initialize-again",
         "initialize-added",
+        "append",
+        "append-read",
+        "commit",
+        "fail-over",
     ];
 
     /// The index of its kind in [`Action::NAMES`].
@@ -102,7 +116,7 @@ impl Action {
             Action::Acknowledge { kind, .. } => 5 + *kind as usize,
             Action::ReleaseAgain { .. } => 9,
             Action::Close { .. } => 10,
-            Action::Load { .. } => 11,
+            Action::Load { .. } | Action::LoadFromDeposed { .. } => 11,
             Action::Unload { .. } => 12,
             Action::Skip { .. } => 13,
             Action::Expire { .. } => 14,
@@ -116,6 +130,10 @@ impl Action {
             Action::Reset { .. } => 22,
             Action::InitializeAgain => 23,
             Action::InitializeAdded => 24,
+            Action::Append { .. } => 25,
+            Action::AppendRead { .. } => 26,
+            Action::Commit => 27,
+            Action::FailOver { .. } => 28,
         }
     }
 }

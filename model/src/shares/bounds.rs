@@ -40,6 +40,8 @@ declare_bound! {
     "late-releases" late_releases: bool = false, "a copy of each release may arrive late", fault("repeated releases");
     "late-initialize" late_initialize: bool = false, "a copy of InitializeShareGroupState may arrive late",
         fault("repeated initialisations");
+    "failovers" failovers: u32 = 0, "times that another share coordinator takes over from one that still runs",
+        fault("coordinator failovers");
 }
 
 /// The largest count that fits into a packed state, with room for a mutant to exceed it.

@@ -1,10 +1,11 @@
 //! Describes steps in words: who sends what to whom.
 
 use super::action::{Acknowledgement, Action};
-use super::state::{Entry, Progress, RECORDS, Role, Stage, State, Write};
+use super::state::{Entry, Progress, RECORDS, Role, Stage, State, Stored, Write};
 use crate::set::Set;
 
 const COORDINATOR: &str = "share coordinator";
+pub const DEPOSED: &str = "deposed coordinator";
 
 /// Describes the entries whose state is known, such as `record 1 Available (count 2)`.
 pub fn entries(entries: [Entry; RECORDS]) -> Vec<String> {
@@ -56,6 +57,10 @@ pub fn describe(before: &State, action: Action, after: &State) -> String {
         format!("member {member} → broker {broker}: {text}{}{}", changed(broker), confirmations(before, after))
     };
     let sent = |nth: u8| &before.writes[usize::from(nth)];
+    let loaded = |broker: u8, stored: Stored| {
+        let (read, known) = (contents(stored.start, stored.entries), after.broker(broker));
+        format!("broker {broker}: {read}; it begins at offset {} in leader epoch {}", known.start, known.leader_epoch)
+    };
     match action {
         Action::Produce => format!("log: a batch is appended, up to offset {}", after.log.end),
         Action::EndTransaction { commit: true } => "log: the transaction commits".to_owned(),
@@ -88,14 +93,29 @@ pub fn describe(before: &State, action: Action, after: &State) -> String {
             request(member, format!("its earlier release of record {offset} arrives again"))
         }
         Action::Close { member } => request(member, "its share session ends".to_owned()),
-        Action::Load { broker } => {
-            let (stored, known) = (&before.stored, after.broker(broker));
-            let (read, epoch) = (contents(stored.start, stored.entries), known.leader_epoch);
+        Action::Load { broker } => format!("{COORDINATOR} → {}", loaded(broker, before.stored)),
+        Action::LoadFromDeposed { broker } => {
+            let memory = before.coordinator.deposed.0.unwrap_or_default();
+            format!("{DEPOSED} → {}", loaded(broker, memory.stored))
+        }
+        Action::Append { nth } => {
             format!(
-                "{COORDINATOR} → broker {broker}: {read}; it begins at offset {} in leader epoch {epoch}",
-                known.start
+                "broker {} → {COORDINATOR}: {} is appended, but not committed",
+                sent(nth).broker(),
+                write(sent(nth))
             )
         }
+        Action::AppendRead { broker } => {
+            let epoch = before.broker(broker).leader_epoch;
+            format!("broker {broker} → {COORDINATOR}: reads; leader epoch {epoch} is appended, but not committed")
+        }
+        Action::Commit => {
+            format!("{COORDINATOR}: commits a batch; it has {}", contents(after.stored.start, after.stored.entries))
+        }
+        Action::FailOver { keep } => match before.coordinator.uncommitted {
+            0 => format!("{COORDINATOR}: a successor takes over"),
+            all => format!("{COORDINATOR}: a successor takes over, with {keep} of {all} uncommitted batches"),
+        },
         Action::Unload { broker } => format!("broker {broker}: has no share sessions left{}", changed(broker)),
         Action::Skip { broker } => format!("broker {broker}: finds its next fetch offset deleted{}", changed(broker)),
         Action::Expire { broker, offset } => {

@@ -26,13 +26,16 @@ pub(crate) const BOUNDS: &[Bound] = &[
     Bound { closes: 2, resets: 1, late_initialize: true, ..ALONE },
     Bound { window: 1, deletions: 1, expiries: 1, failures: 1, ..ALONE },
     Bound { records: 3, window: 2, transactional: true, closes: 1, failures: 1, ..ALONE },
+    Bound { records: 1, elections: 1, failures: 1, failovers: 2, ..ALONE },
 ];
 
 impl Live for Shares {
     fn fairness(&self, state: &State, action: &Action) -> Fairness {
         let has_resigned = |broker| state.broker(broker).role == Role::Follower;
         let (participants, is_due) = match *action {
-            Action::Produce | Action::EndTransaction { .. } | Action::InitializeAdded => ([0, 0], true),
+            Action::Produce | Action::EndTransaction { .. } | Action::InitializeAdded | Action::Commit => {
+                ([0, 0], true)
+            }
             Action::Store { nth } | Action::Answer { nth } => ([nth, 0], true),
             Action::Resign { broker } | Action::Load { broker } | Action::Skip { broker } => ([broker, 0], true),
             Action::Expire { broker, offset } => ([broker, offset], state.is_abandoned(broker, offset)),

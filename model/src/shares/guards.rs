@@ -160,6 +160,12 @@ pub fn epoch_after_read<Epoch: Ord>(rules: Rules, stored: Epoch, sent: Epoch) ->
     if rules.holds(Rule::ShareReadStoresEpoch) { stored.max(sent) } else { stored }
 }
 
+/// Whether the share coordinator must commit a record before it responds to a read. A deposed coordinator cannot, so
+/// no leader loads its outdated state. Kafka 4.4.0 appends only for a new leader epoch.
+pub fn read_appends(rules: Rules, is_new_epoch: bool) -> bool {
+    is_new_epoch || rules.holds(Rule::ShareReadCurrent)
+}
+
 /// Whether the share coordinator accepts a write with the state epoch `sent`. A write from before a reset must not undo
 /// the reset.
 pub fn state_epoch<Epoch: Ord>(rules: Rules, stored: Epoch, sent: Epoch) -> GuardResult {

@@ -11,6 +11,7 @@ use super::state::{BROKERS, Pending, Progress, Role, State, Transaction};
 use super::step::{Config, step, step_into};
 use super::{pack, properties, symmetry};
 use crate::choice::left;
+use crate::coordinator_log::survivors;
 use crate::engine::{Explore, Reduction};
 use crate::rules::Rules;
 
@@ -34,6 +35,7 @@ impl Shares {
     /// gets more.
     fn recovery(&self, state: &State, out: &mut Vec<Action>) {
         let bound = &self.config.bound;
+        out.extend((!state.coordinator.is_committed()).then_some(Action::Commit));
         for (nth, write) in (0..).zip(&state.writes).filter(|(_, write)| write.progress != Progress::Free) {
             out.push(if write.progress == Progress::Sent { Action::Store { nth } } else { Action::Answer { nth } });
         }
@@ -122,6 +124,21 @@ impl Shares {
             out.extend((1..=state.log.end).map(|below| Action::Delete { below }));
         }
     }
+
+    /// The steps around a failover of the share coordinator.
+    fn failovers(&self, state: &State, out: &mut Vec<Action>) {
+        let unloaded = || (0..BROKERS as u8).filter(|broker| state.broker(*broker).role == Role::Unloaded);
+        // An append needs a step of its own only while a failover can still come before its commit.
+        if left(state.used.failovers, self.config.bound.failovers) {
+            let sent = (0..).zip(&state.writes).filter(|(_, write)| write.progress == Progress::Sent);
+            out.extend(sent.map(|(nth, _)| Action::Append { nth }));
+            out.extend(unloaded().map(|broker| Action::AppendRead { broker }));
+            out.extend(survivors(state.coordinator.uncommitted).map(|keep| Action::FailOver { keep }));
+        }
+        if state.used.failovers > 0 {
+            out.extend(unloaded().map(|broker| Action::LoadFromDeposed { broker }));
+        }
+    }
 }
 
 impl Model for Shares {
@@ -136,6 +153,7 @@ impl Model for Shares {
         self.recovery(state, out);
         self.choices(state, out);
         self.faults(state, out);
+        self.failovers(state, out);
     }
 
     fn next_state(&self, state: &State, action: Action) -> Option<State> {

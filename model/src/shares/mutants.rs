@@ -51,6 +51,7 @@ pub fn mutant(rule: Rule) -> Option<Mutant<Bound>> {
         Rule::ShareResetEmpty => (Bound { resets: 1, ..ONE }, ShareNothingSkipped),
         Rule::ShareSessionReloads => (Bound { closes: 1, resets: 1, ..ONE }, ShareNothingSkipped),
         Rule::ShareInitializeOnce => (Bound { late_initialize: true, elections: 1, ..ONE }, ShareConfirmedFinal),
+        Rule::ShareReadCurrent => (Bound { closes: 1, reloads: 1, failovers: 1, ..ONE }, ShareConfirmedFinal),
         // Rules of other models.
         _ => return None,
     };

@@ -1,13 +1,13 @@
 //! Packs states into bytes.
 
 use super::state::{
-    Broker, Entry, FollowUp, History, Log, Member, Pending, Progress, Record, Role, Stage, State, Stored, Transaction,
-    Used, Write,
+    Batch, Broker, Coordinator, Entry, FollowUp, History, Log, Member, Memory, Pending, Progress, Record, Role, Stage,
+    State, Stored, Transaction, Used, Write,
 };
 use crate::nibbles::{self, Visit, code};
 
 /// An upper limit on the numbers in one state.
-const NUMBERS: usize = 192;
+const NUMBERS: usize = 208;
 
 #[inline(always)]
 fn optional(v: &mut impl Visit, value: &mut Option<u8>) {
@@ -63,8 +63,37 @@ fn write(v: &mut impl Visit, write: &mut Write) {
 }
 
 #[inline(always)]
+fn stored(v: &mut impl Visit, stored: &mut Stored) {
+    let Stored { is_missing, leader_epoch, state_epoch, start, entries } = stored;
+    v.flag(is_missing);
+    v.number(leader_epoch);
+    v.number(state_epoch);
+    optional(v, start);
+    entries.iter_mut().for_each(|each| entry(v, each));
+}
+
+#[inline(always)]
+fn coordinator(v: &mut impl Visit, coordinator: &mut Coordinator) {
+    let Coordinator { batches, uncommitted, deposed, was_read } = coordinator;
+    v.number(uncommitted);
+    for Batch { stored: after, finished } in &mut batches[..usize::from(*uncommitted)] {
+        stored(v, after);
+        v.set(finished);
+    }
+    v.flag(was_read);
+    let mut has_deposed = deposed.0.is_some();
+    v.flag(&mut has_deposed);
+    if has_deposed {
+        let Memory { stored: known, resets } = deposed.0.get_or_insert_default();
+        stored(v, known);
+        v.number(resets);
+    }
+}
+
+#[inline(always)]
 fn visit(v: &mut impl Visit, state: &mut State) {
-    let State { log, members, brokers, writes, stored, history, used } = state;
+    let State { log, members, brokers, writes, stored: committed, history, used, coordinator: share_coordinator } =
+        state;
     let Log { start, end, transaction } = log;
     v.number(start);
     v.number(end);
@@ -76,13 +105,8 @@ fn visit(v: &mut impl Visit, state: &mut State) {
     }
     brokers.iter_mut().for_each(|each| broker(v, each));
     writes.iter_mut().for_each(|each| write(v, each));
-
-    let Stored { is_missing, leader_epoch, state_epoch, start, entries } = stored;
-    v.flag(is_missing);
-    v.number(leader_epoch);
-    v.number(state_epoch);
-    optional(v, start);
-    entries.iter_mut().for_each(|each| entry(v, each));
+    stored(v, committed);
+    coordinator(v, share_coordinator);
 
     let History { owed, finished, confirmed, repeated, repeated_by_former, regressed, dirty } = history;
     v.number(owed);
@@ -101,11 +125,14 @@ fn visit(v: &mut impl Visit, state: &mut State) {
         resets,
         deletions,
         initialized_again,
+        failovers,
     } = used;
     for flag in [repeated, repeated_by_former, regressed, dirty, initialized_again] {
         v.flag(flag);
     }
-    for n in [releases, rejects, renews, expiries, closes, elections, reloads, failures, late, resets, deletions] {
+    for n in
+        [releases, rejects, renews, expiries, closes, elections, reloads, failures, late, resets, deletions, failovers]
+    {
         v.number(n);
     }
 }

@@ -22,6 +22,8 @@ impl Reduction<State, Action> for Shares {
         if is_possible && pace == Pace::Leaps {
             // No step reads this flag, and the search has seen it in `state`.
             next.history.repeated_by_former &= !state.history.repeated_by_former;
+            // With all rules, a deposed coordinator never responds.
+            next.coordinator.deposed.0 = None;
             while let Some(action) = self.urgent(next) {
                 let Some(after) = self.next_state(next, action) else { break };
                 // The second search decides whether the leader could really have repeated a record.
@@ -43,11 +45,15 @@ impl Shares {
     /// The argument needs all rules. Without one of these faults, there is too little to gain for a second search.
     pub(super) fn is_reducible(&self) -> bool {
         let bound = &self.config.bound;
-        self.config.rules == Rules::ALL && bound.elections + bound.late + bound.resets > 0
+        self.config.rules == Rules::ALL && bound.elections + bound.late + bound.resets + bound.failovers > 0
     }
 
     /// The next step that is taken at once.
     fn urgent(&self, state: &State) -> Option<Action> {
+        // The argument also needs a share coordinator that commits each append at once.
+        if left(state.used.failovers, self.config.bound.failovers) || !state.coordinator.is_committed() {
+            return None;
+        }
         let of_write = |(nth, write)| self.urgent_for_write(state, nth, write);
         (0..).zip(&state.writes).find_map(of_write).or_else(|| self.urgent_for_former_leader(state))
     }

@@ -27,6 +27,8 @@ pub fn bounds(scope: Scope) -> Vec<Bound> {
         Bound { window: 1, deletions: 1, expiries: 1, failures: 1, ..ALONE },
         // read_committed.
         Bound { records: 3, window: 2, transactional: true, closes: 1, failures: 1, ..ALONE },
+        // The share coordinator fails over.
+        Bound { records: 1, closes: 1, reloads: 1, elections: 1, failures: 1, failovers: 1, ..ALONE },
     ];
     let standard = [
         Bound { releases: 1, expiries: 1, failures: 1, late: 1, ..BASE },
@@ -34,11 +36,14 @@ pub fn bounds(scope: Scope) -> Vec<Bound> {
         Bound { batch: 2, deletions: 1, closes: 1, expiries: 1, failures: 1, ..BASE },
         Bound { closes: 2, resets: 1, elections: 1, late: 1, ..ALONE },
         Bound { latest: true, elections: 2, failures: 1, ..BASE },
+        Bound { elections: 1, failovers: 2, ..BASE },
+        Bound { closes: 2, reloads: 1, resets: 1, failures: 1, failovers: 1, ..ALONE },
     ];
     let deep = [
         Bound { elections: 1, expiries: 1, failures: 1, late: 1, ..BASE },
         Bound { closes: 2, resets: 1, elections: 1, ..BASE },
         Bound { records: 3, batch: 2, window: 2, releases: 1, elections: 1, failures: 1, ..BASE },
+        Bound { releases: 1, elections: 1, failures: 1, failovers: 2, ..BASE },
     ];
     match scope {
         Scope::Quick => quick.to_vec(),

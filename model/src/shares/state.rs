@@ -1,6 +1,7 @@
 //! The state: the log, the members, two brokers that take turns as leader, the writes in flight, and what is stored.
 
 use super::bounds::Bound;
+use crate::coordinator_log::{Deposed, Uncommitted};
 use crate::nibbles::enumerated;
 #[doc(hidden)]
 pub use crate::released::shares_state::*;
@@ -12,6 +13,8 @@ pub const MEMBERS: usize = 2;
 pub const RECORDS: usize = 4;
 /// The maximum number of writes in flight.
 pub const WRITES: usize = 4;
+/// The maximum number of uncommitted batches in the share coordinator's log.
+pub const BATCHES: usize = 2;
 /// The number of brokers. They take turns: broker `epoch % 2` leads in each leader epoch.
 pub const BROKERS: usize = 2;
 
@@ -203,6 +206,44 @@ pub struct Stored {
     pub entries: [Entry; RECORDS],
 }
 
+/// A batch in the share coordinator's log.
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
+pub struct Batch {
+    /// The stored state once the batch is committed.
+    pub stored: Stored,
+    /// For the invariants only: the offsets that the batch finishes.
+    pub finished: Set,
+}
+
+/// What a share coordinator gives a leader that reads.
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
+pub struct Memory {
+    pub stored: Stored,
+    /// For the invariants only: the number of resets that `stored` includes.
+    pub resets: u8,
+}
+
+/// With `failovers`: the share coordinator's uncommitted batches, and its predecessor.
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
+pub struct Coordinator {
+    pub batches: [Batch; BATCHES],
+    /// How many of `batches` are in use.
+    pub uncommitted: u8,
+    pub deposed: Deposed<Memory>,
+    /// Whether a leader has read the state. Until then, a stored leader epoch of 0 means none.
+    pub was_read: bool,
+}
+
+impl Coordinator {
+    pub fn is_committed(&self) -> bool {
+        self.uncommitted == 0
+    }
+
+    pub(super) fn log(&mut self) -> Uncommitted<'_, Batch> {
+        Uncommitted::new(&mut self.batches, &mut self.uncommitted)
+    }
+}
+
 enumerated! {
     /// The transaction of the one transactional record.
     Transaction {
@@ -259,6 +300,7 @@ pub struct Used {
     pub resets: u8,
     pub deletions: u8,
     pub initialized_again: bool,
+    pub failovers: u8,
 }
 
 /// A state of the model.
@@ -272,6 +314,7 @@ pub struct State {
     pub stored: Stored,
     pub history: History,
     pub used: Used,
+    pub coordinator: Coordinator,
 }
 
 impl State {
@@ -291,6 +334,12 @@ impl State {
             (state.log.end, state.stored.start) = (bound.records as u8, Some(0));
         }
         state
+    }
+
+    /// The state in the share coordinator's memory, which includes its uncommitted batches.
+    pub fn appended(&self) -> Stored {
+        let Coordinator { batches, uncommitted, .. } = &self.coordinator;
+        batches[..usize::from(*uncommitted)].last().map_or(self.stored, |batch| batch.stored)
     }
 
     /// The broker that leads in the current leader epoch.

@@ -3,6 +3,7 @@
 
 mod acknowledge;
 mod coordinator;
+mod failover;
 mod fetch;
 mod leader;
 
@@ -39,6 +40,12 @@ pub(super) fn step_into(state: &State, action: Action, config: &Config, next: &m
 
 fn apply(state: &mut State, action: Action, config: &Config) -> Option<()> {
     match action {
+        // The share coordinator responds only once its log is committed, including what it has loaded.
+        Action::Load { .. } | Action::Store { .. } | Action::Reset { .. } | Action::InitializeAgain
+            if !state.coordinator.is_committed() =>
+        {
+            return None;
+        }
         Action::Produce => state.log.end = (state.log.end + config.bound.batch as u8).min(config.bound.records as u8),
         Action::EndTransaction { commit } => {
             config.transaction(state, Transaction::Open).filter(|offset| *offset < state.log.end)?;
@@ -68,6 +75,11 @@ fn apply(state: &mut State, action: Action, config: &Config) -> Option<()> {
         Action::Reset { to } => coordinator::reset(state, to, config)?,
         Action::InitializeAgain => coordinator::initialize_again(state, config),
         Action::InitializeAdded => coordinator::initialize_added(state, config)?,
+        Action::Append { nth } => failover::append(state, nth, config)?,
+        Action::AppendRead { broker } => failover::append_read(state, broker, config)?,
+        Action::Commit => failover::commit(state)?,
+        Action::FailOver { keep } => failover::fail_over(state, keep)?,
+        Action::LoadFromDeposed { broker } => leader::load_from_deposed(state, broker, config)?,
     }
     Some(())
 }

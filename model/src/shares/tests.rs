@@ -32,6 +32,7 @@ const ROUGH: Bound = Bound {
     late_timers: true,
     late_releases: true,
     late_initialize: true,
+    failovers: 3,
     ..BASE
 };
 

@@ -86,6 +86,11 @@ pub fn history(seed: u64) -> Vec<Step> {
             Action::Reset { to } => steps.push(Step::Reset { to }),
             Action::InitializeAgain => steps.push(Step::InitializeAgain),
             Action::InitializeAdded => {}
+            Action::Append { .. }
+            | Action::AppendRead { .. }
+            | Action::Commit
+            | Action::FailOver { .. }
+            | Action::LoadFromDeposed { .. } => unreachable!("these bounds have no failovers"),
         }
         let mut older = requests.clone();
         let sent = after.writes.iter().filter(|write| write.progress == Progress::Sent);

@@ -30,7 +30,11 @@ impl Protocol for Shares {
     // deviation[trace.share-paths]
     fn after(&self, state: &State, action: Action) -> Option<State> {
         let is_loaded = |broker: u8| state.broker(broker).role == Role::Loaded;
+        let wants_state = |broker: u8| state.broker(broker).role == Role::Unloaded && state.serves(broker);
+        let is_committed = state.coordinator.is_committed();
         let may_do_nothing = match action {
+            // The core reads the stored state here, which waits for the commit.
+            Action::Open { broker, .. } if is_loaded(broker) && !is_committed => return None,
             Action::Open { broker, .. } if is_loaded(broker) => {
                 // The core learns here that it is fenced, while the model's former leader may go on.
                 if state.broker(broker).leader_epoch < state.stored.leader_epoch {
@@ -39,7 +43,8 @@ impl Protocol for Shares {
                 false
             }
             Action::Fetch { member, .. } => state.member(member).session.is_some_and(is_loaded) && !state.waits(member),
-            Action::Load { broker } => state.broker(broker).role == Role::Unloaded && state.serves(broker),
+            Action::Load { broker } => wants_state(broker) && is_committed,
+            Action::LoadFromDeposed { broker } => wants_state(broker),
             Action::Skip { broker } => is_loaded(broker) && state.serves(broker),
             _ => false,
         };

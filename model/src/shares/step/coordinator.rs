@@ -1,47 +1,63 @@
 //! The share coordinator: it stores what leaders write, and what an administrator resets.
 
 use super::Config;
+use crate::set::Set;
 use crate::shares::guards;
-use crate::shares::state::{Entry, History, Progress, Stage, State, Stored};
+use crate::shares::state::{Batch, Entry, History, Progress, Stage, State, Stored, Write};
 
 /// ReadShareGroupState. None if it is refused.
 pub(super) fn read(state: &mut State, leader_epoch: u8, config: &Config) -> Option<Stored> {
-    let stored = &mut state.stored;
+    state.stored = after_read(state.stored, leader_epoch, config)?;
+    state.coordinator.was_read = config.bound.failovers > 0;
+    Some(state.stored)
+}
+
+/// The stored state after a read. None if the read is refused.
+pub(super) fn after_read(stored: Stored, leader_epoch: u8, config: &Config) -> Option<Stored> {
     (!stored.is_missing).then_some(())?;
     guards::leader_epoch(config.rules, stored.leader_epoch, leader_epoch).ok()?;
-    stored.leader_epoch = guards::epoch_after_read(config.rules, stored.leader_epoch, leader_epoch);
-    Some(*stored)
+    Some(Stored { leader_epoch: guards::epoch_after_read(config.rules, stored.leader_epoch, leader_epoch), ..stored })
 }
 
 /// WriteShareGroupState.
 pub(super) fn store(state: &mut State, nth: u8, config: &Config) -> Option<()> {
-    let State { writes, stored, history, used, .. } = state;
-    let (write, rules) = (&mut writes[usize::from(nth)], config.rules);
-    (write.progress == Progress::Sent).then_some(())?;
-    let verdict = guards::leader_epoch(rules, stored.leader_epoch, write.leader_epoch).and(guards::state_epoch(
-        rules,
-        stored.state_epoch,
-        write.state_epoch,
-    ));
-    if verdict.is_err() {
-        write.progress = Progress::Fenced;
-        return Some(());
-    }
-    write.progress = Progress::Stored;
+    let write = Some(&state.writes[usize::from(nth)]).filter(|write| write.progress == Progress::Sent)?;
+    state.writes[usize::from(nth)].progress = match batch_for(state, write, config) {
+        Some(batch) => {
+            commit(state, batch);
+            Progress::Stored
+        }
+        None => Progress::Fenced,
+    };
+    Some(())
+}
+
+/// What the coordinator appends for a write. None if the write is fenced.
+pub(super) fn batch_for(state: &State, write: &Write, config: &Config) -> Option<Batch> {
+    let (mut stored, rules) = (state.appended(), config.rules);
+    guards::leader_epoch(rules, stored.leader_epoch, write.leader_epoch).ok()?;
+    guards::state_epoch(rules, stored.state_epoch, write.state_epoch).ok()?;
 
     let start = guards::stored_start(rules, stored.start, write.start);
-    history.regressed |= stored.start.replace(start) > Some(start);
+    stored.start = Some(start);
+    let mut finished = Set::default();
     for ((offset, entry), sent) in (0..).zip(&mut stored.entries).zip(write.entries) {
         if offset < start {
             *entry = Entry::default();
         } else if sent.stage != Stage::Unknown {
             *entry = guards::merged(rules, *entry, sent);
         }
-        if sent.stage.is_final() && write.resets == used.resets {
-            history.finished = history.finished.with(offset);
+        if sent.stage.is_final() && write.resets == state.used.resets {
+            finished = finished.with(offset);
         }
     }
-    Some(())
+    Some(Batch { stored, finished })
+}
+
+pub(super) fn commit(state: &mut State, batch: Batch) {
+    state.history.regressed |= batch.stored.start < state.stored.start;
+    state.history.finished = state.history.finished.union(batch.finished);
+    state.stored = batch.stored;
 }
 
 /// AlterShareGroupOffsets at the group coordinator, together with the InitializeShareGroupState that it causes. No

@@ -1,9 +1,9 @@
 //! The life cycle of a leader: it is elected, loads the group's state, writes its changes, and moves its start offset.
 
-use super::{Config, coordinator};
+use super::{Config, coordinator, failover};
 use crate::set::Set;
 use crate::shares::guards;
-use crate::shares::state::{Broker, Entry, FollowUp, Pending, Progress, Record, Role, Stage, State, Write};
+use crate::shares::state::{Broker, Entry, FollowUp, Memory, Pending, Progress, Record, Role, Stage, State, Write};
 
 pub(super) fn elect(state: &mut State) -> Option<()> {
     state.used.elections += 1;
@@ -34,13 +34,27 @@ pub(super) fn load(state: &mut State, id: u8, config: &Config) -> Option<()> {
     let Broker { role, leader_epoch, .. } = *state.broker(id);
     (role == Role::Unloaded && state.serves(id)).then_some(())?;
     let stored = coordinator::read(state, leader_epoch, config)?;
-    let start = stored.start.unwrap_or(state.log.end);
     if guards::stores_first_start(config.rules) {
-        state.stored.start = Some(start);
+        state.stored.start.get_or_insert(state.log.end);
     }
+    begin_serving(state, id, Memory { stored, resets: state.used.resets }, config);
+    Some(())
+}
+
+/// A leader reads the state from a share coordinator that has a successor.
+pub(super) fn load_from_deposed(state: &mut State, id: u8, config: &Config) -> Option<()> {
+    let Broker { role, leader_epoch, .. } = *state.broker(id);
+    (role == Role::Unloaded && state.serves(id)).then_some(())?;
+    let memory = failover::read(state, leader_epoch, config)?;
+    begin_serving(state, id, memory, config);
+    Some(())
+}
+
+fn begin_serving(state: &mut State, id: u8, Memory { stored, resets }: Memory, config: &Config) {
+    let start = stored.start.unwrap_or(state.log.end);
     let known = stored.entries.iter().rposition(|entry| entry.stage != Stage::Unknown);
     let end = known.map_or(start, |last| last as u8 + 1);
-    let (state_epoch, resets) = (stored.state_epoch, state.used.resets);
+    let (leader_epoch, state_epoch) = (state.broker(id).leader_epoch, stored.state_epoch);
     let mut broker = Broker { role: Role::Loaded, leader_epoch, state_epoch, resets, start, end, ..Broker::default() };
     for offset in start..end {
         let entry = match stored.entries[usize::from(offset)] {
@@ -51,7 +65,6 @@ pub(super) fn load(state: &mut State, id: u8, config: &Config) -> Option<()> {
     }
     *state.broker_mut(id) = broker;
     advance(state, id, Set::default(), config);
-    Some(())
 }
 
 pub(super) fn unload(state: &mut State, id: u8) -> Option<()> {

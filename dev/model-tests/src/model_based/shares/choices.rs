@@ -10,7 +10,7 @@ use crate::model_based::walker::{InFullModel, Protocol};
 /// The most steps of a random path.
 const LENGTH: usize = 80;
 
-/// The bound for a seed. It allows every fault at once, which no search could explore completely.
+/// The bound for a seed. It allows all faults but failovers at once, which no search could explore completely.
 pub fn bound(seed: u64) -> Bound {
     let choice = |step: u64, choices: u64| (seed / step % choices) as u32;
     let transactional = choice(1, 5) == 0;
@@ -38,6 +38,7 @@ pub fn bound(seed: u64) -> Bound {
         late_timers: true,
         late_releases: true,
         late_initialize: true,
+        failovers: 0,
     }
 }
 
@@ -67,6 +68,8 @@ pub(super) fn without(bound: Bound, rule: Rule) -> Shares {
 fn weight(Step { before, action, after }: &Step) -> usize {
     match action {
         _ if after == before => 1,
+        Action::Append { .. } | Action::AppendRead { .. } => 12,
+        Action::FailOver { .. } if before.coordinator.is_committed() => 1,
         Action::Elect | Action::Delete { .. } | Action::Reset { .. } | Action::InitializeAgain => 1,
         Action::Acknowledge { kind: Acknowledgement::Release, .. } | Action::Store { .. } | Action::Answer { .. } => 6,
         Action::Open { .. } | Action::Load { .. } | Action::Fetch { .. } | Action::Skip { .. } => 8,

@@ -107,7 +107,7 @@ impl Replay {
             tp: TopicPartition::default(),
             log: Log::default(),
             leaders: std::array::from_fn(|_| ShareLeader::new(GROUP, settings, rules)),
-            coordinator: Coordinator::new(rules),
+            coordinator: Coordinator::new(rules, bound.failovers),
             initialize: (ShareRequest::Initialize { state_epoch: 0, start: (!bound.latest).then_some(0) }, 0),
             members: Default::default(),
             pending: Vec::new(),
@@ -205,6 +205,22 @@ impl Replay {
                 self.send_initialize()?;
             }
             Action::InitializeAgain => self.send_initialize()?,
+            Action::Append { nth } => {
+                let sent = self.take_write(before, nth)?;
+                self.coordinator.append(ShareRequest::Write(sent.write.clone()))?;
+                self.pending.push(sent);
+            }
+            Action::AppendRead { broker } => {
+                self.coordinator
+                    .append(ShareRequest::Read { leader_epoch: before.broker(broker).leader_epoch.into() })?;
+            }
+            Action::Commit => drop(self.coordinator.commit()),
+            Action::FailOver { keep } => self.coordinator.fail_over(keep),
+            Action::LoadFromDeposed { broker } => {
+                self.coordinator.asks_deposed = true;
+                self.prepare(broker.into())?;
+                self.coordinator.asks_deposed = false;
+            }
         }
         Ok(())
     }
@@ -392,7 +408,7 @@ impl Replay {
     }
 
     fn view(&mut self) -> View {
-        let stored = self.coordinator.ask(ShareRequest::Summary).expect("a summary is never refused");
+        let stored = self.coordinator.committed();
         let mut writes: Vec<Write> = self.pending.iter().map(|sent| self.write_of(sent)).collect();
         writes.sort_unstable();
         View {
