@@ -682,4 +682,11 @@ pub enum Event {
         /// The partition.
         tp: TopicPartition,
     },
+    /// A broker begins to serve a share group, or the group's isolation level changes.
+    ShareConfigure {
+        /// The group.
+        group: String,
+        /// Whether `share.isolation.level` is `read_committed`.
+        read_committed: bool,
+    },
 }

@@ -265,7 +265,7 @@ pub const OF_COMPACTION: &[&str] = &["clean", "cleaned", "clean-report", "clean-
 pub const OF_EXACTLY_ONCE: &[&str] = &["stable-fetch stable", "stable-fetch unstable"];
 
 /// Events that depend on a broker's shell, so that a trace of the core alone may lack them.
-const OF_SHELL: &[&str] = &["coordinator-hold", "coordinator-release", "txn-isolation"];
+const OF_SHELL: &[&str] = &["coordinator-hold", "coordinator-release", "txn-isolation", "share-configure"];
 
 /// Events that are not actions of the model.
 const NO_ACTIONS: &[&str] = &["create", "switch-elr", "delete-topic", "log-start", "forget-producers"];

@@ -280,6 +280,7 @@ impl Oracle {
         let judged = judged.map_err(rejection)?;
         let outdated = coordinators.outdated(line.n, &line.event, deleted);
         self.shares.coordinated(self.rules, partition, line.n, &line.event).map_err(rejection)?;
+        self.coverage.unchecked.extend(self.shares.unchecked(&line.event));
         self.respond(tp, line, outdated).map_err(rejection)?;
         // With a rule switched off, the model has outcomes that the coverage does not list.
         if judged && self.rules == Rules::ALL {
@@ -318,6 +319,7 @@ impl Oracle {
         let partition = tp.and_then(|tp| self.partitions.get(&tp));
         let checked = self.shares.step(self.rules, partition, node, event);
         checked.map_err(|why| Rejection { partition: tp, id: why.id, why: why.why })?;
+        self.coverage.unchecked.extend(self.shares.unchecked(event));
         self.coverage.coordinated(event);
         self.remember(file, line, tp.as_slice());
         Ok(())

@@ -125,6 +125,8 @@ scenarios! {
     "groups-reload": reload_groups with reloads::SETTINGS,
     "acknowledgement-not-stored": refuse_acknowledgements with shares::SETTINGS,
     "removal-not-stored": refuse_removal_of_member,
+    "share-reset-deposed": reset_behind_share_coordinator with shares::ONE_COORDINATOR,
+    "share-summary-deposed": describe_at_deposed_share_coordinator with shares::ONE_COORDINATOR,
     "assignors": assign_partitions with groups::SETTINGS,
     "partition-withheld": withhold_partition with groups::SETTINGS,
     "quotas": enforce_quotas,

@@ -120,6 +120,7 @@ impl Event {
             Event::CoordinatorHold(_) => "coordinator-hold",
             Event::CoordinatorRelease(_) => "coordinator-release",
             Event::TxnIsolation { .. } => "txn-isolation",
+            Event::ShareConfigure { .. } => "share-configure",
         }
     }
 
@@ -243,6 +244,7 @@ impl Event {
             Event::ShareOpen(e) | Event::ShareClose(e) => Some(&e.group),
             Event::ShareLoad(e) => Some(&e.group),
             Event::ShareUnload { group, .. } | Event::ShareInitialize { group, .. } => Some(group),
+            Event::ShareConfigure { group, .. } => Some(group),
             Event::ShareStep(e) => Some(&e.group),
             Event::ShareStore(e) => Some(&e.group),
             Event::ShareGroup(e) => Some(&e.group),

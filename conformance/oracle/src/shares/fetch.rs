@@ -22,7 +22,10 @@ impl Leader {
             first.start >= guards::first_of_batch(rules, 0, self.start),
             "records below the start offset are finished",
         )?;
-        let hidden = aborted.iter().chain(&log.aborted).filter(|_| stable.is_some());
+        // The group's setting and the log decide what a fetch may deliver, whatever the fetch says of itself.
+        let read_committed = log.read_committed.unwrap_or(stable.is_some());
+        let first_open = stable.iter().copied().chain(log.first_open).min().filter(|_| read_committed);
+        let hidden = aborted.iter().chain(&log.aborted).filter(|_| read_committed);
         let hidden: RangeSet<i64> = hidden.map(offsets).collect::<Result<_, _>>()?;
         let (end, mut acquired_end, mut taken_end) = (self.end, 0, last.end);
         for (range, &(stage, count)) in changes.iter() {
@@ -37,7 +40,7 @@ impl Leader {
                 let mut after = Record::unlocked(stage, count);
                 if stage == Stage::Acquired {
                     need(is_delivery, "a delivery raises the count by one")?;
-                    need(offsets.end <= guards::readable(rules, offsets.end, *stable), "a transaction is open")?;
+                    need(offsets.end <= guards::readable(rules, offsets.end, first_open), "a transaction is open")?;
                     need(!guards::archives(rules, hidden.overlaps(&offsets)), "a record is aborted")?;
                     (after.lock, acquired_end) = (Some((*lock, member.as_str().into())), offsets.end);
                 } else if (stage, count) == (Stage::Available, 0) {

@@ -1,13 +1,20 @@
 //! The key-value state that the coordinators of one partition store: the committed values, and each coordinator's
 //! values in memory.
+//!
+//! The journal keeps the latest changes one by one. So it knows what a coordinator loads even from a log that has lost
+//! committed records, unless the loss reaches further back, or earlier records were deleted.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
+use bellwether_model::replication::Log as _;
 use bellwether_trace::{Event, NodeId};
 
 use super::super::ledger::Position;
 use super::super::partition::{PartitionOracle, Reason};
 use super::{Checked, need};
+
+/// How many committed changes are kept one by one. Each has a copy of its whole value.
+const RECENT: usize = 1_024;
 
 /// A key's new value, and a note that [`Journal::replicated`] returns once the change is committed.
 #[derive(Clone, PartialEq, Debug)]
@@ -15,34 +22,94 @@ struct Change<K, V, N>(K, Option<V>, N);
 
 #[derive(Clone, PartialEq, Debug)]
 struct Coordinator<K, V, N> {
+    leader_epoch: i32,
     values: BTreeMap<K, V>,
     /// The change that the coordinator's next append must contain.
     due: Option<Change<K, V, N>>,
 }
 
-#[derive(Clone, PartialEq, Debug)]
+#[derive(Clone, Debug)]
 pub(super) struct Journal<K, V, N> {
-    committed: BTreeMap<K, V>,
-    /// The batch of the last committed change.
-    last: Position,
+    /// The last committed value of each key, with the leader epoch of its batch.
+    committed: BTreeMap<K, (i32, Option<V>)>,
+    history: History<K, V>,
     /// The uncommitted changes of all leaders.
     appended: Vec<(Position, Change<K, V, N>)>,
     nodes: BTreeMap<NodeId, Coordinator<K, V, N>>,
     /// The log start may advance to this offset without losing any state.
     redundant: i64,
-    /// Committed records were lost or deleted, so nothing can be checked from here on.
-    lost: bool,
+    /// A log has deleted records that were not redundant.
+    is_cut: bool,
+    /// The keys with a committed change that a later coordinator has lacked.
+    lost: BTreeSet<K>,
+    /// The trace does not show what a coordinator has loaded, so nothing can be checked from there on.
+    is_unknown: bool,
+}
+
+/// The committed changes of all leaders.
+#[derive(Clone, Debug)]
+struct History<K, V> {
+    /// The values before `recent`, in a log that has the batch `needed` and none of `excluded`.
+    base: BTreeMap<K, V>,
+    needed: Position,
+    excluded: Vec<Position>,
+    recent: VecDeque<(Position, Change<K, V, ()>)>,
 }
 
 impl<K, V, N> Default for Journal<K, V, N> {
     fn default() -> Self {
-        let (committed, last, appended, nodes) = Default::default();
-        Journal { committed, last, appended, nodes, redundant: 0, lost: false }
+        let (base, needed, excluded, recent) = Default::default();
+        let history = History { base, needed, excluded, recent };
+        let (committed, appended, nodes, lost) = Default::default();
+        Journal { committed, history, appended, nodes, redundant: 0, is_cut: false, lost, is_unknown: false }
+    }
+}
+
+/// Equality ignores the history behind the committed values, which matters only after a loss.
+impl<K: PartialEq, V: PartialEq, N: PartialEq> PartialEq for Journal<K, V, N> {
+    fn eq(&self, other: &Self) -> bool {
+        (&self.committed, &self.appended, &self.nodes, &self.lost)
+            == (&other.committed, &other.appended, &other.nodes, &other.lost)
+            && (self.redundant, self.is_cut, self.is_unknown) == (other.redundant, other.is_cut, other.is_unknown)
     }
 }
 
 fn has(partition: &PartitionOracle, node: NodeId, batch: Position) -> bool {
-    partition.names.replica(node).and_then(|b| partition.state.broker(b)).is_some_and(|b| batch.is_in(&b.log))
+    partition.log_of(node).is_some_and(|log| batch.is_in(log))
+}
+
+/// The node's leader epoch, or -1 if it knows that it does not lead.
+fn epoch_of(partition: &PartitionOracle, node: NodeId) -> i32 {
+    partition.leads_in(node).and_then(|epoch| epoch.try_into().ok()).unwrap_or(-1)
+}
+
+fn last_committed(partition: &PartitionOracle, node: NodeId) -> Option<Position> {
+    let replica = partition.state.broker(partition.names.replica(node)?)?;
+    let record = replica.log.record(replica.high_watermark.checked_sub(1)?)?;
+    Some(Position { end: replica.high_watermark.into(), leader_epoch: record.epoch.try_into().ok()? })
+}
+
+impl<K: Ord + Clone, V: Clone> History<K, V> {
+    /// Adds a change. `in_log` says which batches the leader has that commits it.
+    fn push(&mut self, batch: Position, change: Change<K, V, ()>, in_log: impl Fn(Position) -> bool) {
+        self.recent.push_back((batch, change));
+        for (oldest, change) in self.recent.drain(..self.recent.len().saturating_sub(RECENT)) {
+            if in_log(oldest) && in_log(self.needed) {
+                change.apply(&mut self.base);
+                self.needed = self.needed.max(oldest);
+            } else {
+                self.excluded.push(oldest);
+            }
+        }
+    }
+
+    /// The committed values in a log, if the history shows them.
+    fn values(&self, in_log: impl Fn(Position) -> bool) -> Option<BTreeMap<K, V>> {
+        (in_log(self.needed) && !self.excluded.iter().any(|batch| in_log(*batch))).then_some(())?;
+        let mut values = self.base.clone();
+        self.recent.iter().filter(|(batch, _)| in_log(*batch)).for_each(|(_, change)| change.apply(&mut values));
+        Some(values)
+    }
 }
 
 impl<K: Ord + Clone, V: Clone, N> Change<K, V, N> {
@@ -54,9 +121,20 @@ impl<K: Ord + Clone, V: Clone, N> Change<K, V, N> {
     }
 }
 
-impl<K: Ord + Clone, V: Clone, N> Journal<K, V, N> {
-    pub(super) fn is_lost(&self) -> bool {
-        self.lost
+impl<K: Ord + Clone, V: Clone + PartialEq, N> Journal<K, V, N> {
+    pub(super) fn is_unknown(&self) -> bool {
+        self.is_unknown
+    }
+
+    pub(super) fn has_lost(&self, key: &K) -> bool {
+        self.lost.contains(key)
+    }
+
+    /// Whether a successor of this coordinator has committed another value than this one has in memory.
+    pub(super) fn is_outdated(&self, node: NodeId, key: &K) -> bool {
+        self.nodes.get(&node).zip(self.committed.get(key)).is_some_and(|(coordinator, (leader_epoch, value))| {
+            *leader_epoch > coordinator.leader_epoch && value.as_ref() != coordinator.values.get(key)
+        })
     }
 
     pub(super) fn get(&self, node: NodeId, key: &K) -> Option<&V> {
@@ -69,11 +147,20 @@ impl<K: Ord + Clone, V: Clone, N> Journal<K, V, N> {
 
     /// A coordinator has read its node's log.
     pub(super) fn load(&mut self, partition: &PartitionOracle, node: NodeId) {
-        self.lost |= !has(partition, node, self.last);
-        let mut values = self.committed.clone();
-        let own = self.appended.iter().filter(|(batch, _)| has(partition, node, *batch));
-        own.for_each(|(_, change)| change.apply(&mut values));
-        self.nodes.insert(node, Coordinator { values, due: None });
+        let in_log = |batch| has(partition, node, batch);
+        let leader_epoch = epoch_of(partition, node);
+        // It is no loss if a deposed coordinator lacks what its successors have committed.
+        let lost =
+            self.history.recent.iter().filter(|(batch, _)| batch.leader_epoch <= leader_epoch && !in_log(*batch));
+        self.lost.extend(lost.map(|(_, change)| change.0.clone()));
+        // Compaction may have removed the value that a lost record had replaced.
+        let has_gaps = self.is_cut || !self.lost.is_empty() && partition.gaps.cleaned(node) > 0;
+        let Some(mut values) = self.history.values(in_log).filter(|_| !has_gaps) else {
+            self.is_unknown = true;
+            return;
+        };
+        self.appended.iter().filter(|(batch, _)| in_log(*batch)).for_each(|(_, change)| change.apply(&mut values));
+        self.nodes.insert(node, Coordinator { leader_epoch, values, due: None });
     }
 
     /// Records a coordinator's change of a value. The change takes effect if the coordinator's next append succeeds.
@@ -84,7 +171,7 @@ impl<K: Ord + Clone, V: Clone, N> Journal<K, V, N> {
         note: N,
         next: impl FnOnce(Option<&V>) -> Result<Option<V>, Reason>,
     ) -> Checked {
-        if self.lost {
+        if self.is_unknown {
             return Ok(());
         }
         let coordinator =
@@ -100,7 +187,9 @@ impl<K: Ord + Clone, V: Clone, N> Journal<K, V, N> {
         self.nodes.entry(node).and_modify(|coordinator| coordinator.due = None);
     }
 
-    pub(super) fn may_delete(&mut self, below: i64) {
+    /// A coordinator has committed snapshots that replace the records below an offset.
+    pub(super) fn may_delete(&mut self, partition: &PartitionOracle, node: NodeId, below: i64) {
+        self.history.needed = self.history.needed.max(last_committed(partition, node).unwrap_or_default());
         self.redundant = self.redundant.max(below);
     }
 
@@ -117,14 +206,21 @@ impl<K: Ord + Clone, V: Clone, N> Journal<K, V, N> {
                 }
             }
             Event::HighWatermark { high_watermark, .. } => {
-                let below = self.appended.extract_if(.., |(batch, _)| batch.end <= high_watermark);
-                for (batch, change) in below.filter(|(batch, _)| has(partition, node, *batch)) {
-                    change.apply(&mut self.committed);
-                    self.last = batch;
-                    committed.push((change.0, change.2));
+                let in_log = |batch| has(partition, node, batch);
+                let leader_epoch = epoch_of(partition, node);
+                let below = self.appended.extract_if(.., |(batch, _)| batch.end <= high_watermark && in_log(*batch));
+                for (batch, Change(key, value, note)) in below {
+                    // After an unclean election, a deposed leader can commit what its successor lacks.
+                    let mut successors = self.nodes.iter().filter(|(_, other)| other.leader_epoch > leader_epoch);
+                    if successors.any(|(successor, _)| !has(partition, *successor, batch)) {
+                        self.lost.insert(key.clone());
+                    }
+                    self.committed.insert(key.clone(), (batch.leader_epoch, value.clone()));
+                    self.history.push(batch, Change(key.clone(), value, ()), in_log);
+                    committed.push((key, note));
                 }
             }
-            Event::LogStart { log_start, .. } => self.lost |= log_start > self.redundant,
+            Event::LogStart { log_start, .. } => self.is_cut |= log_start > self.redundant,
             _ => {}
         }
         committed

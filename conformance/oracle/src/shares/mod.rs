@@ -2,7 +2,7 @@
 //!
 //! It keeps states of any size, and calls the model's [`guards`] for each step. The steps of a partition's leader are
 //! in [`leader`] and [`fetch`], those of a share coordinator in [`stored`], and those of a group coordinator in
-//! [`group`]. This module connects them: a leader must load what a read has returned, and may confirm only committed
+//! [`group`]. This module connects them: a leader must load one of its [`reads`], and may confirm only committed
 //! writes. A [`Journal`] derives a coordinator's stored state from the logs that [`PartitionOracle`] tracks.
 
 mod confirmed;
@@ -10,9 +10,10 @@ mod fetch;
 mod group;
 mod journal;
 mod leader;
+mod reads;
 mod stored;
 
-use std::collections::{BTreeMap, VecDeque};
+use std::collections::BTreeMap;
 use std::ops::Range;
 
 use bellwether_model::rules::{GuardResult, Rules};
@@ -21,19 +22,25 @@ use bellwether_trace::{
     Event, NodeId, Rule, ShareAction, ShareCall, ShareLoad, ShareStep, ShareStore, TopicId, TopicPartition,
 };
 
+use super::Unchecked;
 use super::groups::OFFSETS_TOPIC;
 use super::partition::{PartitionOracle, Reason};
 use confirmed::Confirmed;
 use group::Group;
 use journal::Journal;
 use leader::Leader;
+use reads::{Read, Reads};
 use stored::Stored;
 
 /// The topic in which share coordinators store states.
 const STATE_TOPIC: &str = "__share_group_state";
-/// How many different responses to one leader's reads are kept. The leader loads the response to its last read, but
-/// duplicates of earlier reads can reach the coordinator after that.
-const READS: usize = 16;
+
+const UNKNOWN_STATES: Unchecked =
+    Unchecked::new("the stored state of some share groups", "records of __share_group_state were deleted or lost");
+const UNKNOWN_GROUPS: Unchecked =
+    Unchecked::new("the members and resets of some share groups", "records of __consumer_offsets were deleted or lost");
+const LOST_CONFIRMATIONS: Unchecked =
+    Unchecked::new("whether a share group gets confirmed records again", "its stored state has lost a committed write");
 
 type Checked = Result<(), Reason>;
 /// A group, and a partition that it reads.
@@ -45,15 +52,24 @@ struct LogFacts {
     start: Option<i64>,
     /// The aborted batches among the records of a fetch.
     aborted: Vec<Range<i64>>,
+    /// For a fetch: the first offset of an open transaction.
+    first_open: Option<i64>,
+    /// Whether the group reads the log with `read_committed`.
+    read_committed: Option<bool>,
 }
 
 impl LogFacts {
     fn of(partition: Option<&PartitionOracle>, node: NodeId, e: &ShareStep) -> Option<LogFacts> {
         let (partition, broker) = partition.and_then(|partition| Some((partition, partition.names.replica(node)?)))?;
+        let start = Some(partition.starts.of(broker).into());
         let ends = e.changes.first().zip(e.changes.last()).filter(|_| matches!(e.step, ShareAction::Fetch { .. }));
-        let changed = ends.map(|(first, last)| first.offsets.start..last.offsets.end);
-        let aborted = changed.map(|offsets| partition.ledger.aborted(&partition.state, broker, offsets));
-        Some(LogFacts { start: Some(partition.starts.of(broker).into()), aborted: aborted.unwrap_or_default() })
+        let Some((first, last)) = ends else { return Some(LogFacts { start, ..LogFacts::default() }) };
+        let aborted = partition.ledger.aborted(&partition.state, broker, first.offsets.start..last.offsets.end);
+        let view = partition.ledger.view(broker);
+        let first_open = view.open.values().filter_map(|span| span.remains_at(view.deleted)).min();
+        // A node that was deposed after it read the records may have another log by now.
+        let first_open = first_open.filter(|_| partition.leads_in(node).is_some());
+        Some(LogFacts { start, aborted, first_open, read_committed: None })
     }
 }
 
@@ -71,14 +87,18 @@ pub(super) struct Shares {
     /// By partition of the offsets topic, and of the state topic.
     groups: BTreeMap<TopicPartition, Journal<String, Group, ()>>,
     states: BTreeMap<TopicPartition, Journal<Key, Stored, ShareCall>>,
-    /// A share coordinator's committed records were lost, so leaders are not compared with what is stored any more.
-    lost: bool,
+    /// The partition of the state topic that stores each key.
+    stored_in: BTreeMap<Key, TopicPartition>,
+    /// The state topic was deleted, so leaders are not compared with what is stored any more.
+    is_deleted: bool,
+    /// By node and group: whether `share.isolation.level` is `read_committed`, if the trace says so.
+    read_committed: BTreeMap<(NodeId, String), bool>,
     leaders: BTreeMap<Key, BTreeMap<NodeId, Leader>>,
     confirmed: BTreeMap<Key, Confirmed>,
     /// By node, group and member.
     sessions: BTreeMap<(NodeId, String, String), Session>,
-    /// By key and leader epoch: the states that reads have returned, each with the value of `steps` at the read.
-    reads: BTreeMap<(Key, i32), VecDeque<(u64, Stored)>>,
+    /// By key and leader epoch.
+    reads: BTreeMap<(Key, i32), Reads>,
     /// For the last initialisation of each key: the value of `steps` at that time, and the state epoch.
     initialized: BTreeMap<Key, (u64, i32)>,
     /// The number of sessions, reads and initialisations so far.
@@ -90,6 +110,7 @@ pub(super) fn handles(event: &Event) -> bool {
     matches!(
         event,
         Event::ShareOpen(_)
+            | Event::ShareConfigure { .. }
             | Event::ShareClose(_)
             | Event::ShareLoad(_)
             | Event::ShareUnload { .. }
@@ -129,10 +150,11 @@ impl Shares {
 
     pub(super) fn delete(&mut self, topic: TopicId) {
         // Coordinators that have not learned of the deletion continue for a while, and their events are ignored.
-        self.lost |= self.states.keys().any(|tp| tp.topic == topic);
+        self.is_deleted |= self.states.keys().any(|tp| tp.topic == topic);
         self.groups.retain(|tp, _| tp.topic != topic);
         self.states.retain(|tp, _| tp.topic != topic);
         self.leaders.retain(|(_, tp), _| tp.topic != topic);
+        self.stored_in.retain(|(_, tp), _| tp.topic != topic);
         self.confirmed.retain(|(_, tp), _| tp.topic != topic);
         self.reads.retain(|((_, tp), _), _| tp.topic != topic);
         self.initialized.retain(|(_, tp), _| tp.topic != topic);
@@ -143,6 +165,7 @@ impl Shares {
         self.groups.values_mut().for_each(|journal| journal.started(node));
         self.states.values_mut().for_each(|journal| journal.started(node));
         self.leaders.values_mut().for_each(|leaders| drop(leaders.remove(&node)));
+        self.read_committed.retain(|(on, _), _| *on != node);
         self.sessions.retain(|(on, ..), _| *on != node);
     }
 
@@ -153,11 +176,46 @@ impl Shares {
         }
         let Some(journal) = self.states.get_mut(&tp) else { return };
         for (key, call) in journal.replicated(partition, node, event) {
-            if let (ShareCall::Write(write), Some(leaders)) = (call, self.leaders.get_mut(&key)) {
-                leaders.values_mut().for_each(|leader| leader.committed(&write));
+            match call {
+                ShareCall::Write(write) => {
+                    let leaders = self.leaders.get_mut(&key).into_iter().flat_map(BTreeMap::values_mut);
+                    leaders.for_each(|leader| leader.committed(&write));
+                }
+                ShareCall::Read { leader_epoch } => {
+                    self.reads.entry((key, leader_epoch)).and_modify(|reads| reads.committed(node));
+                }
+                _ => {}
             }
         }
-        self.lost |= journal.is_lost();
+    }
+
+    /// The check that was skipped for an accepted event, if any.
+    pub(super) fn unchecked(&self, event: &Event) -> Option<Unchecked> {
+        let key = match event {
+            Event::ShareGroup(e) => return self.groups.get(&e.tp)?.is_unknown().then_some(UNKNOWN_GROUPS),
+            Event::ShareStore(e) => return self.states.get(&e.tp)?.is_unknown().then_some(UNKNOWN_STATES),
+            Event::ShareLoad(ShareLoad { group, tp, .. }) | Event::ShareStep(ShareStep { group, tp, .. }) => {
+                (group.clone(), *tp)
+            }
+            _ => return None,
+        };
+        if !self.knows_stored(&key) {
+            return Some(UNKNOWN_STATES);
+        }
+        let is_fetch = matches!(event, Event::ShareStep(ShareStep { step: ShareAction::Fetch { .. }, .. }));
+        (is_fetch && self.has_lost(&key)).then_some(LOST_CONFIRMATIONS)
+    }
+
+    fn journal_of(&self, key: &Key) -> Option<&Journal<Key, Stored, ShareCall>> {
+        self.states.get(self.stored_in.get(key)?)
+    }
+
+    fn knows_stored(&self, key: &Key) -> bool {
+        !self.is_deleted && !self.journal_of(key).is_some_and(Journal::is_unknown)
+    }
+
+    fn has_lost(&self, key: &Key) -> bool {
+        self.journal_of(key).is_some_and(|journal| journal.has_lost(key))
     }
 
     /// Handles an event of a group coordinator that the oracle of groups has accepted.
@@ -201,13 +259,22 @@ impl Shares {
             }
             Event::ShareLoad(e) => self.load(rules, node, e),
             Event::ShareUnload { tp, group } => {
-                let leaders = self.leaders.get_mut(&(group.clone(), *tp));
-                need(leaders.and_then(|leaders| leaders.remove(&node)).is_some(), NOT_LOADED)
+                let key = (group.clone(), *tp);
+                let leader = self.leaders.get_mut(&key).and_then(|leaders| leaders.remove(&node));
+                // The next load needs a read of its own.
+                self.reads.remove(&(key, leader.ok_or_else(|| Reason::new(NOT_LOADED))?.leader_epoch));
+                Ok(())
+            }
+            Event::ShareConfigure { group, read_committed } => {
+                self.read_committed.insert((node, group.clone()), *read_committed);
+                Ok(())
             }
             Event::ShareStep(e) => {
-                self.lead(rules, &LogFacts::of(partition, node, e).unwrap_or_default(), node, e)?;
+                let read_committed = self.read_committed.get(&(node, e.group.clone())).copied();
+                let log = LogFacts { read_committed, ..LogFacts::of(partition, node, e).unwrap_or_default() };
+                self.lead(rules, &log, node, e)?;
                 // With a rule disabled, invariants are expected to break.
-                if rules == Rules::ALL && !self.lost { self.confirm(partition, node, e) } else { Ok(()) }
+                if rules == Rules::ALL { self.confirm(partition, node, e) } else { Ok(()) }
             }
             Event::ShareStore(e) => self.store(rules, node, e),
             Event::ShareInitialize { initialized, starts, .. } => {
@@ -218,10 +285,9 @@ impl Shares {
                 let (journal, partition) = journal.zip(partition).ok_or_else(|| Reason::new(NO_STATE_PARTITION))?;
                 match event {
                     Event::ShareCoordinate { .. } => journal.load(partition, node),
-                    Event::SharePrune { below, .. } => journal.may_delete(*below),
+                    Event::SharePrune { below, .. } => journal.may_delete(partition, node, *below),
                     _ => journal.refused(node),
                 }
-                self.lost |= journal.is_lost();
                 Ok(())
             }
         }
@@ -230,6 +296,8 @@ impl Shares {
     fn store(&mut self, rules: Rules, node: NodeId, e: &ShareStore) -> Checked {
         let journal = self.states.get_mut(&e.tp).ok_or_else(|| Reason::new(NO_STATE_PARTITION))?;
         let (key, mut after) = ((e.group.clone(), e.of), None);
+        let is_outdated = journal.is_outdated(node, &key);
+        self.stored_in.insert(key.clone(), e.tp);
         journal.step(node, key.clone(), e.request.clone(), |stored| {
             after = blamed(rules, |rules| stored::next(rules, stored, e))?;
             Ok(after.clone())
@@ -237,14 +305,15 @@ impl Shares {
         self.steps += 1;
         match (&e.request, after) {
             (ShareCall::Initialize { state_epoch, .. }, _) => {
-                self.confirmed.remove(&key);
+                // A deposed coordinator cannot reset the group.
+                if !is_outdated {
+                    self.confirmed.remove(&key);
+                }
                 self.initialized.insert(key, (self.steps, *state_epoch));
             }
             (ShareCall::Read { leader_epoch }, Some(found)) => {
-                let reads = self.reads.entry((key, *leader_epoch)).or_default();
-                reads.retain(|(_, earlier)| *earlier != found);
-                reads.truncate(READS - 1);
-                reads.push_front((self.steps, found));
+                let read = Read { at: self.steps, found, outdated_on: is_outdated.then_some(node) };
+                self.reads.entry((key, *leader_epoch)).or_default().add(read);
             }
             _ => {}
         }
@@ -253,12 +322,14 @@ impl Shares {
 
     fn load(&mut self, rules: Rules, node: NodeId, e: &ShareLoad) -> Checked {
         let (key, leader) = ((e.group.clone(), e.tp), Leader::shown(&e.state)?);
-        if !self.lost {
-            let reads = || self.reads.get(&(key.clone(), e.state.leader_epoch)).into_iter().flatten();
-            blamed(rules, |rules| {
-                let gives = |(_, read): &(u64, Stored)| Leader::load(rules, read, &e.state).as_ref() == Some(&leader);
-                need(reads().any(gives), "no read in this leader epoch has found this state")
+        if self.knows_stored(&key) {
+            let reads = self.reads.get(&(key.clone(), e.state.leader_epoch));
+            let was_current = blamed(rules, |rules| {
+                let gives = |read: &Read| Leader::load(rules, &read.found, &e.state).as_ref() == Some(&leader);
+                let checked = reads.and_then(|reads| reads.check(rules, gives));
+                checked.ok_or_else(|| Reason::new("no read for this load has found this state"))
             })?;
+            was_current?;
         }
         self.confirmed.entry(key.clone()).or_default().loaded(node);
         need(self.leaders.entry(key).or_default().insert(node, leader).is_none(), "the leader has a state already")
@@ -266,18 +337,22 @@ impl Shares {
 
     fn lead(&mut self, rules: Rules, log: &LogFacts, node: NodeId, e: &ShareStep) -> Checked {
         let key = (e.group.clone(), e.tp);
+        let knows_stored = self.knows_stored(&key);
         let leader =
             self.leaders.get_mut(&key).and_then(|all| all.get_mut(&node)).ok_or_else(|| Reason::new(NOT_LOADED))?;
         match &e.step {
             ShareAction::Fetch { member, .. } => {
                 let session = self.sessions.get(&(node, e.group.clone(), member.clone()));
                 let opened = session.ok_or_else(|| Reason::new(NO_SESSION))?.opened;
-                let mut reads = self.reads.get(&(key.clone(), leader.leader_epoch)).into_iter().flatten();
-                let has_looked = reads.any(|(at, read)| *at > opened && read.state_epoch == leader.state_epoch);
-                let reset = self.initialized.get(&key).filter(|(at, _)| *at < opened && !has_looked && !self.lost);
-                let is_stale =
-                    |rules| reset.is_some_and(|(_, epoch)| guards::reloads(rules, leader.state_epoch, *epoch));
-                blamed(rules, |rules| need(!is_stale(rules), "the group was reset before this session began"))?;
+                let reset = self.initialized.get(&key).filter(|(at, _)| *at < opened && knows_stored);
+                if reset.is_some_and(|(_, epoch)| guards::reloads(rules, leader.state_epoch, *epoch)) {
+                    // The reset may never have been committed. A read since the session began shows that.
+                    let confirms = |read: &Read| read.at > opened && read.found.state_epoch == leader.state_epoch;
+                    let reads = self.reads.get(&(key.clone(), leader.leader_epoch));
+                    let unread =
+                        || guard(Err(Rule::ShareSessionReloads), "the group was reset before this session began");
+                    reads.and_then(|reads| reads.check(rules, confirms)).unwrap_or_else(unread)?;
+                }
             }
             ShareAction::Acknowledge { member, epoch: epoch @ 0.., .. } => {
                 let session = self.sessions.get_mut(&(node, e.group.clone(), member.clone()));
@@ -289,12 +364,15 @@ impl Shares {
             }
             _ => {}
         }
-        *leader = blamed(rules, |rules| leader.next(rules, log, !self.lost, e))?;
+        *leader = blamed(rules, |rules| leader.next(rules, log, knows_stored, e))?;
         Ok(())
     }
 
     fn confirm(&mut self, partition: Option<&PartitionOracle>, node: NodeId, e: &ShareStep) -> Checked {
         let key = (e.group.clone(), e.tp);
+        if !self.knows_stored(&key) || self.has_lost(&key) {
+            return Ok(());
+        }
         let Some(leader) = self.leaders.get(&key).and_then(|all| all.get(&node)) else { return Ok(()) };
         let latest = partition.map(|partition| i64::from(partition.state.controller().leader_epoch));
         let is_current = latest == Some(leader.leader_epoch.into());
@@ -311,7 +389,7 @@ impl Shares {
             }
             Event::ShareStore(e) => format!("stored: {}\n", self.states.get(&e.tp)?.get(node, &(group, e.of))?),
             Event::ShareLoad(e) => {
-                format!("read: {}\n", self.reads.get(&((group, e.tp), e.state.leader_epoch))?.front()?.1)
+                format!("read: {}\n", self.reads.get(&((group, e.tp), e.state.leader_epoch))?.latest()?)
             }
             Event::ShareStep(e) => format!("leader: {}\n", self.leaders.get(&(group, e.tp))?.get(&node)?),
             _ => return None,

@@ -49,6 +49,10 @@ pub fn search(options: &Options, rule: Rule, shrinks: bool, stop: &AtomicBool) -
     if rule == Rule::TxnReplyCurrent {
         return search_timed(options, rule, "coordinator-cut-off");
     }
+    // A leader must read again in the same epoch, from a deposed coordinator that has nothing left to commit.
+    if rule == Rule::ShareReadCurrent {
+        return search_timed(options, rule, "share-reset-deposed");
+    }
     let workload = match rule.id().split_once('.') {
         Some(("txn" | "eos", _)) => Workload::Transactional,
         Some(("quorum", _)) => Workload::Quorum,

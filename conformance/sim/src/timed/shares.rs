@@ -1,17 +1,23 @@
-//! Timed scenarios for a share group whose coordinators cannot write, because their logs have too few in-sync replicas.
+//! Timed scenarios for a share group whose coordinators are deposed, or have too few in-sync replicas to write.
 
 use std::time::Duration;
 
 use bellwether_client::Acks;
 use bellwether_client::share::{AcknowledgeType, ShareMember};
 use bellwether_env::time;
-use bellwether_wire::messages::{GroupId, ShareGroupDescribeRequest};
+use bellwether_wire::messages::alter_partition_reassignments_request::{ReassignablePartition, ReassignableTopic};
+use bellwether_wire::messages::{AlterPartitionReassignmentsRequest, GroupId, ShareGroupDescribeRequest, TopicName};
 
-use super::{TOPIC, TimedScenario};
+use super::{CONTROLLERS, TOPIC, TimedScenario};
 use crate::expect::{Checked, call, expect, require};
 
 /// With this timeout, a leader gives up a write of share state before its client gives up the request.
 pub(super) const SETTINGS: [(&str, &str); 1] = [("share.coordinator.write.timeout.ms", "1000")];
+/// With one partition in each coordinators' topic, a scenario can choose the coordinators.
+pub(super) const ONE_COORDINATOR: [(&str, &str); 3] =
+    [SETTINGS[0], ("offsets.topic.num.partitions", "1"), ("share.coordinator.state.topic.num.partitions", "1")];
+/// Node 1 gets no metadata for this many seconds, which is too short for it to be fenced.
+const CUT_OFF: u64 = 5;
 const GROUP: &str = "sharing";
 const GROUPS_LOG: &str = "__consumer_offsets";
 const STATE_LOG: &str = "__share_group_state";
@@ -63,6 +69,50 @@ impl TimedScenario<'_> {
         let groups = call!(self.client, self.client.coordinator(GROUP).await?, ShareGroupDescribe, request).groups;
         expect("the list of errors for a share group", groups.iter().map(|group| group.error_code).collect(), vec![0])?;
         Ok(groups[0].members.len())
+    }
+
+    async fn lead_on_node_1(&self, log: &str) -> Checked {
+        self.client.reassign(log, 0, Some(&[1, 2, 3])).await?;
+        self.restore_leader(log).await
+    }
+
+    /// Moves the share coordinator from node 1 to node 2, while node 1 cannot learn of that.
+    async fn depose_share_coordinator(&self) -> Checked {
+        self.lead_on_node_1(STATE_LOG).await?;
+        self.cut(1, &CONTROLLERS, CUT_OFF);
+        let moved = ReassignablePartition::default().with_replicas(Some(vec![2.into(), 3.into()]));
+        let moved = ReassignableTopic::default().with_name(TopicName(STATE_LOG.into())).with_partitions(vec![moved]);
+        let request = AlterPartitionReassignmentsRequest::default().with_topics(vec![moved]);
+        let response = call!(self.client, 2, AlterPartitionReassignments, request);
+        expect("the error of a reassignment", response.error_code, 0)?;
+        time::sleep(Duration::from_secs(1)).await;
+        Ok(())
+    }
+
+    /// A reset takes effect although the leader still asks a deposed share coordinator, which does not know of it.
+    pub(super) async fn reset_behind_share_coordinator(&mut self) -> Checked {
+        let mut first = self.join_share_group(1).await?;
+        first.acknowledge(1, &[], true).await?;
+        first.leave().await?;
+        self.client.reassign(GROUPS_LOG, 0, Some(&[2, 3])).await?;
+        self.depose_share_coordinator().await?;
+        self.client.reset_share(GROUP, TOPIC, 0, 0).await?;
+
+        let mut second = self.join_share_group(2).await?;
+        time::sleep(Duration::from_secs(3 * CUT_OFF)).await;
+        expect("the list of records after a reset", acquire(&mut second).await?, vec![(0, 1)])
+    }
+
+    /// A deposed share coordinator shows no start offset, because its successor may have another.
+    pub(super) async fn describe_at_deposed_share_coordinator(&mut self) -> Checked {
+        self.join_share_group(1).await?;
+        self.lead_on_node_1(GROUPS_LOG).await?;
+        self.depose_share_coordinator().await?;
+        // As on Kafka, a partition whose share coordinator fails has neither a start offset nor an error.
+        let starts = self.client.share_starts(GROUP, TOPIC, 1).await?;
+        require(starts.is_empty(), "a deposed share coordinator shows no start offset")?;
+        time::sleep(Duration::from_secs(3 * CUT_OFF)).await;
+        expect("the list of start offsets", self.client.share_starts(GROUP, TOPIC, 1).await?, [(0, 1)].into())
     }
 
     /// If an acknowledgement cannot be stored, it is rolled back. The member keeps the record until the lock expires.

@@ -2,6 +2,7 @@
 
 mod losses;
 mod responses;
+mod shares;
 mod transactions;
 
 use bellwether_model_tests::scenarios::{OFFSETS, record};

@@ -23,6 +23,10 @@
 //!
 //! - **A former leader still writes.** The new leader has read the state once, and would miss that write. So a read
 //!   stores its leader epoch, and older epochs are refused (`share.read-stores-epoch`, `share.leader-epoch`).
+//! - **The coordinator is deposed, and does not know it.** It lacks what its successor has stored. So every read appends
+//!   a record, which a deposed coordinator cannot commit (`share.read-current`). A response without a record waits in
+//!   [`Machine::held`]. Otherwise it could show an old start offset, refuse a state that exists, or confirm the deletion
+//!   of a state that only the successor has.
 //! - **A write from before a reset arrives after it.** Its state epoch is too old (`share.state-epoch`).
 //! - **Writes arrive out of order.** They are merged, not replaced: the start offset never goes back
 //!   (`share.stored-start`), and a final state never becomes available again (`share.final-stays`).
@@ -45,7 +49,7 @@ use bytes::Bytes;
 use super::stored::Stored;
 use super::{ShareRequest, ShareResponse, ShareState, ShareWrite};
 use crate::host::coordinator_error;
-use crate::{Commits, HostEffect, Machine, Millis, Rules, StepContext, Token};
+use crate::{Commits, HeldResponses, HostEffect, Machine, Millis, Rules, StepContext, Token};
 
 type Effects = Vec<HostEffect<ShareResponse>>;
 
@@ -72,14 +76,25 @@ pub struct ShareCoordinator {
     tp: TopicPartition,
     is_loaded: bool,
     states: BTreeMap<ShareKey, Stored>,
-    commits: Commits<ShareRecord, (Token, ShareResponse)>,
+    commits: Commits<ShareRecord, Reply>,
+    held: HeldResponses<ShareResponse>,
+}
+
+/// A response that waits until the log is committed.
+#[derive(Debug)]
+struct Reply {
+    token: Token,
+    response: ShareResponse,
+    /// Whether its request has appended a record, whose commit shows that the coordinator had no successor.
+    has_record: bool,
 }
 
 impl ShareCoordinator {
     /// A coordinator that has not read its log, for a partition of `__share_group_state`.
     pub fn new(config: ShareCoordinatorConfig, rules: Rules, tp: TopicPartition) -> ShareCoordinator {
         let (states, commits) = Default::default();
-        ShareCoordinator { config, rules, tp, is_loaded: false, states, commits }
+        let held = HeldResponses::new(tp, rules, |_| Err(ResponseError::NotCoordinator));
+        ShareCoordinator { config, rules, tp, is_loaded: false, states, commits, held }
     }
 
     /// The end of the coordinator's log. Once [`Self::snapshots`] has written every state again from here on, no record
@@ -119,10 +134,10 @@ impl ShareCoordinator {
             }
         }
         if records.is_empty() {
-            self.respond_when_committed(at, (token, Ok(None)), fx);
+            self.respond_when_committed(at, Reply { token, response: Ok(None), has_record: false }, fx);
         } else {
             fx.push(HostEffect::Append { records: encoded });
-            self.commits.append(records, (token, Ok(None)));
+            self.commits.append(records, Reply { token, response: Ok(None), has_record: true });
         }
         keys
     }
@@ -190,13 +205,17 @@ impl ShareCoordinator {
         Ok(is_new.then(|| ShareRecord::Snapshot(key, Some(stored.initialized(state_epoch, start).snapshot(at.wall)))))
     }
 
-    /// Stores the reader's leader epoch, which fences earlier leaders (KAFKA-17796). A read appends even if that epoch
-    /// is stored already: only the commit of that record proves that no newer coordinator has stored a later state.
+    /// Stores the reader's leader epoch, which fences earlier leaders (KAFKA-17796).
     fn read(&self, at: &StepContext<'_>, key: ShareKey, stored: &Stored, leader_epoch: i32) -> Decision {
         self.check_leader(stored, leader_epoch)?;
         let leader_epoch = if self.rules.on(Rule::ShareReadStoresEpoch) { leader_epoch } else { stored.leader_epoch };
         let record = self.record(at, key, stored, ShareUpdate { leader_epoch, ..stored.unchanged() })?;
         Ok((Some(record), Some(ShareState { leader_epoch, ..stored.state() })))
+    }
+
+    /// Whether the request is a read in the stored leader epoch, so that its record changes nothing.
+    fn repeats_read(&self, key: &ShareKey, request: &ShareRequest) -> bool {
+        self.states.get(key).is_some_and(|stored| *request == ShareRequest::Read { leader_epoch: stored.leader_epoch })
     }
 
     fn write(
@@ -248,14 +267,18 @@ impl ShareCoordinator {
         Ok(())
     }
 
-    fn respond_when_committed(&mut self, at: &StepContext<'_>, reply: (Token, ShareResponse), fx: &mut Effects) {
+    fn respond_when_committed(&mut self, at: &StepContext<'_>, reply: Reply, fx: &mut Effects) {
         self.commits.wait(at.now + self.config.write_timeout, reply);
         self.respond_to_committed(fx);
     }
 
     fn respond_to_committed(&mut self, fx: &mut Effects) {
-        while let Some(((token, response), _)) = self.commits.next_committed() {
-            fx.push(HostEffect::Reply { token, response });
+        while let Some((Reply { token, response, has_record }, _)) = self.commits.next_committed() {
+            if has_record {
+                fx.push(HostEffect::Reply { token, response });
+            } else {
+                self.held.respond(Rule::ShareReadCurrent, None, token, response, fx);
+            }
         }
     }
 }
@@ -294,10 +317,19 @@ impl Machine for ShareCoordinator {
             Ok((Some(record), state)) => {
                 let Ok(encoded) = record.encode() else { return fail(token, ResponseError::InvalidRequest, fx) };
                 fx.push(HostEffect::Trace(self.event(&key, &request, &record)));
+                let has_record = self.rules.on(Rule::ShareReadCurrent) || !self.repeats_read(&key, &request);
+                let reply = Reply { token, response: Ok(state), has_record };
+                if !has_record {
+                    fx.push(HostEffect::Trace(Event::ShareRefused { tp: self.tp }));
+                    return self.respond_when_committed(at, reply, fx);
+                }
                 fx.push(HostEffect::Append { records: vec![encoded] });
-                self.commits.append(vec![record], (token, Ok(state)));
+                self.commits.append(vec![record], reply);
             }
-            unchanged => self.respond_when_committed(at, (token, unchanged.map(|(_, state)| state)), fx),
+            unchanged => {
+                let response = unchanged.map(|(_, state)| state);
+                self.respond_when_committed(at, Reply { token, response, has_record: false }, fx);
+            }
         }
     }
 
@@ -312,7 +344,7 @@ impl Machine for ShareCoordinator {
         for reply in replies {
             match applied {
                 Ok(()) => self.respond_when_committed(at, reply, fx),
-                Err(error) => fail(reply.0, error, fx),
+                Err(error) => fail(reply.token, error, fx),
             }
         }
     }
@@ -322,8 +354,13 @@ impl Machine for ShareCoordinator {
         self.respond_to_committed(fx);
     }
 
+    fn held(&mut self) -> Option<&mut HeldResponses<ShareResponse>> {
+        Some(&mut self.held)
+    }
+
     fn broken_invariant(&self, unanswered: usize) -> Option<&'static str> {
-        (self.commits.waiting().len() != unanswered).then_some("each request that waits will get a response")
+        (self.commits.waiting().len() + self.held.waiting() != unanswered)
+            .then_some("each request that waits will get a response")
     }
 
     fn next_timer(&self) -> Option<Millis> {
@@ -331,13 +368,14 @@ impl Machine for ShareCoordinator {
     }
 
     fn tick(&mut self, at: &StepContext<'_>, fx: &mut Effects) {
-        if let Some((token, _)) = self.commits.next_late(at.now) {
+        if let Some(Reply { token, .. }) = self.commits.next_late(at.now) {
             fail(token, coordinator_error(ResponseError::RequestTimedOut), fx);
         }
     }
 
-    fn resign(self, fx: &mut Effects) {
-        self.commits.give_up().for_each(|(token, _)| fail(token, ResponseError::NotCoordinator, fx));
+    fn resign(mut self, fx: &mut Effects) {
+        self.held.refuse(fx);
+        self.commits.give_up().for_each(|reply| fail(reply.token, ResponseError::NotCoordinator, fx));
     }
 }
 

@@ -16,7 +16,7 @@ fn leads(epoch: i32, metadata_offset: i64, end: i64) -> Value {
     with_state(apply, Some(1), epoch)
 }
 
-fn created(topic: &str) -> Vec<Line> {
+pub(super) fn created(topic: &str) -> Vec<Line> {
     let mut lines = Vec::new();
     let create = json!({"e": "create", "topic": topic, "min_isr": 1, "unclean": false, "metadata_offset": 3});
     add(
@@ -33,14 +33,14 @@ fn created(topic: &str) -> Vec<Line> {
     lines
 }
 
-fn store(lines: &mut Vec<Line>, step: Value, leader_epoch: i32, end: i64) {
+pub(super) fn store(lines: &mut Vec<Line>, step: Value, leader_epoch: i32, end: i64) {
     let append =
         json!({"e": "produce", "leader_epoch": leader_epoch, "base_offset": end - 1, "log_end": end, "acks": 1});
     add(lines, 1, [step, append, json!({"e": "high-watermark", "high_watermark": end})]);
 }
 
 /// The node comes back with only its first record, and leads in epoch 2.
-fn cut_power(lines: &mut Vec<Line>) {
+pub(super) fn cut_power(lines: &mut Vec<Line>) {
     let log = json!({"tp": OFFSETS, "log_end": 1, "high_watermark": 1, "epochs": [{"epoch": 0, "start": 0}]});
     add(
         lines,
@@ -56,7 +56,7 @@ fn cut_power(lines: &mut Vec<Line>) {
     );
 }
 
-fn clean() -> Value {
+pub(super) fn clean() -> Value {
     json!({"e": "clean", "below": 2, "tombstones": 0, "aborts": 0, "commits": 0, "first_commits": false})
 }
 

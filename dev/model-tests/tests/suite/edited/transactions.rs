@@ -5,7 +5,7 @@ use bellwether_oracle::reader::runs_of;
 use super::*;
 
 /// The partition that the transaction writes to.
-const OUTPUT: TopicPartition = TopicPartition { topic: TopicId(10), partition: 0 };
+pub(super) const OUTPUT: TopicPartition = TopicPartition { topic: TopicId(10), partition: 0 };
 const STATE: TopicPartition = TopicPartition { topic: TopicId(8), partition: 0 };
 
 fn bad_trace(id: &str) -> Vec<Line> {
@@ -18,7 +18,7 @@ fn first(lines: &[Line], name: &str) -> usize {
 }
 
 /// A transaction with one record is aborted, and then read. Returns the events before the first of this name.
-fn abort_until(name: &str) -> Vec<Line> {
+pub(super) fn abort_until(name: &str) -> Vec<Line> {
     let lines = bad_trace("txn.read-aborted-list");
     lines[..first(&lines, name)].to_vec()
 }

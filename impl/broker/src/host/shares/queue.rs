@@ -8,7 +8,7 @@ use std::sync::atomic::Ordering;
 use bellwether_core::share::{Acknowledgement, ShareEffect, ShareLeader, ShareRequest};
 use bellwether_core::{Millis, Token};
 use bellwether_env::time;
-use bellwether_trace::TopicPartition;
+use bellwether_trace::{Event, TopicPartition};
 use bellwether_wire::ResponseError;
 use parking_lot::Mutex;
 use tokio::sync::{Notify, oneshot};
@@ -162,14 +162,24 @@ impl Shares {
     fn configure(&self, group: &str, state: &mut State) {
         let image = self.metadata.image.read();
         if std::mem::replace(&mut state.configured, image.offset()) != image.offset() {
+            let was_read_committed = state.settings.machine.read_committed;
             state.settings = GroupSettings::of(&self.metadata.runtime.config, &image, group);
             state.leader.configure(state.settings.machine);
+            if state.settings.machine.read_committed != was_read_committed {
+                self.trace_isolation(group, &state.settings);
+            }
         }
+    }
+
+    fn trace_isolation(&self, group: &str, settings: &GroupSettings) {
+        let read_committed = settings.machine.read_committed;
+        self.metadata.runtime.record([Event::ShareConfigure { group: group.to_owned(), read_committed }]);
     }
 
     fn start(self: &Arc<Self>, group: &str) -> Arc<Queue> {
         let (config, image) = (&self.metadata.runtime.config, self.metadata.image.read());
         let settings = GroupSettings::of(config, &image, group);
+        self.trace_isolation(group, &settings);
         let leader = ShareLeader::new(group, settings.machine, config.rules);
         let (acknowledging, fetching, connections) = Default::default();
         let (configured, planned) = (image.offset(), 0);

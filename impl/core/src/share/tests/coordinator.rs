@@ -157,6 +157,34 @@ fn nothing_is_answered_before_the_log_is_committed() {
 }
 
 #[test]
+fn a_response_without_a_record_waits_until_the_leadership_is_confirmed() {
+    for (key, request, response) in [
+        (key(1), Summary, Ok(None)),
+        (key(1), Delete, Ok(None)),
+        (key(1), Read { leader_epoch: 3 }, Err(InvalidRequest)),
+        (key(0), Initialize { state_epoch: 2, start: Some(5) }, Ok(None)),
+        (key(0), Initialize { state_epoch: 1, start: None }, Err(FencedStateEpoch)),
+    ] {
+        let (mut w, mut fx) = (World::new(), Vec::new());
+        w.coordinator.held().unwrap().require_confirmation(true);
+        assert_eq!(w.ask_about(key.clone(), request.clone()), None, "{request:?}");
+        let held = w.coordinator.held().unwrap();
+        held.release(held.begin_round().unwrap(), &mut fx);
+        assert_eq!(replies(fx), [response]);
+
+        w.ask_about(key, request);
+        assert_eq!(w.fail_over(), [Err(NotCoordinator)]);
+    }
+}
+
+#[test]
+fn a_response_with_a_record_needs_no_confirmation() {
+    let mut w = World::new();
+    w.coordinator.held().unwrap().require_confirmation(true);
+    assert_eq!(w.ask(write(6, 0, &[])), Some(Ok(None)));
+}
+
+#[test]
 fn a_failed_append_changes_nothing() {
     let mut w = World::new();
     let before = w.state();
