@@ -3,20 +3,21 @@
 use std::collections::BTreeSet;
 
 use bellwether_model::groups::mutants::extended;
-use bellwether_model::groups::scopes::{BASE, resubscribing};
-use bellwether_model::groups::{Action, Bound, SmallGroups};
+use bellwether_model::groups::properties::holds;
+use bellwether_model::groups::scopes::{BASE, cooperative, deposing, resubscribing};
+use bellwether_model::groups::{Action, Bound, DeposedStep, SmallGroups};
 use bellwether_model::rules::Rules as ModelRules;
 use bellwether_model_tests::model_based::groups::ExtendedPath;
-use bellwether_model_tests::model_based::groups::choices::{bound, forbidden, random, unrestricted};
-use bellwether_trace::Rule;
+use bellwether_model_tests::model_based::groups::choices::{bound, deposed_bound, forbidden, random, unrestricted};
+use bellwether_trace::{Invariant, Rule};
 
 use super::{accepted, accepted_and_replayed, check_each};
 
-/// Asserts that each kind of action changes the state in one of these paths.
+/// Asserts that each kind of action changes the state in one of these paths. A deposed coordinator has its own test.
 fn assert_every_action(paths: &[ExtendedPath]) {
     let steps = paths.iter().flat_map(|path| &path.steps).filter(|step| step.before != step.after);
     let taken = BTreeSet::from_iter(steps.map(|step| Action::ALL_NAMES[step.action.kind()]));
-    assert_eq!(taken, BTreeSet::from(Action::ALL_NAMES));
+    assert_eq!(taken, Action::ALL_NAMES.into_iter().filter(|name| *name != "deposed").collect());
 }
 
 #[test]
@@ -34,6 +35,105 @@ fn paths_with_choices_that_the_core_lacks_are_accepted() {
         let path = unrestricted(SmallGroups::new(bound(seed)), seed);
         accepted(&path, ModelRules::ALL).map(|_| path)
     }));
+}
+
+#[test]
+fn paths_with_a_deposed_coordinator_are_accepted_and_replayed() {
+    let paths = check_each(0..200, |seed| {
+        let path = random(SmallGroups::new(deposed_bound(seed)), seed);
+        accepted_and_replayed(&path).map(|_| path)
+    });
+    let kinds = paths.iter().flat_map(|path| path.actions()).filter_map(|action| match action {
+        Action::Deposed(step) => Some(Action::NAMES[step.action().kind()]),
+        _ => None,
+    });
+    assert_eq!(BTreeSet::from_iter(kinds), ["heartbeat", "join", "sync", "expire", "complete-join"].into());
+}
+
+#[test]
+fn the_oracle_rejects_a_stale_read_and_the_core_holds_it() {
+    let (member, partition) = (0, 0);
+    let joins = [
+        Action::Join { member },
+        Action::CompleteJoin,
+        Action::Receive { member },
+        Action::Sync { member, target: Some([1, 1]) },
+        Action::Replicate,
+        Action::Receive { member },
+    ];
+    let commits = [
+        Action::Resume { member, partition },
+        Action::Process { member, partition },
+        Action::Commit { member, partition },
+        Action::Replicate,
+    ];
+    let actions = [
+        &[Action::Enter { member }][..],
+        &joins,
+        &[Action::Depose { keep: 0 }, Action::Load],
+        &commits,
+        &[Action::Leave { member }, Action::Replicate, Action::Enter { member }],
+        &joins,
+        &[Action::ResumeDeposed { member, partition }],
+    ];
+    let mut model = SmallGroups::new(Bound { consumer: false, records: 1, leaves: 1, failovers: 1, ..BASE });
+    model.config.rules = ModelRules::ALL.without(Rule::OffsetsFetchCurrent);
+    let path = ExtendedPath::of(model, actions.concat()).unwrap();
+    assert!(path.steps.last().unwrap().after.stale_read);
+    let rejected = super::verdict(&path, ModelRules::ALL).rejected_at.and_then(|at| at.id);
+    assert_eq!(rejected.as_deref(), Some(Rule::OffsetsFetchCurrent.id()));
+    assert_eq!(super::refused_at_last_step(&path), Ok(()));
+}
+
+/// The bound is too large for a search in a test.
+#[test]
+fn a_deposed_coordinator_that_completes_joins_gives_a_partition_two_owners() {
+    let at_the_leaders = [
+        // Generation 1 gives the partition to client 1, which does not ask for it yet.
+        Action::Enter { member: 0 },
+        Action::Enter { member: 1 },
+        Action::Join { member: 0 },
+        Action::Join { member: 1 },
+        Action::CompleteJoin,
+        Action::Receive { member: 0 },
+        Action::Receive { member: 1 },
+        Action::Sync { member: 0, target: Some([2, 0]) },
+        Action::Replicate,
+        Action::Receive { member: 0 },
+        // The successor's generation 2 gives it to client 0.
+        Action::Depose { keep: 0 },
+        Action::Load,
+        Action::Enter { member: 2 },
+        Action::Join { member: 2 },
+        Action::Heartbeat { member: 0, target: None },
+        Action::Heartbeat { member: 1, target: None },
+        Action::Join { member: 0 },
+        Action::Join { member: 1 },
+        Action::Lose { member: 1 },
+        Action::Receive { member: 0 },
+        Action::Sync { member: 0, target: Some([1, 0]) },
+        Action::Replicate,
+        Action::Receive { member: 0 },
+    ];
+    // Client 1 gets its old partition, and keeps it in the deposed coordinator's own generation 2.
+    let at_the_deposed = [
+        DeposedStep::Join(1),
+        DeposedStep::Sync(1),
+        DeposedStep::Expire(0),
+        DeposedStep::Heartbeat(1),
+        DeposedStep::Join(1),
+    ];
+    let bound = cooperative(Bound { members: 3, joins: 3, partitions: 1, lost: 1, ..BASE });
+    let mut model = SmallGroups::new(deposing(5, bound));
+    model.config.rules = ModelRules::ALL.without(Rule::GroupMissedGeneration);
+    let actions = at_the_leaders.into_iter().chain(at_the_deposed.map(Action::Deposed));
+    let mut path = ExtendedPath::of(model, actions).unwrap();
+    assert!(!holds(Invariant::OneOwner, &path.steps.last().unwrap().after, &path.model.config));
+    #[cfg(any(debug_assertions, feature = "mutants"))]
+    assert_eq!(super::replayed(&path, bellwether_core::Rules::without(Rule::GroupMissedGeneration)), Ok(()));
+
+    path.steps.truncate(at_the_leaders.len() + 1);
+    assert_eq!(super::refused_at_last_step(&path), Ok(()));
 }
 
 /// Random paths rarely reach this situation.
