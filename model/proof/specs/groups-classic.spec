@@ -9,6 +9,9 @@
 # same number again. That does no harm, because clients get their partitions only when the assignment is committed. A
 # generation in which any client reads is never lost, and it has one assignment.
 #
+# A deposed coordinator goes on responding from memory. It commits nothing more, so it can only repeat what was committed
+# in its time. That does no harm in a SyncGroup, but OffsetFetch needs the rule `offsets.fetch-current`.
+#
 # The theorem at the end is about the requests and responses. The ghosts under "What clients send and are told" record
 # them, so a coordinator that stores nothing, or something else than it was sent, does not satisfy it.
 #
@@ -37,7 +40,7 @@ variables g: Generation
 variables o: Offset
 variables v: Version
 variables n: Serial
-variables responds: bool
+variables responds, deposed: bool
 
 fixed place(Client): Member
 client fixed gives(Assignment, Member, Partition)
@@ -62,6 +65,10 @@ state stored_present(Version, Client)
 state stored_assigned(Version, Member, Partition)
 state stored_offset(Version, Partition): Offset
 state last_serial: Serial
+
+# What any of the deposed coordinators remembers as committed.
+state deposed_offset(Partition, Offset)
+state deposed_assigns(Client, Generation, Partition)
 
 # A client reads these partitions in this generation.
 client state reads(Client, Generation, Partition)
@@ -126,8 +133,12 @@ action replicate(v) {
 }
 
 # Another broker becomes the coordinator, and loads a log that ends with this version. Waiting responses are lost.
+# The old coordinator keeps its memory.
 action fail_over(v) {
     require live(v)
+    deposed_offset(p, o) := deposed_offset(p, o) or o = stored_offset(0, p)
+    deposed_assigns(c, g, p) := deposed_assigns(c, g, p)
+        or stable and loaded = 0 and g = current_generation and assigned(place(c), p)
     pending(v2) := pending(v2) and v2 <= v
     end := v
     loaded := v
@@ -166,6 +177,7 @@ procedure new_member_id(c) {
     }
     assume "Classic: the coordinator never gives out a member id twice." {
         remove offset_commit(c, g, p, o)
+        deposed_assigns(c, g, p) := false
     }
     do drop_response(c)
     present(c) := true
@@ -242,6 +254,12 @@ action respond_to_sync(c, g) {
     awaited(c) := if loaded != 0 and (rule group.sync-committed) then end else 0
 }
 
+# A deposed coordinator responds to a SyncGroup of the generation in which its group was stable.
+action deposed_sync(c, g) {
+    sync_response(c, g2, p) := g2 = g and deposed_assigns(c, g, p)
+    awaited(c) := 0
+}
+
 # ---- Clients ----
 
 # A client receives its assignment, and starts to read.
@@ -306,12 +324,16 @@ action drop_commit_response(n) {
     commit_awaits(n) := 0
 }
 
-# OffsetFetch returns the offset o to any client. 0 stands for none.
-action fetch_offset(v, p, o) {
-    require live(v) and o = stored_offset(v, p)
+# A coordinator reads the offset o for any client's OffsetFetch. 0 stands for none. The request was sent before this
+# step, and the response may arrive at any time after it.
+action fetch_offset(v, p, o, deposed) {
+    require live(v) and if deposed then deposed_offset(p, o) else o = stored_offset(v, p)
     rule offsets.fetch-committed: v = 0
+    rule offsets.fetch-current: not deposed
     returned_after(n, p, o) := returned_after(n, p, o) or exists o2: confirmed(n, p, o2)
-    confirmed(written(v, p), p, o) := true
+    if not deposed {
+        confirmed(written(v, p), p, o) := true
+    }
 }
 
 # The offsets expire.
@@ -365,12 +387,14 @@ define granted(v, c, g, p) = g <= stored_generation(v)
     and forall v2: live(v2) and stored_generation(v2) = g -> stored_assigned(v2, place(c), p)
 # If the generation is the current one, the coordinator's memory agrees.
 define remembered(c, g, p) = g = current_generation -> not completing and (present(c) -> assigned(place(c), p))
-define offered(c, g, p) = owned(c, g, p) or sync_response(c, g, p)
+define offered(c, g, p) = owned(c, g, p) or sync_response(c, g, p) or deposed_assigns(c, g, p)
 
 lemma clients {
     # A SyncGroup response waits for a version that grants its partitions.
     invariant response_granted: forall c, g, p:
         sync_response(c, g, p) -> granted(awaited(c), c, g, p) and remembered(c, g, p)
+    # A deposed coordinator hands out only what the committed log grants.
+    invariant deposed_granted: forall c, g, p: deposed_assigns(c, g, p) -> granted(0, c, g, p) and remembered(c, g, p)
     # So a client is given only what the committed log grants.
     invariant client_granted: forall c, g, p: owned(c, g, p) -> granted(0, c, g, p)
     # A client reads only what it was given.
@@ -401,14 +425,19 @@ lemma offsets {
 }
 
 # Only the member that holds a partition can commit for it. Once a client is told that its commit has succeeded, every
-# OffsetFetch returns that offset or the offset of a later commit, until the offsets of the empty group expire.
+# later OffsetFetch returns that offset or the offset of a later commit, until the offsets of the empty group expire.
+# This holds although deposed coordinators go on responding.
 theorem groups(n, p, o) {
-    assumes "The committed part of the offsets partition survives, and a replaced coordinator no longer responds."
+    assumes "The committed part of the offsets partition survives, and a new coordinator reads offsets from all of it."
+        "An uncommitted batch that one failover has lost does not come back in a later one."
+    assumes "A coordinator that has a successor can commit no new record, and cannot confirm that it has none. How a"
+        "coordinator confirms that is not part of the proof."
     assumes "There are no transactions, subscriptions do not change, and no group mixes the two protocols."
     assumes "Only members commit: no administrator sets or deletes offsets, or deletes the group."
     proves assignment.assigned-once
     proves assignment.one-owner
     proves offsets.by-owner
+    proves offsets.no-stale-read
 
     # Two clients are given a partition in the same generation only if they share an instance id.
     corollary one_owner: forall c, c2, g: owned(c, g, p) and owned(c2, g, p) -> place(c) = place(c2)

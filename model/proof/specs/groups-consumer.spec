@@ -10,6 +10,9 @@
 # *version* of the group for the committed log, and one after each uncommitted batch. A response waits until its version
 # is committed. Clients therefore know only what every later coordinator knows too.
 #
+# A deposed coordinator goes on responding from memory. It commits nothing more, so it can only repeat what was committed
+# in its time. That does no harm in a heartbeat, but OffsetFetch needs the rule `offsets.fetch-current`.
+#
 # The theorem at the end is about the requests and responses. The ghosts under "What clients send and are told" record
 # them, so a coordinator that stores nothing, or something else than it was sent, does not satisfy it.
 #
@@ -36,7 +39,7 @@ variables e: Epoch
 variables o: Offset
 variables v: Version
 variables n: Serial
-variables reported, reconciles, responds: bool
+variables reported, reconciles, responds, deposed: bool
 
 fixed place(Client): Member
 
@@ -57,6 +60,11 @@ state since(Version, Member, Partition): Epoch
 state stored_offset(Version, Partition): Offset
 state last_serial: Serial
 define holds(v, m, p) = assigned(v, m, p) or revoking(v, m, p)
+
+# What any of the deposed coordinators remembers as committed.
+state deposed_offset(Partition, Offset)
+state deposed_epoch(Client, Epoch)
+state deposed_holds(Client, Epoch, Partition)
 
 # A client knows an epoch, reads some partitions, and was last given an assignment that may differ from them.
 client state known_epoch(Client): Epoch
@@ -130,9 +138,15 @@ action replicate(v) {
     end := if end = v then 0 else end
 }
 
+define is_in_epoch(c, e) = present(0, c) and e != 0 and e = member_epoch(0, place(c))
+
 # Another broker becomes the coordinator, and loads a log that ends with this version. Waiting responses are lost.
+# The old coordinator keeps its memory.
 action fail_over(v) {
     require live(v)
+    deposed_offset(p, o) := deposed_offset(p, o) or o = stored_offset(0, p)
+    deposed_epoch(c, e) := deposed_epoch(c, e) or is_in_epoch(c, e)
+    deposed_holds(c, e, p) := deposed_holds(c, e, p) or is_in_epoch(c, e) and holds(0, place(c), p)
     pending(v2) := pending(v2) and v2 <= v
     end := v
     heartbeat_response(c, e) := heartbeat_response(c, e) and awaited(c) = 0
@@ -245,15 +259,19 @@ procedure reconcile(c, reported, s, e) {
     }
 }
 
-# The coordinator accepts a heartbeat with the epoch e, and responds with the member's epoch and assignment. An older
-# epoch is accepted in case a response was lost, but only from a client that reads nothing beyond what it holds.
-action heartbeat(c, e, reported, s, reconciles, e2) {
+procedure send_heartbeat(c, e, reported, s) {
     assume "KIP-848: a heartbeat has the last epoch that the client has received. If it lists partitions, the client"
            "has applied its last assignment, and lists exactly the partitions that it reads." {
         require e = known_epoch(c)
         require reported -> forall p: p in s <-> reads(c, p)
         rule member.reconciled-owned: reported -> forall p: given(c, p) <-> reads(c, p)
     }
+}
+
+# The coordinator accepts a heartbeat with the epoch e, and responds with the member's epoch and assignment. An older
+# epoch is accepted in case a response was lost, but only from a client that reads nothing beyond what it holds.
+action heartbeat(c, e, reported, s, reconciles, e2) {
+    do send_heartbeat(c, e, reported, s)
     require present(end, c)
     rule member.epoch: e = 0 or e = member_epoch(end, place(c))
         or e < member_epoch(end, place(c))
@@ -265,6 +283,17 @@ action heartbeat(c, e, reported, s, reconciles, e2) {
     heartbeat_response(c, e3) := e3 = member_epoch(end, place(c))
     response_assigns(c, p) := assigned(end, place(c), p)
     awaited(c) := if rule coordinator.reply-committed then end else 0
+}
+
+# A deposed coordinator accepts a heartbeat by the same rules, and responds with the epoch e2 and the partitions s2.
+action deposed_heartbeat(c, e, reported, s, e2, s2) {
+    do send_heartbeat(c, e, reported, s)
+    require deposed_epoch(c, e2) and forall p: p in s2 -> deposed_holds(c, e2, p)
+    rule member.epoch: e = 0 or e = e2
+        or e < e2 and ((rule member.previous-owned) -> reported and forall p: p in s -> deposed_holds(c, e2, p))
+    heartbeat_response(c, e3) := e3 = e2
+    response_assigns(c, p) := p in s2
+    awaited(c) := 0
 }
 
 # The coordinator handles a heartbeat for which the client no longer waits. It may report anything.
@@ -349,12 +378,16 @@ action drop_commit_response(n) {
     commit_awaits(n) := 0
 }
 
-# OffsetFetch returns the offset o to any client. 0 stands for none.
-action fetch_offset(v, p, o) {
-    require live(v) and o = stored_offset(v, p)
+# A coordinator reads the offset o for any client's OffsetFetch. 0 stands for none. The request was sent before this
+# step, and the response may arrive at any time after it.
+action fetch_offset(v, p, o, deposed) {
+    require live(v) and if deposed then deposed_offset(p, o) else o = stored_offset(v, p)
     rule offsets.fetch-committed: v = 0
+    rule offsets.fetch-current: not deposed
     returned_after(n, p, o) := returned_after(n, p, o) or exists o2: confirmed(n, p, o2)
-    confirmed(written(v, p), p, o) := true
+    if not deposed {
+        confirmed(written(v, p), p, o) := true
+    }
 }
 
 # The offsets expire.
@@ -425,6 +458,8 @@ lemma clients {
     invariant response_granted: forall c, e, p:
         heartbeat_response(c, e) and (reads(c, p) or given(c, p) or response_assigns(c, p))
         -> had(awaited(c), c, e, p)
+    # What a deposed coordinator remembers is in the history of the committed log.
+    invariant deposed_granted: forall c, e, p: deposed_holds(c, e, p) -> had(0, c, e, p)
     # A client reads only partitions that it has in the epoch that it knows.
     invariant reads_owned: forall c, p: reads(c, p) or given(c, p) -> owned(c, known_epoch(c), p)
     # So each commit in flight is for a partition that its sender had in the commit's epoch.
@@ -451,14 +486,19 @@ lemma offsets {
 }
 
 # Only the member that holds a partition can commit for it. Once a client is told that its commit has succeeded, every
-# OffsetFetch returns that offset or the offset of a later commit, until the offsets of the empty group expire.
+# later OffsetFetch returns that offset or the offset of a later commit, until the offsets of the empty group expire.
+# This holds although deposed coordinators go on responding.
 theorem groups(n, p, o) {
-    assumes "The committed part of the offsets partition survives, and a replaced coordinator no longer responds."
+    assumes "The committed part of the offsets partition survives, and a new coordinator reads offsets from all of it."
+        "An uncommitted batch that one failover has lost does not come back in a later one."
+    assumes "A coordinator that has a successor can commit no new record, and cannot confirm that it has none. How a"
+        "coordinator confirms that is not part of the proof."
     assumes "There are no transactions, subscriptions do not change, and no group mixes the two protocols."
     assumes "Only members commit: no administrator sets or deletes offsets, or deletes the group."
     proves assignment.assigned-once
     proves assignment.one-owner
     proves offsets.by-owner
+    proves offsets.no-stale-read
 
     # Two clients have a partition in the same epoch only if they share an instance id.
     corollary one_owner: forall c, c2, e: owned(c, e, p) and owned(c2, e, p) -> place(c) = place(c2)

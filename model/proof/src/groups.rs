@@ -22,7 +22,8 @@ use crate::tie::{Calls, Check, Step, Tie, names};
 
 names!(Shared {
     sorts: client, member, partition, offset, version, serial;
-    symbols: place, pending, end, stored_offset, last_serial, awaited, commit_response, commit_awaits, offset_commit;
+    symbols: place, pending, end, stored_offset, last_serial, awaited, commit_response, commit_awaits, offset_commit,
+        deposed_offset;
     actions: begin_batch, replicate, fail_over, send_commit, accept_commit, confirm, drop_commit_response,
         fetch_offset, expire_offsets;
 });
@@ -51,9 +52,7 @@ trait Protocol: Sized + Send + Sync + 'static {
     fn map(tie: &GroupTie<Self>, node: &Node, out: &mut Structure);
 
     /// Like [`Tie::unmapped`].
-    fn unmapped(_: &GroupTie<Self>) -> Option<usize> {
-        None
-    }
+    fn unmapped(tie: &GroupTie<Self>) -> Vec<usize>;
 }
 
 /// The ties for the bounds with this protocol.
@@ -185,7 +184,7 @@ impl<P> GroupTie<P> {
                 let fetched = after.state.client(member).positions[usize::from(partition)];
                 let is_committed = fetched == before.state.committed.offsets[usize::from(partition)].offset;
                 let version = if is_committed { 0 } else { before.end() };
-                calls.push(names.fetch_offset, &[version, partition.into(), fetched.into()]);
+                calls.push(names.fetch_offset, &[version, partition.into(), fetched.into(), false.into()]);
             }
             Action::Retain => calls.push(names.expire_offsets, &[after.serial]),
             Action::Failover { keep } => calls.push(names.fail_over, &[before.version(keep)]),
@@ -284,8 +283,8 @@ impl<P: Protocol> Tie for GroupTie<P> {
         P::map(self, node, out);
     }
 
-    fn unmapped(&self) -> Option<usize> {
-        P::unmapped(self)
+    fn unmapped(&self) -> Vec<usize> {
+        [vec![self.shared.deposed_offset], P::unmapped(self)].concat()
     }
 
     fn identify(&self, node: &Node, out: &mut Vec<u8>) {

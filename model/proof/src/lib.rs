@@ -15,7 +15,8 @@
 //! | `parse.rs`, `spec.rs` | reads a specification; the result |
 //! | `smt.rs`, `solver.rs`, `proof.rs` | the obligations; Z3 and cvc5; the result for each theorem |
 //! | `counterexample.rs` | a small counterexample to induction, in words |
-//! | `mutation.rs` | the specifications with one guard or update removed |
+//! | `forbidden.rs` | the histories for which a theorem must be false |
+//! | `mutation.rs` | the specifications with one guard or update removed, or with one condition replaced |
 //! | `structure.rs`, `evaluate.rs` | a finite state; formulas and actions in it |
 //! | `tie.rs` | the search that compares a model with a specification |
 //! | `replication.rs`, `groups.rs`, `quorum.rs`, `transactions.rs` | for each model, the map of its states and the explanation of its steps |
@@ -26,6 +27,7 @@
 
 mod counterexample;
 mod evaluate;
+mod forbidden;
 mod groups;
 mod idempotence;
 mod mutation;

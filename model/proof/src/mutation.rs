@@ -1,9 +1,11 @@
-//! Tests the specifications by mutation: removes one guard or update, and asks whether a proof then fails.
+//! Tests the specifications by mutation. A mutant lacks one guard or update, or has a truth value in place of one
+//! condition on which the meaning of a theorem depends.
 //!
-//! A mutant that is still proved shows one of two things. The theorems do not need that part, or they say less than
-//! their words do. `tests/prove/not-needed.txt` has a reason for each such mutant.
+//! A mutant must break a proof, or allow a forbidden history. Otherwise the theorems do not need that part, or they say
+//! less than their words do. `tests/prove/not-needed.txt` has a reason for each such mutant.
 
-use std::collections::BTreeSet;
+use std::cmp::Reverse;
+use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
 use bellwether_model::rules::Rules;
@@ -11,25 +13,34 @@ use bellwether_model::rules::Rules;
 use crate::counterexample::small_sizes;
 use crate::smt::{self, Obligation};
 use crate::solver::{Answer, Solver};
-use crate::spec::{Expr, Spec, Statement};
-use crate::theorems::SPECS;
+use crate::spec::{Condition, Expr, Kind, Spec, Statement};
+use crate::theorems::{SOURCES, SPECS};
+use crate::{forbidden, parse};
 
 /// The solver's time for a question in the first round. A mutant often breaks several obligations, and a solver finds
 /// some counterexamples much sooner than others.
 const FIRST_ROUND: Duration = Duration::from_secs(2);
 
-/// A specification without one of its parts. An `if` loses its condition, so that the first branch is always taken.
+/// A specification with one change.
 #[derive(Clone)]
 pub struct Mutation<'a> {
     /// Such as `quorum.lead: require candidate(l)`. A part with the same text as an earlier one gets a number.
     pub name: String,
     spec: &'a Spec,
-    part: usize,
+    forbidden: &'a str,
+    edit: Edit<'a>,
+}
+
+#[derive(Clone, Copy)]
+enum Edit<'a> {
+    /// Removes one of [`Spec::parts`]. An `if` loses its condition, so that the first branch is always taken.
+    Remove(usize),
+    Replace(&'a Condition, bool),
 }
 
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum MutationResult {
-    /// The obligation with this name has a counterexample.
+    /// Names an obligation that has a counterexample, or a forbidden history that the mutant allows.
     Refuted(String),
     /// The solver has confirmed every obligation that the mutation can change.
     Proved,
@@ -39,22 +50,25 @@ pub enum MutationResult {
 
 /// The mutations of all specifications.
 pub fn mutations() -> Vec<Mutation<'static>> {
-    SPECS.iter().flat_map(mutations_of).collect()
+    SPECS.iter().zip(SOURCES).flat_map(|(spec, source)| mutations_of(spec, source.forbidden)).collect()
 }
 
-pub(crate) fn mutations_of(spec: &Spec) -> Vec<Mutation<'_>> {
+pub(crate) fn mutations_of<'a>(spec: &'a Spec, forbidden: &'a str) -> Vec<Mutation<'a>> {
     let mut parts = BTreeSet::new();
     spec.actions.iter().for_each(|action| collect_parts(&action.body, &mut parts));
-    let mutation = |&part: &usize| {
-        let (owner, text) = (&spec.parts[part].owner, &spec.parts[part].text);
-        let is_alike = |other: &&usize| spec.parts[**other].owner == *owner && spec.parts[**other].text == *text;
-        let number = match parts.range(..part).filter(is_alike).count() {
-            0 => String::new(),
-            earlier => format!(" ({})", earlier + 1),
+    let removal = |part: usize| (format!("{}: {}", spec.parts[part].owner, spec.parts[part].text), Edit::Remove(part));
+    let replacements = spec.conditions.iter().flat_map(|condition| {
+        [false, true].map(|value| (format!("{} as {value}", condition.name), Edit::Replace(condition, value)))
+    });
+    let mut counts = BTreeMap::new();
+    let mutation = |(name, edit): (String, _)| {
+        let number = match *counts.entry(name.clone()).and_modify(|count| *count += 1).or_insert(1) {
+            1 => String::new(),
+            count => format!(" ({count})"),
         };
-        Mutation { name: format!("{}.{owner}: {text}{number}", spec.name), spec, part }
+        Mutation { name: format!("{}.{name}{number}", spec.name), spec, forbidden, edit }
     };
-    parts.iter().map(mutation).collect()
+    parts.into_iter().map(removal).chain(replacements).map(mutation).collect()
 }
 
 /// Collects the parts that have an effect while all rules hold. The others only describe the mutants of rules.
@@ -107,11 +121,28 @@ impl Changes {
 }
 
 impl Mutation<'_> {
+    fn removes(&self, part: usize) -> bool {
+        matches!(self.edit, Edit::Remove(removed) if removed == part)
+    }
+
+    /// Whether the mutation changes what a theorem says, and not only the protocol.
+    fn changes_meaning(&self) -> bool {
+        let is_ghost = |symbol: usize| self.spec.symbols[symbol].kind == Kind::Ghost;
+        let is_removed_history = |statement: &Statement| match statement {
+            Statement::Part(part, body) if self.removes(*part) => {
+                matches!(body[..], [Statement::Assign { symbol, .. }] if is_ghost(symbol))
+            }
+            _ => false,
+        };
+        let mut statements = self.spec.actions.iter().flat_map(|action| &action.body);
+        matches!(self.edit, Edit::Replace(..)) || statements.any(|each| each.contains(&is_removed_history))
+    }
+
     /// Removes the part from these statements, and follows its effect through the statements after it.
     fn remove(&self, statements: &mut [Statement], changes: &mut Changes) {
         for statement in statements {
             match statement {
-                Statement::Part(part, body) if *part == self.part => {
+                Statement::Part(part, body) if self.removes(*part) => {
                     if let [Statement::If(condition, ..)] = &mut body[..] {
                         (*condition, changes.is_general) = (Expr::Bool(true), true);
                         continue;
@@ -141,6 +172,9 @@ impl Mutation<'_> {
 
     /// The mutated specification, and those of its obligations that the original's proof does not settle.
     pub(crate) fn mutant(&self) -> (Spec, Vec<Obligation>) {
+        if let Edit::Replace(condition, value) = self.edit {
+            return self.replaced(condition, value);
+        }
         let (mut mutant, mut changes) = (self.spec.clone(), Vec::new());
         for action in &mut mutant.actions {
             let mut of_action = Changes::default();
@@ -152,9 +186,33 @@ impl Mutation<'_> {
         (mutant, obligations)
     }
 
-    /// Asks the solver, one question at a time, until an obligation fails. The original must be proved.
+    fn replaced(&self, condition: &Condition, value: bool) -> (Spec, Vec<Obligation>) {
+        let original = self.spec;
+        let mutant = parse::parse_mutant(&original.name, &original.text, Some((condition.tokens.clone(), value)))
+            .expect("a truth value has the type of a condition");
+        let has_new_goal = |each: &Obligation| each.goal(&mutant).body != each.goal(original).body;
+        let has_new_action =
+            |each: &Obligation| each.action.is_some_and(|nth| mutant.actions[nth].body != original.actions[nth].body);
+        let mut obligations = smt::obligations(&mutant, mutant.lemmas.len());
+        // From this lemma on, each obligation assumes an invariant that has changed.
+        let first_changed = obligations.iter().copied().find(has_new_goal).map_or(usize::MAX, |each| each.lemma);
+        obligations.retain(|each| each.lemma >= first_changed || has_new_action(each));
+        // Those that are most likely to fail come first.
+        obligations.sort_by_cached_key(|each| {
+            (!each.goal(&mutant).is_corollary, !has_new_goal(each), !has_new_action(each), Reverse(each.lemma))
+        });
+        (mutant, obligations)
+    }
+
+    /// Asks the solver, one question at a time, until an obligation fails. The original must be proved, and must
+    /// reject its forbidden histories.
     pub fn check(&self, solver: &Solver) -> MutationResult {
         let ((mutant, mut open), mut undecided) = (self.mutant(), None);
+        if self.changes_meaning()
+            && let Err(why) = forbidden::check(&mutant, self.forbidden)
+        {
+            return MutationResult::Refuted(why);
+        }
         for solver in [&Solver { timeout: solver.timeout.min(FIRST_ROUND), ..solver.clone() }, solver] {
             undecided = None;
             for obligation in std::mem::take(&mut open) {

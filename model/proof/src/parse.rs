@@ -1,11 +1,14 @@
 //! Reads a specification: its declarations. `model/proof/README.md` describes the language.
 
+mod conditions;
 mod expression;
 mod statement;
 mod tokens;
 
 use std::collections::BTreeMap;
+use std::ops::Range;
 
+use self::conditions::Conditions;
 use self::tokens::Token;
 use crate::spec::{Action, Expr, Formula, Kind, Lemma, Sort, Spec, Statement, Symbol, Type, Variable};
 
@@ -36,20 +39,28 @@ struct Parser<'a> {
     owner: &'a str,
     /// Whether an `assume` covers what is being read.
     is_assumed: bool,
+    conditions: Conditions<'a>,
 }
 
 /// Parses a specification, and checks its types.
 pub fn parse(name: &str, text: &str) -> Result<Spec, String> {
-    let (names, defines, procedures, scope, owner, is_assumed) = Default::default();
-    let spec = Spec { name: name.to_owned(), ..Spec::default() };
+    parse_mutant(name, text, None)
+}
+
+/// Like [`parse`], with a truth value in place of the condition that has these tokens.
+pub fn parse_mutant(name: &str, text: &str, replaced: Option<(Range<usize>, bool)>) -> Result<Spec, String> {
+    let (names, defines, procedures, scope, owner, is_assumed, conditions) = Default::default();
+    let spec = Spec { name: name.to_owned(), text: text.to_owned(), ..Spec::default() };
     let tokens = tokens::split(text);
-    let mut parser = Parser { tokens, at: 0, spec, names, defines, procedures, scope, owner, is_assumed };
+    let mut parser = Parser { tokens, at: 0, spec, names, defines, procedures, scope, owner, is_assumed, conditions };
+    parser.conditions.replaced = replaced;
     while !parser.peek().is_empty() {
         parser.item().map_err(|why| format!("{name}.spec, line {}: {why}", parser.line()))?;
         parser.scope.clear();
     }
     let (name, comment) = ("lose".to_owned(), "The network loses messages.".to_owned());
     parser.spec.actions.push(Action { name, comment, parameters: Vec::new(), body: vec![Statement::Lose] });
+    parser.spec.conditions = parser.conditions_of_theorems();
     Ok(parser.spec)
 }
 
@@ -65,6 +76,12 @@ impl<'a> Parser<'a> {
     /// The line of the last token that was read.
     fn line(&self) -> usize {
         self.tokens[self.at.saturating_sub(1)].line
+    }
+
+    /// The text of these tokens, on one line.
+    fn text(&self, tokens: Range<usize>) -> String {
+        let words = self.tokens[tokens].iter().flat_map(|token| [if token.is_spaced { " " } else { "" }, token.text]);
+        words.skip(1).collect()
     }
 
     fn next(&mut self) -> &'a str {
@@ -189,10 +206,12 @@ impl<'a> Parser<'a> {
                 other => Err(format!("expected a sort, a symbol or an axiom, found `{other}`")),
             })?,
             "define" => {
+                let start = self.at;
                 let (name, parameters) = self.macro_head()?;
                 self.expect("=")?;
                 let body = self.at;
-                self.expression()?;
+                self.defined_value()?;
+                self.definition(start, format!("define {name}"));
                 self.defines.insert(name, Macro { parameters, body });
             }
             "procedure" => {
@@ -281,7 +300,9 @@ impl<'a> Parser<'a> {
             let comment = self.tokens[self.at].comment.clone();
             match self.next() {
                 keyword @ ("invariant" | "corollary") => {
+                    let start = self.at;
                     let invariant = Formula { is_corollary: keyword == "corollary", ..self.named_formula(comment)? };
+                    self.conditions.theorems.extend(is_theorem.then_some(start..self.at));
                     let has_it = |lemma: &Lemma| lemma.invariants.iter().any(|other| other.name == invariant.name);
                     if self.spec.lemmas.iter().any(has_it) || has_it(&lemma) {
                         return Err(format!("there is already an invariant `{}`", invariant.name));

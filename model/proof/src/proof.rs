@@ -7,11 +7,11 @@ use bellwether_model::rules::Rules;
 use serde::Serialize;
 
 use crate::counterexample::{self, Counterexample};
-use crate::parallel;
 use crate::smt::{self, Obligation};
 use crate::solver::{Answer, Solver};
 use crate::spec::Spec;
 use crate::theorems::{Models, SOURCES, SPECS, Selection, Source, Theorem};
+use crate::{forbidden, parallel};
 
 /// How many states of each bound are searched for an example of each action.
 const EXAMPLE_STATES: u64 = 2_000;
@@ -117,7 +117,9 @@ pub fn prove(selection: &Selection, solver: &Solver, done: &(dyn Fn(usize) + Syn
     let mut unchecked = selection.parts();
     unchecked.retain(|(nth, _)| selection.mutant.is_none() && gaps.iter().all(|gap| gap.spec != *nth));
     let vacuous = parallel::map(&unchecked, |_, &(spec, _)| {
-        let why = check_actions(&SOURCES[spec], &SPECS[spec], solver).err()?;
+        let why = forbidden::check(&SPECS[spec], SOURCES[spec].forbidden)
+            .and_then(|()| check_actions(&SOURCES[spec], &SPECS[spec], solver))
+            .err()?;
         Some(Gap { spec, lemma: 0, result: Proved::Unknown, why, counterexample: None })
     });
     gaps.extend(vacuous.into_iter().flatten());

@@ -1,11 +1,14 @@
 //! A specification after parsing: its symbols, actions and invariants. Macros and procedures are already expanded.
 
+use std::ops::Range;
+
 use bellwether_trace::{Invariant as ModelInvariant, Rule};
 
 /// A transition system in first-order logic, with its inductive invariant.
 #[derive(Clone, Debug, Default)]
 pub struct Spec {
     pub name: String,
+    pub text: String,
     pub sorts: Vec<Sort>,
     pub symbols: Vec<Symbol>,
     /// Each binding of a variable has an entry of its own, so that no expansion of a macro captures a variable.
@@ -18,6 +21,15 @@ pub struct Spec {
     pub assumes: Vec<String>,
     /// The guards and updates, as they are written. One in a procedure is listed once.
     pub parts: Vec<Part>,
+    pub conditions: Vec<Condition>,
+}
+
+/// A formula on which the meaning of a theorem depends: in a `define`, or in the update of a ghost.
+#[derive(Clone, Debug)]
+pub struct Condition {
+    /// Such as `define is_fenced with latest(c)`, or `define is_fenced` for the whole value.
+    pub name: String,
+    pub tokens: Range<usize>,
 }
 
 /// A guard, an update, a call of a procedure or an `if` statement.
@@ -71,7 +83,7 @@ pub struct Variable {
 }
 
 /// A term or a formula. The numbers are indices into the lists of the [`Spec`].
-#[derive(Clone, Debug)]
+#[derive(Clone, PartialEq, Debug)]
 pub enum Expr {
     Bool(bool),
     /// The least element of an ordered sort.
@@ -95,7 +107,7 @@ pub enum Expr {
     },
 }
 
-#[derive(Clone, Debug)]
+#[derive(Clone, PartialEq, Debug)]
 pub enum Statement {
     /// A guard, with its line.
     Require(Expr, usize),

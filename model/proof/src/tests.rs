@@ -232,7 +232,7 @@ fn each_guard_and_update_has_a_mutant_with_the_obligations_that_it_can_change() 
         format!("{} -> {}", mutation.name, names.join(" "))
     };
     assert_eq!(
-        mutations_of(&spec).iter().map(with_obligations).collect::<Vec<_>>(),
+        mutations_of(&spec, "").iter().map(with_obligations).collect::<Vec<_>>(),
         [
             "t.reset: p := -> iq.a iq.c ir.c",
             "t.reset: q := -> ir.c",
@@ -249,6 +249,31 @@ fn each_guard_and_update_has_a_mutant_with_the_obligations_that_it_can_change() 
             "t.c: r := -> ir.c",
         ]
     );
+}
+
+#[test]
+fn each_condition_on_which_a_theorem_depends_has_two_mutants() {
+    let text = "state p state q ghost told ghost hint
+        define is_bad = p and not q
+        define helps = p or hint
+        action a { told := told or is_bad  hint := q }
+        lemma l { invariant il: helps }
+        theorem t { invariant it: not told }";
+    let spec = parse("t", text).unwrap();
+    let mutations = mutations_of(&spec, "");
+    for value in [" as false", " as true"] {
+        assert_eq!(
+            mutations.iter().filter_map(|mutation| mutation.name.strip_suffix(value)).collect::<Vec<_>>(),
+            [
+                "t.define is_bad with p",
+                "t.define is_bad",
+                "t.define is_bad with q",
+                "t.a: told with told",
+                "t.a: told",
+                "t.a: told with is_bad"
+            ]
+        );
+    }
 }
 
 #[test]

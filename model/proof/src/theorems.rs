@@ -35,20 +35,29 @@ pub type Ties = Result<Vec<Box<dyn Check>>, String>;
 pub struct Source {
     pub name: &'static str,
     pub text: &'static str,
+    /// The histories for which its theorems must be false.
+    pub forbidden: &'static str,
     pub ties: fn(&Spec, Models) -> Ties,
 }
 
+macro_rules! source {
+    ($name:literal, $ties:expr) => {
+        Source {
+            name: $name,
+            text: include_str!(concat!("../specs/", $name, ".spec")),
+            forbidden: include_str!(concat!("../specs/forbidden/", $name, ".txt")),
+            ties: $ties,
+        }
+    };
+}
+
 pub const SOURCES: [Source; 6] = [
-    Source { name: "replication", text: include_str!("../specs/replication.spec"), ties: replication::ties },
-    Source {
-        name: "groups-consumer",
-        text: include_str!("../specs/groups-consumer.spec"),
-        ties: groups::consumer::ties,
-    },
-    Source { name: "groups-classic", text: include_str!("../specs/groups-classic.spec"), ties: groups::classic::ties },
-    Source { name: "quorum", text: include_str!("../specs/quorum.spec"), ties: quorum::ties },
-    Source { name: "idempotence", text: include_str!("../specs/idempotence.spec"), ties: idempotence::ties },
-    Source { name: "transactions", text: include_str!("../specs/transactions.spec"), ties: transactions::ties },
+    source!("replication", replication::ties),
+    source!("groups-consumer", groups::consumer::ties),
+    source!("groups-classic", groups::classic::ties),
+    source!("quorum", quorum::ties),
+    source!("idempotence", idempotence::ties),
+    source!("transactions", transactions::ties),
 ];
 
 /// The parsed [`SOURCES`].

@@ -46,9 +46,10 @@ pub trait Tie {
     /// Writes the sizes of the sorts and all symbols but the ghosts into a structure that is in its initial state.
     fn map(&self, state: &Self::State, out: &mut Structure);
 
-    /// A symbol that the model does not keep in this bound, because no step of the bound depends on it.
-    fn unmapped(&self) -> Option<usize> {
-        None
+    /// The symbols that are not compared with the model. Either no step of this bound depends on them, or they hold the
+    /// memory of all deposed coordinators, of which the model keeps at most one.
+    fn unmapped(&self) -> Vec<usize> {
+        Vec::new()
     }
 
     /// Writes the same bytes for states that the search need not tell apart.
@@ -188,6 +189,7 @@ struct Search<'a, T: Tie> {
     claims: Vec<Claim<'a>>,
     blank: Structure,
     mapped: Structure,
+    unmapped: Vec<usize>,
     scratch: Scratch,
     calls: Calls,
     /// For each state but the first: its parent, and the place of its step in the parent's list.
@@ -215,6 +217,7 @@ impl<'a, T: Tie> Search<'a, T> {
             claims: spec.axioms.iter().map(|axiom| claim(&[], axiom)).chain(invariants).collect(),
             blank: Structure::new(&layout),
             mapped: Structure::new(&layout),
+            unmapped: tie.unmapped(),
             scratch: Scratch::new(spec),
             calls: Calls::default(),
             parents: Vec::new(),
@@ -296,7 +299,7 @@ impl<'a, T: Tie> Search<'a, T> {
             })?;
             self.outcome.taken[action] += 1;
         }
-        if let Some(range) = self.tie.unmapped().map(|symbol| &layout.ranges[symbol]) {
+        for range in self.unmapped.iter().map(|symbol| &layout.ranges[*symbol]) {
             mapped.values[range.clone()].copy_from_slice(&structure.values[range.clone()]);
         }
         structure.messages.retain(|message| mapped.messages.contains(message));

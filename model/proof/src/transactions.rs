@@ -12,8 +12,8 @@ use bellwether_model::transactions::facts::{Appended, Fact};
 use bellwether_model::transactions::guards::Reply;
 use bellwether_model::transactions::properties::MOST_EPOCHS;
 use bellwether_model::transactions::{
-    self, Action, Call, Config, Extended, ExtendedTransactions, Guard, Message, MessageKind, OUTPUT, PARTITIONS,
-    PRODUCERS, Phase, RecordStatus, Set, Stage, mutants, scopes, step,
+    self, Action, Call, Config, Extended, ExtendedTransactions, Guard, Message, MessageKind, OFFSETS, OUTPUT,
+    PARTITIONS, PRODUCERS, Phase, RecordStatus, Set, Stage, mutants, scopes, step,
 };
 use stateright::Model as _;
 
@@ -26,10 +26,10 @@ names!(Names {
     sorts: Transaction, Record, Epoch;
     symbols: transaction, partition, epoch, previous, outcome, prepared, included, unmarked, known, ongoing, stored,
         open, aborted, ready, running, epoch_of, sent, acknowledged, committing, produce, added, end_txn, marker,
-        fetching;
+        fetching, holds_offsets, next, expected, remembered, loaded, deposed_decision, deposed_included, deposed_idle;
     actions: receive_epoch, begin, send_record, send_end, receive_outcome, stop, init, fence, time_out, add, end,
         respond_to_end, send_marker, count_marker, complete, fail_over, append, acknowledge, write_marker, forget, look,
-        read, fetch_offset;
+        read, fetch_offset, verify, refuse_end, find_duplicate;
 });
 
 /// The model's epochs go from 0 to one beyond [`MOST_EPOCHS`].
@@ -164,6 +164,7 @@ impl Tie for TransactionsTie {
         match sort {
             "Process" => PRODUCERS,
             "Partition" => PARTITIONS,
+            "Sequence" => 2,
             "Record" => EPOCHS * PARTITIONS,
             _ => EPOCHS,
         }
@@ -198,6 +199,7 @@ impl Tie for TransactionsTie {
         out.resize(names.Epoch, epochs);
         out.resize(names.Transaction, epochs);
         out.resize(names.Record, epochs * PARTITIONS);
+        out.set(names.holds_offsets, &[OFFSETS.into()], true);
         out.set(names.epoch, &[], txn.epoch);
         out.set(names.previous, &[], txn.epoch.saturating_sub(1));
         out.set(names.outcome, &[true.into()], matches!(txn.phase, Phase::PrepareCommit | Phase::CompleteCommit));
@@ -208,6 +210,7 @@ impl Tie for TransactionsTie {
             out.set(names.unmarked, &[partition.into()], model.unmarked.contains(partition));
             out.set(names.known, &[partition.into()], known.epoch);
             out.set(names.ongoing, &[partition.into()], model.is_open(partition));
+            out.set(names.expected, &[partition.into()], model.is_open(partition));
         }
         for (process, producer) in (0..).zip(&model.producers) {
             out.set(names.ready, &[process, producer.epoch.into()], producer.stage == Stage::Ready);
@@ -215,6 +218,11 @@ impl Tie for TransactionsTie {
         }
         (0..=txn.epoch).for_each(|epoch| self.map_transaction(state, epoch, out));
         model.late.iter().for_each(|message| self.map_message(state, message, out));
+    }
+
+    fn unmapped(&self) -> Vec<usize> {
+        let names = &self.names;
+        vec![names.loaded, names.deposed_decision, names.deposed_included, names.deposed_idle]
     }
 
     /// As with the ghosts, a state has the history of the first path that has reached it.
@@ -236,10 +244,12 @@ impl TransactionsTie {
             let record = [record(epoch, partition)];
             out.set(names.transaction, &record, epoch);
             out.set(names.partition, &record, partition);
+            out.set(names.next, &record, 1u8);
             out.set(names.sent, &record, txn.sent.contains(partition));
             out.set(names.acknowledged, &record, txn.acked.contains(partition));
             out.set(names.stored, &record, status != RecordStatus::Missing);
             out.set(names.open, &record, status == RecordStatus::Open);
+            out.set(names.remembered, &record, status == RecordStatus::Open);
             out.set(names.aborted, &record, status == RecordStatus::Aborted);
         }
         if state.model.reader.waits && txn.fetching {

@@ -12,7 +12,7 @@ use crate::tie::{Calls, names};
 names!(Classic {
     sorts: generation, assignment;
     symbols: gives, current_generation, completing, stable, present, assigned, loaded, stored_generation,
-        stored_present, stored_assigned, reads, sync_response;
+        stored_present, stored_assigned, reads, sync_response, deposed_assigns;
     actions: join, replace, store_members, remove, rebalance, complete_join, store_assignment, stabilise,
         respond_to_sync, receive, lose_response, revoke;
 });
@@ -113,6 +113,10 @@ impl Protocol for Classic {
                 out.set(names.sync_response, &[c, client.reply.epoch.into(), partition.into()], true);
             }
         }
+    }
+
+    fn unmapped(tie: &GroupTie<Self>) -> Vec<usize> {
+        vec![tie.protocol.deposed_assigns]
     }
 }
 

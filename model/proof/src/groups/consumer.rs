@@ -13,7 +13,7 @@ use crate::tie::{Calls, names};
 names!(Consumer {
     sorts: epoch;
     symbols: group_epoch, present, member_epoch, target, assigned, revoking, since, known_epoch, reads, given,
-        heartbeat_response, response_assigns;
+        heartbeat_response, response_assigns, deposed_epoch, deposed_holds;
     actions: replicate, join, remove, leave_temporarily, replace, begin_epoch, assign, heartbeat, late_heartbeat,
         receive, apply_assignment, lose_response, reset;
 });
@@ -123,9 +123,10 @@ impl Protocol for Consumer {
         }
     }
 
-    /// Only commits depend on the epoch in which a member got a partition.
-    fn unmapped(tie: &GroupTie<Self>) -> Option<usize> {
-        (tie.config().records == 0).then_some(tie.protocol.since)
+    fn unmapped(tie: &GroupTie<Self>) -> Vec<usize> {
+        // Only commits depend on the epoch in which a member got a partition.
+        let since = (tie.config().records == 0).then_some(tie.protocol.since);
+        [tie.protocol.deposed_epoch, tie.protocol.deposed_holds].into_iter().chain(since).collect()
     }
 }
 

@@ -15,7 +15,7 @@ impl Parser<'_> {
     }
 
     /// The type of an expression. None for a `0` whose sort is open.
-    fn type_of(&self, expr: &Expr) -> Option<Type> {
+    pub(super) fn type_of(&self, expr: &Expr) -> Option<Type> {
         match expr {
             Expr::Zero(sort) => (*sort != OPEN).then_some(Type::Sort(*sort)),
             Expr::Variable(variable) => Some(self.spec.variables[*variable].of),
@@ -49,6 +49,12 @@ impl Parser<'_> {
         }
         let right = self.implication()?;
         Ok(Expr::Equal(Box::new([self.check(left, Type::Bool)?, self.check(right, Type::Bool)?])))
+    }
+
+    /// The body of a `define`.
+    pub(super) fn defined_value(&mut self) -> Parsed<Expr> {
+        let (start, value) = (self.at, self.expression()?);
+        Ok(self.condition(start, value))
     }
 
     fn implication(&mut self) -> Parsed<Expr> {
@@ -93,7 +99,9 @@ impl Parser<'_> {
 
     fn negation(&mut self) -> Parsed<Expr> {
         if !self.eat("not") {
-            return self.comparison();
+            let (start, is_atomic) = (self.at, !matches!(self.peek(), "(" | "forall" | "exists" | "if"));
+            let expr = self.comparison()?;
+            return Ok(if is_atomic { self.condition(start, expr) } else { expr });
         }
         let inner = self.negation()?;
         Ok(self.check(inner, Type::Bool)?.negated())
@@ -151,7 +159,7 @@ impl Parser<'_> {
                 } else {
                     let called = self.defines.get(name).cloned().ok_or(format!("`{name}` is not in scope"))?;
                     let values = self.macro_arguments(&called)?;
-                    self.expand(&called, values, Self::expression)?
+                    self.expand(&called, values, Self::defined_value)?
                 }
             }
         })

@@ -42,9 +42,7 @@ impl Parser<'_> {
     fn part(&mut self, prefix: &str, tokens: Range<usize>) -> usize {
         let at = tokens.start;
         self.spec.parts.iter().position(|part| part.at == at).unwrap_or_else(|| {
-            let words =
-                self.tokens[tokens].iter().flat_map(|token| [if token.is_spaced { " " } else { "" }, token.text]);
-            let text = prefix.to_owned() + words.collect::<String>().trim_start();
+            let text = prefix.to_owned() + &self.text(tokens);
             self.spec.parts.push(Part { owner: self.owner.to_owned(), text, at });
             self.spec.parts.len() - 1
         })
@@ -141,7 +139,12 @@ impl Parser<'_> {
         let depth = self.scope.len();
         let (arguments, free) = self.selection(symbol, read)?;
         self.expect(":=")?;
-        let (part, value) = (self.part("", start..self.at), read(self, result)?);
+        let part = self.part("", start..self.at);
+        let (value_start, mut value) = (self.at, read(self, result)?);
+        if kind == Kind::Ghost {
+            value = self.condition(value_start, value);
+            self.definition(start, format!("{}: {name}", self.owner));
+        }
         self.scope.truncate(depth);
         Ok(Statement::Part(part, vec![Statement::Assign { symbol, arguments, free, value }]))
     }

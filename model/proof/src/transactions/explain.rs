@@ -19,7 +19,14 @@ pub(super) fn step(names: &Names, before: &State, action: Action, after: &State,
             calls.push(names.send_end, &[producer.into(), before.epoch_of(producer).into(), commit.into()]);
         }
         Some(Call::Marker(partition)) => {
-            calls.push(names.send_marker, &[partition.into(), (before.model.txn.phase == Phase::PrepareCommit).into()]);
+            calls.push(
+                names.send_marker,
+                &[
+                    partition.into(),
+                    before.model.txn.epoch.into(),
+                    (before.model.txn.phase == Phase::PrepareCommit).into(),
+                ],
+            );
         }
         _ => {}
     }
@@ -75,14 +82,25 @@ fn handle(names: &Names, action: Action, fact: Fact, after: &State, calls: &mut 
             calls.push(names.init, &[process, next]);
         }
         Fact::Init { reply: Reply::StoresAndWaits(_), .. } => calls.push(names.fence, &[next]),
-        Fact::Add { epoch, partition, reply: Reply::Stores(_) | Reply::Repeats } => {
+        Fact::Add { epoch, partition, reply: Reply::Stores(_) } => {
             calls.push(names.add, &produce(epoch, partition));
         }
-        Fact::Append { epoch, partition, outcome: Ok(Appended::Opens | Appended::Joins), .. } => {
+        Fact::Add { epoch, partition, reply: Reply::Repeats } => {
+            let [process, record, epoch] = produce(epoch, partition);
+            calls.push(names.verify, &[process, record, epoch, false.into()]);
+        }
+        Fact::Append { epoch, partition: OUTPUT, outcome: Ok(Appended::Duplicate { .. }), .. } => {
+            calls.push(names.find_duplicate, &produce(epoch, OUTPUT));
+        }
+        // A second copy of an offset is appended, which changes nothing in the model.
+        Fact::Append { epoch, partition, outcome: Ok(_), .. } => {
             calls.push(names.append, &produce(epoch, partition));
         }
         Fact::End { epoch, commit, reply: Reply::Stores(_) } => {
             calls.push(names.end, &[after.sender(epoch), epoch.into(), commit.into(), next]);
+        }
+        Fact::End { epoch, reply: Reply::Fenced | Reply::Invalid, .. } => {
+            calls.push(names.refuse_end, &[epoch.into(), false.into()]);
         }
         Fact::Marker { partition, marker, commit, outcome: Ok(()) } => {
             calls.push(names.write_marker, &[partition.into(), marker.epoch as _, commit.into()]);
@@ -106,6 +124,9 @@ fn fetch_offsets(names: &Names, state: &State, calls: &mut Calls) {
     let stored = (0..).zip(&state.history).filter(|(_, txn)| is_stored(txn));
     for (epoch, txn) in stored.clone() {
         let is_last = stored.clone().all(|(other_epoch, other)| other_epoch <= epoch || other.input != txn.input);
-        calls.push(names.fetch_offset, &[record(epoch, OFFSETS), (is_last && txn.input < state.model.offset).into()]);
+        calls.push(
+            names.fetch_offset,
+            &[record(epoch, OFFSETS), (is_last && txn.input < state.model.offset).into(), false.into()],
+        );
     }
 }
