@@ -60,6 +60,7 @@ fn all_theorems_are_proved_and_say_what_they_leave_out() {
         (2, "Classic: the leader's assignment gives each partition to at most one member"),
         (4, "No two producers share an id"),
         (5, "use transaction version 2"),
+        (5, "proved but not tied to a model"),
         (5, "A producer asks to commit only when all records and offsets"),
     ] {
         assert!(report["theorems"][theorem]["assumes"].to_string().contains(assumed), "{assumed}: {report:#}");

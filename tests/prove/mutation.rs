@@ -1,4 +1,4 @@
-//! Each guard and each update of a specification is needed for a proof, or `not-needed.txt` says why it is not.
+//! Each mutant of a specification breaks a proof or allows a forbidden history, or `not-needed.txt` says why not.
 
 use std::collections::BTreeSet;
 use std::path::Path;
@@ -35,7 +35,7 @@ fn check(mutants: impl Iterator<Item = Mutation<'static>>) {
             (MutationResult::Undecided(why), _) => wrong.push(format!("undecided: {name} ({why})")),
         }
     }
-    println!("{refuted} mutants break a proof, and {proved} are listed as not needed");
+    println!("{refuted} mutants are refuted, and {proved} are listed as not needed");
     assert!(wrong.is_empty() && refuted > 0, "{}", wrong.join("\n"));
 }
 
@@ -56,6 +56,12 @@ fn the_theorem_on_groups_fails_if_an_accepted_commit_is_not_stored() {
     for prefix in stores {
         assert!(matches!(named(prefix).next().unwrap().check(&solver(&crate::z3())), MutationResult::Refuted(_)));
     }
+}
+
+#[test]
+fn the_theorem_on_transactions_fails_if_nobody_counts_as_fenced() {
+    let result = named("transactions.define is_fenced as false").next().unwrap().check(&solver(&crate::z3()));
+    assert!(matches!(&result, MutationResult::Refuted(why) if why.contains("`zombie_fenced` allows")), "{result:?}");
 }
 
 #[test]

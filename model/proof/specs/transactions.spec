@@ -10,8 +10,8 @@
 # a transaction is a record in a partition of `__consumer_offsets`, and has no sequence number.
 #
 # The coordinator's state is that of its committed log. A change is a step at the moment at which it is committed, by the
-# coordinator that appended it or by a successor. A successor may also load a decision that is never committed. Deposed
-# coordinators go on sending markers and responses from memory.
+# coordinator that appended it or by a successor. A successor may also load a decision that is never committed, or one
+# that an earlier failover has lost. Deposed coordinators go on sending markers and responses from memory.
 #
 # The specification allows more than a real cluster does. The coordinator may abort at any time, and epochs may have
 # gaps. A process may ask for a new epoch at any time, and may send records in parallel. Leaders keep no verification
@@ -560,9 +560,10 @@ theorem transactions {
     assumes "Each InitProducerId that succeeds raises the epoch. That leaves out a bump that names the previous epoch"
         "and gets the current one (KIP-360): a retry, or a bump after the coordinator has aborted."
     assumes "No administrator aborts a transaction in a partition, and no record or marker is deleted or compacted."
-    assumes "An offset has no sequence number, so a retry may store it twice within its transaction."
-    assumes "The model sends one batch to each partition in a transaction. So the steps for further batches, and the"
-        "window of remembered batches, are proved but not tied to a model."
+    assumes "An offset has no sequence number, so a retry may store it again within its transaction, even after a later"
+        "offset."
+    assumes "The model has no sequence numbers, and sends one batch to each partition in a transaction. So the steps for"
+        "further batches, and the window of remembered batches, are proved but not tied to a model."
     proves txn.all-or-nothing
     proves txn.outcome-kept
     proves txn.open-is-known

@@ -10,8 +10,9 @@ use bellwether_model::bound::line;
 use bellwether_model::engine::Explore;
 use bellwether_model::groups::scopes::{self, BASE};
 use bellwether_model::groups::state::MEMBERS;
+use bellwether_model::groups::step::deposed_view;
 use bellwether_model::groups::{
-    Action, Bound, Client, Config, Group, Groups, MemberId, ReplyKind, RequestKind, State, mutants,
+    Action, Bound, Client, Config, Extended, Group, MemberId, ReplyKind, RequestKind, SmallGroups, State, mutants,
 };
 use stateright::Model;
 
@@ -36,6 +37,16 @@ const NUMBERS: usize = 16;
 /// Two clients that read one record of one partition, and one late request.
 const LATE_READS: Bound = Bound { partitions: 1, records: 1, late: 1, ..BASE };
 
+/// The bounds in which a deposed coordinator responds, and a second failover loses what the first has kept.
+fn failover_bounds(consumer: bool) -> [Extended; 3] {
+    let base = Bound { consumer, failovers: 1, late: 0, ..LATE_READS };
+    [
+        Extended { deposed: 2, ..base.into() },
+        Extended { deposed: 2, ..Bound { instances: 2, expiries: 1, records: 0, ..base }.into() },
+        Extended { deposed: 1, loads_uncommitted: consumer, ..Bound { failovers: 2, ..base }.into() },
+    ]
+}
+
 /// What one protocol adds to the tie.
 trait Protocol: Sized + Send + Sync + 'static {
     /// The value of [`Bound::consumer`].
@@ -57,12 +68,14 @@ trait Protocol: Sized + Send + Sync + 'static {
 
 /// The ties for the bounds with this protocol.
 fn ties<P: Protocol>(spec: &Spec, models: Models) -> Ties {
-    let (mut bounds, rules) = models.bounds(scopes::bounds, |rule| mutants::mutant(rule).map(|mutant| mutant.bound));
+    let (bounds, rules) = models.bounds(scopes::bounds, |rule| mutants::mutant(rule).map(|mutant| mutant.bound));
+    let mut bounds: Vec<Extended> = bounds.into_iter().map(Extended::from).collect();
     if matches!(models, Models::Scope(_)) {
-        bounds.extend(P::BOUNDS);
+        bounds.extend(P::BOUNDS.iter().copied().map(Extended::from));
+        bounds.extend(failover_bounds(P::IS_CONSUMER));
     }
-    let tie = |bound: Bound| {
-        let model = Groups { bound, config: Config { rules, ..bound.config() } };
+    let tie = |bound: Extended| {
+        let model = SmallGroups { bound, config: Config { rules, ..bound.config() } };
         Ok(Box::new(GroupTie { model, shared: Shared::of(spec)?, protocol: P::new(spec)? }) as Box<dyn Check>)
     };
     bounds.into_iter().filter(|bound| bound.consumer == P::IS_CONSUMER).map(tie).collect()
@@ -151,7 +164,7 @@ fn commit_response(client: &Client) -> Option<[Value; 2]> {
 }
 
 struct GroupTie<P> {
-    model: Groups,
+    model: SmallGroups,
     shared: Shared,
     protocol: P,
 }
@@ -164,6 +177,13 @@ impl<P> GroupTie<P> {
     /// The client's place in the group. All static clients of the model have the same instance id.
     fn place(&self, client: MemberId) -> Value {
         if self.config().is_static(client) { 0 } else { client.into() }
+    }
+
+    /// The sender of a request to the deposed coordinator, with the response that it is about to receive.
+    fn deposed_response(&self, before: &Node, action: Action) -> Option<(MemberId, Client)> {
+        let Action::Deposed(step) = action else { return None };
+        let [_, after] = deposed_view(&before.state, step, self.config())?;
+        step.sender().map(|member| (member, *after.client(member)))
     }
 
     /// Explains what a step does to the log and to the offsets.
@@ -186,8 +206,12 @@ impl<P> GroupTie<P> {
                 let version = if is_committed { 0 } else { before.end() };
                 calls.push(names.fetch_offset, &[version, partition.into(), fetched.into(), false.into()]);
             }
+            Action::ResumeDeposed { member, partition } => {
+                let fetched = after.state.client(member).positions[usize::from(partition)];
+                calls.push(names.fetch_offset, &[0, partition.into(), fetched.into(), true.into()]);
+            }
             Action::Retain => calls.push(names.expire_offsets, &[after.serial]),
-            Action::Failover { keep } => calls.push(names.fail_over, &[before.version(keep)]),
+            Action::Failover { keep } | Action::Depose { keep } => calls.push(names.fail_over, &[before.version(keep)]),
             Action::Replicate => {
                 calls.push(names.replicate, &[before.version(1)]);
                 for member in self.config().ids().filter(|member| before.state.client(*member).reply.wait == 1) {

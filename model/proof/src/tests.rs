@@ -74,6 +74,9 @@ fn a_changed_specification_fails_its_tie() {
             ("majority(q2) -> exists n: n in q and", "majority(q2) -> forall n: n in q and"),
             "`overlap` is false",
         ),
+        ("groups-consumer", ("or is_in_epoch(c, e)\n", "\n"), "does not allow deposed_heartbeat("),
+        ("transactions", (" or is_last_decision(e, commit, e2)", ""), "does not allow repeat_decision("),
+        ("transactions", ("not holds_offsets(partition(r))", "true"), "does not allow append("),
         ("transactions", ("    included(p) := false\n}", "}"), "which has not included("),
         ("transactions", ("if prepared then e = previous", "if prepared then e = epoch"), "`accepts_current` is false"),
     ] {
@@ -90,6 +93,7 @@ fn a_changed_model_fails_its_tie_with_the_steps_that_show_it() {
         ("replication", Rule::ConfigKeepsElr),
         ("groups-consumer", Rule::AssignmentRevokeFirst),
         ("groups-consumer", Rule::AssignmentNextEpoch),
+        ("groups-consumer", Rule::OffsetsFetchCurrent),
         ("groups-classic", Rule::GroupSyncCommitted),
         ("groups-classic", Rule::GroupOneAssignment),
         ("idempotence", Rule::IdempotenceLastFive),
@@ -97,6 +101,8 @@ fn a_changed_model_fails_its_tie_with_the_steps_that_show_it() {
         ("idempotence", Rule::IdempotenceTruncation),
         ("quorum", Rule::QuorumVoteUpToDate),
         ("transactions", Rule::TxnEndEpoch),
+        ("transactions", Rule::TxnLoadCommitted),
+        ("transactions", Rule::TxnVerifyCurrent),
         ("transactions", Rule::TxnDecisionCommitted),
         ("transactions", Rule::TxnMarkerNewer),
         ("transactions", Rule::TxnOffsetsCommitted),
@@ -155,6 +161,7 @@ const BESIDE_THE_THEOREMS: &[&str] = &[
     // Transactions before KIP-890.
     "txn.verify-guard",
     "txn.verify-once",
+    "txn.marker-coordinator",
     // Repeated bumps, and epochs that run out.
     "txn.bump-retry",
     "txn.bump-stored",

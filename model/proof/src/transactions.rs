@@ -3,6 +3,9 @@
 //! Processes, partitions and epochs keep the model's numbers. A transaction has the number of its epoch, and one record
 //! for each partition. The model drops a transaction that has ended, so the tie keeps a [`History`] of each. The theorem
 //! leaves out the protocol before KIP-890, epochs that run out, and a bump that gets the current epoch. So does the tie.
+//!
+//! A record that the coordinator has appended is a step of the specification only when it is committed. Until then, the
+//! messages that have led to it count as still in flight.
 
 mod explain;
 
@@ -13,7 +16,7 @@ use bellwether_model::transactions::guards::Reply;
 use bellwether_model::transactions::properties::MOST_EPOCHS;
 use bellwether_model::transactions::{
     self, Action, Call, Config, Extended, ExtendedTransactions, Guard, Message, MessageKind, OFFSETS, OUTPUT,
-    PARTITIONS, PRODUCERS, Phase, RecordStatus, Set, Stage, mutants, scopes, step,
+    PARTITIONS, PRODUCERS, Phase, RecordStatus, Set, Stage, Txn, mutants, scopes, step,
 };
 use stateright::Model as _;
 
@@ -26,16 +29,17 @@ names!(Names {
     sorts: Transaction, Record, Epoch;
     symbols: transaction, partition, epoch, previous, outcome, prepared, included, unmarked, known, ongoing, stored,
         open, aborted, ready, running, epoch_of, sent, acknowledged, committing, produce, added, end_txn, marker,
-        fetching, holds_offsets, next, expected, remembered, loaded, deposed_decision, deposed_included, deposed_idle;
+        fetching, holds_offsets, next, expected, remembered, loaded, deposed_decision, deposed_included, deposed_idle,
+        uncommitted, marker_response;
     actions: receive_epoch, begin, send_record, send_end, receive_outcome, stop, init, fence, time_out, add, end,
         respond_to_end, send_marker, count_marker, complete, fail_over, append, acknowledge, write_marker, forget, look,
-        read, fetch_offset, verify, refuse_end, find_duplicate;
+        read, fetch_offset, verify, refuse_end, find_duplicate, append_decision, repeat_decision;
 });
 
 /// The model's epochs go from 0 to one beyond [`MOST_EPOCHS`].
 const EPOCHS: usize = MOST_EPOCHS as usize + 2;
 
-/// One tie for each bound with transaction version 2 and endless epochs.
+/// One tie for each bound with transaction version 2, endless epochs and one offset in a transaction.
 pub(crate) fn ties(spec: &Spec, models: Models) -> Ties {
     let names = Names::of(spec)?;
     let (bounds, rules) = models.bounds(scopes::extended, |rule| Some(mutants::extended(rule)?.bound));
@@ -43,7 +47,11 @@ pub(crate) fn ties(spec: &Spec, models: Models) -> Ties {
         let model = ExtendedTransactions { bound, config: Config { rules, ..bound.config() } };
         Box::new(TransactionsTie { model, names }) as Box<dyn Check>
     };
-    Ok(bounds.into_iter().filter(|bound| !bound.older && bound.max_epoch == 0).map(tie).collect())
+    Ok(bounds
+        .into_iter()
+        .filter(|bound| !bound.older && bound.max_epoch == 0 && bound.offset_commits < 2)
+        .map(tie)
+        .collect())
 }
 
 struct TransactionsTie {
@@ -86,6 +94,8 @@ fn call(action: Action) -> Option<Call> {
         Action::End { producer, commit } => Some(Call::End(producer, commit)),
         Action::Marker { partition } => Some(Call::Marker(partition)),
         Action::Delay { call } => Some(call),
+        Action::Interrupt { trigger, .. } => call(trigger.into()),
+        Action::Deposed { trigger } => call(trigger.into()).filter(|call| !matches!(call, Call::Marker(_))),
         _ => None,
     }
 }
@@ -190,12 +200,13 @@ impl Tie for TransactionsTie {
     fn explain(&self, before: &State, action: Action, after: &State, calls: &mut Calls) -> bool {
         explain::step(&self.names, before, action, after, calls);
         let is_previous = |epoch| epoch > 0 && epoch == before.model.txn.previous_epoch;
-        !matches!(after.facts[..], [Fact::Init { epoch, reply: Reply::Stores(_) }] if is_previous(epoch))
+        !matches!(after.facts[..], [Fact::Init { epoch, reply: Reply::Stores(_) }, ..] if is_previous(epoch))
     }
 
     fn map(&self, state: &State, out: &mut Structure) {
         let (names, model, txn) = (&self.names, &state.model, state.model.txn);
-        let epochs = 1 + usize::from(txn.epoch);
+        // After a failover, an uncommitted record may have the next epoch.
+        let epochs = EPOCHS.min(1 + usize::from(txn.epoch) + usize::from(model.used.failovers > 0));
         out.resize(names.Epoch, epochs);
         out.resize(names.Transaction, epochs);
         out.resize(names.Record, epochs * PARTITIONS);
@@ -216,8 +227,12 @@ impl Tie for TransactionsTie {
             out.set(names.ready, &[process, producer.epoch.into()], producer.stage == Stage::Ready);
             out.set(names.running, &[process, producer.epoch.into()], producer.is_busy());
         }
-        (0..=txn.epoch).for_each(|epoch| self.map_transaction(state, epoch, out));
+        (0..epochs as u8).for_each(|epoch| self.map_transaction(state, epoch, out));
         model.late.iter().for_each(|message| self.map_message(state, message, out));
+        model.uncommitted().iter().chain(&model.lost).for_each(|record| self.map_uncommitted(state, record, out));
+        for partition in txn.partitions.minus(model.unmarked).iter().filter(|_| txn.phase.is_prepared()) {
+            out.send(names.marker_response, &[partition.into(), txn.epoch.into()]);
+        }
     }
 
     fn unmapped(&self) -> Vec<usize> {
@@ -254,6 +269,27 @@ impl TransactionsTie {
         }
         if state.model.reader.waits && txn.fetching {
             out.send(names.fetching, &[record(epoch, OUTPUT)]);
+        }
+    }
+
+    fn map_uncommitted(&self, state: &State, appended: &Txn, out: &mut Structure) {
+        let (names, txn) = (&self.names, state.model.logged);
+        let (sender, epoch) = (state.sender(txn.epoch), txn.epoch.into());
+        match appended.phase {
+            Phase::Empty => {}
+            Phase::Ongoing => {
+                for partition in appended.partitions.minus(txn.partitions).iter() {
+                    out.send(names.produce, &[sender, record(txn.epoch, partition), epoch]);
+                }
+            }
+            Phase::PrepareCommit => {
+                out.send(names.end_txn, &[sender, epoch, true.into()]);
+                out.send(names.uncommitted, &[epoch, true.into(), appended.epoch.into()]);
+            }
+            Phase::PrepareAbort => out.send(names.uncommitted, &[epoch, false.into(), appended.epoch.into()]),
+            Phase::CompleteCommit | Phase::CompleteAbort => {
+                txn.partitions.iter().for_each(|partition| out.send(names.marker_response, &[partition.into(), epoch]));
+            }
         }
     }
 

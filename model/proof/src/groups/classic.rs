@@ -14,7 +14,7 @@ names!(Classic {
     symbols: gives, current_generation, completing, stable, present, assigned, loaded, stored_generation,
         stored_present, stored_assigned, reads, sync_response, deposed_assigns;
     actions: join, replace, store_members, remove, rebalance, complete_join, store_assignment, stabilise,
-        respond_to_sync, receive, lose_response, revoke;
+        respond_to_sync, receive, lose_response, revoke, deposed_sync;
 });
 
 /// The ties for the bounds with the classic protocol.
@@ -48,13 +48,21 @@ impl Protocol for Classic {
         tie.explain_log(before, action, after, calls);
         match action {
             Action::Replicate if old.group.phase != new.group.phase => calls.push(names.stabilise, &[0]),
-            Action::Replicate | Action::Failover { .. } | Action::Retain => {}
+            Action::Replicate | Action::Failover { .. } | Action::Depose { .. } | Action::Retain => {}
             _ if commit_of(old, action, new).is_none() => tie.explain_membership(before, after, calls),
             _ => {}
         }
         // The specification treats an empty group like one that prepares a rebalance.
-        if new.group.phase == Phase::Empty && (before.appends(after) || matches!(action, Action::Failover { .. })) {
+        if new.group.phase == Phase::Empty
+            && (before.appends(after) || matches!(action, Action::Failover { .. } | Action::Depose { .. }))
+        {
             calls.push(names.rebalance, &[]);
+        }
+        if let Some((member, client)) = tie.deposed_response(before, action)
+            && client.reply.said == ReplyKind::Synced
+        {
+            calls.push(names.deposed_sync, &[member.into(), client.epoch.into()]);
+            calls.push(names.receive, &[member.into()]);
         }
         for id in tie.config().ids() {
             let (was, is, c) = (old.client(id), new.client(id), Value::from(id));

@@ -1,7 +1,7 @@
 //! The tie of `groups-consumer.spec`: membership with KIP-848.
 
 use bellwether_model::groups::step::{holder, reported};
-use bellwether_model::groups::{Action, Bound, Group, MemberId, ReplyKind, RequestKind, Set};
+use bellwether_model::groups::{Action, Bound, Client, Group, MemberId, ReplyKind, RequestKind, Set};
 use bellwether_trace::Rule;
 
 use super::{GroupTie, LATE_READS, Node, Protocol};
@@ -15,7 +15,7 @@ names!(Consumer {
     symbols: group_epoch, present, member_epoch, target, assigned, revoking, since, known_epoch, reads, given,
         heartbeat_response, response_assigns, deposed_epoch, deposed_holds;
     actions: replicate, join, remove, leave_temporarily, replace, begin_epoch, assign, heartbeat, late_heartbeat,
-        receive, apply_assignment, lose_response, reset;
+        receive, apply_assignment, lose_response, reset, deposed_heartbeat;
 });
 
 /// The ties for the bounds with KIP-848.
@@ -69,6 +69,7 @@ impl Protocol for Consumer {
                 calls.push(names.receive, &[member.into(), old.client(member).reply.epoch.into()]);
             }
             Action::Receive { member } | Action::Lose { member } => calls.push(names.lose_response, &[member.into()]),
+            Action::Deposed(_) => tie.explain_deposed(before, action, calls),
             Action::Reconcile { member } => calls.push(names.apply_assignment, &[member.into()]),
             // The heartbeat was refused.
             Action::Heartbeat { member, .. } | Action::Crash { member } => calls.push(names.reset, &[member.into()]),
@@ -81,8 +82,10 @@ impl Protocol for Consumer {
                 }
             }
             Action::Expire { member } => calls.push(names.remove, &[member.into(), new.group.epoch.into()]),
-            // The model counts the batches that a failover keeps as committed.
-            Action::Failover { keep } if keep > 0 => calls.push(names.replicate, &[before.version(keep)]),
+            // Without `loads-uncommitted`, the model counts the batches that a failover keeps as committed.
+            Action::Failover { keep } | Action::Depose { keep } if keep > 0 && new.appended == 0 => {
+                calls.push(names.replicate, &[before.version(keep)])
+            }
             _ => {}
         }
     }
@@ -131,6 +134,21 @@ impl Protocol for Consumer {
 }
 
 impl GroupTie<Consumer> {
+    /// Explains a heartbeat to the deposed coordinator, whose response arrives in the same step.
+    fn explain_deposed(&self, before: &Node, action: Action, calls: &mut Calls) {
+        let Some((member, Client { reply, .. })) = self.deposed_response(before, action) else { return };
+        let (names, client) = (&self.protocol, before.state.client(member));
+        let [c, sent, owned, epoch, assigned] =
+            [member, client.epoch, client.owned.0, reply.epoch, reply.set.0].map(Value::from);
+        if reply.said == ReplyKind::Heartbeat {
+            let reports = client.owned == client.given;
+            calls.push(names.deposed_heartbeat, &[c, sent, reports.into(), owned, epoch, assigned]);
+            calls.push(names.receive, &[c, epoch]);
+        } else {
+            calls.push(names.reset, &[c]);
+        }
+    }
+
     /// Explains what an accepted heartbeat with this epoch changes before its member is reconciled.
     fn admit(&self, before: &Group, client: MemberId, epoch: u8, after: &Group, calls: &mut Calls) {
         let names = &self.protocol;

@@ -1,10 +1,10 @@
 //! Names the actions of `transactions.spec` that a step of the model stands for.
 //!
 //! In the model, one step sends a request, handles it and delivers the response. Here those are separate actions. A
-//! request that is refused needs no action.
+//! request that is refused needs no action, unless it is an EndTxn.
 
 use bellwether_model::transactions::facts::{Appended, Fact};
-use bellwether_model::transactions::guards::Reply;
+use bellwether_model::transactions::guards::{Reply, decision};
 use bellwether_model::transactions::{Action, Call, OFFSETS, OUTPUT, Phase, RecordStatus, Stage};
 
 use super::{History, Names, State, call, record};
@@ -29,6 +29,9 @@ pub(super) fn step(names: &Names, before: &State, action: Action, after: &State,
             );
         }
         _ => {}
+    }
+    if let Action::Interrupt { .. } = action {
+        return interrupt(names, before, after, calls);
     }
     after.facts.iter().for_each(|fact| handle(names, action, *fact, after, calls));
     let stage = |producer: u8| after.model.producers[usize::from(producer)].stage;
@@ -60,7 +63,7 @@ pub(super) fn step(names: &Names, before: &State, action: Action, after: &State,
         Action::Marker { partition } => calls.push(names.count_marker, &[partition.into()]),
         Action::Complete => calls.push(names.complete, &[]),
         Action::Timeout => calls.push(names.time_out, &[after.model.txn.epoch.into()]),
-        Action::Failover => calls.push(names.fail_over, &[]),
+        Action::Replicate if before.model.is_loading() => commit_loaded(names, before, after, calls),
         Action::Forget { partition } => calls.push(names.forget, &[partition.into()]),
         Action::Look => {
             for (epoch, _) in (0..).zip(&after.history).filter(|(_, txn)| txn.fetching) {
@@ -71,11 +74,47 @@ pub(super) fn step(names: &Names, before: &State, action: Action, after: &State,
     }
 }
 
+/// The coordinator appends a record, and is replaced. The specification notes the record only if it is a decision.
+fn interrupt(names: &Names, before: &State, after: &State, calls: &mut Calls) {
+    if let Some(appended) = after.model.uncommitted().last().or(after.model.lost.as_ref())
+        && let Some(commit) = decision(appended.phase)
+    {
+        calls.push(
+            names.append_decision,
+            &[before.sender(before.model.txn.epoch), commit.into(), appended.epoch.into()],
+        );
+    }
+    calls.push(names.fail_over, &[]);
+}
+
+/// The record that a new coordinator has loaded is committed, and takes effect. Nobody gets a response.
+fn commit_loaded(names: &Names, before: &State, after: &State, calls: &mut Calls) {
+    let (old, new) = (before.model.txn, after.model.txn);
+    let (sender, epoch, next) = (before.sender(old.epoch), old.epoch.into(), new.epoch.into());
+    match new.phase {
+        Phase::Empty => calls.push(names.init, &[0, next]),
+        Phase::Ongoing => {
+            for partition in new.partitions.minus(old.partitions).iter() {
+                calls.push(names.add, &[sender, record(old.epoch, partition), epoch]);
+            }
+        }
+        Phase::PrepareCommit => calls.push(names.end, &[sender, epoch, true.into(), next]),
+        // The record does not say what has caused the abort.
+        Phase::PrepareAbort => calls.push(names.time_out, &[next]),
+        Phase::CompleteCommit | Phase::CompleteAbort => {
+            old.partitions.iter().for_each(|partition| calls.push(names.count_marker, &[partition.into()]));
+            calls.push(names.complete, &[]);
+        }
+    }
+}
+
 /// What a broker does with a message.
 fn handle(names: &Names, action: Action, fact: Fact, after: &State, calls: &mut Calls) {
     let next = after.model.txn.epoch.into();
     let produce = |epoch, partition| [after.sender(epoch), record(epoch, partition), epoch.into()];
+    let is_deposed = matches!(action, Action::Deposed { .. });
     match fact {
+        Fact::Serve { .. } => calls.push(names.fail_over, &[]),
         Fact::Init { reply: Reply::Stores(_), .. } => {
             // The response to a late request is lost, so any process can stand for its sender.
             let process = if let Action::Init { producer } = action { producer.into() } else { 0 };
@@ -87,7 +126,7 @@ fn handle(names: &Names, action: Action, fact: Fact, after: &State, calls: &mut 
         }
         Fact::Add { epoch, partition, reply: Reply::Repeats } => {
             let [process, record, epoch] = produce(epoch, partition);
-            calls.push(names.verify, &[process, record, epoch, false.into()]);
+            calls.push(names.verify, &[process, record, epoch, is_deposed.into()]);
         }
         Fact::Append { epoch, partition: OUTPUT, outcome: Ok(Appended::Duplicate { .. }), .. } => {
             calls.push(names.find_duplicate, &produce(epoch, OUTPUT));
@@ -100,9 +139,13 @@ fn handle(names: &Names, action: Action, fact: Fact, after: &State, calls: &mut 
             calls.push(names.end, &[after.sender(epoch), epoch.into(), commit.into(), next]);
         }
         Fact::End { epoch, reply: Reply::Fenced | Reply::Invalid, .. } => {
-            calls.push(names.refuse_end, &[epoch.into(), false.into()]);
+            calls.push(names.refuse_end, &[epoch.into(), is_deposed.into()]);
         }
         Fact::Marker { partition, marker, commit, outcome: Ok(()) } => {
+            if is_deposed {
+                let decided = (marker.epoch - 1) as _;
+                calls.push(names.repeat_decision, &[partition.into(), decided, commit.into(), marker.epoch as _]);
+            }
             calls.push(names.write_marker, &[partition.into(), marker.epoch as _, commit.into()]);
         }
         Fact::Read { unstable, unlisted } => {
