@@ -74,7 +74,8 @@ fn message(v: &mut impl Visit, l: &mut Message) {
 pub(super) fn visit(v: &mut impl Visit, s: &mut State) {
     txn(v, &mut s.txn);
     let mut same = s.logged == s.txn;
-    let mut is_rare = s.appended_len > 0 || s.lost.is_some() || s.deposed.0.is_some() || s.offset_commits > 0;
+    let mut is_rare =
+        s.appended_len > 0 || s.lost.is_some() || s.deposed.0.is_some() || s.has_late_marker || s.offset_commits > 0;
     two_flags(v, &mut is_rare, &mut same);
     if same {
         s.logged = s.txn;
@@ -141,6 +142,7 @@ fn extension(v: &mut impl Visit, s: &mut State) {
 fn rare(v: &mut impl Visit, s: &mut State) {
     v.number(&mut s.offset_commits);
     v.number(&mut s.pending_offset);
+    v.flag(&mut s.has_late_marker);
     v.number(&mut s.appended_len);
     s.appended[..usize::from(s.appended_len)].iter_mut().for_each(|t| record(v, t));
     optional(v, &mut s.lost, record);

@@ -21,15 +21,20 @@ pub const MOST_EPOCHS: u8 = 14;
 pub fn is_guaranteed(invariant: Invariant, state: &State, config: &Config) -> bool {
     match invariant {
         Invariant::TxnExactlyOnce => !may_have_wrong_offset(state, config),
-        Invariant::TxnAllOrNothing | Invariant::TxnOutcomeKept => !config.older || state.used.late == 0,
+        Invariant::TxnAllOrNothing | Invariant::TxnOutcomeKept => !config.older || !had_late_message(state),
         _ => true,
     }
+}
+
+#[inline(always)]
+fn had_late_message(state: &State) -> bool {
+    state.used.late > 0 || state.has_late_marker
 }
 
 /// Whether a late message may have made the committed offset disagree with the committed outputs.
 #[inline(always)]
 pub(super) fn may_have_wrong_offset(state: &State, config: &Config) -> bool {
-    state.used.late > 0 && (config.older || state.delays_first_commit(OFFSETS))
+    had_late_message(state) && (config.older || state.delays_first_commit(OFFSETS))
 }
 
 /// Whether an invariant is true in a state or, for kind `sometimes`, whether the state is a witness.

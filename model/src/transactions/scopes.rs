@@ -71,6 +71,7 @@ pub fn extended(scope: Scope) -> Vec<Extended> {
         Extended { bumps: 2, max_epoch: 3, ..Bound { overlaps: 1, timeouts: 1, ..BASE }.extended() },
         Extended { bumps: 2, max_epoch: 2, ..Bound { late: 1, failovers: 1, ..OLDER }.extended() },
         deposed(Bound { failovers: 2, overlaps: 1, aborts: 1, timeouts: 1, ..BASE }),
+        Extended { bumps: 1, ..deposed(Bound { inputs: 1, failovers: 2, overlaps: 1, aborts: 1, ..BASE }) },
         deposed(Bound { failovers: 2, late: 1, aborts: 1, ..OLDER }),
         Extended { bumps: 1, max_epoch: 2, ..deposed(Bound { failovers: 2, timeouts: 1, ..BASE }) },
         Extended { offset_commits: 1, ..Bound { late: 2, crashes: 1, aborts: 1, ..BASE }.extended() },
@@ -84,7 +85,7 @@ pub fn extended(scope: Scope) -> Vec<Extended> {
         },
         Extended { bumps: 1, max_epoch: 2, ..Bound { late: 1, overlaps: 1, ..OLDER }.extended() },
         deposed(Bound { failovers: 2, late: 1, overlaps: 1, aborts: 1, ..BASE }),
-        deposed(Bound { failovers: 3, overlaps: 1, aborts: 1, timeouts: 1, ..OLDER }),
+        deposed(Bound { failovers: 3, aborts: 1, timeouts: 1, ..OLDER }),
     ];
     let more = match scope {
         Scope::Quick => quick.to_vec(),

@@ -328,6 +328,10 @@ pub struct State {
     /// An earlier coordinator that still runs.
     #[doc(hidden)]
     pub deposed: Deposed<Memory>,
+    /// Before KIP-890: a lost completion has returned, although the deposed coordinator has yet to repeat a marker. No
+    /// later marker fences that one, so it counts as a late message.
+    #[doc(hidden)]
+    pub has_late_marker: bool,
     /// The bound's key `offset-commits`. It is the same in all states of a search.
     #[doc(hidden)]
     pub offset_commits: u8,

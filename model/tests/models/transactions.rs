@@ -136,6 +136,19 @@ fn packing_keeps_uncommitted_records_and_the_memory_of_a_deposed_coordinator() {
 }
 
 #[test]
+fn a_completion_that_returns_makes_a_marker_late_which_tears_transactions_only_before_kip_890() {
+    let tears = |older| {
+        let model = ExtendedTransactions::new(deposed(Bound { older, inputs: 1, failovers: 3, aborts: 1, ..BASE }));
+        let mut torn = reachable_up_to_epoch(&model, if older { 1 } else { 3 });
+        torn.retain(|state| !holds(Invariant::TxnAllOrNothing, state, &model.config));
+        assert!(torn.iter().all(|state| state.has_late_marker));
+        !torn.is_empty()
+    };
+    assert!(tears(true));
+    assert!(!tears(false));
+}
+
+#[test]
 fn with_kip_890_a_late_offset_commit_repeats_an_output_only_if_its_transaction_has_two() {
     let repeats = |offset_commits| {
         let bound = Extended { offset_commits, ..Bound { inputs: 1, late: 1, crashes: 1, ..BASE }.extended() };

@@ -77,6 +77,12 @@ pub(super) fn interrupt(
 /// A replica that still has a lost record becomes the coordinator.
 pub(super) fn restore(state: &mut State, config: &Config, see: &mut impl FnMut(Fact)) -> Option<()> {
     let record = state.lost?;
+    let is_unfenced = |marker: &Message| {
+        let known = state.known(marker.partition, state.epochs.id(marker.epoch));
+        marker.kind == MessageKind::Marker && marker.coordinator >= known.coordinator
+    };
+    let leaves_marker = state.deposed.0.is_some_and(|memory| memory.markers.iter().any(is_unfenced));
+    state.has_late_marker |= config.older && leaves_marker;
     state.lost = state.uncommitted().first().copied();
     state.log().fail_over(0)?;
     state.log().append(record)?;

@@ -133,12 +133,15 @@ pub(super) fn end(
 ) -> Option<()> {
     let message = next_message(state, Call::End(producer, commit), config)?;
     let response = coordinator::end(state, message.epoch, commit, config, see);
+    // The record of another InitProducerId may have been lost, and can return because this request stored nothing.
+    let may_return = state.lost.is_some();
     let this = of(state, producer)?;
     match response {
         Response::Done(epoch) => {
             let position = this.position + u8::from(commit);
             let attempt = usize::from(this.attempt);
-            *this = Producer { stage: Stage::Ready, epoch, fresh: !commit, position, ..Producer::default() };
+            let displaced = this.displaced && may_return;
+            *this = Producer { stage: Stage::Ready, epoch, fresh: !commit, position, displaced, ..Producer::default() };
             if this.fresh {
                 this.position = 0;
             }
