@@ -11,9 +11,9 @@ mod trace;
 use bellwether_core::{Millis, Rules};
 use bellwether_model::transactions::facts::Fact;
 use bellwether_model::transactions::ids::Epochs;
-use bellwether_model::transactions::step::facts;
+use bellwether_model::transactions::step::{facts, step};
 use bellwether_model::transactions::{
-    Action, Call, ExtendedTransactions, LATE, MessageKind, OUTPUT, PARTITIONS, PRODUCERS, State,
+    Action, Call, ExtendedTransactions, LATE, MessageKind, OFFSETS, OUTPUT, PARTITIONS, PRODUCERS, State,
 };
 use bellwether_trace::{Line, Producer, TxnError};
 use stateright::Model;
@@ -75,8 +75,21 @@ fn topic(partition: u8) -> Topic {
     if partition == OUTPUT { Topic::Data } else { Topic::Offsets }
 }
 
+/// Which coordinator takes part in a step.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Coordinator {
+    Current,
+    /// The current one, which is replaced before the step's record is committed.
+    Interrupted,
+    /// The deposed one. The step's states have its memory as their transaction.
+    Deposed,
+}
+
 /// A step with its messages, and with what a cluster has but the model lacks: a clock, and identities for records.
 struct DetailedStep {
+    /// The index of the model's step. [`Action::Interrupt`] has two detailed steps: the append, and the failover.
+    nth: usize,
+    coordinator: Coordinator,
     action: Action,
     facts: Vec<Fact>,
     before: State,
@@ -112,16 +125,48 @@ impl DetailedStep {
 
     /// Whether the coordinator's log is committed after this step. Only a mutant acts before that.
     fn is_committed(&self) -> bool {
-        self.after.logged == self.after.txn
+        self.after.uncommitted().is_empty() && self.after.logged == self.after.txn
+    }
+
+    /// The offset that the step's record commits.
+    fn offset(&self, input: u8) -> u8 {
+        let is_first = self.place.is_some() && self.before.delays_first_commit(OFFSETS);
+        if is_first { input } else { input + 1 }
+    }
+}
+
+/// Expresses a step in the actions that have no trigger, each with its messages.
+fn parts(model: &ExtendedTransactions, taken: &Step) -> Vec<(Coordinator, Step, Vec<Fact>)> {
+    let Step { before, action, after } = *taken;
+    let mut facts = extended_messages(model, taken);
+    match action {
+        Action::Interrupt { trigger, keep } => {
+            let keeps_all = Action::Interrupt { trigger, keep: before.appended_len + 1 };
+            let txn = step(&before, &keeps_all, &model.config).expect("the record may survive").last_record();
+            let appended = State { txn, ..before };
+            let of_failover = Vec::from_iter(facts.pop());
+            vec![
+                (Coordinator::Interrupted, Step { before, action: trigger.into(), after: appended }, facts),
+                (Coordinator::Current, Step { before: appended, action: Action::Elect { keep }, after }, of_failover),
+            ]
+        }
+        Action::Deposed { trigger } => {
+            let memory = before.deposed.0.and_then(|memory| memory.txn);
+            let [before, after] =
+                [before, after].map(|state| memory.map_or(state, |txn| State { txn, logged: txn, ..state }));
+            vec![(Coordinator::Deposed, Step { before, action: trigger.into(), after }, facts)]
+        }
+        _ => vec![(Coordinator::Current, *taken, facts)],
     }
 }
 
 fn detailed_steps(path: &ExtendedPath) -> Vec<DetailedStep> {
     let (mut steps, mut now) = (Vec::new(), 0);
     let (mut begun, mut delayed, mut marked) = ([0; PRODUCERS], [0; LATE], [0; PARTITIONS]);
-    for (nth, taken @ Step { before, action, after }) in path.steps.iter().enumerate() {
-        let facts = extended_messages(&path.model, taken);
-        now += if *action == Action::Timeout { 2 * TIMEOUT } else { 1 };
+    let numbered =
+        path.steps.iter().enumerate().flat_map(|(nth, taken)| std::iter::repeat(nth).zip(parts(&path.model, taken)));
+    for (nth, (coordinator, Step { before, action, after }, facts)) in numbered {
+        now += if action == Action::Timeout { 2 * TIMEOUT } else { 1 };
         let refusal = |epoch, ends| before.guards(&path.model.config).refusal(before.epochs.producer(epoch), ends);
         let refusal = match facts.last() {
             Some(Fact::Add { epoch, .. } | Fact::Verify { epoch, .. }) => refusal(*epoch, false),
@@ -129,17 +174,19 @@ fn detailed_steps(path: &ExtendedPath) -> Vec<DetailedStep> {
             _ => TxnError::ProducerFenced,
         };
         let mut step = DetailedStep {
-            action: *action,
+            nth,
+            coordinator,
+            action,
             facts,
-            before: *before,
-            after: *after,
+            before,
+            after,
             now,
             place: None,
             attempt: 0,
             since: 0,
             refusal,
         };
-        match *action {
+        match action {
             Action::Begin { producer } => begun[usize::from(producer)] = nth,
             Action::Produce { producer, .. } => step.attempt = begun[usize::from(producer)],
             Action::Delay { call } => {

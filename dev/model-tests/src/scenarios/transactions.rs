@@ -4,6 +4,7 @@
 //! marker arrives.
 
 mod clients;
+mod deposed;
 mod epochs;
 mod lifecycle;
 pub(crate) mod logs;
@@ -40,6 +41,8 @@ pub(crate) const INPUTS: [&str; 2] = ["t0", "t1"];
 pub struct Cluster {
     pub(crate) logs: Logs,
     transactions: TransactionCoordinator,
+    /// The previous transaction coordinator, if it still runs.
+    deposed: Option<TransactionCoordinator>,
     groups: GroupCoordinator,
     rules: Rules,
     pub(crate) now: Millis,
@@ -140,6 +143,7 @@ impl Cluster {
         let mut cluster = Cluster {
             logs: Logs::new(rules),
             transactions: transaction_coordinator(rules, 0),
+            deposed: None,
             groups: group_coordinator(rules, 0),
             rules,
             now: 0,
@@ -177,6 +181,7 @@ impl Cluster {
         let (rules, epoch) = (self.rules, self.logs.leader(topic).leader_epoch() + 1);
         match topic {
             Topic::State => {
+                self.stop_deposed();
                 self.coordinate(|c, _, fx| std::mem::replace(c, transaction_coordinator(rules, epoch)).resign(fx));
                 self.outbox.clear();
             }

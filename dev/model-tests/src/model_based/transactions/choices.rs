@@ -1,9 +1,9 @@
 //! Chooses paths: at random, or up to a step that a rule forbids.
 
 use bellwether_model::transactions::facts::{Appended, Fact};
-use bellwether_model::transactions::scopes::BASE;
+use bellwether_model::transactions::scopes::{BASE, deposed};
 use bellwether_model::transactions::{
-    Action, Bound, Call, Extended, ExtendedTransactions, Guard, MessageKind, OFFSETS, RecordStatus,
+    Action, Bound, Call, Extended, ExtendedTransactions, Guard, MessageKind, OFFSETS, RecordStatus, State, Trigger,
 };
 use bellwether_trace::Rule;
 
@@ -30,6 +30,12 @@ pub fn bound(seed: u64) -> Extended {
     }
 }
 
+/// A bound with deposed coordinators, interrupted appends and copies of offset commits.
+pub fn bound_with_failovers(seed: u64) -> Extended {
+    let base = Bound { older: seed % 2 == 1, aborts: 1, failovers: 4, late: 1, timeouts: 1, ..BASE };
+    Extended { bumps: 1, offset_commits: 1 + (seed / 2 % 2) as u32, ..deposed(base) }
+}
+
 /// A random path that is replayable.
 pub fn random(model: ExtendedTransactions, seed: u64) -> ExtendedPath {
     ExtendedPath::weighted_walk(model, seed, LENGTH, is_replayable, weight)
@@ -40,7 +46,10 @@ pub fn forbidden(bound: Extended, rule: Rule) -> impl Iterator<Item = ExtendedPa
     let full = ExtendedTransactions::new(bound);
     ExtendedPath::search(ExtendedTransactions::mutant(bound, rule), move |path, state, next| {
         let sent = extended_messages(&path.model, next);
-        let is_allowed = full.after(state, next.action) == Some(next.after) && extended_messages(&full, next) == sent;
+        // Only a mutant keeps a deposed coordinator's transaction in its state.
+        let visible = |state: State| State { deposed: Default::default(), ..state };
+        let is_allowed = full.after(state, next.action).map(visible) == Some(visible(next.after))
+            && extended_messages(&full, next) == sent;
         match is_allowed {
             true if is_replayable(path, next) => InFullModel::Allowed(next.after),
             false if !may_wait(next, &sent) => InFullModel::Forbidden,
@@ -56,9 +65,25 @@ fn is_replayable(path: &ExtendedPath, next: &Step) -> bool {
     if before.epochs.max > 0 && next.after.txn.epoch >= 2 * (before.epochs.max + 1) {
         return false;
     }
+    if !fits_two_replicas(next) {
+        return false;
+    }
     // A record that has to wait leaves a verification open at its leader, which the model does not keep.
     if matches!(next.action, Action::Produce { .. }) && next.after == *before {
         return false;
+    }
+    // The time has passed for the next coordinator too, which would abort the transaction at once.
+    if next.action == (Action::Interrupt { trigger: Trigger::Timeout, keep: 0 }) {
+        return false;
+    }
+    // The traces of these tests write the offset 0 as no offset.
+    if let Action::Delay { call: Call::Produce(producer, partition) } = next.action
+        && before.delays_first_commit(partition)
+    {
+        return before.producers[usize::from(producer)].position > 0;
+    }
+    if model.bound.offset_commits > 0 {
+        return true;
     }
     let Some(Fact::Append { partition: OFFSETS, input, outcome: Ok(appended), .. }) =
         extended_messages(model, next).pop()
@@ -66,11 +91,22 @@ fn is_replayable(path: &ExtendedPath, next: &Step) -> bool {
         return true;
     };
     // In the older protocol, a late offset can join a later transaction. Kafka then treats the offset as new, and the
-    // last offset counts. The model recognises the copy, and the highest offset counts.
+    // last offset counts. Without `offset-commits`, the model recognises the copy, and the highest offset counts.
     // deviation[model.txn-late-offsets]
     let open = before.attempts.iter().filter(|attempt| attempt.records[usize::from(OFFSETS)] == RecordStatus::Open);
     let highest = open.map(|attempt| attempt.input + 1).fold(before.offset, u8::max);
     !model.config.older || appended != Appended::Duplicate { open: false } && input + 1 >= highest
+}
+
+/// With two replicas, both have a record that a successor has loaded, and neither keeps a lost one.
+fn fits_two_replicas(next: &Step) -> bool {
+    let loaded = next.before.appended_len;
+    match next.action {
+        Action::Restore => false,
+        Action::Failover | Action::Interrupt { .. } => loaded == 0,
+        Action::Elect { keep } | Action::Depose { keep } => keep == loaded,
+        _ => true,
+    }
 }
 
 /// The relative frequency of a step. Faults are rare enough to be spread over a path, and late messages stay in flight
@@ -80,6 +116,9 @@ fn weight(next: &Step) -> usize {
     match next.action {
         _ if next.after == *before => 2,
         Action::Crash { .. } | Action::Failover | Action::Delay { call: Call::Init(_) | Call::Add(..) } => 1,
+        Action::Depose { .. } if !before.unmarked.is_empty() => 10,
+        Action::Interrupt { .. } | Action::Elect { .. } | Action::Depose { .. } => 1,
+        Action::Deposed { .. } => 4,
         Action::Start { .. } if before.running() > 0 => 1,
         Action::Timeout | Action::Look | Action::Bump { .. } => 2,
         Action::Arrive { nth } => match before.late[usize::from(nth)] {

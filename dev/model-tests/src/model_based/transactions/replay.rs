@@ -13,7 +13,7 @@ use bellwether_model::transactions::{Action, Call, LATE, MessageKind, OUTPUT};
 use bellwether_trace::{Event, Line, NodeId, TxnAdd, TxnEnd, TxnError, TxnOutcome};
 use bellwether_wire::ResponseError;
 
-use super::{DetailedStep, ExtendedPath, ID, Trace, cluster, detailed_steps, topic};
+use super::{Coordinator, DetailedStep, ExtendedPath, ID, Trace, cluster, detailed_steps, topic};
 use crate::model_based::{Compared, Mismatch, same};
 use crate::scenarios::transactions::logs::Topic;
 use crate::scenarios::transactions::{Cluster, TIMEOUT, states_in};
@@ -48,7 +48,7 @@ pub(super) fn replay(path: &ExtendedPath, rules: Rules) -> Result<(), Mismatch> 
         Replay { cluster, older, permits, sequences, markers, unreported, decisions, postponed, look, position };
     let trace = Trace::of(path);
     detailed_steps(path).iter().enumerate().try_for_each(|(nth, step)| {
-        replay.follow(step, trace.lines_of(nth)).map_err(|difference| Mismatch { step: nth, difference })
+        replay.follow(step, trace.lines_of(nth)).map_err(|difference| Mismatch { step: step.nth, difference })
     })
 }
 
@@ -110,7 +110,7 @@ impl Replay {
             state.previous_epoch.take_if(|_| !step.after.epochs.bumps);
         }
         same("the events", actual, expected)?;
-        if step.action == Action::Complete {
+        if step.action == Action::Complete && step.coordinator == Coordinator::Current {
             for (request, error) in std::mem::take(&mut self.postponed) {
                 let is_replaced = error == ResponseError::ProducerFenced && step.after.txn.has_previous_id;
                 let error = if is_replaced { ResponseError::InvalidProducerIdMapping } else { error };
@@ -196,13 +196,20 @@ impl Replay {
     }
 
     fn request(&mut self, step: &DetailedStep, request: TxnRequest, expected: TxnResponse) -> Compared {
-        same("the response", self.cluster.respond(step.unused_id(), request), Some(expected))
+        let actual = match step.coordinator {
+            Coordinator::Deposed => self.cluster.ask_deposed(request),
+            _ => self.cluster.respond(step.unused_id(), request),
+        };
+        same("the response", actual, (step.coordinator != Coordinator::Interrupted).then_some(expected))
     }
 
     /// While markers are being written, the core responds with CONCURRENT_TRANSACTIONS to some requests that the model
     /// refuses at once. After the transaction has completed, the core must give the model's response.
     /// deviation[trace.transaction-paths]
     fn request_unless_busy(&mut self, step: &DetailedStep, request: TxnRequest, reply: Reply) -> Compared {
+        if step.coordinator != Coordinator::Current {
+            return self.request(step, request, response(step, reply));
+        }
         let (expected, actual) = (response(step, reply), self.cluster.respond(step.unused_id(), request.clone()));
         let is_early = matches!(request, TxnRequest::Add { producer, .. } if producer.id == step.unused_id());
         let waits = !is_early
@@ -234,7 +241,7 @@ impl Replay {
             self.sequences.extend(appended.ok().map(|_| (step.attempt, sequence)));
             Some(appended)
         } else {
-            let appended = self.cluster.commit_with(permit, -1, i64::from(input) + 1);
+            let appended = self.cluster.commit_with(permit, -1, step.offset(input).into());
             if matches!(appended, Some(Ok(_))) {
                 self.cluster.fetch_offsets();
             }
@@ -259,7 +266,7 @@ impl Replay {
         if topic == Topic::Offsets && outcome.is_ok() {
             self.cluster.fetch_offsets();
         }
-        if step.place.is_some() {
+        if step.place.is_some() || step.coordinator == Coordinator::Deposed {
             return Ok(());
         }
         let markers = self.markers.as_ref().filter(|markers| markers.partitions.contains(&topic.name()));
@@ -275,10 +282,16 @@ impl Replay {
     fn fail_over(&mut self, step: &DetailedStep, loaded: bool) -> Compared {
         (self.markers, self.unreported) = (None, None);
         if step.after.txn != step.before.txn {
-            // A mutant has lost the decision that the postponed requests were waiting for.
+            // The record that the postponed requests were waiting for is lost, or not committed yet.
             self.postponed.clear();
         }
-        self.cluster.elect(Topic::State);
+        if step.after.appended_len > step.before.appended_len {
+            self.cluster.logs.copy(Topic::State);
+        }
+        match step.action {
+            Action::Depose { .. } => self.cluster.depose(),
+            _ => self.cluster.elect(Topic::State),
+        }
         let partitions = [Topic::Data.name()].into();
         let early = TxnRequest::Add { id: ID.into(), producer: step.producer(1), partitions, older: self.older };
         if !loaded {

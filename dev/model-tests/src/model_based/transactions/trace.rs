@@ -14,16 +14,18 @@ use bellwether_trace::{
     TxnMarker, TxnName, TxnOffsetCommit, TxnOutcome, TxnRead, TxnState, TxnVerify,
 };
 
-use super::{DetailedStep, ExtendedPath, ID, PRODUCER_ID, cluster, detailed_steps, shifted, topic};
+use super::{Coordinator, DetailedStep, ExtendedPath, ID, PRODUCER_ID, cluster, detailed_steps, shifted, topic};
 use crate::scenarios::transactions::GROUP;
 use crate::scenarios::transactions::logs::{Batch, Logs, Topic};
 
 /// A path as a trace.
 pub(super) struct Trace {
     logs: Logs,
-    /// The number of lines before the first step, and after each step.
+    /// The number of lines before the first step, and after each detailed step.
     ends: Vec<usize>,
     older: bool,
+    /// Whether the previous coordinator still runs.
+    has_deposed: bool,
     leaders: [Leader; PARTITIONS],
     /// For each record in flight, the number of its verification, by the index of its late message.
     verifications: BTreeMap<Option<usize>, u64>,
@@ -81,7 +83,7 @@ impl Trace {
     pub fn of(path: &ExtendedPath) -> Trace {
         let (logs, older) = (cluster(path, Rules::all()).logs, path.model.config.older);
         let (ends, leaders, verifications, output) = Default::default();
-        let mut trace = Trace { logs, ends, older, leaders, verifications, output };
+        let mut trace = Trace { logs, ends, older, has_deposed: false, leaders, verifications, output };
         trace.ends.push(trace.logs.lines.len());
         for step in detailed_steps(path) {
             trace.write(&step);
@@ -94,7 +96,7 @@ impl Trace {
         self.logs.lines
     }
 
-    /// The lines of the nth step.
+    /// The lines of the nth detailed step.
     pub fn lines_of(&self, nth: usize) -> &[Line] {
         &self.logs.lines[self.ends[nth]..self.ends[nth + 1]]
     }
@@ -106,6 +108,7 @@ impl Trace {
             Action::Complete | Action::Arrive { .. } if step.facts.is_empty() && step.after.txn != step.before.txn => {
                 self.store(step, Event::TxnComplete(change()));
             }
+            Action::Replicate if step.before.is_loading() => self.load(step),
             Action::Replicate => _ = self.logs.replicate(Topic::State),
             Action::Forget { partition } => self.forget(step, partition),
             Action::Look => self.output.looked_at = self.log_end(Topic::Data),
@@ -127,7 +130,7 @@ impl Trace {
             Fact::Verify { epoch, partition, reply: Reply::Repeats } => {
                 let verify =
                     TxnVerify { tp, id, producer: step.producer(epoch), partitions: vec![topic(partition).name()] };
-                self.logs.record(Topic::State, Event::TxnVerify(verify));
+                self.record_response(step, Event::TxnVerify(verify));
             }
             Fact::End { epoch, commit, reply } => {
                 let (producer, older) = (step.producer(epoch), self.older);
@@ -170,27 +173,52 @@ impl Trace {
             Reply::Fenced => TxnOutcome::Refuses(step.refusal),
             Reply::Invalid => TxnOutcome::Refuses(TxnError::InvalidTxnState),
         };
-        self.logs.record(Topic::State, event(outcome));
+        self.record_response(step, event(outcome));
+    }
+
+    fn record_response(&mut self, step: &DetailedStep, event: Event) {
+        match step.coordinator {
+            Coordinator::Deposed => self.logs.record_on_follower(Topic::State, event),
+            _ => self.logs.record(Topic::State, event),
+        }
     }
 
     fn store(&mut self, step: &DetailedStep, event: Event) {
         self.logs.record(Topic::State, event);
         self.append(Topic::State, None);
+        if step.coordinator == Coordinator::Interrupted {
+            return;
+        }
         if step.is_committed() {
             self.logs.replicate(Topic::State);
         }
         self.logs.record(Topic::State, Event::TxnStored(TxnName { tp: Topic::State.tp(), id: ID.into() }));
     }
 
-    fn load(&mut self, transactions: Vec<LoadedTxn>) {
+    fn load(&mut self, step: &DetailedStep) {
+        if step.is_committed() {
+            self.logs.replicate(Topic::State);
+        }
+        let found = LoadedTxn { id: ID.into(), state: state_after(step), resumes: !step.after.unmarked.is_empty() };
+        let transactions = Vec::from_iter((step.after.txn.epoch > 0 || step.after.epochs.max > 0).then_some(found));
         let (leader_epoch, log_end) = (self.logs.leader(Topic::State).leader_epoch(), self.log_end(Topic::State));
         let load = TxnLoad { tp: Topic::State.tp(), leader_epoch, log_end, transactions };
         self.logs.record(Topic::State, Event::TxnLoad(load));
     }
 
     fn fail_over(&mut self, step: &DetailedStep, loaded: bool) {
-        let (tp, txn) = (Topic::State.tp(), step.after.txn);
-        self.logs.record(Topic::State, Event::TxnUnload { tp });
+        let tp = Topic::State.tp();
+        if step.after.appended_len > step.before.appended_len {
+            self.logs.copy(Topic::State);
+        }
+        if std::mem::take(&mut self.has_deposed) {
+            self.logs.record_on_follower(Topic::State, Event::TxnUnload { tp });
+        }
+        match step.action {
+            _ if step.before.is_loading() => {}
+            Action::Depose { .. } => self.has_deposed = true,
+            _ => self.logs.record(Topic::State, Event::TxnUnload { tp }),
+        }
         self.logs.elect(Topic::State);
         if !loaded {
             // The coordinator has not loaded its log. The trace shows this through the refusal of a request that the
@@ -199,9 +227,9 @@ impl Trace {
             let add = TxnAdd { tp, id: ID.into(), producer: step.producer(1), partitions: Vec::new(), outcome };
             return self.logs.record(Topic::State, Event::TxnAdd(add));
         }
-        self.logs.replicate(Topic::State);
-        let found = LoadedTxn { id: ID.into(), state: state_after(step), resumes: !step.after.unmarked.is_empty() };
-        self.load((txn.epoch > 0 || step.after.epochs.max > 0).then_some(found).into_iter().collect());
+        if !step.after.is_loading() {
+            self.load(step);
+        }
     }
 
     fn ask(&mut self, step: &DetailedStep, epoch: u8, partition: u8) {
@@ -250,7 +278,7 @@ impl Trace {
 
     /// Offsets have no sequence numbers, so a copy is appended once more. That changes nothing for the group.
     fn write_offset(&mut self, step: &DetailedStep, epoch: u8, input: u8, outcome: Result<Appended, TxnError>) {
-        let (tp, offsets) = (Topic::Offsets.tp(), offsets(input + 1));
+        let (tp, offsets) = (Topic::Offsets.tp(), offsets(step.offset(input)));
         let (group, member, error) = (GROUP.into(), String::new(), ErrorCode::None);
         let commit = OffsetCommit { tp, group, member, instance: None, epoch: -1, error, offsets };
         self.logs.record(

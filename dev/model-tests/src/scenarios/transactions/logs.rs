@@ -126,11 +126,15 @@ impl Replica {
 }
 
 impl Pair {
-    /// The leader responds to the waiting fetch, if there is one, and the follower sends the next.
-    fn fetch(&mut self, lines: &mut Vec<Line>) {
+    fn empty_response(&self) -> LeaderResponse<'static> {
+        let (high_watermark, log_start) = (self.leader.partition.high_watermark(), self.leader.partition.log_start());
+        LeaderResponse { error: 0, diverging: None, high_watermark, log_start, batches: &[] }
+    }
+
+    /// The leader responds to the waiting fetch, if there is one.
+    fn respond(&mut self, lines: &mut Vec<Line>) {
+        let answer = self.empty_response();
         let Pair { leader, follower, parked } = self;
-        let (high_watermark, log_start) = (leader.partition.high_watermark(), leader.partition.log_start());
-        let answer = LeaderResponse { error: 0, diverging: None, high_watermark, log_start, batches: &[] };
         if let Some((sent, received)) = parked.take() {
             leader.step(lines, &[], |p, fx| p.respond(&received, p.log_end(), fx));
             let missing =
@@ -140,6 +144,13 @@ impl Pair {
                 p.on_fetched(&sent, sent.leader, &LeaderResponse { batches, ..answer }, fx)
             });
         }
+    }
+
+    /// The follower gets the response to its waiting fetch, and sends the next.
+    fn fetch(&mut self, lines: &mut Vec<Line>) {
+        self.respond(lines);
+        let answer = self.empty_response();
+        let Pair { leader, follower, parked } = self;
         let broker_epoch = BROKER_EPOCHS[follower.node as usize - 1];
         let sent = follower.step(lines, &[], |p, fx| p.fetch(broker_epoch, fx)).expect("the follower has a leader");
         let OutgoingFetch { leader_epoch, fetch_offset, last_fetched_epoch, log_start, .. } = sent;
@@ -248,6 +259,10 @@ impl Logs {
         record(&mut self.lines, self.pairs[topic as usize].leader.node, event);
     }
 
+    pub fn record_on_follower(&mut self, topic: Topic, event: Event) {
+        record(&mut self.lines, self.pairs[topic as usize].follower.node, event);
+    }
+
     /// Runs a step of the leader that appends nothing.
     pub fn step<T>(&mut self, topic: Topic, step: impl FnOnce(&mut Partition, &mut Effects) -> T) -> T {
         self.pairs[topic as usize].leader.step(&mut self.lines, &[], step)
@@ -270,6 +285,15 @@ impl Logs {
             pair.fetch(&mut self.lines);
         }
         pair.leader.partition.high_watermark()
+    }
+
+    /// The follower gets the leader's records. It does not fetch again, so they are not committed.
+    pub fn copy(&mut self, topic: Topic) {
+        let pair = &mut self.pairs[topic as usize];
+        while pair.parked.is_none() {
+            pair.fetch(&mut self.lines);
+        }
+        pair.respond(&mut self.lines);
     }
 
     /// The aborted transactions in the leader's log that overlap these offsets.

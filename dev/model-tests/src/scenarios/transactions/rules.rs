@@ -1,6 +1,6 @@
 //! For each rule of transactions, a scenario in which a broker without the rule violates the model.
 
-use bellwether_core::Markers;
+use bellwether_core::{Markers, TxnRequest, Verification};
 use bellwether_trace::{Producer, Rule};
 
 use super::epochs::{begin_last, epoch_exhaustion, near_last_epoch};
@@ -149,7 +149,35 @@ pub const SCENARIOS: &[(Rule, Scenario)] = &[
         c.init(Some(last));
     }),
     (Rule::TxnFenceOnce, overtaken),
+    (Rule::TxnLoadCommitted, |c| {
+        let producer = c.begin();
+        c.held = Some(State);
+        c.end(producer, true);
+        c.logs.copy(State);
+        c.fail_over(State);
+    }),
+    (Rule::TxnReplyCurrent, |c| {
+        c.older = true;
+        let (producer, _) = committed(c);
+        replace_unnoticed(c);
+        c.write(producer);
+        c.ask_deposed(TxnRequest::End { id: c.id.into(), producer, commit: true, older: true });
+    }),
+    (Rule::TxnVerifyCurrent, |c| {
+        c.start();
+        replace_unnoticed(c);
+        let producer = c.start();
+        _ = c.permit(producer, Data, Verification::Add);
+        c.ask_deposed(TxnRequest::Add { id: c.id.into(), producer, partitions: [Data.name()].into(), older: false });
+    }),
 ];
+
+/// A new coordinator begins to serve, and the old one does not know.
+fn replace_unnoticed(c: &mut Cluster) {
+    c.depose();
+    c.replicate(State);
+    c.load(State);
+}
 
 /// A producer bumps its epoch, and repeats the request at the next coordinator.
 fn repeated_bump(c: &mut Cluster) {

@@ -5,8 +5,8 @@ use std::collections::BTreeSet;
 use bellwether_model::transactions::facts::{Appended, Fact};
 use bellwether_model::transactions::mutants::extended as mutant;
 use bellwether_model::transactions::scopes::BASE;
-use bellwether_model::transactions::{Action, Bound, Call, Extended, ExtendedTransactions, OUTPUT};
-use bellwether_model_tests::model_based::transactions::choices::{bound, forbidden, random};
+use bellwether_model::transactions::{Action, Bound, Call, Extended, ExtendedTransactions, OFFSETS, OUTPUT};
+use bellwether_model_tests::model_based::transactions::choices::{bound, bound_with_failovers, forbidden, random};
 use bellwether_model_tests::model_based::transactions::{ExtendedPath, extended_messages};
 use bellwether_trace::Rule;
 
@@ -41,13 +41,52 @@ fn random_paths_are_accepted_and_replayed_and_together_take_every_action() {
         replaced.extend(replacing.map(|step| (path.model.config.older, Action::ALL_NAMES[step.action.kind()])));
         accepted_and_replayed(&path)
     });
-    // Only a mutant has a decision to replicate: see the next test.
-    assert_eq!(Vec::from_iter(Action::ALL_NAMES.into_iter().filter(|name| !actions.contains(name))), ["replicate"]);
+    // These need the key `deposed`: see the next test.
+    let missing = Vec::from_iter(Action::ALL_NAMES.into_iter().filter(|name| !actions.contains(name)));
+    assert_eq!(missing, ["replicate", "interrupt", "elect", "restore", "depose", "deposed"]);
     // Everything that the full protocol can do with a message: 3 for Init, 4 each for Bump, Add and Verify, 5 for End,
     // 3 for Ask, 6 for Append, 3 for Marker, and one each for Serve and Read.
     assert_eq!(kinds.len(), 34, "{kinds:#?}");
     // Only with KIP-890 does the completion of a transaction replace an id.
     assert!(replaced.is_superset(&[(false, "complete"), (false, "init"), (true, "init")].into()), "{replaced:?}");
+}
+
+#[test]
+fn paths_with_interrupted_appends_and_deposed_coordinators_are_accepted_and_replayed() {
+    let mut actions = BTreeSet::new();
+    check_each(0..100, |seed| {
+        assert_eq!(bound_with_failovers(seed).check(), Ok(()));
+        let path = random(ExtendedTransactions::new(bound_with_failovers(seed)), seed);
+        actions.extend(path.actions().map(|action| Action::ALL_NAMES[action.kind()]));
+        accepted_and_replayed(&path)
+    });
+    assert!(actions.is_superset(&["replicate", "interrupt", "elect", "depose", "deposed"].into()), "{actions:?}");
+}
+
+#[test]
+fn a_late_copy_of_an_offset_commit_replaces_the_next_one_of_its_transaction() {
+    let producer = 0;
+    let start = [Action::Start { producer }, Action::Init { producer }];
+    let begin = [Action::Begin { producer }, Action::Produce { producer, partition: OUTPUT }];
+    let offset = Action::Produce { producer, partition: OFFSETS };
+    let overtaken = [
+        Action::Delay { call: Call::Produce(producer, OFFSETS) },
+        offset,
+        Action::Arrive { nth: 0 },
+        Action::Arrive { nth: 0 },
+    ];
+    let commit = [
+        Action::End { producer, commit: true },
+        Action::Marker { partition: OUTPUT },
+        Action::Marker { partition: OFFSETS },
+        Action::Complete,
+    ];
+    let actions = [&start[..], &begin, &[offset], &commit, &begin, &overtaken, &commit].concat();
+    let bound = Extended { offset_commits: 2, ..Bound { late: 1, ..BASE }.extended() };
+    let path = ExtendedPath::of(ExtendedTransactions::new(bound), actions).unwrap();
+    assert_eq!(accepted_and_replayed(&path).err(), None);
+    let end = path.steps.last().unwrap().after;
+    assert_eq!((end.outputs, end.offset), ([1, 1, 0], 1));
 }
 
 #[cfg(any(debug_assertions, feature = "mutants"))]
