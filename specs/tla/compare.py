@@ -286,6 +286,7 @@ NOT_IN_TWIN = {
     **dict.fromkeys(["txn.add-waits", "txn.open-same-epoch", "txn.marker-again"], "without it convergence breaks first"),
     "txn.convergence": "left to the engine",
     "txn.verify-once": "about two late messages",
+    **dict.fromkeys(["txn.load-committed", "txn.reply-current", "txn.verify-current"], "about the log of a coordinator"),
     **dict.fromkeys(["txn.bump-epoch", "txn.bump-retry", "txn.bump-stored", "txn.no-false-fencing"], "about epoch bumps"),
     **dict.fromkeys(
         ["txn.init-new-id", "txn.end-new-id", "txn.new-id-waits", "txn.ids-stored", "txn.last-epoch", "txn.fence-once"],
