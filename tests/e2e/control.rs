@@ -7,6 +7,7 @@ mod command;
 mod findings;
 mod growth;
 mod guards;
+mod late;
 mod levels;
 mod losses;
 mod malformed;

@@ -15,7 +15,7 @@ pub(super) fn check(group: &Group, e: &GroupSubscribe, rules: Rules) -> Result<(
     need(is_sorted && before != after, || "the subscriptions must differ, and be sorted and unique".into())?;
     let member = group.members.get(&e.member);
     let owns_more = after.owned.iter().any(|p| before.owned.binary_search(p).is_err());
-    let generation = e.generation.filter(|_| !group.consumer && member.is_some_and(|m| m.instance.is_some()));
+    let generation = e.generation.filter(|_| !group.consumer && member.is_some());
     let due = generation.map_or(Ok(()), |known| guards::check_static_join(rules, group.round(), known, owns_more));
     same_error(due, e.error)?;
     if e.error != ErrorCode::None {

@@ -49,7 +49,7 @@
 //! - **A new coordinator finds an assignment that is not committed.** It sends that assignment to no member before the
 //!   commit (`group.sync-committed`).
 //! - **A member's topics or owned partitions change.** The group rebalances (`group.changed-join`), also if the member is
-//!   static and has restarted (`group.changed-return`). A static member that has missed a generation must first give up
+//!   static and has restarted (`group.changed-return`). A member that has missed a generation must first give up
 //!   its partitions (`group.missed-generation`). For the same rule, a successful JoinGroup waits until the coordinator
 //!   has confirmed that it has no successor.
 //! - **Two processes have the same instance id.** The later one replaces the earlier one, which is fenced

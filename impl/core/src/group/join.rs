@@ -204,7 +204,7 @@ impl GroupCoordinator {
         };
         let subscriptions = member.and_then(|member| Subscriptions::of(group, member, request));
         if let Some(mut change) = subscriptions.and_then(|both| both.event(at, self.tp, id, group, member_id)) {
-            if member.is_some_and(|m| m.instance.is_some()) && is_outdated(&change, group.generation, self.rules) {
+            if is_outdated(&change, group.generation, self.rules) {
                 change.error = ErrorCode::UnknownMemberId;
                 self.trace(Event::GroupSubscribe(change), fx);
                 return waiter.not_joined(member_id, ResponseError::UnknownMemberId, fx);

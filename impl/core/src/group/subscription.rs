@@ -70,7 +70,8 @@ pub(super) fn topic_ids(at: &StepContext<'_>, names: &BTreeSet<String>) -> Vec<T
     ids
 }
 
-/// Whether a static member comes back with partitions that a generation without it may have given to others.
+/// Whether a member comes back with partitions that a generation without it may have given to others. A dynamic member
+/// misses a generation if a late copy of an earlier JoinGroup has counted as its rejoin.
 pub(super) fn is_outdated(change: &GroupSubscribe, generation: i32, rules: Rules) -> bool {
     let is_current = change.generation.is_none_or(|known| known >= generation);
     !rules.holds(Rule::GroupMissedGeneration, is_current || includes(&change.before.owned, &change.after.owned))
