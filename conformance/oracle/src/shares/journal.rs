@@ -22,7 +22,8 @@ struct Change<K, V, N>(K, Option<V>, N);
 
 #[derive(Clone, PartialEq, Debug)]
 struct Coordinator<K, V, N> {
-    leader_epoch: i32,
+    /// The leader epoch of the last batch that it has loaded or appended.
+    last_epoch: i32,
     values: BTreeMap<K, V>,
     /// The change that the coordinator's next append must contain.
     due: Option<Change<K, V, N>>,
@@ -133,7 +134,7 @@ impl<K: Ord + Clone, V: Clone + PartialEq, N> Journal<K, V, N> {
     /// Whether a successor of this coordinator has committed another value than this one has in memory.
     pub(super) fn is_outdated(&self, node: NodeId, key: &K) -> bool {
         self.nodes.get(&node).zip(self.committed.get(key)).is_some_and(|(coordinator, (leader_epoch, value))| {
-            *leader_epoch > coordinator.leader_epoch && value.as_ref() != coordinator.values.get(key)
+            *leader_epoch > coordinator.last_epoch && value.as_ref() != coordinator.values.get(key)
         })
     }
 
@@ -160,7 +161,8 @@ impl<K: Ord + Clone, V: Clone + PartialEq, N> Journal<K, V, N> {
             return;
         };
         self.appended.iter().filter(|(batch, _)| in_log(*batch)).for_each(|(_, change)| change.apply(&mut values));
-        self.nodes.insert(node, Coordinator { leader_epoch, values, due: None });
+        let last_epoch = partition.log_of(node).map_or(0, |log| Position::last_of(log).leader_epoch);
+        self.nodes.insert(node, Coordinator { last_epoch, values, due: None });
     }
 
     /// Records a coordinator's change of a value. The change takes effect if the coordinator's next append succeeds.
@@ -202,6 +204,7 @@ impl<K: Ord + Clone, V: Clone + PartialEq, N> Journal<K, V, N> {
                     && let Some(change) = coordinator.due.take()
                 {
                     change.apply(&mut coordinator.values);
+                    coordinator.last_epoch = leader_epoch;
                     self.appended.push((Position { end, leader_epoch }, change));
                 }
             }
@@ -211,8 +214,8 @@ impl<K: Ord + Clone, V: Clone + PartialEq, N> Journal<K, V, N> {
                 let below = self.appended.extract_if(.., |(batch, _)| batch.end <= high_watermark && in_log(*batch));
                 for (batch, Change(key, value, note)) in below {
                     // After an unclean election, a deposed leader can commit what its successor lacks.
-                    let mut successors = self.nodes.iter().filter(|(_, other)| other.leader_epoch > leader_epoch);
-                    if successors.any(|(successor, _)| !has(partition, *successor, batch)) {
+                    let mut successors = self.nodes.keys().filter(|other| epoch_of(partition, **other) > leader_epoch);
+                    if successors.any(|successor| !has(partition, *successor, batch)) {
                         self.lost.insert(key.clone());
                     }
                     self.committed.insert(key.clone(), (batch.leader_epoch, value.clone()));
