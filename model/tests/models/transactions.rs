@@ -108,7 +108,9 @@ fn kafka_commits_part_of_a_transaction_after_two_failovers_but_not_after_one() {
 #[test]
 fn a_deposed_coordinator_that_responds_fences_a_current_producer() {
     let bound = Extended { bumps: 1, ..deposed(Bound { failovers: 1, ..BASE }) };
-    assert!(violates(&ExtendedTransactions::mutant(bound, Rule::TxnReplyCurrent), Invariant::TxnNoFalseFencing));
+    let model = ExtendedTransactions::mutant(bound, Rule::TxnReplyCurrent);
+    assert!(violates(&model, Invariant::TxnNoFalseFencing));
+    assert!(!violates(&model, Invariant::TxnEpochForward), "restarts must not use up the epochs");
 }
 
 /// The states of a model, found without packing them.

@@ -143,6 +143,10 @@ fn respond(state: &mut State, trigger: Trigger, config: &Config) -> Option<Vec<F
     let (mut after, mut facts) = (State { txn, appended_len: 0, ..*state }, Vec::new());
     apply(&mut after, &Action::from(trigger), config, &mut |fact| facts.push(fact))?;
     facts.iter().find_map(Fact::reply).filter(|reply| reply.is_from_memory())?;
+    // It stops at most one process. Each restart takes a new epoch, so the search would otherwise never end.
+    if after.running() < state.running() {
+        after.deposed = Deposed(after.deposed.0.and_then(|memory| Memory { txn: None, ..memory }.if_useful()));
+    }
     *state = State { txn: state.txn, appended_len: state.appended_len, ..after };
     Some(facts)
 }
