@@ -43,8 +43,9 @@ impl Coordinators {
                 true => return None,
             };
             let invariant = Invariant::OffsetsNoStaleRead;
-            let why =
-                format!("{name} is told {offset} for {partition}, but a later coordinator has {newer} ({invariant})");
+            let why = format!(
+                "group {name} is told {offset} for {partition}, but a later coordinator has {newer} ({invariant})"
+            );
             Some(Reason::breaks(rule, why))
         };
         match event {
