@@ -8,12 +8,13 @@ use std::fmt;
 use std::time::Duration;
 
 use bellwether_env::sim::Rng;
-use bellwether_trace::NodeId;
-use bellwether_workload::load::TransactionLoad;
+use bellwether_trace::{Event, NodeId};
+use bellwether_workload::load::{Command, TransactionLoad};
 
 use crate::cluster::{BROKERS, Cluster, host};
 use crate::generate::any;
 use crate::scenario::{STATE, Scenario};
+use crate::simulation::Fault;
 
 /// The shortest isolation. It lets the controller fence the broker, and clients time out and work with its successor.
 const SHORTEST_MS: u64 = 1_500;
@@ -36,6 +37,8 @@ enum Target {
     Broker(NodeId),
     /// The broker that leads this partition when the fault begins.
     Leader(&'static str, i32),
+    /// The next coordinator that verifies a partition, and so has a producer at work.
+    Verifier,
 }
 
 #[derive(Clone, Copy, PartialEq, Debug)]
@@ -45,13 +48,19 @@ enum Peers {
 }
 
 /// Adds isolations to half of all scenarios, mostly of the leaders of `topics`. The others keep their throughput, which
-/// races need. Isolations have their own random numbers and the last part numbers, so no other part changes.
+/// races need. Isolations have their own random numbers and the last part numbers, so no other number changes.
 pub(crate) fn with_isolations(mut scenario: Scenario, topics: &[&'static str]) -> Scenario {
-    let mut rng = Rng::new(scenario.day.seed ^ 0x447);
+    let mut rng = Rng::new(scenario.day.seed ^ 0x489);
     if rng.below(2) == 0 {
         return scenario;
     }
     let first = scenario.parts().into_iter().max().map_or(0, |last| last + 1);
+    // The successor needs both remaining brokers to commit anything. Beside other faults, it seldom has them.
+    if rng.below(2) == 0 {
+        let is_harmless = |command: &Command| !matches!(command, Command::Reassign { .. });
+        scenario.day.acts.retain(|(_, act)| matches!(&act.what, Fault::Command(command) if is_harmless(command)));
+        scenario.quorum.acts.clear();
+    }
     let mut at_ms = 100 + rng.below(1_000);
     while at_ms + SHORTEST_MS < scenario.day.lasts_ms {
         let target = match rng.below(6) {
@@ -59,7 +68,7 @@ pub(crate) fn with_isolations(mut scenario: Scenario, topics: &[&'static str]) -
             _ => Target::Leader(any(topics, STATE, &mut rng), rng.below(TransactionLoad::PARTITIONS as u64) as i32),
         };
         let waits = matches!(target, Target::Leader(STATE, _)) && rng.below(4) > 0;
-        let after = if waits { OPENS_TRANSACTION } else { &[] };
+        let (target, after) = if waits { (Target::Verifier, OPENS_TRANSACTION) } else { (target, &[][..]) };
         let from = if rng.below(4) == 0 { Peers::Controllers } else { Peers::Nodes };
         let lasts_ms = SHORTEST_MS + rng.below(2_000);
         let number = first + scenario.isolations.len();
@@ -72,19 +81,30 @@ pub(crate) fn with_isolations(mut scenario: Scenario, topics: &[&'static str]) -
 impl Isolation {
     /// Notes the events of the trace from index `seen` on. Returns whether all awaited events have occurred.
     pub(crate) fn is_due(&mut self, cluster: &Cluster, seen: usize) -> bool {
-        let Target::Leader(topic, partition) = self.target else { return true };
-        let tp = cluster.trace.partition(topic, partition);
+        let tp = match self.target {
+            Target::Broker(_) => return true,
+            Target::Leader(topic, partition) => cluster.trace.partition(topic, partition),
+            Target::Verifier => {
+                for line in &cluster.trace.lines()[seen..] {
+                    if let Event::TxnVerify(verify) = &line.event {
+                        self.target = Target::Leader(STATE, verify.tp.partition);
+                    }
+                }
+                return false;
+            }
+        };
         for line in cluster.trace.lines()[seen..].iter().filter(|line| line.event.partition() == tp) {
             self.after = self.after.strip_prefix(&[line.event.name()]).unwrap_or(self.after);
         }
         self.after.is_empty()
     }
 
-    /// Cuts the links, for at most `limit`. Does nothing if the target is a partition without a leader.
+    /// Cuts the links, for at most `limit`. Does nothing if no broker fits the target.
     pub(crate) fn begin(&self, cluster: &mut Cluster, limit: Duration) {
         let node = match self.target {
             Target::Broker(node) => Some(node),
             Target::Leader(topic, partition) => cluster.trace.leader(topic, partition),
+            Target::Verifier => None,
         };
         let Some(node) = node else { return };
         let lasts = Duration::from_millis(self.lasts_ms).min(limit);
@@ -112,6 +132,7 @@ impl fmt::Display for Isolation {
         let target = match self.target {
             Target::Broker(node) => format!("node {node}"),
             Target::Leader(topic, partition) => format!("the leader of {topic}-{partition}"),
+            Target::Verifier => "a transaction coordinator".to_owned(),
         };
         write!(f, "{:>6} ms  {target} is cut off from {} for {} ms", self.at_ms, self.from, self.lasts_ms)?;
         if self.after.is_empty() { Ok(()) } else { write!(f, ", after its next `{}`", self.after.join("` and `")) }

@@ -2,7 +2,6 @@
 
 use bellwether_trace::Rule;
 
-const NO_BUMP: &str = "our producers never bump their epoch; scenarios of the core do";
 const LAST_EPOCH: &str = "no producer id uses up its 32,767 epochs within a simulation";
 
 /// Each rule that can be switched off in the broker without failing a simulation, with the reason.
@@ -28,16 +27,19 @@ pub const UNNOTICED: &[(Rule, &str)] = &[
     (Rule::GroupOneAssignment, "our leaders send one SyncGroup for each generation, and wait for its response"),
     (Rule::GroupSyncMembers, "a SyncGroup must reach the next coordinator, when that is in the same generation again"),
     (Rule::MemberStaticReturn, "our static members return with a new member id"),
-    (Rule::GroupChangedJoin, SAME_SUBSCRIPTION),
-    (Rule::GroupChangedReturn, SAME_SUBSCRIPTION),
-    (Rule::GroupMissedGeneration, SAME_SUBSCRIPTION),
-    (Rule::GroupSyncFits, SAME_SUBSCRIPTION),
+    (Rule::GroupMissedGeneration, "our classic members keep no partitions during a rebalance"),
+    (
+        Rule::GroupSyncFits,
+        "a SyncGroup must reach the next coordinator in the same generation, after a change of topics",
+    ),
     (
         Rule::GroupFailoverDropsAbsent,
         "a static member must miss the first rebalance after a failover, within its session",
     ),
-    (Rule::MemberSubscriptionEpoch, SAME_SUBSCRIPTION),
-    (Rule::AssignmentRevokeUnsubscribed, SAME_SUBSCRIPTION),
+    (
+        Rule::AssignmentRevokeUnsubscribed,
+        "our members confirm a revocation at once, so a change of topics seldom interrupts one",
+    ),
     (Rule::OffsetsExpireEmpty, "no offset expires within a simulation: offsets.retention.minutes is at least 1"),
     (
         Rule::TxnVerifyOnce,
@@ -49,9 +51,6 @@ pub const UNNOTICED: &[(Rule, &str)] = &[
     ),
     (Rule::TxnCompleteOnce, "our brokers report each marker to its coordinator once, so none follows the completion"),
     (Rule::TxnExpireSilent, "no producer expires within a simulation: producer.id.expiration.ms is 24 hours"),
-    (Rule::TxnBumpEpoch, NO_BUMP),
-    (Rule::TxnBumpRetry, NO_BUMP),
-    (Rule::TxnBumpStored, NO_BUMP),
     (Rule::TxnInitNewId, LAST_EPOCH),
     (Rule::TxnEndNewId, LAST_EPOCH),
     (Rule::TxnNewIdWaits, LAST_EPOCH),
@@ -68,5 +67,3 @@ pub const UNNOTICED: &[(Rule, &str)] = &[
     (Rule::EosCommitFenced, "our transactions commit offsets for groups without members"),
     (Rule::ShareReadStable, "the replica already ends every read with read_committed at the last stable offset"),
 ];
-
-const SAME_SUBSCRIPTION: &str = "our members never change their topics, and keep no partitions during a rebalance";

@@ -63,7 +63,7 @@ impl Scenario {
         let scenario = if size.full && chosen { with_transactions(simulation, 200) } else { simulation.into() };
         let mut scenario = with_quorum(scenario, &VOTERS, QUORUM_FAULTS_MS);
         if size.full {
-            scenario = with_isolations(scenario, if chosen { &[STATE, STATE, OFFSETS] } else { &[OFFSETS] });
+            scenario = with_isolations(scenario, if chosen { &[STATE, OFFSETS] } else { &[OFFSETS] });
         }
         scenario.until(size.lasts_ms)
     }
@@ -72,7 +72,7 @@ impl Scenario {
     pub fn of_transactions(seed: u64, lasts_ms: u64) -> Scenario {
         let simulation = only_faults(whole_simulation(seed, Size { lasts_ms, full: true }));
         let scenario = with_quorum(with_transactions(simulation, 40), &VOTERS, QUORUM_FAULTS_MS);
-        with_isolations(scenario, &[STATE, STATE, OFFSETS]).until(lasts_ms)
+        with_isolations(scenario, &[STATE, OFFSETS]).until(lasts_ms)
     }
 
     /// The faults of a seed, with one controller and only the clients of a share group.

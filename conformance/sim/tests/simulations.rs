@@ -57,7 +57,9 @@ fn transactions_add_parts_to_some_simulations_and_change_no_others() {
     for seed in 1..=100 {
         let (simulation, scenario) = (Simulation::of(seed, FULL), Scenario::of(seed, FULL));
         let rest = scenario.only(&simulation.parts());
-        assert_eq!((rest.day, rest.transactional), (simulation, Vec::new()));
+        // Isolations may take the place of other faults.
+        let kept = if scenario.isolations.is_empty() { simulation } else { simulation.only(&scenario.parts()) };
+        assert_eq!((rest.day, rest.transactional), (kept, Vec::new()));
         with_transactions += usize::from(!scenario.transactional.is_empty());
     }
     assert!((ENOUGH_WITH_TRANSACTIONS..50).contains(&with_transactions), "{with_transactions}");
@@ -102,6 +104,25 @@ fn pass_the_verify_plan(seed: u64) {
 }
 
 mod deep {
+    /// These are the seeds of the part `focused`.
+    #[cfg(any(debug_assertions, feature = "mutants"))]
+    #[test]
+    #[ignore = "slow: simulates many seeds"]
+    fn the_default_seeds_detect_a_coordinator_that_responds_too_early() {
+        use super::{Rules, Scenario, run_scenario};
+        use bellwether_trace::Rule;
+
+        let runs = |rule| {
+            let scenarios = (1..=24).map(|seed| Scenario::of_transactions(seed, 10_000));
+            let isolated = scenarios.filter(|scenario| !scenario.isolations.is_empty());
+            isolated.map(move |scenario| run_scenario(&scenario, Rules::without(rule)).0)
+        };
+        for rule in [Rule::OffsetsFetchCurrent, Rule::TxnVerifyCurrent, Rule::TxnLoadCommitted] {
+            assert!(runs(rule).filter_map(|run| run.verdict.rejected_at?.id).any(|id| id == rule.id()), "{rule}");
+        }
+        assert!(runs(Rule::OffsetsFetchCurrent).any(|run| run.anomalies.contains_key("input-duplicated")));
+    }
+
     #[test]
     #[ignore = "slow: simulates more seeds"]
     fn cleaners_keep_what_consumers_need_with_more_seeds() {
@@ -198,6 +219,21 @@ fn simulations_of_restarts_detect_the_rules_that_ordinary_ones_miss() {
 #[test]
 fn a_member_that_never_gives_up_a_partition_is_removed_in_time_also_after_a_failover() {
     assert_eq!(bellwether_sim::timed_scenario("partition-withheld", 1, Rules::all()).complaint(), None);
+}
+
+#[cfg(any(debug_assertions, feature = "mutants"))]
+#[test]
+fn both_the_oracle_and_the_clients_detect_an_outdated_response_of_a_deposed_coordinator() {
+    use bellwether_trace::Rule;
+
+    for (rule, seen) in [
+        (Rule::OffsetsFetchCurrent, "the committed offset is Some(4), not Some(8)"),
+        (Rule::TxnReplyCurrent, "the error of a replaced producer is None, not Some(ProducerFenced)"),
+    ] {
+        let outcome = bellwether_sim::timed_scenario("coordinator-cut-off", 1, Rules::without(rule));
+        assert_eq!(outcome.findings[0], seen);
+        assert_eq!(outcome.verdict.rejected_at.and_then(|at| at.id).as_deref(), Some(rule.id()));
+    }
 }
 
 #[test]

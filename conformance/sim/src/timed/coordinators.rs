@@ -51,6 +51,8 @@ impl TimedScenario<'_> {
         let refusal = repeated.err().and_then(|error| error.broker_error());
         expect("the error of a replaced producer", refusal, Some(ResponseError::ProducerFenced))?;
         require(time::now() < heals + 3 * PROMPT, "clients find the successor soon after the links are back")?;
+        let refusal = zombie.init().await.err().and_then(|error| error.broker_error());
+        expect("the error of a replaced producer's bump", refusal, Some(ResponseError::ProducerFenced))?;
         self.until(STATE, |partition| partition.isr.len() == 3).await
     }
 

@@ -6,7 +6,8 @@ use std::time::Duration;
 use bellwether_env::sim::Rng;
 use bellwether_env::time::{self, Instant};
 
-/// The subscription of a member. It begins and ends with only the topic that the member reads.
+/// The subscription of a member. The first change comes before it joins, so that a static member may return with other
+/// topics.
 pub(super) struct Subscription {
     own: String,
     /// The second topic, if this member changes its topics.
@@ -20,13 +21,13 @@ impl Subscription {
     /// Given another topic, every second member changes its topics.
     pub(super) fn new(own: String, other: Option<String>, mut rng: Rng) -> Subscription {
         let other = other.filter(|_| rng.below(2) == 0);
-        Subscription { current: [own.clone()].into(), own, other, changes_at: next_change(&mut rng), rng }
+        Subscription { current: [own.clone()].into(), own, other, changes_at: time::now(), rng }
     }
 
     /// The new topics, if a change is due.
     pub(super) fn change(&mut self) -> Option<BTreeSet<String>> {
         let other = self.other.as_ref().filter(|_| self.changes_at <= time::now())?.clone();
-        self.changes_at = next_change(&mut self.rng);
+        self.changes_at = time::now() + Duration::from_millis(self.rng.below(5_000));
         let topics = match self.rng.below(4) {
             0 => [other].into(),
             1 => [self.own.clone()].into(),
@@ -35,7 +36,7 @@ impl Subscription {
         self.replace(topics)
     }
 
-    /// The first subscription, unless the member already has it.
+    /// Only the topic that the member reads, unless that is its subscription already.
     pub(super) fn restore(&mut self) -> Option<BTreeSet<String>> {
         self.replace([self.own.clone()].into())
     }
@@ -44,8 +45,4 @@ impl Subscription {
         let before = std::mem::replace(&mut self.current, topics);
         (before != self.current).then(|| self.current.clone())
     }
-}
-
-fn next_change(rng: &mut Rng) -> Instant {
-    time::now() + Duration::from_millis(rng.below(4_000))
 }
