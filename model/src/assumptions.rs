@@ -123,11 +123,13 @@ const BY_MODELS: &[(&[&str], &[Assumption])] = &[
             },
             Assumption {
                 id: "model.lost-stays-lost",
-                statement: "An uncommitted batch that one coordinator lacks does not come back with a later one.",
+                statement: "A batch that a failover has lost never returns, except the latest one in the model of \
+                            transactions.",
             },
             Assumption {
                 id: "model.groups-one-coordinator",
-                statement: "At most one deposed coordinator responds at a time.",
+                statement: "At most one deposed coordinator responds at a time, and a group's gets no new member, \
+                            leave, commit or late request.",
             },
         ],
     ),
@@ -145,7 +147,8 @@ const BY_MODELS: &[(&[&str], &[Assumption])] = &[
             },
             Assumption {
                 id: "model.groups-member-ids",
-                statement: "A classic group never gives out the same member id twice.",
+                statement: "A removed classic member rejoins under its old member id, and its earlier requests are \
+                            dropped.",
             },
             Assumption {
                 id: "model.groups-eager",
@@ -173,23 +176,18 @@ const BY_MODELS: &[(&[&str], &[Assumption])] = &[
     ),
     (
         &[transactions::NAME],
-        &[
-            Assumption {
-                id: "model.txn-late-offsets",
-                statement: "A late copy of a TxnOffsetCommit never replaces a later offset.",
-            },
-            Assumption {
-                id: "model.txn-one-id",
-                statement: "There is one transactional id, whose producers send one record at a time and are in no \
+        &[Assumption {
+            id: "model.txn-one-id",
+            statement: "There is one transactional id, whose producers send one record at a time and are in no \
                             group.",
-            },
-        ],
+        }],
     ),
     (
         &[transactions::NAME, exactly_once::NAME],
         &[Assumption {
             id: "model.txn-nothing-expires",
-            statement: "No transactional id or producer expires, and no record is deleted.",
+            statement: "No transactional id expires, no record is deleted, and no late message or deposed \
+                            coordinator outlasts a producer's expiry.",
         }],
     ),
     (
@@ -199,6 +197,11 @@ const BY_MODELS: &[(&[&str], &[Assumption])] = &[
                 id: "model.eos-processes",
                 statement: "Each process has its own transactional id and never restarts, and no output or marker is \
                             late.",
+            },
+            Assumption {
+                id: "model.eos-transaction-log",
+                statement: "The transaction coordinator commits each decision at once, and is silent once it is \
+                            deposed.",
             },
             Assumption {
                 id: "model.eos-group",
@@ -228,6 +231,11 @@ const BY_MODELS: &[(&[&str], &[Assumption])] = &[
                 id: "model.share-members",
                 statement: "A member is in the group exactly while it has a share session, and acknowledges one \
                             record at a time.",
+            },
+            Assumption {
+                id: "model.share-state",
+                statement: "The stored state is never deleted, and no failover interrupts its initialisation or a \
+                            reset.",
             },
             Assumption {
                 id: "model.share-log",

@@ -1,5 +1,6 @@
 //! The tests of the models and their engine. They are one program, so that the generic search is compiled once.
 
+mod assumptions;
 mod compaction;
 mod engine;
 mod exactly_once;
@@ -13,6 +14,7 @@ mod reduction;
 mod replication;
 mod shares;
 mod subscriptions;
+mod successors;
 mod transactions;
 
 use std::time::Duration;
