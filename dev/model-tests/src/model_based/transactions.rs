@@ -151,10 +151,12 @@ fn parts(model: &ExtendedTransactions, taken: &Step) -> Vec<(Coordinator, Step, 
             ]
         }
         Action::Deposed { trigger } => {
-            let memory = before.deposed.0.and_then(|memory| memory.txn);
-            let [before, after] =
-                [before, after].map(|state| memory.map_or(state, |txn| State { txn, logged: txn, ..state }));
-            vec![(Coordinator::Deposed, Step { before, action: trigger.into(), after }, facts)]
+            let mut usual = Step { before, action: trigger.into(), after };
+            if let Some(txn) = before.deposed.0.and_then(|memory| memory.txn) {
+                usual.before = State { txn, logged: txn, ..before };
+                usual.after = State { txn, logged: txn, ..after };
+            }
+            vec![(Coordinator::Deposed, usual, facts)]
         }
         _ => vec![(Coordinator::Current, *taken, facts)],
     }
