@@ -109,7 +109,12 @@ impl Checker {
 impl Progress {
     fn take(&mut self, line: Line) -> Result<(), String> {
         self.check_scope(&line)?;
-        self.remembered += u64::from(is_remembered(&line.event));
+        self.remembered +=
+            u64::from(is_remembered(&line.event)) + partitions_of(&line.event) as u64 / PARTITIONS_PER_EVENT;
+        // The oracle keeps a held response until its release, which may never come.
+        if matches!(line.event, Event::CoordinatorRelease(_)) {
+            self.remembered = self.remembered.saturating_sub(1);
+        }
         if self.remembered > MAX_REMEMBERED {
             return Err(format!("the run has more than {MAX_REMEMBERED} writes and other changes"));
         }
@@ -148,11 +153,25 @@ fn elsewhere() -> String {
     "some nodes of the cluster run in other processes".into()
 }
 
+/// The oracle needs about as much memory for this many offsets or assigned partitions as for one event.
+const PARTITIONS_PER_EVENT: u64 = 4;
+
+/// The number of partitions whose offset or owner an event stores.
+fn partitions_of(event: &Event) -> usize {
+    match event {
+        Event::OffsetCommit(e) => e.offsets.len(),
+        Event::TxnOffsetCommit(e) => e.commit.offsets.len(),
+        Event::GroupHeartbeat(e) => e.target.iter().flatten().map(|target| target.partitions.len()).sum(),
+        Event::GroupAssign(e) => e.assignment.members.iter().map(|target| target.partitions.len()).sum(),
+        _ => 0,
+    }
+}
+
 /// Whether an event can add to the oracle's memory. Reads, replication and acknowledgements cannot.
 fn is_remembered(event: &Event) -> bool {
     use Event::{Ack, Fetch, Fetched, HighWatermark, OffsetFetch, QuorumFetch, Read, Receive, Respond, TxnRead};
     let replicates = matches!(event, Fetch { .. } | Receive { .. } | Respond { .. } | Fetched { .. } | QuorumFetch(_));
-    let confirms = matches!(event, Event::CoordinatorHold(_) | Event::CoordinatorRelease(_));
+    let releases = matches!(event, Event::CoordinatorRelease(_));
     let reads = matches!(event, Read { .. } | TxnRead(_) | Event::TxnIsolation { .. } | OffsetFetch(_));
-    !replicates && !confirms && !reads && !matches!(event, HighWatermark { .. } | Ack { .. })
+    !replicates && !releases && !reads && !matches!(event, HighWatermark { .. } | Ack { .. })
 }

@@ -69,6 +69,9 @@ impl OffsetsLog {
 
     /// The groups that have records below this offset in any log.
     pub(super) fn groups_below(&self, offset: i64) -> BTreeSet<String> {
+        if offset == 0 {
+            return BTreeSet::new();
+        }
         let early = self.batches.values().filter(|batch| batch.base_offset < offset);
         let changes = early.flat_map(|batch| batch.changes.iter()).filter(|(_, change)| *change != Change::Share);
         changes.map(|(group, _)| group.clone()).collect()

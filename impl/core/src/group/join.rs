@@ -206,7 +206,13 @@ impl GroupCoordinator {
         if let Some(mut change) = subscriptions.and_then(|both| both.event(at, self.tp, id, group, member_id)) {
             if is_outdated(&change, group.generation, self.rules) {
                 change.error = ErrorCode::UnknownMemberId;
+                let is_dynamic = member.is_some_and(|m| m.instance.is_none());
                 self.trace(Event::GroupSubscribe(change), fx);
+                // A dynamic member returns with a new id, so the rebalance must not wait for this one.
+                if is_dynamic {
+                    self.drop_member(id, member_id, fx);
+                    self.rebalance_after_leave(at, id, fx);
+                }
                 return waiter.not_joined(member_id, ResponseError::UnknownMemberId, fx);
             }
             change.rebalances = !repeats;

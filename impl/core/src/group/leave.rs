@@ -93,7 +93,7 @@ impl GroupCoordinator {
         Ok(())
     }
 
-    fn rebalance_after_leave(&mut self, at: &StepContext<'_>, id: &str, fx: &mut Vec<GroupEffect>) {
+    pub(super) fn rebalance_after_leave(&mut self, at: &StepContext<'_>, id: &str, fx: &mut Vec<GroupEffect>) {
         match self.classic(id).map(|g| g.state) {
             Some(ClassicState::Stable | ClassicState::CompletingRebalance) => self.rebalance_or_complete(at, id, fx),
             Some(ClassicState::PreparingRebalance) => self.complete_if_all_joined(at, id, fx),

@@ -23,7 +23,7 @@ import org.apache.kafka.common.requests.InitializeShareGroupStateRequest;
 import org.apache.kafka.common.requests.ReadShareGroupStateRequest;
 import org.apache.kafka.common.requests.ReadShareGroupStateResponse;
 
-/** Deposed coordinators of transactions and of share groups respond from memory. In the controls, they are not cut off. */
+/** Deposed coordinators confirm a commit, and return a share group's old state. In the controls, they are not cut off. */
 final class OutdatedResponses {
     private static final int FIRST = 2;
     private static final int SUCCESSOR = 1;
