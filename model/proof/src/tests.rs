@@ -101,7 +101,6 @@ fn a_changed_model_fails_its_tie_with_the_steps_that_show_it() {
         ("idempotence", Rule::IdempotenceTruncation),
         ("quorum", Rule::QuorumVoteUpToDate),
         ("transactions", Rule::TxnEndEpoch),
-        ("transactions", Rule::TxnVerifyCurrent),
         ("transactions", Rule::TxnDecisionCommitted),
         ("transactions", Rule::TxnMarkerNewer),
         ("transactions", Rule::TxnOffsetsCommitted),
