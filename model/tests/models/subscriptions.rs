@@ -32,7 +32,7 @@ fn a_restart_between_two_cooperative_rebalances_needs_a_rebalance() {
 }
 
 #[test]
-#[ignore = "slow: explores 100,000 states without the reduction"]
+#[ignore = "slow: explores two models without the reduction"]
 fn a_generation_of_a_deposed_coordinator_leaves_a_partition_unread() {
     let mut model = ExtendedGroups::new(deposing(2, cooperative(BASE)));
     assert_eq!(violated(&model), []);
@@ -50,7 +50,7 @@ fn packing_loses_nothing_and_symmetric_states_have_symmetric_successors() {
         Extended { subscriptions: 2, ..cooperative(Bound { failovers: 1, ..alone }) },
         resubscribing(1, BASE),
         resubscribing(2, Bound { partitions: 3, ..alone }),
-        deposing(2, cooperative(alone)),
+        deposing(2, Extended { subscriptions: 2, ..cooperative(Bound { late: 0, ..alone }) }),
         Extended { loads_uncommitted: true, ..deposing(1, BASE.extended()) },
     ] {
         let model = ExtendedGroups::new(bound);
