@@ -82,11 +82,15 @@ pub fn deposed_view<const M: usize, const P: usize>(
     let before = StateOf { loaded: true, group, pending, appended: is_blocked.into(), static_is_loaded, ..*state };
     let mut after = before;
     apply(&mut after, &step.action(), &Config { uncommitted: 2, ..*config })?;
-    if may_respond(config.rules, Rule::GroupMissedGeneration, true).is_err() {
-        for (client, old) in after.clients.iter_mut().zip(&before.clients) {
-            if client.reply.said == ReplyKind::Joined {
-                client.reply = old.reply;
-            }
+    for (client, old) in after.clients.iter_mut().zip(&before.clients) {
+        let arrives = match client.reply.said {
+            ReplyKind::Joined => may_respond(config.rules, Rule::GroupMissedGeneration, true).is_ok(),
+            // This is for a SyncGroup from before the failover, which its client has given up on.
+            ReplyKind::Rejoin => false,
+            _ => true,
+        };
+        if !arrives {
+            client.reply = old.reply;
         }
     }
     Some([before, after])
