@@ -38,7 +38,7 @@ impl Show for ExtendedTransactions {
             partition("the output", state, OUTPUT, ("committed outputs of each input", Fact::Texts(outputs))),
             partition("the offsets", state, OFFSETS, ("committed offset", Fact::number(state.offset))),
         ]);
-        if self.bound.deposed {
+        if self.bound.deposed > 0 {
             let memory = state.deposed.0.and_then(|memory| memory.txn);
             let phase = memory.map_or(Fact::Texts(Vec::new()), |txn| Fact::name(txn.phase));
             nodes.push(Node::new("deposed coordinator", [("transaction", phase)]));

@@ -35,7 +35,8 @@ extend_bound! {
         fault("epoch bumps");
     "max-epoch" max_epoch: u32 = 0, "the largest epoch of a producer id: 2 or 3, or 0 if epochs never run out",
         fault("exhausted epochs");
-    "deposed" deposed: bool = false, "a failover may interrupt an append, or leave the old coordinator running",
+    "deposed" deposed: u32 = 0,
+        "how many of the first failovers may interrupt an append, or leave the old coordinator running",
         fault("deposed coordinators"), needs("failovers");
     "offset-commits" offset_commits: u32 = 0,
         "offset commits in a transaction, whose late copies are appended too: 1 or 2, or 0 if copies are dropped",
@@ -97,7 +98,7 @@ impl Extended {
     pub fn check(&self) -> Result<(), String> {
         self.base.check()?;
         // An InitProducerId that a failover interrupts can take effect, and is sent again.
-        let interrupted = if self.deposed { self.failovers } else { 0 };
+        let interrupted = self.deposed.min(self.failovers);
         let raised = self.most_epochs() + 2 * self.bumps + interrupted;
         let epochs = raised + (raised - 1).checked_div(self.max_epoch).unwrap_or(0);
         if !matches!(self.max_epoch, 0 | 2 | 3) {

@@ -68,10 +68,11 @@ impl ExtendedTransactions {
     fn failover_actions(&self, state: &State, first: usize, out: &mut Vec<Action>) {
         let (bound, uncommitted) = (&self.bound, state.appended_len);
         let fails_over = left(state.used.failovers, bound.failovers);
+        let deposes = left(state.used.failovers, bound.deposed);
         // Without the key, an append is interrupted only if the successor would act on it, and could then lose it.
         let is_at_risk =
             !self.config.rules.holds(Rule::TxnLoadCommitted) && left(state.used.failovers + 1, bound.failovers);
-        if !bound.deposed && !is_at_risk {
+        if bound.deposed == 0 && !is_at_risk {
             return;
         }
         let responds = state.deposed.0.is_some_and(|memory| memory.txn.is_some());
@@ -79,12 +80,12 @@ impl ExtendedTransactions {
             let Some(trigger) = out[nth].trigger() else { continue };
             offer(out, responds, Action::Deposed { trigger });
             for keep in survivors(uncommitted + 1).filter(|_| fails_over) {
-                offer(out, bound.deposed || keep > uncommitted, Action::Interrupt { trigger, keep });
+                offer(out, deposes || is_at_risk && keep > uncommitted, Action::Interrupt { trigger, keep });
             }
         }
         for keep in survivors(uncommitted).filter(|_| fails_over) {
             offer(out, keep > 0, Action::Elect { keep });
-            offer(out, bound.deposed, Action::Depose { keep });
+            offer(out, deposes, Action::Depose { keep });
         }
         offer(out, fails_over && state.lost.is_some(), Action::Restore);
         for partition in (0..PARTITIONS as u8).filter(|_| state.deposed.0.is_some()) {

@@ -9,10 +9,10 @@ pub const BASE: Bound = Bound { inputs: 2, ..NOTHING };
 /// The protocol before KIP-890.
 const OLDER: Bound = Bound { older: true, ..BASE };
 
-/// The same bound with the key `deposed`.
+/// The same bound with the key `deposed` for all its failovers.
 #[doc(hidden)]
 pub const fn deposed(bound: Bound) -> Extended {
-    Extended { deposed: true, ..bound.extended() }
+    Extended { deposed: bound.failovers, ..bound.extended() }
 }
 
 /// The bounds of a scope. Together they witness every `sometimes` invariant and take every kind of action.
