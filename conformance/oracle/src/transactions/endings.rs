@@ -100,7 +100,12 @@ impl Transactions {
         if history.is_none_or(|history| history.open.is_none()) || matches!(e.outcome, MarkerOutcome::Refuses(_)) {
             return Ok(());
         }
-        match (self.current(e.producer.id).map(|state| state.phase), e.commit) {
+        let current = self.current(e.producer.id);
+        // Otherwise the marker ends an earlier transaction, which was left open.
+        let is_in_current = current
+            .zip(self.replicas.get(&partition.tp))
+            .is_some_and(|(state, here)| state.partitions.contains(&here.name));
+        match (current.map(|state| state.phase), e.commit) {
             (Some(TxnPhase::PrepareAbort | TxnPhase::CompleteAbort), true) => {
                 return Err(Reason::named(
                     Invariant::TxnAllOrNothing.id(),
@@ -108,7 +113,7 @@ impl Transactions {
                 ));
             }
             (Some(TxnPhase::PrepareCommit), true) | (Some(TxnPhase::PrepareAbort), false) => return Ok(()),
-            (Some(TxnPhase::Ongoing), true) => _ = self.forced_commits.insert(e.producer.id),
+            (Some(TxnPhase::Ongoing), true) if is_in_current => _ = self.forced_commits.insert(e.producer.id),
             _ => {}
         }
         skipped.insert(FORCED_MARKER);
