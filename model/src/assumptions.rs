@@ -11,7 +11,7 @@ use crate::{compaction, exactly_once, groups, quorum, replication, shares, trans
 pub struct Assumption {
     /// The id of its deviation, as `bellwether spec` takes it.
     pub id: &'static str,
-    /// One sentence.
+    /// One or two sentences.
     pub statement: &'static str,
 }
 
@@ -128,8 +128,8 @@ const BY_MODELS: &[(&[&str], &[Assumption])] = &[
             },
             Assumption {
                 id: "model.groups-one-coordinator",
-                statement: "At most one deposed coordinator responds at a time, and a group's gets no new member, \
-                            leave, commit or late request.",
+                statement: "At most one deposed coordinator responds at a time. That of a group gets no new member, \
+                            leave, commit or late request, and that of a transaction refuses at most one producer.",
             },
         ],
     ),

@@ -63,8 +63,8 @@
 //! (`txn.marker-again`).
 //!
 //! **A failover interrupts an append** (the key `deposed`). The successor may have the record, and the next failover
-//! can still lose it, so the successor waits for the commit (`txn.load-committed`). Without that rule, two failovers
-//! are enough to explore this. A lost record can also return, until a later one is committed.
+//! can still lose it, so the successor waits for the commit (`txn.load-committed`). Without that rule, `failovers=2`
+//! explores this even without the key. A lost record can also return, until a later one is committed.
 //!
 //! **A deposed coordinator goes on running** (the same key). Partitions refuse its markers once they have one of its
 //! successor (`txn.marker-coordinator`). Its memory is outdated, so it must not respond from it (`txn.reply-current`,

@@ -52,6 +52,7 @@
 mod batches;
 mod clients;
 mod compaction;
+mod compared;
 mod coverage;
 mod events;
 mod explain;
@@ -92,6 +93,8 @@ use bellwether_trace::{Event, Line, NodeId, Rule, TopicPartition};
 pub use batches::Batches;
 #[doc(hidden)]
 pub use clients::records;
+#[doc(hidden)]
+pub use compared::assignments;
 pub use coverage::{
     Coverage, OF_COMPACTION, OF_EXACTLY_ONCE, OF_GROUPS, OF_QUORUM, OF_SHARES, OF_TRANSACTIONS, OUTCOMES, OUTSIDE_MODEL,
 };
@@ -107,8 +110,6 @@ pub use live::{Interim, LiveOracle};
 pub use moments::{Moment, last_moments, moments_until};
 pub use names::{Names, Nodes};
 pub use partition::PartitionOracle;
-#[doc(hidden)]
-pub use partition::assignments;
 #[doc(hidden)]
 pub use released::*;
 pub use unchecked::Unchecked;

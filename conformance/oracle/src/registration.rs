@@ -5,9 +5,10 @@
 use bellwether_model::replication::{Action, Broker, BrokerId, EpochRuns};
 use bellwether_trace::{Event, NodeId};
 
+use super::compared::as_compared;
 use super::events::{difference, event_of};
 use super::names::Nodes;
-use super::partition::{PartitionOracle, Reason, as_compared};
+use super::partition::{PartitionOracle, Reason};
 
 impl PartitionOracle {
     /// Moves a broker to the incarnation of a repeated registration, once an event of the broker or the controller uses

@@ -45,7 +45,7 @@ pub fn when_not_guaranteed(invariant: Invariant) -> Option<&'static str> {
         Invariant::AckedOneIsLost => "if the leader changes or crashes",
         Invariant::RecordSkipped => "if a consumer commits first, and stops before it has processed the record",
         Invariant::TxnExactlyOnce => {
-            "if a request arrives late, with transaction.version below 2 or offsets sent twice"
+            "if a request arrives late, and transaction.version is below 2 or offsets are sent twice"
         }
         Invariant::TxnAllOrNothing => "if a request arrives late, with transaction.version below 2",
         Invariant::EosOneOutput => {

@@ -8,6 +8,7 @@ use std::collections::BTreeSet;
 use bellwether_trace::{ErrorCode, Rule};
 
 use super::state::{Phase, Status};
+use crate::coordinator_log::may_respond;
 use crate::rules::{GuardResult, Rules, require};
 use crate::set::Set;
 
@@ -437,7 +438,7 @@ pub fn return_rebalances(rules: Rules, has_other_topics: bool, interrupts: bool)
 
 /// Classic: accepts or rejects the JoinGroup of a member that knows this generation. `owns_more` says that it
 /// lists a partition that its last JoinGroup did not. A generation without the member may have given that to another.
-pub fn check_static_join(rules: Rules, group: Round, generation: i32, owns_more: bool) -> Result<(), ErrorCode> {
+pub fn check_join_claims(rules: Rules, group: Round, generation: i32, owns_more: bool) -> Result<(), ErrorCode> {
     let is_outdated = owns_more && generation < group.generation;
     refuse_unless(rules, Rule::GroupMissedGeneration, !is_outdated, ErrorCode::UnknownMemberId)
 }
@@ -513,4 +514,9 @@ pub fn of_earlier_releases(rules: Rules) -> Rules {
 pub fn most_specific_first() -> impl Iterator<Item = Rule> {
     let all = Rule::ALL.iter().rev().copied().filter(|rule| rule.model() == super::NAME);
     [Rule::MemberStaticReturn].into_iter().chain(all)
+}
+
+/// Whether a coordinator may send the offsets that it has read.
+pub fn may_send_offsets(rules: Rules, had_successor: bool) -> GuardResult {
+    may_respond(rules, Rule::OffsetsFetchCurrent, had_successor)
 }

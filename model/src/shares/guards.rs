@@ -5,6 +5,7 @@ use std::ops::Add;
 use bellwether_trace::Rule;
 
 use super::state::{Entry, Pending, Stage};
+use crate::coordinator_log::may_respond;
 #[doc(hidden)]
 pub use crate::released::shares_guards::*;
 use crate::rules::{GuardResult, Rules, require};
@@ -210,4 +211,14 @@ pub fn reloads<Epoch: Ord>(rules: Rules, loaded_epoch: Epoch, stored_epoch: Epoc
 /// was stored since. Kafka 4.4.0 lacks this rule.
 pub fn initialize(rules: Rules, is_new_epoch: bool) -> GuardResult {
     require(rules, Rule::ShareInitializeOnce, is_new_epoch)
+}
+
+/// Whether a coordinator may send a leader the state that it has read.
+pub fn may_send_state(rules: Rules, had_successor: bool) -> GuardResult {
+    may_respond(rules, Rule::ShareReadCurrent, had_successor)
+}
+
+/// Whether a leader may use its state for a session that began after a reset.
+pub fn may_keep_state(rules: Rules, has_read_again: bool) -> GuardResult {
+    require(rules, Rule::ShareSessionReloads, has_read_again)
 }

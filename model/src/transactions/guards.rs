@@ -6,6 +6,7 @@
 use bellwether_trace::{Rule, TxnError, TxnPhase};
 
 use super::state::{Guard, Phase, RecordStatus};
+use crate::coordinator_log::may_respond;
 #[doc(hidden)]
 pub use crate::released::guards::*;
 pub use crate::rules::GuardResult;
@@ -339,4 +340,14 @@ pub fn may_read(rules: Rules, end: i64, last_stable: i64, found_open: bool) -> G
 /// aborted. A transaction that aborts while the fetch waits must be in that list too (KAFKA-5376).
 pub fn may_list(rules: Rules, status: RecordStatus, listed: bool) -> GuardResult {
     require(rules, Rule::TxnReadAbortedList, listed == (status == RecordStatus::Aborted))
+}
+
+/// Whether a coordinator may send a producer a final response that stores nothing.
+pub fn may_respond_to_producer(rules: Rules, had_successor: bool) -> GuardResult {
+    may_respond(rules, Rule::TxnReplyCurrent, had_successor)
+}
+
+/// Whether a coordinator may respond from memory to a partition's leader.
+pub fn may_respond_to_leader(rules: Rules, had_successor: bool) -> GuardResult {
+    may_respond(rules, Rule::TxnVerifyCurrent, had_successor)
 }

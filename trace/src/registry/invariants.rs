@@ -104,7 +104,7 @@ registry! {
         /// it or it expires.
         OffsetsForward = "offsets.forward", Kind::Always, "KIP-848, ClassicGroup.java";
         /// An offset that the coordinator has acknowledged, or returned in OffsetFetch, is never lost, unless the
-        /// partition's owner moves it back or the group stays empty until the offset expires.
+        /// partition's owner moves it back, or it expires while no member subscribes to its topic.
         OffsetsDurable = "offsets.durable", Kind::Always, "CoordinatorRuntime.java, KIP-211";
         /// If clients commit after processing, every record below a committed offset was processed.
         AtLeastOnce = "offsets.at-least-once", Kind::Always, "KafkaConsumer.java";

@@ -1,6 +1,6 @@
 //! Checks the offsets that OffsetFetch returns: against the coordinator's own log, and against its successors' commits.
 
-use bellwether_model::coordinator_log::may_respond;
+use bellwether_model::groups::guards::may_send_offsets;
 use bellwether_model::rules::Rules;
 use bellwether_model::transactions::guards::may_count_offset;
 use bellwether_model::transactions::state::RecordStatus;
@@ -29,7 +29,7 @@ impl Coordinators {
     ) -> Option<Reason> {
         let coordinator = self.nodes.get_mut(&node).filter(|coordinator| !coordinator.early)?;
         let had_successor = self.log.last.leader_epoch > coordinator.leader_epoch;
-        let rule = may_respond(self.rules, Rule::OffsetsFetchCurrent, had_successor).err()?;
+        let rule = may_send_offsets(self.rules, had_successor).err()?;
         let name = event.group().filter(|name| !coordinator.adopted.contains(*name))?;
         let group = self.log.committed.get(name);
         let objection = |GroupOffset { partition, offset }: &GroupOffset| {

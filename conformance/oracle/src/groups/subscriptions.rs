@@ -16,7 +16,7 @@ pub(super) fn check(group: &Group, e: &GroupSubscribe, rules: Rules) -> Result<(
     let member = group.members.get(&e.member);
     let owns_more = after.owned.iter().any(|p| before.owned.binary_search(p).is_err());
     let generation = e.generation.filter(|_| !group.consumer && member.is_some());
-    let due = generation.map_or(Ok(()), |known| guards::check_static_join(rules, group.round(), known, owns_more));
+    let due = generation.map_or(Ok(()), |known| guards::check_join_claims(rules, group.round(), known, owns_more));
     same_error(due, e.error)?;
     if e.error != ErrorCode::None {
         return need(!e.rebalances, || "a rejected request must not change anything".into());

@@ -14,9 +14,10 @@ use bellwether_trace::{ApplyConfig, Change, ErrorCode, Event, NodeId};
 use self::fetches::Fetches;
 pub(crate) use self::fetches::as_whole_steps;
 pub(crate) use self::lifecycle::{lost_decisions, starts};
+use crate::compared::as_compared;
 use crate::events::{decided, difference};
 use crate::names::Nodes;
-use crate::partition::{PartitionOracle, Reason, as_compared};
+use crate::partition::{PartitionOracle, Reason};
 
 /// The broker epoch in the requests of a broker that has not registered yet.
 const NO_EPOCH: i64 = -1;

@@ -350,7 +350,7 @@ impl Shares {
                     let confirms = |read: &Read| read.at > opened && read.found.state_epoch == leader.state_epoch;
                     let reads = self.reads.get(&(key.clone(), leader.leader_epoch));
                     let unread =
-                        || guard(Err(Rule::ShareSessionReloads), "the group was reset before this session began");
+                        || guard(guards::may_keep_state(rules, false), "the group was reset before this session began");
                     reads.and_then(|reads| reads.check(rules, confirms)).unwrap_or_else(unread)?;
                 }
             }

@@ -3,9 +3,9 @@
 
 use std::collections::VecDeque;
 
-use bellwether_model::coordinator_log::may_respond;
 use bellwether_model::rules::Rules;
-use bellwether_trace::{NodeId, Rule};
+use bellwether_model::shares::guards::may_send_state;
+use bellwether_trace::NodeId;
 
 use super::stored::Stored;
 use super::{Checked, guard};
@@ -48,6 +48,6 @@ impl Reads {
     pub(super) fn check(&self, rules: Rules, fits: impl Fn(&Read) -> bool) -> Option<Checked> {
         let is_outdated = self.0.iter().filter(|read| fits(read)).map(|read| read.outdated_on.is_some()).min()?;
         let why = "the leader has this state from a deposed share coordinator, whose successor had stored another";
-        Some(guard(may_respond(rules, Rule::ShareReadCurrent, is_outdated), why))
+        Some(guard(may_send_state(rules, is_outdated), why))
     }
 }

@@ -16,11 +16,11 @@ mod steps;
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use bellwether_model::coordinator_log::may_respond;
 use bellwether_model::rules::Rules;
 use bellwether_model::transactions::guards::{self, GuardResult};
+use bellwether_model::transactions::guards::{may_respond_to_leader, may_respond_to_producer};
 use bellwether_trace::{
-    Event, Invariant, NodeId, Producer, Rule, TopicId, TopicPartition, TxnOutcome, TxnPartition, TxnState,
+    Event, Invariant, NodeId, Producer, TopicId, TopicPartition, TxnOutcome, TxnPartition, TxnState,
 };
 
 use super::ledger::Entry;
@@ -198,8 +198,9 @@ impl Transactions {
     /// Why the response of an accepted step must not be sent, if a later coordinator would respond otherwise.
     pub(super) fn outdated(&self, rules: Rules, tp: TopicPartition, node: NodeId, event: &Event) -> Option<Reason> {
         let coordinators = self.coordinators.get(&tp).filter(|_| is_from_memory(event))?;
-        let broken = |rule| may_respond(rules, rule, coordinators.has_successor(node)).err();
-        let (to_leader, to_producer) = (broken(Rule::TxnVerifyCurrent), broken(Rule::TxnReplyCurrent));
+        let had_successor = coordinators.has_successor(node);
+        let to_leader = may_respond_to_leader(rules, had_successor).err();
+        let to_producer = may_respond_to_producer(rules, had_successor).err();
         let rule = match event {
             Event::TxnVerify(_) => to_leader?,
             // The event does not say who has asked, so both rules must forbid the response.

@@ -11,7 +11,7 @@ const fn deviation(kind: &'static str) -> Known {
 }
 
 pub const KNOWN: &[Known] = &[
-    // The six rules that Kafka lacks.
+    // Six of the rules that Kafka lacks.
     finding("violated: share.archive-advances"),
     finding("violated: share.convergence, with a full window that has archived records"),
     finding("differs: our start offset passes archived records at once"),

@@ -40,7 +40,7 @@ pub(super) fn join<const M: usize, const P: usize>(
             // The client is refused under its old member id, and joins without one at once.
             rejoin::refused(state, member, ErrorCode::UnknownMemberId, config);
         } else if let Err(error) =
-            guards::check_static_join(config.rules, state.group.round(), client.epoch.into(), owns_more)
+            guards::check_join_claims(config.rules, state.group.round(), client.epoch.into(), owns_more)
         {
             rejoin::refused(state, member, error, config);
             return Some(());
