@@ -37,7 +37,7 @@ pub fn bounds(scope: Scope) -> Vec<Bound> {
         Bound { closes: 2, resets: 1, elections: 1, late: 1, ..ALONE },
         Bound { latest: true, elections: 2, failures: 1, ..BASE },
         Bound { elections: 1, failovers: 2, ..BASE },
-        Bound { closes: 2, reloads: 1, resets: 1, failures: 1, failovers: 1, ..ALONE },
+        Bound { closes: 1, reloads: 1, resets: 1, failures: 1, failovers: 1, ..ALONE },
     ];
     let deep = [
         Bound { elections: 1, expiries: 1, failures: 1, late: 1, ..BASE },

@@ -23,10 +23,10 @@
 //!
 //! - **A former leader still writes.** The new leader has read the state once, and would miss that write. So a read
 //!   stores its leader epoch, and older epochs are refused (`share.read-stores-epoch`, `share.leader-epoch`).
-//! - **The coordinator is deposed, and does not know it.** It lacks what its successor has stored. So every read appends
-//!   a record, which a deposed coordinator cannot commit (`share.read-current`). A response without a record waits in
-//!   [`Machine::held`]. Otherwise it could show an old start offset, refuse a state that exists, or confirm the deletion
-//!   of a state that only the successor has.
+//! - **The coordinator is deposed, and does not know it.** It lacks what its successor has stored. So every read
+//!   appends a record, which a deposed coordinator cannot commit (`share.read-current`). A response without a record
+//!   waits in [`Machine::held`]. Otherwise it could show an old start offset, refuse a state that exists, or confirm
+//!   the deletion of a state that only the successor has.
 //! - **A write from before a reset arrives after it.** Its state epoch is too old (`share.state-epoch`).
 //! - **Writes arrive out of order.** They are merged, not replaced: the start offset never goes back
 //!   (`share.stored-start`), and a final state never becomes available again (`share.final-stays`).
