@@ -18,7 +18,7 @@ pub struct Quorum {
     pub controllers: Vec<NodeId>,
     /// If set, controllers take a snapshot after this many bytes, and keep no more of the log.
     pub snapshot_bytes: Option<u64>,
-    /// The faults and commands for the quorum, in time order. Their numbers follow those of the clients and their faults.
+    /// The faults and commands for the quorum, in time order. Only isolations have higher numbers.
     pub acts: Vec<(usize, QuorumFault)>,
 }
 

@@ -45,7 +45,7 @@ pub fn search(options: &Options, rule: Rule, shrinks: bool, stop: &AtomicBool) -
     if rule.model() == "compaction" {
         return search_timed(options, rule, "replica-away");
     }
-    // Under load, a deposed coordinator soon has a change that it cannot commit, and then only tells producers to retry.
+    // Under load, a deposed coordinator mostly has a change that it cannot commit, and tells producers to retry.
     if rule == Rule::TxnReplyCurrent {
         return search_timed(options, rule, "coordinator-cut-off");
     }
