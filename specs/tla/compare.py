@@ -157,7 +157,7 @@ TWINS = {
             "retention": (0, "offsets"),
             "cooperative": (False, "the classic protocol"),
             "subscriptions": (0, "changes of subscription"),
-            "deposed-steps": (0, "deposed coordinators"),
+            "deposed": (0, "deposed coordinators"),
             "loads-uncommitted": (False, "loaded batches that stay uncommitted"),
         },
     ),

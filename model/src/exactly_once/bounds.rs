@@ -29,7 +29,7 @@ declare_bound! {
     "failovers" failovers: u32 = 0, "times that the group's coordinator moves", fault("group coordinator failovers");
     "lost" lost: u32 = 0, "responses to consumers that are lost", fault("lost responses");
     "late" late: u32 = 0, "heartbeats and SyncGroup requests that arrive late", fault("late requests of consumers");
-    "deposed-steps" deposed: u32 = 0, "heartbeats, joins, syncs and timeouts that a deposed group coordinator handles",
+    "deposed" deposed: u32 = 0, "heartbeats, joins, syncs and timeouts that a deposed group coordinator handles",
         fault("deposed group coordinators"), needs("failovers");
     "loads-uncommitted" loads_uncommitted: bool = false,
         "a failover can lose offsets and markers, and what the previous group coordinator has loaded",

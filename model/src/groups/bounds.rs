@@ -50,7 +50,7 @@ extend_bound! {
     "cooperative" cooperative: bool = false, "classic clients keep their partitions during a rebalance (KIP-429)";
     "subscriptions" subscriptions: u32 = 0, "times that a client subscribes to other topics",
         fault("changes of subscription");
-    "deposed-steps" deposed: u32 = 0, "heartbeats, joins, syncs and timeouts that a deposed coordinator handles",
+    "deposed" deposed: u32 = 0, "heartbeats, joins, syncs and timeouts that a deposed coordinator handles",
         fault("deposed coordinators"), needs("failovers");
     "loads-uncommitted" loads_uncommitted: bool = false,
         "with KIP-848 too, a second failover can lose what a new coordinator has loaded", needs("failovers");
@@ -73,7 +73,7 @@ impl Extended {
             Err("subscriptions: needs at least 2 partitions".to_owned())
         } else if epochs > 14 {
             Err(format!(
-                "with cooperative, subscriptions and deposed-steps, the bound may reach {epochs} epochs, more than \
+                "with cooperative, subscriptions and deposed, the bound may reach {epochs} epochs, more than \
                  the 14 that fit"
             ))
         } else {

@@ -144,7 +144,7 @@ fn visit<const M: usize, const P: usize>(v: &mut impl Visit, s: &mut StateOf<M, 
     }
 }
 
-/// The fields that only `deposed-steps`, `loads-uncommitted` and mutants use.
+/// The fields that only `deposed`, `loads-uncommitted` and mutants use.
 fn deposed<const M: usize, const P: usize>(v: &mut impl Visit, s: &mut StateOf<M, P>, config: &Config) {
     v.flag(&mut s.loads_uncommitted);
     v.flag(&mut s.stale_read);

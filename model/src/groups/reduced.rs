@@ -1,7 +1,7 @@
 //! The reduction: epochs lose their numbers, and a state is skipped if it was reached before with fewer faults.
 //!
 //! The search takes the model's own steps. `specs/decisions/0015-reduction.md` has the argument. It needs
-//! all rules and a bound without `deposed-steps`, and a change to the model must keep these facts true:
+//! all rules and a bound without `deposed`, and a change to the model must keep these facts true:
 //!
 //! - **Budgets** only allow steps, and recovery needs none. The exception is whether a classic group has failed over.
 //! - **A failover** of a KIP-848 group without uncommitted batches changes nothing. What a client does while the

@@ -61,7 +61,7 @@ fn drawn(seed: u64) -> Option<ExtendedGroups> {
     let [partitions, records] = [1 + seed / 2 % 2, seed / 4 % 3].map(|count| count as u32);
     let mut bound = Bound { consumer: seed.is_multiple_of(2), partitions, records, ..BASE }.extended();
     // A bound with a deposed coordinator is explored in full.
-    draw(seed, &Vec::from_iter(bound.values().into_keys().filter(|key| *key != "deposed-steps")), |key, value| {
+    draw(seed, &Vec::from_iter(bound.values().into_keys().filter(|key| *key != "deposed")), |key, value| {
         bound.set(key, value)
     });
     bound.cooperative &= !bound.consumer;
