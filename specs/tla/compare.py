@@ -188,7 +188,7 @@ TWINS = {
             "expiries": (0, "partitions that forget the producer"),
             "bumps": (0, "epoch bumps"),
             "max-epoch": (0, "epochs that run out"),
-            "deposed": (False, "deposed coordinators"),
+            "deposed": (0, "deposed coordinators"),
             "offset-commits": (0, "copies of offset commits"),
             "reads": (False, "consumers"),
         },

@@ -147,9 +147,9 @@ fn in_transactions(setup: &Setup, twice: bool) -> Vec<Search> {
         Search::new(Goal::Pipeline { twice, isolation, bound })
     };
     let mut all = Vec::from(transactions::Fault::ALL.map(|fault| search(fault.bound())));
-    // The second election must choose a replica that has not led before.
-    if !twice && setup.transactions.replicas > 2 {
-        let bound = crate::transactions::Bound { failovers: 2, ..transactions::Fault::Failover.bound() };
+    // A lost decision can commit an offset and abort its output. The second election needs a third replica.
+    if !twice && setup.consumer.read_committed && setup.transactions.replicas > 2 {
+        let bound = crate::transactions::Bound { failovers: 2, ..transactions::Fault::Timeout.bound() };
         all.push(Search { finding: Some(UNCOMMITTED_LOAD), ..search(bound) });
     }
     all
