@@ -63,6 +63,8 @@ fn rows_about_transactions_that_are_cut_short_never_say_never() {
     assert!(rows.iter().all(|row| ["lost", "duplicated", "torn"].iter().all(|key| row.get(key) == Some(&Value::Null))));
 
     let text = String::from_utf8(guarantees(&["transactions", "--max-seconds", "0"]).stdout).unwrap();
-    assert!(text.contains("lost?, duplicated?, torn?") && !text.contains("never"), "{text}");
+    let (answers, on_kafka) = text.split_once("For coordinator failovers").unwrap();
+    assert!(answers.contains("lost?, duplicated?, torn?") && !answers.contains("never"), "{text}");
+    assert!(on_kafka.contains("deposed-coordinator.md"), "{text}");
     assert!(text.starts_with("INCOMPLETE: "), "{text}");
 }

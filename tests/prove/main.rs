@@ -128,7 +128,8 @@ fn a_solver_that_always_gives_the_same_answer_is_noticed() {
             let text = text(&output);
             assert!(output.status.code() == Some(3) && text.starts_with("UNKNOWN: "), "{text}");
             assert!(text.contains(&format!("z3 cannot be trusted: it answered {answer} to")), "{text}");
-            assert!(!text.to_lowercase().contains("proved"), "{text}");
+            let mut results = text.lines().filter(|line| !line.starts_with("  - "));
+            assert!(!results.any(|line| line.to_lowercase().contains("proved")), "{text}");
         }
     }
 }

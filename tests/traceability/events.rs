@@ -127,7 +127,7 @@ pub const EVENTS: &[(&str, &str)] = &[
 ];
 
 /// The index in [`EVENTS`] of the first event that only Apache Kafka has. The agent emits these.
-const FIRST_OF_KAFKA: usize = 104;
+const FIRST_OF_KAFKA: usize = 108;
 
 /// The index of an event in [`EVENTS`].
 fn listed(event: &Event) -> usize {
