@@ -275,10 +275,9 @@ fn unread_rules(steps: &BTreeMap<&str, String>, broker: &str) -> Vec<String> {
             unread.push(format!("{rule}: the model's steps never read {name}"));
         }
         // A guard calls `holds(Rule::X, condition)` or, if the rule is a way of doing something, `on(Rule::X)`.
-        // `HeldResponses::respond` calls `holds` with the rule that it is given, directly or in a variable.
+        // `HeldResponses::respond` calls `holds` with the rule that it is given.
         let forms = [format!(".holds({name},"), format!(".on({name})"), format!(".respond({name},")];
-        let is_passed_on = *rule == Rule::TxnReplyCurrent && names(broker, &name) && broker.contains(".respond(rule,");
-        let guarded = is_passed_on || forms.iter().any(|form| broker.contains(form));
+        let guarded = forms.iter().any(|form| broker.contains(form));
         match (rule.judge(), guarded) {
             (Judge::ModelAlone, true) => unread.push(format!("{rule}: the broker has it, so it is Judge::Model")),
             (Judge::Model | Judge::Test, false) => {

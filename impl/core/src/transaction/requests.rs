@@ -7,17 +7,18 @@ use bellwether_wire::ResponseError;
 
 use super::decide::{RequestDecision, Situation};
 use super::state::KIP_890;
-use super::{Pending, TransactionCoordinator, TxnEffect, TxnReply, TxnRequest, Waiter, response_error};
+use super::{Pending, TransactionCoordinator, TxnEffect, TxnReply, TxnRequest, TxnResponse, Waiter, response_error};
 use crate::{Millis, StepContext, Token};
 
 /// The immediate response. `None` if the response is among the effects, or comes in a later step.
 type Handled = Result<Option<TxnReply>, ResponseError>;
 
 /// Who waits for a response.
-struct Requester {
-    token: Token,
-    /// The rule that applies if the response comes from memory.
-    rule: Rule,
+#[derive(Clone, Copy)]
+enum Requester {
+    Producer(Token),
+    /// The leader of a partition, which verifies a producer's batch.
+    Leader(Token),
 }
 
 impl TransactionCoordinator {
@@ -32,12 +33,11 @@ impl TransactionCoordinator {
     ) -> Handled {
         request.check(&self.config)?;
         let tp = self.tp;
-        let from_producer = Requester { token, rule: Rule::TxnReplyCurrent };
         match request {
             TxnRequest::Init { id, timeout_ms, producer } => {
                 let decision = self.situation(at, &id, unused_id)?.init(timeout_ms, producer);
                 let event = |outcome| Event::TxnInit(TxnInit { tp, id: id.clone(), producer, outcome });
-                self.carry_out(at, from_producer, &id, decision, event, fx)
+                self.carry_out(at, Requester::Producer(token), &id, decision, event, fx)
             }
             TxnRequest::Add { id, producer, partitions, older } => {
                 let decision = self.situation(at, &id, unused_id)?.add(producer, &partitions, older);
@@ -45,13 +45,13 @@ impl TransactionCoordinator {
                 let partitions = if refused { Vec::new() } else { partitions.into_iter().collect() };
                 let event = |outcome| Event::TxnAdd(TxnAdd { tp, id: id.clone(), producer, partitions, outcome });
                 // With KIP-890, this request is a leader's verification.
-                let requester = if older { from_producer } else { Requester { token, rule: Rule::TxnVerifyCurrent } };
+                let requester = if older { Requester::Producer(token) } else { Requester::Leader(token) };
                 self.carry_out(at, requester, &id, decision, event, fx)
             }
             TxnRequest::End { id, producer, commit, older } => {
                 let decision = self.situation(at, &id, unused_id)?.end(producer, commit, older);
                 let event = |outcome| Event::TxnEnd(TxnEnd { tp, id: id.clone(), producer, commit, older, outcome });
-                self.carry_out(at, from_producer, &id, decision, event, fx)
+                self.carry_out(at, Requester::Producer(token), &id, decision, event, fx)
             }
             TxnRequest::Verify { id, producer, partitions } => self.verify(at, token, id, producer, partitions, fx),
             TxnRequest::NextMarkers => {
@@ -88,7 +88,7 @@ impl TransactionCoordinator {
                 (verified.map(Event::TxnVerify), Ok(TxnReply::Missing(missing.into_iter().collect())))
             }
         };
-        self.held.respond(Rule::TxnVerifyCurrent, event, token, response, fx);
+        self.respond_from_memory(Requester::Leader(token), event, response, fx);
         Ok(None)
     }
 
@@ -112,7 +112,7 @@ impl TransactionCoordinator {
     fn carry_out(
         &mut self,
         at: &StepContext<'_>,
-        Requester { token, rule }: Requester,
+        requester: Requester,
         id: &str,
         decision: RequestDecision,
         event: impl FnOnce(TxnOutcome) -> Event,
@@ -122,20 +122,36 @@ impl TransactionCoordinator {
             RequestDecision::Store(next) => (Ok(TxnReply::Done(next.next_producer())), next),
             RequestDecision::Fence(next) => (Err(ResponseError::ConcurrentTransactions), next),
             RequestDecision::Repeat(producer) => {
-                self.held.respond(rule, Some(event(TxnOutcome::Repeats)), token, Ok(TxnReply::Done(producer)), fx);
+                self.respond_from_memory(requester, Some(event(TxnOutcome::Repeats)), Ok(TxnReply::Done(producer)), fx);
                 return Ok(None);
             }
             RequestDecision::Refuse(error) => {
-                self.held.respond(rule, Some(event(TxnOutcome::Refuses(error))), token, Err(response_error(error)), fx);
+                let event = event(TxnOutcome::Refuses(error));
+                self.respond_from_memory(requester, Some(event), Err(response_error(error)), fx);
                 return Ok(None);
             }
             RequestDecision::Busy => return Err(ResponseError::ConcurrentTransactions),
             RequestDecision::NeedsProducerId => return Ok(Some(TxnReply::NeedsProducerId)),
         };
         let event = event(TxnOutcome::Stores(next.traced_record(at)));
+        let (Requester::Producer(token) | Requester::Leader(token)) = requester;
         // The request waits for the commit, but no longer than the transaction's timeout.
         let waiter = Waiter { token, response, deadline: at.now + Millis::try_from(next.timeout_ms).unwrap_or(0) };
         self.store(at, id, Pending { next: Some(next), waiter: Some(waiter) }, event, fx);
         Ok(None)
+    }
+
+    /// Sends a response that stores nothing, once the coordinator has confirmed that it has no successor.
+    fn respond_from_memory(
+        &mut self,
+        to: Requester,
+        event: Option<Event>,
+        response: TxnResponse,
+        fx: &mut Vec<TxnEffect>,
+    ) {
+        match to {
+            Requester::Producer(token) => self.held.respond(Rule::TxnReplyCurrent, event, token, response, fx),
+            Requester::Leader(token) => self.held.respond(Rule::TxnVerifyCurrent, event, token, response, fx),
+        }
     }
 }
