@@ -187,6 +187,15 @@ fn breaks_points_to_the_known_examples_if_the_users_bound_has_none() {
     assert!(printed.contains(": bellwether check --as kafka-4.4 --breaks acks.all-is-durable\n"), "{printed}");
 }
 
+/// In this bound, a shorter path violates txn.outcome-kept.
+#[test]
+fn breaks_searches_on_for_a_state_that_does_not_recover() {
+    let bound = "aborts=1 deposed=1 failovers=1 inputs=2 older";
+    let (printed, code) = text(&["--as", "kafka-4.4", "--breaks", "txn.convergence", "--bound", bound]);
+    assert!(printed.starts_with("VIOLATED: txn.convergence does not hold"), "{printed}");
+    assert_eq!(code, Some(1));
+}
+
 #[test]
 fn breaks_does_not_pass_an_invariant_that_the_bound_leaves_out() {
     let (printed, code) = text(&["--breaks", "producer.no-duplicate", "--bound", "brokers=1 resends=1"]);

@@ -457,9 +457,14 @@ fn options(&Run { request, reduction, .. }: &Run<'_>) -> Options {
 /// A bit mask of the `always` properties at which a search stops: only `wanted` if it is given, and otherwise all of
 /// them.
 fn stop_at<M: Checked>(properties: &[Invariant], wanted: Option<Invariant>) -> u64 {
-    // Convergence is not a property of single states: the engine stops for it if any bit is set.
-    let stops = |property: &Invariant| wanted.is_none_or(|wanted| [*property, M::CONVERGENCE].contains(&wanted));
-    (0..).zip(properties).filter(|(_, p)| p.kind() == Kind::Always && stops(p)).map(|(nth, _)| 1 << nth).sum()
+    // Convergence is not a property of single states. The engine stops for it if any bit is set, even one that belongs
+    // to no property.
+    if wanted == Some(M::CONVERGENCE) {
+        return 1 << (u64::BITS - 1);
+    }
+    let stops =
+        |property: &Invariant| property.kind() == Kind::Always && wanted.is_none_or(|wanted| wanted == *property);
+    (0..).zip(properties).filter(|(_, property)| stops(property)).map(|(nth, _)| 1 << nth).sum()
 }
 
 fn check_bound<M: Checked>(bound: M::Bound, run: &mut Run<'_>) -> ModelReport {
