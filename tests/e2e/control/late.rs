@@ -102,9 +102,18 @@ fn heartbeat(kafka: &Controlled, member: &JoinGroupResponse, instance: Option<&s
     ResponseError::try_from_code(response.error_code)
 }
 
-/// A member's late JoinGroup hides that it owns the partition, so the leader takes it. Returns the response's error
-/// when the member then joins with the partition, and the verdict's violations.
-fn rejoin_after_a_late_join(flags: &str) -> (Option<ResponseError>, Value) {
+/// What follows when a member joins with a partition that it has lost.
+#[derive(PartialEq, Debug)]
+struct Rejoined {
+    error: Option<ResponseError>,
+    /// The size of the next generation.
+    members: usize,
+    /// The ids in the verdict.
+    violations: Value,
+}
+
+/// A member's late JoinGroup hides that it owns the partition, so the leader takes it. Then the member joins with it.
+fn rejoin_after_a_late_join(flags: &str) -> Rejoined {
     let kafka = broker(flags);
     let rejoin = |member: &JoinGroupResponse, owned: &[i32]| {
         send(&kafka, 5, join(&member.member_id, member.generation_id, owned))
@@ -125,22 +134,25 @@ fn rejoin_after_a_late_join(flags: &str) -> (Option<ResponseError>, Value) {
     let leader = joined(waiting);
     assign(&kafka, &leader, &leader.member_id);
 
-    let _waiting = rejoin(&leader, &[0]);
+    let waiting = rejoin(&leader, &[0]);
     await_rebalance(&leader);
     let error = ResponseError::try_from_code(joined(rejoin(&member, &[0])).error_code);
-    (error, each(&kafka.get("/verdict")["violations"], "/id"))
+    let members = joined(waiting).members.len();
+    Rejoined { error, members, violations: each(&kafka.get("/verdict")["violations"], "/id") }
 }
 
 #[test]
 fn a_member_cannot_keep_a_partition_that_its_late_join_has_given_away() {
-    assert_eq!(rejoin_after_a_late_join(""), (Some(ResponseError::UnknownMemberId), json!([])));
+    let removed = Rejoined { error: Some(ResponseError::UnknownMemberId), members: 1, violations: json!([]) };
+    assert_eq!(rejoin_after_a_late_join(""), removed);
 }
 
 #[cfg(any(debug_assertions, feature = "mutants"))]
 #[test]
 fn the_verdict_rejects_a_broker_that_lets_the_member_keep_the_partition() {
     let rule = bellwether_trace::Rule::GroupMissedGeneration.id();
-    assert_eq!(rejoin_after_a_late_join(&format!("--mutant {rule}")), (None, json!([rule])));
+    let kept = Rejoined { error: None, members: 2, violations: json!([rule]) };
+    assert_eq!(rejoin_after_a_late_join(&format!("--mutant {rule}")), kept);
 }
 
 /// deviation[model.groups-sent-and-handled]
