@@ -17,7 +17,6 @@ use std::collections::{BTreeMap, BTreeSet};
 use bellwether_core::Topics;
 use bellwether_trace::{Event, FORMAT, Header, Line, NodeId, Rule, TopicId, TopicPartition, write_header, write_line};
 use bellwether_wire::Uuid;
-use bytes::Bytes;
 
 /// The partition of the offsets topic.
 pub const OFFSETS: TopicPartition = TopicPartition { topic: TopicId(9), partition: 0 };
@@ -43,8 +42,6 @@ impl Topics for TopicTable {
         self.0.len() as i64
     }
 }
-
-type Record = (Bytes, Option<Bytes>);
 
 /// The controller's node id.
 const CONTROLLER: NodeId = 100;

@@ -160,7 +160,7 @@ pub use group::{PendingOperation, ShareGroupReply, ShareGroupRequest, ShareRefus
 pub use growth::more_replicas;
 pub use host::{Commits, HostEffect, Machine};
 #[doc(hidden)]
-pub use host::{Confirmation, ControllerLogEnd, HeldResponses, Round, RoundOutcome};
+pub use host::{Confirmation, ControllerLogEnd, HeldResponses, Round, RoundOutcome, driver};
 pub use image::{Broker, MetadataChanges, MetadataImage, ReplayError, Topic, TopicDefaults};
 pub use lifecycle::{Lifecycle, LifecycleInput, LifecycleOutput, LifecycleState, clean_stop_proof};
 pub use metadata::{

@@ -4,9 +4,10 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use anyhow::bail;
+use bellwether_core::driver::{Driver, KeyValue, LogEntry, ReadOnlyLog, Steps, TestLog};
 use bellwether_core::{
-    Caller, GroupConfig, GroupCoordinator, GroupEffect, GroupRequest, GroupResponse, GroupTimer, Machine as _,
-    MigrationPolicy, Rules, ShareGroupReply, ShareGroupRequest, StepContext, Token,
+    Caller, GroupConfig, GroupCoordinator, GroupEffect, GroupRequest, GroupResponse, GroupTimer, MigrationPolicy,
+    Rules, ShareGroupReply, ShareGroupRequest, StepContext, Token,
 };
 use bellwether_model_tests::scenarios::OFFSETS;
 use bellwether_trace::{TopicId, TopicPartition};
@@ -24,7 +25,7 @@ use super::world::Context;
 use super::{GROUP, RETENTION_CHECK_MS};
 
 /// The token of a request whose response no client waits for.
-const NOBODY: Token = Token::MAX;
+const NOBODY: usize = usize::MAX;
 
 pub struct Ours {
     pub log: Log,
@@ -33,9 +34,32 @@ pub struct Ours {
     /// By token.
     pub responses: BTreeMap<usize, Response>,
     pub config: Arc<GroupConfig>,
-    coordinator: GroupCoordinator,
+    driver: Driver<GroupCoordinator>,
+    /// The history's token for each of the driver's requests whose response a client waits for.
+    awaited: BTreeMap<Token, usize>,
     /// By token: the replies of a share group that wait for their commit.
     provisional: BTreeMap<usize, ShareGroupReply>,
+}
+
+/// The log during one step of the history.
+struct LogInStep<'a> {
+    log: &'a mut Log,
+    at: &'a Context,
+    /// The producer, if the next records belong to a transaction.
+    producer: Option<i64>,
+    has_failed: &'a mut bool,
+}
+
+impl TestLog for LogInStep<'_> {
+    fn append(&mut self, records: Vec<KeyValue>) -> Result<i64, ResponseError> {
+        if self.at.refuses {
+            *self.has_failed = true;
+            return Err(ResponseError::NotEnoughReplicas);
+        }
+        let record = |(key, value)| Record { step: self.at.step, producer: self.producer, marker: None, key, value };
+        self.log.records.extend(records.into_iter().map(record));
+        Ok(self.log.end() as i64)
+    }
 }
 
 /// What a description shows of the group.
@@ -79,9 +103,10 @@ impl Ours {
                 Setting::TwoMembersAtMost => (config.max_size, config.consumer_max_size) = (2, 2),
             }
         }
-        let (config, (log, responses, provisional)) = (Arc::new(config), Default::default());
+        let (config, (log, responses, awaited, provisional)) = (Arc::new(config), Default::default());
         Ours {
-            coordinator: GroupCoordinator::new(config.clone(), Rules::default(), OFFSETS, 0),
+            driver: Driver::new(GroupCoordinator::new(config.clone(), Rules::default(), OFFSETS, 0)),
+            awaited,
             config,
             log,
             responses,
@@ -95,19 +120,28 @@ impl Ours {
         self.wait(at, if let Input::Wait(until) = input { until } else { at.now })
     }
 
+    fn coordinator<'a>(
+        &'a mut self,
+        at: &'a Context,
+        producer: Option<i64>,
+    ) -> Steps<'a, GroupCoordinator, LogInStep<'a>> {
+        let log = LogInStep { log: &mut self.log, at, producer, has_failed: &mut self.has_failed };
+        self.driver.on(log, context(at, at.now))
+    }
+
     fn take(&mut self, at: &Context, input: Input) -> anyhow::Result<()> {
-        let (step, mut fx) = (&context(at, at.now), Vec::new());
         match input {
             Input::Begin(_) | Input::Wait(_) | Input::Topic(..) => {}
             Input::Elect(before) => {
                 self.log.records.truncate(self.log.offset(before).max(self.log.high_watermark));
                 let next = GroupCoordinator::new(self.config.clone(), Rules::default(), OFFSETS, 1);
-                std::mem::replace(&mut self.coordinator, next).resign(&mut fx);
+                self.coordinator(at, None).resign(next);
             }
             Input::Load => {
                 self.has_failed = false;
-                replay(&mut self.coordinator, self.log.records.iter())?;
-                self.coordinator.loaded(step, self.log.end() as i64, self.log.high_watermark as i64, &mut fx);
+                let (records, high_watermark) = (self.log.records.clone(), self.log.high_watermark as i64);
+                let loaded = self.coordinator(at, None).load(&records, records.len() as i64, high_watermark);
+                loaded.map_err(anyhow::Error::msg)?;
             }
             Input::Request(token) => return self.request(at, token),
             Input::Marker { .. } if at.refuses => {}
@@ -120,38 +154,38 @@ impl Ours {
                     key,
                     value,
                 });
-                self.coordinator.end_transaction(producer, commit, || Ok(self.log.end() as i64))?;
+                self.driver.machine.end_transaction(producer, commit, || Ok(self.log.end() as i64))?;
             }
             Input::Commit(before) => {
                 self.log.high_watermark = self.log.offset(before).max(self.log.high_watermark);
-                self.coordinator.high_watermark(step, self.log.high_watermark as i64, &mut fx);
+                let high_watermark = self.log.high_watermark as i64;
+                self.coordinator(at, None).commit(high_watermark);
             }
-
             Input::EndSession(member) => {
-                self.coordinator.make_due(GroupTimer::Session { group: GROUP.into(), member: member_id(member) })
+                self.driver.machine.make_due(GroupTimer::Session { group: GROUP.into(), member: member_id(member) })
             }
-            Input::EndRebalance => self.coordinator.make_due(GroupTimer::Join { group: GROUP.into() }),
+            Input::EndRebalance => self.driver.machine.make_due(GroupTimer::Join { group: GROUP.into() }),
         }
-        self.carry_out(at, step, fx, None)
+        self.deliver_responses(at)
     }
 
     pub fn describe(&mut self, at: &Context) -> Described {
-        describe(&mut self.coordinator, at, false)
+        describe(&mut self.driver.machine, at, false)
     }
 
     /// The state of another coordinator that has loaded these records, or without any that of the running one. The log
     /// must be committed.
     pub fn fields(&mut self, at: &Context, offsets: Option<&[usize]>) -> anyhow::Result<Fields> {
-        let mut other = GroupCoordinator::new(self.config.clone(), Rules::default(), OFFSETS, 1);
+        let mut other = Driver::new(GroupCoordinator::new(self.config.clone(), Rules::default(), OFFSETS, 1));
         let (step, end, mut fx) = (&context(at, at.now), self.log.end() as i64, Vec::new());
         if let Some(offsets) = offsets {
-            replay(&mut other, offsets.iter().map(|offset| &self.log.records[*offset]))?;
-            other.loaded(step, end, end, &mut Vec::new());
+            let records = offsets.iter().map(|offset| &self.log.records[*offset]);
+            other.on(ReadOnlyLog(drop), *step).load(records, end, end).map_err(anyhow::Error::msg)?;
         }
-        let coordinator = if offsets.is_some() { &mut other } else { &mut self.coordinator };
+        let coordinator = if offsets.is_some() { &mut other.machine } else { &mut self.driver.machine };
         let fetch = Request::of_operator(Body::Fetch { stable: true, partitions: at.topics.partitions().collect() });
         let (version, RequestKind::OffsetFetch(mut fetch)) = fetch.encode()? else { bail!("no OffsetFetch") };
-        coordinator.fetch_stable(step, NOBODY, &caller(version, 0), fetch.groups.remove(0), &mut fx);
+        coordinator.fetch_stable(step, NOBODY as Token, &caller(version, 0), fetch.groups.remove(0), &mut fx);
         let Some(GroupEffect::Reply { response: GroupResponse::Fetch(fetched), .. }) = fx.pop() else {
             bail!("our coordinator shows no offsets")
         };
@@ -167,12 +201,8 @@ impl Ours {
     }
 
     fn wait(&mut self, at: &Context, until: u64) -> anyhow::Result<()> {
-        while let Some(due) = self.coordinator.next_timer().filter(|due| *due <= until) {
-            let (step, mut fx) = (&context(at, due.max(at.now)), Vec::new());
-            self.coordinator.tick(step, &mut fx);
-            self.carry_out(at, step, fx, None)?;
-        }
-        Ok(())
+        self.coordinator(at, None).run_timers(until);
+        self.deliver_responses(at)
     }
 
     fn request(&mut self, at: &Context, token: usize) -> anyhow::Result<()> {
@@ -184,11 +214,11 @@ impl Ours {
             _ => {}
         }
         let (version, message) = sent.encode()?;
-        let (step, caller, mut fx) =
-            (&context(at, at.now), &caller(producer.map_or(version, |_| 4), token), Vec::new());
-        let is_share_group = self.coordinator.is_share_group(GROUP);
-        let mut ask = |request| self.coordinator.request(step, token as Token, caller, request, &mut fx);
-        match (message, producer) {
+        let caller = &caller(producer.map_or(version, |_| 4), token);
+        let is_share_group = self.driver.machine.is_share_group(GROUP);
+        let mut coordinator = self.coordinator(at, producer);
+        let mut ask = |request| coordinator.request(caller, request);
+        let asked = match (message, producer) {
             (RequestKind::JoinGroup(r), _) => ask(GroupRequest::Join(r)),
             (RequestKind::SyncGroup(r), _) => ask(GroupRequest::Sync(r)),
             (RequestKind::Heartbeat(r), _) => ask(GroupRequest::Heartbeat(r)),
@@ -199,50 +229,38 @@ impl Ours {
             (RequestKind::OffsetFetch(mut r), _) if !r.require_stable => ask(GroupRequest::Fetch(r.groups.remove(0))),
             (RequestKind::DeleteGroups(_), _) if !is_share_group => ask(GroupRequest::DeleteGroups(vec![GROUP.into()])),
             (RequestKind::OffsetFetch(mut r), _) => {
-                self.coordinator.fetch_stable(step, token as Token, caller, r.groups.remove(0), &mut fx)
+                coordinator.request_with(|c, at, token, fx| c.fetch_stable(at, token, caller, r.groups.remove(0), fx)).0
             }
             (RequestKind::OffsetCommit(r), Some(id)) => {
-                self.coordinator.commit_in_transaction(step, token as Token, caller, id, r, &mut fx)
+                coordinator.request_with(|c, at, token, fx| c.commit_in_transaction(at, token, caller, id, r, fx)).0
             }
             (RequestKind::DeleteGroups(_), _) => return self.share(at, token, ShareGroupRequest::Forget(None)),
             (RequestKind::ShareGroupHeartbeat(r), _) => return self.share(at, token, ShareGroupRequest::Heartbeat(r)),
             (other, _) => bail!("our coordinator takes no {other:?}"),
-        }
-        self.carry_out(at, step, fx, producer)
+        };
+        self.awaited.insert(asked, token);
+        self.deliver_responses(at)
     }
 
     fn share(&mut self, at: &Context, token: usize, request: ShareGroupRequest) -> anyhow::Result<()> {
-        let (step, mut fx) = (&context(at, at.now), Vec::new());
-        match self.coordinator.share_request(step, token as Token, &caller(1, 0), (GROUP, request), &mut fx) {
-            Ok(reply) => _ = self.provisional.insert(token, reply),
-            Err((error, _)) => {
-                self.responses.insert(token, Response { error: Some(error), ..Response::default() });
-                return Ok(());
+        let (asked, reply) = self
+            .coordinator(at, None)
+            .request_with(|c, at, token, fx| c.share_request(at, token, &caller(1, 0), (GROUP, request), fx));
+        match reply {
+            Ok(_) if token == NOBODY => {}
+            Ok(reply) => {
+                self.provisional.insert(token, reply);
+                self.awaited.insert(asked, token);
             }
+            Err((error, _)) => _ = self.responses.insert(token, Response { error: Some(error), ..Response::default() }),
         }
-        self.carry_out(at, step, fx, None)
+        self.deliver_responses(at)
     }
 
-    fn carry_out(
-        &mut self,
-        at: &Context,
-        step: &StepContext,
-        mut fx: Vec<GroupEffect>,
-        producer: Option<i64>,
-    ) -> anyhow::Result<()> {
-        while !fx.is_empty() {
-            match fx.remove(0) {
-                GroupEffect::Append { .. } if at.refuses => {
-                    self.has_failed = true;
-                    self.coordinator.appended(step, Err(ResponseError::NotEnoughReplicas), &mut fx);
-                }
-                GroupEffect::Append { records } => {
-                    let record = |(key, value)| Record { step: at.step, producer, marker: None, key, value };
-                    self.log.records.extend(records.into_iter().map(record));
-                    self.coordinator.appended(step, Ok(self.log.end() as i64), &mut fx);
-                }
-                GroupEffect::Reply { token: NOBODY, .. } | GroupEffect::Trace(_) => {}
-                GroupEffect::Reply { token, response } => self.respond(at, token as usize, response)?,
+    fn deliver_responses(&mut self, at: &Context) -> anyhow::Result<()> {
+        for (asked, response) in self.driver.take_responses() {
+            if let Some(token) = self.awaited.remove(&asked) {
+                self.respond(at, token, response)?;
             }
         }
         Ok(())
@@ -272,12 +290,10 @@ impl Ours {
                 Some(done) if deletes && is_stored => {
                     return self.share(at, token, ShareGroupRequest::Delete(done.token));
                 }
-                Some(done) if deletes => {
-                    self.share(at, NOBODY as usize, ShareGroupRequest::Forgotten(done.token, [].into()))?
-                }
+                Some(done) if deletes => self.share(at, NOBODY, ShareGroupRequest::Forgotten(done.token, [].into()))?,
                 Some(done) => {
                     let partitions = if is_stored { done.partitions } else { [].into() };
-                    self.share(at, NOBODY as usize, ShareGroupRequest::Initialized(done.token, partitions))?;
+                    self.share(at, NOBODY, ShareGroupRequest::Initialized(done.token, partitions))?;
                 }
                 None => {}
             }
@@ -288,17 +304,13 @@ impl Ours {
     }
 }
 
-fn replay<'a>(coordinator: &mut GroupCoordinator, records: impl Iterator<Item = &'a Record>) -> anyhow::Result<()> {
-    for Record { producer, marker, key, value, .. } in records {
-        match (*producer, *marker) {
-            (Some(producer), Some(commit)) => coordinator.replay_marker(producer, commit),
-            (Some(producer), None) => {
-                coordinator.replay_in_transaction(producer, key, value.as_ref()).map_err(anyhow::Error::msg)?
-            }
-            (None, _) => coordinator.replay(key, value.as_ref()).map_err(anyhow::Error::msg)?,
+impl<'a> From<&'a Record> for LogEntry<'a> {
+    fn from(record: &'a Record) -> Self {
+        match (record.producer, record.marker) {
+            (Some(producer), Some(commit)) => LogEntry::Marker { producer, commit },
+            (producer, _) => LogEntry::Record { producer, key: &record.key, value: record.value.as_ref() },
         }
     }
-    Ok(())
 }
 
 fn describe(coordinator: &mut GroupCoordinator, at: &Context, with_text: bool) -> Described {
@@ -310,7 +322,7 @@ fn describe(coordinator: &mut GroupCoordinator, at: &Context, with_text: bool) -
     }
     let mut ask = |request| {
         let mut fx = Vec::new();
-        coordinator.request(&context(at, at.now), NOBODY, &caller(5, 0), request, &mut fx);
+        coordinator.request(&context(at, at.now), NOBODY as Token, &caller(5, 0), request, &mut fx);
         if let Some(GroupEffect::Reply { response, .. }) = fx.pop() { Some(response) } else { None }
     };
     if let Some(GroupResponse::ConsumerDescribe(groups)) = ask(GroupRequest::ConsumerDescribe(vec![GROUP.into()]))

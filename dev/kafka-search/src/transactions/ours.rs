@@ -1,10 +1,11 @@
 //! The third judge: our coordinator takes Kafka's steps, and must have the same responses, records and markers.
 
-use std::collections::{BTreeMap, VecDeque};
+use std::collections::BTreeMap;
 
+use bellwether_core::driver::{Driver, KeyValue, LogEntry, ReadOnlyLog, Steps, TestLog};
 use bellwether_core::{
-    HostEffect, Machine, Markers, Millis, Rules, StepContext, Topics, TransactionConfig, TransactionCoordinator,
-    TxnEffect, TxnReply, TxnRequest, TxnResponse,
+    Markers, Millis, Rules, StepContext, Token, Topics, TransactionConfig, TransactionCoordinator, TxnReply,
+    TxnRequest, TxnResponse,
 };
 use bellwether_model_tests::scenarios::OFFSETS as STATE;
 use bellwether_trace::TxnPhase;
@@ -15,23 +16,53 @@ use super::kafka::{Api, Input, Marker, NO_PRODUCER, Output, Record, Request, Res
 use super::{IDS, TIMEOUT_MS, partition_name};
 use crate::outcome::{Judge, Outcome};
 
-/// The token of the host's own requests.
-const HOST: u64 = u64::MAX;
 /// How far the clock of the timers moves when Kafka's timers run. It stands still otherwise.
 const TICK: Millis = 1000;
 
 pub struct Ours {
-    coordinator: TransactionCoordinator,
+    driver: Driver<TransactionCoordinator>,
     epoch: i32,
     now: Millis,
     /// At the same indexes as Kafka's.
     pub records: Vec<Record>,
     end: i64,
     high_watermark: i64,
-    /// The requests to which Kafka has not responded, each with our response once there is one.
-    requests: BTreeMap<u64, (Request, Option<TxnResponse>)>,
+    /// The requests by Kafka's token, each with ours.
+    requests: BTreeMap<u64, (Request, Token)>,
+    /// By our token.
+    responses: BTreeMap<Token, TxnResponse>,
     /// The latest markers of each producer id.
     markers: BTreeMap<i64, Markers>,
+}
+
+/// A log that refuses the records that Kafka's log has refused in the same step.
+struct LogInStep<'a> {
+    records: &'a mut Vec<Record>,
+    end: &'a mut i64,
+    kafka: &'a Output,
+}
+
+impl TestLog for LogInStep<'_> {
+    fn append(&mut self, records: Vec<KeyValue>) -> Result<i64, ResponseError> {
+        let mut end = Err(ResponseError::NotEnoughReplicas);
+        for (key, value) in records {
+            let record = Record::decode(key, value).expect("a record of ours");
+            // Kafka repeats the write of a completion within the step.
+            let has = |batch: &Vec<Record>| batch.iter().any(|other| other.id == record.id);
+            if !has(&self.kafka.refused) || self.kafka.batches.iter().any(has) {
+                self.records.push(record);
+                *self.end += 1;
+                end = Ok(*self.end);
+            }
+        }
+        end
+    }
+}
+
+impl<'a> From<&'a Record> for LogEntry<'a> {
+    fn from(record: &'a Record) -> Self {
+        LogEntry::Record { producer: None, key: &record.key, value: record.value.as_ref() }
+    }
 }
 
 /// A cluster's metadata, of which the coordinator reads only transaction.version.
@@ -67,8 +98,9 @@ fn coordinator(epoch: i32) -> TransactionCoordinator {
 
 impl Ours {
     pub fn new() -> Ours {
-        let (epoch, now, records, end, high_watermark, requests, markers) = Default::default();
-        Ours { coordinator: coordinator(0), epoch, now, records, end, high_watermark, requests, markers }
+        let (epoch, now, records, end, high_watermark, requests, responses, markers) = Default::default();
+        let driver = Driver::new(coordinator(0));
+        Ours { driver, epoch, now, records, end, high_watermark, requests, responses, markers }
     }
 
     /// Takes the step in which Kafka has had this output, and `committed` more records. Returns our records.
@@ -81,82 +113,60 @@ impl Ours {
         kafka: &Output,
     ) -> anyhow::Result<Vec<Record>> {
         self.now += if matches!(input, Input::Timers) { TICK } else { 0 };
-        let (at, mut fx) = (&StepContext { now: self.now, wall, topics: &Version(host.version) }, Vec::new());
+        let at = StepContext { now: self.now, wall, topics: &Version(host.version) };
         let first = self.records.len();
         match input {
             Input::Elect(epoch) | Input::Resign(epoch) => {
                 self.epoch = epoch;
-                std::mem::replace(&mut self.coordinator, coordinator(epoch)).resign(&mut fx);
+                self.coordinator(at, kafka).resign(coordinator(epoch));
             }
             Input::Load { end, records } if host.loads == 0 => {
                 let log: Vec<_> = host.replicas.records().collect();
-                for Record { key, value, .. } in records.iter().map(|(offset, _)| &self.records[*log[*offset]]) {
-                    self.coordinator.replay(key, value.as_ref()).map_err(anyhow::Error::msg)?;
-                }
+                let records = Vec::from_iter(records.iter().map(|(offset, _)| self.records[*log[*offset]].clone()));
                 (self.end, self.high_watermark) = (end, end);
-                self.coordinator.loaded(at, end, end, &mut fx);
+                self.coordinator(at, kafka).load(&records, end, end).map_err(anyhow::Error::msg)?;
             }
             Input::Written(None) if committed > 0 => {
-                self.high_watermark += committed;
-                self.coordinator.high_watermark(at, self.high_watermark, &mut fx);
+                let high_watermark = self.high_watermark + committed;
+                self.high_watermark = high_watermark;
+                self.coordinator(at, kafka).commit(high_watermark);
             }
             Input::Marked(_, results) => {
                 for (marker, _) in results.iter().filter(|(_, error)| error.is_none()) {
                     let Some(Markers { id, decision, .. }) = self.sent(marker).cloned() else { continue };
                     let report =
                         TxnRequest::Marked { id, decision, partitions: vec![partition_name(marker.partition)] };
-                    self.coordinator.request(at, HOST, &None, report, &mut fx);
-                    self.carry_out(at, &mut fx, kafka)?;
+                    self.coordinator(at, kafka).request(&None, report);
                 }
             }
             Input::Request(token, request) => {
                 // If both need a new producer id, they get the same one.
                 let written = kafka.batches.iter().flatten().find_map(|record| record.txn.as_ref());
                 let unused_id = written.map_or(i64::MAX, |txn| txn.state.next_id.unwrap_or(txn.state.producer.id));
-                self.requests.insert(token, (request, None));
-                self.coordinator.request(at, token, &Some(unused_id), our_request(request), &mut fx);
+                let ours = self.coordinator(at, kafka).request(&Some(unused_id), our_request(request));
+                self.requests.insert(token, (request, ours));
             }
             _ => {}
         }
-        self.carry_out(at, &mut fx, kafka)?;
-        while self.coordinator.next_timer().is_some_and(|due| due <= self.now) {
-            self.coordinator.tick(at, &mut fx);
-            self.carry_out(at, &mut fx, kafka)?;
+        self.coordinator(at, kafka).run_timers(at.now);
+        self.coordinator(at, kafka).request(&None, TxnRequest::NextMarkers);
+        for (token, response) in self.driver.take_responses() {
+            match response {
+                Ok(TxnReply::Markers(all)) => {
+                    self.markers.extend(all.into_iter().map(|markers| (markers.marker.producer.id, markers)));
+                }
+                response => _ = self.responses.insert(token, response),
+            }
         }
-        self.coordinator.request(at, HOST, &None, TxnRequest::NextMarkers, &mut fx);
-        self.carry_out(at, &mut fx, kafka)?;
         Ok(self.records[first..].to_vec())
     }
 
-    fn carry_out(&mut self, at: &StepContext, fx: &mut Vec<TxnEffect>, kafka: &Output) -> anyhow::Result<()> {
-        let mut effects: VecDeque<_> = fx.drain(..).collect();
-        while let Some(effect) = effects.pop_front() {
-            match effect {
-                HostEffect::Trace(_) => {}
-                HostEffect::Reply { response: Ok(TxnReply::Markers(all)), .. } => {
-                    self.markers.extend(all.into_iter().map(|markers| (markers.marker.producer.id, markers)));
-                }
-                HostEffect::Reply { token, response } => {
-                    self.requests.entry(token).and_modify(|(_, ours)| *ours = Some(response));
-                }
-                HostEffect::Append { records } => {
-                    let mut end = Err(ResponseError::NotEnoughReplicas);
-                    for (key, value) in records {
-                        let record = Record::decode(key, value)?;
-                        // Kafka repeats the write of a completion within the step.
-                        let has = |batch: &Vec<Record>| batch.iter().any(|other| other.id == record.id);
-                        if !has(&kafka.refused) || kafka.batches.iter().any(has) {
-                            self.records.push(record);
-                            self.end += 1;
-                            end = Ok(self.end);
-                        }
-                    }
-                    self.coordinator.appended(at, end, fx);
-                    effects.extend(fx.drain(..));
-                }
-            }
-        }
-        Ok(())
+    fn coordinator<'a>(
+        &'a mut self,
+        at: StepContext<'a>,
+        kafka: &'a Output,
+    ) -> Steps<'a, TransactionCoordinator, LogInStep<'a>> {
+        self.driver.on(LogInStep { records: &mut self.records, end: &mut self.end, kafka }, at)
     }
 
     /// Our current coordinator's markers that include this one of Kafka.
@@ -185,12 +195,12 @@ impl Ours {
             });
         };
         let (token, response) = match (kafka.response, input) {
-            (Some((token, response)), _) => (token, Some(response)),
-            (None, Input::Request(token, _)) => (token, None),
-            _ => (HOST, None),
+            (Some((token, response)), _) => (Some(token), Some(response)),
+            (None, Input::Request(token, _)) => (Some(token), None),
+            _ => (None, None),
         };
-        if let Some((request, ours)) = self.requests.get(&token) {
-            let ours = ours.as_ref().map(|ours| as_kafka(*request, ours));
+        if let Some((request, ours)) = token.and_then(|token| self.requests.get(&token)) {
+            let ours = self.responses.get(ours).map(|ours| as_kafka(*request, ours));
             // After a re-election ours fails the writes that wait at once, and Kafka when they are committed.
             let both_moved = (response, ours)
                 == (Some(Err(ResponseError::CoordinatorLoadInProgress)), Some(Err(ResponseError::NotCoordinator)));
@@ -222,11 +232,11 @@ impl Ours {
 
     /// Checks that a coordinator which has read these records describes each id as this one does.
     pub fn check_load(&self, records: &[(usize, Record)]) -> Result<(), String> {
-        let mut next = coordinator(self.epoch);
-        records.iter().try_for_each(|(_, record)| next.replay(&record.key, record.value.as_ref()))?;
-        next.loaded(&StepContext { now: 0, wall: 0, topics: &Version(2) }, self.end, self.end, &mut Vec::new());
+        let mut next = Driver::new(coordinator(self.epoch));
+        let at = StepContext { now: 0, wall: 0, topics: &Version(2) };
+        next.on(ReadOnlyLog(drop), at).load(records.iter().map(|(_, record)| record), self.end, self.end)?;
         for id in IDS {
-            let (live, mut loaded) = (self.coordinator.describe(id), next.describe(id));
+            let (live, mut loaded) = (self.driver.machine.describe(id), next.machine.describe(id));
             if let (Ok(live), Ok(loaded)) = (&live, &mut loaded) {
                 loaded.topics.retain(|one| !live.transaction_state.starts_with("Prepare") || live.topics.contains(one));
             }

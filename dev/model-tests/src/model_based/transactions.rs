@@ -63,7 +63,7 @@ fn shifted(epochs: Epochs, epoch: i16) -> i16 {
 /// The cluster before the first step of a path.
 fn cluster(path: &ExtendedPath, rules: Rules) -> Cluster {
     Cluster::after(rules, |cluster| {
-        cluster.older_cluster = path.model.config.older;
+        cluster.metadata.older = path.model.config.older;
         if path.model.bound.max_epoch > 0 {
             skip_to_epoch(cluster, shifted(path.model.bound.epochs(), -1));
         }

@@ -9,15 +9,13 @@ mod subscriptions;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use bellwether_core::{
-    Caller, GroupConfig, GroupCoordinator, GroupEffect, GroupRequest, GroupResponse, Millis, Rules, StepContext, Token,
-};
-use bellwether_trace::{Line, Rule};
-use bellwether_wire::coordinator::GroupRecord;
+use bellwether_core::driver::{Driver, KeyValue, Steps, TestLog};
+use bellwether_core::{Caller, GroupConfig, GroupCoordinator, GroupRequest, GroupResponse, Millis, Rules, StepContext};
+use bellwether_trace::{Event, Line, Rule};
 use bellwether_wire::{ResponseError, Uuid};
 
 use super::replicas::Replicas;
-use super::{OFFSETS, Record, TopicTable, trace_file};
+use super::{OFFSETS, TopicTable, trace_file};
 pub use lifecycle::{edge_cases, lifecycle};
 pub use rules::{SCENARIOS, Scenario, config};
 pub use subscriptions::restart_while_revoking;
@@ -38,10 +36,30 @@ pub struct GroupCluster {
     pub group: String,
     config: Arc<GroupConfig>,
     rules: Rules,
-    coordinator: GroupCoordinator,
-    replicas: Replicas<Record>,
-    responses: BTreeMap<Token, GroupResponse>,
-    token: Token,
+    driver: Driver<GroupCoordinator>,
+    replicas: Replicas<KeyValue>,
+}
+
+/// The partition as its coordinator uses it.
+pub(super) struct Log<'a> {
+    replicas: &'a mut Replicas<KeyValue>,
+    lines: &'a mut Vec<Line>,
+    held: bool,
+    refuses: bool,
+}
+
+impl TestLog for Log<'_> {
+    fn append(&mut self, records: Vec<KeyValue>) -> Result<i64, ResponseError> {
+        if self.refuses { Err(ResponseError::MessageTooLarge) } else { Ok(self.replicas.append(self.lines, records)) }
+    }
+
+    fn replicate(&mut self) -> Option<i64> {
+        (!self.held).then(|| self.replicas.catch_up(self.lines))
+    }
+
+    fn trace(&mut self, event: Event) {
+        self.replicas.trace(self.lines, event);
+    }
 }
 
 impl GroupCluster {
@@ -57,24 +75,26 @@ impl GroupCluster {
             held: false,
             refuses: false,
             group: "g".into(),
-            coordinator: GroupCoordinator::new(config.clone(), rules, OFFSETS, 0),
+            driver: Driver::new(GroupCoordinator::new(config.clone(), rules, OFFSETS, 0)),
             config,
             rules,
             replicas,
-            responses: BTreeMap::new(),
-            token: 0,
         };
         cluster.load();
         cluster
     }
 
+    pub(super) fn coordinator(&mut self) -> Steps<'_, GroupCoordinator, Log<'_>> {
+        let at = StepContext { now: self.now, wall: 1_000_000 + self.now as i64, topics: &self.topics };
+        let log = Log { replicas: &mut self.replicas, lines: &mut self.lines, held: self.held, refuses: self.refuses };
+        self.driver.on(log, at)
+    }
+
     /// The coordinator loads its log.
     fn load(&mut self) {
-        for (key, value) in self.replicas.records() {
-            self.coordinator.load(GroupRecord::decode(key, value.as_ref()).expect("a record of ours"));
-        }
+        let records = Vec::from_iter(self.replicas.records().cloned());
         let (end, high_watermark) = (self.replicas.end(), self.replicas.high_watermark());
-        self.step(|c, at, fx| c.loaded(at, end, high_watermark, fx));
+        self.coordinator().load(&records, end, high_watermark).expect("a coordinator reads its own records");
     }
 
     /// Moves leadership to the other broker, with its copy of the log. `meanwhile` runs before the new coordinator has
@@ -87,10 +107,7 @@ impl GroupCluster {
     /// [`GroupCluster::fail_over`] up to the load: the new leader has committed nothing yet.
     fn elect(&mut self, meanwhile: impl FnOnce(&mut GroupCluster)) {
         let next = GroupCoordinator::new(self.config.clone(), self.rules, OFFSETS, self.replicas.leader_epoch() + 1);
-        let old = std::mem::replace(&mut self.coordinator, next);
-        let mut fx = Vec::new();
-        old.resign(&mut fx);
-        self.carry_out(fx);
+        self.coordinator().resign(next);
         self.replicas.elect(&mut self.lines);
         meanwhile(self);
         self.load();
@@ -98,13 +115,8 @@ impl GroupCluster {
 
     /// The follower fetches until everything is committed.
     pub fn replicate(&mut self) {
-        // Three rounds: truncate diverging records, copy missing ones, then let the leader see the follower's new
-        // position.
-        for _ in 0..3 {
-            self.fetch(true);
-        }
-        let high_watermark = self.replicas.high_watermark();
-        self.step(|c, at, fx| c.high_watermark(at, high_watermark, fx));
+        let high_watermark = self.replicas.catch_up(&mut self.lines);
+        self.coordinator().commit(high_watermark);
     }
 
     /// The follower fetches once. With `commits`, the leader raises its high watermark before it responds.
@@ -113,55 +125,23 @@ impl GroupCluster {
         self.replicas.fetch(&mut self.lines, follower, end, commits);
     }
 
-    pub(super) fn step(&mut self, step: impl FnOnce(&mut GroupCoordinator, &StepContext<'_>, &mut Vec<GroupEffect>)) {
-        let mut fx = Vec::new();
-        let topics = self.topics.clone();
-        let at = StepContext { now: self.now, wall: 1_000_000 + self.now as i64, topics: &topics };
-        step(&mut self.coordinator, &at, &mut fx);
-        self.carry_out(fx);
-    }
-
-    fn carry_out(&mut self, fx: Vec<GroupEffect>) {
-        for effect in fx {
-            match effect {
-                GroupEffect::Trace(event) => self.replicas.trace(&mut self.lines, event),
-                GroupEffect::Reply { token, response } => {
-                    self.responses.insert(token, response);
-                }
-                GroupEffect::Append { .. } if self.refuses => {
-                    self.step(|c, at, fx| c.appended(at, Err(ResponseError::MessageTooLarge), fx));
-                }
-                GroupEffect::Append { records } => {
-                    let log_end = self.replicas.append(&mut self.lines, records);
-                    self.step(|c, at, fx| c.appended(at, Ok(log_end), fx));
-                    if !self.held {
-                        self.replicate();
-                    }
-                }
-            }
-        }
-    }
-
     /// Sends a request to the coordinator, in a version that supports member epochs.
     pub fn ask(&mut self, version: i16, request: GroupRequest) -> Option<GroupResponse> {
-        let (token, caller) = self.next_caller(version);
-        self.step(|c, at, fx| c.request(at, token, &caller, request, fx));
-        self.responses.get(&token).cloned()
+        let caller = self.next_caller(version);
+        let token = self.coordinator().request(&caller, request);
+        self.driver.response(token).cloned()
     }
 
-    pub(super) fn next_caller(&mut self, version: i16) -> (Token, Caller) {
-        self.token += 1;
-        let fresh = Uuid::from_u128(u128::from(self.token));
-        (self.token, Caller { client_id: "client".into(), client_host: "/127.0.0.1".into(), version, fresh })
+    /// The sender of the next request.
+    pub(super) fn next_caller(&self, version: i16) -> Caller {
+        let fresh = Uuid::from_u128(u128::from(self.driver.last_token() + 1));
+        Caller { client_id: "client".into(), client_host: "/127.0.0.1".into(), version, fresh }
     }
 
     /// Advances the clock, and fires all timers that are due.
     pub fn pass(&mut self, ms: Millis) {
         let until = self.now + ms;
-        while let Some(due) = self.coordinator.next_timer().filter(|due| *due <= until) {
-            self.now = self.now.max(due);
-            self.step(|c, at, fx| c.tick(at, fx));
-        }
+        self.coordinator().run_timers(until);
         self.now = until;
     }
 

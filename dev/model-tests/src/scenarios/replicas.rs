@@ -190,6 +190,16 @@ impl<R: Clone> Replicas<R> {
         self.raise(lines, end);
     }
 
+    /// The successor fetches until everything is committed. Returns the high watermark.
+    pub(crate) fn catch_up(&mut self, lines: &mut Vec<Line>) -> i64 {
+        // Three rounds: truncate diverging records, copy missing ones, then let the leader see the follower's new
+        // position.
+        for _ in 0..3 {
+            self.fetch(lines, self.successor(), self.end(), true);
+        }
+        self.high_watermark()
+    }
+
     fn raise(&mut self, lines: &mut Vec<Line>, high_watermark: i64) {
         self.logs[self.leader].high_watermark = high_watermark;
         self.trace(lines, Event::HighWatermark { tp: OFFSETS, high_watermark });

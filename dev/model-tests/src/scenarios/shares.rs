@@ -26,12 +26,11 @@ pub fn first_partition() -> Assignment {
 impl GroupCluster {
     /// Sends a request about the share group.
     pub fn ask_share(&mut self, request: ShareGroupRequest) -> Result<ShareGroupReply, ResponseError> {
-        let ((token, caller), group) = (self.next_caller(1), self.group.clone());
-        let mut response = Err(ResponseError::NotCoordinator);
-        self.step(|c, at, fx| {
-            response = c.share_request(at, token, &caller, (&group, request), fx).map_err(|(error, _)| error)
-        });
-        response
+        let (caller, group) = (self.next_caller(1), self.group.clone());
+        let (_, response) = self
+            .coordinator()
+            .request_with(|c, at, token, fx| c.share_request(at, token, &caller, (&group, request), fx));
+        response.map_err(|(error, _)| error)
     }
 
     /// The heartbeat of a member that subscribes to the topic `t`.

@@ -12,19 +12,20 @@ mod rules;
 
 use std::sync::Arc;
 
+use bellwether_core::driver::{Driver, Steps};
 use bellwether_core::{
-    GroupConfig, GroupCoordinator, GroupEffect, GroupResponse, HostEffect, Machine, Markers, Millis, Permit, Rules,
-    StepContext, Topics, TransactionConfig, TransactionCoordinator, TxnEffect, TxnReply, TxnResponse,
+    GroupConfig, GroupCoordinator, GroupEffect, GroupResponse, Markers, Millis, Permit, Rules, StepContext, Token,
+    Topics, TransactionConfig, TransactionCoordinator,
 };
 use bellwether_trace::{Event, Line, Rule, TxnAdd, TxnEnd, TxnInit, TxnOutcome, TxnState};
-use bellwether_wire::{ResponseError, Uuid};
+use bellwether_wire::Uuid;
 
 use super::TopicTable;
 pub(crate) use clients::caller;
 pub(crate) use epochs::skip_to_epoch;
 pub use epochs::{epoch_exhaustion, every_epoch, near_last_epoch};
 pub use lifecycle::{lifecycle, older_successor, random_steps};
-use logs::{Batch, Logs, Topic};
+use logs::{Batch, CoordinatorLog, Logs, Topic};
 pub use rules::{SCENARIOS, Scenario};
 
 /// The wall clock when a scenario begins, in ms since 1970.
@@ -40,14 +41,13 @@ pub(crate) const INPUTS: [&str; 2] = ["t0", "t1"];
 /// Two brokers with one partition each of `__transaction_state`, `__consumer_offsets` and a topic `t`.
 pub struct Cluster {
     pub(crate) logs: Logs,
-    transactions: TransactionCoordinator,
+    transactions: Driver<TransactionCoordinator>,
     /// The previous transaction coordinator, if it still runs.
-    deposed: Option<TransactionCoordinator>,
-    groups: GroupCoordinator,
+    deposed: Option<Driver<TransactionCoordinator>>,
+    groups: Driver<GroupCoordinator>,
     rules: Rules,
     pub(crate) now: Millis,
-    /// Gives the cluster a transaction.version before KIP-890.
-    pub(crate) older_cluster: bool,
+    pub(crate) metadata: Metadata,
     /// Stops the follower of this topic from fetching, so that nothing more is committed.
     pub(crate) held: Option<Topic>,
     /// Makes the transaction coordinator's appends fail.
@@ -55,9 +55,6 @@ pub struct Cluster {
     /// The transactional id that clients use, and whether they speak the protocol before KIP-890.
     id: &'static str,
     older: bool,
-    /// The number of requests to the transaction coordinator, and its reply to the last one.
-    token: u64,
-    reply: Option<TxnResponse>,
     /// Markers that the coordinator has handed over.
     outbox: Vec<Markers>,
 }
@@ -72,56 +69,46 @@ fn group_coordinator(rules: Rules, leader_epoch: i32) -> GroupCoordinator {
     GroupCoordinator::new(Arc::new(GroupConfig::default()), rules, Topic::Offsets.tp(), leader_epoch)
 }
 
-/// Runs a step of a coordinator at this time, and returns its effects.
-fn effects<R>(now: Millis, step: impl FnOnce(&StepContext<'_>, &mut Vec<HostEffect<R>>)) -> Vec<HostEffect<R>> {
-    let mut topics = TopicTable([(Topic::Data.name().topic, (Uuid::from_u128(Topic::Data.tp().topic.0), 1))].into());
-    topics.0.extend((1..).zip(INPUTS).map(|(id, name)| (name.into(), (Uuid::from_u128(id), 1))));
-    let mut fx = Vec::new();
-    step(&StepContext { now, wall: BEGINNING + now as i64, topics: &topics }, &mut fx);
-    fx
+/// What the coordinators know of the cluster.
+pub(crate) struct Metadata {
+    topics: TopicTable,
+    /// Gives the cluster a transaction.version before KIP-890.
+    pub(crate) older: bool,
 }
 
-/// The same topics in a cluster with transaction.version 1.
-struct BeforeKip890<'a>(&'a dyn Topics);
+impl Metadata {
+    fn new() -> Metadata {
+        let mut topics =
+            TopicTable([(Topic::Data.name().topic, (Uuid::from_u128(Topic::Data.tp().topic.0), 1))].into());
+        topics.0.extend((1..).zip(INPUTS).map(|(id, name)| (name.into(), (Uuid::from_u128(id), 1))));
+        Metadata { topics, older: false }
+    }
 
-impl Topics for BeforeKip890<'_> {
+    fn at(&self, now: Millis) -> StepContext<'_> {
+        StepContext { now, wall: BEGINNING + now as i64, topics: self }
+    }
+}
+
+impl Topics for Metadata {
     fn topic(&self, name: &str) -> Option<(Uuid, i32)> {
-        self.0.topic(name)
+        self.topics.topic(name)
     }
 
     fn name(&self, id: Uuid) -> Option<String> {
-        self.0.name(id)
+        self.topics.name(id)
     }
 
     fn names(&self) -> Vec<String> {
-        self.0.names()
+        self.topics.names()
     }
 
     fn offset(&self) -> i64 {
-        self.0.offset()
+        self.topics.offset()
     }
 
     fn transaction_version(&self) -> i16 {
-        1
+        if self.older { 1 } else { 2 }
     }
-}
-
-/// Lets a coordinator read its log.
-fn load<M: Machine>(machine: &mut M, logs: &Logs, topic: Topic, now: Millis) -> Vec<HostEffect<M::Response>> {
-    for Batch { header, records, marker } in logs.batches(topic) {
-        if let Some(marker) = marker {
-            machine.replay_marker(header.producer_id, marker.commit);
-        }
-        for (key, value) in records {
-            let replayed = match header.is_transactional() {
-                true => machine.replay_in_transaction(header.producer_id, key, value.as_ref()),
-                false => machine.replay(key, value.as_ref()),
-            };
-            replayed.expect("a record of ours");
-        }
-    }
-    let leader = logs.leader(topic);
-    effects(now, |at, fx| machine.loaded(at, leader.log_end(), leader.high_watermark(), fx))
 }
 
 /// The states of transactional ids that an event shows.
@@ -142,18 +129,16 @@ impl Cluster {
     pub fn after(rules: Rules, scenario: impl FnOnce(&mut Cluster)) -> Cluster {
         let mut cluster = Cluster {
             logs: Logs::new(rules),
-            transactions: transaction_coordinator(rules, 0),
+            transactions: Driver::new(transaction_coordinator(rules, 0)),
             deposed: None,
-            groups: group_coordinator(rules, 0),
+            groups: Driver::new(group_coordinator(rules, 0)),
             rules,
             now: 0,
-            older_cluster: false,
+            metadata: Metadata::new(),
             held: None,
             refuses: false,
             id: "a",
             older: false,
-            token: 0,
-            reply: None,
             outbox: Vec::new(),
         };
         cluster.load(Topic::State);
@@ -182,30 +167,27 @@ impl Cluster {
         match topic {
             Topic::State => {
                 self.stop_deposed();
-                self.coordinate(|c, _, fx| std::mem::replace(c, transaction_coordinator(rules, epoch)).resign(fx));
+                self.transaction_coordinator().resign(transaction_coordinator(rules, epoch));
+                self.transactions.take_responses();
                 self.outbox.clear();
             }
-            Topic::Offsets => {
-                let old = std::mem::replace(&mut self.groups, group_coordinator(rules, epoch));
-                self.store_offsets(None, effects(self.now, |_, fx| old.resign(fx)));
-            }
+            Topic::Offsets => self.group_coordinator(self.now, None).resign(group_coordinator(rules, epoch)),
             Topic::Data => {}
         }
         self.logs.elect(topic);
     }
 
+    /// Lets the topic's coordinator read its log.
     pub(crate) fn load(&mut self, topic: Topic) {
-        match topic {
-            Topic::State => {
-                let fx = load(&mut self.transactions, &self.logs, topic, self.now);
-                self.store_states(fx);
-            }
-            Topic::Offsets => {
-                let fx = load(&mut self.groups, &self.logs, topic, self.now);
-                self.store_offsets(None, fx);
-            }
-            Topic::Data => {}
-        }
+        let batches = self.logs.batches(topic).to_vec();
+        let entries = batches.iter().flat_map(Batch::entries);
+        let (end, high_watermark) = (self.logs.leader(topic).log_end(), self.logs.leader(topic).high_watermark());
+        let loaded = match topic {
+            Topic::State => self.transaction_coordinator().load(entries, end, high_watermark),
+            Topic::Offsets => self.group_coordinator(self.now, None).load(entries, end, high_watermark),
+            Topic::Data => Ok(()),
+        };
+        loaded.expect("a coordinator reads its own records");
     }
 
     /// Moves leadership to the other broker. Records that it has not fetched are lost.
@@ -225,96 +207,47 @@ impl Cluster {
 
     /// The follower fetches until everything is committed, unless it is held.
     pub(crate) fn replicate(&mut self, topic: Topic) {
-        if self.held == Some(topic) {
-            return;
-        }
-        let committed = self.logs.replicate(topic);
         match topic {
-            Topic::State => self.coordinate(|c, at, fx| c.high_watermark(at, committed, fx)),
-            Topic::Offsets => {
-                let fx = effects(self.now, |at, fx| self.groups.high_watermark(at, committed, fx));
-                self.store_offsets(None, fx);
-            }
-            Topic::Data => {}
+            Topic::State => self.transaction_coordinator().replicate(),
+            Topic::Offsets => self.group_coordinator(self.now, None).replicate(),
+            Topic::Data if self.held == Some(topic) => {}
+            Topic::Data => _ = self.logs.replicate(topic),
         }
     }
 
-    /// Runs a step of the transaction coordinator.
-    fn coordinate(&mut self, step: impl FnOnce(&mut TransactionCoordinator, &StepContext<'_>, &mut Vec<TxnEffect>)) {
-        let fx = effects(self.now, |at, fx| match self.older_cluster {
-            true => step(&mut self.transactions, &StepContext { topics: &BeforeKip890(at.topics), ..*at }, fx),
-            false => step(&mut self.transactions, at, fx),
-        });
-        self.store_states(fx);
+    fn transaction_coordinator(&mut self) -> Steps<'_, TransactionCoordinator, CoordinatorLog<'_>> {
+        let (topic, wall, refuses) = (Topic::State, self.wall(), self.refuses);
+        let held = self.held == Some(topic);
+        let log = CoordinatorLog { logs: &mut self.logs, topic, wall, held, refuses, permit: None };
+        self.transactions.on(log, self.metadata.at(self.now))
     }
 
-    /// Carries out the effects of the transaction coordinator.
-    fn store_states(&mut self, fx: Vec<TxnEffect>) {
-        for effect in fx {
-            match effect {
-                HostEffect::Trace(event) => self.logs.record(Topic::State, event),
-                HostEffect::Reply { response: Ok(TxnReply::Markers(markers)), .. } => self.outbox.extend(markers),
-                HostEffect::Reply { token, response } if token == self.token => self.reply = Some(response),
-                HostEffect::Reply { .. } => {}
-                HostEffect::Append { records } => {
-                    let end = match self.refuses {
-                        true => Err(ResponseError::MessageTooLarge),
-                        false => self.logs.append(Topic::State, Batch::new(self.wall(), None, records), None),
-                    };
-                    self.coordinate(|c, at, fx| c.appended(at, end, fx));
-                    self.replicate(Topic::State);
-                }
-            }
-        }
+    /// With a permit, the group coordinator's next records belong to a transaction.
+    fn group_coordinator(
+        &mut self,
+        now: Millis,
+        permit: Option<Permit>,
+    ) -> Steps<'_, GroupCoordinator, CoordinatorLog<'_>> {
+        let (topic, wall) = (Topic::Offsets, self.wall());
+        let held = self.held == Some(topic);
+        let log = CoordinatorLog { logs: &mut self.logs, topic, wall, held, refuses: false, permit };
+        self.groups.on(log, self.metadata.at(now))
     }
 
-    /// Runs a step of the group coordinator, for which no time passes. Returns the response, if it comes at once.
+    /// Sends a request to the group coordinator, for which no time passes. Returns the response, if it comes at once.
     pub(crate) fn step_groups(
         &mut self,
         permit: Option<Permit>,
-        step: impl FnOnce(&mut GroupCoordinator, &StepContext<'_>, &mut Vec<GroupEffect>),
+        handle: impl FnOnce(&mut GroupCoordinator, &StepContext<'_>, Token, &mut Vec<GroupEffect>),
     ) -> Option<GroupResponse> {
-        let fx = effects(0, |at, fx| step(&mut self.groups, at, fx));
-        let response = fx.iter().find_map(|effect| match effect {
-            HostEffect::Reply { response, .. } => Some(response.clone()),
-            _ => None,
-        });
-        self.store_offsets(permit, fx);
-        response
-    }
-
-    /// Carries out the effects of the group coordinator. With a permit, its records belong to a transaction.
-    /// Returns the outcome of its append, if it makes one.
-    fn store_offsets<R>(
-        &mut self,
-        permit: Option<Permit>,
-        fx: Vec<HostEffect<R>>,
-    ) -> Option<Result<i64, ResponseError>> {
-        let mut appended = None;
-        for effect in fx {
-            match effect {
-                HostEffect::Trace(event) => self.logs.record(Topic::Offsets, event),
-                HostEffect::Reply { .. } => {}
-                HostEffect::Append { records } => {
-                    let batch = Batch::new(self.wall(), permit.map(|permit| permit.producer()), records);
-                    let end = self.logs.append(Topic::Offsets, batch, permit);
-                    let fx = effects(self.now, |at, fx| self.groups.appended(at, end, fx));
-                    self.store_offsets(None, fx);
-                    self.replicate(Topic::Offsets);
-                    appended = Some(end);
-                }
-            }
-        }
-        appended
+        let (token, ()) = self.group_coordinator(0, permit).request_with(handle);
+        self.groups.response(token).cloned()
     }
 
     /// Advances the clock, and fires the transaction coordinator's timers.
     pub(crate) fn pass(&mut self, ms: Millis) {
         let until = self.now + ms;
-        while let Some(due) = self.transactions.next_timer().filter(|due| *due <= until) {
-            self.now = self.now.max(due);
-            self.coordinate(|c, at, fx| c.tick(at, fx));
-        }
+        self.transaction_coordinator().run_timers(until);
         self.now = until;
     }
 }

@@ -10,6 +10,7 @@
 
 mod commits;
 mod confirmation;
+pub mod driver;
 mod held;
 
 pub use commits::Commits;

@@ -41,7 +41,7 @@ struct Replay<'a> {
 
 /// Replays a path in a core with these rules, up to the first difference. Also returns the core's trace.
 pub(super) fn replay(path: &Path, rules: Rules) -> (Vec<Line>, Result<(), Mismatch>) {
-    let cluster = Cluster::after(rules, |cluster| cluster.older_cluster = path.model.bound.older);
+    let cluster = Cluster::after(rules, |cluster| cluster.metadata.older = path.model.bound.older);
     let membership = Membership::of(&group_path(&path.model, &path.steps), !path.model.bound.no_stable);
     let (group_steps, producers, late, markers, inputs) = Default::default();
     let mut replay = Replay { path, cluster, membership, group_steps, producers, late, markers, inputs };
@@ -123,7 +123,8 @@ impl Replay<'_> {
             let (mut topic, mut request) = (OffsetFetchRequestTopics::default(), OffsetFetchRequestGroup::default());
             (topic.name, topic.partition_indexes) = (text(name).into(), vec![0]);
             (request.group_id, request.topics) = (text(GROUP).into(), Some(vec![topic]));
-            let response = self.cluster.step_groups(None, |c, at, fx| c.fetch_stable(at, 0, &caller(), request, fx));
+            let response =
+                self.cluster.step_groups(None, |c, at, token, fx| c.fetch_stable(at, token, &caller(), request, fx));
             let allowed = guards::may_return(self.path.model.groups.config.rules, state.is_pending(partition));
             let expected =
                 allowed.map(|()| state.offset(partition)).or(Err(ResponseError::UnstableOffsetCommit.code()));
@@ -145,7 +146,8 @@ impl Replay<'_> {
     }
 
     fn group_step(&mut self, action: GroupAction, after: &State) -> Compared {
-        let response = self.cluster.step_groups(None, |c, at, fx| self.membership.give(self.group_steps, c, at, fx));
+        let response =
+            self.cluster.step_groups(None, |c, at, token, fx| self.membership.give(self.group_steps, c, at, token, fx));
         self.group_steps += 1;
         match action {
             GroupAction::Resume { member, partition } => {
@@ -221,13 +223,14 @@ impl Replay<'_> {
         if bound.no_metadata {
             (commit.member_id, commit.group_instance_id, commit.generation_id_or_member_epoch) = (text(""), None, -1);
         }
-        // Only a refusal comes at once. A success shows in the pending offsets.
-        match self
-            .cluster
-            .step_groups(permit, |c, at, fx| c.commit_in_transaction(at, 0, &caller(), producer.id, commit, fx))
-        {
-            Some(GroupResponse::Commit(refusal)) => Err(refusal.topics[0].partitions[0].error_code),
-            _ => Ok(()),
+        let response = self.cluster.step_groups(permit, |c, at, token, fx| {
+            c.commit_in_transaction(at, token, &caller(), producer.id, commit, fx);
+        });
+        // A refusal comes at once. A success may have to wait, and shows in the pending offsets.
+        let Some(GroupResponse::Commit(response)) = response else { return Ok(()) };
+        match response.topics[0].partitions[0].error_code {
+            0 => Ok(()),
+            error => Err(error),
         }
     }
 

@@ -1,6 +1,6 @@
 //! Gives a path's requests and timeouts to a coordinator whose log belongs to another test, that of exactly once.
 
-use bellwether_core::{Caller, GroupCoordinator, GroupEffect, GroupRequest, GroupTimer, StepContext};
+use bellwether_core::{Caller, GroupCoordinator, GroupEffect, GroupRequest, GroupTimer, StepContext, Token};
 use bellwether_model::groups::{Config, MemberId};
 use bellwether_wire::messages::OffsetCommitRequest;
 
@@ -26,14 +26,21 @@ impl Membership {
     }
 
     /// Gives the coordinator the request or the timeout of the step with this index.
-    pub(crate) fn give(&self, step: usize, to: &mut GroupCoordinator, at: &StepContext<'_>, fx: &mut Vec<GroupEffect>) {
+    pub(crate) fn give(
+        &self,
+        step: usize,
+        to: &mut GroupCoordinator,
+        at: &StepContext<'_>,
+        token: Token,
+        fx: &mut Vec<GroupEffect>,
+    ) {
         for exchange in self.script.iter().filter(|exchange| exchange.step == step && !exchange.is_deposed) {
             let timer = match exchange.input {
                 Input::Request { member, request, .. } => match messages::request(member, request, &self.config) {
                     (version, GroupRequest::Fetch(fetch)) if self.is_stable => {
-                        return to.fetch_stable(at, 0, &caller(member, version), fetch, fx);
+                        return to.fetch_stable(at, token, &caller(member, version), fetch, fx);
                     }
-                    (version, request) => return to.request(at, 0, &caller(member, version), request, fx),
+                    (version, request) => return to.request(at, token, &caller(member, version), request, fx),
                 },
                 Input::SessionEnds { member } => GroupTimer::Session { group: GROUP.into(), member: id(member) },
                 Input::RebalanceEnds => GroupTimer::Join { group: GROUP.into() },

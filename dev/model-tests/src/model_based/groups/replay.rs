@@ -3,11 +3,11 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use bellwether_core::{
-    Caller, GroupConfig, GroupCoordinator, GroupEffect, GroupRequest, GroupTimer, Machine, Rules, StepContext, Token,
-};
+use bellwether_core::driver::{Driver, KeyValue, TestLog};
+use bellwether_core::{Caller, GroupConfig, GroupCoordinator, GroupRequest, GroupTimer, Rules, StepContext, Token};
 use bellwether_model::groups::{Config, MemberId};
-use bellwether_wire::coordinator::GroupRecord;
+use bellwether_trace::Event;
+use bellwether_wire::ResponseError;
 
 use super::exchange::{Effect, Exchange, Input, Request, Response};
 use super::messages;
@@ -22,19 +22,20 @@ pub(super) fn replay(script: &[Exchange], config: &Config, rules: Rules) -> Resu
     let settings = Arc::new(GroupConfig { offsets_retention_ms: 0, ..GroupConfig::default() });
     let mut replay = Replay {
         at,
-        coordinator: GroupCoordinator::new(settings.clone(), rules, OFFSETS, 0),
+        driver: Driver::new(GroupCoordinator::new(settings.clone(), rules, OFFSETS, 0)),
         settings,
         rules,
         leader_epoch: 0,
-        log: Vec::new(),
-        token: 0,
+        log: ScriptedLog::default(),
         awaited: BTreeMap::new(),
         deposed: None,
     };
     for exchange in script {
         let receiver = if exchange.is_deposed { replay.deposed() } else { &mut replay };
-        let fx = receiver.give(exchange.input, config);
-        let (effects, responses) = receiver.carry_out(fx, exchange);
+        receiver.log.expected = &exchange.effects;
+        receiver.give(exchange.input, config);
+        let effects = std::mem::take(&mut receiver.log.effects);
+        let responses = receiver.responses(exchange);
         if (&effects, &responses) != (&exchange.effects, &exchange.responses) {
             let Exchange { step, input, .. } = exchange;
             let model = (&exchange.effects, &exchange.responses);
@@ -45,16 +46,42 @@ pub(super) fn replay(script: &[Exchange], config: &Config, rules: Rules) -> Resu
     Ok(())
 }
 
+/// A coordinator's log, whose offsets are those of the script.
+#[derive(Default)]
+struct ScriptedLog<'a> {
+    /// The records that the coordinators have appended, each with the end offset of its batch.
+    records: Vec<(i64, KeyValue)>,
+    /// The model's effects in this exchange.
+    expected: &'a [Effect],
+    /// The core's effects in this exchange.
+    effects: Vec<Effect>,
+}
+
+impl TestLog for ScriptedLog<'_> {
+    fn append(&mut self, records: Vec<KeyValue>) -> Result<i64, ResponseError> {
+        // The model does not say how many records a batch has, so it ends where the script's does.
+        let end = match self.expected.get(self.effects.len()) {
+            Some(Effect::Append { end }) => *end,
+            _ => i64::MAX,
+        };
+        self.records.extend(records.into_iter().map(|record| (end, record)));
+        self.effects.push(Effect::Append { end });
+        Ok(end)
+    }
+
+    fn trace(&mut self, event: Event) {
+        self.effects.push(Effect::Trace(event));
+    }
+}
+
 /// A coordinator of the core, with its log and its clients.
 struct Replay<'a> {
     at: StepContext<'a>,
-    coordinator: GroupCoordinator,
+    driver: Driver<GroupCoordinator>,
     settings: Arc<GroupConfig>,
     rules: Rules,
     leader_epoch: i32,
-    /// The records that the coordinators have appended, each with the end offset that its batch has in the script.
-    log: Vec<(i64, GroupRecord)>,
-    token: Token,
+    log: ScriptedLog<'a>,
     /// The requests whose responses clients wait for.
     awaited: BTreeMap<Token, (MemberId, Request)>,
     /// The deposed coordinator, with its own log and clients.
@@ -62,44 +89,46 @@ struct Replay<'a> {
 }
 
 impl Replay<'_> {
-    fn give(&mut self, input: Input, config: &Config) -> Vec<GroupEffect> {
-        let mut fx = Vec::new();
+    fn give(&mut self, input: Input, config: &Config) {
         match input {
             Input::Request { member, request, awaited } => {
-                self.ask(member, messages::request(member, request, config), &mut fx);
-                self.awaited.extend(awaited.then_some((self.token, (member, request))));
+                let token = self.ask(member, messages::request(member, request, config));
+                self.awaited.extend(awaited.then_some((token, (member, request))));
             }
-            Input::Pin => self.ask(0, messages::pin(), &mut fx),
+            Input::Pin => _ = self.ask(0, messages::pin()),
             Input::Forget { member } => self.awaited.retain(|_, (client, _)| *client != member),
-            Input::SessionEnds { member } => {
-                self.fire(GroupTimer::Session { group: GROUP.into(), member: id(member) }, &mut fx);
+            Input::SessionEnds { member } => self.fire(GroupTimer::Session { group: GROUP.into(), member: id(member) }),
+            Input::RebalanceEnds => self.fire(GroupTimer::Join { group: GROUP.into() }),
+            Input::RetentionEnds => self.fire(GroupTimer::Expiration),
+            Input::Commit { high_watermark } => self.driver.on(&mut self.log, self.at).commit(high_watermark),
+            Input::Failover { log_end } => {
+                let successor = self.elect(log_end);
+                self.driver.on(&mut self.log, self.at).resign(successor);
             }
-            Input::RebalanceEnds => self.fire(GroupTimer::Join { group: GROUP.into() }, &mut fx),
-            Input::RetentionEnds => self.fire(GroupTimer::Expiration, &mut fx),
-            Input::Commit { high_watermark } => self.coordinator.high_watermark(&self.at, high_watermark, &mut fx),
-            Input::Failover { log_end } => self.elect(log_end).resign(&mut fx),
             Input::Depose { log_end } => {
-                let mut coordinator = self.elect(log_end);
-                // It can never confirm its leadership, so nothing that it holds is released.
-                coordinator.held().expect("a group coordinator holds responses").require_confirmation(true);
-                let (settings, awaited) = (self.settings.clone(), std::mem::take(&mut self.awaited));
-                self.deposed =
-                    Some(Box::new(Replay { coordinator, settings, log: Vec::new(), awaited, deposed: None, ..*self }));
+                let successor = self.elect(log_end);
+                self.deposed = Some(Box::new(Replay {
+                    driver: self.driver.depose(successor),
+                    settings: self.settings.clone(),
+                    log: ScriptedLog::default(),
+                    awaited: std::mem::take(&mut self.awaited),
+                    deposed: None,
+                    ..*self
+                }));
             }
             Input::Load { log_end, high_watermark } => {
-                self.log.iter().for_each(|(_, record)| self.coordinator.load(record.clone()));
-                self.coordinator.loaded(&self.at, log_end, high_watermark, &mut fx);
+                let records = Vec::from_iter(self.log.records.iter().map(|(_, record)| record.clone()));
+                let loaded = self.driver.on(&mut self.log, self.at).load(&records, log_end, high_watermark);
+                loaded.expect("a coordinator reads its own records");
             }
         }
-        fx
     }
 
-    /// Starts a coordinator whose log ends here, and returns the previous one.
+    /// Returns the coordinator of the next leader, whose log ends here.
     fn elect(&mut self, log_end: i64) -> GroupCoordinator {
         self.leader_epoch += 1;
-        self.log.retain(|(end, _)| *end <= log_end);
-        let next = GroupCoordinator::new(self.settings.clone(), self.rules, OFFSETS, self.leader_epoch);
-        std::mem::replace(&mut self.coordinator, next)
+        self.log.records.retain(|(end, _)| *end <= log_end);
+        GroupCoordinator::new(self.settings.clone(), self.rules, OFFSETS, self.leader_epoch)
     }
 
     /// The deposed coordinator. Its clients have given up on their earlier requests.
@@ -109,44 +138,26 @@ impl Replay<'_> {
         deposed
     }
 
-    fn ask(&mut self, member: MemberId, (version, request): (i16, GroupRequest), fx: &mut Vec<GroupEffect>) {
+    fn ask(&mut self, member: MemberId, (version, request): (i16, GroupRequest)) -> Token {
         let caller =
             Caller { client_id: CLIENT.into(), client_host: "/127.0.0.1".into(), version, fresh: fresh(member) };
-        self.token += 1;
-        self.coordinator.request(&self.at, self.token, &caller, request, fx);
+        self.driver.on(&mut self.log, self.at).request(&caller, request)
     }
 
-    fn fire(&mut self, timer: GroupTimer, fx: &mut Vec<GroupEffect>) {
-        self.coordinator.make_due(timer);
-        self.coordinator.tick(&self.at, fx);
+    fn fire(&mut self, timer: GroupTimer) {
+        self.driver.machine.make_due(timer);
+        self.driver.on(&mut self.log, self.at).step(|coordinator, at, fx| coordinator.tick(at, fx));
     }
 
-    /// Carries out the coordinator's effects, and returns them with its responses in the model's terms.
-    fn carry_out(&mut self, mut fx: Vec<GroupEffect>, expected: &Exchange) -> (Vec<Effect>, Vec<(MemberId, Response)>) {
-        let (mut effects, mut responses) = (Vec::new(), Vec::new());
-        while !fx.is_empty() {
-            match fx.remove(0) {
-                GroupEffect::Trace(event) => effects.push(Effect::Trace(event)),
-                GroupEffect::Append { records } => {
-                    // The model does not say how many records a batch has, so it ends where the script's does.
-                    let end = match expected.effects.get(effects.len()) {
-                        Some(Effect::Append { end }) => *end,
-                        _ => i64::MAX,
-                    };
-                    for (key, value) in &records {
-                        self.log.push((end, GroupRecord::decode(key, value.as_ref()).expect("a record of ours")));
-                    }
-                    effects.push(Effect::Append { end });
-                    self.coordinator.appended(&self.at, Ok(end), &mut fx);
-                }
-                GroupEffect::Reply { token, response } => {
-                    let Some((member, request)) = self.awaited.remove(&token) else { continue };
-                    responses.push((member, completed(messages::response(&response), request, member, expected)));
-                }
-            }
+    /// Takes the responses that clients wait for, in the model's terms.
+    fn responses(&mut self, expected: &Exchange) -> Vec<(MemberId, Response)> {
+        let mut responses = Vec::new();
+        for (token, response) in self.driver.take_responses() {
+            let Some((member, request)) = self.awaited.remove(&token) else { continue };
+            responses.push((member, completed(messages::response(&response), request, member, expected)));
         }
         responses.sort_by_key(|(member, _)| *member);
-        (effects, responses)
+        responses
     }
 }
 

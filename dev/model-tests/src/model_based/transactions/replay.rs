@@ -239,7 +239,7 @@ impl Replay {
             let sequence = *self.sequences.get(&step.attempt).unwrap_or(&self.cluster.sequence(permit.producer()));
             let appended = self.cluster.append_numbered(permit, sequence);
             self.sequences.extend(appended.ok().map(|_| (step.attempt, sequence)));
-            Some(appended)
+            Some(appended.map(drop))
         } else {
             let appended = self.cluster.commit_with(permit, -1, step.offset(input).into());
             if matches!(appended, Some(Ok(_))) {
@@ -247,7 +247,7 @@ impl Replay {
             }
             appended
         };
-        same("the append", appended.map(|appended| appended.map(drop)), Some(outcome.map(drop).map_err(error)))
+        same("the append", appended, Some(outcome.map(drop).map_err(error)))
     }
 
     fn mark(

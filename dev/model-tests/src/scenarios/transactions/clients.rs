@@ -1,7 +1,7 @@
 //! What producers, consumers and the sender of markers do in a scenario.
 
 use bellwether_core::{
-    Caller, ConsumerFetch, GroupRequest, Machine, Markers, Permit, ReadCommitted, TransactionMarker, TxnReply,
+    Caller, ConsumerFetch, GroupRequest, GroupResponse, Markers, Permit, ReadCommitted, TransactionMarker, TxnReply,
     TxnRequest, TxnResponse, Verification,
 };
 use bellwether_trace::Producer;
@@ -9,7 +9,7 @@ use bellwether_wire::messages::offset_fetch_request::OffsetFetchRequestGroup;
 use bellwether_wire::{ResponseError, Uuid};
 
 use super::logs::{Batch, Topic};
-use super::{Cluster, GROUP, TIMEOUT, effects};
+use super::{Cluster, GROUP, TIMEOUT};
 use crate::scenarios::groups::clients::{commit_request, text};
 
 pub(crate) fn caller() -> Caller {
@@ -19,16 +19,22 @@ pub(crate) fn caller() -> Caller {
 impl Cluster {
     /// Sends a request to the transaction coordinator. None if it is refused, or has to wait.
     fn request(&mut self, request: TxnRequest) -> Option<TxnReply> {
-        self.respond(self.token as i64 + 1, request)?.ok()
+        self.respond(self.transactions.last_token() as i64 + 1, request)?.ok()
     }
 
     /// The transaction coordinator's response to a request, or None if the response is delayed. If the coordinator
     /// needs a new producer id, it takes `unused_id`.
     pub(crate) fn respond(&mut self, unused_id: i64, request: TxnRequest) -> Option<TxnResponse> {
-        (self.token, self.reply) = (self.token + 1, None);
-        let token = self.token;
-        self.coordinate(|c, at, fx| c.request(at, token, &Some(unused_id), request, fx));
-        self.reply.take()
+        let token = self.transaction_coordinator().request(&Some(unused_id), request);
+        let mut found = None;
+        for (of, response) in self.transactions.take_responses() {
+            match response {
+                Ok(TxnReply::Markers(markers)) => self.outbox.extend(markers),
+                response if of == token => found = Some(response),
+                _ => {}
+            }
+        }
+        found
     }
 
     fn producer_after(&mut self, request: TxnRequest) -> Option<Producer> {
@@ -139,7 +145,7 @@ impl Cluster {
         let batch = Batch::marker(self.wall(), marker);
         let append = || self.logs.append(topic, batch, None);
         let appended = match topic {
-            Topic::Offsets => self.groups.end_transaction(marker.producer.id, marker.commit, append).is_ok(),
+            Topic::Offsets => self.groups.machine.end_transaction(marker.producer.id, marker.commit, append).is_ok(),
             _ => append().is_ok(),
         };
         self.replicate(topic);
@@ -181,17 +187,19 @@ impl Cluster {
         }
     }
 
-    /// The group coordinator commits the offset that its leader has verified. Returns the outcome of the append.
+    /// The group coordinator commits the offset that its leader has verified. Returns the response, if it comes at once.
     pub(crate) fn commit_with(
         &mut self,
         permit: Permit,
         generation: i32,
         offset: i64,
-    ) -> Option<Result<i64, ResponseError>> {
+    ) -> Option<Result<(), ResponseError>> {
         let (producer, request) = (permit.producer(), commit_request(GROUP, "", generation, 0, offset));
-        let fx =
-            effects(self.now, |at, fx| self.groups.commit_in_transaction(at, 0, &caller(), producer.id, request, fx));
-        self.store_offsets(Some(permit), fx)
+        let (token, ()) = self
+            .group_coordinator(self.now, Some(permit))
+            .request_with(|c, at, token, fx| c.commit_in_transaction(at, token, &caller(), producer.id, request, fx));
+        let GroupResponse::Commit(response) = self.groups.response(token)? else { return None };
+        Some(ResponseError::try_from_code(response.topics[0].partitions[0].error_code).map_or(Ok(()), Err))
     }
 
     /// OffsetCommit.
@@ -207,8 +215,7 @@ impl Cluster {
     }
 
     fn ask_groups(&mut self, request: GroupRequest) {
-        let fx = effects(self.now, |at, fx| self.groups.request(at, 0, &caller(), request, fx));
-        self.store_offsets(None, fx);
+        self.group_coordinator(self.now, None).request(&caller(), request);
     }
 
     /// A fetch with `read_committed` arrives at `t`, and gets its response after `meanwhile` has run.

@@ -1,6 +1,5 @@
 //! Scenarios in which producers bump their epoch, and producer ids run out of epochs.
 
-use bellwether_core::Machine;
 use bellwether_trace::Producer;
 use bellwether_wire::coordinator::TransactionRecord;
 
@@ -22,7 +21,7 @@ pub(crate) fn skip_to_epoch(c: &mut Cluster, epoch: i16) {
         *record = decoded.encode(1).expect("the record was encoded before");
     }
     let next = transaction_coordinator(c.rules, c.logs.leader(State).leader_epoch());
-    c.coordinate(|c, _, fx| std::mem::replace(c, next).resign(fx));
+    c.transaction_coordinator().resign(next);
     c.load(State);
 }
 

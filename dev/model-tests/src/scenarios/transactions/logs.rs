@@ -2,6 +2,7 @@
 
 use std::sync::Arc;
 
+use bellwether_core::driver::{KeyValue, LogEntry, TestLog};
 use bellwether_core::{
     BrokerStatus, Effect, Effects, IncomingFetch, LeaderResponse, OutgoingFetch, Partition, PartitionDelta, Permit,
     Recovered, Rules, TransactionMarker,
@@ -12,7 +13,7 @@ use bellwether_trace::{
 };
 use bellwether_wire::{BatchHeader, ResponseError};
 
-use crate::scenarios::{BROKER_EPOCHS, CONTROLLER, Record, record, two_brokers};
+use crate::scenarios::{BROKER_EPOCHS, CONTROLLER, record, two_brokers};
 
 /// Attributes of a batch.
 const TRANSACTIONAL: i16 = 0x10;
@@ -42,13 +43,13 @@ impl Topic {
 #[derive(Clone)]
 pub(crate) struct Batch {
     pub header: BatchHeader,
-    pub records: Vec<Record>,
+    pub records: Vec<KeyValue>,
     pub marker: Option<TransactionMarker>,
 }
 
 impl Batch {
     /// A batch of at least one record, in the transaction of `producer` if there is one.
-    pub fn new(wall: i64, producer: Option<Producer>, records: Vec<Record>) -> Batch {
+    pub fn new(wall: i64, producer: Option<Producer>, records: Vec<KeyValue>) -> Batch {
         let record_count = records.len().max(1) as i32;
         let header = BatchHeader {
             attributes: if producer.is_some() { TRANSACTIONAL } else { 0 },
@@ -66,6 +67,14 @@ impl Batch {
         let mut batch = Batch { marker: Some(marker), ..Batch::new(wall, Some(marker.producer), Vec::new()) };
         batch.header.attributes |= CONTROL;
         batch
+    }
+
+    /// What a coordinator reads of this batch.
+    pub fn entries(&self) -> impl Iterator<Item = LogEntry<'_>> {
+        let producer = self.header.is_transactional().then_some(self.header.producer_id);
+        let marker = self.marker.map(|marker| LogEntry::Marker { producer: marker.producer.id, commit: marker.commit });
+        let records = self.records.iter();
+        records.map(move |(key, value)| LogEntry::Record { producer, key, value: value.as_ref() }).chain(marker)
     }
 }
 
@@ -87,6 +96,39 @@ pub(crate) struct Logs {
     pub lines: Vec<Line>,
     pairs: [Pair; 3],
     metadata_offset: i64,
+}
+
+/// One topic's partition as its coordinator uses it.
+pub(crate) struct CoordinatorLog<'a> {
+    pub logs: &'a mut Logs,
+    pub topic: Topic,
+    /// The timestamp of new batches.
+    pub wall: i64,
+    /// The follower does not fetch.
+    pub held: bool,
+    /// Appends fail.
+    pub refuses: bool,
+    /// With a permit, the next batch belongs to a transaction.
+    pub permit: Option<Permit>,
+}
+
+impl TestLog for CoordinatorLog<'_> {
+    fn append(&mut self, records: Vec<KeyValue>) -> Result<i64, ResponseError> {
+        if self.refuses {
+            return Err(ResponseError::MessageTooLarge);
+        }
+        let permit = self.permit.take();
+        let batch = Batch::new(self.wall, permit.map(|permit| permit.producer()), records);
+        self.logs.append(self.topic, batch, permit)
+    }
+
+    fn replicate(&mut self) -> Option<i64> {
+        (!self.held).then(|| self.logs.replicate(self.topic))
+    }
+
+    fn trace(&mut self, event: Event) {
+        self.logs.record(self.topic, event);
+    }
 }
 
 impl Replica {
@@ -249,7 +291,7 @@ impl Logs {
     }
 
     /// The records of the last batch, on both brokers.
-    pub fn last_records(&mut self, topic: Topic) -> impl Iterator<Item = &mut Record> {
+    pub fn last_records(&mut self, topic: Topic) -> impl Iterator<Item = &mut KeyValue> {
         let Pair { leader, follower, .. } = &mut self.pairs[topic as usize];
         [leader, follower].into_iter().filter_map(|replica| replica.log.last_mut()).flat_map(|batch| &mut batch.records)
     }

@@ -178,7 +178,7 @@ fn members_leave_alone_or_together() {
     let mut request = LeaveGroupRequest::default();
     (request.group_id, request.member_id) = (group_id(), text("nobody"));
     let token = w.ask(GroupRequest::Leave(request));
-    let Some(GroupResponse::Leave(response)) = w.responses.get(&token) else { panic!("no response") };
+    let Some(GroupResponse::Leave(response)) = w.driver.response(token) else { panic!("no response") };
     assert_eq!((error(response.error_code), response.members.len()), (Some(ResponseError::UnknownMemberId), 0));
 }
 
@@ -214,7 +214,7 @@ fn a_returning_static_member_causes_no_rebalance_and_fences_its_predecessor() {
     (request.group_id, request.member_id, request.generation_id) = (group_id(), text(&old), 1);
     request.group_instance_id = Some(text("i"));
     let token = w.ask(GroupRequest::Heartbeat(request));
-    let Some(GroupResponse::Heartbeat(response)) = w.responses.get(&token) else { panic!("no response") };
+    let Some(GroupResponse::Heartbeat(response)) = w.driver.response(token) else { panic!("no response") };
     assert_eq!(error(response.error_code), Some(ResponseError::FencedInstanceId));
     let token = w.ask(GroupRequest::Join(join(&old, Some("i"))));
     assert_eq!(error(w.joined(token).error_code), Some(ResponseError::FencedInstanceId));
@@ -262,7 +262,7 @@ fn groups_can_be_listed_described_and_deleted() {
     let (a, _, _) = w.pair();
     let describe = |w: &mut World| {
         let token = w.ask(GroupRequest::Describe(vec!["g".into(), "h".into()]));
-        match w.responses.get(&token) {
+        match w.driver.response(token) {
             Some(GroupResponse::Describe(groups)) => groups.clone(),
             other => panic!("{other:?}"),
         }
@@ -278,7 +278,7 @@ fn groups_can_be_listed_described_and_deleted() {
     let list = |w: &mut World, states: &[&str], types: &[&str]| {
         let strings = |s: &[&str]| s.iter().map(ToString::to_string).collect::<Vec<_>>();
         let token = w.ask(GroupRequest::List { states: strings(states), types: strings(types) });
-        match w.responses.get(&token) {
+        match w.driver.response(token) {
             Some(GroupResponse::List(Ok(groups))) => groups.len(),
             other => panic!("{other:?}"),
         }
@@ -289,7 +289,7 @@ fn groups_can_be_listed_described_and_deleted() {
 
     let delete = |w: &mut World| {
         let token = w.ask(GroupRequest::DeleteGroups(vec!["g".into(), "h".into()]));
-        match w.responses.get(&token) {
+        match w.driver.response(token) {
             Some(GroupResponse::DeleteGroups(rows)) => rows.iter().map(|r| error(r.error_code)).collect::<Vec<_>>(),
             other => panic!("{other:?}"),
         }
@@ -329,9 +329,9 @@ fn waiting_for_static_members_with_a_zero_timeout_does_not_spin() {
         assert_eq!(w.state(), "Stable");
         w.leave(&[(&one, None)]);
         for _ in 0..3 {
-            w.step(|c, at, fx| c.tick(at, fx));
+            w.coordinator().step(|c, at, fx| c.tick(at, fx));
         }
-        let next = w.coordinator.next_timer().expect("a session");
+        let next = w.driver.machine.next_timer().expect("a session");
         assert!(next >= w.now + 1_000, "{next} and {}", w.now);
         // The group waits for it, and drops it when its session ends.
         assert_eq!(w.state(), "PreparingRebalance");
@@ -357,5 +357,5 @@ fn a_record_that_cannot_be_encoded_fails_like_an_append() {
     request.group_id = text(&"g".repeat(i16::MAX as usize + 1)).into();
     let token = w.ask(GroupRequest::Commit(request));
     assert_eq!(w.committed(token), [Some(ResponseError::UnknownServerError)]);
-    assert!(w.log.is_empty());
+    assert!(w.log.records.is_empty());
 }

@@ -279,7 +279,7 @@ fn commits_need_the_members_current_epoch() {
     w.version = NEWEST;
     let mut found = |member: Option<&str>, epoch: i32| {
         let token = w.ask(GroupRequest::Fetch(fetch(Some("t"), member, epoch)));
-        let Some(GroupResponse::Fetch(found)) = w.responses.get(&token) else { panic!("no response") };
+        let Some(GroupResponse::Fetch(found)) = w.driver.response(token) else { panic!("no response") };
         match error(found.error_code) {
             Some(error) => Err(error),
             None => Ok(found.topics[0].partitions[0].committed_offset),
@@ -326,17 +326,17 @@ fn a_deleted_group_leaves_no_state() {
     let leave = |w: &mut World| {
         let mut a = Client::new("a");
         assert_eq!((a.join(w, &["t"]), a.heartbeat(w)), (None, None));
-        assert_eq!(w.coordinator.checked.len(), 1);
+        assert_eq!(w.driver.machine.checked.len(), 1);
         let response = w.consumer_heartbeat(a.request().with_member_epoch(-1));
         assert_eq!(error(response.error_code), None);
     };
     leave(&mut w);
     w.ask(GroupRequest::DeleteGroups(vec!["g".into()]));
-    assert_eq!((w.state().as_str(), w.coordinator.checked.len()), ("Dead", 0));
+    assert_eq!((w.state().as_str(), w.driver.machine.checked.len()), ("Dead", 0));
     leave(&mut w);
     w.version = 3;
     w.join("");
-    assert_eq!((w.state().as_str(), w.coordinator.checked.len()), ("CompletingRebalance", 0));
+    assert_eq!((w.state().as_str(), w.driver.machine.checked.len()), ("CompletingRebalance", 0));
 }
 
 #[test]
@@ -395,13 +395,13 @@ fn patterns_are_resolved_once_after_a_change_of_metadata() {
     assert_eq!(listed(&mut w, &mut clients), 0);
     // Another topic, which no member reads: nothing is written, and the patterns are not resolved again.
     w.topics.put("x", 7, 1);
-    let end = w.log.len();
-    assert_eq!((listed(&mut w, &mut clients), w.log.len()), (1, end));
+    let end = w.log.end();
+    assert_eq!((listed(&mut w, &mut clients), w.log.end()), (1, end));
     // A new topic matches a member's subscription, but the append fails. A later heartbeat detects the topic again.
     w.topics.put("tt", 8, 1);
-    w.broken = Some(NotEnoughReplicas);
+    w.log.broken = Some(NotEnoughReplicas);
     assert_eq!(clients[1].heartbeat(&mut w), Some(CoordinatorNotAvailable));
-    w.broken = None;
+    w.log.broken = None;
     for n in 0..6 {
         assert_eq!(clients[n % 2].heartbeat(&mut w), None);
     }
@@ -462,7 +462,7 @@ fn only_the_configured_assignors_are_offered_and_the_first_is_the_default() {
             assert_eq!(Client::new(id).join(&mut w, &["t", "u"]), None);
         }
         let token = w.ask(GroupRequest::ConsumerDescribe(vec!["g".into()]));
-        let Some(GroupResponse::ConsumerDescribe(groups)) = w.responses.get(&token) else { panic!("no response") };
+        let Some(GroupResponse::ConsumerDescribe(groups)) = w.driver.response(token) else { panic!("no response") };
         assert_eq!(&*groups[0].assignor_name, default, "{configured:?}");
         // With ranges, the first member gets the remainder of each topic.
         let topics = groups[0].members[0].target_assignment.topic_partitions.iter();
@@ -479,7 +479,7 @@ fn a_consumer_group_can_be_described() {
     let mut a = Client::new("a");
     assert_eq!(a.join(&mut w, &["t"]), None);
     let token = w.ask(GroupRequest::ConsumerDescribe(vec!["g".into(), "h".into(), "".into()]));
-    let Some(GroupResponse::ConsumerDescribe(groups)) = w.responses.get(&token) else { panic!("no response") };
+    let Some(GroupResponse::ConsumerDescribe(groups)) = w.driver.response(token) else { panic!("no response") };
     let errors: Vec<_> = groups.iter().map(|g| error(g.error_code)).collect();
     assert_eq!(errors, [None, Some(GroupIdNotFound), Some(InvalidGroupId)]);
     let group = &groups[0];
@@ -491,7 +491,7 @@ fn a_consumer_group_can_be_described() {
     assert_eq!(member.assignment, member.target_assignment);
     assert_eq!(a.leave(&mut w, -1), None);
     let token = w.ask(GroupRequest::DeleteGroups(vec!["g".into()]));
-    let Some(GroupResponse::DeleteGroups(rows)) = w.responses.get(&token) else { panic!("no response") };
+    let Some(GroupResponse::DeleteGroups(rows)) = w.driver.response(token) else { panic!("no response") };
     assert_eq!(rows[0].error_code, 0);
     w.fail_over();
     assert_eq!(w.state(), "Dead");

@@ -6,9 +6,9 @@ use crate::tests::guards;
 /// A coordinator whose partition has other replicas.
 fn replicated(rules: Rules) -> World {
     let mut w = world();
-    w.coordinator = GroupCoordinator::new(w.config.clone(), rules, TopicPartition::default(), 0);
-    w.step(|c, at, fx| c.loaded(at, 0, 0, fx));
-    w.coordinator.held.require_confirmation(true);
+    w.driver.machine = GroupCoordinator::new(w.config.clone(), rules, TopicPartition::default(), 0);
+    w.load();
+    w.driver.machine.held.require_confirmation(true);
     w
 }
 
@@ -36,11 +36,11 @@ fn the_response_has_the_offsets_from_before_its_round() {
     let mut w = replicated(Rules::all());
     w.commit("", -1, "t", 4);
     let token = w.ask(GroupRequest::Fetch(fetch(Some("t"), None, -1)));
-    let round = w.coordinator.held.begin_round().unwrap();
+    let round = w.driver.machine.held.begin_round().unwrap();
     let later = w.commit("", -1, "t", 8);
     assert_eq!(w.committed(later), [None], "commits do not wait for the round");
-    w.step(|c, _, fx| c.held.release(round, fx));
-    let Some(GroupResponse::Fetch(response)) = w.responses.get(&token) else { panic!("no response") };
+    w.coordinator().step(|c, _, fx| c.held.release(round, fx));
+    let Some(GroupResponse::Fetch(response)) = w.driver.response(token) else { panic!("no response") };
     assert_eq!(response.topics[0].partitions[0].committed_offset, 4);
 }
 
@@ -49,7 +49,7 @@ fn a_coordinator_that_resigns_shows_no_offsets() {
     let mut w = replicated(Rules::all());
     let token = w.ask(GroupRequest::Fetch(fetch(Some("t"), None, -1)));
     w.fail_over();
-    let Some(GroupResponse::Fetch(response)) = w.responses.get(&token) else { panic!("no response") };
+    let Some(GroupResponse::Fetch(response)) = w.driver.response(token) else { panic!("no response") };
     assert_eq!(error(response.error_code), Some(ResponseError::NotCoordinator));
     assert!(response.topics.is_empty());
 }

@@ -41,9 +41,15 @@ fn an_earlier_epoch_commits_only_for_partitions_that_the_member_has_had_since() 
 fn after_compaction_a_new_coordinator_takes_only_the_current_epoch() {
     let mut w = world();
     let (a, _) = pair(&mut w);
-    let last: BTreeMap<_, _> = w.log.iter().enumerate().map(|(at, (key, _))| (key.clone(), at)).collect();
-    w.log =
-        w.log.iter().enumerate().filter(|(at, (key, _))| last[key] == *at).map(|(_, record)| record.clone()).collect();
+    let last: BTreeMap<_, _> = w.log.records.iter().enumerate().map(|(at, (key, _))| (key.clone(), at)).collect();
+    w.log.records = w
+        .log
+        .records
+        .iter()
+        .enumerate()
+        .filter(|(at, (key, _))| last[key] == *at)
+        .map(|(_, record)| record.clone())
+        .collect();
     w.fail_over();
     assert_eq!(
         [1, 2].map(|epoch| commit_error(&mut w, "a", epoch, partitions_of(&a)[0])),

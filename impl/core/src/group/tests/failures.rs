@@ -8,7 +8,7 @@ use ResponseError::*;
 #[test]
 fn writes_are_acknowledged_only_below_the_high_watermark() {
     let mut w = world();
-    w.held = true;
+    w.log.held = true;
     let commit = w.commit("", -1, "t", 7);
     assert!(w.waits(commit));
     // A read must not return data that may still be lost.
@@ -21,9 +21,9 @@ fn writes_are_acknowledged_only_below_the_high_watermark() {
 fn reads_are_answered_while_the_partition_cannot_commit() {
     let mut w = world();
     w.commit("", -1, "t", 5);
-    w.held = true;
+    w.log.held = true;
     w.commit("", -1, "t", 6);
-    let halfway = w.log.len() as i64;
+    let halfway = w.log.end();
     w.commit("", -1, "t", 7);
     w.commit("", -1, "u", 1);
     assert_eq!((w.offset("t"), w.offset("u"), w.state().as_str()), (5, -1, "Empty"));
@@ -32,9 +32,9 @@ fn reads_are_answered_while_the_partition_cannot_commit() {
         assert!(!w.waits(token));
     }
     w.ask(GroupRequest::DeleteGroups(vec!["g".into()]));
-    w.step(|c, at, fx| c.high_watermark(at, halfway, fx));
+    w.commit_log(halfway);
     let token = w.ask(GroupRequest::Fetch(fetch(None, None, -1)));
-    let Some(GroupResponse::Fetch(all)) = w.responses.get(&token) else { panic!("no response") };
+    let Some(GroupResponse::Fetch(all)) = w.driver.response(token) else { panic!("no response") };
     assert_eq!((all.topics.len(), all.topics[0].partitions[0].committed_offset), (1, 6));
     w.replicate();
     assert_eq!((w.offset("t"), w.offset("u")), (-1, -1));
@@ -45,7 +45,7 @@ fn the_assignment_is_sent_once_it_is_committed() {
     let mut w = world();
     let (a, first) = w.newcomer();
     let generation = w.joined(first).generation_id;
-    w.held = true;
+    w.log.held = true;
     let token = w.sync(&a, generation, &[(&a, b"a")]);
     assert!(w.waits(token));
     let denied = w.commit(&a, generation, "t", 1);
@@ -60,8 +60,8 @@ fn the_assignment_is_sent_once_it_is_committed() {
 fn sync_after_a_failover() -> (World, String, Token) {
     let mut w = world();
     let (a, _) = w.newcomer();
-    let committed = w.log.len() as i64;
-    w.held = true;
+    let committed = w.log.end();
+    w.log.held = true;
     w.sync(&a, 1, &[(&a, b"a")]);
     w.fail_over_with(committed);
     let token = w.sync(&a, 1, &[(&a, b"a")]);
@@ -95,7 +95,7 @@ fn a_loaded_assignment_that_is_never_committed_is_never_sent() {
 #[test]
 fn requests_not_replicated_in_time_get_an_error() {
     let mut w = world();
-    w.held = true;
+    w.log.held = true;
     let commit = w.commit("", -1, "t", 7);
     w.pass(5_000);
     assert_eq!(w.committed(commit), [Some(CoordinatorNotAvailable)]);
@@ -104,7 +104,7 @@ fn requests_not_replicated_in_time_get_an_error() {
     let fetch = w.ask(GroupRequest::Fetch(fetch(Some("t"), None, -1)));
     w.pass(5_000);
     // Consumers before 3.9 would give up on COORDINATOR_NOT_AVAILABLE here.
-    let Some(GroupResponse::Fetch(found)) = w.responses.get(&fetch) else { panic!("no response") };
+    let Some(GroupResponse::Fetch(found)) = w.driver.response(fetch) else { panic!("no response") };
     assert_eq!(error(found.error_code), Some(NotCoordinator));
     // The record is in the log all the same.
     w.replicate();
@@ -116,7 +116,7 @@ fn an_assignment_not_replicated_in_time_causes_another_rebalance() {
     let mut w = world();
     let (a, first) = w.newcomer();
     let generation = w.joined(first).generation_id;
-    w.held = true;
+    w.log.held = true;
     let token = w.sync(&a, generation, &[(&a, b"a")]);
     w.pass(5_000);
     assert_eq!(error(w.synced(token).error_code), Some(CoordinatorNotAvailable));
@@ -134,7 +134,7 @@ fn an_old_assignments_outcome_does_not_affect_the_next_generation() {
         // The members rebalance twice, while the first assignment is still in flight.
         w.join(&a);
         w.join(&b);
-        w.held = true;
+        w.log.held = true;
         let first = w.sync(&a, generation + 1, &[(&a, b"old a"), (&b, b"old b")]);
         assert!(w.waits(first));
         let (c, third) = w.newcomer();
@@ -149,7 +149,7 @@ fn an_old_assignments_outcome_does_not_affect_the_next_generation() {
         }
         assert!(w.waits(second), "the leader has not sent the assignment");
         w.replicate();
-        w.held = false;
+        w.log.held = false;
         assert_eq!(w.state(), "CompletingRebalance");
         w.sync(&a, generation + 2, &[(&a, b"a"), (&b, b"b"), (&c, b"c")]);
         assert_eq!(&*w.synced(second).assignment, b"b");
@@ -165,7 +165,7 @@ fn a_failed_append_changes_nothing_and_returns_the_error() {
         (MessageTooLarge, UnknownServerError),
     ] {
         let mut w = world();
-        w.broken = Some(why);
+        w.log.broken = Some(why);
         let token = w.commit("", -1, "t", 7);
         assert_eq!(w.committed(token), [Some(told)]);
         assert_eq!((w.offset("t"), w.state()), (-1, "Dead".to_string()));
@@ -181,7 +181,7 @@ fn a_failed_append_changes_nothing_and_returns_the_error() {
 fn a_group_with_a_late_record_stays_and_only_its_creator_gets_an_error() {
     let mut w = world_with(GroupConfig { initial_rebalance_delay_ms: 7_000, ..GroupConfig::default() });
     w.version = 3;
-    w.held = true;
+    w.log.held = true;
     let first = w.join("");
     w.pass(3_000);
     let second = w.join("");
@@ -194,7 +194,7 @@ fn a_group_with_a_late_record_stays_and_only_its_creator_gets_an_error() {
     // A member that already has its response stays in the group.
     let mut w = world();
     w.version = 3;
-    w.held = true;
+    w.log.held = true;
     let token = w.join("");
     let me = w.joined(token).member_id.to_string();
     w.pass(5_000);
@@ -209,10 +209,10 @@ fn a_session_timeout_is_retried_after_a_failed_write() {
     let mut w = world();
     let token = w.consumer_heartbeat(consumer("a", None, 0));
     assert_eq!(token.member_epoch, 1);
-    w.broken = Some(NotEnoughReplicas);
+    w.log.broken = Some(NotEnoughReplicas);
     w.pass(50_000);
     assert_eq!(w.state(), "Stable");
-    w.broken = None;
+    w.log.broken = None;
     w.pass(1_000);
     assert_eq!(w.state(), "Empty");
 }
@@ -221,23 +221,23 @@ fn a_session_timeout_is_retried_after_a_failed_write() {
 fn a_failed_leave_keeps_the_members_session() {
     let mut w = world();
     w.consumer_heartbeat(consumer("a", Some("i"), 0));
-    w.broken = Some(NotEnoughReplicas);
+    w.log.broken = Some(NotEnoughReplicas);
     let refused = w.consumer_heartbeat(consumer("a", Some("i"), -1));
     assert_eq!(error(refused.error_code), Some(CoordinatorNotAvailable));
-    w.broken = None;
+    w.log.broken = None;
     // A static member also times out if the append that would have replaced it fails.
     assert_eq!(w.consumer_heartbeat(consumer("a", Some("i"), -2)).error_code, 0);
-    w.broken = Some(NotEnoughReplicas);
+    w.log.broken = Some(NotEnoughReplicas);
     let refused = w.consumer_heartbeat(consumer("b", Some("i"), 0));
     assert_eq!(error(refused.error_code), Some(CoordinatorNotAvailable));
-    w.broken = None;
+    w.log.broken = None;
     w.pass(46_000);
     assert_eq!(w.state(), "Empty");
     // A member also times out if the append of its leave fails.
     w.consumer_heartbeat(consumer("a", None, 0));
-    w.broken = Some(NotEnoughReplicas);
+    w.log.broken = Some(NotEnoughReplicas);
     w.consumer_heartbeat(consumer("a", None, -1));
-    w.broken = None;
+    w.log.broken = None;
     assert_eq!(w.state(), "Stable");
     w.pass(46_000);
     assert_eq!(w.state(), "Empty");
@@ -256,14 +256,14 @@ fn a_member_that_revokes_nothing_is_removed_once_writes_succeed() {
     for request in [&keeps, &waits, &waits] {
         w.consumer_heartbeat(request.clone());
     }
-    w.broken = Some(NotEnoughReplicas);
+    w.log.broken = Some(NotEnoughReplicas);
     for _ in 0..4 {
         w.pass(10_000);
         for request in [&keeps, &waits] {
             assert_eq!(w.consumer_heartbeat(request.clone()).error_code, 0, "its heartbeat writes nothing");
         }
     }
-    w.broken = None;
+    w.log.broken = None;
     w.pass(1_000);
     assert_eq!(error(w.consumer_heartbeat(keeps).error_code), Some(UnknownMemberId));
 }
@@ -280,9 +280,9 @@ fn a_failed_write_does_not_extend_the_rebalance_timeout() {
     w.consumer_heartbeat(consumer("c", None, 0));
     w.consumer_heartbeat(consumer("d", None, 0));
     request.topic_partitions = Some(owned(&kept));
-    w.broken = Some(NotEnoughReplicas);
+    w.log.broken = Some(NotEnoughReplicas);
     assert_eq!(error(w.consumer_heartbeat(request.clone()).error_code), Some(CoordinatorNotAvailable));
-    w.broken = None;
+    w.log.broken = None;
     // From here on it does not report its partitions.
     request.topic_partitions = None;
     for _ in 0..2 {
@@ -299,12 +299,12 @@ fn a_static_member_keeps_its_old_id_if_the_new_one_cannot_be_stored() {
     let first = w.ask(GroupRequest::Join(join("", Some("i"))));
     let old = w.joined(first).member_id.to_string();
     w.sync(&old, 1, &[(&old, b"mine")]);
-    w.broken = Some(NotEnoughReplicas);
+    w.log.broken = Some(NotEnoughReplicas);
     let again = w.ask(GroupRequest::Join(join("", Some("i"))));
     let refused = w.joined(again);
     assert_eq!((error(refused.error_code), &*refused.member_id), (Some(CoordinatorNotAvailable), ""));
     assert_eq!(w.heartbeat(&old, 1), None);
-    w.broken = None;
+    w.log.broken = None;
     w.fail_over();
     assert_eq!(w.heartbeat(&old, 1), None);
 }
@@ -317,10 +317,10 @@ fn a_static_member_still_times_out_if_storing_its_new_id_took_longer_than_its_se
     let first = w.ask(GroupRequest::Join(join("", Some("i"))));
     let old = w.joined(first).member_id.to_string();
     w.sync(&old, 1, &[(&old, b"mine")]);
-    w.held = true;
+    w.log.held = true;
     let again = w.ask(GroupRequest::Join(join("", Some("i"))));
     w.pass(11_000);
-    w.held = false;
+    w.log.held = false;
     w.replicate();
     assert_eq!(error(w.joined(again).error_code), None);
     w.pass(9_999);
@@ -413,7 +413,7 @@ fn waiting_requests_get_not_coordinator_after_a_resignation() {
     let (a, _, _) = w.pair();
     let (_, joining) = w.newcomer();
     assert!(w.waits(joining));
-    w.held = true;
+    w.log.held = true;
     let fetch = {
         let token = w.commit("", -1, "t", 7);
         assert_eq!(w.committed(token), [Some(UnknownMemberId)]);
@@ -480,7 +480,7 @@ fn the_assignment_of_a_deleted_group_does_not_affect_a_new_group_in_the_same_gen
     for times_out in [false, true] {
         let mut w = world();
         let (a, _) = w.newcomer();
-        w.held = true;
+        w.log.held = true;
         w.sync(&a, 1, &[(&a, b"old")]);
         w.pass(1_000);
         let mut leave = LeaveGroupRequest::default().with_group_id(group_id());
@@ -491,7 +491,7 @@ fn the_assignment_of_a_deleted_group_does_not_affect_a_new_group_in_the_same_gen
         let (b, _) = w.newcomer();
         let sync = w.sync(&b, 1, &[(&b, b"new")]);
         w.pass(if times_out { w.config.offsets_commit_timeout_ms - 500 } else { 0 });
-        w.held = false;
+        w.log.held = false;
         w.replicate();
         assert_eq!(w.synced(sync).assignment, "new");
     }
@@ -499,7 +499,7 @@ fn the_assignment_of_a_deleted_group_does_not_affect_a_new_group_in_the_same_gen
 
 #[test]
 fn a_share_group_loses_its_states_even_if_the_cleaner_has_removed_its_other_tombstones() {
-    let (mut c, group) = (world().coordinator, || "g".to_owned());
+    let (mut c, group) = (world().driver.machine, || "g".to_owned());
     let initialized_topics = vec![(Uuid::from_u128(1), "t".into(), [0].into())];
     let states = SharePartitionsValue { initialized_topics, initializing_topics: vec![], deleting_topics: vec![] };
     c.load(GroupRecord::SharePartitions { group: group(), value: Some(states) });

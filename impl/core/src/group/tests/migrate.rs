@@ -247,10 +247,10 @@ fn failed_upgrades_name_their_reason() {
     let why = |config: GroupConfig, prepare: &dyn Fn(&mut World)| {
         let mut w = world_with(GroupConfig { initial_rebalance_delay_ms: 0, ..config });
         prepare(&mut w);
-        let before = (w.log.len(), w.state());
+        let before = (w.log.end(), w.state());
         let response = w.consumer_heartbeat(Client::new("c").joining(&["t"]));
         assert_eq!(error(response.error_code), Some(GroupIdNotFound));
-        assert_eq!((w.log.len(), w.state()), before);
+        assert_eq!((w.log.end(), w.state()), before);
         response.error_message.map(|m| m.to_string()).unwrap_or_default()
     };
     let pair: &dyn Fn(&mut World) = &|w| _ = classic_pair(w);
@@ -346,18 +346,18 @@ fn a_failed_downgrade_is_retried() {
     assert_eq!(c.join(&mut w, &["t"]), None);
     let mut a = Old::new(None);
     assert_eq!(a.join(&mut w), None);
-    w.broken = Some(NotEnoughReplicas);
+    w.log.broken = Some(NotEnoughReplicas);
     assert_eq!(c.leave(&mut w, -1), Some(CoordinatorNotAvailable));
     assert_eq!(w.state(), "Reconciling");
     for _ in 0..9 {
         w.pass(5_000);
         w.heartbeat(&a.id, a.generation);
     }
-    w.broken = None;
+    w.log.broken = None;
     w.pass(1_000);
     assert_eq!((w.state(), w.heartbeat(&a.id, a.generation)), ("PreparingRebalance".into(), Some(RebalanceInProgress)));
     // The member keeps both of its protocols, although the group's record has only one.
-    let Some(Group::Classic(group)) = w.coordinator.groups.get("g") else { panic!("a classic group") };
+    let Some(Group::Classic(group)) = w.driver.machine.groups.get("g") else { panic!("a classic group") };
     assert_eq!(group.members.values().map(|m| m.protocols.len()).collect::<Vec<_>>(), [2]);
 }
 
@@ -422,7 +422,7 @@ fn requests_of_classic_members_with_something_wrong_get_kafkas_errors() {
     assert_eq!(w.heartbeat(&a.id, a.generation - 1), Some(IllegalGeneration));
     assert_eq!(w.heartbeat("c", c.epoch), Some(UnknownMemberId), "it does not use the classic protocol");
     let token = w.ask(GroupRequest::ConsumerDescribe(vec!["g".into()]));
-    let Some(GroupResponse::ConsumerDescribe(found)) = w.responses.get(&token) else { panic!("no response") };
+    let Some(GroupResponse::ConsumerDescribe(found)) = w.driver.response(token) else { panic!("no response") };
     let kinds = found[0].members.iter().map(|m| (m.member_id == text("c"), m.member_type));
     assert!(kinds.into_iter().all(|(newer, kind)| i8::from(newer) == kind));
 }

@@ -28,6 +28,8 @@ use bellwether_wire::{ResponseError, StrBytes, Uuid};
 use bytes::Bytes;
 
 use super::*;
+use crate::driver::{Driver, Steps};
+use crate::tests::MemoryLog;
 
 /// The newest request version, as modern clients send it.
 const NEWEST: i16 = 9;
@@ -76,20 +78,11 @@ impl Topics for Catalogue {
 }
 
 struct World {
-    coordinator: GroupCoordinator,
+    driver: Driver<GroupCoordinator>,
     config: Arc<GroupConfig>,
-    rules: Rules,
     topics: Catalogue,
     now: Millis,
-    log: Vec<(Bytes, Option<Bytes>)>,
-    /// Nothing is replicated: the high watermark does not move.
-    held: bool,
-    /// Appends are refused.
-    broken: Option<ResponseError>,
-    /// Appends with more bytes of keys and values are refused.
-    limit: usize,
-    responses: BTreeMap<Token, GroupResponse>,
-    asked: Token,
+    log: MemoryLog,
     version: i16,
 }
 
@@ -102,119 +95,81 @@ fn world_with(config: GroupConfig) -> World {
     let mut topics = Catalogue::default();
     topics.put("t", 1, 4);
     topics.put("u", 2, 2);
-    let mut world = World {
-        coordinator: GroupCoordinator::new(config.clone(), Rules::all(), TopicPartition::default(), 0),
-        config,
-        rules: Rules::all(),
-        topics,
-        now: 1_000,
-        log: Vec::new(),
-        held: false,
-        broken: None,
-        limit: 1 << 20,
-        responses: BTreeMap::new(),
-        asked: 0,
-        version: NEWEST,
-    };
-    world.step(|c, at, fx| c.loaded(at, 0, 0, fx));
+    let coordinator = GroupCoordinator::new(config.clone(), Rules::all(), TopicPartition::default(), 0);
+    let log = MemoryLog { limit: Some(1 << 20), ..MemoryLog::default() };
+    let mut world = World { driver: Driver::new(coordinator), config, topics, now: 1_000, log, version: NEWEST };
+    world.load();
     world
 }
 
 impl World {
-    fn step(&mut self, step: impl FnOnce(&mut GroupCoordinator, &StepContext<'_>, &mut Vec<GroupEffect>)) {
+    fn coordinator(&mut self) -> Steps<'_, GroupCoordinator, &mut MemoryLog> {
         let at = StepContext { now: self.now, wall: 1_000_000 + self.now as i64, topics: &self.topics };
-        let mut fx = Vec::new();
-        step(&mut self.coordinator, &at, &mut fx);
-        while !fx.is_empty() {
-            match fx.remove(0) {
-                GroupEffect::Trace(_) => {}
-                GroupEffect::Reply { token, response } => {
-                    assert!(self.responses.insert(token, response).is_none(), "request {token} got two responses");
-                }
-                GroupEffect::Append { records } => {
-                    let outcome = match self.broken {
-                        Some(error) => Err(error),
-                        None if size(&records) > self.limit => Err(ResponseError::MessageTooLarge),
-                        None => {
-                            self.log.extend(records);
-                            Ok(self.log.len() as i64)
-                        }
-                    };
-                    self.coordinator.appended(&at, outcome, &mut fx);
-                    if !self.held {
-                        self.coordinator.high_watermark(&at, self.log.len() as i64, &mut fx);
-                    }
-                }
-            }
-        }
+        self.driver.on(&mut self.log, at)
     }
 
     fn ask(&mut self, request: GroupRequest) -> Token {
-        self.asked += 1;
-        let token = self.asked;
         let caller = Caller {
             client_id: "client".into(),
             client_host: "/127.0.0.1".into(),
             version: self.version,
-            fresh: Uuid::from_u128(u128::from(token)),
+            fresh: Uuid::from_u128(u128::from(self.driver.last_token() + 1)),
         };
-        self.step(|c, at, fx| c.request(at, token, &caller, request, fx));
-        token
+        self.coordinator().request(&caller, request)
     }
 
+    /// Commits the whole log, even if it is held.
     fn replicate(&mut self) {
-        let end = self.log.len() as i64;
-        self.step(|c, at, fx| c.high_watermark(at, end, fx));
+        self.commit_log(self.log.end());
+    }
+
+    fn commit_log(&mut self, high_watermark: i64) {
+        self.log.high_watermark = high_watermark;
+        self.coordinator().commit(high_watermark);
     }
 
     /// Advances the clock, and runs every timer that is due on the way.
     fn pass(&mut self, ms: Millis) {
         let until = self.now + ms;
-        while let Some(due) = self.coordinator.next_timer().filter(|due| *due <= until) {
-            self.now = self.now.max(due);
-            self.step(|c, at, fx| c.tick(at, fx));
-        }
+        self.coordinator().run_timers(until);
         self.now = until;
     }
 
-    /// Another node takes over with the contents of the log.
+    /// Another node takes over with the contents of the log. If the log is held, it knows of no committed record.
     fn fail_over(&mut self) {
-        self.fail_over_with(if self.held { 0 } else { self.log.len() as i64 });
+        self.fail_over_with(if self.log.held { 0 } else { self.log.end() });
     }
 
     /// Like `fail_over`, but the new leader has this high watermark.
     fn fail_over_with(&mut self, high_watermark: i64) {
-        let leader_epoch = self.coordinator.leader_epoch + 1;
-        let mut next = GroupCoordinator::new(self.config.clone(), self.rules, TopicPartition::default(), leader_epoch);
-        for (key, value) in &self.log {
-            next.load(GroupRecord::decode(key, value.as_ref()).expect("a record of ours"));
-        }
-        let old = std::mem::replace(&mut self.coordinator, next);
-        let end = self.log.len() as i64;
-        self.step(|c, at, fx| {
-            let _ = at;
-            let _ = c;
-            old.resign(fx);
-        });
-        self.step(|c, at, fx| c.loaded(at, end, high_watermark, fx));
+        let GroupCoordinator { rules, leader_epoch, .. } = self.driver.machine;
+        let next = GroupCoordinator::new(self.config.clone(), rules, TopicPartition::default(), leader_epoch + 1);
+        self.coordinator().resign(next);
+        self.log.high_watermark = high_watermark;
+        self.load();
+    }
+
+    fn load(&mut self) {
+        let (records, end, high_watermark) = (self.log.records.clone(), self.log.end(), self.log.high_watermark);
+        self.coordinator().load(&records, end, high_watermark).unwrap();
     }
 
     fn joined(&self, token: Token) -> JoinGroupResponse {
-        match self.responses.get(&token) {
+        match self.driver.response(token) {
             Some(GroupResponse::Join(response)) => response.clone(),
             other => panic!("no JoinGroup response: {other:?}"),
         }
     }
 
     fn synced(&self, token: Token) -> SyncGroupResponse {
-        match self.responses.get(&token) {
+        match self.driver.response(token) {
             Some(GroupResponse::Sync(response)) => response.clone(),
             other => panic!("no SyncGroup response: {other:?}"),
         }
     }
 
     fn waits(&self, token: Token) -> bool {
-        !self.responses.contains_key(&token)
+        self.driver.response(token).is_none()
     }
 
     fn join(&mut self, member: &str) -> Token {
@@ -250,7 +205,7 @@ impl World {
         (request.group_id, request.member_id) = (group_id(), text(member));
         request.generation_id = generation;
         let token = self.ask(GroupRequest::Heartbeat(request));
-        match self.responses.get(&token) {
+        match self.driver.response(token) {
             Some(GroupResponse::Heartbeat(response)) => error(response.error_code),
             other => panic!("no Heartbeat response: {other:?}"),
         }
@@ -265,7 +220,7 @@ impl World {
             request.members.push(row);
         }
         let token = self.ask(GroupRequest::Leave(request));
-        match self.responses.get(&token) {
+        match self.driver.response(token) {
             Some(GroupResponse::Leave(response)) => response.clone(),
             other => panic!("no LeaveGroup response: {other:?}"),
         }
@@ -298,7 +253,7 @@ impl World {
 
     /// The errors of an OffsetCommit's partitions.
     fn committed(&self, token: Token) -> Vec<Option<ResponseError>> {
-        match self.responses.get(&token) {
+        match self.driver.response(token) {
             Some(GroupResponse::Commit(response)) => {
                 response.topics.iter().flat_map(|t| &t.partitions).map(|p| error(p.error_code)).collect()
             }
@@ -309,7 +264,7 @@ impl World {
     /// The committed offset of partition 0, -1 for none.
     fn offset(&mut self, topic: &str) -> i64 {
         let token = self.ask(GroupRequest::Fetch(fetch(Some(topic), None, -1)));
-        match self.responses.get(&token) {
+        match self.driver.response(token) {
             Some(GroupResponse::Fetch(response)) => response.topics[0].partitions[0].committed_offset,
             other => panic!("no OffsetFetch response: {other:?}"),
         }
@@ -320,7 +275,7 @@ impl World {
         self.version = 1;
         let token = self.ask(GroupRequest::ConsumerHeartbeat(request));
         self.version = before;
-        match self.responses.get(&token) {
+        match self.driver.response(token) {
             Some(GroupResponse::ConsumerHeartbeat(response)) => response.clone(),
             other => panic!("no ConsumerGroupHeartbeat response: {other:?}"),
         }
@@ -328,17 +283,13 @@ impl World {
 
     fn state(&mut self) -> String {
         let token = self.ask(GroupRequest::List { states: vec![], types: vec![] });
-        match self.responses.get(&token) {
+        match self.driver.response(token) {
             Some(GroupResponse::List(Ok(groups))) => {
                 groups.iter().find(|g| g.group_id == group_id()).map_or("Dead".into(), |g| g.group_state.to_string())
             }
             other => panic!("no ListGroups response: {other:?}"),
         }
     }
-}
-
-fn size(records: &[(Bytes, Option<Bytes>)]) -> usize {
-    records.iter().map(|(key, value)| key.len() + value.as_ref().map_or(0, Bytes::len)).sum()
 }
 
 fn text(value: &str) -> StrBytes {

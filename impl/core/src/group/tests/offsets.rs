@@ -19,7 +19,7 @@ fn a_consumer_without_a_group_can_store_offsets() {
     assert_eq!((w.offset("t"), w.offset("u")), (7, -1));
     assert_eq!(w.state(), "Empty");
     let token = w.ask(GroupRequest::Fetch(fetch(None, None, -1)));
-    let Some(GroupResponse::Fetch(all)) = w.responses.get(&token) else { panic!("no response") };
+    let Some(GroupResponse::Fetch(all)) = w.driver.response(token) else { panic!("no response") };
     assert_eq!((all.topics.len(), &**all.topics[0].name, all.topics[0].partitions[0].committed_offset), (1, "t", 7));
 }
 
@@ -81,7 +81,7 @@ fn metadata_and_leader_epoch_are_returned() {
     w.ask(GroupRequest::Commit(request));
     w.fail_over();
     let token = w.ask(GroupRequest::Fetch(fetch(Some("t"), None, -1)));
-    let Some(GroupResponse::Fetch(found)) = w.responses.get(&token) else { panic!("no response") };
+    let Some(GroupResponse::Fetch(found)) = w.driver.response(token) else { panic!("no response") };
     let row = &found.topics[0].partitions[0];
     let metadata = row.metadata.as_ref().map(|m| m.as_str());
     assert_eq!((row.committed_offset, row.committed_leader_epoch, metadata), (9, 4, Some("a note")));
@@ -106,7 +106,7 @@ fn offsets_of_subscribed_topics_cannot_be_deleted() {
             request.topics.push(row);
         }
         let token = w.ask(GroupRequest::DeleteOffsets(request));
-        let Some(GroupResponse::DeleteOffsets(response)) = w.responses.get(&token) else { panic!("no response") };
+        let Some(GroupResponse::DeleteOffsets(response)) = w.driver.response(token) else { panic!("no response") };
         let rows = response.topics.iter().flat_map(|t| &t.partitions).map(|p| error(p.error_code)).collect::<Vec<_>>();
         (error(response.error_code), rows)
     };
@@ -167,17 +167,17 @@ fn many_offsets_expire_in_several_batches() {
         let token = w.ask(GroupRequest::Commit(request));
         assert_eq!(w.committed(token), [None; 250]);
     }
-    (w.limit, w.broken) = (300_000, Some(NotEnoughReplicas));
+    (w.log.limit, w.log.broken) = (Some(300_000), Some(NotEnoughReplicas));
     w.pass(8 * day());
     assert_eq!(w.offset(&topic), 1, "a refused expiration is retried");
-    w.broken = None;
+    w.log.broken = None;
     // The next batch is written once the previous one is committed.
-    w.held = true;
-    let before = w.log.len();
+    w.log.held = true;
+    let before = w.log.end();
     w.pass(600_000);
-    let written = w.log.len() - before;
+    let written = w.log.end() - before;
     assert!((100..300).contains(&written), "{written}");
-    w.held = false;
+    w.log.held = false;
     w.replicate();
     w.pass(600_000);
     assert_eq!((w.offset(&topic), w.state()), (-1, "Dead".to_string()));
@@ -199,12 +199,12 @@ fn groups_without_commits_also_expire_in_several_batches() {
     }
     let groups = |w: &mut World| {
         let token = w.ask(GroupRequest::List { states: vec![], types: vec![] });
-        let Some(GroupResponse::List(Ok(groups))) = w.responses.get(&token) else { panic!("no response") };
+        let Some(GroupResponse::List(Ok(groups))) = w.driver.response(token) else { panic!("no response") };
         groups.len()
     };
     assert_eq!(groups(&mut w), 1_500);
     // All tombstones together are larger than this.
-    w.limit = 300_000;
+    w.log.limit = Some(300_000);
     w.pass(600_000);
     assert_eq!(groups(&mut w), 0);
 }

@@ -13,7 +13,7 @@ fn check<T: PartialEq + std::fmt::Debug>(rule: Rule, scenario: fn(&mut World) ->
     #[cfg(any(debug_assertions, feature = "mutants"))]
     {
         let mut w = world();
-        (w.rules, w.coordinator.rules) = (Rules::without(rule), Rules::without(rule));
+        w.driver.machine.rules = Rules::without(rule);
         assert_eq!(scenario(&mut w), without, "without {rule}");
     }
 }
@@ -82,11 +82,11 @@ fn the_next_coordinator_hands_out_the_assignment_that_the_members_got() {
         let (a, b, _) = w.pair();
         w.join(&a);
         w.join(&b);
-        w.held = true;
+        w.log.held = true;
         let follower = w.sync(&b, 3, &[]);
         w.sync(&a, 3, &[(&a, b"0"), (&b, b"1")]);
         let again = w.sync(&a, 3, &[(&a, b"1"), (&b, b"0")]);
-        w.held = false;
+        w.log.held = false;
         w.replicate();
         assert_eq!([again, follower].map(|token| w.synced(token).assignment), ["0", "1"]);
         w.fail_over();

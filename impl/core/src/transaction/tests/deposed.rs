@@ -5,7 +5,7 @@ use super::*;
 /// [`open_at`] epoch 3, on a partition with other replicas.
 fn replicated(rules: Rules) -> World {
     let mut w = open_at(rules, 3);
-    w.coordinator.held.require_confirmation(true);
+    w.driver.machine.held.require_confirmation(true);
     w
 }
 
@@ -25,7 +25,9 @@ fn a_repeated_end_waits() {
 
 #[test]
 fn a_producers_repeated_add_waits() {
-    guards(Rule::TxnReplyCurrent, None, done(at(3)), |rules| World { older: true, ..replicated(rules) }.add(at(3)));
+    guards(Rule::TxnReplyCurrent, None, done(at(3)), |rules| {
+        World { version: BEFORE_KIP_890, ..replicated(rules) }.add(at(3))
+    });
 }
 
 #[test]
@@ -49,13 +51,13 @@ fn a_leaders_add_waits_if_it_stores_nothing() {
 fn a_response_that_is_decided_during_a_round_waits_for_the_next() {
     let mut w = replicated(Rules::all());
     w.add(at(3));
-    let before = w.asked;
-    let round = w.coordinator.held.begin_round().unwrap();
+    let before = w.driver.last_token();
+    let round = w.driver.machine.held.begin_round().unwrap();
     w.add(at(3));
-    let during = w.asked;
-    w.step(|c, _, fx| c.held.release(round, fx));
-    assert_eq!(w.responses.remove(&before), done(at(3)));
-    assert_eq!(w.responses.remove(&during), None);
+    let during = w.driver.last_token();
+    w.coordinator().step(|c, _, fx| c.held.release(round, fx));
+    assert_eq!(w.response(before), done(at(3)));
+    assert_eq!(w.response(during), None);
 }
 
 #[test]
@@ -63,7 +65,7 @@ fn a_coordinator_that_resigns_refuses_what_it_holds() {
     let mut w = replicated(Rules::all());
     w.add(at(3));
     w.fail_over();
-    assert_eq!(w.responses.remove(&w.asked), refused(NotCoordinator));
+    assert_eq!(w.last_response(), refused(NotCoordinator));
 }
 
 #[test]

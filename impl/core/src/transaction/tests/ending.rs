@@ -51,10 +51,10 @@ fn a_committed_transaction_cannot_be_aborted() {
 
 #[test]
 fn without_an_open_transaction_only_an_abort_with_kip_890_succeeds() {
-    let end = |older, commit| World { older, ..idle(Rules::all(), 3) }.end(at(3), commit);
-    assert_eq!(end(false, false), done(at(4)));
-    for (older, commit) in [(false, true), (true, false), (true, true)] {
-        assert_eq!(end(older, commit), refused(InvalidTxnState));
+    let end = |version, commit| World { version, ..idle(Rules::all(), 3) }.end(at(3), commit);
+    assert_eq!(end(WITH_KIP_890, false), done(at(4)));
+    for (version, commit) in [(WITH_KIP_890, true), (BEFORE_KIP_890, false), (BEFORE_KIP_890, true)] {
+        assert_eq!(end(version, commit), refused(InvalidTxnState));
     }
 }
 
@@ -98,9 +98,9 @@ fn a_late_report_of_markers_does_not_complete_the_next_transaction() {
 fn a_waiting_host_gets_the_markers_in_the_step_that_commits_the_decision() {
     let mut w = open_at(Rules::all(), 3);
     assert_eq!(w.next_markers(), None);
-    let waiting = w.asked;
+    let waiting = w.driver.last_token();
     w.end(at(3), true);
-    let Some(Ok(TxnReply::Markers(all))) = w.responses.get(&waiting) else { panic!("no markers") };
+    let Some(Ok(TxnReply::Markers(all))) = w.response(waiting) else { panic!("no markers") };
     assert_eq!(all.iter().map(|markers| &markers.partitions).collect::<Vec<_>>(), [&partitions(&[0, 1])]);
 }
 

@@ -16,18 +16,18 @@ fn an_id_with_a_pending_change_takes_no_second_one() {
     let mut w = idle(Rules::all(), 3);
     w.hold();
     assert_eq!(w.add(at(3)), None);
-    let first = w.asked;
+    let first = w.driver.last_token();
     for second in [w.init(None), w.add(at(3)), w.end(at(3), false)] {
         assert_eq!(second, refused(ConcurrentTransactions));
     }
     w.replicate();
-    assert_eq!(w.responses.get(&first).cloned(), done(at(3)));
+    assert_eq!(w.response(first), done(at(3)));
 }
 
 #[test]
 fn a_coordinator_that_has_not_read_its_log_refuses_requests() {
     guards(Rule::TxnLoadFirst, refused(CoordinatorLoadInProgress), refused(InvalidProducerIdMapping), |rules| {
-        World { coordinator: coordinator(rules, 2), ..open_at(rules, 3) }.end(at(3), true)
+        World { driver: Driver::new(coordinator(rules, 2)), ..open_at(rules, 3) }.end(at(3), true)
     });
 }
 
@@ -58,9 +58,9 @@ fn a_commit_that_times_out_in_the_log_is_not_overturned() {
     w.hold();
     assert_eq!(w.end(at(3), true), None);
     w.pass(2 * TIMEOUT as Millis);
-    assert_eq!(w.responses[&w.asked], Err(CoordinatorNotAvailable));
+    assert_eq!(w.last_response(), refused(CoordinatorNotAvailable));
     assert_eq!(w.end(at(3), false), refused(ConcurrentTransactions));
-    assert!(w.coordinator.outbox.is_empty());
+    assert!(w.driver.machine.outbox.is_empty());
     w.replicate();
     assert!(w.deliver().commit);
     assert_eq!(w.end(at(3), true), done(at(4)));
@@ -72,9 +72,9 @@ fn a_new_coordinator_waits_until_the_decision_it_has_found_is_committed() {
     w.hold();
     w.end(at(3), true);
     w.fail_over();
-    assert_eq!(w.responses[&w.asked], Err(NotCoordinator));
+    assert_eq!(w.last_response(), refused(NotCoordinator));
     assert_eq!(w.end(at(3), true), refused(CoordinatorLoadInProgress));
-    assert!(w.coordinator.outbox.is_empty());
+    assert!(w.driver.machine.outbox.is_empty());
     w.replicate();
     let source = MarkerSource::Coordinator;
     assert_eq!(w.deliver(), TransactionMarker { producer: at(4), coordinator_epoch: 2, commit: true, source });
@@ -85,16 +85,16 @@ fn a_new_coordinator_waits_until_the_decision_it_has_found_is_committed() {
 #[test]
 fn refused_appends_neither_block_the_id_nor_use_up_epochs() {
     let mut w = open_at(Rules::all(), 3);
-    w.broken = true;
+    w.log.broken = Some(NotEnoughReplicas);
     for _ in 0..3 {
         assert_eq!(w.init(None), refused(CoordinatorNotAvailable));
     }
-    w.broken = false;
+    w.log.broken = None;
     assert_eq!(w.init(None), refused(ConcurrentTransactions));
-    w.broken = true;
+    w.log.broken = Some(NotEnoughReplicas);
     assert_eq!(w.deliver().producer, at(4));
     assert_eq!(w.phase(), Some(TxnPhase::PrepareAbort));
-    w.broken = false;
+    w.log.broken = None;
     w.pass(TRY_AGAIN);
     assert_eq!(w.init(None), done(at(5)));
 }

@@ -14,13 +14,18 @@ use bellwether_wire::Uuid;
 use super::state::LAST_EPOCH;
 use super::*;
 use crate::Topics;
-use crate::tests::guards;
+use crate::driver::{Driver, Steps};
+use crate::tests::{MemoryLog, guards};
 
 const ID: &str = "bücher-1";
 const TIMEOUT: i32 = 60_000;
 
 /// A cluster without topics, at this level of transaction.version.
+#[derive(PartialEq)]
 struct Version(i16);
+
+const BEFORE_KIP_890: Version = Version(1);
+const WITH_KIP_890: Version = Version(2);
 
 impl Topics for Version {
     fn topic(&self, _: &str) -> Option<(Uuid, i32)> {
@@ -45,17 +50,11 @@ impl Topics for Version {
 }
 
 struct World {
-    coordinator: TransactionCoordinator,
-    /// The cluster and the producer use the protocol before KIP-890.
-    older: bool,
+    driver: Driver<TransactionCoordinator>,
+    /// The cluster's, which its producer follows.
+    version: Version,
     now: Millis,
-    log: Vec<(Bytes, Option<Bytes>)>,
-    /// The high watermark, while nothing is replicated.
-    held: Option<i64>,
-    /// Appends are refused.
-    broken: bool,
-    responses: BTreeMap<Token, TxnResponse>,
-    asked: Token,
+    log: MemoryLog,
 }
 
 fn coordinator(rules: Rules, epoch: i32) -> TransactionCoordinator {
@@ -84,9 +83,9 @@ const SUCCESSOR: Producer = Producer { id: 8, epoch: 0 };
 /// A coordinator whose producer has this epoch, and has begun no transaction.
 fn idle(rules: Rules, epoch: i16) -> World {
     let value = Some(Transaction::empty(at(epoch), TIMEOUT, 0).to_record());
-    let log = vec![TransactionRecord::State { id: ID.into(), value }.encode(1).unwrap()];
-    let (coordinator, responses) = (coordinator(rules, 0), BTreeMap::new());
-    let mut w = World { coordinator, older: false, now: 0, log, held: None, broken: false, responses, asked: 0 };
+    let records = vec![TransactionRecord::State { id: ID.into(), value }.encode(1).unwrap()];
+    let log = MemoryLog { records, high_watermark: 1, ..MemoryLog::default() };
+    let mut w = World { driver: Driver::new(coordinator(rules, 0)), version: WITH_KIP_890, now: 0, log };
     w.fail_over();
     w
 }
@@ -100,7 +99,7 @@ fn open_at(rules: Rules, epoch: i16) -> World {
 
 /// [`open_at`] in the protocol before KIP-890.
 fn older_open_at(rules: Rules, epoch: i16) -> World {
-    let mut w = World { older: true, ..idle(rules, epoch) };
+    let mut w = World { version: BEFORE_KIP_890, ..idle(rules, epoch) };
     assert_eq!(w.add(at(epoch)), done(at(epoch)));
     w
 }
@@ -113,39 +112,30 @@ fn committing(rules: Rules) -> World {
 }
 
 impl World {
-    fn step(&mut self, step: impl FnOnce(&mut TransactionCoordinator, &StepContext<'_>, &mut Vec<TxnEffect>)) {
-        let topics = Version(if self.older { 1 } else { 2 });
-        let at = StepContext { now: self.now, wall: self.now as i64, topics: &topics };
-        let mut fx = Vec::new();
-        step(&mut self.coordinator, &at, &mut fx);
-        while !fx.is_empty() {
-            match fx.remove(0) {
-                TxnEffect::Trace(_) => {}
-                TxnEffect::Reply { token, response } => assert!(self.responses.insert(token, response).is_none()),
-                TxnEffect::Append { .. } if self.broken => {
-                    self.coordinator.appended(&at, Err(NotEnoughReplicas), &mut fx)
-                }
-                TxnEffect::Append { records } => {
-                    self.log.extend(records);
-                    let end = self.log.len() as i64;
-                    self.coordinator.appended(&at, Ok(end), &mut fx);
-                    self.coordinator.high_watermark(&at, self.held.unwrap_or(end), &mut fx);
-                }
-            }
-        }
+    fn coordinator(&mut self) -> Steps<'_, TransactionCoordinator, &mut MemoryLog> {
+        self.driver.on(&mut self.log, StepContext { now: self.now, wall: self.now as i64, topics: &self.version })
     }
 
     /// The response, if it comes at once.
     fn ask(&mut self, request: TxnRequest) -> Option<TxnResponse> {
-        for unused_id in [None, Some(SUCCESSOR.id)] {
-            self.asked += 1;
-            let token = self.asked;
-            self.step(|c, at, fx| c.request(at, token, &unused_id, request.clone(), fx));
-            if self.responses.get(&token) != Some(&Ok(TxnReply::NeedsProducerId)) {
-                break;
-            }
+        self.coordinator().request(&None, request.clone());
+        if self.last_response() == Some(Ok(TxnReply::NeedsProducerId)) {
+            self.coordinator().request(&Some(SUCCESSOR.id), request);
         }
-        self.responses.get(&self.asked).cloned()
+        self.last_response()
+    }
+
+    fn response(&self, token: Token) -> Option<TxnResponse> {
+        self.driver.response(token).cloned()
+    }
+
+    /// The response to the latest request.
+    fn last_response(&self) -> Option<TxnResponse> {
+        self.response(self.driver.last_token())
+    }
+
+    fn is_older(&self) -> bool {
+        self.version == BEFORE_KIP_890
     }
 
     fn init(&mut self, producer: Option<Producer>) -> Option<TxnResponse> {
@@ -153,11 +143,11 @@ impl World {
     }
 
     fn add(&mut self, producer: Producer) -> Option<TxnResponse> {
-        self.ask(TxnRequest::Add { id: ID.into(), producer, partitions: partitions(&[0, 1]), older: self.older })
+        self.ask(TxnRequest::Add { id: ID.into(), producer, partitions: partitions(&[0, 1]), older: self.is_older() })
     }
 
     fn end(&mut self, producer: Producer, commit: bool) -> Option<TxnResponse> {
-        self.ask(TxnRequest::End { id: ID.into(), producer, commit, older: self.older })
+        self.ask(TxnRequest::End { id: ID.into(), producer, commit, older: self.is_older() })
     }
 
     /// Fetches the markers that are due, as the host does.
@@ -175,40 +165,36 @@ impl World {
     fn deliver(&mut self) -> TransactionMarker {
         let markers = self.next_markers().expect("markers are due");
         for partition in markers.partitions.clone() {
-            assert!(self.coordinator.transactions[ID].is_prepared());
+            assert!(self.driver.machine.transactions[ID].is_prepared());
             self.mark(&markers, vec![partition]);
         }
         markers.marker
     }
 
     fn hold(&mut self) {
-        self.held = Some(self.log.len() as i64);
+        self.log.held = true;
     }
 
     fn replicate(&mut self) {
-        self.held = None;
-        let end = self.log.len() as i64;
-        self.step(|c, at, fx| c.high_watermark(at, end, fx));
+        self.log.held = false;
+        self.coordinator().replicate();
     }
 
+    /// The clock jumps ahead, and then the timers that are due run.
     fn pass(&mut self, ms: Millis) {
-        self.now += ms;
-        while self.coordinator.next_timer().is_some_and(|due| due <= self.now) {
-            self.step(|c, at, fx| c.tick(at, fx));
-        }
+        let now = self.now + ms;
+        self.now = now;
+        self.coordinator().run_timers(now);
     }
 
     fn fail_over(&mut self) {
-        let mut next = coordinator(self.coordinator.rules, self.coordinator.leader_epoch + 1);
-        self.log.iter().for_each(|(key, value)| next.replay(key, value.as_ref()).unwrap());
-        let (end, held) = (self.log.len() as i64, self.held);
-        self.step(|c, at, fx| {
-            std::mem::replace(c, next).resign(fx);
-            c.loaded(at, end, held.unwrap_or(end), fx);
-        });
+        let next = coordinator(self.driver.machine.rules, self.driver.machine.leader_epoch + 1);
+        let (records, end, high_watermark) = (self.log.records.clone(), self.log.end(), self.log.high_watermark);
+        self.coordinator().resign(next);
+        self.coordinator().load(&records, end, high_watermark).unwrap();
     }
 
     fn phase(&self) -> Option<TxnPhase> {
-        self.coordinator.transactions.get(ID).map(|txn| txn.phase)
+        self.driver.machine.transactions.get(ID).map(|txn| txn.phase)
     }
 }

@@ -9,7 +9,7 @@ use super::*;
 fn a_new_transactional_id_gets_an_unused_producer_id_from_the_host() {
     let mut w = idle(Rules::all(), 3);
     assert_eq!(w.ask(TxnRequest::Init { id: "new".into(), timeout_ms: TIMEOUT, producer: None }), done(SUCCESSOR));
-    assert_eq!(w.responses[&(w.asked - 1)], Ok(TxnReply::NeedsProducerId));
+    assert_eq!(w.response(w.driver.last_token() - 1), Some(Ok(TxnReply::NeedsProducerId)));
 }
 
 #[test]
@@ -86,8 +86,8 @@ fn the_next_transaction_adds_no_partitions_before_the_markers_are_written() {
 #[test]
 fn adding_the_same_partitions_again_writes_nothing() {
     let mut w = open_at(Rules::all(), 3);
-    let records = w.log.len();
-    assert_eq!((w.add(at(3)), w.log.len()), (done(at(3)), records));
+    let records = w.log.end();
+    assert_eq!((w.add(at(3)), w.log.end()), (done(at(3)), records));
 }
 
 #[test]
@@ -159,7 +159,7 @@ fn wildcards_match_any_character_of_an_id() {
     for (pattern, found) in [(".*", 1), ("b.cher-\\d", 1), ("b[a-z]cher-1", 0), ("b..cher-1", 0)] {
         let request = ListTransactionsRequest::default().with_transactional_id_pattern(Some(StrBytes::from(pattern)));
         assert_eq!(
-            w.coordinator.list(&TransactionFilter::new(&request, 0).unwrap()).unwrap().len(),
+            w.driver.machine.list(&TransactionFilter::new(&request, 0).unwrap()).unwrap().len(),
             found,
             "{pattern}"
         );
