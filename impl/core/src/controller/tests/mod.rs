@@ -1,6 +1,7 @@
 //! The controller's tests: guards by name, topics, and invariants over random inputs.
 
 mod configs;
+mod deviations;
 mod elections;
 mod elr;
 mod failover;

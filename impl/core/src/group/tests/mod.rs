@@ -3,6 +3,7 @@
 mod classic;
 mod consumer;
 mod deposed;
+mod deviations;
 mod epochs;
 mod failures;
 mod migrate;

@@ -457,3 +457,19 @@ fn a_replica_about_to_join_the_isr_holds_back_the_high_watermark() {
     p.on_tick(31, 30, fx);
     assert_eq!(p.high_watermark(), 2, "not for longer than replica.lag.time.max.ms");
 }
+
+/// No follower fetches any more, so only the clock can end the wait. deviation[model.caught-up-replicas]
+#[test]
+fn a_sole_leader_stops_waiting_for_a_dead_replica_that_was_about_to_join_the_isr() {
+    let fx = &mut Effects::default();
+    let mut p = empty(1, Rules::all());
+    p.apply(0, &PartitionDelta { min_isr: 1, ..metadata(100, 1, 0, &[1], 0) }, fx);
+    p.set_replica_lag(30);
+    fetched_up_to(&mut p, 0, 0);
+    produce(&mut p, 2, 1);
+    p.settle(fx);
+    assert_eq!(p.high_watermark(), 0);
+    assert!(p.needs_tick());
+    p.on_tick(31, 30, fx);
+    assert_eq!(p.high_watermark(), 2);
+}
