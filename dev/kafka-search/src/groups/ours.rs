@@ -201,8 +201,12 @@ impl Ours {
     }
 
     fn wait(&mut self, at: &Context, until: u64) -> anyhow::Result<()> {
-        self.coordinator(at, None).run_timers(until);
-        self.deliver_responses(at)
+        // A response can cause further requests, which must precede the later timers.
+        while let Some(due) = self.driver.machine.next_timer().filter(|due| *due <= until) {
+            self.coordinator(at, None).run_timers(due);
+            self.deliver_responses(at)?;
+        }
+        Ok(())
     }
 
     fn request(&mut self, at: &Context, token: usize) -> anyhow::Result<()> {

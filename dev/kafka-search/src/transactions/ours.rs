@@ -27,9 +27,9 @@ pub struct Ours {
     pub records: Vec<Record>,
     end: i64,
     high_watermark: i64,
-    /// The requests by Kafka's token, each with ours.
+    /// The requests by Kafka's token, each with our driver's token.
     requests: BTreeMap<u64, (Request, Token)>,
-    /// By our token.
+    /// By our driver's token.
     responses: BTreeMap<Token, TxnResponse>,
     /// The latest markers of each producer id.
     markers: BTreeMap<i64, Markers>,

@@ -234,7 +234,8 @@ impl Cluster {
         self.groups.on(log, self.metadata.at(now))
     }
 
-    /// Sends a request to the group coordinator, for which no time passes. Returns the response, if it comes at once.
+    /// Runs a step of the group coordinator, for which no time passes. If the step is a request, returns the response
+    /// that comes at once.
     pub(crate) fn step_groups(
         &mut self,
         permit: Option<Permit>,

@@ -46,7 +46,8 @@ impl<L: TestLog> TestLog for &mut L {
     }
 }
 
-/// A log that refuses every append, such as a deposed leader's. The function gets the coordinator's events.
+/// A log that refuses every append, for a coordinator that is only asked what it remembers. The function gets the
+/// coordinator's events.
 pub struct ReadOnlyLog<F>(pub F);
 
 impl<F: FnMut(Event)> TestLog for ReadOnlyLog<F> {

@@ -51,7 +51,7 @@ impl Topics for Version {
 
 struct World {
     driver: Driver<TransactionCoordinator>,
-    /// The cluster's, which its producer follows.
+    /// The cluster's transaction.version. The producer uses the matching protocol.
     version: Version,
     now: Millis,
     log: MemoryLog,
