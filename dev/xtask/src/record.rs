@@ -39,11 +39,12 @@ fn commands_of(part: &str, models: &[&str]) -> Vec<String> {
     let mutants = format!("python3 model/runs/mutants.py {program} {}", models.join(" "));
     let scopes =
         Vec::from_iter(recorded_scopes(models).map(|of| format!("python3 model/runs/scopes.py {of} {program}")));
+    let coordinators = "cargo run --features mutants --example coordinators";
     let lines = match part {
         "searches" if has_replication => vec!["cargo xtask test recorded::tests::deep::"],
         "searches" => vec!["cargo test -p bellwether -p bellwether-model --lib the_records_of_coordinators"],
-        "traces" if has_replication => vec!["cargo run --example counterexamples", "cargo run --example coordinators"],
-        "traces" => vec!["cargo run --example coordinators"],
+        "traces" if has_replication => vec!["cargo run --example counterexamples", coordinators],
+        "traces" => vec![coordinators],
         "mutants" => vec![build, &mutants],
         "scopes" => [build].into_iter().chain(scopes.iter().map(String::as_str)).collect(),
         "guarantees" => vec!["cargo run -- guarantees --write specs/guarantees.md"],

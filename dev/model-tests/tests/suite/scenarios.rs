@@ -16,7 +16,7 @@ fn rejected(lines: &[Line]) -> Option<String> {
     Some(rejection.id.map_or(rejection.why, String::from))
 }
 
-/// To update the corpus, run `cargo run -p bellwether-model-tests --features mutants --example coordinators`.
+/// To update the corpus, run `cargo xtask record traces`.
 fn assert_in_corpus(name: &str, text: &[u8]) {
     let path = std::path::Path::new(env!("CARGO_MANIFEST_DIR")).join(format!("../../conformance/traces/{name}.ndjson"));
     assert!(std::fs::read(path).unwrap() == text, "the corpus trace {name} is outdated");
