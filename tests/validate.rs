@@ -131,6 +131,16 @@ fn a_loss_on_kafka_follows_the_model_of_kafka_but_not_the_design() {
     }
 }
 
+/// In the first release, only the event `create` had a partition's replicas.
+#[test]
+fn a_trace_of_the_first_release_is_judged_like_a_new_one() {
+    for folder in ["older", "bad"] {
+        let report =
+            json(&validate(&["--format", "json"], &[corpus(&format!("{folder}/leader.forgets-followers.ndjson"))]));
+        assert_eq!(report["traces"][0]["rejected_at"]["id"], "leader.forgets-followers", "{report}");
+    }
+}
+
 #[test]
 fn a_step_that_may_harm_a_client_is_reported_although_kafka_takes_it() {
     let bad =
