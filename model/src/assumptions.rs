@@ -240,7 +240,7 @@ const BY_MODELS: &[(&[&str], &[Assumption])] = &[
             Assumption {
                 id: "model.share-log",
                 statement: "Every leader has the whole topic, which has no markers, no compaction and no dead-letter \
-                            topic. No failover of the coordinator interrupts an initialisation or a reset.",
+                            topic.",
             },
         ],
     ),
