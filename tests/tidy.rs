@@ -22,8 +22,8 @@ const LONG: &[(&str, &str)] =
 const LAYERS: [(&str, &str); 3] = [
     (
         "impl/broker/src/",
-        "config clock error sink security access runtime net replica quorum metadata replication host controller api \
-         node cluster control launch released testing",
+        "config clock error warnings sink security access runtime net replica quorum metadata replication host controller \
+         api node cluster control launch released testing",
     ),
     (
         "control/src/",

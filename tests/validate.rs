@@ -114,8 +114,7 @@ fn a_loss_on_kafka_follows_the_model_of_kafka_but_not_the_design() {
         ("dropped-proposal", "isr.keeps-proposal"),
         ("raised-min-isr", "config.new-partition-epoch"),
         ("fetch-without-epoch", "registration.catch-up"),
-        // Bellwether's protocol would not complete the reassignment, and no guard names that.
-        ("removed-replica", ""),
+        ("removed-replica", "elr.assigned"),
     ] {
         let output = validate(&["--format", "json", "--as", "kafka-4.4"], &finding(name));
         let report = json(&output);
@@ -151,12 +150,10 @@ fn a_step_that_may_harm_a_client_is_reported_although_kafka_takes_it() {
         "consumer.common-epoch",
         "idempotence.first-sequence",
         "group.sync-committed",
-        "group.sync-members",
+        "group.store-generation",
         "member.static-return",
         "group.changed-return",
         "group.missed-generation",
-        "group.sync-fits",
-        "group.failover-drops-absent",
     ];
     for rule in of_shares.chain(others) {
         let output = validate(&["--format", "json", "--as", "kafka-4.4"], &bad(rule));

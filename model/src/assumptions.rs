@@ -49,8 +49,8 @@ const BY_MODELS: &[(&[&str], &[Assumption])] = &[
             },
             Assumption {
                 id: "model.answers-waiting",
-                statement: "A new leader epoch fails the waiting acks=all requests, except in Kafka's model if the \
-                            leader stays.",
+                statement: "A leader that has missed a leader epoch fails its waiting acks=all requests, except in \
+                            Kafka's model.",
             },
             Assumption {
                 id: "model.reverts-within-the-isr",
@@ -69,6 +69,11 @@ const BY_MODELS: &[(&[&str], &[Assumption])] = &[
                 id: "model.eager-producers",
                 statement: "A producer keeps its limit of batches in flight, and never gives two batches the same \
                             sequence number.",
+            },
+            Assumption {
+                id: "model.first-batch-returns",
+                statement: "If a batch overtakes its producer's first one, both went over one connection, and the \
+                            first will be retried.",
             },
             Assumption {
                 id: "model.no-assignment-order",

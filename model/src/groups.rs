@@ -37,8 +37,9 @@
 //! Every change of membership rebalances the whole group, which goes through these [`Phase`]s:
 //!
 //! 1. `Preparing`: heartbeats tell the members to give up their partitions and to send JoinGroup (`Join`).
-//! 2. `Completing`: when all have joined, or time is up (`CompleteJoin`), a new *generation* begins. One member, the
-//!    group's leader, computes the assignment, and sends it with SyncGroup (`Sync`).
+//! 2. `Completing`: when all have joined, or time is up (`CompleteJoin`), a new *generation* begins. The members learn of
+//!    it when its number is committed. One of them, the group's leader, computes the assignment, and sends it with
+//!    SyncGroup (`Sync`).
 //! 3. `Stable`: when the assignment is committed, each member gets its partitions in its SyncGroup response.
 //!
 //! *Cooperative* clients (KIP-429) keep their partitions in step 1. The leader gives a partition that must move to nobody
@@ -65,12 +66,12 @@
 //! log is committed (`coordinator.reply-committed`), OffsetFetch returns only committed offsets
 //! (`offsets.fetch-committed`), and a new coordinator loads the log before it serves requests
 //! (`coordinator.load-first`). It also waits before it hands out a classic assignment that it found in the log
-//! (`group.sync-committed`), and refuses a late assignment from a generation that the failover has lost
-//! (`group.sync-members`). Apache Kafka lacks these last two rules.
+//! (`group.sync-committed`), and skips the numbers of the generations that the failover has cut short
+//! (`group.store-generation`). Apache Kafka lacks these last two rules.
 //!
 //! **The old coordinator goes on responding** (`Depose`). It commits nothing, but it has old offsets
-//! (`offsets.fetch-current`), and can begin generations in its memory (`group.missed-generation`). Apache Kafka lacks both
-//! rules. With them, it can only refuse a client, or repeat an assignment under an old epoch (`Deposed`).
+//! (`offsets.fetch-current`), and can begin generations in its memory (`group.store-generation`). Apache Kafka lacks both
+//! rules. With them, it can only refuse a client, or repeat an old generation or assignment (`Deposed`).
 //!
 //! **Two processes use one instance id** (KIP-345). The replaced process is fenced (`member.instance-fenced`). With
 //! KIP-848, the second process is refused until the first has left (`member.instance-unreleased`). If the first
@@ -85,10 +86,6 @@
 //! **A cooperative client keeps a partition that it has lost.** It gives up everything when it is refused
 //! (`member.lost-partitions`), as a static member that has missed a generation is (`group.missed-generation`, which
 //! Apache Kafka lacks).
-//!
-//! **A generation is taken for one that a failover has lost,** although subscriptions have changed. The coordinator
-//! removes the members that could confuse the two (`group.sync-fits`, `group.failover-drops-absent`). Apache Kafka
-//! lacks both rules.
 //!
 //! Offsets alone do not give exactly-once processing. A client that commits after processing may process a record
 //! twice, and a client that commits first may skip one. The model has a witness for each.

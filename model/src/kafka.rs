@@ -46,17 +46,15 @@ const LACKING_FOR_SERVERS: &[Rule] = &[
 /// The rules in [`LACKING`] whose invariants are about what clients have seen. A trace does not show that, so the oracle
 /// cannot check these invariants. It reports the steps that break the rules instead.
 #[doc(hidden)]
-pub const LACKING_FOR_CLIENTS: [Rule; 28] = [
+pub const LACKING_FOR_CLIENTS: [Rule; 26] = [
     Rule::ReadFollowerInStep,
     Rule::ConsumerCommonEpoch,
     Rule::IdempotenceFirstSequence,
     Rule::GroupSyncCommitted,
-    Rule::GroupSyncMembers,
+    Rule::GroupStoreGeneration,
     Rule::MemberStaticReturn,
     Rule::GroupChangedReturn,
     Rule::GroupMissedGeneration,
-    Rule::GroupSyncFits,
-    Rule::GroupFailoverDropsAbsent,
     Rule::MemberRepeatSubscription,
     Rule::OffsetsFetchCurrent,
     Rule::TxnBumpStored,

@@ -17,6 +17,7 @@ pub struct Rules {
     whole_applies: bool,
     epochs_in_fetches: bool,
     new_reassignment_lists: bool,
+    earlier_reassignments: bool,
 }
 
 impl Rules {
@@ -28,6 +29,7 @@ impl Rules {
         whole_applies: false,
         epochs_in_fetches: false,
         new_reassignment_lists: false,
+        earlier_reassignments: false,
     };
 
     /// These rules without the given one.
@@ -89,6 +91,18 @@ impl Rules {
 
     pub(crate) fn keeps_old_reassignment_lists(self) -> bool {
         self.kafka_steps && !self.new_reassignment_lists
+    }
+
+    /// The same rules, for the traces of releases up to 7521fc7. Their reassignments wait for every replica that stays,
+    /// and a replica that is being added counts as such until it is in sync.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn with_earlier_reassignments(self) -> Self {
+        Rules { earlier_reassignments: true, ..self }
+    }
+
+    pub(crate) fn has_earlier_reassignments(self) -> bool {
+        self.earlier_reassignments
     }
 
     /// Whether steps take Apache Kafka's form where it differs from ours by more than a rule. `specs/kafka.md` lists

@@ -266,7 +266,7 @@ NOT_IN_TWIN = {
         [
             "group.new-generation", "group.sync-generation", "group.heartbeat-generation", "group.stable-same-generation",
             "group.join-drops-absent", "group.static-join-rebalances", "group.sync-committed", "group.one-assignment",
-            "group.sync-members",
+            "group.store-generation",
         ],
         "about the classic protocol",
     ),
@@ -274,8 +274,7 @@ NOT_IN_TWIN = {
         [
             "group.changed-join", "group.changed-return", "group.missed-generation", "assignment.withhold-owned",
             "member.rejoin-revoked", "member.lost-partitions", "member.subscription-epoch", "member.repeat-subscription",
-            "assignment.revoke-unsubscribed", "assignment.subscribed", "group.keeps-reading", "group.sync-fits",
-            "group.failover-drops-absent",
+            "assignment.revoke-unsubscribed", "assignment.subscribed", "group.keeps-reading",
         ],
         "about cooperative clients, or subscriptions that change",
     ),

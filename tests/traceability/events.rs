@@ -117,6 +117,7 @@ pub const EVENTS: &[(&str, &str)] = &[
     ("CoordinatorRelease", "coordinator-release"),
     ("TxnIsolation", "txn-isolation"),
     ("ShareConfigure", "share-configure"),
+    ("GroupJoined", "group-joined"),
     ("Launch", "launch"),
     ("Recover", "recover"),
     ("Activate", "activate"),
@@ -127,7 +128,7 @@ pub const EVENTS: &[(&str, &str)] = &[
 ];
 
 /// The index in [`EVENTS`] of the first event that only Apache Kafka has. The agent emits these.
-const FIRST_OF_KAFKA: usize = 108;
+const FIRST_OF_KAFKA: usize = 109;
 
 /// The index of an event in [`EVENTS`].
 fn listed(event: &Event) -> usize {
@@ -240,13 +241,14 @@ fn listed(event: &Event) -> usize {
         Event::CoordinatorRelease(_) => 105,
         Event::TxnIsolation { .. } => 106,
         Event::ShareConfigure { .. } => 107,
-        Event::Launch(_) => 108,
-        Event::Recover(_) => 109,
-        Event::Activate(_) => 110,
-        Event::BumpEpoch(_) => 111,
-        Event::ApplyConfig(_) => 112,
-        Event::CheckFetch(_) => 113,
-        Event::RecordFetch(_) => 114,
+        Event::GroupJoined(_) => 108,
+        Event::Launch(_) => 109,
+        Event::Recover(_) => 110,
+        Event::Activate(_) => 111,
+        Event::BumpEpoch(_) => 112,
+        Event::ApplyConfig(_) => 113,
+        Event::CheckFetch(_) => 114,
+        Event::RecordFetch(_) => 115,
     }
 }
 

@@ -12,9 +12,9 @@ pub use self::error::ErrorCode;
 use crate::compaction::{Clean, CleanOffset, DiscardLog};
 use crate::coordinator::HeldResponse;
 use crate::group::{
-    GroupAssign, GroupDelete, GroupGeneration, GroupHeartbeat, GroupJoin, GroupLoad, GroupName, GroupOwners,
-    GroupRemove, GroupReply, GroupStable, GroupSubscribe, GroupSync, GroupUpgrade, OffsetCommit, OffsetDelete,
-    OffsetFetch, StableFetch,
+    GroupAssign, GroupDelete, GroupGeneration, GroupHeartbeat, GroupJoin, GroupJoined, GroupLoad, GroupName,
+    GroupOwners, GroupRemove, GroupReply, GroupStable, GroupSubscribe, GroupSync, GroupUpgrade, OffsetCommit,
+    OffsetDelete, OffsetFetch, StableFetch,
 };
 use crate::kafka::{Activate, ApplyConfig, BumpEpoch, CheckFetch, Launch, RecordFetch, Recover};
 use crate::quorum::{
@@ -689,4 +689,6 @@ pub enum Event {
         /// Whether `share.isolation.level` is `read_committed`.
         read_committed: bool,
     },
+    /// A group coordinator tells the members of a classic group their new generation.
+    GroupJoined(GroupJoined),
 }

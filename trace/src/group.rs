@@ -278,6 +278,29 @@ pub struct GroupGeneration {
     pub topics: Vec<TopicId>,
 }
 
+/// The members of a new generation get their JoinGroup responses.
+///
+/// The releases without this event respond as soon as the generation begins, and do not store its number.
+#[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct GroupJoined {
+    /// The partition of the offsets topic.
+    pub tp: TopicPartition,
+    /// The group.
+    pub group: String,
+    /// The generation.
+    pub generation: i32,
+    /// The offset after the record with the generation's number.
+    pub end: i64,
+}
+
+impl GroupJoined {
+    /// The event with these fields.
+    pub fn new(tp: TopicPartition, group: String, generation: i32, end: i64) -> Self {
+        GroupJoined { tp, group, generation, end }
+    }
+}
+
 /// The leader's SyncGroup with the assignment, or a rejected SyncGroup.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
 pub struct GroupSync {
@@ -326,7 +349,7 @@ pub struct GroupAssign {
     pub tp: TopicPartition,
     /// The assignment.
     pub assignment: GroupAssignment,
-    /// It does not fit the members' subscriptions (`group.sync-fits`). Only set in a group that was loaded from the log.
+    /// It does not fit the members' subscriptions. Only the release 7521fc7 sets this, and nothing reads it.
     #[serde(default, skip_serializing_if = "is_false")]
     pub unfit: bool,
 }
@@ -340,8 +363,8 @@ impl GroupAssign {
 
 /// The assignments of classic groups that a coordinator has found in its log. It follows every [`GroupLoad`].
 ///
-/// The releases without this event also lack the rules `assignment.next-epoch`, `group.one-assignment`,
-/// `group.sync-members`, `group.failover-drops-absent` and `member.static-return`.
+/// The releases without this event also lack the rules `assignment.next-epoch`, `group.one-assignment` and
+/// `member.static-return`.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct GroupOwners {

@@ -46,10 +46,10 @@ pub use compaction::{Clean, CleanOffset, DiscardLog};
 pub use coordinator::HeldResponse;
 pub use event::{Change, EpochStart, ErrorCode, Event, IsrMember, PartitionState, RecoveredLog};
 pub use group::{
-    GroupAssign, GroupAssignment, GroupDelete, GroupGeneration, GroupHeartbeat, GroupJoin, GroupLoad, GroupMember,
-    GroupName, GroupOffset, GroupOwners, GroupRemove, GroupReply, GroupStable, GroupSubscribe, GroupSync, GroupUpgrade,
-    Joining, LoadedGroup, LoadedMember, OffsetCommit, OffsetDelete, OffsetFetch, StableFetch, Status, Subscribed,
-    Target,
+    GroupAssign, GroupAssignment, GroupDelete, GroupGeneration, GroupHeartbeat, GroupJoin, GroupJoined, GroupLoad,
+    GroupMember, GroupName, GroupOffset, GroupOwners, GroupRemove, GroupReply, GroupStable, GroupSubscribe, GroupSync,
+    GroupUpgrade, Joining, LoadedGroup, LoadedMember, OffsetCommit, OffsetDelete, OffsetFetch, StableFetch, Status,
+    Subscribed, Target,
 };
 pub use ids::{NodeId, TopicId, TopicPartition};
 #[doc(hidden)]

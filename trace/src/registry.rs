@@ -73,7 +73,8 @@ macro_rules! registry {
             type Err = String;
 
             fn from_str(s: &str) -> Result<Self, String> {
-                Self::ALL.iter().copied().find(|r| r.id() == s).ok_or_else(|| {
+                let id = crate::released::current_id(s);
+                Self::ALL.iter().copied().find(|r| r.id() == id).ok_or_else(|| {
                     let all: Vec<_> = Self::ALL.iter().map(|r| r.id()).collect();
                     format!("no {} '{s}'; there are {}", $what, all.join(", "))
                 })
@@ -140,5 +141,10 @@ mod tests {
             assert_eq!(invariant.id().parse(), Ok(*invariant));
         }
         assert!("fetch.nonsense".parse::<Rule>().is_err());
+    }
+
+    #[test]
+    fn the_id_of_a_replaced_rule_names_its_replacement() {
+        assert_eq!("group.sync-fits".parse(), Ok(Rule::GroupStoreGeneration));
     }
 }

@@ -122,6 +122,7 @@ pub const OF_GROUPS: &[&str] = &[
     "group-rebalance",
     "group-generation members",
     "group-generation empty",
+    "group-joined",
     "group-sync NONE",
     "group-sync UNKNOWN_MEMBER_ID",
     "group-sync ILLEGAL_GENERATION",

@@ -231,7 +231,22 @@ impl PartitionOracle {
 
     /// Takes a step of the model, or a step that the oracle handles outside the model.
     pub(super) fn take(&mut self, nodes: &Nodes, node: NodeId, event: &Event) -> Result<(), Reason> {
-        self.outside_model(nodes, node, event).unwrap_or_else(|| self.follow(nodes, node, event))
+        let take = |oracle: &mut Self| {
+            oracle.outside_model(nodes, node, event).unwrap_or_else(|| oracle.follow(nodes, node, event))
+        };
+        let may_complete = matches!(event, Event::Reassign { .. } | Event::AlterPartition { .. });
+        if nodes.are_kafka || !may_complete || !self.state.controller().is_reassigning() {
+            return take(self);
+        }
+        // The trace may be of an earlier release, whose reassignments complete later.
+        let (before, rules) = (self.known(), self.config.rules);
+        take(self).or_else(|why| {
+            self.restore(before);
+            self.config.rules = rules.with_earlier_reassignments();
+            let earlier = take(self);
+            self.config.rules = rules;
+            earlier.map_err(|_| why)
+        })
     }
 
     pub(super) fn known(&self) -> Known {

@@ -25,17 +25,8 @@ pub const UNNOTICED: &[(Rule, &str)] = &[
     ),
     (Rule::GroupSyncCommitted, "a SyncGroup must reach a new coordinator before its followers have fetched its log"),
     (Rule::GroupOneAssignment, "our leaders send one SyncGroup for each generation, and wait for its response"),
-    (Rule::GroupSyncMembers, "a SyncGroup must reach the next coordinator, when that is in the same generation again"),
     (Rule::MemberStaticReturn, "our static members return with a new member id"),
     (Rule::GroupMissedGeneration, "our classic members keep no partitions during a rebalance"),
-    (
-        Rule::GroupSyncFits,
-        "a SyncGroup must reach the next coordinator in the same generation, after a change of topics",
-    ),
-    (
-        Rule::GroupFailoverDropsAbsent,
-        "a static member must miss the first rebalance after a failover, within its session",
-    ),
     (
         Rule::AssignmentRevokeUnsubscribed,
         "our members confirm a revocation at once, so a change of topics seldom interrupts one",

@@ -163,6 +163,10 @@ impl Service for Api {
         if !api.metadata.registration.is_serving() {
             api.metadata.registration.serving().await;
         }
+        if api.runtime.security.authorizer.is_some() && crate::metadata::is_forwarded(version, &body) {
+            // Boxed, so that the future of every other request stays small.
+            Box::pin(api.metadata.learn_acls()).await;
+        }
         context.authorize(&api.runtime.security, &api.metadata.image, false);
         let timed = api.allowance(&context, QuotaKind::Request).map(|allowance| (allowance, time::now()));
         if let Some((allowance, _)) = &timed {
@@ -246,7 +250,12 @@ impl Api {
         let (version, known) = (context.version, &self.metadata);
         Some(match body {
             RequestKind::ListOffsets(request) => offsets::list_offsets(known, version, request).into(),
-            RequestKind::OffsetForLeaderEpoch(request) => offsets::offset_for_leader_epoch(known, request).into(),
+            RequestKind::OffsetForLeaderEpoch(request) => {
+                if context.is_from_node() {
+                    crate::replication::drop_failed_follower(known, request);
+                }
+                offsets::offset_for_leader_epoch(known, request).into()
+            }
             RequestKind::Metadata(request) if !metadata::readable(version, request) => Outcome::Malformed,
             RequestKind::Metadata(request) => metadata::metadata(self, context, request).into(),
             RequestKind::DescribeCluster(request) => metadata::describe_cluster(known, context, request).into(),

@@ -88,19 +88,18 @@ where
         if *replica.topic != *self.topic.name() {
             return None;
         }
-        let leading = replica.leading();
         let partition = replica.tp.partition;
         let mut shards = self.shards.write();
         if shards
             .get(&partition)
-            .is_some_and(|shard| leading == Some(shard.epoch) && Arc::ptr_eq(&shard.log.replica, replica))
+            .is_some_and(|shard| Arc::ptr_eq(&shard.log.replica, replica) && shard.log.leads(shard.epoch))
         {
             return None;
         }
         if let Some(shard) = shards.remove(&partition) {
             shard.resign();
         }
-        let epoch = leading?;
+        let epoch = replica.leading()?;
         let machine = (self.machine)(replica.tp, epoch);
         let log = Led { metadata: self.metadata.clone(), replica: replica.clone(), topic: self.topic };
         let shard = Arc::new(Shard::new(self.metadata.runtime.clone(), log, epoch, machine));
@@ -111,6 +110,7 @@ where
                 biased;
                 () = running.clone().run() => {}
                 () = confirm::run_rounds(&running) => {}
+                () = confirm::watch_takeover(&running.log, epoch) => {}
             }
         });
         Some(shard)

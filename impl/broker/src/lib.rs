@@ -110,6 +110,7 @@ mod security;
 mod sink;
 #[cfg(test)]
 mod testing;
+mod warnings;
 
 #[doc(hidden)]
 pub use access::{Need, Watcher};

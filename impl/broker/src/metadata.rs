@@ -46,7 +46,7 @@ use probes::ProbeLinks;
 use producer_ids::ProducerIds;
 pub(crate) use refusals::not_controller;
 pub(crate) use registration::{Registration, Signals};
-pub(crate) use security::changes_security;
+pub(crate) use security::{changes_security, is_forwarded};
 pub(crate) use versions::{api_versions_response, misrouted};
 
 /// The id of the directory for lost logs (DirectoryId.LOST).

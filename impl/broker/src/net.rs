@@ -3,6 +3,7 @@
 
 mod admission;
 mod fetch_response;
+mod first_batches;
 mod frames;
 mod limits;
 mod listeners;
@@ -14,6 +15,7 @@ pub mod tap;
 mod versions;
 
 pub(crate) use fetch_response::{FetchResponse, fail, topic_of};
+pub(crate) use first_batches::Sequenced;
 pub(crate) use frames::kept;
 pub use limits::raise_descriptors;
 pub(crate) use limits::{Limits, descriptor_advice, follow as follow_limits};

@@ -35,7 +35,7 @@ use std::sync::{Arc, OnceLock};
 use std::time::Duration;
 
 use bellwether_core::{
-    AcceptedIsr, CompactionPolicy, Effects, Millis, Partition, PartitionDelta, Permit, Produced, Retention, Token,
+    AcceptedIsr, BatchSender, CompactionPolicy, Effects, Millis, Partition, PartitionDelta, Produced, Retention, Token,
 };
 use bellwether_env::{random, task};
 use bellwether_log::{Log, Removal};
@@ -105,6 +105,10 @@ struct Inner {
     flushed_at: Millis,
     /// The replica has asked for the next tick.
     ticking: bool,
+    /// The log end at a test's last jump in time, and the sum of all jumps in ms. Earlier records are that much older.
+    aged: (i64, i64),
+    /// By end offset: when retention first saw each of the last segments that have no timestamps.
+    undated: BTreeMap<i64, i64>,
     /// A flush was requested and has not finished.
     flushing: bool,
     /// Once the replica is closed, the error for every request. Either the log has failed, and nothing is served until
@@ -145,7 +149,7 @@ impl Replica {
         runtime: Arc<Runtime>,
         outbox: Arc<Outbox>,
     ) -> Arc<Replica> {
-        let mut partition = partition.with_first_producer_id(runtime.first_producer_id()).with_cleaned(cleaned);
+        let mut partition = partition.with_cleaned(cleaned);
         partition.set_replica_lag(runtime.config.replica_lag_ms);
         let tp = partition.tp();
         settings.flush.announce(&outbox);
@@ -167,6 +171,8 @@ impl Replica {
             unflushed,
             flushed_at: 0,
             ticking: false,
+            aged: (0, 0),
+            undated: BTreeMap::new(),
             flushing: false,
             closed: None,
             at_close: None,
@@ -217,10 +223,10 @@ impl Replica {
     pub(crate) fn apply(self: &Arc<Self>, now: Millis, delta: &PartitionDelta) -> bool {
         let inner = &mut *self.lock();
         if let Some(closed) = inner.closed {
-            // The log has failed, but this broker is still the leader. Either the report has not reached the
-            // controller, or there was no other broker to elect. Report it again.
+            // The log has failed, but this broker still leads, or is in the ISR. Either the report has not arrived, or
+            // there was no other broker to elect. Report it again.
             if closed == ResponseError::KafkaStorageError
-                && delta.state.leader == Some(self.runtime.node())
+                && delta.state.isr.contains(&self.runtime.node())
                 && inner.at_close.is_none()
             {
                 self.outbox.replication(Outgoing::Failed(self.tp));
@@ -271,7 +277,7 @@ impl Replica {
         now: Millis,
         acks: i16,
         batch: Batch,
-        permit: Option<&Permit>,
+        sender: BatchSender<'_>,
         call: &Arc<ProduceCall>,
         slot: usize,
     ) -> Option<Result<Placed, ResponseError>> {
@@ -280,7 +286,7 @@ impl Replica {
             return Some(Err(error));
         }
         let token = token();
-        let produced = inner.partition.on_produce_with(now, token, acks, &batch.header, permit, &mut inner.fx);
+        let produced = inner.partition.on_produce_from(now, token, acks, &batch.header, sender, &mut inner.fx);
         let log_start = inner.partition.log_start();
         let placed = |p: &Produced| {
             // Like Kafka, responds to a duplicate with its timestamp whatever the timestamp type (UnifiedLog.append).
@@ -301,6 +307,16 @@ impl Replica {
         }
     }
 
+    /// Whether the log has failed.
+    pub(crate) fn has_failed(&self) -> bool {
+        self.lock_to_look().closed == Some(ResponseError::KafkaStorageError)
+    }
+
+    /// The partition's name, as in `orders-0`.
+    pub(crate) fn name(&self) -> String {
+        format!("{}-{}", self.topic, self.tp.partition)
+    }
+
     /// Times out a waiting produce request.
     pub(crate) fn expire(self: &Arc<Self>, token: Token) {
         let inner = &mut *self.lock();
@@ -316,6 +332,15 @@ impl Replica {
         inner.ticking = false;
         if inner.closed.is_none() {
             inner.partition.on_tick(now, replica_lag, &mut inner.fx);
+            let _ = self.carry_out(inner, &[]);
+        }
+    }
+
+    /// Takes a follower whose log has failed out of the ISR, if this replica leads in this epoch.
+    pub(crate) fn drop_failed_follower(self: &Arc<Self>, now: Millis, leader_epoch: i32, follower: NodeId) {
+        let inner = &mut *self.lock();
+        if inner.check_leader(leader_epoch).is_ok() {
+            inner.partition.on_failed_follower(now, follower, &mut inner.fx);
             let _ = self.carry_out(inner, &[]);
         }
     }

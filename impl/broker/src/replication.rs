@@ -1,5 +1,6 @@
 //! Replication: fetches from leaders, serves followers, and keeps the ISR up to date with the controller.
 
+mod failed;
 mod fetcher;
 mod followers;
 mod isr;
@@ -13,6 +14,7 @@ use tokio::sync::mpsc::{UnboundedReceiver, unbounded_channel};
 
 use crate::metadata::Metadata;
 use crate::replica::Outgoing;
+pub(crate) use failed::drop_failed_follower;
 use fetcher::Fetchers;
 use followers::Followers;
 pub(crate) use followers::follow;
@@ -51,7 +53,7 @@ async fn carry_out(metadata: Arc<Metadata>, mut queue: UnboundedReceiver<Outgoin
                     let _ =
                         proposals.send(isr::Proposal { replica, request, broker_epoch: metadata.registration.epoch() });
                 }
-                Outgoing::Failed(tp) => metadata.runtime.spawn(isr::log_failed(metadata.clone(), tp)),
+                Outgoing::Failed(tp) => metadata.runtime.spawn(failed::report(metadata.clone(), tp)),
             }
         }
         fetchers.notify_changed();

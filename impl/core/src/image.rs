@@ -237,9 +237,6 @@ pub struct MetadataImage {
     lower_names: NamesByForm,
     /// Deleted topics, whose remaining data a broker may delete. A topic's absence here proves nothing.
     deleted: BTreeSet<TopicId>,
-    /// The names of the most recently deleted topics, each with the next unused producer id at the time of its
-    /// deletion.
-    deleted_names: BTreeMap<String, i64>,
     /// The replicas that a reassignment has added and that have not been in the ISR since, each with the partition epoch
     /// that added it. A partition's `adding` does not tell: the next reassignment replaces it.
     added: BTreeMap<(TopicPartition, NodeId), i32>,
@@ -274,7 +271,6 @@ impl MetadataImage {
             metric_names: NamesByForm::default(),
             lower_names: NamesByForm::default(),
             deleted: BTreeSet::new(),
-            deleted_names: BTreeMap::new(),
             added: BTreeMap::new(),
             configs: BTreeMap::new(),
             features: BTreeMap::new(),
@@ -479,18 +475,6 @@ impl MetadataImage {
     /// The first producer id that has not been handed out.
     pub fn next_producer_id(&self) -> i64 {
         self.next_producer_id
-    }
-
-    /// Producers with an id below this one may have written to an earlier topic of this name.
-    #[doc(hidden)]
-    pub fn first_new_producer_id(&self, topic: &str) -> i64 {
-        self.deleted_names.get(topic).copied().unwrap_or(0)
-    }
-
-    /// The highest [`MetadataImage::first_new_producer_id`] of any topic.
-    #[doc(hidden)]
-    pub fn first_producer_id_after_deletions(&self) -> i64 {
-        self.deleted_names.values().max().copied().unwrap_or(0)
     }
 
     /// The metadata for a replica of `tp` as of this image. None if there is no such partition. Its offset is that of

@@ -167,6 +167,8 @@ pub use metadata::{
     AcceptedIsr, BrokerStatus, ConfigResource, Endpoint, Endpoints, MalformedRecord, MetadataRecord, PartitionDelta,
 };
 pub use observers::{Observer, Observers};
+#[doc(hidden)]
+pub use partition::{BatchSender, RefusedFirstBatches};
 pub use partition::{
     CleanBound, CleanReport, ConsumerFetch, ConsumerFetchResult, IncomingFetch, IsrProposalError, LeaderResponse,
     OutgoingFetch, Partition, Permit, Produced, ReadCommitted, Recovered, ReplicaFetchResult, Verification,

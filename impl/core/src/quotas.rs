@@ -17,6 +17,8 @@ pub type QuotaEntity = BTreeMap<String, Option<String>>;
 const USER: &str = "user";
 const CLIENT: &str = "client-id";
 const IP: &str = "ip";
+/// The only host name that can stand for an address.
+const LOCALHOST: &str = "localhost";
 
 /// The tolerance within which a value counts as a whole number.
 const FRACTION: f64 = 1e-6;
@@ -59,7 +61,7 @@ impl QuotaTable {
             return invalid("An address cannot have a quota together with a user or a client");
         }
         match entity.get(IP) {
-            Some(Some(address)) if address.parse::<IpAddr>().is_err() => {
+            Some(Some(address)) if address != LOCALHOST && address.parse::<IpAddr>().is_err() => {
                 invalid(format!("{address} is not a valid IP address"))
             }
             address => Ok(QuotaTable { is_address: address.is_some() }),

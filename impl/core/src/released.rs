@@ -100,3 +100,12 @@ impl Quorum {
         self.on_response(now, call, response, fx);
     }
 }
+
+impl Partition {
+    #[doc(hidden)]
+    #[deprecated = "has no effect: every producer may continue its sequence in an empty log"]
+    #[must_use]
+    pub fn with_first_producer_id(self, _first_producer_id: i64) -> Partition {
+        self
+    }
+}

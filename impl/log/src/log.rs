@@ -64,11 +64,15 @@ impl Extent {
     /// Whether this batch needs a new segment (`LogSegment.shouldRoll`). Relative offsets and positions have 31 bits.
     fn is_full(&self, batch: &BatchHeader, config: &LogConfig) -> bool {
         let size = self.size + batch.size() as u64;
-        let waited = self.first_timestamp.filter(|t| *t >= 0).map(|first| batch.max_timestamp.saturating_sub(first));
         self.size > 0
             && (size > config.segment_bytes.min(i32::MAX as u64)
                 || batch.last_offset() - self.base_offset > i64::from(i32::MAX)
-                || waited.is_some_and(|waited| waited > config.segment_ms))
+                || self.is_too_old(batch.max_timestamp, config))
+    }
+
+    /// Whether `segment.ms` has passed between the segment's first batch and this time.
+    fn is_too_old(&self, now: i64, config: &LogConfig) -> bool {
+        self.first_timestamp.is_some_and(|first| first >= 0 && now.saturating_sub(first) > config.segment_ms)
     }
 }
 
@@ -121,6 +125,8 @@ pub struct Log {
     end: i64,
     /// The number of truncations. The result of a cleaner run that started before the latest truncation is discarded.
     generation: u64,
+    /// The base offset of an active segment that the next append must roll: see [`Log::pass_time`].
+    overdue: Option<i64>,
     /// Deleted files that are still on disk.
     leftovers: Leftovers,
     storage: Storage,
@@ -136,7 +142,7 @@ impl Log {
     /// An empty in-memory log that begins at offset 0.
     pub fn memory(config: LogConfig) -> Self {
         let storage = Storage::Memory(Memory::new(0));
-        Log { config, start: 0, end: 0, generation: 0, leftovers: Leftovers::default(), storage }
+        Log { config, start: 0, end: 0, generation: 0, overdue: None, leftovers: Leftovers::default(), storage }
     }
 
     /// Opens or creates the log in a directory without any checkpoints; see [`Self::open_at`].
@@ -148,10 +154,9 @@ impl Log {
     /// recovery point is read in full and its indexes are rebuilt; the log ends before the first batch with bad bytes
     /// or offsets. For the other segments the indexes are trusted.
     pub fn open_at(dir: &Path, config: LogConfig, checkpoints: Checkpoints) -> Result<(Self, Recovery), LogError> {
-        let opened = recovery::open(dir, &config, checkpoints)?;
-        let (storage, leftovers) = (Storage::Files(opened.files), Leftovers::default());
-        let log = Log { config, start: opened.start, end: opened.end, generation: 0, leftovers, storage };
-        Ok((log, opened.recovery))
+        let recovery::Opened { files, start, end, recovery } = recovery::open(dir, &config, checkpoints)?;
+        let (storage, leftovers) = (Storage::Files(files), Leftovers::default());
+        Ok((Log { config, start, end, generation: 0, overdue: None, leftovers, storage }, recovery))
     }
 
     /// Changes the settings. Existing segments stay as they are.
@@ -225,7 +230,8 @@ impl Log {
             return Err(LogError::Corrupt { offset: base_offset, why: BatchError::Length });
         }
         let header = BatchHeader { base_offset, leader_epoch, ..batch.header };
-        if self.active().is_some_and(|active| active.is_full(&header, &self.config)) {
+        let is_overdue = |active: &Extent| active.size > 0 && self.overdue == Some(active.base_offset);
+        if self.active().is_some_and(|active| active.is_full(&header, &self.config) || is_overdue(&active)) {
             // While file descriptors are scarce, keep using this segment as long as its indexes can address it.
             let can_grow = self.active().is_some_and(|active| !active.is_full(&header, &HARD_LIMITS));
             let is_short = || matches!(self.storage, Storage::Files(_)) && spare::check_room().is_err();
@@ -258,6 +264,14 @@ impl Log {
         if let Storage::Files(files) = &mut self.storage {
             files.reserve(bytes);
         }
+    }
+
+    /// Makes the next append roll the active segment, if a batch with the timestamp `now` would do so. This is for a
+    /// test's jump in time, which the timestamps of later batches do not show.
+    #[doc(hidden)]
+    pub fn pass_time(&mut self, now: i64) {
+        let overdue = self.active().filter(|active| active.is_too_old(now, &self.config));
+        self.overdue = overdue.map(|active| active.base_offset);
     }
 
     /// Starts a new segment at the end, unless the last one is empty.

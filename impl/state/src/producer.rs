@@ -12,9 +12,10 @@
 //! | has an older epoch | INVALID_PRODUCER_EPOCH | `idempotence.sequence` |
 //! | is from an unknown producer | appended: the log may have forgotten it | |
 //!
-//! The exception to the last row is a log that has never held a record (`idempotence.first-sequence`). Five is the
-//! number of requests that a producer may have in flight (`idempotence.last-five`). The state also has the first offset
-//! of each open transaction, from which the partition computes its last stable offset.
+//! The exception to the last row is a batch that overtakes the producer's first in a log that has never held a record
+//! (`idempotence.first-sequence`). Five is the number of requests that a producer may have in flight
+//! (`idempotence.last-five`). The state also has the first offset of each open transaction, from which the partition
+//! computes its last stable offset.
 //!
 //! The state is a function of the log, and has to stay one. Followers build it from the batches that they copy, so that
 //! a new leader recognises retries (`idempotence.follower-state`). It is rebuilt after a truncation, or else the retry

@@ -10,6 +10,8 @@ mod codec;
 mod consumer_protocol;
 mod embedded;
 #[doc(hidden)]
+pub mod latest_generation;
+#[doc(hidden)]
 pub mod older_commits;
 mod reader;
 mod records;
@@ -83,6 +85,8 @@ pub struct GroupMetadataValue {
     pub current_state_timestamp: i64,
     /// The members.
     pub members: Vec<ClassicMemberValue>,
+    /// The highest generation that has begun, if that is a later one than `generation`. Kafka lacks this field.
+    pub latest_generation: Option<i32>,
 }
 
 /// A member of a classic group.

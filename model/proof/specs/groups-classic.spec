@@ -5,9 +5,9 @@
 # ended, and its commits may arrive at any later time. The coordinator does not compare a commit with the assignment. It
 # only checks the member id and the generation.
 #
-# A generation begins in the coordinator's memory, so a failover can lose it, and the next coordinator then uses the
-# same number again. That does no harm, because clients get their partitions only when the assignment is committed. A
-# generation in which any client reads is never lost, and it has one assignment.
+# Here a generation begins in the coordinator's memory, so a failover can lose it, and the next coordinator may use the
+# same number again, as Kafka's does. That does no harm to the theorem, because clients get their partitions only when
+# the assignment is committed. A generation in which any client reads is never lost, and it has one assignment.
 #
 # A deposed coordinator goes on responding from memory. It commits nothing more, so it can only repeat what was committed
 # in its time. That does no harm in a SyncGroup, but OffsetFetch needs the rule `offsets.fetch-current`.

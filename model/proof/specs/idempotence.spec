@@ -262,6 +262,7 @@ theorem idempotence {
     assumes theorem durability
     assumes theorem consistency
     assumes "Replicas forget no producer: its state does not expire, and outlives the deletion of old records."
+    assumes "If a batch overtakes its producer's first one, both went over one connection, and the first will be retried."
     assumes "The offset in a response is covered only with acks=all. There are no transactions."
     assumes "A log may lack a batch and have later ones of its producer: if the log had only other producers' records"
             "when a later one arrived, or if the later ones have a new producer epoch."

@@ -31,7 +31,7 @@ variables c: Incarnation
 variables m: Size
 variables s, replicas: set Broker
 variables batch: set Record
-variables proof, only_copy, cancels, has_leader, is_response: bool
+variables proof, only_copy, at_once, has_leader, is_response: bool
 
 # Where a record is written, and in which epoch. A retry at another offset is another record.
 fixed offset(Record): Offset
@@ -123,7 +123,7 @@ ghost whole_since(Broker): Incarnation
 # The last ISR that was large enough, and min.insync.replicas at that time.
 ghost last_full_isr: set Broker
 ghost last_full_min_isr: Size
-# The brokers that have since stopped being eligible: by an unclean restart, or because a reassignment was cancelled.
+# The brokers that have since stopped being eligible: by an unclean restart, or because a reassignment has removed them.
 ghost dropped(Broker)
 
 define enough(s) = at_least(s, min_isr(now))
@@ -290,17 +290,18 @@ action add_replicas(v, replicas, m, s, s2) {
     do keep_isr(s, s2)
 }
 
-# A reassignment is completed or cancelled. The ISR becomes s, and its member l leads if any broker does.
-action remove_replicas(v, e, l, has_leader, cancels, replicas, m, s, s2) {
+# A reassignment is completed or cancelled. The ISR becomes s, and its member l leads if any broker does. A cancellation
+# happens `at_once`, without waiting for the replicas that stay. So does a move, once the new replicas are in sync.
+action remove_replicas(v, e, l, has_leader, at_once, replicas, m, s, s2) {
     # Neither happens while the ISR is empty, which is when the model has a last known leader.
     require l in s and forall b: not last_known_leader(b)
     require forall b: b in s -> b in replicas
     # The same version may accept the request that adds the last missing replica to the ISR.
     require forall b: b in s -> isr(now, b) or expand(now, b, registered(b))
-    rule reassignment.in-sync: cancels or forall b: b in replicas -> b in s
+    rule reassignment.in-sync: at_once or forall b: b in replicas -> b in s
     # The effective min.insync.replicas is at most the number of replicas.
     require (forall b: b in replicas -> b in s) -> at_least(s, m)
-    dropped(b) := dropped(b) or cancels and b not in replicas
+    dropped(b) := dropped(b) or at_once and b not in replicas
     do next_version(v)
     do assign(replicas, m)
     do set_isr(s, s2)
@@ -790,7 +791,7 @@ theorem durability {
     corollary nothing_lost: forall r, b: (acknowledged(r) or consumed(r)) and is_candidate(b) and not lossy(b)
         -> has(b, r)
     # With ELR, each member of the last ISR that was large enough stays eligible until it restarts uncleanly, or a
-    # cancelled reassignment removes it.
+    # reassignment removes it while other replicas are out of sync.
     invariant eligible_remain: elr_enabled and now != 0 -> at_least(last_full_isr, last_full_min_isr)
         and forall b: b in last_full_isr -> isr(now, b) or elr(b) or dropped(b)
 }

@@ -377,9 +377,15 @@ pub fn stays(rules: Rules, joined: bool, is_static: bool) -> bool {
     require(rules, Rule::GroupJoinDropsAbsent, joined || is_static).is_ok()
 }
 
-/// The generation that a rebalance begins.
-pub fn next_generation(rules: Rules, generation: i32) -> i32 {
-    if rules.holds(Rule::GroupNewGeneration) { generation.checked_add(1).unwrap_or(0) } else { generation.max(1) }
+/// The generation that a rebalance begins. `latest` is the highest one that the coordinator knows to have begun.
+pub fn next_generation(rules: Rules, latest: i32) -> i32 {
+    if rules.holds(Rule::GroupNewGeneration) { latest.checked_add(1).unwrap_or(0) } else { latest.max(1) }
+}
+
+/// Whether the members may be told a new generation. `is_stored` says that its number is in the log. Otherwise the next
+/// coordinator could use the number again, and take the requests of one generation for those of the other.
+pub fn may_tell_generation(rules: Rules, is_stored: bool) -> GuardResult {
+    require(rules, Rule::GroupStoreGeneration, is_stored)
 }
 
 /// Whether the coordinator may append the assignment in the leader's SyncGroup. `has_one` says that it has already
@@ -387,16 +393,6 @@ pub fn next_generation(rules: Rules, generation: i32) -> i32 {
 #[doc(hidden)]
 pub fn may_store_assignment(rules: Rules, has_one: bool) -> GuardResult {
     require(rules, Rule::GroupOneAssignment, !has_one)
-}
-
-/// Whether the assignment that the group waits for is accepted. `has_strangers` says that it names a client that is not
-/// a member, and `has_failed_over` that the coordinator is not the first of its partition.
-///
-/// A failover can lose a generation, and the next coordinator then uses the same number again. A late SyncGroup from
-/// the lost generation shows by its members, or by [its partitions](may_assign).
-#[doc(hidden)]
-pub fn check_assignees(rules: Rules, has_failed_over: bool, has_strangers: bool) -> Result<(), ErrorCode> {
-    refuse_unless(rules, Rule::GroupSyncMembers, !(has_failed_over && has_strangers), ErrorCode::IllegalGeneration)
 }
 
 /// Whether the committed assignment of this generation takes effect. Another rebalance may have begun while the
@@ -443,19 +439,6 @@ pub fn check_join_claims(rules: Rules, group: Round, generation: i32, owns_more:
     refuse_unless(rules, Rule::GroupMissedGeneration, !is_outdated, ErrorCode::UnknownMemberId)
 }
 
-/// Classic: whether the leader may stay, and its assignment be stored. `is_loaded` says that an earlier coordinator gave
-/// out its member id, so that the SyncGroup may be from a lost generation. `fits` says that the assignment agrees with the
-/// members' topics and owned partitions.
-pub fn may_assign(rules: Rules, is_loaded: bool, fits: bool) -> GuardResult {
-    require(rules, Rule::GroupSyncFits, !is_loaded || fits)
-}
-
-/// Classic: whether a static member may stay in a generation that it has not joined. `is_loaded` says that the
-/// coordinator knows it only from the log. It may then have joined a lost generation, with another subscription.
-pub fn may_stay_absent(rules: Rules, is_loaded: bool) -> GuardResult {
-    require(rules, Rule::GroupFailoverDropsAbsent, !is_loaded)
-}
-
 // Offsets.
 
 /// Whether a KIP-848 group accepts a commit with this epoch. `member_epoch` is the sender's, if it is a member.
@@ -498,13 +481,7 @@ pub fn may_expire(rules: Rules, members: usize, subscribed: bool) -> GuardResult
 /// valid.
 #[doc(hidden)]
 pub fn of_earlier_releases(rules: Rules) -> Rules {
-    let later = [
-        Rule::MemberStaticReturn,
-        Rule::AssignmentNextEpoch,
-        Rule::GroupOneAssignment,
-        Rule::GroupSyncMembers,
-        Rule::GroupFailoverDropsAbsent,
-    ];
+    let later = [Rule::MemberStaticReturn, Rule::AssignmentNextEpoch, Rule::GroupOneAssignment];
     later.into_iter().fold(rules, Rules::without)
 }
 

@@ -97,7 +97,7 @@ pub fn mutant(rule: Rule) -> Option<Mutant> {
             (Bound { late: 1, failovers: 1, uncommitted: 2, ..CLASSIC }, Caught(Some(Invariant::OneOwner)))
         }
         // The next coordinator uses the lost generation again, for other members.
-        Rule::GroupSyncMembers => {
+        Rule::GroupStoreGeneration => {
             (Bound { joins: 3, leaves: 1, late: 1, failovers: 1, ..CLASSIC }, Caught(Some(Invariant::StableGroupValid)))
         }
         Rule::GroupJoinDropsAbsent => (
@@ -131,11 +131,6 @@ pub fn extended(rule: Rule) -> Option<crate::rules::Mutant<Extended>> {
         }
         Rule::GroupMissedGeneration => (
             cooperative(Bound { members: 3, instances: 2, partitions: 1, timeouts: 1, ..BASE }),
-            by(Invariant::OneOwner),
-        ),
-        Rule::GroupSyncFits => (cooperative(Bound { late: 1, failovers: 1, ..BASE }), by(Invariant::StableGroupValid)),
-        Rule::GroupFailoverDropsAbsent => (
-            cooperative(Bound { members: 3, instances: 2, partitions: 1, timeouts: 1, failovers: 1, ..BASE }),
             by(Invariant::OneOwner),
         ),
         Rule::MemberSubscriptionEpoch | Rule::AssignmentRevokeUnsubscribed => {

@@ -51,6 +51,7 @@ fn group<const M: usize, const P: usize>(v: &mut impl Visit, g: &mut GroupOf<M, 
         code!(v, g.phase, Phase);
         v.flag(&mut g.initial);
         v.number(&mut g.leader);
+        v.number(&mut g.skipped);
     }
     if config.records > 0 {
         for Committed { offset, by, epoch } in &mut g.offsets[..config.partitions as usize] {
@@ -115,9 +116,7 @@ fn visit<const M: usize, const P: usize>(v: &mut impl Visit, s: &mut StateOf<M, 
         v.flag(&mut s.twice);
     }
     let mut flags = u8::from(s.went_back) << 2 | u8::from(s.stolen) << 1 | u8::from(s.regressed);
-    flags |= u8::from(s.static_is_loaded) << 3;
     v.number(&mut flags);
-    s.static_is_loaded = flags & 8 != 0;
     (s.went_back, s.stolen, s.regressed) = (flags & 4 != 0, flags & 2 != 0, flags & 1 != 0);
     let u = &mut s.used;
     for n in [
@@ -150,11 +149,10 @@ fn deposed<const M: usize, const P: usize>(v: &mut impl Visit, s: &mut StateOf<M
     v.flag(&mut s.stale_read);
     v.number(&mut s.deposed_steps);
     v.number(&mut s.used.deposed);
-    if let Some(DeposedGroup { group: g, is_blocked, static_is_loaded, renamed }) = optional(v, &mut s.deposed.0) {
+    if let Some(DeposedGroup { group: g, is_blocked, renamed }) = optional(v, &mut s.deposed.0) {
         group(v, g, config);
         subscriptions_of(v, g);
         v.flag(is_blocked);
-        v.flag(static_is_loaded);
         v.set(renamed);
     }
     if let Some(DeposedOffsets { offsets, epochs, unstable }) = optional(v, &mut s.deposed_offsets.0) {

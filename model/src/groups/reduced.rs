@@ -3,7 +3,7 @@
 //! The search takes the model's own steps. `specs/decisions/0015-reduction.md` has the argument. It needs
 //! all rules and a bound without `deposed`, and a change to the model must keep these facts true:
 //!
-//! - **Budgets** only allow steps, and recovery needs none. The exception is whether a classic group has failed over.
+//! - **Budgets** only allow steps, and recovery needs none.
 //! - **A failover** of a KIP-848 group without uncommitted batches changes nothing. What a client does while the
 //!   coordinator loads, it can also do before the failover or after the loading.
 //! - **With KIP-848,** a member's epochs are compared only with 0, with each other and with the target epoch. Its next
@@ -73,7 +73,6 @@ impl<const M: usize, const P: usize> Reduction<StateOf<M, P>, Action> for Groups
             group.offsets.iter_mut().filter(|o| o.offset <= 1).for_each(|o| (o.by, o.epoch) = (0, 0));
         });
         if !config.consumer {
-            kept.used.failovers = state.used.failovers;
             count_generations_from(self.lasting(state).epoch, kept);
         }
         if !self.may_fail_over(state) {

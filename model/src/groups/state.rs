@@ -175,6 +175,9 @@ pub struct GroupOf<const M: usize, const P: usize> {
     pub replaced: Set,
     /// The committed offsets, by partition.
     pub offsets: [Committed; P],
+    /// Classic: the number of generations after `epoch` that have begun, but whose assignments were not stored. The
+    /// next generation skips their numbers.
+    pub skipped: u8,
 }
 
 impl<const M: usize, const P: usize> GroupOf<M, P> {
@@ -338,10 +341,8 @@ pub struct BatchOf<const M: usize, const P: usize> {
 pub struct DeposedGroup<const M: usize, const P: usize> {
     /// The group in its memory, without the offsets.
     pub group: GroupOf<M, P>,
-    /// Whether it has a batch that it will never commit, and that an assignment must wait for.
+    /// Whether it has a batch that it will never commit, and that a generation or an assignment must wait for.
     pub is_blocked: bool,
-    /// See [`StateOf::static_is_loaded`].
-    pub static_is_loaded: bool,
     /// Classic: the clients that have got a new member id from a successor.
     pub renamed: Set,
 }
@@ -409,7 +410,8 @@ pub struct StateOf<const M: usize, const P: usize> {
     pub cooperative: bool,
     /// A parameter: whether the members' subscriptions can differ, in topics or in owned partitions.
     pub has_subscriptions: bool,
-    /// Classic: whether the static member's id and the generation are still those that the coordinator has loaded.
+    /// Always false. The field was released, and no step uses it.
+    #[doc(hidden)]
     pub static_is_loaded: bool,
     /// A deposed coordinator's group, while the bound allows that coordinator another step.
     pub deposed: Deposed<DeposedGroup<M, P>>,
@@ -450,7 +452,7 @@ macro_rules! default {
 }
 
 default!(MemberOf<P>: present epoch previous status assigned revoking away joined synced unsubscribed claimed; since);
-default!(GroupOf<M, P>: phase initial epoch target_epoch leader replaced; target members partition_epoch offsets);
+default!(GroupOf<M, P>: phase initial epoch target_epoch leader replaced skipped; target members partition_epoch offsets);
 default!(ClientOf<P>: stage epoch owned given list resumed cleared reply late unsubscribed resubscribes revoking; positions);
 default!(BatchOf<M, P>: group assigns returns loaded;);
 default!(DeposedOffsets<M, P>: unstable; offsets epochs);

@@ -22,7 +22,7 @@ pub(crate) use deposed::deposed_can_act;
 pub use offsets::accepts;
 pub(crate) use offsets::{check_offset, store_offsets};
 #[doc(hidden)]
-pub use {assignor::fits, consumer::reported, deposed::deposed_view, request::request};
+pub use {consumer::reported, deposed::deposed_view, request::request};
 
 /// Takes a step. None if the action is impossible or changes nothing.
 pub fn step<const M: usize, const P: usize>(
@@ -179,7 +179,7 @@ fn replicate<const M: usize, const P: usize>(state: &mut StateOf<M, P>, config: 
         classic::stabilise(state, &batch.group, config);
     }
     if let Some(member) = batch.returns.checked_sub(1) {
-        classic::end_join(state, member);
+        classic::end_join(state, member, config);
     }
     Some(())
 }
@@ -213,9 +213,6 @@ fn fail_over<const M: usize, const P: usize>(state: &mut StateOf<M, P>, keep: u8
         state.committed = GroupOf::default();
     }
     state.group = *state.last();
-    // Without a dynamic client, no generation begins that the static member has not joined.
-    let may_be_absent = !config.consumer && (1..config.members).contains(&config.instances);
-    state.static_is_loaded = may_be_absent && holder(&state.group, 0, config).is_some();
     state.used.failovers += 1;
     Some(())
 }
@@ -269,10 +266,6 @@ fn arrive<const M: usize, const P: usize>(
                 append(state, group, false, config)?;
             }
             Some(())
-        }
-        RequestKind::Sync if classic::removes_leader(state, member, request, config) => {
-            classic::remove(state, member);
-            classic::after_removal(state, false, config)
         }
         RequestKind::Sync => {
             let waited = state.group.member(member).synced;
@@ -342,7 +335,7 @@ pub fn choices<const M: usize, const P: usize>(state: &StateOf<M, P>, action: &A
             }
         }
         Some(Request { kind: RequestKind::Sync, epoch, set, target, .. })
-            if classic::check_sync(state, member, epoch, set, config) == Ok(true) =>
+            if classic::check_sync(state, member, epoch, config) == Ok(true) =>
         {
             let is_chosen = state.has_subscriptions && matches!(action, Action::Arrive { .. });
             if is_chosen { vec![target] } else { assignor::assignments(&state.group, set, config) }

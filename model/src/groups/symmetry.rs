@@ -33,14 +33,14 @@ pub fn symmetric<const M: usize, const P: usize>(state: &StateOf<M, P>, config: 
         used,
         cooperative: _,
         has_subscriptions,
-        static_is_loaded,
+        static_is_loaded: _,
         deposed,
         deposed_offsets,
         stale_read,
         deposed_steps: _,
         loads_uncommitted: _,
     } = state;
-    let flags = of([*loaded, *twice, *went_back, *stolen, *regressed, *static_is_loaded, *stale_read].map(u8::from));
+    let flags = of([*loaded, *twice, *went_back, *stolen, *regressed, *stale_read].map(u8::from));
     let Used {
         joins,
         leaves,
@@ -143,8 +143,9 @@ impl<const M: usize, const P: usize> Table<'_, M, P> {
             partition_epoch,
             replaced,
             ref offsets,
+            skipped,
         } = *group;
-        self.whole = self.whole.with(of([phase as u8, initial.into(), epoch, target_epoch, leader]), batch);
+        self.whole = self.whole.with(of([phase as u8, initial.into(), epoch, target_epoch, leader, skipped]), batch);
         let partitions = 0..P.min(self.config.partitions as usize);
         for p in partitions.clone() {
             let Committed { offset, epoch, by: _ } = offsets[p];
@@ -201,10 +202,10 @@ impl<const M: usize, const P: usize> Table<'_, M, P> {
     }
 
     fn add_deposed_group(&mut self, memory: &DeposedGroup<M, P>) {
-        let DeposedGroup { group, is_blocked, static_is_loaded, renamed } = memory;
+        let DeposedGroup { group, is_blocked, renamed } = memory;
         // This table has no room for a fifth version, so the version gets a table of its own.
         let mut own = Table { columns: [0; P], cells: [[0; P]; M], ..*self };
-        own.add_group(group, append(1, [*is_blocked, *static_is_loaded]));
+        own.add_group(group, append(1, [*is_blocked]));
         self.whole = own.whole;
         self.columns = std::array::from_fn(|p| mix(self.columns[p], own.columns[p]));
         for (m, member) in group.members.iter().enumerate() {

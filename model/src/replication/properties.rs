@@ -60,7 +60,7 @@ const OF_LEADERS: [Invariant; 6] = [
 pub fn is_guaranteed<L: Log>(invariant: Invariant, state: &State<L>, config: &Config) -> bool {
     let used = &state.used;
     let survives = config.elr && used.crashes < used.min_isr;
-    // Cancelling a reassignment may remove copies that min.insync.replicas counted on.
+    // A reassignment or its cancellation may remove copies that min.insync.replicas counted on.
     let copies_kept = used.reverted == 0 || used.lossy == 0;
     match invariant {
         Invariant::LeaderCompleteness

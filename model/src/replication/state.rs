@@ -301,8 +301,7 @@ pub struct Used {
     pub configures: u32,
     /// The smallest min.insync.replicas in effect so far.
     pub min_isr: u32,
-    /// 1 if a reassignment was cancelled while the ISR, not counting the added replicas, was below min.insync.replicas.
-    /// Otherwise 0.
+    /// 1 if a cancellation or a move has removed replicas, and left the ISR below min.insync.replicas. Otherwise 0.
     pub reverted: u32,
     /// Number of retried batches.
     pub resends: u32,

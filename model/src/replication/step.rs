@@ -24,6 +24,8 @@ pub use controller::switch_elr;
 pub use controller::{Departure, departed, electable};
 pub use fetch::{compared_epoch, fetch_verdict, fetched_outcome, parked_response, read_late};
 pub use leader::high_watermark_limit;
+#[doc(hidden)]
+pub use reassign::is_move;
 pub use reassign::{keeps_leader, reassigned};
 
 use super::action::{Action, Config, Refusal};

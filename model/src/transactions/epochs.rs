@@ -71,15 +71,13 @@ impl Coordinator {
     /// The epoch that a request counts as. None if the coordinator does not know its producer id. `ends` says that the
     /// request is an EndTxn.
     fn epoch_of(&self, producer: Producer, ends: bool) -> Option<i32> {
-        let Entry { producer: current, next_id, .. } = self.entry;
+        let current = self.entry.producer;
         if producer.id != current.id {
             // The last epoch of the replaced id comes just before the first one of the new id.
             return (ends && guards::raises(self.rules, self.older) && self.has_replaced(producer)).then_some(-1);
         }
-        // If the coordinator has aborted the last epoch's transaction, the producer's own abort looks like a retry. Its
-        // response would have the largest epoch (KAFKA-20090).
-        let used_up = current.epoch == self.max_epoch && (producer == current || next_id.is_none());
-        Some(if used_up && self.rules.holds(Rule::TxnLastEpoch) { STALE } else { producer.epoch.into() })
+        let is_reserved = producer == current && current.epoch == self.max_epoch;
+        Some(if is_reserved && self.rules.holds(Rule::TxnLastEpoch) { STALE } else { producer.epoch.into() })
     }
 
     /// The error for [`Reply::Fenced`], for any request but InitProducerId.
@@ -154,8 +152,16 @@ impl Coordinator {
 
     /// EndTxn.
     pub fn end(&self, producer: Producer, commit: bool) -> (Reply, Entry) {
-        let end = |epoch| guards::end(self.rules, self.entry.stored(), epoch, commit, self.older);
-        let (reply, mut next) = self.after(self.epoch_of(producer, true).map_or(Reply::Fenced, end));
+        let stored = self.entry.stored();
+        let end = |epoch| guards::end(self.rules, stored, epoch, commit, self.older);
+        let mut reply = self.epoch_of(producer, true).map_or(Reply::Fenced, end);
+        // If the coordinator has aborted the last epoch's transaction, the producer's own abort looks like a retry, whose
+        // response would have the largest epoch (KAFKA-20090). It counts as a new abort, which replaces the producer id.
+        let is_used_up = !commit && self.entry.producer.epoch == self.max_epoch;
+        if reply == Reply::Repeats && is_used_up && self.rules.holds(Rule::TxnLastEpoch) {
+            reply = Reply::Stores(Stored { phase: Phase::PrepareAbort, ..stored });
+        }
+        let (reply, mut next) = self.after(reply);
         let uses_up = matches!(reply, Reply::Stores(_)) && next.producer.epoch == self.max_epoch;
         if uses_up && self.rules.holds(Rule::TxnEndNewId) {
             next.next_id = Some(self.unused_id);

@@ -12,7 +12,6 @@ const RULES: &[(&str, Rule)] = &[
     ("model.refused-epoch", Rule::AlterPartitionRefusedEpoch),
     ("model.keeps-proposal", Rule::IsrKeepsProposal),
     ("model.config-is-an-epoch", Rule::ConfigNewPartitionEpoch),
-    ("model.waits-for-all-that-stay", Rule::ReassignmentInSync),
     ("model.consumer-compares-epochs", Rule::ConsumerCommonEpoch),
 ];
 

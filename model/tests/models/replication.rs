@@ -484,7 +484,7 @@ fn cancelling_a_reassignment_also_removes_copies_outside_the_isr() {
         AlterPartition LearnIsr Produce Respond Fetched Fetch{follower:2 Receive HighWatermark Ack Fence{broker:2 \
         Reassign{target:None Apply{broker:2";
     for elr in [true, false] {
-        let model = Replication::new(Bound { brokers: 2, spares: 1, elr, fences: 2, reassigns: 2, ..BASE });
+        let model = Replication::new(Bound { brokers: 2, spares: 2, elr, fences: 2, reassigns: 2, ..BASE });
         let mut state = model.init_states().remove(0);
         for wanted in path.split(' ') {
             let mut actions = Vec::new();
@@ -493,6 +493,6 @@ fn cancelling_a_reassignment_also_removes_copies_outside_the_isr() {
             state = actions.iter().rev().find_map(|action| model.whole_step(&state, *action)).expect(wanted);
             assert_eq!(violations(&state, &model.config), [], "after {wanted}");
         }
-        assert_eq!(Vec::from_iter(state.brokers.iter().map(|broker| broker.log.end())), [1, 0, 0]);
+        assert_eq!(Vec::from_iter(state.brokers.iter().map(|broker| broker.log.end())), [1, 0, 0, 0]);
     }
 }

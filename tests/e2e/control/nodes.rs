@@ -155,6 +155,28 @@ async fn a_jump_expires_what_is_due_and_nothing_else() {
 }
 
 #[tokio::test]
+async fn a_log_is_compacted_as_if_the_time_of_a_jump_had_passed() {
+    let settings =
+        ["log.cleanup.policy=compact", "log.cleaner.backoff.ms=10", "log.cleaner.min.compaction.lag.ms=60000"];
+    let flags = Vec::from_iter(settings.into_iter().flat_map(|setting| ["-c", setting]).chain(["--topic", "t"]));
+    let kafka = Controlled::broker(&flags);
+    let client = connect(&kafka).await;
+    let put = async |key: &'static str| {
+        let now = UNIX_EPOCH.elapsed().unwrap().as_millis() as i64;
+        let batch = batch::build(&[(Some(key.into()), Some("value".into()), now)], -1, -1, -1);
+        client.produce_batch("t", 0, Acks::All, batch).await.unwrap();
+    };
+    kafka.wait(json!({"until": "leader", "topic": "t"}));
+    put("old").await;
+    put("old").await;
+
+    kafka.fault(json!({"kind": "jump", "ms": 8 * 24 * HOUR_MS}));
+    put("new").await;
+    put("new").await;
+    eventually(async || stored(&kafka) == 3).await;
+}
+
+#[tokio::test]
 async fn a_reset_ends_faults_and_empties_topics_but_reuses_no_producer_id() {
     for kafka in on_both_disks(&tempfile::tempdir().unwrap()) {
         let mut ids = Vec::new();

@@ -7,10 +7,12 @@ use bellwether_broker::Config;
 use bellwether_client::{Acks, Protocol, ResponseError};
 use bellwether_control::{Local, Recorder, Requests, Target};
 use bellwether_trace::{Event, TopicPartition};
+use bellwether_wire::batch::build;
 use serde_json::{Value, json};
 
 use super::Controlled;
 use super::application::{Application, LONG, attempt, batch, cluster, each};
+use super::client::{Client, by_partition, produce};
 use crate::common::assert_valid;
 
 #[track_caller]
@@ -92,45 +94,40 @@ fn a_broker_without_a_rule_fails_until_the_next_reset() {
     good_verdict(&kafka);
 }
 
-/// Sends the batch of one record with this sequence number to `t`, once.
-fn send_sequence(kafka: &Controlled, producer: i64, sequence: i32) -> Result<(), Option<ResponseError>> {
-    let app = Application::new(kafka, "app");
-    let batch = bellwether_wire::batch::build(&[(None, None, -1)], producer, 0, sequence);
-    app.runtime.block_on(attempt(&app.client, "t", 0, Acks::All, batch)).map_err(|error| error.broker_error())
+/// Sends batches of one record to `t`, each once and over one connection. Returns their errors.
+fn send_sequences<const N: usize>(kafka: &Controlled, sequences: [i32; N]) -> [Option<ResponseError>; N] {
+    kafka.wait(json!({"until": "leader", "topic": "t"}));
+    let mut connection = Client::connect(&kafka.bootstrap);
+    sequences.map(|sequence| {
+        let mut request = produce(&[0]);
+        request.topic_data[0].partition_data[0].records = Some(build(&[(None, None, -1)], 7, 0, sequence));
+        let (_, code) = by_partition(&connection.call(9, request), "error_code")[0];
+        ResponseError::try_from_code(code as i16)
+    })
+}
+
+fn refuse_once(kafka: &Controlled, error: &str) {
+    kafka.fault(json!({"kind": "error", "api": "Produce", "error": error, "times": 1}));
 }
 
 #[test]
-fn an_empty_log_takes_a_later_batch_only_from_a_producer_that_outlived_a_reset() {
+fn no_batch_overtakes_a_first_batch_that_will_be_retried() {
     let kafka = cluster(1, LONG, "--verify --topic t");
-    let new_producer = || {
-        kafka.wait(json!({"until": "leader", "topic": "t"}));
-        let app = Application::new(&kafka, "app");
-        app.runtime.block_on(app.client.init_producer_id()).unwrap().0
-    };
-    let refused = Err(Some(ResponseError::OutOfOrderSequenceNumber));
-    let old = new_producer();
-    assert_eq!([1, 0, 1].map(|sequence| send_sequence(&kafka, old, sequence)), [refused, Ok(()), Ok(())]);
+    refuse_once(&kafka, "NOT_ENOUGH_REPLICAS");
+    let errors = [Some(ResponseError::NotEnoughReplicas), Some(ResponseError::OutOfOrderSequenceNumber), None, None];
+    assert_eq!(send_sequences(&kafka, [0, 1, 0, 1]), errors);
     good_verdict(&kafka);
+}
+
+#[test]
+fn an_empty_log_takes_a_later_batch_if_the_earlier_ones_are_gone_for_good() {
+    let kafka = cluster(1, LONG, "--verify --topic t");
+    refuse_once(&kafka, "MESSAGE_TOO_LARGE");
+    assert_eq!(send_sequences(&kafka, [0, 1]), [Some(ResponseError::MessageTooLarge), None]);
+    good_verdict(&kafka);
+
     kafka.post("/reset", json!({}));
-    assert_eq!(send_sequence(&kafka, new_producer(), 1), refused);
-    assert_eq!([2, 2, 3, 5].map(|sequence| send_sequence(&kafka, old, sequence)), [Ok(()), Ok(()), Ok(()), refused]);
-    good_verdict(&kafka);
-}
-
-#[test]
-fn an_empty_log_takes_a_later_batch_from_a_producer_that_outlived_a_topic_of_its_name() {
-    let kafka = cluster(1, LONG, "--verify --topic t");
-    let app = Application::new(&kafka, "app");
-    let new_producer = || {
-        kafka.wait(json!({"until": "leader", "topic": "t"}));
-        app.runtime.block_on(app.client.init_producer_id()).unwrap().0
-    };
-    let old = new_producer();
-    send_sequence(&kafka, old, 0).unwrap();
-    app.runtime.block_on(app.client.delete_topic("t")).unwrap();
-    kafka.post("/topics", json!({"name": "t"}));
-    assert_eq!(send_sequence(&kafka, new_producer(), 1), Err(Some(ResponseError::OutOfOrderSequenceNumber)));
-    assert_eq!([1, 2].map(|sequence| send_sequence(&kafka, old, sequence)), [Ok(()), Ok(())]);
+    assert_eq!(send_sequences(&kafka, [2, 2, 3, 5]), [None, None, None, Some(ResponseError::OutOfOrderSequenceNumber)]);
     good_verdict(&kafka);
 }
 
@@ -159,8 +156,8 @@ fn the_model_explains_a_cluster_whose_eligible_leader_replicas_are_switched() {
 fn a_verdict_notices_that_the_first_batch_of_a_producer_is_lost() {
     let rule = bellwether_trace::Rule::IdempotenceFirstSequence.id();
     let kafka = cluster(1, LONG, &format!("--verify --topic t --mutant {rule}"));
-    kafka.wait(json!({"until": "leader", "topic": "t"}));
-    send_sequence(&kafka, 1, 1).unwrap();
+    refuse_once(&kafka, "NOT_ENOUGH_REPLICAS");
+    assert_eq!(send_sequences(&kafka, [0, 1]), [Some(ResponseError::NotEnoughReplicas), None]);
     let verdict = kafka.get("/verdict");
     assert_eq!((&verdict["ok"], each(&verdict["violations"], "/id")), (&json!(false), json!([rule])), "{verdict}");
     assert!(verdict["summary"].as_str().unwrap().contains("producer.keeps-first"), "{verdict}");

@@ -1,5 +1,7 @@
-//! Warnings about faults that were never applied, and about waits that checked nothing.
+//! Warnings about faults that were never applied, waits that checked nothing, and requests that are too old.
 
+use std::io::{Read as _, Write as _};
+use std::net::TcpStream;
 use std::process::Command;
 
 use bellwether_client::{Acks, Protocol};
@@ -56,6 +58,20 @@ fn the_broker_and_the_proxy_log_such_faults_when_they_stop() {
         let log = kafka.finish();
         assert!(log.contains(MISSPELT) && log.matches("was never applied").count() == 1, "{log}");
     }
+}
+
+#[test]
+fn the_broker_warns_once_of_a_version_that_kafka_has_removed() {
+    let kafka = Controlled::run(Command::new(BELLWETHER).args(["broker", "--topic", "t"]).env_remove("RUST_LOG"));
+    // The size, and a header of Fetch version 3 without a client id.
+    let old_fetch = [0, 0, 0, 10, 0, 1, 0, 3, 0, 0, 0, 1, 255, 255];
+    for _ in 0..2 {
+        let mut connection = TcpStream::connect(&kafka.bootstrap).unwrap();
+        connection.write_all(&old_fetch).unwrap();
+        assert_eq!(connection.read(&mut [0]).unwrap(), 0, "the connection is closed");
+    }
+    let log = kafka.finish();
+    assert_eq!(log.matches("Fetch version 3, which Apache Kafka 4.0 has removed").count(), 1, "{log}");
 }
 
 #[test]

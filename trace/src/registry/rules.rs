@@ -99,7 +99,8 @@ registry! {
         /// A broker in controlled shutdown leaves every ISR and leads nothing. Without eligible leader replicas, it
         /// stays in an ISR of which it is the last member.
         ShutdownLeavesIsr = "shutdown.leaves-isr", Judge::Model, "KIP-841, BrokerHeartbeatManager.java";
-        /// A reassignment removes replicas only when every replica that stays is in the ISR.
+        /// A reassignment that lowers the replication factor removes replicas only when every replica that stays is in
+        /// the ISR.
         ReassignmentInSync = "reassignment.in-sync", Judge::Model, "KIP-455, PartitionReassignmentReplicas.java";
         /// Whenever a replica is removed, a new leader epoch starts, even if the leader stays the same.
         ReassignmentNewEpoch = "reassignment.new-epoch", Judge::Model, "KIP-455, PartitionChangeBuilder.java";
@@ -135,7 +136,8 @@ registry! {
         /// If the leader knows a producer, it appends a batch only if the sequence number continues that producer's
         /// previous batch.
         IdempotenceSequence = "idempotence.sequence", Judge::Model, "KIP-98, ProducerAppendInfo.java";
-        /// A log that has never held a record accepts only a batch with sequence number 0 from an idempotent producer.
+        /// A log that has never held a record refuses an idempotent producer's later batches until that producer has
+        /// retried its first.
         IdempotenceFirstSequence = "idempotence.first-sequence", Judge::Model, "KAFKA-15591, ProducerAppendInfo.java";
         /// A leader remembers as many batches of a producer as the producer may have in flight: five.
         IdempotenceLastFive = "idempotence.last-five", Judge::Model, "KAFKA-5494, ProducerStateEntry.java";
@@ -208,9 +210,9 @@ registry! {
         GroupSyncCommitted = "group.sync-committed", Judge::Model, "GroupMetadataManager.java, CoordinatorLoaderImpl.scala";
         /// The coordinator stores only the first assignment that it gets for a generation.
         GroupOneAssignment = "group.one-assignment", Judge::Model, "GroupMetadataManager.java";
-        /// After a change of coordinator, an assignment that names a client outside the group is refused with
-        /// ILLEGAL_GENERATION.
-        GroupSyncMembers = "group.sync-members", Judge::Model, "GroupMetadataManager.java";
+        /// The coordinator stores the number of a generation before it tells any member, and no later coordinator uses
+        /// that number again.
+        GroupStoreGeneration = "group.store-generation", Judge::Model, "GroupMetadataManager.java";
         /// Dynamic members that have not joined when the rebalance times out are removed.
         GroupJoinDropsAbsent = "group.join-drops-absent", Judge::Model, "KIP-62, GroupMetadataManager.java";
         /// A static member that rejoins with a new member id, while the group waits for the leader's assignment, starts
@@ -223,14 +225,8 @@ registry! {
         /// starts a rebalance.
         GroupChangedReturn = "group.changed-return", Judge::Model, "KAFKA-12759";
         /// If a member has missed a generation, its JoinGroup may claim to own only partitions that its previous
-        /// JoinGroup also listed. A deposed coordinator does not know the current generation, so it completes no JoinGroup.
+        /// JoinGroup also listed.
         GroupMissedGeneration = "group.missed-generation", Judge::Model, "KIP-345, KIP-429";
-        /// If a group's leader joined before a coordinator failover, its assignment must fit the members' JoinGroup
-        /// requests. Otherwise the coordinator removes the leader from the group.
-        GroupSyncFits = "group.sync-fits", Judge::Model, "KIP-429, GroupMetadataManager.java";
-        /// A static member that joined before a coordinator failover is removed if it misses the new coordinator's
-        /// first rebalance.
-        GroupFailoverDropsAbsent = "group.failover-drops-absent", Judge::Model, "KIP-345, GroupMetadataManager.java";
         /// In a cooperative rebalance, the leader does not assign a partition to a member while another member's
         /// JoinGroup lists that partition as owned.
         AssignmentWithholdOwned = "assignment.withhold-owned", Judge::ModelAlone, "KIP-429";

@@ -265,14 +265,9 @@ fn classic(group: &Group, event: &Event, rules: Rules) -> Checked {
         }
         Event::GroupGeneration(e) => {
             need(group.phase == Phase::Preparing, || "no rebalance is in progress".into())?;
-            let next = guards::next_generation(rules, group.epoch);
+            let next = guards::next_generation(rules, group.epoch.max(group.latest_generation));
             need(e.generation == next, || format!("the next generation is {next}"))?;
             need(ascending(&e.topics), || "topics must be sorted and unique".into())?;
-            let may_stay = |m: &Member| guards::may_stay_absent(rules, m.is_loaded && !group.has_rebalanced).is_ok();
-            if let Some((id, _)) = group.members.iter().find(|(_, m)| m.instance.is_some() && !m.joined && !may_stay(m))
-            {
-                return no(format!("{id} has not joined since the failover, and must be removed first"));
-            }
             let stays = group.members.iter().filter(|(_, m)| guards::stays(rules, m.joined, m.instance.is_some()));
             let due: Vec<&String> = stays.map(|(id, _)| id).collect();
             need(e.members.iter().eq(due.iter().copied()), || format!("the members that have joined are {due:?}"))

@@ -34,8 +34,6 @@ impl Group {
                     };
                     if let Some(before) = before {
                         member.given = before.given;
-                        member.is_loaded = e.joining == Joining::Back && before.replaces_loaded;
-                        member.replaces_loaded = before.is_loaded;
                     }
                 }
                 if e.joining == Joining::Waits && self.phase != Phase::Preparing {
@@ -56,7 +54,7 @@ impl Group {
                     member.joined = false;
                     member.lost_in_epoch.clear();
                 }
-                (self.has_assignment, self.has_rebalanced) = (false, true);
+                (self.has_assignment, self.latest_generation) = (false, 0);
                 self.topics = e.topics.iter().copied().collect();
                 self.phase = if e.members.is_empty() { Phase::Empty } else { Phase::Completing };
                 e.members.is_empty()
@@ -71,7 +69,6 @@ impl Group {
             }
             Event::GroupSync(e) if e.error == ErrorCode::None => {
                 self.has_assignment = true;
-                self.leader_is_loaded = self.members.get(&e.member).is_some_and(|m| m.is_loaded);
                 true
             }
             _ => false,

@@ -4,7 +4,9 @@ use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
 use bellwether_model::groups::guards;
 use bellwether_model::rules::{GuardResult, Rules};
-use bellwether_trace::{Event, GroupAssignment, GroupStable, OffsetFetch, Rule, TopicId, TopicPartition};
+use bellwether_trace::{
+    ErrorCode, Event, GroupAssignment, GroupJoined, GroupStable, OffsetFetch, Rule, TopicId, TopicPartition,
+};
 
 use super::super::partition::Reason;
 use super::check::{check, need};
@@ -29,6 +31,11 @@ pub(super) struct Coordinator {
     pub due: Vec<(String, Change)>,
     /// A leader's assignment among these changes. It has no members unless the trace shows them.
     pub syncs: Option<GroupAssignment>,
+    /// The group and the generation that the last step has begun. An append of that number follows, except in the traces
+    /// of earlier releases and of Kafka.
+    pub just_begun: Option<(String, i32)>,
+    /// By the end offset of its append: each generation whose number is stored, and whose members have not been told.
+    pub stored_generations: BTreeMap<i64, (String, i32)>,
     /// The group to restore if the append fails.
     pub before: Option<(String, Option<Group>)>,
     /// The high watermark on its node.
@@ -81,6 +88,11 @@ impl Coordinator {
         e.end == self.loaded_end && self.loaded_generations.get(&e.group) == Some(&e.generation)
     }
 
+    /// Whether the number of this generation is in the log, at the offset that the event names.
+    pub(super) fn has_stored(&self, e: &GroupJoined) -> bool {
+        self.stored_generations.get(&e.end).is_some_and(|(group, number)| (group, *number) == (&e.group, e.generation))
+    }
+
     /// The assignment that the coordinator has appended, and that takes effect in this step.
     pub(super) fn appended_assignment(&self, e: &GroupStable) -> Option<&GroupAssignment> {
         let (_, sync) = self.ends.iter().skip(1).find(|(end, _)| *end == e.end)?;
@@ -112,24 +124,32 @@ impl Coordinator {
             guard(rules, end, self.high_watermark).map_err(refused)
         };
         let group = event.group().and_then(|name| self.groups.get(name));
-        let refusal_of_strangers = guards::check_assignees(rules, self.has_failed_over, true).err();
         match event {
-            Event::GroupRefused { .. } if self.due.is_empty() => Err(Reason::new("no append was pending")),
+            Event::GroupRefused { .. } if self.due.is_empty() && self.just_begun.is_none() => {
+                Err(Reason::new("no append was pending"))
+            }
             Event::GroupRefused { .. } => Ok(()),
             Event::GroupOwners(e) => owners::check_loaded(&self.groups, &self.adopted, e),
             Event::GroupAssign(e) => {
                 let is_due = self.syncs.as_ref().is_some_and(|sync| sync.members.is_empty());
                 need(is_due, || "it must directly follow the leader's `group-sync`".into())?;
-                need(guards::may_assign(rules, group.is_some_and(|g| g.leader_is_loaded), !e.unfit).is_ok(), || {
-                    "the assignment does not fit the subscriptions, and may be from a lost generation".into()
-                })?;
-                owners::check_assignment(group, &e.assignment, refusal_of_strangers.is_none())
+                // Kafka and our broker ignore the share of a client that is not a member.
+                owners::check_assignment(group, &e.assignment, true)
             }
-            // A refused SyncGroup does not show its assignment, which may have named a client outside the group.
+            // After a failover, the release 7521fc7 refuses an assignment that names a client outside the group.
             Event::GroupSync(e)
-                if Some(e.error) == refusal_of_strangers && group.is_some_and(|g| g.awaits(e, rules)) =>
+                if e.error == ErrorCode::IllegalGeneration
+                    && self.has_failed_over
+                    && group.is_some_and(|g| g.awaits(e, rules)) =>
             {
                 Ok(())
+            }
+            Event::GroupJoined(e) if self.has_stored(e) => committed(guards::may_reply, e.end),
+            Event::GroupJoined(e) => {
+                let is_new = self.just_begun.as_ref() == Some(&(e.group.clone(), e.generation));
+                need(is_new, || "no member is waiting for this generation".into())?;
+                guards::may_tell_generation(rules, false)
+                    .map_err(|rule| Reason::named(rule.id(), "the number of the generation is not in the log"))
             }
             Event::ShareGroup(_) if group.is_some() => Err(Reason::new("a group of another kind has this name")),
             Event::ShareGroup(_) => Ok(()),

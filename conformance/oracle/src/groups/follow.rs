@@ -15,6 +15,10 @@ impl Coordinator {
         end: i64,
         entry: Option<Entry>,
     ) -> Result<Vec<(String, Change)>, Reason> {
+        if let Some((group, number)) = self.just_begun.take().filter(|_| self.due.is_empty() && entry.is_none()) {
+            self.stored_generations.insert(end, (group.clone(), number));
+            self.due.push((group, Change::Generation(number)));
+        }
         let changes = self.changes_in(end - base, entry)?;
         self.before = None;
         let answered = self.ends.front().map_or(0, |(end, _)| *end);
@@ -56,6 +60,7 @@ impl Coordinator {
         while self.ends.get(1).is_some_and(|(next, _)| *next <= end) {
             self.ends.pop_front();
         }
+        self.stored_generations.retain(|stored_end, _| *stored_end > end);
         // A SyncGroup cannot get a second response.
         if let Some(first) = self.ends.front_mut() {
             first.1 = None;
@@ -64,6 +69,10 @@ impl Coordinator {
 
     /// Applies an allowed step.
     pub(super) fn follow(&mut self, event: &Event) {
+        self.just_begun = match event {
+            Event::GroupGeneration(e) if !e.members.is_empty() => Some((e.group.clone(), e.generation)),
+            _ => None,
+        };
         let Some(name) = event.group().map(str::to_owned) else {
             match event {
                 Event::GroupRefused { .. } => {
@@ -94,6 +103,8 @@ impl Coordinator {
             }
             Event::OffsetFetch(e) => self.shown(e.end),
             Event::StableFetch(_) => {}
+            Event::GroupJoined(e) if self.has_stored(e) => self.answered(e.end),
+            Event::GroupJoined(_) => {}
             Event::ShareGroup(_) => self.due.push((name, Change::Share)),
             Event::GroupAssign(e) => {
                 if let (Some((_, Change::Classic { assignment, .. })), Some(sync)) =
@@ -118,7 +129,9 @@ impl Coordinator {
                 let (generation, topics) = (e.generation, e.topics.iter().copied().collect());
                 // The remaining members keep their partitions until the rebalance.
                 let assignment = self.groups.get(&name).map(Group::assignment).unwrap_or_default();
-                self.at_once(name, Change::Classic { generation, members, assignment, topics, unsettled: true });
+                let group =
+                    Change::Classic { generation, latest_generation: 0, members, assignment, topics, unsettled: true };
+                self.at_once(name, group);
             }
             Event::GroupRemove(e) if self.groups.get(&name).is_some_and(|g| g.consumer) => {
                 self.due.push((name.clone(), Change::Removed(e.members.clone())));

@@ -28,8 +28,13 @@ impl Coordinators {
         }
         let broker = partition.names.replica(node).filter(|b| partition.state.leads(*b));
         let view = broker.and_then(|b| Some((partition.state.broker(b)?, partition.state.view(b)?)));
-        let view = view.filter(|(_, view)| i64::from(view.leader_epoch) == i64::from(load.leader_epoch));
-        let Some((broker, _)) = view else {
+        // A reassignment may have begun further epochs during the load.
+        let has_led = |epoch| self.led.contains(&(node, epoch));
+        let view = view.and_then(|(broker, view)| Some((broker, i32::try_from(view.leader_epoch).ok()?)));
+        let view = view.filter(|(_, now)| {
+            *now == load.leader_epoch || *now > load.leader_epoch && (load.leader_epoch..*now).all(has_led)
+        });
+        let Some((broker, leader_epoch)) = view else {
             // The node may have been the leader when it started loading.
             if self.led.contains(&(node, load.leader_epoch)) {
                 self.nodes.insert(
@@ -58,8 +63,6 @@ impl Coordinators {
         let aborted = Group { implied: true, ..Group::default() };
         groups.retain(|name, group| *group != aborted || load.groups.binary_search_by(|g| g.group.cmp(name)).is_ok());
         compare(&groups, load, deleted, self.rules)?;
-        let classic = groups.values_mut().filter(|group| !group.consumer);
-        classic.flat_map(|group| group.members.values_mut()).for_each(|member| member.is_loaded = true);
         let mut open: BTreeMap<i64, BTreeSet<String>> = BTreeMap::new();
         for (name, group) in &groups {
             group.pending.all().for_each(|(_, producer)| _ = open.entry(producer).or_default().insert(name.clone()));
@@ -71,7 +74,7 @@ impl Coordinators {
             loaded_end: log_end,
             loaded_generations,
             has_failed_over: load.leader_epoch > 0,
-            leader_epoch: load.leader_epoch,
+            leader_epoch,
             undisputed: high_watermark,
             adopted,
             loaded_open: partition.names.replica(node).is_some_and(|here| !partition.ledger.view(here).open.is_empty()),

@@ -97,7 +97,15 @@ impl Coordinators {
                 let changes = serving(&mut self.nodes, node, self.rules)?.appended(base_offset, end, entry)?;
                 self.log.append(base_offset, Position { end, leader_epoch }, changes);
             }
-            Event::Apply { state, .. } if state.leader == Some(node) => _ = self.led.insert((node, state.leader_epoch)),
+            Event::Apply { state, .. } if state.leader == Some(node) => {
+                self.led.insert((node, state.leader_epoch));
+                // A coordinator may outlast a reassignment that leaves its node the leader.
+                if let Some(coordinator) = self.nodes.get_mut(&node)
+                    && coordinator.leader_epoch.checked_add(1) == Some(state.leader_epoch)
+                {
+                    coordinator.leader_epoch = state.leader_epoch;
+                }
+            }
             Event::HighWatermark { high_watermark, .. } => self.commit(partition, node, *high_watermark),
             _ => {}
         }

@@ -28,10 +28,6 @@ pub(super) struct Member {
     pub inherited: BTreeSet<TopicPartition>,
     /// Classic: whether its JoinGroup is waiting for a response.
     pub joined: bool,
-    /// Classic: whether an earlier coordinator gave out its id.
-    pub is_loaded: bool,
-    /// Classic: the same of the id that it has replaced, which returns if the new one cannot be stored.
-    pub replaces_loaded: bool,
     /// Classic: its partitions in the last assignment that took effect, ascending, as far as the trace shows them.
     pub given: Vec<TopicPartition>,
     /// The partitions that it was given in its current epoch or generation, and no longer has. With all rules, there
@@ -76,10 +72,8 @@ pub(super) struct Group {
     pub owes_rebalance: Option<bool>,
     /// Classic: whether the coordinator has accepted an assignment for this generation.
     pub has_assignment: bool,
-    /// Classic: whether the sender of that assignment has its id from an earlier coordinator.
-    pub leader_is_loaded: bool,
-    /// Classic: whether this coordinator has begun a generation.
-    pub has_rebalanced: bool,
+    /// Classic: the number of a generation after `epoch` that has begun without a stored assignment; 0 for none.
+    pub latest_generation: i32,
     /// The change of subscription that the group's next event must carry out.
     pub subscribing: Option<GroupSubscribe>,
     /// The topics that members subscribe to, as far as known.
@@ -98,12 +92,15 @@ pub(super) enum Change {
     /// A classic group as stored.
     Classic {
         generation: i32,
+        latest_generation: i32,
         members: Vec<(String, Option<String>)>,
         assignment: Vec<Target>,
         topics: BTreeSet<TopicId>,
         /// The group was converted from KIP-848, so any coordinator that has it must begin a rebalance.
         unsettled: bool,
     },
+    /// The number of a classic group's new generation. The record repeats the rest of the stored group.
+    Generation(i32),
     /// A member of a KIP-848 group, possibly replacing another one.
     Member {
         member: String,
@@ -147,13 +144,14 @@ impl Change {
             Change::Offsets { offsets, .. } => i64::try_from(offsets.len()).ok(),
             Change::Forgotten(partitions) => i64::try_from(partitions.len()).ok(),
             Change::Deleted(records) => Some(*records),
+            Change::Generation(_) => Some(1),
             _ => None,
         }
     }
 
     /// Whether a coordinator has the change in memory before it is stored.
     pub(super) fn is_known_before(&self) -> bool {
-        matches!(self, Change::New | Change::Classic { .. } | Change::Upgraded { .. })
+        matches!(self, Change::New | Change::Classic { .. } | Change::Generation(_) | Change::Upgraded { .. })
     }
 }
 
@@ -176,11 +174,13 @@ pub(super) fn apply(groups: &mut Groups, name: &str, change: &Change) {
     match change {
         Change::Share => {}
         Change::New => *group = Group { offsets: std::mem::take(&mut group.offsets), ..Group::default() },
-        Change::Classic { generation, members, assignment, topics, unsettled } => {
+        Change::Generation(number) => (group.latest_generation, group.implied) = (*number, false),
+        Change::Classic { generation, latest_generation, members, assignment, topics, unsettled } => {
             let offsets = std::mem::take(&mut group.offsets);
             let phase = if members.is_empty() { Phase::Empty } else { Phase::Stable };
             let owes_rebalance = unsettled.then_some(false);
             *group = Group { epoch: *generation, phase, owes_rebalance, offsets, ..Group::default() };
+            group.latest_generation = *latest_generation;
             group.topics.clone_from(topics);
             for (member, instance) in members {
                 group.add(member, instance.clone());
@@ -346,6 +346,7 @@ impl Group {
     pub(super) fn stored(&self, assignment: Vec<Target>) -> Change {
         Change::Classic {
             generation: self.epoch,
+            latest_generation: self.latest_generation,
             members: self.members.iter().map(|(id, m)| (id.clone(), m.instance.clone())).collect(),
             assignment,
             topics: self.topics.clone(),

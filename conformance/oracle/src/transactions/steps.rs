@@ -124,6 +124,12 @@ impl Before<'_> {
                 need(e.partitions.is_sorted_by(|a, b| a < b), "partitions must be sorted and unique")?;
                 compare(self.add(e), &e.outcome)
             }
+            // The release 7521fc7 fences a producer once it has aborted the transaction of its last epoch.
+            Event::TxnEnd(TxnEnd { outcome: Refuses(TxnError::ProducerFenced), .. })
+                if self.state.is_some_and(|state| state.producer.epoch == i16::MAX && state.next_id.is_none()) =>
+            {
+                Ok(())
+            }
             Event::TxnEnd(e) => {
                 let due = self.end(e);
                 if let (Some(state), Some(Refuses(TxnError::InvalidTxnState)), Repeats) = (self.state, &due, &e.outcome)

@@ -52,10 +52,8 @@ impl Comparison {
         trace: &[Line],
     ) {
         let is_assigning = groups.as_ref().is_some_and(|(kafka, _)| kafka.state == "Assigning");
-        let last = responses.map(|all| all.get(&at.requests.len().wrapping_sub(1)).and_then(|response| response.error));
-        let is_refused = last.map(|error| error == Some(ResponseError::IllegalGeneration)) == [false, true];
         let is_preparing = groups.as_ref().is_some_and(|(kafka, _)| kafka.state == "PreparingRebalance");
-        let mut found = groups.and_then(|(kafka, ours)| match of_groups(at, kafka, &ours, is_refused)? {
+        let mut found = groups.and_then(|(kafka, ours)| match of_groups(at, kafka, &ours)? {
             other @ Difference::Other(..) => self.causes.of_groups(at, kafka, &ours).or(Some(other)),
             declared => Some(declared),
         });
@@ -143,6 +141,9 @@ pub fn parting(
         && after.members.values().all(|member| !member.is_joining);
     if has_other_timers || misses_replaced {
         Some("comparisons ended by broker.group-timers")
+    } else if begins_generation(before, after) && (at.is_held || at.refuses) {
+        // Only our members wait for a write.
+        Some("comparisons ended by broker.lost-generation")
     } else if matches!(input, Input::Topic(_, 0)) && (at.refuses || at.is_held || has_transaction()) {
         Some("comparisons ended by broker.offsets-of-deleted-topics")
     } else if before.state.ends_with("Rebalance") && after.is(Protocol::Consumer) {
@@ -154,6 +155,11 @@ pub fn parting(
     } else {
         None
     }
+}
+
+/// Whether a classic group has begun a generation with members.
+pub fn begins_generation(before: &View, after: &View) -> bool {
+    before.is(Protocol::Classic) && after.state == "CompletingRebalance" && after.epoch != before.epoch
 }
 
 /// Whether the last request is a static member's JoinGroup, with other topics than an earlier one.
@@ -172,8 +178,7 @@ pub fn lacks_rule(trace: &[Line]) -> bool {
     !outcome.lacking.is_empty()
 }
 
-/// `is_refused` says that only we have responded to the last request with ILLEGAL_GENERATION.
-fn of_groups(at: &Context, kafka: &View, ours: &Described, is_refused: bool) -> Option<Difference> {
+fn of_groups(at: &Context, kafka: &View, ours: &Described) -> Option<Difference> {
     let kind = match kafka.protocol {
         Some(Protocol::Classic) if kafka.state != "Empty" => "classic",
         Some(Protocol::Consumer) => "consumer",
@@ -184,19 +189,6 @@ fn of_groups(at: &Context, kafka: &View, ours: &Described, is_refused: bool) -> 
     let members = BTreeMap::from_iter(
         kafka.members.iter().map(|(id, m)| (member_id(id), Vec::from_iter(m.target.iter().copied().filter(exists)))),
     );
-    let syncs = at.has_sent && matches!(at.requests.last(), Some(Request { body: Body::Sync(_), .. }));
-    let is_removed = |id: String| members.contains_key(&id) && !ours.members.contains_key(&id);
-    if at.has_failed_over && syncs && at.requests.last().is_some_and(|sync| is_removed(member_id(&sync.from.member))) {
-        return Some(Difference::Declared("comparisons ended by broker.lost-generation"));
-    }
-    // A trace shows only those strangers that get partitions.
-    if let Some(Request { body: Body::Sync(sent), .. }) = at.requests.last().filter(|_| at.has_failed_over && syncs)
-        && sent.iter().any(|target| !kafka.members.contains_key(&target.member))
-        && ours.state == "CompletingRebalance"
-        && is_refused
-    {
-        return Some(Difference::Declared("comparisons ended by broker.group-owners"));
-    }
     let what = if kind != ours.kind {
         format!("the type is {kind}, and ours {}", ours.kind)
     } else if !members.keys().eq(ours.members.keys()) {

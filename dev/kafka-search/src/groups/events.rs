@@ -212,8 +212,7 @@ impl Change<'_> {
                     members.retain(|target| !target.partitions.is_empty());
                     members.sort_by(|a, b| a.member.cmp(&b.member));
                     let assignment = trace::GroupAssignment::new(GROUP.into(), value.generation, members);
-                    let mut assign = trace::GroupAssign::new(TP, assignment);
-                    assign.unfit = !subscriptions::fits(self.topics, after, &assign.assignment.members)?;
+                    let assign = trace::GroupAssign::new(TP, assignment);
                     events.extend([sync(from, ErrorCode::None), Event::GroupAssign(assign)]);
                 } else if from.epoch != after.epoch {
                     events.push(sync(from, ErrorCode::None));

@@ -7,7 +7,7 @@ use bellwether_model_tests::scenarios::replicas::Replicas;
 use bellwether_trace::{self as trace, Event, Invariant, Line, Producer, Status, TopicPartition};
 use bellwether_wire::coordinator::GroupRecord;
 
-use super::compare::lacks_rule;
+use super::compare::{begins_generation, lacks_rule};
 use super::events::{self, Change};
 use super::kafka::{Input, Turn};
 use super::log::{Log, Record};
@@ -28,6 +28,10 @@ pub struct Tracer {
     /// The first assignment that was appended in the current generation, or the one that was loaded.
     assignment: Option<trace::GroupStable>,
     loaded_end: i64,
+    /// The last generation that any coordinator has begun, since the group was last deleted.
+    latest_generation: i32,
+    /// Kafka has used the number of a lost generation again, which our core does not.
+    pub has_reused_generation: bool,
     /// A partition without an owner in a downgraded group that was loaded as stable.
     unread: Option<TopicPartition>,
 }
@@ -36,7 +40,17 @@ impl Tracer {
     /// Most events are fetches, and a third replica matters only in a failover.
     pub fn new(has_failover: bool) -> Tracer {
         let (replicas, lines) = Replicas::new(if has_failover { 3 } else { 2 });
-        Tracer { replicas, lines, cut: None, ends: BTreeMap::new(), assignment: None, loaded_end: 0, unread: None }
+        Tracer {
+            replicas,
+            lines,
+            cut: None,
+            ends: BTreeMap::new(),
+            assignment: None,
+            loaded_end: 0,
+            latest_generation: 0,
+            has_reused_generation: false,
+            unread: None,
+        }
     }
 
     /// Elects a leader with the log before this step. Returns the step at which its log ends, since it may have more.
@@ -122,6 +136,7 @@ impl Tracer {
             self.cut.get_or_insert((self.lines.len(), "traces cut at an upgrade that failed"));
         }
         self.add(change.events()?);
+        self.note_generation(turn);
         if at.refuses && !records.is_empty() {
             self.add([Event::GroupRefused { tp: TP }]);
             if before.is(Classic) && appending.is(Classic) {
@@ -138,6 +153,22 @@ impl Tracer {
         }
         self.responses(at, turn);
         Ok(())
+    }
+
+    /// Kafka never stores a generation before it tells the members. The trace shows that step only for a number that is
+    /// used again, or else every history would break `group.store-generation`.
+    fn note_generation(&mut self, Turn { before, appending, .. }: &Turn) {
+        if before.protocol.is_some() && appending.protocol.is_none() {
+            self.latest_generation = 0;
+        } else if before.is(Classic) && appending.is(Classic) && appending.epoch != before.epoch {
+            let is_reused = appending.epoch <= self.latest_generation;
+            self.latest_generation = appending.epoch;
+            self.has_reused_generation |= is_reused;
+            if is_reused && begins_generation(before, appending) {
+                let joined = trace::GroupJoined::new(TP, GROUP.into(), appending.epoch, self.replicas.end());
+                self.add([Event::GroupJoined(joined)]);
+            }
+        }
     }
 
     /// No transaction coordinator runs, so nothing verifies a transaction or decides on its marker.

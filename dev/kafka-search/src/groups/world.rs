@@ -29,7 +29,6 @@ pub struct Context {
     pub refuses: bool,
     /// The followers do not fetch.
     pub is_held: bool,
-    pub has_failed_over: bool,
     pub topics: Topics,
     /// All that have arrived. A request's index is its token.
     pub requests: Vec<Request>,
@@ -150,7 +149,7 @@ impl World<'_> {
                 }
                 let end = self.tracer.elect(&self.kafka.log, self.kafka.log.after_uncommitted(keep), self.is_loaded);
                 self.give(Input::Elect(end))?;
-                (self.is_loaded, self.has_failed, self.at.has_failed_over) = (false, false, true);
+                (self.is_loaded, self.has_failed) = (false, false);
             }
             Step::Load if !self.is_loaded => {
                 (self.is_loaded, self.loaded_at) = (true, self.at.now);
@@ -238,6 +237,9 @@ impl World<'_> {
         self.is_compared = false;
         let turns = self.kafka.give(&self.at, input)?;
         self.tracer.follow(&self.at, input, &turns, &self.kafka.log)?;
+        if self.tracer.has_reused_generation {
+            self.comparison.end(self.outcome, "comparisons ended by broker.lost-generation");
+        }
         for turn in turns {
             self.has_failed |=
                 self.at.refuses && !turn.records.is_empty() || turn.responses.iter().any(|(_, r)| r.is_retriable());

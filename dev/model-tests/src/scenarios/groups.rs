@@ -128,7 +128,12 @@ impl GroupCluster {
     /// Sends a request to the coordinator, in a version that supports member epochs.
     pub fn ask(&mut self, version: i16, request: GroupRequest) -> Option<GroupResponse> {
         let caller = self.next_caller(version);
+        let is_join = matches!(request, GroupRequest::Join(_));
         let token = self.coordinator().request(&caller, request);
+        // A new group's first generation begins in a step of its own.
+        if is_join {
+            self.pass(0);
+        }
         self.driver.response(token).cloned()
     }
 

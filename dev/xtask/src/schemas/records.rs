@@ -52,6 +52,9 @@ const OURS: &[(&str, &str, Renamed)] = &[
     ("ConsumerProtocolAssignment", "ConsumerAssignment", &[("assigned_partitions", "partitions")]),
 ];
 
+/// Optional tagged fields that Kafka lacks, each an int32: Kafka's name for the message, the field, and its tag.
+const ADDED: &[(&str, &str, &str)] = &[("GroupMetadataValue", "latest_generation", "latest_generation::TAG")];
+
 /// Code for one struct, whose fields are in variables of their names.
 struct Code {
     /// Takes the struct apart, or puts it together.
@@ -102,6 +105,15 @@ fn code(message: &Message<'_>, kafka: &str, fields: &Value, more: Option<&str>) 
         if name != "_" {
             names.push(name.to_owned());
         }
+    }
+    if let Some((_, name, tag)) = ADDED.iter().find(|(of, ..)| *of == kafka) {
+        let put =
+            format!("match {name} {{ Some(value) => w.tagged({tag}.into(), |w| w.i32(*value)), None => w.end() }}");
+        if end.replace(put).is_some() {
+            return Err(format!("{name} is not the only tagged field"));
+        }
+        let _ = write!(read, "let {name} = r.tagged({tag}.into(), Reader::i32)?;");
+        names.push((*name).to_owned());
     }
     let flexible = message.flexible != i16::MAX;
     let skip = if flexible && end.is_none() { "r.end()?;" } else { "" };

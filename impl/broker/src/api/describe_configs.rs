@@ -129,10 +129,9 @@ fn describe(
                 Ok(described.iter().map(|one| broker_entry(one, one.value(config), described)).collect())
             }
             Ok(_) => {
-                let logger = |(name, level)| {
+                let logger = |(name, level): (String, _)| {
                     let mut logger = DescribeConfigsResourceResult::default();
-                    (logger.name, logger.value) =
-                        (StrBytes::from_static_str(name), Some(StrBytes::from_static_str(level)));
+                    (logger.name, logger.value) = (name.into(), Some(StrBytes::from_static_str(level)));
                     logger.with_config_source(DYNAMIC_BROKER_LOGGER_CONFIG)
                 };
                 Ok(loggers::levels().into_iter().map(logger).collect())

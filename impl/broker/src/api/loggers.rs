@@ -13,6 +13,10 @@ const ROOT: &str = "root";
 /// The loggers that only pass their level on to those below them.
 const PARENTS: &[&str] = &[ROOT, "kafka", "org.apache.kafka"];
 
+/// Limits on the loggers that have no counterpart here, and that clients can therefore name freely.
+const MOST_LOGGERS: usize = 1_000;
+const LONGEST_NAME: usize = 250;
+
 /// Prefixes of this crate's log targets, each with the loggers of Kafka that stand for it. deviation[broker.loggers]
 const TARGETS: &[(&str, &[&str])] = &[
     ("access", &["kafka.authorizer.logger", "org.apache.kafka.metadata.authorizer.StandardAuthorizerData"]),
@@ -77,7 +81,7 @@ struct Loggers {
     /// The filter with which the process started, until the root's level is set.
     base: String,
     /// The other loggers that have a level of their own.
-    set: BTreeMap<&'static str, Level>,
+    set: BTreeMap<String, Level>,
     change: Change,
 }
 
@@ -96,9 +100,11 @@ pub fn install_loggers(level: tracing::Level, filter: String, change: Change) {
 }
 
 /// Each logger with its effective level.
-pub(crate) fn levels() -> Vec<(&'static str, &'static str)> {
+pub(crate) fn levels() -> Vec<(String, &'static str)> {
     let Some(log) = &*LOG.lock() else { return Vec::new() };
-    names().map(|name| (name, log.nearest(name).map_or(log.root, |(_, level)| level).0)).collect()
+    let others = log.set.keys().filter(|name| !is_known(name)).cloned();
+    let level = |name: &str| log.nearest(name).map_or(log.root, |(_, level)| level).0;
+    names().map(str::to_owned).chain(others).map(|name| (name.clone(), level(&name))).collect()
 }
 
 /// Changes levels. If one change is rejected, none is applied.
@@ -107,7 +113,9 @@ pub(crate) fn alter(changes: &[AlterableConfig], validate_only: bool) -> Result<
     let (mut log, mut next) = (LOG.lock(), Vec::new());
     for AlterableConfig { name, value, config_operation, .. } in changes {
         let (name, value) = (name.as_str(), value.as_deref().unwrap_or_default());
-        match (config_operation, names().find(|known| *known == name && log.is_some())) {
+        let has_room = |log: &Loggers| log.set.len() + next.len() < MOST_LOGGERS || log.set.contains_key(name);
+        let exists = log.as_ref().is_some_and(|log| is_known(name) || is_of_kafka(name) && has_room(log));
+        match (config_operation, exists.then_some(name)) {
             (0 | 1, None) => return refuse(ResponseError::InvalidConfig, format!("Logger {name} does not exist!")),
             (0, Some(name)) => match LEVELS.iter().find(|(level, _)| *level == value) {
                 Some(level) => next.push((name, Some(*level))),
@@ -127,7 +135,7 @@ pub(crate) fn alter(changes: &[AlterableConfig], validate_only: bool) -> Result<
     for change in next {
         match change {
             (ROOT, Some(level)) => (log.root, log.base) = (level, level.1.to_string()),
-            (name, Some(level)) => _ = log.set.insert(name, level),
+            (name, Some(level)) => _ = log.set.insert(name.to_owned(), level),
             (name, None) => _ = log.set.remove(name),
         }
     }
@@ -137,6 +145,15 @@ pub(crate) fn alter(changes: &[AlterableConfig], validate_only: bool) -> Result<
 
 fn names() -> impl Iterator<Item = &'static str> {
     PARENTS.iter().chain(TARGETS.iter().flat_map(|(_, names)| *names)).copied()
+}
+
+fn is_known(name: &str) -> bool {
+    names().any(|known| known == name)
+}
+
+/// Whether Kafka may have a logger of this name. It has one for most of its classes.
+fn is_of_kafka(name: &str) -> bool {
+    name.len() <= LONGEST_NAME && ["kafka.", "org.apache.kafka."].iter().any(|package| name.starts_with(package))
 }
 
 impl Loggers {

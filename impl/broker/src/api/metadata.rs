@@ -116,7 +116,15 @@ pub(crate) fn metadata(api: &Arc<Api>, context: &RequestContext, request: &Metad
     for name in names {
         response.topics.push(image.topic_named(&name).map(describe).unwrap_or_else(|| {
             let mut unknown = MetadataResponseTopic::default();
-            unknown.error_code = unknown_name(&name).code();
+            unknown.error_code = match unknown_name(&name) {
+                // Kafka with ZooKeeper has created the topic by now, but it has no leaders yet.
+                ResponseError::UnknownTopicOrPartition
+                    if creates(&name) && api.runtime.config.zookeeper().is_some() =>
+                {
+                    ResponseError::LeaderNotAvailable.code()
+                }
+                error => error.code(),
+            };
             unknown.is_internal = INTERNAL_TOPICS.contains(&&**name);
             unknown.topic_authorized_operations =
                 operations(request.include_topic_authorized_operations, TOPIC_OPERATIONS);

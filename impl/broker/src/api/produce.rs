@@ -7,7 +7,7 @@ use std::hash::Hash;
 use std::sync::Arc;
 use std::time::Duration;
 
-use bellwether_core::ResourceKind;
+use bellwether_core::{BatchSender, ResourceKind};
 use bellwether_env::random::{HashMap, HashSet, Keys};
 use bellwether_env::task;
 use bellwether_env::time;
@@ -18,16 +18,17 @@ use bellwether_wire::messages::produce_response::{
     BatchIndexAndErrorMessage, NodeEndpoint, PartitionProduceResponse, TopicProduceResponse,
 };
 use bellwether_wire::messages::{ProduceRequest, ProduceResponse};
-use bellwether_wire::{Batch, ResponseError, StrBytes, Uuid, batch};
+use bellwether_wire::{Batch, BatchError, ResponseError, StrBytes, Uuid, batch};
 use bytes::Bytes;
 
 use super::Api;
 use crate::clock::wall_ms;
 use crate::metadata::{Leaders, Metadata};
-use crate::net::{RequestContext, Response, kept};
+use crate::net::{RequestContext, Response, Sequenced, kept};
 use crate::replica::{
     INTERNAL_TOPICS, NOWHERE, Placed, ProduceCall, Refused, Replica, TopicSettings, WaitingProduce, plain,
 };
+use crate::warnings;
 use permits::{Permits, permits};
 
 /// Batches with more uncompressed bytes than this are decompressed on another thread, so that other connections do not
@@ -69,6 +70,7 @@ pub(super) async fn produce(api: &Arc<Api>, context: RequestContext, request: Pr
     let in_memory = api.runtime.config.log_dir.is_none();
     // Freeing memory visits every replica, so after one failed attempt the request does not try again.
     let mut stays_full = false;
+    let first_batches = &context.session.first_batches;
     let mut slot = 0;
     for (place, topic) in topics.into_iter().enumerate() {
         let denied = denials.get(place).copied().flatten();
@@ -79,6 +81,8 @@ pub(super) async fn produce(api: &Arc<Api>, context: RequestContext, request: Pr
                 None => api.metadata.replica_of(version >= 13, &topic.name, topic.topic_id, partition.index),
             };
             let permit = permits.remove(&slot).transpose();
+            let sequenced = Sequenced::of(&topic.name, topic.topic_id, partition.index, partition.records.as_ref());
+            let retries_first_batch = sequenced.as_ref().is_some_and(|batch| first_batches.arrived(batch));
             let outcome = match (one_batch(found, &topic.name, version, acks, partition.records), permit) {
                 (_, Err(refused)) => Some(Err(refused)),
                 (Ok((replica, records)), Ok(permit)) => {
@@ -90,10 +94,11 @@ pub(super) async fn produce(api: &Arc<Api>, context: RequestContext, request: Pr
                         Box::pin(replica.free_memory(limit)).await;
                         stays_full = replica.is_memory_full(limit);
                     }
+                    let sender = BatchSender { permit: permit.as_ref(), retries_first_batch };
                     let outcome = match batch.and_then(|batch| replica.check_memory(limit, batch)) {
-                        Ok(batch) => replica
-                            .produce(now, acks, batch, permit.as_ref(), call, slot)
-                            .map(|placed| placed.map_err(plain)),
+                        Ok(batch) => {
+                            replica.produce(now, acks, batch, sender, call, slot).map(|placed| placed.map_err(plain))
+                        }
                         Err(refused) => Some(Err(refused)),
                     };
                     outcome.map(|outcome| outcome.map_err(|why| refused(&replica, acks, why)))
@@ -101,6 +106,9 @@ pub(super) async fn produce(api: &Arc<Api>, context: RequestContext, request: Pr
                 (Err(error), _) if spoiled.is_some() => Some(Err(failed_request(error))),
                 (Err(error), _) => Some(Err(error.into())),
             };
+            if let (Some(Err(refused)), Some(batch)) = (&outcome, &sequenced) {
+                first_batches.refused(batch, refused.why.error);
+            }
             if let Some(outcome) = outcome {
                 call.set(slot, outcome);
             }
@@ -249,7 +257,11 @@ async fn admitted(api: &Api, now: i64, topic: Arc<TopicSettings>, records: Bytes
         Err(refused) if refused.error == ResponseError::MessageTooLarge => {
             let admission = topic.admission;
             let admitted = api.runtime.run_blocking(move || batch::admit(batch, &admission, now)).await;
-            admitted.unwrap_or_else(|| Err(plain(ResponseError::UnknownServerError)))?
+            admitted.unwrap_or_else(|| Err(plain(ResponseError::UnknownServerError))).inspect_err(|refused| {
+                if *refused == BatchError::Expands.into() {
+                    warnings::deviation("broker.compressed-batches", format_args!("{}", refused.message));
+                }
+            })?
         }
         admitted => admitted?,
     };

@@ -12,8 +12,9 @@ use bellwether_trace::NodeId;
 use bellwether_wire::ResponseError;
 use tokio::sync::mpsc::{self, UnboundedSender};
 
-use super::{Led, Shard};
+use super::{Led, MachineLog as _, Shard};
 use crate::config::HostPort;
+use crate::warnings;
 
 /// How long a round waits for the replicas before it also asks the controllers.
 const REPLICAS_FIRST: Duration = Duration::from_millis(20);
@@ -33,17 +34,42 @@ pub(super) async fn run_rounds<M: Machine<Response: Send> + Send + 'static>(shar
         let Some(round) = shard.change(|machine| machine.held()?.begin_round()).flatten() else { continue };
         match time::timeout(shard.log.metadata.probe_timeout(), confirm(&shard.log, shard.epoch)).await {
             Ok(RoundOutcome::Confirmed) => shard.end_round(|held, fx| held.release(round, fx)),
-            _ => shard.end_round(|held, fx| held.refuse(fx)),
+            Ok(_) => shard.end_round(|held, fx| held.refuse(fx)),
+            Err(_) => {
+                let what = format_args!(
+                    "the coordinator in {} refuses requests, because it reaches neither its replicas nor a majority of \
+                     the controllers",
+                    shard.log.replica.name()
+                );
+                warnings::deviation("broker.coordinator-confirms", what);
+                shard.end_round(|held, fx| held.refuse(fx));
+            }
         }
     }
+}
+
+/// Warns if a new coordinator cannot commit the log that it has taken over. Never returns.
+pub(super) async fn watch_takeover(log: &Led, epoch: i32) {
+    if let Some((_, end, high_watermark)) = log.watch(epoch, None)
+        && high_watermark < end
+    {
+        time::sleep(log.metadata.probe_timeout()).await;
+        if log.watch(epoch, None).is_some_and(|(_, _, high_watermark)| high_watermark < end) {
+            let what = format_args!(
+                "the new coordinator in {} refuses requests until enough replicas have the log that it has taken over",
+                log.replica.name()
+            );
+            warnings::deviation("broker.coordinator-reads-wait", what);
+        }
+    }
+    std::future::pending().await
 }
 
 /// Asks other nodes until the outcome of a round is known.
 async fn confirm(log: &Led, epoch: i32) -> RoundOutcome {
     let Led { metadata, replica, .. } = log;
     let allows_unclean = metadata.image.read().unclean(replica.tp.topic);
-    let Ok(mut round) = replica.ask(epoch, true, |partition, _| Ok(partition.begin_confirmation(allows_unclean)))
-    else {
+    let Some(mut round) = replica.ask_own(epoch, |partition| partition.begin_confirmation(allows_unclean)) else {
         return RoundOutcome::Deposed;
     };
     let (sender, mut responses) = mpsc::unbounded_channel();

@@ -67,11 +67,11 @@ impl MachineLog for Led {
     }
 
     fn leads(&self, epoch: i32) -> bool {
-        self.replica.leading() == Some(epoch)
+        self.replica.ask_own(epoch, |_| ()).is_some()
     }
 
     fn leads_alone(&self, epoch: i32) -> bool {
-        self.replica.ask(epoch, true, |partition, _| Ok(partition.replicas().len())) == Ok(1)
+        self.replica.ask_own(epoch, |partition| partition.replicas().len()) == Some(1)
     }
 
     fn watch(&self, epoch: i32, notifier: Option<&Arc<Notifier>>) -> Option<(i64, i64, i64)> {

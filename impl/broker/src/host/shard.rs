@@ -13,7 +13,7 @@ use bellwether_core::{HeldResponses, HostEffect, Machine, Millis, Permit, StepCo
 use bellwether_env::random::HashMap;
 use bellwether_env::{task, time};
 use bellwether_sync::Notifier;
-use bellwether_wire::coordinator::older_commits;
+use bellwether_wire::coordinator::{latest_generation, older_commits};
 use bellwether_wire::{Batch, ResponseError, batch};
 use bytes::Bytes;
 use parking_lot::Mutex;
@@ -23,6 +23,7 @@ use super::MachineLog;
 use crate::clock::wall_ms;
 use crate::replica::token;
 use crate::runtime::Runtime;
+use crate::warnings;
 
 /// The response to a request, immediate or delayed.
 pub(crate) enum Reply<R> {
@@ -329,7 +330,8 @@ where
                 continue;
             }
             for record in records(batch)? {
-                let value = older_commits::original(&record).or(record.value);
+                let original = older_commits::original(&record).or_else(|| latest_generation::original(&record));
+                let value = original.or(record.value);
                 let (key, value) = (record.key.unwrap_or_default(), value.as_ref());
                 let replayed = match batch.header.is_transactional() {
                     true => machine.replay_in_transaction(producer, &key, value),
@@ -363,7 +365,11 @@ where
                         let _ = sender.send(response);
                     }
                 }
-                HostEffect::Trace(event) => self.runtime.record([event]),
+                HostEffect::Trace(event) => {
+                    let next = if let Some(HostEffect::Trace(next)) = queue.front() { Some(next) } else { None };
+                    warnings::group_step(&event, next);
+                    self.runtime.record([event]);
+                }
                 HostEffect::Append { records } => {
                     let appended = self.append(records, permit.take());
                     if let Err(error @ ResponseError::KafkaStorageError) = appended {
@@ -408,6 +414,7 @@ where
         permit: Option<&Permit>,
     ) -> Result<(i64, i64), ResponseError> {
         let (now, wall) = (self.runtime.clock.now(), wall_ms());
+        let has_generation = records.iter().any(|(key, value)| latest_generation::is_in(key, value.as_ref()));
         let row = |(key, value): (Bytes, Option<Bytes>)| (Some(key).filter(|key| !key.is_empty()), value, wall);
         let records: Vec<_> = records.into_iter().map(row).collect();
         let bytes = match permit.map(Permit::producer) {
@@ -415,7 +422,11 @@ where
             None => batch::build(&records, -1, -1, -1),
         };
         let header = batch::parse_header(&bytes).map_err(|_| ResponseError::UnknownServerError)?;
-        self.log.append(now, self.epoch, Batch { header, bytes }, permit)
+        let mut batch = Batch { header, bytes };
+        if has_generation {
+            batch = latest_generation::move_to_header(&batch).map_err(|_| ResponseError::UnknownServerError)?;
+        }
+        self.log.append(now, self.epoch, batch, permit)
     }
 }
 

@@ -48,6 +48,11 @@ impl Metadata {
             .with_partitions(vec![partition]);
         let request =
             OffsetForLeaderEpochRequest::default().with_replica_id(self.runtime.node().into()).with_topics(vec![topic]);
+        self.ask_broker(node, request).await
+    }
+
+    /// Sends a request for one partition to another broker. Returns the error code of the response.
+    pub(crate) async fn ask_broker(&self, node: NodeId, request: OffsetForLeaderEpochRequest) -> Option<i16> {
         let response = self.probe(Callee::Broker, &self.address_of(node)?, 4, request.into()).await?;
         let ResponseKind::OffsetForLeaderEpoch(response) = response else { return None };
         Some(response.topics.first()?.partitions.first()?.error_code)

@@ -18,10 +18,7 @@ impl Metadata {
     /// The next producer id, from the current block or a new one.
     pub(crate) async fn next_producer_id(&self) -> Result<i64, ResponseError> {
         let mut ids = self.producer_ids.block.lock().await;
-        // Skip a block from before a topic's deletion. Its ids would make a new producer look like one that wrote to
-        // the deleted topic.
-        let least = self.image.read().first_producer_id_after_deletions();
-        if let Some(id) = ids.next().filter(|id| *id >= least.saturating_add(self.runtime.first_producer_id())) {
+        if let Some(id) = ids.next() {
             return Ok(id);
         }
         let mut body = AllocateProducerIdsRequest::default();

@@ -1,12 +1,14 @@
 //! Changes ACLs, SCRAM credentials and delegation tokens for clients: the controller decides, and this broker learns
 //! the outcome before it responds, so that the client's next request or login finds it.
 
-use bellwether_core::MetadataImage;
+use bellwether_core::{ControllerLogEnd, MetadataImage};
+use bellwether_env::time;
 use bellwether_security::sasl::Mechanism;
 use bellwether_security::sasl::scram::Hash;
+use bellwether_wire::messages::DescribeClusterRequest;
 use bellwether_wire::{RequestKind, ResponseError, ResponseKind};
 
-use super::{Metadata, not_controller, tokens};
+use super::{EndpointType, KNOWN_WITHIN, LOG_END_TAG, Metadata, for_controller, not_controller, tokens};
 use crate::access::acls;
 use crate::net::RequestContext;
 
@@ -17,7 +19,29 @@ pub(crate) fn changes_security(body: &RequestKind) -> bool {
         || matches!(body, CreateDelegationToken(_) | RenewDelegationToken(_) | ExpireDelegationToken(_))
 }
 
+/// Whether Kafka's brokers forward this request, so that the controller authorizes it.
+pub(crate) fn is_forwarded(version: i16, body: &RequestKind) -> bool {
+    use RequestKind::{CreatePartitions, CreateTopics, DeleteTopics};
+    matches!(body, CreateTopics(_) | DeleteTopics(_) | CreatePartitions(_))
+        || changes_security(body)
+        || for_controller(version, body).is_some()
+}
+
 impl Metadata {
+    /// Waits until this broker has the ACLs that the controller has now, but only briefly. A client may have just
+    /// changed them through another broker. deviation[security.broker-authorizes]
+    pub(crate) async fn learn_acls(&self) {
+        let catch_up = async {
+            let request = DescribeClusterRequest::default().with_endpoint_type(EndpointType::Controller as i8);
+            let ResponseKind::DescribeCluster(response) = self.controller.call(1, request).await.ok()? else {
+                return None;
+            };
+            let end = ControllerLogEnd::decode(response.unknown_tagged_fields.get(&LOG_END_TAG)?)?.offset();
+            self.followed.subscribe().wait_for(|followed| followed.end >= end).await.ok().map(drop)
+        };
+        let _ = time::timeout(KNOWN_WITHIN, catch_up).await;
+    }
+
     /// `None` closes the connection.
     pub(crate) async fn change_security(
         &self,

@@ -222,6 +222,7 @@ fn no_length(error: impl Into<Box<dyn std::error::Error + Send + Sync>>) -> io::
 }
 
 fn late(why: &'static str) -> io::Error {
+    crate::warnings::deviation("broker.slow-peers", format_args!("the connection of a slow peer is closed: {why}"));
     io::Error::new(io::ErrorKind::TimedOut, why)
 }
 

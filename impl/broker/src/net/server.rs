@@ -25,6 +25,7 @@ use bellwether_env::{spare, time};
 use bellwether_security::tls::Accepted;
 use bellwether_security::transport;
 use bellwether_sync::Budget;
+use bellwether_wire::bound::BoundError;
 use bellwether_wire::messages::ApiKey;
 use bellwether_wire::{RequestKind, Uuid, WireError};
 use bytes::Bytes;
@@ -42,6 +43,7 @@ use crate::access::{Principal, Proof};
 use crate::config::release::Release;
 use crate::security::ListenerSecurity;
 use crate::sink::TraceSink;
+use crate::warnings;
 use queue::{Overlap, Queued, ResponseQueue};
 use writing::{Outlet, write_responses};
 
@@ -351,6 +353,14 @@ async fn read_requests<S: Service>(
             }
             Ok(Err(WireError::UnsupportedVersion { api_key: ApiKey::ApiVersions, correlation_id, .. })) => {
                 versions::unsupported(correlation_id, release)
+            }
+            Ok(Err(error @ WireError::UnsupportedVersion { api_key, version, .. })) => {
+                warnings::removed_version(api_key, version);
+                refuse(session.peer, &error)
+            }
+            Ok(Err(error @ WireError::Bound { why: BoundError::Memory(_), .. })) => {
+                warnings::deviation("broker.memory-has-limits", format_args!("a connection is closed: {error}"));
+                refuse(session.peer, &error)
             }
             Ok(Err(error)) => refuse(session.peer, &error),
             Err(error) => refuse(session.peer, &error),

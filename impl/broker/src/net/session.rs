@@ -13,6 +13,7 @@ use bytes::Bytes;
 use parking_lot::{Mutex, RwLock};
 use tokio::sync::watch;
 
+use super::first_batches::FirstBatches;
 use super::server::Response;
 use crate::access::{Access, Limit, Principal, Proof, Refusals, Screened, Watcher};
 use crate::security::Security;
@@ -25,6 +26,7 @@ pub(crate) struct Session {
     pub(crate) principal: Arc<Principal>,
     /// The client's address.
     pub(crate) peer: IpAddr,
+    pub(crate) first_batches: FirstBatches,
     /// Supplies the Lamport time for responses to other nodes.
     sink: Arc<TraceSink>,
     watcher: Option<Arc<dyn Watcher>>,
@@ -46,6 +48,7 @@ impl Session {
             listener,
             principal: Arc::new(Principal::anonymous(peer)),
             peer,
+            first_batches: FirstBatches::default(),
             sink,
             watcher,
             muted: Mutex::default(),

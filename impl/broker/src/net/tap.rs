@@ -4,9 +4,10 @@ use std::pin::Pin;
 use std::sync::Arc;
 use std::task::{Context, Poll, Waker};
 
-use bellwether_wire::{Request, Uuid, decode_request};
+use bellwether_wire::{Request, RequestKind, Uuid, decode_request};
 use bytes::Bytes;
 
+use super::first_batches::Sequenced;
 use super::server::{Response, Service};
 use super::session::{RequestContext, Session};
 use crate::access::Watcher;
@@ -93,7 +94,8 @@ pub(super) async fn call<S: Service>(
     session: &Arc<Session>,
     service: &Arc<S>,
 ) -> (Response, Next) {
-    let Tapped { forward, finish, next } = tap.request(frame.clone(), &|id| service.topic_name(id)).await;
+    let tapped = tap.request(frame.clone(), &|id| service.topic_name(id)).await;
+    let Tapped { forward, finish, next } = noting_first_batches(tapped, &request, session);
     let request = match forward {
         Forward::Unchanged => Ok((request, frame)),
         Forward::Changed(frame) => {
@@ -124,6 +126,29 @@ pub(super) async fn call<S: Service>(
         Poll::Pending => Response::later(async move { pieces_of(finishing.await) }),
     };
     (response, next)
+}
+
+/// If a tap refuses a producer's first batch, the handler never sees that batch. So the connection learns of the refusal
+/// from the reply, and its next request waits for that reply.
+fn noting_first_batches(tapped: Tapped, request: &Request, session: &Arc<Session>) -> Tapped {
+    let batches = match &request.body {
+        RequestKind::Produce(body) if tapped.forward != Forward::Unchanged => Sequenced::first_of(body),
+        _ => Vec::new(),
+    };
+    if batches.is_empty() || tapped.next == Next::Never {
+        return tapped;
+    }
+    let (session, version, finish) = (session.clone(), request.version, tapped.finish);
+    let finish = move |reply| -> Step<'static, Reply> {
+        Box::pin(async move {
+            let reply = finish(reply).await;
+            if let Reply::Frame(frame) = &reply {
+                session.first_batches.refused_in(&batches, version, frame);
+            }
+            reply
+        })
+    };
+    Tapped { forward: tapped.forward, finish: Box::new(finish), next: Next::AfterReply }
 }
 
 fn pieces_of(reply: Reply) -> Option<Vec<Bytes>> {

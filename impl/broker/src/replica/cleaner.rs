@@ -114,7 +114,7 @@ impl Cleaner {
     fn clean(&self, replicas: &Replicas, now: i64) -> bool {
         let _busy = self.busy.read();
         let replicas = replicas.all();
-        let dirty = replicas.iter().filter_map(|r| Some((r.dirtiness(now)?, r)));
+        let dirty = replicas.iter().filter_map(|r| Some((r.dirtiness()?, r)));
         let mut pace = |bytes| self.pace(bytes);
         let cleaned = dirty.max_by(|(a, _), (b, _)| a.total_cmp(b)).is_some_and(|(_, replica)| {
             replica.compact(CompactionPass { now, key_bytes: self.settings().key_bytes, pace: &mut pace })

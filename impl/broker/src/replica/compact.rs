@@ -8,11 +8,13 @@ use std::sync::Arc;
 use std::sync::atomic::Ordering;
 
 use bellwether_core::Dirty;
-use bellwether_log::{CleanError, Compaction, CompactionRun, LogError};
+use bellwether_log::{CleanError, Compaction, CompactionRun, LogError, Removal};
 use bellwether_wire::BatchHeader;
 
 use super::outbox::{Maintenance, Outgoing};
 use super::{Inner, Replica};
+use crate::clock::clients_ms;
+use crate::warnings;
 
 /// Parameters of one cleaner pass.
 pub(super) struct CompactionPass<'a> {
@@ -25,25 +27,42 @@ pub(super) struct CompactionPass<'a> {
 }
 
 impl Replica {
+    /// Makes the records that the log has now older by `jumped_ms`, the sum of a test's jumps in time.
+    pub(super) fn age(&self, jumped_ms: i64) {
+        let inner = &mut *self.lock_to_look();
+        inner.aged = (inner.partition.log_end(), jumped_ms);
+        inner.log.pass_time(clients_ms().saturating_add(jumped_ms));
+    }
+
     /// The dirty ratio, if the log is due for cleaning and is not being cleaned.
-    pub(super) fn dirtiness(self: &Arc<Self>, now: i64) -> Option<f64> {
+    pub(super) fn dirtiness(self: &Arc<Self>) -> Option<f64> {
         if self.cleaning.load(Ordering::Acquire) {
             return None;
         }
         let inner = &mut *self.lock_to_look();
-        self.dirty(inner, now).map(|dirty| dirty.ratio)
+        self.dirty(inner).map(|dirty| dirty.ratio)
     }
 
-    fn dirty(self: &Arc<Self>, inner: &mut Inner, now: i64) -> Option<Dirty> {
+    fn dirty(self: &Arc<Self>, inner: &mut Inner) -> Option<Dirty> {
         if inner.closed.is_some() || inner.uncleanable || !inner.compaction.compact {
             return None;
         }
         // Clean only stable and flushed records. Otherwise an abort or a power failure could take away a record after
         // it has superseded an older one.
         let stable = inner.partition.cleanable().min(inner.log.recovery_point());
-        let (start, cleaned, segments) = (inner.partition.log_start(), inner.partition.cleaned(), inner.log.segments());
-        let firsts = |from| inner.log.first_timestamps(from);
-        match inner.compaction.dirty(&segments, start, cleaned, stable, now, firsts) {
+        let (start, cleaned) = (inner.partition.log_start(), inner.partition.cleaned());
+        let mut segments = inner.log.segments();
+        // A jump in time moves no client's clock, so it makes only the records from before the jump older.
+        let (aged_below, age) = inner.aged;
+        for segment in segments.iter_mut().filter(|s| s.end_offset <= aged_below && s.max_timestamp > age) {
+            segment.max_timestamp -= age;
+        }
+        let firsts = |from| {
+            let bases = segments.iter().filter(|s| s.end_offset > from).map(|s| s.base_offset);
+            let aged = |(first, base): (i64, i64)| if base < aged_below && first > age { first - age } else { first };
+            inner.log.first_timestamps(from).map(|firsts| firsts.into_iter().zip(bases).map(aged).collect())
+        };
+        match inner.compaction.dirty(&segments, start, cleaned, stable, clients_ms(), firsts) {
             // Kafka would have removed these records in the last run, so they do not wait for more dirty ones.
             Ok(None) if inner.partition.removal().exceeds(&inner.withheld) => {
                 inner.compaction.again(&segments, cleaned?, stable)
@@ -75,7 +94,7 @@ impl Replica {
 
     fn begin(self: &Arc<Self>, run: &CompactionPass<'_>) -> Option<(CompactionRun, u64)> {
         let inner = &mut *self.lock();
-        let Dirty { from, below, .. } = self.dirty(inner, run.now)?;
+        let Dirty { from, below, .. } = self.dirty(inner)?;
         let delete_retention_ms = inner.compaction.delete_retention_ms;
         let how = Compaction { now: run.now, delete_retention_ms, key_bytes: run.key_bytes };
         let mut cleaning = inner.log.cleaning(from, below, how, inner.partition.producers())?;
@@ -132,6 +151,7 @@ impl Replica {
         let _ = self.carry_out(inner, &[]);
         let Some(cleaning) = cleaning else { return };
         inner.withheld = cleaning.withheld();
+        self.warn_of_absent_replica(inner);
         self.outbox.maintenance(Maintenance::Checkpoint);
         tracing::debug!(tp = %self.tp, end = cleaning.end(), bytes = inner.log.size(), "the log was cleaned");
         match inner.partition.leader() {
@@ -141,6 +161,19 @@ impl Replica {
                 self.outbox.replication(Outgoing::Follow(self.clone(), leader));
             }
             _ => {}
+        }
+    }
+
+    /// Healthy replicas also withhold tombstones, but only until the others have cleaned their logs too.
+    fn warn_of_absent_replica(&self, inner: &Inner) {
+        let partition = &inner.partition;
+        if partition.is_leader()
+            && Removal::UNLIMITED.exceeds(&inner.withheld)
+            && let Some(absent) = partition.replicas().iter().find(|node| !partition.isr().contains(node))
+        {
+            let what =
+                format_args!("{} keeps expired tombstones or markers until broker {absent} is back", self.name());
+            warnings::deviation("broker.tombstones-wait", what);
         }
     }
 

@@ -4,12 +4,13 @@
 use std::sync::Arc;
 
 use bellwether_core::Expired;
-use bellwether_log::{ActiveProducer, Log, LogError};
+use bellwether_log::{ActiveProducer, Log, LogError, SegmentInfo};
 use bellwether_sync::Notifier;
 use bellwether_wire::ResponseError;
 
 use super::outbox::Maintenance;
-use super::{CONSUMER, Offline, Replica, TopicSettings, random};
+use super::{CONSUMER, Inner, Offline, Replica, TopicSettings, random};
+use crate::clock::clients_ms;
 
 impl Replica {
     /// Applies the topic's configuration.
@@ -23,12 +24,6 @@ impl Replica {
         settings.flush.announce(&self.outbox);
         inner.throttled = settings.throttled(self.tp.partition);
         inner.log.set_config(settings.log_of(random()));
-    }
-
-    /// Sets the first producer id that is newer than this topic. Producers with a lower id may have written to an
-    /// earlier topic of the same name.
-    pub(super) fn set_first_producer_id(&self, first: i64) {
-        self.lock_to_look().partition.set_first_producer_id(first.saturating_add(self.runtime.first_producer_id()));
     }
 
     /// The topic's effective settings.
@@ -56,7 +51,8 @@ impl Replica {
         if inner.closed.is_some() {
             return;
         }
-        let expired = inner.retention.expired(&inner.log.segments(), inner.partition.high_watermark(), now);
+        let segments = inner.dated_segments();
+        let expired = inner.retention.expired(&segments, inner.partition.high_watermark(), now);
         let Some(Expired { log_start, roll }) = expired else { return };
         if roll && let Err(error) = inner.log.roll() {
             tracing::error!(tp = %self.tp, %error, "cannot roll the active segment, so nothing is deleted");
@@ -118,5 +114,18 @@ impl Replica {
     pub(crate) fn producers(&self) -> Result<Vec<ActiveProducer>, ResponseError> {
         let inner = self.lock();
         inner.closed.map_or_else(|| Ok(inner.partition.producers().active().collect()), Err)
+    }
+}
+
+impl Inner {
+    /// The segments. Those at the end that have no timestamps get the time at which a check first saw all their records.
+    /// deviation[broker.records-without-time]
+    fn dated_segments(&mut self) -> Vec<SegmentInfo> {
+        let (mut segments, seen) = (self.log.segments(), std::mem::take(&mut self.undated));
+        for segment in segments.iter_mut().rev().take_while(|segment| segment.max_timestamp < 0) {
+            segment.max_timestamp = seen.get(&segment.end_offset).copied().unwrap_or_else(clients_ms);
+            self.undated.extend((segment.size > 0).then_some((segment.end_offset, segment.max_timestamp)));
+        }
+        segments
     }
 }

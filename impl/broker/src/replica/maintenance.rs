@@ -34,7 +34,9 @@ impl Replicas {
     /// Applies retention, compacts logs and forgets idle producers, after a jump in time. Blocks.
     pub(crate) fn expire(&self) {
         let now = wall_ms();
+        let jumped_ms = i64::try_from(time::skipped().as_millis()).unwrap_or(i64::MAX);
         self.apply_retention(now);
+        self.all().iter().for_each(|r| r.age(jumped_ms));
         self.cleaner.catch_up(self, now);
         self.expire_producers(now);
     }

@@ -2,13 +2,13 @@
 
 use std::sync::Arc;
 
-use bellwether_core::{Millis, Permit};
+use bellwether_core::{Millis, Partition, Permit};
 use bellwether_log::LogError;
 use bellwether_sync::Notifier;
 use bellwether_wire::{Batch, ResponseError, batch};
 use bytes::{Bytes, BytesMut};
 
-use super::{CONSUMER, Offline, Replica, token};
+use super::{CONSUMER, Inner, OFFSETS_TOPIC, Offline, Replica, token};
 
 impl Replica {
     /// The leader epoch, if this replica leads.
@@ -17,11 +17,25 @@ impl Replica {
         (inner.closed.is_none() && inner.partition.is_leader()).then(|| inner.partition.leader_epoch())
     }
 
+    /// Queries the partition for its coordinator of this leader epoch. `None` if that coordinator must resign.
+    pub(crate) fn ask_own<T>(&self, epoch: i32, question: impl FnOnce(&Partition) -> T) -> Option<T> {
+        let inner = self.lock_to_look();
+        self.check_coordinator(&inner, epoch).ok().map(|()| question(&inner.partition))
+    }
+
+    /// Checks that the coordinator of this leader epoch may go on. A group coordinator outlasts a reassignment that
+    /// leaves it the leader. The others put their epoch into requests, and start anew.
+    /// deviation[broker.coordinator-loads-anew]
+    pub(super) fn check_coordinator(&self, inner: &Inner, epoch: i32) -> Result<(), ResponseError> {
+        let goes_on = *self.topic == *OFFSETS_TOPIC && inner.partition.has_led_since(epoch);
+        inner.check_leader(if goes_on { -1 } else { epoch })
+    }
+
     /// The log's start and end and the high watermark, if this replica leads in this epoch. The notifier fires once,
     /// when the high watermark advances.
     pub(crate) fn watch(&self, epoch: i32, notifier: Option<&Arc<Notifier>>) -> Option<(i64, i64, i64)> {
         let inner = &mut *self.lock();
-        inner.check_leader(epoch).ok()?;
+        self.check_coordinator(inner, epoch).ok()?;
         if let Some(notifier) = notifier {
             inner.consumers.add(CONSUMER, notifier);
         }
@@ -39,12 +53,7 @@ impl Replica {
         permit: Option<&Permit>,
     ) -> Result<(i64, i64), ResponseError> {
         let inner = &mut *self.lock();
-        if let Some(error) = inner.closed {
-            return Err(error);
-        }
-        if inner.partition.leader_epoch() != epoch {
-            return Err(ResponseError::NotLeaderOrFollower);
-        }
+        self.check_coordinator(inner, epoch).map_err(|_| inner.closed.unwrap_or(ResponseError::NotLeaderOrFollower))?;
         let produced = inner.partition.on_produce_with(now, token(), -1, &batch.header, permit, &mut inner.fx);
         match (self.carry_out(inner, std::slice::from_ref(&batch)), produced) {
             (_, Err(error)) => Err(error),

@@ -69,6 +69,10 @@ impl Replica {
         let inner = &mut *self.lock();
         let offset = fetch.offset;
         let bound = inner.read_bound(committed);
+        if inner.serves_later(fetch) {
+            inner.consumers.add(CONSUMER, notifier);
+            return Some(0);
+        }
         if offset > inner.partition.read_bound() || inner.check_consumer(fetch) != Ok(ConsumerFetchResult::Records) {
             return None;
         }
@@ -110,6 +114,7 @@ impl Replica {
         };
         let bound = inner.read_bound(committed);
         let response = match inner.check_consumer(fetch) {
+            Err(_) if inner.serves_later(fetch) => Ok(None),
             Ok(ConsumerFetchResult::Records) if offset < bound => {
                 max.map(Some).ok_or(ResponseError::UnknownServerError)
             }
@@ -245,6 +250,10 @@ impl Inner {
     /// The end of what a consumer may see.
     fn read_bound(&self, committed: Option<&ReadCommitted>) -> i64 {
         committed.map_or_else(|| self.partition.read_bound(), |look| self.partition.stable_bound(look))
+    }
+
+    fn serves_later(&self, fetch: &ConsumerFetch) -> bool {
+        self.closed.is_none() && self.partition.serves_later(fetch)
     }
 
     fn check_consumer(&self, fetch: &ConsumerFetch) -> Result<ConsumerFetchResult, ResponseError> {

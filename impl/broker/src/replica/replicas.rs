@@ -121,15 +121,13 @@ impl Replicas {
                 let delta = image.delta(tp)?;
                 let topic = image.topic(tp.topic)?;
                 let concerned = delta.state.replicas.contains(&node) || self.get(tp).is_some();
-                let first_producer_id = image.first_new_producer_id(&topic.name);
                 let added_in = image.added_in(tp, node);
-                concerned
-                    .then(|| (tp, (topic.name.clone(), self.settings_of(topic), first_producer_id, added_in, delta)))
+                concerned.then(|| (tp, (topic.name.clone(), self.settings_of(topic), added_in, delta)))
             };
             among.iter().copied().filter_map(delta).into_map()
         };
         let now = self.runtime.clock.now();
-        for (tp, (topic, settings, first_producer_id, added_in, delta)) in deltas {
+        for (tp, (topic, settings, added_in, delta)) in deltas {
             self.set_stray_aside(image, &topic, tp);
             if let Some(epoch) = added_in {
                 self.discard_older_log(tp, epoch);
@@ -137,7 +135,6 @@ impl Replicas {
             match self.get_or_create(&topic, tp, &settings, added_in) {
                 Ok(replica) => {
                     replica.set_topic(&settings);
-                    replica.set_first_producer_id(first_producer_id);
                     let removed = replica.apply(now, &delta);
                     replica.announce();
                     if removed {

@@ -1,8 +1,10 @@
 //! Tests of replicas, on a broker whose background tasks do not run.
 
 use bellwether_core::IncomingFetch;
+use bellwether_wire::batch;
 
 use super::*;
+use crate::clock::clients_ms;
 use crate::config::Config;
 use crate::testing::{TestBroker, one_batch};
 
@@ -27,9 +29,11 @@ async fn acks_all_waits_for_the_followers() {
     let tp = broker.create("t", &[1, 2]);
     let (replica, call) = (broker.replica(tp), Arc::new(ProduceCall::default()));
     assert!(
-        replica.produce(0, 1, one_batch("a"), None, &call, 0).is_some_and(|placed| placed.unwrap().base_offset == 0)
+        replica
+            .produce(0, 1, one_batch("a"), BatchSender::default(), &call, 0)
+            .is_some_and(|placed| placed.unwrap().base_offset == 0)
     );
-    assert!(replica.produce(0, -1, one_batch("b"), None, &call, 1).is_none());
+    assert!(replica.produce(0, -1, one_batch("b"), BatchSender::default(), &call, 1).is_none());
     let (throttle, watch) = (&broker.parts.api.replicas.throttles.leader, Arc::default());
     for offset in [0, 1] {
         assert_eq!(replica.receive(0, &fetch_at(&broker, 2, offset), throttle, &watch).unwrap().due, Due::Now);
@@ -46,7 +50,9 @@ async fn a_waiting_follower_is_caught_up_while_the_last_request_of_its_session_w
     let (replica, watch) = (broker.replica(tp), Arc::new(Watch::default()));
     let throttle = &broker.parts.api.replicas.throttles.leader;
     assert_eq!(replica.receive(0, &fetch_at(&broker, 2, 0), throttle, &watch).unwrap().due, Due::NotYet);
-    let write = |now| assert!(replica.produce(now, 1, one_batch("a"), None, &Arc::default(), 0).unwrap().is_ok());
+    let write = |now| {
+        assert!(replica.produce(now, 1, one_batch("a"), BatchSender::default(), &Arc::default(), 0).unwrap().is_ok())
+    };
     let shrinks = |now| {
         replica.tick(now, 1_000);
         replica.ask(-1, true, |partition, _| Ok(partition.alter_in_flight())).unwrap()
@@ -68,11 +74,26 @@ async fn a_write_makes_the_checkpoints_due_and_periodic_checks_do_not() {
     let replica = broker.replica(tp);
     let is_due = || replica.outbox.touched.swap(false, Ordering::SeqCst);
     assert!(is_due());
-    assert_eq!((replica.checkpoint().high_watermark, replica.dirtiness(0)), (0, None));
+    assert_eq!((replica.checkpoint().high_watermark, replica.dirtiness()), (0, None));
     replica.clean(0, true);
     assert!(!replica.flush_is_due(0) && !is_due());
-    assert!(replica.produce(0, 1, one_batch("a"), None, &Arc::default(), 0).unwrap().is_ok());
+    assert!(replica.produce(0, 1, one_batch("a"), BatchSender::default(), &Arc::default(), 0).unwrap().is_ok());
     assert!(is_due());
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn records_without_timestamps_age_from_the_first_retention_check() {
+    let mut broker = TestBroker::new(Config::default());
+    let tp = broker.create("t", &[1]);
+    let replica = broker.replica(tp);
+    let bytes = batch::build(&[(None, Some("a".into()), -1)], -1, -1, -1);
+    let undated = Batch { header: batch::parse_header(&bytes).unwrap(), bytes };
+    assert!(replica.produce(0, 1, undated, BatchSender::default(), &Arc::default(), 0).unwrap().is_ok());
+    let log_start_after = |days: i64| {
+        replica.clean(clients_ms() + days * 86_400_000, false);
+        replica.ask(-1, true, |partition, _| Ok(partition.log_start())).unwrap()
+    };
+    assert_eq!([0, 6, 8].map(log_start_after), [0, 0, 1]);
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -91,7 +112,7 @@ async fn only_a_leader_whose_follower_is_behind_gets_ticks() {
         assert_eq!([ticked(), ticked()], [[tp], [tp]]);
         replica.receive(0, &fetch_at(&broker, 2, end), &replicas.throttles.leader, &watch).unwrap();
         assert_eq!([ticked(), ticked()], [vec![tp], vec![]]);
-        assert!(replica.produce(0, 1, one_batch("a"), None, &Arc::default(), 0).unwrap().is_ok());
+        assert!(replica.produce(0, 1, one_batch("a"), BatchSender::default(), &Arc::default(), 0).unwrap().is_ok());
     }
 }
 
@@ -115,7 +136,9 @@ async fn a_new_log_does_not_inherit_the_checkpoints_of_a_deleted_one() {
     let listed =
         || std::fs::read_to_string(dir.path().join("replication-offset-checkpoint")).unwrap().contains("t 0 1");
     let tp = broker.create("t", &[1]);
-    assert!(broker.replica(tp).produce(0, 1, one_batch("a"), None, &Arc::default(), 0).unwrap().is_ok());
+    assert!(
+        broker.replica(tp).produce(0, 1, one_batch("a"), BatchSender::default(), &Arc::default(), 0).unwrap().is_ok()
+    );
     broker.parts.api.replicas.write_checkpoint();
     broker.delete(tp);
     broker.create("other", &[1]);
@@ -132,10 +155,10 @@ async fn a_failed_log_takes_its_replica_offline_and_is_reported_to_the_controlle
     let mut broker = TestBroker::new(config);
     let tp = broker.create("t", &[1]);
     let (replica, call) = (broker.replica(tp), Arc::new(ProduceCall::default()));
-    assert!(matches!(replica.produce(0, 1, one_batch("a"), None, &call, 0), Some(Ok(_))));
+    assert!(matches!(replica.produce(0, 1, one_batch("a"), BatchSender::default(), &call, 0), Some(Ok(_))));
     std::fs::remove_dir_all(dir.path().join("t-0")).unwrap();
     for acks in [1, -1] {
-        let refused = replica.produce(0, acks, one_batch("b"), None, &call, 0);
+        let refused = replica.produce(0, acks, one_batch("b"), BatchSender::default(), &call, 0);
         assert!(matches!(refused, Some(Err(ResponseError::KafkaStorageError))));
     }
     let mut told = Vec::new();

@@ -43,7 +43,8 @@ impl Replica {
         let bytes = batch::build_marker(producer.id, producer.epoch, Marker { commit, coordinator_epoch }, wall_ms());
         let header = batch::parse_header(&bytes).map_err(|_| ResponseError::UnknownServerError)?;
         let inner = &mut *self.lock();
-        inner.check_leader(leader_epoch).map_err(|_| inner.closed.unwrap_or(ResponseError::NotLeaderOrFollower))?;
+        self.check_coordinator(inner, leader_epoch)
+            .map_err(|_| inner.closed.unwrap_or(ResponseError::NotLeaderOrFollower))?;
         let token = token();
         let produced = inner.partition.on_marker(self.runtime.clock.now(), token, marker, &header, &mut inner.fx);
         if produced.is_ok() {

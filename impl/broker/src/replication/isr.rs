@@ -1,4 +1,4 @@
-//! Reports to the controller: a new ISR, and a failed log.
+//! Sends proposed ISRs to the controller.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -8,11 +8,11 @@ use bellwether_core::AcceptedIsr;
 use bellwether_env::time;
 use bellwether_trace::{ErrorCode, IsrMember, NodeId, TopicId, TopicPartition};
 use bellwether_wire::messages::alter_partition_request::{BrokerState, PartitionData, TopicData};
-use bellwether_wire::messages::{AlterPartitionRequest, AlterPartitionResponse, AssignReplicasToDirsRequest};
+use bellwether_wire::messages::{AlterPartitionRequest, AlterPartitionResponse};
 use bellwether_wire::{ResponseError, ResponseKind, Uuid};
 use tokio::sync::mpsc::UnboundedReceiver;
 
-use crate::metadata::{LOST_DIRECTORY, Metadata};
+use crate::metadata::Metadata;
 use crate::replica::{IsrRequest, Replica};
 
 /// The maximum number of partitions in one request. The controller decides them in one step, during which heartbeats
@@ -83,32 +83,6 @@ async fn alter_partitions(metadata: &Metadata, body: AlterPartitionRequest) -> A
             Ok(ResponseKind::AlterPartition(response)) => return response,
             Ok(_) => tracing::error!("unexpected response to AlterPartition"),
             Err(error) => tracing::warn!(%error, "AlterPartition"),
-        }
-        time::sleep(pause).await;
-        pause = (pause * 2).min(Duration::from_secs(1));
-    }
-}
-
-/// Reports a failed log until the controller acknowledges it (AssignReplicasToDirs to the lost directory, KIP-858).
-pub(super) async fn log_failed(metadata: Arc<Metadata>, tp: TopicPartition) {
-    use bellwether_wire::messages::assign_replicas_to_dirs_request::{DirectoryData, PartitionData, TopicData};
-    let mut partition = PartitionData::default();
-    partition.partition_index = tp.partition;
-    let mut topic = TopicData::default();
-    (topic.topic_id, topic.partitions) = (Uuid::from_u128(tp.topic.0), vec![partition]);
-    let mut directory = DirectoryData::default();
-    (directory.id, directory.topics) = (Uuid::from_u128(LOST_DIRECTORY), vec![topic]);
-    let mut body = AssignReplicasToDirsRequest::default();
-    body.broker_id = metadata.runtime.node().into();
-    body.directories = vec![directory];
-    let mut pause = Duration::from_millis(10);
-    loop {
-        // If the broker registers again meanwhile, the next attempt uses its new epoch.
-        body.broker_epoch = metadata.registration.epoch();
-        match metadata.controller.call(0, body.clone()).await {
-            Ok(ResponseKind::AssignReplicasToDirs(response)) if response.error_code == 0 => return,
-            Ok(_) => {}
-            Err(error) => tracing::warn!(%error, "AssignReplicasToDirs"),
         }
         time::sleep(pause).await;
         pause = (pause * 2).min(Duration::from_secs(1));

@@ -15,7 +15,7 @@ use bellwether_wire::{ResponseError, ResponseKind};
 
 use crate::common::{Client, config, name, start, start_traced, until, values};
 
-async fn reassign(client: &Client, topic: &str, replicas: Option<&[i32]>) -> i16 {
+pub(crate) async fn reassign(client: &Client, topic: &str, replicas: Option<&[i32]>) -> i16 {
     let mut partition = ReassignablePartition::default();
     partition.replicas = replicas.map(|ids| ids.iter().map(|id| (*id).into()).collect());
     let topic = ReassignableTopic::default().with_name(name(topic)).with_partitions(vec![partition]);

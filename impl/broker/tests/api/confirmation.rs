@@ -11,6 +11,7 @@ use bellwether_wire::messages::offset_fetch_request::OffsetFetchRequestGroup;
 use bellwether_wire::messages::{DescribeClusterRequest, OffsetFetchRequest};
 use bellwether_wire::{ResponseError, ResponseKind};
 
+use crate::admin::reassign;
 use crate::common::{Client, until};
 use crate::offsets_topic::{TOPIC, commit, committed, has_replicas, is_found, text};
 
@@ -114,6 +115,20 @@ async fn active_controller() -> i32 {
     let response = client.call(1, DescribeClusterRequest::default().with_endpoint_type(2)).await;
     let ResponseKind::DescribeCluster(response) = response else { panic!("wrong response") };
     response.controller_id.0
+}
+
+#[test]
+fn a_commit_that_waits_for_a_dead_follower_succeeds_when_a_reassignment_removes_that_follower() {
+    simulate(1, DEDICATED, async |cluster| {
+        cluster.world.kill(host(cluster.followers[0]));
+        let operator = Client::connect(&address(cluster.coordinator, BROKER_PORT)).await;
+        let remaining = [cluster.coordinator, cluster.followers[1]];
+        let later = async {
+            time::sleep(Duration::from_secs(1)).await;
+            reassign(&operator, TOPIC, Some(&remaining)).await
+        };
+        assert_eq!(tokio::join!(commit(&cluster.client, OFFSET, 0), later), (0, 0));
+    });
 }
 
 #[test]

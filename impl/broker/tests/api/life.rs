@@ -9,7 +9,7 @@ use bellwether_env::sim::Rng;
 use bellwether_trace::{Event, TopicPartition};
 use bellwether_wire::ResponseError;
 
-use crate::common::{Client, config, connect_raw, start, start_traced, values};
+use crate::common::{Client, config, connect_raw, start, start_node, start_traced, until, values};
 
 const TIMEOUT: Duration = Duration::from_secs(10);
 
@@ -187,6 +187,34 @@ async fn a_disk_failure_takes_only_its_partition_offline() {
     assert_eq!(client.produce("t", 1, -1, values(&["c"])).await, (0, 0));
     assert_eq!(client.read("t", 1, 1).await, ["c"]);
     cluster.shutdown().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_replica_whose_disk_fails_leaves_the_isr_without_lagging_first() {
+    let dirs = [(); 3].map(|()| tempfile::tempdir().unwrap());
+    let config =
+        |dir: &tempfile::TempDir| Config { segment_bytes: 100, replica_lag_ms: 600_000, ..on_disk(dir.path()) };
+    let first = start_node(1, None, config(&dirs[0])).await;
+    let others =
+        [start_node(2, Some(&first), config(&dirs[1])).await, start_node(3, Some(&first), config(&dirs[2])).await];
+    first.ready(3).await;
+    let nodes = [&first, &others[0], &others[1]];
+    let client = Client::connect(first.address()).await;
+    assert_eq!(client.create("t", 1, 3).await, 0);
+    let write = async || {
+        let leader = Client::connect(nodes[client.leader("t", 0).await as usize - 1].address()).await;
+        (leader.produce("t", 0, -1, values(&["a"])).await.0 == 0).then_some(())
+    };
+    until("the first write", write).await;
+
+    let leader = client.leader("t", 0).await;
+    let follower = leader % 3 + 1;
+    for (failed, in_sync) in [(follower, 2), (leader, 1)] {
+        std::fs::remove_dir_all(dirs[failed as usize - 1].path().join("t-0")).unwrap();
+        tokio::time::timeout(TIMEOUT, until("a write", write)).await.unwrap();
+        let isr = async || client.metadata("t", false).await.topics[0].partitions[0].isr_nodes.len();
+        until("a smaller ISR", async || (isr().await == in_sync).then_some(())).await;
+    }
 }
 
 /// Each new cluster has its own id, returned by Metadata. A broker that has joined one cluster cannot join another.

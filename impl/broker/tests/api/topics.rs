@@ -389,3 +389,16 @@ async fn fenced_brokers_are_described_only_on_request() {
     }
     first.shutdown().await;
 }
+
+/// KafkaJS waits for a new topic only after this error.
+#[tokio::test(flavor = "multi_thread")]
+async fn with_zookeepers_settings_a_topic_that_is_being_created_has_no_leader_yet() {
+    let mut config = config();
+    config.others.insert("zookeeper.connect".into(), "zookeeper:2181".into());
+    let cluster = start(1, &config).await;
+    let client = Client::connect(cluster.nodes()[0].address()).await;
+    let error = async |create| client.metadata("t", create).await.topics[0].error_code;
+    assert_eq!(error(false).await, ResponseError::UnknownTopicOrPartition.code());
+    assert_eq!(error(true).await, ResponseError::LeaderNotAvailable.code());
+    cluster.shutdown().await;
+}

@@ -184,14 +184,14 @@ impl Controller {
         self.alter_resource(resource, &changes, table, validate_only)
     }
 
-    /// Configurations that the controller uses must be the same for all brokers. Kafka enforces this for
-    /// min.insync.replicas while ELRs are enabled, and takes unclean.leader.election.enable from the controller's own
-    /// configuration.
+    /// The controller uses min.insync.replicas, so it must be the same for all brokers. Kafka enforces this while ELRs
+    /// are enabled.
     fn check_broker(&self, all: BTreeMap<String, String>) -> Result<BTreeMap<String, String>, TopicError> {
-        let shared = |name: &&String| [MIN_ISR, "unclean.leader.election.enable"].contains(&name.as_str());
-        let Some(name) = all.keys().find(shared) else { return Ok(all) };
-        let when = if self.image.elr() && name == MIN_ISR { " while ELR is enabled" } else { "" };
-        refuse(ResponseError::InvalidConfig, format!("Broker-level {name} cannot be altered{when}."))
+        if !all.contains_key(MIN_ISR) {
+            return Ok(all);
+        }
+        let when = if self.image.elr() { " while ELR is enabled" } else { "" };
+        refuse(ResponseError::InvalidConfig, format!("Broker-level {MIN_ISR} cannot be altered{when}."))
     }
 
     fn configure(

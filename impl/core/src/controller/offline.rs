@@ -11,7 +11,7 @@ use super::{Controller, Decision};
 impl Controller {
     /// Handles a broker's report that its log of this partition has failed. If the broker leads, a regular election
     /// makes another member of the ISR the leader. Without a candidate nothing changes, and the partition is
-    /// unavailable until the broker comes back. The new leader drops the broker from the ISR when it lags. Brokers that
+    /// unavailable until the broker comes back. The broker then asks the leader to drop it from the ISR. Brokers that
     /// reported the same failure in their current incarnation are not candidates: two of them would pass the partition
     /// back and forth forever.
     ///

@@ -14,8 +14,8 @@ impl Controller {
     /// AlterPartitionReassignments for one partition: `wanted` lists its new replicas, the preferred leader first;
     /// `None` cancels the current reassignment. Event `reassign`, unless nothing changes.
     ///
-    /// The new replicas are added, and those to be removed stay until all wanted ones are in the ISR: immediately, or
-    /// with the AlterPartition that completes the ISR. A further request starts from the current replicas. A mere
+    /// The new replicas are added, and those to be removed stay until the new ones are in the ISR: immediately, or
+    /// with the AlterPartition that adds the last of them. A further request starts from the current replicas. A mere
     /// reordering of the replicas is a record without an event.
     ///
     /// UNKNOWN_TOPIC_OR_PARTITION; INVALID_REPLICA_ASSIGNMENT; INVALID_REPLICATION_FACTOR if the replication factor
@@ -56,7 +56,7 @@ impl Controller {
     }
 
     /// `ReplicationControlManager.changePartitionReassignment`. The replicas to add and remove follow from this request
-    /// alone, except that a replica which is being added and still wanted stays in `adding`.
+    /// alone. Only if it adds no replica, those that are being added and still wanted stay in `adding`.
     fn change_assignment(
         &self,
         state: &PartitionState,
@@ -70,26 +70,28 @@ impl Controller {
             return refuse(ResponseError::InvalidReplicationFactor, message);
         }
         let removing: BTreeSet<_> = state.replicas.iter().copied().filter(|r| !wanted.contains(r)).collect();
-        let added = |r: &NodeId| !state.replicas.contains(r) || state.adding.contains(r);
-        let adding: BTreeSet<_> = wanted.iter().copied().filter(added).collect();
+        let mut adding: BTreeSet<_> = wanted.iter().copied().filter(|r| !state.replicas.contains(r)).collect();
+        if adding.is_empty() {
+            adding.extend(state.adding.iter().filter(|r| wanted.contains(r)));
+        }
         let replicas = wanted.iter().chain(&removing).copied().collect();
         let (adding, removing) = (adding.into_iter().collect(), removing.into_iter().collect());
         Ok(self.completed(Target { replicas, adding, removing, ..Target::of(state) }))
     }
 
-    /// Completes the reassignment if every replica that stays is in the ISR; otherwise returns the target unchanged
-    /// (`PartitionReassignmentReplicas.maybeCompleteReassignment`).
+    /// Completes the reassignment if the replicas that it waits for are in the ISR; otherwise returns the target
+    /// unchanged (`PartitionReassignmentReplicas.maybeCompleteReassignment`).
     pub(super) fn completed(&self, target: Target) -> Target {
         let Target { replicas, adding, removing, isr, .. } = &target;
         let stays = |r: &NodeId| !removing.contains(r);
         let rest: Vec<_> = isr.iter().copied().filter(stays).collect();
         let staying: Vec<_> = replicas.iter().copied().filter(stays).collect();
         let under_way = !adding.is_empty() || !removing.is_empty();
-        // Old replicas are removed only when all remaining ones are in sync. Otherwise copies of records that were
-        // acknowledged with acks=all would be deleted before the new replicas had those records.
-        let all_in = staying.iter().all(|r| rest.contains(r));
+        // If fewer replicas are added than removed, the ISR could shrink. Then all remaining replicas must be in sync,
+        // or copies of acknowledged records would be deleted without a replacement (KAFKA-19975).
         let added_in = adding.iter().all(|r| rest.contains(r));
-        if !under_way || rest.is_empty() || !added_in || !self.rules.holds(Rule::ReassignmentInSync, all_in) {
+        let has_replacements = adding.len() >= removing.len() || staying.iter().all(|r| rest.contains(r));
+        if !under_way || rest.is_empty() || !added_in || !self.rules.holds(Rule::ReassignmentInSync, has_replacements) {
             return target;
         }
         Target { replicas: staying, adding: Vec::new(), removing: Vec::new(), isr: rest, elr: target.elr }

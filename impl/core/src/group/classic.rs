@@ -19,7 +19,7 @@
 //! 1. A client sends JoinGroup, and the group starts to rebalance (`join.rs`). The other members learn that from
 //!    REBALANCE_IN_PROGRESS in a heartbeat response, and join again.
 //! 2. The coordinator holds all JoinGroup requests until every member has sent one. Then it starts the next generation,
-//!    and responds to them. The leader's response lists the members and their subscriptions.
+//!    stores its number, and responds (`generation.rs`). The leader's response lists the members and their subscriptions.
 //! 3. Each member sends SyncGroup, and the leader's request has the assignment (`sync.rs`). The coordinator writes the
 //!    group to its log.
 //! 4. Once that record is committed, the group is stable, and each member gets its part of the assignment.
@@ -41,17 +41,13 @@
 //!   (`group.static-join-rebalances`).
 //! - **The leader sends a second assignment while the first is being replicated.** The members would get the first, and
 //!   the next coordinator would load the second. So the second is ignored (`group.one-assignment`).
-//! - **An assignment from a generation that a failover has lost arrives late.** It is refused if it names a client that
-//!   is not a member (`group.sync-members`). If it does not fit the subscriptions, its sender is removed
-//!   (`group.sync-fits`).
-//! - **A static member is still in such a generation.** It is removed if it misses the new coordinator's first rebalance
-//!   (`group.failover-drops-absent`).
+//! - **A request or a member is from a generation that a failover has lost.** No later generation has that number, so
+//!   the checks above refuse it (`group.store-generation`).
 //! - **A new coordinator finds an assignment that is not committed.** It sends that assignment to no member before the
 //!   commit (`group.sync-committed`).
 //! - **A member's topics or owned partitions change.** The group rebalances (`group.changed-join`), also if the member is
 //!   static and has restarted (`group.changed-return`). A member that has missed a generation must first give up
-//!   its partitions (`group.missed-generation`). For the same rule, a successful JoinGroup waits until the coordinator
-//!   has confirmed that it has no successor.
+//!   its partitions (`group.missed-generation`).
 //! - **Two processes have the same instance id.** The later one replaces the earlier one, which is fenced
 //!   (`member.instance-fenced`).
 
@@ -66,7 +62,7 @@ use bytes::Bytes;
 
 use super::messages::{GroupEffect, GroupResponse};
 use super::millis;
-use crate::{HeldResponses, Millis, Rules, Token};
+use crate::{Millis, Rules, Token};
 
 /// The protocol type of consumers.
 pub(super) const CONSUMER: &str = "consumer";
@@ -103,17 +99,6 @@ pub(super) struct Waiter {
 impl Waiter {
     pub(super) fn joined(&self, response: JoinGroupResponse, fx: &mut Vec<GroupEffect>) {
         fx.push(GroupEffect::Reply { token: self.token, response: GroupResponse::Join(response) });
-    }
-
-    /// Tells a member of a generation that is only in memory. A deposed coordinator could give that generation the same
-    /// number as one of its successor's, and so hide that the member has missed the latter.
-    pub(super) fn joined_once_confirmed(
-        &self,
-        response: JoinGroupResponse,
-        held: &mut HeldResponses<GroupResponse>,
-        fx: &mut Vec<GroupEffect>,
-    ) {
-        held.respond(Rule::GroupMissedGeneration, None, self.token, GroupResponse::Join(response), fx);
     }
 
     pub(super) fn not_joined(&self, member: &str, error: ResponseError, fx: &mut Vec<GroupEffect>) {
@@ -154,8 +139,6 @@ pub(super) struct ClassicMember {
     pub(super) syncing: Option<Waiter>,
     /// It has not been in any generation yet.
     pub(super) is_new: bool,
-    /// An earlier coordinator gave out its id.
-    pub(super) is_loaded: bool,
 }
 
 impl ClassicMember {
@@ -183,8 +166,10 @@ pub(super) struct ClassicGroup {
     pub(super) protocol_type: Option<String>,
     pub(super) protocol: Option<String>,
     pub(super) generation: i32,
-    /// The generation in the log that the coordinator has loaded, if that has the group.
-    pub(super) loaded_generation: Option<i32>,
+    /// A later generation that an earlier coordinator has begun. The next generation skips its number.
+    pub(super) lost_generation: Option<i32>,
+    /// The group's last record in the log.
+    pub(super) stored: Option<Box<GroupMetadataValue>>,
     pub(super) leader: Option<String>,
     pub(super) members: BTreeMap<String, ClassicMember>,
     /// Member ids by group.instance.id.
@@ -213,7 +198,8 @@ impl ClassicGroup {
             protocol_type: None,
             protocol: None,
             generation: 0,
-            loaded_generation: None,
+            lost_generation: None,
+            stored: None,
             leader: None,
             members: BTreeMap::new(),
             static_members: BTreeMap::new(),
@@ -232,6 +218,8 @@ impl ClassicGroup {
         let mut group = ClassicGroup {
             state,
             previous: state,
+            stored: Some(Box::new(value.clone())),
+            lost_generation: value.latest_generation,
             since: Some(value.current_state_timestamp).filter(|since| *since >= 0),
             protocol_type: Some(value.protocol_type).filter(|t| !t.is_empty()),
             protocol: value.protocol,
@@ -258,7 +246,6 @@ impl ClassicGroup {
                 joining: None,
                 syncing: None,
                 is_new: false,
-                is_loaded: false,
             };
             group.members.insert(m.member_id, member);
         }
@@ -286,6 +273,7 @@ impl ClassicGroup {
             leader: self.leader.clone(),
             current_state_timestamp: self.since.unwrap_or(-1),
             members: self.members.values().map(member).collect(),
+            latest_generation: self.lost_generation,
         };
         GroupRecord::GroupMetadata { group: id.to_string(), value: Some(value) }
     }
@@ -406,8 +394,9 @@ impl ClassicGroup {
     }
 
     pub(super) fn next_generation(&mut self, wall: i64, rules: Rules) {
-        let next = self.generation.wrapping_add(1).max(0);
-        self.generation = if rules.on(Rule::GroupNewGeneration) { next } else { self.generation.max(1) };
+        let latest = self.lost_generation.take().unwrap_or(self.generation);
+        self.generation =
+            if rules.on(Rule::GroupNewGeneration) { latest.wrapping_add(1).max(0) } else { latest.max(1) };
         self.protocol = self.select_protocol();
         self.subscribed = self.subscribed_topics();
         let state = if self.members.is_empty() { ClassicState::Empty } else { ClassicState::CompletingRebalance };

@@ -36,14 +36,13 @@ pub(super) fn first(coordinator: &GroupCoordinator, unanswered: usize) -> Option
 
 /// The number of requests that the coordinator holds. None if it has too many groups, members or writes to count.
 fn waiters(coordinator: &GroupCoordinator) -> Option<usize> {
-    let has_request = |then: &&Continuation| {
-        matches!(
-            then,
-            Continuation::Reply(..)
-                | Continuation::Stored(..)
-                | Continuation::Fetched { .. }
-                | Continuation::Loaded { .. }
-        )
+    let of_continuation = |then: &Continuation| match then {
+        Continuation::Reply(..)
+        | Continuation::Stored(..)
+        | Continuation::Fetched { .. }
+        | Continuation::Loaded { .. } => 1,
+        Continuation::Generation(generation) => generation.joins.len(),
+        _ => 0,
     };
     let of_member = |member: &ClassicMember| member.joining.iter().chain(&member.syncing).count();
     let of_group = |group: &Group| match group {
@@ -51,7 +50,8 @@ fn waiters(coordinator: &GroupCoordinator) -> Option<usize> {
         Group::Consumer(_) => Some(0),
     };
     let members: Option<usize> = few(coordinator.groups.values())?.map(of_group).sum();
-    Some(members? + coordinator.held.waiting() + few(coordinator.commits.waiting())?.filter(has_request).count())
+    let writes: usize = few(coordinator.commits.waiting())?.map(of_continuation).sum();
+    Some(members? + coordinator.held.waiting() + writes)
 }
 
 fn few<I: ExactSizeIterator>(all: I) -> Option<I> {

@@ -219,7 +219,7 @@ impl GroupCoordinator {
             fx.push(GroupEffect::Trace(Event::GroupSubscribe(change)));
         }
         match group.state {
-            _ if repeats => waiter.joined_once_confirmed(group.joined(member_id, is_leader), &mut self.held, fx),
+            _ if repeats => self.repeat_generation(at, id, member_id, waiter, fx),
             ClassicState::Empty => waiter.not_joined(member_id, ResponseError::UnknownMemberId, fx),
             _ => {
                 group.update_member(member_id, request, waiter, fx);
@@ -257,7 +257,6 @@ impl GroupCoordinator {
             joining: Some(waiter),
             syncing: None,
             is_new: true,
-            is_loaded: false,
         };
         let instance = member.instance.clone();
         group.add(member, &request.protocol_type);
@@ -317,9 +316,8 @@ impl GroupCoordinator {
                 self.write(at, vec![record], false, Continuation::StaticRejoin(Box::new(rejoin)), fx);
             }
             ClassicState::CompletingRebalance if !self.rules.on(Rule::GroupStaticJoinRebalances) => {
-                let response = group.joined(new_id, group.is_leader(new_id));
                 if let Some(waiter) = group.members.get_mut(new_id).and_then(|m| m.joining.take()) {
-                    waiter.joined_once_confirmed(response, &mut self.held, fx);
+                    self.repeat_generation(at, id, new_id, waiter, fx);
                 }
             }
             // A stable group gets here if it selects a different protocol, or if its assignment no longer fits.
@@ -426,6 +424,8 @@ impl GroupCoordinator {
         let delay = self.config.initial_rebalance_delay_ms;
         let join = Timer::Join { group: id.to_string() };
         match initial {
+            // A step appends only once, and this step may be about to append the group's first record.
+            true if delay == 0 && group.stored.is_none() => self.timers.set(join, at.now),
             true if delay == 0 => self.complete_join(at, id, fx),
             true => self.timers.set_for(join, at.now + delay, timeout.saturating_sub(delay) as TimerDetail),
             false if group.all_joined() => self.complete_join(at, id, fx),
@@ -461,7 +461,6 @@ impl GroupCoordinator {
     /// Starts a generation with the members that have joined, and with the static members that may stay.
     pub(super) fn complete_join(&mut self, at: &StepContext<'_>, id: &str, fx: &mut Vec<GroupEffect>) {
         self.timers.cancel(&Timer::Join { group: id.to_string() });
-        self.drop_absent_after_failover(id, fx);
         let Some(Group::Classic(group)) = self.groups.get_mut(id) else { return };
         let rules = self.rules;
         // Static members keep their place until their session ends (KIP-345).
@@ -491,19 +490,7 @@ impl GroupCoordinator {
             let record = group.record(id, |_| Bytes::new());
             return self.write(at, vec![record], false, Continuation::Nothing, fx);
         }
-        let ids: Vec<String> = group.members.keys().cloned().collect();
-        for member_id in &ids {
-            let response = group.joined(member_id, group.is_leader(member_id));
-            let Some(member) = group.members.get_mut(member_id) else { continue };
-            member.is_new = false;
-            if let Some(waiter) = member.joining.take() {
-                waiter.joined_once_confirmed(response, &mut self.held, fx);
-            }
-            self.timers.set(Timer::session(id, member_id), at.now + millis(member.session_timeout));
-        }
-        group.pending_sync.extend(ids);
-        let sync = Timer::Sync { group: id.to_string() };
-        self.timers.set_for(sync, at.now + group.rebalance_timeout(), group.generation);
+        self.store_generation(at, id, fx);
     }
 
     pub(super) fn classic_session_is_over(
@@ -591,7 +578,7 @@ impl ClassicGroup {
             waiter.not_synced(ResponseError::FencedInstanceId, fx);
         }
         self.pending_sync.remove(old_id);
-        (member.id, member.is_loaded) = (new_id.to_string(), false);
+        member.id = new_id.to_string();
         self.members.insert(new_id.to_string(), member);
         if self.is_leader(old_id) {
             self.leader = Some(new_id.to_string());

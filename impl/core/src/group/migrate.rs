@@ -124,7 +124,6 @@ impl ClassicGroup {
                 joining: None,
                 syncing: None,
                 is_new: false,
-                is_loaded: false,
             };
             group.add(member, CONSUMER);
         }

@@ -26,7 +26,8 @@
 //!    although they are not committed yet.
 //! 4. When the high watermark passes the records, the response is sent ([`GroupCoordinator::high_watermark`]).
 //!
-//! Classic groups differ in step 3. Their rebalances happen in memory, and only the outcome is written.
+//! Classic groups differ in step 3. Their rebalances happen in memory, and only the outcome and the number of each
+//! generation are written.
 //!
 //! Refusals, classic heartbeats and descriptions of groups get their response at once. A request that waits longer than
 //! offsets.commit.timeout.ms gets a retriable error, and its record may still be committed (`CoordinatorRuntime`).
@@ -71,7 +72,7 @@
 //! | `classic.rs`, `join.rs`, `sync.rs`, `leave.rs` | classic groups and their requests |
 //! | `consumer.rs`, `heartbeat.rs`, `reconcile.rs` | consumer groups, their heartbeat, and a member's next step |
 //! | `subscription.rs` | classic members that join with other topics, or with other owned partitions |
-//! | `lost_generation.rs` | classic members that may be in a generation that a failover has lost |
+//! | `generation.rs` | the number of a new generation, which is stored before the members learn it |
 //! | `assignor.rs`, `patterns.rs` | target assignments, and subscriptions by regular expression |
 //! | `migrate.rs`, `mixed.rs` | changes of protocol, and classic members of consumer groups |
 //! | `share.rs`, `share/` | share groups |
@@ -83,11 +84,11 @@ mod admin;
 mod assignor;
 mod classic;
 mod consumer;
+mod generation;
 mod heartbeat;
 mod invariants;
 mod join;
 mod leave;
-mod lost_generation;
 mod messages;
 mod migrate;
 mod mixed;
@@ -115,7 +116,7 @@ use std::sync::Arc;
 
 use bellwether_trace::{Event, Rule, TopicPartition};
 use bellwether_wire::ResponseError;
-use bellwether_wire::coordinator::GroupRecord;
+use bellwether_wire::coordinator::{GroupMetadataValue, GroupRecord};
 use bytes::Bytes;
 
 use crate::host::TRY_AGAIN;
@@ -171,6 +172,8 @@ pub struct GroupCoordinator {
     replaced: BTreeMap<String, BTreeSet<String>>,
     /// Appended records, each with the producer id of its transaction, and what waits for them.
     commits: Commits<(Option<i64>, GroupRecord), Continuation>,
+    /// The record of a classic group in the append whose outcome the host has yet to report.
+    appending: Option<(String, GroupMetadataValue)>,
     held: HeldResponses<GroupResponse>,
 }
 
@@ -193,6 +196,7 @@ impl GroupCoordinator {
             checked: BTreeMap::new(),
             replaced: BTreeMap::new(),
             commits: Commits::default(),
+            appending: None,
             held: HeldResponses::new(tp, rules, |response| response.failed(ResponseError::NotCoordinator)),
         }
     }
@@ -206,7 +210,6 @@ impl GroupCoordinator {
         self.trace(self.owners_event(at), fx);
         self.timers.set(Timer::Expiration, at.now + self.config.offsets_retention_check_ms);
         self.start_share_sessions(at);
-        self.mark_loaded();
         let mut rebalances = Vec::new();
         for (id, group) in &self.groups {
             match group {
@@ -369,12 +372,15 @@ impl GroupCoordinator {
         }
         self.held.refuse(fx);
         for then in std::mem::take(&mut self.commits).give_up() {
-            if let Continuation::Reply(token, response)
-            | Continuation::Stored(token, response)
-            | Continuation::Fetched { token, response, .. }
-            | Continuation::Loaded { token, response, .. } = then
-            {
-                fx.push(GroupEffect::Reply { token, response: response.failed(error) });
+            match then {
+                Continuation::Reply(token, response)
+                | Continuation::Stored(token, response)
+                | Continuation::Fetched { token, response, .. }
+                | Continuation::Loaded { token, response, .. } => {
+                    fx.push(GroupEffect::Reply { token, response: response.failed(error) });
+                }
+                Continuation::Generation(generation) => generation.refuse(error, fx),
+                _ => {}
             }
         }
         for group in self.groups.values_mut() {

@@ -58,7 +58,7 @@ impl Subscriptions {
 }
 
 /// Some clients encode only the topics correctly.
-pub(super) fn decode(metadata: &Bytes) -> Option<Subscription> {
+fn decode(metadata: &Bytes) -> Option<Subscription> {
     let only_topics = |_| Subscription::topics(metadata).map(|topics| Subscription { topics, ..Default::default() });
     Subscription::decode(metadata).or_else(only_topics).ok()
 }

@@ -37,10 +37,6 @@ impl GroupCoordinator {
         }
         let checked = self.check_sync(caller, &request);
         let assigns = self.classic(&id).is_some_and(|group| group.awaits_assignment(&member_id, self.rules));
-        let unfit = checked.is_ok() && assigns && self.classic(&id).is_some_and(|group| group.is_unfit(at, &request));
-        if unfit && self.drop_loaded_leader(at, &id, &member_id, fx) {
-            return waiter.not_synced(ResponseError::UnknownMemberId, fx);
-        }
         // A SyncGroup gets a trace event if it has the leader's assignment, names a wrong generation, or is refused
         // with an error that the model covers.
         let shows = |group: &ClassicGroup| match checked {
@@ -92,9 +88,7 @@ impl GroupCoordinator {
         }
         let record = group.record(&id, |m| assignment.get(&m.id).cloned().unwrap_or_default());
         if let Some(traced) = group.traced_assignment(at, &id, assignment.iter()) {
-            let mut event = GroupAssign::new(self.tp, traced);
-            event.unfit = unfit;
-            fx.push(GroupEffect::Trace(Event::GroupAssign(event)));
+            fx.push(GroupEffect::Trace(Event::GroupAssign(GroupAssign::new(self.tp, traced))));
         }
         let then = Continuation::Sync { group: id, generation: group.generation, start, assignment };
         self.write(at, vec![record], false, then, fx);
@@ -116,20 +110,8 @@ impl GroupCoordinator {
         match group.state {
             ClassicState::Empty => Err(ResponseError::UnknownMemberId),
             ClassicState::PreparingRebalance => Err(ResponseError::RebalanceInProgress),
-            ClassicState::CompletingRebalance if self.is_from_lost_generation(group, request) => {
-                Err(ResponseError::IllegalGeneration)
-            }
             ClassicState::CompletingRebalance | ClassicState::Stable => Ok(()),
         }
-    }
-
-    /// Whether the leader's assignment names a client outside the group, after a failover. A generation is stored only
-    /// with its assignment, so an earlier coordinator may have used the same number for other members.
-    fn is_from_lost_generation(&self, group: &ClassicGroup, request: &SyncGroupRequest) -> bool {
-        let all_are_members = || request.assignments.iter().all(|given| group.members.contains_key(&*given.member_id));
-        self.leader_epoch > 0
-            && group.awaits_assignment(&request.member_id, self.rules)
-            && !self.rules.holds(Rule::GroupSyncMembers, all_are_members())
     }
 
     /// Applies a committed assignment, if the group still waits for it in that generation.

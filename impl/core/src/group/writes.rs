@@ -8,6 +8,7 @@ use bellwether_wire::coordinator::GroupRecord;
 use bytes::Bytes;
 
 use super::classic::Waiter;
+use super::generation::NewGeneration;
 use super::heartbeat::Written;
 use super::join::StaticRejoin;
 use super::{Group, GroupCoordinator, GroupEffect, GroupResponse, StepContext, Timer};
@@ -28,6 +29,8 @@ pub(super) enum Continuation {
     Fetched { token: Token, response: GroupResponse, group: String, shown: Vec<GroupOffset> },
     /// A classic group was created; `before` is the group that it replaced.
     NewGroup { group: String, joining: Waiter, before: Option<Box<Group>> },
+    /// Tells the members of a classic group their new generation.
+    Generation(NewGeneration),
     /// Applies the leader's assignment; `start` is the group's `assigned_at`.
     Sync { group: String, generation: i32, start: i64, assignment: BTreeMap<String, Bytes> },
     /// Sends a member the assignment that was in the loaded log.
@@ -92,6 +95,9 @@ impl GroupCoordinator {
             return;
         }
         fx.push(GroupEffect::Append { records: encoded });
+        if let Some(GroupRecord::GroupMetadata { group, value: Some(value) }) = records.last() {
+            self.appending = Some((group.clone(), value.clone()));
+        }
         let replay = if replay { records.into_iter().map(|record| (producer, record)).collect() } else { Vec::new() };
         self.commits.append(replay, then);
     }
@@ -99,6 +105,7 @@ impl GroupCoordinator {
     /// The outcome of the append that the last step requested: the offset after its last record, or the error.
     pub fn appended(&mut self, at: &StepContext<'_>, outcome: Result<i64, ResponseError>, fx: &mut Vec<GroupEffect>) {
         let Some((replay, then)) = self.commits.appended(outcome.ok()) else { return };
+        let classic_record = self.appending.take();
         match outcome {
             Ok(_) => {
                 // A downgrade needs the consumer group's members, so it is prepared before the records delete them.
@@ -107,6 +114,11 @@ impl GroupCoordinator {
                 replay.into_iter().for_each(|(producer, record)| self.load_from(producer, record));
                 if let Some((id, group)) = turned {
                     self.finish_downgrade(at, &id, group, fx);
+                }
+                if let Some((id, value)) = classic_record
+                    && let Some(Group::Classic(group)) = self.groups.get_mut(&id)
+                {
+                    group.stored = Some(Box::new(value));
                 }
                 then.into_iter().for_each(|then| self.wait(at, then, fx));
             }
@@ -158,6 +170,7 @@ impl GroupCoordinator {
                 let event = Event::OffsetFetch(OffsetFetch { tp: self.tp, group, end, offsets });
                 self.held.respond(Rule::OffsetsFetchCurrent, Some(event), token, response, fx);
             }
+            Continuation::Generation(generation) => self.generation_stored(at, generation, end, fx),
             Continuation::Sync { group, generation, start, assignment } => {
                 self.synced(at, &group, (generation, start), assignment, end, fx);
             }
@@ -186,6 +199,7 @@ impl GroupCoordinator {
                 fx.push(GroupEffect::Reply { token, response: response.failed(error) });
             }
             Continuation::NewGroup { group, joining, before } => self.not_created(&group, &joining, before, error, fx),
+            Continuation::Generation(generation) => self.generation_not_stored(at, generation, error, fx),
             Continuation::Sync { group, start, .. } => self.not_synced(at, &group, start, error, fx),
             Continuation::StaticRejoin(rejoin) => self.static_not_rejoined(at, *rejoin, error, fx),
         }

@@ -60,6 +60,12 @@ impl ControllerLogEnd {
         ControllerLogEnd { controller, end: quorum.log().end().offset, static_voters }
     }
 
+    /// The offset after the last record, committed or not.
+    #[doc(hidden)]
+    pub fn offset(&self) -> i64 {
+        self.end
+    }
+
     /// The fields in order, big-endian.
     pub fn encode(&self) -> Vec<u8> {
         let ReplicaKey { id, directory } = self.controller;

@@ -11,9 +11,6 @@ use super::{
 use crate::features::ELR;
 use crate::{BrokerStatus, ConfigResource, Feature, MetadataRecord};
 
-/// The number of deleted topics whose names are remembered. They share one record of a snapshot.
-const MOST_DELETED_NAMES: usize = 1000;
-
 impl MetadataImage {
     /// Applies a whole batch of records at consecutive offsets from `first_offset`. After an error the image contains
     /// the records before the invalid one.
@@ -121,7 +118,6 @@ impl MetadataImage {
                 self.metric_names.remove(metric_name(&removed.name), &removed.name);
                 self.lower_names.remove(lower_name(&removed.name), &removed.name);
                 self.deleted.insert(*id);
-                self.remember_deleted(&removed.name);
                 self.added.retain(|(tp, _), _| tp.topic != *id);
                 let tp = |partition: &i32| TopicPartition { topic: *id, partition: *partition };
                 touched.partitions.extend(removed.partitions.keys().map(tp));
@@ -196,17 +192,6 @@ impl MetadataImage {
         }
         self.offset = offset;
         Ok(())
-    }
-
-    fn remember_deleted(&mut self, name: &str) {
-        if self.next_producer_id > 0 {
-            self.deleted_names.insert(name.to_owned(), self.next_producer_id);
-        }
-        if self.deleted_names.len() > MOST_DELETED_NAMES
-            && let Some((oldest, _)) = self.deleted_names.iter().min_by_key(|(_, next)| **next)
-        {
-            self.deleted_names.remove(&oldest.clone());
-        }
     }
 
     /// Notes the replicas that a change adds, and forgets those that it removes or takes into the ISR.

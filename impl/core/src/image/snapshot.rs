@@ -36,9 +36,7 @@ enum State {
     End {
         last_partition_offset: i64,
         kraft_version: i16,
-        /// This and `added` are fields instead of records of their own, because earlier releases skip unknown fields.
-        #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
-        deleted_names: BTreeMap<String, i64>,
+        /// This is a field instead of a record of its own, because earlier releases skip unknown fields.
         #[serde(default, skip_serializing_if = "Vec::is_empty")]
         added: Vec<((TopicPartition, NodeId), i32)>,
     },
@@ -90,10 +88,10 @@ impl MetadataImage {
         let deleted: Vec<_> = self.deleted.iter().map(ToString::to_string).collect();
         values.extend(deleted.chunks(ENTRIES_PER_RECORD).map(|ids| State::DeletedTopics(ids.to_vec()).encode()));
         let MetadataImage { last_partition_offset, kraft_version, .. } = *self;
-        let end = |deleted_names, added| State::End { last_partition_offset, kraft_version, deleted_names, added };
+        let end = |added| State::End { last_partition_offset, kraft_version, added };
         let added: Vec<_> = self.added.iter().map(|(replica, epoch)| (*replica, *epoch)).collect();
-        values.extend(added.chunks(ENTRIES_PER_RECORD).map(|some| end(BTreeMap::new(), some.to_vec()).encode()));
-        values.push(end(self.deleted_names.clone(), Vec::new()).encode());
+        values.extend(added.chunks(ENTRIES_PER_RECORD).map(|some| end(some.to_vec()).encode()));
+        values.push(end(Vec::new()).encode());
         values
     }
 
@@ -161,9 +159,8 @@ impl MetadataImage {
                     self.deleted.insert(id.parse().map_err(|_| format!("'{id}' is no topic id"))?);
                 }
             }
-            State::End { last_partition_offset, kraft_version, deleted_names, added } => {
+            State::End { last_partition_offset, kraft_version, added } => {
                 self.added.extend(added);
-                self.deleted_names = deleted_names;
                 (self.last_partition_offset, self.kraft_version) = (last_partition_offset, kraft_version);
             }
         }

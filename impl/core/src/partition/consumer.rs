@@ -45,9 +45,28 @@ impl Partition {
     /// Whether this replica serves the fetch. Checks in Kafka's order (Partition.fetchRecords, readRecords): the leader
     /// epoch (FENCED_LEADER_EPOCH, UNKNOWN_LEADER_EPOCH), leadership (NOT_LEADER_OR_FOLLOWER), divergence if the
     /// consumer names its last epoch (Fetch 12), the offset (OFFSET_OUT_OF_RANGE outside the log). Unlike Kafka, a
-    /// follower that has accepted no fetch response from the leader of this epoch returns NOT_LEADER_OR_FOLLOWER. The
-    /// leader may lack the end of the follower's log, and this error makes every client turn to the leader.
+    /// follower that has accepted no fetch response from the leader of this epoch returns NOT_LEADER_OR_FOLLOWER, because
+    /// the leader may lack the end of the follower's log.
     pub fn check_consumer(&self, fetch: &ConsumerFetch) -> Result<ConsumerFetchResult, ResponseError> {
+        self.check_role(fetch)?;
+        if !self.is_in_step() {
+            return Err(ResponseError::NotLeaderOrFollower);
+        }
+        self.check_position(fetch)
+    }
+
+    /// Whether this follower will serve the fetch once it has compared its log with the leader's. Until then the
+    /// consumer should get no records, but no error either: KafkaJS would join its group again.
+    #[doc(hidden)]
+    pub fn serves_later(&self, fetch: &ConsumerFetch) -> bool {
+        !self.is_in_step() && self.check_role(fetch).is_ok()
+    }
+
+    fn is_in_step(&self) -> bool {
+        self.rules.holds(Rule::ReadFollowerInStep, self.leading.is_some() || self.in_step)
+    }
+
+    fn check_role(&self, fetch: &ConsumerFetch) -> Result<(), ResponseError> {
         if self.applied.is_none() {
             return Err(ResponseError::NotLeaderOrFollower);
         }
@@ -61,9 +80,10 @@ impl Partition {
         if self.leading.is_none() && !fetch.any_replica {
             return Err(ResponseError::NotLeaderOrFollower);
         }
-        if !self.rules.holds(Rule::ReadFollowerInStep, self.leading.is_some() || self.in_step) {
-            return Err(ResponseError::NotLeaderOrFollower);
-        }
+        Ok(())
+    }
+
+    fn check_position(&self, fetch: &ConsumerFetch) -> Result<ConsumerFetchResult, ResponseError> {
         if fetch.last_fetched_epoch >= 0 && self.rules.on(Rule::ConsumerValidatePosition) {
             let last = self.end_of_epoch(fetch.last_fetched_epoch);
             let (epoch, end) = last.ok_or(ResponseError::OffsetOutOfRange)?;

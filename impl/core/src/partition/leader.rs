@@ -6,7 +6,7 @@ use bellwether_wire::ResponseError;
 use bellwether_wire::batch::BatchHeader;
 
 use super::role::Remote;
-use super::{Partition, Permit, Produced};
+use super::{BatchSender, Partition, Produced};
 use crate::{Effect, Effects, Millis, Token};
 
 /// A produce request with acks=all that waits for the high watermark.
@@ -23,7 +23,7 @@ pub(super) struct Waiting {
 impl Partition {
     /// Handles a producer's batch: event `produce`, `reject`, `out-of-order` or `duplicate` (the last only with
     /// acks=all, since other duplicates wait for nothing). With acks=-1 the token waits until [`Partition::ack`],
-    /// [`Partition::expire`] or a new leader epoch responds to it.
+    /// [`Partition::expire`] or a change of leader responds to it.
     ///
     /// Errors, in Kafka's order (ReplicaManager.appendRecords, Partition.appendRecordsToLeader, UnifiedLog.append):
     /// INVALID_REQUIRED_ACKS; NOT_LEADER_OR_FOLLOWER; NOT_ENOUGH_REPLICAS with acks=-1 and fewer in-sync replicas than
@@ -38,19 +38,21 @@ impl Partition {
         batch: &BatchHeader,
         fx: &mut Effects,
     ) -> Result<Produced, ResponseError> {
-        self.produce_with(now, token, acks, batch, None, fx)
+        self.produce_from(now, token, acks, batch, BatchSender::default(), fx)
     }
 
-    /// [`Partition::produce`] for a batch that may belong to a transaction.
-    pub(super) fn produce_with(
+    /// [`Partition::produce`] with all that is known about the sender.
+    #[doc(hidden)]
+    pub fn produce_from(
         &mut self,
         now: Millis,
         token: Token,
         acks: i16,
         batch: &BatchHeader,
-        permit: Option<&Permit>,
+        sender: BatchSender<'_>,
         fx: &mut Effects,
     ) -> Result<Produced, ResponseError> {
+        let permit = sender.permit;
         // A new leader epoch drops all verifications. This error makes the producer retry, and the retry is verified
         // again.
         if permit.is_some_and(|permit| permit.leader_epoch != self.leader_epoch) {
@@ -84,7 +86,7 @@ impl Partition {
             ProducerCheck::Error(ProducerError::OutOfOrderSequence) if self.rules.on(Rule::IdempotenceSequence) => {
                 return Err(self.out_of_order(batch, fx));
             }
-            ProducerCheck::Append if sequenced => self.check_first_sequence(batch, fx)?,
+            ProducerCheck::Append if sequenced => self.check_first_sequence(batch, sender, fx)?,
             _ => {}
         }
         if sequenced && self.guards.is_overtaking(batch) {
@@ -99,19 +101,24 @@ impl Partition {
         Ok(self.append(token, acks, batch, end, sequenced.then(|| named(batch)), fx))
     }
 
-    /// A log that has never held a record cannot have lost a producer's state. So a batch that does not begin at
-    /// sequence number 0 has overtaken earlier batches, which could never be appended after it (KAFKA-15591).
-    fn check_first_sequence(&self, batch: &BatchHeader, fx: &mut Effects) -> Result<(), ResponseError> {
-        if self.rules.holds(Rule::IdempotenceFirstSequence, self.log_end > 0 || batch.base_sequence == 0) {
+    /// Keeps a batch from overtaking its producer's first one, which could never be appended after it (KAFKA-15591).
+    fn check_first_sequence(
+        &self,
+        batch: &BatchHeader,
+        sender: BatchSender<'_>,
+        fx: &mut Effects,
+    ) -> Result<(), ResponseError> {
+        if self.log_end > 0 || batch.base_sequence == 0 {
             return Ok(());
         }
-        // This producer's earlier batches may have been lost with the previous cluster, or with a deleted topic of this
-        // name. librdkafka would take a refusal as fatal.
-        if batch.producer_id < self.first_producer_id {
+        if !self.rules.holds(Rule::IdempotenceFirstSequence, !sender.retries_first_batch) {
+            return Err(self.out_of_order(batch, fx));
+        }
+        // The earlier batches are gone for good, and the producer would take a refusal as fatal.
+        if !sender.retries_first_batch {
             fx.trace(Event::ForgetProducers { tp: self.tp, producers: vec![batch.producer_id] });
-            return Ok(());
         }
-        Err(self.out_of_order(batch, fx))
+        Ok(())
     }
 
     /// The checks that apply to every append, of records or of a marker. Returns the offset after the batch.

@@ -97,6 +97,7 @@ mod cleaning;
 mod consumer;
 mod delete;
 mod fetch;
+mod first_batches;
 mod follower;
 mod invariants;
 mod isr;
@@ -112,6 +113,7 @@ mod tests;
 
 pub use cleaning::{CleanBound, CleanReport};
 pub use consumer::{ConsumerFetch, ConsumerFetchResult};
+pub use first_batches::{BatchSender, RefusedFirstBatches};
 pub use isr::IsrProposalError;
 pub use stable::ReadCommitted;
 pub use transactions::{Permit, Verification};
@@ -145,8 +147,6 @@ pub struct Partition {
     high_watermark: i64,
     epochs: EpochCache,
     producers: ProducerStates,
-    /// Producers with lower ids are older than this log: see [`Partition::with_first_producer_id`].
-    first_producer_id: i64,
     /// The transactions whose marker may not be committed yet, in the order of their markers.
     unreplicated: VecDeque<UnreplicatedTxn>,
     cleaning: Cleaning,
@@ -155,6 +155,8 @@ pub struct Partition {
     applied: Option<i64>,
     /// The partition epoch in that metadata. A leader may know a later one.
     applied_epoch: i32,
+    /// For a leader: the first of the consecutive leader epochs in which it has led.
+    leads_since: i32,
     leader: Option<NodeId>,
     leader_epoch: i32,
     /// The committed ISR and its epoch: from metadata, or earlier from an AlterPartition response.
@@ -201,11 +203,11 @@ impl Partition {
             high_watermark: high_watermark.clamp(log_start, log_end),
             epochs,
             producers,
-            first_producer_id: 0,
             unreplicated: VecDeque::new(),
             cleaning: Cleaning::default(),
             applied: None,
             applied_epoch: -1,
+            leads_since: -1,
             leader: None,
             leader_epoch: -1,
             isr: Vec::new(),
@@ -223,19 +225,6 @@ impl Partition {
             in_step: false,
             replica_lag: None,
         }
-    }
-
-    /// Sets the lowest producer id that this cluster gives out. Producers with lower ids were started before the
-    /// cluster was reset, so they may continue in an empty log with any sequence number.
-    #[must_use]
-    pub fn with_first_producer_id(self, first_producer_id: i64) -> Partition {
-        Partition { first_producer_id, ..self }
-    }
-
-    /// Like [`Partition::with_first_producer_id`], for producers that have outlived an earlier topic of the same name.
-    #[doc(hidden)]
-    pub fn set_first_producer_id(&mut self, first_producer_id: i64) {
-        self.first_producer_id = first_producer_id;
     }
 
     /// The partition's topic and index.
@@ -403,6 +392,17 @@ impl Partition {
             let _ = self.propose_isr(now, rest, fx);
         }
         self.settle(fx);
+    }
+
+    /// Proposes to remove a follower from the ISR without waiting until it lags, because its log has failed.
+    #[doc(hidden)]
+    pub fn on_failed_follower(&mut self, now: Millis, follower: NodeId, fx: &mut Effects) {
+        let Some(remote) = self.leading.as_mut().and_then(|leading| leading.remote_mut(follower)) else { return };
+        // Otherwise the high watermark would wait for it even outside the ISR.
+        (remote.caught_up, remote.last_fetch) = (None, None);
+        let rest = self.isr.iter().copied().filter(|id| *id != follower).collect();
+        // The follower repeats its report for as long as it is in the ISR.
+        let _ = self.propose_isr(now, rest, fx);
     }
 
     /// Whether the passing of time alone can give [`Partition::on_tick`] something to do.

@@ -73,12 +73,18 @@ impl LeaderState {
 }
 
 impl Partition {
+    /// Whether this replica leads, and has done so in every leader epoch from this one on.
+    #[doc(hidden)]
+    pub fn has_led_since(&self, epoch: i32) -> bool {
+        self.leading.is_some() && (self.leads_since..=self.leader_epoch).contains(&epoch)
+    }
+
     /// Applies metadata up to an offset in one step: event `apply`. Metadata that is not newer is ignored, without an
     /// event. Returns whether it was applied.
     ///
-    /// A new leader epoch responds to all waiting requests with NOT_LEADER_OR_FOLLOWER, and forgets where the
-    /// followers' logs ended, even if the leader stays the same (`leader.forgets-followers`; Kafka's
-    /// `Partition.makeLeader` keeps them in that case).
+    /// A new leader epoch responds to all waiting requests with NOT_LEADER_OR_FOLLOWER, unless this replica has also
+    /// led the epoch before. It forgets where the followers' logs ended, even if the leader stays the same
+    /// (`leader.forgets-followers`; Kafka's `Partition.makeLeader` keeps them in that case).
     ///
     /// If the metadata assigns the partition to other brokers only, the log is deleted, and this is the last step, see
     /// [`Partition::is_removed`].
@@ -100,6 +106,10 @@ impl Partition {
         // not replace that ISR with an older one.
         let newer = state.partition_epoch > self.partition_epoch;
         let moved = newer && (self.leader != state.leader || self.leader_epoch != state.leader_epoch);
+        // A reassignment starts a leader epoch under the same leader, whose log stays as it is.
+        let leads_on = self.leading.is_some()
+            && state.leader == Some(self.node)
+            && Some(state.leader_epoch) == self.leader_epoch.checked_add(1);
         let mut epochs_changed = false;
         if newer {
             self.isr.clone_from(&state.isr);
@@ -123,6 +133,9 @@ impl Partition {
             self.cleaning = Cleaning::default();
         } else if moved {
             epochs_changed = self.take_role(now, state, fx);
+            if !leads_on {
+                self.leads_since = state.leader_epoch;
+            }
         }
         fx.trace(Event::Apply {
             tp: self.tp,
@@ -146,9 +159,11 @@ impl Partition {
             fx.push(Effect::WriteEpochs);
         }
         if moved || self.removed {
-            // The next leader may or may not have these records. The producers retry there.
-            for waiting in self.waiting.drain(..) {
-                fx.push(Effect::Produced { token: waiting.token, result: Err(ResponseError::NotLeaderOrFollower) });
+            if self.removed || !leads_on {
+                // The next leader may or may not have these records. The producers retry there.
+                for waiting in self.waiting.drain(..) {
+                    fx.push(Effect::Produced { token: waiting.token, result: Err(ResponseError::NotLeaderOrFollower) });
+                }
             }
             let follows = self.leader.filter(|leader| *leader != self.node && !self.removed);
             fx.push(Effect::Follow { leader: follows });

@@ -7,6 +7,7 @@ use bellwether_trace::{Event, MarkerOutcome, Producer, Rule, TxnAppend, TxnAsk, 
 use bellwether_wire::ResponseError;
 use bellwether_wire::batch::BatchHeader;
 
+use super::BatchSender;
 use super::{Partition, Produced};
 use crate::transaction::response_error;
 use crate::{Effects, MarkerSource, Millis, Token, TransactionMarker};
@@ -157,7 +158,21 @@ impl Partition {
         permit: Option<&Permit>,
         fx: &mut Effects,
     ) -> Result<Produced, ResponseError> {
-        let produced = self.produce_with(now, token, acks, batch, permit, fx)?;
+        self.on_produce_from(now, token, acks, batch, BatchSender { permit, ..BatchSender::default() }, fx)
+    }
+
+    /// [`Partition::on_produce_with`] with all that is known about the sender.
+    #[doc(hidden)]
+    pub fn on_produce_from(
+        &mut self,
+        now: Millis,
+        token: Token,
+        acks: i16,
+        batch: &BatchHeader,
+        sender: BatchSender<'_>,
+        fx: &mut Effects,
+    ) -> Result<Produced, ResponseError> {
+        let produced = self.produce_from(now, token, acks, batch, sender, fx)?;
         self.settle(fx);
         Ok(produced)
     }

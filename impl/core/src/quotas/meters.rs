@@ -2,11 +2,11 @@
 //! KIP-599, KIP-612).
 
 use std::collections::{BTreeMap, VecDeque};
-use std::net::IpAddr;
+use std::net::{IpAddr, Ipv4Addr};
 
 use bellwether_trace::IntoMap as _;
 
-use super::{CLIENT, IP, QuotaEntity, USER};
+use super::{CLIENT, IP, LOCALHOST, QuotaEntity, USER};
 use crate::{ConfigResource, MetadataImage, Millis};
 
 /// What a quota limits.
@@ -73,7 +73,9 @@ impl MetadataImage {
     #[doc(hidden)]
     pub fn connection_allowance(&self, address: IpAddr) -> Option<ClientQuota> {
         let (kind, name) = (QuotaKind::Connection, address.to_string());
-        let rate = [Some(name.as_str()), None].into_iter().find_map(|name| self.quota(kind, [(IP, Some(name))]))?;
+        let host = if address == Ipv4Addr::LOCALHOST { LOCALHOST } else { &name };
+        let names = [Some(name.as_str()), Some(host), None];
+        let rate = names.into_iter().find_map(|name| self.quota(kind, [(IP, Some(name))]))?;
         Some(ClientQuota { rate, shared_by: (kind, Some(name), None) })
     }
 
@@ -187,6 +189,16 @@ mod tests {
             assert_eq!(image.allowance(QuotaKind::Fetch, "u", "c"), Some(ClientQuota { rate: rate as f64, shared_by }));
         }
         assert!(image.has_quotas() && image.allowance(QuotaKind::Produce, "u", "c").is_none());
+    }
+
+    #[test]
+    fn a_quota_for_localhost_applies_to_its_address() {
+        let mut image = MetadataImage::new(TopicDefaults::default());
+        let resource = ConfigResource::Quota([(IP.into(), Some(LOCALHOST.into()))].into());
+        let configs = [("connection_creation_rate".into(), Some("5".into()))].into();
+        image.apply(0, &MetadataRecord::Configs { resource, configs }).unwrap();
+        let rate = |address: [u8; 4]| image.connection_allowance(address.into()).map(|quota| quota.rate);
+        assert_eq!((rate([127, 0, 0, 1]), rate([10, 0, 0, 1])), (Some(5.0), None));
     }
 
     #[test]

@@ -57,7 +57,7 @@ fn as_ascii(id: &str) -> String {
 impl TransactionCoordinator {
     /// The transactional ids that pass the filter.
     pub fn list(&self, filter: &TransactionFilter) -> Result<Vec<Listed>, ResponseError> {
-        self.check_active()?;
+        self.check_loaded()?;
         let row = |(id, txn): (&String, &Transaction)| {
             Listed::default()
                 .with_transactional_id(StrBytes::from(id.clone()).into())
@@ -69,7 +69,7 @@ impl TransactionCoordinator {
 
     /// The state of a transactional id. A decided transaction shows only the partitions that lack their marker.
     pub fn describe(&self, id: &str) -> Result<Described, ResponseError> {
-        self.check_active()?;
+        self.check_loaded()?;
         let txn = self.transactions.get(id).ok_or(ResponseError::TransactionalIdNotFound)?;
         let partitions = self.unmarked.get(id).map_or(&txn.partitions, |(_, unmarked)| unmarked);
         let topic = |(name, indexes): (String, _)| {

@@ -147,7 +147,7 @@ impl Situation<'_> {
         // only until the next transaction begins, and so cannot end that transaction (KAFKA-17754).
         // If the decision has kept the epoch, the epoch before it may be a zombie's. deviation[broker.txn-zombie-retry]
         let may_retry = !txn.older || self.older_cluster || txn.previous_epoch == Some(producer.epoch);
-        let previous = replaced || may_retry && txn.has_epoch(self.rules, producer.epoch.saturating_add(1));
+        let previous = replaced || may_retry && producer.epoch.checked_add(1) == Some(txn.producer.epoch);
         let repeated = raises && previous && txn.outcome().is_some() && self.rules.on(Rule::TxnEndRetry);
         if !self.rules.holds(Rule::TxnEndEpoch, repeated || txn.has_epoch(self.rules, producer.epoch)) {
             return RequestDecision::Refuse(TxnError::ProducerFenced);
@@ -159,10 +159,16 @@ impl Situation<'_> {
         if txn.is_prepared() {
             return RequestDecision::Store(txn.decided(commit, false, older, self.wall));
         }
+        // The coordinator has aborted the last epoch's transaction. The response to a retry would have the largest epoch,
+        // so the producer's own abort counts as a new one, which replaces its id (KAFKA-20090).
+        let is_used_up = repeated && agrees && !self.rules.holds(Rule::TxnLastEpoch, txn.producer.epoch <= LAST_EPOCH);
         // With KIP-890 a producer cannot know whether a partition was added, so it may abort even if no transaction is
         // open.
-        if txn.phase == TxnPhase::Ongoing || (raises && !commit && !repeated) {
-            let next = txn.decided(commit, raises, older, self.wall);
+        if txn.phase == TxnPhase::Ongoing || (raises && !commit && (!repeated || is_used_up)) {
+            let mut next = txn.decided(commit, raises, older, self.wall);
+            if is_used_up {
+                next.previous_epoch = txn.previous_epoch;
+            }
             // If the markers take the very last epoch, the producer continues with a new producer id.
             return match (next.producer.epoch, self.unused_id) {
                 (epoch, _) if self.rules.holds(Rule::TxnEndNewId, epoch <= LAST_EPOCH) => RequestDecision::Store(next),

@@ -207,6 +207,11 @@ impl TransactionCoordinator {
         }
     }
 
+    /// Tools may look at the loaded state before it is committed, because nothing follows from what they see.
+    fn check_loaded(&self) -> Result<(), ResponseError> {
+        if self.stage == Stage::Loaded { Ok(()) } else { self.check_active() }
+    }
+
     /// Starts to serve requests: event `txn-load`.
     fn activate(&mut self, at: &StepContext<'_>, fx: &mut Vec<TxnEffect>) {
         self.stage = Stage::Active;

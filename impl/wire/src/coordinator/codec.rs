@@ -18,6 +18,8 @@ impl GroupRecord {
     pub fn encode(&self) -> Result<(Bytes, Option<Bytes>)> {
         self.encode_in(match self {
             GroupRecord::OffsetCommit { value: Some(v), .. } if v.expire_timestamp >= 0 => OFFSET_COMMIT_EXPIRES,
+            // Only the newest version has tagged fields.
+            GroupRecord::GroupMetadata { value: Some(v), .. } if v.latest_generation.is_some() => i16::MAX,
             GroupRecord::GroupMetadata { .. } => GROUP_METADATA,
             _ => i16::MAX,
         })

@@ -75,6 +75,7 @@ pub(super) fn read(kind: i16, r: &mut Reader<'_>, value: Option<&mut Reader<'_>>
                             assignment,
                         })
                     })?;
+                    let latest_generation = r.tagged(latest_generation::TAG.into(), Reader::i32)?;
                     Ok(GroupMetadataValue {
                         protocol_type,
                         generation,
@@ -82,6 +83,7 @@ pub(super) fn read(kind: i16, r: &mut Reader<'_>, value: Option<&mut Reader<'_>>
                         leader,
                         current_state_timestamp,
                         members,
+                        latest_generation,
                     })
                 })
                 .transpose()?;
@@ -348,6 +350,7 @@ pub(super) fn write(record: &GroupRecord, w: &mut Writer, v: &mut Writer) {
                 leader,
                 current_state_timestamp,
                 members,
+                latest_generation,
             }) = value
             {
                 let w = v;
@@ -385,7 +388,10 @@ pub(super) fn write(record: &GroupRecord, w: &mut Writer, v: &mut Writer) {
                     w.bytes(assignment);
                     w.end();
                 }
-                w.end();
+                match latest_generation {
+                    Some(value) => w.tagged(latest_generation::TAG.into(), |w| w.i32(*value)),
+                    None => w.end(),
+                }
             }
         }
         GroupRecord::ConsumerGroupMetadata { group, value } => {

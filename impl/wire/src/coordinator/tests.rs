@@ -63,6 +63,7 @@ fn group() -> GroupRecord {
         leader: Some("a".into()),
         current_state_timestamp: 1000,
         members: vec![member("a", None, "/127.0.0.1", &[1, 2], &[3]), member("b", Some("i"), "h", &[], &[])],
+        latest_generation: None,
     };
     GroupRecord::GroupMetadata { group: "g".into(), value: Some(value) }
 }

@@ -155,9 +155,13 @@ impl GroupTie<Classic> {
         if new.epoch != old.epoch {
             calls.push(names.complete_join, &[new.epoch.into()]);
         }
-        if before.appends(after) && new.phase == Phase::Stable {
+        // The batch with a generation's number changes nothing that the specification has.
+        if !before.appends(after) || new.phase == Phase::Completing && old.epoch != new.epoch {
+            return;
+        }
+        if new.phase == Phase::Stable {
             calls.push(names.store_members, &[]);
-        } else if before.appends(after) {
+        } else {
             calls.push(names.store_assignment, &[self.assignment(after.state.last())]);
         }
     }

@@ -1,5 +1,6 @@
 //! Names the actions of the specification that a step of the model of replication stands for.
 
+use bellwether_model::replication::step::is_move;
 use bellwether_model::replication::{
     Action, Alter, Broker, BrokerId, BrokerSet, Config, FetchResponse, Log, Offset, PackedLog, Phase, decision,
     fetch_verdict, fetched_outcome, parked_response,
@@ -31,8 +32,9 @@ impl<'a> Explanation<'a> {
             _ if !new.replicas.includes(old.replicas) => {
                 let (e, l) = (from_one(new.leader_epoch), new.leader.or(new.isr.iter().next()).unwrap_or(0).into());
                 let has_leader = new.leader.is_some().into();
-                let cancels = matches!(action, Action::Reassign { target: None, .. }).into();
-                self.calls.push(names.remove_replicas, &[v, e, l, has_leader, cancels, replicas, m, isr, elr]);
+                let is_cancelled = matches!(action, Action::Reassign { target: None, .. });
+                let at_once = (is_cancelled || is_move(old, new)).into();
+                self.calls.push(names.remove_replicas, &[v, e, l, has_leader, at_once, replicas, m, isr, elr]);
             }
             Action::Reassign { .. } => self.calls.push(names.add_replicas, &[v, replicas, m, isr, elr]),
             Action::Configure { .. } => self.calls.push(names.configure, &[v, m, isr, elr]),

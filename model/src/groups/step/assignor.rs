@@ -31,14 +31,6 @@ pub(super) fn assignments<const M: usize, const P: usize>(
     all
 }
 
-/// Whether an assignment agrees with the members' topics and owned partitions.
-pub fn fits<const M: usize, const P: usize>(group: &GroupOf<M, P>, target: Target, config: &Config) -> bool {
-    let given = pairs::<P>(target).map(|(p, _)| p).collect();
-    let covered = group.members.iter().fold(given, |all: Set, m| all.union(m.claimed));
-    covered.includes(group.subscribed(config.partitions))
-        && pairs::<P>(target).all(|(p, to)| !group.member(to).unsubscribed.contains(p) && !is_anothers(group, p, to))
-}
-
 /// The assignments in which no partition could go to a subscriber that has two fewer than its owner.
 fn balanced<const M: usize, const P: usize>(group: &GroupOf<M, P>, members: Set, config: &Config) -> Vec<Target> {
     let readers = |p: u8| members.iter().filter(move |m| !group.member(*m).unsubscribed.contains(p));

@@ -2,7 +2,7 @@
 
 use bellwether_trace::ErrorCode;
 
-use super::{append, everybody, fits, holder, holder_of, rejoin, send_reply, wait};
+use super::{append, everybody, holder, holder_of, rejoin, send_reply, wait};
 use crate::groups::action::{Config, Target, owners};
 use crate::groups::guards::{self, Holder, Return};
 use crate::groups::state::{ClientOf, GroupOf, MemberId, MemberOf, Phase, ReplyKind, Request, Set, Stage, StateOf};
@@ -75,21 +75,32 @@ pub(super) fn join<const M: usize, const P: usize>(
         return rebalance(state, config);
     }
     // Nothing has changed for this member, which only missed the response.
-    respond_to_join(state, member);
+    respond_to_join(state, member, config);
     Some(())
 }
 
-fn respond_to_join<const M: usize, const P: usize>(state: &mut StateOf<M, P>, member: MemberId) {
+fn respond_to_join<const M: usize, const P: usize>(state: &mut StateOf<M, P>, member: MemberId, config: &Config) {
     let group = &state.group;
     let leads = group.leader == member + 1 && group.phase == Phase::Completing;
     let list = if leads { group.present() } else { Set::default() };
-    send_reply(state, member, ReplyKind::Joined, state.group.epoch, list, 0);
+    let wait = if joins_wait(group, config) { wait(state, config) } else { 0 };
+    send_reply(state, member, ReplyKind::Joined, state.group.epoch, list, wait);
+}
+
+/// Whether a JoinGroup response waits until the log is committed. A generation's number is committed before its
+/// assignment, so only a group that awaits its assignment can have an uncommitted number.
+pub(super) fn joins_wait<const M: usize, const P: usize>(group: &GroupOf<M, P>, config: &Config) -> bool {
+    group.phase == Phase::Completing && stores_generations(config)
+}
+
+fn stores_generations(config: &Config) -> bool {
+    guards::may_tell_generation(config.rules, false).is_err()
 }
 
 /// Responds to a member's JoinGroup, if one is waiting.
-pub(super) fn end_join<const M: usize, const P: usize>(state: &mut StateOf<M, P>, member: MemberId) {
+pub(super) fn end_join<const M: usize, const P: usize>(state: &mut StateOf<M, P>, member: MemberId, config: &Config) {
     if std::mem::take(&mut state.group.members[usize::from(member)].joined) {
-        respond_to_join(state, member);
+        respond_to_join(state, member, config);
     }
 }
 
@@ -102,7 +113,6 @@ fn replace<const M: usize, const P: usize>(
     config: &Config,
 ) -> Option<()> {
     let before = std::mem::take(&mut state.group.members[usize::from(old)]);
-    state.static_is_loaded = false;
     if before.joined || before.synced {
         send_reply(state, old, ReplyKind::Fenced, 0, Set::default(), 0);
     }
@@ -121,11 +131,11 @@ fn replace<const M: usize, const P: usize>(
             let group = stored(state);
             append(state, group, false, config)?;
             match wait(state, config) {
-                0 => end_join(state, new),
+                0 => end_join(state, new, config),
                 batches => state.pending[usize::from(batches) - 1].returns = new + 1,
             }
         }
-        Return::Answered => end_join(state, new),
+        Return::Answered => end_join(state, new, config),
         Return::Rebalances => rebalance(state, config)?,
     }
     Some(())
@@ -177,10 +187,9 @@ pub(super) fn rebalance_timeout<const M: usize, const P: usize>(
 
 /// Completes a rebalance with the members that have joined.
 fn complete<const M: usize, const P: usize>(state: &mut StateOf<M, P>, config: &Config) -> Option<()> {
-    let keeps_static = guards::may_stay_absent(config.rules, std::mem::take(&mut state.static_is_loaded)).is_ok();
     for m in everybody::<M>() {
         let known = state.group.member(m);
-        if known.present && !guards::stays(config.rules, known.joined, config.is_static(m) && keeps_static) {
+        if known.present && !guards::stays(config.rules, known.joined, config.is_static(m)) {
             remove(state, m);
         }
     }
@@ -189,7 +198,8 @@ fn complete<const M: usize, const P: usize>(state: &mut StateOf<M, P>, config: &
     if !everybody::<M>().any(|m| leads(m) && joined(&m)) {
         state.group.leader = everybody::<M>().find(joined).map_or(state.group.leader, |m| m + 1);
     }
-    state.group.epoch = guards::next_generation(config.rules, state.group.epoch.into()) as u8;
+    let latest = state.group.epoch + std::mem::take(&mut state.group.skipped);
+    state.group.epoch = guards::next_generation(config.rules, latest.into()) as u8;
     state.group.initial = false;
     if state.group.present().is_empty() {
         state.group.phase = Phase::Empty;
@@ -197,52 +207,28 @@ fn complete<const M: usize, const P: usize>(state: &mut StateOf<M, P>, config: &
         return append(state, group, false, config);
     }
     state.group.phase = Phase::Completing;
-    everybody::<M>().for_each(|m| end_join(state, m));
+    if stores_generations(config) {
+        // Only the number is stored. The next coordinator still goes back to the last generation with an assignment.
+        let last = *state.last();
+        append(state, GroupOf { skipped: state.group.epoch.saturating_sub(last.epoch), ..last }, false, config)?;
+    }
+    everybody::<M>().for_each(|m| end_join(state, m, config));
     Some(())
 }
 
-/// Whether a late SyncGroup has an assignment for which its sender is removed. The model's leaders choose only
-/// assignments that fit, so any other is from a lost generation, and has a member id from before the failover.
-pub(super) fn removes_leader<const M: usize, const P: usize>(
-    state: &StateOf<M, P>,
-    member: MemberId,
-    late: Request,
-    config: &Config,
-) -> bool {
-    state.has_subscriptions
-        && check_sync(state, member, late.epoch, late.set, config) == Ok(true)
-        && guards::may_assign(config.rules, state.used.failovers > 0, fits(&state.group, late.target, config)).is_err()
-}
-
-/// Like [`removes_leader`], for a timely SyncGroup. Its sender may have the generation from a deposed coordinator, which
-/// had other members or another leader.
-pub(super) fn removes_misled_leader<const M: usize, const P: usize>(
-    state: &StateOf<M, P>,
-    target: Option<Target>,
-    config: &Config,
-) -> bool {
-    state.used.deposed > 0
-        && target
-            .is_some_and(|target| guards::may_assign(config.rules, true, fits(&state.group, target, config)).is_err())
-}
-
-/// Accepts or rejects a SyncGroup that assigns partitions to the members in `list`. Returns whether it contains the
-/// assignment that the group is waiting for. If not, it counts as a follower's.
+/// Accepts or rejects a SyncGroup. Returns whether it contains the assignment that the group is waiting for. If not, it
+/// counts as a follower's.
 pub(super) fn check_sync<const M: usize, const P: usize>(
     state: &StateOf<M, P>,
     member: MemberId,
     generation: u8,
-    list: Set,
     config: &Config,
 ) -> Result<bool, ErrorCode> {
     let group = &state.group;
     guards::check_sync(config.rules, group.round(), holder_of(group, member, config), generation.into())?;
     let leads = group.leader == member + 1 && group.phase == Phase::Completing;
     let has_one = state.pending.iter().any(|batch| batch.assigns && batch.group.epoch == group.epoch);
-    let assigns = leads && guards::may_store_assignment(config.rules, has_one).is_ok();
-    let has_strangers = assigns && !list.minus(group.present()).is_empty();
-    guards::check_assignees(config.rules, state.used.failovers > 0, has_strangers)?;
-    Ok(assigns)
+    Ok(leads && guards::may_store_assignment(config.rules, has_one).is_ok())
 }
 
 /// Handles a SyncGroup. None if that is not possible yet.
@@ -255,7 +241,7 @@ pub(super) fn sync<const M: usize, const P: usize>(
     config: &Config,
 ) -> Option<Result<(), ErrorCode>> {
     let i = usize::from(member);
-    let checked = check_sync(state, member, generation, list, config);
+    let checked = check_sync(state, member, generation, config);
     if (checked == Ok(true)) != target.is_some() {
         return None;
     }

@@ -140,11 +140,6 @@ pub(super) fn sync<const M: usize, const P: usize>(
     if state.group.member(member).synced {
         return None;
     }
-    if classic::removes_misled_leader(state, target, config) {
-        rejoin::refused(state, member, ErrorCode::UnknownMemberId, config);
-        classic::remove(state, member);
-        return classic::after_removal(state, false, config);
-    }
     if let Err(error) = classic::sync(state, member, sent.epoch, sent.set, target, config)? {
         rejoin::refused(state, member, error, config);
     }

@@ -5,7 +5,7 @@
 
 use bellwether_trace::Rule;
 
-use super::{apply, client, fail_over, offsets};
+use super::{apply, classic, client, fail_over, offsets};
 use crate::coordinator_log::{Deposed, may_respond};
 use crate::groups::action::{Config, DeposedStep};
 use crate::groups::state::{
@@ -25,9 +25,10 @@ pub(crate) fn deposed_can_act<const M: usize, const P: usize>(state: &StateOf<M,
     has_steps_left(state) || returns_offsets(config)
 }
 
-/// KIP-848 waits for the whole log, but a classic assignment only for the batches that were loaded.
+/// KIP-848 and a new generation wait for the whole log, but a classic assignment only for the batches that were loaded.
 fn is_blocked<const M: usize, const P: usize>(state: &StateOf<M, P>, config: &Config) -> bool {
-    if config.consumer { state.appended > 0 } else { state.pending[0].loaded }
+    let awaits_whole_log = config.consumer || classic::joins_wait(&state.group, config);
+    if awaits_whole_log { state.appended > 0 } else { state.pending[0].loaded }
 }
 
 fn memory_of<const M: usize, const P: usize>(
@@ -36,7 +37,7 @@ fn memory_of<const M: usize, const P: usize>(
     config: &Config,
 ) -> DeposedGroup<M, P> {
     let group = GroupOf { offsets: [Committed::default(); P], ..state.group };
-    DeposedGroup { group, is_blocked: is_blocked(state, config), static_is_loaded: state.static_is_loaded, renamed }
+    DeposedGroup { group, is_blocked: is_blocked(state, config), renamed }
 }
 
 /// Elects a successor, and keeps the parts of the old coordinator's memory that a later step can read.
@@ -76,20 +77,15 @@ pub fn deposed_view<const M: usize, const P: usize>(
     step: DeposedStep,
     config: &Config,
 ) -> Option<[StateOf<M, P>; 2]> {
-    let DeposedGroup { group, is_blocked, static_is_loaded, .. } = state.deposed.0?;
+    let DeposedGroup { group, is_blocked, .. } = state.deposed.0?;
     // One batch stands for all that it cannot commit, which leaves room for another.
     let pending = [BatchOf { group, loaded: is_blocked, ..BatchOf::default() }, BatchOf::default()];
-    let before = StateOf { loaded: true, group, pending, appended: is_blocked.into(), static_is_loaded, ..*state };
+    let before = StateOf { loaded: true, group, pending, appended: is_blocked.into(), ..*state };
     let mut after = before;
     apply(&mut after, &step.action(), &Config { uncommitted: 2, ..*config })?;
     for (client, old) in after.clients.iter_mut().zip(&before.clients) {
-        let arrives = match client.reply.said {
-            ReplyKind::Joined => may_respond(config.rules, Rule::GroupMissedGeneration, true).is_ok(),
-            // This is for a SyncGroup from before the failover, which its client has given up on.
-            ReplyKind::Rejoin => false,
-            _ => true,
-        };
-        if !arrives {
+        // This is for a SyncGroup from before the failover, which its client has given up on.
+        if client.reply.said == ReplyKind::Rejoin {
             client.reply = old.reply;
         }
     }

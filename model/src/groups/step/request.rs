@@ -35,18 +35,13 @@ pub fn request<const M: usize, const P: usize>(
         _ => return None,
     };
     let (group, holder) = (&state.group, holder_of(&state.group, member, config));
-    let removes_leader = || match *action {
-        Action::Sync { target, .. } => classic::removes_misled_leader(state, target, config),
-        _ => classic::removes_leader(state, member, request, config),
-    };
     let error = match request.kind {
         RequestKind::Nothing => return None,
         RequestKind::Heartbeat if config.consumer => consumer::admit(group, member, request, config).err(),
         RequestKind::Heartbeat => {
             guards::check_heartbeat(config.rules, group.round(), holder, request.epoch.into()).err()
         }
-        RequestKind::Sync if removes_leader() => Some(ErrorCode::UnknownMemberId),
-        RequestKind::Sync => classic::check_sync(state, member, request.epoch, request.set, config).err(),
+        RequestKind::Sync => classic::check_sync(state, member, request.epoch, config).err(),
         RequestKind::Commit => {
             offsets::check_offset(group, member, request.epoch, request.set.iter().next()?, config).err()
         }

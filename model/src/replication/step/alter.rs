@@ -3,7 +3,7 @@
 use bellwether_trace::{ErrorCode, Rule};
 
 use super::controller::{ElectionCost, commit, populate_elr};
-use super::reassign::{assign, complete};
+use super::reassign::{assign, complete, is_move, note_removal};
 use super::{in_budget, me, me_mut, require};
 use crate::replication::action::{Config, Refusal};
 use crate::replication::log::Log;
@@ -96,6 +96,9 @@ fn decide<L: Log>(
         require(leader.is_none(), "no reassignment completes, so there is no election")?;
         ElectionCost::default()
     };
+    if is_move(&old, &entry) {
+        note_removal(state, &old, &entry);
+    }
     entry.partition_epoch += 1;
     // If the leader epoch has changed, the sender learns the new ISR from the metadata log instead of the response.
     let partition_epoch = if entry.leader_epoch == old.leader_epoch { entry.partition_epoch } else { 0 };

@@ -20,8 +20,10 @@ pub fn reassigned(entry: &MetaEntry, target: Option<BrokerSet>, config: &Config)
                 // Kafka replaces a list only if the new one is not empty.
                 let or_old = |new: BrokerSet, old| if new.is_empty() { old } else { new };
                 (or_old(added, entry.adding), or_old(removed, entry.removing))
-            } else {
+            } else if added.is_empty() || config.rules.has_earlier_reassignments() {
                 (added.union(entry.adding.both(target)), removed)
+            } else {
+                (added, removed)
             };
             next.replicas = entry.replicas.union(target);
             complete(&mut next, config);
@@ -44,12 +46,13 @@ pub fn reassigned(entry: &MetaEntry, target: Option<BrokerSet>, config: &Config)
     ((changes || elects) && !next.replicas.is_empty()).then_some(next)
 }
 
-/// Removes the replicas marked for removal if all others are in the ISR. Returns whether this completed a reassignment.
+/// Removes the replicas marked for removal if their replacements are in the ISR. Returns whether this completed a
+/// reassignment.
 /// (`PartitionReassignmentReplicas.maybeCompleteReassignment`)
 pub(super) fn complete(entry: &mut MetaEntry, config: &Config) -> bool {
     let (isr, replicas) = (entry.isr.minus(entry.removing), entry.replicas.minus(entry.removing));
-    // Kafka waits for the replicas that stay only if the replication factor falls (KAFKA-19975).
-    let for_all = !config.rules.has_kafka_steps() || entry.adding.len() < entry.removing.len();
+    // If the replication factor falls, the replicas that stay must be in sync too (KAFKA-19975).
+    let for_all = entry.adding.len() < entry.removing.len() || config.rules.has_earlier_reassignments();
     let awaited = if for_all && config.rules.holds(Rule::ReassignmentInSync) { replicas } else { BrokerSet::default() };
     let in_sync = awaited.union(entry.adding);
     if !entry.is_reassigning() || isr.is_empty() || !isr.includes(in_sync) {
@@ -103,13 +106,25 @@ pub(super) fn reassign<L: Log>(
     let mut entry = reassigned(&old, target, config).ok_or(nothing)?;
     let costs = assign(&old, &mut entry, leader, config)?;
     state.used.reassigns += 1;
-    // Cancelling has removed replicas without a replacement, so committed records may have too few copies. A replica
-    // that has left the ISR may have held one of them too.
-    if target.is_none() && entry.replicas != old.replicas && entry.isr.len() < entry.min_isr() {
-        state.used.reverted = 1;
+    if target.is_none() || is_move(&old, &entry) {
+        note_removal(state, &old, &entry);
     }
     commit(state, entry, costs, config);
     Ok(())
+}
+
+/// Whether a reassignment has completed with a new replica for each one that it removes.
+#[doc(hidden)]
+pub fn is_move(old: &MetaEntry, entry: &MetaEntry) -> bool {
+    old.adding.both(entry.replicas).len() >= old.replicas.minus(entry.replicas).len()
+}
+
+/// Notes a step that may remove replicas while others are out of sync. If the ISR is too small afterwards, a committed
+/// record may have too few copies: both a removed replica and an added one may have counted for it.
+pub(super) fn note_removal<L: Log>(state: &mut State<L>, old: &MetaEntry, entry: &MetaEntry) {
+    if !entry.replicas.includes(old.replicas) && entry.isr.len() < entry.min_isr() {
+        state.used.reverted = 1;
+    }
 }
 
 /// Changes the configuration (`ConfigurationControlManager.incrementalAlterConfigs`). Kafka differs in two ways: it

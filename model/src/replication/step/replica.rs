@@ -172,7 +172,9 @@ pub(super) fn apply<L: Log>(
         if led != Some(entry.leader_epoch) {
             b.log.begin_epoch(entry.leader_epoch);
             b.epoch_start = b.log.end();
-            if led.is_none() || !config.rules.has_kafka_steps() {
+            // If the broker has led the epoch just before, its log is unchanged. Kafka does not check for that.
+            let stays = led.is_some_and(|led| led + 1 == entry.leader_epoch || config.rules.has_kafka_steps());
+            if !stays {
                 b.waiting.clear();
             }
             // A follower may have followed another leader in between and truncated, so its old offset proves nothing.

@@ -5,15 +5,15 @@
 mod deposed;
 
 use bellwether_model::groups::guards::{self, AWAY};
-use bellwether_model::groups::step::{deposed_view, fits, holder, reported, request};
+use bellwether_model::groups::step::{deposed_view, holder, reported, request};
 use bellwether_model::groups::{
     Action, Config, Group, MemberId, Phase, Reply, ReplyKind, Request as ModelRequest, RequestKind, Set, Stage, State,
     Target,
 };
 use bellwether_trace::{
     self as trace, ErrorCode, Event, GroupAssign, GroupAssignment, GroupGeneration, GroupHeartbeat, GroupJoin,
-    GroupLoad, GroupName, GroupOffset, GroupOwners, GroupRemove, GroupReply, GroupStable, GroupSubscribe, GroupSync,
-    Joining, LoadedGroup, OffsetCommit, OffsetDelete, OffsetFetch,
+    GroupJoined, GroupLoad, GroupName, GroupOffset, GroupOwners, GroupRemove, GroupReply, GroupStable, GroupSubscribe,
+    GroupSync, Joining, LoadedGroup, OffsetCommit, OffsetDelete, OffsetFetch,
 };
 use bellwether_wire::ResponseError;
 
@@ -162,10 +162,7 @@ impl Writer {
             Action::Join { member } => self.join(step, member),
             Action::CompleteJoin => {
                 self.begin(Input::RebalanceEnds);
-                match before.group.present().minus(after.group.present()).iter().find(|m| self.config.is_static(*m)) {
-                    Some(member) => self.remove(step, member),
-                    None => self.rebalance(step),
-                }
+                self.rebalance(step);
             }
             Action::Leave { member } => self.leave(step, member),
             Action::Expire { member } => {
@@ -228,7 +225,6 @@ impl Writer {
         }
         self.begin(Input::Request { member, request, awaited: !late || displaces });
         match request {
-            Request::Sync { .. } if target.is_some() && error != ErrorCode::None => self.remove(step, member),
             Request::Sync { .. } => self.sync(step, member, sent.epoch, target, error),
             Request::Commit { offset, .. } => self.commit_offset(member, epoch, (partition, offset), error),
             _ => self.heartbeat(step, member, sent, error),
@@ -304,9 +300,7 @@ impl Writer {
         }
         if let Some(target) = target {
             let assignment = self.assignment(before.epoch, |m| share(&target, m));
-            let mut event = GroupAssign::new(OFFSETS, assignment);
-            event.unfit = step.before.used.failovers > 0 && !fits(before, target, &self.config);
-            self.emit(Event::GroupAssign(event));
+            self.emit(Event::GroupAssign(GroupAssign::new(OFFSETS, assignment)));
             let end = self.append(1);
             stabilised(step, before.epoch, end).into_iter().for_each(|event| self.emit(event));
         } else if error == ErrorCode::None && before.phase == Phase::Stable && step.before.pending[0].loaded {
@@ -360,7 +354,7 @@ impl Writer {
         if creates {
             self.emit(Event::GroupNew(GroupName { tp: OFFSETS, group: GROUP.into() }));
         }
-        let stored = step.after.appended > step.before.appended;
+        let stored = step.after.appended > step.before.appended && after.phase == Phase::Stable;
         if let Some(mut change) = self.change(before, member, unsubscribed, owned) {
             let revokes =
                 holder(before, member, &self.config).is_some_and(|old| !before.member(old).revoking.is_empty());
@@ -436,8 +430,18 @@ impl Writer {
             self.emit(Event::GroupGeneration(GroupGeneration { tp, group, generation, members, topics }));
             if empty {
                 self.append(1);
+            } else {
+                self.tell_generation(generation);
             }
         }
+    }
+
+    /// Stores the number of a new generation. Its members are told once that is committed.
+    fn tell_generation(&mut self, generation: i32) {
+        let is_stored = guards::may_tell_generation(self.config.rules, false).is_err();
+        let end = if is_stored { self.append(1) } else { self.end() };
+        let at_once = !is_stored || guards::may_reply(self.config.rules, end, self.high_watermark).is_ok();
+        self.emit_or_wait(at_once, Event::GroupJoined(GroupJoined::new(OFFSETS, GROUP.into(), generation, end)));
     }
 
     fn fail_over(&mut self, before: &State, keep: u8) {

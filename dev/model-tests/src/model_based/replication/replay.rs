@@ -8,9 +8,10 @@
 use std::collections::BTreeMap;
 
 use bellwether_core::{
-    AcceptedIsr, Action, AlterPartition, ConfigChange, ConsumerFetch, Controller, ControllerConfig, CreateTopic, Cut,
-    Effects, Heartbeat, IncomingFetch, LeaderResponse, Lifecycle, LifecycleInput, OutgoingFetch, Partition,
-    PartitionDelta, Recovered, Registration, ReplicaFetchResult, Rules, Shell, Token, TopicDefaults, clean_stop_proof,
+    AcceptedIsr, Action, AlterPartition, BatchSender, ConfigChange, ConsumerFetch, Controller, ControllerConfig,
+    CreateTopic, Cut, Effects, Heartbeat, IncomingFetch, LeaderResponse, Lifecycle, LifecycleInput, OutgoingFetch,
+    Partition, PartitionDelta, Recovered, Registration, ReplicaFetchResult, Rules, Shell, Token, TopicDefaults,
+    clean_stop_proof,
 };
 use bellwether_log::{EpochCache, ProducerStates};
 use bellwether_trace::{
@@ -20,6 +21,9 @@ use bellwether_wire::ResponseError;
 use bellwether_wire::batch::BatchHeader;
 
 use bellwether_oracle::{assignments, records};
+
+/// The model's producer never gives up a batch, and its leader knows that. deviation[model.first-batch-returns]
+const RETRIES: BatchSender<'static> = BatchSender { permit: None, retries_first_batch: true };
 
 /// Time advances by this much per step, so that every session timeout and every limit on replica lag has always passed.
 const STEP_MS: u64 = 1_000_000;
@@ -360,7 +364,7 @@ impl DrivenCluster {
             }
             Event::Produce { base_offset, log_end, acks, producer, .. } => {
                 let batch = batch(producer.as_ref(), log_end - base_offset);
-                let produced = partition.produce(now, token, *acks, &batch, &mut fx);
+                let produced = partition.produce_from(now, token, *acks, &batch, RETRIES, &mut fx);
                 input = Some(batch);
                 let produced = produced.map_err(refused)?;
                 if produced.waiting {
@@ -380,7 +384,7 @@ impl DrivenCluster {
             }
             Event::OutOfOrder { producer, .. } => {
                 let batch = batch(Some(producer), records(producer));
-                if partition.produce(now, token, 1, &batch, &mut fx).is_ok() {
+                if partition.produce_from(now, token, 1, &batch, RETRIES, &mut fx).is_ok() {
                     return Err("the batch is accepted".into());
                 }
             }

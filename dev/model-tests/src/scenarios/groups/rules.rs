@@ -153,7 +153,7 @@ pub const SCENARIOS: &[(Rule, Scenario)] = &[
         c.fail_over(|_| {});
         c.commit(&b, 3, 2, 5);
     }),
-    (Rule::GroupSyncMembers, |c| {
+    (Rule::GroupStoreGeneration, |c| {
         let a = c.newcomer();
         c.sync(&a, 1, None);
         let b = c.newcomer();
@@ -179,8 +179,6 @@ pub const SCENARIOS: &[(Rule, Scenario)] = &[
     (Rule::GroupChangedJoin, subscriptions::hand_over),
     (Rule::GroupChangedReturn, subscriptions::restart_with_more_topics),
     (Rule::GroupMissedGeneration, subscriptions::miss_a_generation),
-    (Rule::GroupSyncFits, subscriptions::sync_from_a_lost_generation),
-    (Rule::GroupFailoverDropsAbsent, subscriptions::stay_in_a_lost_generation),
     (Rule::MemberSubscriptionEpoch, subscriptions::unsubscribe),
     (Rule::AssignmentRevokeUnsubscribed, subscriptions::unsubscribe_while_revoking),
     (Rule::OffsetsFetchCurrent, deposed::fetch_an_outdated_offset),

@@ -53,31 +53,6 @@ pub(super) fn miss_a_generation(c: &mut GroupCluster) {
     c.join_with(&a, Some("i"), subscription(&["t"], &[("t", &[0, 1, 2, 3])], 1));
 }
 
-/// The leader withholds two partitions for a handover. Its SyncGroup arrives after a failover, when nobody owns them.
-pub(super) fn sync_from_a_lost_generation(c: &mut GroupCluster) {
-    let (a, b) = c.pair();
-    c.join_owning(&a, &[0, 1, 2, 3]);
-    c.join_owning(&b, &[]);
-    c.fail_over(|_| {});
-    c.join_owning(&a, &[]);
-    c.join_owning(&b, &[]);
-    c.assign(&a, 3, None, &[(&a, &[0, 1])]);
-}
-
-/// A static member joins generation 2 with its partitions. After a failover, it misses another generation 2.
-pub(super) fn stay_in_a_lost_generation(c: &mut GroupCluster) {
-    let a = static_member(c);
-    c.join_with(&a, Some("i"), subscription(&["t"], &[("t", &[0, 1, 2, 3])], 1));
-    c.fail_over(|_| {});
-    let b = c.newcomer();
-    // The session must outlast the rebalance.
-    for _ in 0..12 {
-        c.live(&a, 1);
-        c.pass(5_000);
-    }
-    c.sync(&b, 2, None);
-}
-
 /// KIP-848: a member unsubscribes from a topic that the group goes on reading.
 pub(super) fn unsubscribe(c: &mut GroupCluster) {
     c.share();

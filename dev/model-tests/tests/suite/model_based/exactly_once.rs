@@ -29,7 +29,7 @@ fn replay_paths(count: u64) {
 
 #[test]
 fn random_paths_are_accepted_and_replayed_and_together_take_every_action() {
-    replay_paths(150);
+    replay_paths(400);
 }
 
 #[cfg(any(debug_assertions, feature = "mutants"))]

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use bellwether_model::groups::mutants::extended;
 use bellwether_model::groups::properties::holds;
-use bellwether_model::groups::scopes::{BASE, cooperative, deposing, resubscribing};
+use bellwether_model::groups::scopes::{BASE, cooperative, deposing};
 use bellwether_model::groups::{Action, Bound, DeposedStep, SmallGroups};
 use bellwether_model::rules::Rules as ModelRules;
 use bellwether_model_tests::model_based::groups::ExtendedPath;
@@ -39,7 +39,7 @@ fn paths_with_choices_that_the_core_lacks_are_accepted() {
 
 #[test]
 fn paths_with_a_deposed_coordinator_are_accepted_and_replayed() {
-    let paths = check_each(0..200, |seed| {
+    let paths = check_each(0..600, |seed| {
         let path = random(SmallGroups::new(deposed_bound(seed)), seed);
         accepted_and_replayed(&path).map(|_| path)
     });
@@ -56,6 +56,7 @@ fn the_oracle_rejects_a_stale_read_and_the_core_holds_it() {
     let joins = [
         Action::Join { member },
         Action::CompleteJoin,
+        Action::Replicate,
         Action::Receive { member },
         Action::Sync { member, target: Some([1, 1]) },
         Action::Replicate,
@@ -125,15 +126,12 @@ fn a_deposed_coordinator_that_completes_joins_gives_a_partition_two_owners() {
     ];
     let bound = cooperative(Bound { members: 3, joins: 3, partitions: 1, lost: 1, ..BASE });
     let mut model = SmallGroups::new(deposing(5, bound));
-    model.config.rules = ModelRules::ALL.without(Rule::GroupMissedGeneration);
+    model.config.rules = ModelRules::ALL.without(Rule::GroupStoreGeneration);
     let actions = at_the_leaders.into_iter().chain(at_the_deposed.map(Action::Deposed));
-    let mut path = ExtendedPath::of(model, actions).unwrap();
+    let path = ExtendedPath::of(model, actions).unwrap();
     assert!(!holds(Invariant::OneOwner, &path.steps.last().unwrap().after, &path.model.config));
     #[cfg(any(debug_assertions, feature = "mutants"))]
-    assert_eq!(super::replayed(&path, bellwether_core::Rules::without(Rule::GroupMissedGeneration)), Ok(()));
-
-    path.steps.truncate(at_the_leaders.len() + 1);
-    assert_eq!(super::refused_at_last_step(&path), Ok(()));
+    assert_eq!(super::replayed(&path, bellwether_core::Rules::without(Rule::GroupStoreGeneration)), Ok(()));
 }
 
 /// Random paths rarely reach this situation.
@@ -144,6 +142,7 @@ fn a_new_coordinator_may_show_committed_offsets_before_all_of_its_log_is_committ
         Action::Enter { member },
         Action::Join { member },
         Action::CompleteJoin,
+        Action::Replicate,
         Action::Receive { member },
         Action::Sync { member, target: Some([1, 1]) },
         Action::Replicate,
@@ -157,23 +156,6 @@ fn a_new_coordinator_may_show_committed_offsets_before_all_of_its_log_is_committ
     ];
     let model = SmallGroups::new(Bound { consumer: false, records: 1, failovers: 1, ..BASE });
     assert_eq!(accepted(&ExtendedPath::of(model, actions).unwrap(), ModelRules::ALL).err(), None);
-}
-
-/// Random paths rarely reach these steps.
-#[test]
-fn the_core_removes_the_members_that_may_be_in_a_lost_generation() {
-    let alone = Bound { consumer: false, members: 1, joins: 1, late: 1, failovers: 1, ..BASE };
-    for (rule, bound) in [
-        // The assignment lacks a topic or has one too many.
-        (Rule::GroupSyncFits, resubscribing(3, alone)),
-        (Rule::GroupFailoverDropsAbsent, extended(Rule::GroupFailoverDropsAbsent).unwrap().bound),
-    ] {
-        for without in super::first(40, forbidden(bound, rule)).unwrap() {
-            let actions = without.steps.iter().filter(|step| step.before != step.after).map(|step| step.action);
-            let path = ExtendedPath::of(SmallGroups::new(bound), actions).unwrap();
-            assert_eq!(accepted_and_replayed(&path).err(), None, "{bound:?}");
-        }
-    }
 }
 
 #[cfg(any(debug_assertions, feature = "mutants"))]

@@ -81,13 +81,7 @@ fn the_model_without_a_rule_finds_the_invariants_that_a_trace_then_violates() {
 fn a_release_that_traces_no_assignments_need_not_follow_the_rules_that_came_with_them() {
     use bellwether_trace::Event;
 
-    for rule in [
-        Rule::AssignmentNextEpoch,
-        Rule::GroupOneAssignment,
-        Rule::GroupSyncMembers,
-        Rule::GroupFailoverDropsAbsent,
-        Rule::MemberStaticReturn,
-    ] {
+    for rule in [Rule::AssignmentNextEpoch, Rule::GroupOneAssignment, Rule::MemberStaticReturn] {
         let mut cluster = without(rule);
         cluster.lines.retain(|line| !matches!(line.event, Event::GroupOwners(_) | Event::GroupAssign(_)));
         cluster.lines.iter_mut().zip(0..).for_each(|(line, number)| (line.s, line.l) = (number, 1_000 + number));
@@ -121,27 +115,6 @@ fn a_static_member_that_restarts_in_the_middle_of_a_handover_needs_a_rebalance()
     }
 }
 
-#[cfg(any(debug_assertions, feature = "mutants"))]
-#[test]
-fn a_static_member_whose_replacement_was_not_stored_still_counts_as_loaded() {
-    let rule = Rule::GroupFailoverDropsAbsent;
-    for (rules, expected) in [(Rules::all(), None), (Rules::without(rule), Some(rule.id()))] {
-        let mut c = GroupCluster::new(config(), rules);
-        let a = c.join("", Some("i")).unwrap().member_id.to_string();
-        c.sync(&a, 1, Some("i"));
-        c.fail_over(|_| {});
-        c.refuses = true;
-        c.join("", Some("i"));
-        c.refuses = false;
-        c.newcomer();
-        for _ in 0..12 {
-            c.live(&a, 1);
-            c.pass(5_000);
-        }
-        assert_eq!(rejected(c).map(|at| at.id.unwrap_or_default()).as_deref(), expected);
-    }
-}
-
 #[test]
 fn what_an_application_does_wrong_is_no_fault_of_the_coordinator() {
     let mut c = GroupCluster::new(config(), Rules::all());
@@ -163,35 +136,15 @@ fn what_an_application_does_wrong_is_no_fault_of_the_coordinator() {
 }
 
 #[test]
-fn after_a_failover_a_leader_may_withhold_an_owned_partition_but_not_take_it() {
-    for (share, committed) in [(&[0, 1, 2][..], 5), (&[0, 1, 2, 3], -1)] {
-        let mut c = GroupCluster::new(config(), Rules::all());
-        let (a, b) = c.pair();
-        c.fail_over(|_| {});
-        c.join_owning(&a, &[0]);
-        c.join_owning(&b, &[3]);
-        c.assign(&a, 3, None, &[(&a, share)]);
-        c.commit(&a, 3, 0, 5);
-        assert_eq!((c.offset(0), rejected(c)), (Some(committed), None));
-    }
-}
-
-#[test]
-fn a_leader_that_means_an_unfit_assignment_succeeds_with_its_next_member_id() {
+fn after_a_failover_a_leader_may_leave_partitions_out() {
     let mut c = GroupCluster::new(config(), Rules::all());
-    let assign_one_and_commit = |c: &mut GroupCluster, member: &str, generation: i32| {
-        c.assign(member, generation, None, &[(member, &[0])]);
-        c.commit(member, generation, 0, generation.into());
-        c.offset(0)
-    };
-    let old = c.newcomer();
-    assert_eq!(assign_one_and_commit(&mut c, &old, 1), Some(1));
+    let member = c.newcomer();
+    c.assign(&member, 1, None, &[(&member, &[0])]);
     c.fail_over(|_| {});
-    c.join(&old, None);
-    assert_eq!(assign_one_and_commit(&mut c, &old, 2), Some(1));
-    let new = c.newcomer();
-    assert_eq!(assign_one_and_commit(&mut c, &new, 4), Some(4));
-    assert_eq!(rejected(c), None);
+    c.join(&member, None);
+    c.assign(&member, 2, None, &[(&member, &[0])]);
+    c.commit(&member, 2, 0, 5);
+    assert_eq!((c.offset(0), rejected(c)), (Some(5), None));
 }
 
 #[test]

@@ -24,9 +24,9 @@ use crate::replica::Shared;
 const ENABLE: &str = "errors.deadletterqueue.group.enable";
 /// The version of Produce.
 const VERSION: i16 = 11;
-/// How often a batch is sent at most, and the pause after the first failure, which doubles each time.
-const ATTEMPTS: u32 = 6;
-const PAUSE: Duration = Duration::from_millis(100);
+/// How often a batch is sent at most, and the pause after each failure. Together they outlast the election of a leader.
+const ATTEMPTS: u32 = 240;
+const PAUSE: Duration = Duration::from_millis(250);
 /// A batch ends before it exceeds this many bytes, or the topic's max.message.bytes.
 const BATCH_BYTES: usize = 512 << 10;
 /// An upper bound on the size of a dead letter and a batch header, without the copied record and the names of the topic
@@ -73,9 +73,13 @@ impl Shares {
                 tracing::warn!(?group, %tp, offset = first, "a dead letter has no copy: {:?} takes only {max_bytes} bytes", archived.to);
                 bytes = batch_of(archived, &source, vec![(first, None, None)]);
             }
-            let mut pauses = (0..ATTEMPTS - 1).map(|failures| PAUSE * (1 << failures));
+            let mut attempts = 1;
             while let Err(error) = self.produce(&archived.to, archived.tp.partition, bytes.clone()).await {
-                time::sleep(pauses.next().filter(|_| error.is_retriable()).ok_or_else(|| error.to_string())?).await;
+                if attempts == ATTEMPTS || !error.is_retriable() || self.metadata.topic_id(&archived.to).is_none() {
+                    return Err(error.to_string());
+                }
+                attempts += 1;
+                time::sleep(PAUSE).await;
             }
         }
         Ok(())

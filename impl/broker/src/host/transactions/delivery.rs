@@ -13,6 +13,7 @@ use bellwether_wire::{ResponseError, ResponseKind};
 
 use super::markers::request_for;
 use super::{Coordinator, Transactions, ask};
+use crate::warnings;
 
 /// The version of WriteTxnMarkers.
 const VERSION: i16 = 1;
@@ -72,7 +73,13 @@ async fn attempt(
             let response = send(&transactions, node, &markers).await;
             take_done(&mut markers, response.unwrap_or_default())
         }
-        Route::Leaderless => Vec::new(),
+        Route::Leaderless => {
+            for TxnPartition { topic, partition } in &markers.partitions {
+                let what = format_args!("a transaction cannot end until {topic}-{partition} has a leader");
+                warnings::deviation("broker.txn-markers-wait", what);
+            }
+            Vec::new()
+        }
         Route::Deleted => std::mem::take(&mut markers.partitions).into_iter().collect(),
     };
     if !partitions.is_empty() {

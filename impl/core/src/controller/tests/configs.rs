@@ -221,10 +221,10 @@ fn cluster_wide_configs_cannot_be_set_for_one_broker() {
     };
     let refused = "Broker-level min.insync.replicas cannot be altered while ELR is enabled.";
     assert_eq!(one("min.insync.replicas"), Err(refused.to_owned()));
-    assert!(one("unclean.leader.election.enable").is_err());
+    assert!(one("unclean.leader.election.enable").is_ok(), "as in Kafka, where it has no effect either");
     assert_eq!(one("log.segment.bytes"), Ok(()));
     let image = fixture.controller.image();
-    assert_eq!(image.configs(&ConfigResource::Broker(1)).map(BTreeMap::len), Some(1));
+    assert_eq!(image.configs(&ConfigResource::Broker(1)).map(BTreeMap::len), Some(2));
     assert_eq!(image.configs(&ConfigResource::Broker(2)), None);
 }
 

@@ -318,7 +318,9 @@ impl Run {
                     format!("{tp}: removed, {was:?} then {state:?}")
                 })?;
                 let shrinks_to_isr = replicas.iter().all(|b| isr.contains(b));
-                demand(!gone || !one_step || shrinks_to_isr || taken_back(was, state), || {
+                let replaced = was.adding.iter().filter(|b| isr.contains(b)).count();
+                let is_move = replaced >= was.replicas.iter().filter(|b| !replicas.contains(b)).count();
+                demand(!gone || !one_step || shrinks_to_isr || is_move || taken_back(was, state), || {
                     format!("{tp}: completed too early, {was:?} then {state:?}")
                 })?;
                 demand(state.partition_epoch > was.partition_epoch, || format!("{tp}: {was:?} then {state:?}"))?;

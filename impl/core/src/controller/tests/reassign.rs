@@ -59,6 +59,15 @@ fn old_replicas_are_removed_once_all_new_ones_are_in_sync() {
 }
 
 #[test]
+fn a_move_does_not_wait_for_a_stopped_replica_that_stays() {
+    let mut fixture = five(Rules::all());
+    let _ = fixture.fence(3);
+    reassign(&mut fixture, Some(&[1, 4, 3])).unwrap();
+    propose(&mut fixture, &[1, 2, 4]).0.unwrap();
+    assert_eq!((assignment(&fixture), &fixture.state().isr), ((vec![1, 4, 3], vec![], vec![]), &vec![1, 4]));
+}
+
+#[test]
 fn a_leader_that_completes_its_own_removal_gets_new_leader_elected() {
     let mut fixture = five(Rules::all());
     assert_eq!(reassign(&mut fixture, Some(&[4, 2])), Ok(()));
@@ -91,8 +100,8 @@ fn a_second_reassignment_starts_from_the_current_replicas() {
     reassign(&mut fixture, Some(&[4, 5, 3])).unwrap();
     assert_eq!(
         assignment(&fixture),
-        (vec![4, 5, 3, 1, 2], vec![4, 5], vec![1, 2]),
-        "3 is wanted again, 4 not yet added"
+        (vec![4, 5, 3, 1, 2], vec![5], vec![1, 2]),
+        "3 is wanted again, and 4 is a replica already"
     );
     reassign(&mut fixture, Some(&[1, 2, 3])).unwrap();
     assert_eq!(assignment(&fixture), (vec![1, 2, 3], vec![], vec![]), "completed immediately");

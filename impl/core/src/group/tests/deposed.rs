@@ -1,4 +1,4 @@
-//! OffsetFetch and JoinGroup wait until the coordinator has confirmed that it has no successor.
+//! OffsetFetch waits until the coordinator has confirmed that it has no successor.
 
 use super::*;
 use crate::tests::guards;
@@ -18,16 +18,6 @@ fn offset_fetch_waits() {
         let mut w = replicated(rules);
         let token = w.ask(GroupRequest::Fetch(fetch(Some("t"), None, -1)));
         w.waits(token)
-    });
-}
-
-#[test]
-fn a_successful_join_waits_and_so_does_its_repetition() {
-    guards(Rule::GroupMissedGeneration, [true, true], [false, false], |rules| {
-        let mut w = replicated(rules);
-        let (member, first) = w.newcomer();
-        let repeated = w.join(&member);
-        [w.waits(first), w.waits(repeated)]
     });
 }
 

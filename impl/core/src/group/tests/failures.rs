@@ -137,20 +137,21 @@ fn an_old_assignments_outcome_does_not_affect_the_next_generation() {
         w.log.held = true;
         let first = w.sync(&a, generation + 1, &[(&a, b"old a"), (&b, b"old b")]);
         assert!(w.waits(first));
+        let after_assignment = w.log.end();
+        w.pass(3_000);
         let (c, third) = w.newcomer();
         assert_eq!(error(w.synced(first).error_code), Some(RebalanceInProgress));
         w.join(&a);
         w.join(&b);
-        assert_eq!(w.joined(third).generation_id, generation + 2);
-        let second = w.sync(&b, generation + 2, &[]);
         match committed {
-            true => w.replicate(),
-            false => w.pass(5_000),
+            true => w.commit_log(after_assignment),
+            false => w.pass(2_000),
         }
-        assert!(w.waits(second), "the leader has not sent the assignment");
-        w.replicate();
+        assert!(w.waits(third), "the number of the generation is not committed");
         w.log.held = false;
-        assert_eq!(w.state(), "CompletingRebalance");
+        w.replicate();
+        assert_eq!((w.joined(third).generation_id, w.state().as_str()), (generation + 2, "CompletingRebalance"));
+        let second = w.sync(&b, generation + 2, &[]);
         w.sync(&a, generation + 2, &[(&a, b"a"), (&b, b"b"), (&c, b"c")]);
         assert_eq!(&*w.synced(second).assignment, b"b");
     }
@@ -191,16 +192,17 @@ fn a_group_with_a_late_record_stays_and_only_its_creator_gets_an_error() {
     w.replicate();
     w.pass(10_000);
     assert_eq!((w.joined(second).error_code, w.joined(second).generation_id), (0, 1));
-    // A member that already has its response stays in the group.
+    // A client that has not learned its member id leaves no member behind.
     let mut w = world();
     w.version = 3;
     w.log.held = true;
     let token = w.join("");
-    let me = w.joined(token).member_id.to_string();
     w.pass(5_000);
-    assert_eq!(w.heartbeat(&me, 1), None);
+    assert_eq!(error(w.joined(token).error_code), Some(CoordinatorNotAvailable));
+    w.log.held = false;
     w.replicate();
-    assert_eq!(w.state(), "CompletingRebalance");
+    let again = w.join("");
+    assert_eq!((w.joined(again).error_code, w.joined(again).members.len()), (0, 1));
 }
 
 /// A member of a consumer group times out while nothing can be written: it is removed once writes succeed.

@@ -6,6 +6,7 @@ mod deposed;
 mod deviations;
 mod epochs;
 mod failures;
+mod generation;
 mod migrate;
 mod offsets;
 mod owners;
@@ -116,7 +117,13 @@ impl World {
             version: self.version,
             fresh: Uuid::from_u128(u128::from(self.driver.last_token() + 1)),
         };
-        self.coordinator().request(&caller, request)
+        let is_join = matches!(request, GroupRequest::Join(_));
+        let token = self.coordinator().request(&caller, request);
+        // A new group's first generation begins in a step of its own.
+        if is_join {
+            self.pass(0);
+        }
+        token
     }
 
     /// Commits the whole log, even if it is held.

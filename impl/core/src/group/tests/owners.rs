@@ -100,19 +100,18 @@ fn the_next_coordinator_hands_out_the_assignment_that_the_members_got() {
 fn an_assignment_from_a_lost_generation_does_not_displace_the_current_one() {
     let scenario = |w: &mut World| {
         let (a, _) = w.newcomer();
-        // Without a failover, an entry for a stranger is ignored.
-        let first = w.sync(&a, 1, &[(&a, b"all"), ("stranger", b"none")]);
-        assert_eq!(w.synced(first).assignment, "all");
+        w.sync(&a, 1, &[(&a, b"all")]);
         let (b, _) = w.newcomer();
         let lost = w.join(&a);
+        assert_eq!(w.joined(lost).generation_id, 2);
         w.fail_over();
         let again = w.join(&a);
-        assert_eq!([lost, again].map(|token| w.joined(token).generation_id), [2, 2]);
+        let current = w.joined(again).generation_id;
         let late = w.sync(&a, 2, &[(&a, b"half"), (&b, b"half")]);
-        let timely = w.sync(&a, 2, &[(&a, b"all")]);
-        (error(w.synced(late).error_code), w.synced(timely).assignment)
+        let timely = w.sync(&a, current, &[(&a, b"all")]);
+        (current, error(w.synced(late).error_code), w.synced(timely).assignment)
     };
-    check(Rule::GroupSyncMembers, scenario, (Some(IllegalGeneration), "all".into()), (None, "half".into()));
+    check(Rule::GroupStoreGeneration, scenario, (3, Some(IllegalGeneration), "all".into()), (2, None, "half".into()));
 }
 
 /// The client joins with the instance id `i`, or leaves temporarily.

@@ -1,7 +1,7 @@
 //! Each rule rejects with the rule on and passes with it off.
 
 use super::*;
-use crate::partition::{AcceptedIsr, ConsumerFetch, ConsumerFetchResult, IsrProposalError};
+use crate::partition::{AcceptedIsr, BatchSender, ConsumerFetch, ConsumerFetchResult, IsrProposalError};
 use bellwether_trace::FetchEffect;
 use bellwether_wire::ResponseError;
 
@@ -415,9 +415,18 @@ fn a_second_batch_cannot_overtake_the_first_in_an_empty_log() {
     let refused = Err(ResponseError::OutOfOrderSequenceNumber);
     guards(Rule::IdempotenceFirstSequence, [refused, Ok(0), Ok(2)], [Ok(0), refused, Ok(0)], |rules| {
         let mut p = leader(rules, &[1, 2, 3]);
-        let mut send = |sequence| p.produce(0, 0, 1, &idempotent(0, sequence, 2), &mut Effects::default());
+        let sender = BatchSender { permit: None, retries_first_batch: true };
+        let mut send = |sequence| p.produce_from(0, 0, 1, &idempotent(0, sequence, 2), sender, &mut Effects::default());
         [2, 0, 2].map(|sequence| send(sequence).map(|produced| produced.base_offset))
     });
+}
+
+#[test]
+fn a_producer_whose_earlier_batches_are_gone_continues_in_an_empty_log() {
+    let fx = &mut Effects::default();
+    let mut p = leader(Rules::all(), &[1, 2, 3]);
+    assert_eq!(p.produce(0, 0, 1, &idempotent(0, 7, 1), fx).map(|produced| produced.base_offset), Ok(0));
+    assert_eq!(events(fx)[0], Event::ForgetProducers { tp: TP, producers: vec![4000] });
 }
 
 #[test]

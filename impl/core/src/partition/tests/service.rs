@@ -141,8 +141,8 @@ fn pending_members_count_towards_min_isr_after_the_append() {
 }
 
 #[test]
-fn a_new_leader_epoch_answers_waiting_produces_without_an_ack_event() {
-    for next in [metadata(101, 2, 1, &[1, 2], 1), metadata(101, 1, 1, &[1, 2], 1), metadata(101, None, 1, &[1, 2], 1)] {
+fn a_change_of_leader_answers_waiting_produces_without_an_ack_event() {
+    for next in [metadata(101, 2, 1, &[1, 2], 1), metadata(101, 1, 2, &[1, 2], 2), metadata(101, None, 1, &[1, 2], 1)] {
         let fx = &mut Effects::default();
         let mut p = leader(Rules::all(), &[1, 2]);
         p.produce(0, 5, -1, &batch(1), &mut Effects::default()).expect("produce");
@@ -152,6 +152,18 @@ fn a_new_leader_epoch_answers_waiting_produces_without_an_ack_event() {
         assert!(events(fx).iter().all(|e| e.name() == "apply"));
         assert_eq!(p.waiting(), 0);
     }
+}
+
+#[test]
+fn a_produce_goes_on_waiting_if_its_leader_also_leads_the_next_epoch() {
+    let fx = &mut Effects::default();
+    let mut p = leader(Rules::all(), &[1, 2]);
+    p.produce(0, 5, -1, &batch(1), &mut Effects::default()).expect("produce");
+    p.on_metadata(0, &metadata(101, 1, 1, &[1, 2], 1), fx);
+    assert_eq!(produced(fx), []);
+    p.receive(0, &fetch_of(2, 1, 1, 0), fx);
+    p.settle(fx);
+    assert_eq!(produced(fx), [(5, Ok(1))]);
 }
 
 #[test]

@@ -125,14 +125,18 @@ fn the_end_of_the_last_epoch_gives_a_new_producer_id_that_survives_failover() {
 /// KAFKA-19367, KAFKA-20090.
 #[test]
 fn no_producer_gets_the_epoch_that_fences_the_last_one() {
-    let mut w = open_at(Rules::all(), LAST_EPOCH);
-    w.pass(TIMEOUT as Millis + 1);
-    assert_eq!(w.deliver().producer, at(i16::MAX));
-    assert_eq!(w.end(at(LAST_EPOCH), false), refused(ProducerFenced));
-    assert_eq!(w.add(at(i16::MAX)), refused(ProducerFenced));
+    let timed_out = || {
+        let mut w = open_at(Rules::all(), LAST_EPOCH);
+        w.pass(TIMEOUT as Millis + 1);
+        assert_eq!(w.deliver().producer, at(i16::MAX));
+        assert_eq!(w.add(at(i16::MAX)), refused(ProducerFenced));
+        w
+    };
+    let mut w = timed_out();
     for _ in 0..3 {
         assert_eq!(w.init(Some(at(LAST_EPOCH))), done(SUCCESSOR));
     }
+    assert_eq!(timed_out().end(at(LAST_EPOCH), false), done(SUCCESSOR));
 }
 
 #[test]
