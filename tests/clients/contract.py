@@ -23,7 +23,7 @@ def tell(*what):
 
 def arguments():
     parser = argparse.ArgumentParser()
-    modes = ["produce", "consume", "member", "transform", "follow", "share", "attempt", "producers"]
+    modes = ["produce", "consume", "member", "transform", "follow", "share", "attempt", "producers", "write"]
     parser.add_argument("--mode", choices=modes, required=True)
     parser.add_argument("--bootstrap")
     parser.add_argument("--topic")
@@ -44,6 +44,12 @@ def arguments():
     parser.add_argument("--timeout", type=int, default=5000)
     parser.add_argument("--inputs", type=lambda listed: [int(partition) for partition in listed.split(",")])
     parser.add_argument("--isolation", choices=["read_committed", "read_uncommitted"])
+    parser.add_argument("--name")
+    parser.add_argument("--instance")
+    parser.add_argument("--assignor", choices=["eager", "cooperative"])
+    parser.add_argument("--rebalance-timeout", type=int)
+    parser.add_argument("--metadata-age", type=int)
+    parser.add_argument("--backoffs", choices=["short", "default"], default="short")
     for name in ("--ca", "--certificate", "--mechanism", "--user", "--password"):
         parser.add_argument(name)
     return parser.parse_args()
@@ -99,6 +105,37 @@ def records(args):
     with open(args.values, "rb") as values:
         for number in range(args.records):
             yield Record(args, number, values.read(args.size))
+
+
+def given(settings: dict[str, object]) -> dict[str, object]:
+    """The settings that have a value. The others keep the library's defaults."""
+    return {name: value for name, value in settings.items() if value is not None}
+
+
+class Batch:
+    """A command of the mode `write`."""
+
+    def __init__(self, line: str) -> None:
+        self.command, size, *numbers = line.split()
+        # Each record's number, key and value.
+        self.records = [(int(n), f"key-{n}".encode(), n.zfill(int(size)).encode()) for n in numbers]
+
+    def report(self, results: dict[int, tuple[int, int] | str]) -> None:
+        """Prints each record's partition and offset, or why it has failed."""
+        for number, result in results.items():
+            if isinstance(result, str):
+                failed(number, result)
+            else:
+                tell("acknowledged", number, *result)
+        sys.stdout.flush()
+
+    def aborted(self, reason: str) -> None:
+        self.report({number: reason for number, _, _ in self.records})
+
+
+def ready() -> None:
+    tell("ready")
+    sys.stdout.flush()
 
 
 class Pace:
@@ -184,6 +221,11 @@ class Group:
             tell("assigned", partitions)
             sys.stdout.flush()
             self.assignment = partitions
+
+    def lost(self, partitions: list[int]) -> None:
+        """Prints the partitions that the member has lost without a rebalance."""
+        tell("lost", partitions)
+        sys.stdout.flush()
 
     def committed(self, partition, offset):
         """Prints an acknowledged commit."""

@@ -186,7 +186,7 @@ fn kcat(places: &Places) -> anyhow::Result<Installed> {
 }
 
 /// The files directly in a folder, sorted.
-fn files_in(folder: &Path) -> anyhow::Result<Vec<PathBuf>> {
+pub(crate) fn files_in(folder: &Path) -> anyhow::Result<Vec<PathBuf>> {
     let entries = fs::read_dir(folder).with_context(|| folder.display().to_string())?;
     let mut files = entries.map(|entry| entry.map(|entry| entry.path())).collect::<Result<Vec<_>, _>>()?;
     files.retain(|path| path.is_file());

@@ -1,6 +1,7 @@
 //! `cargo xtask clients`: tests all known Kafka clients against a cluster of real processes: alone, in consumer
 //! groups and share groups, with transactions, and with TLS and SASL. It also tries the answers of
-//! `bellwether guarantees` and the defaults of `bellwether lint` on them.
+//! `bellwether guarantees` and the defaults of `bellwether lint` on them, and runs them through random schedules of
+//! ordinary operations.
 
 mod catalog;
 mod defaults;
@@ -15,6 +16,7 @@ mod plan;
 mod program;
 mod report;
 mod scenario;
+mod schedules;
 mod security;
 mod shares;
 mod table;
@@ -54,8 +56,7 @@ const MAX_TRACE_BYTES: u64 = 1 << 30;
 
 fn main() -> ExitCode {
     match run(&Args::parse()) {
-        Ok(true) => ExitCode::SUCCESS,
-        Ok(false) => ExitCode::from(1),
+        Ok(code) => code,
         Err(error) => {
             eprintln!("error: {error:#}");
             ExitCode::from(2)
@@ -63,8 +64,7 @@ fn main() -> ExitCode {
     }
 }
 
-fn run(args: &Args) -> anyhow::Result<bool> {
-    let begun = Instant::now();
+fn run(args: &Args) -> anyhow::Result<ExitCode> {
     // This program is in the target directory, in the subdirectory of its profile.
     let own = std::env::current_exe()?;
     let beside = own.parent().context("cannot find the directory of this program")?;
@@ -75,10 +75,25 @@ fn run(args: &Args) -> anyhow::Result<bool> {
     }
     let sources = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../tests/clients").canonicalize()?;
     let places = Places { sources, build: target.join("clients") };
-    if args.defaults {
-        return defaults::check(&program, &places);
+    let get_kafka = || args.kafka.then(|| Kafka::get(security::KAFKA, &target.join("kafka"))).transpose();
+    if args.schedules.are_wanted() {
+        return schedules::check(args, &program, &places, get_kafka()?);
     }
+    let passed = match args.defaults {
+        true => defaults::check(&program, &places)?,
+        false => tables(args, &program, &places, get_kafka)?,
+    };
+    Ok(if passed { ExitCode::SUCCESS } else { ExitCode::from(1) })
+}
 
+/// Runs the tests that the arguments select, and prints their tables. Returns whether all have passed.
+fn tables(
+    args: &Args,
+    program: &Path,
+    places: &Places,
+    get_kafka: impl FnOnce() -> anyhow::Result<Option<Kafka>>,
+) -> anyhow::Result<bool> {
+    let begun = Instant::now();
     let plan = Plan::new(args);
     let clients = plan.clients();
     if clients.is_empty() && !plan.franz_tests {
@@ -87,16 +102,16 @@ fn run(args: &Args) -> anyhow::Result<bool> {
     if args.kafka && plan.security.is_empty() && plan.guarantees.is_empty() {
         bail!("--kafka is for the tests of guarantees and of TLS, SASL and ACLs, and none is selected");
     }
-    let installed = install_all(&clients, &places)?;
+    let installed = install_all(&clients, places)?;
     let needs_suite = plan.franz_tests || plan.franz_shares || plan.franz_logins;
-    let suite = needs_suite.then(|| install::franz_tests(&places)).transpose()?;
-    let kafka = args.kafka.then(|| Kafka::get(security::KAFKA, &target.join("kafka"))).transpose()?;
+    let suite = needs_suite.then(|| install::franz_tests(places)).transpose()?;
+    let kafka = get_kafka()?;
     eprintln!("{} clients are ready after {:.0} s", clients.len(), begun.elapsed().as_secs_f64());
 
     let scratch = tempfile::tempdir_in(&places.build)?;
     let harness = Harness {
         args,
-        program: &program,
+        program,
         installed: &installed,
         dir: args.keep.as_ref().map_or(scratch.path(), PathBuf::as_path),
     };

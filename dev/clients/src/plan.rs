@@ -8,6 +8,7 @@ use crate::catalog::{
 };
 use crate::guarantees::{EXAMPLES, LIBRARIES, Library};
 use crate::scenario::Scenario;
+use crate::schedules;
 
 /// Test every client with records of 1 KiB: acks=all, 6 partitions, replication factor 3, min.insync.replicas 2.
 ///
@@ -19,11 +20,15 @@ use crate::scenario::Scenario;
 /// consumers go through the same kills, and must accept every record. A client also logs in over TLS with each mechanism, and
 /// must be refused with wrong credentials or without permission.
 ///
-/// Exit codes: 0 all tests pass; 1 a test fails; 2 something is missing.
+/// With --schedules, five of the clients instead work through random schedules of ordinary operations, such as restarts
+/// and reassignments. No client may fail on our broker that works on Apache Kafka.
+///
+/// Exit codes: 0 all tests pass; 1 a test fails; 2 something is missing; 3 a schedule could not be carried out.
 #[derive(clap::Parser)]
 #[command(
     name = "cargo xtask clients",
-    after_help = "Example: cargo xtask clients --records 5000 --client java --client sarama"
+    after_help = "Example: cargo xtask clients --records 5000 --client java --client sarama\n\
+                  Example: cargo xtask clients --schedules 20 --seed 1 --kafka"
 )]
 pub(crate) struct Args {
     /// Number of records per client and compression type. Groups always read 12,000. Traces above 1 GiB are not checked
@@ -36,7 +41,7 @@ pub(crate) struct Args {
     pub(crate) ci: bool,
     /// Test only these clients
     #[arg(long = "client", value_name = "NAME", value_parser = CLIENTS.iter().map(|c| c.name).collect::<Vec<_>>())]
-    clients: Vec<String>,
+    pub(crate) clients: Vec<String>,
     /// Test only groups
     #[arg(long, conflicts_with_all = ["scenarios", "compressions", "records"])]
     groups: bool,
@@ -65,7 +70,8 @@ pub(crate) struct Args {
     #[arg(long, value_name = "ID", value_parser = departures(), conflicts_with_all = ["clients", "ci", "out"])]
     pub(crate) departure: Option<String>,
     /// Run the tests of TLS, SASL and ACLs against Apache Kafka too: each client must get the same errors from both.
-    /// With --guarantees or --departure, reproduce the departures on Apache Kafka instead of our broker
+    /// With --guarantees or --departure, reproduce the departures on Apache Kafka instead of our broker. With
+    /// schedules, run each failing one on Apache Kafka too, and shrink it if it fails only on our broker
     #[arg(long, conflicts_with_all = ["ci", "scenarios", "compressions"])]
     pub(crate) kafka: bool,
     /// Number of processes killed in each test of transactions or of a share group
@@ -89,6 +95,8 @@ pub(crate) struct Args {
     /// Keep data, logs and traces in this directory
     #[arg(long, value_name = "DIR")]
     pub(crate) keep: Option<PathBuf>,
+    #[command(flatten)]
+    pub(crate) schedules: schedules::Options,
 }
 
 fn departures() -> Vec<&'static str> {

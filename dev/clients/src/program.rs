@@ -74,7 +74,8 @@ impl Program {
         self.hear_all()
     }
 
-    fn hear_all(&mut self) -> anyhow::Result<()> {
+    /// Reads the rest of the output of a process that has exited.
+    pub(crate) fn hear_all(&mut self) -> anyhow::Result<()> {
         match self.reader.take().map(JoinHandle::join) {
             Some(Err(_)) => bail!("cannot read its output"),
             _ => Ok(()),
@@ -83,9 +84,14 @@ impl Program {
 
     /// Lets the program continue writing. It waits for this signal before the record that its option `--gate` names.
     pub(crate) fn open_gate(&mut self) {
+        self.tell("go");
+    }
+
+    /// Writes a line to the program's standard input.
+    pub(crate) fn tell(&mut self, line: &str) {
         if let Some(stdin) = &mut self.stdin {
             // Fails only if the process has exited, which is detected when waiting for it.
-            let _ = stdin.write_all(b"go\n").and_then(|()| stdin.flush());
+            let _ = stdin.write_all(format!("{line}\n").as_bytes()).and_then(|()| stdin.flush());
         }
     }
 
@@ -118,6 +124,17 @@ impl Program {
             bail!("it exited before it was done: {}", self.stderr_tail());
         }
         Ok(())
+    }
+
+    /// The last line of its standard error that names an error or an exception, or else the last line.
+    pub(crate) fn last_error(&self) -> String {
+        let text = fs::read(&self.log).unwrap_or_default();
+        let text = String::from_utf8_lossy(&text);
+        // The lines of a stack trace are indented.
+        let mut lines = text.lines().rev().filter(|line| line.starts_with(|c: char| !c.is_whitespace()));
+        let names_error = |line: &&str| line.contains("Error") || line.contains("Exception");
+        let line = lines.clone().take(5).find(names_error).or(lines.next());
+        line.unwrap_or_default().chars().take(400).collect()
     }
 
     /// The end of its standard error, on one line.

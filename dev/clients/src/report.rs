@@ -76,6 +76,11 @@ impl Line<'_> {
     fn partition(&self, at: usize) -> Result<i32, String> {
         i32::try_from(self.int(at)?).map_err(|e| e.to_string())
     }
+
+    fn partitions<List: FromIterator<i32>>(&self, at: usize) -> Result<List, String> {
+        let list = self.0.get(at).and_then(Value::as_array).ok_or("no list of partitions")?;
+        (0..list.len()).map(|at| Line(list).partition(at)).collect()
+    }
 }
 
 /// A record that was read.
@@ -129,6 +134,19 @@ pub(crate) struct Shared {
     pub(crate) accepted: Vec<((i32, i64), Instant)>,
 }
 
+/// Something that a member of a group has reported.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub(crate) enum Event {
+    Read(Read),
+    /// A commit was acknowledged.
+    Committed {
+        partition: i32,
+        offset: i64,
+    },
+    /// The member has lost these partitions without a rebalance.
+    Lost(Vec<i32>),
+}
+
 /// Everything that a program has reported so far.
 #[derive(Debug, Default)]
 pub(crate) struct Report {
@@ -152,6 +170,10 @@ pub(crate) struct Report {
     pub(crate) went_back: Option<String>,
     /// For each partition, the committed offset and the end offset found by a member before it left.
     pub(crate) lags: BTreeMap<i32, (i64, i64)>,
+    /// A member's reads, commits and losses, each with the time at which its line arrived.
+    pub(crate) events: Vec<(Instant, Event)>,
+    /// Whether a producer of the mode `write` can take records.
+    pub(crate) ready: bool,
     /// When a processor last reported an open transaction, or a member of a share group last reported that it holds
     /// records.
     pub(crate) opened: Option<Instant>,
@@ -208,18 +230,18 @@ impl Report {
             }
             "read" => {
                 let (partition, offset) = (line.partition(1)?, line.int(2)?);
-                let number = records.number_of(&line, headers);
-                self.reads.push(Read { partition, offset, number });
+                let read = Read { partition, offset, number: records.number_of(&line, headers) };
+                self.events.push((Instant::now(), Event::Read(read.clone())));
+                self.reads.push(read);
                 self.read_to.insert(partition, offset + 1);
             }
-            "assigned" => {
-                let list = line.0.get(1).and_then(Value::as_array).ok_or("no list of partitions")?;
-                let partition = |at| Line(list).partition(at);
-                self.assigned = (0..list.len()).map(partition).collect::<Result<_, _>>()?;
-            }
+            "assigned" => self.assigned = line.partitions(1)?,
+            "lost" => self.events.push((Instant::now(), Event::Lost(line.partitions(1)?))),
+            "ready" => self.ready = true,
             "committed" => {
                 let (partition, offset) = (line.partition(1)?, line.int(2)?);
                 self.commits += 1;
+                self.events.push((Instant::now(), Event::Committed { partition, offset }));
                 let before = self.committed.insert(partition, offset);
                 if let Some(before) = before.filter(|before| *before > offset) {
                     let why = format!("it committed {partition}@{before}, and then {partition}@{offset}");

@@ -37,6 +37,9 @@ pub struct Launcher {
     pub scram_users: Vec<String>,
     /// More arguments for a [`Software::Program`].
     pub arguments: Vec<String>,
+    /// Whether a node loses all its data when it stops. [`Launcher::configure_combined`] then gives our broker no
+    /// directory, and Apache Kafka's storage is formatted again.
+    pub in_memory: bool,
     processes: BTreeMap<i32, Process>,
 }
 
@@ -49,6 +52,7 @@ impl Launcher {
             dir: dir.to_owned(),
             scram_users: Vec::new(),
             arguments: Vec::new(),
+            in_memory: false,
             processes: BTreeMap::new(),
         }
     }
@@ -91,12 +95,15 @@ impl Launcher {
         let (brokers, controllers) = addresses.split_at(count.into());
         let voters: Vec<String> = (1..).zip(controllers).map(|(node, address)| format!("{node}@{address}")).collect();
         self.configure((1..).zip(brokers.iter().zip(controllers)).map(|(node, (broker, controller))| {
+            let storage = match self.software {
+                Software::Program(_) if self.in_memory => String::new(),
+                _ => format!("log.dirs={}\n", self.log_dir(node).display()),
+            };
             let text = format!(
                 "node.id={node}\nprocess.roles=broker,controller\ncontroller.quorum.voters={}\n\
                  listeners=PLAINTEXT://{broker},CONTROLLER://{controller}\ncontroller.listener.names=CONTROLLER\n\
-                 log.dirs={}\n{}",
+                 {storage}{}",
                 voters.join(","),
-                self.log_dir(node).display(),
                 settings(broker),
             );
             (node, text)
@@ -143,14 +150,22 @@ impl Launcher {
     /// Asks a node to stop with SIGTERM, and waits until it has exited.
     pub fn stop(&mut self, node: i32, timeout: Duration) -> anyhow::Result<()> {
         self.process(node)?.stop(timeout).with_context(|| format!("node {node} did not stop"))?;
-        self.processes.remove(&node);
-        Ok(())
+        self.remove(node)
     }
 
     /// Kills a node with SIGKILL, and waits until it has exited.
     pub fn kill(&mut self, node: i32) -> anyhow::Result<()> {
         self.process(node)?.kill();
+        self.remove(node)
+    }
+
+    /// Forgets the process of a node that has exited, and its data if that was to be in memory.
+    fn remove(&mut self, node: i32) -> anyhow::Result<()> {
         self.processes.remove(&node);
+        if self.in_memory && matches!(self.software, Software::Kafka(_)) {
+            fs::remove_dir_all(self.log_dir(node))?;
+            self.configure([(node, fs::read_to_string(self.properties_file(node))?)])?;
+        }
         Ok(())
     }
 
@@ -197,6 +212,15 @@ mod tests {
         ] {
             assert!(text.lines().any(|found| found == line), "{line} is not in:\n{text}");
         }
+    }
+
+    #[test]
+    fn our_broker_in_memory_has_no_directory() {
+        let dir = tempfile::tempdir().unwrap();
+        let mut launcher = echo(dir.path());
+        launcher.in_memory = true;
+        launcher.configure_combined(1, 9000, |_| String::new()).unwrap();
+        assert!(!fs::read_to_string(launcher.properties_file(1)).unwrap().contains("log.dirs"));
     }
 
     #[test]

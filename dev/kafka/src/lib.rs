@@ -14,8 +14,8 @@ use anyhow::{Context as _, ensure};
 #[doc(hidden)]
 pub use launcher::{Launcher, Software};
 
-/// A cluster id is any 128 bits in base64.
-const CLUSTER: &str = "YmVsbHdldGhlci1rYWZrYQ";
+/// The id with which every cluster is formatted. A cluster id is any 128 bits in base64.
+pub const CLUSTER: &str = "YmVsbHdldGhlci1rYWZrYQ";
 
 /// The jars of one version.
 #[derive(Clone, Debug)]

@@ -33,6 +33,16 @@ def login(args: Namespace) -> dict[str, object]:
     return contract.python_login(args, Token(args.password))
 
 
+def common(args: Namespace) -> dict[str, object]:
+    """The settings that members and the mode `write` share."""
+    return contract.given({
+        "bootstrap_servers": args.bootstrap,
+        "client_id": args.name,
+        "metadata_max_age_ms": args.metadata_age,
+        "retry_backoff_ms": 50 if args.backoffs == "short" else None,
+    })
+
+
 async def attempt(args: Namespace) -> None:
     producer = AIOKafkaProducer(**login(args), bootstrap_servers=args.bootstrap, request_timeout_ms=10000)
     try:
@@ -75,6 +85,45 @@ async def produce(args):
         await producer.flush()
 
 
+async def write(args: Namespace) -> None:
+    producer = AIOKafkaProducer(**common(args), enable_idempotence=True, transactional_id=args.transactional_id)
+    await producer.start()
+    contract.ready()
+    while line := await asyncio.to_thread(sys.stdin.readline):
+        batch = contract.Batch(line)
+        if batch.command == "send":
+            batch.report(await send(producer, args.topic, batch))
+        else:
+            await send_in_transaction(producer, args.topic, batch)
+    await producer.stop()
+
+
+async def send(producer: AIOKafkaProducer, topic: str, batch: contract.Batch) -> dict[int, tuple[int, int] | str]:
+    """Returns each record's partition and offset, or its error."""
+
+    async def send_one(number: int, key: bytes, value: bytes) -> tuple[int, tuple[int, int] | str]:
+        try:
+            stored = await producer.send_and_wait(topic, value, key)
+        except KafkaError as error:
+            return number, repr(error)
+        return number, (stored.partition, stored.offset)
+
+    return dict(await asyncio.gather(*(send_one(*record) for record in batch.records)))
+
+
+async def send_in_transaction(producer: AIOKafkaProducer, topic: str, batch: contract.Batch) -> None:
+    """The library retries a commit by itself, so any error from it is fatal."""
+    await producer.begin_transaction()
+    results = await send(producer, topic, batch)
+    errors = [result for result in results.values() if isinstance(result, str)]
+    if batch.command == "commit" and not errors:
+        await producer.commit_transaction()
+        batch.report(results)
+    else:
+        await producer.abort_transaction()
+        batch.aborted(errors[0] if errors else "aborted")
+
+
 async def consume(args):
     told = contract.until_told()
     consumer = AIOKafkaConsumer(
@@ -115,14 +164,15 @@ class Listener(ConsumerRebalanceListener):
 async def member(args):
     told, group = contract.until_told(), contract.Group()
     consumer = AIOKafkaConsumer(
-        bootstrap_servers=args.bootstrap,
+        **common(args),
+        **contract.given({"rebalance_timeout_ms": args.rebalance_timeout, "isolation_level": args.isolation}),
         group_id=args.group,
+        group_instance_id=args.instance,
         enable_auto_commit=False,
         auto_offset_reset="earliest",
         session_timeout_ms=args.session,
         heartbeat_interval_ms=args.session // 10,
         fetch_max_wait_ms=50,
-        retry_backoff_ms=50,
     )
     consumer.subscribe([args.topic], listener=Listener(group))
     async with consumer:
@@ -197,7 +247,8 @@ async def transform_partition(args: Namespace, partition: TopicPartition, told: 
 def main():
     args = contract.arguments()
     contract.tell("versions", f"aiokafka {aiokafka.__version__}")
-    asyncio.run({mode.__name__: mode for mode in [produce, consume, member, transform, attempt]}[args.mode](args))
+    modes = [produce, consume, member, transform, attempt, write]
+    asyncio.run({mode.__name__: mode for mode in modes}[args.mode](args))
     contract.finish()
 
 

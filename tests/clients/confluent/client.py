@@ -5,6 +5,7 @@ import sys
 import time
 from argparse import Namespace
 from collections.abc import Callable
+from functools import partial
 from pathlib import Path
 
 sys.path.append(str(Path(__file__).parent.parent))
@@ -23,6 +24,16 @@ def login(args: Namespace) -> dict[str, object]:
     if args.mechanism == "OAUTHBEARER":
         settings["oauth_cb"] = lambda _: (args.password, time.time() + 3600)
     return settings
+
+
+def common(args: Namespace) -> dict[str, object]:
+    """The settings that members and the mode `write` share."""
+    return contract.given({
+        **(PATIENT if args.backoffs == "short" else {}),
+        "bootstrap.servers": args.bootstrap,
+        "client.id": args.name,
+        "topic.metadata.refresh.interval.ms": args.metadata_age,
+    })
 
 
 def attempt(args: Namespace) -> None:
@@ -72,6 +83,54 @@ def produce(args):
         producer.poll(0)
     if producer.flush(90) != 0:
         sys.exit("records were neither acknowledged nor refused")
+
+
+def write(args: Namespace) -> None:
+    producer = Producer(contract.given({
+        **common(args), "enable.idempotence": True, "transactional.id": args.transactional_id}))
+    if args.transactional_id:
+        retry(producer.init_transactions)
+    contract.ready()
+    for batch in map(contract.Batch, sys.stdin):
+        if batch.command == "send":
+            batch.report(send(producer, args.topic, batch))
+        else:
+            send_in_transaction(producer, args.topic, batch)
+
+
+def send(producer: Producer, topic: str, batch: contract.Batch) -> dict[int, tuple[int, int] | str]:
+    """Returns each record's partition and offset, or its error. Raises a fatal error."""
+    results: dict[int, tuple[int, int] | str] = {}
+
+    def delivered(number: int, error: KafkaError | None, message: Message) -> None:
+        results[number] = str(error) if error else (message.partition() or 0, message.offset() or 0)
+
+    for number, key, value in batch.records:
+        try:
+            producer.produce(topic, value, key, on_delivery=partial(delivered, number))
+        except KafkaException as error:
+            if error.args[0].code() == KafkaError._FATAL:
+                raise
+            results[number] = str(error)
+    producer.flush()
+    return results
+
+
+def send_in_transaction(producer: Producer, topic: str, batch: contract.Batch) -> None:
+    producer.begin_transaction()
+    results = send(producer, topic, batch)
+    errors = [result for result in results.values() if isinstance(result, str)]
+    if batch.command == "commit" and not errors:
+        try:
+            retry(producer.commit_transaction)
+            batch.report(results)
+            return
+        except KafkaException as error:
+            errors.append(str(error))
+            contract.not_committed(error)
+    # After a fatal error this fails too, and ends the program.
+    retry(producer.abort_transaction)
+    batch.aborted(errors[0] if errors else "aborted")
 
 
 class Scripted:
@@ -135,18 +194,22 @@ def member(args):
     # Old versions do not know group.protocol, and in the new protocol the broker sets the timeouts.
     settings = {"group.protocol": "consumer"} if args.protocol == "consumer" else {
         "session.timeout.ms": args.session, "heartbeat.interval.ms": args.session // 10}
-    consumer = Consumer({
-        **PATIENT,
+    consumer = Consumer(contract.given({
+        **common(args),
         **settings,
-        "bootstrap.servers": args.bootstrap,
         "group.id": args.group,
+        "group.instance.id": args.instance,
+        "partition.assignment.strategy": "cooperative-sticky" if args.assignor == "cooperative" else None,
+        # The library refuses a value below the session timeout.
+        "max.poll.interval.ms": args.rebalance_timeout and max(args.rebalance_timeout, args.session),
+        "isolation.level": args.isolation,
         "enable.auto.commit": False,
         "auto.offset.reset": "earliest",
         "fetch.wait.max.ms": 50,
-    })
-    consumer.subscribe([args.topic])
+    }))
+    consumer.subscribe([args.topic], on_lost=lambda _, lost: group.lost([p.partition for p in lost]))
     while not told.is_set():
-        messages = [message for message in consumer.consume(100, timeout=0.1) if message.error() is None]
+        messages = [message for message in consumer.consume(100, timeout=0.1) if is_record(message)]
         group.assigned(p.partition for p in consumer.assignment())
         for message in messages:
             contract.process(message.partition(), message.offset(), message.key(), message.value(), message.headers())
@@ -158,9 +221,20 @@ def member(args):
             except KafkaException as error:
                 contract.not_committed(error)
     partitions = [TopicPartition(args.topic, partition) for partition in range(args.partitions)]
-    for found in consumer.committed(partitions, timeout=30):
+    for found in consumer.committed(partitions, timeout=30) if partitions else []:
         group.lag(found.partition, found.offset, ends_of(consumer, found)[1])
     consumer.close()
+
+
+def is_record(message: Message) -> bool:
+    """Raises a fatal error. The consumer recovers from other errors by itself."""
+    error = message.error()
+    if error is None:
+        return True
+    if error.fatal() or error.code() == KafkaError._FATAL:
+        raise KafkaException(error)
+    print(f"poll: {error}", file=sys.stderr)
+    return False
 
 
 def transform(args: Namespace) -> None:
@@ -314,7 +388,7 @@ def main():
     args = contract.arguments()
     contract.tell("versions", f"confluent-kafka {confluent_kafka.__version__}, "
                               f"librdkafka {confluent_kafka.libversion()[0]}")
-    modes = [produce, consume, member, transform, follow, share, attempt, producers]
+    modes = [produce, consume, member, transform, follow, share, attempt, producers, write]
     {mode.__name__: mode for mode in modes}[args.mode](args)
     contract.finish()
 

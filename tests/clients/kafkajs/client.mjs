@@ -9,6 +9,7 @@ import {
   acknowledged, assigned, committed, flush, groups, lag, main, read, tell, tls, untilTold, work
 } from '../contract.mjs'
 import { producers } from './producers.mjs'
+import { write } from './write.mjs'
 
 const { CompressionCodecs, CompressionTypes, Kafka, Partitioners, logLevel } = kafkajs
 CompressionCodecs[CompressionTypes.Snappy] = SnappyCodec
@@ -23,16 +24,18 @@ const sasl = ({ mechanism, user, password }) => mechanism && {
 }
 
 const connect = (args, retries = 100) => new Kafka({
-  clientId: 'check',
+  clientId: args.name ?? 'check',
   brokers: args.bootstrap,
   ssl: tls(args),
   sasl: sasl(args),
   // The default is one second, and includes the TLS handshake.
   ...(args.ca && { connectionTimeout: 10000 }),
   logLevel: logLevel[process.env.KAFKAJS_LOG ?? 'NOTHING'],
-  retry: { initialRetryTime: 50, maxRetryTime: 500, retries },
-  requestTimeout: 10000
+  ...(args.backoffs === 'short' && { retry: { initialRetryTime: 50, maxRetryTime: 500, retries }, requestTimeout: 10000 })
 })
+
+// A number from the command line. Without it, the library takes its default.
+const optional = text => text && Number(text)
 
 async function produce(args) {
   const kafka = connect(args)
@@ -114,7 +117,14 @@ async function member(args) {
     groupId: args.group,
     sessionTimeout: args.session,
     heartbeatInterval: args.session / 10,
+    rebalanceTimeout: optional(args['rebalance-timeout']),
+    metadataMaxAge: optional(args['metadata-age']),
     maxWaitTimeInMs: 50
+  })
+  let fatal
+  consumer.on(consumer.events.CRASH, ({ payload: { error, restart } }) => {
+    console.error(`crash: ${error}`)
+    if (!restart) fatal = error
   })
   consumer.on(consumer.events.GROUP_JOIN, ({ payload }) => assigned(payload.memberAssignment[args.topic] ?? []))
   consumer.on(consumer.events.COMMIT_OFFSETS, ({ payload }) => {
@@ -130,15 +140,23 @@ async function member(args) {
       await work(partition, offset, key, value, pairs(headers))
     }
   })
-  while (!state.told) await sleep(20)
+  while (!state.told && !fatal) await sleep(20)
+  if (fatal) throw fatal
+  if (args.partitions > 0) await printLags(kafka, args)
+  await consumer.disconnect()
+}
+
+async function printLags(kafka, args) {
   const admin = kafka.admin()
   await admin.connect()
   const ends = new Map((await admin.fetchTopicOffsets(args.topic)).map(({ partition, high }) => [partition, high]))
   const [{ partitions }] = await admin.fetchOffsets({ groupId: args.group, topics: [args.topic] })
   for (const { partition, offset } of partitions) lag(partition, offset, ends.get(partition))
   await admin.disconnect()
-  await consumer.disconnect()
 }
 
 const version = createRequire(import.meta.url)('kafkajs/package.json').version
-await main(`kafkajs ${version}, Node.js ${process.version}`, { produce, consume, member, attempt, producers })
+await main(`kafkajs ${version}, Node.js ${process.version}`, {
+  produce, consume, member, attempt, producers,
+  write: args => write(connect(args), args.topic, args['transactional-id'], optional(args['metadata-age']))
+})

@@ -26,6 +26,9 @@ type Arguments struct {
 	Seconds                          float64
 	Output, TransactionalID          string
 	Session, Timeout                 time.Duration
+	Name, Instance, Assignor         string
+	Isolation, Backoffs              string
+	RebalanceTimeout, MetadataAge    time.Duration
 	Login                            Login
 }
 
@@ -49,8 +52,17 @@ func Read() Arguments {
 	flag.StringVar(&a.Output, "output", "", "the topic to which a processor writes")
 	flag.StringVar(&a.TransactionalID, "transactional-id", "", "transactional id of a processor")
 	timeout := flag.Int("timeout", 5000, "transaction timeout in ms")
+	flag.StringVar(&a.Name, "name", "", "client id")
+	flag.StringVar(&a.Instance, "instance", "", "instance id of a static member")
+	flag.StringVar(&a.Assignor, "assignor", "", "eager or cooperative (classic protocol)")
+	flag.StringVar(&a.Isolation, "isolation", "", "read_committed or read_uncommitted")
+	flag.StringVar(&a.Backoffs, "backoffs", "short", "short, or default for those of the library")
+	rebalanceTimeout := flag.Int("rebalance-timeout", 0, "rebalance timeout in ms")
+	metadataAge := flag.Int("metadata-age", 0, "time between two refreshes of the metadata in ms")
 	a.Login.defineFlags()
 	flag.Parse()
+	a.RebalanceTimeout = time.Duration(*rebalanceTimeout) * time.Millisecond
+	a.MetadataAge = time.Duration(*metadataAge) * time.Millisecond
 	a.Timeout = time.Duration(*timeout) * time.Millisecond
 	a.Session = time.Duration(*session) * time.Millisecond
 	a.Bootstrap = strings.Split(*bootstrap, ",")

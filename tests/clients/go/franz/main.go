@@ -27,10 +27,18 @@ var codecs = map[string]kgo.CompressionCodec{
 }
 
 func options(a contract.Arguments, more ...kgo.Opt) []kgo.Opt {
-	opts := []kgo.Opt{
-		kgo.SeedBrokers(a.Bootstrap...),
-		kgo.RetryBackoffFn(func(int) time.Duration { return 50 * time.Millisecond }),
-		kgo.MetadataMinAge(50 * time.Millisecond),
+	opts := []kgo.Opt{kgo.SeedBrokers(a.Bootstrap...)}
+	if a.Backoffs != "default" {
+		opts = append(opts,
+			kgo.RetryBackoffFn(func(int) time.Duration { return 50 * time.Millisecond }),
+			kgo.MetadataMinAge(50*time.Millisecond),
+		)
+	}
+	if a.Name != "" {
+		opts = append(opts, kgo.ClientID(a.Name))
+	}
+	if a.MetadataAge > 0 {
+		opts = append(opts, kgo.MetadataMaxAge(a.MetadataAge), kgo.MetadataMinAge(a.MetadataAge/2))
 	}
 	if os.Getenv("CLIENT_LOG") != "" {
 		opts = append(opts, kgo.WithLogger(kgo.BasicLogger(os.Stderr, kgo.LogLevelDebug, nil)))
@@ -148,7 +156,6 @@ func (a *assignment) change(change func([]int32) []int32) {
 func member(a contract.Arguments) error {
 	ctx := contract.Context()
 	var has assignment
-	lost := func(_ context.Context, _ *kgo.Client, lost map[string][]int32) { has.remove(lost[a.Topic]) }
 	opts := options(a,
 		kgo.ConsumerGroup(a.Group),
 		kgo.ConsumeTopics(a.Topic),
@@ -161,9 +168,26 @@ func member(a contract.Arguments) error {
 		kgo.OnPartitionsAssigned(func(_ context.Context, _ *kgo.Client, added map[string][]int32) {
 			has.add(added[a.Topic])
 		}),
-		kgo.OnPartitionsRevoked(lost),
-		kgo.OnPartitionsLost(lost),
+		kgo.OnPartitionsRevoked(func(_ context.Context, _ *kgo.Client, revoked map[string][]int32) {
+			has.remove(revoked[a.Topic])
+		}),
+		kgo.OnPartitionsLost(func(_ context.Context, _ *kgo.Client, lost map[string][]int32) {
+			contract.Tell("lost", append([]int32{}, lost[a.Topic]...))
+			has.remove(lost[a.Topic])
+		}),
 	)
+	if a.Instance != "" {
+		opts = append(opts, kgo.InstanceID(a.Instance))
+	}
+	if a.Assignor == "eager" {
+		opts = append(opts, kgo.Balancers(kgo.RangeBalancer()))
+	}
+	if a.RebalanceTimeout > 0 {
+		opts = append(opts, kgo.RebalanceTimeout(a.RebalanceTimeout))
+	}
+	if a.Isolation == "read_committed" {
+		opts = append(opts, kgo.FetchIsolationLevel(kgo.ReadCommitted()))
+	}
 	if a.Protocol == "consumer" {
 		opts = append(opts, kgo.ServerSideBalancer(), kgo.Balancers(kgo.StickyBalancer()))
 	}
@@ -184,6 +208,10 @@ func member(a contract.Arguments) error {
 		client.CommitOffsetsSync(context.Background(), client.UncommittedOffsets(), committed)
 		client.AllowRebalance()
 	}
+	defer client.CloseAllowingRebalance()
+	if a.Partitions == 0 {
+		return nil
+	}
 	admin := kadm.NewClient(client)
 	ctx = context.Background()
 	offsets, err := admin.FetchOffsets(ctx, a.Group)
@@ -202,7 +230,6 @@ func member(a contract.Arguments) error {
 		}
 		contract.Lag(partition, offset.At, end.Offset)
 	}
-	client.CloseAllowingRebalance()
 	return nil
 }
 
@@ -232,7 +259,7 @@ func committed(_ *kgo.Client, asked *kmsg.OffsetCommitRequest, answer *kmsg.Offs
 func main() {
 	contract.Run("franz-go "+contract.Version("github.com/twmb/franz-go"), contract.Modes{
 		"produce": produce, "consume": consume, "member": member, "transform": transform, "attempt": attempt, "share": share,
-		"producers": contract.Producers(openScripted),
+		"producers": contract.Producers(openScripted), "write": write,
 	})
 }
 

@@ -17,8 +17,10 @@ import java.util.concurrent.CountDownLatch;
 import org.apache.kafka.clients.consumer.ConsumerRebalanceListener;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
+import org.apache.kafka.clients.consumer.CooperativeStickyAssignor;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.clients.consumer.RangeAssignor;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.KafkaException;
@@ -42,6 +44,7 @@ public final class Client {
             case "share" -> Share.run(contract);
             case "attempt" -> Login.attempt(contract);
             case "producers" -> Producers.run(contract);
+            case "write" -> Write.run(contract);
             default -> throw new IllegalArgumentException("--mode " + contract.text("mode"));
         }
         contract.done();
@@ -58,10 +61,14 @@ public final class Client {
     static Map<String, Object> patient(Contract contract) {
         Map<String, Object> settings = new HashMap<>();
         settings.put("bootstrap.servers", contract.text("bootstrap"));
-        settings.put("reconnect.backoff.ms", 10);
-        settings.put("reconnect.backoff.max.ms", 200);
-        settings.put("retry.backoff.ms", 20);
-        settings.put("retry.backoff.max.ms", 200);
+        if (!contract.is("backoffs", "default")) {
+            settings.put("reconnect.backoff.ms", 10);
+            settings.put("reconnect.backoff.max.ms", 200);
+            settings.put("retry.backoff.ms", 20);
+            settings.put("retry.backoff.max.ms", 200);
+        }
+        contract.copy("name", settings, "client.id");
+        contract.copy("metadata-age", settings, "metadata.max.age.ms");
         Login.configure(contract, settings);
         return settings;
     }
@@ -141,6 +148,17 @@ public final class Client {
             settings.put("session.timeout.ms", contract.number("session"));
             settings.put("heartbeat.interval.ms", contract.number("session") / 10);
         }
+        if (contract.has("assignor")) {
+            Class<?> assignor = contract.is("assignor", "eager") ? RangeAssignor.class : CooperativeStickyAssignor.class;
+            settings.put("partition.assignment.strategy", assignor.getName());
+        }
+        contract.copy("instance", settings, "group.instance.id");
+        if (contract.has("rebalance-timeout")) {
+            settings.put("max.poll.interval.ms", contract.number("rebalance-timeout"));
+            // As with the defaults, a commit gives up long before the member has to poll again.
+            settings.put("default.api.timeout.ms", contract.number("rebalance-timeout") / 5);
+        }
+        contract.copy("isolation", settings, "isolation.level");
         settings.put("enable.auto.commit", false);
         settings.put("auto.offset.reset", "earliest");
         settings.put("max.poll.records", 100);
@@ -154,6 +172,12 @@ public final class Client {
                 public void onPartitionsRevoked(Collection<TopicPartition> revoked) {
                     // This or another member reads them again from the committed offset.
                     due.keySet().removeAll(revoked);
+                }
+
+                @Override
+                public void onPartitionsLost(Collection<TopicPartition> lost) {
+                    contract.lost(lost.stream().map(TopicPartition::partition).toList());
+                    onPartitionsRevoked(lost);
                 }
 
                 @Override
@@ -177,6 +201,9 @@ public final class Client {
             Set<TopicPartition> partitions = new HashSet<>();
             for (int partition = 0; partition < contract.number("partitions"); partition++) {
                 partitions.add(new TopicPartition(topic, partition));
+            }
+            if (partitions.isEmpty()) {
+                return;
             }
             Map<TopicPartition, Long> ends = consumer.endOffsets(partitions);
             consumer.committed(partitions).forEach((partition, offset) ->

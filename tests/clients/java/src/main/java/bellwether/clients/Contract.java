@@ -39,6 +39,17 @@ final class Contract {
         return arguments.containsKey("--" + name);
     }
 
+    boolean is(String name, String value) {
+        return value.equals(arguments.get("--" + name));
+    }
+
+    /** Copies an argument into a setting, if the argument is given. */
+    void copy(String name, Map<String, Object> settings, String setting) {
+        if (has(name)) {
+            settings.put(setting, text(name));
+        }
+    }
+
     int number(String name) {
         return Integer.parseInt(text(name));
     }
@@ -146,6 +157,18 @@ final class Contract {
         StringJoiner list = new StringJoiner(",", "[\"assigned\",[", "]]");
         partitions.forEach(partition -> list.add(partition.toString()));
         out.println(list);
+        out.flush();
+    }
+
+    /** Prints the partitions that a member has lost without a rebalance. */
+    synchronized void lost(List<Integer> partitions) {
+        out.println("[\"lost\"," + partitions + "]");
+        out.flush();
+    }
+
+    /** Prints that a producer can take records. */
+    synchronized void ready() {
+        out.println("[\"ready\"]");
         out.flush();
     }
 

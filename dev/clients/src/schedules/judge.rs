@@ -1,0 +1,240 @@
+//! Finds the failures in a history, apart from those that the schedule itself excuses.
+
+#[cfg(test)]
+mod tests;
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::fmt;
+use std::time::{Duration, Instant};
+
+use super::history::{Deletion, History, Process, Role};
+use super::schedule::{Membership, Producer, Schedule};
+use super::timeouts::{REBALANCE, session};
+use crate::report::{Event, Read};
+
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
+pub(super) enum Kind {
+    ProducerFails,
+    MemberFails,
+    Expelled,
+    StaticMemberDropped,
+    ProducerStalls,
+    GroupStalls,
+    ReassignmentStalls,
+    Repeated,
+    Lost,
+    /// Only our broker writes traces, so this failure is always ours.
+    TraceRejected,
+}
+
+impl fmt::Display for Kind {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(match self {
+            Kind::ProducerFails => "the producer fails for good",
+            Kind::MemberFails => "a member fails for good",
+            Kind::Expelled => "a member is expelled or loses its partitions",
+            Kind::StaticMemberDropped => "a static member is dropped within its session",
+            Kind::ProducerStalls => "the producer stalls",
+            Kind::GroupStalls => "the group stalls",
+            Kind::ReassignmentStalls => "a reassignment stalls",
+            Kind::Repeated => "a record is repeated",
+            Kind::Lost => "a record is lost",
+            Kind::TraceRejected => "the model rejects the trace",
+        })
+    }
+}
+
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub(super) struct Failure {
+    pub(super) kind: Kind,
+    pub(super) detail: String,
+}
+
+impl fmt::Display for Failure {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "{}: {}", self.kind, self.detail)
+    }
+}
+
+impl std::error::Error for Failure {}
+
+/// The first failure of each kind. Stalls are not among them: the step that waits reports those.
+pub(super) fn judge(schedule: &Schedule, history: &History) -> Vec<Failure> {
+    let judge = Judge { schedule, history };
+    let mut failures = Vec::new();
+    for process in &history.processes {
+        failures.extend(judge.exit(process));
+        failures.extend(judge.removal(process));
+        failures.extend(judge.lost_partitions(process));
+    }
+    failures.extend(judge.read_again());
+    if let Some(stored) = &history.stored {
+        failures.extend(judge.stored_twice(stored));
+        failures.extend(judge.not_stored(stored));
+        failures.extend(judge.skipped(stored));
+    }
+    failures.extend(judge.aborted_but_read());
+    failures.sort_by_key(|failure| failure.kind);
+    failures.dedup_by_key(|failure| failure.kind);
+    failures
+}
+
+struct Judge<'a> {
+    schedule: &'a Schedule,
+    history: &'a History,
+}
+
+impl Judge<'_> {
+    fn exit(&self, process: &Process) -> Option<Failure> {
+        let (error, exited) = process.error.as_ref().zip(process.ended)?;
+        let is_producer = process.role == Role::Producer;
+        let in_its_life = |deletion: &Deletion| {
+            deletion.began <= exited && deletion.ended.is_none_or(|ended| ended >= process.started)
+        };
+        // A coordinator that has forgotten a transactional id refuses its producer.
+        let is_forgotten = self.total_deletions().any(in_its_life);
+        if is_producer && self.schedule.producer == Producer::Transactional && is_forgotten {
+            return None;
+        }
+        let kind = if is_producer { Kind::ProducerFails } else { Kind::MemberFails };
+        Some(Failure { kind, detail: format!("{} exited: {error}", process.role) })
+    }
+
+    /// A member of a stable group keeps its member id while it runs. A static member also keeps it while it is away.
+    fn removal(&self, process: &Process) -> Option<Failure> {
+        let until = self.end_of_membership(process);
+        let mut member_id = None;
+        // Two descriptions must agree, because one may come from a coordinator that has just been deposed.
+        for pair in self.history.descriptions.windows(2) {
+            let (first, second) = (&pair[0], &pair[1]);
+            if first.at < process.started || until.is_some_and(|until| second.at >= until) {
+                continue;
+            }
+            // Only a stable group is stored, so a failover may undo a join that is not complete.
+            if member_id.is_none() && first.is_stable {
+                member_id = self.history.member_id(process, first);
+            }
+            if member_id.is_none_or(|id| first.lists(id) || second.lists(id)) {
+                continue;
+            }
+            member_id = None;
+            if self.may_lose_members(second.at) {
+                continue;
+            }
+            let role = process.role;
+            return Some(match process.ended.filter(|ended| *ended < first.at) {
+                Some(ended) => Failure {
+                    kind: Kind::StaticMemberDropped,
+                    detail: format!(
+                        "{role} was removed {} s into a session of {} s",
+                        (first.at - ended).as_secs(),
+                        self.session().as_secs()
+                    ),
+                },
+                None => Failure { kind: Kind::Expelled, detail: format!("{role} was removed while it ran") },
+            });
+        }
+        None
+    }
+
+    /// From when on the group may lack the process. None if it still runs.
+    fn end_of_membership(&self, process: &Process) -> Option<Instant> {
+        let ended = process.ended?;
+        if self.schedule.members == Membership::Dynamic || process.error.is_some() {
+            return Some(ended);
+        }
+        let same_instance = self.history.processes.iter().filter(|other| other.role == process.role);
+        let successors = same_instance.map(|other| other.started).filter(|started| *started > process.started);
+        // The session began with the last heartbeat, a little before the process ended.
+        successors.chain([ended + self.session() * 3 / 4]).min()
+    }
+
+    fn lost_partitions(&self, process: &Process) -> Option<Failure> {
+        let while_running = process.events.iter().filter(|(at, _)| process.ended.is_none_or(|ended| *at < ended));
+        while_running.into_iter().find_map(|(at, event)| match event {
+            Event::Lost(partitions) if !partitions.is_empty() && !self.may_lose_members(*at) => Some(Failure {
+                kind: Kind::Expelled,
+                detail: format!("{} lost partitions {partitions:?}", process.role),
+            }),
+            _ => None,
+        })
+    }
+
+    /// Whether the group was deleted in the last session, or had no coordinator for most of a member's timeouts.
+    fn may_lose_members(&self, at: Instant) -> bool {
+        let is_recent =
+            |from: Instant, to: Option<Instant>| from <= at && to.is_none_or(|to| at <= to + self.session());
+        let was_deleted = self.total_deletions().any(|deletion| is_recent(deletion.began, deletion.ended));
+        let mut gaps = self.history.descriptions.windows(2).map(|pair| (pair[0].at, pair[1].at));
+        was_deleted || gaps.any(|(from, to)| to - from > REBALANCE * 2 / 3 && is_recent(from, Some(to)))
+    }
+
+    /// A record may be read again until a commit of a later offset has been acknowledged.
+    fn read_again(&self) -> Option<Failure> {
+        let mut events: Vec<_> = self.history.processes.iter().flat_map(|process| &process.events).collect();
+        events.sort_by_key(|(at, _)| *at);
+        let (mut seen, mut committed) = (BTreeSet::new(), BTreeMap::new());
+        for (_, event) in events.into_iter().filter(|(at, _)| !self.has_old_offsets(*at)) {
+            match event {
+                Event::Committed { partition, offset } => drop(committed.insert(*partition, *offset)),
+                Event::Read(Read { partition, offset, .. }) => {
+                    let is_new = seen.insert((*partition, *offset));
+                    if let Some(commit) = committed.get(partition).filter(|commit| !is_new && *commit > offset) {
+                        let detail = format!("the group read {partition}@{offset} again after committing {commit}");
+                        return Some(Failure { kind: Kind::Repeated, detail });
+                    }
+                }
+                Event::Lost(_) => {}
+            }
+        }
+        None
+    }
+
+    /// The group must have read every record below the last one that it has read in a partition.
+    fn skipped(&self, stored: &[Read]) -> Option<Failure> {
+        let reads = self.history.reads().filter(|(at, _)| !self.has_old_offsets(*at));
+        let read: BTreeSet<(i32, i64)> = reads.map(|(_, read)| (read.partition, read.offset)).collect();
+        let is_skipped = |record: &&Read| {
+            let mut from_there = read.range((record.partition, record.offset)..=(record.partition, i64::MAX));
+            from_there.next().is_some_and(|(_, offset)| *offset > record.offset)
+        };
+        let record = stored.iter().find(is_skipped).filter(|_| self.history.deletions.is_empty())?;
+        Some(Failure { kind: Kind::Lost, detail: format!("the group skipped {}@{}", record.partition, record.offset) })
+    }
+
+    /// After the topic was deleted, members may fetch and commit offsets of the old topic in the new one.
+    fn has_old_offsets(&self, at: Instant) -> bool {
+        self.history.deletions.first().is_some_and(|deletion| deletion.began <= at)
+    }
+
+    fn stored_twice(&self, stored: &[Read]) -> Option<Failure> {
+        let mut numbers = BTreeSet::new();
+        let number = stored.iter().filter_map(|record| record.number.clone().ok()).find(|n| !numbers.insert(*n))?;
+        Some(Failure { kind: Kind::Repeated, detail: format!("record {number} is in the log twice") })
+    }
+
+    fn not_stored(&self, stored: &[Read]) -> Option<Failure> {
+        let numbers: BTreeSet<usize> = stored.iter().filter_map(|record| record.number.clone().ok()).collect();
+        let deleted = self.history.deletions.last().map_or(0, |deletion| deletion.sent_before);
+        let mut kept = self.history.sent.iter().enumerate().skip(deleted);
+        let (number, _) =
+            kept.find(|(number, sent)| matches!(sent.result, Some(Ok(_))) && !numbers.contains(number))?;
+        Some(Failure { kind: Kind::Lost, detail: format!("record {number} was acknowledged, and is not in the log") })
+    }
+
+    /// An application sends the records of an aborted transaction again, so reading them repeats them.
+    fn aborted_but_read(&self) -> Option<Failure> {
+        let all = self.history.reads().map(|(_, read)| read).chain(self.history.stored.iter().flatten());
+        let is_aborted = |number: &usize| self.history.sent.get(*number).is_some_and(|sent| sent.is_aborted);
+        let number = all.filter_map(|read| read.number.clone().ok()).find(is_aborted)?;
+        Some(Failure { kind: Kind::Repeated, detail: format!("record {number} was aborted, and was read") })
+    }
+
+    fn total_deletions(&self) -> impl Iterator<Item = &Deletion> {
+        self.history.deletions.iter().filter(|deletion| deletion.is_total)
+    }
+
+    fn session(&self) -> Duration {
+        session(self.schedule.members)
+    }
+}

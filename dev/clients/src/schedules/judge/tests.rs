@@ -1,0 +1,162 @@
+//! Each kind of failure in a small history, and what excuses it.
+
+use std::sync::LazyLock;
+
+use super::super::history::{Description, Listed, Sent};
+use super::super::schedule::tests::with_steps;
+use super::*;
+
+const MEMBER: Role = Role::Member(1);
+
+fn second(number: u64) -> Instant {
+    static START: LazyLock<Instant> = LazyLock::new(Instant::now);
+    *START + Duration::from_secs(number)
+}
+
+fn running(role: Role) -> Process {
+    Process { role, started: second(0), ended: None, error: None, events: Vec::new() }
+}
+
+fn exited(role: Role, at: u64) -> Process {
+    Process { ended: Some(second(at)), error: Some("fatal".into()), ..running(role) }
+}
+
+/// A member with one event a second.
+fn member_with(events: impl IntoIterator<Item = Event>) -> History {
+    let events = (0..).map(second).zip(events).collect();
+    History { processes: vec![Process { events, ..running(MEMBER) }], ..History::default() }
+}
+
+/// One description a second of a stable group, which lists the member until `removed`.
+fn removed_at(member: Process, removed: u64) -> History {
+    let describe = |at| {
+        let listed = (at < removed).then(|| Listed { client_id: MEMBER.to_string(), member_id: "id".into() });
+        Description { at: second(at), is_stable: true, members: Vec::from_iter(listed) }
+    };
+    History { processes: vec![member], descriptions: (0..60).map(describe).collect(), ..History::default() }
+}
+
+fn deletion_at(at: u64) -> Deletion {
+    Deletion { began: second(at), ended: Some(second(at + 1)), is_total: false, sent_before: 1 }
+}
+
+fn restart_in_memory_at(at: u64) -> Deletion {
+    Deletion { is_total: true, ..deletion_at(at) }
+}
+
+fn record(number: usize, offset: i64) -> Read {
+    Read { partition: 0, offset, number: Ok(number) }
+}
+
+fn read(offset: i64) -> Event {
+    Event::Read(record(offset as usize, offset))
+}
+
+fn acknowledged() -> Sent {
+    Sent { is_aborted: false, result: Some(Ok(0)) }
+}
+
+fn kinds_in(schedule: &Schedule, history: &History) -> Vec<Kind> {
+    judge(schedule, history).into_iter().map(|failure| failure.kind).collect()
+}
+
+fn kinds(history: &History) -> Vec<Kind> {
+    kinds_in(&with_steps(&[]), history)
+}
+
+#[test]
+fn a_client_that_exits_has_failed_for_good() {
+    let history = History { processes: vec![exited(Role::Producer, 5), exited(MEMBER, 5)], ..History::default() };
+    assert_eq!(kinds(&history), [Kind::ProducerFails, Kind::MemberFails]);
+}
+
+#[test]
+fn only_a_transactional_producer_may_exit_after_a_restart_in_memory() {
+    let deletions = vec![restart_in_memory_at(2)];
+    let history = History { processes: vec![exited(Role::Producer, 5)], deletions, ..History::default() };
+    assert_eq!(kinds(&history), [Kind::ProducerFails]);
+    assert_eq!(kinds_in(&Schedule { producer: Producer::Transactional, ..with_steps(&[]) }, &history), []);
+}
+
+#[test]
+fn a_member_that_is_removed_while_it_runs_is_expelled() {
+    assert_eq!(kinds(&removed_at(running(MEMBER), 10)), [Kind::Expelled]);
+}
+
+#[test]
+fn a_dynamic_member_may_be_removed_after_it_has_ended() {
+    assert_eq!(kinds(&removed_at(Process { ended: Some(second(9)), ..running(MEMBER) }, 10)), []);
+}
+
+#[test]
+fn a_member_may_be_removed_by_a_restart_in_memory_but_not_with_its_topic() {
+    assert_eq!(kinds(&History { deletions: vec![restart_in_memory_at(9)], ..removed_at(running(MEMBER), 10) }), []);
+    let history = History { deletions: vec![deletion_at(9)], ..removed_at(running(MEMBER), 10) };
+    assert_eq!(kinds(&history), [Kind::Expelled]);
+}
+
+#[test]
+fn a_member_may_be_removed_after_a_long_time_without_a_coordinator() {
+    let mut history = removed_at(running(MEMBER), 20);
+    history.descriptions.drain(10..20);
+    assert_eq!(kinds(&history), []);
+}
+
+#[test]
+fn a_static_member_must_stay_for_its_session() {
+    let schedule = Schedule { members: Membership::Static, ..with_steps(&[]) };
+    let stopped = || Process { ended: Some(second(5)), ..running(MEMBER) };
+    assert_eq!(kinds_in(&schedule, &removed_at(stopped(), 15)), [Kind::StaticMemberDropped]);
+    assert_eq!(kinds_in(&schedule, &removed_at(stopped(), 35)), []);
+}
+
+#[test]
+fn a_member_that_loses_its_partitions_is_expelled() {
+    assert_eq!(kinds(&member_with([Event::Lost(vec![0])])), [Kind::Expelled]);
+}
+
+#[test]
+fn a_record_may_be_read_again_only_until_it_is_committed() {
+    let commit = Event::Committed { partition: 0, offset: 1 };
+    assert_eq!(kinds(&member_with([read(0), read(0), commit.clone()])), []);
+    assert_eq!(kinds(&member_with([read(0), commit, read(0)])), [Kind::Repeated]);
+}
+
+#[test]
+fn a_new_topic_has_the_same_offsets_again() {
+    let history = member_with([read(0), Event::Committed { partition: 0, offset: 1 }, read(0)]);
+    assert_eq!(kinds(&History { deletions: vec![deletion_at(2)], ..history }), []);
+}
+
+#[test]
+fn a_record_that_is_in_the_log_twice_is_repeated() {
+    let stored = Some(vec![record(0, 0), record(0, 1)]);
+    assert_eq!(kinds(&History { sent: vec![acknowledged()], stored, ..History::default() }), [Kind::Repeated]);
+}
+
+#[test]
+fn an_aborted_record_must_not_be_read() {
+    let sent = vec![Sent { is_aborted: true, result: Some(Err("aborted".into())) }];
+    assert_eq!(kinds(&History { sent, ..member_with([read(0)]) }), [Kind::Repeated]);
+}
+
+#[test]
+fn an_acknowledged_record_must_be_in_the_log_unless_its_topic_was_deleted() {
+    let history = History { sent: vec![acknowledged()], stored: Some(Vec::new()), ..History::default() };
+    assert_eq!(kinds(&history), [Kind::Lost]);
+    assert_eq!(kinds(&History { deletions: vec![deletion_at(1)], ..history }), []);
+}
+
+#[test]
+fn a_record_that_the_group_skips_is_lost() {
+    let stored = Some(vec![record(0, 0), record(1, 1), record(2, 2)]);
+    assert_eq!(kinds(&History { stored: stored.clone(), ..member_with([read(0), read(1)]) }), []);
+    assert_eq!(kinds(&History { stored, ..member_with([read(0), read(2)]) }), [Kind::Lost]);
+}
+
+#[test]
+fn the_group_has_not_caught_up_until_it_reads_the_batch_or_a_later_record() {
+    let sent = vec![acknowledged(); 3];
+    assert_eq!(History { sent: sent.clone(), ..member_with([read(0)]) }.unread_partitions(&(1..2)), [0].into());
+    assert_eq!(History { sent, ..member_with([read(2)]) }.unread_partitions(&(1..2)), [].into());
+}

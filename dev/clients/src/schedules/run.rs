@@ -1,0 +1,296 @@
+//! Runs one schedule on our broker or on Apache Kafka.
+
+use std::cell::RefCell;
+use std::fs::{self, File};
+use std::io::Write as _;
+use std::ops::Range;
+use std::path::Path;
+use std::sync::Arc;
+use std::time::{Duration, Instant};
+
+use anyhow::Context as _;
+use bellwether_kafka::Software;
+use bellwether_trace::NodeId;
+use tokio::time::sleep;
+
+use super::TOPIC;
+use super::admin::{Admin, OFFSETS, TRANSACTION_STATE, until};
+use super::application::{Application, Batch};
+use super::brokers::Brokers;
+use super::group::Group;
+use super::history::{Deletion, Role};
+use super::judge::{Failure, Kind, judge};
+use super::schedule::{Cluster, End, Load, Membership, MetadataAge, Protocol, Schedule, Step};
+use super::state::{FIRST_MEMBERS, PARTITIONS, State};
+use super::timeouts::{STALL, session};
+use crate::install::Installed;
+use crate::judge_traces;
+use crate::report::Records;
+
+/// A producer has failed for good if this many batches fail in a row, half a second apart.
+const MOST_FAILED_BATCHES: u32 = 30;
+
+/// What a run needs besides its schedule.
+pub(super) struct Setup<'a> {
+    pub(super) software: &'a Software,
+    /// More arguments for our broker.
+    pub(super) broker_arguments: &'a [String],
+    pub(super) client: &'a Installed,
+    pub(super) records: &'a Arc<Records>,
+    /// The directory for all files of the run.
+    pub(super) dir: &'a Path,
+}
+
+/// Returns the failures. An error means that the schedule could not be carried out.
+pub(super) async fn run(schedule: &Schedule, setup: &Setup<'_>) -> anyhow::Result<Vec<Failure>> {
+    fs::create_dir_all(setup.dir)?;
+    fs::write(setup.dir.join("schedule.txt"), schedule.to_string())?;
+    let mut brokers = Brokers::new(schedule, setup.software, setup.broker_arguments, setup.dir)?;
+    let addresses = brokers.addresses().to_vec();
+    let application =
+        RefCell::new(Application::new(schedule, setup.client, setup.records, addresses.join(","), setup.dir));
+    let mut run = Run {
+        schedule,
+        state: State::new(schedule),
+        brokers: &mut brokers,
+        application: &application,
+        log: File::create(setup.dir.join("steps.log"))?,
+    };
+    let ended = tokio::select! {
+        biased;
+        ended = run.all_steps() => ended,
+        error = supervise(&application) => error,
+        () = watch(Group::new(&addresses, schedule.protocol), &application) => Ok(()),
+    };
+    // This kills the clients.
+    let history = { application.into_inner() }.history;
+    brokers.check_alive()?;
+
+    let mut failures = judge(schedule, &history);
+    if let Err(error) = ended {
+        let stall = error.downcast::<Failure>()?;
+        if failures.iter().all(|failure| failure.kind != stall.kind) {
+            failures.push(stall);
+        }
+    }
+    if matches!(setup.software, Software::Program(_))
+        && let Some(traces) = brokers.finish_traces().await?
+        && let Err(detail) = judge_traces(traces)
+    {
+        failures.push(Failure { kind: Kind::TraceRejected, detail });
+    }
+    Ok(failures)
+}
+
+/// Ends only with an error.
+async fn supervise(application: &RefCell<Application<'_>>) -> anyhow::Result<()> {
+    loop {
+        application.borrow_mut().tick()?;
+        sleep(Duration::from_millis(25)).await;
+    }
+}
+
+/// Never ends. While the group has no coordinator, its descriptions have a gap.
+async fn watch(mut group: Group, application: &RefCell<Application<'_>>) {
+    loop {
+        if let Ok(description) = group.describe().await {
+            application.borrow_mut().history.descriptions.push(description);
+        }
+        sleep(Duration::from_millis(200)).await;
+    }
+}
+
+struct Run<'a, 'b> {
+    schedule: &'a Schedule,
+    state: State,
+    brokers: &'a mut Brokers,
+    application: &'a RefCell<Application<'b>>,
+    /// Gets the time at which each step begins.
+    log: File,
+}
+
+impl<'b> Run<'_, 'b> {
+    /// A step that stalls ends the run, with its [`Failure`] as the error.
+    async fn all_steps(&mut self) -> anyhow::Result<()> {
+        let begun = Instant::now();
+        self.begin().await.context("before the first step")?;
+        let mut at_the_end = self.state.clone();
+        self.schedule.steps.iter().for_each(|step| _ = at_the_end.take(step));
+        for step in self.schedule.steps.iter().chain(&at_the_end.last_steps(self.schedule.members)) {
+            writeln!(self.log, "{:5.1} s: {step}", begun.elapsed().as_secs_f64())?;
+            self.state.take(step);
+            self.take(step).await.with_context(|| format!("in the step '{step}'"))?;
+        }
+        writeln!(self.log, "{:5.1} s: end", begun.elapsed().as_secs_f64())?;
+        self.application.borrow_mut().has_load = false;
+        self.wait_for_producer().await?;
+        self.admin().wait_for_reassignments().await?;
+        let stored = self.admin().read_topic(self.state.partitions).await.context("reading the topic")?;
+        self.application.borrow_mut().history.stored = Some(stored);
+        Ok(())
+    }
+
+    async fn begin(&mut self) -> anyhow::Result<()> {
+        (1..=self.state.nodes).try_for_each(|node| self.brokers.start(node))?;
+        let admin = self.admin();
+        admin.wait_for_brokers(|| self.brokers.check_alive()).await?;
+        admin.grow_topic(PARTITIONS).await?;
+        if self.state.nodes > 1 {
+            admin.place_coordinators().await?;
+        }
+        for role in [Role::Producer].into_iter().chain(FIRST_MEMBERS.map(Role::Member)) {
+            self.application.borrow_mut().start(role)?;
+        }
+        self.wait_for_producer().await?;
+        self.wait_until_stable().await?;
+        self.application.borrow_mut().has_load = self.schedule.load == Load::Steady;
+        Ok(())
+    }
+
+    async fn take(&mut self, step: &Step) -> anyhow::Result<()> {
+        match step {
+            Step::Write => self.write().await.map(drop),
+            Step::WaitForGroup => self.wait_for_group().await,
+            Step::WriteTooLarge => self.send(Batch::TOO_LARGE).await.map(drop),
+            Step::AbortTransaction => self.send(Batch::ABORTED).await.map(drop),
+            Step::RestartProducer(end) => {
+                self.end_client(Role::Producer, *end).await?;
+                self.application.borrow_mut().start(Role::Producer)?;
+                self.wait_for_producer().await
+            }
+            Step::StartMember(member) => {
+                self.application.borrow_mut().start(Role::Member(*member))?;
+                let has_joined =
+                    |application: &Application<'_>| !application.history.not_joined().contains(&Role::Member(*member));
+                self.wait(Kind::GroupStalls, &format!("member-{member} does not join"), has_joined).await
+            }
+            Step::EndMember(end, member) => self.end_client(Role::Member(*member), *end).await,
+            Step::StartBroker(node) => self.start_broker(*node).await,
+            Step::EndBroker(end, node) => {
+                self.admin().wait_for_replicas().await?;
+                if self.schedule.cluster == Cluster::OneNodeInMemory {
+                    self.begin_deletion(step);
+                }
+                self.brokers.end(*node, *end).await
+            }
+            Step::MoveGroupCoordinator => self.admin().move_leader(OFFSETS, 0).await,
+            Step::MoveTransactionCoordinator => self.admin().move_leader(TRANSACTION_STATE, 0).await,
+            Step::MoveLeader(partition) => self.admin().move_leader(TOPIC, *partition).await,
+            Step::Reassign(partition, replicas) => self.admin().reassign(TOPIC, *partition, replicas).await,
+            Step::AddPartitions(_) => self.admin().grow_topic(self.state.partitions).await,
+            Step::RecreateTopic => {
+                self.begin_deletion(step);
+                self.admin().delete_topic().await?;
+                self.end_deletion().await
+            }
+        }
+    }
+
+    fn admin(&self) -> Admin {
+        Admin::new(self.state.nodes, self.brokers.running())
+    }
+
+    async fn start_broker(&mut self, node: NodeId) -> anyhow::Result<()> {
+        self.brokers.start(node)?;
+        self.admin().wait_for_brokers(|| self.brokers.check_alive()).await?;
+        if self.schedule.cluster == Cluster::OneNodeInMemory {
+            self.end_deletion().await?;
+        }
+        Ok(())
+    }
+
+    fn begin_deletion(&self, step: &Step) {
+        let is_total = *step != Step::RecreateTopic;
+        let deletion = Deletion { began: Instant::now(), ended: None, is_total, sent_before: 0 };
+        self.application.borrow_mut().history.deletions.push(deletion);
+    }
+
+    /// Creates the topic again, with as many partitions as it had.
+    async fn end_deletion(&self) -> anyhow::Result<()> {
+        self.admin().grow_topic(self.state.partitions).await?;
+        let history = &mut self.application.borrow_mut().history;
+        if let Some(deletion) = history.deletions.last_mut() {
+            deletion.ended = Some(Instant::now());
+            deletion.sent_before = history.sent.len();
+        }
+        Ok(())
+    }
+
+    async fn end_client(&self, role: Role, end: End) -> anyhow::Result<()> {
+        self.application.borrow_mut().end(role, end)?;
+        let kind = if role == Role::Producer { Kind::ProducerStalls } else { Kind::GroupStalls };
+        self.wait(kind, &format!("{role} does not close"), |application| !application.runs(role)).await
+    }
+
+    /// Gives the producer a batch, and waits for the results. The records have none if the producer exits.
+    async fn send(&self, batch: Batch) -> anyhow::Result<Range<usize>> {
+        let had_load = std::mem::take(&mut self.application.borrow_mut().has_load);
+        self.wait_for_producer().await?;
+        let numbers = self.application.borrow_mut().send(batch).context("the producer is not idle")?;
+        self.wait_for_producer().await?;
+        self.application.borrow_mut().has_load = had_load;
+        Ok(numbers)
+    }
+
+    async fn wait_for_producer(&self) -> anyhow::Result<()> {
+        self.wait(Kind::ProducerStalls, "it takes no more records", Application::is_producer_idle).await
+    }
+
+    /// Writes batches until one is acknowledged completely, and returns that one.
+    async fn write(&self) -> anyhow::Result<Range<usize>> {
+        let begun = Instant::now();
+        let mut failed_batches = 0;
+        loop {
+            let batch = self.send(Batch::WIDE).await?;
+            let sent = self.application.borrow().history.sent[batch.clone()].to_vec();
+            let no_result = || Err("the producer exited".to_owned());
+            let Some(error) = sent.into_iter().find_map(|sent| sent.result.unwrap_or_else(no_result).err()) else {
+                return Ok(batch);
+            };
+            failed_batches += 1;
+            if failed_batches == MOST_FAILED_BATCHES || begun.elapsed() > STALL {
+                let detail = format!("{failed_batches} batches in {} s fail: {error}", begun.elapsed().as_secs());
+                return Err(Failure { kind: Kind::ProducerFails, detail }.into());
+            }
+            sleep(Duration::from_millis(500)).await;
+        }
+    }
+
+    async fn wait_until_stable(&self) -> anyhow::Result<()> {
+        let since = Instant::now();
+        self.wait(Kind::GroupStalls, "it is not stable", |application| application.history.is_stable(since)).await
+    }
+
+    async fn wait_for_group(&self) -> anyhow::Result<()> {
+        let batch = self.write().await?;
+        self.wait_until_stable().await?;
+        if self.schedule.members == Membership::Static && !self.state.away.is_empty() {
+            // The partitions of a static member wait for its return.
+            return Ok(());
+        }
+        // The leader of a classic group assigns only the partitions in its metadata.
+        let knows_new_partitions =
+            self.schedule.protocol == Protocol::Consumer || self.schedule.metadata_age == MetadataAge::Short;
+        let has_read = |application: &Application<'_>| {
+            let unread = application.history.unread_partitions(&batch);
+            unread.iter().all(|partition| *partition >= PARTITIONS && !knows_new_partitions)
+        };
+        // A member may have kept its position in a deleted topic, so the new one must grow beyond that.
+        let had_load = std::mem::replace(&mut self.application.borrow_mut().has_load, true);
+        self.wait(Kind::GroupStalls, "it does not read every partition", has_read).await?;
+        self.application.borrow_mut().has_load = had_load;
+        Ok(())
+    }
+
+    /// Waits for a condition of the clients. If that takes too long, they stall, and `what` says how.
+    async fn wait(&self, kind: Kind, what: &str, holds: impl Fn(&Application<'b>) -> bool) -> anyhow::Result<()> {
+        let of_producer = kind == Kind::ProducerStalls;
+        // A group waits for a member that was killed until its session ends.
+        let limit = if of_producer { STALL } else { STALL + session(self.schedule.members) };
+        if until(limit, async || Ok(holds(&self.application.borrow()).then_some(()))).await.is_ok() {
+            return Ok(());
+        }
+        let errors = self.application.borrow().last_errors(|role| (role == Role::Producer) == of_producer);
+        Err(Failure { kind, detail: format!("{what} after {} s{errors}", limit.as_secs()) }.into())
+    }
+}
