@@ -131,20 +131,39 @@ fn java(name: &str, maven_flags: &[&str], main_class: &str, places: &Places) -> 
     fs::create_dir_all(&to)?;
     let mut inputs = files_in(&from.join("src/main/java/bellwether/clients"))?;
     inputs.push(from.join("pom.xml"));
+    let (libraries, archive) = (format!("{}/*", to.join("lib").display()), to.join("classes.jsa"));
+    let use_archive = format!("-XX:SharedArchiveFile={}", archive.display());
     once(&to, &inputs, || {
         let build = format!("-Dbellwether.build={}", to.display());
         run(Command::new("mvn")
             .args(maven_flags)
             .args(["-q", "-B", "process-classes", &build, "-f"])
-            .arg(from.join("pom.xml")))
+            .arg(from.join("pom.xml")))?;
+        // Class-data sharing almost halves the time that a client needs to start.
+        let list = format!("-XX:ExtraSharedClassListFile={}", list_client_classes(&to)?.display());
+        run(Command::new("java").args(["-Xshare:dump", "-XX:+UseSerialGC", &list, &use_archive, "-cp", &libraries]))
     })?;
-    let path = format!("{}:{}/*", to.join("classes").display(), to.join("lib").display());
+    // The class path must begin with that of the archive.
+    let path = format!("{libraries}:{}", to.join("classes").display());
     // Many JVMs run at once, each for a few seconds.
     let small = ["-Xmx256m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Xshare:auto"];
     let quiet = "-Dorg.slf4j.simpleLogger.defaultLogLevel=warn";
-    let arguments = small.into_iter().chain([quiet, "-cp", &path, main_class]);
+    // The JVM would warn on standard output if the archive does not fit, for example after an update of the JDK.
+    let arguments = small.into_iter().chain([&use_archive, "-Xlog:disable", quiet, "-cp", &path, main_class]);
     let arguments = arguments.map(String::from).collect();
     Ok(Installed { program: "java".into(), arguments, variables: Vec::new() })
+}
+
+/// Writes the names of the classes in kafka-clients to a file in the Java project's build folder, and returns the file.
+fn list_client_classes(build: &Path) -> anyhow::Result<PathBuf> {
+    let is_client =
+        |jar: &PathBuf| jar.file_name().is_some_and(|name| name.to_string_lossy().starts_with("kafka-clients"));
+    let jar = files_in(&build.join("lib"))?.into_iter().rfind(is_client).context("kafka-clients is missing")?;
+    let entries = String::from_utf8(Command::new("jar").arg("tf").arg(jar).output().context("jar")?.stdout)?;
+    let classes: Vec<&str> = entries.lines().filter_map(|entry| entry.strip_suffix(".class")).collect();
+    let file = build.join("classes.txt");
+    fs::write(&file, classes.join("\n") + "\n")?;
+    Ok(file)
 }
 
 /// Uses the installed kcat; otherwise unpacks Debian's packages without installing them.

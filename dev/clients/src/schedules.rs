@@ -19,7 +19,7 @@ mod state;
 mod summary;
 mod timeouts;
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
@@ -80,8 +80,8 @@ pub(crate) struct Options {
     /// Run only every N-th of the schedules, from the I-th on
     #[arg(long, value_name = "I/N", value_parser = shard, requires = "seed")]
     shard: Option<(usize, usize)>,
-    /// Number of schedules that run at a time. A quarter as many run on Apache Kafka
-    #[arg(long, value_name = "N", default_value_t = 8, value_parser = clap::value_parser!(u16).range(1..))]
+    /// Number of schedules that run at a time. A third as many run on Apache Kafka
+    #[arg(long, value_name = "N", default_value_t = 6, value_parser = clap::value_parser!(u16).range(1..))]
     jobs: u16,
     /// Print a schedule that fails only on our broker as it is, without shrinking it
     #[arg(long, requires = "kafka", requires = "schedule_source")]
@@ -153,15 +153,25 @@ pub(crate) fn check(args: &Args, program: &Path, places: &Places, kafka: Option<
     });
     if let Some(kafka) = kafka.map(Software::Kafka) {
         // Kafka needs more of the machine, and would fail for lack of it.
-        let kafka_jobs = jobs.div_ceil(4);
+        let kafka_jobs = jobs.div_ceil(3);
         let failing = cases.iter_mut().filter(|case| !case.failures.is_empty()).collect();
         run_parallel(failing, kafka_jobs, |case: &mut Case| runner.compare(case, &kafka));
-        let ours = cases.iter_mut().filter(|case| !options.no_shrink && !case.ours().is_empty()).collect();
+        let ours = if options.no_shrink { Vec::new() } else { worth_shrinking(&mut cases) };
         let shrunk = run_parallel(ours, jobs, |case: &mut Case| (runner.shrink(case), case));
         run_parallel(shrunk, kafka_jobs, |(shrunk, case)| case.shrunk = runner.confirm(case, shrunk, &kafka));
     }
     print!("{}", summary::report(&cases));
     Ok(ExitCode::from(summary::exit_code(&cases)))
+}
+
+/// The shortest schedule for each client and each kind of failure that is ours. The others probably have the same cause.
+fn worth_shrinking(cases: &mut [Case]) -> Vec<&mut Case> {
+    let mut shortest_first: Vec<&mut Case> = cases.iter_mut().collect();
+    shortest_first.sort_by_key(|case| case.schedule.steps.len());
+    let mut seen = BTreeSet::new();
+    shortest_first
+        .retain(|case| case.ours().first().is_some_and(|ours| seen.insert((word(case.schedule.client), ours.kind))));
+    shortest_first
 }
 
 /// What all runs share.

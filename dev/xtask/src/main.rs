@@ -226,13 +226,14 @@ fn with_clients(name: &str, options: &[&str]) -> Result<bool, String> {
     }
 }
 
-/// Runs one of our programs, whose exit code 1 reports a difference.
+/// Runs one of our programs, whose exit code 1 reports a difference. Its exit code 3, incomplete, becomes ours.
 fn run_tool(program: &str, built: &str, options: &[&str]) -> Result<bool, String> {
     let path = root().join(built).join(program);
     let status = Command::new(&path).args(options).current_dir(root()).status();
     match status.map_err(|e| format!("{}: {e}", path.display()))?.code() {
         Some(0) => Ok(true),
         Some(1) => Ok(false),
+        Some(3) => std::process::exit(3),
         code => Err(format!("{program} failed ({code:?})")),
     }
 }

@@ -88,6 +88,14 @@ impl Description {
 }
 
 impl History {
+    /// Notes that the topic exists again.
+    pub(super) fn end_deletion(&mut self) {
+        if let Some(deletion) = self.deletions.last_mut() {
+            deletion.ended = Some(Instant::now());
+            deletion.sent_before = self.sent.len();
+        }
+    }
+
     /// The member id of a process in a description. Its predecessor may still be listed under the same client id.
     pub(super) fn member_id<'a>(&self, process: &Process, description: &'a Description) -> Option<&'a str> {
         let earlier = || self.descriptions.iter().take_while(|earlier| earlier.at < process.started);

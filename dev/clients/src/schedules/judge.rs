@@ -107,7 +107,7 @@ impl Judge<'_> {
         // Two descriptions must agree, because one may come from a coordinator that has just been deposed.
         for pair in self.history.descriptions.windows(2) {
             let (first, second) = (&pair[0], &pair[1]);
-            if first.at < process.started || until.is_some_and(|until| second.at >= until) {
+            if first.at < process.started || until.is_some_and(|until| first.at >= until) {
                 continue;
             }
             // Only a stable group is stored, so a failover may undo a join that is not complete.
@@ -145,8 +145,11 @@ impl Judge<'_> {
         }
         let same_instance = self.history.processes.iter().filter(|other| other.role == process.role);
         let successors = same_instance.map(|other| other.started).filter(|started| *started > process.started);
-        // The session began with the last heartbeat, a little before the process ended.
-        successors.chain([ended + self.session() * 3 / 4]).min()
+        // Kafka keeps an absent member while a rebalance waits for JoinGroup, but removes it if it then waits as long for
+        // SyncGroup. That can be sooner than the end of the session.
+        let before_its_end = self.history.descriptions.iter().rfind(|description| description.at < ended);
+        let timeouts_left = if before_its_end.is_some_and(|description| description.is_stable) { 2 } else { 1 };
+        successors.chain([ended + REBALANCE * timeouts_left - Duration::from_secs(2)]).min()
     }
 
     fn lost_partitions(&self, process: &Process) -> Option<Failure> {

@@ -20,7 +20,7 @@ use super::brokers::Brokers;
 use super::group::Group;
 use super::history::{Deletion, Role};
 use super::judge::{Failure, Kind, judge};
-use super::schedule::{Cluster, End, Load, Membership, MetadataAge, Protocol, Schedule, Step};
+use super::schedule::{Cluster, End, Library, Load, Membership, MetadataAge, Protocol, Schedule, Step};
 use super::state::{FIRST_MEMBERS, PARTITIONS, State};
 use super::timeouts::{STALL, session};
 use crate::install::Installed;
@@ -151,19 +151,10 @@ impl<'b> Run<'_, 'b> {
         match step {
             Step::Write => self.write().await.map(drop),
             Step::WaitForGroup => self.wait_for_group().await,
-            Step::WriteTooLarge => self.send(Batch::TOO_LARGE).await.map(drop),
+            Step::WriteTooLarge => self.write_too_large().await,
             Step::AbortTransaction => self.send(Batch::ABORTED).await.map(drop),
-            Step::RestartProducer(end) => {
-                self.end_client(Role::Producer, *end).await?;
-                self.application.borrow_mut().start(Role::Producer)?;
-                self.wait_for_producer().await
-            }
-            Step::StartMember(member) => {
-                self.application.borrow_mut().start(Role::Member(*member))?;
-                let has_joined =
-                    |application: &Application<'_>| !application.history.not_joined().contains(&Role::Member(*member));
-                self.wait(Kind::GroupStalls, &format!("member-{member} does not join"), has_joined).await
-            }
+            Step::RestartProducer(end) => self.restart_client(Role::Producer, *end).await,
+            Step::StartMember(member) => self.start_client(Role::Member(*member)).await,
             Step::EndMember(end, member) => self.end_client(Role::Member(*member), *end).await,
             Step::StartBroker(node) => self.start_broker(*node).await,
             Step::EndBroker(end, node) => {
@@ -181,7 +172,12 @@ impl<'b> Run<'_, 'b> {
             Step::RecreateTopic => {
                 self.begin_deletion(step);
                 self.admin().delete_topic().await?;
-                self.end_deletion().await
+                self.end_deletion().await?;
+                // On Apache Kafka too, librdkafka's members often stop reading after their topic was deleted.
+                if self.schedule.client == Library::ConfluentKafka {
+                    self.restart_members().await?;
+                }
+                Ok(())
             }
         }
     }
@@ -208,12 +204,46 @@ impl<'b> Run<'_, 'b> {
     /// Creates the topic again, with as many partitions as it had.
     async fn end_deletion(&self) -> anyhow::Result<()> {
         self.admin().grow_topic(self.state.partitions).await?;
-        let history = &mut self.application.borrow_mut().history;
-        if let Some(deletion) = history.deletions.last_mut() {
-            deletion.ended = Some(Instant::now());
-            deletion.sent_before = history.sent.len();
+        self.application.borrow_mut().history.end_deletion();
+        // On any broker, franz-go refuses a topic whose id has changed, and leaves the rest to the application.
+        if self.schedule.client == Library::FranzGo {
+            self.restart_client(Role::Producer, End::Kill).await?;
+            self.restart_members().await?;
         }
         Ok(())
+    }
+
+    async fn restart_members(&self) -> anyhow::Result<()> {
+        for member in &self.state.members {
+            self.restart_client(Role::Member(*member), End::Stop).await?;
+        }
+        Ok(())
+    }
+
+    async fn write_too_large(&self) -> anyhow::Result<()> {
+        self.send(Batch::TOO_LARGE).await?;
+        // aiokafka does not take back the sequence number of a refused record. If the partition has an earlier record
+        // of the producer, any broker then refuses the next ones.
+        let has_written = self.application.borrow().history.sent.iter().any(|sent| matches!(sent.result, Some(Ok(_))));
+        if self.schedule.client == Library::Aiokafka && has_written {
+            self.restart_client(Role::Producer, End::Kill).await?;
+        }
+        Ok(())
+    }
+
+    async fn restart_client(&self, role: Role, end: End) -> anyhow::Result<()> {
+        self.end_client(role, end).await?;
+        self.start_client(role).await
+    }
+
+    /// Waits until the client has reached the cluster: some clients exit if no broker is there when they start.
+    async fn start_client(&self, role: Role) -> anyhow::Result<()> {
+        self.application.borrow_mut().start(role)?;
+        if role == Role::Producer {
+            return self.wait_for_producer().await;
+        }
+        let has_joined = |application: &Application<'_>| !application.history.not_joined().contains(&role);
+        self.wait(Kind::GroupStalls, &format!("{role} does not join"), has_joined).await
     }
 
     async fn end_client(&self, role: Role, end: End) -> anyhow::Result<()> {

@@ -15,6 +15,14 @@ pub(super) fn shrink(schedule: &Schedule, mut still_fails: impl FnMut(&Schedule)
             *smallest = changed;
         }
     };
+    // Many failures need only the first steps.
+    while smallest.steps.len() > 4 {
+        let half = smallest.steps.len() / 2;
+        try_change(&mut smallest, &|schedule| schedule.steps.truncate(half));
+        if smallest.steps.len() > half {
+            break;
+        }
+    }
     // From the last step to the first, so that a removal does not move the steps that are still to be tried.
     for position in (0..schedule.steps.len()).rev() {
         try_change(&mut smallest, &|schedule| drop(schedule.steps.remove(position)));

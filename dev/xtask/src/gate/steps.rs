@@ -37,6 +37,9 @@ const CLIPPY_SHIPPED: &str =
 /// Sweeps a few applications that are quick to sweep, including a consumer, a transactional processor and a producer.
 const APPLICATIONS: &str = "cargo xtask applications charge_twice slow_accept read_uncommitted batch_again";
 
+/// Replays the schedules that have shown a fault of our broker. The step `clients` has installed their clients.
+const SCHEDULES: &str = "cargo xtask clients --ci --schedule tests/clients/schedules";
+
 /// Quick classes of Apache Kafka's tests: one for each of its two test kits, and one of its tools.
 const KAFKA_TESTS: &str =
     "cargo xtask kafka-tests --jobs 1 OffsetCommitRequestTest DeleteTopicsRequestTest DeleteRecordsCommandTest";
@@ -107,6 +110,7 @@ pub(super) fn gate(readme: &str) -> Result<Vec<Step>, String> {
         step("kafka-tests", KAFKA_TESTS).needs_build().after("applications"),
         step("kafka-search", "cargo xtask kafka-search --histories 30").needs_build().after("kafka-tests"),
         step("databases", "cargo xtask databases --fixed 0 stored_offset/sqlite").needs_build().after("recipes"),
+        step("schedules", SCHEDULES).needs_build().after("kafka-search"),
     ])
 }
 
@@ -189,6 +193,7 @@ pub(super) fn deep() -> Vec<Step> {
         step("client-guarantees", "cargo xtask clients --guarantees"),
         step("client-guarantees-kafka", "cargo xtask clients --guarantees --kafka"),
         step("client-defaults", "cargo xtask clients --defaults"),
+        step("schedules", "cargo xtask clients --schedules 300 --kafka"),
         step("kafka-tests", "cargo xtask kafka-tests"),
         step("kafka-go", "sh tests/clients/kafka_go/run.sh"),
         step("kafka-python", "sh tests/clients/kafka_python/own_tests/run.sh"),

@@ -153,11 +153,7 @@ public final class Client {
             settings.put("partition.assignment.strategy", assignor.getName());
         }
         contract.copy("instance", settings, "group.instance.id");
-        if (contract.has("rebalance-timeout")) {
-            settings.put("max.poll.interval.ms", contract.number("rebalance-timeout"));
-            // As with the defaults, a commit gives up long before the member has to poll again.
-            settings.put("default.api.timeout.ms", contract.number("rebalance-timeout") / 5);
-        }
+        contract.copy("rebalance-timeout", settings, "max.poll.interval.ms");
         contract.copy("isolation", settings, "isolation.level");
         settings.put("enable.auto.commit", false);
         settings.put("auto.offset.reset", "earliest");
@@ -216,8 +212,10 @@ public final class Client {
         if (due.isEmpty()) {
             return;
         }
+        // As with the defaults, a commit gives up after a fifth of the time in which the member must poll again.
+        int timeoutMs = contract.has("rebalance-timeout") ? contract.number("rebalance-timeout") / 5 : 60_000;
         try {
-            consumer.commitSync(due);
+            consumer.commitSync(due, Duration.ofMillis(timeoutMs));
             due.forEach((partition, offset) -> contract.committed(partition.partition(), offset.offset()));
             due.clear();
         } catch (KafkaException e) {
