@@ -164,7 +164,7 @@ pub(crate) fn check(args: &Args, program: &Path, places: &Places, kafka: Option<
     Ok(ExitCode::from(summary::exit_code(&cases)))
 }
 
-/// The shortest schedule for each client and each kind of failure that is ours. The others probably have the same cause.
+/// The shortest schedule for each client and kind of failure that is ours. The others probably have the same cause.
 fn worth_shrinking(cases: &mut [Case]) -> Vec<&mut Case> {
     let mut shortest_first: Vec<&mut Case> = cases.iter_mut().collect();
     shortest_first.sort_by_key(|case| case.schedule.steps.len());

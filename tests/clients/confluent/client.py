@@ -112,7 +112,11 @@ def send(producer: Producer, topic: str, batch: contract.Batch) -> dict[int, tup
             if error.args[0].code() == KafkaError._FATAL:
                 raise
             results[number] = str(error)
-    producer.flush()
+    try:
+        producer.flush()
+    except SystemError as error:
+        # The binding wraps a fatal error if it still has callbacks to run.
+        raise (error.__cause__ or error) from None
     return results
 
 

@@ -31,7 +31,10 @@ const connect = (args, retries = 100) => new Kafka({
   // The default is one second, and includes the TLS handshake.
   ...(args.ca && { connectionTimeout: 10000 }),
   logLevel: logLevel[process.env.KAFKAJS_LOG ?? 'NOTHING'],
-  ...(args.backoffs === 'short' && { retry: { initialRetryTime: 50, maxRetryTime: 500, retries }, requestTimeout: 10000 })
+  ...(args.backoffs === 'short' && {
+    retry: { initialRetryTime: 50, maxRetryTime: 500, retries },
+    requestTimeout: 10000
+  })
 })
 
 // A number from the command line. Without it, the library takes its default.

@@ -40,19 +40,13 @@ async function send(sender, topic, records) {
 async function sendInTransaction(producer, topic, records, command) {
   const transaction = await producer.transaction()
   const results = await send(transaction, topic, records)
-  let error = results.find(result => result.error)?.error
-  if (command === 'commit' && error === undefined) {
-    try {
-      await transaction.commit()
-      return results
-    } catch (refusal) {
-      error = String(refusal)
-      console.error(`commit: ${error}`)
-    }
-  }
-  // After a fatal error this fails too, and ends the program.
-  await transaction.abort()
-  return records.map(({ number }) => ({ number, error: error ?? 'aborted' }))
+  const error = results.find(result => result.error)?.error
+  const commits = command === 'commit' && error === undefined
+  // The library allows no second attempt to end a transaction, so any error ends the program.
+  await (commits ? transaction.commit() : transaction.abort()).catch(refusal => {
+    throw new Error(`${refusal.retriable ? 'retriable' : 'fatal'} error in EndTxn: ${refusal}`)
+  })
+  return commits ? results : records.map(({ number }) => ({ number, error: error ?? 'aborted' }))
 }
 
 /**

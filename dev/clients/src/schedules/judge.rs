@@ -8,8 +8,8 @@ use std::fmt;
 use std::time::{Duration, Instant};
 
 use super::history::{Deletion, History, Process, Role};
-use super::schedule::{Membership, Producer, Schedule};
-use super::timeouts::{REBALANCE, session};
+use super::schedule::{Library, Membership, Producer, Schedule};
+use super::timeouts::{LONG_OUTAGE, REBALANCE, session};
 use crate::report::{Event, Read};
 
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
@@ -96,6 +96,14 @@ impl Judge<'_> {
         if is_producer && self.schedule.producer == Producer::Transactional && is_forgotten {
             return None;
         }
+        // If its group is gone, a static member of librdkafka may rejoin and still commit with its old member id.
+        if is_forgotten && error.contains("Static consumer fenced") {
+            return None;
+        }
+        // KafkaJS does not retry EndTxn, for example at a coordinator that has moved.
+        if self.schedule.client == Library::Kafkajs && error.contains("retriable error in EndTxn") {
+            return None;
+        }
         let kind = if is_producer { Kind::ProducerFails } else { Kind::MemberFails };
         Some(Failure { kind, detail: format!("{} exited: {error}", process.role) })
     }
@@ -118,7 +126,7 @@ impl Judge<'_> {
                 continue;
             }
             member_id = None;
-            if self.may_lose_members(second.at) {
+            if self.was_disrupted(second.at, LONG_OUTAGE) {
                 continue;
             }
             let role = process.role;
@@ -145,17 +153,19 @@ impl Judge<'_> {
         }
         let same_instance = self.history.processes.iter().filter(|other| other.role == process.role);
         let successors = same_instance.map(|other| other.started).filter(|started| *started > process.started);
-        // Kafka keeps an absent member while a rebalance waits for JoinGroup, but removes it if it then waits as long for
-        // SyncGroup. That can be sooner than the end of the session.
+        // Kafka keeps an absent member while a rebalance waits for JoinGroup, but removes it if it then waits as long
+        // for SyncGroup. That can be sooner than the end of the session.
         let before_its_end = self.history.descriptions.iter().rfind(|description| description.at < ended);
         let timeouts_left = if before_its_end.is_some_and(|description| description.is_stable) { 2 } else { 1 };
         successors.chain([ended + REBALANCE * timeouts_left - Duration::from_secs(2)]).min()
     }
 
     fn lost_partitions(&self, process: &Process) -> Option<Failure> {
-        let while_running = process.events.iter().filter(|(at, _)| process.ended.is_none_or(|ended| *at < ended));
-        while_running.into_iter().find_map(|(at, event)| match event {
-            Event::Lost(partitions) if !partitions.is_empty() && !self.may_lose_members(*at) => Some(Failure {
+        // franz-go gives up its partitions as soon as it cannot reach the coordinator, and stays a member.
+        let outage = if self.schedule.client == Library::FranzGo { Duration::from_secs(1) } else { LONG_OUTAGE };
+        let mut while_running = process.events.iter().filter(|(at, _)| process.ended.is_none_or(|ended| *at < ended));
+        while_running.find_map(|(at, event)| match event {
+            Event::Lost(partitions) if !partitions.is_empty() && !self.was_disrupted(*at, outage) => Some(Failure {
                 kind: Kind::Expelled,
                 detail: format!("{} lost partitions {partitions:?}", process.role),
             }),
@@ -163,13 +173,13 @@ impl Judge<'_> {
         })
     }
 
-    /// Whether the group was deleted in the last session, or had no coordinator for most of a member's timeouts.
-    fn may_lose_members(&self, at: Instant) -> bool {
+    /// Whether, in the session before `at`, the group was deleted or had no coordinator for longer than `outage`.
+    fn was_disrupted(&self, at: Instant, outage: Duration) -> bool {
         let is_recent =
             |from: Instant, to: Option<Instant>| from <= at && to.is_none_or(|to| at <= to + self.session());
         let was_deleted = self.total_deletions().any(|deletion| is_recent(deletion.began, deletion.ended));
         let mut gaps = self.history.descriptions.windows(2).map(|pair| (pair[0].at, pair[1].at));
-        was_deleted || gaps.any(|(from, to)| to - from > REBALANCE * 2 / 3 && is_recent(from, Some(to)))
+        was_deleted || gaps.any(|(from, to)| to - from > outage && is_recent(from, Some(to)))
     }
 
     /// A record may be read again until a commit of a later offset has been acknowledged.

@@ -24,7 +24,7 @@ pub(super) fn shrink(schedule: &Schedule, mut still_fails: impl FnMut(&Schedule)
         }
     }
     // From the last step to the first, so that a removal does not move the steps that are still to be tried.
-    for position in (0..schedule.steps.len()).rev() {
+    for position in (0..smallest.steps.len()).rev() {
         try_change(&mut smallest, &|schedule| drop(schedule.steps.remove(position)));
     }
     let simpler_settings: [fn(&mut Schedule); 6] = [
@@ -67,6 +67,17 @@ mod tests {
             tried.steps.contains(&Step::StartBroker(2))
         });
         assert_eq!(shrunk.steps, schedule.steps[2..]);
+    }
+
+    #[test]
+    fn a_long_schedule_loses_its_second_half_in_one_try() {
+        let schedule = with_steps(&["add 2 partitions", "write", "write", "write", "write", "write"]);
+        let mut lengths = Vec::new();
+        let shrunk = shrink(&schedule, |tried| {
+            lengths.push(tried.steps.len());
+            tried.steps.contains(&Step::AddPartitions(2))
+        });
+        assert_eq!((lengths[0], shrunk.steps), (3, vec![Step::AddPartitions(2)]));
     }
 
     #[test]

@@ -8,6 +8,8 @@ use super::schedule::Membership;
 pub(super) const BROKER_SESSION: Duration = Duration::from_secs(3);
 /// The members' rebalance timeout, which Java and librdkafka call `max.poll.interval.ms`.
 pub(super) const REBALANCE: Duration = Duration::from_secs(10);
+/// A member that has no coordinator for longer than this may run into its own timeouts.
+pub(super) const LONG_OUTAGE: Duration = Duration::from_secs(7);
 /// The metadata age `short`.
 pub(super) const METADATA_AGE: Duration = Duration::from_secs(2);
 /// A client or a reassignment stalls if it needs this much longer than its timeouts explain. Only a run that fails

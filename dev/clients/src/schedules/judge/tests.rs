@@ -116,6 +116,15 @@ fn a_member_that_loses_its_partitions_is_expelled() {
 }
 
 #[test]
+fn only_franz_go_may_lose_its_partitions_in_a_short_outage() {
+    let member = Process { events: vec![(second(12), Event::Lost(vec![0]))], ..running(MEMBER) };
+    let mut history = removed_at(member, 60);
+    history.descriptions.drain(10..13);
+    assert_eq!(kinds(&history), [Kind::Expelled]);
+    assert_eq!(kinds_in(&Schedule { client: Library::FranzGo, ..with_steps(&[]) }, &history), []);
+}
+
+#[test]
 fn a_record_may_be_read_again_only_until_it_is_committed() {
     let commit = Event::Committed { partition: 0, offset: 1 };
     assert_eq!(kinds(&member_with([read(0), read(0), commit.clone()])), []);

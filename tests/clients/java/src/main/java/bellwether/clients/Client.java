@@ -149,7 +149,8 @@ public final class Client {
             settings.put("heartbeat.interval.ms", contract.number("session") / 10);
         }
         if (contract.has("assignor")) {
-            Class<?> assignor = contract.is("assignor", "eager") ? RangeAssignor.class : CooperativeStickyAssignor.class;
+            boolean eager = contract.is("assignor", "eager");
+            Class<?> assignor = eager ? RangeAssignor.class : CooperativeStickyAssignor.class;
             settings.put("partition.assignment.strategy", assignor.getName());
         }
         contract.copy("instance", settings, "group.instance.id");
