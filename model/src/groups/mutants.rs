@@ -81,7 +81,9 @@ pub fn mutant(rule: Rule) -> Option<Mutant> {
         Rule::OffsetsExpireEmpty => {
             (Bound { members: 1, joins: 1, retention: 1, ..READS }, Caught(Some(Invariant::OffsetsDurable)))
         }
-        Rule::GroupNewGeneration => (Bound { timeouts: 1, ..CLASSIC }, Caught(Some(Invariant::StableGroupValid))),
+        Rule::GroupNewGeneration => {
+            (Bound { timeouts: 1, uncommitted: 2, ..CLASSIC }, Caught(Some(Invariant::StableGroupValid)))
+        }
         Rule::GroupSyncGeneration => {
             (Bound { late: 1, expiries: 1, ..CLASSIC }, Caught(Some(Invariant::StableGroupValid)))
         }
@@ -89,7 +91,9 @@ pub fn mutant(rule: Rule) -> Option<Mutant> {
             // A static member that did not join stays in the group, without knowing of the new generation.
             (Bound { members: 3, instances: 2, timeouts: 1, ..CLASSIC }, Caught(Some(Invariant::GroupsConvergence)))
         }
-        Rule::GroupStableSameGeneration => (CLASSIC, Caught(Some(Invariant::EpochCommitted))),
+        Rule::GroupStableSameGeneration => {
+            (Bound { uncommitted: 2, ..CLASSIC }, Caught(Some(Invariant::EpochCommitted)))
+        }
         // The first failover leaves the assignment uncommitted. The second one may lose it.
         Rule::GroupSyncCommitted => (Bound { failovers: 2, ..CLASSIC }, Caught(Some(Invariant::EpochCommitted))),
         // The members get the first assignment, and the next coordinator loads the second.

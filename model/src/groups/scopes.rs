@@ -6,8 +6,9 @@ use crate::bound::Scope;
 /// The defaults of a custom bound: two KIP-848 clients join, without faults.
 pub const BASE: Bound = Bound { joins: 2, ..NOTHING };
 
-/// Two clients with the classic protocol.
-const CLASSIC: Bound = Bound { consumer: false, ..BASE };
+/// Two clients with the classic protocol. A generation needs a batch of its own, so only with room for two can it begin
+/// while an assignment is being replicated.
+const CLASSIC: Bound = Bound { consumer: false, uncommitted: 2, ..BASE };
 
 /// The bounds of a scope. Together they witness every `sometimes` invariant and take every kind of action.
 pub fn bounds(scope: Scope) -> Vec<Bound> {
@@ -33,10 +34,10 @@ pub fn bounds(scope: Scope) -> Vec<Bound> {
         Bound { records: 1, crashes: 1, timeouts: 1, ..CLASSIC },
         Bound { partitions: 1, records: 2, commit_first: true, crashes: 1, expiries: 1, late: 1, ..CLASSIC },
         // A late SyncGroup: beside the leader's next one, and from a generation that a failover has lost.
-        Bound { records: 1, late: 1, failovers: 1, uncommitted: 2, ..CLASSIC },
+        Bound { records: 1, late: 1, failovers: 1, ..CLASSIC },
         Bound { joins: 3, leaves: 1, late: 1, failovers: 1, ..CLASSIC },
         // The owner moves its offset back and forth in two uncommitted batches, while another client fetches it.
-        Bound { instances: 2, partitions: 1, records: 2, late: 1, uncommitted: 2, ..CLASSIC },
+        Bound { instances: 2, partitions: 1, records: 2, late: 1, ..CLASSIC },
     ];
     let standard = [
         // Two clients take turns as one static member, and a commit is late.
@@ -97,6 +98,7 @@ pub const fn resubscribing(subscriptions: u32, bound: Bound) -> Extended {
 }
 
 fn with_subscriptions(scope: Scope) -> Vec<Extended> {
+    let cooperative = |bound| cooperative(Bound { uncommitted: CLASSIC.uncommitted, ..bound });
     let both = |bound| Extended { subscriptions: 1, ..cooperative(bound) };
     let quick = [
         cooperative(Bound { records: 1, expiries: 1, ..BASE }),
