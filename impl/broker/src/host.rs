@@ -1,8 +1,8 @@
 //! Runs replicated state machines on the partitions of their topic that this broker leads.
 //!
-//! A machine is loaded when this broker becomes its partition's leader, and resigns when that leader epoch ends. A task
-//! feeds it the high watermark and the time, and confirms the leadership for responses from memory. Requests come from
-//! the connections.
+//! A machine is loaded when this broker becomes its partition's leader, and resigns when that leader epoch ends. Only a
+//! group coordinator goes on if this broker leads the next epoch too. A task feeds the machine the high watermark and
+//! the time, and confirms the leadership for responses from memory. Requests come from the connections.
 
 mod confirm;
 mod groups;

@@ -41,6 +41,7 @@ impl Replication {
 
 async fn carry_out(metadata: Arc<Metadata>, mut queue: UnboundedReceiver<Outgoing>) {
     let mut fetchers = Fetchers::new(metadata.clone());
+    let mut failures = failed::Reports::default();
     let (proposals, proposed) = unbounded_channel();
     metadata.runtime.spawn(isr::propose(metadata.clone(), proposed));
     let mut batch = Vec::new();
@@ -53,7 +54,7 @@ async fn carry_out(metadata: Arc<Metadata>, mut queue: UnboundedReceiver<Outgoin
                     let _ =
                         proposals.send(isr::Proposal { replica, request, broker_epoch: metadata.registration.epoch() });
                 }
-                Outgoing::Failed(tp) => metadata.runtime.spawn(failed::report(metadata.clone(), tp)),
+                Outgoing::Failed(tp) => failures.start(&metadata, tp),
             }
         }
         fetchers.notify_changed();

@@ -23,7 +23,8 @@ pub(crate) trait MachineLog: Send + Sync + 'static {
     /// The partition.
     fn tp(&self) -> TopicPartition;
 
-    /// Whether this node leads the partition in this epoch.
+    /// Whether this node leads the partition in this epoch. For a group coordinator, here and below, the epoch lasts
+    /// for as long as this node leads.
     fn leads(&self, epoch: i32) -> bool;
 
     /// Whether this node leads in this epoch, and is known to be the only replica.

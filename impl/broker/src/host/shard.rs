@@ -49,7 +49,7 @@ type Effects<M> = Vec<HostEffect<<M as Machine>::Response>>;
 pub(crate) struct Shard<M: Machine, L> {
     runtime: Arc<Runtime>,
     pub(crate) log: L,
-    /// The leader epoch in which the machine runs.
+    /// The leader epoch in which the machine was loaded.
     pub(crate) epoch: i32,
     state: Mutex<State<M>>,
     /// Notified when a timer becomes due earlier than the background task expects.

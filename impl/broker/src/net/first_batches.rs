@@ -2,19 +2,26 @@
 
 use std::collections::BTreeMap;
 use std::hash::BuildHasher as _;
+use std::time::Duration;
 
 use bellwether_core::RefusedFirstBatches;
 use bellwether_env::random::Keys;
+use bellwether_env::time::{self, Instant};
 use bellwether_wire::messages::{ApiKey, ProduceRequest, TopicName};
 use bellwether_wire::{BatchHeader, ResponseError, ResponseKind, Uuid, batch, decode_response};
 use bytes::Bytes;
 use parking_lot::Mutex;
 
+/// A batch that arrives this long after the last refusal was not in flight behind the refused one. Its producer has
+/// retried over another connection.
+const IN_FLIGHT_FOR: Duration = Duration::from_secs(5);
+
 /// The first batches that were refused on a connection.
 #[derive(Default)]
 pub(crate) struct FirstBatches {
     keys: Keys,
-    refused: Mutex<RefusedFirstBatches>,
+    /// The batches, and the time of the last refusal.
+    refused: Mutex<(RefusedFirstBatches, Option<Instant>)>,
 }
 
 /// An idempotent producer's batch, and its partition as the request names it.
@@ -47,13 +54,18 @@ impl Sequenced {
 impl FirstBatches {
     /// Notes that a batch has arrived. Returns whether its producer will send its first batch again.
     pub(crate) fn arrived(&self, batch: &Sequenced) -> bool {
-        let mut refused = self.refused.lock();
+        let (refused, last) = &mut *self.refused.lock();
+        if last.take_if(|at| time::now().duration_since(*at) > IN_FLIGHT_FOR).is_some() {
+            *refused = RefusedFirstBatches::default();
+        }
         !refused.is_empty() && refused.arrived(self.key(batch), &batch.header)
     }
 
     /// Notes that a batch has got this error.
     pub(crate) fn refused(&self, batch: &Sequenced, error: ResponseError) {
-        self.refused.lock().refused(self.key(batch), &batch.header, error);
+        let (refused, last) = &mut *self.refused.lock();
+        refused.refused(self.key(batch), &batch.header, error);
+        *last = Some(time::now());
     }
 
     /// Notes the errors that a Produce response has for these batches. The frame has its length prefix.

@@ -31,8 +31,8 @@ impl Replica {
         inner.check_leader(if goes_on { -1 } else { epoch })
     }
 
-    /// The log's start and end and the high watermark, if this replica leads in this epoch. The notifier fires once,
-    /// when the high watermark advances.
+    /// The log's start and end and the high watermark, if the coordinator of this epoch may go on. The notifier
+    /// fires once, when the high watermark advances.
     pub(crate) fn watch(&self, epoch: i32, notifier: Option<&Arc<Notifier>>) -> Option<(i64, i64, i64)> {
         let inner = &mut *self.lock();
         self.check_coordinator(inner, epoch).ok()?;

@@ -2,6 +2,7 @@
 //!
 //! deviation[broker.offline-partition]
 
+use std::collections::BTreeMap;
 use std::sync::Arc;
 use std::time::Duration;
 
@@ -12,6 +13,7 @@ use bellwether_wire::messages::offset_for_leader_epoch_request::{OffsetForLeader
 use bellwether_wire::messages::{AssignReplicasToDirsRequest, OffsetForLeaderEpochRequest};
 use bellwether_wire::{ResponseKind, StrBytes, Uuid};
 use bytes::Bytes;
+use tokio::sync::oneshot;
 
 use crate::metadata::{LOST_DIRECTORY, Metadata};
 
@@ -21,9 +23,25 @@ const FAILED_TAG: i32 = 0x4c46;
 const FIRST_PAUSE: Duration = Duration::from_millis(10);
 const LONGEST_PAUSE: Duration = Duration::from_secs(1);
 
-/// Reports this broker's failed log of a partition.
-pub(super) async fn report(metadata: Arc<Metadata>, tp: TopicPartition) {
-    tokio::join!(tell_controller(&metadata, tp), tell_leader(&metadata, tp));
+/// For each partition whose log has failed, a sender whose drop ends the report.
+#[derive(Default)]
+pub(super) struct Reports(BTreeMap<TopicPartition, oneshot::Sender<()>>);
+
+impl Reports {
+    /// Reports this broker's failed log of a partition, in place of an earlier report that is still being repeated.
+    pub(super) fn start(&mut self, metadata: &Arc<Metadata>, tp: TopicPartition) {
+        let (sender, replaced) = oneshot::channel();
+        self.0.insert(tp, sender);
+        let own = metadata.clone();
+        metadata.runtime.spawn(async move {
+            let report = async { tokio::join!(tell_controller(&own, tp), tell_leader(&own, tp)) };
+            tokio::select! {
+                biased;
+                _ = replaced => {}
+                _ = report => {}
+            }
+        });
+    }
 }
 
 /// Repeats the report until the controller acknowledges it (AssignReplicasToDirs to the lost directory, KIP-858).

@@ -65,8 +65,8 @@
 //!   member, so the second copy must not succeed (`alter-partition.refused-epoch`).
 //! - **The ELR keeps a replica that has fallen behind.** The ELR is emptied as soon as the ISR is large enough to
 //!   commit (`elr.below-min-isr`). Leader and controller must agree on that size (`config.new-partition-epoch`).
-//! - **A reassignment removes the only complete copies.** Old replicas go only when all that stay are in the ISR
-//!   (`reassignment.in-sync`).
+//! - **A reassignment removes the only complete copies.** Old replicas go only when the new ones are in the ISR, and
+//!   if the replication factor falls, all that stay (`reassignment.in-sync`).
 //! - **The controller itself is deposed.** Its records are then never committed, and a reply waits for that commit.
 //!
 //! # What the host does

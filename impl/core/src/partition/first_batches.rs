@@ -64,7 +64,7 @@ impl RefusedFirstBatches {
     }
 }
 
-/// Whether idempotent producers send a batch again after this error. They give up on most others.
+/// Whether all idempotent producers send a batch again after this error. Some give up on the others.
 fn is_retried(error: ResponseError) -> bool {
     matches!(
         error,

@@ -400,6 +400,7 @@ impl Partition {
         let Some(remote) = self.leading.as_mut().and_then(|leading| leading.remote_mut(follower)) else { return };
         // Otherwise the high watermark would wait for it even outside the ISR.
         (remote.caught_up, remote.last_fetch) = (None, None);
+        self.parked.retain(|fetch| fetch.follower != follower);
         let rest = self.isr.iter().copied().filter(|id| *id != follower).collect();
         // The follower repeats its report for as long as it is in the ISR.
         let _ = self.propose_isr(now, rest, fx);
