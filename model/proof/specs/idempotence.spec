@@ -130,7 +130,8 @@ action append(l, e, x, n) {
     send parked(e, x, n)
 }
 
-# A leader finds the batch x in its producer state, with the offset n, and does not append it.
+# A leader finds the batch x in its producer state, with the offset n, and does not append it. The same
+# happens to a request that goes on waiting when its leader begins the next epoch.
 action find_duplicate(l, e, x, n) {
     require leads(l, e) and knows(l, x, n)
     send parked(e, x, n)

@@ -297,7 +297,7 @@ impl<P: Protocol> Tie for GroupTie<P> {
                 let serial = node.responses[usize::from(member)];
                 out.set(names.commit_response, &[serial, partition, offset], true);
                 out.set(names.commit_awaits, &[serial], awaited);
-            } else {
+            } else if client.reply.said != ReplyKind::Joined {
                 out.set(names.awaited, &[member.into()], awaited);
             }
             if let Some(commit) = late_commit(&node.state, member) {

@@ -95,6 +95,12 @@ fn stored<'a>(model: &'a Packed, log: &'a PackedLog) -> impl Iterator<Item = [Va
     ends.filter_map(|end| Some([batch_of(model, log.record(end - 1)?.id), end as Value]))
 }
 
+/// The stored batches whose requests wait for the broker's high watermark.
+fn waiting(model: &Packed, id: BrokerId) -> impl Iterator<Item = [Value; 2]> {
+    let broker = &model.brokers[usize::from(id)];
+    stored(model, &broker.log).filter(|[_, n]| broker.waiting.contains(&Offset::from(*n)))
+}
+
 impl IdempotenceTie {
     /// Explains a step that concerns a producer or a consumer.
     fn explain_client(&self, before: &State, action: Action, after: &State, calls: &mut Calls) -> Option<()> {
@@ -139,6 +145,7 @@ impl IdempotenceTie {
         if let Some(e) = leads {
             if led != leads {
                 calls.push(names.lead, &[b, e]);
+                waiting(&after.inner.model, id).for_each(|[x, n]| calls.push(names.find_duplicate, &[b, e, x, n]));
             }
             if before.high_watermark(e) != after.high_watermark(e) {
                 calls.push(names.commit, &[e, after.high_watermark(e) as Value]);
@@ -225,8 +232,7 @@ impl Tie for IdempotenceTie {
             }
             if let Some(e) = leads_in(model, id) {
                 out.set(names.leads, &[id.into(), e], true);
-                let waiting = stored(model, &broker.log).filter(|[_, n]| broker.waiting.contains(&Offset::from(*n)));
-                waiting.for_each(|[x, n]| out.send(names.parked, &[e, x, n]));
+                waiting(model, id).for_each(|[x, n]| out.send(names.parked, &[e, x, n]));
             }
         }
     }

@@ -477,14 +477,15 @@ mod deep {
 }
 
 /// A record is acknowledged by the leader and a new replica. That replica leaves the ISR, and then loses its copy
-/// because the reassignment is cancelled. A search of this bound is too large for the gate.
+/// because the reassignment is cancelled. It lowers the replication factor, so it had waited for the fenced broker 1.
+/// A search of this bound is too large for the gate.
 #[test]
 fn cancelling_a_reassignment_also_removes_copies_outside_the_isr() {
-    let path = "Fence{broker:1 Reassign{target:Some Apply{broker:0 Apply{broker:2 Fetch{follower:2 Receive ProposeIsr \
-        AlterPartition LearnIsr Produce Respond Fetched Fetch{follower:2 Receive HighWatermark Ack Fence{broker:2 \
-        Reassign{target:None Apply{broker:2";
+    let path = "Fence{broker:1 Fence{broker:2 Reassign{target:Some({0,1}) Reassign{target:Some({1,3}) Apply{broker:0 \
+        Apply{broker:3 Fetch{follower:3 Receive ProposeIsr AlterPartition LearnIsr Produce Respond Fetched \
+        Fetch{follower:3 Receive HighWatermark Ack Fence{broker:3 Reassign{target:None Apply{broker:3";
     for elr in [true, false] {
-        let model = Replication::new(Bound { brokers: 2, spares: 2, elr, fences: 2, reassigns: 2, ..BASE });
+        let model = Replication::new(Bound { spares: 1, elr, fences: 3, reassigns: 3, ..BASE });
         let mut state = model.init_states().remove(0);
         for wanted in path.split(' ') {
             let mut actions = Vec::new();

@@ -314,15 +314,11 @@ fn groups_can_be_listed_described_and_deleted() {
 fn waiting_for_static_members_with_a_zero_timeout_does_not_spin() {
     for timeout in [0, -1] {
         let mut w = world();
-        let joining = |w: &mut World, instance: &str| {
-            let mut request = join("", Some(instance));
-            request.rebalance_timeout_ms = timeout;
-            w.ask(GroupRequest::Join(request))
-        };
-        let first = joining(&mut w, "i");
-        let one = w.joined(first).member_id.to_string();
+        let (one, _) = w.newcomer();
         w.sync(&one, 1, &[(&one, b"all")]);
-        let second = joining(&mut w, "j");
+        let mut request = join("", Some("j"));
+        request.rebalance_timeout_ms = timeout;
+        let second = w.ask(GroupRequest::Join(request));
         w.join(&one);
         let two = w.joined(second).member_id.to_string();
         w.sync(&one, 2, &[(&one, b"a"), (&two, b"b")]);

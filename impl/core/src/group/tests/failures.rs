@@ -189,6 +189,7 @@ fn a_group_with_a_late_record_stays_and_only_its_creator_gets_an_error() {
     w.pass(2_000);
     assert_eq!(error(w.joined(first).error_code), Some(CoordinatorNotAvailable));
     assert!(w.waits(second), "the group exists");
+    w.log.held = false;
     w.replicate();
     w.pass(10_000);
     assert_eq!((w.joined(second).error_code, w.joined(second).generation_id), (0, 1));

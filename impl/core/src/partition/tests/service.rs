@@ -163,7 +163,7 @@ fn a_produce_goes_on_waiting_if_its_leader_also_leads_the_next_epoch() {
     assert_eq!(produced(fx), []);
     p.receive(0, &fetch_of(2, 1, 1, 0), fx);
     p.settle(fx);
-    assert_eq!(produced(fx), [(5, Ok(1))]);
+    assert_eq!(produced(fx), [(5, Ok(0))]);
 }
 
 #[test]
