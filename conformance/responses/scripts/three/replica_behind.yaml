@@ -16,6 +16,11 @@
 - step: Records that both replicas have
   Produce 9: {acks: -1, timeoutMs: 9000, topicData: [{name: one, partitionData: [{index: 0, records: {records: [a, b]}}]}, {name: two, partitionData: [{index: 0, records: {records: [a, b]}}]}, {name: unclean, partitionData: [{index: 0, records: {records: [a, b]}}]}]}
   at: 2
+- step: The follower knows that they are committed
+  Fetch 12: {maxWaitMs: 10, topics: [{topic: one, partitions: [{partition: 0, partitionMaxBytes: 1000}]}]}
+  at: 3
+  on: before
+  until: {responses.0.partitions.0.highWatermark: 2}
 - stop: 3
 - step: Only node 2 is in sync
   DescribeTopicPartitions 0: {topics: []}

@@ -100,6 +100,11 @@
     {name: one, partitionResponses: [{logStartOffset: 0}]}, {name: two, partitionResponses: [{logStartOffset: 0}]},
     {name: unclean, partitionResponses: [{logStartOffset: 0}]},
   ]}
+- step: The follower knows that they are committed
+  12: {responses: [{
+    topic: one,
+    partitions: [{highWatermark: 2, lastStableOffset: 2, logStartOffset: 0, abortedTransactions: null, records: [{offset: 0, records: [a, b]}]}],
+  }]}
 - step: Only node 2 is in sync
   0: {topics: [
     {
@@ -237,8 +242,14 @@
   0-2: {replicaElectionResults: [{topic: one, partitionResult: [{errorCode: PREFERRED_LEADER_NOT_AVAILABLE, errorMessage: <text>}]}]}
 - step: The replica that misses records gives nothing without a leader
   4-10: {responses: [{topic: one, partitions: [{errorCode: NOT_LEADER_OR_FOLLOWER, highWatermark: -1, abortedTransactions: null, records: []}]}]}
-  11-12: {responses: [{topic: one, partitions: [{lastStableOffset: 0, logStartOffset: 0, abortedTransactions: null, records: []}]}]}
-  13-18: {responses: [{topicId: $one, partitions: [{lastStableOffset: 0, logStartOffset: 0, abortedTransactions: null, records: []}]}]}
+  11-12: {responses: [{
+    topic: one,
+    partitions: [{highWatermark: 2, lastStableOffset: 2, logStartOffset: 0, abortedTransactions: null, records: [{offset: 0, records: [a, b]}]}],
+  }]}
+  13-18: {responses: [{
+    topicId: $one,
+    partitions: [{highWatermark: 2, lastStableOffset: 2, logStartOffset: 0, abortedTransactions: null, records: [{offset: 0, records: [a, b]}]}],
+  }]}
 - step: It takes nothing without a leader
   3-9: {responses: [{name: one, partitionResponses: [{errorCode: NOT_LEADER_OR_FOLLOWER, baseOffset: -1}]}]}
   10-12: {responses: [{name: one, partitionResponses: [{errorCode: NOT_LEADER_OR_FOLLOWER, baseOffset: -1, currentLeader: {leaderEpoch: 1}}]}]}
