@@ -244,12 +244,20 @@ impl Node {
     pub(crate) async fn leave(&self) {
         if let Some(api) = &self.broker
             && api.runtime.config.text("controlled.shutdown.enable") == "true"
+            && !self.is_whole_cluster_in_memory(&api.runtime.config)
         {
             let registration = &api.metadata.registration;
             registration.signal(LifecycleInput::Shutdown);
             let mut stopped: watch::Receiver<bool> = registration.stopped.subscribe();
             let _ = time::timeout(SHUTDOWN_TIMEOUT, stopped.wait_for(|s| *s)).await;
         }
+    }
+
+    /// Such a node has nothing to hand over, and must not show clients a leader epoch that its restart forgets.
+    /// deviation[broker.records-in-memory]
+    fn is_whole_cluster_in_memory(&self, config: &Config) -> bool {
+        let is_in_memory = config.log_dir.is_none() && config.metadata_dir().is_none();
+        is_in_memory && self.controller.is_some() && config.voters.len() <= 1 && self.brokers() == 1
     }
 
     pub(crate) async fn close(&self) {
