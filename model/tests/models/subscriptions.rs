@@ -36,8 +36,8 @@ fn a_restart_between_two_cooperative_rebalances_needs_a_rebalance() {
 fn a_generation_of_a_deposed_coordinator_leaves_a_partition_unread() {
     let mut model = ExtendedGroups::new(deposing(2, cooperative(BASE)));
     assert_eq!(violated(&model), []);
-    model.config.rules = model.config.rules.without(Rule::GroupMissedGeneration);
-    assert_eq!(violated(&model), [Invariant::GroupsConvergence]);
+    model.config.rules = model.config.rules.without(Rule::GroupStoreGeneration);
+    assert_eq!(violated(&model), [Invariant::StableGroupValid, Invariant::GroupsConvergence]);
 }
 
 /// Visits every state, without symmetry.

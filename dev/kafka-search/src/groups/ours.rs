@@ -203,10 +203,22 @@ impl Ours {
     fn wait(&mut self, at: &Context, until: u64) -> anyhow::Result<()> {
         // A response can cause further requests, which must precede the later timers.
         while let Some(due) = self.driver.machine.next_timer().filter(|due| *due <= until) {
+            let was_committed = self.log.high_watermark == self.log.end();
             self.coordinator(at, None).run_timers(due);
+            // The history stops for replication only when Kafka writes, and Kafka does not store a new generation.
+            if was_committed && !at.is_held && due < until {
+                self.commit_all(at, due.max(at.now));
+            }
             self.deliver_responses(at)?;
         }
         Ok(())
+    }
+
+    fn commit_all(&mut self, at: &Context, now: u64) {
+        let end = self.log.end();
+        self.log.high_watermark = end;
+        let log = LogInStep { log: &mut self.log, at, producer: None, has_failed: &mut self.has_failed };
+        self.driver.on(log, context(at, now)).commit(end as i64);
     }
 
     fn request(&mut self, at: &Context, token: usize) -> anyhow::Result<()> {

@@ -68,6 +68,10 @@ fn is_replayable(path: &ExtendedPath, next: &Step) -> bool {
     if !fits_two_replicas(next) {
         return false;
     }
+    // The core completes a transaction that needs no markers by itself.
+    if before.txn.phase.is_prepared() && before.txn.partitions.is_empty() && !before.is_loading() {
+        return next.action == Action::Complete;
+    }
     // A record that has to wait leaves a verification open at its leader, which the model does not keep.
     if matches!(next.action, Action::Produce { .. }) && next.after == *before {
         return false;
