@@ -163,6 +163,9 @@ impl Service for Api {
         if !api.metadata.registration.is_serving() {
             api.metadata.registration.serving().await;
         }
+        if context.is_from_client() {
+            api.metadata.registration.first_unfenced().await;
+        }
         if api.runtime.security.authorizer.is_some() && crate::metadata::is_forwarded(version, &body) {
             // Boxed, so that the future of every other request stays small.
             Box::pin(api.metadata.learn_acls()).await;

@@ -95,6 +95,7 @@ impl Metadata {
     /// Registers with the controller, and follows the metadata log.
     pub(crate) fn run(self: &Arc<Self>, signals: Signals) {
         self.runtime.spawn(registration::run(self.clone(), signals));
+        self.runtime.spawn(registration::admit_clients(self.clone()));
         self.runtime.spawn(follow::follow_metadata(self.clone()));
         self.runtime.spawn(create_missing(self.clone()));
     }

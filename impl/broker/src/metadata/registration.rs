@@ -23,8 +23,10 @@ pub(crate) struct Registration {
     /// The broker epoch of the previous run, if that ended cleanly, else -1.
     pub(crate) previous_epoch: i64,
     epoch: AtomicI64,
-    /// From the first registration on: partitions follow the metadata, and clients are served.
+    /// From the first registration on: partitions follow the metadata, and other nodes are served.
     serving: watch::Sender<bool>,
+    /// The image has shown this process as unfenced.
+    was_unfenced: watch::Sender<bool>,
     /// The controller considers this broker running.
     pub(crate) running: watch::Sender<bool>,
     /// The controller has completed the controlled shutdown, so the broker may stop.
@@ -44,6 +46,7 @@ impl Registration {
             previous_epoch,
             epoch: AtomicI64::new(-1),
             serving: watch::Sender::new(false),
+            was_unfenced: watch::Sender::new(false),
             running: watch::Sender::new(false),
             stopped: watch::Sender::new(false),
             signals,
@@ -60,17 +63,34 @@ impl Registration {
         *self.serving.borrow()
     }
 
-    /// Waits until the broker may serve clients. Before the first registration the image is empty, so responses would
+    /// Waits until the broker may serve requests. Before the first registration the image is empty, so responses would
     /// report existing topics as unknown.
     pub(crate) async fn serving(&self) {
         // Cannot fail: the sender lives as long as `self`.
         let _ = self.serving.subscribe().wait_for(|serving| *serving).await;
     }
 
+    /// Waits until the broker has been unfenced once, which is when Kafka begins to serve clients (`BrokerServer`).
+    /// Before that, a client would get metadata that lacks this broker.
+    pub(crate) async fn first_unfenced(&self) {
+        if !*self.was_unfenced.borrow() {
+            // Cannot fail: the sender lives as long as `self`.
+            let _ = self.was_unfenced.subscribe().wait_for(|was| *was).await;
+        }
+    }
+
     pub(crate) fn signal(&self, signal: LifecycleInput) {
         // Sending fails only when the broker stops, which is harmless.
         let _ = self.signals.send(signal);
     }
+}
+
+/// Ends the wait of [`Registration::first_unfenced`].
+pub(super) async fn admit_clients(metadata: Arc<Metadata>) {
+    // Until the registration, the image may show an earlier process as unfenced.
+    metadata.registration.serving().await;
+    metadata.until(|image| image.unfenced(metadata.runtime.node())).await;
+    metadata.registration.was_unfenced.send_replace(true);
 }
 
 /// Runs until the broker stops.

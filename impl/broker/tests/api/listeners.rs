@@ -68,6 +68,14 @@ async fn told(client: &Client) -> Vec<(i32, String, i32)> {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_client_that_connects_while_the_broker_starts_finds_it_in_the_metadata() {
+    let node = Node::start(config(), Arc::new(TraceSink::off())).await.unwrap();
+    let client = Client::connect(node.address()).await;
+    assert_eq!(client.metadata("t", false).await.brokers.len(), 1);
+    node.shutdown().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn clients_get_the_addresses_of_the_listener_that_they_use() {
     let mut first = config();
     // The usual configuration for Docker, with other ports.
