@@ -9,7 +9,7 @@ use anyhow::ensure;
 
 use super::history::{History, Process, Role, Sent};
 use super::schedule::{End, Membership, MetadataAge, Producer, Protocol, Schedule, word};
-use super::timeouts::{METADATA_AGE, REBALANCE, session};
+use super::timeouts::{METADATA_AGE, rebalance, session};
 use super::{GROUP, TOPIC};
 use crate::install::Installed;
 use crate::program::Program;
@@ -124,7 +124,8 @@ impl<'a> Application<'a> {
             }
         } else {
             named.extend([("mode", "member".into()), ("group", GROUP.into()), ("isolation", "read_committed".into())]);
-            named.extend([("session", ms(session(schedule.members))), ("rebalance-timeout", ms(REBALANCE))]);
+            named.push(("session", ms(session(schedule.members))));
+            named.push(("rebalance-timeout", ms(rebalance(schedule.members))));
             match schedule.protocol {
                 Protocol::Consumer => named.push(("protocol", "consumer".into())),
                 assignor => named.extend([("protocol", "classic".into()), ("assignor", word(assignor))]),

@@ -9,7 +9,7 @@ use std::time::{Duration, Instant};
 
 use super::history::{Deletion, History, Process, Role};
 use super::schedule::{Library, Membership, Producer, Schedule};
-use super::timeouts::{LONG_OUTAGE, REBALANCE, session};
+use super::timeouts::{LONG_OUTAGE, rebalance, session};
 use crate::report::{Event, Read};
 
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
@@ -157,7 +157,7 @@ impl Judge<'_> {
         // for SyncGroup. That can be sooner than the end of the session.
         let before_its_end = self.history.descriptions.iter().rfind(|description| description.at < ended);
         let timeouts_left = if before_its_end.is_some_and(|description| description.is_stable) { 2 } else { 1 };
-        successors.chain([ended + REBALANCE * timeouts_left - Duration::from_secs(2)]).min()
+        successors.chain([ended + rebalance(self.schedule.members) * timeouts_left - Duration::from_secs(2)]).min()
     }
 
     fn lost_partitions(&self, process: &Process) -> Option<Failure> {

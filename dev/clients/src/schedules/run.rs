@@ -238,10 +238,15 @@ impl<'b> Run<'_, 'b> {
 
     /// Waits until the client has reached the cluster: some clients exit if no broker is there when they start.
     async fn start_client(&self, role: Role) -> anyhow::Result<()> {
-        self.application.borrow_mut().start(role)?;
         if role == Role::Producer {
+            self.application.borrow_mut().start(role)?;
             return self.wait_for_producer().await;
         }
+        // Only a fresh description tells the member's id from that of its predecessor.
+        let since = Instant::now();
+        let is_described = |of: &Application<'_>| of.history.descriptions.last().is_some_and(|last| last.at > since);
+        self.wait(Kind::GroupStalls, "it has no coordinator", is_described).await?;
+        self.application.borrow_mut().start(role)?;
         let has_joined = |application: &Application<'_>| !application.history.not_joined().contains(&role);
         self.wait(Kind::GroupStalls, &format!("{role} does not join"), has_joined).await
     }

@@ -6,8 +6,6 @@ use super::schedule::Membership;
 
 /// After this time, a broker that was killed is fenced.
 pub(super) const BROKER_SESSION: Duration = Duration::from_secs(3);
-/// The members' rebalance timeout, which Java and librdkafka call `max.poll.interval.ms`.
-pub(super) const REBALANCE: Duration = Duration::from_secs(10);
 /// A member that has no coordinator for longer than this may run into its own timeouts.
 pub(super) const LONG_OUTAGE: Duration = Duration::from_secs(7);
 /// The metadata age `short`.
@@ -23,5 +21,14 @@ pub(super) fn session(members: Membership) -> Duration {
     Duration::from_secs(match members {
         Membership::Dynamic => 10,
         Membership::Static => 30,
+    })
+}
+
+/// The members' rebalance timeout, which Java and librdkafka call `max.poll.interval.ms`. A dynamic member's commit may
+/// wait behind its JoinGroup for the session of a member that was killed, and must not run into this timeout.
+pub(super) fn rebalance(members: Membership) -> Duration {
+    Duration::from_secs(match members {
+        Membership::Dynamic => 20,
+        Membership::Static => 10,
     })
 }
