@@ -70,8 +70,9 @@ async fn told(client: &Client) -> Vec<(i32, String, i32)> {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_client_that_connects_while_the_broker_starts_finds_it_in_the_metadata() {
     let node = Node::start(config(), Arc::new(TraceSink::off())).await.unwrap();
-    let client = Client::connect(node.address()).await;
-    assert_eq!(client.metadata("t", false).await.brokers.len(), 1);
+    let response = connect_raw(node.address(), Duration::from_secs(20)).call(12, MetadataRequest::default());
+    let Some(ResponseKind::Metadata(metadata)) = response.unwrap() else { panic!("no metadata") };
+    assert_eq!(metadata.brokers.len(), 1);
     node.shutdown().await;
 }
 
