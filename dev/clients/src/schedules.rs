@@ -43,10 +43,8 @@ const TOPIC: &str = "orders";
 const GROUP: &str = "readers";
 /// The brokers refuse a larger batch.
 const MESSAGE_MAX_BYTES: usize = 10_000;
-/// How often Apache Kafka gets the chance to show a failure that came again at once on our broker, and one that did
-/// not, which is probably a race.
-const KAFKA_RUNS: usize = 2;
-const KAFKA_RUNS_FOR_A_RACE: usize = 5;
+/// How often Apache Kafka gets the chance to show a failure. Many failures of clients are races.
+const KAFKA_RUNS: usize = 5;
 
 /// The options that belong to the tables.
 const OTHER_MODES: [&str; 13] = [
@@ -222,14 +220,8 @@ impl Runner<'_> {
 
     /// Runs a failing schedule on Kafka, until Kafka has shown the same kinds of failure or has had its chances.
     fn compare(&self, case: &mut Case, kafka: &Software) {
-        for runs_so_far in 0..KAFKA_RUNS_FOR_A_RACE {
-            let Some(kind) = case.not_on_kafka().map(|failure| failure.kind).find(|kind| *kind != Kind::TraceRejected)
-            else {
-                return;
-            };
-            if runs_so_far == KAFKA_RUNS && self.fails_again(&case.name, &case.schedule, kind).is_some() {
-                return;
-            }
+        while case.on_kafka.len() < KAFKA_RUNS && case.not_on_kafka().any(|failure| failure.kind != Kind::TraceRejected)
+        {
             let result = self.run(&case.name, &case.schedule, kafka);
             case.on_kafka.push(result.map_err(|error| format!("{error:#}")));
         }

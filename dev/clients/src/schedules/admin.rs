@@ -110,6 +110,12 @@ impl Admin {
         until(OPERATION, async || Ok(self.partitions(topic).await?.remove(&index))).await
     }
 
+    /// Whether a partition of the topic is past its first leader epoch.
+    pub(super) async fn has_changed_a_leader(&self) -> anyhow::Result<bool> {
+        let partitions = until(OPERATION, async || Ok(Some(self.partitions(TOPIC).await?))).await?;
+        Ok(partitions.values().any(|partition| partition.leader_epoch > 0))
+    }
+
     /// Creates the topic unless it exists, and adds partitions until it has `count`.
     pub(super) async fn grow_topic(&self, count: i32) -> anyhow::Result<()> {
         // New partitions need as many replicas as one of the old ones, and the cluster chooses which one.

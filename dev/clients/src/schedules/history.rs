@@ -104,6 +104,12 @@ impl History {
         same_client.map(|member| member.member_id.as_str()).find(|id| !earlier().any(|earlier| earlier.lists(id)))
     }
 
+    /// Whether the process is missing in the descriptions just before and just after `at`.
+    pub(super) fn is_outside_the_group(&self, process: &Process, at: Instant) -> bool {
+        let around = self.descriptions.windows(2).find(|pair| pair[0].at <= at && at < pair[1].at);
+        around.is_some_and(|pair| pair.iter().all(|description| self.member_id(process, description).is_none()))
+    }
+
     /// The members that run, but are missing in the latest description.
     pub(super) fn not_joined(&self) -> Vec<Role> {
         let running = self.processes.iter().filter(|process| process.role != Role::Producer && process.ended.is_none());

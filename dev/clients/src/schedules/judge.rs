@@ -182,17 +182,22 @@ impl Judge<'_> {
         was_deleted || gaps.any(|(from, to)| to - from > outage && is_recent(from, Some(to)))
     }
 
-    /// A record may be read again until a commit of a later offset has been acknowledged.
+    /// A record may be read again until a commit of a later offset has been acknowledged. A member that was removed and
+    /// does not know it yet may read it later too: its removal is the failure.
     fn read_again(&self) -> Option<Failure> {
-        let mut events: Vec<_> = self.history.processes.iter().flat_map(|process| &process.events).collect();
-        events.sort_by_key(|(at, _)| *at);
+        let processes = self.history.processes.iter();
+        let mut events: Vec<_> =
+            processes.flat_map(|process| process.events.iter().map(move |(at, event)| (*at, process, event))).collect();
+        events.sort_by_key(|(at, ..)| *at);
         let (mut seen, mut committed) = (BTreeSet::new(), BTreeMap::new());
-        for (_, event) in events.into_iter().filter(|(at, _)| !self.has_old_offsets(*at)) {
+        for (at, process, event) in events.into_iter().filter(|(at, ..)| !self.has_old_offsets(*at)) {
             match event {
                 Event::Committed { partition, offset } => drop(committed.insert(*partition, *offset)),
                 Event::Read(Read { partition, offset, .. }) => {
                     let is_new = seen.insert((*partition, *offset));
-                    if let Some(commit) = committed.get(partition).filter(|commit| !is_new && *commit > offset) {
+                    if let Some(commit) = committed.get(partition).filter(|commit| !is_new && *commit > offset)
+                        && !self.history.is_outside_the_group(process, at)
+                    {
                         let detail = format!("the group read {partition}@{offset} again after committing {commit}");
                         return Some(Failure { kind: Kind::Repeated, detail });
                     }

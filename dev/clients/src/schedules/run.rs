@@ -20,7 +20,7 @@ use super::brokers::Brokers;
 use super::group::Group;
 use super::history::{Deletion, Role};
 use super::judge::{Failure, Kind, judge};
-use super::schedule::{Cluster, End, Library, Load, Membership, MetadataAge, Protocol, Schedule, Step};
+use super::schedule::{Cluster, End, Library, Load, Membership, MetadataAge, Producer, Protocol, Schedule, Step};
 use super::state::{FIRST_MEMBERS, PARTITIONS, State};
 use super::timeouts::{STALL, session};
 use crate::install::Installed;
@@ -169,16 +169,7 @@ impl<'b> Run<'_, 'b> {
             Step::MoveLeader(partition) => self.admin().move_leader(TOPIC, *partition).await,
             Step::Reassign(partition, replicas) => self.admin().reassign(TOPIC, *partition, replicas).await,
             Step::AddPartitions(_) => self.admin().grow_topic(self.state.partitions).await,
-            Step::RecreateTopic => {
-                self.begin_deletion(step);
-                self.admin().delete_topic().await?;
-                self.end_deletion().await?;
-                // On Apache Kafka too, librdkafka's members often stop reading after their topic was deleted.
-                if self.schedule.client == Library::ConfluentKafka {
-                    self.restart_members().await?;
-                }
-                Ok(())
-            }
+            Step::RecreateTopic => self.recreate_topic().await,
         }
     }
 
@@ -191,6 +182,28 @@ impl<'b> Run<'_, 'b> {
         self.admin().wait_for_brokers(|| self.brokers.check_alive()).await?;
         if self.schedule.cluster == Cluster::OneNodeInMemory {
             self.end_deletion().await?;
+        }
+        Ok(())
+    }
+
+    /// Also restarts the clients that, depending on timing, cannot go on afterwards, even on Apache Kafka.
+    async fn recreate_topic(&self) -> anyhow::Result<()> {
+        let Schedule { client, producer, load, .. } = *self.schedule;
+        let must_restart_producer = match client {
+            // Unless it sees the topic missing, it ignores new leaders whose epochs are below those that it knows.
+            Library::ConfluentKafka => self.state.nodes > 1 && self.admin().has_changed_a_leader().await?,
+            // An open transaction ends with a marker in the new topic, which then expects sequence number 0.
+            Library::Aiokafka | Library::Kafkajs => producer == Producer::Transactional && load == Load::Steady,
+            Library::Java | Library::FranzGo => false,
+        };
+        self.begin_deletion(&Step::RecreateTopic);
+        self.admin().delete_topic().await?;
+        self.end_deletion().await?;
+        if must_restart_producer {
+            self.restart_client(Role::Producer, End::Kill).await?;
+        }
+        if client == Library::ConfluentKafka {
+            self.restart_members().await?;
         }
         Ok(())
     }

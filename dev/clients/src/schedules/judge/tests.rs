@@ -132,6 +132,17 @@ fn a_record_may_be_read_again_only_until_it_is_committed() {
 }
 
 #[test]
+fn a_member_that_reads_again_after_its_removal_is_only_expelled() {
+    let reading_again_at = |at| {
+        let commit = Event::Committed { partition: 0, offset: 1 };
+        let events = vec![(second(1), read(0)), (second(2), commit), (second(at), read(0))];
+        removed_at(Process { events, ..running(MEMBER) }, 10)
+    };
+    assert_eq!(kinds(&reading_again_at(9)), [Kind::Expelled, Kind::Repeated]);
+    assert_eq!(kinds(&reading_again_at(10)), [Kind::Expelled]);
+}
+
+#[test]
 fn a_new_topic_has_the_same_offsets_again() {
     let history = member_with([read(0), Event::Committed { partition: 0, offset: 1 }, read(0)]);
     assert_eq!(kinds(&History { deletions: vec![deletion_at(2)], ..history }), []);
