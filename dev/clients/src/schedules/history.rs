@@ -15,6 +15,8 @@ pub(super) struct History {
     pub(super) sent: Vec<Sent>,
     /// The group, as its coordinator described it a few times a second.
     pub(super) descriptions: Vec<Description>,
+    /// When each broker that was stopped or killed had exited.
+    pub(super) broker_exits: Vec<Instant>,
     /// Each time from the deletion of the topic until it existed again.
     pub(super) deletions: Vec<Deletion>,
     /// The topic's committed records after the last step. None if the run has ended early.
@@ -108,6 +110,12 @@ impl History {
     pub(super) fn is_outside_the_group(&self, process: &Process, at: Instant) -> bool {
         let around = self.descriptions.windows(2).find(|pair| pair[0].at <= at && at < pair[1].at);
         around.is_some_and(|pair| pair.iter().all(|description| self.member_id(process, description).is_none()))
+    }
+
+    /// Whether a member has been started for a second time.
+    pub(super) fn has_restarted_a_member(&self) -> bool {
+        let members = self.processes.iter().map(|process| process.role).filter(|role| *role != Role::Producer);
+        members.clone().any(|role| members.clone().filter(|other| *other == role).count() > 1)
     }
 
     /// The members that run, but are missing in the latest description.

@@ -126,7 +126,7 @@ impl Judge<'_> {
                 continue;
             }
             member_id = None;
-            if self.was_disrupted(second.at, LONG_OUTAGE) {
+            if self.was_disrupted(second.at, LONG_OUTAGE) || self.may_call_a_stopped_coordinator(second.at) {
                 continue;
             }
             let role = process.role;
@@ -180,6 +180,13 @@ impl Judge<'_> {
         let was_deleted = self.total_deletions().any(|deletion| is_recent(deletion.began, deletion.ended));
         let mut gaps = self.history.descriptions.windows(2).map(|pair| (pair[0].at, pair[1].at));
         was_deleted || gaps.any(|(from, to)| to - from > outage && is_recent(from, Some(to)))
+    }
+
+    /// KafkaJS retries its heartbeats at a broker that has exited, often for longer than its session.
+    fn may_call_a_stopped_coordinator(&self, at: Instant) -> bool {
+        // The session begins again when the next coordinator has loaded the group.
+        let is_recent = |exit: &Instant| (*exit..*exit + LONG_OUTAGE + self.session()).contains(&at);
+        self.schedule.client == Library::Kafkajs && self.history.broker_exits.iter().any(is_recent)
     }
 
     /// A record may be read again until a commit of a later offset has been acknowledged. A member that was removed and

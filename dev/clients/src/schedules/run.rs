@@ -162,7 +162,9 @@ impl<'b> Run<'_, 'b> {
                 if self.schedule.cluster == Cluster::OneNodeInMemory {
                     self.begin_deletion(step);
                 }
-                self.brokers.end(*node, *end).await
+                self.brokers.end(*node, *end).await?;
+                self.application.borrow_mut().history.broker_exits.push(Instant::now());
+                Ok(())
             }
             Step::MoveGroupCoordinator => self.admin().move_leader(OFFSETS, 0).await,
             Step::MoveTransactionCoordinator => self.admin().move_leader(TRANSACTION_STATE, 0).await,
@@ -316,18 +318,24 @@ impl<'b> Run<'_, 'b> {
             // The partitions of a static member wait for its return.
             return Ok(());
         }
-        // The leader of a classic group assigns only the partitions in its metadata.
-        let knows_new_partitions =
-            self.schedule.protocol == Protocol::Consumer || self.schedule.metadata_age == MetadataAge::Short;
+        let assigns_new_partitions = self.assigns_new_partitions();
         let has_read = |application: &Application<'_>| {
             let unread = application.history.unread_partitions(&batch);
-            unread.iter().all(|partition| *partition >= PARTITIONS && !knows_new_partitions)
+            unread.iter().all(|partition| *partition >= PARTITIONS && !assigns_new_partitions)
         };
         // A member may have kept its position in a deleted topic, so the new one must grow beyond that.
         let had_load = std::mem::replace(&mut self.application.borrow_mut().has_load, true);
         self.wait(Kind::GroupStalls, "it does not read every partition", has_read).await?;
         self.application.borrow_mut().has_load = had_load;
         Ok(())
+    }
+
+    /// Whether the group is sure to assign added partitions. In a classic group, the leader must see them appear in its
+    /// metadata, and a static leader that has been restarted may not.
+    fn assigns_new_partitions(&self) -> bool {
+        let Schedule { protocol, members, metadata_age, .. } = *self.schedule;
+        let has_returned = members == Membership::Static && self.application.borrow().history.has_restarted_a_member();
+        protocol == Protocol::Consumer || (metadata_age == MetadataAge::Short && !has_returned)
     }
 
     /// Waits for a condition of the clients. If that takes too long, they stall, and `what` says how.

@@ -103,6 +103,15 @@ fn a_member_may_be_removed_after_a_long_time_without_a_coordinator() {
 }
 
 #[test]
+fn only_a_member_of_kafkajs_may_be_removed_soon_after_a_broker_has_exited() {
+    let kafkajs = Schedule { client: Library::Kafkajs, ..with_steps(&[]) };
+    let removed = |at| History { broker_exits: vec![second(5)], ..removed_at(running(MEMBER), at) };
+    assert_eq!(kinds_in(&kafkajs, &removed(15)), []);
+    assert_eq!(kinds_in(&kafkajs, &removed(30)), [Kind::Expelled]);
+    assert_eq!(kinds(&removed(15)), [Kind::Expelled]);
+}
+
+#[test]
 fn a_static_member_must_stay_for_its_session() {
     let schedule = Schedule { members: Membership::Static, ..with_steps(&[]) };
     let stopped = || Process { ended: Some(second(5)), ..running(MEMBER) };
