@@ -59,10 +59,11 @@ impl Replicas {
         let found = store.recover()?;
         // The marker proves nothing about a log that was not closed, or has changed since (KIP-966).
         let previous_epoch = marked.filter(|_| found.iter().all(|f| f.clean)).unwrap_or(-1);
+        let must_lower_checkpoints = found.iter().any(|f| f.is_behind_checkpoints);
         let mut by_partition = HashMap::default();
         // Until the metadata provides the topics' own configurations.
         let settings = Arc::new(TopicSettings::of(config, &BTreeMap::new()));
-        for Found { topic, tp, log, recovered, cleaned, clean: _ } in found {
+        for Found { topic, tp, log, recovered, cleaned, .. } in found {
             let partition = Partition::new(tp, config.node_id, recovered, config.rules);
             let (settings, runtime, outbox) = (settings.clone(), runtime.clone(), outbox.clone());
             let replica = Replica::new(topic.into(), partition, (log, cleaned), settings, runtime, outbox);
@@ -81,6 +82,11 @@ impl Replicas {
             runtime: runtime.clone(),
             outbox,
         };
+        // Otherwise, after another crash, the old offsets would apply to records that are appended from now on.
+        if must_lower_checkpoints {
+            let dir = config.log_dir.clone().unwrap_or_default();
+            replicas.try_checkpoint().map_err(|error| StartError::DataDir(dir, std::io::Error::other(error)))?;
+        }
         Ok((Arc::new(replicas), previous_epoch))
     }
 

@@ -76,6 +76,8 @@ pub(crate) struct Found {
     pub(crate) cleaned: Option<i64>,
     /// The log was closed, and has not changed since.
     pub(crate) clean: bool,
+    /// A crash has cut the log back to before its checkpointed high watermark or recovery point.
+    pub(crate) is_behind_checkpoints: bool,
 }
 
 /// The node that owns a data directory.
@@ -199,7 +201,9 @@ impl Store {
             let recovered = recovered(&log, &recovery, of(&high_watermarks));
             let tp = TopicPartition { topic: topic_id, partition };
             let cleaned = cleaned.get(&key).copied();
-            found.push(Found { topic: topic.to_string(), tp, log, recovered, cleaned, clean: recovery.clean });
+            let is_behind_checkpoints = log.end_offset() < of(&high_watermarks).max(of(&recovery_points));
+            let (topic, clean) = (topic.to_string(), recovery.clean);
+            found.push(Found { topic, tp, log, recovered, cleaned, clean, is_behind_checkpoints });
         }
         found.sort_by_key(|f| f.tp);
         let here: BTreeSet<_> = found.iter().map(|f| (f.topic.clone(), f.tp.partition)).collect();

@@ -148,6 +148,19 @@ async fn a_new_log_does_not_inherit_the_checkpoints_of_a_deleted_one() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
+async fn a_start_lowers_checkpoints_that_lie_beyond_the_recovered_log() {
+    for name in ["replication-offset-checkpoint", "recovery-point-offset-checkpoint"] {
+        let dir = tempfile::tempdir().unwrap();
+        let config = || Config { log_dir: Some(dir.path().to_path_buf()), ..Config::default() };
+        let mut broker = TestBroker::new(config());
+        let tp = broker.create("t", &[1, 2]);
+        std::fs::write(dir.path().join(name), "0\n1\nt 0 7\n").unwrap();
+        broker.restart_after(config(), tp, &[]);
+        assert_eq!(std::fs::read_to_string(dir.path().join(name)).unwrap(), "0\n1\nt 0 0\n");
+    }
+}
+
+#[tokio::test(flavor = "multi_thread")]
 async fn a_failed_log_takes_its_replica_offline_and_is_reported_to_the_controller() {
     let dir = tempfile::tempdir().unwrap();
     // Each batch starts a segment, which needs the folder.
