@@ -225,6 +225,13 @@ impl Quorum {
         self.is_voter(self.config.me) || self.is_leaving() && self.rules.on(Rule::QuorumRemovedStands)
     }
 
+    /// Whether this node is a voter, or is being removed. Static voters have no directory ids, so a node with a new
+    /// disk seems to be leaving too until it knows that the upgrade to dynamic voters is committed.
+    fn has_been_voter(&self) -> bool {
+        let is_removed = || self.is_leaving() && self.log.voters_at(self.log.last_change() - 1).is_dynamic();
+        self.is_voter(self.config.me) || is_removed()
+    }
+
     fn is_leaving(&self) -> bool {
         !self.voters_are_committed() && self.is_among(self.log.voters_at(self.log.last_change() - 1), self.config.me)
     }
@@ -272,7 +279,7 @@ impl Quorum {
             self.enter(now, Leader);
             self.round.votes = votes.iter().map(|id| (*id, true)).into_map();
             // If this node has been a voter and is removed later, it must not add itself again.
-            self.config.joins &= !self.is_eligible();
+            self.config.joins &= !self.has_been_voter();
             fx.push(Trace(Event::QuorumLead(QuorumWin { epoch: self.election.epoch, votes })));
         }
     }

@@ -100,6 +100,28 @@ fn a_voter_stands_for_election_until_it_knows_that_its_removal_is_committed() {
 }
 
 #[test]
+fn a_voter_with_a_new_disk_that_is_elected_still_asks_to_join() {
+    let mut w = World::new(Rules::all());
+    w.voters = (1..=3).map(|id| (ReplicaKey { id, directory: 0 }, endpoints(id))).collect();
+    (1..=3).for_each(|id| w.restart(id));
+    w.time_out(1);
+    w.elect(1, 2);
+    [2, 3].into_iter().for_each(|id| w.catch_up(id, 1));
+    w.step(1, |node, now, fx| node.make_dynamic(now, false, fx)).unwrap();
+    [2, 3].into_iter().for_each(|id| w.catch_up(id, 1));
+    // Node 3 has copied the log to its new disk, and does not know yet that the upgrade is committed.
+    w.restart(3);
+    let config = &mut w.nodes.get_mut(&3).unwrap().config;
+    (config.me.directory, config.joins) = (999, true);
+    (1..=3).for_each(|id| w.time_out(id));
+    // It needs the pre-votes and the votes of both others, because its own do not count.
+    for voter in [1, 2, 1, 2] {
+        assert_eq!(w.exchange(3, voter).answer, Ok(QuorumReply::Vote(true)));
+    }
+    assert_eq!((w.role(3), w.nodes[&3].config.joins), (Leader, true));
+}
+
+#[test]
 fn a_change_of_the_voters_that_is_truncated_is_undone() {
     let mut w = World::led_by(Rules::all(), 1);
     change(&mut w, 1, &remove(3)).unwrap();
