@@ -9,6 +9,7 @@ mod cleaner;
 mod consumers;
 mod controllers;
 mod coordinators;
+mod dead_nodes;
 mod directory;
 mod disks;
 mod groups;
@@ -147,6 +148,7 @@ scenarios! {
     "producer-outlives-topic": outlive_topic,
     "coordinator-cut-off": cut_off_coordinator with coordinators::SETTINGS,
     "earlier-epoch": commit_in_earlier_epoch,
+    "nodes-stay-down": lose_nodes_for_good with dead_nodes::SETTINGS,
 }
 
 struct TimedScenario<'a> {

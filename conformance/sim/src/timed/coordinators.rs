@@ -20,7 +20,7 @@ pub(super) const SETTINGS: [(&str, &str); 4] = [
     ("broker.session.timeout.ms", "2000"),
 ];
 /// The group, and the transactional id.
-const ID: &str = "pipeline";
+pub(super) const ID: &str = "pipeline";
 const CUT_SECONDS: u64 = 5;
 
 impl TimedScenario<'_> {
@@ -90,7 +90,7 @@ impl TimedScenario<'_> {
 }
 
 /// Fences earlier producers, and commits an offset in a transaction.
-async fn commit_as_new_producer(client: Client, offset: i64) -> Checked<TransactionalProducer> {
+pub(super) async fn commit_as_new_producer(client: Client, offset: i64) -> Checked<TransactionalProducer> {
     let mut producer = TransactionalProducer::new(&client, ID, TransactionProtocol::Older, TIMEOUT);
     producer.init().await?;
     producer.send_offsets(ID, TOPIC, &[(0, offset)].into()).await?;
