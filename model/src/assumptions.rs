@@ -200,8 +200,8 @@ const BY_MODELS: &[(&[&str], &[Assumption])] = &[
         &[
             Assumption {
                 id: "model.eos-processes",
-                statement: "Each process has its own transactional id and never restarts, and no output or marker is \
-                            late.",
+                statement: "Each process has its own transactional id and never restarts, no output or marker is \
+                            late, and no producer id runs out of epochs.",
             },
             Assumption {
                 id: "model.eos-transaction-log",
@@ -210,8 +210,7 @@ const BY_MODELS: &[(&[&str], &[Assumption])] = &[
             },
             Assumption {
                 id: "model.eos-group",
-                statement: "Subscriptions never change, classic clients are eager, and only transactions change \
-                            offsets.",
+                statement: "Subscriptions never change, and only transactions change offsets.",
             },
         ],
     ),

@@ -124,11 +124,22 @@ pub(crate) struct Declaration {
     pub(crate) on: &'static [&'static str],
     pub(crate) off: &'static [&'static str],
     pub(crate) omits_one: bool,
+    pub(crate) usual_size: Option<u32>,
 }
 
 impl Declaration {
     pub(crate) const fn new(key: &'static str, meaning: &'static str) -> Self {
-        Declaration { key, meaning, fault: None, needs: None, settings: &[], on: &[], off: &[], omits_one: false }
+        Declaration {
+            key,
+            meaning,
+            fault: None,
+            needs: None,
+            settings: &[],
+            on: &[],
+            off: &[],
+            omits_one: false,
+            usual_size: None,
+        }
     }
 
     /// The key allows a fault. Reports use this name for the fault when they list what was not explored.
@@ -149,6 +160,11 @@ impl Declaration {
     /// The values of Kafka's setting that turn the switch on and off, if they are not `true` and `false`.
     pub(crate) const fn on_off(self, on: &'static [&'static str], off: &'static [&'static str]) -> Self {
         Declaration { on, off, ..self }
+    }
+
+    /// The key is the size of the cluster or group. Most mixes of a survey have this size, and a simulation has no less.
+    pub(crate) const fn size(self, usual: u32) -> Self {
+        Declaration { usual_size: Some(usual), ..self }
     }
 
     /// [`line()`] leaves the key out if its value is 1. This applies to every model that has a key of this name.

@@ -37,7 +37,7 @@
 //! - The transaction coordinator's log, and a deposed transaction coordinator. The model of transactions has both.
 //! - What the model of transactions checks: late outputs and markers, and two processes with one transactional id. A
 //!   process that crashes never returns, so its transaction has to time out.
-//! - Cooperative rebalancing in the classic protocol, and changes of subscription.
+//! - Changes of subscription, and producer ids that run out of epochs.
 //! - Offsets that are committed outside transactions, or that expire.
 //!
 //! [The crate's overview](crate#the-files-of-a-model) lists the files. Start with `state.rs` and `guards.rs`.

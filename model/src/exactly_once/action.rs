@@ -41,6 +41,7 @@ impl Action {
         "marker",
         "timeout",
         "failover",
+        "bump",
     ];
 
     /// See [`groups::Action::without_memory`].
@@ -54,6 +55,7 @@ impl Action {
             Action::Group(groups::Action::Resume { .. } | groups::Action::ResumeDeposed { .. }) => 1,
             Action::Group(_) => 0,
             Action::Transform { .. } => 2,
+            Action::Send { call: Call::Bump, .. } => 12,
             Action::Send { call, .. } => 3 + *call as usize,
             Action::Delay { .. } => 6,
             Action::Arrive { .. } => 7,

@@ -7,14 +7,14 @@ use crate::bound::declare_bound;
 use crate::groups;
 
 declare_bound! {
-    /// The limits of an exploration. The keys up to `loads-uncommitted` are those of the model of groups.
+    /// The limits of an exploration. The keys up to `cooperative` are those of the model of groups.
     pub struct Bound;
     /// The minimal bound: one input, and two processes that never join.
     pub const NOTHING;
 
     "consumer" consumer: bool = true, "the protocol of KIP-848, instead of the classic one",
         settings(&["group.protocol"]), on_off(&["consumer"], &["classic"]);
-    "members" members: u32 = 2, "processes, each with its own transactional id: at most 3";
+    "members" members: u32 = 2, "processes, each with its own transactional id: at most 3", size(2);
     "instances" instances: u32 = 0, "processes that share one instance id (KIP-345): 0 or 2";
     "partitions" partitions: u32 = 1, "input partitions: 1 or 2";
     "records" records: u32 = 1, "inputs in each partition: 1 or 2";
@@ -34,14 +34,17 @@ declare_bound! {
     "loads-uncommitted" loads_uncommitted: bool = false,
         "a failover can lose offsets and markers, and what the previous group coordinator has loaded",
         needs("failovers");
+    "cooperative" cooperative: bool = false, "classic clients keep their partitions during a rebalance (KIP-429)";
     "older" older: bool = false, "transactions as before KIP-890",
         settings(&["transaction.version"]), on_off(&["0", "1"], &["2"]);
     "aborts" aborts: u32 = 0, "transactions that a process chooses to abort", fault("aborts");
+    "bumps" bumps: u32 = 0, "times that a process gives up its transaction and asks for a new epoch (KIP-360)",
+        fault("epoch bumps");
     "txn-timeouts" txn_timeouts: u32 = 0, "transactions of running processes that time out",
         fault("transaction timeouts");
     "txn-failovers" txn_failovers: u32 = 0, "times that the transaction coordinator moves while it writes markers",
         fault("transaction coordinator failovers");
-    "txn-late" txn_late: u32 = 0, "TxnOffsetCommit and EndTxn requests that arrive late",
+    "txn-late" txn_late: u32 = 0, "TxnOffsetCommit, EndTxn and epoch bumps that arrive late",
         fault("late requests of producers");
     "no-metadata" no_metadata: bool = false, "a mistake: processes send offsets without the group's metadata";
     "no-listener" no_listener: bool = false, "a mistake: a transaction goes on after its input is revoked or lost";
@@ -71,7 +74,8 @@ impl Bound {
             late: self.late,
             ..groups::bounds::NOTHING
         };
-        groups::Extended { deposed: self.deposed, loads_uncommitted: self.loads_uncommitted, ..base.extended() }
+        let Bound { cooperative, deposed, loads_uncommitted, .. } = *self;
+        groups::Extended { cooperative, deposed, loads_uncommitted, ..base.extended() }
     }
 
     /// Checks that every state within the bound fits its packed form.
@@ -79,8 +83,11 @@ impl Bound {
         if !(1..=RECORDS as u32).contains(&self.records) {
             return Err(format!("records: 1 to {RECORDS}"));
         }
-        if [self.aborts, self.txn_timeouts, self.txn_failovers, self.txn_late].iter().any(|count| *count > 15) {
-            return Err("aborts, txn-timeouts, txn-failovers, txn-late: at most 15".to_owned());
+        if [self.aborts, self.bumps, self.txn_timeouts, self.txn_failovers, self.txn_late]
+            .iter()
+            .any(|count| *count > 15)
+        {
+            return Err("aborts, bumps, txn-timeouts, txn-failovers, txn-late: at most 15".to_owned());
         }
         self.groups().base.check()?;
         self.groups().check()

@@ -50,5 +50,6 @@ fn request(model: &ExactlyOnce, Request { call, generation, offsets, .. }: Reque
         Call::Offsets => format!("TxnOffsetCommit of epoch {generation}{}", String::from_iter(each)),
         Call::Commit => "EndTxn, commit".to_owned(),
         Call::Abort => "EndTxn, abort".to_owned(),
+        Call::Bump => "InitProducerId with its epoch".to_owned(),
     }
 }

@@ -1,7 +1,7 @@
 //! What liveness means in this model, what it assumes, and the bounds in which `check --liveness` checks it.
 
 use super::scopes::{BASE, CLASSIC};
-use super::state::{Call, State};
+use super::state::{Call, Stage, State};
 use super::{Action, Bound, ExactlyOnce};
 use crate::engine::liveness::{Fairness, Live};
 use crate::groups;
@@ -22,6 +22,8 @@ pub(crate) const BOUNDS: &[Bound] = &[
     Bound { txn_late: 1, txn_timeouts: 1, ..BASE },
     Bound { timeouts: 1, failovers: 1, ..CLASSIC },
     Bound { leaves: 1, aborts: 1, older: true, ..CLASSIC },
+    Bound { members: 1, joins: 1, bumps: 1, txn_late: 1, txn_timeouts: 1, ..BASE },
+    Bound { cooperative: true, expiries: 1, ..CLASSIC },
     Bound { failovers: 1, loads_uncommitted: true, ..BASE },
 ];
 
@@ -36,6 +38,7 @@ impl Live for ExactlyOnce {
                 ([member, partition], true)
             }
             Action::Group(action) => return self.groups.fairness(&state.group, &action),
+            Action::Send { member, call: Call::Bump } => ([member, 0], state.process(member).stage == Stage::Bumping),
             Action::Send { member, call } => ([member, 0], call != Call::Abort || state.must_abort(member)),
             Action::Arrive { member } | Action::Init { member } => ([member, 0], true),
             Action::Marker { member, log } => ([member, log], true),

@@ -17,16 +17,20 @@ use crate::transactions::{OFFSETS, Phase};
 /// The model's name.
 pub const NAME: &str = "exactly-once";
 
-/// The processes of one group within a bound.
+/// A consumer group whose members consume, transform and produce in transactions (KIP-447).
 #[derive(Clone, Debug)]
+#[non_exhaustive]
 pub struct ExactlyOnce {
+    #[doc(hidden)]
     pub bound: Bound,
     /// The model of their group. Its rules apply to the transactions too.
+    #[doc(hidden)]
     pub groups: SmallGroups,
 }
 
 impl ExactlyOnce {
     /// The full protocol within a bound.
+    #[doc(hidden)]
     pub fn new(bound: Bound) -> Self {
         ExactlyOnce { bound, groups: SmallGroups::new(bound.groups()) }
     }
@@ -64,10 +68,14 @@ impl ExactlyOnce {
             return;
         }
         let may_abort = is_in(&[Stage::Writing, Stage::Sending, Stage::Sent]) && left(used.aborts, bound.aborts);
+        // A process that has asked to commit must learn the result, and cannot give up.
+        let may_bump =
+            !is_in(&[Stage::Committing, Stage::Fenced]) && client.stage.wants() && left(used.bumps, bound.bumps);
         for (call, fits) in [
             (Call::Offsets, is_in(&[Stage::Writing, Stage::Sending]) && !must_abort),
             (Call::Commit, is_in(&[Stage::Sent, Stage::Committing])),
             (Call::Abort, must_abort || may_abort),
+            (Call::Bump, is_in(&[Stage::Bumping]) || may_bump),
         ] {
             offer(out, fits, Action::Send { member, call });
             let delays = process.late.is_none() && left(used.late, bound.txn_late);

@@ -8,7 +8,7 @@ use crate::nibbles::{self, Visit, code};
 use crate::transactions::Phase;
 
 /// An upper limit on the numbers in one state, without its group.
-const NUMBERS: usize = 144;
+const NUMBERS: usize = 148;
 
 #[inline(always)]
 fn numbers(v: &mut impl Visit, all: &mut [u8]) {
@@ -39,6 +39,7 @@ fn visit(v: &mut impl Visit, state: &mut State, bound: &Bound) {
         code!(v, txn.phase, Phase);
         [&mut txn.logs, &mut txn.unmarked, &mut txn.open].into_iter().for_each(|set| v.set(set));
         numbers(v, &mut txn.ages);
+        v.flag(&mut txn.accepts_previous);
         numbers(v, txn.outputs.as_flattened_mut());
     }
     pending_offsets(v, &mut state.pending);
@@ -50,8 +51,8 @@ fn visit(v: &mut impl Visit, state: &mut State, bound: &Bound) {
         }
     }
     numbers(v, state.outputs.as_flattened_mut());
-    let Used { aborts, timeouts, failovers, late } = &mut state.used;
-    [aborts, timeouts, failovers, late].into_iter().for_each(|n| v.number(n));
+    let Used { aborts, bumps, timeouts, failovers, late } = &mut state.used;
+    [aborts, bumps, timeouts, failovers, late].into_iter().for_each(|n| v.number(n));
 }
 
 pub(super) fn pack(state: &State, model: &ExactlyOnce, out: &mut Vec<u8>) {

@@ -18,6 +18,8 @@ pub fn bounds(scope: Scope) -> Vec<Bound> {
         Bound { late: 1, lost: 1, ..CLASSIC },
         Bound { timeouts: 1, failovers: 1, ..CLASSIC },
         Bound { leaves: 1, aborts: 1, older: true, ..CLASSIC },
+        Bound { members: 1, joins: 1, records: 2, bumps: 1, txn_late: 1, ..BASE },
+        Bound { cooperative: true, expiries: 1, ..CLASSIC },
         // A process aborts and rewinds, while the group's coordinator is deposed and its last write may be lost.
         Bound {
             members: 1,
@@ -41,6 +43,9 @@ pub fn bounds(scope: Scope) -> Vec<Bound> {
         Bound { late: 1, failovers: 1, uncommitted: 2, ..CLASSIC },
         Bound { failovers: 2, uncommitted: 2, loads_uncommitted: true, ..BASE },
         Bound { failovers: 1, deposed: 1, ..CLASSIC },
+        Bound { bumps: 1, txn_timeouts: 1, expiries: 1, ..BASE },
+        Bound { bumps: 1, txn_timeouts: 1, older: true, ..CLASSIC },
+        Bound { cooperative: true, partitions: 2, ..CLASSIC },
     ];
     let deep = [
         Bound { partitions: 2, expiries: 1, ..BASE },

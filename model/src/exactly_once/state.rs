@@ -40,6 +40,8 @@ enumerated! {
         Aborting,
         /// It needs a new producer.
         Fenced,
+        /// It has given up its transaction, and waits for a new epoch.
+        Bumping,
     }
 }
 
@@ -52,6 +54,8 @@ enumerated! {
         Commit,
         /// EndTxn that aborts.
         Abort,
+        /// InitProducerId with the producer's id and epoch (KIP-360).
+        Bump,
     }
 }
 
@@ -93,6 +97,8 @@ pub struct Txn {
     pub open: Set,
     /// For each log, the age of the last epoch that it has seen.
     pub ages: [u8; transactions::PARTITIONS],
+    /// Whether a producer with the previous epoch may ask for the current one. Tracked only in bounds with bumps.
+    pub accepts_previous: bool,
     /// The outputs that wait for their marker.
     pub outputs: Outputs,
 }
@@ -129,6 +135,7 @@ pub struct Write {
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
 pub struct Used {
     pub aborts: u8,
+    pub bumps: u8,
     pub timeouts: u8,
     pub failovers: u8,
     pub late: u8,
@@ -165,7 +172,7 @@ impl State {
         let Process { age, offsets, .. } = *self.process(member);
         match call {
             Call::Offsets => Request { call, age, generation: self.group.client(member).epoch, offsets },
-            Call::Commit | Call::Abort => Request { call, age, ..Request::default() },
+            Call::Commit | Call::Abort | Call::Bump => Request { call, age, ..Request::default() },
         }
     }
 
@@ -189,10 +196,13 @@ impl State {
         self.txn(member).phase == Phase::Ongoing && self.process(member).stage == Stage::Idle
     }
 
-    /// Whether a process has no choice but to abort. Without a generation it cannot send its offsets.
+    /// Whether a process has no choice but to abort. Without a generation it cannot send its offsets. A cooperative
+    /// client keeps its generation during a rebalance, as long as it keeps a partition.
     pub(super) fn must_abort(&self, member: MemberId) -> bool {
+        let client = self.group.client(member);
+        let has_generation = client.stage == groups::Stage::In || self.group.cooperative && !client.owned.is_empty();
         match self.process(member).stage {
-            Stage::Writing | Stage::Sending => self.group.client(member).stage != groups::Stage::In,
+            Stage::Writing | Stage::Sending => !has_generation,
             stage => stage == Stage::Aborting,
         }
     }

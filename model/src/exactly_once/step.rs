@@ -100,13 +100,15 @@ impl ExactlyOnce {
         let request = request(state, member, call);
         let response = self.handle(state, member, request, false)?;
         match (response, call) {
+            // The coordinator may have begun to abort the open transaction.
+            (Response::Again, Call::Bump) => {}
             (Response::Again, _) => return None,
             (Response::Fenced, _) => self.start_over(state, member, Stage::Fenced),
             (Response::Refused(_), _) => state.processes[usize::from(member)].stage = Stage::Aborting,
             // The process gets this response when the offsets are committed.
             (Response::Done, Call::Offsets) => {}
             (Response::Done, Call::Commit) => forget_transaction(state, member, Stage::Idle),
-            (Response::Done, Call::Abort) => self.start_over(state, member, Stage::Idle),
+            (Response::Done, Call::Abort | Call::Bump) => self.start_over(state, member, Stage::Idle),
         }
         Some(response)
     }
@@ -114,6 +116,7 @@ impl ExactlyOnce {
     fn handle(&self, state: &mut State, member: MemberId, request: Request, is_late: bool) -> Option<Response> {
         match request.call {
             Call::Offsets => self.commit_offsets(state, member, request, is_late),
+            Call::Bump => Some(self.bump(state, member, request.age)),
             call => Some(self.end(state, member, request.age, call == Call::Commit)),
         }
     }
@@ -131,10 +134,12 @@ impl ExactlyOnce {
 /// Makes a request. Its process keeps to it until there is a response.
 fn request(state: &mut State, member: MemberId, call: Call) -> Request {
     state.used.aborts += u8::from(call == Call::Abort && !state.must_abort(member));
+    state.used.bumps += u8::from(call == Call::Bump && state.process(member).stage != Stage::Bumping);
     state.processes[usize::from(member)].stage = match call {
         Call::Offsets => Stage::Sending,
         Call::Commit => Stage::Committing,
         Call::Abort => Stage::Aborting,
+        Call::Bump => Stage::Bumping,
     };
     state.request(member, call)
 }

@@ -71,6 +71,7 @@ pub fn random(seed: u64) -> Path {
         offsets_twice: below(3) == 0,
         deposed: below(3),
         loads_uncommitted: below(2) == 0,
+        bumps: below(3),
         ..BASE
     };
     Path::weighted_walk(ExactlyOnce::new(bound), seed, LENGTH, is_replayable, weight)

@@ -1,11 +1,14 @@
 //! The transaction coordinator, and the leaders of the two logs. The guards of transactions make every decision.
 
+use bellwether_trace::Producer;
+
 use super::Response;
 use crate::exactly_once::ExactlyOnce;
 use crate::exactly_once::state::{OLDEST, State, Txn, Write};
 use crate::groups::MemberId;
 use crate::set::Set;
 use crate::transactions::OFFSETS;
+use crate::transactions::epochs::{Coordinator, Entry};
 use crate::transactions::guards::{self, Known, Marker, Reply, Stored};
 
 /// An epoch of this age, for the guards.
@@ -37,32 +40,54 @@ impl Txn {
     }
 }
 
-/// Carries out the coordinator's reply.
-fn carry_out(state: &mut State, member: MemberId, reply: Reply) -> Response {
-    if let Reply::Stores(next) | Reply::StoresAndWaits(next) = reply {
-        let (txn, process) = (&mut state.txns[usize::from(member)], &mut state.processes[usize::from(member)]);
-        txn.phase = next.phase;
-        if next.phase.is_prepared() {
-            txn.unmarked = txn.logs;
-        }
-        if next.epoch > epoch(0) {
-            let late = process.late.as_mut().map(|late| &mut late.age);
-            let writes = state.writes.iter_mut().flatten().filter(|write| write.member == member);
-            let ages = txn.ages.iter_mut().chain([&mut process.age]).chain(late);
-            ages.chain(writes.map(|write| &mut write.age)).for_each(|age| *age = OLDEST.min(*age + 1));
-        }
-    }
-    match reply {
-        Reply::Stores(_) | Reply::Repeats => Response::Done,
-        Reply::StoresAndWaits(_) | Reply::Waits => Response::Again,
-        Reply::Fenced | Reply::Invalid => Response::Fenced,
-    }
-}
-
 impl ExactlyOnce {
-    /// InitProducerId.
+    /// Carries out the coordinator's reply.
+    fn carry_out(&self, state: &mut State, member: MemberId, reply: Reply) -> Response {
+        if let Reply::Stores(next) | Reply::StoresAndWaits(next) = reply {
+            let (txn, process) = (&mut state.txns[usize::from(member)], &mut state.processes[usize::from(member)]);
+            txn.phase = next.phase;
+            if next.phase.is_prepared() {
+                txn.unmarked = txn.logs;
+            }
+            if next.epoch > epoch(0) {
+                txn.accepts_previous = self.bound.bumps > 0 && !self.bound.older;
+                let late = process.late.as_mut().map(|late| &mut late.age);
+                let writes = state.writes.iter_mut().flatten().filter(|write| write.member == member);
+                let ages = txn.ages.iter_mut().chain([&mut process.age]).chain(late);
+                ages.chain(writes.map(|write| &mut write.age)).for_each(|age| *age = OLDEST.min(*age + 1));
+            }
+        }
+        match reply {
+            Reply::Stores(_) | Reply::Repeats => Response::Done,
+            Reply::StoresAndWaits(_) | Reply::Waits => Response::Again,
+            Reply::Fenced | Reply::Invalid => Response::Fenced,
+        }
+    }
+
+    /// InitProducerId of a new producer.
     pub(super) fn init(&self, state: &mut State, member: MemberId) -> Response {
-        carry_out(state, member, guards::init(self.rules(), state.txn(member).stored()))
+        let response = self.carry_out(state, member, guards::init(self.rules(), state.txn(member).stored()));
+        state.txns[usize::from(member)].accepts_previous &= response != Response::Done;
+        response
+    }
+
+    /// InitProducerId of a producer that has an epoch of this age. No producer id runs out of epochs here.
+    pub(super) fn bump(&self, state: &mut State, member: MemberId, age: u8) -> Response {
+        let (txn, producer) = (state.txn(member), |age| Producer { id: 0, epoch: epoch(age) as i16 });
+        let previous_epoch = txn.accepts_previous.then_some(producer(1).epoch);
+        let entry = Entry { phase: txn.phase, producer: producer(0), previous_epoch, ..Entry::default() };
+        let (rules, older) = (self.rules(), self.bound.older);
+        let coordinator = Coordinator { entry, rules, older, max_epoch: i16::MAX, unused_id: 1 };
+        let (reply, next) = coordinator.init(Some(producer(age)));
+        let stored = Stored { phase: next.phase, epoch: next.producer.epoch.into() };
+        let reply = match reply {
+            Reply::Stores(_) => Reply::Stores(stored),
+            Reply::StoresAndWaits(_) => Reply::StoresAndWaits(stored),
+            other => other,
+        };
+        let response = self.carry_out(state, member, reply);
+        state.txns[usize::from(member)].accepts_previous = next.previous_epoch == Some(next.producer.epoch - 1);
+        response
     }
 
     /// Whether a log may take a record. Unless the transaction is open there, the log is added to it first. Before
@@ -82,19 +107,19 @@ impl ExactlyOnce {
         if let Reply::Stores(_) = reply {
             txn.logs = txn.logs.with(log);
         }
-        carry_out(state, member, reply)
+        self.carry_out(state, member, reply)
     }
 
     /// EndTxn.
     pub(super) fn end(&self, state: &mut State, member: MemberId, age: u8, commit: bool) -> Response {
         let reply = guards::end(self.rules(), state.txn(member).stored(), epoch(age), commit, self.bound.older);
-        carry_out(state, member, reply)
+        self.carry_out(state, member, reply)
     }
 
     pub(super) fn time_out(&self, state: &mut State, member: MemberId) -> Option<()> {
         let next = guards::time_out(self.rules(), state.txn(member).stored())?;
         state.used.timeouts += u8::from(!state.is_abandoned(member));
-        carry_out(state, member, Reply::Stores(next));
+        self.carry_out(state, member, Reply::Stores(next));
         Some(())
     }
 

@@ -182,9 +182,14 @@ impl Replay<'_> {
     }
 
     fn init(&mut self, member: MemberId) -> Outcome {
+        self.request_epoch(member, self.init_request(member, None))
+    }
+
+    /// InitProducerId of a new producer, or of one that bumps its epoch.
+    fn init_request(&self, member: MemberId, producer: Option<Producer>) -> TxnRequest {
         let times_out = self.path.actions().any(|action| action == Action::Timeout { member });
         let timeout_ms = if times_out { 1 } else { TIMEOUT as i32 };
-        self.request_epoch(member, TxnRequest::Init { id: id(member), timeout_ms, producer: None })
+        TxnRequest::Init { id: id(member), timeout_ms, producer }
     }
 
     /// A record reaches its leader, and its partition joins the transaction if necessary.
@@ -215,8 +220,11 @@ impl Replay<'_> {
         let (producer, bound) = (if is_late { &self.late } else { &self.producers }[&member], self.path.model.bound);
         if request.call != Call::Offsets {
             let commit = request.call == Call::Commit;
-            let end = TxnRequest::End { id: id(member), producer, commit, older: bound.older };
-            return if is_late { self.request(member, end).map(drop) } else { self.request_epoch(member, end) };
+            let request = match request.call {
+                Call::Bump => self.init_request(member, Some(producer)),
+                _ => TxnRequest::End { id: id(member), producer, commit, older: bound.older },
+            };
+            return if is_late { self.request(member, request).map(drop) } else { self.request_epoch(member, request) };
         }
         let permit = Some(self.permit(member, producer, Topic::Offsets, is_late)?);
         let mut commit = self.membership.commit(member, request.generation, &request.offsets);
