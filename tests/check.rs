@@ -263,6 +263,61 @@ fn a_survey_of_kafka_traces_each_violation_to_a_rule_that_kafka_lacks() {
 
 /// In this bound, the mutant violates other invariants than the one that `--breaks` names.
 #[test]
+fn a_survey_counts_by_size_and_faults_and_names_what_it_only_simulated() {
+    let args = "replication --no-neighbours --mixes 12 --max-states 2000";
+    let (report, _) = survey(args);
+    let classes = report["survey"]["classes"].as_array().unwrap();
+    let sum = |key: &str| classes.iter().map(|class| class[key].as_u64().unwrap()).sum::<u64>();
+    assert_eq!(sum("finished") + sum("unfinished"), 12);
+    assert_eq!(report["survey"]["simulated"].as_array().unwrap().len() as u64, sum("unfinished"));
+
+    let (printed, _) = text(&Vec::from_iter(["--survey", "--verbose"].into_iter().chain(args.split(' '))));
+    assert!(printed.contains("\n  replication   brokers=3 "), "{printed}");
+    assert!(printed.contains("Not finished, and only simulated:\n  replication: "), "{printed}");
+}
+
+#[test]
+fn a_survey_finds_a_mutant_on_random_paths_if_no_search_finishes() {
+    let (report, code) = survey("--mutant txn.marker-epoch --no-neighbours --max-states 1 --threads 1");
+    assert_eq!((code, &report["survey"]["violations"][0]["simulated"]), (Some(0), &true.into()), "{report}");
+}
+
+#[test]
+fn a_survey_does_not_count_the_mistakes_of_an_application() {
+    let (report, _) = survey("exactly-once --scope quick --mixes 0 --max-states 1 --shard 1/4");
+    let count = |key: &str| report["survey"][key].as_u64().unwrap();
+    assert!(count("excused") > 0, "{report}");
+    assert_eq!(count("finished") + count("unfinished") + count("excused"), count("neighbours"));
+}
+
+#[test]
+fn a_simulation_says_that_it_is_not_exhaustive_and_what_it_has_not_reached() {
+    let (printed, code) = text(&["replication", "--simulate", "--paths", "100", "--bound", "brokers=5 elections=3"]);
+    assert_eq!(code, Some(0));
+    assert!(printed.starts_with("On 100 random paths, no invariant is violated; this is not an exhaustive search"));
+    assert!(printed.contains("Not reached:\n  replication: alter-partition, configure, crash,"), "{printed}");
+}
+
+#[test]
+fn a_simulation_exits_with_1_for_a_violation_and_with_3_for_a_mutant_that_it_missed() {
+    let code = |args: &str| check(&Vec::from_iter(["--simulate"].into_iter().chain(args.split(' ')))).status.code();
+    assert_eq!(code("--as kafka-4.4 --paths 1000 --bound shrinks=1"), Some(1));
+    assert_eq!(code("--mutant acks.all-high-watermark"), Some(0));
+    assert_eq!(code("--mutant fetch.broker-epoch --paths 1"), Some(3));
+    for wrong in ["--survey", "--liveness", "--scope quick", "--engine stateright", "--mixes 1", "--max-states 1"] {
+        assert_eq!(code(wrong), Some(2), "{wrong}");
+    }
+}
+
+#[test]
+fn stateright_names_a_bound_that_is_too_large_and_what_it_leaves_out() {
+    let (printed, code) = text(&["--engine", "stateright", "--max-states", "100", "--bound", "crashes=3"]);
+    assert_eq!(code, Some(3));
+    assert!(printed.contains("Too large for Stateright's checker") && printed.contains("  replication: acks-all "));
+    assert!(printed.contains("It does not check recovery or deadlocks"), "{printed}");
+}
+
+#[test]
 fn with_breaks_the_result_speaks_only_of_that_invariant() {
     let (rule, invariant) = ("acks.all-high-watermark", "replication.log-matching");
     let (printed, _) = text(&["--mutant", rule, "--breaks", invariant, "--bound", "elections=1 reads=false"]);

@@ -36,7 +36,12 @@ pub mod liveness;
 #[doc(hidden)]
 pub mod probe;
 #[doc(hidden)]
+pub mod simulate;
+mod subject;
+#[doc(hidden)]
 pub mod survey;
+mod threads;
+mod violation;
 
 use std::collections::BTreeMap;
 use std::time::{Duration, Instant};
@@ -48,7 +53,7 @@ use crate::bound::{Scope, Value};
 use crate::checked::{Checked, for_model};
 use crate::compaction::{self, Compaction};
 use crate::counterexample::Counterexample;
-use crate::engine::{Cut, Explore, Level, Options, Outcome, Progress, Trail, explore};
+use crate::engine::{Cut, Level, Options, Outcome, Progress, Trail, explore, explore_with_stateright};
 use crate::exactly_once::{self, ExactlyOnce};
 use crate::groups::{self, ExtendedGroups};
 use crate::kafka::Protocol;
@@ -269,6 +274,16 @@ pub struct Examination {
     pub unexplored: BTreeMap<&'static str, Vec<&'static str>>,
 }
 
+/// What searches the bounds.
+#[doc(hidden)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Engine {
+    /// Ours, with a choice of [`Options::reduction`].
+    Own { reduction: bool },
+    /// Stateright's breadth-first checker. It gives up on a bound with more states than this.
+    Stateright { max_states: u64 },
+}
+
 /// A request that is being carried out.
 struct Run<'a> {
     request: &'a Request,
@@ -278,7 +293,7 @@ struct Run<'a> {
     stops: bool,
     /// Whether to also look for counterexamples to invariants that the configuration does not guarantee.
     harms: bool,
-    reduction: bool,
+    engine: Engine,
     progress: Option<Progress<'a>>,
     counterexamples: Vec<Counterexample>,
 }
@@ -288,7 +303,40 @@ impl<'a> Run<'a> {
         // Like a mutant, Kafka's protocol is expected to break an invariant. The states after a violation add little
         // information, so its searches stop there.
         let (rules, stops) = (protocol.rules(), protocol != Protocol::Design);
-        Run { request, protocol, rules, stops, harms: false, reduction: true, progress, counterexamples: Vec::new() }
+        let engine = Engine::Own { reduction: true };
+        Run { request, protocol, rules, stops, harms: false, engine, progress, counterexamples: Vec::new() }
+    }
+
+    fn uses_reduction(&self) -> bool {
+        self.engine == Engine::Own { reduction: true } && self.request.symmetry
+    }
+
+    /// Only our engine checks convergence.
+    fn checks_convergence(&self) -> bool {
+        matches!(self.engine, Engine::Own { .. })
+    }
+
+    fn options(&self) -> Options {
+        Options {
+            reduction: self.uses_reduction(),
+            threads: self.request.threads.max(1),
+            symmetry: self.request.symmetry,
+            convergence: self.checks_convergence(),
+            max_memory: self.request.max_memory,
+            max_time: self.request.max_time,
+            ..Options::default()
+        }
+    }
+
+    /// Searches a model for its own properties, and then for the harms.
+    fn explore<M: Checked>(&self, model: &M, harms: &[Invariant], options: &Options) -> Outcome {
+        let model = watched(model.clone(), harms.to_vec());
+        match self.engine {
+            Engine::Own { .. } => explore(&model, options, self.progress),
+            Engine::Stateright { max_states } => {
+                explore_with_stateright(model, &Options { max_states, ..*options }, self.progress)
+            }
+        }
     }
 }
 
@@ -300,19 +348,22 @@ pub fn run(request: &Request, progress: Option<Progress<'_>>) -> Result<Report, 
 /// Like [`run`], for any protocol, and with explanations.
 #[doc(hidden)]
 pub fn examine(request: &Request, protocol: Protocol, progress: Option<Progress<'_>>) -> Result<Examination, String> {
-    examine_with(request, protocol, true, progress)
+    examine_with(request, protocol, Engine::Own { reduction: true }, progress)
 }
 
-/// Like [`examine`], with a choice of [`Options::reduction`].
+/// Like [`examine`], with a choice of the engine.
 #[doc(hidden)]
 pub fn examine_with(
     request: &Request,
     protocol: Protocol,
-    reduction: bool,
+    engine: Engine,
     progress: Option<Progress<'_>>,
 ) -> Result<Examination, String> {
     let request = &Request { bound: keys::translated(&request.bound)?, ..request.clone() };
-    let mut run = Run { harms: true, reduction, ..Run::new(request, protocol, progress) };
+    let mut run = Run { harms: true, engine, ..Run::new(request, protocol, progress) };
+    if let Some(recovery) = request.breaks.filter(|id| id.kind() == Kind::Convergence && !run.checks_convergence()) {
+        return Err(format!("Stateright's checker cannot check {recovery}: leave out --engine"));
+    }
     let report = run_all(&mut run)?;
     let mut bounds = BTreeMap::<_, Vec<_>>::new();
     for explored in report.models.iter().filter(|model| model.distinct.is_some()) {
@@ -325,6 +376,14 @@ pub fn examine_with(
 fn run_all(run: &mut Run<'_>) -> Result<Report, String> {
     let request = run.request;
     let mut reports = Vec::new();
+    for model in asked_models(request)? {
+        reports.extend(for_model!(model, run.protocol, run_model(run))?);
+    }
+    Ok(conclude(reports, request.bound.is_empty() && request.mutants == Mutants::None))
+}
+
+/// The models that a request is about. An error says that its models, its mutant and its invariant do not match.
+fn asked_models(request: &Request) -> Result<Vec<&'static str>, String> {
     let mut asked = if has_borrowed_mutant(request) { vec![exactly_once::NAME] } else { selected(request)? };
     if let Some(invariant) = request.breaks {
         let model = match request.mutants {
@@ -343,10 +402,7 @@ fn run_all(run: &mut Run<'_>) -> Result<Report, String> {
         }
         asked = vec![model];
     }
-    for model in asked {
-        reports.extend(for_model!(model, run.protocol, run_model(run))?);
-    }
-    Ok(conclude(reports, request.bound.is_empty() && request.mutants == Mutants::None))
+    Ok(asked)
 }
 
 /// Whether the request switches off a rule of groups or transactions in the model of exactly once. That model has no
@@ -394,7 +450,7 @@ fn run_model<M: Checked>(run: &mut Run<'_>) -> Result<Vec<ModelReport>, String> 
     let rules: Vec<Rule> = match request.mutants {
         Mutants::None => {
             let mut explored = own.map_or_else(|| M::bounds(request.scope), |bound| vec![bound]);
-            if own.is_none() && run.reduction && request.symmetry && run.rules == Rules::ALL {
+            if own.is_none() && run.uses_reduction() && run.rules == Rules::ALL {
                 explored.extend(larger::bounds::<M>(request.scope)?);
             }
             return Ok(explored.iter().map(|b| check_bound::<M>(*b, run)).collect());
@@ -442,18 +498,6 @@ fn conclude(models: Vec<ModelReport>, scope: bool) -> Report {
     report
 }
 
-fn options(&Run { request, reduction, .. }: &Run<'_>) -> Options {
-    Options {
-        reduction,
-        threads: request.threads.max(1),
-        symmetry: request.symmetry,
-        convergence: true,
-        max_memory: request.max_memory,
-        max_time: request.max_time,
-        ..Options::default()
-    }
-}
-
 /// A bit mask of the `always` properties at which a search stops: only `wanted` if it is given, and otherwise all of
 /// them.
 fn stop_at<M: Checked>(properties: &[Invariant], wanted: Option<Invariant>) -> u64 {
@@ -476,14 +520,13 @@ fn check_bound<M: Checked>(bound: M::Bound, run: &mut Run<'_>) -> ModelReport {
         Some(possibility) if possibility.kind() == Kind::Sometimes => always.chain([possibility]).collect(),
         _ => always.chain(model.harmful()).collect(),
     };
-    let ignored_bits = model.reduction().filter(|_| run.reduction && request.symmetry).map_or(0, |r| r.most_spent());
-    let model = watched(model, harms.clone());
-    let mut options = options(run);
+    let ignored_bits = model.reduction().filter(|_| run.uses_reduction()).map_or(0, |r| r.most_spent());
+    let mut options = run.options();
     if run.stops {
         options.stop_at = stop_at::<M>(&own, request.breaks);
-        options.convergence = request.breaks.is_none_or(|wanted| wanted == M::CONVERGENCE);
+        options.convergence &= request.breaks.is_none_or(|wanted| wanted == M::CONVERGENCE);
     }
-    let outcome = explore(&model, &options, run.progress);
+    let outcome = run.explore(&model, &harms, &options);
 
     let (of_own, of_harms) = outcome.discoveries.split_at(own.len());
     let violated = own.iter().zip(of_own).filter(|(invariant, _)| invariant.kind() == Kind::Always);
@@ -492,7 +535,7 @@ fn check_bound<M: Checked>(bound: M::Bound, run: &mut Run<'_>) -> ModelReport {
     let stuck = [(Some(M::CONVERGENCE), &outcome.unhealed, true), (None, &outcome.deadlock, true)];
     let harmed = harms.iter().zip(of_harms).map(|(harm, trail)| (Some(*harm), trail, false));
     for (invariant, trail, promised) in violated.chain(stuck).chain(harmed) {
-        let exchange = |trail| Counterexample::of((M::NAME, &model.model), M::values(&bound), invariant, trail);
+        let exchange = |trail| Counterexample::of((M::NAME, &model), M::values(&bound), invariant, trail);
         run.counterexamples.extend(trail.as_ref().map(|trail| Counterexample { promised, ..exchange(trail) }));
     }
 
@@ -510,7 +553,7 @@ fn check_bound<M: Checked>(bound: M::Bound, run: &mut Run<'_>) -> ModelReport {
         generated: Some(outcome.generated),
         depth: Some(outcome.depth),
         seconds: outcome.elapsed.as_secs_f64(),
-        peak_bytes: Some(outcome.peak_bytes),
+        peak_bytes: Some(outcome.peak_bytes).filter(|_| matches!(run.engine, Engine::Own { .. })),
         symmetry: request.symmetry,
         collision_probability: Some((outcome.collision_probability() * f64::from(ignored_bits).exp2()).min(1.0)),
         actions: counts.into_map(),
@@ -571,24 +614,26 @@ fn check_mutant<M: Checked>(
     run: &mut Run<'_>,
 ) -> MutantReport {
     let (request, bound) = (run.request, own.unwrap_or(bound));
-    let model = watched(M::with(bound, run.rules.without(rule)), Vec::new());
+    let model = M::with(bound, run.rules.without(rule));
     let properties = M::properties_of(&bound);
     let wanted = match expected {
         _ if request.breaks.is_some() => request.breaks,
         ExpectedResult::Caught(Some(one)) if own.is_none() => Some(one),
         _ => None,
     };
-    let mut options = options(run);
-    options.convergence = wanted.is_none_or(|w| w == M::CONVERGENCE);
+    let mut options = run.options();
+    options.convergence &= wanted.is_none_or(|w| w == M::CONVERGENCE);
     options.stop_at = stop_at::<M>(&properties, wanted);
-    let outcome = explore(&model, &options, run.progress);
+    let outcome = run.explore(&model, &[], &options);
+    // Without the check of convergence, the search says nothing about a rule that only recovery needs.
+    let is_complete = outcome.complete() && (run.checks_convergence() || wanted != Some(M::CONVERGENCE));
     let found = properties.iter().zip(&outcome.discoveries).filter_map(|(i, t)| Some((*i, t.as_ref()?)));
     let mut broken: Vec<(Invariant, &Trail)> = found.filter(|(i, _)| i.kind() == Kind::Always).collect();
     broken.extend(outcome.unhealed.as_ref().map(|t| (M::CONVERGENCE, t)));
     let first = broken.iter().filter(|_| request.breaks.is_none()).min_by_key(|(_, t)| t.depth);
     let caught = broken.iter().find(|(i, _)| wanted == Some(*i)).or(first);
     if let Some((invariant, trail)) = caught {
-        let exchange = Counterexample::of((M::NAME, &model.model), M::values(&bound), Some(*invariant), trail);
+        let exchange = Counterexample::of((M::NAME, &model), M::values(&bound), Some(*invariant), trail);
         run.counterexamples.push(Counterexample { mutant: Some(rule.id()), ..exchange });
     }
     let explained = match (caught, expected) {
@@ -607,7 +652,7 @@ fn check_mutant<M: Checked>(
         depth: caught.map_or(outcome.depth, |(_, t)| t.depth),
         seconds: outcome.elapsed.as_secs_f64(),
         distinct: outcome.distinct,
-        complete: caught.is_some() || outcome.complete(),
+        complete: caught.is_some() || is_complete,
         steps: caught.map(|(_, t)| t.steps.clone()),
     }
 }

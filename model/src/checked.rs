@@ -1,6 +1,7 @@
 //! The interface through which `check` and the Explorer use all models, and the choice of a model by its name.
 
 use std::collections::BTreeMap;
+use std::hash::Hash;
 
 use bellwether_trace::{Invariant, Rule};
 
@@ -8,7 +9,7 @@ use crate::bound::{Declaration, Scope, Value};
 use crate::check::Harms;
 use crate::compaction::{self, Compaction};
 use crate::counterexample::Show;
-use crate::engine::liveness::Live;
+use crate::engine::paths::Simulated;
 use crate::exactly_once::{self, ExactlyOnce};
 use crate::groups::{self, ExtendedGroups};
 use crate::quorum::{self, Quorum};
@@ -19,7 +20,9 @@ use crate::shares::{self, Shares};
 use crate::transactions::{self, ExtendedTransactions};
 
 /// What a model must provide to be checked.
-pub(crate) trait Checked: Live + Show + Harms + Send + Sync + Sized + 'static {
+pub(crate) trait Checked:
+    Simulated<State: Hash + Send + Sync> + Show + Harms + Clone + Send + Sync + 'static
+{
     const NAME: &'static str;
     /// The convergence invariant.
     const CONVERGENCE: Invariant;

@@ -35,6 +35,7 @@ const LOSSES: [Invariant; 4] =
 /// One value in a node's state, such as its log or its epoch.
 #[derive(Clone, PartialEq, Eq, Debug)]
 #[allow(missing_docs, reason = "the variants are named after what they hold")]
+#[non_exhaustive]
 pub enum Fact {
     Number(Option<i64>),
     Numbers(Set),
@@ -72,6 +73,7 @@ impl fmt::Display for Fact {
 
 /// A server or a client. The names of its facts are the same in every state of a path.
 #[derive(Clone, PartialEq, Eq, Debug)]
+#[non_exhaustive]
 pub struct Node {
     /// Its name in the steps.
     pub name: String,
@@ -80,7 +82,8 @@ pub struct Node {
 }
 
 impl Node {
-    fn new<const N: usize>(name: impl Into<String>, facts: [(&'static str, Fact); N]) -> Node {
+    #[doc(hidden)]
+    pub fn new<const N: usize>(name: impl Into<String>, facts: [(&'static str, Fact); N]) -> Node {
         Node { name: name.into(), facts: facts.into() }
     }
 }
@@ -158,15 +161,16 @@ impl Counterexample {
             // A path that fails to recover has more lines of text than choices: a remark, the steps of recovery, and
             // another remark follow the last choice. A remark is not a step of the model, so it matches the description
             // of no action.
-            let action = match trail.choices.get(nth) {
-                Some(choice) => enabled(model, &state).into_iter().nth(*choice),
-                None => model.heal(&state),
+            let listed = enabled(model, &state).into_iter();
+            let candidates: Vec<M::Action> = match trail.choices.get(nth) {
+                Some(choice) => listed.skip(*choice).take(1).collect(),
+                None => model.heal(&state).into_iter().chain(listed).collect(),
             };
-            let taken = action.and_then(|action| {
+            let mut taken = candidates.into_iter().filter_map(|action| {
                 let after = model.next_state(&state, action.clone())?;
                 Some((model.step(&state, &action, &after), action, after))
             });
-            match taken.filter(|(step, ..)| step.text == *text) {
+            match taken.find(|(step, ..)| step.text == *text) {
                 Some((step, action, after)) => {
                     steps.push(step);
                     let before = std::mem::replace(&mut state, after.clone());

@@ -67,6 +67,7 @@
 //! | `visited.rs`, `nodes.rs` | the set of fingerprints; the packed states and their parents |
 //! | `graph.rs`, `reduction.rs` | fingerprints and steps, of the model or of its reduction; the two reduced searches |
 //! | `liveness.rs`, `cycles.rs` | the search for fair executions that never recover |
+//! | `paths.rs`, `stateright.rs` | instead of this search: random paths, and Stateright's own checker |
 //! | `trail.rs` | replays a path, and describes its steps |
 //! | `asked.rs` | a model with other properties than its own |
 //! | `parallel.rs` | the thread pool |
@@ -77,9 +78,11 @@ mod graph;
 pub(crate) mod liveness;
 mod nodes;
 mod parallel;
+pub(crate) mod paths;
 mod recovery;
 mod reduction;
 mod search;
+mod stateright;
 mod tables;
 mod trail;
 mod visited;
@@ -87,8 +90,9 @@ mod worker;
 
 use std::time::Duration;
 
-use stateright::Model;
+use ::stateright::Model;
 
+pub(crate) use self::stateright::explore_with_stateright;
 pub use asked::{Ask, Asked, Unjudged};
 pub(crate) use parallel::MOST_THREADS;
 #[doc(hidden)]

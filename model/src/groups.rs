@@ -98,8 +98,8 @@
 //! - Real assignors. Any balanced assignment is allowed, and a cooperative leader moves as little as it can.
 //! - Groups that mix or change protocols, and late JoinGroup requests.
 //!
-//! `model/deviations.md` gives the reasons. `check` allows four clients, four partitions and four records. [`Groups`]
-//! allows three, two and two.
+//! `model/deviations.md` gives the reasons. [The model](crate::models::Groups) allows four clients, four partitions and
+//! four records.
 //!
 //! # Files
 //!
@@ -126,7 +126,7 @@ pub mod describe;
 pub(crate) mod fairness;
 #[doc(hidden)]
 pub mod guards;
-mod model;
+pub(crate) mod model;
 pub mod mutants;
 pub(crate) mod pack;
 pub mod properties;
@@ -140,7 +140,7 @@ mod symmetry;
 pub use crate::released::groups_state::*;
 pub use action::{Action, Call, Config, DeposedStep, Target};
 pub use bounds::Bound;
-pub use model::{Groups, NAME};
+pub use model::NAME;
 pub use state::{
     Batch, Client, Committed, Group, MEMBERS, Member, MemberId, PARTITIONS, Phase, Reply, ReplyKind, Request,
     RequestKind, Set, Stage, State, Status, Used,
@@ -149,6 +149,6 @@ pub use step::step;
 #[doc(hidden)]
 pub use {
     bounds::Extended,
-    model::{ExtendedGroups, GroupsOf, SmallGroups},
+    model::{ExtendedGroups, Groups, GroupsOf, SmallGroups},
     state::ExtendedState,
 };

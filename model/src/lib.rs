@@ -6,11 +6,12 @@
 //! | [`groups`] | consumer groups with the classic protocol or KIP-848, and their offsets |
 //! | [`transactions`] | transactions, before and after KIP-890 |
 //! | [`quorum`] | the controller quorum (KRaft) |
-//! | `shares` | share groups (KIP-932); its Rust interface is not stable, so use it through [`check`] |
-//! | `compaction` | the log cleaners of a replicated partition; its Rust interface is not stable either |
-//! | `exactly_once` | a group whose members use transactions (KIP-447); its Rust interface is not stable either |
+//! | `shares` | share groups (KIP-932) |
+//! | `compaction` | the log cleaners of a replicated partition |
+//! | `exactly_once` | a group whose members use transactions (KIP-447) |
 //!
-//! Each of these modules opens with an overview of its protocol. [`engine`] explains the search, [`check`] builds the
+//! Each of these modules opens with an overview of its protocol. The last three have no stable Rust interface beyond
+//! their type in [`models`], which is the place to start for users of Stateright. [`engine`] explains the search, [`check`] builds the
 //! report of `bellwether check`, and [`guarantees`] derives which guarantees hold with which settings.
 //!
 //! # Terms
@@ -123,8 +124,10 @@ pub mod kafka;
 #[doc(hidden)]
 pub mod keys;
 mod label;
+pub mod models;
 mod nibbles;
 pub mod quorum;
+mod random;
 #[cfg(test)]
 mod random_paths;
 mod released;

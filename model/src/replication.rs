@@ -107,11 +107,13 @@
 //! | `reduced/offsets.rs`, `reduced/kafka.rs` | the reduction of Kafka's kept offsets and split fetches |
 //! | `whole_states.rs` | the same search on states that keep their whole metadata log, for the proofs |
 //! | `kafka.rs`, `kafka/own_steps.rs` | the steps in which Apache Kafka differs |
+//! | `dead_brokers.rs` | when the partition must recover although brokers stay down |
 //! | `copy.rs` | a fast copy of a state |
 
 pub mod action;
 pub mod bounds;
 mod copy;
+mod dead_brokers;
 mod describe;
 pub(crate) mod fairness;
 #[doc(hidden)]

@@ -124,7 +124,7 @@ pub(crate) mod fairness;
 pub mod guards;
 #[doc(hidden)]
 pub mod ids;
-mod model;
+pub(crate) mod model;
 pub mod mutants;
 mod pack;
 pub(crate) mod pipeline;
@@ -142,9 +142,9 @@ pub use action::{Action, Call, Config};
 pub use bounds::Bound;
 #[doc(hidden)]
 pub use bounds::Extended;
+pub use model::NAME;
 #[doc(hidden)]
-pub use model::ExtendedTransactions;
-pub use model::{NAME, Transactions};
+pub use model::{ExtendedTransactions, Transactions};
 pub use state::{
     ATTEMPTS, Attempt, Guard, INPUTS, LATE, Message, MessageKind, OFFSETS, OUTPUT, PARTITIONS, PRODUCERS, Partition,
     Phase, Producer, Reader, RecordStatus, ReportedOutcome, Set, Stage, State, Txn, Used,

@@ -1,29 +1,22 @@
 //! The report of `check` as JSON.
 
 use bellwether_model::assumptions;
-use bellwether_model::check::survey::Survey;
 use bellwether_model::check::{Examination, PropertyResult};
-use bellwether_model::counterexample::ReducedSearch;
-use serde_json::json;
+use serde_json::{Value, json};
 
 use crate::not_covered;
 use crate::summary::{example_in, explored_models};
 
-pub(super) fn report(
-    found: &Examination,
-    summary: &str,
-    reduced: &[ReducedSearch<'_>],
-    survey: Option<&Survey>,
-) -> String {
+/// `fields` is an object with further fields.
+pub(super) fn report(found: &Examination, summary: &str, fields: Value) -> String {
     let mut report = json!(found);
     report["summary"] = json!(summary);
-    report["reduced"] = json!(reduced);
     report["not_covered"] = json!(not_covered::of(found));
     for model in explored_models(found) {
         report["assumptions"][model] = json!(Vec::from_iter(assumptions::of(model)));
     }
-    if let Some(survey) = survey {
-        report["survey"] = json!(survey);
+    for (name, value) in fields.as_object().into_iter().flatten() {
+        report[name] = value.clone();
     }
     // `holds` covers only the states in which the settings guarantee an invariant.
     for (nth, search) in found.report.models.iter().enumerate() {

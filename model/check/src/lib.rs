@@ -6,24 +6,28 @@
 #![doc(hidden)]
 
 mod breaks;
+mod drawn;
 pub mod examples;
 mod json;
 mod liveness;
 mod not_covered;
+mod progress;
 pub mod report;
+mod simulate;
 mod summary;
 mod survey;
 mod text;
+mod violations;
 
 use std::io::IsTerminal as _;
+use std::num::NonZeroU64;
 use std::path::PathBuf;
 use std::process::ExitCode;
 use std::time::{Duration, Instant};
 
 use anyhow::anyhow;
 use bellwether_model::bound;
-use bellwether_model::check::survey::Survey;
-use bellwether_model::check::{self, MODELS, Mutants, Report, Request};
+use bellwether_model::check::{self, Examination, MODELS, Mutants, Request};
 use bellwether_model::counterexample::{Counterexample, reduced_searches};
 use bellwether_model::kafka::Protocol;
 use bellwether_model::keys::keys_as;
@@ -33,6 +37,7 @@ use indicatif::{ProgressBar, ProgressDrawTarget, ProgressStyle};
 use maud::{Markup, html};
 use serde_json::json;
 
+use self::drawn::Plan;
 use self::summary::{List, Summary};
 use crate::report::{check_writable, itf, page, print, save};
 
@@ -47,7 +52,7 @@ pub const VERSION: &str = match cfg!(debug_assertions) {
 /// The report begins with the result, and with the worst counterexample if an invariant is violated. It then has a line for
 /// each model, and says what some settings do not guarantee and which kinds of faults were not explored.
 ///
-/// Without --bound or --survey, the configurations are those of a scope: examples that we chose.
+/// Without --bound, --survey or --simulate, the configurations are those of a scope: examples that we chose.
 ///
 /// Exit codes: 0 nothing is violated; 1 an invariant or liveness is violated, or a mutant is not caught; 2 wrong usage;
 /// 3 stopped before every state was explored, or the invariant of --breaks does not apply, so nothing is claimed to hold.
@@ -58,7 +63,9 @@ pub const VERSION: &str = match cfg!(debug_assertions) {
   bellwether check --as kafka-4.4 --breaks acks.all-is-durable
   bellwether check replication --bound acks=all min.insync.replicas=1 brokers=2 crashes=1 lossy=1 shrinks=1
   bellwether check --survey --seed 7 --max-seconds 1800
+  bellwether check replication --simulate --max-seconds 60
   bellwether check --liveness
+  bellwether check quorum --engine stateright
   bellwether check --bounds replication
   bellwether check --as kafka-4.4 --bound elections=2 --html leader.html
   bellwether check groups --scope standard
@@ -73,7 +80,7 @@ pub struct Args {
     #[command(flatten)]
     bound: BoundArgs,
     /// Explore nothing: list the keys of a model's bound, with their meanings and defaults
-    #[arg(long, value_name = "MODEL", value_parser = PossibleValuesParser::new(MODELS), conflicts_with_all = ["models", "bound", "mutant", "html", "itf", "survey"])]
+    #[arg(long, value_name = "MODEL", value_parser = PossibleValuesParser::new(MODELS), conflicts_with_all = ["models", "bound", "mutant", "html", "itf", "drawn", "engine"])]
     bounds: Option<String>,
     /// Which protocol to explore
     #[arg(long = "as", value_enum, default_value_t = As::Design, conflicts_with = "mutant")]
@@ -88,15 +95,22 @@ pub struct Args {
     /// Instead of the invariants, check that every weakly fair execution recovers once faults stop. This keeps all states
     /// in memory, so by default it has smaller bounds than the scopes, and --max-memory 2G. With --mutant all: disable each
     /// rule that only recovery needs
-    #[arg(long, conflicts_with_all = ["bounds", "breaks", "html", "itf", "threads", "survey-options"])]
+    #[arg(long, conflicts_with_all = ["bounds", "breaks", "html", "itf", "threads", "drawn-options", "engine"])]
     liveness: bool,
+    /// Search with Stateright's own checker instead of ours, as a second opinion. It is slower, and does not check recovery
+    #[arg(long, value_enum, group = "limited", conflicts_with = "max_memory")]
+    engine: Option<Engine>,
+    /// With --survey or --engine: give up on a configuration that has more states than this [default: 100000 for a
+    /// survey, 2000000 for Stateright]
+    #[arg(long, value_name = "N", requires = "limited")]
+    max_states: Option<NonZeroU64>,
     /// Number of threads; at most 256 are used [default: one per processor]
     #[arg(long, value_name = "N")]
     threads: Option<std::num::NonZeroUsize>,
     /// Stop an exploration when its tables exceed this size (accepts the suffixes K, M and G)
     #[arg(long, value_name = "BYTES", value_parser = bytes)]
     max_memory: Option<u64>,
-    /// Stop an exploration after this many seconds; with --survey, the whole run
+    /// Stop an exploration after this many seconds; with --survey or --simulate, the whole run; with --simulate --mutant all, each mutant
     #[arg(long, value_name = "SECONDS")]
     max_seconds: Option<u64>,
     /// Turn off the reduction: also explore the states that cannot change a result
@@ -118,9 +132,18 @@ pub struct Args {
     /// Output format
     #[arg(long, value_enum, default_value_t = Format::Human)]
     format: Format,
-    #[command(flatten, next_help_heading = "Survey")]
-    survey: survey::Args,
+    #[command(flatten, next_help_heading = "Survey and simulation")]
+    drawn: drawn::Args,
 }
+
+#[derive(Clone, Copy, PartialEq, Eq, Debug, clap::ValueEnum)]
+enum Engine {
+    /// Stateright's breadth-first search
+    Stateright,
+}
+
+/// The default of `--max-states` for Stateright's checker, which then needs up to about 2 GB.
+const MOST_STATES_FOR_STATERIGHT: u64 = 2_000_000;
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug, clap::ValueEnum)]
 pub enum Format {
@@ -220,7 +243,7 @@ pub fn run(args: Args) -> anyhow::Result<ExitCode> {
         })?;
         return Ok(ExitCode::SUCCESS);
     }
-    let plan = args.survey.plan(args.max_seconds.is_some());
+    let plan = args.drawn.plan(args.max_seconds.is_some(), args.max_states);
     if plan.is_some() {
         args.html.iter().chain(&args.itf).try_for_each(|path| check_writable(path))?;
     }
@@ -233,11 +256,11 @@ pub fn run(args: Args) -> anyhow::Result<ExitCode> {
         threads: args.threads.or(std::thread::available_parallelism().ok()).map_or(1, usize::from),
         max_memory: args.max_memory.unwrap_or(if args.liveness { liveness::MAX_MEMORY } else { u64::MAX }),
         max_time: args.max_seconds.map_or(Duration::MAX, Duration::from_secs),
-        symmetry: !args.no_symmetry,
+        symmetry: !args.no_symmetry && args.engine.is_none(),
     };
     let protocol = args.protocol.into();
     if let Some(id) = args.breaks {
-        breaks::aim(&mut request, id, protocol, args.scope.is_some()).map_err(|why| anyhow!(why))?;
+        breaks::aim(&mut request, id, protocol, args.scope.is_some() || plan.is_some()).map_err(|why| anyhow!(why))?;
     }
     let start = Instant::now();
     let bar = progress_bar(args.format == Format::Human);
@@ -251,36 +274,86 @@ pub fn run(args: Args) -> anyhow::Result<ExitCode> {
         let models = models.map_err(|why| anyhow!(why))?;
         return liveness::report(&models, protocol, start.elapsed(), args.format, args.verbose);
     }
-    let found = match &plan {
-        None => check::examine_with(&request, protocol, !args.no_reduction, Some(&tick)).map(|found| (found, None)),
-        Some(plan) => survey::run(&request, protocol, plan, &bar).map(|(found, survey)| (found, Some(survey))),
-    };
-    bar.finish_and_clear();
-    let ((mut found, survey), elapsed) = (found.map_err(|why| anyhow!(why))?, start.elapsed());
+    let output = Output { html: args.html, itf: args.itf, verbose: args.verbose, format: args.format };
+    match plan {
+        Some(Plan::Survey(plan)) => {
+            let (found, survey) = survey::run(&request, protocol, &plan, &bar).map_err(anyhow::Error::msg)?;
+            bar.finish_and_clear();
+            let summary = survey::summary(&found, &survey, request.mutants, start.elapsed(), args.verbose);
+            output.write(&found, summary, json!({"survey": survey, "reduced": reduced_searches(&found)}))?;
+            Ok(exit_code(found.report.ok, survey.counts.violated > 0 || survey.is_complete()))
+        }
+        Some(Plan::Simulation(plan)) => {
+            let (found, simulation) = simulate::run(&request, protocol, &plan, &bar).map_err(anyhow::Error::msg)?;
+            bar.finish_and_clear();
+            let summary = simulate::summary(&found, &simulation, &request, start.elapsed(), args.verbose);
+            output.write(&found, summary, json!({"simulation": simulation, "reduced": []}))?;
+            Ok(exit_code(found.report.ok, simulation.mutants.is_empty() && !simulation.violations.is_empty()))
+        }
+        None => {
+            let max_states = args.max_states.map_or(MOST_STATES_FOR_STATERIGHT, NonZeroU64::get);
+            let engine = match args.engine {
+                Some(Engine::Stateright) => check::Engine::Stateright { max_states },
+                None => check::Engine::Own { reduction: !args.no_reduction },
+            };
+            let found = check::examine_with(&request, protocol, engine, Some(&tick)).map_err(anyhow::Error::msg)?;
+            bar.finish_and_clear();
+            report_searches(found, &request, engine, start.elapsed(), &output)
+        }
+    }
+}
+
+/// Prints the report on the searches of a scope, a bound or mutants.
+fn report_searches(
+    mut found: Examination,
+    request: &Request,
+    engine: check::Engine,
+    elapsed: Duration,
+    output: &Output,
+) -> anyhow::Result<ExitCode> {
     let is_unchecked =
         found.report.ok && request.breaks.is_some_and(|invariant| !breaks::is_checked(&found, invariant));
     found.report.ok &= !is_unchecked;
-    let reduced = if args.no_reduction || args.no_symmetry { Vec::new() } else { reduced_searches(&found) };
-    let mut summary = match &survey {
-        None => Summary::new(&found, &request, reduced.len(), elapsed),
-        Some(survey) => survey::summary(&found, survey, request.mutants, elapsed),
-    };
-    summary.lists.extend(not_covered::list(&found));
-    if args.verbose {
-        summary.lists.extend(summary::assumptions(&found));
+    let may_reduce = engine == check::Engine::Own { reduction: true } && request.symmetry;
+    let reduced = if may_reduce { reduced_searches(&found) } else { Vec::new() };
+    let mut summary = Summary::new(&found, request, reduced.len(), elapsed);
+    let mut fields = json!({"reduced": reduced, "engine": "bellwether"});
+    if let check::Engine::Stateright { max_states } = engine {
+        summary.add_limits_of_stateright(&found, max_states);
+        fields["engine"] = json!("stateright");
     }
-    print(&match args.format {
-        Format::Human => text::report(&found, &summary, args.verbose),
-        Format::Json => json::report(&found, &summary.result, &reduced, survey.as_ref()),
-    })?;
-    if let Some(path) = &args.html {
-        save(path, &page::page("bellwether check", body(&summary)))?;
+    output.write(&found, summary, fields)?;
+    Ok(exit_code(found.report.ok, !is_unchecked && (found.report.violated() || found.report.complete())))
+}
+
+/// Where and how the report is written.
+struct Output {
+    html: Option<PathBuf>,
+    itf: Option<PathBuf>,
+    verbose: bool,
+    format: Format,
+}
+
+impl Output {
+    /// `fields` is an object with further fields for the JSON report.
+    fn write(&self, found: &Examination, mut summary: Summary<'_>, fields: serde_json::Value) -> anyhow::Result<()> {
+        summary.lists.extend(not_covered::list(found));
+        if self.verbose {
+            summary.lists.extend(summary::assumptions(found));
+        }
+        print(&match self.format {
+            Format::Human => text::report(found, &summary, self.verbose),
+            Format::Json => json::report(found, &summary.result, fields),
+        })?;
+        if let Some(path) = &self.html {
+            save(path, &page::page("bellwether check", body(&summary)))?;
+        }
+        if let Some(path) = &self.itf {
+            let first_violation = found.counterexamples.iter().find(|example| example.promised);
+            itf::save_first(path, first_violation.or(summary.allowed.first().copied()))?;
+        }
+        Ok(())
     }
-    if let Some(path) = &args.itf {
-        let first_violation = found.counterexamples.iter().find(|example| example.promised);
-        itf::save_first(path, first_violation.or(summary.allowed.first().copied()))?;
-    }
-    Ok(if is_unchecked { ExitCode::from(3) } else { exit_code(&found.report, survey.as_ref()) })
 }
 
 fn body(summary: &Summary<'_>) -> Markup {
@@ -303,13 +376,12 @@ fn body(summary: &Summary<'_>) -> Markup {
     }
 }
 
-fn exit_code(report: &Report, survey: Option<&Survey>) -> ExitCode {
-    if report.ok {
-        ExitCode::SUCCESS
-    } else if report.violated() || survey.map_or(report.complete(), Survey::is_complete) {
-        ExitCode::from(1)
-    } else {
-        ExitCode::from(3)
+/// A run that is not ok has either failed, or is incomplete.
+fn exit_code(is_ok: bool, has_failed: bool) -> ExitCode {
+    match (is_ok, has_failed) {
+        (true, _) => ExitCode::SUCCESS,
+        (false, true) => ExitCode::from(1),
+        (false, false) => ExitCode::from(3),
     }
 }
 

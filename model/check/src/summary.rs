@@ -99,6 +99,21 @@ impl<'a> Summary<'a> {
         }
         Summary { result: with_time(&result, elapsed), opening, violations, allowed, lists, notes }
     }
+
+    /// Says what Stateright's checker has left out, and names each bound that was too large for it.
+    pub(super) fn add_limits_of_stateright(&mut self, found: &Examination, max_states: u64) {
+        let too_large = found.report.models.iter().filter(|search| matches!(search.cut, Some("states" | "time")));
+        let lines = Vec::from_iter(too_large.map(|search| format!("{}: {}", search.model, bound::line(&search.bound))));
+        let limit = counted(max_states, "state");
+        let title = format!(
+            "Too large for Stateright's checker, with the limit of {limit} (--max-states) or of --max-seconds:"
+        );
+        self.lists.extend((!lines.is_empty()).then_some(List { title: Some(title), lines }));
+        self.notes.extend([
+            "Stateright's checker did the search, without symmetry and the reduction.".to_owned(),
+            "It does not check recovery or deadlocks, and its counterexamples need not be the shortest.".to_owned(),
+        ]);
+    }
 }
 
 /// The kinds of faults that a custom bound allows.
@@ -199,7 +214,7 @@ fn not_guaranteed(found: &Examination, allowed: &[&Counterexample]) -> Vec<Strin
 }
 
 /// What a complete search without a counterexample shows. With `--breaks`, that is only the invariant that it names.
-fn nothing_found(breaks: Option<Invariant>) -> String {
+pub(super) fn nothing_found(breaks: Option<Invariant>) -> String {
     match breaks {
         Some(possibility) if possibility.kind() == Kind::Sometimes => format!("{possibility} does not happen"),
         Some(invariant) => format!("{invariant} is not violated"),

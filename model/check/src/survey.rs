@@ -1,72 +1,29 @@
-//! `bellwether check --survey`: its options, its progress and the top of its report.
+//! `bellwether check --survey`: its progress and the top of its report.
 
-use std::io::IsTerminal as _;
-use std::num::NonZeroU64;
-use std::sync::atomic::{AtomicU64, Ordering};
-use std::time::{Duration, Instant};
+use std::time::Duration;
 
 use bellwether_model::bound;
-use bellwether_model::check::survey::{Cause, Counts, Plan, Survey, Violation, survey};
+use bellwether_model::check::survey::{Cause, Class, Counts, Plan, SIMULATED_PATHS, Survey, Violation, survey};
 use bellwether_model::check::{Examination, MODELS, Mutants, Request};
 use bellwether_model::kafka::Protocol;
 use indicatif::ProgressBar;
 
 use super::summary::{List, Summary, limits, with_time};
-use crate::report::{counted, listed, shard, thousands};
+use crate::progress::Progress;
+use crate::report::{counted, thousands};
+use crate::violations;
 
-#[derive(clap::Args, Debug)]
-#[group(id = "survey-options")]
-pub(super) struct Args {
-    /// Explore configurations that nobody chose: the neighbours of the scope's bounds, which differ in one key, and then
-    /// random mixes of several keys. Exits with 3 if the time ends before the neighbours are done
-    #[arg(long, conflicts_with_all = ["bound", "breaks", "no_reduction", "no_symmetry"])]
-    survey: bool,
-    /// The seed of the mixes [default: 0]
-    #[arg(long, value_name = "N", requires = "survey")]
-    seed: Option<u64>,
-    /// The number of mixes of each model [default: 1000; with --max-seconds, as many as time allows]
-    #[arg(long, value_name = "N", requires = "survey")]
-    mixes: Option<usize>,
-    /// Try only mixes
-    #[arg(long, requires = "survey")]
-    no_neighbours: bool,
-    /// Give up on a configuration that has more states than this [default: 100000]
-    #[arg(long, value_name = "N", requires = "survey")]
-    max_states: Option<NonZeroU64>,
-    /// Try only every Nth configuration, beginning with the Ith
-    #[arg(long, value_name = "I/N", value_parser = shard, requires = "survey")]
-    shard: Option<(u32, u32)>,
-}
+/// The last column of the table has the configurations with at least this many faults.
+const MANY_FAULTS: u32 = 4;
 
-impl Args {
-    /// None without `--survey`.
-    pub(super) fn plan(&self, has_time_limit: bool) -> Option<Plan> {
-        let mut plan = Plan::default();
-        plan.seed = self.seed.unwrap_or(plan.seed);
-        plan.mixes = self.mixes.or(plan.mixes.filter(|_| !has_time_limit));
-        plan.neighbours = !self.no_neighbours;
-        plan.max_states = self.max_states.map_or(plan.max_states, NonZeroU64::get);
-        plan.shard = self.shard.unwrap_or(plan.shard);
-        self.survey.then_some(plan)
-    }
-}
-
-/// Runs the survey. Without a terminal, a line each minute shows that it is alive.
 pub(super) fn run(
     request: &Request,
     protocol: Protocol,
     plan: &Plan,
     bar: &ProgressBar,
 ) -> Result<(Examination, Survey), String> {
-    let (start, reported, is_terminal) = (Instant::now(), AtomicU64::new(0), std::io::stderr().is_terminal());
-    survey(request, protocol, plan, &|counts| {
-        let minutes = start.elapsed().as_secs() / 60;
-        if !is_terminal && reported.fetch_max(minutes, Ordering::Relaxed) < minutes {
-            eprintln!("after {}: {}", counted(minutes, "minute"), in_words(counts));
-        }
-        bar.set_message(in_words(counts));
-        bar.tick();
-    })
+    let progress = Progress::new(bar);
+    survey(request, protocol, plan, &|counts| progress.show(in_words(counts)))
 }
 
 fn in_words(counts: &Counts) -> String {
@@ -74,17 +31,22 @@ fn in_words(counts: &Counts) -> String {
     format!("{finished} finished, {violated} violated an invariant, {unfinished} did not finish")
 }
 
-pub(super) fn summary<'a>(found: &'a Examination, survey: &Survey, mutants: Mutants, elapsed: Duration) -> Summary<'a> {
+pub(super) fn summary<'a>(
+    found: &'a Examination,
+    survey: &Survey,
+    mutants: Mutants,
+    elapsed: Duration,
+    verbose: bool,
+) -> Summary<'a> {
     let of_model = |name: &&str| Some(format!("{name:<14}{}", in_words(survey.models.get(name)?)));
     let mut lists = vec![List { title: None, lines: MODELS.iter().filter_map(of_model).collect() }];
-    if !survey.violations.is_empty() {
-        let lines = survey.violations.iter().flat_map(|violation| describe(violation, found.protocol, mutants));
-        lists.push(List {
-            title: Some("Violations, each with a command that shows it:".into()),
-            lines: lines.collect(),
-        });
+    lists.extend((!survey.classes.is_empty()).then(|| table(&survey.classes)));
+    lists.extend(violations::list(&survey.violations, found.protocol, mutants));
+    if verbose && !survey.simulated.is_empty() {
+        let lines = survey.simulated.iter().map(|search| format!("{}: {}", search.model, bound::line(&search.bound)));
+        lists.push(List { title: Some("Not finished, and only simulated:".to_owned()), lines: lines.collect() });
     }
-    let mixes = survey.counts.tried() - survey.neighbours;
+    let mixes = survey.counts.tried() + survey.counts.excused - survey.neighbours;
     let mut notes = vec![format!(
         "Tried: {} of the scopes, and {} {} of seed {}.",
         counted(survey.neighbours, "neighbour"),
@@ -97,6 +59,11 @@ pub(super) fn summary<'a>(found: &'a Examination, survey: &Survey, mutants: Muta
             "Nothing is claimed about the configurations that did not finish. The limit was {} (see --max-states).",
             counted(survey.max_states, "state")
         ));
+        notes.push(format!("Each of them got {SIMULATED_PATHS} random paths instead, and --verbose names them."));
+    }
+    if survey.counts.excused > 0 {
+        let excused = counted(survey.counts.excused, "configuration");
+        notes.push(format!("Not counted: {excused} whose settings guarantee no safety invariant."));
     }
     if mutants == Mutants::None {
         notes.extend(limits(found));
@@ -146,28 +113,24 @@ fn result(survey: &Survey, mutants: Mutants) -> String {
     }
 }
 
-/// A violation with its cause, and then its command.
-fn describe(violation: &Violation, protocol: Protocol, mutants: Mutants) -> [String; 2] {
-    let Violation { model, invariant, bound, configurations, cause, .. } = violation;
-    let cause = match cause {
-        None => String::new(),
-        Some(Cause::Known(lacks)) => {
-            format!(", because Kafka lacks {}", listed(&Vec::from_iter(lacks.iter().map(ToString::to_string))))
-        }
-        Some(Cause::Unconfirmed(lacks)) => format!(
-            ", NOT CONFIRMED: with {} the search found no violation, but did not finish",
-            listed(&Vec::from_iter(lacks.iter().map(ToString::to_string)))
-        ),
-        Some(Cause::New) => ", NEW: it remains with every rule that Kafka lacks".to_owned(),
-        Some(_) => ", NOT TRACED: a search with the rules that Kafka lacks did not finish".to_owned(),
+/// For each model and size, how many configurations finished of those that were tried, by their number of faults.
+fn table(classes: &[Class]) -> List {
+    let row = |classes: &[Class]| {
+        let cell = |faults| {
+            let counts =
+                classes.iter().filter(|class| class.faults.min(MANY_FAULTS) == faults).map(|class| class.counts);
+            match counts.fold((0, 0), |(finished, tried), counts| (finished + counts.finished, tried + counts.tried()))
+            {
+                (_, 0) => format!("{:>12}", "-"),
+                (finished, tried) => format!("{:>12}", format!("{finished}/{tried}")),
+            }
+        };
+        let Class { model, key, size, .. } = classes[0];
+        let size = key.zip(size).map(|(key, size)| format!("{key}={size}")).unwrap_or_default();
+        format!("{model:<14}{size:<10}{}", String::from_iter((0..=MANY_FAULTS).map(cell)))
     };
-    let options = match (mutants, protocol) {
-        (Mutants::One(rule), _) => format!(" --mutant {rule} --breaks {invariant}"),
-        (_, Protocol::Design) => String::new(),
-        _ => format!(" --as kafka-4.4 --breaks {invariant}"),
-    };
-    [
-        format!("{invariant} in {}{cause}", counted(*configurations, "configuration")),
-        format!("    bellwether check {model}{options} --bound {}", bound::line(bound)),
-    ]
+    let columns = String::from_iter((0..MANY_FAULTS).map(|faults| format!("{:>12}", counted(faults, "fault"))));
+    let head = format!("{:<24}{columns}{:>12}", "", format!("{MANY_FAULTS} or more"));
+    let rows = classes.chunk_by(|a, b| (a.model, a.size) == (b.model, b.size)).map(row);
+    List { title: Some("Finished, of those tried:".to_owned()), lines: std::iter::once(head).chain(rows).collect() }
 }

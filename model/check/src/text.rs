@@ -68,7 +68,8 @@ fn write_model(out: &mut String, model: &ModelReport, found: &Examination, shown
     };
     writeln!(out, "\n{}: {}", model.model, bound::line(&model.bound))?;
     let (distinct, generated) = (model.distinct.unwrap_or(0), model.generated.unwrap_or(0));
-    let memory = model.peak_bytes.unwrap_or(0) as f64 / f64::from(1 << 20);
+    let memory = model.peak_bytes.map(|bytes| format!(" {:.0} MiB,", bytes as f64 / f64::from(1 << 20)));
+    let memory = memory.unwrap_or_default();
     let complete = match model.cut {
         None => "complete".to_owned(),
         Some("found") => "stopped at a violation".to_owned(),
@@ -76,7 +77,7 @@ fn write_model(out: &mut String, model: &ModelReport, found: &Examination, shown
     };
     writeln!(
         out,
-        "  {distinct} distinct states, {generated} generated, depth {}, {:.2} s, {memory:.0} MiB, chance of a collision {:.0e}, {complete}",
+        "  {distinct} distinct states, {generated} generated, depth {}, {:.2} s,{memory} chance of a collision {:.0e}, {complete}",
         model.depth.unwrap_or(0),
         model.seconds,
         model.collision_probability.unwrap_or(0.0)

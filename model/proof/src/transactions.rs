@@ -44,7 +44,8 @@ pub(crate) fn ties(spec: &Spec, models: Models) -> Ties {
     let names = Names::of(spec)?;
     let (bounds, rules) = models.bounds(scopes::extended, |rule| Some(mutants::extended(rule)?.bound));
     let tie = |bound: Extended| {
-        let model = ExtendedTransactions { bound, config: Config { rules, ..bound.config() } };
+        let mut model = ExtendedTransactions::new(bound);
+        model.config.rules = rules;
         Box::new(TransactionsTie { model, names }) as Box<dyn Check>
     };
     Ok(bounds

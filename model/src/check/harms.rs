@@ -36,6 +36,11 @@ pub const GUARANTEES: [(Invariant, &str); 15] = [
     (Invariant::ShareFormerLeaderRepeats, "that a former leader never delivers an accepted record again"),
 ];
 
+/// An invariant's place in [`GUARANTEES`]. Those that clients do not notice come last.
+pub(super) fn severity_rank(invariant: Invariant) -> usize {
+    GUARANTEES.iter().take_while(|(known, _)| *known != invariant).count()
+}
+
 /// For a guarantee of [`GUARANTEES`]: with which settings and faults it does not hold, in the terms of Kafka's users.
 pub fn when_not_guaranteed(invariant: Invariant) -> Option<&'static str> {
     Some(match invariant {

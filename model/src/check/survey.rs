@@ -3,33 +3,40 @@
 //! A survey first tries the *neighbours* of the scopes' bounds, which differ from such a bound in one key. It then tries
 //! *mixes* of several keys, which a seed draws. Each search has a limit of states and not of time, so a seed gives the
 //! same results on every machine. A violation is shrunk to a smaller bound and, in Kafka's model, traced to its cause.
+//! A configuration whose search does not finish is simulated.
 //!
 //! | file | holds |
 //! |---|---|
-//! | `subject.rs` | a model without its types, and one search of it |
 //! | `picks.rs` | the neighbours and the mixes |
 //! | `cause.rs` | shrinks a violation, and finds the rules that prevent it |
 
 mod cause;
 mod picks;
-mod subject;
 
 use std::collections::BTreeMap;
-use std::sync::{Mutex, MutexGuard, PoisonError};
+use std::sync::{Mutex, PoisonError};
 use std::time::Instant;
 
-use bellwether_trace::{IntoMap as _, Invariant};
+use bellwether_trace::IntoMap as _;
 use serde::Serialize;
 
+use super::harms::severity_rank;
+use super::simulate::Failures;
+use super::simulate::batch::Batch;
+use super::subject::{Configuration, Limits, Searched, Subject};
+use super::threads::{locked, on_threads};
+pub use super::violation::{Cause, Violation};
 use super::{Examination, Mutants, Report, Request, Run, selected};
 use crate::bound::{Scope, Value, line};
+use crate::counterexample::Counterexample;
 use crate::kafka::Protocol;
 use crate::keys;
+use crate::random::Random;
 use cause::{Diagnosis, Diagnostician};
 use picks::{Pick, picks};
-use subject::{Configuration, Limits, Searched, Subject};
 
-pub use cause::Cause;
+/// The random paths through a configuration whose search does not finish.
+pub const SIMULATED_PATHS: u64 = 500;
 
 /// Which configurations a survey tries, and how far it searches each.
 #[derive(Clone, Copy, Debug)]
@@ -61,8 +68,10 @@ pub struct Counts {
     pub finished: u64,
     /// Violated an invariant.
     pub violated: u64,
-    /// Reached a limit without a violation. Nothing is claimed about these.
+    /// Reached a limit without a violation, and no random path found one. Nothing is claimed about these.
     pub unfinished: u64,
+    /// Had no violation, but their settings guarantee no safety invariant. They count as neither finished nor tried.
+    pub excused: u64,
     /// The states of the finished searches.
     pub states: u64,
 }
@@ -83,21 +92,26 @@ impl Counts {
     }
 }
 
-/// A violation that one or more configurations have shown.
+/// The counts of the configurations of a model that have one size and one number of faults.
+#[derive(Clone, Copy, Debug, Serialize)]
+#[non_exhaustive]
+pub struct Class {
+    pub model: &'static str,
+    /// The key of the bound that gives the size, such as `brokers`. None if the model has only one size.
+    pub key: Option<&'static str>,
+    pub size: Option<u32>,
+    /// The sum of the faults that the bound allows. A switch counts as one.
+    pub faults: u32,
+    #[serde(flatten)]
+    pub counts: Counts,
+}
+
+/// A configuration whose search did not finish.
 #[derive(Clone, Debug, Serialize)]
 #[non_exhaustive]
-pub struct Violation {
-    /// The model.
+pub struct Unfinished {
     pub model: &'static str,
-    /// The invariant. A deadlock counts as a violation of the model's convergence.
-    pub invariant: Invariant,
-    /// The smallest bound in which the survey has seen it.
     pub bound: BTreeMap<&'static str, Value>,
-    /// How many configurations led to it.
-    pub configurations: u64,
-    /// In Kafka's model: what causes it.
-    #[serde(flatten)]
-    pub cause: Option<Cause>,
 }
 
 /// The result of a survey. Its JSON form is the command's contract.
@@ -109,11 +123,15 @@ pub struct Survey {
     pub counts: Counts,
     /// The counts of each model.
     pub models: BTreeMap<&'static str, Counts>,
+    /// The counts by model, size and number of faults.
+    pub classes: Vec<Class>,
+    /// The configurations that did not finish. Each was simulated with [`SIMULATED_PATHS`] paths.
+    pub simulated: Vec<Unfinished>,
     /// The seed of the mixes.
     pub seed: u64,
     /// The limit of each search.
     pub max_states: u64,
-    /// How many of the configurations were neighbours of the scopes. The others were mixes.
+    /// How many of the configurations, including the excused ones, were neighbours of the scopes. The others were mixes.
     pub neighbours: u64,
     /// How many neighbours were not tried, because the time ended or the mutant was caught.
     pub neighbours_left: u64,
@@ -126,10 +144,32 @@ pub struct Survey {
 struct Findings {
     counts: Counts,
     models: BTreeMap<&'static str, Counts>,
+    /// By the index of the model, the size, and the number of faults.
+    classes: BTreeMap<(usize, Option<u32>, u32), Counts>,
     neighbours: u64,
     /// The finished configurations, by the index of their model.
     finished: BTreeMap<usize, Vec<Configuration>>,
+    unfinished: Vec<(usize, Configuration)>,
     violations: Vec<(usize, Diagnosis)>,
+    failed_paths: Failures,
+}
+
+impl Findings {
+    fn count(&mut self, nth: usize, subject: &Subject, configuration: Configuration, searched: Searched) {
+        let of_model = self.models.entry(subject.name).or_default();
+        if matches!(searched, Searched::Finished { .. } | Searched::Unfinished) && subject.is_excused(&configuration) {
+            of_model.excused += 1;
+            self.counts.excused += 1;
+            return;
+        }
+        let class = self.classes.entry((nth, subject.size(&configuration), subject.faults(&configuration)));
+        [&mut self.counts, of_model, class.or_default()].into_iter().for_each(|counts| counts.add(searched));
+        match searched {
+            Searched::Finished { .. } => self.finished.entry(nth).or_default().push(configuration),
+            Searched::Unfinished => self.unfinished.push((nth, configuration)),
+            Searched::Violated(_) | Searched::OutOfTime => {}
+        }
+    }
 }
 
 /// The bounds that a survey of one model would try, as `--bound` takes them.
@@ -140,7 +180,7 @@ pub fn bounds(model: &str, protocol: Protocol, plan: &Plan) -> Vec<String> {
 }
 
 /// Runs a survey of the request's models. `request.max_time` limits the whole survey. With a mutant, the survey ends at
-/// the first violation. The examination has a report and a counterexample for each violation.
+/// the first violation. The examination has a counterexample for each violation, and a report if a search found it.
 pub fn survey(
     request: &Request,
     protocol: Protocol,
@@ -165,57 +205,80 @@ pub fn survey(
         let is_caught = mutant.is_some() && locked(&findings).counts.violated > 0;
         if is_caught || limits.is_out_of_time() { None } else { locked(&queue).next() }
     };
-    let work = || {
+    on_threads(request.threads, &|| {
         while let Some(Pick { subject: nth, configuration, is_neighbour }) = next() {
             let subject = &subjects[nth];
-            let searched = subject.search(&configuration, rules, None, limits);
-            let diagnosis = match searched {
-                Searched::Violated(invariant) => Some(diagnostician.diagnose(subject, &configuration, invariant)),
-                _ => None,
-            };
-            let findings = &mut *locked(&findings);
-            findings.counts.add(searched);
-            findings.models.entry(subject.name).or_default().add(searched);
-            findings.neighbours += u64::from(is_neighbour && searched != Searched::OutOfTime);
-            findings.violations.extend(diagnosis.map(|diagnosis| (nth, diagnosis)));
-            if matches!(searched, Searched::Finished { .. }) {
-                findings.finished.entry(nth).or_default().push(configuration);
+            let mut searched = subject.search(&configuration, rules, None, limits);
+            match searched {
+                Searched::OutOfTime => continue,
+                Searched::Finished { .. } => {}
+                Searched::Violated(invariant) => {
+                    let diagnosis = diagnostician.diagnose(subject, &configuration, invariant);
+                    locked(&findings).violations.push((nth, diagnosis));
+                }
+                Searched::Unfinished => {
+                    let random = Random::new(plan.seed, &line(&subject.values(&configuration)));
+                    let batch =
+                        Batch { bound: &configuration, rules, paths: SIMULATED_PATHS, random, is_wanted: &|_| true };
+                    // As after a search, the configuration counts for the violation that clients notice most.
+                    let failures = subject.walk(&batch).failures.into_iter();
+                    if let Some((sort, path)) = failures.min_by_key(|((invariant, _), _)| severity_rank(*invariant)) {
+                        searched = Searched::Violated(sort.0);
+                        locked(&findings).failed_paths.add(nth, [(sort, path)].into());
+                    }
+                }
             }
+            let findings = &mut *locked(&findings);
+            findings.count(nth, subject, configuration, searched);
+            findings.neighbours += u64::from(is_neighbour);
             progress(&findings.counts);
         }
-    };
-    std::thread::scope(|scope| {
-        for _ in 1..request.threads.min(crate::engine::MOST_THREADS) {
-            // If a thread cannot be started, the others do its work.
-            let _ = std::thread::Builder::new().spawn_scoped(scope, work);
-        }
-        work();
     });
 
-    let findings = findings.into_inner().unwrap_or_else(PoisonError::into_inner);
-    let (mut reports, mut counterexamples, mut violations) = (Vec::new(), Vec::new(), Vec::new());
+    let mut findings = findings.into_inner().unwrap_or_else(PoisonError::into_inner);
+    let (mut reports, mut found) = (Vec::new(), Vec::<(Violation, Vec<Counterexample>)>::new());
     for (nth, diagnosis, configurations) in merged(findings.violations) {
         let (subject, Diagnosis { invariant, configuration, rules, cause }) = (&subjects[nth], diagnosis);
         // The shrunk bound is known to show the violation, so this search needs no limit.
         let request = &Request { breaks: Some(invariant), max_time: std::time::Duration::MAX, ..request.clone() };
         let mut run = Run { rules, stops: true, ..Run::new(request, protocol, None) };
         reports.push(subject.report(&configuration, &mut run));
-        counterexamples.extend(run.counterexamples.into_iter().map(|mut example| {
-            example.mutant = mutant.map(bellwether_trace::Rule::id);
-            example
-        }));
         let bound = subject.values(&configuration);
-        violations.push(Violation { model: subject.name, invariant, bound, configurations, cause });
+        let violation = Violation { model: subject.name, invariant, bound, configurations, cause, simulated: false };
+        found.push((violation, run.counterexamples));
     }
+    for (violation, counterexample) in findings.failed_paths.explained(&subjects) {
+        let is_known = matches!(violation.cause, Some(Cause::Known(_)));
+        let is_same = |other: &Violation| (other.invariant, &other.cause) == (violation.invariant, &violation.cause);
+        match found.iter_mut().find(|(other, _)| is_known && is_same(other)) {
+            Some((searched, _)) => searched.configurations += violation.configurations,
+            None => found.push((violation, vec![counterexample])),
+        }
+    }
+    found.sort_by_key(|(violation, _)| violation.cause.clone());
+    let (violations, counterexamples): (Vec<_>, Vec<_>) = found.into_iter().unzip();
+    let mut counterexamples = counterexamples.concat();
+    counterexamples.iter_mut().for_each(|example| example.mutant = mutant.map(bellwether_trace::Rule::id));
     let unexplored = subjects.iter().enumerate().map(|(nth, subject)| {
         let finished = findings.finished.get(&nth).into_iter().flatten();
         let bounds: Vec<_> = finished.map(|configuration| subject.values(configuration)).collect();
         (subject.name, keys::unexplored(subject.name, &Vec::from_iter(&bounds)))
     });
     let of_model = |subject: &Subject| (subject.name, findings.models.get(subject.name).copied().unwrap_or_default());
+    let class = |(&(nth, size, faults), &counts): (&(usize, Option<u32>, u32), &Counts)| {
+        let key = subjects[nth].size_key().map(|(key, _)| subjects[nth].keys[key].key);
+        Class { model: subjects[nth].name, key, size, faults, counts }
+    };
+    findings.unfinished.sort();
+    let unfinished = |(nth, bound): &(usize, Configuration)| Unfinished {
+        model: subjects[*nth].name,
+        bound: subjects[*nth].values(bound),
+    };
     let survey = Survey {
         counts: findings.counts,
         models: subjects.iter().map(of_model).into_map(),
+        classes: findings.classes.iter().map(class).collect(),
+        simulated: findings.unfinished.iter().map(unfinished).collect(),
         seed: plan.seed,
         max_states: plan.max_states,
         neighbours: findings.neighbours,
@@ -233,11 +296,6 @@ impl Survey {
     pub fn is_complete(&self) -> bool {
         self.neighbours_left == 0 && self.counts.finished + self.counts.violated > 0
     }
-}
-
-/// A panic in one thread ends the survey with that panic, so a poisoned lock needs no handling of its own.
-fn locked<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
-    mutex.lock().unwrap_or_else(PoisonError::into_inner)
 }
 
 /// Merges the violations of one invariant that have the same known cause, or else the same shrunk bound. Each comes

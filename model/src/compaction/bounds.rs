@@ -11,7 +11,7 @@ declare_bound! {
     /// The minimal bound: one replica gets one value.
     pub const NOTHING;
 
-    "brokers" brokers: u32 = 1, "replicas at the start: 1 to 3", settings(&["replication.factor"]);
+    "brokers" brokers: u32 = 1, "replicas at the start: 1 to 3", settings(&["replication.factor"]), size(3);
     "spares" spares: u32 = 0, "further brokers, to which the partition can be reassigned";
     "keys" keys: u32 = 1, "different keys: 1 or 2", omits_one();
     "values" values: u32 = 1, "records with a value, outside transactions";

@@ -17,14 +17,17 @@ use crate::rules::Rules;
 /// The model's name.
 pub const NAME: &str = "compaction";
 
-/// A compacted partition within a bound.
+/// The replicas of a compacted partition, and their log cleaners.
 #[derive(Clone, Debug)]
+#[non_exhaustive]
 pub struct Compaction {
+    #[doc(hidden)]
     pub config: Config,
 }
 
 impl Compaction {
     /// The full protocol within a bound.
+    #[doc(hidden)]
     pub fn new(bound: Bound) -> Self {
         Compaction { config: Config { bound, rules: Rules::ALL } }
     }

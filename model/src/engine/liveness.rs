@@ -53,6 +53,12 @@ pub(crate) trait Live: Explore<Action: Copy> {
         self.settled(state)
     }
 
+    /// The next step of one fair schedule towards [`Live::has_recovered`]. A model overrides this if its `heal` takes
+    /// steps that fairness does not require.
+    fn fair_step(&self, state: &Self::State) -> Option<Self::Action> {
+        self.heal(state)
+    }
+
     /// Whether the state can be packed, and no size limit blocks its steps. If not, its future is unknown.
     fn has_room(&self, state: &Self::State) -> bool {
         self.within_boundary(state)

@@ -11,8 +11,8 @@ declare_bound! {
     /// The limits of an exploration. Recovery steps are never limited: heartbeats, rejoining, commits, the end of a
     /// failover.
     ///
-    /// The limits of the keys are those of `check`. [`Groups`](super::Groups) allows three members, two partitions and
-    /// two records.
+    /// The limits of the keys are those of `check`. [`Bound::check`] allows three members, two partitions and two
+    /// records, which fit a [`State`](super::State).
     pub struct Bound;
     /// The minimal bound: two KIP-848 clients that never join.
     pub const NOTHING;
@@ -20,7 +20,7 @@ declare_bound! {
     "consumer" consumer: bool = true, "the protocol of KIP-848, instead of the classic one",
         settings(&["group.protocol"]), on_off(&["consumer"], &["classic"]);
     /// Each client has its own member id.
-    "members" members: u32 = 2, "clients: at most 4";
+    "members" members: u32 = 2, "clients: at most 4", size(2);
     /// With 2, the first two clients share the id, as if one process had been started twice.
     "instances" instances: u32 = 0, "clients that share one instance id (KIP-345): 0 or 2";
     /// Each partition is in its own topic.

@@ -19,7 +19,8 @@ use crate::extended::forward_model;
 /// The model's name.
 pub const NAME: &str = "groups";
 
-/// A group within a bound.
+/// [`SmallGroups`] without the keys of [`Extended`], as it was released.
+#[doc(hidden)]
 #[derive(Clone, Debug)]
 pub struct Groups {
     /// The limits of the exploration.
@@ -44,11 +45,13 @@ impl Groups {
 
 forward_model!(Groups => SmallGroups);
 
-/// A group within an extended bound, whose states have room for `M` members and `P` partitions.
-#[doc(hidden)]
+/// [A consumer group](crate::groups), whose states have room for `M` members and `P` partitions.
 #[derive(Clone, Debug)]
-pub struct GroupsOf<const M: usize, const P: usize> {
+#[non_exhaustive]
+pub struct GroupsOf<const M: usize = MOST, const P: usize = MOST> {
+    #[doc(hidden)]
     pub bound: Extended,
+    #[doc(hidden)]
     pub config: Config,
 }
 
@@ -64,6 +67,7 @@ impl<const M: usize, const P: usize> GroupsOf<M, P> {
     /// Stateright needs a plain function for each property.
     const CONDITIONS: Conditions<Self> = crate::engine::conditions!(condition<Self>);
 
+    #[doc(hidden)]
     pub fn new(bound: impl Into<Extended>) -> Self {
         let bound = bound.into();
         GroupsOf { bound, config: bound.config() }

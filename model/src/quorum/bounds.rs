@@ -14,11 +14,11 @@ declare_bound! {
     /// The minimal bound: three voters, none of which stands for election.
     pub const NOTHING;
 
-    "voters" voters: u32 = 3, "voters at the start";
+    "voters" voters: u32 = 3, "voters at the start", size(3);
     "observers" observers: u32 = 0, "further controllers, which can become voters";
     "static" static_voters: bool = false, "the voters have no directory ids, as with controller.quorum.voters";
     /// Without pre-votes a voter may become a candidate at any time, which takes fewer states.
-    "pre-vote" pre_vote: bool = false, "elections begin with pre-votes (KIP-996)";
+    "pre-vote" pre_vote: bool = false, "elections begin with pre-votes (KIP-996); recovery always uses pre-votes";
     "fetches" fetches: bool = false, "replicas fetch; otherwise there are only elections";
     "elections" elections: u32 = 0, "times that a node becomes a candidate, including the first";
     /// The record with which each leader starts its epoch does not count.

@@ -18,6 +18,8 @@ pub(crate) const GOAL: &str =
 
 pub(crate) const ASSUMES: &[&str] = &[
     "a majority of the voters can talk to each other; stopped nodes stay down, and cut links stay cut",
+    "once faults stop, elections use pre-votes even with pre-vote=false: otherwise a voter that cannot hear the leader \
+     could depose it forever (KIP-996)",
     "each node sends its requests, except perhaps EndQuorumEpoch, and its timer expires; a new leader becomes active",
     "elections could tie forever, so in the end timers expire one at a time, and only when no message has an effect",
     "in the end a node gives up a round of pre-votes only if a fetch would then have an effect",

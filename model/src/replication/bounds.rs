@@ -20,7 +20,7 @@ declare_bound! {
     pub const NOTHING;
 
     "brokers" brokers: u32 = 3, "replicas of the partition, all in sync at first",
-        settings(&["replication.factor", "default.replication.factor"]);
+        settings(&["replication.factor", "default.replication.factor"]), size(3);
     "records" records: u32 = 0, "records that producers send";
     /// A batch is appended, sent, kept and read as a whole.
     "batch" batch: u32 = 1, "most records in a batch", omits_one();

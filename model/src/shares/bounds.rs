@@ -12,7 +12,7 @@ declare_bound! {
     /// The minimal bound: one member accepts one record.
     pub const NOTHING;
 
-    "members" members: u32 = 1, "members: 1 or 2";
+    "members" members: u32 = 1, "members: 1 or 2", size(2);
     "records" records: u32 = 1, "records in the partition: 1 to 4";
     "batch" batch: u32 = 1, "records in a batch of the log", omits_one();
     "limit" limit: u32 = 2, "most deliveries of a record", settings(&["share.delivery.count.limit"]);

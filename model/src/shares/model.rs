@@ -18,14 +18,17 @@ use crate::rules::Rules;
 /// The model's name.
 pub const NAME: &str = "shares";
 
-/// A share group within a bound.
+/// A share group (KIP-932) in one partition.
 #[derive(Clone, Debug)]
+#[non_exhaustive]
 pub struct Shares {
+    #[doc(hidden)]
     pub config: Config,
 }
 
 impl Shares {
     /// The full protocol within a bound.
+    #[doc(hidden)]
     pub fn new(bound: Bound) -> Self {
         Shares { config: Config { bound, rules: Rules::ALL } }
     }

@@ -18,7 +18,8 @@ use crate::extended::forward_model;
 /// The model's name.
 pub const NAME: &str = "transactions";
 
-/// Transactions within a bound.
+/// [`ExtendedTransactions`] without the keys of [`Extended`], as it was released.
+#[doc(hidden)]
 #[derive(Clone, Debug)]
 pub struct Transactions {
     /// The limits of the exploration.
@@ -43,20 +44,24 @@ impl Transactions {
 
 forward_model!(Transactions => ExtendedTransactions);
 
-/// [`Transactions`] within an extended bound.
-#[doc(hidden)]
+/// [The transactions of one transactional id](crate::transactions).
 #[derive(Clone, Debug)]
+#[non_exhaustive]
 pub struct ExtendedTransactions {
+    #[doc(hidden)]
     pub bound: Extended,
+    #[doc(hidden)]
     pub config: Config,
 }
 
 impl ExtendedTransactions {
+    #[doc(hidden)]
     pub fn new(bound: impl Into<Extended>) -> Self {
         let bound = bound.into();
         ExtendedTransactions { bound, config: bound.config() }
     }
 
+    #[doc(hidden)]
     pub fn mutant(bound: impl Into<Extended>, rule: Rule) -> Self {
         let mut model = Self::new(bound);
         model.config.rules = model.config.rules.without(rule);

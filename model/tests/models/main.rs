@@ -13,9 +13,11 @@ mod recorded;
 mod reduction;
 mod replication;
 mod shares;
+mod simulation;
 mod subscriptions;
 mod successors;
 mod transactions;
+mod with_stateright;
 
 use std::time::Duration;
 

@@ -176,6 +176,7 @@ pub(super) fn deep() -> Vec<Step> {
         step("systems", "cargo xtask systems --out target/systems.md"),
         step("scope", "cargo run --release -- check --scope deep"),
         step("survey", "cargo run --release -- check --survey --seed 1 --mixes 3000"),
+        step("random-paths", "cargo run --release -- check --simulate --seed 1 --paths 1000000"),
         step("guarantees", "cargo run --release -- guarantees --check specs/guarantees.md"),
         step("oracle", "cargo run --release -p bellwether-model-tests --example million"),
         step("tla", "python3 specs/tla/compare.py --tables"),

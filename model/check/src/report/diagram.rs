@@ -111,7 +111,7 @@ mod tests {
 
     #[test]
     fn a_message_is_an_arrow_to_its_receiver_and_names_stay_text() {
-        let nodes = ["b", "idle", "<a>"].map(|name| Node { name: name.into(), facts: Vec::new() });
+        let nodes = ["b", "idle", "<a>"].map(|name| Node::new(name, []));
         let svg =
             diagram(&nodes, &[step("<script>", &["<a>", "b"]), step("alone", &["b"]), step("a remark", &[])], &[]).0;
         assert!(svg.contains(r#"<line x1="129" x2="52""#) && svg.contains(r#"points="43,"#), "{svg}");

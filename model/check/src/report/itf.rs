@@ -59,10 +59,10 @@ fn value(fact: &Fact) -> Value {
         // As in Kafka, -1 stands for none.
         Fact::Number(number) => integer(number.unwrap_or(-1)),
         Fact::Numbers(set) => json!({"#set": set.iter().map(integer).collect::<Vec<_>>()}),
-        Fact::Text(text) => json!(text),
         Fact::Texts(texts) => json!(texts),
         Fact::Log(log) => {
             log.iter().map(|record| json!({"id": integer(record.id), "epoch": integer(record.epoch)})).collect()
         }
+        text => json!(text.to_string()),
     }
 }

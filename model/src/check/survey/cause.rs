@@ -3,48 +3,13 @@
 use std::collections::BTreeMap;
 use std::sync::Mutex;
 
-use bellwether_trace::{Invariant, Rule};
-use serde::{Serialize, Serializer};
+use bellwether_trace::Invariant;
 
-use super::locked;
-use super::subject::{Configuration, Limits, Searched, Subject};
-use crate::check::has_rule;
-use crate::kafka::{LACKING, Protocol};
-use crate::replication;
+use crate::check::subject::{Configuration, Limits, Searched, Subject};
+use crate::check::threads::locked;
+use crate::check::violation::{Cause, Repair};
+use crate::kafka::Protocol;
 use crate::rules::Rules;
-
-/// Why Kafka's model violates an invariant.
-#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Debug)]
-#[non_exhaustive]
-pub enum Cause {
-    /// The violation remains with every known repair.
-    New,
-    /// The time of the survey ended, or the violation was not found again within the limit.
-    Unknown,
-    /// With these repairs the search of the shrunk bound found no violation, but did not finish. Without any one of
-    /// them it found one.
-    Unconfirmed(Vec<&'static str>),
-    /// With these repairs the invariant holds in the shrunk bound, and none of them can be left out. Each is the id of
-    /// a rule that Kafka lacks, or of a deviation from Kafka, such as `model.fetch-is-one-step`.
-    Known(Vec<&'static str>),
-}
-
-impl Serialize for Cause {
-    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        #[derive(Serialize)]
-        struct Fields<'a> {
-            cause: &'static str,
-            lacks: &'a [&'static str],
-        }
-        let (cause, lacks) = match self {
-            Cause::New => ("new", &[][..]),
-            Cause::Unknown => ("unknown", &[][..]),
-            Cause::Unconfirmed(repairs) => ("unconfirmed", &repairs[..]),
-            Cause::Known(repairs) => ("known", &repairs[..]),
-        };
-        Fields { cause, lacks }.serialize(serializer)
-    }
-}
 
 /// A violation in its shrunk bound.
 pub(super) struct Diagnosis {
@@ -53,44 +18,6 @@ pub(super) struct Diagnosis {
     /// The rules with which it occurs. A new violation of Kafka is shown with all known repairs.
     pub(super) rules: Rules,
     pub(super) cause: Option<Cause>,
-}
-
-/// Something that Bellwether's protocol has, and Kafka lacks.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-enum Repair {
-    Rule(Rule),
-    WholeFetch,
-    ReassignmentLists,
-    WholeApply,
-    EpochInFetch,
-}
-
-impl Repair {
-    fn all(model: &str) -> Vec<Repair> {
-        let rules = LACKING.into_iter().filter(|rule| has_rule(model, *rule)).map(Repair::Rule);
-        let steps = [Repair::WholeFetch, Repair::ReassignmentLists, Repair::WholeApply, Repair::EpochInFetch];
-        rules.chain(steps.into_iter().filter(|_| model == replication::NAME)).collect()
-    }
-
-    fn id(self) -> &'static str {
-        match self {
-            Repair::Rule(rule) => rule.id(),
-            Repair::WholeFetch => "model.fetch-is-one-step",
-            Repair::ReassignmentLists => "broker.reassignment-lists",
-            Repair::WholeApply => "model.apply-is-one-step",
-            Repair::EpochInFetch => "model.fetch-has-broker-epoch",
-        }
-    }
-
-    fn add_to(rules: Rules, repair: &Repair) -> Rules {
-        match repair {
-            Repair::Rule(rule) => rules.with(*rule),
-            Repair::WholeFetch => rules.with_whole_fetches(),
-            Repair::ReassignmentLists => rules.with_new_reassignment_lists(),
-            Repair::WholeApply => rules.with_whole_applies(),
-            Repair::EpochInFetch => rules.with_epochs_in_fetches(),
-        }
-    }
 }
 
 /// A search for one invariant, which also identifies the model.
@@ -145,7 +72,7 @@ impl Diagnostician {
         invariant: Invariant,
         repairs: &[Repair],
     ) -> Configuration {
-        let is_violated = |smaller: &Configuration| {
+        let mut is_violated = |smaller: &Configuration| {
             let question = (invariant, smaller.clone(), repairs.to_vec());
             let known = locked(&self.shrinking).get(&question).copied();
             let searched =
@@ -153,19 +80,7 @@ impl Diagnostician {
             locked(&self.shrinking).insert(question, searched);
             matches!(searched, Searched::Violated(_))
         };
-        // A switch that is on in the minimal bound chooses between two protocols, and neither is the smaller one.
-        let keys = (0..subject.keys.len()).rev().filter(|key| !subject.is_switch(*key) || subject.least.0[*key] == 0);
-        let mut bound = from.clone();
-        loop {
-            let size = bound.size();
-            for key in keys.clone() {
-                let mut smaller = (0..bound.0[key]).map(|value| bound.with(key, value));
-                bound = smaller.find(|smaller| subject.fits(smaller) && is_violated(smaller)).unwrap_or(bound);
-            }
-            if bound.size() == size {
-                return bound;
-            }
-        }
+        subject.shrunk(from, &mut is_violated)
     }
 
     /// Finds a set of repairs with which the invariant holds, and from which none can be left out.
@@ -203,7 +118,10 @@ impl Diagnostician {
 
 #[cfg(test)]
 mod tests {
+    use bellwether_trace::Rule;
+
     use super::*;
+    use crate::replication;
 
     const LIMITS: Limits = Limits { states: 100_000, memory: u64::MAX, end: None };
 

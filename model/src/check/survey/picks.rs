@@ -3,9 +3,9 @@
 use std::collections::BTreeSet;
 
 use super::Plan;
-use super::subject::{Configuration, Subject};
 use crate::bound::Scope;
-use crate::label::Label;
+use crate::check::subject::{Configuration, Subject};
+use crate::random::Random;
 
 /// A model has no further mixes once this many draws in a row have given none that is new.
 const MOST_FAILED_DRAWS: usize = 10_000;
@@ -37,7 +37,7 @@ pub(super) fn picks<'a>(subjects: &'a [Subject], scope: Scope, plan: &Plan) -> (
         let mut random = Random::new(plan.seed, subject.name);
         let mixes = std::iter::from_fn(move || {
             let mut draws = std::iter::repeat_with(|| mix(subject, &mut random)).take(MOST_FAILED_DRAWS);
-            draws.find(|mix| subject.fits(mix) && seen.insert(mix.clone()))
+            draws.find(|mix| subject.fits(mix) && !subject.is_excused(mix) && seen.insert(mix.clone()))
         });
         let mixes = mixes.take(plan.mixes.unwrap_or(usize::MAX)).skip(skipped).step_by(step);
         second.push(Box::new(mixes.map(move |configuration| Pick {
@@ -67,35 +67,25 @@ fn neighbours(subject: &Subject, bound: &Configuration) -> Vec<Configuration> {
     let mut all = Vec::new();
     for (key, &value) in bound.0.iter().enumerate() {
         let highest = if subject.is_switch(key) { 1 } else { value + 2 };
-        let changed = |value| Some(with_needs(subject, bound.with(key, value))).filter(|new| subject.fits(new));
+        let changed = |value| Some(subject.with_needs(bound.with(key, value))).filter(|new| subject.fits(new));
         all.extend((value + 1..=highest).find_map(changed));
         all.extend((value.saturating_sub(2)..value).rev().find_map(changed));
     }
     all
 }
 
-/// Also sets the keys without which the bound's faults cannot happen.
-fn with_needs(subject: &Subject, mut bound: Configuration) -> Configuration {
-    for (key, known) in subject.keys.iter().enumerate() {
-        let needed = subject.keys.iter().position(|other| Some(other.key) == known.needs);
-        if let Some(needed) = needed.filter(|_| bound.0[key] > 0) {
-            bound.0[needed] = bound.0[needed].max(1);
-        }
-    }
-    bound
-}
-
-/// Draws a few faults and a few other keys, on a small cluster.
+/// Draws a few faults and a few other keys, mostly on a cluster of the usual size.
 ///
-/// The counts that a model's default bound sets, such as its brokers and records, give the size of the cluster and of
-/// its work. Each multiplies the states, so it begins at no more than 2, the least with which nodes can disagree. It
-/// grows only if it is drawn, or if the model does not accept the other keys without it.
+/// The other counts that a model's default bound sets, such as its partitions and records, give the amount of work.
+/// Each multiplies the states, so it begins at no more than 2, the least with which nodes can disagree. It grows only
+/// if it is drawn, or if the model does not accept the other keys without it.
 fn mix(subject: &Subject, random: &mut Random) -> Configuration {
     let all = 0..subject.keys.len();
     let sizes: Vec<usize> = all.clone().filter(|key| !subject.is_switch(*key) && subject.base.0[*key] > 1).collect();
     let mut mix = subject.base.clone();
     for &key in &sizes {
-        mix.0[key] = if random.below(4) == 0 { 1 } else { 2 };
+        let usual = subject.keys[key].usual_size.unwrap_or(2);
+        mix.0[key] = usual - u32::from(random.once_in(4));
     }
     let (faults, others): (Vec<_>, Vec<_>) = all.partition(|key| subject.keys[*key].fault.is_some());
     let (fault_count, other_count) = (1 + random.below(4), 1 + random.below(4));
@@ -104,27 +94,9 @@ fn mix(subject: &Subject, random: &mut Random) -> Configuration {
         let more = steps[random.below(steps.len())];
         mix.0[key] = if subject.is_switch(key) { 1 - mix.0[key] } else { mix.0[key] + more };
     }
-    let mix = with_needs(subject, mix);
+    let mix = subject.with_needs(mix);
     let grown = sizes.iter().map(|key| mix.with(*key, mix.0[*key] + 1));
     std::iter::once(mix.clone()).chain(grown).find(|bound| subject.fits(bound)).unwrap_or(mix)
-}
-
-/// Random numbers that are the same on every machine.
-struct Random(Label);
-
-impl Random {
-    fn new(seed: u64, model: &str) -> Random {
-        Random(model.bytes().fold(Label::EMPTY.with(seed, 0), |label, byte| label.with(byte.into(), 0)))
-    }
-
-    fn below(&mut self, end: usize) -> usize {
-        self.0.0 = self.0.0.wrapping_add(1);
-        (Label::EMPTY.with(self.0.0, 0).0 % end as u64) as usize
-    }
-
-    fn some_of(&mut self, mut keys: Vec<usize>, count: usize) -> Vec<usize> {
-        (0..count.min(keys.len())).map(|_| keys.swap_remove(self.below(keys.len()))).collect()
-    }
 }
 
 #[cfg(test)]
@@ -147,17 +119,25 @@ mod tests {
     const MIXES: Plan = Plan { seed: 1, mixes: Some(1_000), neighbours: false, max_states: 0, shard: (1, 1) };
 
     #[test]
-    fn neighbours_and_mixes_each_change_every_key_of_every_model() {
+    fn neighbours_change_every_key_and_mixes_all_but_the_mistakes_of_an_application() {
         for subject in subjects(MODELS).chunks(1) {
             for plan in [MIXES, Plan { mixes: Some(0), neighbours: true, ..MIXES }] {
                 let all: Vec<_> = picks(subject, Scope::Quick, &plan).1.map(|pick| pick.configuration).collect();
                 assert!(plan.neighbours || all.len() == 1_000, "{} has {} mixes", subject[0].name, all.len());
                 assert_eq!(BTreeSet::from_iter(&all).len(), all.len(), "none is picked twice");
                 for (key, known) in subject[0].keys.iter().enumerate() {
-                    assert!(all.iter().any(|bound| bound.0[key] != all[0].0[key]), "{}", known.key);
+                    let is_mistake = subject[0].is_excused(&subject[0].base.with(key, 1));
+                    let is_changed = all.iter().any(|bound| bound.0[key] != all[0].0[key]);
+                    assert_eq!(is_changed, plan.neighbours || !is_mistake, "{}", known.key);
                 }
             }
         }
+    }
+
+    #[test]
+    fn most_mixes_of_replication_have_three_brokers() {
+        let with_three = picked(&["replication"], MIXES).iter().filter(|mix| mix.contains("brokers=3")).count();
+        assert!(with_three > 600, "{with_three} of 1,000");
     }
 
     #[test]

@@ -1,4 +1,4 @@
-//! A model without its types, so that the survey is compiled once for all models.
+//! A model without its types, so that the survey and the simulation are compiled once for all models.
 
 use std::collections::BTreeMap;
 use std::time::{Duration, Instant};
@@ -6,9 +6,12 @@ use std::time::{Duration, Instant};
 use bellwether_trace::{IntoMap as _, Invariant, Kind};
 
 use crate::bound::{Declaration, Scope, Value};
-use crate::check::harms::watched_for;
-use crate::check::{GUARANTEES, ModelReport, Run, check_bound};
+use crate::check::harms::{severity_rank, watched_for};
+use crate::check::simulate::batch::{self, Batch, FailedPath, Walked};
+use crate::check::violation::Violation;
+use crate::check::{ModelReport, Run, check_bound};
 use crate::checked::{Checked, for_model};
+use crate::counterexample::Counterexample;
 use crate::engine::{Cut, Options, explore};
 use crate::kafka::Protocol;
 use crate::rules::Rules;
@@ -66,6 +69,9 @@ pub(super) enum Searched {
     OutOfTime,
 }
 
+/// Keys and their values.
+type Pairs = [(String, String)];
+
 pub(super) struct Subject {
     pub(super) name: &'static str,
     pub(super) keys: &'static [Declaration],
@@ -78,6 +84,10 @@ pub(super) struct Subject {
     fits: fn(&Subject, &Configuration) -> bool,
     search: fn(&Subject, &Configuration, Rules, Option<Invariant>, Limits) -> Searched,
     report: fn(&Subject, &Configuration, &mut Run<'_>) -> ModelReport,
+    custom: fn(&Pairs) -> Result<Option<Configuration>, String>,
+    is_excused: fn(&Subject, &Configuration) -> bool,
+    walk: fn(&Subject, &Batch<'_>) -> Walked,
+    explain: fn(&Subject, Invariant, &FailedPath) -> (Violation, Counterexample),
 }
 
 impl Subject {
@@ -94,6 +104,10 @@ impl Subject {
                 fits: |subject, configuration| M::fits(&subject.bound::<M>(configuration)).is_ok(),
                 search: search::<M>,
                 report: |subject, configuration, run| check_bound::<M>(subject.bound::<M>(configuration), run),
+                custom: |pairs| Ok(M::custom(pairs)?.as_ref().map(numbers::<M>)),
+                is_excused: is_excused::<M>,
+                walk: batch::walk::<M>,
+                explain: batch::explain::<M>,
             }
         }
         for_model!(name, protocol, of())
@@ -110,6 +124,70 @@ impl Subject {
     /// Whether the model accepts the bound.
     pub(super) fn fits(&self, configuration: &Configuration) -> bool {
         (self.fits)(self, configuration)
+    }
+
+    /// The default bound with these keys changed. None if there are none.
+    pub(super) fn custom(&self, pairs: &Pairs) -> Result<Option<Configuration>, String> {
+        (self.custom)(pairs)
+    }
+
+    /// Whether the bound's settings guarantee no safety invariant at all, so that a pass would show nothing.
+    pub(super) fn is_excused(&self, configuration: &Configuration) -> bool {
+        (self.is_excused)(self, configuration)
+    }
+
+    /// The key that gives the size of the cluster or group, and its usual value.
+    pub(super) fn size_key(&self) -> Option<(usize, u32)> {
+        self.keys.iter().enumerate().find_map(|(key, known)| Some((key, known.usual_size?)))
+    }
+
+    pub(super) fn size(&self, configuration: &Configuration) -> Option<u32> {
+        self.size_key().map(|(key, _)| configuration.0[key])
+    }
+
+    /// The sum of the bound's faults. A switch counts as one.
+    pub(super) fn faults(&self, configuration: &Configuration) -> u32 {
+        self.keys.iter().zip(&configuration.0).filter(|(known, _)| known.fault.is_some()).map(|(_, count)| count).sum()
+    }
+
+    /// Also sets the keys without which the bound's faults cannot happen.
+    pub(super) fn with_needs(&self, mut bound: Configuration) -> Configuration {
+        for (key, known) in self.keys.iter().enumerate() {
+            if let Some(needs) = known.needs.filter(|_| bound.0[key] > 0)
+                && let Some(needed) = self.keys.iter().position(|other| other.key == needs)
+            {
+                bound.0[needed] = bound.0[needed].max(1);
+            }
+        }
+        bound
+    }
+
+    /// Lowers one key after another, for as long as the bound `fails`.
+    pub(super) fn shrunk(&self, from: &Configuration, fails: &mut dyn FnMut(&Configuration) -> bool) -> Configuration {
+        // A switch that is on in the minimal bound chooses between two protocols, and neither is the smaller one.
+        let keys = (0..self.keys.len()).rev().filter(|key| !self.is_switch(*key) || self.least.0[*key] == 0);
+        let mut bound = from.clone();
+        loop {
+            let size = bound.size();
+            for key in keys.clone() {
+                // A count that the minimal bound sets, such as min.insync.replicas, makes no sense as 0.
+                let mut smaller = (self.least.0[key].min(1)..bound.0[key]).map(|value| bound.with(key, value));
+                bound = smaller.find(|smaller| self.fits(smaller) && fails(smaller)).unwrap_or(bound);
+            }
+            if bound.size() == size {
+                return bound;
+            }
+        }
+    }
+
+    /// Follows random paths, on the calling thread.
+    pub(super) fn walk(&self, batch: &Batch<'_>) -> Walked {
+        (self.walk)(self, batch)
+    }
+
+    /// Shrinks a path that violates the invariant.
+    pub(super) fn explain(&self, invariant: Invariant, path: &FailedPath) -> (Violation, Counterexample) {
+        (self.explain)(self, invariant, path)
     }
 
     /// Searches for a violation of `wanted`, or of any invariant, on the calling thread.
@@ -133,7 +211,7 @@ impl Subject {
         self.keys.iter().enumerate().map(|(key, known)| (known.key, value(key, configuration.0[key]))).into_map()
     }
 
-    fn bound<M: Checked>(&self, configuration: &Configuration) -> M::Bound {
+    pub(super) fn bound<M: Checked>(&self, configuration: &Configuration) -> M::Bound {
         let mut bound = M::least();
         for (key, value) in self.values(configuration) {
             M::set(&mut bound, key, &value.to_string()).expect("the survey uses the model's keys, and small values");
@@ -149,6 +227,14 @@ fn numbers<M: Checked>(bound: &M::Bound) -> Configuration {
         Value::Switch(on) => on.into(),
     };
     Configuration(M::DECLARED.iter().map(number).collect())
+}
+
+fn is_excused<M: Checked>(subject: &Subject, configuration: &Configuration) -> bool {
+    let bound = subject.bound::<M>(configuration);
+    let model = M::with(bound, Rules::ALL);
+    let start = model.init_states().swap_remove(0);
+    let mut safety = M::properties_of(&bound).into_iter().filter(|invariant| invariant.kind() == Kind::Always);
+    safety.all(|invariant| model.gives_up(invariant, &start))
 }
 
 fn search<M: Checked>(
@@ -179,8 +265,7 @@ fn search<M: Checked>(
     let found = invariants.into_iter().zip(&outcome.discoveries).filter(|(_, trail)| trail.is_some());
     let is_stuck = options.convergence && (outcome.unhealed.is_some() || outcome.deadlock.is_some());
     let violated = found.map(|(invariant, _)| invariant).chain(is_stuck.then_some(M::CONVERGENCE));
-    let rank = |invariant: &Invariant| GUARANTEES.iter().take_while(|(known, _)| known != invariant).count();
-    match (violated.min_by_key(rank), outcome.cut) {
+    match (violated.min_by_key(|invariant| severity_rank(*invariant)), outcome.cut) {
         (Some(invariant), _) => Searched::Violated(invariant),
         (None, None) => Searched::Finished { states: outcome.distinct },
         (None, Some(Cut::Time)) => Searched::OutOfTime,

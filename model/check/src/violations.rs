@@ -1,0 +1,43 @@
+//! The list of the violations that a survey or a simulation has found.
+
+use bellwether_model::bound;
+use bellwether_model::check::Mutants;
+use bellwether_model::check::survey::{Cause, Violation};
+use bellwether_model::kafka::Protocol;
+
+use crate::report::{counted, listed};
+use crate::summary::List;
+
+/// None if there is no violation.
+pub(super) fn list(violations: &[Violation], protocol: Protocol, mutants: Mutants) -> Option<List> {
+    let lines = Vec::from_iter(violations.iter().flat_map(|violation| describe(violation, protocol, mutants)));
+    (!lines.is_empty())
+        .then(|| List { title: Some("Violations, each with a command that searches its bound:".into()), lines })
+}
+
+/// A violation with its cause, and then its command.
+fn describe(violation: &Violation, protocol: Protocol, mutants: Mutants) -> [String; 2] {
+    let Violation { model, invariant, bound, configurations, cause, simulated, .. } = violation;
+    let cause = match cause {
+        None => String::new(),
+        Some(Cause::Known(lacks)) => {
+            format!(", because Kafka lacks {}", listed(&Vec::from_iter(lacks.iter().map(ToString::to_string))))
+        }
+        Some(Cause::Unconfirmed(lacks)) => format!(
+            ", NOT CONFIRMED: with {} the search found no violation, but did not finish",
+            listed(&Vec::from_iter(lacks.iter().map(ToString::to_string)))
+        ),
+        Some(Cause::New) => ", NEW: it remains with every rule that Kafka lacks".to_owned(),
+        Some(_) => ", NOT TRACED: a search with the rules that Kafka lacks did not finish".to_owned(),
+    };
+    let options = match (mutants, protocol) {
+        (Mutants::One(rule), _) => format!(" --mutant {rule} --breaks {invariant}"),
+        (_, Protocol::Design) => String::new(),
+        _ => format!(" --as kafka-4.4 --breaks {invariant}"),
+    };
+    let simulate = if *simulated { " --simulate" } else { "" };
+    [
+        format!("{invariant} in {}{cause}", counted(*configurations, "configuration")),
+        format!("    bellwether check {model}{simulate}{options} --bound {}", bound::line(bound)),
+    ]
+}

@@ -1,0 +1,101 @@
+//! Searches a model with Stateright's own breadth-first checker, as a second opinion on our engine.
+//!
+//! That checker calls only the methods of Stateright's `Model`, and hashes whole states. So its verdicts rest neither on
+//! packed states, nor on symmetry, nor on a reduction. It checks neither convergence nor deadlocks.
+
+use std::collections::BTreeSet;
+use std::hash::Hash;
+use std::sync::atomic::{AtomicBool, Ordering};
+use std::thread::JoinHandle;
+use std::time::{Duration, Instant};
+
+use stateright::{Checker, Expectation, HasDiscoveries, Model, Path, Property};
+
+use super::{Ask, Asked, Cut, Explore, MOST_THREADS, Options, Outcome, Progress, Trail};
+use crate::counterexample::enabled;
+
+/// How often the limits are checked.
+const POLL: Duration = Duration::from_millis(2);
+const STOPPED: &str = "the search was stopped";
+
+/// A model's properties, and one more that becomes true to stop the search. Stateright's own limits do not say whether
+/// they were reached.
+struct Stoppable<M: Model> {
+    own: Vec<Property<M>>,
+    is_stopped: AtomicBool,
+}
+
+fn own<M: Model>(asked: &Asked<M, Stoppable<M>>, state: &M::State, nth: usize) -> bool {
+    (asked.question.own[nth].condition)(&asked.model, state)
+}
+
+impl<M: Model> Ask<M> for Stoppable<M> {
+    fn properties(&self) -> Vec<Property<Asked<M, Self>>> {
+        let own = self.own.iter().zip(crate::numbered_conditions!(Asked<M, Self>, own));
+        let own =
+            own.map(|(own, condition)| Property { expectation: own.expectation.clone(), name: own.name, condition });
+        let stop = |asked: &Asked<M, Self>, _: &M::State| asked.question.is_stopped.load(Ordering::Relaxed);
+        own.chain([Property::sometimes(STOPPED, stop)]).collect()
+    }
+}
+
+/// Like [`explore`](super::explore). Of the options, it uses `threads`, `max_states`, `max_time` and `stop_at`. The
+/// outcome has no statistics of levels, actions or memory.
+pub(crate) fn explore_with_stateright<M>(model: M, options: &Options, progress: Option<Progress<'_>>) -> Outcome
+where
+    M: Explore<State: Hash + Clone + PartialEq + Send + Sync, Action: Clone + PartialEq> + Send + Sync + 'static,
+{
+    let (start, properties) = (Instant::now(), model.properties());
+    let stops = (0..).zip(&properties).filter(|(nth, _)| options.stop_at & 1 << nth != 0);
+    let stops = BTreeSet::from_iter(stops.map(|(_, property)| property.name));
+    let question = Stoppable { own: model.properties(), is_stopped: AtomicBool::new(false) };
+    let mut checker = Asked { model, question }
+        .checker()
+        .threads(options.threads.min(MOST_THREADS))
+        .finish_when(HasDiscoveries::AnyOf(stops.iter().copied().chain([STOPPED]).collect()))
+        .spawn_bfs();
+
+    let (threads, mut limit) = (checker.handles(), None);
+    while !threads.iter().all(JoinHandle::is_finished) {
+        std::thread::sleep(POLL);
+        let states = checker.unique_state_count() as u64;
+        progress.inspect(|progress| progress(checker.max_depth() as u32, states, 0));
+        let is_late = start.elapsed() > options.max_time;
+        limit = limit.or((states > options.max_states).then_some(Cut::States)).or(is_late.then_some(Cut::Time));
+        checker.model().question.is_stopped.store(limit.is_some(), Ordering::Relaxed);
+    }
+    threads.into_iter().for_each(|thread| thread.join().unwrap_or_else(|panic| std::panic::resume_unwind(panic)));
+
+    let (model, mut found) = (&checker.model().model, checker.discoveries());
+    let has_stopped_at_a_violation = stops.iter().any(|name| found.contains_key(name));
+    Outcome {
+        cut: has_stopped_at_a_violation.then_some(Cut::Found).or(limit.filter(|_| found.contains_key(STOPPED))),
+        distinct: checker.unique_state_count() as u64,
+        generated: checker.state_count() as u64,
+        // Stateright counts the states of a path, and we count its steps.
+        depth: checker.max_depth().saturating_sub(1) as u32,
+        levels: Vec::new(),
+        elapsed: start.elapsed(),
+        peak_bytes: 0,
+        actions: Vec::new(),
+        discoveries: properties.iter().map(|known| Some(trail(model, known, found.remove(known.name)?))).collect(),
+        unhealed: None,
+        deadlock: None,
+    }
+}
+
+/// The steps up to the first state of the path that violates or witnesses the property. Stateright reports the last
+/// such state that it has visited.
+fn trail<M>(model: &M, property: &Property<M>, path: Path<M::State, M::Action>) -> Trail
+where
+    M: Explore<Action: PartialEq>,
+{
+    let is_found = |state| (property.condition)(model, state) != (property.expectation == Expectation::Always);
+    let (path, mut steps, mut choices) = (path.into_vec(), Vec::new(), Vec::new());
+    for ((before, action), (after, _)) in path.iter().zip(&path[1..]).take_while(|((state, _), _)| !is_found(state)) {
+        let action = action.as_ref().expect("only the last state has no action");
+        steps.push(model.describe(before, action, after));
+        choices.extend(enabled(model, before).iter().position(|listed| listed == action));
+    }
+    Trail { depth: steps.len() as u32, steps, choices }
+}

@@ -1,0 +1,146 @@
+//! Stateright's own checker gives the verdicts of our engine, and the models work as its library.
+
+use bellwether_model::bound::line;
+use bellwether_model::check::{Engine, Examination, MODELS, ModelReport, Mutants, Request, examine, examine_with};
+use bellwether_model::kafka::Protocol;
+use bellwether_model::models::{
+    Compaction, ExactlyOnce, Groups, KafkaModel, Quorum, Replication, Shares, Transactions,
+};
+use bellwether_trace::Rule;
+use stateright::{Checker as _, Model as _, Property};
+
+use crate::quick_check;
+
+fn by_stateright(request: &Request, protocol: Protocol, max_states: u64) -> Examination {
+    examine_with(request, protocol, Engine::Stateright { max_states }, None).unwrap()
+}
+
+/// The result of each property but convergence, and the invariants that the settings do not guarantee.
+fn verdicts(found: &Examination, search: &ModelReport) -> Vec<String> {
+    let properties = search.properties.iter().filter(|property| property.kind != "convergence");
+    let allowed = found.counterexamples.iter().filter(|example| example.bound == search.bound);
+    let results = properties.map(|property| format!("{} {:?}", property.id, property.result));
+    results.chain(allowed.map(|example| format!("{:?} {}", example.invariant, example.promised))).collect()
+}
+
+/// Compares the engines in each quick bound with at most this many states. Each model must have such a bound.
+fn compare_quick_bounds(max_states: u64) {
+    for model in MODELS {
+        let request = quick_check(model, Mutants::None);
+        let (ours, theirs) =
+            (examine(&request, Protocol::Design, None).unwrap(), by_stateright(&request, Protocol::Design, max_states));
+        let pairs = ours.report.models.iter().zip(&theirs.report.models);
+        let finished = Vec::from_iter(pairs.filter(|(_, search)| search.complete));
+        assert!(!finished.is_empty(), "{model}");
+        for (our, their) in finished {
+            assert_eq!(verdicts(&ours, our), verdicts(&theirs, their), "{model}: {}", line(&our.bound));
+        }
+    }
+}
+
+fn with_bound(model: &str, mutants: Mutants, bound: &[(&str, &str)]) -> Request {
+    let bound = bound.iter().map(|(key, value)| ((*key).to_owned(), (*value).to_owned())).collect();
+    Request { bound, threads: 1, ..quick_check(model, mutants) }
+}
+
+#[test]
+fn both_engines_give_the_same_verdicts_in_a_small_bound_of_each_model() {
+    for (model, fault) in
+        MODELS.iter().zip(["elections", "crashes", "aborts", "records", "releases", "tombstones", "aborts"])
+    {
+        let request = with_bound(model, Mutants::None, &[(fault, "1")]);
+        let ours = examine(&request, Protocol::Design, None).unwrap();
+        let theirs = by_stateright(&request, Protocol::Design, u64::MAX);
+        assert!(theirs.report.ok, "{model}");
+        assert_eq!(verdicts(&ours, &ours.report.models[0]), verdicts(&theirs, &theirs.report.models[0]), "{model}");
+    }
+}
+
+#[test]
+fn stateright_catches_a_mutant_and_the_steps_end_at_the_first_violation() {
+    let request = with_bound("replication", Mutants::One(Rule::AckHighWatermark), &[("brokers", "2")]);
+    let found = by_stateright(&request, Protocol::Design, u64::MAX);
+    let last = &found.counterexamples[0].steps.last().unwrap().text;
+    assert!(found.report.ok && last.contains("acknowledged up to offset 1"), "{last}");
+}
+
+#[test]
+fn stateright_finds_a_violation_of_kafka() {
+    let request = with_bound("replication", Mutants::None, &[("brokers", "2"), ("min-isr", "1"), ("shrinks", "1")]);
+    assert!(by_stateright(&request, Protocol::Kafka44, u64::MAX).report.violated());
+}
+
+#[test]
+fn a_bound_that_is_too_large_is_no_pass() {
+    let request = with_bound("replication", Mutants::None, &[("crashes", "3"), ("records", "3")]);
+    let report = by_stateright(&request, Protocol::Design, 1_000).report;
+    assert_eq!((report.ok, report.models[0].cut), (false, Some("states")));
+}
+
+#[test]
+fn a_rule_that_only_recovery_needs_is_undecided() {
+    let request = quick_check("replication", Mutants::One(Rule::TruncateCommonEpoch));
+    let report = by_stateright(&request, Protocol::Design, u64::MAX).report;
+    assert!(!report.complete() && !report.violated(), "{report:#?}");
+}
+
+#[test]
+fn every_model_is_built_from_a_bound_and_shows_its_nodes() {
+    fn check<M: KafkaModel>() {
+        let model = M::within("").unwrap();
+        assert!(model.nodes(&model.init_states()[0]).len() > 1);
+        assert!(M::within("nonsense=1").is_err_and(|why| why.starts_with("unknown bound 'nonsense'")));
+    }
+    check::<Replication>();
+    check::<Groups>();
+    check::<Transactions>();
+    check::<Quorum>();
+    check::<Shares>();
+    check::<Compaction>();
+    check::<ExactlyOnce>();
+}
+
+#[test]
+fn a_users_property_is_checked_beside_those_of_the_model() {
+    let nothing_is_committed =
+        Property::<Replication>::always("nothing is committed", |_, state| state.brokers[0].high_watermark == 0);
+    let model = Replication::within("replication.factor=2").unwrap().with_property(nothing_is_committed);
+    let checker = model.checker().spawn_bfs().join();
+    checker.assert_any_discovery("nothing is committed");
+    checker.assert_no_discovery("acks.all-is-durable");
+}
+
+mod deep {
+    use std::path::Path;
+    use std::process::Command;
+
+    #[test]
+    #[ignore = "slow: Stateright visits millions of states"]
+    fn both_engines_give_the_same_verdicts_in_the_quick_scope() {
+        super::compare_quick_bounds(2_000_000);
+    }
+
+    #[test]
+    #[ignore = "slow: compiles the models again"]
+    fn the_manuals_program_and_the_example_run_in_another_crate() {
+        let page = include_str!("../../../docs/library.md");
+        let block = |start| page.split_once(start).unwrap().1.split_once("```").unwrap().0;
+        let root = Path::new(env!("CARGO_MANIFEST_DIR")).parent().unwrap();
+        let other = Path::new(env!("CARGO_TARGET_TMPDIR")).join("another-crate");
+        let dependencies = block("```toml\n").replace("../bellwether", &root.to_string_lossy().replace('\\', "/"));
+        let manifest = format!("[workspace]\n[package]\nname = \"another\"\nedition = \"2024\"\n{dependencies}");
+        std::fs::create_dir_all(other.join("src/bin")).unwrap();
+        std::fs::write(other.join("Cargo.toml"), manifest).unwrap();
+        std::fs::write(other.join("src/bin/manual.rs"), block("```rust\n")).unwrap();
+        std::fs::copy(root.join("model/examples/own_property.rs"), other.join("src/bin/example.rs")).unwrap();
+        std::fs::copy(root.join("Cargo.lock"), other.join("Cargo.lock")).unwrap();
+
+        for (program, expected) in [("manual", "Elect"), ("example", "controller: elects broker 1")] {
+            let mut cargo = Command::new(env!("CARGO"));
+            let output = cargo.args(["run", "--offline", "--bin", program]).current_dir(&other).output().unwrap();
+            assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
+            let printed = String::from_utf8(output.stdout).unwrap();
+            assert!(printed.contains(expected), "{printed}");
+        }
+    }
+}
