@@ -299,11 +299,12 @@ fn a_simulation_says_that_it_is_not_exhaustive_and_what_it_has_not_reached() {
 }
 
 #[test]
-fn a_simulation_exits_with_1_for_a_violation_and_with_3_for_a_mutant_that_it_missed() {
+fn a_simulation_exits_with_1_for_a_violation_and_with_3_if_it_has_shown_nothing() {
     let code = |args: &str| check(&Vec::from_iter(["--simulate"].into_iter().chain(args.split(' ')))).status.code();
     assert_eq!(code("--as kafka-4.4 --paths 1000 --bound shrinks=1"), Some(1));
     assert_eq!(code("--mutant acks.all-high-watermark"), Some(0));
     assert_eq!(code("--mutant fetch.broker-epoch --paths 1"), Some(3));
+    assert_eq!(code("--breaks producer.no-duplicate --bound idempotent=false --paths 1"), Some(3));
     for wrong in ["--survey", "--liveness", "--scope quick", "--engine stateright", "--mixes 1", "--max-states 1"] {
         assert_eq!(code(wrong), Some(2), "{wrong}");
     }

@@ -6,6 +6,7 @@ use bellwether_model::check::simulate::{Coverage, Plan, SimulatedMutant, Simulat
 use bellwether_model::check::survey::{Cause, Violation};
 use bellwether_model::check::{Examination, MODELS, Mutants, Request};
 use bellwether_model::kafka::Protocol;
+use bellwether_trace::Kind;
 use indicatif::ProgressBar;
 
 use super::summary::{List, Summary, limits, nothing_found, with_time};
@@ -45,6 +46,11 @@ pub(super) fn summary<'a>(
         let lines = Vec::from_iter(models.iter().filter_map(|(name, model)| not_reached(name, model)));
         lists.extend((!lines.is_empty()).then(|| List { title: Some("Not reached:".to_owned()), lines }));
         notes = limits(found);
+        let has_only_recovery =
+            |model: &Coverage| model.paths > 0 && model.invariants.iter().all(|id| id.kind() == Kind::Convergence);
+        if request.breaks.is_none() && models.iter().any(|(_, model)| has_only_recovery(model)) {
+            notes.insert(0, "These settings guarantee no safety invariant, so only recovery was checked.".to_owned());
+        }
     }
     if verbose {
         lists.extend(models.iter().map(|(name, model)| reached(name, model)));
@@ -80,9 +86,12 @@ fn result(simulation: &Simulation, request: &Request) -> String {
             }
             Some(_) => format!("VIOLATED among {paths}, and a violation of {invariant} is NEW"),
         },
-        (None, _) => match simulation.models.iter().find(|(_, model)| model.paths == 0) {
-            Some((name, _)) => format!("INCOMPLETE: no path of the model {name} was followed"),
-            None => format!("On {paths}, {}; this is not an exhaustive search", nothing_found(request.breaks)),
+        (None, _) => match (simulation.models.iter().find(|(_, model)| model.invariants.is_empty()), request.breaks) {
+            (Some((_, model)), Some(id)) if model.paths > 0 => {
+                format!("NOT CHECKED: {id} does not apply to the settings of these paths")
+            }
+            (Some((name, _)), _) => format!("INCOMPLETE: no path of the model {name} was followed"),
+            (None, breaks) => format!("On {paths}, {}; this is not an exhaustive search", nothing_found(breaks)),
         },
     }
 }

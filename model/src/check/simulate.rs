@@ -15,7 +15,7 @@ mod bounds;
 mod failures;
 mod roles;
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Mutex;
 use std::time::Instant;
 
@@ -66,6 +66,8 @@ pub struct Coverage {
     pub steps: u64,
     /// How many bounds were drawn. Some may be equal.
     pub configurations: u64,
+    /// The invariants that were checked in some bound.
+    pub invariants: BTreeSet<Invariant>,
     /// How often each kind of action was taken.
     pub actions: BTreeMap<&'static str, u64>,
     /// Whether each `sometimes` invariant was reached.
@@ -146,7 +148,9 @@ pub fn simulate(
     let (violations, counterexamples) = found.into_iter().unzip();
     let simulation = Simulation { seed: plan.seed, models, violations, mutants };
     let ok = match request.mutants {
-        Mutants::None => simulation.violations.is_empty() && simulation.models.values().all(|model| model.paths > 0),
+        Mutants::None => {
+            simulation.violations.is_empty() && simulation.models.values().all(|model| !model.invariants.is_empty())
+        }
         _ => simulation.mutants.iter().all(|mutant| mutant.caught_by.is_some()),
     };
     let report = Report { command: "check", ok, models: Vec::new() };
@@ -174,6 +178,7 @@ impl Total {
             *self.coverage.actions.entry(action).or_default() += count;
             self.coverage.steps += count;
         }
+        self.coverage.invariants.extend(&walked.checked);
         self.coverage.possibilities.extend(walked.reached.iter().map(|reached| (reached.id(), true)));
         self.largest.0.iter_mut().zip(&batch.bound.0).for_each(|(largest, value)| *largest = *value.max(largest));
     }

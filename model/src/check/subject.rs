@@ -85,7 +85,7 @@ pub(super) struct Subject {
     search: fn(&Subject, &Configuration, Rules, Option<Invariant>, Limits) -> Searched,
     report: fn(&Subject, &Configuration, &mut Run<'_>) -> ModelReport,
     custom: fn(&Pairs) -> Result<Option<Configuration>, String>,
-    is_excused: fn(&Subject, &Configuration) -> bool,
+    guaranteed: fn(&Subject, &Configuration) -> Vec<Invariant>,
     walk: fn(&Subject, &Batch<'_>) -> Walked,
     explain: fn(&Subject, Invariant, &FailedPath) -> (Violation, Counterexample),
 }
@@ -105,7 +105,7 @@ impl Subject {
                 search: search::<M>,
                 report: |subject, configuration, run| check_bound::<M>(subject.bound::<M>(configuration), run),
                 custom: |pairs| Ok(M::custom(pairs)?.as_ref().map(numbers::<M>)),
-                is_excused: is_excused::<M>,
+                guaranteed: guaranteed::<M>,
                 walk: batch::walk::<M>,
                 explain: batch::explain::<M>,
             }
@@ -133,7 +133,12 @@ impl Subject {
 
     /// Whether the bound's settings guarantee no safety invariant at all, so that a pass would show nothing.
     pub(super) fn is_excused(&self, configuration: &Configuration) -> bool {
-        (self.is_excused)(self, configuration)
+        self.guaranteed(configuration).is_empty()
+    }
+
+    /// The safety invariants that apply to the bound, and that its settings guarantee before any fault.
+    pub(super) fn guaranteed(&self, configuration: &Configuration) -> Vec<Invariant> {
+        (self.guaranteed)(self, configuration)
     }
 
     /// The key that gives the size of the cluster or group, and its usual value.
@@ -229,12 +234,12 @@ fn numbers<M: Checked>(bound: &M::Bound) -> Configuration {
     Configuration(M::DECLARED.iter().map(number).collect())
 }
 
-fn is_excused<M: Checked>(subject: &Subject, configuration: &Configuration) -> bool {
+fn guaranteed<M: Checked>(subject: &Subject, configuration: &Configuration) -> Vec<Invariant> {
     let bound = subject.bound::<M>(configuration);
     let model = M::with(bound, Rules::ALL);
     let start = model.init_states().swap_remove(0);
-    let mut safety = M::properties_of(&bound).into_iter().filter(|invariant| invariant.kind() == Kind::Always);
-    safety.all(|invariant| model.gives_up(invariant, &start))
+    let safety = M::properties_of(&bound).into_iter().filter(|invariant| invariant.kind() == Kind::Always);
+    safety.filter(|invariant| !model.gives_up(*invariant, &start)).collect()
 }
 
 fn search<M: Checked>(

@@ -33,6 +33,8 @@ pub(in crate::check) struct Batch<'a> {
 pub(in crate::check) struct Walked {
     /// How often each kind of action was taken.
     pub(in crate::check) actions: Vec<(&'static str, u64)>,
+    /// The wanted invariants that the bound's settings guarantee, at least before any fault.
+    pub(in crate::check) checked: Vec<Invariant>,
     /// The possibilities that some path has reached.
     pub(in crate::check) reached: Vec<Invariant>,
     /// The shortest failed path of each sort.
@@ -147,7 +149,9 @@ pub(in crate::check) fn walk<M: Checked>(subject: &Subject, batch: &Batch<'_>) -
     if let Some(kind) = walker.stuttering {
         actions.remove(kind);
     }
-    Walked { actions, reached, failures }
+    let mut checked = [subject.guaranteed(batch.bound), vec![M::CONVERGENCE]].concat();
+    checked.retain(|invariant| (batch.is_wanted)(*invariant));
+    Walked { actions, checked, reached, failures }
 }
 
 /// Shrinks a failed path and its bound. In Kafka's model, also finds its cause.
