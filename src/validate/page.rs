@@ -87,7 +87,9 @@ fn nodes(state: &str) -> Vec<Node> {
             c == ',' && depth == 0
         };
         let facts = facts.split(separates).map(|fact| ("", Fact::Text(fact.trim().to_owned())));
-        Node { name: name.to_owned(), facts: facts.collect() }
+        let mut node = Node::new(name, []);
+        node.facts.extend(facts);
+        node
     };
     state.lines().map(node).collect()
 }

@@ -32,7 +32,7 @@ fn draw_lines(lines: &str) -> String {
     };
     let steps: Vec<Step> = lines.lines().map(step).collect();
     let names = steps.iter().flat_map(|step| step.parties.clone());
-    picture(&Vec::from_iter(names.map(|name| Node { name, facts: Vec::new() })), &steps, &[])
+    picture(&Vec::from_iter(names.map(|name| Node::new(name, []))), &steps, &[])
 }
 
 #[test]

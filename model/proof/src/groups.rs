@@ -75,7 +75,8 @@ fn ties<P: Protocol>(spec: &Spec, models: Models) -> Ties {
         bounds.extend(failover_bounds(P::IS_CONSUMER));
     }
     let tie = |bound: Extended| {
-        let model = SmallGroups { bound, config: Config { rules, ..bound.config() } };
+        let mut model = SmallGroups::new(bound);
+        model.config.rules = rules;
         Ok(Box::new(GroupTie { model, shared: Shared::of(spec)?, protocol: P::new(spec)? }) as Box<dyn Check>)
     };
     bounds.into_iter().filter(|bound| bound.consumer == P::IS_CONSUMER).map(tie).collect()

@@ -15,8 +15,8 @@ use bellwether_model::transactions::facts::{Appended, Fact};
 use bellwether_model::transactions::guards::Reply;
 use bellwether_model::transactions::properties::MOST_EPOCHS;
 use bellwether_model::transactions::{
-    self, Action, Call, Config, Extended, ExtendedTransactions, Guard, Message, MessageKind, OFFSETS, OUTPUT,
-    PARTITIONS, PRODUCERS, Phase, RecordStatus, Set, Stage, Txn, mutants, scopes, step,
+    self, Action, Call, Extended, ExtendedTransactions, Guard, Message, MessageKind, OFFSETS, OUTPUT, PARTITIONS,
+    PRODUCERS, Phase, RecordStatus, Set, Stage, Txn, mutants, scopes, step,
 };
 use stateright::Model as _;
 

@@ -75,8 +75,9 @@ pub fn unrestricted(model: SmallGroups, seed: u64) -> ExtendedPath {
 /// The replayable paths of the model without a rule that end with the first step that the rule forbids, shortest first.
 pub fn forbidden(bound: Extended, rule: Rule) -> impl Iterator<Item = ExtendedPath> {
     let full = bound.config();
-    let config = Config { rules: full.rules.without(rule), ..full };
-    ExtendedPath::search(SmallGroups { bound, config }, move |path, state, next| {
+    let mut mutant = SmallGroups::new(bound);
+    mutant.config.rules = full.rules.without(rule);
+    ExtendedPath::search(mutant, move |path, state, next| {
         let config = &path.model.config;
         if !is_replayable(path, next) || replaces_itself(next, config) {
             return InFullModel::Skipped;
