@@ -261,7 +261,6 @@ fn a_survey_of_kafka_traces_each_violation_to_a_rule_that_kafka_lacks() {
     assert_eq!(cause("share.convergence"), Some(&serde_json::json!(["share.archive-advances"])));
 }
 
-/// In this bound, the mutant violates other invariants than the one that `--breaks` names.
 #[test]
 fn a_survey_counts_by_size_and_faults_and_names_what_it_only_simulated() {
     let args = "replication --no-neighbours --mixes 12 --max-states 2000";
@@ -318,6 +317,7 @@ fn stateright_names_a_bound_that_is_too_large_and_what_it_leaves_out() {
     assert!(printed.contains("It does not check recovery or deadlocks"), "{printed}");
 }
 
+/// In this bound, the mutant violates other invariants than the one that `--breaks` names.
 #[test]
 fn with_breaks_the_result_speaks_only_of_that_invariant() {
     let (rule, invariant) = ("acks.all-high-watermark", "replication.log-matching");
