@@ -34,6 +34,12 @@ pub(crate) struct Role {
 /// What a model must provide for random paths.
 pub(crate) trait Simulated: Live<State: Clone + PartialEq, Action: PartialEq> {
     fn role(&self, state: &Self::State, action: &Self::Action) -> Role;
+
+    /// Whether a path may enter this state. Some models let a search go past the size of a packed state, and then
+    /// violate an invariant, so that no search passes with states left out. A path claims nothing about other states.
+    fn may_enter(&self, state: &Self::State) -> bool {
+        self.within_boundary(state)
+    }
 }
 
 /// What a path violates.
@@ -132,7 +138,7 @@ impl<'a, M: Simulated> Walker<'a, M> {
             if std::mem::replace(&mut self.delays[nth], u64::MAX) == u64::MAX {
                 return None;
             }
-            if model.step_into(state, self.actions[nth], next) && model.within_boundary(next) {
+            if model.step_into(state, self.actions[nth], next) && model.may_enter(next) {
                 self.taken[model.action_kind(&self.actions[nth])] += 1;
                 return Some(nth);
             }

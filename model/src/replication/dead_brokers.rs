@@ -35,8 +35,9 @@ impl Replication {
                 && replica.waiting.is_empty()
                 && replica.pending.is_none()
         };
-        // A reassignment may wait for a replica that is to stay, but never for one that it removes.
-        let may_wait = !now.replicas.minus(now.removing).both(down).is_empty();
+        // A reassignment may wait for a replica that is to stay. And as in Kafka, an election does not complete it: that
+        // takes a change of the ISR, which does not come if the new leader is the only running replica.
+        let may_wait = !now.replicas.minus(now.removing).both(down).is_empty() || now.isr.len() == 1;
         self.does_without_dead_brokers(state)
             && now.fenced == down
             && down.includes(now.stopping)

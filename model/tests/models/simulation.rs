@@ -99,6 +99,15 @@ fn a_lost_record_of_kafka_is_traced_to_the_rule_that_kafka_lacks() {
 }
 
 #[test]
+fn a_path_that_runs_out_of_generations_violates_nothing() {
+    let bound = "consumer=false failovers=4 joins=8 leaves=2 members=4 partitions=1";
+    let bound = bound.split(' ').filter_map(|pair| pair.split_once('=')).map(|(key, value)| (key.into(), value.into()));
+    let request = Request { bound: bound.collect(), ..quick_check("groups", Mutants::None) };
+    let (found, simulation) = run(&request, Protocol::Design, &paths(20_000));
+    assert!(found.report.ok, "{:#?}", simulation.violations);
+}
+
+#[test]
 fn a_simulation_without_a_path_is_no_pass() {
     let request = Request { max_time: Duration::ZERO, ..quick_check("groups", Mutants::None) };
     assert!(!run(&request, Protocol::Design, &Plan::default()).0.report.ok);

@@ -125,6 +125,10 @@ impl<const M: usize, const P: usize> Simulated for GroupsOf<M, P> {
             | Commit { member, .. } => step(member),
         }
     }
+
+    fn may_enter(&self, state: &Self::State) -> bool {
+        state.group.epoch <= groups::properties::MOST_EPOCHS
+    }
 }
 
 impl Simulated for ExtendedTransactions {
@@ -143,6 +147,10 @@ impl Simulated for ExtendedTransactions {
             }
             Deposed { .. } => step(LATE),
         }
+    }
+
+    fn may_enter(&self, state: &transactions::State) -> bool {
+        state.txn.epoch <= transactions::properties::MOST_EPOCHS
     }
 }
 
@@ -193,5 +201,9 @@ impl Simulated for ExactlyOnce {
             Arrive { member } => fault(LATE + member),
             Delay { .. } | Failover => fault(SERVER),
         }
+    }
+
+    fn may_enter(&self, state: &Self::State) -> bool {
+        self.groups.may_enter(&state.group)
     }
 }

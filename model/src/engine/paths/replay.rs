@@ -56,8 +56,7 @@ impl<M: Simulated> Path<M> {
             };
             let same = actions.iter().position(|action| *action == old.action);
             let mut candidates = same.into_iter().chain((0..actions.len()).rev().filter(is_similar));
-            let is_possible =
-                |nth: &usize| model.step_into(&state, actions[*nth], &mut next) && model.within_boundary(&next);
+            let is_possible = |nth: &usize| model.step_into(&state, actions[*nth], &mut next) && model.may_enter(&next);
             let Some(choice) = candidates.find(is_possible) else { continue };
             steps.push(Step { action: actions[choice], role: model.role(&state, &actions[choice]), choice });
             std::mem::swap(&mut state, &mut next);

@@ -159,3 +159,16 @@ fn the_last_member_of_the_isr_must_restart_unless_elections_may_be_unclean() {
     assert!(is_dispensable(true));
     assert!(!is_dispensable(false));
 }
+
+#[test]
+fn an_unclean_election_of_the_only_new_replica_leaves_its_reassignment_open() {
+    let model =
+        Replication::new(Bound { brokers: 1, spares: 1, min_isr: 1, unclean: true, crashes: 1, reassigns: 1, ..BASE });
+    let to_the_spare = Action::Reassign { target: Some([1].into_iter().collect()), leader: None };
+    let mut state = after(&model, &[CRASH_OF_THE_LEADER, to_the_spare]);
+    while let Some(action) = model.fair_step(&state).filter(|_| !model.has_recovered(&state)) {
+        state = model.next_state(&state, action).unwrap();
+    }
+    assert!(model.has_recovered(&state));
+    assert!(state.controller().leader == Some(1) && state.controller().is_reassigning());
+}
