@@ -26,6 +26,8 @@ pub(super) struct Setup {
     pub allowed: Allowed,
     /// The client's settings for TLS and SASL. Of two with one name, the later one counts.
     security: Vec<(String, String)>,
+    /// They may name a JAAS file.
+    jvm_options: String,
 }
 
 impl Setup {
@@ -63,8 +65,9 @@ impl Setup {
         match &args.command_config {
             Some(file) => setup.client = command_config::config(command_config::read(Some(file))?, setup.client)?,
             None => {
-                setup.client.security =
-                    ClientSecurity::new(&setup.security.drain(..).collect()).context("kafkastore")?
+                let settings = setup.security.drain(..).collect();
+                let security = ClientSecurity::with_jvm_options(&settings, "SCHEMA_REGISTRY_OPTS", &setup.jvm_options);
+                setup.client.security = security.context("kafkastore")?;
             }
         }
         Ok(setup)
@@ -94,6 +97,7 @@ impl Setup {
                     self.security.insert(0, ("security.protocol".into(), protocol.into()));
                 }
             }
+            "opts" | "jvm.performance.opts" | "jmx.opts" => self.jvm_options += &format!(" {value}"),
             "kafkastore.connection.url" => self.zookeeper = value.into(),
             "authentication.method" => {
                 ensure!(value.eq_ignore_ascii_case("none"), "this registry has no authentication")

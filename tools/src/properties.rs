@@ -9,7 +9,7 @@ use std::time::Duration;
 use bellwether_client::{ClientConfig, ClientSecurity, SecuritySettings};
 use bellwether_java::properties::{decode, parse};
 use bellwether_java::providers;
-use bellwether_security::{Protocol, jaas};
+use bellwether_security::Protocol;
 
 use crate::failure::{CONFIG, Outcome, illegal, throw, unsupported};
 
@@ -30,7 +30,6 @@ const BUILT_IN: [&str; 3] = [
     "org.apache.kafka.common.security.oauthbearer.secured.OAuthBearerLoginCallbackHandler",
     "org.apache.kafka.common.security.oauthbearer.ClientCredentialsJwtRetriever",
 ];
-const JAAS_OPTION: &str = "-Djava.security.auth.login.config=";
 
 #[derive(Clone, Default)]
 pub struct Properties(pub BTreeMap<String, String>);
@@ -144,24 +143,7 @@ impl Properties {
             return unsupported("sasl.mechanism=GSSAPI, which is the default");
         }
         let options = std::env::var("KAFKA_OPTS").unwrap_or_default();
-        let file = options
-            .split_whitespace()
-            .rev()
-            .find_map(|option| option.trim_matches(['"', '\'']).strip_prefix(JAAS_OPTION));
-        let security = match file.filter(|_| protocol.sasl && settings.get("sasl.jaas.config").is_none()) {
-            None => ClientSecurity::new(&settings),
-            Some(path) => {
-                let path = path.trim_start_matches(['=', '"', '\'']);
-                jaas::file("KAFKA_OPTS", path.strip_prefix("file:").unwrap_or(path)).and_then(|mut sections| {
-                    ClientSecurity::with(
-                        protocol,
-                        mechanism,
-                        &settings,
-                        &sections.remove("KafkaClient").unwrap_or_default(),
-                    )
-                })
-            }
-        };
+        let security = ClientSecurity::with_jvm_options(&settings, "KAFKA_OPTS", &options);
         security.or_else(|error| throw(CONFIG, error.to_string()))
     }
 }

@@ -72,10 +72,20 @@ impl fmt::Debug for ClientSecurity {
 impl ClientSecurity {
     /// Reads `security.protocol`, `ssl.*` and `sasl.*`, and the files that they name.
     pub fn new(settings: &Settings) -> Result<ClientSecurity> {
+        ClientSecurity::with_jvm_options(settings, "", "")
+    }
+
+    /// Like [`ClientSecurity::new`]. Without `sasl.jaas.config`, the login comes from the section `KafkaClient` of the
+    /// JAAS file that the JVM's `options` name. `variable` holds the options, and is named in error messages.
+    #[doc(hidden)]
+    pub fn with_jvm_options(settings: &Settings, variable: &str, options: &str) -> Result<ClientSecurity> {
         let (name, inline) = ("security.protocol", "sasl.jaas.config");
         let protocol: Protocol = settings.get(name).unwrap_or("PLAINTEXT").parse().map_err(|why| wrong(name, why))?;
-        let modules =
-            settings.get(inline).filter(|_| protocol.sasl).map(|text| jaas::inline(inline, text)).transpose()?;
+        let modules = match (settings.get(inline), jaas::path_in(options)) {
+            (Some(text), _) if protocol.sasl => Some(jaas::inline(inline, text)?),
+            (None, Some(path)) if protocol.sasl => jaas::file(variable, path)?.remove("KafkaClient"),
+            _ => None,
+        };
         let mechanism = settings.first(&["sasl.mechanism", "sasl.mechanisms"]).unwrap_or(("sasl.mechanism", "GSSAPI"));
         ClientSecurity::with(protocol, mechanism, settings, &modules.unwrap_or_default())
     }

@@ -44,6 +44,14 @@ pub fn file(name: &str, path: &str) -> Result<Sections> {
     sections(&text_of(&read_file(name, path)?)).map_err(|why| SecurityError(format!("{path}: {why}")))
 }
 
+/// The file that the JVM's options name, as in `KAFKA_OPTS`.
+pub fn path_in(options: &str) -> Option<&str> {
+    let path = |option| str::trim_matches(option, ['"', '\'']).strip_prefix("-Djava.security.auth.login.config=");
+    // For Java, a second equals sign means that no other file counts.
+    let path = options.split_whitespace().rev().find_map(path)?.trim_start_matches(['=', '"', '\'']);
+    Some(path.strip_prefix("file:").unwrap_or(path))
+}
+
 /// Reads the text of a file.
 pub fn sections(text: &str) -> Result<Sections, String> {
     let mut lexer = Lexer::new(text);

@@ -84,6 +84,21 @@ fn it_reads_the_variables_of_confluents_image_and_waits_for_its_cluster() {
 }
 
 #[test]
+fn it_takes_its_login_from_a_jaas_file() {
+    let kafka = Controlled::broker(&["--listen", "127.0.0.1:0", "--sasl", "PLAIN", "--user", "app:secret"]);
+    let file = tempfile::NamedTempFile::new().unwrap();
+    let module = "org.apache.kafka.common.security.plain.PlainLoginModule";
+    std::fs::write(&file, format!(r#"KafkaClient {{ {module} required username="app" password="secret"; }};"#))
+        .unwrap();
+    let process = ready(spawn(&mut from_env(&[
+        ("KAFKASTORE_BOOTSTRAP_SERVERS", &format!("SASL_PLAINTEXT://{}", kafka.bootstrap)),
+        ("KAFKASTORE_SASL_MECHANISM", "PLAIN"),
+        ("OPTS", &format!("-Xmx1g -Djava.security.auth.login.config={}", file.path().display())),
+    ])));
+    assert_eq!(Registry::of(&process).subjects(), json!([]));
+}
+
+#[test]
 fn a_variable_that_it_cannot_honour_stops_it_by_name() {
     for (name, value) in [
         ("LISTENERS", "https://127.0.0.1:0"),

@@ -1,29 +1,21 @@
 //! What Kafka's scripts and container images do for TLS and SASL before they start a broker.
 
 use bellwether_env::process;
+use bellwether_security::jaas;
 
 use super::files::locate;
 use crate::config::Config;
 
 pub(super) const JAAS_FILE: &str = "bellwether.jaas.file";
 pub(super) const JVM_OPTIONS: &str = "KAFKA_OPTS";
-const JAAS_OPTION: &str = "-Djava.security.auth.login.config=";
 
 /// Takes the JAAS file from `KAFKA_OPTS`, as `kafka-server-start.sh` does, unless one is configured.
 pub(in crate::launch) fn name_jaas_file(config: &mut Config) -> anyhow::Result<()> {
     let options = process::variable(JVM_OPTIONS).unwrap_or_default();
-    let named = options.split_whitespace().rev().find_map(jaas_file_in);
-    if let Some(path) = named.filter(|_| !config.given.contains_key(JAAS_FILE)) {
+    if let Some(path) = jaas::path_in(&options).filter(|_| !config.given.contains_key(JAAS_FILE)) {
         config.set(JAAS_FILE, path)?;
     }
     Ok(())
-}
-
-/// The JAAS file, if this option of the JVM names one.
-pub(super) fn jaas_file_in(option: &str) -> Option<&str> {
-    // For Java, a second equals sign means that no other file counts.
-    let path = option.trim_matches(['"', '\'']).strip_prefix(JAAS_OPTION)?.trim_start_matches(['=', '"', '\'']);
-    Some(path.strip_prefix("file:").unwrap_or(path))
 }
 
 /// Points the paths of the JAAS file and of all stores to where the files are.

@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use bellwether_env::{fs, process};
 
 use super::INITIAL_CONTROLLERS;
-use super::security::{JVM_OPTIONS, jaas_file_in};
+use super::security::JVM_OPTIONS;
 use crate::config::{CLUSTER_ID, Config, ZOOKEEPER_CONNECT, is_known};
 
 /// Configurations by name, each with its variable and its value.
@@ -159,7 +159,8 @@ pub(super) fn insert(settings: &mut Settings, key: String, variable: &str, value
 
 /// The part of another program's variable that is ignored, which is everything but the JAAS file.
 fn ignored_part(variable: String, value: &str) -> Option<String> {
-    let (jaas, others): (Vec<_>, Vec<_>) = value.split_whitespace().partition(|word| jaas_file_in(word).is_some());
+    let (jaas, others): (Vec<_>, Vec<_>) =
+        value.split_whitespace().partition(|word| bellwether_security::jaas::path_in(word).is_some());
     if variable != JVM_OPTIONS || jaas.is_empty() {
         return Some(variable);
     }
