@@ -7,12 +7,15 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Random;
+import java.util.Set;
 import org.apache.avro.AvroRuntimeException;
 import org.apache.avro.Schema;
 import org.apache.avro.SchemaCompatibility;
 import org.apache.avro.SchemaNormalization;
+import org.apache.avro.generic.GenericData;
 import org.apache.avro.io.Encoder;
 import org.apache.avro.io.EncoderFactory;
 
@@ -128,6 +131,9 @@ final class Cases {
     private void compare(Parsed reader, Parsed writer) throws IOException {
         ObjectNode line = Schemas.JSON.createObjectNode();
         line.putPOJO("reader", reader.source).putPOJO("writer", writer.source);
+        if (hasInvalidDefault(reader.schema, new HashSet<>())) {
+            line.put("hasInvalidDefault", true);
+        }
         ArrayNode kinds = line.putArray("kinds");
         try {
             var result = SchemaCompatibility.checkReaderWriterCompatibility(reader.schema, writer.schema).getResult();
@@ -137,6 +143,29 @@ final class Cases {
             line.put("error", e.toString());
         }
         print(line);
+    }
+
+    /** Whether Java fails when it needs the default of some field. */
+    private static boolean hasInvalidDefault(Schema schema, Set<String> seen) {
+        return switch (schema.getType()) {
+            case ARRAY -> hasInvalidDefault(schema.getElementType(), seen);
+            case MAP -> hasInvalidDefault(schema.getValueType(), seen);
+            case UNION -> schema.getTypes().stream().anyMatch(branch -> hasInvalidDefault(branch, seen));
+            case RECORD -> seen.add(schema.getFullName()) && schema.getFields().stream()
+                    .anyMatch(field -> !isDefaultUsable(field) || hasInvalidDefault(field.schema(), seen));
+            default -> false;
+        };
+    }
+
+    private static boolean isDefaultUsable(Schema.Field field) {
+        try {
+            if (field.hasDefaultValue()) {
+                new GenericData().getDefaultValue(field);
+            }
+            return true;
+        } catch (RuntimeException | StackOverflowError e) {
+            return false;
+        }
     }
 
     /**

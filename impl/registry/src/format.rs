@@ -82,6 +82,11 @@ impl Parsed {
         }
     }
 
+    /// What is wrong with a name that only older registries accept.
+    pub(crate) fn invalid_name(&self) -> Option<&str> {
+        if let Parsed::Avro(schema) = self { schema.invalid_name.as_deref() } else { None }
+    }
+
     /// The names of the fields at the top level.
     pub(crate) fn field_names(&self) -> Vec<String> {
         match self {

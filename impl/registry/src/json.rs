@@ -1,13 +1,15 @@
-//! A JSON value that keeps the order of an object's members, which `serde_json::Value` sorts.
+//! A JSON value that keeps the order of an object's members, which `serde_json::Value` sorts, and all digits of a number.
 //!
-//! The order matters: users get their schemas back as they wrote them, and compaction compares the bytes of keys.
+//! Both matter: users get their schemas back as they wrote them, and compaction compares the bytes of keys.
+
+mod number;
 
 use std::collections::BTreeMap;
 use std::fmt;
 
-use serde::de::{Deserialize, Deserializer, MapAccess, SeqAccess, Visitor};
-use serde::ser::{Serialize, Serializer};
-use serde_json::Number;
+use serde::de::{DeserializeSeed, Deserializer, MapAccess, SeqAccess, Visitor};
+
+pub(crate) use self::number::Number;
 
 /// It prints without white space. Objects are equal only if their members have the same order: see [`Json::sorted`].
 #[derive(Clone, PartialEq, Debug)]
@@ -23,7 +25,10 @@ pub(crate) enum Json {
 impl Json {
     /// Refuses more than 127 levels of nesting, so a function may recurse into the result. Skips a byte order mark.
     pub(crate) fn parse(text: &str) -> Result<Json, String> {
-        serde_json::from_str(text.trim_start_matches('\u{feff}'))
+        let text = text.trim_start_matches('\u{feff}');
+        let mut parser = serde_json::Deserializer::from_str(text);
+        let json = Builder { rest: text }.deserialize(&mut parser);
+        json.and_then(|json| parser.end().map(|()| json))
             .map_err(|error| error.to_string().replace("recursion limit exceeded", "more than 127 levels of nesting"))
     }
 
@@ -80,32 +85,61 @@ impl From<i64> for Json {
 
 impl fmt::Display for Json {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(&serde_json::to_string(self).map_err(|_| fmt::Error)?)
-    }
-}
-
-impl Serialize for Json {
-    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        let quoted = |text: &str| serde_json::to_string(text).map_err(|_| fmt::Error);
+        let comma = |nth| if nth == 0 { "" } else { "," };
         match self {
-            Json::Null => serializer.serialize_unit(),
-            Json::Bool(value) => serializer.serialize_bool(*value),
-            Json::Number(number) => number.serialize(serializer),
-            Json::String(text) => serializer.serialize_str(text),
-            Json::Array(items) => serializer.collect_seq(items),
-            Json::Object(members) => serializer.collect_map(members.iter().map(|(name, value)| (name, value))),
+            Json::Null => f.write_str("null"),
+            Json::Bool(value) => write!(f, "{value}"),
+            Json::Number(number) => write!(f, "{number}"),
+            Json::String(text) => f.write_str(&quoted(text)?),
+            Json::Array(items) => {
+                f.write_str("[")?;
+                for (nth, item) in items.iter().enumerate() {
+                    write!(f, "{}{item}", comma(nth))?;
+                }
+                f.write_str("]")
+            }
+            Json::Object(members) => {
+                f.write_str("{")?;
+                for (nth, (name, value)) in members.iter().enumerate() {
+                    write!(f, "{}{}:{value}", comma(nth), quoted(name)?)?;
+                }
+                f.write_str("}")
+            }
         }
     }
 }
 
-impl<'de> Deserialize<'de> for Json {
-    fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Json, D::Error> {
-        deserializer.deserialize_any(JsonVisitor)
+/// Builds a value from what the parser reports. The parser rounds long numbers, so this follows it through the text.
+struct Builder<'a> {
+    /// The text after the last number that the parser has reported.
+    rest: &'a str,
+}
+
+impl<'a> Builder<'a> {
+    /// The next number as it is written. The parser has checked the text up to there.
+    fn next_literal(&mut self) -> &'a str {
+        let (mut in_string, mut is_escaped) = (false, false);
+        let starts_number = |c: char| {
+            in_string ^= c == '"' && !is_escaped;
+            is_escaped = c == '\\' && !is_escaped;
+            !in_string && (c == '-' || c.is_ascii_digit())
+        };
+        let rest = self.rest.find(starts_number).and_then(|start| self.rest.get(start..)).unwrap_or_default();
+        self.rest = rest.trim_start_matches(|c: char| c.is_ascii_digit() || "+-.eE".contains(c));
+        rest.strip_suffix(self.rest).unwrap_or_default()
     }
 }
 
-struct JsonVisitor;
+impl<'de> DeserializeSeed<'de> for &mut Builder<'_> {
+    type Value = Json;
 
-impl<'de> Visitor<'de> for JsonVisitor {
+    fn deserialize<D: Deserializer<'de>>(self, deserializer: D) -> Result<Json, D::Error> {
+        deserializer.deserialize_any(self)
+    }
+}
+
+impl<'de> Visitor<'de> for &mut Builder<'_> {
     type Value = Json;
 
     fn expecting(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
@@ -121,15 +155,17 @@ impl<'de> Visitor<'de> for JsonVisitor {
     }
 
     fn visit_i64<E>(self, number: i64) -> Result<Json, E> {
+        self.next_literal();
         Ok(number.into())
     }
 
     fn visit_u64<E>(self, number: u64) -> Result<Json, E> {
+        self.next_literal();
         Ok(Json::Number(number.into()))
     }
 
     fn visit_f64<E>(self, number: f64) -> Result<Json, E> {
-        Ok(Number::from_f64(number).map_or(Json::Null, Json::Number))
+        Ok(Json::Number(Number::of_literal(self.next_literal(), number)))
     }
 
     fn visit_str<E>(self, text: &str) -> Result<Json, E> {
@@ -138,7 +174,7 @@ impl<'de> Visitor<'de> for JsonVisitor {
 
     fn visit_seq<A: SeqAccess<'de>>(self, mut input: A) -> Result<Json, A::Error> {
         let mut items = Vec::new();
-        while let Some(item) = input.next_element()? {
+        while let Some(item) = input.next_element_seed(&mut *self)? {
             items.push(item);
         }
         Ok(Json::Array(items))
@@ -147,7 +183,8 @@ impl<'de> Visitor<'de> for JsonVisitor {
     /// A repeated name keeps its first position and its last value, as in most parsers.
     fn visit_map<A: MapAccess<'de>>(self, mut input: A) -> Result<Json, A::Error> {
         let (mut members, mut positions) = (Vec::new(), BTreeMap::new());
-        while let Some((name, value)) = input.next_entry::<String, Json>()? {
+        while let Some(name) = input.next_key::<String>()? {
+            let value = input.next_value_seed(&mut *self)?;
             let position = *positions.entry(name.clone()).or_insert(members.len());
             match members.get_mut(position) {
                 Some(member) => *member = (name, value),
@@ -155,5 +192,22 @@ impl<'de> Visitor<'de> for JsonVisitor {
             }
         }
         Ok(Json::Object(members))
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_number_keeps_all_its_digits() {
+        let text =
+            r#"{"1\"2\\":[-3,true,"4",99999999999999999999999999999999999999,0.10000000000000000000001,1e-400]}"#;
+        assert_eq!(Json::parse(text).unwrap().to_string(), text);
+    }
+
+    #[test]
+    fn a_number_that_a_float_holds_has_one_spelling() {
+        assert_eq!(Json::parse("[1.50, 15E-1, 1.0]").unwrap().to_string(), "[1.5,1.5,1.0]");
     }
 }

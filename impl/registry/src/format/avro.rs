@@ -7,6 +7,7 @@ mod compare;
 mod decode;
 #[cfg(test)]
 mod deep;
+mod defaults;
 mod logical;
 mod parse;
 mod print;
@@ -26,6 +27,8 @@ pub(crate) struct Schema {
     root: Id,
     /// The types below this id come from imports.
     first_own: Id,
+    /// What is wrong with its first name that Avro does not allow. Older registries have stored such names.
+    pub(super) invalid_name: Option<String>,
 }
 
 /// A position in [`Schema::types`].

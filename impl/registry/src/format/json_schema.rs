@@ -6,6 +6,7 @@
 mod compare;
 mod keywords;
 mod objects;
+mod overlap;
 mod parse;
 mod pattern;
 mod reference;

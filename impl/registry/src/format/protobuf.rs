@@ -29,12 +29,15 @@ pub(crate) struct Schema {
 impl Schema {
     pub(crate) fn parse(given: &str, imports: &[Import]) -> Result<Schema, String> {
         // `check` prevents the libraries' panics that we know. They trust their input, so there may be more.
-        std::panic::catch_unwind(|| Schema::read(given, imports))
-            .unwrap_or_else(|_| Err("the Protobuf library failed on this schema".to_owned()))
+        let read = |implied| {
+            std::panic::catch_unwind(|| Schema::read(given, Linker::new(imports, implied)?))
+                .unwrap_or_else(|_| Err("the Protobuf library failed on this schema".to_owned()))
+        };
+        // A schema may have its own copies of these files, so they are only added if it lacks one of their names.
+        read(&[]).or_else(|error| if error.contains("confluent.") { read(&built_in::IMPLIED) } else { Err(error) })
     }
 
-    fn read(given: &str, imports: &[Import]) -> Result<Schema, String> {
-        let mut linker = Linker::new(imports);
+    fn read(given: &str, mut linker: Linker<'_>) -> Result<Schema, String> {
         let mut linked = linker.link(given)?;
         let text = print(&linked, Style::Plain)?;
         check::printed(text.len())?;

@@ -33,6 +33,7 @@ impl Call<'_> {
     /// Why the candidate cannot follow the subject's versions, or `only` one of them. The list ends with the latest
     /// version that is in the way.
     pub(super) fn incompatibilities(&self, new: &Candidate, only: Option<&Version>) -> Result<Vec<String>, Error> {
+        self.check_names(new)?;
         let level = self.level(&new.subject)?;
         let group = self.state.config(&new.subject, "compatibilityGroup").as_str();
         let counts = |version: &&Version| {
@@ -60,5 +61,16 @@ impl Call<'_> {
             }
         }
         Ok(problems)
+    }
+
+    /// A subject can keep the invalid names that it was stored with, but cannot begin to use any.
+    fn check_names(&self, new: &Candidate) -> Result<(), Error> {
+        let Some(problem) = new.parsed.invalid_name() else { return Ok(()) };
+        let latest =
+            self.state.version(&new.subject, LATEST, false).and_then(|latest| self.state.parse_version(latest));
+        match latest.is_ok_and(|latest| latest.invalid_name().is_some()) {
+            true => Ok(()),
+            false => Err(Error::invalid_schema(problem)),
+        }
     }
 }

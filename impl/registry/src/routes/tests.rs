@@ -239,3 +239,15 @@ fn no_history_gives_an_id_to_two_schemas() {
         }
     }
 }
+
+#[test]
+fn a_subject_keeps_the_invalid_names_that_it_was_stored_with() {
+    let (api, stored) = (&mut Api::default(), record("web-shop.Order", "int"));
+    assert_eq!(api.register("a", stored.clone()), 42201);
+    api.send("PUT /mode/a", json!({"mode": "IMPORT"}));
+    assert_eq!(api.register("a", with(stored.clone(), "id", 7)), 7);
+    api.call("DELETE /mode/a");
+    assert_eq!(api.register("a", stored), 7);
+    assert_eq!(api.register("a", record("web-shop.Order", "string")), 409);
+    assert_eq!(api.register("a", record("web-shop.Order", "long")), 8);
+}

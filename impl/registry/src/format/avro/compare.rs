@@ -7,7 +7,9 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::{iter, mem};
 
+use super::defaults::Defaults;
 use super::{Field, Id, Kind, PRIMITIVES, Schema, Type, split};
+use crate::json::Json;
 
 /// A step is about one type, field, alias or symbol. Without a limit, two schemas could cost the product of their sizes.
 const MAX_STEPS: usize = 1_000_000;
@@ -171,11 +173,17 @@ impl<'a> Comparison<'a> {
                             "with its aliases, the reader's field '{name}' matches the writer twice: '{}' and '{}'",
                             a.name, b.name
                         )),
-                        (None, _) if default.is_some() => {}
-                        (None, _) => needs.problems.push(format!(
-                            "the reader's field '{name}' has no default, and the writer lacks it \
-                             (READER_FIELD_MISSING_DEFAULT_VALUE)"
-                        )),
+                        (None, _) => {
+                            let problem = match default {
+                                Some(default) if self.fits(*type_id, default) => continue,
+                                Some(_) => "a default of another type",
+                                None => "no default",
+                            };
+                            needs.problems.push(format!(
+                                "the reader's field '{name}' has {problem}, and the writer lacks it \
+                                 (READER_FIELD_MISSING_DEFAULT_VALUE)"
+                            ));
+                        }
                     }
                 }
             }
@@ -185,6 +193,15 @@ impl<'a> Comparison<'a> {
             }
         }
         needs
+    }
+
+    /// Whether a default of the reader is a value of its type. The second pass has its own steps for this.
+    fn fits(&mut self, type_id: Id, default: &Json) -> bool {
+        let before = (2 * MAX_STEPS).saturating_sub(self.steps);
+        let mut defaults = Defaults { schema: self.reader, steps_left: before };
+        let fits = defaults.fits(type_id, default, 0);
+        self.steps += before - defaults.steps_left;
+        fits
     }
 
     /// A branch of the reader's union that may read the writer's type. The first attempt gets the likeliest one.

@@ -1,9 +1,7 @@
 //! Turns Avro's binary encoding into JSON for people to read.
 
-use serde_json::Number;
-
 use super::{Id, Kind, Schema};
-use crate::json::Json;
+use crate::json::{Json, Number};
 
 const MAX_DEPTH: usize = 100;
 /// The most memory that a result may take. Nulls and empty records take no input, so the input does not bound it.

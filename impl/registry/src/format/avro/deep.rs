@@ -85,6 +85,9 @@ fn check_pair(case: &Json) -> Outcome<'_> {
     }
     // We may name more kinds, because we also say why a branch of a union fails.
     let mut kinds = strings(case, "kinds");
+    if kinds.is_empty() && !ours.is_empty() && case.get("hasInvalidDefault").is_some() {
+        return Ok(vec!["more pairs: Java's comparison overlooks an invalid default, we refuse"]);
+    }
     if ours.is_empty() != kinds.is_empty() || !kinds.iter().all(|kind| ours.contains(kind)) {
         return Err(format!("our incompatibilities are [{ours}]"));
     }
@@ -98,7 +101,12 @@ fn same(what: &str, ours: &str, expected: &str) -> Result<(), String> {
 }
 
 fn parse(source: &Json) -> Result<Schema, String> {
-    Schema::parse(string(source, "text"), &imports(source))
+    let texts = imports(source);
+    for (nth, import) in texts.iter().enumerate() {
+        Schema::parse(import.text, &texts[..nth]).ok().and_then(|schema| schema.invalid_name).map_or(Ok(()), Err)?;
+    }
+    let schema = Schema::parse(string(source, "text"), &texts)?;
+    schema.invalid_name.clone().map_or(Ok(schema), Err)
 }
 
 fn imports(source: &Json) -> Vec<Import<'_>> {

@@ -2,11 +2,10 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use serde_json::Number;
-
+use super::defaults::is_special_float;
 use super::logical::Logical;
 use super::{Field, Id, Import, Kind, Names, PRIMITIVES, Properties, Schema, Type, split};
-use crate::json::Json;
+use crate::json::{Json, Number};
 
 /// The most bytes in a name, with its namespace.
 const MAX_NAME: usize = 1000;
@@ -41,6 +40,7 @@ pub(super) fn parse(text: &str, imports: &[Import]) -> Result<Schema, String> {
 impl Parser {
     fn document(&mut self, text: &str) -> Result<(), String> {
         self.unrepeatable.clear();
+        self.schema.invalid_name = None;
         self.schema.first_own = self.schema.types.len();
         self.schema.root = self.any_type(&Json::parse(&without_comments(text))?, "")?;
         match self.schema.types.iter().skip(self.schema.first_own).find(|own| matches!(own.kind, Kind::Undefined)) {
@@ -97,9 +97,7 @@ impl Parser {
 
     fn definition(&mut self, kind: &str, json: &Json, namespace: &str) -> Result<Id, String> {
         let name = self.full_name(string(json, "name")?, string(json, "namespace").unwrap_or(namespace))?;
-        if !name.split('.').all(is_name) {
-            return Err(invalid_name(&name));
-        }
+        name.split('.').try_for_each(|part| self.check_name(part))?;
         if primitive(&name).is_some() {
             return Err(format!("'{name}' is the name of a primitive type"));
         }
@@ -107,7 +105,7 @@ impl Parser {
         let mut properties = properties(json, &TYPE_MEMBERS);
         properties.retain(|(key, _)| kind != "enum" || key != "default");
         let kind = match kind {
-            "enum" => enumeration(json),
+            "enum" => self.enumeration(json),
             "fixed" => fixed(json),
             _ => self.record(json, namespace, kind == "error"),
         };
@@ -132,7 +130,8 @@ impl Parser {
     fn record(&mut self, json: &Json, namespace: &str, is_error: bool) -> Result<Kind, String> {
         let (mut fields, mut positions) = (Vec::new(), BTreeMap::new());
         for field in array(json, "fields")? {
-            let name = valid_name(string(field, "name").map_err(|error| format!("in a field: {error}"))?)?;
+            let name = string(field, "name").map_err(|error| format!("in a field: {error}"))?;
+            self.check_name(name)?;
             if positions.insert(name.to_owned(), fields.len()).is_some() {
                 return Err(format!("the field '{name}' occurs twice"));
             }
@@ -145,11 +144,9 @@ impl Parser {
         let type_id = self.any_type(member(json, "type")?, namespace)?;
         let order = if json.get("order").is_some() { string(json, "order")? } else { "ascending" };
         let order = ["ascending", "descending", "ignore"].into_iter().find(|known| known.eq_ignore_ascii_case(order));
-        // A default need not match its type: many versions of Confluent's registry accept such schemas.
+        // Many versions of Confluent's registry accept a default of another type. It matters only to a comparison.
         let default = match (&self.schema.get(type_id).kind, json.get("default")) {
-            (Kind::Primitive("float" | "double"), Some(Json::String(text)))
-                if !["NaN", "Infinity", "-Infinity"].contains(&text.as_str()) =>
-            {
+            (Kind::Primitive("float" | "double"), Some(Json::String(text))) if !is_special_float(text) => {
                 let digits = text.trim().strip_suffix(['f', 'F', 'd', 'D']).unwrap_or(text.trim());
                 Some(Json::Number(digits.parse().ok().and_then(Number::from_f64).ok_or("'default' must be a number")?))
             }
@@ -166,9 +163,37 @@ impl Parser {
         })
     }
 
+    fn enumeration(&mut self, json: &Json) -> Result<Kind, String> {
+        let mut symbols = Names::default();
+        for symbol in array(json, "symbols")? {
+            let symbol = symbol.as_str().ok_or("a symbol must be a string")?;
+            self.check_name(symbol)?;
+            if !symbols.insert(symbol) {
+                return Err(format!("the symbol '{symbol}' occurs twice"));
+            }
+        }
+        match optional(json, "default") {
+            Some(default) if !symbols.set.contains(&default) => {
+                Err(format!("the default '{default:.100}' is not a symbol"))
+            }
+            default => Ok(Kind::Enum { symbols, default }),
+        }
+    }
+
+    /// Refuses an empty or too long name, and notes the first one with a character that Avro does not allow.
+    fn check_name(&mut self, name: &str) -> Result<(), String> {
+        if name.is_empty() || name.len() > MAX_NAME {
+            return Err(invalid_name(name));
+        }
+        if self.schema.invalid_name.is_none() && !is_name(name) {
+            self.schema.invalid_name = Some(invalid_name(name));
+        }
+        Ok(())
+    }
+
     fn full_name(&mut self, name: &str, namespace: &str) -> Result<String, String> {
         let (namespace, short) = name.rsplit_once('.').unwrap_or((namespace, name));
-        valid_name(short)?;
+        self.check_name(short)?;
         let full = if namespace.is_empty() { short.to_owned() } else { format!("{namespace}.{short}") };
         self.name_bytes += full.len();
         if self.name_bytes > MAX_NAMES {
@@ -214,22 +239,6 @@ fn primitive(name: &str) -> Option<Kind> {
     PRIMITIVES.into_iter().find(|&known| known == name).map(Kind::Primitive)
 }
 
-fn enumeration(json: &Json) -> Result<Kind, String> {
-    let mut symbols = Names::default();
-    for symbol in array(json, "symbols")? {
-        let symbol = valid_name(symbol.as_str().ok_or("a symbol must be a string")?)?;
-        if !symbols.insert(symbol) {
-            return Err(format!("the symbol '{symbol}' occurs twice"));
-        }
-    }
-    match optional(json, "default") {
-        Some(default) if !symbols.set.contains(&default) => {
-            Err(format!("the default '{default:.100}' is not a symbol"))
-        }
-        default => Ok(Kind::Enum { symbols, default }),
-    }
-}
-
 fn fixed(json: &Json) -> Result<Kind, String> {
     const LARGEST_JAVA_ARRAY: i64 = i32::MAX as i64 - 8;
     match member(json, "size")?.as_i64() {
@@ -271,13 +280,7 @@ fn optional(json: &Json, key: &str) -> Option<String> {
 
 /// Java allows the letters of all scripts, although the specification allows only ASCII.
 fn is_name(name: &str) -> bool {
-    name.len() <= MAX_NAME
-        && name.starts_with(|c: char| c.is_alphabetic() || c == '_')
-        && name.chars().all(|c| c.is_alphanumeric() || c == '_')
-}
-
-fn valid_name(name: &str) -> Result<&str, String> {
-    if is_name(name) { Ok(name) } else { Err(invalid_name(name)) }
+    name.starts_with(|c: char| c.is_alphabetic() || c == '_') && name.chars().all(|c| c.is_alphanumeric() || c == '_')
 }
 
 fn invalid_name(name: &str) -> String {

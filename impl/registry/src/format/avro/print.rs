@@ -79,7 +79,7 @@ impl<'a> Printer<'a> {
     }
 
     fn field(&mut self, field: &Field, namespace: &'a str) {
-        self.text(&format!(r#"{{"name":"{}""#, field.name));
+        self.text(&format!(r#"{{"name":{}"#, Json::from(field.name.as_str())));
         self.inner("type", field.type_id, namespace);
         self.string("doc", field.doc.as_deref());
         if let Some(default) = &field.default {

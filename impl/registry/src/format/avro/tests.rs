@@ -58,7 +58,7 @@ fn an_invalid_schema_is_refused_with_the_reason() {
         (&wrapper("R", "{'type':'map'}"), "in 'R': in the field 'f': 'values' is missing"),
         (&wrapper("R", &record("R", "")), "'R' is defined twice"),
         (&format!("[{},{}]", record("R", ""), wrapper("a.R", "'a.R'")), "ambiguous"),
-        (&record("a-b.R", ""), "not a valid name"),
+        (&record("a..R", ""), "not a valid name"),
         (&record(&"a".repeat(1001), ""), "longer than 1000 bytes"),
         (&format!("{{'type':'fixed','size':1,'name':'{}.F','aliases':[{aliases}]}}", "a".repeat(990)), "16 MiB"),
         (&format!("[{forward}]"), "first use: more than 127 levels"),
@@ -86,6 +86,39 @@ fn each_kind_of_incompatibility_is_named_with_its_path() {
         let [bad, good] = [bad, good].map(|reader| compare(&wrapper("R", reader), &wrapper("R", writer)));
         assert!(matches!(&bad[..], [one] if one.starts_with("at /f: ") && one.contains(kind)), "{bad:?}");
         assert!(good.is_empty(), "{good:?}");
+    }
+}
+
+#[test]
+fn a_default_that_the_reader_needs_must_be_a_value_of_its_type() {
+    let symbols = "{'type':'enum','name':'E','symbols':['A']}";
+    let inner = wrapper("S", "'int'");
+    for (kind, good, bad) in [
+        ("'string'", "''", "null"),
+        ("'int'", "2147483647", "2147483648"),
+        ("'long'", "1", "'1'"),
+        ("'boolean'", "true", "'true'"),
+        ("'double'", "'NaN'", "null"),
+        ("['string','null']", "null", "0"),
+        (symbols, "'A'", "'B'"),
+        ("{'type':'array','items':'int'}", "[1]", "[1,1.5]"),
+        ("{'type':'map','values':'int'}", "{}", "[]"),
+        (&inner, "{'f':1}", "{}"),
+        ("['R','null']", "{'f':null}", "{}"),
+    ] {
+        let [good, bad] = [good, bad].map(|default| wrapper("R", &format!("{kind},'default':{default}")));
+        assert_eq!(compare(&good, &record("R", "")), [""; 0], "{good}");
+        assert!(compare(&bad, &record("R", "")).concat().contains("a default of another type"), "{bad}");
+        assert_eq!(compare(&bad, &good), [""; 0], "the writer has the field, so no default is needed");
+    }
+}
+
+#[test]
+fn a_name_that_avro_does_not_allow_is_read_and_noted() {
+    for text in [record("web-shop.R", ""), record("R", r"{'name':'a-\'b','type':'int'}")] {
+        let schema = parse(&text).unwrap();
+        assert!(schema.invalid_name.as_ref().is_some_and(|why| why.contains("not a valid name")), "{text}");
+        assert_eq!(Schema::parse(&schema.text(), &[]).unwrap().text(), schema.text());
     }
 }
 

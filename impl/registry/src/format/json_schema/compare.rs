@@ -54,6 +54,8 @@ pub(super) struct Facts<'a> {
     pub(super) types: Types,
     /// The canonical text of the value, while the values of an `enum` are tried one by one.
     pub(super) value: Option<&'a str>,
+    /// Whether this is one branch of an `anyOf`, and the value may match others too.
+    pub(super) is_overlapping: bool,
 }
 
 /// Ends the whole comparison.
@@ -157,6 +159,8 @@ impl<'a> Comparison<'a> {
         // Each union is split without the others, because their combinations are exponentially many.
         let others = Facts { rules: others.into(), ..*facts };
         for union in unions {
+            let is_overlapping = facts.is_overlapping || self.may_overlap(union, &others)?;
+            let others = Facts { is_overlapping, ..others.clone() };
             for branch in self.children(union) {
                 let case = self.assume(&others, &[branch])?;
                 problems = self.check(rule, &case)?;
@@ -193,7 +197,7 @@ impl<'a> Comparison<'a> {
     }
 
     pub(super) fn facts(&mut self, schemas: &[Id], types: Types) -> Result<Facts<'a>, Limit> {
-        self.assume(&Facts { rules: Rc::new([]), types, value: None }, schemas)
+        self.assume(&Facts { rules: Rc::new([]), types, value: None, is_overlapping: false }, schemas)
     }
 
     /// The facts about a value that also satisfies these schemas.
@@ -209,7 +213,7 @@ impl<'a> Comparison<'a> {
         }
         let rules =
             seen.into_iter().filter(|id| !matches!(self.rule(*id).kind, Kind::Absent | Kind::All | Kind::Type(_)));
-        Ok(Facts { rules: rules.collect(), types, value: facts.value })
+        Ok(Facts { rules: rules.collect(), types, ..*facts })
     }
 
     /// Whether two rules are equal, with all that they refer to. It does not recurse, so unchanged parts may be deep.

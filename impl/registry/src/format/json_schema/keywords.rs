@@ -37,7 +37,6 @@ impl<'a> Comparison<'a> {
         Ok(problems)
     }
 
-    /// `oneOf` counts as `anyOf`. Otherwise a union of open objects could never gain a branch.
     fn union(&mut self, rule: Id, facts: &Facts<'a>) -> Outcome {
         // Different branches may accept the different values or types of the writer.
         let cases: Vec<_> = if let Some(values) = self.values(facts)?.filter(|values| values.len() > 1) {
@@ -68,7 +67,7 @@ impl<'a> Comparison<'a> {
             let reasons = self.trial(self.child(rule, position), facts)?;
             if reasons.is_empty() {
                 self.state.last_match.insert(rule, position);
-                return Ok(reasons);
+                return self.no_other_branch(rule, position, facts);
             }
             self.collect(&mut problems, reasons);
         }
@@ -191,6 +190,7 @@ impl<'a> Comparison<'a> {
     fn assertion(&mut self, rule: Id, facts: &Facts<'a>) -> Outcome {
         let kind = &self.rule(rule).kind;
         let types = facts.types & kind.restricts();
+        self.spend_on_numbers(rule, facts)?;
         let mut others = self.kinds(facts).map(|(_, other)| other);
         let follows = match kind {
             Kind::Bound(bound) => {
@@ -215,9 +215,11 @@ impl<'a> Comparison<'a> {
             (Kind::Type(_), _) => format!("the writer allows types that the reader does not: {}", type_names(types)),
             (Kind::UniqueItems, _) => "the reader requires unique items, but the writer does not".into(),
             (_, Some(values)) => return self.accepts(rule, values),
-            (Kind::Bound(bound), _) => format!("the writer allows values beyond the reader's limit of {}", bound.limit),
+            (Kind::Bound(bound), _) => {
+                format!("the writer allows values beyond the reader's limit of {:.100}", bound.limit)
+            }
             (Kind::MultipleOf(divisor), _) => {
-                format!("the reader requires multiples of {divisor}, but the writer does not")
+                format!("the reader requires multiples of {divisor:.100}, but the writer does not")
             }
             (Kind::Pattern(_), _) => "the writer does not have the reader's pattern".into(),
             _ => "the reader lists the allowed values, but the writer does not".into(),
@@ -225,8 +227,19 @@ impl<'a> Comparison<'a> {
         problem(rule, &text)
     }
 
+    /// Counts the steps for comparing a rule's number with those of the writer. A number may have any length.
+    pub(super) fn spend_on_numbers(&mut self, rule: Id, facts: &Facts<'a>) -> Result<(), Limit> {
+        let has_number = |id: &&Id| matches!(self.rule(**id).kind, Kind::Bound(_) | Kind::MultipleOf(_));
+        let own = if has_number(&&rule) { self.rule(rule).cost } else { return Ok(()) };
+        let steps = facts.rules.iter().filter(has_number).map(|other| own + self.rule(*other).cost).sum();
+        self.spend(steps)
+    }
+
     fn accepts(&mut self, rule: Id, values: Values) -> Outcome {
         for (text, value) in values {
+            if matches!(self.rule(rule).kind, Kind::Bound(_) | Kind::MultipleOf(_)) {
+                self.spend(self.rule(rule).cost)?;
+            }
             let is_accepted = match (&self.rule(rule).kind, value) {
                 (Kind::Values(_, allowed), _) => allowed.contains_key(text),
                 (Kind::Bound(bound), _) => bound.allows(&measure(value)),
@@ -245,7 +258,7 @@ impl<'a> Comparison<'a> {
     }
 
     /// All values that the writer may write, if it lists them.
-    fn values(&mut self, facts: &Facts<'a>) -> Result<Option<Values<'a>>, Limit> {
+    pub(super) fn values(&mut self, facts: &Facts<'a>) -> Result<Option<Values<'a>>, Limit> {
         let constants = [("null", &Json::Null), ("false", &Json::Bool(false)), ("true", &Json::Bool(true))];
         let mut values = (facts.types & !(NULL | BOOLEAN) == 0).then(|| constants.to_vec());
         for (other, kind) in self.kinds(facts) {

@@ -8,7 +8,7 @@ use bellwether_trace::IntoMap;
 use super::reference::{Resource, Targets, draft_of, is_anchor, join, member, split};
 use super::rule::{ABSENT, Graph, Kind, ROOT};
 use super::value::{ANY, ARRAY, Bound, INTEGER, NUMBER, OBJECT, STRING, TYPES, Types};
-use super::value::{canonical, float, measure, type_of};
+use super::value::{canonical, measure, type_of};
 use crate::json::Json;
 
 /// Every relative reference copies its base, so a long base would make the cost quadratic.
@@ -213,7 +213,9 @@ impl<'a> Parser<'a> {
                 self.add(site, keyword, kind, children);
             }
         }
-        let count = |keyword| site.get(keyword).map(|value| float(&measure(value)) as u64);
+        let count = |keyword| {
+            site.get(keyword).map(|value| measure(&canonical(value)).as_i64().map_or(u64::MAX, i64::cast_unsigned))
+        };
         let contains = Kind::Contains { min: count("minContains").unwrap_or(1), max: count("maxContains") };
         for (keyword, kind) in [("not", Kind::Not), ("propertyNames", Kind::PropertyNames), ("contains", contains)] {
             let child = self.single(site, keyword)?;
@@ -272,7 +274,8 @@ fn step(keyword: &str, name: &str) -> String {
 /// The rule for a keyword without subschemas. The error is the form that the value must have.
 fn assertion(site: &Site, keyword: &str, value: &Json) -> Result<Option<Kind>, &'static str> {
     let number = if let Json::Number(number) = value { Ok(number) } else { Err("a number") };
-    let count = number.ok().filter(|n| type_of(value) == INTEGER && float(n) >= 0.0).ok_or("a non-negative integer");
+    let count =
+        number.ok().filter(|n| type_of(value) == INTEGER && n.value().sign().is_ge()).ok_or("a non-negative integer");
     let upper = keyword.starts_with("max") || keyword == "exclusiveMaximum";
     let bound = |types, exclusive| Kind::Bound(Bound { types, upper, exclusive, limit: measure(&canonical(value)) });
     let is_set = |flag| site.get(flag) == Some(&Json::Bool(true));
@@ -292,7 +295,9 @@ fn assertion(site: &Site, keyword: &str, value: &Json) -> Result<Option<Kind>, &
         "minItems" | "maxItems" => count.map(|_| bound(ARRAY, false))?,
         "minProperties" | "maxProperties" => count.map(|_| bound(OBJECT, false))?,
         "minContains" | "maxContains" => return count.map(|_| None),
-        "multipleOf" => Kind::MultipleOf(number.ok().filter(|n| float(n) > 0.0).ok_or("a positive number")?.clone()),
+        "multipleOf" => {
+            Kind::MultipleOf(number.ok().filter(|n| n.value().sign().is_gt()).ok_or("a positive number")?.clone())
+        }
         "pattern" => Kind::Pattern(value.as_str().ok_or("a string")?.to_owned()),
         "uniqueItems" if value.as_bool().ok_or("a boolean")? => Kind::UniqueItems,
         "required" => required(value, site.get("properties"))?,

@@ -2,10 +2,8 @@
 
 use std::collections::BTreeMap;
 
-use serde_json::Number;
-
 use super::value::{ANY, ARRAY, Bound, NUMBER, OBJECT, STRING, Types};
-use crate::json::Json;
+use crate::json::{Json, Number};
 
 /// The rule for a subschema that is left out, such as a missing `additionalProperties`.
 pub(super) const ABSENT: usize = 0;
@@ -91,6 +89,7 @@ impl Kind {
             Kind::Required(names) => names.keys().map(cost).sum(),
             Kind::Properties { names, patterns } => names.iter().chain(patterns).map(cost).sum(),
             Kind::Pattern(text) | Kind::Dependency(text) | Kind::Opaque(_, text) => cost(text),
+            Kind::Bound(Bound { limit: number, .. }) | Kind::MultipleOf(number) => 1 + number.size() / 64,
             _ => 1,
         }
     }

@@ -33,6 +33,11 @@ fn types_values_and_bounds_may_widen() {
         {'exclusiveMinimum':1} < {'minimum':1}
         {'maximum':1,'exclusiveMaximum':true} = {'exclusiveMaximum':1.0}
         {'maximum':9007199254740992} < {'maximum':9007199254740993}
+        {'maximum':99999999999999999999999999999999999998} < {'maximum':99999999999999999999999999999999999999}
+        {'minimum':-0.1} < {'minimum':-0.10000000000000000000001}
+        {'const':100000000000000000000} = {'const':1e20}
+        {'const':100000000000000000000} ! {'const':100000000000000000001}
+        {'const':3e60} < {'multipleOf':0.015}
         {'maxItems':1} ! {'maxLength':1}
         {'multipleOf':0.3} < {'multipleOf':0.1}",
     );
@@ -74,6 +79,41 @@ fn combinations_are_compared_by_meaning() {
         {'not':{'required':['a'],'properties':{'a':{'default':1}}}} ! {'not':{'required':['b']}}
         {'if':{'minimum':1},'then':{'maximum':2}} < {'if':{'minimum':1},'then':{'maximum':3}}",
     );
+}
+
+#[test]
+fn any_of_may_become_one_of_only_if_its_branches_exclude_each_other() {
+    let tagged = |tag| format!("{{'type':'object','required':['kind'],'properties':{{'kind':{{'const':'{tag}'}}}}}}");
+    let closed = "{'type':'object','required':['a'],'properties':{'a':{}},'additionalProperties':false}";
+    for (branches, is_compatible) in [
+        ("{'required':['email']},{'required':['phone']}", false),
+        ("{'type':'integer'},{'type':'number'}", false),
+        ("{'enum':[1,2]},{'enum':[2,3]}", false),
+        ("{'type':'number','maximum':1},{'type':'number','minimum':1}", false),
+        ("{'type':'number','exclusiveMaximum':1},{'type':'number','minimum':1}", true),
+        ("{'type':'string'},{'type':'null'}", true),
+        ("{'enum':[1,2]},{'enum':[3]}", true),
+        (&format!("{},{}", tagged("card"), tagged("cash")), true),
+        (&format!("{closed},{{'required':['b']}}"), true),
+    ] {
+        for place in ["@", "{'items':@}", "{'anyOf':[@,{'type':'boolean'}]}"] {
+            let [reader, writer] =
+                ["oneOf", "anyOf"].map(|union| place.replace('@', &format!("{{'{union}':[{branches}]}}")));
+            assert_eq!(
+                problems(&reader, &writer).is_empty(),
+                is_compatible,
+                "{writer}: {}",
+                problems(&reader, &writer)
+            );
+        }
+    }
+}
+
+#[test]
+fn an_optional_one_of_may_gain_a_branch() {
+    let optional = |branches| format!("{{'anyOf':[{{'oneOf':[{branches}]}},{{'type':'null'}}]}}");
+    let [a, b] = ["a", "b"].map(|name| format!("{{'type':'object','required':['{name}']}}"));
+    assert_eq!(problems(&optional(format!("{a},{b}")), &optional(a)), "");
 }
 
 #[test]

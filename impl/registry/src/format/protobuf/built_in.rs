@@ -1,5 +1,8 @@
 //! The files below `google/type/` and `confluent/`, which serializers import but do not register.
 
+/// The files that Kafka Connect's converter uses without an import.
+pub(super) static IMPLIED: [&str; 2] = ["confluent/meta.proto", "confluent/type/decimal.proto"];
+
 /// The text of a built-in file. It has only the names, numbers and types, and is never given to a client.
 pub(super) fn text(path: &str) -> Option<String> {
     let (folder, file) = path.strip_suffix(".proto")?.rsplit_once('/')?;

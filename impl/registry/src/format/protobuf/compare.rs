@@ -1,12 +1,13 @@
 //! Whether one schema can read what another wrote.
 //!
-//! The messages of the two files match by name, and fields by number. The types of two matching fields are compared by
-//! their content, whatever their names and files. Options, services and the values of enums do not matter.
+//! The messages of the two files match by name, and fields by number. The types of two matching fields must have the
+//! same name, but may be in other files and packages, and are compared by their content. Options, services and the values of enums do not matter.
 
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
+use std::mem::discriminant;
 
 use bellwether_trace::IntoMap;
-use prost_reflect::{Cardinality, FileDescriptor, Kind, MessageDescriptor};
+use prost_reflect::{Cardinality, FieldDescriptor, FileDescriptor, Kind, MessageDescriptor};
 
 use super::real_oneof;
 
@@ -16,8 +17,8 @@ const MAX_PROBLEMS: usize = 100;
 
 #[derive(Default)]
 struct Comparison {
-    /// Pairs of the reader's message and the writer's.
-    pending: VecDeque<(MessageDescriptor, MessageDescriptor)>,
+    /// Pairs of the reader's message and the writer's, each after the path of the field that has led to it.
+    pending: VecDeque<(String, MessageDescriptor, MessageDescriptor)>,
     problems: Vec<String>,
     fields: usize,
 }
@@ -54,21 +55,44 @@ pub(super) fn files(reader: &FileDescriptor, writer: &FileDescriptor) -> Vec<Str
     for written in writer.parent_pool().all_messages().filter(|own| own.parent_file() == *writer && !own.is_map_entry())
     {
         match reader.parent_pool().get_message_by_name(written.full_name()).filter(|own| own.parent_file() == *reader) {
-            Some(read) => comparison.pending.push_back((read, written)),
+            Some(read) => comparison.pending.push_back((String::new(), read, written)),
             None => comparison.report(written.full_name(), "the reader does not define this message"),
         }
     }
     let mut seen = BTreeSet::new();
-    while let Some((read, written)) = comparison.pending.pop_front() {
+    while let Some((path, read, written)) = comparison.pending.pop_front() {
         if comparison.fields > MAX_FIELDS {
             comparison.report(read.full_name(), &format!("more than {MAX_FIELDS} fields to compare"));
             break;
         }
-        if seen.insert((read.full_name().to_owned(), written.full_name().to_owned())) {
+        if !seen.insert((read.full_name().to_owned(), written.full_name().to_owned())) {
+            continue;
+        }
+        if is_same_type(&read, &written) {
             comparison.messages(&fields(&read), &fields(&written));
+        } else {
+            comparison.fields += read.fields().len();
+            let (read, written) = (read.full_name(), written.full_name());
+            comparison.report(&path, &format!("the reader has {read}, but the writer has another message, {written}"));
         }
     }
     comparison.problems
+}
+
+/// Whether two messages are versions of one type. Equal encodings are not enough: a `Timestamp` reads as a `Duration`.
+/// A type may move to another package, if its fields keep their names and scalar types.
+fn is_same_type(read: &MessageDescriptor, written: &MessageDescriptor) -> bool {
+    let [own, other] = [read, written].map(|message| {
+        message.full_name().strip_prefix(message.package_name()).unwrap_or_default().trim_start_matches('.')
+    });
+    let is_kept = |field: FieldDescriptor| {
+        written
+            .get_field(field.number())
+            .is_none_or(|old| old.name() == field.name() && discriminant(&old.kind()) == discriminant(&field.kind()))
+    };
+    // A map's entry is named after its field, and is the same as a repeated message with a key and a value.
+    let is_map = read.is_map_entry() || written.is_map_entry();
+    read.full_name() == written.full_name() || is_map || own == other && read.fields().all(is_kept)
 }
 
 impl Comparison {
@@ -97,8 +121,8 @@ impl Comparison {
         if read.encoding() != written.encoding() || packable && read.is_repeated() != written.is_repeated() {
             let problem = format!("the reader has {}, but the writer has {}", read.type_name(), written.type_name());
             self.report(&read.path, &problem);
-        } else if let (Kind::Message(read), Kind::Message(written)) = (&read.kind, &written.kind) {
-            self.pending.push_back((read.clone(), written.clone()));
+        } else if let (Kind::Message(own), Kind::Message(other)) = (&read.kind, &written.kind) {
+            self.pending.push_back((read.path.clone(), own.clone(), other.clone()));
         }
     }
 

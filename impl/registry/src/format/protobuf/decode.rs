@@ -6,10 +6,9 @@ use base64::prelude::{BASE64_STANDARD, Engine};
 use bellwether_trace::IntoMap;
 use prost_reflect::prost::encoding::decode_varint;
 use prost_reflect::{DynamicMessage, FileDescriptor, Kind, MessageDescriptor, Value};
-use serde_json::Number;
 
 use super::literal::map_value;
-use crate::json::Json;
+use crate::json::{Json, Number};
 
 pub(super) fn record(file: &FileDescriptor, mut data: &[u8]) -> Result<Json, String> {
     let kind = indexed_message(file, &mut data).ok_or("the message indexes name no message of the schema")?;

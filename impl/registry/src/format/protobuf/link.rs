@@ -27,6 +27,8 @@ pub(super) struct Linked {
 
 pub(super) struct Linker<'a> {
     references: &'a [Import<'a>],
+    /// The files that all others see without an import.
+    implied: &'a [&'a str],
     /// The imported files, without the schema itself.
     pool: DescriptorPool,
     /// For each file of the pool, what it imports publicly, also through other files.
@@ -55,8 +57,11 @@ impl Linked {
 }
 
 impl<'a> Linker<'a> {
-    pub(super) fn new(references: &'a [Import<'a>]) -> Linker<'a> {
-        Linker { references, pool: DescriptorPool::new(), public: BTreeMap::new(), imports: 0 }
+    pub(super) fn new(references: &'a [Import<'a>], implied: &'a [&'a str]) -> Result<Linker<'a>, String> {
+        let mut linker =
+            Linker { references, implied: &[], pool: DescriptorPool::new(), public: BTreeMap::new(), imports: 0 };
+        implied.iter().try_for_each(|path| linker.load(path))?;
+        Ok(Linker { implied, ..linker })
     }
 
     pub(super) fn link(&mut self, text: &str) -> Result<Linked, String> {
@@ -119,12 +124,12 @@ impl<'a> Linker<'a> {
         check::at_most(self.pool.all_extensions().len(), check::MAX_EXTENSIONS, "extensions")
     }
 
-    /// The further files that these imports make visible with `import public`. We list them as plain imports, because
-    /// prost-reflect 0.16 follows only one step of a chain, and takes exponential time where chains meet.
+    /// The implied files, and those that these imports make visible with `import public`. We list them as plain imports,
+    /// because prost-reflect 0.16 follows only one step of a chain, and takes exponential time where chains meet.
     fn passed_on(&self, imports: &[String]) -> Vec<String> {
-        let mut seen: BTreeSet<_> = imports.iter().collect();
-        let public = imports.iter().filter_map(|path| self.public.get(path)).flatten();
-        public.filter(|path| seen.insert(path)).cloned().collect()
+        let mut seen: BTreeSet<_> = imports.iter().map(String::as_str).collect();
+        let public = imports.iter().filter_map(|path| self.public.get(path)).flatten().map(String::as_str);
+        public.chain(self.implied.iter().copied()).filter(|path| seen.insert(path)).map(str::to_owned).collect()
     }
 }
 

@@ -254,6 +254,38 @@ fn changes_are_compared_by_number_and_encoding() {
 }
 
 #[test]
+fn a_field_cannot_become_another_message() {
+    let with_field = |path: &str, name: &str| {
+        let own = |package, field| proto3(&format!("package {package}; message Date {{ int32 {field} = 1; }}"));
+        let files = [("moved".to_owned(), own("moved", "year")), ("other".to_owned(), own("other", "days"))];
+        with_imports(&proto3(&format!("import '{path}'; message A {{ map<bool, {name}> a = 1; }}")), &files).unwrap()
+    };
+    let date = with_field("google/type/date.proto", "google.type.Date");
+    assert_eq!(with_field("moved", "moved.Date").incompatibilities(&date), [""; 0]);
+    assert_eq!(
+        with_field("google/type/timeofday.proto", "google.type.TimeOfDay").incompatibilities(&date),
+        ["A.AEntry.value: the reader has google.type.TimeOfDay, but the writer has another message, google.type.Date"]
+    );
+    assert_eq!(with_field("other", "other.Date").incompatibilities(&date).len(), 1);
+    let [text, bytes] = ["google", "confluent"]
+        .map(|owner| with_field(&format!("{owner}/type/decimal.proto"), &format!("{owner}.type.Decimal")));
+    assert_eq!(bytes.incompatibilities(&text).len(), 1);
+}
+
+#[test]
+fn connects_options_and_decimals_need_no_import() {
+    let body = "message A { confluent.type.Decimal a = 1 [(confluent.field_meta) = { params: [{ key: 'scale', value: '2' }] }]; }";
+    for imports in ["", "import 'confluent/type/decimal.proto';"] {
+        let text = proto3(&format!("{imports} {body}"));
+        let stored = schema(&text).text();
+        assert!(stored.contains("confluent.field_meta") && !stored.contains("meta.proto"), "{stored}");
+        assert_eq!(schema(&stored).text(), stored);
+        with_imports("import 'a'; message B { optional A a = 1; }", &[("a".to_owned(), text)]).unwrap();
+    }
+    refused(&proto3(&body.replace("field_meta", "unknown")), "confluent.unknown");
+}
+
+#[test]
 fn records_are_decoded_by_their_message_indexes() {
     let parsed = schema(PROTO3);
     let decode = |data: &[u8]| parsed.decode(data).map_or_else(|error| error, |json| json.to_string());
