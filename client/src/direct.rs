@@ -31,6 +31,11 @@ impl Client {
         Ok(self.connection(address).await?.versions().clone())
     }
 
+    /// Whether the node at an address has this version of an API, or a later one.
+    pub(super) async fn offers(&self, address: &str, api: ApiKey, version: i16) -> Result<bool, ClientError> {
+        Ok(self.connection(address).await?.versions().get(&(api as i16)).is_some_and(|(_, last)| *last >= version))
+    }
+
     /// Sends a request of any API to an address, without retries, in the highest of these versions that the node offers.
     /// The node may hold the request for `wait` before the request timeout begins.
     pub fn call_in<'a>(

@@ -17,7 +17,8 @@
 //! | file | holds |
 //! |---|---|
 //! | `request.rs` | typed requests and their builders, which the control service also sends on connections of its own |
-//! | `routing.rs`, `offsets.rs` | requests to any node, one node or a coordinator, with the retries of Kafka's admin client |
+//! | `routing.rs`, `offsets.rs` | requests to any node, one node or a coordinator |
+//! | `retries.rs` | after which errors Kafka's clients try again |
 //! | `topic_producer.rs` | a producer like Kafka's, with partitioners and batching, on top of [`Producer`] |
 //! | `topic_consumer.rs` | a consumer like Kafka's, of many partitions, on top of [`Member`] |
 //!
@@ -62,6 +63,7 @@ pub mod raw;
 mod released;
 #[doc(hidden)]
 pub mod request;
+mod retries;
 mod routing;
 #[doc(hidden)]
 pub mod share;
@@ -110,6 +112,8 @@ pub use produce::murmur2;
 pub use producer::{Delivered, Delivery, Producer, ProducerConfig};
 pub use quorum::Quorum;
 use request::{Addressed, topic_name};
+#[doc(hidden)]
+pub use retries::admin_retries;
 #[doc(hidden)]
 pub use routing::{CONTROLLERS, KafkaError, To, Warn};
 #[doc(hidden)]

@@ -72,8 +72,9 @@ pub struct Member {
     assigned: Partitions,
     /// What it offers in the classic protocol, in the order of preference.
     assignors: Vec<Assignor>,
-    /// The number of partitions of each topic in the assignment that it has made as the leader.
-    shared: BTreeMap<String, usize>,
+    /// If it leads a classic group: the topics of all members, each with its number of partitions in the assignment. A
+    /// static leader that returns makes no assignment, and does not know the numbers yet (KIP-814).
+    shared: BTreeMap<String, Option<usize>>,
     /// The member id; empty until the coordinator assigns one.
     id: String,
     /// The generation or the member epoch.
@@ -244,7 +245,12 @@ impl Member {
                     if let RequestKind::ConsumerGroupHeartbeat(heartbeat) = &mut request {
                         consumer::add_empty_pattern(heartbeat, connection.versions());
                     }
-                    connection.call(request, timeout).await
+                    let without_instances = classic::version_without_instances(&mut request, connection.versions());
+                    let reply = match without_instances.filter(|_| self.config.instance.is_none()) {
+                        Some(version) => connection.send_as(version, request),
+                        None => connection.send(request),
+                    };
+                    async { reply?.within(timeout).await }.await
                 }
                 Err(error) => Err(error),
             };

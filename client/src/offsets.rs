@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 use std::time::Duration;
 
+use bellwether_wire::ApiKey;
 use bellwether_wire::messages::offset_commit_request::{OffsetCommitRequestPartition, OffsetCommitRequestTopic};
 use bellwether_wire::messages::offset_fetch_request::OffsetFetchRequestTopic;
 use bellwether_wire::messages::{OffsetCommitRequest, OffsetFetchRequest};
@@ -10,6 +11,9 @@ use bellwether_wire::messages::{OffsetCommitRequest, OffsetFetchRequest};
 use crate::admin::outcome;
 use crate::request::{self, Addressed, TopicPartition, by_topic, group_id};
 use crate::{Client, ClientError, Position, To};
+
+/// The first version of OffsetFetch that can wait for the offsets of open transactions (KIP-447).
+const STABLE_OFFSETS: i16 = 7;
 
 #[doc(hidden)]
 impl Client {
@@ -59,7 +63,9 @@ impl Client {
                 .collect()
         });
         let request = OffsetFetchRequest::default().with_group_id(group_id(group)).with_topics(topics);
-        let response = self.request(To::Coordinator(group), request.with_require_stable(partitions.is_some())).await?;
+        let coordinator = self.known_coordinator(group).await?.1;
+        let is_stable = partitions.is_some() && self.offers(&coordinator, ApiKey::OffsetFetch, STABLE_OFFSETS).await?;
+        let response = self.send(&coordinator, request.with_require_stable(is_stable), Duration::ZERO).await?;
         outcome("OffsetFetch", Some(response.error_code))?;
         let mut offsets = BTreeMap::new();
         for topic in response.topics {

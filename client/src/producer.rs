@@ -20,6 +20,7 @@ use tokio::sync::{mpsc, oneshot};
 
 use super::connection::{Connection, Reply};
 use super::produce::{self, Acks, Remarks};
+use super::request::metadata_of;
 use super::{Client, ClientError, Leader};
 
 /// The timestamp of a record that gets the time of its first attempt.
@@ -101,6 +102,7 @@ pub struct Producer {
     config: ProducerConfig,
     codec: Codec,
     retries: Option<u32>,
+    creates_topics: bool,
     partitions: BTreeMap<(String, i32), SenderHandle>,
 }
 
@@ -140,12 +142,19 @@ impl Batch {
 impl Producer {
     /// Creates a producer for this cluster.
     pub fn new(client: &Client, config: ProducerConfig) -> Producer {
-        Producer { client: client.clone(), config, codec: Codec::None, retries: None, partitions: BTreeMap::new() }
+        Producer {
+            client: client.clone(),
+            config,
+            codec: Codec::None,
+            retries: None,
+            creates_topics: false,
+            partitions: BTreeMap::new(),
+        }
     }
 
-    /// Makes it compress its batches, and give one up after this many retries.
-    pub(super) fn with_codec_and_retries(mut self, codec: Codec, retries: u32) -> Producer {
-        (self.codec, self.retries) = (codec, Some(retries));
+    /// Makes it compress its batches, give one up after this many retries, and let the broker create a deleted topic again.
+    pub(super) fn like_kafkas(mut self, codec: Codec, retries: u32) -> Producer {
+        (self.codec, self.retries, self.creates_topics) = (codec, Some(retries), true);
         self
     }
 
@@ -174,6 +183,7 @@ impl Producer {
                 config: self.config.clone(),
                 codec: self.codec,
                 retries: self.retries,
+                creates_topics: self.creates_topics,
                 topic: topic.to_owned(),
                 partition,
                 topic_id: None,
@@ -213,6 +223,7 @@ struct PartitionSender {
     codec: Codec,
     /// How often a batch may be sent again. With None, only its deadline ends the retries.
     retries: Option<u32>,
+    creates_topics: bool,
     topic: String,
     partition: i32,
     /// The id of the topic that batches were sent to. Batches that may be in its log are never sent to a new topic with
@@ -436,8 +447,9 @@ impl PartitionSender {
         }
         retried.append(&mut self.waiting);
         self.waiting = retried;
+        let request = metadata_of(&[&self.topic]).with_allow_auto_topic_creation(self.creates_topics);
         // An error is ignored: the next attempt shows whether the refresh helped.
-        let _ = self.client.refresh(&[&self.topic]).await;
+        let _ = self.client.refresh_with(request).await;
         // A few retries must span the election of a leader, so their pauses grow, as with Kafka's backoff.
         let attempts = self.waiting.front().filter(|_| self.retries.is_some()).map_or(0, |batch| batch.attempts);
         time::sleep(self.config.retry_backoff * (1 << (attempts.clamp(1, 4) - 1))).await;

@@ -18,20 +18,6 @@ use crate::metadata::address;
 use crate::request::Call;
 use crate::{Client, ClientError, Metadata};
 
-/// The errors after which Kafka's admin client tries again.
-const TRANSIENT: [ResponseError; 11] = [
-    ResponseError::NetworkException,
-    ResponseError::NotController,
-    ResponseError::NotCoordinator,
-    ResponseError::CoordinatorNotAvailable,
-    ResponseError::CoordinatorLoadInProgress,
-    ResponseError::NotLeaderOrFollower,
-    ResponseError::LeaderNotAvailable,
-    ResponseError::ReplicaNotAvailable,
-    ResponseError::KafkaStorageError,
-    ResponseError::OffsetNotAvailable,
-    ResponseError::UnstableOffsetCommit,
-];
 /// The pause after the first failure. It doubles up to the client's backoff.
 const FIRST_BACKOFF: Duration = Duration::from_millis(5);
 /// `EndpointType.CONTROLLER`.
@@ -56,6 +42,7 @@ pub(super) struct Routes {
     /// The nodes in the metadata were looked up after the last failure.
     has_nodes: bool,
     coordinators: BTreeMap<String, (NodeId, String)>,
+    /// How often a broker has failed, or has had stale metadata.
     failures: usize,
 }
 
@@ -63,11 +50,6 @@ pub(super) struct Routes {
 pub trait KafkaError {
     /// The error that Kafka's clients would have in this case, if it has a code.
     fn kafka_error(&self) -> Option<ResponseError>;
-
-    /// Whether Kafka's producer and consumer would try again.
-    fn may_pass(&self) -> bool {
-        self.kafka_error().is_some_and(|error| error.is_retriable())
-    }
 }
 
 impl KafkaError for ClientError {
@@ -107,17 +89,18 @@ impl Client {
         self.send(&self.route(to).await?, request, Duration::ZERO).await
     }
 
-    /// Repeats an attempt for as long as Kafka's admin client would. None if `limit` passes first.
+    /// Repeats an attempt after each error that `is_retried`. None if `limit` passes first.
     pub async fn retry<T, E: KafkaError + ToString>(
         &self,
         limit: Duration,
         warn: Warn,
+        is_retried: impl Fn(ResponseError) -> bool,
         attempt: impl AsyncFn() -> Result<T, E>,
     ) -> Option<Result<T, E>> {
         let attempts = async {
             loop {
                 match attempt().await {
-                    Err(error) if error.kafka_error().is_some_and(|error| TRANSIENT.contains(&error)) => {
+                    Err(error) if error.kafka_error().is_some_and(&is_retried) => {
                         self.back_off(&error, warn).await;
                     }
                     outcome => return outcome,
@@ -140,6 +123,11 @@ impl Client {
             (routes.failures - 1).min(16)
         };
         time::sleep(self.config().backoff.min(FIRST_BACKOFF * (1 << doublings))).await;
+    }
+
+    /// Sends the next request for any broker to another one.
+    pub(super) fn turn_to_next_broker(&self) {
+        self.routes().failures += 1;
     }
 
     /// The id and the address of a group's coordinator. It is looked up once, and again after a failure.

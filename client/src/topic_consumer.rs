@@ -10,15 +10,15 @@ use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::time::Duration;
 
 use bellwether_env::time::{self, Instant};
-use bellwether_wire::{BatchError, ResponseError, batch};
+use bellwether_wire::{BatchError, ResponseError, Uuid, batch};
 use futures_util::StreamExt as _;
 use futures_util::future::LocalBoxFuture;
 use futures_util::stream::FuturesUnordered;
 
 use crate::request::{self, TopicPartition};
+use crate::retries::{commits_again, fetches_again, goes_on, waits_for_topic};
 use crate::{
-    Aborted, Assignor, Change, Client, ClientError, Consumed, KafkaError as _, LATEST, Member, MemberConfig, Position,
-    Warn,
+    Aborted, Assignor, Change, Client, ClientError, Consumed, LATEST, Member, MemberConfig, Metadata, Position, Warn,
 };
 use fetch::{Part, Wanted};
 
@@ -92,16 +92,6 @@ impl From<ClientError> for ConsumeError {
     }
 }
 
-impl ConsumeError {
-    /// The error for a code that a broker has returned for a topic. One that may pass is an error of the request.
-    fn of_topic(topic: &str, error: ResponseError) -> ConsumeError {
-        match error.is_retriable() {
-            true => ConsumeError::Client(ClientError::Broker { what: topic.to_owned(), error }),
-            false => ConsumeError::Topic(topic.to_owned(), error),
-        }
-    }
-}
-
 /// The records of one partition in a response.
 pub struct PartitionRecords {
     /// The partition.
@@ -135,6 +125,8 @@ pub struct TopicConsumer {
     /// None for a single partition.
     member: Option<Member>,
     subscribed: Option<BTreeSet<String>>,
+    /// The ids of the topics that its positions belong to.
+    topic_ids: BTreeMap<String, Uuid>,
     metadata_due: Instant,
     commit_due: Instant,
     /// The assigned partitions.
@@ -161,6 +153,7 @@ impl TopicConsumer {
             fetching: client.sibling(),
             member: progress.is_empty().then(member),
             subscribed: None,
+            topic_ids: BTreeMap::new(),
             metadata_due: time::now(),
             commit_due: time::now() + config.commit_interval.unwrap_or_default(),
             earlier: BTreeMap::new(),
@@ -180,7 +173,7 @@ impl TopicConsumer {
                 Ok(Some(fetched)) if fetched.records.is_empty() => self.advance(fetched, 0),
                 Ok(Some(fetched)) => return Ok(fetched),
                 Ok(None) => {}
-                Err(ConsumeError::Client(error)) if error.may_pass() => {
+                Err(ConsumeError::Client(error)) if goes_on(&error) => {
                     self.metadata_due = time::now();
                     self.client.back_off(&error, self.config.warn).await;
                 }
@@ -252,26 +245,28 @@ impl TopicConsumer {
         let request = match &self.source {
             Source::Matching(_) => request::all_topics(),
             Source::Topic(topic) | Source::Partition(TopicPartition { topic, .. }, _) => {
-                request::metadata_of(&[topic]).with_allow_auto_topic_creation(self.config.creates_topics)
+                let of_group = self.member.iter().flat_map(Member::topics_of_group).filter(|other| other != topic);
+                let topics = Vec::from_iter(of_group.chain([topic.as_str()]));
+                request::metadata_of(&topics).with_allow_auto_topic_creation(self.config.creates_topics)
             }
         };
         // A topic enters the subscription only when it exists, so that the group's leader learns of it then.
         let (mut names, mut is_complete, mut has_grown) = (BTreeSet::new(), true, false);
         for topic in self.client.describe(request).await?.topics {
             let name = topic.name.map(|name| name.to_string()).unwrap_or_default();
-            if let Source::Matching(matches) = &self.source
-                && (!matches(&name) || topic.is_internal && self.config.skips_internal)
-            {
-                continue;
+            let error = ResponseError::try_from_code(topic.error_code);
+            if let (Some(member), None) = (&mut self.member, error) {
+                has_grown |= member.has_grown(&name, topic.partitions.len());
             }
-            match ResponseError::try_from_code(topic.error_code) {
-                Some(error) if error.is_retriable() => is_complete = false,
+            let is_wanted = match &self.source {
+                Source::Matching(matches) => matches(&name) && !(topic.is_internal && self.config.skips_internal),
+                Source::Topic(topic) | Source::Partition(TopicPartition { topic, .. }, _) => *topic == name,
+            };
+            match error {
+                _ if !is_wanted => {}
+                Some(error) if waits_for_topic(error) => is_complete = false,
                 Some(error) => return Err(ConsumeError::Topic(name, error)),
-                None => {
-                    let shared = self.member.as_ref().and_then(|member| member.partitions_shared(&name));
-                    has_grown |= shared.is_some_and(|count| count < topic.partitions.len());
-                    names.insert(name);
-                }
+                None => _ = names.insert(name),
             }
         }
         if self.subscribed.as_ref() != Some(&names) || has_grown {
@@ -284,6 +279,9 @@ impl TopicConsumer {
             self.subscribed = Some(names);
         }
         let metadata = self.client.metadata();
+        if positions(&self.progress).any(|(partition, position)| is_stale(&metadata, partition, position)) {
+            self.client.turn_to_next_broker();
+        }
         is_complete &= self.progress.keys().all(|it| metadata.leader(&it.topic, it.index).is_some());
         self.metadata_due = time::now() + if is_complete { self.config.max_age } else { self.client.config().backoff };
         Ok(())
@@ -329,10 +327,29 @@ impl TopicConsumer {
         Ok(())
     }
 
+    /// A topic that is created again begins its leader epochs anew, so those of its positions mean nothing.
+    fn forget_epochs_of_replaced_topics(&mut self) {
+        for (name, topic) in &self.client.metadata().topics {
+            if self.topic_ids.insert(name.clone(), topic.id).is_none_or(|before| before == topic.id) {
+                continue;
+            }
+            self.earlier.retain(|partition, _| partition.topic != *name);
+            for (_, progress) in self.progress.iter_mut().filter(|(partition, _)| partition.topic == *name) {
+                if let Progress::At(position) = progress {
+                    *position = Position::at(position.offset);
+                }
+            }
+        }
+    }
+
     fn start_fetches(&mut self) {
+        self.forget_epochs_of_replaced_topics();
         let (metadata, mut by_leader) = (self.client.metadata(), BTreeMap::<&str, Wanted>::new());
         for (partition, position) in positions(&self.progress) {
-            match metadata.leader(&partition.topic, partition.index) {
+            match metadata
+                .leader(&partition.topic, partition.index)
+                .filter(|_| !is_stale(&metadata, partition, position))
+            {
                 Some((leader, _)) if self.busy.contains(leader) => {}
                 Some((leader, epoch)) => {
                     _ = by_leader.entry(leader).or_default().insert(partition.clone(), (position, epoch))
@@ -362,7 +379,14 @@ impl TopicConsumer {
                 self.progress.insert(partition, Progress::Reset(self.config.reset));
                 return Ok(None);
             }
-            Some(error) => return Err(ConsumeError::of_topic(&partition.topic, error)),
+            Some(error) if fetches_again(error) => {
+                let failure = ClientError::Broker { what: format!("Fetch {partition}"), error };
+                if !error.is_retriable() {
+                    (self.config.warn)(&failure.to_string());
+                }
+                return Err(failure.into());
+            }
+            Some(error) => return Err(ConsumeError::Topic(partition.topic, error)),
             None => {}
         }
         let asked = position.offset;
@@ -388,12 +412,18 @@ impl TopicConsumer {
         let Some(member) = self.member.as_ref().filter(|_| self.config.commit_interval.is_some()) else { return };
         let (offsets, warn) = (Vec::from_iter(positions(&self.progress)), self.config.warn);
         let commit = async || self.client.commit_offsets(member.commit_request(), &offsets).await;
-        match self.client.retry(self.config.commit_timeout, warn, commit).await {
+        match self.client.retry(self.config.commit_timeout, warn, commits_again, commit).await {
             Some(Ok(())) => {}
             Some(Err(error)) => warn(&format!("Auto-commit of offsets failed: {error}")),
             None => warn("Auto-commit of offsets failed: the group's coordinator is not available"),
         }
     }
+}
+
+/// Whether the metadata is from an earlier leader epoch than the last record that was read (KIP-320). The leader that it
+/// names was deposed, and would make the consumer go back to its own, shorter log.
+fn is_stale(metadata: &Metadata, partition: &TopicPartition, position: Position) -> bool {
+    metadata.leader(&partition.topic, partition.index).is_some_and(|(_, epoch)| (0..position.epoch).contains(&epoch))
 }
 
 fn positions(progress: &BTreeMap<TopicPartition, Progress>) -> impl Iterator<Item = (&TopicPartition, Position)> {

@@ -17,7 +17,8 @@ use futures_util::StreamExt as _;
 use futures_util::future::LocalBoxFuture;
 use futures_util::stream::FuturesUnordered;
 
-use crate::{Client, ClientError, KafkaError as _, Metadata, Producer, ProducerConfig, Topic, Warn, murmur2};
+use crate::retries::goes_on;
+use crate::{Client, ClientError, Metadata, Producer, ProducerConfig, Topic, Warn, murmur2};
 use delivery::Shared;
 
 /// What a record needs besides its key, value and headers, at most (`DefaultRecord.MAX_RECORD_OVERHEAD`).
@@ -229,7 +230,7 @@ impl TopicProducer {
                     return Ok(self.partition(topic, record));
                 }
                 match shared.refresh().await {
-                    Err(error) if error.may_pass() => shared.client.back_off(&error, shared.config.warn).await,
+                    Err(error) if goes_on(&error) => shared.client.back_off(&error, shared.config.warn).await,
                     outcome => outcome.map_err(|error| SendError::Client(error, None))?,
                 }
             }
@@ -246,7 +247,7 @@ impl TopicProducer {
                 available(self.turns - 1)
             }
             _ => {
-                if self.sticky.1 == 0 {
+                if self.sticky.1 == 0 || !topic.partitions.contains_key(&self.sticky.0) {
                     let random = bellwether_env::random::uuid().as_fields().0 as usize;
                     self.sticky = (available(random), self.shared.config.batch_size);
                 }

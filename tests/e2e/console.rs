@@ -125,3 +125,66 @@ fn round_robin_ignores_keys_and_the_formatter_for_offsets_shows_what_was_read() 
         assert!(Instant::now() < deadline, "{printed}");
     }
 }
+
+/// Waits until the members of the group `g` have this many partitions.
+fn await_assignment(broker: &Process, partitions: usize) {
+    let describe = format!("consumer-groups --bootstrap-server {} --describe --group g --members", broker.bootstrap());
+    let deadline = Instant::now() + PROCESS_TIMEOUT;
+    loop {
+        let members = succeed(&describe, "");
+        let counts = members.lines().filter_map(|line| line.split_whitespace().last()?.parse::<usize>().ok());
+        if counts.sum::<usize>() == partitions {
+            return;
+        }
+        assert!(Instant::now() < deadline, "{members}");
+        std::thread::sleep(Duration::from_millis(50));
+    }
+}
+
+#[test]
+fn the_leader_of_a_group_notices_a_new_partition_of_another_members_topic() {
+    let (broker, _) = cluster(1, 1);
+    let servers = format!("--bootstrap-server {}", broker.bootstrap());
+    succeed(&format!("topics {servers} --create --topic other --partitions 1"), "");
+    let quick = "--command-property metadata.max.age.ms=100 --command-property heartbeat.interval.ms=100";
+    let member = |topic| spawn(&mut command(&format!("console-consumer {servers} --topic {topic} --group g {quick}")));
+    let _leader = member("t");
+    await_assignment(&broker, 1);
+    let _follower = member("other");
+    await_assignment(&broker, 2);
+    succeed(&format!("topics {servers} --alter --topic other --partitions 2"), "");
+    await_assignment(&broker, 3);
+}
+
+#[test]
+fn the_producer_writes_to_a_topic_that_was_created_again() {
+    let (_broker, common) = cluster(1, 1);
+    let (input, mut typed) = std::io::pipe().unwrap();
+    let mut producer = spawn(command(&format!("console-producer {common} --message-send-max-retries 50")).stdin(input));
+    writeln!(typed, "before").unwrap();
+    assert_eq!(read(&common, 0, 1), "before\n");
+    succeed(&format!("topics {common} --delete"), "");
+    succeed(&format!("topics {common} --create"), "");
+    writeln!(typed, "after").unwrap();
+    drop(typed);
+    assert!(producer.wait(PROCESS_TIMEOUT).unwrap().success());
+    assert!(!producer.stderr().contains("ERROR"), "{}", producer.stderr());
+    assert_eq!(read(&common, 0, 1), "after\n");
+}
+
+#[test]
+fn the_consumer_retries_the_errors_that_kafkas_consumer_retries() {
+    let (broker, common) = cluster(1, 1);
+    succeed(&format!("console-producer {common}"), "one");
+    let consumer = format!("console-consumer {common} --from-beginning --max-messages 1 --timeout-ms 60000");
+    for (api, error, printed) in [
+        ("Fetch", "UNKNOWN_SERVER_ERROR", "one\n"),
+        ("ListOffsets", "UNKNOWN_SERVER_ERROR", "one\n"),
+        ("JoinGroup", "COORDINATOR_LOAD_IN_PROGRESS", "one\n"),
+        ("JoinGroup", "UNKNOWN_SERVER_ERROR", ""),
+        ("Fetch", "CORRUPT_MESSAGE", ""),
+    ] {
+        fault(&broker, &format!("error --api {api} --error {error} --times 1"));
+        assert_eq!(succeed(&consumer, ""), printed, "{api} {error}");
+    }
+}

@@ -7,7 +7,7 @@ use std::fmt;
 use std::time::Duration;
 
 use bellwether_client::request::Call;
-use bellwether_client::{CONTROLLERS, Client};
+use bellwether_client::{CONTROLLERS, Client, admin_retries};
 use bellwether_wire::messages::{DescribeClusterRequest, MetadataResponse};
 use bellwether_wire::{ApiKey, ResponseError, StrBytes};
 use tokio::time::{Instant, sleep, timeout};
@@ -124,13 +124,13 @@ impl Admin {
         request: R,
         read: impl Fn(R::Response) -> Result<T, Exception>,
     ) -> Result<T, Exception> {
-        self.retry(&call_name(R::API), async || read(self.once(to, request.clone()).await?)).await
+        self.retry(R::API, async || read(self.once(to, request.clone()).await?)).await
     }
 
-    /// Repeats an attempt until the timeout. `call` is its name in Kafka's admin client.
-    pub async fn retry<T>(&self, call: &str, attempt: impl AsyncFn() -> Result<T, Exception>) -> Result<T, Exception> {
-        self.client.retry(self.timeout, warn, attempt).await.unwrap_or_else(|| {
-            let late = format!("Timed out waiting for a node assignment. Call: {call}");
+    /// Repeats an attempt at a request of this API as Kafka's admin client does, until the timeout.
+    pub async fn retry<T>(&self, api: ApiKey, attempt: impl AsyncFn() -> Result<T, Exception>) -> Result<T, Exception> {
+        self.client.retry(self.timeout, warn, |error| admin_retries(api, error), attempt).await.unwrap_or_else(|| {
+            let late = format!("Timed out waiting for a node assignment. Call: {}", call_name(api));
             Err(Exception::of(ResponseError::RequestTimedOut).saying(late))
         })
     }

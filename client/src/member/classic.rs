@@ -1,25 +1,25 @@
 //! The classic protocol: join, let the leader assign partitions, send heartbeats, and rejoin for each rebalance (eager
 //! protocol).
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
 use bellwether_env::task::Boxed;
 use bellwether_trace::IntoMap as _;
-use bellwether_wire::coordinator::{ConsumerAssignment, Subscription};
+use bellwether_wire::coordinator::{ConsumerAssignment, Partitions, Subscription};
 use bellwether_wire::messages::join_group_request::JoinGroupRequestProtocol;
 use bellwether_wire::messages::leave_group_request::MemberIdentity;
 use bellwether_wire::messages::sync_group_request::SyncGroupRequestAssignment;
 use bellwether_wire::messages::{
     HeartbeatRequest, JoinGroupRequest, JoinGroupResponse, LeaveGroupRequest, SyncGroupRequest,
 };
-use bellwether_wire::{ResponseError, ResponseKind};
+use bellwether_wire::{RequestKind, ResponseError, ResponseKind};
 use bytes::{BufMut, Bytes, BytesMut};
 
 use super::assignors::{Counts, Subscriptions};
 use super::{Assignor, Change, Member, milliseconds, text};
+use crate::ClientError;
 use crate::request::group_id;
-use crate::{Client, ClientError};
 
 /// `ConsumerProtocol.PROTOCOL_TYPE`.
 pub(super) const CONSUMER: &str = "consumer";
@@ -92,11 +92,15 @@ impl Member {
 
     /// Sends the assignment if this member is the leader, and receives its own part.
     async fn sync(&mut self, joined: JoinGroupResponse) -> Result<Change, ClientError> {
+        let members = subscriptions(&joined);
+        self.shared = members.values().flat_map(|member| &member.topics).map(|topic| (topic.clone(), None)).into_map();
         let leads = joined.leader == joined.member_id && !joined.skip_assignment;
         let chosen = self.assignors.iter().find(|assignor| joined.protocol_name.as_deref() == Some(assignor.name()));
         let assignor = chosen.copied().unwrap_or(Assignor::Range);
-        let assignments =
-            if leads { assignments(&self.client, assignor, &joined, &mut self.shared).await? } else { Vec::new() };
+        let assignments = match leads {
+            true => assignments(&joined, assignor.assign(&members, &self.count_partitions().await?))?,
+            false => Vec::new(),
+        };
         let request = SyncGroupRequest::default()
             .with_group_id(group_id(&self.config.group))
             .with_generation_id(self.epoch)
@@ -117,6 +121,13 @@ impl Member {
         self.assigned = assigned.map_err(|_| ClientError::Incomplete("SyncGroup: the assignment".into()))?.partitions;
         self.joined = true;
         Ok(Change::Assigned(self.assigned.get(&self.config.topic).cloned().unwrap_or_default()))
+    }
+
+    /// Looks up how many partitions each topic of the group has.
+    async fn count_partitions(&mut self) -> Result<Counts, ClientError> {
+        let metadata = self.client.refresh(&Vec::from_iter(self.shared.keys().map(String::as_str))).await?;
+        let count = |topic| metadata.topics.get(topic).map_or(0, |topic| topic.partitions.len());
+        Ok(self.shared.iter_mut().map(|(topic, known)| (topic.clone(), *known.insert(count(topic)))).into_map())
     }
 
     /// Whether an error means that the member must rejoin. The member keeps its id, unless the error is
@@ -165,13 +176,23 @@ fn subscription(topics: &BTreeSet<String>, assignor: Assignor) -> Bytes {
     bytes.freeze()
 }
 
-/// The leader's assignment for each member of a generation. Notes in `shared` how many partitions each topic has.
-async fn assignments(
-    client: &Client,
-    assignor: Assignor,
-    joined: &JoinGroupResponse,
-    shared: &mut Counts,
-) -> Result<Vec<SyncGroupRequestAssignment>, ClientError> {
+/// The version for a broker before Kafka 2.4, which may have no static members (KIP-345). None for any other broker.
+pub(super) fn version_without_instances(request: &mut RequestKind, offered: &BTreeMap<i16, (i16, i16)>) -> Option<i16> {
+    let first_with_instances = match request {
+        RequestKind::JoinGroup(_) => 5,
+        RequestKind::SyncGroup(_) | RequestKind::Heartbeat(_) | RequestKind::LeaveGroup(_) => 3,
+        _ => return None,
+    };
+    let version =
+        offered.get(&(request.api_key() as i16)).map(|(_, last)| *last).filter(|last| *last < first_with_instances)?;
+    if let RequestKind::LeaveGroup(leave) = request {
+        leave.member_id = leave.members.pop().unwrap_or_default().member_id;
+    }
+    Some(version)
+}
+
+/// What each member subscribes to. Only the leader is told.
+fn subscriptions(joined: &JoinGroupResponse) -> Subscriptions {
     let mut members = Subscriptions::new();
     for member in &joined.members {
         let only_topics = |_| Subscription {
@@ -181,11 +202,14 @@ async fn assignments(
         members
             .insert(member.member_id.to_string(), Subscription::decode(&member.metadata).unwrap_or_else(only_topics));
     }
-    let topics = BTreeSet::from_iter(members.values().flat_map(|member| &member.topics).map(String::as_str));
-    let metadata = client.refresh(&Vec::from_iter(topics.iter().copied())).await?;
-    let count = |topic: &str| metadata.topics.get(topic).map_or(0, |topic| topic.partitions.len());
-    *shared = topics.into_iter().map(|topic| (topic.to_owned(), count(topic))).into_map();
-    let mut assigned = assignor.assign(&members, shared);
+    members
+}
+
+/// The leader's assignment for each member of a generation.
+fn assignments(
+    joined: &JoinGroupResponse,
+    mut assigned: BTreeMap<String, Partitions>,
+) -> Result<Vec<SyncGroupRequestAssignment>, ClientError> {
     let row = |member: &bellwether_wire::messages::join_group_response::JoinGroupResponseMember| {
         let partitions = assigned.remove(member.member_id.as_str()).unwrap_or_default();
         let assignment = ConsumerAssignment { partitions, user_data: Bytes::new() }.encode(&member.metadata);
@@ -203,6 +227,16 @@ mod tests {
     fn a_coordinator_can_decode_a_subscription() {
         let read = Subscription::decode(&subscription(&["orders".to_owned()].into(), Assignor::Range)).unwrap();
         assert_eq!(read, Subscription { topics: ["orders".to_owned()].into(), ..Subscription::default() });
+    }
+
+    #[test]
+    fn a_member_leaves_a_broker_of_kafka_2_1_by_its_id() {
+        let member = MemberIdentity::default().with_member_id(text("m"));
+        let mut request = RequestKind::from(LeaveGroupRequest::default().with_members(vec![member]));
+        let up_to = |last| BTreeMap::from([(bellwether_wire::ApiKey::LeaveGroup as i16, (0, last))]);
+        assert_eq!(version_without_instances(&mut request, &up_to(3)), None);
+        assert_eq!(version_without_instances(&mut request, &up_to(2)), Some(2));
+        assert_eq!(request, LeaveGroupRequest::default().with_member_id(text("m")).into());
     }
 
     #[test]

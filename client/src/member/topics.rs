@@ -31,9 +31,14 @@ impl Member {
         &self.assigned
     }
 
-    /// How many partitions of a topic the member has distributed, if it leads a classic group.
-    pub fn partitions_shared(&self, topic: &str) -> Option<usize> {
-        self.shared.get(topic).copied()
+    /// The topics of all members, if this one leads a classic group. Only the leader rebalances for new partitions.
+    pub fn topics_of_group(&self) -> impl Iterator<Item = &str> {
+        self.shared.keys().map(String::as_str)
+    }
+
+    /// Whether one of the [`Member::topics_of_group`], which has this many partitions, has grown since the assignment.
+    pub fn has_grown(&mut self, topic: &str, partitions: usize) -> bool {
+        self.shared.get_mut(topic).is_some_and(|assigned| *assigned.get_or_insert(partitions) < partitions)
     }
 
     /// A request without offsets that identifies the member.

@@ -25,10 +25,9 @@ pub(super) async fn fetch(
     address: &str,
     wanted: Wanted,
 ) -> Result<Vec<Part>, ClientError> {
-    let offered = client.versions_at(address).await?;
-    let validates = offered.get(&(ApiKey::Fetch as i16)).is_some_and(|(_, last)| *last >= VALIDATING);
+    let validates = client.offers(address, ApiKey::Fetch, VALIDATING).await?;
     let rows = Vec::from_iter(wanted.iter().map(|(partition, &(position, leader_epoch))| {
-        // Only a later leader can have another log. An epoch above the leader's is from another topic or cluster.
+        // Only a later leader can have another log.
         let from = if validates && position.epoch < leader_epoch { position } else { Position::at(position.offset) };
         (Addressed { leader_epoch, ..Addressed::new(&partition.topic, partition.index) }, from)
     }));

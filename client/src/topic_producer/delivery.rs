@@ -12,7 +12,8 @@ use tokio::sync::{Mutex, Semaphore};
 
 use super::{SendError, TopicProducerConfig, Unsent};
 use crate::admin::outcome;
-use crate::{Acks, Client, ClientError, KafkaError as _, Producer, request};
+use crate::retries::goes_on;
+use crate::{Acks, Client, ClientError, Producer, request};
 
 /// The errors of a broker that has lost track of the producer. Kafka's producer then starts its sequence numbers anew.
 const FORGOTTEN: [ResponseError; 2] = [ResponseError::OutOfOrderSequenceNumber, ResponseError::UnknownProducerId];
@@ -47,8 +48,7 @@ impl Shared {
     }
 
     pub(super) fn new_producer(&self) -> Producer {
-        Producer::new(&self.client, self.config.producer.clone())
-            .with_codec_and_retries(self.config.codec, self.config.retries)
+        Producer::new(&self.client, self.config.producer.clone()).like_kafkas(self.config.codec, self.config.retries)
     }
 
     /// Asks for the topic's partitions. This creates the topic, if the broker does that.
@@ -72,9 +72,12 @@ impl Shared {
         while let Some(mut records) = rest.pop() {
             let Err(error) = self.write(producer, partition, &records, deadline).await else { continue };
             let code = if let SendError::Client(error, _) = &error { error.broker_error() } else { None };
+            // If the topic was created again, the batch goes to the new one, as with Kafka's producer.
+            let starts_anew = code.is_some_and(|code| FORGOTTEN.contains(&code))
+                || matches!(error, SendError::Client(ClientError::Replaced(_), _));
             if code == Some(ResponseError::MessageTooLarge) && records.len() > 1 {
                 rest.extend([records.split_off(records.len() / 2), records]);
-            } else if code.is_some_and(|code| FORGOTTEN.contains(&code)) && restarts < self.config.retries {
+            } else if starts_anew && restarts < self.config.retries {
                 // The producer has a new id after each batch that it has given up.
                 restarts += 1;
                 rest.push(records);
@@ -134,7 +137,7 @@ impl Shared {
             if self.refreshed.get() == last {
                 time::sleep_until(last + self.client.config().backoff).await;
                 match self.refresh().await {
-                    Err(error) if error.may_pass() => self.client.back_off(&error, self.config.warn).await,
+                    Err(error) if goes_on(&error) => self.client.back_off(&error, self.config.warn).await,
                     outcome => outcome?,
                 }
             }

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use bellwether_wire::ApiKey;
 use bellwether_wire::messages::OffsetCommitRequest;
 
 use super::{Admin, Position, TopicPartition};
@@ -20,12 +21,12 @@ impl Admin {
         partitions: &[TopicPartition],
         timestamp: i64,
     ) -> Result<BTreeMap<TopicPartition, i64>, Exception> {
-        self.retry("listOffsets", async || Ok(self.client.offsets_at(partitions, timestamp, false).await?)).await
+        self.retry(ApiKey::ListOffsets, async || Ok(self.client.offsets_at(partitions, timestamp, false).await?)).await
     }
 
     /// All offsets of a group.
     pub async fn committed(&self, group: &str) -> Result<BTreeMap<TopicPartition, Position>, Exception> {
-        self.retry("offsetFetch", async || {
+        self.retry(ApiKey::OffsetFetch, async || {
             self.coordinator(group).await?;
             Ok(self.client.group_offsets(group, None).await?)
         })
@@ -39,7 +40,7 @@ impl Admin {
         offsets: &BTreeMap<TopicPartition, i64>,
     ) -> Result<(), Exception> {
         let offsets = Vec::from_iter(offsets.iter().map(|(partition, offset)| (partition, Position::at(*offset))));
-        self.retry("offsetCommit", async || {
+        self.retry(ApiKey::OffsetCommit, async || {
             self.coordinator(&request.group_id).await?;
             Ok(self.client.commit_offsets(request.clone(), &offsets).await?)
         })
