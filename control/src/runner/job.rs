@@ -77,10 +77,6 @@ impl Survived {
     }
 }
 
-fn service_variable(name: &str) -> String {
-    format!("BELLWETHER_SERVICE_{}", name.to_ascii_uppercase().replace('-', "_"))
-}
-
 impl Job {
     pub async fn start(setup: Arc<Setup>, number: usize) -> anyhow::Result<Job> {
         let (config, nodes, requests) = (&setup.config, usize::from(setup.nodes), Requests::new());
@@ -104,7 +100,7 @@ impl Job {
         let services = Vec::from_iter(setup.services.iter().filter_map(|(name, addresses)| {
             Some(Service { name: name.clone(), address: addresses.get(number - 1).or(addresses.first())?.clone() })
         }));
-        variables.extend(services.iter().map(|Service { name, address }| (service_variable(name), address.into())));
+        variables.extend(services.iter().map(|Service { name, address }| (Service::variable(name), address.into())));
         let mut server = JoinSet::new();
         server.spawn(service.clone().serve(listener));
         if setup.schema_registry {
@@ -129,7 +125,7 @@ impl Job {
         let mut relayed = direct.clone();
         relayed.extend(self.service.registry_url.get().map(|url| (REGISTRY_URL.to_owned(), url.into())));
         for service in &self.services {
-            relayed.push((service_variable(&service.name), run.relay(service.clone()).await?.to_string().into()));
+            relayed.push((Service::variable(&service.name), run.relay(service.clone()).await?.to_string().into()));
         }
         let (program, arguments) = setup.test.split_first().context("there is no test")?;
         let (mut command, mut output) = (bellwether_process::program(program), Output::new()?);

@@ -100,6 +100,22 @@ trait Reader: Send {
     fn reply(&mut self, bytes: &[u8], ledger: &mut Ledger) -> Option<()>;
     /// Whether the client has to send more before it can expect a reply.
     fn is_partial(&self) -> bool;
+    /// How far the service has answered all that the client has sent.
+    fn progress(&self) -> Reply;
+}
+
+/// How far a reply has come. A long request gets its first bytes well before it has taken effect.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(super) enum Reply {
+    /// More is to come.
+    Pending,
+    /// The service asks the client for the rest of the request.
+    Prompt,
+    /// All is answered, but the client has begun something that it may finish without waiting for a reply.
+    Open,
+    Complete,
+    /// The protocol cannot be read.
+    Unknown,
 }
 
 /// The name of a request.
@@ -160,6 +176,10 @@ impl Labeller {
     /// Whether the name of the request may depend on bytes that are yet to come.
     pub fn is_partial(&self) -> bool {
         self.reader.as_ref().is_some_and(|reader| reader.is_partial())
+    }
+
+    pub fn progress(&self) -> Reply {
+        self.reader.as_ref().map_or(Reply::Unknown, |reader| reader.progress())
     }
 
     /// Names the request. `None` if its bytes only continue an earlier one, or get no reply.

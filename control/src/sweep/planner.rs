@@ -224,6 +224,7 @@ impl Planner {
         self.report.points = observed.series.iter().map(|seen| seen.count).sum();
         let circumstances = observed.circumstances;
         self.report.note_unseen_effects(&observed);
+        self.report.note_unused_services(&observed);
         self.clean = Some(observed);
         if let Some(schedule) = self.options.only.clone() {
             return self.plan(schedule);

@@ -1,5 +1,6 @@
 //! The result of a sweep, as text and as JSON.
 
+use std::collections::BTreeSet;
 use std::fmt::Write as _;
 use std::time::Duration;
 
@@ -8,8 +9,8 @@ use serde_json::{Value, json};
 
 use super::cause::{Cause, FailureKind};
 use super::progress::Wait;
-use super::run::Observed;
-use super::schedule::Schedule;
+use super::run::{Observed, Service};
+use super::schedule::{Schedule, Step};
 use crate::application::Finding;
 use crate::spelling::quote;
 
@@ -51,6 +52,10 @@ pub struct Report {
     pub(super) lacks_a_kill: bool,
     /// The names of the faults that were never injected, each with the reason.
     pub(super) not_tried: Vec<(&'static str, &'static str)>,
+    /// The services that got no request without faults.
+    unused_services: Vec<String>,
+    /// The services at which a fault came without the reply being known to have ended.
+    pub(super) unconfirmed: BTreeSet<String>,
     /// The longest times without progress, the longest first.
     waits: Vec<(Schedule, Wait)>,
 }
@@ -265,10 +270,17 @@ impl Report {
             clean.history.committers.keys().next().filter(|_| !has_effects).map(|(group, _)| group.clone());
     }
 
+    pub(super) fn note_unused_services(&mut self, clean: &Observed) {
+        let is_used = |name: &&String| {
+            clean.series.iter().any(|seen| seen.series.step == Step::Request && seen.series.client == **name)
+        };
+        self.unused_services = clean.services.iter().filter(|name| !is_used(name)).cloned().collect();
+    }
+
     pub(super) fn note_wait(&mut self, schedule: &Schedule, wait: &Wait) {
         self.waits.push((schedule.clone(), wait.clone()));
         self.waits.sort_by_key(|(_, wait)| std::cmp::Reverse(wait.time));
-        let mut seen = std::collections::BTreeSet::new();
+        let mut seen = BTreeSet::new();
         self.waits.retain(|(schedule, _)| seen.len() < WAITS && seen.insert(schedule.clone()));
     }
 
@@ -349,12 +361,22 @@ impl Report {
                 quote(group)
             )
         });
+        let unused = self.unused_services.iter().map(|name| {
+            let variable = Service::variable(name);
+            format!("not tried: any fault at the service {name} (it got no request; the application must connect to ${variable})")
+        });
+        let unconfirmed = self.unconfirmed.iter().map(|name| {
+            format!(
+                "not shown: that the requests to {name} had taken effect when they lost their responses (the sweep could \
+                 not tell where those end, and waited for a silence; turn off TLS and compression)"
+            )
+        });
         let jobs = (self.has_jobs && !self.failed_once.is_empty()).then(|| {
             "note: a failure that came only once may depend on timing. Repeats run alone, so it may also mean that the \
              machine was too busy, or that the jobs share state"
                 .to_owned()
         });
-        not_tried.chain(unseen).chain(jobs).chain(wait).collect()
+        not_tried.chain(unused).chain(unconfirmed).chain(unseen).chain(jobs).chain(wait).collect()
     }
 
     fn counts(&self, took: Duration) -> String {
@@ -419,6 +441,7 @@ impl Report {
             "schedules": Vec::from_iter(self.tried.iter().map(tried)),
             "error": self.unusable.as_ref().map(|(why, _)| why), "no_points": self.has_no_points,
             "stopped": self.stopped, "unseen_effects": self.unseen_effects.is_some(),
+            "unused_services": self.unused_services, "unconfirmed_services": self.unconfirmed,
         })
     }
 }

@@ -178,7 +178,15 @@ impl Schedule {
     /// What happens in it, as a sentence without its full stop.
     pub fn words(&self) -> String {
         let each = self.0.iter().map(|(Point { series, count }, fault)| {
-            format!("the {} {} {}", ordinal(*count), series.words(), fault.words(series.api()))
+            // What a request to a service has done depends on its transaction, and on a protocol that may be unknown.
+            let what = match (series.step, fault) {
+                (Step::Request, SweepFault::LostResponse) => "reached the service, but its response was lost".into(),
+                (Step::Request, SweepFault::KillAfter) => {
+                    "reached the service, and the application was killed before the response".into()
+                }
+                _ => fault.words(series.api()),
+            };
+            format!("the {} {} {what}", ordinal(*count), series.words())
         });
         if self.is_clean() { "there were no faults".into() } else { each.collect::<Vec<_>>().join("; then ") }
     }

@@ -227,8 +227,9 @@ impl<'a> Case<'a> {
     fn unseen_store(&self, loss: &Diagnosis) -> Option<String> {
         let (writes, has_input) = (&self.run.writes, self.input().total > 0);
         let is_unread = |((_, statement), tally): (&(_, Statement), &Tally)| statement.writes() && tally.in_doubt > 0;
-        let has_marks =
-            writes.tallies.values().any(|tally| tally.stored > 0) || self.declared_points().next().is_some();
+        // A declared point does not show that work was given up. While the test still waits, a lease may hold it.
+        let has_points = self.declared_points().next().is_some() && !self.run.is_cut_short;
+        let has_marks = writes.tallies.values().any(|tally| tally.stored > 0) || has_points;
         let is_running = self.run.app_end.is_none() && (self.run.is_cut_short || self.run.circumstances.can_kill);
         if writes.has_overflowed || writes.tallies.iter().any(is_unread) {
             Some("The sweep could not read what some requests to a service did.".into())

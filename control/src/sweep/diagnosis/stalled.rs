@@ -150,6 +150,11 @@ impl Case<'_> {
         let open = self.run.findings.iter().find(|finding| finding.kind == FindingKind::OpenTransaction);
         let polls_after =
             |refusal: &Refusal| history.last(ApiKey::Fetch) > Some(refusal.began) && !self.run.has_no_consumers;
+        // A client sends heartbeats by itself, so their number says nothing about what the application is stuck at.
+        let is_heartbeat = |refusal: &Refusal| {
+            matches!(refusal.api, ApiKey::Heartbeat | ApiKey::ConsumerGroupHeartbeat | ApiKey::ShareGroupHeartbeat)
+        };
+        let repeated = refusals.iter().filter(|refusal| refusal.times >= OFTEN);
         if let Some(why) = self.why_it_ended() {
             why
         } else if let Some(refusal) = refusals.iter().find(is_broken) {
@@ -161,7 +166,7 @@ impl Case<'_> {
                 cause::UNREPEATED_COMMIT,
                 format!("{} The consumer went on polling, but never committed again.", refusal.words()),
             )
-        } else if let Some(refusal) = refusals.first().filter(|refusal| refusal.times >= OFTEN) {
+        } else if let Some(refusal) = repeated.min_by_key(|refusal| is_heartbeat(refusal)) {
             let is_commit = refusal.api == ApiKey::OffsetCommit;
             (if is_commit { cause::FAILED_COMMIT } else { cause::UNKNOWN }, refusal.words())
         } else if let Some(refusal) = refusals.first() {

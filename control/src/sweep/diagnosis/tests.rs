@@ -352,3 +352,31 @@ fn a_write_shows_a_timer_best_and_is_told_from_others_with_its_name() {
         assert!(found.contains(&format!("One of the statements named UPDATE-outbox to db {end}")), "{found}");
     }
 }
+
+#[test]
+fn a_commit_that_keeps_failing_is_the_cause_although_heartbeats_fail_more_often() {
+    let mut failed = Observed { is_cut_short: true, ..run(&[1], 0) };
+    for (api, times) in [(ApiKey::OffsetCommit, 4), (ApiKey::Heartbeat, 100)] {
+        let error = Some(ResponseError::UnknownMemberId.code());
+        let refusal = Refusal { client: "shop".into(), api, error, times, began: Instant::now() };
+        failed.history.refusals.insert(("shop".into(), api as i16), refusal);
+    }
+    assert_eq!(verdict(&failed), ("stalled", "failed-commit"));
+}
+
+#[test]
+fn a_relay_whose_test_still_waits_has_shown_no_loss() {
+    let relay = |invoices| {
+        let mut relay = run(invoices, 0);
+        relay.history.committers.clear();
+        relay.logs.remove("orders");
+        relay.series.push(SeriesCount { count: 1, ..SeriesCount::new(Series::declared("claimed"), Vec::new()) });
+        relay
+    };
+    let kind = |is_cut_short| {
+        let (schedule, options) = (&"relay:Produce:invoices:1:kill-after".parse().unwrap(), &Options::default());
+        let (clean, run) = (&relay(&[1, 2]), &Observed { is_cut_short, ..relay(&[1]) });
+        Case { schedule, options, run, clean: Some(clean), survives_redelivery: None }.diagnose().kind
+    };
+    assert_eq!([kind(true), kind(false)], [FailureKind::Unknown, FailureKind::Lost]);
+}

@@ -3,7 +3,7 @@
 use httparse::{EMPTY_HEADER, Header, Request, Response};
 
 use super::frames::{take, take_line};
-use super::{Action, Event, KEPT, Ledger, Reader, Statement, hash, is_word};
+use super::{Action, Event, KEPT, Ledger, Reader, Reply, Statement, hash, is_word};
 
 const HEADERS: usize = 128;
 
@@ -17,6 +17,51 @@ pub(super) struct Http {
     is_chunked: bool,
     /// Whether the server has asked for the body with status 100.
     continues: bool,
+    rest: Rest,
+}
+
+/// What is left of a response. A server may send the head before it has done the work.
+#[derive(Default)]
+enum Rest {
+    #[default]
+    Nothing,
+    Head,
+    Bytes(usize),
+    /// Up to the empty chunk. This has the last bytes so far.
+    Chunks(Vec<u8>),
+    UntilClosed,
+}
+
+impl Rest {
+    /// The body that follows a final head.
+    fn body(status: u16, headers: &[Header]) -> Rest {
+        match content_length(headers) {
+            _ if status == 204 || status == 304 => Rest::Nothing,
+            _ if headers.iter().any(|header| header.name.eq_ignore_ascii_case("transfer-encoding")) => {
+                Rest::Chunks(b"\r\n".into())
+            }
+            length => length.map_or(Rest::UntilClosed, Rest::Bytes),
+        }
+    }
+
+    fn consume(&mut self, bytes: &[u8]) {
+        const LAST_CHUNK: &[u8] = b"\r\n0\r\n\r\n";
+        let has_ended = match self {
+            Rest::Bytes(left) => {
+                *left = left.saturating_sub(bytes.len());
+                *left == 0
+            }
+            Rest::Chunks(end) => {
+                end.extend(bytes);
+                end.drain(..end.len().saturating_sub(LAST_CHUNK.len()));
+                end == LAST_CHUNK
+            }
+            Rest::Nothing | Rest::Head | Rest::UntilClosed => false,
+        };
+        if has_ended {
+            *self = Rest::Nothing;
+        }
+    }
 }
 
 /// Names a request after its method and its resource: the first part of its path, apart from `api` and a version. Later
@@ -77,6 +122,7 @@ impl Reader for Http {
             // The bodies of responses are not read, so those of pipelined requests cannot be told apart.
             let is_pipelined = ledger.next_waiting().is_some();
             ledger.send(statement);
+            self.rest = Rest::Head;
             (!is_pipelined).then_some(())?;
         }
         (self.request.len() < KEPT).then_some(())
@@ -100,13 +146,24 @@ impl Reader for Http {
                 _ => None,
             };
             let statement = ledger.answered().filter(Statement::writes);
+            // The response to a query may be an endless stream, and its end changes nothing.
+            self.rest = if statement.is_some() { Rest::body(status, response.headers) } else { Rest::Nothing };
             ledger.events.extend(statement.zip(event));
             self.is_chunked = false;
         }
+        self.rest.consume(bytes);
         (self.response.len() < KEPT).then_some(())
     }
 
     fn is_partial(&self) -> bool {
         !self.request.is_empty()
+    }
+
+    fn progress(&self) -> Reply {
+        match self.rest {
+            Rest::Head if self.continues => Reply::Prompt,
+            Rest::Nothing => Reply::Complete,
+            _ => Reply::Pending,
+        }
     }
 }

@@ -4,7 +4,7 @@ use std::collections::{HashMap, VecDeque};
 
 use super::frames::{Frames, take};
 use super::sql::{self, Dialect};
-use super::{Action, ENTRIES, KEPT, Ledger, Reader, Statement};
+use super::{Action, ENTRIES, KEPT, Ledger, Reader, Reply, Statement};
 
 /// Enough of a reply for the counts and the status of an OK packet.
 const KEPT_OF_REPLY: usize = 32;
@@ -13,6 +13,7 @@ const UNREADABLE: u64 = 1 << 5 | 1 << 11 | 1 << 26;
 /// MariaDB's id for the statement that was prepared last.
 const LATEST: u64 = 0xffff_ffff;
 const IN_TRANSACTION: u64 = 1;
+const MORE_RESULTS: u64 = 8;
 const DEADLOCK: u64 = 1213;
 
 const COM_QUIT: u8 = 0x01;
@@ -41,6 +42,47 @@ pub(super) struct MySql {
     /// For each command that waits: the sequence number at which its reply begins, and the statement that it prepares.
     waiting: VecDeque<(u8, Option<Statement>)>,
     prepared: HashMap<u64, Statement>,
+    next: Next,
+}
+
+/// What follows in the reply to a command.
+#[derive(Clone, Copy, PartialEq, Default)]
+enum Next {
+    /// Nothing that matters. The definitions of a prepared statement may follow.
+    #[default]
+    Nothing,
+    /// The result of another statement.
+    Result,
+    /// Columns or rows.
+    Rows,
+    /// The rows, if the EOF packet before this has only ended the columns.
+    RowsOrNothing,
+    /// The client's file, for LOAD DATA LOCAL.
+    Upload,
+}
+
+impl Next {
+    /// What follows this packet. `size` is that of its whole body.
+    fn after(self, mut body: &[u8], size: usize) -> Next {
+        let is_first = matches!(self, Next::Result | Next::Upload);
+        let status = match take(&mut body, 1) {
+            _ if self == Next::Nothing => return self,
+            [0xff] => return Next::Nothing,
+            [0xfb] if is_first => return Next::Upload,
+            // An EOF packet has its status after the number of warnings.
+            [0xfe] if size == 5 => body.get(2..4),
+            [0xfe] if size < 0xff_ffff => status_of_ok(body),
+            [0] if is_first => status_of_ok(body),
+            _ => return Next::Rows,
+        };
+        if little_endian(status.unwrap_or_default()) & MORE_RESULTS == 0 { Next::RowsOrNothing } else { Next::Result }
+    }
+}
+
+/// The status follows the number of rows and the last id.
+fn status_of_ok(mut body: &[u8]) -> Option<&[u8]> {
+    let _counts = [length_encoded(&mut body), length_encoded(&mut body)];
+    body.get(..2)
 }
 
 fn little_endian(bytes: &[u8]) -> u64 {
@@ -158,16 +200,27 @@ impl Reader for MySql {
                 (sequence == 0 && body.first() == Some(&10)).then_some(())?;
             } else if self.waiting.front().is_some_and(|(first, _)| *first == sequence) {
                 let (_, prepares) = self.waiting.pop_front()?;
+                self.next = if prepares.is_some() || !self.has_commands { Next::Nothing } else { Next::Result };
                 self.outcome(body, prepares, ledger);
             } else if sequence == 0 && !self.waiting.is_empty() {
                 // The numbers have wrapped around, so the next row would look like the reply to a pipelined command.
                 return None;
             }
+            self.next = self.next.after(body, length(&packet)? - 4);
         }
         Some(())
     }
 
     fn is_partial(&self) -> bool {
         self.requests.is_partial()
+    }
+
+    fn progress(&self) -> Reply {
+        match self.next {
+            Next::Upload => Reply::Prompt,
+            Next::Result | Next::Rows => Reply::Pending,
+            _ if !self.waiting.is_empty() || self.is_partial() || self.replies.is_partial() => Reply::Pending,
+            Next::Nothing | Next::RowsOrNothing => Reply::Complete,
+        }
     }
 }

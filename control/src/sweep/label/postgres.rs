@@ -4,7 +4,7 @@ use std::collections::HashMap;
 
 use super::frames::{Frames, take};
 use super::sql::{self, Dialect};
-use super::{Action, ENTRIES, KEPT, Ledger, Reader, Statement, hash};
+use super::{Action, ENTRIES, KEPT, Ledger, Reader, Reply, Statement, hash};
 
 /// Enough of a reply for the tag of a command.
 const KEPT_OF_REPLY: usize = 64;
@@ -17,7 +17,14 @@ pub(super) struct Postgres {
     has_started: bool,
     asks_for_encryption: bool,
     awaits_sync: bool,
+    /// Whether the last message was a Flush, which gets replies but ends no transaction.
+    is_flushed: bool,
     has_failed: bool,
+    /// How many ReadyForQuery messages, and how many results of Execute messages, the server owes.
+    batches: usize,
+    executions: usize,
+    /// Whether a COPY FROM STDIN is under way.
+    is_copying: bool,
     /// By `S` for a statement or `P` for a portal, and the hash of its name.
     known: HashMap<(u8, u64), Statement>,
 }
@@ -46,11 +53,25 @@ impl Postgres {
         self.known.get(&(kind, hash(name))).cloned().unwrap_or_else(Statement::unread)
     }
 
+    fn count_reply(&mut self, kind: u8) {
+        match kind {
+            b'C' | b'I' | b's' => self.executions = self.executions.saturating_sub(1),
+            // After an error, the server skips the rest of the batch.
+            b'E' => self.executions = 0,
+            b'G' => (self.batches, self.is_copying) = (0, true),
+            b'Z' => (self.batches, self.is_copying) = (self.batches.saturating_sub(1), false),
+            _ => {}
+        }
+    }
+
     fn message(&mut self, message: &[u8], ledger: &mut Ledger) -> Option<()> {
         let (kind, mut strings) = (*message.first()?, message.get(5..)?.split(|byte| *byte == 0));
         let (first, second) = (strings.next()?, strings.next().unwrap_or_default());
         let statements = |text| sql::statements(text, Dialect::Postgres, message.len() >= KEPT);
         self.awaits_sync = b"PBEDC".contains(&kind);
+        self.is_flushed = kind == b'H';
+        self.batches += usize::from(b"QSF".contains(&kind));
+        self.executions += usize::from(kind == b'E');
         match kind {
             b'Q' => {
                 statements(first).into_iter().for_each(|statement| ledger.send(statement));
@@ -113,6 +134,7 @@ impl Reader for Postgres {
             return None;
         }
         while let Some(message) = self.replies.next(&mut bytes, KEPT_OF_REPLY, typed_length) {
+            self.count_reply(*message.first()?);
             match (message.first()?, message.get(5..)?) {
                 // The COMMIT of a transaction that has failed gets this tag too.
                 (b'C', b"ROLLBACK\0") => match ledger.answered() {
@@ -151,5 +173,19 @@ impl Reader for Postgres {
 
     fn is_partial(&self) -> bool {
         self.requests.is_partial() || self.awaits_sync
+    }
+
+    fn progress(&self) -> Reply {
+        match self.batches + self.executions {
+            _ if self.is_copying => Reply::Prompt,
+            0 if !self.is_partial() && !self.replies.is_partial() => {
+                if self.is_flushed {
+                    Reply::Open
+                } else {
+                    Reply::Complete
+                }
+            }
+            _ => Reply::Pending,
+        }
     }
 }

@@ -1,7 +1,7 @@
 //! Reads the commands of Redis and their replies, in RESP2 and RESP3.
 
 use super::frames::{take, take_line};
-use super::{Action, KEPT, Ledger, Reader, Statement, is_word};
+use super::{Action, KEPT, Ledger, Reader, Reply, Statement, is_word};
 
 /// The parts that are kept of a message, and the bytes of each part.
 const PARTS: usize = 8;
@@ -100,6 +100,9 @@ pub(super) struct Redis {
     replies: Stream,
     /// Whether a MULTI waits for its EXEC.
     is_queueing: bool,
+    /// The commands that wait for replies, and whether the last of MULTI, EXEC and DISCARD among all commands was MULTI.
+    unanswered: usize,
+    has_begun: bool,
 }
 
 fn command(message: &Message) -> Statement {
@@ -125,7 +128,14 @@ fn command(message: &Message) -> Statement {
 
 impl Reader for Redis {
     fn request(&mut self, bytes: &[u8], ledger: &mut Ledger) -> Option<()> {
-        self.requests.read(bytes, &mut |message| ledger.send(command(&message)))?;
+        self.requests.read(bytes, &mut |message| {
+            let command = command(&message);
+            self.unanswered += 1;
+            if matches!(command.action, Action::Begin | Action::Commit | Action::Rollback) {
+                self.has_begun = command.action == Action::Begin;
+            }
+            ledger.send(command);
+        })?;
         // A command with a large value needs its name before its end has come.
         if self.requests.left > KEPT || self.requests.message.parts.len() == PARTS {
             ledger.name(&command(&self.requests.message));
@@ -137,7 +147,9 @@ impl Reader for Redis {
         self.replies.read(bytes, &mut |Message { head, has_error, has_null, .. }| {
             // A push answers no command, although it confirms a subscription.
             let is_reply = |next: &&Statement| !head.starts_with('>') || next.verb.ends_with("SUBSCRIBE");
-            let Some(Statement { action, verb, .. }) = ledger.next_waiting().filter(is_reply) else { return };
+            let next = ledger.next_waiting().filter(is_reply);
+            self.unanswered = self.unanswered.saturating_sub((next.is_some() || !head.starts_with('>')).into());
+            let Some(Statement { action, verb, .. }) = next else { return };
             let (action, is_conditional) = (*action, CONDITIONAL.contains(&verb.as_str()));
             if matches!(action, Action::Begin | Action::Commit | Action::Rollback) {
                 self.is_queueing = action == Action::Begin;
@@ -161,5 +173,18 @@ impl Reader for Redis {
 
     fn is_partial(&self) -> bool {
         !self.requests.line.is_empty() || !self.requests.message.head.is_empty()
+    }
+
+    fn progress(&self) -> Reply {
+        match self.unanswered {
+            0 if !self.is_partial() => {
+                if self.has_begun {
+                    Reply::Open
+                } else {
+                    Reply::Complete
+                }
+            }
+            _ => Reply::Pending,
+        }
     }
 }

@@ -10,6 +10,27 @@ pub fn statement(text: &str) -> Statement {
     sql::statements(text.as_bytes(), Dialect::Postgres, false).remove(0)
 }
 
+/// Messages of PostgreSQL, each written as its type and its body, and separated by `|`.
+fn messages(all: &str) -> Vec<u8> {
+    let message =
+        |one: &str| [&one.as_bytes()[..1], &(one.len() as u32 + 3).to_be_bytes(), &one.as_bytes()[1..]].concat();
+    all.split('|').flat_map(message).collect()
+}
+
+/// A packet of MySQL.
+fn packet(sequence: u8, body: impl AsRef<[u8]>) -> Vec<u8> {
+    [&[body.as_ref().len() as u8, 0, 0, sequence], body.as_ref()].concat()
+}
+
+/// Commands of Redis, separated by `|`.
+fn commands(all: &str) -> Vec<u8> {
+    let command = |words: &str| {
+        let head = format!("*{}\r\n", words.split(' ').count());
+        words.split(' ').fold(head, |text, word| format!("{text}${}\r\n{word}\r\n", word.len()))
+    };
+    String::from_iter(all.split('|').map(command)).into_bytes()
+}
+
 fn follow(greeting: &[u8], exchanges: &[Exchange], piece: usize) -> Vec<String> {
     let mut labeller = Labeller::default();
     greeting.chunks(piece).for_each(|bytes| labeller.reply(bytes));
@@ -69,9 +90,6 @@ fn a_statement_is_named_by_its_verb_and_its_table() {
 
 #[test]
 fn postgres_is_followed_through_prepared_statements_and_transactions() {
-    let message =
-        |one: &str| [&one.as_bytes()[..1], &(one.len() as u32 + 3).to_be_bytes(), &one.as_bytes()[1..]].concat();
-    let messages = |all: &str| Vec::from_iter(all.split('|').flat_map(message));
     let huge = format!("B\0a\0{}|E\0|S", "secret".repeat(KEPT / 4));
     let negotiation = b"\0\0\0\x08\x04\xd2\x16\x2f";
     let start =
@@ -100,8 +118,7 @@ fn postgres_is_followed_through_prepared_statements_and_transactions() {
 
 #[test]
 fn mysql_is_followed_through_prepared_statements_and_transactions() {
-    let packet = |sequence, body: &str| [&[body.len() as u8, 0, 0, sequence], body.as_bytes()].concat();
-    let exchange = |at, request, reply, name| (packet(at, request), packet(at + 1, reply), name);
+    let exchange = |at, request: &str, reply: &str, name| (packet(at, request), packet(at + 1, reply), name);
     let exchanges = vec![
         exchange(1, "\0\x02\0\0shop\0secret", "\x01", "connect"),
         exchange(3, "secret", "\0\0\0\x02\0", "authenticate"),
@@ -116,10 +133,6 @@ fn mysql_is_followed_through_prepared_statements_and_transactions() {
 
 #[test]
 fn redis_commands_are_named_by_the_prefixes_of_their_keys() {
-    let command = |words: &str| {
-        let head = format!("*{}\r\n", words.split(' ').count());
-        words.split(' ').fold(head, |text, word| format!("{text}${}\r\n{word}\r\n", word.len()))
-    };
     let exchanges = [
         ("AUTH secret:1", "+OK\r\n", "AUTH"),
         ("HELLO 3", "%1\r\n$1\r\na\r\n*1\r\n:1\r\n", "HELLO"),
@@ -129,7 +142,6 @@ fn redis_commands_are_named_by_the_prefixes_of_their_keys() {
         ("MULTI|RPUSH paid:1 secret|EXEC", "+OK\r\n+QUEUED\r\n*-1\r\n", "RPUSH-paid RolledBack"),
         ("EVALSHA abc 0 secret:1", ":1\r\n", "EVALSHA"),
     ];
-    let commands = |all: &str| String::from_iter(all.split('|').map(command)).into_bytes();
     check(b"", exchanges.map(|(all, reply, name)| (commands(all), reply.into(), name)).into());
 }
 
@@ -148,4 +160,60 @@ fn http_requests_are_named_by_their_resources() {
             .map(|(request, status, name)| (request.into(), format!("HTTP/1.1 {status} A\r\n\r\n").into(), name))
             .into(),
     );
+}
+
+impl Labeller {
+    /// Takes the next bytes of both sides, and returns how far the reply has come.
+    fn after(&mut self, request: &[u8], reply: &[u8]) -> Reply {
+        request.chunks(7).for_each(|bytes| self.request(bytes));
+        reply.chunks(7).for_each(|bytes| self.reply(bytes));
+        self.progress()
+    }
+}
+
+#[test]
+fn a_reply_of_postgres_ends_when_it_is_ready_for_a_query() {
+    let mut connection = Labeller::default();
+    assert_eq!(connection.after(b"\0\0\0\x09\0\x03\0\0\0", &messages("R|ZI")), Reply::Complete);
+    let (inserts, results) =
+        (messages("B\0a\0|E\0").repeat(2 * ENTRIES), messages("2|CINSERT 0 1\0").repeat(2 * ENTRIES));
+    assert_eq!(connection.after(&inserts, &results), Reply::Pending);
+    assert_eq!(connection.after(&messages("H"), b""), Reply::Open);
+    assert_eq!(connection.after(&messages("S"), b""), Reply::Pending);
+    assert_eq!(connection.after(b"", &messages("ZI")), Reply::Complete);
+    assert_eq!(connection.after(&messages("QCOPY t FROM STDIN\0"), &messages("G")), Reply::Prompt);
+    assert_eq!(connection.after(&messages("d1|c"), &messages("CCOPY 1\0|ZI")), Reply::Complete);
+}
+
+#[test]
+fn a_reply_of_mysql_ends_with_its_last_result() {
+    let mut connection = Labeller::default();
+    connection.after(b"", &packet(0, "\x0a11.0\0"));
+    assert_eq!(connection.after(&packet(1, "\0\x02\0\0"), &packet(2, "\0\0\0\x02\0")), Reply::Complete);
+    let (query, ok_with_more) = (packet(0, "\x03DELETE FROM t; SELECT 1"), packet(1, "\0\x01\0\x08\0"));
+    assert_eq!(connection.after(&query, &ok_with_more), Reply::Pending);
+    let columns_and_row = [packet(2, "\x01"), packet(3, "\x03def"), packet(4, "\x011")].concat();
+    assert_eq!(connection.after(b"", &columns_and_row), Reply::Pending);
+    assert_eq!(connection.after(b"", &packet(5, b"\xfe\0\0\x02\0\0\0")), Reply::Complete);
+    let prepared = [packet(1, "\0\x07\0\0\0"), packet(2, "\x03def")].concat();
+    assert_eq!(connection.after(&packet(0, "\x16SELECT 1"), &prepared), Reply::Complete);
+}
+
+#[test]
+fn a_reply_of_redis_ends_when_every_command_is_answered() {
+    let mut connection = Labeller::default();
+    assert_eq!(connection.after(&commands("MULTI|RPUSH a 1"), b"+OK\r\n"), Reply::Pending);
+    assert_eq!(connection.after(b"", b"+QUEUED\r\n"), Reply::Open);
+    assert_eq!(connection.after(&commands("EXEC"), b"*1\r\n"), Reply::Pending);
+    assert_eq!(connection.after(b"", b":1\r\n"), Reply::Complete);
+}
+
+#[test]
+fn the_response_to_a_post_ends_with_its_body() {
+    let mut connection = Labeller::default();
+    let post = b"POST /files HTTP/1.1\r\nExpect: 100-continue\r\nContent-Length: 1\r\n\r\n";
+    assert_eq!(connection.after(post, b"HTTP/1.1 100 A\r\n\r\n"), Reply::Prompt);
+    assert_eq!(connection.after(b"x", b"HTTP/1.1 200 A\r\nTransfer-Encoding: chunked\r\n\r\n"), Reply::Pending);
+    assert_eq!(connection.after(b"", b"1\r\nx\r\n0\r\n\r\n"), Reply::Complete);
+    assert_eq!(Labeller::default().after(b"\x16\x03\x01", b"\x16"), Reply::Unknown);
 }

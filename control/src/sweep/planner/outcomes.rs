@@ -51,6 +51,7 @@ impl Planner {
         (self.running, self.report.runs) = (self.running.saturating_sub(1), self.report.runs + 1);
         self.report.note_wait(&trial.schedule, &observed.pace.longest);
         self.report.lacks_a_kill &= observed.kills == 0;
+        self.report.unconfirmed.extend(observed.unconfirmed.iter().cloned());
         let is_reached = observed.applied == trial.schedule.0.len();
         let why = failure.or(observed.violation.clone()).or_else(|| self.difference(&observed));
         if observed.applied > 0 && self.redelivery_test().as_ref() == Some(&trial.schedule) {

@@ -38,6 +38,9 @@ pub struct Observed {
     pub(in crate::sweep) applied: usize,
     pub(in crate::sweep) fault_at: Option<Instant>,
     pub(in crate::sweep) kills: usize,
+    /// The names of all services, and of those at which a fault came without the reply being known to have ended.
+    pub(in crate::sweep) services: Vec<String>,
+    pub(in crate::sweep) unconfirmed: BTreeSet<String>,
     pub(in crate::sweep) findings: Vec<Finding>,
     pub(in crate::sweep) timeline: Vec<String>,
     pub(in crate::sweep) history: History,

@@ -1,8 +1,10 @@
 //! The points and faults outside Kafka: requests to other services, and the points that an application declares.
 //!
 //! A service is reached through a relay of TCP. A *request* is what the client sends after the service's last bytes, and
-//! the service's next bytes are its reply. That needs no knowledge of the protocol, and holds under TLS. Where
-//! the protocol is known, a [`Labeller`] names the request and reads its outcome.
+//! the service's next bytes begin its reply. That needs no knowledge of the protocol, and holds under TLS. Where
+//! the protocol is known, a [`Labeller`] names the request, reads its outcome, and tells when the reply has ended.
+
+mod withheld;
 
 use std::io;
 use std::net::SocketAddr;
@@ -22,6 +24,7 @@ use crate::summary::{ConnectionGuard, ConnectionState};
 use crate::sweep::fault::SweepFault;
 use crate::sweep::label::{DISCONNECT, Label, Labeller};
 use crate::sweep::schedule::{Series, Step};
+use withheld::withhold_reply;
 
 /// The most bytes that are relayed at once.
 const CHUNK: usize = 64 << 10;
@@ -39,6 +42,13 @@ pub(crate) struct Service {
     pub name: String,
     /// `HOST:PORT`.
     pub address: String,
+}
+
+impl Service {
+    /// The environment variable with a service's address.
+    pub(crate) fn variable(name: &str) -> String {
+        format!("BELLWETHER_SERVICE_{}", name.to_ascii_uppercase().replace('-', "_"))
+    }
 }
 
 impl ControlService {
@@ -77,6 +87,7 @@ impl Run {
     pub(crate) async fn relay(self: &Arc<Self>, service: Service) -> io::Result<SocketAddr> {
         let listener = TcpListener::bind("127.0.0.1:0").await?;
         let address = listener.local_addr()?;
+        self.state.lock().observed.services.push(service.name.clone());
         self.state.lock().tasks.spawn(accept(Arc::downgrade(self), listener, Arc::new(service)));
         Ok(address)
     }
@@ -203,8 +214,12 @@ async fn serve(run: Arc<Run>, service: Arc<Service>, mut client: TcpStream, port
     let replies = async {
         let mut buffer = Vec::with_capacity(CHUNK);
         while from_server.read_buf(&mut buffer).await? > 0 {
-            let answered = waiting.lock().take();
             labeller.lock().reply(&buffer);
+            let has_fault = matches!(*waiting.lock(), Some((_, Some(_))));
+            if has_fault && !withhold_reply(&mut from_server, &mut to_client, &mut buffer, &labeller).await? {
+                run.state.lock().observed.unconfirmed.insert(service.name.clone());
+            }
+            let answered = waiting.lock().take();
             run.note_writes(&service, &mut labeller.lock());
             if answered.is_some() {
                 labeller.lock().end_request();

@@ -16,7 +16,7 @@ fn ledger(file: PathBuf) -> String {
         for stream in listener.incoming().flatten() {
             for _ in BufReader::new(&stream).lines().map_while(Result::ok).filter(String::is_empty) {
                 writeln!(std::fs::File::options().append(true).open(&file).unwrap(), "charged").unwrap();
-                let _ = (&stream).write_all(b"HTTP/1.1 201 Created\r\n\r\n");
+                let _ = (&stream).write_all(b"HTTP/1.1 201 Created\r\nContent-Length: 0\r\n\r\n");
             }
         }
     });
@@ -56,6 +56,15 @@ fn each_request_to_a_service_is_a_point() {
         (1, &json!("repeated"), &json!("retried-request")),
         "{found}"
     );
+}
+
+#[test]
+fn a_service_without_a_request_is_named() {
+    let file = tempfile::NamedTempFile::new().unwrap();
+    let address = ledger(file.path().into());
+    let only = "--nodes 1 --only pay-desk:Request:POST-charges:1:lost-answer";
+    let (_, found) = report_with(&format!("{only} --service pay-desk={address} --service idle={address}"), &[], PAYS);
+    assert_eq!((&found["unused_services"], &found["unconfirmed_services"]), (&json!(["idle"]), &json!([])), "{found}");
 }
 
 #[test]
