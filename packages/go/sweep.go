@@ -56,7 +56,9 @@ func Sweep(t testing.TB, options SweepOptions, test func(t testing.TB, kafka *Te
 		step, err := call[sweepStep](ctx, broker, http.MethodPost, path, body)
 		owner.must(err)
 		if step.Done {
-			if !step.OK {
+			if step.OK {
+				t.Logf("bellwether: %s", step.Text)
+			} else {
 				t.Errorf("bellwether: %s", step.Text)
 			}
 			return

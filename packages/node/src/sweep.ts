@@ -20,6 +20,7 @@ export async function sweep(options: SweepOptions, test: (kafka: Broker) => unkn
     let step = await kafka.post<Step>("/sweep", { depth, allPoints, expect, ignore, spare, inputs });
     while (!step.done) step = await kafka.post<Step>("/sweep/next", await outcome(() => test(kafka)));
     if (!step.ok) throw new SweepError(step.text);
+    console.info(step.text.trimEnd());
   } finally {
     await kafka.stop();
   }

@@ -23,11 +23,13 @@ async function write(kafka) {
   return (await kafka.records("orders")).length;
 }
 
-test("a sweep fails only the test that a fault breaks", async () => {
+test("a sweep fails only the test that a fault breaks", async (t) => {
+  const info = t.mock.method(globalThis.console, "info", () => undefined);
   await sweep({ topics: ["orders", "stamps"], expect: { stamps: "exactly-once" }, ignore: ["stamp"] }, async (kafka) => {
     await kafka.produce("stamps", JSON.stringify({ stamp: randomUUID() }));
     assert.ok((await write(kafka)) <= 2);
   });
+  assert.match(String(info.mock.calls[0]?.arguments[0]), /not tried: .*\d+ schedules in/s);
   const failed = sweep(options, async (kafka) => assert.ok((await write(kafka)) <= 1, "too many"));
   await assert.rejects(failed, SweepError);
   await assert.rejects(failed, /1st Produce to orders .* its response was lost:\n.*too many/);

@@ -125,9 +125,16 @@ def test_a_sweep_reports_its_test_once(pytester: pytest.Pytester, monkeypatch: p
     result = pytester.runpytest("-k", "test_strict or test_lenient")
     result.assert_outcomes(failed=1, passed=1)
     result.stdout.fnmatch_lines(["FAILED when the 1st Produce to orders (client shop) took effect*", "*assert 2 <= 1*"])
+    result.stdout.fnmatch_lines(["*Kafka sweep of *test_lenient*", "not tried: *", "* schedules in * runs*"])
     (schedule,) = set(re.findall(r"BELLWETHER_SCHEDULE=(\S+)", result.stdout.str()))
     monkeypatch.setenv("BELLWETHER_SCHEDULE", schedule)
     pytester.runpytest("-k", "test_strict").stdout.fnmatch_lines(["1 schedule in 1 run,*1 failed*"])
+
+
+def test_the_plugin_does_not_break_a_pytest_before_7(pytester: pytest.Pytester) -> None:
+    pytester.makepyfile("def test_sum():\n    assert 1 + 1 == 2")
+    result = pytester.runpython_c("import pytest; del pytest.StashKey; raise SystemExit(pytest.main([]))")
+    result.assert_outcomes(passed=1)
 
 
 def test_the_option_passes_over_a_test_without_clients(pytester: pytest.Pytester) -> None:

@@ -2,6 +2,7 @@
 
 use std::any::Any;
 use std::fmt::Debug;
+use std::io::Write as _;
 use std::panic::{AssertUnwindSafe, catch_unwind};
 
 use serde_json::{Value, json};
@@ -102,9 +103,12 @@ impl Builder {
             let failure = failure.map(|why| why.chars().take(OUTPUT).collect::<String>());
             step = post("/sweep/next", json!({"failure": failure}))?;
         }
+        let report = responses::text(&step["text"]).unwrap_or_else(|| step.to_string());
         if step["ok"] != true {
-            return Err(Error::Sweep(responses::text(&step["text"]).unwrap_or_else(|| step.to_string())));
+            return Err(Error::Sweep(report));
         }
+        // `cargo test` would hide `eprintln!` in a test that passes.
+        let _ = write!(std::io::stderr(), "bellwether: {report}");
         kafka.stop()
     }
 }

@@ -1,4 +1,7 @@
-"""The fixtures `kafka` and `kafka_session`, and the marker `kafka`. Needs pytest 7 or newer."""
+"""The fixtures `kafka` and `kafka_session`, and the marker `kafka`.
+
+They need pytest 7 or newer. But pytest loads this module in every run, so its hooks must also work with older ones.
+"""
 
 from __future__ import annotations
 
@@ -6,6 +9,7 @@ import warnings
 from collections.abc import Generator, Iterator, Mapping
 from contextlib import suppress
 from typing import Any
+from weakref import WeakKeyDictionary, WeakSet
 
 import pytest
 
@@ -18,9 +22,11 @@ _MARKER = (
     "kafka(nodes=1, topics=[], configs={}, verify=False, fresh=False, proxy=None, args=[], sweep=False, tls=False, "
     "sasl=None, users={}, schema_registry=False)"
 )
-_BROKER = pytest.StashKey[Broker]()
-_SWEEP = pytest.StashKey[Sweep]()
-_USES_KAFKA = pytest.StashKey[bool]()
+_BROKERS: WeakKeyDictionary[pytest.Item, Broker] = WeakKeyDictionary()
+_SWEEPS: WeakKeyDictionary[pytest.Item, Sweep] = WeakKeyDictionary()
+_SESSIONS_WITH_KAFKA: WeakSet[pytest.Session] = WeakSet()
+# The property of a test's report that has the text of a sweep that passed.
+_PASSED_SWEEP = "kafka_sweep"
 # Shared brokers that stay running, besides the one for tests without options.
 _KEPT = 4
 
@@ -38,7 +44,16 @@ def pytest_configure(config: pytest.Config) -> None:
 
 
 def pytest_collection_finish(session: pytest.Session) -> None:
-    session.config.stash[_USES_KAFKA] = any("kafka" in getattr(item, "fixturenames", ()) for item in session.items)
+    if any("kafka" in getattr(item, "fixturenames", ()) for item in session.items):
+        _SESSIONS_WITH_KAFKA.add(session)
+
+
+def pytest_terminal_summary(terminalreporter: Any) -> None:
+    """Says what each sweep that passed has tried, and what it has not."""
+    for report in terminalreporter.stats.get("passed", []):
+        if text := dict(getattr(report, "user_properties", [])).get(_PASSED_SWEEP):
+            terminalreporter.write_sep("-", f"Kafka sweep of {report.nodeid}")
+            terminalreporter.write_line(text)
 
 
 @pytest.hookimpl(tryfirst=True)
@@ -46,7 +61,7 @@ def pytest_runtest_protocol(item: pytest.Item) -> None:
     """Sweeps a test. Its usual run follows, without faults, and reports the result."""
     wanted = _marked(item, "sweep", item.config.getoption("kafka_sweep"))
     if _is_on(wanted) and "kafka" in getattr(item, "fixturenames", ()) and not _marked(item, "proxy", None):
-        sweep = item.stash[_SWEEP] = Sweep(wanted if isinstance(wanted, Mapping) else {})
+        sweep = _SWEEPS[item] = Sweep(wanted if isinstance(wanted, Mapping) else {})
         sweep.run(item)
 
 
@@ -54,7 +69,7 @@ def pytest_runtest_protocol(item: pytest.Item) -> None:
 def pytest_runtest_makereport(item: pytest.Item) -> Generator[None, Any, None]:
     """Shows what happened in Kafka when a test fails."""
     report = (yield).get_result()
-    if report.failed and (broker := item.stash.get(_BROKER, None)):
+    if report.failed and (broker := _BROKERS.get(item)):
         with suppress(BellwetherError):
             if lines := broker.timeline():
                 report.sections.append(("Kafka time line", "\n".join(lines)))
@@ -64,7 +79,7 @@ def pytest_runtest_makereport(item: pytest.Item) -> Generator[None, Any, None]:
 def pytest_runtest_setup(item: pytest.Item) -> None:
     """Runs after the fixtures. Faults that a test injects through `kafka_session` get warnings too."""
     broker = getattr(item, "funcargs", {}).get("kafka_session")
-    if isinstance(broker, Broker) and broker is not item.stash.get(_BROKER, None):
+    if isinstance(broker, Broker) and broker is not _BROKERS.get(item):
         before = broker._last_fault
         item.addfinalizer(lambda: None if broker._last_fault is before else broker._warn_of_unapplied_faults())
 
@@ -72,9 +87,9 @@ def pytest_runtest_setup(item: pytest.Item) -> None:
 @pytest.hookimpl(trylast=True)
 def pytest_runtest_call(item: pytest.Item) -> None:
     """Runs after a test's body has passed. In a teardown, a bad verdict would leave the test counted as passed."""
-    if broker := item.stash.get(_BROKER, None):
+    if broker := _BROKERS.get(item):
         broker._check()
-    sweep = item.stash.get(_SWEEP, None)
+    sweep = _SWEEPS.get(item)
     if not sweep:
         if why := _why_not_swept(item):
             warnings.warn(f"this test was not swept: {why}", BellwetherWarning, 1)
@@ -89,12 +104,14 @@ def pytest_runtest_call(item: pytest.Item) -> None:
             warnings.warn(f"this test was not swept: {sweep.step['text'].strip()}", BellwetherWarning, 1)
         else:
             pytest.fail(sweep.step["text"], pytrace=False)
+    elif sweep.done:
+        item.user_properties.append((_PASSED_SWEEP, sweep.step["text"].strip()))
 
 
 @pytest.fixture
 def kafka(request: pytest.FixtureRequest, _kafka_pool: _Pool) -> Iterator[Broker]:
     """An empty Kafka without faults. The marker `kafka` sets its nodes, topics and configs."""
-    sweep: Sweep | None = request.node.stash.get(_SWEEP, None)
+    sweep: Sweep | None = _SWEEPS.get(request.node)
     options = _options(request.node, {**_kafka_pool.defaults, "nodes": 3} if sweep else _kafka_pool.defaults)
     topics, fresh, _ = options.pop("topics"), options.pop("fresh") and not sweep, options.pop("sweep")
     if not sweep and _is_on(_marked(request.node, "sweep", False)):
@@ -118,9 +135,9 @@ def kafka(request: pytest.FixtureRequest, _kafka_pool: _Pool) -> Iterator[Broker
         # A bad verdict at this reset is about an earlier test.
         with suppress(VerdictError):
             broker.reset(topics)
-    request.node.stash[_BROKER] = broker
+    _BROKERS[request.node] = broker
     yield broker
-    del request.node.stash[_BROKER]
+    del _BROKERS[request.node]
     if fresh:
         _discard(broker)
     elif broker is _kafka_pool.of_session and broker.running:
@@ -224,7 +241,7 @@ def _why_not_swept(item: pytest.Item) -> str | None:
             "Take the address from the fixture kafka, in fixtures of function scope"
         )
     # Under --kafka-sweep, a test without Kafka gets a warning only if all tests are like it.
-    if _BROKER in item.stash or _is_on(_marked(item, "sweep", False)) or not item.config.stash.get(_USES_KAFKA, False):
+    if item in _BROKERS or _is_on(_marked(item, "sweep", False)) or item.session not in _SESSIONS_WITH_KAFKA:
         return "neither it nor one of its fixtures has the fixture kafka as an argument"
     return None
 

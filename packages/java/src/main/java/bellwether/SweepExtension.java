@@ -140,6 +140,8 @@ final class SweepExtension implements TestTemplateInvocationContextProvider {
         private void checkResult() {
             if (isResult() && !(Boolean) step.get("ok")) {
                 throw new AssertionError(step.get("text"));
+            } else if (isResult()) {
+                System.getLogger("bellwether").log(System.Logger.Level.INFO, (String) step.get("text"));
             }
         }
 
