@@ -96,6 +96,11 @@ impl<'a> Dependencies<'a> {
         all
     }
 
+    /// The folders that have a manifest of any kind.
+    pub(crate) fn roots(&self) -> impl Iterator<Item = &Path> {
+        self.projects.values().map(|(shown, _)| shown.as_path())
+    }
+
     /// The nearest folder above a file that has a manifest of any kind. Empty if the linted paths have none.
     pub(crate) fn root_of(&self, file: &Path) -> PathBuf {
         let folder = self.folder_of(file);

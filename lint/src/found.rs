@@ -153,6 +153,8 @@ pub(crate) struct Found {
     pub(crate) unread: Vec<Unread>,
     /// The producers that were seen, but are not among the applications because their settings are unread.
     pub(crate) unread_producers: HashSet<Place>,
+    /// For those of them in source code: the values below `all` that acks may have.
+    pub(crate) weak_acks: HashMap<Place, Vec<String>>,
     /// If so, a few settings without acks in some file are for one of those, and are no producer of their own.
     pub(crate) has_producers_in_code: bool,
     /// Settings that have no effect where they stand, each with a sentence that says why.

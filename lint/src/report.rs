@@ -5,7 +5,7 @@ mod groups;
 #[cfg(test)]
 mod tests;
 
-use std::collections::{BTreeSet, HashSet};
+use std::collections::{BTreeSet, HashMap, HashSet};
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
@@ -67,6 +67,8 @@ pub struct Report {
     pub allowed: usize,
     pub baseline: Option<Baselined>,
     pub lines: Lines,
+    /// For an unread producer, the values below `all` that its acks may have.
+    weak_acks: HashMap<Place, Vec<String>>,
 }
 
 impl Report {
@@ -107,7 +109,20 @@ fn examine(repository: &mut Repository, paths: &[PathBuf], options: &Options) ->
     unread.sort();
     unread.dedup();
     let allowed = judged.allowed + unread.extract_if(.., |unread| lines.allow(UNREAD, &unread.place)).count();
-    Report { findings: judged.findings, unread, read, left_out: LeftOut::default(), allowed, baseline: None, lines }
+    let (findings, left_out) = (with_notes_for_development(judged.findings, repository), LeftOut::default());
+    Report { findings, unread, read, left_out, allowed, baseline: None, lines, weak_acks: found.weak_acks }
+}
+
+/// Makes notes of the findings in files for development and in samples.
+fn with_notes_for_development(mut findings: Vec<Finding>, repository: &Repository) -> Vec<Finding> {
+    for finding in findings.iter_mut().filter(|finding| finding.severity != Severity::Note) {
+        if repository.is_for_development(Path::new(&*finding.place.file)) {
+            finding.severity = Severity::Note;
+            finding.message += " By its path, the file is for development, or a sample.";
+        }
+    }
+    findings.sort_by(|one, other| (one.severity, &one.place).cmp(&(other.severity, &other.place)));
+    findings
 }
 
 /// Lints the files that are left out by themselves, so that they cannot affect the others.

@@ -27,6 +27,8 @@ use crate::source::{Document, Format};
 const MAX_BYTES: u64 = 4 << 20;
 /// A file of this size has some word such as `offset` by chance. It must name Kafka or one of its settings.
 const LARGE: usize = 256 << 10;
+/// Names of files and folders that hold translations.
+pub(crate) const TRANSLATIONS: &str = "i18n l10n locale locales lang langs translation translations";
 /// A file with this name lists paths to skip, as `.gitignore` does.
 const IGNORE_FILE: &str = ".bellwetherignore";
 /// The path that stands for standard input.
@@ -283,6 +285,8 @@ fn load_if_relevant(path: &Path) -> Option<Loaded> {
     let format = format_of(path).filter(|_| path.is_file())?;
     let bytes = match std::fs::File::open(path).and_then(read_bytes) {
         Ok(bytes) if is_baseline(&bytes) => return None,
+        // The texts of a user interface name every setting. Only a small file there may be the settings of a service.
+        Ok(bytes) if bytes.len() > LARGE && format == Format::Json && is_among_translations(path) => return None,
         Ok(bytes) => bytes,
         Err(error) => return Some(Err(unread(path, None, error))),
     };
@@ -299,6 +303,14 @@ fn load_if_relevant(path: &Path) -> Option<Loaded> {
     }
     let loaded = KAFKA_WORDS.is_match(text).then(|| parse(path, format, &bytes))?;
     (loaded.is_ok() || SETTING_WORDS.is_match(text)).then_some(loaded)
+}
+
+fn is_among_translations(file: &Path) -> bool {
+    file.iter()
+        .rev()
+        .skip(1)
+        .take(2)
+        .any(|folder| TRANSLATIONS.split(' ').any(|name| folder.eq_ignore_ascii_case(name)))
 }
 
 /// Loads a file that the user named. Unless its name says otherwise, it is read as properties.

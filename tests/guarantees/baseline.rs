@@ -103,6 +103,34 @@ fn an_entry_is_stale_only_if_its_file_was_searched_or_is_gone() {
 }
 
 #[test]
+fn a_baseline_does_not_accept_a_weaker_acks_of_an_unread_producer() {
+    let project = Project(tempfile::tempdir().unwrap());
+    let with_default = |acks| {
+        let code =
+            format!("import os, aiokafka\nacks = os.getenv('ACKS', {acks})\naiokafka.AIOKafkaProducer(acks=acks)");
+        project.write("a.py", code);
+    };
+    project.write(".env", "ACKS=all");
+    with_default(1);
+    assert_eq!(project.lint("", "--write-baseline known.json").0, 0);
+    assert_eq!(project.check("")[0], 0);
+    with_default(0);
+    assert_eq!(project.check("")[0], 3);
+}
+
+#[test]
+fn a_baseline_of_version_1_accepts_what_it_did() {
+    let project = Project(tempfile::tempdir().unwrap());
+    project.write("a.py", "import os, aiokafka\naiokafka.AIOKafkaProducer(acks=os.getenv('ACKS', 1))");
+    project.write(".env", "ACKS=all");
+    project.lint("", "--write-baseline known.json");
+    let written = project.read("known.json").replace(": 2,", ": 1,");
+    let without_values = String::from_iter(written.lines().filter(|line| !line.contains("acks=1")));
+    project.write("known.json", without_values.replace("},  ]", "}]"));
+    assert_eq!(project.check("")[0], 0);
+}
+
+#[test]
 fn a_baseline_does_not_depend_on_a_password() {
     let [one, other] = ["hunter2", "letmein"].map(|password| {
         let project = Project::new();
@@ -130,7 +158,7 @@ fn a_missing_or_malformed_baseline_is_an_error_and_no_other_file_is_replaced() {
     let good = project.read("known.json");
     for (text, why) in [
         (String::new(), "not a file that --write-baseline wrote"),
-        (good.replace(": 1,", ": 2,"), "version 1"),
+        (good.replace(": 2,", ": 3,"), "version 1"),
         (good.replace("\"id\"", "\"di\""), "entry 1 has an invalid field 'di'"),
         (good.replace("[\n", "[\n<<<<<<< HEAD\n"), "line 4"),
     ] {

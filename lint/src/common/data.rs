@@ -1,11 +1,10 @@
 //! Recognises data that has the keys of Kafka's settings, but sets nothing.
 
 use super::unknown_tool::keys::{listed, words_of};
+use crate::repository::TRANSLATIONS;
 use crate::settings::same_name;
 use crate::source::{Document, Format, Node};
 
-/// Names of files and folders that hold translations.
-const TRANSLATIONS: &str = "i18n l10n locale locales lang langs translation translations";
 /// Keys with which a running cluster reports on a topic or a setting.
 const OF_REPORTS: [&str; 6] =
     ["isSensitive", "isReadOnly", "isInternal", "underReplicatedPartitions", "segmentCount", "configSource"];

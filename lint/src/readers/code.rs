@@ -51,15 +51,18 @@ static IMPORTS: LazyLock<Regex> = LazyLock::new(|| {
 /// Runs after the readers of settings files, because a framework builds some clients from those.
 pub(super) fn read(repository: &Repository, found: &mut Found) {
     let (code, dependencies) = (Code::of(repository, &RELEVANT), Dependencies::of(repository));
-    let (mut libraries, mut options) = (dependencies.all(), Options::of(repository));
+    let mut libraries = dependencies.all();
     let like_kafkajs = libraries
         .iter()
         .map(|one| one.library)
         .find(|library| matches!(library, Library::Kafkajs | Library::ConfluentJs));
     let importers = code.relevant().filter(|source| IMPORTS.is_match(&**source.text()));
     let files: Vec<_> = importers.filter_map(|source| source.file()).collect();
-    files.iter().for_each(|file| topics::read(&code, file, &mut options, found));
     let mut uses: Vec<_> = files.iter().flat_map(|file| constructors::in_file(file, like_kafkajs)).collect();
+    let writers = uses.iter().filter(|one| one.role.writes()).map(|one| one.token.file.path());
+    let services = writers.chain(dependencies.roots()).flat_map(Path::ancestors).map(Path::to_owned);
+    let mut options = Options::of(repository, services.collect());
+    files.iter().for_each(|file| topics::read(&code, file, &mut options, found));
     // Go lists the dependencies of tests among the others, and code can use only what it imports.
     if code.has(Language::Go) {
         let imported: HashSet<_> = files.iter().flat_map(|file| keys::libraries_in(file)).collect();
@@ -73,7 +76,7 @@ pub(super) fn read(repository: &Repository, found: &mut Found) {
     if libraries.iter().any(|one| one.name.ends_with("messaging-kafka")) {
         channels::read(&code, found);
     }
-    unseen::other_languages(repository, found);
+    unseen::other_languages(repository, &libraries, found);
     configured.divide(&mut uses, &dependencies, found);
     let mut reader = clients::Reader { code: &code, dependencies: &dependencies, options: &mut options };
     let (mut done, of_files) = (HashSet::new(), found.applications.len());

@@ -2,6 +2,7 @@
 //!
 //! An entry has neither a line number nor a message, because both change while the problem stays. It names the subject
 //! and the setting at fault. Where there is no such setting, it has a checksum of the line, whose text may be secret.
+//! An unread producer has a further entry for each weak acks that it may have, because that is set on another line.
 
 use std::collections::{BTreeMap, HashMap};
 use std::io::{ErrorKind, Read as _};
@@ -18,7 +19,8 @@ use crate::lines::{Lines, mentions_secret};
 use crate::place::{Place, printable};
 use crate::repository::{BASELINE_KEY, STDIN, is_baseline, normalised};
 
-const VERSION: u64 = 1;
+/// Version 1 has no entries for the weak acks of unread producers, and so accepts any.
+const VERSION: u64 = 2;
 const MAX_BYTES: u64 = 256 << 20;
 const FIELDS: [&str; 5] = ["file", "id", "subject", "setting", "checksum"];
 
@@ -30,6 +32,7 @@ pub struct Baseline {
     folder: PathBuf,
     /// How many places each entry accepts.
     counts: BTreeMap<Key, u64>,
+    version: u64,
 }
 
 /// What a baseline did to a report.
@@ -43,7 +46,10 @@ pub struct Baselined {
 
 impl Baseline {
     pub fn read(path: &Path) -> anyhow::Result<Baseline> {
-        let read = || anyhow::Ok(Baseline { counts: parse(&bytes_of(path)?)?, folder: folder_of(path)? });
+        let read = || {
+            let (version, counts) = parse(&bytes_of(path)?)?;
+            anyhow::Ok(Baseline { counts, version, folder: folder_of(path)? })
+        };
         read().with_context(|| format!("cannot read the baseline {}", printable(&path.to_string_lossy())))
     }
 
@@ -58,7 +64,7 @@ impl Baseline {
                 Err(error) => bail!(error),
             }
             let folder = folder_of(path)?;
-            let baseline = Baseline { counts: counted(&keys(report, &folder)), folder };
+            let baseline = Baseline { counts: counted(&keys(report, &folder, VERSION)), version: VERSION, folder };
             std::fs::write(path, baseline.text())?;
             Ok(baseline)
         };
@@ -67,7 +73,7 @@ impl Baseline {
 
     /// Removes what the baseline accepts from the report about `paths`.
     pub fn apply(&self, report: &mut Report, paths: &[PathBuf]) {
-        let keys = keys(report, &self.folder);
+        let keys = keys(report, &self.folder, self.version);
         let present = counted(&keys);
         // If an entry has more places than before, nothing shows which one is new. So none is accepted.
         let is_known = |key: &Key| present.get(key) <= self.counts.get(key);
@@ -107,11 +113,13 @@ fn bytes_of(path: &Path) -> anyhow::Result<Vec<u8>> {
     Ok(bytes)
 }
 
-fn parse(bytes: &[u8]) -> anyhow::Result<BTreeMap<Key, u64>> {
+/// The version of the format, and the entries.
+fn parse(bytes: &[u8]) -> anyhow::Result<(u64, BTreeMap<Key, u64>)> {
     ensure!(is_baseline(bytes), "it is not a file that --write-baseline wrote");
     let text = properties::decode(bytes).map_err(|(line, why)| anyhow!("line {line}: {why}"))?;
     let all: Value = serde_json::from_str(&text)?;
-    ensure!(all[BASELINE_KEY] == VERSION, "its format is not version {VERSION}");
+    let version = all[BASELINE_KEY].as_u64().filter(|version| (1..=VERSION).contains(version));
+    let version = version.with_context(|| format!("its format is not version 1 or {VERSION}"))?;
     let mut counts = BTreeMap::new();
     for (nth, entry) in (1..).zip(all["entries"].as_array().context("it has no list of entries")?) {
         let (mut key, mut count) = (Key::default(), 1);
@@ -125,7 +133,7 @@ fn parse(bytes: &[u8]) -> anyhow::Result<BTreeMap<Key, u64>> {
         ensure!(!key[0].is_empty() && !key[1].is_empty(), "entry {nth} needs a file and an id");
         counts.insert(key, count);
     }
-    Ok(counts)
+    Ok((version, counts))
 }
 
 fn counted(keys: &[Vec<Key>]) -> BTreeMap<Key, u64> {
@@ -135,10 +143,16 @@ fn counted(keys: &[Vec<Key>]) -> BTreeMap<Key, u64> {
 }
 
 /// The entries that each finding needs, and then those that each unread line needs.
-fn keys(report: &Report, folder: &Path) -> Vec<Vec<Key>> {
+fn keys(report: &Report, folder: &Path, version: u64) -> Vec<Vec<Key>> {
     let mut keys = Keys { lines: &report.lines, folder, files: HashMap::new(), described: HashMap::new() };
     let mut all: Vec<_> = report.findings.iter().map(|finding| keys.of_finding(finding)).collect();
-    all.extend(report.unread.iter().map(|unread| vec![keys.of_line(UNREAD.to_owned(), &unread.place)]));
+    for unread in &report.unread {
+        let line = keys.of_line(UNREAD.to_owned(), &unread.place);
+        let [file, id, _, _, checksum] = &line;
+        let weak = report.weak_acks.get(&unread.place).filter(|_| version > 1).into_iter().flatten();
+        let of_value = |value| [file.clone(), id.clone(), String::new(), format!("acks={value}"), checksum.clone()];
+        all.push(weak.map(of_value).chain([line.clone()]).collect());
+    }
     all
 }
 

@@ -121,3 +121,14 @@ fn the_topics_of_a_list_with_one_wrong_setting_are_one_finding() {
     assert_eq!(first.places.len(), 2);
     assert!(first.message.ends_with("these topics have kafka_topics[].replication_factor=1."), "{}", first.message);
 }
+
+#[test]
+fn a_finding_in_a_file_for_development_is_a_note() {
+    let severity = |path| report(&[(path, TOPIC)]).findings.iter().find(|one| !one.causes.is_empty()).unwrap().severity;
+    for path in ["topic-minikube.yaml", "topic.dev.yml", "topic.sample.yaml", "overlays/local/topic.yaml"] {
+        assert_eq!(severity(path), Severity::Note, "{path}");
+    }
+    for path in ["devices.yaml", "dev/topic.yaml", "charts/dev-portal/topic.yaml", "prod/topic-local.yaml"] {
+        assert_eq!(severity(path), Severity::Error, "{path}");
+    }
+}

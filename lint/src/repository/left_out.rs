@@ -1,4 +1,4 @@
-//! Recognises tests, examples and vendored code by their paths.
+//! Recognises tests, examples and vendored code by their paths, and also files for development.
 //!
 //! Leaving out a file of production would hide its errors. So a name that can also mean an environment, a service or a
 //! Java package counts only where nothing suggests that meaning.
@@ -45,6 +45,15 @@ static TEST_FILE: LazyLock<Regex> = LazyLock::new(|| {
 });
 static EXAMPLE_FILE: LazyLock<Regex> = LazyLock::new(|| words(r"^example[-_].+\.(ya?ml|json|toml)$"));
 
+/// A word in a file's name that says that it is for development, or a sample. `kind` and `test` have other meanings too.
+static DEVELOPMENT: LazyLock<Regex> = LazyLock::new(|| {
+    words(r"(^|[-_.])(dev|devel|development|local|localhost|laptop|minikube|microk8s|k3d|samples?|examples?)([-_.]|$)")
+});
+/// The name of such an environment. A longer name may be that of a service, such as `dev-portal`.
+static ENVIRONMENT: LazyLock<Regex> =
+    LazyLock::new(|| words(r"^(dev|devel|development|local|minikube|microk8s|k3d|kind)$"));
+static FOR_PRODUCTION: LazyLock<Regex> = LazyLock::new(|| words(r"(^|[-_.])(prod|prd|production|staging)([-_.]|$)"));
+
 /// Decides which files are left out.
 #[derive(Clone, Default)]
 pub(super) struct LeftOut {
@@ -58,6 +67,23 @@ impl Repository {
     /// Whether a file is a test, an example or vendored code whose path the user did not give. `path` is normalised.
     pub(crate) fn is_left_out(&self, path: &Path) -> bool {
         self.left_out.contains(path)
+    }
+
+    /// Whether its path says that a file of settings is for development, or a sample. As above, only the parts below the
+    /// nearest given path count, and a folder only if it is an environment.
+    pub(crate) fn is_for_development(&self, file: &Path) -> bool {
+        let LeftOut { given, above_production } = &self.left_out;
+        let below = Vec::from_iter(file.ancestors().take_while(|path| !given.contains(*path)));
+        let has = |words: &Regex, path: &Path| words.is_match(path.file_name().unwrap_or_default().as_encoded_bytes());
+        let is_environment = |path: &Path| {
+            path.parent().is_some_and(|parent| has(&HOLDS_ENVIRONMENTS, parent) || above_production.contains(parent))
+        };
+        !is_source_code(file)
+            && below.len() < file.ancestors().count()
+            && below.iter().any(|path| {
+                if *path == file { has(&DEVELOPMENT, path) } else { has(&ENVIRONMENT, path) && is_environment(path) }
+            })
+            && !below.iter().any(|path| has(&FOR_PRODUCTION, path))
     }
 
     /// Moves the documents that are left out to a repository of their own. Both can still [`Self::load`] any file.

@@ -59,22 +59,27 @@ impl<'a> Reader<'a, '_> {
         let (mut anywhere, mut stray) = (Candidates::default(), HashMap::<PathBuf, Candidates>::new());
         let roots: HashSet<_> = writers.iter().map(|one| self.dependencies.root_of(one.token.file.path())).collect();
         for mention in mentions.iter().filter(|one| one.is_setting || !reached.contains(&one.token.id())) {
-            let values = self.options.candidates(&key, &mention.outcomes);
+            let values = self.options.candidates(&key, &mention.outcomes, mention.token.file.path());
             anywhere.add(&values);
             if mention.is_setting && !reached.contains(&mention.token.id()) && name != REPLICATION_FACTOR {
                 let root = self.dependencies.root_of(mention.token.file.path());
                 if name == ACKS && !roots.contains(&root) && values.may_be_below_all() {
                     found.unread_producer(&mention.token.place(), STRAY_ACKS);
+                    found.weak_acks.insert(mention.token.place(), values.weak_values());
                 }
                 stray.entry(root).or_default().add(&values);
             }
         }
         let of_writer = |(one, outcomes): (&&Use<'a>, &Outcomes<'_>)| {
-            let mut all = self.options.candidates(&Key::new(one.client(), name), outcomes);
-            if outcomes.has(&Outcome::Elsewhere) {
-                all.add(self.options.values(&key, if name == REPLICATION_FACTOR { name } else { "" }));
-            }
+            let file = one.token.file.path();
+            let mut all = self.options.candidates(&Key::new(one.client(), name), outcomes, file);
             all.are_of_others = all.values.is_empty();
+            if outcomes.has(&Outcome::Elsewhere) {
+                let in_files = self.options.values(&key, if name == REPLICATION_FACTOR { name } else { "" });
+                let own = in_files.of_service(&[file]);
+                all.are_of_others &= own.as_ref().is_none_or(|own| own.values.is_empty());
+                all.add(own.as_ref().unwrap_or(&in_files.all));
+            }
             if one.role != Role::Send {
                 stray.get(&self.dependencies.root_of(one.token.file.path())).inspect(|values| all.add(values));
             }
@@ -96,9 +101,13 @@ impl<'a> Reader<'a, '_> {
             Role::Streams => {}
             _ => settings.retain(|(name, _)| OF_PRODUCERS.contains(name)),
         }
+        let weak_acks = acks.weak_values();
         let config = match self.entries(one, acks, settings, found) {
             Ok(entries) => Config { is_partial: one.role == Role::Send, ..Config::new(&place, entries, spelling(one)) },
-            Err(why) => return found.unread_producer(&place, why),
+            Err(why) => {
+                found.weak_acks.insert(place.clone(), weak_acks);
+                return found.unread_producer(&place, why);
+            }
         };
         if one.role == Role::Streams {
             return self.streams(one, path, config, found);
@@ -170,7 +179,7 @@ impl<'a> Reader<'a, '_> {
             let key = Key::new(one.client(), name);
             let outcomes = follow(self.code, one, &key, &mut HashSet::new());
             if let [Outcome::Value(..)] = outcomes.0[..] {
-                entries.extend(self.options.candidates(&key, &outcomes).values);
+                entries.extend(self.options.candidates(&key, &outcomes, one.token.file.path()).values);
             }
         }
         entries.retain(|entry| one.client().consumer(vec![entry.clone()], &mut Notes::default()).is_ok());

@@ -1,5 +1,7 @@
 //! Finds the calls with which each library builds a producer or a consumer.
 
+use std::collections::HashSet;
+
 use super::keys::{libraries_in, library_of};
 use crate::clients::Client;
 use crate::code::{Expression, File, Kind, Language, Token};
@@ -105,6 +107,23 @@ const TABLE: &[(&[Library], &[&str], Role, Settings)] = &[
 /// The calls of kafka-go that open a connection to which records can be written.
 pub(super) const DIALS: &[&str] = &["DialLeader", "DialPartition"];
 
+/// The starts of the constants in `ProducerConfig` that name settings of consumers or admin clients too.
+const OF_ALL_CLIENTS: &[&str] = &[
+    "BOOTSTRAP_",
+    "CLIENT_",
+    "CONNECTIONS_",
+    "INTERCEPTOR_",
+    "METADATA_MAX_AGE",
+    "METRIC",
+    "RECEIVE_",
+    "RECONNECT_",
+    "REQUEST_",
+    "RETRY_",
+    "SECURITY_",
+    "SEND_",
+    "SOCKET_",
+];
+
 /// A place where code builds or uses a client.
 pub(super) struct Use<'a> {
     pub(super) token: Token<'a>,
@@ -178,6 +197,12 @@ fn use_at(token: Token<'_>, library: Library, mut role: Role, mut settings: Sett
             Settings::Nth(usize::from(token.text().starts_with("Kafka")) + usize::from(open.next().is("createShared")));
         open = open.next().next();
     }
+    if token.is("ProducerConfig")
+        && open.is(".")
+        && OF_ALL_CLIENTS.iter().any(|start| open.next().text().starts_with(start))
+    {
+        return None;
+    }
     // Micronaut's annotation overrides the files.
     if token.is("KafkaClient") && open.is("(") && open.items().iter().any(|item| item.first.is("acks")) {
         (role, settings) = (Role::Producer, Settings::All);
@@ -237,7 +262,7 @@ fn role_of_franz_go(file: &File) -> Role {
 }
 
 /// KafkaJS builds clients with methods, and the type of their receiver is not known.
-fn methods(file: &File, library: Library) -> impl Iterator<Item = Use<'_>> {
+fn methods(file: &File, library: Library) -> Vec<Use<'_>> {
     let names = [
         ("producer", Role::Producer),
         ("consumer", Role::Consumer),
@@ -245,10 +270,20 @@ fn methods(file: &File, library: Library) -> impl Iterator<Item = Use<'_>> {
         ("send", Role::Send),
         ("sendBatch", Role::Send),
     ];
-    names.into_iter().flat_map(move |(name, role)| {
+    // The variables and fields that are assigned a new producer.
+    let built = file.words("producer", 0..usize::MAX).filter(|word| word.qualifier().is_some() && word.next().is("("));
+    let signs = built.filter_map(|word| word.earlier().find(|token| token.is("=")));
+    let holders: HashSet<&str> = signs.map(|sign| sign.previous().text()).collect();
+    let uses = names.into_iter().flat_map(|(name, role)| {
+        let holders = &holders;
         let is_call = move |word: &Token<'_>| {
             let has = |key| file.words(key, word.at..word.next().partner().at).next().is_some();
-            let is_send = || has("messages") || has("topicMessages") || word.path().to_lowercase().contains("producer");
+            let is_send = || {
+                has("messages")
+                    || has("topicMessages")
+                    || word.path().to_lowercase().contains("producer")
+                    || word.qualifier().is_some_and(|receiver| holders.contains(receiver.text()))
+            };
             word.qualifier().is_some()
                 && !word.is_own_member()
                 && word.next().is("(")
@@ -256,5 +291,6 @@ fn methods(file: &File, library: Library) -> impl Iterator<Item = Use<'_>> {
         };
         let calls = file.words(name, 0..usize::MAX).filter(is_call);
         calls.map(move |token| Use { token, library, role, settings: Some(token.next().items()) })
-    })
+    });
+    uses.collect()
 }

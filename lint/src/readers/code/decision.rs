@@ -1,6 +1,7 @@
 //! Decides the value of a setting: it is known only if all that the code and the files allow agrees.
 
-use std::collections::HashMap;
+use std::collections::{HashMap, HashSet};
+use std::path::{Path, PathBuf};
 
 use super::flow::{Outcome, Outcomes};
 use super::keys::Key;
@@ -51,6 +52,12 @@ impl Candidates {
         self.unknown.is_some() || self.values.iter().any(|entry| !["all", "-1"].contains(&&*entry.word()))
     }
 
+    /// For acks: each value below `all`, and `unset` if the default may apply.
+    pub(super) fn weak_values(&self) -> Vec<String> {
+        let weak = self.values.iter().map(Entry::word).filter(|word| word == "0" || word == "1");
+        weak.chain(self.may_be_unset.then(|| "unset".to_owned())).collect()
+    }
+
     /// The line that gives the value, or `None` for the default. The error ends a sentence that stands at `at`.
     pub(super) fn decide(
         mut self,
@@ -78,20 +85,40 @@ impl Candidates {
     }
 }
 
+/// The values that the files give to one option.
+#[derive(Default)]
+pub(super) struct InFiles {
+    pub(super) all: Candidates,
+    /// The values in each service's own files, by its folder.
+    by_service: HashMap<PathBuf, Candidates>,
+}
+
+impl InFiles {
+    /// The values for the code in these files: those in the folders above it. `None` if only other services set any.
+    pub(super) fn of_service(&self, code: &[&Path]) -> Option<Candidates> {
+        let mut own = code.iter().flat_map(|file| file.ancestors()).filter_map(|folder| self.by_service.get(folder));
+        let mut all = own.next()?.clone();
+        own.for_each(|more| all.add(more));
+        Some(all)
+    }
+}
+
 /// What the files of settings say about the options of a program.
 pub(super) struct Options<'a> {
     repository: &'a Repository,
+    /// The folders with a project or a producer in or below them. A file belongs to the nearest one above it.
+    services: HashSet<PathBuf>,
     by_setting: HashMap<&'static str, Vec<Entry>>,
-    by_option: HashMap<(&'static str, String), Candidates>,
+    by_option: HashMap<(&'static str, String), InFiles>,
 }
 
 impl<'a> Options<'a> {
-    pub(super) fn of(repository: &'a Repository) -> Self {
-        Options { repository, by_setting: HashMap::new(), by_option: HashMap::new() }
+    pub(super) fn of(repository: &'a Repository, services: HashSet<PathBuf>) -> Self {
+        Options { repository, services, by_setting: HashMap::new(), by_option: HashMap::new() }
     }
 
     /// The values of the keys that are named after a setting and end like `option`, which may be empty.
-    pub(super) fn values(&mut self, key: &Key, option: &str) -> &Candidates {
+    pub(super) fn values(&mut self, key: &Key, option: &str) -> &InFiles {
         let all = self.by_setting.entry(key.name).or_insert_with(|| mentions::in_files(self.repository, key));
         self.by_option.entry((key.name, option.to_owned())).or_insert_with(|| {
             // Brokers and Connect have such keys for their internal topics.
@@ -105,16 +132,22 @@ impl<'a> Options<'a> {
                     || same_name(&entry.key, option)
                     || before(&entry.key, option).is_some_and(|start| key.name == ACKS || !is_internal(start))
             };
-            let mut candidates = Candidates::default();
+            let mut in_files = InFiles::default();
             let has_other_name = key.has_options() && !option.is_empty() && !key.is_named_in(option);
             let all = if has_other_name { &mentions::of_option(self.repository, key, option) } else { &*all };
-            all.iter().filter(fits).for_each(|entry| candidates.push(entry.renamed(key.name)));
-            candidates
+            for entry in all.iter().filter(fits) {
+                let file = Path::new(entry.place().map_or("", |place| &*place.file));
+                let service = file.ancestors().find(|folder| self.services.contains(*folder));
+                let of_service = in_files.by_service.entry(service.unwrap_or(Path::new("")).to_owned()).or_default();
+                of_service.push(entry.renamed(key.name));
+                in_files.all.push(entry.renamed(key.name));
+            }
+            in_files
         })
     }
 
-    /// The values of these outcomes, apart from what [`Outcome::Elsewhere`] may add.
-    pub(super) fn candidates(&mut self, key: &Key, outcomes: &Outcomes<'_>) -> Candidates {
+    /// The values of these outcomes for the client in `file`, apart from what [`Outcome::Elsewhere`] may add.
+    pub(super) fn candidates(&mut self, key: &Key, outcomes: &Outcomes<'_>, file: &Path) -> Candidates {
         let mut all = Candidates::default();
         for outcome in &outcomes.0 {
             match outcome {
@@ -130,8 +163,10 @@ impl<'a> Options<'a> {
                 }
                 Outcome::Option { name, token, has_default } => {
                     let in_files = self.values(key, name);
-                    all.add(in_files);
-                    if in_files.values.is_empty() && !has_default {
+                    // Another service's value is only a guess. It can cast doubt on a default, but decides nothing.
+                    let own = in_files.of_service(&[file, token.file.path()]);
+                    all.add(own.as_ref().unwrap_or(&in_files.all));
+                    if own.is_none_or(|own| own.values.is_empty()) && !has_default {
                         all.unknown = all.unknown.or(Some(token.place()));
                     }
                 }

@@ -20,6 +20,8 @@ use crate::repository::{Repository, words};
 use crate::settings::Entry;
 
 pub(super) static KAFKA: LazyLock<Regex> = LazyLock::new(|| words(r"kafka | sarama | franz-go | producer"));
+/// Code that only builds a record, or some settings, need not name Kafka.
+static RECORD: LazyLock<Regex> = LazyLock::new(|| words(r"\btopic | bootstrap.?servers | \bbrokers\b"));
 /// A setting inside a longer string, such as a URL or the text of a file.
 static IN_TEXT: LazyLock<Regex> = LazyLock::new(|| words(r#"(\b|_|required)acks\\?["']?\s*[:=]\s*\\?["']?[01]\b"#));
 
@@ -51,6 +53,7 @@ pub(super) fn in_code<'a>(code: &'a Code<'a>, language: Language, library: Libra
         let mut tokens: Vec<_> = ends.filter_map(|byte| file.token_at(byte)).collect();
         tokens.dedup();
         let is_about_kafka = KAFKA.is_match(text);
+        let names_a_record = key.name == ACKS && library != Library::Other && RECORD.is_match(text);
         for token in tokens {
             let set =
                 Some(token).filter(|token| key.is_at(*token)).and_then(value_at).or_else(|| set_by_method(key, token));
@@ -63,7 +66,8 @@ pub(super) fn in_code<'a>(code: &'a Code<'a>, language: Language, library: Libra
             };
             // Other protocols have acknowledgements too.
             outcomes.0.retain(|outcome| is_about_kafka || !matches!(outcome, Outcome::Unknown(_)));
-            all.push(Mention { token, outcomes, is_setting: set.is_some() && is_about_kafka });
+            let is_setting = set.is_some() && (is_about_kafka || names_a_record && !outcomes.0.is_empty());
+            all.push(Mention { token, outcomes, is_setting });
         }
     }
     all

@@ -294,3 +294,45 @@ fn an_option_may_be_named_by_a_constant_and_sarama_may_be_wrapped() {
     let code = "import k \"gocloud.dev/pubsub/kafkapubsub\"\nfunc a() { k.OpenTopic(all, k.MinimalConfig(), t, nil) }";
     assert_eq!(errors(&[("a.go", code)]), ["acks a.go:2 set Producer.RequiredAcks=WaitForAll"]);
 }
+
+#[test]
+fn an_option_has_the_value_that_its_own_service_gives_it() {
+    let code = format!("{AIOKAFKA}AIOKafkaProducer(acks=os.getenv('EVENTS_ACKS'))");
+    let of = |billing| {
+        let orders = [("orders/a.py", &*code), ("orders/.env", "EVENTS_ACKS=all")];
+        errors(&[orders[0], orders[1], ("billing/a.py", &code), ("billing/.env", billing)])
+    };
+    assert_eq!(of(""), ["unread billing/a.py:2"]);
+    assert_eq!(of("EVENTS_ACKS=0"), ["acks billing/.env:1 set EVENTS_ACKS=all"]);
+    assert_eq!(errors(&[("orders/a.py", &code), ("billing/a.py", &code), (".env", "EVENTS_ACKS=all")]), NONE);
+}
+
+#[test]
+fn a_record_of_kafkajs_that_another_file_builds_does_not_pass_with_acks_0() {
+    let record = ("records.js", "exports.recordOf = (order) => ({ topic: 'orders', acks: 0, messages: [order] });");
+    for sender in ["outbox.send(recordOf(order))", "deliver(outbox, recordOf(order))"] {
+        let code =
+            format!("const {{ Kafka }} = require('kafkajs');\nconst outbox = new Kafka(all).producer();\n{sender};");
+        assert_ne!(errors(&[("outbox.js", &code), record]), NONE, "{sender}");
+    }
+}
+
+#[test]
+fn a_setting_of_all_clients_is_no_sign_of_a_producer() {
+    let with = |constant| {
+        let imports = "import org.apache.kafka.clients.consumer.KafkaConsumer;\nimport org.apache.kafka.clients.producer.ProducerConfig;";
+        let body = format!("p.put(ProducerConfig.{constant}, value); new KafkaConsumer<>(p);");
+        errors(&[("A.java", &format!("{imports}\nclass A {{ void a() {{ {body} }} }}"))])
+    };
+    assert_eq!(with("BOOTSTRAP_SERVERS_CONFIG"), NONE);
+    assert_eq!(with("LINGER_MS_CONFIG"), ["unread A.java:3"]);
+}
+
+#[test]
+fn a_producer_in_another_language_is_unread_also_if_no_dependency_names_its_client() {
+    let dotnet = "using Confluent.Kafka;\nnew ProducerBuilder<string, string>(config).Build();";
+    assert_eq!(errors(&[("A.cs", dotnet)]), ["unread A.cs:2"]);
+    let rust = ("a.rs", concat!("use rdkafka::producer::Future", "Producer;"));
+    assert_eq!(errors(&[rust]), ["unread a.rs:1"]);
+    assert_eq!(errors(&[rust, ("Cargo.toml", "[dependencies]\nrdkafka = \"0.36\"")]), ["unread Cargo.toml:2"]);
+}

@@ -43,7 +43,9 @@ pub(super) fn read<'a>(code: &'a Code<'a>, file: &'a File, options: &mut Options
                 None => continue,
             },
         };
-        let Some(entry) = decide(key, name, options.candidates(key, &outcomes), token, found) else { continue };
+        let Some(entry) = decide(key, name, options.candidates(key, &outcomes, file.path()), token, found) else {
+            continue;
+        };
         match found.topics.last_mut().filter(|topic| {
             last == Some(token.function()) && topic.config.entries.iter().all(|own| own.key != key.name)
         }) {

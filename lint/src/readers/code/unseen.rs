@@ -19,12 +19,28 @@ use crate::found::Found;
 use crate::place::{Place, printable};
 use crate::repository::{Repository, words};
 
-/// Languages that often have no dependency file of their own: they share Java's, or use the system's librdkafka.
-const OTHER_LANGUAGES: [(&str, &str); 6] =
-    [("scala", "Scala"), ("groovy", "Groovy"), ("clj", "Clojure"), ("c", "C"), ("cc", "C++"), ("cpp", "C++")];
-static PRODUCER: LazyLock<Regex> =
-    LazyLock::new(|| words(r"(?-i) Kafka(Producer|Streams)[\[(<.] | RD_KAFKA_PRODUCER | RdKafka::Producer::create"));
+/// The languages that are not read, with the endings of their files. No dependency file may name their client: they
+/// can share Java's, use the system's librdkafka, or get it through another package.
+const OTHER_LANGUAGES: [(&str, &str); 10] = [
+    ("Scala", "scala"),
+    ("Groovy", "groovy"),
+    ("Clojure", "clj"),
+    ("C or C++", "c cc cpp cxx hpp"),
+    (".NET", "cs fs vb"),
+    ("Rust", "rs"),
+    ("Ruby", "rb"),
+    ("PHP", "php"),
+    ("Elixir", "ex"),
+    ("Erlang", "erl"),
+];
+static PRODUCER: LazyLock<Regex> = LazyLock::new(|| {
+    words(
+        r"(?-i) Kafka(Producer|Streams)[\[(<.] | RD_KAFKA_PRODUCER | RdKafka(::|\\)Producer | ProducerBuilder(<|\(Of)
+          | \b(Future|Base|Threaded)Producer\b | WaterDrop::Producer | Karafka\.producer | \bbrod[.:]produce | KafkaEx\.produce",
+    )
+});
 
+static OF_KAFKA: LazyLock<Regex> = LazyLock::new(|| words(r"kafka | karafka | waterdrop | brod"));
 static WRITES: LazyLock<Regex> = LazyLock::new(|| words(r"produce | publish | faust | quixstreams"));
 
 pub(super) const STRAY_ACKS: &str = "This line sets acks for a producer that was not found.";
@@ -123,14 +139,19 @@ fn unknown_import<'a>(code: &'a Code<'a>, language: Language) -> Option<(Token<'
     })
 }
 
-/// Reports the first producer in each file of a language that is not read.
-pub(super) fn other_languages(repository: &Repository, found: &mut Found) {
+/// Reports the first producer in each file of a language that is not read, unless [`libraries`] has named its client.
+pub(super) fn other_languages(repository: &Repository, libraries: &[Dependency], found: &mut Found) {
+    let mut languages = Vec::from(OTHER_LANGUAGES);
+    languages.retain(|(language, _)| libraries.iter().all(|library| library.language != *language));
     let mut buffer = Vec::new();
     for path in &repository.paths {
-        let language = path.extension().and_then(|own| OTHER_LANGUAGES.iter().find(|(extension, _)| own == *extension));
-        let Some((_, language)) = language.filter(|_| !repository.is_left_out(path)) else { continue };
+        let Some(own) = path.extension() else { continue };
+        let language = languages.iter().find(|(_, endings)| endings.split(' ').any(|ending| own == ending));
+        let Some((language, _)) = language.filter(|_| !repository.is_left_out(path)) else { continue };
         let Ok(Some(text)) = code::read(path, &mut buffer, Some(&PRODUCER)) else { continue };
-        if let Some(nth) = text.lines().position(|line| PRODUCER.is_match(line)) {
+        // Other messaging systems have producers of the same names.
+        let names_kafka = OF_KAFKA.is_match(&*text);
+        if let Some(nth) = text.lines().position(|line| names_kafka && PRODUCER.is_match(line)) {
             let place = Place::of_file(&path.to_string_lossy()).with_line(nth + 1);
             found.unread_producer(&place, format!("Producers in {language} are not read."));
         }
