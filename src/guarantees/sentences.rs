@@ -57,7 +57,14 @@ pub(super) fn result(question: &Question, answers: &Answers, required: &[Guarant
     };
     let never = all.iter().filter(|scoped| scoped.answer.possibility == Possibility::Never);
     if let Some(differs) = never.filter(matters).find(|scoped| scoped.answer.on_kafka.is_some()) {
-        sentence += &format!("; in the model of Apache Kafka 4.4, {}", problem(differs));
+        let (ours, how) = match required {
+            [] => ("", ""),
+            _ => (
+                " in Bellwether's protocol, which decides the exit code",
+                " (to require it of Kafka, add --as kafka-4.4)",
+            ),
+        };
+        sentence += &format!("{ours}; in the model of Apache Kafka 4.4, {}{how}", problem(differs));
     }
     if !answers.is_complete() {
         sentence += "; the answers are INCOMPLETE";
@@ -360,7 +367,11 @@ fn available(log: Log, replicas: u32, most: Availability) -> String {
 
 /// Says whether a required guarantee holds.
 pub(super) fn requirement(guarantee: Guarantee, answers: &Answers) -> String {
+    let kafka_differs = answers.all().any(|scoped| guarantee.depends_on(scoped) && scoped.answer.on_kafka.is_some());
     let result = match answers.violates(guarantee) {
+        Possibility::Never if kafka_differs => {
+            "holds in the explored bounds of Bellwether's protocol, but not in the model of Apache Kafka (--as kafka-4.4)"
+        }
         Possibility::Never => "holds in the explored bounds",
         Possibility::Undecided => "is UNDECIDED",
         Possibility::May => "DOES NOT HOLD",

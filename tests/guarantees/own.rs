@@ -127,6 +127,12 @@ fn the_text_opens_with_the_result_and_the_worst_problem() {
         "The required guarantee in-order does not hold: the producer may reorder records. | The producer may reorder \
          records."
     );
+    let required = opening("", "--require no-loss");
+    assert!(
+        required.contains("Bellwether's protocol, which decides the exit code; in the model of Apache"),
+        "{required}"
+    );
+    assert!(required.contains("add --as kafka-4.4"), "{required}");
     assert!(opening("ack=1", "").contains("some settings were not understood"));
     assert!(opening("", "--require no-loss --max-seconds 0").starts_with("INCOMPLETE: "));
 }
