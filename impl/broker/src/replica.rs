@@ -56,7 +56,7 @@ pub(crate) use outbox::{Inboxes, IsrRequest, Outbox, Outgoing};
 pub(crate) use reading::Shared;
 pub(crate) use replicas::Replicas;
 pub(crate) use settings::TopicSettings;
-pub(crate) use store::{METADATA_NAME, Store, new_cluster_id, owner, replace};
+pub(crate) use store::{METADATA_NAME, Store, new_cluster_id, owner, replace, with_repair};
 use throttle::Throttled;
 pub(crate) use throttle::{Throttle, Throttles};
 

@@ -3,7 +3,7 @@
 import re
 
 from client import write_and_read
-from container import PATIENCE, Create
+from container import PATIENCE, Container, Create
 from test_registry import shell
 
 
@@ -63,6 +63,27 @@ def test_a_node_with_seeds_waits_for_them_and_joins(create: Create) -> None:
     assert second.stop() == 0
     code, printed = shell(first, "rpk cluster health")
     assert code == 10 and re.search(r"Healthy: +false", printed)
+
+
+def test_a_first_node_without_its_data_does_not_create_a_second_cluster(create: Create) -> None:
+    def node(name: str, *flags: str) -> Container:
+        container = create({}, name=name, command=["redpanda", "start", f"--advertise-kafka-addr={name}", *flags])
+        container.start()
+        return container
+
+    first = node("first", "--advertise-rpc-addr=first")
+    second, _ = (node(name, "--seeds=first") for name in ["second", "third"])
+    second.wait_for(lambda: shell(second, "rpk topic create orders -r 3")[0] == 0)
+    assert first.stop() == 0
+    replaced = node("first", "--advertise-rpc-addr=first")
+    replaced.wait_for(replaced.healthy)
+    assert "orders" in shell(replaced, "rpk topic ls")[1]
+
+    # Without that flag it does not wait for the others.
+    assert replaced.stop() == 0
+    apart = node("first")
+    apart.process.wait(PATIENCE)
+    assert "belongs to another cluster" in apart.log()
 
 
 def test_anything_else_is_refused_by_name(create: Create) -> None:

@@ -38,7 +38,7 @@ const WRITABLE: [&str; 16] = [
 /// Further folders that start empty.
 const EMPTY: &str = "bitnami/kafka/config bitnami/kafka/data dev etc/kafka/secrets opt/bitnami/kafka/config \
     opt/kafka/config proc sys tmp usr/local/bin usr/sbin var/lib/kafka/data bitnami/zookeeper/data \
-    var/lib/redpanda/data var/lib/zookeeper/data";
+    var/lib/redpanda/data var/lib/zookeeper/data data kafka opt/zookeeper-3.4.13/data";
 
 /// The files of packages/image/scripts, and where they go. These are copies, because a file that is mounted over a link
 /// replaces the link's target.

@@ -18,6 +18,7 @@ use crate::config::{CLUSTER_ID, Config};
 use crate::error::StartError;
 use crate::net::{descriptor_advice, raise_descriptors};
 use directory::Directory;
+pub(crate) use directory::with_repair;
 pub(crate) use text::replace;
 
 /// The topic of the metadata log, whose folder belongs to the controller.

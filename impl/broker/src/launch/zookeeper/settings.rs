@@ -1,6 +1,7 @@
 //! Reads ZooKeeper's ports, ensemble and data directory from its file, or from the variables of its images.
 
 use std::collections::BTreeMap;
+use std::io::ErrorKind;
 use std::path::{Path, PathBuf};
 
 use anyhow::{Context as _, anyhow};
@@ -11,6 +12,7 @@ use bellwether_trace::IntoMap as _;
 use super::CLIENT_PORT;
 use crate::config::HostPort;
 use crate::launch::image::{configures_node, create_writable, value};
+use crate::replica::with_repair;
 
 /// Where the images of Confluent, Bitnami, Docker and wurstmeister keep ZooKeeper's data.
 const VOLUMES: [&str; 7] = [
@@ -108,7 +110,7 @@ impl ZooKeeper {
         let (_, host) = get("clientPortAddress", &["ZOOKEEPER_CLIENT_PORT_ADDRESS"]).unwrap_or_default();
         let addresses = ports.into_iter().map(|port| HostPort { host: host.clone(), port }).collect();
         let is_beside_broker = is_for_broker() && !ZooKeeper::is_configured();
-        Ok(ZooKeeper { addresses, role, dir: directory(configured_dir), is_beside_broker })
+        Ok(ZooKeeper { addresses, role, dir: directory(configured_dir)?, is_beside_broker })
     }
 }
 
@@ -151,17 +153,27 @@ fn members(list: &str) -> Option<BTreeMap<u16, Member>> {
 }
 
 /// Our folder in the first directory that can be written: the configured one, a volume, or one of the container.
-fn directory(configured: Option<String>) -> Option<PathBuf> {
+/// Fails if a volume belongs to another user, because the metadata would then be lost with the container.
+fn directory(configured: Option<String>) -> anyhow::Result<Option<PathBuf>> {
     // The image's scripts set the root. Outside the image, these paths belong to other programs.
     let root = process::variable("BELLWETHER_DATA_ROOT");
     let mounts = fs::read_to_string("/proc/mounts").unwrap_or_default();
     let volume = VOLUMES.into_iter().find(|path| mounts.contains(&format!(" {path} ")));
     let of_image = volume.into_iter().chain([VOLUMES[0], "/var/lib/kafka"]);
     let of_image = of_image.filter_map(|path| Some(format!("{}{path}", root.as_ref()?)));
-    configured.into_iter().chain(of_image).map(|dir| Path::new(&dir).join("bellwether")).find(|dir| {
-        let warn = |error: &_| tracing::warn!("the cluster's metadata cannot be kept in {}: {error}", dir.display());
-        create_writable(dir).inspect_err(warn).is_ok()
-    })
+    let mount_points = mounts.lines().filter_map(|line| line.split(' ').nth(1)).filter(|point| *point != "/");
+    let is_in_volume = |dir: &Path| root.is_some() && mount_points.clone().any(|point| dir.starts_with(point));
+    for dir in configured.into_iter().chain(of_image).map(|dir| Path::new(&dir).join("bellwether")) {
+        let cannot = format!("the cluster's metadata cannot be kept in {}", dir.display());
+        match create_writable(&dir) {
+            Ok(()) => return Ok(Some(dir)),
+            Err(error) if error.kind() == ErrorKind::PermissionDenied && is_in_volume(&dir) => {
+                anyhow::bail!("{cannot}: {}", with_repair(error, dir.parent().unwrap_or(&dir)))
+            }
+            Err(error) => tracing::warn!("{cannot}: {error}"),
+        }
+    }
+    Ok(None)
 }
 
 #[cfg(test)]

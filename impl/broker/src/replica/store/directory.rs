@@ -123,7 +123,7 @@ impl Directory {
 }
 
 /// Adds the repair to the error of a directory that cannot be written.
-fn with_repair(error: io::Error, dir: &Path) -> io::Error {
+pub(crate) fn with_repair(error: io::Error, dir: &Path) -> io::Error {
     let repair = match (error.kind(), process::user_id()) {
         (io::ErrorKind::PermissionDenied, Some(user)) => format!(
             "User {user} must be able to write to it. Create it if it is missing, and run `chown -R {user} {}` as root; \
