@@ -19,7 +19,7 @@ use crate::judge::{self, Judged};
 use crate::lines::Lines;
 use crate::place::{Place, Unread};
 use crate::readers;
-use crate::repository::Repository;
+use crate::repository::{Repository, is_for_production};
 use crate::version::Version;
 
 /// The id with which a comment accepts that a line cannot be read.
@@ -113,10 +113,12 @@ fn examine(repository: &mut Repository, paths: &[PathBuf], options: &Options) ->
     Report { findings, unread, read, left_out, allowed, baseline: None, lines, weak_acks: found.weak_acks }
 }
 
-/// Makes notes of the findings in files for development and in samples.
+/// Makes notes of the findings in files for development and in samples, unless a profile for production uses the file.
 fn with_notes_for_development(mut findings: Vec<Finding>, repository: &Repository) -> Vec<Finding> {
     for finding in findings.iter_mut().filter(|finding| finding.severity != Severity::Note) {
-        if repository.is_for_development(Path::new(&*finding.place.file)) {
+        let mut profiles = finding.causes.iter().filter_map(|(subject, _)| subject.split_once(" with profile"));
+        let is_used_in_production = profiles.any(|(_, names)| names.split([' ', ',']).any(is_for_production));
+        if !is_used_in_production && repository.is_for_development(Path::new(&*finding.place.file)) {
             finding.severity = Severity::Note;
             finding.message += " By its path, the file is for development, or a sample.";
         }

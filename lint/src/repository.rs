@@ -20,6 +20,7 @@ use regex_automata::meta::Regex;
 
 pub(crate) use self::language::Language;
 use self::left_out::LeftOut;
+pub(crate) use self::left_out::is_for_production;
 use crate::place::{Place, Unread, printable};
 use crate::source::{Document, Format};
 

@@ -54,6 +54,11 @@ static ENVIRONMENT: LazyLock<Regex> =
     LazyLock::new(|| words(r"^(dev|devel|development|local|minikube|microk8s|k3d|kind)$"));
 static FOR_PRODUCTION: LazyLock<Regex> = LazyLock::new(|| words(r"(^|[-_.])(prod|prd|production|staging)([-_.]|$)"));
 
+/// Whether the name of a profile says that it is for production.
+pub(crate) fn is_for_production(name: &str) -> bool {
+    FOR_PRODUCTION.is_match(name.as_bytes())
+}
+
 /// Decides which files are left out.
 #[derive(Clone, Default)]
 pub(super) struct LeftOut {

@@ -100,7 +100,8 @@ fn files_override_each_other_in_springs_order() {
         assert_eq!(places(&[(&low, all), (&high, one)]), [format!("{high}:1")]);
     }
     let sample = "application.properties.example";
-    assert_eq!(places(&[(FILE, ALL), (sample, ONE)]), [format!("{sample}:1")]);
+    let notes = of_files(&[(FILE, ALL), (sample, ONE)], Severity::Note);
+    assert!(notes.iter().any(|note| note.starts_with(&format!("acks {sample}:1"))), "{notes:?}");
 }
 
 #[test]

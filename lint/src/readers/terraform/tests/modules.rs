@@ -35,9 +35,9 @@ fn files_of_variables_override_the_default_in_terraforms_order() {
 fn each_other_file_of_variables_is_an_environment() {
     let (safe, backend) = (("prod.tfvars", "copies = 3"), ("backend.tfvars", "bucket = \"state\""));
     assert_eq!(with(REQUIRED, &[safe, backend]), NONE);
-    assert_eq!(with(REQUIRED, &[safe, ("env/dev/terraform.tfvars", "copies = 1")]), at("env/dev/terraform.tfvars:1"));
+    assert_eq!(with(REQUIRED, &[safe, ("env/asia/terraform.tfvars", "copies = 1")]), at("env/asia/terraform.tfvars:1"));
     assert_eq!(with(REQUIRED, &[safe, ("other/x.tfvars", "copies = 1"), ("other/main.tf", "")]), NONE);
-    assert_eq!(with(REQUIRED, &[safe, ("dev.tfvars", "copies = 1"), (".bellwetherignore", "dev.tfvars")]), NONE);
+    assert_eq!(with(REQUIRED, &[safe, ("asia.tfvars", "copies = 1"), (".bellwetherignore", "asia.tfvars")]), NONE);
     assert_eq!(with(VARIABLE, &[safe]), at("variables.tf:2"));
     assert_eq!(with(REQUIRED, &[("terraform.tfvars.example", "copies = 3")]), ["unread topics.tf:2"]);
 }
@@ -56,11 +56,11 @@ fn files_that_may_change_a_value_and_are_not_read_are_listed() {
 fn a_local_module_is_judged_with_the_arguments_of_each_caller() {
     let topic = topic("replication_factor = var.copies") + VARIABLE;
     let call = |arguments: &str| format!("module \"a\" {{\nsource = \"../shared\"\n{arguments}\n}}\n");
-    let both = |dev: &str, prod: &str| {
-        errors(&[("shared/main.tf", &topic), ("dev/main.tf", &call(dev)), ("prod/main.tf", &call(prod))])
+    let both = |asia: &str, prod: &str| {
+        errors(&[("shared/main.tf", &topic), ("asia/main.tf", &call(asia)), ("prod/main.tf", &call(prod))])
     };
     assert_eq!(both("copies = 2", "copies = 3"), NONE);
-    assert_eq!(both("copies = 1", "copies = 3"), at("dev/main.tf:3"));
+    assert_eq!(both("copies = 1", "copies = 3"), at("asia/main.tf:3"));
     assert_eq!(both("copies = 3", ""), at("shared/main.tf:5"));
     assert_eq!(
         both("copies = 3", "for_each = { a = 3, b = 1 }\ncopies = each.value"),
