@@ -4,6 +4,7 @@ use super::*;
 
 const PROD: &str = "application-prod.properties";
 const DEV: &str = "application-dev.properties";
+const QA: &str = "application-qa.properties";
 const ONE: &str = "K.producer.acks=1\n";
 const ALL: &str = "K.producer.acks=all\n";
 const OUTPUT: &str = "S.kafka.binder.min-partition-count=2\nS.bindings.a-out-0.destination=a\n";
@@ -62,18 +63,26 @@ fn a_profile_for_development_does_not_hide_the_base() {
 }
 
 #[test]
+fn a_file_for_development_has_errors_only_if_production_uses_it() {
+    let with = |choice| places(&[(FILE, choice), (DEV, ONE), (PROD, ALL)]);
+    assert_eq!(with("spring.profiles.active=dev"), NONE);
+    assert_eq!(with("spring.profiles.group.prod=dev"), [format!("{DEV}:1")]);
+    assert_eq!(with("spring.profiles.active=prod,dev"), [format!("{DEV}:1")]);
+}
+
+#[test]
 fn later_profiles_override_earlier_ones() {
     for (choice, expected) in [
-        ("spring.profiles.active=dev,prod", 0),
-        ("spring.profiles.active[0]=prod\nspring.profiles.active[1]=dev", 1),
-        ("spring.profiles.include=dev\nspring.profiles.active=prod", 0),
-        ("spring.profiles.include=prod\nspring.profiles.active=dev", 1),
-        ("spring.profiles.group.live=dev,prod", 0),
-        ("spring.profiles.group.prod=dev", 1),
+        ("spring.profiles.active=qa,prod", 0),
+        ("spring.profiles.active[0]=prod\nspring.profiles.active[1]=qa", 1),
+        ("spring.profiles.include=qa\nspring.profiles.active=prod", 0),
+        ("spring.profiles.include=prod\nspring.profiles.active=qa", 1),
+        ("spring.profiles.group.live=qa,prod", 0),
+        ("spring.profiles.group.prod=qa", 1),
     ] {
-        assert_eq!(places(&[(FILE, choice), (DEV, ONE), (PROD, ALL)]).len(), expected, "{choice}");
+        assert_eq!(places(&[(FILE, choice), (QA, ONE), (PROD, ALL)]).len(), expected, "{choice}");
     }
-    assert_eq!(places(&[(DEV, &format!("{ONE}spring.profiles.include=prod")), (PROD, ALL)]), NONE);
+    assert_eq!(places(&[(QA, &format!("{ONE}spring.profiles.include=prod")), (PROD, ALL)]), NONE);
     assert_eq!(places(&[(FILE, ONE), ("application-default.properties", ALL)]), NONE);
 }
 
