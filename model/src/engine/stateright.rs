@@ -5,6 +5,7 @@
 
 use std::collections::BTreeSet;
 use std::hash::Hash;
+use std::sync::LazyLock;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::thread::JoinHandle;
 use std::time::{Duration, Instant};
@@ -17,6 +18,13 @@ use crate::counterexample::enabled;
 /// How often the limits are checked.
 const POLL: Duration = Duration::from_millis(2);
 const STOPPED: &str = "the search was stopped";
+
+/// The name under which Stateright knows the property with this index. It keeps one discovery for each name, and an
+/// invariant has the same name as the property that finds where it is not guaranteed.
+fn name_of(nth: usize) -> &'static str {
+    static NUMBERS: LazyLock<Vec<String>> = LazyLock::new(|| (0..u64::BITS).map(|nth| nth.to_string()).collect());
+    &NUMBERS[nth]
+}
 
 /// A model's properties, and one more that becomes true to stop the search. Stateright's own limits do not say whether
 /// they were reached.
@@ -31,9 +39,12 @@ fn own<M: Model>(asked: &Asked<M, Stoppable<M>>, state: &M::State, nth: usize) -
 
 impl<M: Model> Ask<M> for Stoppable<M> {
     fn properties(&self) -> Vec<Property<Asked<M, Self>>> {
-        let own = self.own.iter().zip(crate::numbered_conditions!(Asked<M, Self>, own));
-        let own =
-            own.map(|(own, condition)| Property { expectation: own.expectation.clone(), name: own.name, condition });
+        let conditions = crate::numbered_conditions!(Asked<M, Self>, own);
+        let own = self.own.iter().enumerate().map(|(nth, own)| Property {
+            expectation: own.expectation.clone(),
+            name: name_of(nth),
+            condition: conditions[nth],
+        });
         let stop = |asked: &Asked<M, Self>, _: &M::State| asked.question.is_stopped.load(Ordering::Relaxed);
         own.chain([Property::sometimes(STOPPED, stop)]).collect()
     }
@@ -46,8 +57,7 @@ where
     M: Explore<State: Hash + Clone + PartialEq + Send + Sync, Action: Clone + PartialEq> + Send + Sync + 'static,
 {
     let (start, properties) = (Instant::now(), model.properties());
-    let stops = (0..).zip(&properties).filter(|(nth, _)| options.stop_at & 1 << nth != 0);
-    let stops = BTreeSet::from_iter(stops.map(|(_, property)| property.name));
+    let stops = BTreeSet::from_iter((0..properties.len()).filter(|nth| options.stop_at & 1 << nth != 0).map(name_of));
     let question = Stoppable { own: model.properties(), is_stopped: AtomicBool::new(false) };
     let mut checker = Asked { model, question }
         .checker()
@@ -78,7 +88,10 @@ where
         elapsed: start.elapsed(),
         peak_bytes: 0,
         actions: Vec::new(),
-        discoveries: properties.iter().map(|known| Some(trail(model, known, found.remove(known.name)?))).collect(),
+        discoveries: (0..)
+            .zip(&properties)
+            .map(|(nth, known)| Some(trail(model, known, found.remove(name_of(nth))?)))
+            .collect(),
         unhealed: None,
         deadlock: None,
     }

@@ -57,6 +57,16 @@ fn both_engines_give_the_same_verdicts_in_a_small_bound_of_each_model() {
 }
 
 #[test]
+fn a_loss_that_the_settings_allow_is_no_violation() {
+    let bound = [("brokers", "2"), ("min-isr", "1"), ("crashes", "1"), ("shrinks", "1"), ("unclean", "true")];
+    let request = with_bound("replication", Mutants::None, &bound);
+    let ours = examine(&request, Protocol::Design, None).unwrap();
+    let theirs = by_stateright(&request, Protocol::Design, u64::MAX);
+    assert!(theirs.report.ok && !theirs.counterexamples.is_empty());
+    assert_eq!(verdicts(&ours, &ours.report.models[0]), verdicts(&theirs, &theirs.report.models[0]));
+}
+
+#[test]
 fn stateright_catches_a_mutant_and_the_steps_end_at_the_first_violation() {
     let request = with_bound("replication", Mutants::One(Rule::AckHighWatermark), &[("brokers", "2")]);
     let found = by_stateright(&request, Protocol::Design, u64::MAX);
