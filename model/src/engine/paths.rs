@@ -164,7 +164,10 @@ fn recovers<M: Simulated>(model: &M, mut state: M::State, see: See<'_, M>) -> bo
             return true;
         }
         let action = if has_recovered { model.heal(&state) } else { model.fair_step(&state) };
-        let Some(action) = action.filter(|action| model.step_into(&state, *action, &mut next)) else { return false };
+        let Some(action) = action.filter(|action| model.step_into(&state, *action, &mut next)) else {
+            // A state past the last epoch never counts as recovered, so it says nothing about the protocol.
+            return !model.may_enter(&state);
+        };
         see(&state, &action, &next);
         std::mem::swap(&mut state, &mut next);
         if state == earlier {

@@ -100,11 +100,16 @@ fn a_lost_record_of_kafka_is_traced_to_the_rule_that_kafka_lacks() {
 
 #[test]
 fn a_path_that_runs_out_of_generations_violates_nothing() {
-    let bound = "consumer=false failovers=4 joins=8 leaves=2 members=4 partitions=1";
-    let bound = bound.split(' ').filter_map(|pair| pair.split_once('=')).map(|(key, value)| (key.into(), value.into()));
-    let request = Request { bound: bound.collect(), ..quick_check("groups", Mutants::None) };
-    let (found, simulation) = run(&request, Protocol::Design, &paths(20_000));
-    assert!(found.report.ok, "{:#?}", simulation.violations);
+    for (model, bound) in [
+        ("groups", "consumer=false failovers=4 joins=8 leaves=2 members=4 partitions=1"),
+        ("exactly-once", "consumer=false expiries=2 failovers=2 joins=4 leaves=3 members=2 partitions=1 records=1"),
+    ] {
+        let pairs = bound.split(' ').filter_map(|pair| pair.split_once('='));
+        let bound = pairs.map(|(key, value)| (key.into(), value.into())).collect();
+        let request = Request { bound, ..quick_check(model, Mutants::None) };
+        let (found, simulation) = run(&request, Protocol::Design, &paths(20_000));
+        assert!(found.report.ok, "{:#?}", simulation.violations);
+    }
 }
 
 #[test]
