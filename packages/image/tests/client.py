@@ -1,5 +1,7 @@
 """A real client, confluent-kafka, outside the containers."""
 
+import socket
+import struct
 import time
 from collections.abc import Mapping
 
@@ -43,3 +45,18 @@ def read(bootstrap: str) -> None:
 
 def cluster_id(bootstrap: str) -> str:
     return str(Producer({"bootstrap.servers": bootstrap, **FAST}).list_topics(timeout=PATIENCE).cluster_id)
+
+
+def number_of_voters(host: str) -> int:
+    """Sends DescribeQuorum version 0, which confluent-kafka lacks. Returns 0 for a response with an error."""
+    header = struct.pack(">hhihb", 55, 0, 1, -1, 0)
+    one_partition = b"\x02\x13__cluster_metadata\x02" + struct.pack(">i", 0) + bytes(3)
+    with socket.create_connection((host, 9092), PATIENCE) as connection, connection.makefile("rb") as stream:
+        connection.sendall(struct.pack(">i", len(header + one_partition)) + header + one_partition)
+        response = stream.read(int.from_bytes(stream.read(4), "big"))
+    _, found, partitions = response.partition(b"__cluster_metadata")
+    if not found:
+        return 0
+    # This skips the partition's index, leader, epoch and high watermark. A compact array stores its length plus one.
+    error, voters = struct.unpack_from(">5xh16xB", partitions)
+    return 0 if error else int(voters) - 1

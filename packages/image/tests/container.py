@@ -26,7 +26,7 @@ mount --bind . . && cd "$PWD"
 mount -t proc proc proc
 mount -t tmpfs dev dev && mkdir -m 1777 dev/shm
 for device in null urandom; do touch dev/$device && mount --bind /dev/$device dev/$device; done
-if [ "$VOLUME" ]; then mount --bind "$VOLUME" var/lib/kafka/data; fi
+if [ "$VOLUME" ]; then mount --bind "$VOLUME" ".$MOUNT_POINT"; fi
 bin/busybox hostname "$NAME"
 echo unshared && read -r address
 ip link set lo up && ip addr add "$address/24" dev eth0 && ip link set eth0 up
@@ -76,6 +76,7 @@ class Container:
         name: str = "kafka",
         command: Sequence[str] = (),
         volume: Path | None = None,
+        mount_point: str = "/var/lib/kafka/data",
         entrypoint: str = "",
     ) -> None:
         self.config, self.root, self.log_file = image.config, folder / "root", folder / "log"
@@ -95,7 +96,7 @@ class Container:
             self.process = subprocess.Popen(
                 [*unshare, *self.enter, *command],
                 cwd=self.root,
-                env={"PATH": os.environ["PATH"], "NAME": name, "VOLUME": str(volume or "")},
+                env={"PATH": os.environ["PATH"], "NAME": name, "VOLUME": str(volume or ""), "MOUNT_POINT": mount_point},
                 stdin=subprocess.PIPE,
                 stdout=log,
                 stderr=log,

@@ -168,6 +168,24 @@ def test_a_volume_keeps_the_records(create: Create, tmp_path: Path) -> None:
         assert kafka.stop() == 0
 
 
+@pytest.mark.parametrize(
+    ("environment", "mount_point"),
+    [
+        ({"KAFKA_ZOOKEEPER_CONNECT": "zookeeper:2181", "KAFKA_ADVERTISED_HOST_NAME": "kafka"}, "/kafka"),
+        ({"ZOOKEEPER_CLIENT_PORT": "2181"}, "/var/lib/zookeeper/data"),
+        ({"ZOO_MY_ID": "1"}, "/data"),
+    ],
+)
+def test_a_volume_that_cannot_be_written_stops_it(
+    create: Create, tmp_path: Path, environment: dict[str, str], mount_point: str
+) -> None:
+    tmp_path.chmod(0o555)
+    container = create(environment, volume=tmp_path, mount_point=mount_point)
+    container.start()
+    assert container.process.wait(PATIENCE) == 2
+    assert f"chown -R 1000 {mount_point}" in container.log()
+
+
 def test_a_bad_value_stops_it_and_names_the_variable(create: Create) -> None:
     kafka = create({"KAFKA_NUM_PARTITIONS": "many"})
     kafka.start()

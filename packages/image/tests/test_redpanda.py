@@ -2,7 +2,7 @@
 
 import re
 
-from client import write_and_read
+from client import number_of_voters, write_and_read
 from container import PATIENCE, Container, Create
 from test_registry import shell
 
@@ -73,6 +73,8 @@ def test_a_first_node_without_its_data_does_not_create_a_second_cluster(create: 
 
     first = node("first", "--advertise-rpc-addr=first")
     second, _ = (node(name, "--seeds=first") for name in ["second", "third"])
+    # The cluster outlives the first node only if the others have become voters.
+    first.wait_for(lambda: first.healthy() and number_of_voters(first.address) == 3)
     second.wait_for(lambda: shell(second, "rpk topic create orders -r 3")[0] == 0)
     assert first.stop() == 0
     replaced = node("first", "--advertise-rpc-addr=first")
