@@ -2,7 +2,7 @@
 //! good client.
 //!
 //! Two tests send random input, for six seconds or BELLWETHER_HOSTILE_SECONDS (`cargo xtask deep hostile`: a minute).
-//! The others repeat attacks that once crashed or stalled a broker.
+//! BELLWETHER_SEED chooses that input. The others repeat attacks that once crashed or stalled a broker.
 
 #[path = "hostile/memory.rs"]
 mod memory;
@@ -144,9 +144,13 @@ impl Drop for Ending<'_> {
     }
 }
 
+fn seed() -> u64 {
+    std::env::var("BELLWETHER_SEED").map_or(1, |seed| seed.parse().expect("BELLWETHER_SEED is a number"))
+}
+
 /// Sends random bytes.
 fn noise(attack: &Attack) {
-    let rng = &mut Rng::new(1);
+    let rng = &mut Rng::new(seed());
     while attack.goes_on() {
         let Some(mut stream) = attack.connect() else { continue };
         for _ in 0..1 + rng.below(5) {
@@ -161,7 +165,7 @@ fn noise(attack: &Attack) {
 
 /// Sends frames that are too long, have a wrong length, or end early; and sometimes one of the maximum length.
 fn frames(attack: &Attack) {
-    let rng = &mut Rng::new(2);
+    let rng = &mut Rng::new(seed() + 1);
     let megabyte = vec![0x5a; 1 << 20];
     for round in 0u64.. {
         if !attack.goes_on() {
@@ -195,7 +199,7 @@ fn frames(attack: &Attack) {
 
 /// Sends requests of every API and version: valid ones, ones with changed bytes, and ones with absurd counts.
 fn bodies(attack: &Attack) {
-    let rng = &mut SampleRng::new(3);
+    let rng = &mut SampleRng::new(seed() + 2);
     let apis: Vec<_> = SUPPORTED.iter().chain(INTERNAL).collect();
     while attack.goes_on() {
         let Some(mut stream) = attack.connect() else { continue };

@@ -1,4 +1,4 @@
-"""Follows the tutorials on the sweep, each in an empty directory, and prints the output of their commands.
+"""Follows the tutorials, each in an empty directory, and prints the output of their commands.
 
 Exit code 1 means that a page differs from what happened; 2 that something is missing.
 """
@@ -23,18 +23,23 @@ import page
 
 ROOT = HERE.parent.parent
 BUILD = ROOT / "target/tutorials"
-PAGES = {path.stem.rsplit("-", 1)[1]: path for path in sorted(ROOT.glob("docs/tutorials/sweep-*.md"))}
+PAGES = {path.stem.rsplit("-", 1)[1]: path for path in sorted(ROOT.glob("docs/tutorials/*.md"))}
 # The versions of Spring Boot for each page that needs a Maven project.
 SPRING_BOOT = {"spring": ["3.5.16", "4.2.0"], "testcontainers": ["3.5.16"]}
+UNSHARE = ["unshare", "--map-root-user", "--net", "--pid", "--mount-proc", "--kill-child"]
+IN_OWN_NETWORK = [*UNSHARE, "sh", "-c", 'PATH=$PATH:/usr/sbin:/sbin ip link set lo up && exec "$@"', "sh"]
+READERS_CLUSTER = "bellwether broker --nodes 3"
 
 
 @cache
-def python():
-    """The folder of a Python with the libraries that the pages install."""
+def python(binary):
+    """The folder of a Python with the libraries that the pages install. Our package gets this binary."""
     programs = BUILD / "venv/bin"
     if not (programs / "pip").exists():
         subprocess.run([sys.executable, "-m", "venv", programs.parent], check=True)
-    subprocess.run([programs / "pip", "install", "--quiet", "--requirement", HERE / "requirements.txt"], check=True)
+    packages = ["--requirement", HERE / "requirements.txt", ROOT / "packages/python"]
+    environment = {**os.environ, "BELLWETHER_BINARY": str(binary)}
+    subprocess.run([programs / "pip", "install", "--quiet", *packages], env=environment, check=True)
     return programs
 
 
@@ -60,22 +65,27 @@ def make_project(folder, boot):
 
 def follow(name, boot, binary):
     """Sets up what the page's section "Install" asks for, and returns whether the rest of the page is right."""
+    cluster = READERS_CLUSTER if name == "cluster" else None
+    # The page's ports are fixed, so this program starts again, as the first process in new namespaces.
+    if cluster and os.getpid() != 1:
+        again = [*IN_OWN_NETWORK, sys.executable, "-B", __file__, name, "--binary", binary]
+        return subprocess.run(again, check=False).returncode == 0
     # A page drops databases, so no setting of the user's may lead it to another server.
     environment = {key: value for key, value in os.environ.items() if not key.startswith(("PG", "BELLWETHER_"))}
     with ExitStack() as stack:
-        folder = Path(stack.enter_context(TemporaryDirectory(prefix="bellwether-tutorial-")))
+        folder, commands = (Path(stack.enter_context(TemporaryDirectory(prefix="bellwether-"))) for _ in range(2))
         if name == "postgresql":
             address, variables = stack.enter_context(postgres.serve(BUILD / "postgres"))
             host, port = address.split(":")
             environment.update(variables, PGHOST=host, PGPORT=port)
         if boot:
             make_project(folder, boot)
-        (folder / "bin").mkdir()
-        (folder / "bin/bellwether").symlink_to(binary.resolve(strict=True))
-        environment["PATH"] = os.pathsep.join(map(str, [folder / "bin", python(), environment["PATH"]]))
+        (commands / "bellwether").symlink_to(binary)
+        programs = [commands] if cluster else [commands, python(binary)]
+        environment["PATH"] = os.pathsep.join(map(str, [*programs, environment["PATH"]]))
         title = PAGES[name].name + (f" with Spring Boot {boot}" if boot else "")
         try:
-            page.follow(PAGES[name], folder, environment)
+            page.follow(PAGES[name], folder, environment, cluster)
         except page.MismatchError as mismatch:
             print(f"WRONG {title}: {mismatch}", flush=True)
             return False
@@ -94,7 +104,7 @@ def main():
     signal.signal(signal.SIGTERM, lambda number, _: sys.exit(128 + number))
     runs = [(name, boot) for name in options.pages or PAGES for boot in SPRING_BOOT.get(name, [None])]
     try:
-        results = [follow(name, boot, options.binary) for name, boot in runs]
+        results = [follow(name, boot, options.binary.resolve(strict=True)) for name, boot in runs]
     except (OSError, subprocess.CalledProcessError) as error:
         print(f"error: {error}", file=sys.stderr)
         return 2

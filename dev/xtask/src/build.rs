@@ -1,4 +1,4 @@
-//! The build that `cargo run`, `cargo test` and the gate share: that of Cargo's default profile.
+//! The build that `cargo run`, `cargo test` and the gate share, which is that of Cargo's default profile, and the optimised one.
 
 use std::ffi::OsString;
 use std::process::Command;
@@ -6,6 +6,8 @@ use std::{env, io};
 
 /// Where the build puts its programs.
 pub(crate) const BUILT: &str = "target/debug";
+/// Where [`release`] puts the binary.
+pub(crate) const RELEASE: &str = "target/release";
 
 /// A Cargo command on this build, such as `test --no-run`.
 pub(crate) fn cargo(subcommand: &str) -> Command {
@@ -15,6 +17,11 @@ pub(crate) fn cargo(subcommand: &str) -> Command {
 /// Builds the binary and the tools in `dev/`. False if they do not compile.
 pub(crate) fn programs() -> Result<bool, String> {
     crate::passes(cargo("build --quiet"))
+}
+
+/// Builds the optimised binary, as users do. False if it does not compile.
+pub(crate) fn release() -> Result<bool, String> {
+    crate::passes(cargo("build --release --package bellwether"))
 }
 
 /// Restarts this program without the `CARGO_MANIFEST_*` and `CARGO_PKG_*` variables that `cargo run` sets. The build

@@ -1,11 +1,14 @@
 //! `cargo xtask fuzz`: builds the targets of `dev/fuzz/` with the coverage instrumentation that guides libFuzzer, and runs
-//! them one after another.
+//! them, one on each core.
 //!
 //! cargo-fuzz does the same with a nightly compiler and the address sanitizer. There is no unsafe code here for the
 //! sanitizer to check, and without it the stable compiler is enough. Nothing is written outside of `target/`.
 
 use std::path::{Path, PathBuf};
 use std::process::Command;
+use std::sync::atomic::{AtomicUsize, Ordering};
+use std::thread;
+use std::time::Instant;
 
 /// The targets, and their shares of all inputs in per mille. Slower targets get less: a log is opened from files, a
 /// trace is checked by the oracle, and a configuration is a table of hundreds of keys.
@@ -68,36 +71,38 @@ pub fn build(root: &Path, amount: Amount) -> Result<bool, String> {
 }
 
 /// Builds and runs all targets. False if one has a finding; its input is then in `target/fuzz/findings`.
-pub fn fuzz(root: &Path, amount: Amount) -> Result<bool, String> {
+pub fn fuzz(root: &Path, amount: Amount, seed: Option<u32>) -> Result<bool, String> {
     if !build(root, amount)? {
         return Err("the fuzz targets cannot be built".into());
     }
-    let (triple, target) = (host()?, root.join(FOLDER));
-    let (mut inputs, mut ok) = (0, true);
-    for (name, share) in TARGETS {
-        let (executed, good) = run(root, &target, &triple, name, *share, amount)?;
-        println!(
-            "fuzz {name:<12} {executed:>9} inputs {}",
-            if good { "ok" } else { "FINDING, see target/fuzz/findings" }
-        );
-        inputs += executed;
-        ok &= good;
-    }
+    let (triple, next) = (host()?, AtomicUsize::new(0));
+    let run_remaining = || {
+        let remaining = std::iter::from_fn(|| TARGETS.get(next.fetch_add(1, Ordering::Relaxed)));
+        Vec::from_iter(remaining.map(|(name, share)| run(root, &triple, name, *share, amount, seed)))
+    };
+    let results: Vec<(u64, bool)> = thread::scope(|scope| {
+        let cores = thread::available_parallelism().map_or(1, usize::from);
+        let workers = Vec::from_iter((0..cores).map(|_| scope.spawn(run_remaining)));
+        workers.into_iter().flat_map(|worker| worker.join().expect("a run does not panic")).collect::<Result<_, _>>()
+    })?;
+    let inputs: u64 = results.iter().map(|(executed, _)| executed).sum();
     println!("fuzz {:<12} {inputs:>9} inputs", "total");
     if inputs == 0 {
         return Err("nothing was executed".into());
     }
-    Ok(ok)
+    Ok(results.iter().all(|(_, is_ok)| *is_ok))
 }
 
+/// Runs one target, and prints its result. Returns the number of inputs, and whether it ended without a finding.
 fn run(
     root: &Path,
-    target: &Path,
     triple: &str,
     name: &str,
     share: u64,
     amount: Amount,
+    seed: Option<u32>,
 ) -> Result<(u64, bool), String> {
+    let (target, start) = (root.join(FOLDER), Instant::now());
     let folder = |kind: &str| -> Result<PathBuf, String> {
         let path = target.join(kind).join(name);
         std::fs::create_dir_all(&path).map_err(|e| format!("{}: {e}", path.display()))?;
@@ -112,6 +117,7 @@ fn run(
         // New inputs go to the first directory, the second one is only read.
         .args([folder("corpus")?, root.join("dev/fuzz/corpus").join(name)])
         .args([&limit, "-max_len=4096", "-rss_limit_mb=1024", "-timeout=20", "-print_final_stats=1", "-verbosity=0"])
+        .args(seed.map(|seed| format!("-seed={seed}")))
         .arg(format!("-artifact_prefix={}/", findings.display()))
         .output()
         .map_err(|e| format!("{name}: {e}"))?;
@@ -120,7 +126,10 @@ fn run(
         println!("{text}");
     }
     let executed = text.lines().find_map(|line| line.strip_prefix("stat::number_of_executed_units:"));
-    Ok((executed.and_then(|n| n.trim().parse().ok()).unwrap_or(0), output.status.success()))
+    let executed = executed.and_then(|n| n.trim().parse().ok()).unwrap_or(0);
+    let result = if output.status.success() { "ok" } else { "FINDING, see target/fuzz/findings" };
+    println!("fuzz {name:<12} {executed:>9} inputs {:>5} s {result}", start.elapsed().as_secs());
+    Ok((executed, output.status.success()))
 }
 
 /// The machine that the compiler runs on.

@@ -24,8 +24,8 @@ cargo xtask test [ARG…]  run `cargo test` to its end, and print a total. `--de
 cargo xtask build        only build the programs and the tests, in target/debug
 cargo xtask ci [STEP…]   check everything, or only these steps; never changes the source tree
 cargo xtask deep [STEP…] run the checks that are too slow for ci: several hours; needs a JDK, Maven and Python 3.
-                         Writes the results to dev/deep.md. `--shard I/N` runs every Nth step, and `--remaining` only
-                         those that have not passed on this tree
+                         Writes the results to dev/deep.md. `--shard I/N` runs one of N parts that take equally long,
+                         `--remaining` only the steps that have not passed on this tree, and `--seed N` repeats a run's inputs
 cargo xtask deep --merge [PAGE…]
                          add the results of other copies of that page; exit code 1 unless all steps have passed on this tree
 cargo xtask bench [ARG…] compare our broker with Apache Kafka, kfake and librdkafka's mock cluster under one load;
@@ -43,7 +43,7 @@ cargo xtask frameworks … sweep pipelines on ten frameworks, repeat their failu
 cargo xtask precedence … compare `bellwether lint` with Spring Boot and Quarkus on generated projects; see `--help`
 cargo xtask serializers …
                          run Confluent's serializers for Python, Go and JavaScript on our Schema Registry; see `--help`
-cargo xtask tutorials …  run the code and the commands of the tutorials on the sweep; see `--help`
+cargo xtask tutorials …  run the code and the commands of the tutorials; see `--help`
 cargo xtask responses …  compare our broker's responses with Apache Kafka's; `--record` records Kafka's again; see
                          `--help`
 cargo xtask kafka-tests …
@@ -70,8 +70,8 @@ cargo xtask lint …       run the linters and type checkers of all languages bu
 cargo xtask record [MODEL…] [PART…]
                          write again what is generated from the models and their rules; `--help` lists the names
 cargo xtask fix          format the code and apply clippy's suggestions
-cargo xtask fuzz 30s     run each fuzz target for this long; a plain number is a total number of inputs; `--build` only
-                         builds them
+cargo xtask fuzz 30s     run each fuzz target for this long; a plain number is a total number of inputs; `--seed N` after it
+                         chooses the mutations; `--build` only builds them
 cargo xtask schemas      regenerate the code for Kafka's messages and records from Kafka's definitions; `--check` only
                          compares it. Needs a JDK, and Maven for the first run";
 
@@ -98,10 +98,11 @@ fn dispatch() -> Result<bool, String> {
         ["bench", args @ ..] => bench(args),
         ["clients", options @ ..] => clients(options),
         [
-            name @ ("recipes" | "applications" | "databases" | "frameworks" | "precedence" | "serializers"
-            | "tutorials"),
+            name @ ("recipes" | "applications" | "databases" | "frameworks" | "precedence" | "serializers"),
             options @ ..,
-        ] => with_clients(name, options),
+        ] => with_clients(name, options, build::programs, build::BUILT),
+        // One tutorial runs a hundred simulations.
+        ["tutorials", options @ ..] => with_clients("tutorials", options, build::release, build::RELEASE),
         ["responses" | "answers", options @ ..] => responses(options),
         ["kafka-tests", options @ ..] => kafka_tests::kafka_tests(&root(), options),
         ["kafka-traces", options @ ..] => kafka_traces(options),
@@ -117,10 +118,11 @@ fn dispatch() -> Result<bool, String> {
         ["record", words @ ..] => record::record(words),
         ["fix"] => fix(),
         ["fuzz", "--build"] => fuzz::build(&root(), fuzz::Amount::Seconds(0)),
-        ["fuzz", amount] => match fuzz::Amount::parse(amount) {
-            Some(amount) => fuzz::fuzz(&root(), amount),
-            None => Err(usage()),
-        },
+        ["fuzz", amount] => fuzz::fuzz(&root(), fuzz::Amount::parse(amount).ok_or_else(usage)?, None),
+        ["fuzz", amount, "--seed", seed] => {
+            let seed = seed.parse().map_err(|_| usage())?;
+            fuzz::fuzz(&root(), fuzz::Amount::parse(amount).ok_or_else(usage)?, Some(seed))
+        }
         ["schemas"] => schemas::schemas(&root(), false),
         ["schemas", "--check"] => schemas::schemas(&root(), true),
         _ => Err(usage()),
@@ -149,7 +151,7 @@ fn bench(args: &[&str]) -> Result<bool, String> {
     let compares = args.iter().any(|arg| arg.starts_with("--baseline"));
     let is_named = args.iter().any(|arg| arg.starts_with("--bellwether"));
     // Built alone, so that the load generator does not change the features of the broker's libraries.
-    if !(is_named || run("cargo build --release --package bellwether")?) {
+    if !(is_named || build::release()?) {
         return if compares { Err("the broker could not be built".into()) } else { Ok(false) };
     }
     let mut measure = Command::new("cargo");
@@ -198,7 +200,7 @@ fn clients(options: &[&str]) -> Result<bool, String> {
     let release = "cargo build --release --package bellwether --package bellwether-clients --target-dir target";
     let (compiles, built) = match options.contains(&"--ci") {
         true => (build::programs()?, build::BUILT),
-        false => (run(release)?, "target/release"),
+        false => (run(release)?, build::RELEASE),
     };
     if !compiles {
         return Ok(false);
@@ -208,16 +210,21 @@ fn clients(options: &[&str]) -> Result<bool, String> {
 
 /// Builds the broker unless a binary is named, then runs `tests/NAME/run.py`. Exit code 1 means that a case
 /// failed, 2 that something is missing.
-fn with_clients(name: &str, options: &[&str]) -> Result<bool, String> {
+fn with_clients(
+    name: &str,
+    options: &[&str],
+    build: fn() -> Result<bool, String>,
+    built: &str,
+) -> Result<bool, String> {
     let builds = !options.iter().any(|option| option.starts_with("--binary") || ["--help", "-h"].contains(option));
-    if builds && !build::programs()? {
+    if builds && !build()? {
         return Ok(false);
     }
     // -B keeps compiled files out of the source tree.
     let mut runner = Command::new("python3");
     runner.arg("-B").arg(root().join(format!("tests/{name}/run.py"))).args(options);
     if builds {
-        runner.arg("--binary").arg(root().join(build::BUILT).join("bellwether"));
+        runner.arg("--binary").arg(root().join(built).join("bellwether"));
     }
     match runner.status().map_err(|e| format!("python3: {e}"))?.code() {
         Some(0) => Ok(true),

@@ -1,6 +1,8 @@
 //! `cargo xtask deep`: chooses the steps, runs them, and writes each result to the page as soon as it is known.
 
+use std::cmp::Reverse;
 use std::fs;
+use std::hash::{BuildHasher as _, RandomState};
 use std::path::Path;
 
 use super::results::{self, LastRun, PAGE, Results};
@@ -8,6 +10,9 @@ use super::run::{self, Ending};
 use super::steps::{self, Step};
 use super::{choose, watched};
 use crate::dist::at;
+
+/// Seeds are below this number, so that a step can count on from its seed in 32 bits.
+const SEEDS: u32 = 1_000_000_000;
 
 /// Runs the slow checks, or those that the arguments select.
 pub(crate) fn deep(root: &Path, arguments: &[&str]) -> Result<bool, String> {
@@ -25,19 +30,26 @@ fn run_steps(root: &Path, all: &[Step], arguments: &[&str]) -> Result<bool, Stri
         write(&results)?;
         return Ok(report(root, all, &results));
     }
-    let chosen = select(all, arguments, |step| results.has_passed_here(root, step))?;
+    let options = Options::parse(arguments)?;
+    let chosen = options.select(all, &Results::committed(root)?, |step| results.has_passed_here(root, step))?;
+    let seed = options.seed.unwrap_or_else(|| RandomState::new().hash_one(()) as u32 % SEEDS);
     let passed = watched(root, || {
         let mut outcomes = Vec::new();
         for step in &chosen {
-            let before = results::revision(root);
-            let mut outcome = run::alone(root, step)?;
+            let (before, seeded) = (results::revision(root), step.seeded(seed));
+            let mut outcome = run::alone(root, seeded.as_ref().unwrap_or(step))?;
             // A step that has changed the tree, or seen it change, has checked no commit.
             if results::revision(root) != before {
                 println!("FAILED: the tree changed while `{}` ran", step.name);
                 outcome.ending = Ending::Failed;
             }
-            let passed = outcome.ending == Ending::Passed;
-            let run = LastRun { passed, revision: before, ended: results::now()?, seconds: outcome.time.as_secs() };
+            let run = LastRun {
+                passed: outcome.ending == Ending::Passed,
+                revision: before,
+                ended: results::now()?,
+                seconds: outcome.time.as_secs(),
+                seed: seeded.map(|_| seed),
+            };
             // Another run in this checkout may have added results meanwhile.
             results = Results::read(&page)?;
             results.0.insert(step.name.to_owned(), run);
@@ -57,22 +69,66 @@ fn report(root: &Path, all: &[Step], results: &Results) -> bool {
     passed == all.len()
 }
 
-/// The steps that the arguments select. A shard is the same whichever steps have passed, so shards never overlap.
-fn select(all: &[Step], arguments: &[&str], has_passed: impl Fn(&str) -> bool) -> Result<Vec<Step>, String> {
-    let (mut names, mut shard, mut only_remaining) = (Vec::new(), (1, 1), false);
-    let mut arguments = arguments.iter().copied();
-    while let Some(argument) = arguments.next() {
-        match (argument, argument.strip_prefix("--shard=")) {
-            ("--remaining", _) => only_remaining = true,
-            ("--shard", _) => shard = parse_shard(arguments.next().unwrap_or_default())?,
-            (_, Some(value)) => shard = parse_shard(value)?,
-            _ => names.push(argument),
+/// The arguments of a run.
+struct Options<'a> {
+    names: Vec<&'a str>,
+    /// Which shard, counted from 1, and of how many.
+    shard: (usize, usize),
+    only_remaining: bool,
+    seed: Option<u32>,
+}
+
+impl<'a> Options<'a> {
+    fn parse(arguments: &[&'a str]) -> Result<Self, String> {
+        let mut options = Options { names: Vec::new(), shard: (1, 1), only_remaining: false, seed: None };
+        let mut words = arguments.iter().flat_map(|argument| argument.splitn(2, '='));
+        while let Some(word) = words.next() {
+            match word {
+                "--remaining" => options.only_remaining = true,
+                "--shard" => options.shard = parse_shard(words.next().unwrap_or_default())?,
+                "--seed" => options.seed = Some(parse_seed(words.next().unwrap_or_default())?),
+                _ => options.names.push(word),
+            }
         }
+        Ok(options)
     }
-    let named =
-        if names.is_empty() { all.to_vec() } else { choose([all, &steps::deep_on_request()].concat(), &names)? };
-    let of_shard = named.into_iter().skip(shard.0 - 1).step_by(shard.1);
-    Ok(of_shard.filter(|step| !(only_remaining && has_passed(step.name))).collect())
+
+    /// The steps to run. A shard depends only on the `committed` page, so shards never overlap, whichever have run.
+    fn select(
+        &self,
+        all: &[Step],
+        committed: &Results,
+        has_passed: impl Fn(&str) -> bool,
+    ) -> Result<Vec<Step>, String> {
+        let named = match self.names.is_empty() {
+            true => all.to_vec(),
+            false => choose([all, &steps::deep_on_request()].concat(), &self.names)?,
+        };
+        let shards = balance(&named, committed, self.shard.1);
+        let of_shard = named.into_iter().zip(shards).filter(|(_, shard)| shard + 1 == self.shard.0);
+        Ok(of_shard.map(|(step, _)| step).filter(|step| !(self.only_remaining && has_passed(step.name))).collect())
+    }
+}
+
+/// The shard of each step, counted from 0. The longest step goes first, each to the shard that has the least to do. A step
+/// that has never run is taken to be an average one.
+fn balance(steps: &[Step], times: &Results, count: usize) -> Vec<usize> {
+    let known = Vec::from_iter(steps.iter().filter_map(|step| times.seconds(step)));
+    let average = known.iter().sum::<u64>() / known.len().max(1) as u64;
+    let seconds = |nth: usize| times.seconds(&steps[nth]).unwrap_or(average).max(1);
+    let mut longest_first = Vec::from_iter(0..steps.len());
+    longest_first.sort_by_key(|nth| Reverse(seconds(*nth)));
+
+    let (mut shards, mut totals) = (vec![0; steps.len()], vec![0; count.min(steps.len())]);
+    for nth in longest_first {
+        shards[nth] = (0..totals.len()).min_by_key(|shard| totals[*shard]).unwrap_or_default();
+        totals[shards[nth]] += seconds(nth);
+    }
+    shards
+}
+
+fn parse_seed(text: &str) -> Result<u32, String> {
+    text.parse().ok().filter(|seed| *seed < SEEDS).ok_or(format!("--seed takes a number below {SEEDS}, not '{text}'"))
 }
 
 fn parse_shard(text: &str) -> Result<(usize, usize), String> {
@@ -118,16 +174,54 @@ mod tests {
     #[test]
     fn shards_divide_the_steps_whichever_have_passed() {
         let all = ["a", "b", "c", "d", "e"].map(|name| Step::new(name, "true"));
-        let selected =
-            |line: &str| select(&all, &Vec::from_iter(line.split(' ')), |name| name == "a").map(|it| names(&it));
+        let selected = |line: &str| {
+            let options = Options::parse(&Vec::from_iter(line.split(' ')))?;
+            options.select(&all, &Results::default(), |name| name == "a").map(|it| names(&it))
+        };
         assert_eq!(selected("--shard 1/2").unwrap(), "a, c, e");
         assert_eq!(selected("--remaining --shard=1/2").unwrap(), "c, e");
         assert_eq!(selected("--remaining --shard 2/2").unwrap(), "b, d");
         assert_eq!(selected("e a --remaining").unwrap(), "e");
         assert_eq!(selected("avro b").unwrap(), "b, avro");
-        for wrong in ["--shard", "--shard 0/2", "--shard 3/2", "--shard 1/0", "--shard 1", "--remain"] {
+        for wrong in ["--shard", "--shard 0/2", "--shard 3/2", "--shard 1/0", "--shard 1", "--remain", "--seed x"] {
             assert!(selected(wrong).is_err(), "{wrong}");
         }
+    }
+
+    #[test]
+    fn shards_are_balanced_by_the_committed_times() {
+        let folder = repository();
+        let root = folder.path();
+        let times = [("a", 30), ("b", 100), ("c", 40), ("d", 20)];
+        let rows = times
+            .map(|(name, seconds)| format!("| `{name}` | passed | 0123abcd | 2026-12-20 12:00:00 | {seconds} | |\n"));
+        fs::write(root.join(PAGE), rows.concat()).unwrap();
+        commit(root);
+        let all = times.map(|(name, _)| Step::new(name, &format!("touch target/{name}")));
+        let ran = |shard| {
+            assert_eq!(run_steps(root, &all, &["--shard", shard]), Ok(true));
+            String::from_iter(
+                ["a", "b", "c", "d"].into_iter().filter(|name| fs::remove_file(root.join("target").join(name)).is_ok()),
+            )
+        };
+        // The first shard writes a new time for its step, which must not change the second.
+        assert_eq!([ran("1/2"), ran("2/2"), ran("9/9")], ["b", "acd", ""]);
+    }
+
+    #[test]
+    fn each_run_has_a_fresh_seed_unless_one_is_given() {
+        let folder = repository();
+        let (root, all) = (folder.path(), [Step::new("draws", "touch target/$SEED"), Step::new("fixed", "true")]);
+        let seed = |arguments: &[&str]| {
+            assert_eq!(run_steps(root, &all, arguments), Ok(true));
+            let results = Results::read(&root.join(PAGE)).unwrap().0;
+            assert_eq!(results["fixed"].seed, None);
+            let seed = results["draws"].seed.unwrap();
+            assert!(root.join(format!("target/{seed}")).exists());
+            seed
+        };
+        assert_ne!(seed(&[]), seed(&[]));
+        assert_eq!(seed(&["--seed", "77"]), 77);
     }
 
     #[test]
@@ -170,11 +264,11 @@ mod tests {
     #[test]
     fn a_result_that_another_run_writes_meanwhile_is_kept() {
         let folder = repository();
-        let (root, row) = (folder.path(), "| `b` | passed | 0123abcd | 2026-12-20 12:00:00 | 7 |\n");
+        let (root, row) = (folder.path(), "| `b` | passed | 0123abcd | 2026-12-20 12:00:00 | 7 | |\n");
         fs::write(root.join("target/other.md"), row).unwrap();
         let all = [Step::new("a", &format!("cp target/other.md {PAGE}")), Step::new("b", "false")];
         assert_eq!(run_steps(root, &all, &["a"]), Ok(true));
-        assert!(fs::read_to_string(root.join(PAGE)).unwrap().ends_with(row));
+        assert!(fs::read_to_string(root.join(PAGE)).unwrap().contains(row));
     }
 
     #[test]
@@ -186,14 +280,14 @@ mod tests {
             fs::write(&other, text).unwrap();
             run_steps(root, &all, &["--merge", other.to_str().unwrap()])
         };
-        let row = |name, result, day| format!("| `{name}` | {result} | 0123abcd | 2026-12-{day} 12:00:00 | 7 |\n");
+        let row = |name, result, day| format!("| `{name}` | {result} | 0123abcd | 2026-12-{day} 12:00:00 | 7 | |\n");
         merge(&(row("a", "passed", 20) + &row("b", "passed", 20))).unwrap();
         merge(&(row("a", "FAILED", 21) + &row("b", "FAILED", 19)).replace('\n', "\r\n")).unwrap();
         assert!(
             merge(&row("a", "good", 22)).is_err_and(|why| why.ends_with("shard.md:1: this is not a row of results"))
         );
         assert!(
-            fs::read_to_string(root.join(PAGE)).unwrap().ends_with(&(row("a", "FAILED", 21) + &row("b", "passed", 20)))
+            fs::read_to_string(root.join(PAGE)).unwrap().contains(&(row("a", "FAILED", 21) + &row("b", "passed", 20)))
         );
     }
 }

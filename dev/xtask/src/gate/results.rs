@@ -18,8 +18,8 @@ const INTRODUCTION: &str = "\
 `cargo xtask deep` runs [the checks that are too slow for the gate](../CONTRIBUTING.md#slow-checks), and writes each
 step's last result here. A result speaks only of its commit. `+ changes` means that the tree differed from that commit.
 
-| step | result | commit | ended, UTC | seconds |
-|---|---|---|---|--:|
+| step | result | commit | ended, UTC | seconds | seed |
+|---|---|---|---|--:|--:|
 ";
 const PASSED: &str = "passed";
 const FAILED: &str = "FAILED";
@@ -34,6 +34,8 @@ pub(super) struct LastRun {
     /// Such as `2026-12-31 12:00:00`, so later times sort later.
     pub(super) ended: String,
     pub(super) seconds: u64,
+    /// `None` for a step that takes no seed.
+    pub(super) seed: Option<u32>,
 }
 
 /// The last run of each step that has had one.
@@ -43,15 +45,25 @@ pub(super) struct Results(pub(super) BTreeMap<String, LastRun>);
 impl Results {
     /// Reads a page. An unreadable row is an error, so that writing the page again loses nothing.
     pub(super) fn read(path: &Path) -> Result<Results, String> {
-        let (text, mut results) = (fs::read_to_string(path).map_err(at(path))?, Results::default());
+        Results::parse(&fs::read_to_string(path).map_err(at(path))?, path)
+    }
+
+    /// The page as it was last committed, which no run changes.
+    pub(super) fn committed(root: &Path) -> Result<Results, String> {
+        Results::parse(&git(root, &["show", &format!("HEAD:./{PAGE}")])?, Path::new(PAGE))
+    }
+
+    fn parse(text: &str, path: &Path) -> Result<Results, String> {
+        let mut results = Results::default();
         for (nth, line) in text.lines().enumerate().filter(|(_, line)| line.starts_with("| `")) {
             let wrong = || format!("{}:{}: this is not a row of results", path.display(), nth + 1);
             match Vec::from_iter(line.split('|').map(str::trim))[..] {
-                ["", _, "not run", "", "", "", ""] => {}
-                ["", name, result @ (PASSED | FAILED), revision, ended, seconds, ""] => {
+                ["", _, "not run", "", "", "", "", ""] => {}
+                ["", name, result @ (PASSED | FAILED), revision, ended, seconds, seed, ""] => {
                     let (revision, ended, seconds) =
                         (revision.into(), ended.into(), seconds.parse().map_err(|_| wrong())?);
-                    let run = LastRun { passed: result == PASSED, revision, ended, seconds };
+                    let seed = (!seed.is_empty()).then(|| seed.parse()).transpose().map_err(|_| wrong())?;
+                    let run = LastRun { passed: result == PASSED, revision, ended, seconds, seed };
                     results.0.insert(name.trim_matches('`').to_owned(), run);
                 }
                 _ => return Err(wrong()),
@@ -72,16 +84,23 @@ impl Results {
     /// The text of the page, with a row for each of these steps.
     pub(super) fn page(&self, steps: &[Step]) -> String {
         let row = |step: &Step| match self.0.get(step.name) {
-            None => format!("| `{}` | not run | | | |\n", step.name),
-            Some(LastRun { passed, revision, ended, seconds }) => {
-                format!(
-                    "| `{}` | {} | {revision} | {ended} | {seconds} |\n",
-                    step.name,
-                    if *passed { PASSED } else { FAILED }
-                )
+            None => format!("| `{}` | not run | | | | |\n", step.name),
+            Some(LastRun { passed, revision, ended, seconds, seed }) => {
+                let result = if *passed { PASSED } else { FAILED };
+                let seed = seed.map_or(String::new(), |seed| format!("{seed} "));
+                format!("| `{}` | {result} | {revision} | {ended} | {seconds} | {seed}|\n", step.name)
             }
         };
-        INTRODUCTION.to_owned() + &String::from_iter(steps.iter().map(row))
+        let hours = steps.iter().filter_map(|step| self.seconds(step)).sum::<u64>() as f64 / 3600.0;
+        format!(
+            "{INTRODUCTION}{}\nTogether, these runs took {hours:.1} hours.\n",
+            String::from_iter(steps.iter().map(row))
+        )
+    }
+
+    /// How long the last run of a step took.
+    pub(super) fn seconds(&self, step: &Step) -> Option<u64> {
+        self.0.get(step.name).map(|run| run.seconds)
     }
 
     /// Whether the last run of a step has passed on the tree as it is now, apart from the page.

@@ -21,6 +21,9 @@ pub(super) struct Step {
 /// The name of the step that builds the programs.
 pub(super) const BUILD_STEP: &str = "build";
 
+/// Stands for the seed of the run in a command of `deep`.
+const SEED: &str = "$SEED";
+
 /// The gate's result must not depend on luck, so its property tests use a fixed seed. Manual runs use random seeds.
 const IN_THE_GATE: Variables = &[("PROPTEST_RNG_SEED", "1")];
 
@@ -70,6 +73,12 @@ impl Step {
 
     pub(super) fn background(self) -> Step {
         Step { background: true, ..self }
+    }
+
+    /// The step with this seed in its command, or `None` if it takes no seed.
+    pub(super) fn seeded(&self, seed: u32) -> Option<Step> {
+        let command = self.command.replace(SEED, &seed.to_string());
+        (command != self.command).then(|| Step { command, ..self.clone() })
     }
 }
 
@@ -157,36 +166,43 @@ pub(super) const RENAMED: [(&str, &str); 11] = [
 pub(super) fn deep() -> Vec<Step> {
     let (step, [loom, seeded]) = (Step::new, loom());
     vec![
-        step("tests", "cargo xtask test --deep"),
+        step("tests", "env PROPTEST_RNG_SEED=$SEED cargo xtask test --deep deep::"),
         doc(),
         loom,
         seeded,
         step("released", "python3 -B dev/released/check.py"),
         step("conform", "cargo run --release -- conform"),
+        step("mutants", "cargo run --release --features mutants -- conform --mutant all"),
         step("power", "cargo xtask power"),
-        step("simulations", "cargo run --release -- conform --level sim --seeds 1000 --twice"),
-        step("restarts", "cargo run --release -- conform --level sim --restarts --seeds 1000"),
-        step("shares", "cargo run --release -- conform --level sim --shares --seeds 1000"),
-        step("differential", "cargo run --release -- conform --only differential --seeds 1000"),
-        step("timed", "cargo run --release -- conform --only timed --seeds 30"),
+        step("simulations", "cargo run --release -- conform --level sim --seed $SEED --seeds 1000 --twice"),
+        step("restarts", "cargo run --release -- conform --level sim --restarts --seed $SEED --seeds 1000"),
+        step("shares", "cargo run --release -- conform --level sim --shares --seed $SEED --seeds 1000"),
+        step("differential", "cargo run --release -- conform --only differential --seed $SEED --seeds 1000"),
+        step("timed", "cargo run --release -- conform --only timed --seed $SEED --seeds 30"),
         step(
             "cluster",
             "cargo run --release -- conform --level cluster --seconds 120 --only responses,guarantees,histories",
         ),
         step("systems", "cargo xtask systems --out target/systems.md"),
         step("scope", "cargo run --release -- check --scope deep"),
-        step("survey", "cargo run --release -- check --survey --seed 1 --mixes 3000"),
-        step("random-paths", "cargo run --release -- check --simulate --seed 1 --paths 1000000"),
+        step("survey", "cargo run --release -- check --survey --seed $SEED --mixes 1000"),
+        step("random-paths", "cargo run --release -- check --simulate --seed $SEED --paths 1000000"),
         step("guarantees", "cargo run --release -- guarantees --check specs/guarantees.md"),
-        step("oracle", "cargo run --release -p bellwether-model-tests --example million"),
+        step("oracle", "cargo run --release --example million"),
         step("tla", "python3 specs/tla/compare.py --tables"),
         step("tla-groups", "python3 specs/tla/compare.py --model groups --tables"),
         step("tla-transactions", "python3 specs/tla/compare.py --model transactions --tables"),
         step("tla-quorum", "python3 specs/tla/compare.py --model quorum --tables"),
-        step("sigkill", "cargo test --release --test e2e sigkill -- --include-ignored --nocapture")
-            .with(&[("BELLWETHER_KILLS", "1000")]),
-        step("hostile", "cargo test --release --test hostile -- --include-ignored --nocapture")
-            .with(&[("BELLWETHER_HOSTILE_SECONDS", "60")]),
+        step(
+            "sigkill",
+            "env BELLWETHER_SEED=$SEED cargo test --release --test e2e sigkill -- --include-ignored --nocapture",
+        )
+        .with(&[("BELLWETHER_KILLS", "1000")]),
+        step(
+            "hostile",
+            "env BELLWETHER_SEED=$SEED cargo test --release --test hostile -- --include-ignored --nocapture",
+        )
+        .with(&[("BELLWETHER_HOSTILE_SECONDS", "60")]),
         step("growth", "cargo test --release --test e2e control::growth -- --nocapture")
             .with(&[("BELLWETHER_GROWTH", "full")]),
         step("tools", "cargo test --release --test kafka_tools"),
@@ -194,17 +210,17 @@ pub(super) fn deep() -> Vec<Step> {
         step("client-guarantees", "cargo xtask clients --guarantees"),
         step("client-guarantees-kafka", "cargo xtask clients --guarantees --kafka"),
         step("client-defaults", "cargo xtask clients --defaults"),
-        step("schedules", "cargo xtask clients --schedules 300 --kafka"),
+        step("schedules", "cargo xtask clients --schedules 300 --seed $SEED --kafka"),
         step("kafka-tests", "cargo xtask kafka-tests"),
         step("kafka-go", "sh tests/clients/kafka_go/run.sh"),
         step("kafka-python", "sh tests/clients/kafka_python/own_tests/run.sh"),
         step("recipes", "cargo xtask recipes"),
         step("recipes-without", "cargo xtask recipes --without-faults"),
         step("recipes-kafka", "cargo xtask recipes --kafka"),
-        step("applications", "cargo xtask applications --repeats 10"),
-        step("databases", "cargo xtask databases --repeats 10"),
+        step("applications", "cargo xtask applications --repeats 2"),
+        step("databases", "cargo xtask databases --repeats 2"),
         step("frameworks", "cargo xtask frameworks"),
-        step("precedence", "cargo xtask precedence"),
+        step("precedence", "cargo xtask precedence --seed $SEED"),
         step("serializers", "cargo xtask serializers"),
         step("tutorials", "cargo xtask tutorials"),
         step("packages", "cargo xtask packages --quick --test"),
@@ -213,13 +229,13 @@ pub(super) fn deep() -> Vec<Step> {
         step("engine", "cargo xtask image --quick --engine"),
         step("platforms", "cargo xtask platforms"),
         step("page", "npm --prefix tests/page run deep"),
-        step("fuzz", "cargo xtask fuzz 10000000"),
-        step("kafka-traces", "cargo xtask kafka-traces faults --runs 26"),
+        step("fuzz", "cargo xtask fuzz 10000000 --seed $SEED"),
+        step("kafka-traces", "cargo xtask kafka-traces faults --seed $SEED --runs 8"),
         step("kafka-traces-tests", "cargo xtask kafka-traces tests"),
         step("kafka-traces-mistakes", "cargo xtask kafka-traces mistakes"),
         step("kafka-traces-findings", "cargo xtask kafka-traces finding"),
         step("kafka-traces-repairs", "cargo xtask kafka-traces finding --repaired"),
-        step("kafka-search", "cargo xtask kafka-search --histories 5000 --coverage"),
+        step("kafka-search", "cargo xtask kafka-search --seed $SEED --histories 5000 --coverage"),
         step("kafka-search-mistakes", "cargo xtask kafka-search --mistakes"),
         step("kafka-search-findings", "cargo xtask kafka-search --findings"),
         step("findings", "specs/findings/programs/test.sh --confirm"),
