@@ -32,8 +32,9 @@ const RESOURCES: &str = "aiven_kafka google_managed_kafka_cluster yandex_mdb_kaf
 /// Next to one of these keys, `replicas` counts processes, and not the copies of a topic.
 const OF_DEPLOYMENTS: &str = "image enabled version resources storage persistence zookeeper";
 
+/// `msk` counts only as it stands in [`TYPES`], because most pictures in Base64 have those three letters by chance.
 static WORDS: LazyLock<Regex> =
-    LazyLock::new(|| words("kafka|msk|cp-server|broker.?nodes|in.?sync|unclean|replication"));
+    LazyLock::new(|| words("kafka|:msk[:/]|cp-server|broker.?nodes|in.?sync|unclean|replication"));
 
 pub(super) fn read(repository: &Repository, found: &mut Found) {
     let (outliner, understood) = (Outliner::of(repository, &WORDS), found.understood_lines());

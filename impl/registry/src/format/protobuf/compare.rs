@@ -1,7 +1,8 @@
 //! Whether one schema can read what another wrote.
 //!
 //! The messages of the two files match by name, and fields by number. The types of two matching fields must have the
-//! same name, but may be in other files and packages, and are compared by their content. Options, services and the values of enums do not matter.
+//! same name, but may be in other files and packages, and are compared by their content. Options, services and the
+//! values of enums do not matter.
 
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::mem::discriminant;
