@@ -75,7 +75,10 @@ impl Quorum {
             self.learn(now, of, fx);
         }
         if outcome.is_ok() && self.role == Follower && self.election.leader == of.leader {
-            let backoff = match successors.iter().position(|successor| self.matches(*successor, self.config.me)) {
+            // A node whose disk is full would have to resign at once. If all are full, they would do so in a busy loop.
+            let is_full = self.last_refusal.is_some_and(|at| now < at + self.config.fetch_timeout);
+            let place = successors.iter().position(|successor| self.matches(*successor, self.config.me));
+            let backoff = match place.filter(|_| !is_full) {
                 Some(0) => 0,
                 Some(place) => self.config.election_backoff >> (successors.len() - place).min(32),
                 None => self.config.election_backoff,

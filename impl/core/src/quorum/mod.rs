@@ -239,6 +239,8 @@ pub struct Quorum {
     searches: usize,
     /// The node is shutting down, and does not stand for election.
     stopping: bool,
+    /// When the disk last refused an append.
+    last_refusal: Option<Millis>,
 }
 
 impl Quorum {
@@ -283,6 +285,7 @@ impl Quorum {
             high_watermark,
             leader_endpoint: None,
             searches: 0,
+            last_refusal: None,
             stopping: false,
         };
         quorum.enter(now, role);
@@ -366,6 +369,7 @@ impl Quorum {
     /// write takes over.
     pub fn refused(&mut self, now: Millis, offset: i64, fx: &mut Effects) {
         self.log.truncate(offset);
+        self.last_refusal = Some(now);
         fx.push(QuorumEffect::Trace(Event::QuorumRefused(QuorumPrefix { log: self.log.end() })));
         // A follower pauses, or it would fetch the same records again at once.
         self.round.busy.insert(Channel::Fetch, now + self.config.fetch_timeout / 4);
