@@ -46,7 +46,6 @@ pub const UNNOTICED: &[(Rule, &str)] = &[
     (Rule::TxnLastEpoch, LAST_EPOCH),
     (Rule::QuorumResignWithoutMajority, "every cut ends within seconds, and the oracle does not judge timeouts"),
     (Rule::QuorumObserverTimesOut, "every controller returns within seconds, and the oracle does not judge timeouts"),
-    (Rule::QuorumObserverStands, "every controller returns within seconds, and the oracle does not judge timeouts"),
     (Rule::QuorumKeepCommitted, "no leader asks for such a truncation while the other rules hold"),
     (
         Rule::QuorumChangeAfterOwnEpoch,

@@ -103,10 +103,12 @@ scenarios! {
     "voter-cut-off": cut_off_voter,
     "majority-lost": lose_majority,
     "controller-disks-full": fill_controller_disks,
+    "report-not-stored": refuse_report_of_failed_log,
     "voter-killed": kill_voter,
     "controllers-restart": restart_controllers,
     "controller-disk-fails": fail_controller_disk,
     "voters-change": change_voters,
+    "observer-stands": elect_observer,
     "broker-stops": stop_broker,
     "two-brokers-stop": stop_two_brokers,
     "broker-falls-silent": silence_broker,
@@ -159,7 +161,12 @@ struct TimedScenario<'a> {
 
 /// Runs one of [`TIMED_SCENARIOS`]. The seed determines the timing.
 pub fn timed_scenario(name: &str, seed: u64, rules: Rules) -> RunResult {
-    let quorum = Quorum { controllers: CONTROLLERS.into(), ..Quorum::default() };
+    let controllers = match name {
+        "report-not-stored" => vec![CONTROLLERS[0]],
+        "observer-stands" => [&CONTROLLERS[..], &[voters::FOURTH]].concat(),
+        _ => CONTROLLERS.into(),
+    };
+    let quorum = Quorum { controllers, ..Quorum::default() };
     let settings = [&SETTINGS[..], own_settings(name)].concat();
     let setup = ClusterConfig { settings, in_memory: name == "memory-limit", ..ClusterConfig::new(quorum, rules) };
     let (outcome, _) = simulate((&format!("the timed scenario {name}"), seed), setup, false, async |cluster| {

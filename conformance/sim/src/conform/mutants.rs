@@ -53,6 +53,10 @@ pub fn search(options: &Options, rule: Rule, shrinks: bool, stop: &AtomicBool) -
     if rule == Rule::ShareReadCurrent {
         return search_timed(options, rule, "share-reset-deposed");
     }
+    // In ordinary simulations, every controller returns within seconds.
+    if rule == Rule::QuorumObserverStands {
+        return search_timed(options, rule, "observer-stands");
+    }
     let workload = match rule.id().split_once('.') {
         Some(("txn" | "eos", _)) => Workload::Transactional,
         Some(("quorum", _)) => Workload::Quorum,

@@ -8,7 +8,7 @@ use bellwether_trace::{Event, NodeId};
 
 use super::{CONTROLLERS, TIMEOUT, TOPIC, TimedScenario};
 use crate::cluster::host;
-use crate::expect::{Checked, Failure, expect, promptly, takes};
+use crate::expect::{Checked, Failure, expect, promptly, require, takes, within};
 
 pub(super) fn is_election(event: &Event) -> bool {
     matches!(event, Event::QuorumLead(_))
@@ -119,12 +119,60 @@ impl TimedScenario<'_> {
         self.expect_no_fencing()
     }
 
-    /// The metadata log has space in reserve, so that an operator can still delete topics.
+    /// The metadata log has space in reserve, so that an operator can still delete topics. Once that is used up,
+    /// each new leader has to resign, but the voters do not pass the leadership around in a busy loop.
     pub(super) async fn fill_controller_disks(&mut self) -> Checked {
+        self.create("large").await?;
         CONTROLLERS.into_iter().for_each(|node| self.cluster.world.fill_disk(host(node), 0));
-        let deleted = promptly("the deletion of a topic", self.client.delete_topic(TOPIC)).await;
+        promptly("the deletion of a topic", self.client.delete_topic("large")).await?;
+        self.use_up_reserve().await?;
+        let before = self.elections();
+        time::sleep(Duration::from_secs(5)).await;
+        within("the number of elections in five seconds", self.elections() - before, 0..=15)?;
         CONTROLLERS.into_iter().for_each(|node| self.cluster.world.free_disk(host(node)));
-        deleted
+        takes("a new topic", 0..=5_000, self.client.create_topic("later", 1, 3, &[])).await.map(drop)
+    }
+
+    fn elections(&self) -> usize {
+        self.cluster.trace.lines().iter().filter(|line| is_election(&line.event)).count()
+    }
+
+    /// A leader's log fails while the only controller can store nothing. The broker must repeat its report until it can.
+    pub(super) async fn refuse_report_of_failed_log(&mut self) -> Checked {
+        self.cluster.world.fill_disk(host(CONTROLLERS[0]), 0);
+        self.use_up_reserve().await?;
+        self.cluster.world.fail_disk(host(1), TOPIC, Duration::MAX);
+        require(self.write(TOPIC, Acks::All, 1).await.is_err(), "a log that cannot be written refuses a record")?;
+        self.idle(3).await?;
+        let leader =
+            self.client.refresh(&[TOPIC]).await?.topics.get(TOPIC).and_then(|topic| topic.partitions[&0].leader);
+        require(leader.is_none_or(|leader| leader == 1), "the controller cannot store another leader")?;
+
+        self.cluster.world.free_disk(host(CONTROLLERS[0]));
+        let moved = self.until(TOPIC, |partition| partition.leader.is_some_and(|leader| leader != 1));
+        takes("the election", 0..=1_500, moved).await?;
+        self.cluster.world.heal_disk(host(1));
+        self.cluster.shut_down(1).await?;
+        self.cluster.start(1);
+        self.until(TOPIC, |partition| partition.isr.len() == 3).await
+    }
+
+    /// Makes ever smaller changes of the metadata, until its log on a full disk has no room for the smallest.
+    async fn use_up_reserve(&self) -> Checked {
+        const THROTTLED: &str = "leader.replication.throttled.replicas";
+        for partitions in [3_000, 100, 0] {
+            for nth in 1_000.. {
+                require(nth < 1_100, "the reserve of the metadata log gets used up")?;
+                let replicas = Vec::from_iter((0..partitions).map(|partition| format!("{partition}:{nth}")));
+                let (name, value) =
+                    if partitions > 0 { (THROTTLED, replicas.join(",")) } else { ("flush.ms", nth.to_string()) };
+                let change = self.client.alter_config(TOPIC, name, Some(&value));
+                if !matches!(time::timeout(Duration::from_secs(1), change).await, Ok(Ok(()))) {
+                    break;
+                }
+            }
+        }
+        Ok(())
     }
 
     pub(super) fn expect_no_fencing(&self) -> Checked {

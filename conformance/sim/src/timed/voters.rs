@@ -3,11 +3,15 @@
 use std::time::Duration;
 
 use bellwether_env::time;
+use bellwether_trace::{Event, NodeId};
 
 use super::controllers::{is_election, other_than};
 use super::{CONTROLLERS, TimedScenario};
 use crate::cluster::{controller_address, host};
-use crate::expect::{Checked, expect, promptly, takes, within};
+use crate::expect::{Checked, Failure, expect, promptly, takes, within};
+
+/// A further controller, which only one scenario has.
+pub(super) const FOURTH: NodeId = 104;
 
 impl TimedScenario<'_> {
     /// The leader backs off between its requests to a dead voter, and the voter rejoins promptly after its restart.
@@ -80,5 +84,50 @@ impl TimedScenario<'_> {
         takes("the joining of a new disk", 0..=600, has_joined).await?;
         self.idle(14).await?;
         self.expect_elections(&before, 0).await
+    }
+
+    /// An observer gets the latest log, while one of the two remaining voters takes it for a voter. Neither of those can
+    /// win, so the observer must stand for election (`quorum.observer-stands`).
+    pub(super) async fn elect_observer(&mut self) -> Checked {
+        promptly("the upgrade", self.client.upgrade_feature("kraft.version", 1)).await?;
+        self.idle(2).await?;
+        let (observer, address) = (self.cluster.trace.replica(FOURTH), controller_address(FOURTH));
+        promptly("the removal", self.client.remove_voter(observer)).await?;
+        self.idle(2).await?;
+        let first = self.quorum().await?.leader;
+        let others = Vec::from_iter(other_than(first));
+
+        // The first leader adds the observer, and nobody gets that record. A slow link leaves time to cut it.
+        let (world, lag) = (self.cluster.world.clone(), Duration::from_millis(50));
+        self.cut(first, &others, 15);
+        world.slow_down(host(first), host(FOURTH), lag, Duration::from_secs(10));
+        tokio::select! {
+            biased;
+            appended = self.next("the addition", |event| matches!(event, Event::QuorumAppend(_))) => appended?,
+            ended = self.client.add_voter(observer, &address.host, address.port) => {
+                return Err(Failure(format!("the addition has ended without a majority: {ended:?}")));
+            }
+        }
+        world.reset(host(first), host(FOURTH));
+        self.cut(first, &[FOURTH], 15);
+
+        // The second leader reaches only the observer, and then dies for good.
+        for (from, to) in [(others[0], others[1]), (others[1], others[0])] {
+            world.slow_down(host(from), host(to), lag, Duration::from_secs(10));
+        }
+        let second = takes("the second election", 0..=6_000, self.next_winner()).await?;
+        self.cut(second, &others, 60);
+        time::sleep(Duration::from_secs(3)).await;
+        self.cluster.kill(second);
+
+        expect("the third leader", takes("the third election", 0..=20_000, self.next_winner()).await?, FOURTH)?;
+        takes("a new topic", 0..=10_000, self.client.create_topic("later", 1, 3, &[])).await.map(drop)
+    }
+
+    /// Waits for an election, and returns who has won it.
+    async fn next_winner(&self) -> Checked<NodeId> {
+        let before = self.cluster.trace.lines().len();
+        self.next("an election", is_election).await?;
+        Ok(self.cluster.trace.lines()[before..].iter().find(|line| is_election(&line.event)).map_or(-1, |line| line.n))
     }
 }
