@@ -18,6 +18,7 @@ import org.apache.avro.SchemaNormalization;
 import org.apache.avro.generic.GenericData;
 import org.apache.avro.io.Encoder;
 import org.apache.avro.io.EncoderFactory;
+import org.apache.avro.util.internal.Accessor;
 
 /**
  * Prints schemas and pairs of schemas with Avro's answers, one JSON object on each line. The test in
@@ -138,14 +139,18 @@ final class Cases {
         try {
             var result = SchemaCompatibility.checkReaderWriterCompatibility(reader.schema, writer.schema).getResult();
             result.getIncompatibilities().stream().map(Cases::kind).distinct().forEach(kinds::add);
-            pairs++;
+            // The registry may refuse a pair that Java accepts in spite of an invalid default.
+            pairs += kinds.isEmpty() && line.has("hasInvalidDefault") ? 0 : 1;
         } catch (AvroRuntimeException e) {
             line.put("error", e.toString());
         }
         print(line);
     }
 
-    /** Whether Java fails when it needs the default of some field. */
+    /**
+     * Whether the default of some field is not of its type, or Java fails when it needs it. Java's reader alone would not
+     * tell: it takes any value, such as null, for an empty array or for a record whose fields all have defaults.
+     */
     private static boolean hasInvalidDefault(Schema schema, Set<String> seen) {
         return switch (schema.getType()) {
             case ARRAY -> hasInvalidDefault(schema.getElementType(), seen);
@@ -161,6 +166,7 @@ final class Cases {
         try {
             if (field.hasDefaultValue()) {
                 new GenericData().getDefaultValue(field);
+                return field.schema().isValidDefault(Accessor.defaultValue(field));
             }
             return true;
         } catch (RuntimeException | StackOverflowError e) {
