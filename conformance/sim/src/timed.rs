@@ -51,6 +51,8 @@ const TOPIC: &str = "drilled";
 const CONTROLLERS: [NodeId; 3] = [101, 102, 103];
 /// The longest time that a scenario waits for a state.
 const TIMEOUT: Duration = Duration::from_secs(60);
+/// Once one broker shows a change of the metadata, all brokers have it after this time.
+const SPREAD: Duration = Duration::from_millis(100);
 /// More task polls per second than this mean that nodes retry in a busy loop. Idle nodes need about 100, and 350 during
 /// elections.
 const BUSY: u64 = 450;
@@ -199,6 +201,13 @@ impl<'a> TimedScenario<'a> {
         promptly("a write", self.write(topic, Acks::All, 1)).await
     }
 
+    /// Creates a topic with one partition, and waits until its replicas have it.
+    async fn create_empty(&self, topic: &str, replicas: i16, configs: &[(&str, &str)]) -> Checked {
+        self.client.create_topic(topic, 1, replicas, configs).await?;
+        time::sleep(SPREAD).await;
+        Ok(())
+    }
+
     async fn write(&self, topic: &str, acks: Acks, bytes: usize) -> Checked {
         let record = (Some(Bytes::new()), Some(Bytes::from(vec![0; bytes])), now_ms());
         self.client.produce_batch(topic, 0, acks, batch::build(&[record], batch::NO_PRODUCER_ID, -1, -1)).await?;
@@ -217,7 +226,7 @@ impl<'a> TimedScenario<'a> {
     /// Changes a topic's setting, and waits until its replicas have it.
     async fn set(&self, topic: &str, name: &str, value: Option<&str>) -> Checked {
         self.client.alter_config(topic, name, value).await?;
-        time::sleep(Duration::from_millis(100)).await;
+        time::sleep(SPREAD).await;
         Ok(())
     }
 

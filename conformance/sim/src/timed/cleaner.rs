@@ -26,7 +26,7 @@ impl TimedScenario<'_> {
     /// The cleaner needs several passes. It merges small segments, but only up to segment.bytes.
     pub(super) async fn compact_many_keys(&mut self) -> Checked {
         let configs = [("segment.ms", "50"), ("segment.bytes", "1048576"), ("min.cleanable.dirty.ratio", "0")];
-        self.client.create_topic(TOPIC, 1, 1, &configs).await?;
+        self.create_empty(TOPIC, 1, &configs).await?;
         // The keys of the first and the last batch are written twice. One more batch stays in the active segment.
         let firsts = (0..BATCHES).chain([0, BATCHES - 1, 1]);
         for first in firsts.map(|nth| nth * RECORDS) {

@@ -59,7 +59,7 @@ impl TimedScenario<'_> {
     /// A commit in an earlier member epoch is valid only if the member has kept all of its partitions (KIP-1251).
     pub(super) async fn commit_in_earlier_epoch(&mut self) -> Checked {
         const DROPPED: &str = "dropped";
-        self.client.create_topic(DROPPED, 1, 3, &[]).await?;
+        self.create_empty(DROPPED, 3, &[]).await?;
         // Unlike a heartbeat, this call waits while the coordinator is loading.
         self.client.committed(ID, TOPIC, 1).await?;
         let config = MemberConfig {

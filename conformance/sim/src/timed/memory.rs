@@ -62,7 +62,7 @@ impl TimedScenario<'_> {
             self.client.produce_batch(TOPIC, 0, Acks::One, batch_with_one_key()).await?;
         }
         self.client.delete_topic(TOPIC).await?;
-        self.client.create_topic("bounded", 1, 1, &[("retention.bytes", "500000")]).await?;
+        self.create_empty("bounded", 1, &[("retention.bytes", "500000")]).await?;
         for _ in 0..100 {
             self.write("bounded", Acks::All, BATCH).await?;
         }

@@ -9,7 +9,7 @@ use bellwether_trace::NodeId;
 use bellwether_wire::{ResponseError, batch};
 use bytes::Bytes;
 
-use super::{TIMEOUT, TimedScenario};
+use super::{SPREAD, TIMEOUT, TimedScenario};
 use crate::cluster::{BROKERS, CONTROLLER};
 use crate::expect::{Checked, expect, now_ms};
 
@@ -206,7 +206,9 @@ impl TimedScenario<'_> {
             Err(error) if error.broker_error() != Some(ResponseError::ElectionNotNeeded) => return Err(error.into()),
             _ => {}
         }
-        self.until(TOPIC, |partition| partition.leader == Some(node)).await
+        self.until(TOPIC, |partition| partition.leader == Some(node)).await?;
+        time::sleep(SPREAD).await;
+        Ok(())
     }
 
     async fn write_key(&self, key: &'static str, value: Option<&str>, acks: Acks) -> Checked {
