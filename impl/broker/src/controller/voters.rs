@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use bellwether_core::{Endpoint, LogFetch, Millis, Progress, Quorum, VoterChange, VoterChangeError};
 use bellwether_env::time;
-use bellwether_trace::ReplicaKey;
+use bellwether_trace::{NodeId, ReplicaKey};
 use bellwether_wire::messages::describe_quorum_response::{Listener, Node, PartitionData, ReplicaState, TopicData};
 use bellwether_wire::messages::{DescribeQuorumRequest, DescribeQuorumResponse};
 use bellwether_wire::{RequestKind, ResponseError, StrBytes, Uuid};
@@ -121,11 +121,13 @@ impl ControllerNode {
             let message = "This server does not host this topic-partition.";
             return refused(version, request, ResponseError::UnknownTopicOrPartition, message);
         }
-        let described = self.quorum.look(|quorum| self.described(version, quorum)).flatten();
+        // A broker's last fetch can arrive while its unregistration is being committed.
+        let registered = Vec::from_iter(self.image.read().brokers().keys().copied());
+        let described = self.quorum.look(|quorum| self.described(version, quorum, &registered)).flatten();
         described.unwrap_or_else(|| refused(version, request, ResponseError::NotLeaderOrFollower, NOT_LEADER))
     }
 
-    fn described(&self, version: i16, quorum: &Quorum) -> Option<DescribeQuorumResponse> {
+    fn described(&self, version: i16, quorum: &Quorum, registered: &[NodeId]) -> Option<DescribeQuorumResponse> {
         let (epoch, voters, now, wall) =
             (quorum.leading()?, quorum.log().voters(), self.runtime.clock.now(), wall_ms());
         let state = |key: ReplicaKey, (log_end, fetched, caught_up): (i64, i64, i64)| {
@@ -140,7 +142,7 @@ impl ControllerNode {
             false => state(key, quorum.progress_of(key).map_or((-1, -1, -1), progress)),
         };
         let mut observers: Vec<_> = quorum.observers(now).map(|p| state(p.replica, progress(p))).collect();
-        for (id, broker) in self.observers.lock().current(wall) {
+        for (id, broker) in self.observers.lock().current(wall).filter(|(id, _)| registered.contains(id)) {
             let key = ReplicaKey { id, directory: 0 };
             // A node with both roles is listed once.
             if voters.key(id).is_none() && quorum.progress_of(key).is_none() {
