@@ -7,7 +7,7 @@ use bellwether_client::{Acks, Partition};
 use bellwether_env::time;
 use bellwether_trace::{Event, Line};
 
-use super::{TOPIC, TimedScenario};
+use super::{SPREAD, TOPIC, TimedScenario};
 use crate::cluster::host;
 use crate::expect::{Checked, expect, promptly, takes, within};
 
@@ -130,6 +130,7 @@ impl TimedScenario<'_> {
         for node in [2, 3] {
             self.cluster.shut_down(node).await?;
         }
+        time::sleep(SPREAD).await;
         self.client.coordinator("group").await?;
         self.client.transaction_coordinator("id").await?;
         for replicas in [&[1][..], &[1, 2], &[1, 2, 3]] {

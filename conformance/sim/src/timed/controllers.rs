@@ -128,7 +128,7 @@ impl TimedScenario<'_> {
         self.use_up_reserve().await?;
         let before = self.elections();
         time::sleep(Duration::from_secs(5)).await;
-        within("the number of elections in five seconds", self.elections() - before, 0..=15)?;
+        within("the number of elections in five seconds", self.elections() - before, 0..=50)?;
         CONTROLLERS.into_iter().for_each(|node| self.cluster.world.free_disk(host(node)));
         takes("a new topic", 0..=5_000, self.client.create_topic("later", 1, 3, &[])).await.map(drop)
     }

@@ -37,7 +37,8 @@ impl TimedScenario<'_> {
             |partition: &Partition| partition.leader.is_some_and(|leader| leader != broker) && partition.isr.len() == 2;
         takes("the failover", 0..=14_000, self.until(TOPIC, does_without)).await?;
         promptly("a write", self.write(TOPIC, Acks::All, 1)).await?;
-        promptly("a new topic", self.client.create_topic("later", 1, 2, &[])).await?;
+        // If the controller has died after the failover, the quorum's election is still to come.
+        takes("a new topic", 0..=5_000, self.client.create_topic("later", 1, 2, &[])).await?;
         let client = Client::unconnected(self.cluster.bootstrap(), self.client.config().clone());
         takes("a transaction", 0..=2_000, commit_as_new_producer(client.sibling(), 2)).await?;
         let offsets = promptly("an OffsetFetch", Route::new(client).stable_offsets(ID, TOPIC, 1)).await?;
