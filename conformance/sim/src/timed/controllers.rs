@@ -151,6 +151,8 @@ impl TimedScenario<'_> {
         self.cluster.world.free_disk(host(CONTROLLERS[0]));
         let moved = self.until(TOPIC, |partition| partition.leader.is_some_and(|leader| leader != 1));
         takes("the election", 0..=1_500, moved).await?;
+        // Meanwhile, node 1 leaves the ISR.
+        self.idle(3).await?;
         self.cluster.world.heal_disk(host(1));
         self.cluster.shut_down(1).await?;
         self.cluster.start(1);

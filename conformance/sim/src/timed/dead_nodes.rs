@@ -7,7 +7,7 @@ use bellwether_env::time;
 use bellwether_trace::NodeId;
 
 use super::coordinators::{ID, commit_as_new_producer};
-use super::{CONTROLLERS, TOPIC, TimedScenario};
+use super::{CONTROLLERS, SPREAD, TOPIC, TimedScenario};
 use crate::cluster::BROKERS;
 use crate::expect::{Checked, expect, promptly, takes};
 use crate::scenario::{OFFSETS, STATE};
@@ -36,6 +36,7 @@ impl TimedScenario<'_> {
         let does_without =
             |partition: &Partition| partition.leader.is_some_and(|leader| leader != broker) && partition.isr.len() == 2;
         takes("the failover", 0..=14_000, self.until(TOPIC, does_without)).await?;
+        time::sleep(SPREAD).await;
         promptly("a write", self.write(TOPIC, Acks::All, 1)).await?;
         // If the controller has died after the failover, the quorum's election is still to come.
         takes("a new topic", 0..=5_000, self.client.create_topic("later", 1, 2, &[])).await?;
