@@ -75,10 +75,8 @@ impl Quorum {
             self.learn(now, of, fx);
         }
         if outcome.is_ok() && self.role == Follower && self.election.leader == of.leader {
-            // A node whose disk is full would have to resign at once. If all are full, they would do so in a busy loop.
-            let is_full = self.last_refusal.is_some_and(|at| now < at + self.config.fetch_timeout);
             let place = successors.iter().position(|successor| self.matches(*successor, self.config.me));
-            let backoff = match place.filter(|_| !is_full) {
+            let backoff = match place.filter(|_| !self.is_disk_full(now)) {
                 Some(0) => 0,
                 Some(place) => self.config.election_backoff >> (successors.len() - place).min(32),
                 None => self.config.election_backoff,
@@ -134,6 +132,7 @@ impl Quorum {
             matches!(self.role, Unattached | Prospective) && self.rules.holds(Rule::QuorumOneVote, unused)
         };
         let granted = is_free && up_to_date && (self.config.may_found || log.offset > 0);
+        let may_stand_early = is_free && pre_vote && !self.is_disk_full(now);
         if granted {
             if !pre_vote {
                 // A prospective that knows the leader becomes a follower without a `quorum-give-up` event. With that
@@ -145,11 +144,11 @@ impl Quorum {
                 self.enter(now, if leader.is_some() { Follower } else { Unattached });
             }
             fx.push(Trace(Event::QuorumVote(request.clone())));
-        } else if is_free && pre_vote && (leader.is_some() || voted.is_none()) && self.may_stand() {
+        } else if may_stand_early && (leader.is_some() || voted.is_none()) && self.may_stand() {
             // Neither node is in contact with a leader or waits for an election, and this node has the more up-to-date
             // log. So it starts an election at once, without waiting for its timeout. deviation[broker.early-elections]
             self.prospect(now, false, fx);
-        } else if is_free && pre_vote && self.stands_as_observer(log) {
+        } else if may_stand_early && self.stands_as_observer(log) {
             self.prospect(now, false, fx);
         }
         Ok(granted)
@@ -211,6 +210,12 @@ impl Quorum {
     /// Whether this node may stand for election.
     pub(super) fn may_stand(&self) -> bool {
         self.is_eligible() && self.is_able_to_lead()
+    }
+
+    /// Whether the disk has refused an append lately. Such a node stands only after a timeout: it would have to resign at
+    /// once, and the voters would hold elections in a busy loop.
+    fn is_disk_full(&self, now: Millis) -> bool {
+        self.last_refusal.is_some_and(|at| now < at + self.config.fetch_timeout)
     }
 
     /// Whether this observer stands for election, after it has refused its pre-vote to a node with this log. That node

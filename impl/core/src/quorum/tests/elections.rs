@@ -197,3 +197,27 @@ fn a_leader_whose_disk_refuses_an_append_resigns() {
     w.step(1, |node, now, fx| node.refused(now, before.offset, fx));
     assert_eq!((w.role(1), w.end(1)), (Resigned, before));
 }
+
+#[test]
+fn a_voter_whose_disk_has_just_refused_an_append_does_not_stand_for_its_longer_log() {
+    let mut w = World::led_by(Rules::all(), 1);
+    let end = w.end(1).offset;
+    w.step(1, |node, now, fx| node.refused(now, end, fx));
+    let from_a_shorter_log = QuorumVote { pre_vote: true, ..vote(2, 1, 1, EMPTY) };
+    assert_ne!(w.ask_vote(from_a_shorter_log.clone()), GRANTED);
+    assert_eq!(w.role(1), Resigned);
+
+    w.now += w.nodes[&1].config().fetch_timeout;
+    assert_ne!(w.ask_vote(from_a_shorter_log), GRANTED);
+    assert_eq!(w.role(1), Prospective);
+}
+
+#[test]
+fn a_successor_whose_disk_has_just_refused_an_append_does_not_stand_at_once() {
+    let mut w = World::led_by(Rules::all(), 1);
+    let end = w.end(3).offset;
+    w.step(3, |node, now, fx| node.refused(now, end, fx));
+    w.handle(3, &QuorumRequest::End(Leadership { epoch: 1, leader: Some(1), endpoint: None }, vec![key(3), key(2)]));
+    w.step(3, Quorum::tick);
+    assert_eq!(w.role(3), Follower);
+}
