@@ -14,6 +14,10 @@ use tokio::sync::{mpsc, watch};
 
 use super::Metadata;
 
+/// How much longer clients are disconnected once the session of an earlier process has expired. Its partitions have
+/// only just got other leaders, and clients ask for them every 100 ms by default (`retry.backoff.ms`).
+const FIND_NEW_LEADERS: Duration = Duration::from_millis(300);
+
 /// The state of the broker's registration.
 pub(crate) struct Registration {
     /// The advertised endpoints, by listener.
@@ -25,13 +29,25 @@ pub(crate) struct Registration {
     epoch: AtomicI64,
     /// From the first registration on: partitions follow the metadata, and other nodes are served.
     serving: watch::Sender<bool>,
-    /// The image has shown this process as unfenced.
-    was_unfenced: watch::Sender<bool>,
+    clients: watch::Sender<Clients>,
     /// The controller considers this broker running.
     pub(crate) running: watch::Sender<bool>,
     /// The controller has completed the controlled shutdown, so the broker may stop.
     pub(crate) stopped: watch::Sender<bool>,
     signals: mpsc::UnboundedSender<LifecycleInput>,
+}
+
+/// What happens to the requests of clients. Kafka opens its port only once the broker has been unfenced (KAFKA-14658).
+/// Before that, a client would get metadata that lacks this broker.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Clients {
+    /// The broker is starting, which usually takes milliseconds.
+    Wait,
+    /// The session of an earlier process has yet to expire, and its partitions will get other leaders. Some clients
+    /// look for those only after a connection has failed.
+    Disconnected,
+    /// The image has shown this process as unfenced.
+    Served,
 }
 
 /// Input for the state machine, received by its task.
@@ -46,7 +62,7 @@ impl Registration {
             previous_epoch,
             epoch: AtomicI64::new(-1),
             serving: watch::Sender::new(false),
-            was_unfenced: watch::Sender::new(false),
+            clients: watch::Sender::new(Clients::Wait),
             running: watch::Sender::new(false),
             stopped: watch::Sender::new(false),
             signals,
@@ -70,13 +86,17 @@ impl Registration {
         let _ = self.serving.subscribe().wait_for(|serving| *serving).await;
     }
 
-    /// Waits until the broker has been unfenced once, which is when Kafka begins to serve clients (`BrokerServer`).
-    /// Before that, a client would get metadata that lacks this broker.
-    pub(crate) async fn first_unfenced(&self) {
-        if !*self.was_unfenced.borrow() {
-            // Cannot fail: the sender lives as long as `self`.
-            let _ = self.was_unfenced.subscribe().wait_for(|was| *was).await;
+    pub(crate) fn disconnects_clients(&self) -> bool {
+        *self.clients.borrow() == Clients::Disconnected
+    }
+
+    /// Waits until a client's request can be served. False if its connection must be closed instead.
+    pub(crate) async fn admits_client(&self) -> bool {
+        if *self.clients.borrow() == Clients::Served {
+            return true;
         }
+        let mut clients = self.clients.subscribe();
+        clients.wait_for(|now| *now != Clients::Wait).await.is_ok_and(|now| *now == Clients::Served)
     }
 
     pub(crate) fn signal(&self, signal: LifecycleInput) {
@@ -85,12 +105,12 @@ impl Registration {
     }
 }
 
-/// Ends the wait of [`Registration::first_unfenced`].
+/// Serves clients from the first time that the broker is unfenced.
 pub(super) async fn admit_clients(metadata: Arc<Metadata>) {
     // Until the registration, the image may show an earlier process as unfenced.
     metadata.registration.serving().await;
     metadata.until(|image| image.unfenced(metadata.runtime.node())).await;
-    metadata.registration.was_unfenced.send_replace(true);
+    metadata.registration.clients.send_replace(Clients::Served);
 }
 
 /// Runs until the broker stops.
@@ -162,11 +182,21 @@ async fn register(metadata: Arc<Metadata>, incarnation: Uuid) {
     body.previous_broker_epoch = metadata.registration.previous_epoch;
     let signal = match timely(&metadata, 3, body).await {
         Some(ResponseKind::BrokerRegistration(response)) if response.error_code == 0 => {
+            if metadata.registration.disconnects_clients() {
+                time::sleep(FIND_NEW_LEADERS).await;
+            }
             LifecycleInput::Registered { broker_epoch: response.broker_epoch }
         }
         Some(ResponseKind::BrokerRegistration(response)) => {
             let error = ResponseError::try_from_code(response.error_code);
             tracing::warn!(node = metadata.runtime.node(), ?error, "the controller rejected the registration");
+            if error == Some(ResponseError::DuplicateBrokerRegistration) {
+                metadata.registration.clients.send_modify(|clients| {
+                    if *clients == Clients::Wait {
+                        *clients = Clients::Disconnected;
+                    }
+                });
+            }
             LifecycleInput::RegisterFailed
         }
         _ => LifecycleInput::RegisterFailed,

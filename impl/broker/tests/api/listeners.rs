@@ -77,6 +77,22 @@ async fn a_client_that_connects_while_the_broker_starts_finds_it_in_the_metadata
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_broker_disconnects_clients_while_the_session_of_its_killed_process_lasts() {
+    let config = Config { session_timeout_ms: 600_000, ..config() };
+    let sink = Arc::new(TraceSink::off());
+    let one = Node::start(config.clone(), sink.clone()).await.unwrap();
+    let second = Config { node_id: 2, controller: false, voters: one.voter().cloned().into_iter().collect(), ..config };
+    let killed = Node::start(second.clone(), sink.clone()).await.unwrap();
+    killed.ready(2).await;
+    drop(killed);
+
+    let restarted = Node::start(second, sink).await.unwrap();
+    let connect = || connect_raw(restarted.address(), Duration::from_secs(20));
+    assert!(connect().call(12, MetadataRequest::default()).unwrap().is_none());
+    assert!(connect().call(0, ApiVersionsRequest::default()).unwrap().is_none());
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn clients_get_the_addresses_of_the_listener_that_they_use() {
     let mut first = config();
     // The usual configuration for Docker, with other ports.
