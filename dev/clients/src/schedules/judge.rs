@@ -8,7 +8,7 @@ use std::fmt;
 use std::time::{Duration, Instant};
 
 use super::history::{Deletion, History, Process, Role};
-use super::schedule::{Library, Membership, Producer, Schedule};
+use super::schedule::{Library, Membership, Producer, Protocol, Schedule};
 use super::timeouts::{LONG_OUTAGE, rebalance, session};
 use crate::report::{Event, Read};
 
@@ -164,8 +164,9 @@ impl Judge<'_> {
         // franz-go gives up its partitions as soon as it cannot reach the coordinator, and stays a member.
         let outage = if self.schedule.client == Library::FranzGo { Duration::from_secs(1) } else { LONG_OUTAGE };
         let mut while_running = process.events.iter().filter(|(at, _)| process.ended.is_none_or(|ended| *at < ended));
+        let is_excused = |at: Instant| self.was_disrupted(at, outage) || self.may_miss_its_new_epoch(at);
         while_running.find_map(|(at, event)| match event {
-            Event::Lost(partitions) if !partitions.is_empty() && !self.was_disrupted(*at, outage) => Some(Failure {
+            Event::Lost(partitions) if !partitions.is_empty() && !is_excused(*at) => Some(Failure {
                 kind: Kind::Expelled,
                 detail: format!("{} lost partitions {partitions:?}", process.role),
             }),
@@ -187,6 +188,14 @@ impl Judge<'_> {
         // The session begins again when the next coordinator has loaded the group.
         let is_recent = |exit: &Instant| (*exit..*exit + LONG_OUTAGE + self.session()).contains(&at);
         self.schedule.client == Library::Kafkajs && self.history.broker_exits.iter().any(is_recent)
+    }
+
+    /// With KIP-848, librdkafka waits for a heartbeat's response only for one heartbeat interval. While a dead broker is
+    /// in the ISR, a new member epoch takes longer to commit, and the retry with the old epoch is fenced.
+    fn may_miss_its_new_epoch(&self, at: Instant) -> bool {
+        let is_recent = |exit: &Instant| (*exit..*exit + LONG_OUTAGE).contains(&at);
+        (self.schedule.client, self.schedule.protocol) == (Library::ConfluentKafka, Protocol::Consumer)
+            && self.history.broker_exits.iter().any(is_recent)
     }
 
     /// A record may be read again until a commit of a later offset has been acknowledged. A member that was removed and

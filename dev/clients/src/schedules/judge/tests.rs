@@ -134,6 +134,20 @@ fn only_franz_go_may_lose_its_partitions_in_a_short_outage() {
 }
 
 #[test]
+fn only_librdkafka_with_kip_848_may_lose_its_partitions_soon_after_a_broker_has_exited() {
+    let librdkafka = |protocol| Schedule { client: Library::ConfluentKafka, protocol, ..with_steps(&[]) };
+    let lost = |at| {
+        let member = Process { events: vec![(second(at), Event::Lost(vec![0]))], ..running(MEMBER) };
+        History { broker_exits: vec![second(5)], ..removed_at(member, 60) }
+    };
+    assert_eq!(kinds_in(&librdkafka(Protocol::Consumer), &lost(9)), []);
+    assert_eq!(kinds_in(&librdkafka(Protocol::Consumer), &lost(15)), [Kind::Expelled]);
+    assert_eq!(kinds_in(&librdkafka(Protocol::Eager), &lost(9)), [Kind::Expelled]);
+    let java = Schedule { client: Library::Java, ..librdkafka(Protocol::Consumer) };
+    assert_eq!(kinds_in(&java, &lost(9)), [Kind::Expelled]);
+}
+
+#[test]
 fn a_record_may_be_read_again_only_until_it_is_committed() {
     let commit = Event::Committed { partition: 0, offset: 1 };
     assert_eq!(kinds(&member_with([read(0), read(0), commit.clone()])), []);
