@@ -176,7 +176,7 @@ impl Member {
             .with_partitions(offsets.iter().map(row).collect());
         let request = self.commit_request().with_generation_id_or_member_epoch(epoch).with_topics(vec![topic]);
         if let Some(sent) = &mut self.sent {
-            sent.commit = Some(request.clone());
+            (sent.commit, sent.is_stored) = (Some(request.clone()), false);
         }
         let timeout = self.client.config().request_timeout;
         let (node, response) = self.call(request.into(), timeout).await?;
@@ -186,6 +186,9 @@ impl Member {
         let rows = response.topics.iter().flat_map(|topic| &topic.partitions);
         let errors: BTreeMap<_, _> =
             rows.map(|row| (row.partition_index, ResponseError::try_from_code(row.error_code))).into_map();
+        if let Some(sent) = &mut self.sent {
+            sent.is_stored = errors.values().all(Option::is_none);
+        }
         for error in errors.values().flatten() {
             self.handle_coordinator_error(*error);
             if !error.is_retriable() {

@@ -1,5 +1,5 @@
-//! Resends a member's earlier requests, as a slow network would deliver them. The coordinator must reject each, so
-//! their responses are ignored.
+//! Resends a member's earlier requests, as a slow network would deliver them. The coordinator must reject most of
+//! them, and the others do no harm, so their responses are ignored.
 
 use bellwether_wire::RequestKind;
 use bellwether_wire::messages::{HeartbeatRequest, OffsetCommitRequest, SyncGroupRequest};
@@ -13,6 +13,8 @@ use crate::request::group_id;
 #[derive(Default)]
 pub(super) struct Sent {
     pub(super) commit: Option<OffsetCommitRequest>,
+    /// Whether the coordinator has stored all offsets of that commit.
+    pub(super) is_stored: bool,
     /// The partitions that the member owned in its current member epoch, before it revoked some of them.
     pub(super) owned: Option<Partitions>,
 }
@@ -25,7 +27,8 @@ impl Member {
     /// Called when a member of a classic group has joined the next generation. Until the leader sends the assignment
     /// (`undecided`), no member may commit.
     pub(super) async fn repeat_generation(&mut self, before: i32, undecided: bool) {
-        let Some(commit) = self.sent.as_mut().and_then(|sent| sent.commit.take()) else { return };
+        let Some(sent) = &mut self.sent else { return };
+        let (Some(commit), is_stored) = (sent.commit.take(), sent.is_stored) else { return };
         if before <= 0 || before == self.epoch {
             return;
         }
@@ -45,10 +48,12 @@ impl Member {
         self.again(heartbeat).await;
         self.again(sync).await;
         let early = commit.clone().with_generation_id_or_member_epoch(self.epoch);
-        if commit.generation_id_or_member_epoch == before {
-            self.again(commit).await;
+        if commit.generation_id_or_member_epoch != before {
+            return;
         }
-        if undecided {
+        self.again(commit).await;
+        // This commit is valid if the next rebalance has already begun, so it may only repeat the latest offsets.
+        if undecided && is_stored && self.epoch == before + 1 {
             self.again(early).await;
         }
     }
@@ -61,6 +66,8 @@ impl Member {
             let mut heartbeat = self.consumer_request(before);
             heartbeat.topic_partitions = Some(super::consumer::rows(&owned));
             self.again(heartbeat).await;
+            // If the member has given up nothing, that heartbeat is valid, and its response may have a new assignment.
+            self.reported.forget();
         }
     }
 }
