@@ -26,7 +26,7 @@ use bellwether_core::{MetadataImage, ResourceKind, SessionTopic};
 use bellwether_env::{task, time};
 use bellwether_trace::{TopicId, TopicPartition};
 use bellwether_wire::{ResponseError, Uuid};
-use parking_lot::RwLock;
+use parking_lot::{Mutex, RwLock};
 use tokio::sync::watch;
 
 use crate::access::Access;
@@ -66,6 +66,8 @@ pub(crate) struct Metadata {
     pub(crate) image_offset: watch::Sender<i64>,
     /// How much of the metadata log the image has at least.
     pub(crate) followed: watch::Sender<Followed>,
+    /// When this broker last learned that a topic was deleted.
+    pub(crate) last_deletion: Mutex<Option<time::Instant>>,
     probes: ProbeLinks,
     producer_ids: ProducerIds,
 }
@@ -82,6 +84,7 @@ impl Metadata {
             image: RwLock::new(MetadataImage::new(runtime.config.topic_defaults())),
             image_offset: watch::Sender::new(-1),
             followed: watch::Sender::default(),
+            last_deletion: Mutex::default(),
             probes: ProbeLinks::default(),
             producer_ids: ProducerIds::default(),
             runtime,

@@ -98,12 +98,14 @@ fn a_broker_without_a_rule_fails_until_the_next_reset() {
 fn send_sequences<const N: usize>(kafka: &Controlled, sequences: [i32; N]) -> [Option<ResponseError>; N] {
     kafka.wait(json!({"until": "leader", "topic": "t"}));
     let mut connection = Client::connect(&kafka.bootstrap);
-    sequences.map(|sequence| {
-        let mut request = produce(&[0]);
-        request.topic_data[0].partition_data[0].records = Some(build(&[(None, None, -1)], 7, 0, sequence));
-        let (_, code) = by_partition(&connection.call(9, request), "error_code")[0];
-        ResponseError::try_from_code(code as i16)
-    })
+    sequences.map(|sequence| send_sequence(&mut connection, sequence))
+}
+
+fn send_sequence(connection: &mut Client, sequence: i32) -> Option<ResponseError> {
+    let mut request = produce(&[0]);
+    request.topic_data[0].partition_data[0].records = Some(build(&[(None, None, -1)], 7, 0, sequence));
+    let (_, code) = by_partition(&connection.call(9, request), "error_code")[0];
+    ResponseError::try_from_code(code as i16)
 }
 
 fn refuse_once(kafka: &Controlled, error: &str) {
@@ -116,6 +118,26 @@ fn no_batch_overtakes_a_first_batch_that_will_be_retried() {
     refuse_once(&kafka, "NOT_ENOUGH_REPLICAS");
     let errors = [Some(ResponseError::NotEnoughReplicas), Some(ResponseError::OutOfOrderSequenceNumber), None, None];
     assert_eq!(send_sequences(&kafka, [0, 1, 0, 1]), errors);
+    good_verdict(&kafka);
+}
+
+#[test]
+fn a_refused_first_batch_does_not_hold_back_a_topic_that_is_created_again() {
+    let kafka = cluster(1, LONG, "--verify --topic t");
+    kafka.wait(json!({"until": "leader", "topic": "t"}));
+    let mut connection = Client::connect(&kafka.bootstrap);
+    refuse_once(&kafka, "NOT_LEADER_OR_FOLLOWER");
+    assert_eq!(send_sequence(&mut connection, 0), Some(ResponseError::NotLeaderOrFollower));
+    // The retry comes over another connection, as it does if the leader has moved.
+    assert_eq!(send_sequences(&kafka, [0]), [None]);
+
+    let app = Application::new(&kafka, "app");
+    app.runtime.block_on(async {
+        app.client.delete_topic("t").await.unwrap();
+        app.client.create_topic("t", 1, 1, &[]).await.unwrap();
+    });
+    kafka.wait(json!({"until": "leader", "topic": "t"}));
+    assert_eq!(send_sequence(&mut connection, 1), None);
     good_verdict(&kafka);
 }
 

@@ -71,6 +71,7 @@ pub(super) async fn produce(api: &Arc<Api>, context: RequestContext, request: Pr
     // Freeing memory visits every replica, so after one failed attempt the request does not try again.
     let mut stays_full = false;
     let first_batches = &context.session.first_batches;
+    let last_deletion = || *api.metadata.last_deletion.lock();
     let mut slot = 0;
     for (place, topic) in topics.into_iter().enumerate() {
         let denied = denials.get(place).copied().flatten();
@@ -82,7 +83,8 @@ pub(super) async fn produce(api: &Arc<Api>, context: RequestContext, request: Pr
             };
             let permit = permits.remove(&slot).transpose();
             let sequenced = Sequenced::of(&topic.name, topic.topic_id, partition.index, partition.records.as_ref());
-            let retries_first_batch = sequenced.as_ref().is_some_and(|batch| first_batches.arrived(batch));
+            let retries_first_batch =
+                sequenced.as_ref().is_some_and(|batch| first_batches.arrived(batch, last_deletion));
             let outcome = match (one_batch(found, &topic.name, version, acks, partition.records), permit) {
                 (_, Err(refused)) => Some(Err(refused)),
                 (Ok((replica, records)), Ok(permit)) => {

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use bellwether_core::{ConfigResource, LifecycleInput, MetadataChanges, MetadataImage, Snapshot, Voters};
-use bellwether_env::task;
+use bellwether_env::{task, time};
 use bellwether_wire::Batch;
 
 use super::Metadata;
@@ -57,6 +57,9 @@ fn notify(metadata: &Metadata, MetadataChanges { partitions, mut topics, resourc
     if resources.contains(&ours) || resources.contains(&ConfigResource::Brokers) {
         reconfigure(metadata);
         topics.extend(metadata.image.read().topics().map(|topic| topic.id));
+    }
+    if partitions.iter().any(|tp| metadata.image.read().is_deleted(tp.topic)) {
+        *metadata.last_deletion.lock() = Some(time::now());
     }
     if metadata.registration.is_serving() && !(topics.is_empty() && partitions.is_empty()) {
         // Creates and deletes files. Heartbeats must not wait for that, or a broker that gets a topic of fifty

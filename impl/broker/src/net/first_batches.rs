@@ -53,9 +53,14 @@ impl Sequenced {
 
 impl FirstBatches {
     /// Notes that a batch has arrived. Returns whether its producer will send its first batch again.
-    pub(crate) fn arrived(&self, batch: &Sequenced) -> bool {
+    ///
+    /// `last_deletion` tells when a topic was last deleted. Refusals before that are forgotten: the retry may have gone
+    /// to another leader of the old topic, and a new topic of the same name would wait for it in vain.
+    pub(crate) fn arrived(&self, batch: &Sequenced, last_deletion: impl FnOnce() -> Option<Instant>) -> bool {
         let (refused, last) = &mut *self.refused.lock();
-        if last.take_if(|at| time::now().duration_since(*at) > IN_FLIGHT_FOR).is_some() {
+        let is_outdated =
+            |at: &mut Instant| time::now().duration_since(*at) > IN_FLIGHT_FOR || last_deletion() > Some(*at);
+        if last.take_if(is_outdated).is_some() {
             *refused = RefusedFirstBatches::default();
         }
         !refused.is_empty() && refused.arrived(self.key(batch), &batch.header)
