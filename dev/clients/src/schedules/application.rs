@@ -8,7 +8,7 @@ use std::time::{Duration, Instant};
 use anyhow::ensure;
 
 use super::history::{History, Process, Role, Sent};
-use super::schedule::{End, Membership, MetadataAge, Producer, Protocol, Schedule, word};
+use super::schedule::{End, Library, Membership, MetadataAge, Producer, Protocol, Schedule, word};
 use super::timeouts::{METADATA_AGE, rebalance, session};
 use super::{GROUP, TOPIC};
 use crate::install::Installed;
@@ -121,6 +121,11 @@ impl<'a> Application<'a> {
             named.push(("mode", "write".into()));
             if schedule.producer == Producer::Transactional {
                 named.push(("transactional-id", role.to_string()));
+            }
+            // A batch with the new topic id could overtake one with the old id. Any broker then refuses the older batch,
+            // and Java's producer retries it until it expires (KAFKA-15591).
+            if schedule.client == Library::Java && schedule.deletes_the_topic() {
+                named.push(("in-flight", "1".into()));
             }
         } else {
             named.extend([("mode", "member".into()), ("group", GROUP.into()), ("isolation", "read_committed".into())]);

@@ -9,7 +9,7 @@ use std::time::{Duration, Instant};
 
 use super::history::{Deletion, History, Process, Role};
 use super::schedule::{Library, Membership, Producer, Protocol, Schedule};
-use super::timeouts::{LONG_OUTAGE, rebalance, session};
+use super::timeouts::{LONG_OUTAGE, METADATA_AGE, rebalance, session};
 use crate::report::{Event, Read};
 
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
@@ -164,7 +164,9 @@ impl Judge<'_> {
         // franz-go gives up its partitions as soon as it cannot reach the coordinator, and stays a member.
         let outage = if self.schedule.client == Library::FranzGo { Duration::from_secs(1) } else { LONG_OUTAGE };
         let mut while_running = process.events.iter().filter(|(at, _)| process.ended.is_none_or(|ended| *at < ended));
-        let is_excused = |at: Instant| self.was_disrupted(at, outage) || self.may_miss_its_new_epoch(at);
+        let is_excused = |at: Instant| {
+            self.was_disrupted(at, outage) || self.may_miss_its_new_epoch(at) || self.may_see_the_topic_missing(at)
+        };
         while_running.find_map(|(at, event)| match event {
             Event::Lost(partitions) if !partitions.is_empty() && !is_excused(*at) => Some(Failure {
                 kind: Kind::Expelled,
@@ -196,6 +198,14 @@ impl Judge<'_> {
         let is_recent = |exit: &Instant| (*exit..*exit + LONG_OUTAGE).contains(&at);
         (self.schedule.client, self.schedule.protocol) == (Library::ConfluentKafka, Protocol::Consumer)
             && self.history.broker_exits.iter().any(is_recent)
+    }
+
+    /// A cooperative member of librdkafka reports its partitions as lost if the metadata lacks their topic.
+    fn may_see_the_topic_missing(&self, at: Instant) -> bool {
+        let is_recent =
+            |deletion: &Deletion| deletion.began <= at && deletion.ended.is_none_or(|ended| at <= ended + METADATA_AGE);
+        (self.schedule.client, self.schedule.protocol) == (Library::ConfluentKafka, Protocol::Cooperative)
+            && self.history.deletions.iter().any(is_recent)
     }
 
     /// A record may be read again until a commit of a later offset has been acknowledged. A member that was removed and

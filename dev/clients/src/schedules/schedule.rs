@@ -213,6 +213,14 @@ impl Schedule {
         ]
     }
 
+    /// Whether a step deletes the topic, as a restart in memory does too.
+    pub(super) fn deletes_the_topic(&self) -> bool {
+        let is_in_memory = self.cluster == Cluster::OneNodeInMemory;
+        self.steps
+            .iter()
+            .any(|step| *step == Step::RecreateTopic || (is_in_memory && matches!(step, Step::EndBroker(..))))
+    }
+
     /// Fails if the client lacks a feature, or if a step is impossible after those before it.
     pub(super) fn check(&self) -> anyhow::Result<()> {
         let client = word(self.client);

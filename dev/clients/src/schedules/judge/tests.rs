@@ -148,6 +148,18 @@ fn only_librdkafka_with_kip_848_may_lose_its_partitions_soon_after_a_broker_has_
 }
 
 #[test]
+fn only_a_cooperative_member_of_librdkafka_may_lose_its_partitions_while_their_topic_is_missing() {
+    let librdkafka = |protocol| Schedule { client: Library::ConfluentKafka, protocol, ..with_steps(&[]) };
+    let lost = |at| {
+        let member = Process { events: vec![(second(at), Event::Lost(vec![0]))], ..running(MEMBER) };
+        History { deletions: vec![deletion_at(5)], ..removed_at(member, 60) }
+    };
+    assert_eq!(kinds_in(&librdkafka(Protocol::Cooperative), &lost(6)), []);
+    assert_eq!(kinds_in(&librdkafka(Protocol::Cooperative), &lost(9)), [Kind::Expelled]);
+    assert_eq!(kinds_in(&librdkafka(Protocol::Eager), &lost(6)), [Kind::Expelled]);
+}
+
+#[test]
 fn a_record_may_be_read_again_only_until_it_is_committed() {
     let commit = Event::Committed { partition: 0, offset: 1 };
     assert_eq!(kinds(&member_with([read(0), read(0), commit.clone()])), []);
