@@ -223,7 +223,7 @@ fn start(listen: &str, dir: &Path) -> Process {
     launch_broker(&args)
 }
 
-/// The default number of kills. `cargo xtask deep sigkill` sets 1,000.
+/// The default number of kills. `cargo xtask deep sigkill` sets 300.
 const KILLS: u64 = 20;
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
