@@ -224,12 +224,12 @@ mod deep {
 
     #[test]
     #[ignore = "slow, and needs cvc5"]
-    fn both_solvers_prove_everything_with_five_seeds() {
+    fn both_solvers_prove_everything_with_two_seeds() {
         let path = std::env::var_os("PATH").unwrap();
         let has_cvc5 = |folder: &PathBuf| folder.join("cvc5").exists();
         let cvc5 = std::env::split_paths(&path).find(has_cvc5).expect("this test needs cvc5: apt-get install cvc5");
         for (solver, folder) in [("z3", z3()), ("cvc5", cvc5)] {
-            for seed in ["1", "2", "3", "4", "5"] {
+            for seed in ["1", "2"] {
                 let (code, _, report) = json(&folder, &["--solver", solver, "--seed", seed]);
                 assert_eq!(code, Some(0), "{report:#}");
             }

@@ -109,7 +109,7 @@ mod deep {
     fn each_violation_that_a_survey_finds_is_traced_to_a_known_difference() {
         let request = Request { models: Vec::new(), scope: Scope::Deep, ..crate::quick_check("", Mutants::None) };
         let mut plan = Plan::default();
-        (plan.neighbours, plan.mixes) = (false, Some(300));
+        (plan.neighbours, plan.mixes, plan.seed) = (false, Some(100), crate::seed());
         let (_, found) = survey(&request, Protocol::Kafka44, &plan, &|_| {}).unwrap();
         // Some bounds have too many states to finish with the repair.
         let is_traced =

@@ -24,6 +24,11 @@ use std::time::Duration;
 use bellwether_model::bound::Scope;
 use bellwether_model::check::{Mutants, Request};
 
+/// The seed of the slow tests that draw their bounds. `cargo xtask deep` sets a fresh one in each run.
+fn seed() -> u64 {
+    std::env::var("BELLWETHER_SEED").map_or(0, |seed| seed.parse().expect("BELLWETHER_SEED is a number"))
+}
+
 /// A request to check one model in the quick scope, without limits.
 fn quick_check(model: &str, mutants: Mutants) -> Request {
     Request {

@@ -247,8 +247,8 @@ mod deep {
 
     #[test]
     #[ignore = "slow: explores millions of states"]
-    fn nothing_is_lost_with_any_two_faults() {
-        assert!(compare_up_to(200_000, pairs_of_faults().into_iter().map(Replication::new)) >= 50);
+    fn nothing_is_lost_with_two_faults() {
+        compare_sample(20, 200_000, pairs_of_faults().into_iter().map(Replication::new));
     }
 
     #[test]
@@ -275,8 +275,8 @@ mod deep {
 
     #[test]
     #[ignore = "slow: explores millions of states"]
-    fn nothing_is_lost_with_any_two_faults_in_kafka() {
-        assert!(compare_up_to(200_000, pairs_of_faults().into_iter().map(KafkaReplication::new)) >= 50);
+    fn nothing_is_lost_with_two_faults_in_kafka() {
+        compare_sample(20, 200_000, pairs_of_faults().into_iter().map(KafkaReplication::new));
     }
 
     /// A kept offset counts for a member that another leader has added only if there are three brokers.

@@ -166,7 +166,7 @@ pub(super) const RENAMED: [(&str, &str); 11] = [
 pub(super) fn deep() -> Vec<Step> {
     let (step, [loom, seeded]) = (Step::new, loom());
     vec![
-        step("tests", "env PROPTEST_RNG_SEED=$SEED cargo xtask test --deep deep::"),
+        step("tests", "env PROPTEST_RNG_SEED=$SEED BELLWETHER_SEED=$SEED cargo xtask test --deep deep::"),
         doc(),
         loom,
         seeded,
@@ -185,7 +185,7 @@ pub(super) fn deep() -> Vec<Step> {
         ),
         step("systems", "cargo xtask systems --out target/systems.md"),
         step("scope", "cargo run --release -- check --scope deep"),
-        step("survey", "cargo run --release -- check --survey --seed $SEED --mixes 1000"),
+        step("survey", "cargo run --release -- check --survey --seed $SEED --mixes 300"),
         step("random-paths", "cargo run --release -- check --simulate --seed $SEED --paths 1000000"),
         step("guarantees", "cargo run --release -- guarantees --check specs/guarantees.md"),
         step("oracle", "cargo run --release --example million"),

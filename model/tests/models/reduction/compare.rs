@@ -3,6 +3,7 @@
 use std::collections::{BTreeSet, HashMap, VecDeque};
 use std::fmt::Debug;
 use std::hash::{BuildHasher, Hash};
+use std::ops::Range;
 
 use bellwether_model::engine::{Explore, Options, Outcome, Pace, Reduction, explore};
 use foldhash::quality::FixedState;
@@ -134,11 +135,27 @@ pub fn compare<M: Compared>(model: &M) {
     assert_same_verdicts_and_paths(model, Options { convergence: true, ..Options::default() });
 }
 
-/// Compares the searches for each model whose full search has at most `max_states` states. Returns the number of such
-/// models.
+/// Whether the model has a reduction, and its full search has at most `max_states` states.
+fn is_comparable<M: Compared>(model: &M, max_states: u64) -> bool {
+    model.reduction().is_some() && explore(model, &Options { max_states, ..Options::default() }, None).complete()
+}
+
+/// Compares the searches for each model of at most `max_states` states. Returns the number of such models.
 pub fn compare_up_to<M: Compared>(max_states: u64, models: impl IntoIterator<Item = M>) -> usize {
-    let is_small = |model: &M| explore(model, &Options { max_states, ..Options::default() }, None).complete();
-    models.into_iter().filter(|model| model.reduction().is_some() && is_small(model)).inspect(compare).count()
+    models.into_iter().filter(|model| is_comparable(model, max_states)).inspect(compare).count()
+}
+
+/// Compares the searches for `count` models of at most `max_states` states. The seed of the run picks them.
+pub fn compare_sample<M: Compared>(count: usize, max_states: u64, models: impl IntoIterator<Item = M>) {
+    let mut shuffled = Vec::from_iter(models);
+    shuffled.sort_by_cached_key(|model| FixedState::with_seed(crate::seed()).hash_one(model.name()));
+    let sample = shuffled.into_iter().filter(|model| is_comparable(model, max_states)).take(count);
+    assert_eq!(sample.inspect(compare).count(), count, "too few models are small enough");
+}
+
+/// Seeds for [`draw`] that depend on the seed of the run.
+pub fn fresh_seeds() -> Range<u64> {
+    crate::seed()..crate::seed() + 1_000
 }
 
 /// Six keys of a bound that a seed picks, each with a count from 1 to 3. `set` must reject a count for a switch, which

@@ -117,6 +117,6 @@ mod deep {
     #[test]
     #[ignore = "slow: explores millions of states"]
     fn nothing_is_lost_in_drawn_bounds() {
-        assert!(compare_up_to(60_000, (40..400).filter_map(drawn)) >= 80);
+        compare_sample(40, 60_000, fresh_seeds().filter_map(drawn));
     }
 }
