@@ -35,7 +35,7 @@ impl<const M: usize, const P: usize> Reduction<StateOf<M, P>, Action> for Groups
 
     fn move_into(
         &self,
-        _: Pace,
+        pace: Pace,
         state: &StateOf<M, P>,
         action: Action,
         next: &mut StateOf<M, P>,
@@ -44,7 +44,8 @@ impl<const M: usize, const P: usize> Reduction<StateOf<M, P>, Action> for Groups
         let is_needless = match action {
             Action::Load => false,
             Action::Failover { .. } => self.config.consumer && state.appended == 0,
-            _ => !state.loaded,
+            // A shortest path can end before the coordinator has loaded, so the second search keeps these steps.
+            _ => !state.loaded && pace == Pace::Leaps,
         };
         if is_needless || !self.step_into(state, action, next) {
             return false;
@@ -93,7 +94,7 @@ impl<const M: usize, const P: usize> Reduction<StateOf<M, P>, Action> for Groups
     }
 
     fn has_leaps(&self) -> bool {
-        false
+        self.bound.failovers > 0
     }
 }
 

@@ -133,6 +133,13 @@ mod deep {
 
     #[test]
     #[ignore = "slow: explores millions of states"]
+    fn a_path_that_ends_while_the_coordinator_loads_is_no_longer_than_in_the_model() {
+        let commits_first = Bound { partitions: 1, records: 2, commit_first: true, orderly: true, ..BASE };
+        compare(&ExtendedGroups::new(Bound { crashes: 3, failovers: 1, ..commits_first }));
+    }
+
+    #[test]
+    #[ignore = "slow: explores millions of states"]
     fn nothing_is_lost_in_drawn_bounds() {
         compare_sample(40, 60_000, fresh_seeds().filter_map(drawn));
     }
