@@ -162,8 +162,10 @@ pub(super) struct Position {
     pub(super) location: usize,
     /// Whether it comes from a config server.
     pub(super) is_served: bool,
-    /// Whether that server is asked for it before the profiles are known.
-    pub(super) is_requested_early: bool,
+    /// Whether that server is first asked for it with the profile `default`.
+    pub(super) is_requested_as_default: bool,
+    /// How many of the conditions are those of the part that calls the server.
+    pub(super) client_conditions: usize,
     /// The profile in the file's name.
     pub(super) profile: Option<String>,
     /// In each list of profile expressions, one must hold.

@@ -27,8 +27,8 @@ pub(super) fn sorted<'a>(
     is_active: &dyn Fn(&Part) -> bool,
     is_default: &dyn Fn(&Part) -> bool,
 ) -> Vec<&'a Part> {
-    // The first pass asks a config server for the profile `default`, and that response stays whatever the profiles are.
-    let is_served_early = &|part: &Part| part.position.is_requested_early && is_default(part);
+    // A config server is first asked for the profile `default`, and that response stays whatever the profiles are.
+    let is_served_early = &|part: &Part| part.position.is_requested_as_default && is_default(part);
     let mut active: Vec<usize> =
         (0..parts.len()).filter(|nth| is_active(&parts[*nth]) || is_served_early(&parts[*nth])).collect();
     active.sort_by_key(|nth| {

@@ -151,8 +151,10 @@ impl<'a> Profiles<'a> {
         let ranks: HashMap<&str, usize> = active.iter().map(String::as_str).zip(0..).collect();
         let is_active = |part: &Part| self.is_active(part, &|name| ranks.contains_key(name));
         let is_default = |part: &Part| {
-            self.is_active(part, &|name| name == "default")
-                && self.is_active(part, &|name| name == "default" || ranks.contains_key(name))
+            let (of_client, own) = part.position.conditions.split_at(part.position.client_conditions);
+            self.hold(of_client, &|name| ranks.contains_key(name))
+                && self.hold(own, &|name| name == "default")
+                && self.hold(own, &|name| name == "default" || ranks.contains_key(name))
         };
         let parts = order::sorted(&self.family.parts, &ranks, &is_active, &is_default);
         let asked: HashSet<&str> = parts.iter().flat_map(|part| names(part)).collect();
@@ -170,13 +172,17 @@ impl<'a> Profiles<'a> {
     }
 
     fn is_active(&self, part: &Part, is_on: &dyn Fn(&str) -> bool) -> bool {
+        self.hold(&part.position.conditions, is_on)
+    }
+
+    fn hold(&self, conditions: &[Rc<[String]>], is_on: &dyn Fn(&str) -> bool) -> bool {
         let holds = |expression: &String| {
             self.ledger.spend(expression.len());
             let mut rest = tokens(expression).peekable();
             evaluate(&mut rest, is_on, 0) == Some(true) && rest.next().is_none()
         };
         self.ledger.spend(1);
-        part.position.conditions.iter().all(|any| any.iter().any(holds))
+        conditions.iter().all(|any| any.iter().any(holds))
     }
 
     /// A choice of profiles with which a part is active, and all profiles that are active then.

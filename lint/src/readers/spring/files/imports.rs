@@ -152,9 +152,15 @@ impl Files<'_> {
                 None => continue,
             };
             let (location, conditions) = (location.unwrap_or(0), part.position.conditions.clone());
-            let is_requested_early = importer != Importer::BootstrapServer && conditions.is_empty();
-            let position =
-                Position { importer, location, is_served: true, is_requested_early, profile: None, conditions };
+            let position = Position {
+                importer,
+                location,
+                is_served: true,
+                is_requested_as_default: importer != Importer::BootstrapServer,
+                client_conditions: conditions.len(),
+                profile: None,
+                conditions,
+            };
             clients.extend(place.map(|place| (place.clone(), position)));
         }
         if clients.is_empty() {
@@ -176,9 +182,11 @@ impl Files<'_> {
             if family.kind == Kind::Variables {
                 continue;
             }
-            // The working directory is read first, so its imports do not see a name that is on the class path.
-            let knows_name = is_named_outside || !is_outside(family, &position);
-            let named = Position { is_requested_early: position.is_requested_early && knows_name, ..position.clone() };
+            // The working directory is read first, so its imports do not see a name that is on the class path,
+            // unless they wait for the profiles.
+            let knows_name = is_named_outside || !is_outside(family, &position) || position.client_conditions > 0;
+            let is_requested_as_default = position.is_requested_as_default && knows_name;
+            let named = Position { is_requested_as_default, ..position.clone() };
             for (name, position) in [(APPLICATION, position), (name, named)] {
                 for variant in self.variants(home, name, "", found) {
                     self.add(variant, position.clone(), family, &mut vec![family.start.id()], found);

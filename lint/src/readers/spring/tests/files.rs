@@ -300,6 +300,17 @@ fn a_config_server_keeps_its_place_among_imports_with_its_default_profile() {
 }
 
 #[test]
+fn an_import_in_the_file_of_a_profile_also_gets_the_servers_default_profile() {
+    let files = [
+        (FILE, &*format!("{ALL}{IMPORTS}")),
+        ("application-prod.properties", "spring.config.import=configserver:"),
+        ("repo/orders.properties", "K.producer.acks=0"),
+        ("repo/orders-default.properties", ONE),
+    ];
+    assert_eq!(places(&files), ["repo/orders-default.properties:1"]);
+}
+
+#[test]
 fn a_served_document_does_not_hide_a_line_from_the_profile_that_it_excludes() {
     let served = format!("{ONE}#---\nspring.config.activate.on-profile=!prod\n{ALL}");
     let files = [(FILE, &*format!("{IMPORTS}configserver:")), ("repo/orders.properties", &served)];
