@@ -164,6 +164,8 @@ pub(super) struct Position {
     pub(super) is_served: bool,
     /// Whether that server is first asked for it with the profile `default`.
     pub(super) is_requested_as_default: bool,
+    /// Whether that request waits for the second pass, because the first does not know the application's name.
+    pub(super) waits_for_name: bool,
     /// How many of the conditions are those of the part that calls the server.
     pub(super) client_conditions: usize,
     /// The profile in the file's name.

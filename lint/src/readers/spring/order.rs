@@ -28,9 +28,10 @@ pub(super) fn sorted<'a>(
     is_default: &dyn Fn(&Part) -> bool,
 ) -> Vec<&'a Part> {
     // A config server is first asked for the profile `default`, and that response stays whatever the profiles are.
-    let is_served_early = &|part: &Part| part.position.is_requested_as_default && is_default(part);
+    let is_served_as_default = |part: &Part| part.position.is_requested_as_default && is_default(part);
+    let is_served_early = &|part: &Part| !part.position.waits_for_name && is_served_as_default(part);
     let mut active: Vec<usize> =
-        (0..parts.len()).filter(|nth| is_active(&parts[*nth]) || is_served_early(&parts[*nth])).collect();
+        (0..parts.len()).filter(|nth| is_active(&parts[*nth]) || is_served_as_default(&parts[*nth])).collect();
     active.sort_by_key(|nth| {
         let position = &parts[*nth].position;
         (position.location, position.profile.is_some(), ranked_profile(&parts[*nth]).and_then(|own| ranks.get(own)))

@@ -157,6 +157,7 @@ impl Files<'_> {
                 location,
                 is_served: true,
                 is_requested_as_default: importer != Importer::BootstrapServer,
+                waits_for_name: false,
                 client_conditions: conditions.len(),
                 profile: None,
                 conditions,
@@ -182,11 +183,9 @@ impl Files<'_> {
             if family.kind == Kind::Variables {
                 continue;
             }
-            // The working directory is read first, so its imports do not see a name that is on the class path,
-            // unless they wait for the profiles.
-            let knows_name = is_named_outside || !is_outside(family, &position) || position.client_conditions > 0;
-            let is_requested_as_default = position.is_requested_as_default && knows_name;
-            let named = Position { is_requested_as_default, ..position.clone() };
+            // The working directory is read first, so its imports do not see a name that is on the class path.
+            let waits_for_name = !is_named_outside && is_outside(family, &position);
+            let named = Position { waits_for_name, ..position.clone() };
             for (name, position) in [(APPLICATION, position), (name, named)] {
                 for variant in self.variants(home, name, "", found) {
                     self.add(variant, position.clone(), family, &mut vec![family.start.id()], found);

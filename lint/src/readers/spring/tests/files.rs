@@ -311,6 +311,17 @@ fn an_import_in_the_file_of_a_profile_also_gets_the_servers_default_profile() {
 }
 
 #[test]
+fn an_import_that_lacks_the_applications_name_at_first_also_gets_the_servers_default_profile() {
+    let files = [
+        ("a/src/main/resources/application.properties", &*format!("{ALL}{IMPORTS}")),
+        ("a/application.properties", "spring.config.import=configserver:"),
+        ("config-repo/orders.properties", "K.producer.acks=0"),
+        ("config-repo/orders-default.properties", ONE),
+    ];
+    assert_eq!(places(&files), ["config-repo/orders-default.properties:1"]);
+}
+
+#[test]
 fn a_served_document_does_not_hide_a_line_from_the_profile_that_it_excludes() {
     let served = format!("{ONE}#---\nspring.config.activate.on-profile=!prod\n{ALL}");
     let files = [(FILE, &*format!("{IMPORTS}configserver:")), ("repo/orders.properties", &served)];
