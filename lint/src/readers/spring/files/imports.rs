@@ -109,7 +109,7 @@ impl Files<'_> {
             homes.push(importer.home.clone());
         } else if scheme.starts_with("classpath") {
             // The class path also has the resources of other modules.
-            homes.extend(split.and_then(|(stem, ..)| self.only_home_of(stem, &importer.home)));
+            homes.extend(split.and_then(|(stem, ..)| self.only_home_of(stem, parent, &importer.home)));
         }
         for home in homes {
             let variants = match split {
@@ -128,10 +128,12 @@ impl Files<'_> {
         (required != location).then(Vec::new)
     }
 
-    /// The folder of the files with this name, if only one folder besides `own` has any.
-    fn only_home_of(&self, stem: &str, own: &str) -> Option<String> {
+    /// The folder of the files with this name, if only one folder besides `own` has any and ends with `parent`.
+    fn only_home_of(&self, stem: &str, parent: &str, own: &str) -> Option<String> {
+        let parent = normalised(Path::new(parent));
         let files = self.by_stem.get(stem)?.iter().map(|nth| &self.listed[*nth]).inspect(|_| self.ledger.spend(1));
-        let mut homes = files.filter(|file| file.owner.is_none() && file.home != own).map(|file| &file.home);
+        let homes = files.filter(|file| file.owner.is_none() && file.home != own).map(|file| &file.home);
+        let mut homes = homes.filter(|home| Path::new(home).ends_with(&parent));
         let first = homes.next()?;
         homes.all(|home| home == first).then(|| first.clone())
     }
@@ -214,7 +216,7 @@ impl Files<'_> {
                 return Some(home.clone());
             }
         }
-        self.only_home_of(name, &client.home)
+        self.only_home_of(name, "", &client.home)
     }
 }
 

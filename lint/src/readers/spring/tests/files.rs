@@ -267,6 +267,17 @@ fn a_file_that_is_imported_twice_keeps_its_first_rank() {
 }
 
 #[test]
+fn an_import_from_a_folder_of_the_class_path_gets_no_file_of_another_folder() {
+    let (shared, of_profile) = ("spring.config.import=optional:classpath:k/", "spring.config.import=file:./shared/");
+    assert_order(&[
+        ("R/application", &format!("{IMPORTS}classpath:k/")),
+        ("R/application-prod", of_profile),
+        ("a/shared/application", shared),
+        ("R/k/application-prod", ""),
+    ]);
+}
+
+#[test]
 fn the_working_directory_overrides_the_class_path() {
     let names = ["R/application-prod", "a/application", "a/config/application", "a/config/k/application"];
     assert_order(&[&[("R/application", IMPORTS)][..], &names.map(|name| (name, ""))].concat());
