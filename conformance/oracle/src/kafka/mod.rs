@@ -155,11 +155,13 @@ impl PartitionOracle {
             if changes.len() > 1 {
                 return Err(Reason::new("a registration must not make two different changes to a partition"));
             }
-            // Each copy of an election starts a leader epoch too.
-            let leader = self.state.controller().leader.map(|leader| self.names.node(leader));
-            let elects = changes.iter().any(|change| change.state.leader != leader);
+            // Each copy that elects a leader or removes a replica starts a leader epoch too.
+            let before = decided(&self.names, &self.state);
+            let starts_leader_epoch = changes.iter().any(|Change { state, .. }| {
+                state.leader != before.leader || state.replicas.len() < before.replicas.len()
+            });
             for _ in 1..copies {
-                self.next_epoch(nodes).leader_epoch += u32::from(elects);
+                self.next_epoch(nodes).leader_epoch += u32::from(starts_leader_epoch);
             }
         }
         self.take(nodes, node, &once)

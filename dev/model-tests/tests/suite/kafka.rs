@@ -274,8 +274,9 @@ fn a_later_change_completes_a_reassignment_only_once_the_new_replica_is_in_the_i
     let election = r#"9 "e":"elect","unclean":false,"metadata_offset":14,"change":CHANGE"#;
     let registration = r#"1 "e":"launch","previous_broker_epoch":-1
         1 "e":"recover","logs":[]
-        9 "e":"register","broker":1,"broker_epoch":14,"clean":false,"metadata_offset":15,"changes":[CHANGE]"#;
-    for decision in [election, registration] {
+        9 "e":"register","broker":1,"broker_epoch":14,"clean":false,"metadata_offset":16,"changes":[CHANGE]"#;
+    let repeated = registration.replace("CHANGE", "CHANGE,CHANGE");
+    for (decision, copies) in [(election, 1), (registration, 1), (&repeated, 2)] {
         let completing = |before: &str, leader_epoch: i32, partition_epoch: i32| {
             let epochs = format!(r#""leader_epoch":{leader_epoch},"partition_epoch":{partition_epoch}"#);
             let change = format!(r#"{{SECOND,"leader":2,"isr":[2],"replicas":[2],{epochs}}}"#);
@@ -287,8 +288,9 @@ fn a_later_change_completes_a_reassignment_only_once_the_new_replica_is_in_the_i
                 &decision.replace("CHANGE", &change),
             ])
         };
-        assert_eq!(completing(elected, 3, 4), None);
-        assert!(completing(elected, 2, 4).is_some() && completing(elected, 3, 5).is_some());
+        assert_eq!(completing(elected, 2 + copies, 3 + copies), None);
+        assert!(completing(elected, 1 + copies, 3 + copies).is_some());
+        assert!(completing(elected, 2 + copies, 4 + copies).is_some());
         assert_eq!(completing("", 2, 3).unwrap(), "The reassignment cannot complete with this ISR.");
     }
 }
