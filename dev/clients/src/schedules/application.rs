@@ -122,7 +122,7 @@ impl<'a> Application<'a> {
             if schedule.producer == Producer::Transactional {
                 named.push(("transactional-id", role.to_string()));
             }
-            // A batch with the new topic id could overtake one with the old id. Any broker then refuses the older batch,
+            // A batch with the new topic id could overtake one with the old id. The broker then refuses the older batch,
             // and Java's producer retries it until it expires (KAFKA-15591).
             if schedule.client == Library::Java && schedule.deletes_the_topic() {
                 named.push(("in-flight", "1".into()));
