@@ -139,11 +139,16 @@ impl DifferentialTest<'_> {
         Ok(())
     }
 
-    /// Whether a log start offset has moved so recently that it may not be checkpointed yet.
+    /// Whether a log start offset may not be checkpointed yet. Either it has just moved, or a replica that has just
+    /// joined the ISR may have refilled its log, with a first batch that begins below the start.
     fn awaits_checkpoint(&self) -> bool {
         let (lines, since) = (self.cluster.trace.lines(), time::wall().saturating_sub(TIMERS_RUN).as_micros());
         let mut recent = lines.iter().rev().take_while(|line| u128::from(line.l) >= since);
-        recent.any(|line| matches!(line.event, Event::LogStart { .. }))
+        recent.any(|line| match line.event {
+            Event::LogStart { .. } => true,
+            Event::AlterPartition { .. } => self.reference.start > 0,
+            _ => false,
+        })
     }
 
     pub(super) async fn move_leader(&mut self) -> Checked {
