@@ -275,11 +275,6 @@ fn a_failure_that_depends_on_timing_shrinks_to_the_same_scenario_with_any_number
 }
 
 #[test]
-fn a_log_that_begins_in_a_gap_keeps_its_epochs_over_the_power_cut_of_this_differential_test() {
-    assert_eq!(bellwether_sim::differential_test(209, Rules::all()).complaint(), None);
-}
-
-#[test]
 fn a_log_start_inside_the_first_batch_of_a_refilled_log_is_checkpointed_in_this_differential_test() {
     assert_eq!(bellwether_sim::differential_test(381_589_125, Rules::all()).complaint(), None);
 }

@@ -231,3 +231,27 @@ fn a_segment_that_ends_at_the_recovery_point_is_on_disk_after_a_failed_append() 
         assert!(!world.is_unsynced(HOST, &Path::new(DIR).join("00000000000000000000.log")));
     });
 }
+
+/// No batch is left of the epoch 3, so only the checkpoint knows it.
+#[test]
+fn a_log_that_begins_in_a_gap_keeps_its_oldest_epoch() {
+    const EPOCHS: [(i32, i64); 2] = [(3, 2), (5, 4)];
+    let write = || {
+        let one = batch::split(&batch::build(&[(None, None, 1)], -1, -1, -1), true).expect("a batch").remove(0);
+        let (mut log, _) = Log::open(Path::new(DIR), small())?;
+        log.append(&one, 4, 5)?;
+        log.set_epochs(&[(3, 0), (5, 4)])?;
+        log.flush()?;
+        log.advance_start(2)?;
+        log.set_epochs(&EPOCHS)
+    };
+    let reopen = || Log::open_at(Path::new(DIR), small(), Checkpoints { recovery_point: 5, log_start: 2 });
+    for seed in 0..SEEDS {
+        World::run(seed, Latency { at_once: 1000, most_ms: 0 }, |world| async move {
+            world.start(HOST, async move { write() }).await.expect("no panic").expect("writes");
+            world.cut_power(HOST);
+            let epochs = world.start(HOST, async move { reopen().map(|(_, recovery)| recovery.epochs) }).await;
+            assert_eq!(epochs.expect("no panic").expect("opens"), EPOCHS);
+        });
+    }
+}
