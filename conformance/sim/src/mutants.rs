@@ -53,4 +53,5 @@ pub const UNNOTICED: &[(Rule, &str)] = &[
     ),
     (Rule::EosCommitFenced, "our transactions commit offsets for groups without members"),
     (Rule::ShareReadStable, "the replica already ends every read with read_committed at the last stable offset"),
+    (Rule::ShareAddedFromStart, "no simulation adds partitions to a topic; a scenario of the coordinator shows it"),
 ];
