@@ -39,7 +39,8 @@ pub(crate) fn read_epochs(dir: &Path) -> io::Result<Vec<(i32, i64)>> {
 }
 
 fn parse_epochs(text: &str) -> Option<Vec<(i32, i64)>> {
-    let mut lines = text.lines();
+    // A power failure can cut the file inside its last number. All entries are then there, but the last is wrong.
+    let mut lines = Some(text).filter(|text| text.ends_with('\n'))?.lines();
     if lines.next()? != "0" {
         return None;
     }
@@ -113,6 +114,15 @@ mod tests {
         write_epochs(dir.path(), &[(0, 0), (3, 17)], false).expect("written");
         assert_eq!(fs::read_to_string(dir.path().join(EPOCHS)).expect("text"), "0\n2\n0 0\n3 17\n");
         assert_eq!(read_epochs(dir.path()).expect("read"), [(0, 0), (3, 17)]);
+    }
+
+    #[test]
+    fn a_checkpoint_that_is_cut_anywhere_is_ignored() {
+        let whole = "0\n2\n56 74\n59 76\n";
+        assert_eq!(parse_epochs(whole), Some(vec![(56, 74), (59, 76)]));
+        for length in 0..whole.len() {
+            assert_eq!(parse_epochs(&whole[..length]), None, "{length} bytes");
+        }
     }
 
     #[test]
