@@ -301,8 +301,16 @@ fn epochs(
     let mut cache = checkpointed;
     cache.truncate_end(end);
     if scan.epochs_differ || last_epoch(files, end)?.is_some_and(|epoch| cache.latest() != Some(epoch)) {
-        // If the checkpoint is wrong in one place, trust none of it.
-        cache = EpochCache::default();
+        // If the checkpoint is wrong in one place, trust none of it. But only the checkpoint knows the epochs of a gap
+        // at the start, so those stay if it is right about the first batch.
+        match files.headers(files.start_offset()).next().transpose()? {
+            Some(first)
+                if first.base_offset > start && cache.epoch_at(first.base_offset) == Some(first.leader_epoch) =>
+            {
+                cache.truncate_end(first.base_offset + 1);
+            }
+            _ => cache.clear(),
+        }
         // A batch below the start may be all that compaction has left of the oldest epoch.
         for header in files.headers(files.start_offset()) {
             let header = header?;

@@ -232,6 +232,20 @@ fn a_segment_that_ends_at_the_recovery_point_is_on_disk_after_a_failed_append() 
     });
 }
 
+/// The checkpoint lacks the last epoch, as after a power cut. It is still the only source for the epochs of the gap.
+#[test]
+fn an_outdated_checkpoint_still_gives_the_epochs_of_a_gap_at_the_start() {
+    let one = batch::split(&batch::build(&[(None, None, 1)], -1, -1, -1), true).expect("a batch").remove(0);
+    let dir = tempfile::tempdir().expect("a folder");
+    let (mut log, _) = Log::open(dir.path(), small()).expect("opens");
+    log.append(&one, 4, 5).and_then(|()| log.append(&one, 5, 6)).expect("appends");
+    log.set_epochs(&[(3, 2), (5, 4)]).expect("writes");
+    drop(log);
+    let (_, recovery) =
+        Log::open_at(dir.path(), small(), Checkpoints { recovery_point: 0, log_start: 2 }).expect("opens");
+    assert_eq!(recovery.epochs, [(3, 2), (5, 4), (6, 5)]);
+}
+
 /// No batch is left of the epoch 3, so only the checkpoint knows it.
 #[test]
 fn a_log_that_begins_in_a_gap_keeps_its_oldest_epoch() {
