@@ -40,7 +40,10 @@ pub(crate) fn read_epochs(dir: &Path) -> io::Result<Vec<(i32, i64)>> {
 
 fn parse_epochs(text: &str) -> Option<Vec<(i32, i64)>> {
     // A power failure can cut the file inside its last number. All entries are then there, but the last is wrong.
-    let mut lines = Some(text).filter(|text| text.ends_with('\n'))?.lines();
+    if !text.ends_with('\n') {
+        return None;
+    }
+    let mut lines = text.lines();
     if lines.next()? != "0" {
         return None;
     }

@@ -39,9 +39,9 @@ pub struct Recovery {
     pub truncated_bytes: u64,
     /// What was wrong with the first batch that was cut off.
     pub reason: Option<TailError>,
-    /// The epoch cache. It comes from the checkpoint, or from the batches if they contradict the checkpoint. As in
-    /// Kafka's `LogLoader`, entries that start at or above the log end are dropped, so an epoch that wrote nothing does
-    /// not survive a restart.
+    /// The epoch cache. It comes from the checkpoint, or from the batches if they contradict the checkpoint. The
+    /// epochs of a gap at the log start may come from the checkpoint even then. As in Kafka's `LogLoader`, entries that
+    /// start at or above the log end are dropped, so an epoch that wrote nothing does not survive a restart.
     pub epochs: Vec<(i32, i64)>,
     /// The state of the idempotent producers.
     pub producers: ProducerStates,
