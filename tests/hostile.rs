@@ -373,7 +373,9 @@ async fn withstands(broker: Broker, security: ClientSecurity) {
     );
     let log = broker.log();
     assert!(!log.contains("panicked"), "{log}");
-    assert!(peak.max(most) < MAX_RSS, "{peak} KiB");
+    // The limit is for the release build. In a debug build, the program's own pages take over 50 MiB.
+    let program = if cfg!(debug_assertions) { broker.memory("RssFile:") } else { 0 };
+    assert!(peak.max(most) - program < MAX_RSS, "{peak} KiB, of which {program} are not counted");
     assert!(good.rounds > seconds(), "{good:?}");
     assert!(count(&attack.connections) > 100 && count(&attack.requests) > 100 && count(&attack.ended) > 10);
     // The broker still works: all records are there, and topics can be created.
