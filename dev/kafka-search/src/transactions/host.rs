@@ -252,6 +252,9 @@ impl Host {
             if error.is_none() && summary(txn) == summary(&output.cache[*id]) {
                 self.stored[*id] = summary(txn).map(|(producer, _)| producer);
                 self.replicas.trace(&mut run.lines, Event::TxnStored(TxnName { tp: STATE, id: IDS[*id].into() }));
+            } else if error.is_none() && run.has_thrown {
+                // The record is committed, but the coordinator goes on without it. The exception is judged separately.
+                self.leave_model(run, "traces that end at a write that an exception leaves without effect");
             }
         }
         batch.len() as i64
