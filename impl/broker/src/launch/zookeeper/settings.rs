@@ -159,6 +159,8 @@ fn directory(configured: Option<String>) -> anyhow::Result<Option<PathBuf>> {
     let root = process::variable("BELLWETHER_DATA_ROOT");
     let mounts = fs::read_to_string("/proc/mounts").unwrap_or_default();
     let volume = VOLUMES.into_iter().find(|path| mounts.contains(&format!(" {path} ")));
+    // A new volume at /bitnami belongs to root, but it gets the image's writable folder for ZooKeeper.
+    let volume = volume.map(|path| if path == "/bitnami" { "/bitnami/zookeeper" } else { path });
     let of_image = volume.into_iter().chain([VOLUMES[0], "/var/lib/kafka"]);
     let of_image = of_image.filter_map(|path| Some(format!("{}{path}", root.as_ref()?)));
     let mount_points = mounts.lines().filter_map(|line| line.split(' ').nth(1)).filter(|point| *point != "/");
