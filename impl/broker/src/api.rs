@@ -148,9 +148,6 @@ impl Service for Api {
             node = api.runtime.node(), api = ?context.api_key, version, client = ?&*context.client_id, "request"
         );
         if let RequestKind::ApiVersions(request) = &body {
-            if context.is_from_client() && api.metadata.registration.disconnects_clients() {
-                return Response::Close;
-            }
             let applied = *api.metadata.image_offset.borrow();
             let image = api.metadata.image.read();
             if let Some(refusal) = misrouted(version, request, image.cluster_id(), api.runtime.node()) {
@@ -163,8 +160,8 @@ impl Service for Api {
             tracing::debug!(api = ?context.api_key, version, "too new for bellwether.kafka.version");
             return Response::Close;
         }
-        if context.is_from_client() && !api.metadata.registration.admits_client().await {
-            return Response::Close;
+        if context.is_from_client() {
+            api.metadata.registration.serving_clients().await;
         }
         if !api.metadata.registration.is_serving() {
             api.metadata.registration.serving().await;

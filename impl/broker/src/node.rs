@@ -137,10 +137,14 @@ impl Node {
                 let protected = several && name == inter_broker;
                 BoundListener { security: security.listener(&name), name, socket, protected }
             };
-            let bound_listeners = listeners.broker.into_iter().map(bound).collect();
+            let mut bound_listeners = Vec::from_iter(listeners.broker.into_iter().map(bound));
             let limits = Arc::new(Limits::of(&config).await);
             tasks.push(task::spawn(follow_limits(limits.clone(), api.runtime.configured())));
-            tasks.push(task::spawn(serve(bound_listeners, api.clone(), limits, sink, test.tap)));
+            let api = api.clone();
+            tasks.push(task::spawn(async move {
+                api.metadata.registration.before_accepting(&mut bound_listeners).await;
+                serve(bound_listeners, api, limits, sink, test.tap).await;
+            }));
         }
         let topics = broker.as_ref().and_then(|api| create_initial_topics(&api.metadata));
         Ok(Node { id, address, listener, voter, broker, controller, tasks: Mutex::new(tasks), store, topics })
@@ -175,6 +179,7 @@ impl Node {
         let _ = metadata.registration.running.subscribe().wait_for(|running| *running).await;
         let unfenced = |image: &MetadataImage| image.brokers().values().filter(|b| !b.fenced).count();
         metadata.until(|image| image.unfenced(self.id) && unfenced(image) >= brokers).await;
+        metadata.registration.serving_clients().await;
         if let Some(mut topics) = self.topics.clone() {
             let _ = topics.changed().await;
         }

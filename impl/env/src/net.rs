@@ -23,6 +23,11 @@ pub struct TcpListener(Listening);
 enum Listening {
     Real(tokio::net::TcpListener),
     Sim(sim::Listener),
+    /// It refuses connections. The socket keeps the port from other programs, if the system can do that.
+    Paused {
+        address: SocketAddr,
+        _bound: Option<tokio::net::TcpSocket>,
+    },
 }
 
 /// A connection.
@@ -131,7 +136,32 @@ impl TcpListener {
         match &self.0 {
             Listening::Real(socket) => socket.local_addr(),
             Listening::Sim(socket) => Ok(socket.address()),
+            Listening::Paused { address, .. } => Ok(*address),
         }
+    }
+
+    /// Refuses connections until [`TcpListener::resume`], and resets those that have not been accepted.
+    #[doc(hidden)]
+    pub fn pause(&mut self) -> io::Result<()> {
+        let address = self.local_addr()?;
+        // The port can be bound only once this socket is closed.
+        self.0 = Listening::Paused { address, _bound: None };
+        if !World::is_here() {
+            self.0 = Listening::Paused { address, _bound: crate::ports::hold(address) };
+        }
+        Ok(())
+    }
+
+    /// Listens again after [`TcpListener::pause`]. Does nothing if it still listens.
+    #[doc(hidden)]
+    pub async fn resume(&mut self) -> io::Result<()> {
+        let Listening::Paused { address, .. } = self.0 else { return Ok(()) };
+        self.0 = match World::here() {
+            Some(world) => Listening::Sim(world.listen(address.port())?),
+            None if address.ip() == Ipv6Addr::UNSPECIFIED => Listening::Real(everywhere(address.port()).await?),
+            None => Listening::Real(tokio::net::TcpListener::bind(address).await?),
+        };
+        Ok(())
     }
 
     /// Accepts the next connection. If there is no file descriptor for it, closes the connection and returns an error.
@@ -145,6 +175,7 @@ impl TcpListener {
             Listening::Sim(socket) => {
                 socket.poll_accept(context).map(|(read, write, peer)| Ok((TcpStream(Stream::Sim(read, write)), peer)))
             }
+            Listening::Paused { .. } => Poll::Pending,
         }
     }
 }

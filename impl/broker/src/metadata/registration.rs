@@ -13,8 +13,9 @@ use bellwether_wire::{RequestKind, ResponseError, ResponseKind, StrBytes, Uuid};
 use tokio::sync::{mpsc, watch};
 
 use super::Metadata;
+use crate::net::BoundListener;
 
-/// How much longer clients are disconnected once the session of an earlier process has expired. Its partitions have
+/// How much longer clients are refused once the session of an earlier process has expired. Its partitions have
 /// only just got other leaders, and clients ask for them every 100 ms by default (`retry.backoff.ms`).
 const FIND_NEW_LEADERS: Duration = Duration::from_millis(300);
 
@@ -37,15 +38,16 @@ pub(crate) struct Registration {
     signals: mpsc::UnboundedSender<LifecycleInput>,
 }
 
-/// What happens to the requests of clients. Kafka opens its port only once the broker has been unfenced (KAFKA-14658).
+/// What happens to clients. Kafka opens its port only once the broker has been unfenced (KAFKA-14658).
 /// Before that, a client would get metadata that lacks this broker.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Clients {
     /// The broker is starting, which usually takes milliseconds.
     Wait,
     /// The session of an earlier process has yet to expire, and its partitions will get other leaders. Some clients
-    /// look for those only after a connection has failed.
-    Disconnected,
+    /// look for those only after a connection has failed. The ports are closed, because franz-go takes a connection that
+    /// is accepted and then closed for a wrong configuration.
+    Refused,
     /// The image has shown this process as unfenced.
     Served,
 }
@@ -86,17 +88,35 @@ impl Registration {
         let _ = self.serving.subscribe().wait_for(|serving| *serving).await;
     }
 
-    pub(crate) fn disconnects_clients(&self) -> bool {
-        *self.clients.borrow() == Clients::Disconnected
+    /// Waits until the broker may accept connections, which is at its first registration. Until then, connections wait
+    /// in the backlog of these listeners, or are [refused](Clients::Refused).
+    pub(crate) async fn before_accepting(&self, listeners: &mut [BoundListener]) {
+        let mut clients = self.clients.subscribe();
+        tokio::select! {
+            biased;
+            _ = clients.wait_for(|now| *now == Clients::Refused) => {}
+            () = self.serving() => return,
+        }
+        for BoundListener { name, socket, .. } in listeners.iter_mut() {
+            if let Err(error) = socket.pause() {
+                tracing::warn!(listener = &**name, %error, "cannot close the port");
+            }
+        }
+        self.serving().await;
+        for BoundListener { name, socket, .. } in listeners {
+            while let Err(error) = socket.resume().await {
+                tracing::error!(listener = &**name, %error, "cannot open the port again");
+                time::sleep(Duration::from_secs(1)).await;
+            }
+        }
+        self.clients.send_replace(Clients::Wait);
     }
 
-    /// Waits until a client's request can be served. False if its connection must be closed instead.
-    pub(crate) async fn admits_client(&self) -> bool {
-        if *self.clients.borrow() == Clients::Served {
-            return true;
+    /// Waits until a client's request can be served.
+    pub(crate) async fn serving_clients(&self) {
+        if *self.clients.borrow() != Clients::Served {
+            let _ = self.clients.subscribe().wait_for(|now| *now == Clients::Served).await;
         }
-        let mut clients = self.clients.subscribe();
-        clients.wait_for(|now| *now != Clients::Wait).await.is_ok_and(|now| *now == Clients::Served)
     }
 
     pub(crate) fn signal(&self, signal: LifecycleInput) {
@@ -110,6 +130,7 @@ pub(super) async fn admit_clients(metadata: Arc<Metadata>) {
     // Until the registration, the image may show an earlier process as unfenced.
     metadata.registration.serving().await;
     metadata.until(|image| image.unfenced(metadata.runtime.node())).await;
+    let _ = metadata.registration.clients.subscribe().wait_for(|now| *now != Clients::Refused).await;
     metadata.registration.clients.send_replace(Clients::Served);
 }
 
@@ -182,7 +203,7 @@ async fn register(metadata: Arc<Metadata>, incarnation: Uuid) {
     body.previous_broker_epoch = metadata.registration.previous_epoch;
     let signal = match timely(&metadata, 3, body).await {
         Some(ResponseKind::BrokerRegistration(response)) if response.error_code == 0 => {
-            if metadata.registration.disconnects_clients() {
+            if *metadata.registration.clients.borrow() == Clients::Refused {
                 time::sleep(FIND_NEW_LEADERS).await;
             }
             LifecycleInput::Registered { broker_epoch: response.broker_epoch }
@@ -190,12 +211,9 @@ async fn register(metadata: Arc<Metadata>, incarnation: Uuid) {
         Some(ResponseKind::BrokerRegistration(response)) => {
             let error = ResponseError::try_from_code(response.error_code);
             tracing::warn!(node = metadata.runtime.node(), ?error, "the controller rejected the registration");
-            if error == Some(ResponseError::DuplicateBrokerRegistration) {
-                metadata.registration.clients.send_modify(|clients| {
-                    if *clients == Clients::Wait {
-                        *clients = Clients::Disconnected;
-                    }
-                });
+            let is_first = metadata.registration.epoch() == -1;
+            if is_first && error == Some(ResponseError::DuplicateBrokerRegistration) {
+                metadata.registration.clients.send_replace(Clients::Refused);
             }
             LifecycleInput::RegisterFailed
         }

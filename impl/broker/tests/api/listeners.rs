@@ -2,7 +2,8 @@
 //! requests for the controller.
 
 use std::collections::BTreeSet;
-use std::io::{Read, Write};
+use std::io::{ErrorKind, Read, Write};
+use std::net::TcpStream;
 use std::sync::Arc;
 use std::time::Duration;
 
@@ -77,19 +78,27 @@ async fn a_client_that_connects_while_the_broker_starts_finds_it_in_the_metadata
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn a_broker_disconnects_clients_while_the_session_of_its_killed_process_lasts() {
+async fn a_brokers_port_is_closed_while_the_session_of_an_earlier_process_lasts() {
     let config = Config { session_timeout_ms: 600_000, ..config() };
     let sink = Arc::new(TraceSink::off());
     let one = Node::start(config.clone(), sink.clone()).await.unwrap();
     let second = Config { node_id: 2, controller: false, voters: one.voter().cloned().into_iter().collect(), ..config };
-    let killed = Node::start(second.clone(), sink.clone()).await.unwrap();
-    killed.ready(2).await;
-    drop(killed);
+    let earlier = Node::start(second.clone(), sink.clone()).await.unwrap();
+    earlier.ready(2).await;
 
     let restarted = Node::start(second, sink).await.unwrap();
-    let connect = || connect_raw(restarted.address(), Duration::from_secs(20));
-    assert!(connect().call(12, MetadataRequest::default()).unwrap().is_none());
-    assert!(connect().call(0, ApiVersionsRequest::default()).unwrap().is_none());
+    let address = restarted.address().to_string();
+    // A connection that comes before the controller's refusal waits, and is then reset.
+    if let Ok(mut early) = TcpStream::connect(&address) {
+        early.set_read_timeout(Some(Duration::from_secs(20))).unwrap();
+        assert_eq!(early.read(&mut [0]).unwrap_err().kind(), ErrorKind::ConnectionReset);
+    }
+    assert_eq!(TcpStream::connect(&address).unwrap_err().kind(), ErrorKind::ConnectionRefused);
+
+    earlier.shutdown().await;
+    restarted.ready(2).await;
+    let mut connection = connect_raw(restarted.address(), Duration::from_secs(20));
+    assert!(connection.call(12, MetadataRequest::default()).unwrap().is_some());
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
