@@ -300,7 +300,10 @@ fn epochs(
 ) -> Result<Vec<(i32, i64)>, LogError> {
     let mut cache = checkpointed;
     cache.truncate_end(end);
-    if scan.epochs_differ || last_epoch(files, end)?.is_some_and(|epoch| cache.latest() != Some(epoch)) {
+    if scan.epochs_differ
+        || last_epoch(files, end)?.is_some_and(|epoch| cache.latest() != Some(epoch))
+        || lacks_first_batch(files, &cache, start)
+    {
         // If the checkpoint is wrong in one place, trust none of it. But only the checkpoint knows the epochs of a gap
         // at the start, so those stay if it is right about the first batch.
         match files.headers(files.start_offset()).next().transpose()? {
@@ -324,6 +327,14 @@ fn epochs(
     }
     cache.truncate_start(start);
     Ok(cache.entries().to_vec())
+}
+
+/// Whether the epochs begin after the log's first batch. They do if a crash has undone a deletion that they already
+/// reflect.
+fn lacks_first_batch(files: &Files, epochs: &EpochCache, start: i64) -> bool {
+    // Damage below the recovery point fails the reads of that batch, but does not keep the log from opening.
+    let first = files.headers(start).next().and_then(Result::ok).filter(|header| header.leader_epoch >= 0);
+    first.is_some_and(|header| epochs.epoch_at(header.base_offset.max(start)).is_none())
 }
 
 /// The epoch of the last batch, if it has one.

@@ -398,6 +398,19 @@ fn epochs_come_from_the_batches_if_the_checkpoint_differs() {
 }
 
 #[test]
+fn epochs_come_from_the_batches_if_the_checkpoint_begins_after_the_log() {
+    let dir = dir();
+    let (mut log, _) = open(&dir);
+    for (base, epoch) in [(0, 0), (1, 2), (2, 2), (3, 5)] {
+        log.append(&batch(1, 0, 0), base, epoch).expect("appends");
+    }
+    log.set_epochs(&[(2, 2), (5, 3)]).expect("written");
+    // After a clean stop, recovery does not read every batch.
+    log.close().expect("closes");
+    assert_eq!(open(&dir).1.epochs, [(0, 0), (2, 1), (5, 3)]);
+}
+
+#[test]
 fn a_full_disk_leaves_the_log_unchanged() {
     let dir = dir();
     let (mut log, _) = open(&dir);
