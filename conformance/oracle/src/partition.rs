@@ -455,7 +455,14 @@ impl PartitionOracle {
             Action::Crash { broker, keep, .. } => (broker, keep),
             Action::Duplicate { broker, end, .. } | Action::Read { broker, end } => (broker, end),
             Action::HighWatermark { broker, to } => (broker, to),
-            Action::Respond { leader, end, .. } => (leader, end),
+            Action::Respond { follower, leader, nth, end } => {
+                // A response without records ends at the fetch offset, even if a former leader has other batches there by now.
+                let flight = self.state.broker(follower).and_then(|b| b.flight(leader, nth));
+                if flight.is_some_and(|flight| flight.fetch_offset == end) {
+                    return Ok(());
+                }
+                (leader, end)
+            }
             _ => return Ok(()),
         };
         let whole = self.starts.is_one(offset)

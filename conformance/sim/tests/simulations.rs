@@ -278,3 +278,9 @@ fn a_failure_that_depends_on_timing_shrinks_to_the_same_scenario_with_any_number
 fn a_log_start_inside_the_first_batch_of_a_refilled_log_is_checkpointed_in_this_differential_test() {
     assert_eq!(bellwether_sim::differential_test(381_589_125, Rules::all()).complaint(), None);
 }
+
+#[test]
+fn a_former_leader_may_refuse_a_waiting_fetch_whose_offset_is_inside_a_batch_by_now() {
+    let (outcome, _) = run_scenario(&Scenario::of_shares(217_725_232, 10_000), Rules::all());
+    assert_eq!(outcome.complaint(), None);
+}
