@@ -126,7 +126,10 @@ impl Judge<'_> {
                 continue;
             }
             member_id = None;
-            if self.was_disrupted(second.at, LONG_OUTAGE) || self.may_call_a_stopped_coordinator(second.at) {
+            if self.was_disrupted(second.at, LONG_OUTAGE)
+                || self.may_call_a_stopped_coordinator(second.at)
+                || self.may_miss_a_revocation(second.at)
+            {
                 continue;
             }
             let role = process.role;
@@ -165,7 +168,10 @@ impl Judge<'_> {
         let outage = if self.schedule.client == Library::FranzGo { Duration::from_secs(1) } else { LONG_OUTAGE };
         let mut while_running = process.events.iter().filter(|(at, _)| process.ended.is_none_or(|ended| *at < ended));
         let is_excused = |at: Instant| {
-            self.was_disrupted(at, outage) || self.may_miss_its_new_epoch(at) || self.may_see_the_topic_missing(at)
+            self.was_disrupted(at, outage)
+                || self.may_miss_its_new_epoch(at)
+                || self.may_miss_a_revocation(at)
+                || self.may_see_the_topic_missing(at)
         };
         while_running.find_map(|(at, event)| match event {
             Event::Lost(partitions) if !partitions.is_empty() && !is_excused(*at) => Some(Failure {
@@ -192,12 +198,23 @@ impl Judge<'_> {
         self.schedule.client == Library::Kafkajs && self.history.broker_exits.iter().any(is_recent)
     }
 
-    /// With KIP-848, librdkafka waits for a heartbeat's response only for one heartbeat interval. While a dead broker is
-    /// in the ISR, a new member epoch takes longer to commit, and the retry with the old epoch is fenced.
+    /// A member that has missed its new epoch is fenced when it sends the old one again.
     fn may_miss_its_new_epoch(&self, at: Instant) -> bool {
-        let is_recent = |exit: &Instant| (*exit..*exit + LONG_OUTAGE).contains(&at);
+        self.may_miss_a_response(at, Duration::ZERO)
+    }
+
+    /// The coordinator sends a new assignment only once, and librdkafka does not ask again after a timeout. So the member
+    /// revokes nothing, and is removed when its rebalance timeout ends. librdkafka's is never shorter than its session.
+    fn may_miss_a_revocation(&self, at: Instant) -> bool {
+        self.may_miss_a_response(at, rebalance(self.schedule.members).max(self.session()))
+    }
+
+    /// Whether a heartbeat may have timed out `delay` before `at`. With KIP-848, librdkafka waits for the response only
+    /// for one heartbeat interval. While a dead broker is in the ISR, the coordinator's records take longer to commit.
+    fn may_miss_a_response(&self, at: Instant, delay: Duration) -> bool {
+        let is_the_cause = |exit: &Instant| (*exit + delay..*exit + delay + LONG_OUTAGE).contains(&at);
         (self.schedule.client, self.schedule.protocol) == (Library::ConfluentKafka, Protocol::Consumer)
-            && self.history.broker_exits.iter().any(is_recent)
+            && self.history.broker_exits.iter().any(is_the_cause)
     }
 
     /// A cooperative member of librdkafka reports its partitions as lost if the metadata lacks their topic.

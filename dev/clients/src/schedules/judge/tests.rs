@@ -112,6 +112,21 @@ fn only_a_member_of_kafkajs_may_be_removed_soon_after_a_broker_has_exited() {
 }
 
 #[test]
+fn librdkafka_with_kip_848_may_be_removed_one_rebalance_timeout_after_a_broker_has_exited() {
+    let librdkafka = Schedule { client: Library::ConfluentKafka, protocol: Protocol::Consumer, ..with_steps(&[]) };
+    let removed = |at| {
+        let member = Process { events: vec![(second(at), Event::Lost(vec![0]))], ..running(MEMBER) };
+        History { broker_exits: vec![second(5)], ..removed_at(member, at) }
+    };
+    assert_eq!(kinds_in(&librdkafka, &removed(26)), []);
+    for at in [20, 36] {
+        assert_eq!(kinds_in(&librdkafka, &removed(at)), [Kind::Expelled]);
+    }
+    assert_eq!(kinds_in(&Schedule { members: Membership::Static, ..librdkafka.clone() }, &removed(36)), []);
+    assert_eq!(kinds_in(&Schedule { client: Library::Java, ..librdkafka }, &removed(26)), [Kind::Expelled]);
+}
+
+#[test]
 fn a_static_member_must_stay_for_its_session() {
     let schedule = Schedule { members: Membership::Static, ..with_steps(&[]) };
     let stopped = || Process { ended: Some(second(5)), ..running(MEMBER) };
