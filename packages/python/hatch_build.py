@@ -29,7 +29,6 @@ def build(workspace: Path) -> str:
     target = workspace / "target" / "wheel"
     # Without --package, Cargo would add the features that other members of the workspace ask for.
     only_the_binary = ["--package", "bellwether", "--bin", "bellwether"]
-    command = ["cargo", "build", "--release", "--locked", *only_the_binary, "--target-dir", str(target)]
-    stripped = {"CARGO_PROFILE_RELEASE_DEBUG": "false", "CARGO_PROFILE_RELEASE_STRIP": "true"}
-    subprocess.run(command, cwd=workspace, env={**os.environ, **stripped}, check=True)
+    command = ["cargo", "rustc", "--release", "--locked", *only_the_binary, "--target-dir", str(target)]
+    subprocess.run([*command, "--", "-Cstrip=symbols"], cwd=workspace, check=True)
     return str(target / "release" / ("bellwether.exe" if os.name == "nt" else "bellwether"))

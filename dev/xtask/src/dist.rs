@@ -149,6 +149,20 @@ mod tests {
     use super::*;
 
     #[test]
+    fn the_profile_strips_the_binary() {
+        let manifest = fs::read_to_string(crate::root().join("Cargo.toml")).unwrap();
+        let profiles = &manifest[manifest.find("\n[profile.").unwrap()..manifest.find("\n[package]").unwrap()];
+        // An empty program with the same name and profiles builds at once.
+        let folder = tempfile::tempdir().unwrap();
+        let package = "[workspace]\n[package]\nname = 'bellwether'\n[[bin]]\nname = 'bellwether'\npath = 'main.rs'";
+        fs::write(folder.path().join("Cargo.toml"), format!("{package}{profiles}")).unwrap();
+        fs::write(folder.path().join("main.rs"), "fn main() {}").unwrap();
+        let mut cargo = crate::command("cargo build --verbose --profile dist --target-dir target");
+        let printed = String::from_utf8(cargo.current_dir(&folder).output().unwrap().stderr).unwrap();
+        assert!(printed.contains("strip=symbols"), "{printed}");
+    }
+
+    #[test]
     fn windows_gets_a_static_runtime_and_macos_a_minimum_version() {
         let set = |target, own: Option<&str>| {
             variables(target, |_| own.map(String::from)).map(|(name, value)| format!("{name}={value}"))
