@@ -139,10 +139,10 @@ impl Files {
         }
         if let Some(last) = self.segments.last_mut() {
             last.finish().map_err(LogError::io(&last.path))?;
-            // The next start trusts a segment that ends at the recovery point. A failed append may have changed it since
-            // its flush, and a power failure could bring back the bytes that were cut off.
+            // The next start trusts a segment that ends at the recovery point. Since its flush, recovery may have
+            // rebuilt its indexes, or a failed append may have left bytes that a power failure could bring back.
             if base_offset <= self.recovery_point {
-                last.file().sync_data().map_err(LogError::io(&last.path))?;
+                last.flush().map_err(LogError::io(&last.path))?;
             }
         }
         let snapshot = snapshot::write(&self.dir, base_offset, &self.producers, false);

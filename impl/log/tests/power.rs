@@ -232,6 +232,28 @@ fn a_segment_that_ends_at_the_recovery_point_is_on_disk_after_a_failed_append() 
     });
 }
 
+#[test]
+fn the_rebuilt_index_of_a_segment_that_ends_at_the_recovery_point_is_on_disk() {
+    let one = || batch::split(&batch::build(&[(None, None, 1)], -1, -1, -1), true).expect("a batch").remove(0);
+    World::run(0, Latency { at_once: 1000, most_ms: 0 }, |world| async move {
+        let write = async move {
+            let (mut log, _) = Log::open(Path::new(DIR), small())?;
+            (0..10).try_for_each(|offset| log.append(&one(), offset, 0).map(drop))?;
+            log.flush()?;
+            drop(log);
+            // After a kill, recovery writes the indexes of the active segment again.
+            let reopen = || Log::open_at(Path::new(DIR), small(), Checkpoints { recovery_point: 10, log_start: 0 });
+            let (mut log, _) = reopen()?;
+            log.roll()?;
+            log.append(&one(), 10, 0)?;
+            drop(log);
+            reopen()?.0.close()
+        };
+        world.start(HOST, write).await.expect("no panic").expect("writes");
+        assert!(!world.is_unsynced(HOST, &Path::new(DIR).join("00000000000000000000.index")));
+    });
+}
+
 /// The checkpoint lacks the last epoch, as after a power cut. It is still the only source for the epochs of the gap.
 #[test]
 fn an_outdated_checkpoint_still_gives_the_epochs_of_a_gap_at_the_start() {
