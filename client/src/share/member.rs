@@ -140,6 +140,12 @@ impl ShareMember {
         }
     }
 
+    /// The member's own client, whose metadata decides where it fetches.
+    #[doc(hidden)]
+    pub fn client(&self) -> &Client {
+        &self.client
+    }
+
     /// Sends a heartbeat if one is due, which joins the group if need be.
     pub async fn heartbeat(&mut self) -> Result<(), ClientError> {
         if time::now() < self.heartbeat_due { Ok(()) } else { self.heartbeat_in(self.epoch).await }

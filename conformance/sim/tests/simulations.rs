@@ -280,6 +280,12 @@ fn a_log_start_inside_the_first_batch_of_a_refilled_log_is_checkpointed_in_this_
 }
 
 #[test]
+fn a_leader_that_is_elected_again_may_confirm_a_record_that_it_delivered_while_it_was_deposed() {
+    let (outcome, _) = run_scenario(&Scenario::of_shares(223_776_047, 3438), Rules::all());
+    assert_eq!(outcome.complaint(), None);
+}
+
+#[test]
 fn a_former_leader_may_refuse_a_waiting_fetch_whose_offset_is_inside_a_batch_by_now() {
     let (outcome, _) = run_scenario(&Scenario::of_shares(217_725_232, 10_000), Rules::all());
     assert_eq!(outcome.complaint(), None);

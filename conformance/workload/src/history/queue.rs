@@ -1,8 +1,8 @@
 //! Checks what the members of a share group saw: only committed records are delivered, each at most as often as the limit
 //! allows, none is skipped, and none is finished twice.
 //!
-//! A deposed leader may still deliver a record that was accepted elsewhere. It cannot store an acknowledgement, so the
-//! guarantee is about confirmed acknowledgements, not about deliveries.
+//! A deposed leader may still deliver a record that was accepted elsewhere. It cannot store an acknowledgement in that
+//! leader epoch, so the guarantee is about confirmed acknowledgements, not about deliveries.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
@@ -107,10 +107,16 @@ impl QueueHistory {
         self.records.entry(position).or_default().tried = true;
     }
 
+    /// Whether a confirmation for the fetch that began at `asked` would finish the record for a second time.
+    pub(crate) fn would_repeat(&self, position: Position, asked: Tick) -> bool {
+        !self.reset && self.records.get(&position).and_then(|state| state.finished).is_some_and(|first| first < asked)
+    }
+
     /// An accept or a reject was confirmed. The member acquired the record in the fetch that began at `asked`.
     pub(crate) fn finished(&mut self, position: Position, asked: Tick) {
+        let repeats = self.would_repeat(position, asked);
         let state = self.records.entry(position).or_default();
-        state.twice |= state.finished.is_some_and(|first| first < asked);
+        state.twice |= repeats;
         state.finished.get_or_insert(Tick(self.now));
     }
 

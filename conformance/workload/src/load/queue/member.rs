@@ -5,7 +5,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use bellwether_client::share::{AcknowledgeType, Acknowledgement, ShareMember, ShareResponse};
-use bellwether_client::{Client, ClientError, ResponseError};
+use bellwether_client::{Client, ClientError, Metadata, ResponseError};
 use bellwether_env::sim::Rng;
 use bellwether_env::time;
 use bellwether_trace::NodeId;
@@ -22,6 +22,8 @@ struct Held {
     offset: i64,
     /// When the fetch that acquired the record began. None for an offset without a record.
     asked: Option<Tick>,
+    /// The partition's leader epoch, as the member knew it before that fetch.
+    leader_epoch: Option<i32>,
 }
 
 struct Process<'a> {
@@ -75,9 +77,9 @@ impl Process<'_> {
                 self.visit(node).await?;
             }
             if self.once_in(25) {
-                let asked = self.shared.history().asks();
+                let (asked, known) = (self.shared.history().asks(), self.member.client().metadata());
                 let response = self.member.repeat().await;
-                self.take(asked, response)?;
+                self.take(asked, &known, response)?;
             }
             let work = if self.once_in(30) { LOCK } else { Duration::ZERO };
             time::sleep(work + Duration::from_millis(5 + self.rng.below(60))).await;
@@ -94,7 +96,7 @@ impl Process<'_> {
         for node in self.member.sessions() {
             let decided = self.decide(node, false);
             let response = self.member.acknowledge(node, &ranges(&decided), true).await;
-            self.confirm(&decided, &response);
+            self.confirm(node, &decided, &response).await;
             ignore_expected(response.and_then(refusal))?;
         }
         if leaves_first { Ok(()) } else { ignore_expected(self.member.leave().await) }
@@ -106,13 +108,13 @@ impl Process<'_> {
         let decided = self.decide(node, apart);
         if apart && !decided.is_empty() {
             let response = self.member.acknowledge(node, &ranges(&decided), false).await;
-            self.confirm(&decided, &response);
+            self.confirm(node, &decided, &response).await;
             return ignore_expected(response.and_then(refusal));
         }
-        let asked = self.shared.history().asks();
+        let (asked, known) = (self.shared.history().asks(), self.member.client().metadata());
         let response = self.member.fetch(node, &ranges(&decided)).await;
-        self.confirm(&decided, &response);
-        let acquired = self.take(asked, response)?;
+        self.confirm(node, &decided, &response).await;
+        let acquired = self.take(asked, &known, response)?;
         self.held.entry(node).or_default().extend(acquired);
         Ok(())
     }
@@ -151,13 +153,23 @@ impl Process<'_> {
     }
 
     /// Updates the history with the acknowledgements that this response confirms.
-    fn confirm(&self, decided: &[(Held, AcknowledgeType)], response: &Result<ShareResponse, ClientError>) {
+    async fn confirm(
+        &self,
+        node: NodeId,
+        decided: &[(Held, AcknowledgeType)],
+        response: &Result<ShareResponse, ClientError>,
+    ) {
         let is_confirmed = |partition| response.as_ref().is_ok_and(|response| response.confirmed.contains(&partition));
-        for (Held { partition, offset, asked }, kind) in decided {
+        for (Held { partition, offset, asked, leader_epoch }, kind) in decided {
             if let (Some(asked), AcknowledgeType::Accept | AcknowledgeType::Reject, true) =
                 (asked, kind, is_confirmed(*partition))
             {
-                self.shared.history().finished((*partition, *offset), *asked);
+                // A deposed leader that has delivered a finished record may be elected again. As in Kafka, it then
+                // confirms any acknowledgement below the start offset. So a repeat counts only within one leader epoch.
+                let repeats = self.shared.history().would_repeat((*partition, *offset), *asked);
+                if !repeats || self.leader_epoch_at(node, *partition).await == *leader_epoch {
+                    self.shared.history().finished((*partition, *offset), *asked);
+                }
             }
         }
         for (partition, offsets, kind) in ranges(decided).into_iter().filter(|(partition, ..)| is_confirmed(*partition))
@@ -167,8 +179,20 @@ impl Process<'_> {
         }
     }
 
-    /// Adds the records that a fetch acquired to the history, and returns them.
-    fn take(&self, asked: Tick, response: Result<ShareResponse, ClientError>) -> Result<Vec<Held>, ClientError> {
+    /// Asks one broker for a partition's leader epoch.
+    async fn leader_epoch_at(&self, node: NodeId, partition: i32) -> Option<i32> {
+        let own = self.member.client();
+        let only_there = Client::unconnected(vec![own.metadata().brokers.get(&node)?.clone()], own.config().clone());
+        leader_epoch(&*only_there.refresh(&[TOPIC]).await.ok()?, partition)
+    }
+
+    /// Adds the records that a fetch acquired to the history, and returns them. `known` is from before the fetch.
+    fn take(
+        &self,
+        asked: Tick,
+        known: &Metadata,
+        response: Result<ShareResponse, ClientError>,
+    ) -> Result<Vec<Held>, ClientError> {
         let mut history = self.shared.history();
         if matches!(response, Ok(_) | Err(ClientError::Broker { .. })) {
             history.responded();
@@ -177,7 +201,8 @@ impl Process<'_> {
         for acquired in response.iter().flat_map(|response| &response.acquired) {
             let (partition, mut records) = (acquired.partition, Vec::new());
             for (offset, count, record) in acquired.records()? {
-                held.push(Held { partition, offset, asked: record.as_ref().map(|_| asked) });
+                let leader_epoch = leader_epoch(known, partition);
+                held.push(Held { partition, offset, asked: record.as_ref().map(|_| asked), leader_epoch });
                 if let Some(record) = record {
                     history.delivered((partition, offset), count, record.value.clone().unwrap_or_default());
                     records.push(record);
@@ -190,6 +215,10 @@ impl Process<'_> {
         }
         ignore_expected(response.and_then(refusal)).map(|()| held)
     }
+}
+
+fn leader_epoch(metadata: &Metadata, partition: i32) -> Option<i32> {
+    Some(metadata.topics.get(TOPIC)?.partitions.get(&partition)?.leader_epoch)
 }
 
 /// Merges adjacent offsets with the same acknowledge type into ranges.
