@@ -279,6 +279,14 @@ fn a_log_start_inside_the_first_batch_of_a_refilled_log_is_checkpointed_in_this_
     assert_eq!(bellwether_sim::differential_test(381_589_125, Rules::all()).complaint(), None);
 }
 
+#[cfg(any(debug_assertions, feature = "mutants"))]
+#[test]
+fn members_see_a_repeat_if_a_leader_confirms_what_is_not_stored() {
+    let rules = Rules::without(bellwether_trace::Rule::ShareAnswerStored);
+    let findings = |seed| run_scenario(&Scenario::of_shares(seed, 10_000), rules).0.findings;
+    assert!((1..=20).flat_map(findings).any(|finding| finding.contains("finished again")));
+}
+
 #[test]
 fn a_leader_that_is_elected_again_may_confirm_a_record_that_it_delivered_while_it_was_deposed() {
     let (outcome, _) = run_scenario(&Scenario::of_shares(223_776_047, 3438), Rules::all());
