@@ -8,7 +8,7 @@ use std::fmt;
 use std::time::{Duration, Instant};
 
 use super::history::{Deletion, History, Process, Role};
-use super::schedule::{Library, Membership, Producer, Protocol, Schedule};
+use super::schedule::{Library, Membership, Producer, Protocol, Schedule, Step};
 use super::timeouts::{LONG_OUTAGE, METADATA_AGE, rebalance, session};
 use crate::report::{Event, Read};
 
@@ -62,7 +62,7 @@ impl std::error::Error for Failure {}
 pub(super) fn judge(schedule: &Schedule, history: &History) -> Vec<Failure> {
     let judge = Judge { schedule, history };
     let mut failures = Vec::new();
-    for process in &history.processes {
+    for process in history.processes.iter().filter(|process| !judge.saw_the_topic_shrink(process)) {
         failures.extend(judge.exit(process));
         failures.extend(judge.removal(process));
         failures.extend(judge.lost_partitions(process));
@@ -86,13 +86,10 @@ struct Judge<'a> {
 
 impl Judge<'_> {
     fn exit(&self, process: &Process) -> Option<Failure> {
-        let (error, exited) = process.error.as_ref().zip(process.ended)?;
+        let (error, _) = process.error.as_ref().zip(process.ended)?;
         let is_producer = process.role == Role::Producer;
-        let in_its_life = |deletion: &Deletion| {
-            deletion.began <= exited && deletion.ended.is_none_or(|ended| ended >= process.started)
-        };
         // A coordinator that has forgotten a transactional id refuses its producer.
-        let is_forgotten = self.total_deletions().any(in_its_life);
+        let is_forgotten = self.total_deletions().any(|deletion| overlaps(deletion, process));
         if is_producer && self.schedule.producer == Producer::Transactional && is_forgotten {
             return None;
         }
@@ -106,6 +103,15 @@ impl Judge<'_> {
         }
         let kind = if is_producer { Kind::ProducerFails } else { Kind::MemberFails };
         Some(Failure { kind, detail: format!("{} exited: {error}", process.role) })
+    }
+
+    /// A deleted topic may be created automatically, without the partitions that were added to it. A member of KafkaJS
+    /// that has just been assigned one of those fails with a TypeError, and leaves its group before it exits.
+    fn saw_the_topic_shrink(&self, process: &Process) -> bool {
+        self.schedule.client == Library::Kafkajs
+            && process.error.as_ref().is_some_and(|error| error.contains("Cannot read properties of undefined"))
+            && self.schedule.steps.iter().any(|step| matches!(step, Step::AddPartitions(_)))
+            && self.history.deletions.iter().any(|deletion| overlaps(deletion, process))
     }
 
     /// A member of a stable group keeps its member id while it runs. A static member also keeps it while it is away.
@@ -298,4 +304,10 @@ impl Judge<'_> {
     fn session(&self) -> Duration {
         session(self.schedule.members)
     }
+}
+
+/// Whether the process ran during the deletion.
+fn overlaps(deletion: &Deletion, process: &Process) -> bool {
+    process.ended.is_none_or(|exited| deletion.began <= exited)
+        && deletion.ended.is_none_or(|ended| ended >= process.started)
 }

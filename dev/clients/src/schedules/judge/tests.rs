@@ -79,6 +79,19 @@ fn only_a_transactional_producer_may_exit_after_a_restart_in_memory() {
 }
 
 #[test]
+fn a_member_of_kafkajs_may_crash_only_if_a_topic_with_added_partitions_is_deleted() {
+    let kafkajs = |steps| Schedule { client: Library::Kafkajs, ..with_steps(steps) };
+    let crashed = |deleted| {
+        let error = Some("Cannot read properties of undefined (reading '3')".into());
+        History { deletions: vec![deletion_at(deleted)], ..removed_at(Process { error, ..exited(MEMBER, 12) }, 10) }
+    };
+    let (grown, both) = (kafkajs(&["add 2 partitions"]), [Kind::MemberFails, Kind::Expelled]);
+    assert_eq!(kinds_in(&grown, &crashed(9)), []);
+    assert_eq!(kinds_in(&grown, &crashed(20)), both);
+    assert_eq!(kinds_in(&kafkajs(&[]), &crashed(9)), both);
+}
+
+#[test]
 fn a_member_that_is_removed_while_it_runs_is_expelled() {
     assert_eq!(kinds(&removed_at(running(MEMBER), 10)), [Kind::Expelled]);
 }
