@@ -26,6 +26,8 @@ pub(super) struct LogStarts {
     resets: Arc<BTreeSet<Offset>>,
     /// Earlier log starts. A log that loses all its records in a power failure may start and end there again.
     earlier: Arc<BTreeSet<Offset>>,
+    /// The lowest offset above 0 at which a log has had neither records nor epochs, for example after a power failure.
+    emptied: Option<Offset>,
 }
 
 impl LogStarts {
@@ -238,9 +240,10 @@ impl LogStarts {
             return Ok(());
         }
         let first = log.and_then(|log| log.epochs.first()).and_then(|e| Offset::try_from(e.start).ok());
-        // A replica that was reset into a gap of a compacted log has never seen the epoch of that gap, and its log
-        // start may still be in the gap.
-        let latest_from = if self.resets.first().is_some_and(|began| *began <= start) { Offset::MAX } else { before };
+        // A replica that began to copy inside a gap of a compacted log has never seen the epoch of that gap, and its
+        // log start may still be in the gap.
+        let may_lack_an_epoch = self.resets.first().into_iter().chain(&self.emptied).any(|began| *began <= start);
+        let latest_from = if may_lack_an_epoch { Offset::MAX } else { before };
         let from = first.unwrap_or(start).clamp(start, latest_from);
         let latest = state.controller().leader_epoch;
         if let Some(b) = state.brokers.get_mut(usize::from(broker)) {
@@ -277,6 +280,9 @@ impl LogStarts {
     pub fn settle(&mut self, state: &State<EpochRuns>) {
         for (at, b) in self.at.iter_mut().zip(&state.brokers) {
             *at = (*at).min(b.log.end());
+            if *at > 0 && *at == b.log.end() && b.log.epochs().is_empty() {
+                self.emptied = Some(self.emptied.unwrap_or(*at).min(*at));
+            }
         }
     }
 }
@@ -337,6 +343,22 @@ mod tests {
             starts.recovered(&mut state, 1, Some(&log)).unwrap();
             assert_eq!(state.brokers[1].log.epochs(), expected, "{began:?}");
         }
+    }
+
+    #[test]
+    fn a_log_that_had_lost_everything_can_lack_the_epoch_at_its_start() {
+        let mut state = Path::scripted("starts", plan()).state().clone();
+        state.seen.append(1, 0, 8);
+        state.seen.append(2, 8, 2);
+        state.brokers[1].log = state.seen.slice(0, 6).with_epochs([]);
+        let mut starts = LogStarts::new(2);
+        starts.set(1, 6);
+        starts.settle(&state);
+        state.brokers[1].log = state.seen.clone();
+        let (tp, epochs) = (bellwether_trace::TopicPartition::METADATA, vec![EpochStart { epoch: 2, start: 8 }]);
+        let log = RecoveredLog { tp, log_start: 6, log_end: 10, high_watermark: 10, epochs };
+        starts.recovered(&mut state, 1, Some(&log)).unwrap();
+        assert_eq!(state.brokers[1].log.epochs(), [(2, 8)]);
     }
 
     #[test]
