@@ -101,8 +101,22 @@ impl Judge<'_> {
         if self.schedule.client == Library::Kafkajs && error.contains("retriable error in EndTxn") {
             return None;
         }
+        if error.contains("UnreleasedInstanceIdException") && self.may_replace_a_member_that_could_not_leave(process) {
+            return None;
+        }
         let kind = if is_producer { Kind::ProducerFails } else { Kind::MemberFails };
         Some(Failure { kind, detail: format!("{} exited: {error}", process.role) })
+    }
+
+    /// Java's member closes without leaving if it has not found its coordinator again. With KIP-848, its instance id is
+    /// then refused until the session ends, which begins again when the coordinator has loaded the group.
+    fn may_replace_a_member_that_could_not_leave(&self, process: &Process) -> bool {
+        let same_instance = self.history.processes.iter().filter(|other| other.role == process.role);
+        let mut stops = same_instance.filter(|other| other.error.is_none()).filter_map(|other| other.ended);
+        stops.any(|stop| {
+            self.history.broker_exits.iter().any(|exit| (*exit..*exit + LONG_OUTAGE).contains(&stop))
+                && (stop..stop + LONG_OUTAGE + self.session()).contains(&process.started)
+        })
     }
 
     /// A deleted topic may be created automatically, without the partitions that were added to it. A member of KafkaJS

@@ -92,6 +92,20 @@ fn a_member_of_kafkajs_may_crash_only_if_a_topic_with_added_partitions_is_delete
 }
 
 #[test]
+fn an_instance_id_may_be_refused_only_if_its_member_stopped_soon_after_a_broker_had_exited() {
+    let stopped = |at| {
+        let error = Some("UnreleasedInstanceIdException".into());
+        let successor = Process { started: second(at + 1), error, ..exited(MEMBER, at + 2) };
+        let processes = vec![Process { ended: Some(second(at)), ..running(MEMBER) }, successor];
+        History { processes, broker_exits: vec![second(5)], ..History::default() }
+    };
+    assert_eq!(kinds(&stopped(9)), []);
+    for at in [3, 15] {
+        assert_eq!(kinds(&stopped(at)), [Kind::MemberFails]);
+    }
+}
+
+#[test]
 fn a_member_that_is_removed_while_it_runs_is_expelled() {
     assert_eq!(kinds(&removed_at(running(MEMBER), 10)), [Kind::Expelled]);
 }
