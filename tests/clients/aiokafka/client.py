@@ -14,7 +14,7 @@ from aiokafka.protocol.commit import OffsetFetchRequest
 
 import aiokafka
 import contract
-from aiokafka import AIOKafkaConsumer, AIOKafkaProducer, ConsumerRebalanceListener, TopicPartition
+from aiokafka import AIOKafkaConsumer, AIOKafkaProducer, ConsumerRebalanceListener, ConsumerRecord, TopicPartition
 
 # Since version 2, OffsetFetch responses have a top-level error, which aiokafka 0.14.0 ignores: if the coordinator has
 # moved, a member concludes that nothing is committed, and reads from the start. Version 1 has an error per partition.
@@ -152,10 +152,14 @@ async def consume(args):
 class Listener(ConsumerRebalanceListener):
     def __init__(self, group):
         self.group = group
+        # The library rejoins in the background. A commit that it retried meanwhile would succeed in the next
+        # generation, after the member has fetched the older offset. So a rebalance waits for the member's commit.
+        self.processing = asyncio.Lock()
 
     async def on_partitions_revoked(self, revoked):
-        # This or another member reads them again from the committed offset.
-        self.group.due.clear()
+        async with self.processing:
+            # This or another member reads them again from the committed offset.
+            self.group.due.clear()
 
     async def on_partitions_assigned(self, assigned):
         self.group.assigned(partition.partition for partition in assigned)
@@ -174,29 +178,38 @@ async def member(args):
         heartbeat_interval_ms=args.session // 10,
         fetch_max_wait_ms=50,
     )
-    consumer.subscribe([args.topic], listener=Listener(group))
+    listener = Listener(group)
+    consumer.subscribe([args.topic], listener=listener)
     async with consumer:
         while not told.is_set():
-            for partition, messages in (await consumer.getmany(timeout_ms=100, max_records=100)).items():
-                for message in messages:
-                    contract.process(message.partition, message.offset, message.key, message.value, message.headers)
-                # The library sends heartbeats from this thread.
-                await asyncio.sleep(0)
-                if partition in consumer.assignment():
-                    group.due[partition] = messages[-1].offset + 1
-            if group.due:
-                due = dict(group.due)
-                try:
-                    await consumer.commit(due)
-                    for partition, offset in due.items():
-                        group.committed(partition.partition, offset)
-                    group.due.clear()
-                except KafkaError as error:
-                    contract.not_committed(error)
+            fetched = await consumer.getmany(timeout_ms=100, max_records=100)
+            async with listener.processing:
+                await process_and_commit(consumer, group, fetched)
         partitions = [TopicPartition(args.topic, partition) for partition in range(args.partitions)]
         ends = await consumer.end_offsets(partitions)
         for partition in partitions:
             group.lag(partition.partition, await consumer.committed(partition), ends[partition])
+
+
+async def process_and_commit(
+    consumer: AIOKafkaConsumer, group: contract.Group, fetched: dict[TopicPartition, list[ConsumerRecord]]
+) -> None:
+    for partition, messages in fetched.items():
+        for message in messages:
+            contract.process(message.partition, message.offset, message.key, message.value, message.headers)
+        # The library sends heartbeats from this thread.
+        await asyncio.sleep(0)
+        group.due[partition] = messages[-1].offset + 1
+    if not group.due:
+        return
+    try:
+        await consumer.commit(group.due)
+    except KafkaError as error:
+        contract.not_committed(error)
+        return
+    for partition, offset in group.due.items():
+        group.committed(partition.partition, offset)
+    group.due.clear()
 
 
 async def transform(args: Namespace) -> None:
