@@ -75,6 +75,9 @@ enum Outcome {
     Responded(ResponseKind),
     /// Kafka cannot parse the request, and closes the connection.
     Malformed,
+    /// The connection closes a moment early, because the metadata would list no broker. librdkafka would then forget
+    /// all addresses, and sometimes never connect again.
+    LastBrokerStops,
 }
 
 impl<T: Into<ResponseKind>> From<T> for Outcome {
@@ -242,7 +245,7 @@ impl Api {
             body if shares::has(context.api_key) => shares::handle(api, context, body),
             body => match self.respond_now(&context, &body) {
                 Some(Outcome::Responded(body)) => context.respond(body),
-                Some(Outcome::Malformed) => Response::Close,
+                Some(Outcome::Malformed | Outcome::LastBrokerStops) => Response::Close,
                 None => self.forward(context, body),
             },
         }
@@ -260,7 +263,10 @@ impl Api {
                 offsets::offset_for_leader_epoch(known, request).into()
             }
             RequestKind::Metadata(request) if !metadata::readable(version, request) => Outcome::Malformed,
-            RequestKind::Metadata(request) => metadata::metadata(self, context, request).into(),
+            RequestKind::Metadata(request) => match metadata::metadata(self, context, request) {
+                response if response.brokers.is_empty() && known.registration.is_leaving() => Outcome::LastBrokerStops,
+                response => response.into(),
+            },
             RequestKind::DescribeCluster(request) => metadata::describe_cluster(known, context, request).into(),
             RequestKind::DescribeTopicPartitions(request) => {
                 metadata::describe_topic_partitions(known, context, request).into()

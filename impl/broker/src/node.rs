@@ -3,7 +3,7 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use bellwether_core::{LifecycleInput, MetadataImage, clean_stop_proof};
+use bellwether_core::{MetadataImage, clean_stop_proof};
 use bellwether_env::task::{self, JoinHandle};
 use bellwether_env::time;
 use bellwether_security::ClientSecurity;
@@ -252,7 +252,7 @@ impl Node {
             && !self.is_whole_cluster_in_memory(&api.runtime.config)
         {
             let registration = &api.metadata.registration;
-            registration.signal(LifecycleInput::Shutdown);
+            registration.leave();
             let mut stopped: watch::Receiver<bool> = registration.stopped.subscribe();
             let _ = time::timeout(SHUTDOWN_TIMEOUT, stopped.wait_for(|s| *s)).await;
         }

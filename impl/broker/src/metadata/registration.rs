@@ -2,7 +2,7 @@
 //! runs its timers.
 
 use std::sync::Arc;
-use std::sync::atomic::{AtomicI64, Ordering};
+use std::sync::atomic::{AtomicBool, AtomicI64, Ordering};
 use std::time::Duration;
 
 use bellwether_core::{Endpoint, Endpoints, Lifecycle, LifecycleInput, LifecycleOutput, LifecycleState};
@@ -33,6 +33,8 @@ pub(crate) struct Registration {
     clients: watch::Sender<Clients>,
     /// The controller considers this broker running.
     pub(crate) running: watch::Sender<bool>,
+    /// The broker has asked for a controlled shutdown.
+    leaving: AtomicBool,
     /// The controller has completed the controlled shutdown, so the broker may stop.
     pub(crate) stopped: watch::Sender<bool>,
     signals: mpsc::UnboundedSender<LifecycleInput>,
@@ -66,6 +68,7 @@ impl Registration {
             serving: watch::Sender::new(false),
             clients: watch::Sender::new(Clients::Wait),
             running: watch::Sender::new(false),
+            leaving: AtomicBool::new(false),
             stopped: watch::Sender::new(false),
             signals,
         };
@@ -117,6 +120,16 @@ impl Registration {
         if *self.clients.borrow() != Clients::Served {
             let _ = self.clients.subscribe().wait_for(|now| *now == Clients::Served).await;
         }
+    }
+
+    /// Asks for a controlled shutdown.
+    pub(crate) fn leave(&self) {
+        self.leaving.store(true, Ordering::Release);
+        self.signal(LifecycleInput::Shutdown);
+    }
+
+    pub(crate) fn is_leaving(&self) -> bool {
+        self.leaving.load(Ordering::Acquire)
     }
 
     pub(crate) fn signal(&self, signal: LifecycleInput) {

@@ -78,6 +78,25 @@ async fn a_client_that_connects_while_the_broker_starts_finds_it_in_the_metadata
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn the_last_broker_is_in_its_metadata_until_it_closes_the_connection() {
+    // The broker is fenced only a moment before it closes, so one stop may show nothing.
+    for _ in 0..10 {
+        let dir = tempfile::tempdir().unwrap();
+        let on_disk = Config { log_dir: Some(dir.path().to_path_buf()), ..config() };
+        let node = Node::start(on_disk, Arc::new(TraceSink::off())).await.unwrap();
+        let mut connection = connect_raw(node.address(), Duration::from_secs(20));
+        let mut brokers = move || match connection.call(12, MetadataRequest::default()).unwrap()? {
+            ResponseKind::Metadata(metadata) => Some(metadata.brokers.len()),
+            other => panic!("{other:?}"),
+        };
+        assert_eq!(brokers(), Some(1));
+        let client = std::thread::spawn(|| std::iter::from_fn(brokers).find(|count| *count != 1));
+        node.shutdown().await;
+        assert_eq!(tokio::task::block_in_place(|| client.join()).unwrap(), None);
+    }
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_brokers_port_is_closed_while_the_session_of_an_earlier_process_lasts() {
     let config = Config { session_timeout_ms: 600_000, ..config() };
     let sink = Arc::new(TraceSink::off());
