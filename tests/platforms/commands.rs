@@ -79,6 +79,7 @@ pub fn faults_apply_to_a_broker_in_memory_and_behind_a_proxy(platform: &str) {
         fault("kill --topic orders".to_owned());
         assert_eq!(is_open(), 2);
         fault("clear".to_owned());
+        fault("wait ready".to_owned());
         assert_eq!(is_open(), 3, "the node is back at its port");
         fault(format!("produce --topic orders {value}"));
         assert!(fault("records --topic orders".to_owned()).contains(value));
