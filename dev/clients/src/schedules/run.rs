@@ -325,9 +325,23 @@ impl<'b> Run<'_, 'b> {
         };
         // A member may have kept its position in a deleted topic, so the new one must grow beyond that.
         let had_load = std::mem::replace(&mut self.application.borrow_mut().has_load, true);
-        self.wait(Kind::GroupStalls, "it does not read every partition", has_read).await?;
+        let wait_until_read = || self.wait(Kind::GroupStalls, "it does not read every partition", has_read);
+        match wait_until_read().await {
+            Err(_) if self.asks_a_former_leader_for_offsets() => {
+                self.restart_members().await?;
+                wait_until_read().await?;
+            }
+            waited => waited?,
+        }
         self.application.borrow_mut().has_load = had_load;
         Ok(())
+    }
+
+    /// aiokafka does not refresh its metadata when ListOffsets fails. So a member that resets an offset just after the
+    /// leader has moved asks the former leader again and again.
+    fn asks_a_former_leader_for_offsets(&self) -> bool {
+        let errors = self.application.borrow().last_errors(|role| role != Role::Producer);
+        self.schedule.client == Library::Aiokafka && errors.contains("Failed fetch offsets")
     }
 
     /// Whether the group is sure to assign added partitions. In a classic group, the leader must see them appear in its
