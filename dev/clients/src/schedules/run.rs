@@ -327,7 +327,7 @@ impl<'b> Run<'_, 'b> {
         let had_load = std::mem::replace(&mut self.application.borrow_mut().has_load, true);
         let wait_until_read = || self.wait(Kind::GroupStalls, "it does not read every partition", has_read);
         match wait_until_read().await {
-            Err(_) if self.asks_a_former_leader_for_offsets() => {
+            Err(_) if self.waits_for_the_metadata_age() => {
                 self.restart_members().await?;
                 wait_until_read().await?;
             }
@@ -337,11 +337,12 @@ impl<'b> Run<'_, 'b> {
         Ok(())
     }
 
-    /// aiokafka does not refresh its metadata when ListOffsets fails. So a member that resets an offset just after the
-    /// leader has moved asks the former leader again and again.
-    fn asks_a_former_leader_for_offsets(&self) -> bool {
+    /// aiokafka does not refresh its metadata when ListOffsets fails at a former leader, nor when the group has
+    /// rebalanced without partitions because the topic was missing.
+    fn waits_for_the_metadata_age(&self) -> bool {
         let errors = self.application.borrow().last_errors(|role| role != Role::Producer);
-        self.schedule.client == Library::Aiokafka && errors.contains("Failed fetch offsets")
+        (self.schedule.client, self.schedule.metadata_age) == (Library::Aiokafka, MetadataAge::Default)
+            && ["Failed fetch offsets", "not found in cluster metadata"].iter().any(|error| errors.contains(error))
     }
 
     /// Whether the group is sure to assign added partitions. In a classic group, the leader must see them appear in its
