@@ -97,6 +97,11 @@ impl Judge<'_> {
         if is_forgotten && error.contains("Static consumer fenced") {
             return None;
         }
+        // With KIP-848, a heartbeat for a group that is gone is fatal, unless a new member has created the group again.
+        let lacks_its_group = ["GroupIdNotFoundException", "group id does not exist"].iter().any(|e| error.contains(e));
+        if is_forgotten && lacks_its_group {
+            return None;
+        }
         // KafkaJS does not retry EndTxn, for example at a coordinator that has moved.
         if self.schedule.client == Library::Kafkajs && error.contains("retriable error in EndTxn") {
             return None;

@@ -79,6 +79,16 @@ fn only_a_transactional_producer_may_exit_after_a_restart_in_memory() {
 }
 
 #[test]
+fn a_member_may_find_its_group_gone_only_after_a_restart_in_memory() {
+    let after = |deletion| {
+        let member = Process { error: Some("GroupIdNotFoundException".into()), ..exited(MEMBER, 5) };
+        History { processes: vec![member], deletions: vec![deletion], ..History::default() }
+    };
+    assert_eq!(kinds(&after(restart_in_memory_at(2))), []);
+    assert_eq!(kinds(&after(deletion_at(2))), [Kind::MemberFails]);
+}
+
+#[test]
 fn a_member_of_kafkajs_may_crash_only_if_a_topic_with_added_partitions_is_deleted() {
     let kafkajs = |steps| Schedule { client: Library::Kafkajs, ..with_steps(steps) };
     let crashed = |deleted| {
