@@ -183,8 +183,10 @@ impl Judge<'_> {
         let successors = same_instance.map(|other| other.started).filter(|started| *started > process.started);
         // Kafka keeps an absent member while a rebalance waits for JoinGroup, but removes it if it then waits as long
         // for SyncGroup. That can be sooner than the end of the session.
-        let before_its_end = self.history.descriptions.iter().rfind(|description| description.at < ended);
-        let timeouts_left = if before_its_end.is_some_and(|description| description.is_stable) { 2 } else { 1 };
+        // The member may have joined a rebalance after the last description before its end, so the next one counts too.
+        let around_its_end = self.history.descriptions.windows(2).rfind(|pair| pair[0].at < ended);
+        let was_stable = around_its_end.is_some_and(|pair| pair.iter().all(|description| description.is_stable));
+        let timeouts_left = if was_stable { 2 } else { 1 };
         successors.chain([ended + rebalance(self.schedule.members) * timeouts_left - Duration::from_secs(2)]).min()
     }
 

@@ -172,6 +172,13 @@ fn a_static_member_must_stay_for_its_session() {
 }
 
 #[test]
+fn a_static_member_that_ends_as_a_rebalance_begins_may_be_removed_after_one_rebalance_timeout() {
+    let mut history = removed_at(Process { ended: Some(second(5)), ..running(MEMBER) }, 15);
+    history.descriptions[5].is_stable = false;
+    assert_eq!(kinds_in(&Schedule { members: Membership::Static, ..with_steps(&[]) }, &history), []);
+}
+
+#[test]
 fn a_member_that_loses_its_partitions_is_expelled() {
     assert_eq!(kinds(&member_with([Event::Lost(vec![0])])), [Kind::Expelled]);
 }
