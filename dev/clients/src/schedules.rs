@@ -185,7 +185,7 @@ struct Runner<'a> {
 }
 
 impl Runner<'_> {
-    /// Runs a schedule once, and prints a line if it fails.
+    /// Runs a schedule once, and prints a line with its result.
     fn run(&self, name: &str, schedule: &Schedule, software: &Software) -> anyhow::Result<Vec<Failure>> {
         let begun = Instant::now();
         let number = 1 + self.runs.fetch_add(1, Ordering::Relaxed);
@@ -201,7 +201,7 @@ impl Runner<'_> {
         let result = block_on(run::run(schedule, &setup));
         let outcome = match &result {
             Ok(failures) if failures.is_empty() => "ok".to_owned(),
-            Ok(failures) => failures.iter().map(|failure| failure.kind.to_string()).collect::<Vec<_>>().join("; "),
+            Ok(failures) => failures.iter().map(Failure::to_string).collect::<Vec<_>>().join("; "),
             Err(error) => format!("not carried out: {error:#}"),
         };
         let seconds = begun.elapsed().as_secs();
