@@ -133,7 +133,8 @@ def test_a_sweep_reports_its_test_once(pytester: pytest.Pytester, monkeypatch: p
 
 def test_the_plugin_does_not_break_a_pytest_before_7(pytester: pytest.Pytester) -> None:
     pytester.makepyfile("def test_sum():\n    assert 1 + 1 == 2")
-    result = pytester.runpython_c("import pytest; del pytest.StashKey; raise SystemExit(pytest.main([]))")
+    # Without -q, it prints its folder in the system's encoding, and pytester reads that as UTF-8.
+    result = pytester.runpython_c("import pytest; del pytest.StashKey; raise SystemExit(pytest.main(['-q']))")
     result.assert_outcomes(passed=1)
 
 
