@@ -154,6 +154,7 @@ impl Judge<'_> {
             if self.was_disrupted(second.at, LONG_OUTAGE)
                 || self.may_call_a_stopped_coordinator(second.at)
                 || self.may_miss_a_revocation(second.at)
+                || self.may_leave_as_it_closes(process, first.at)
             {
                 continue;
             }
@@ -216,6 +217,12 @@ impl Judge<'_> {
         let was_deleted = self.total_deletions().any(|deletion| is_recent(deletion.began, deletion.ended));
         let mut gaps = self.history.descriptions.windows(2).map(|pair| (pair[0].at, pair[1].at));
         was_deleted || gaps.any(|(from, to)| to - from > outage && is_recent(from, Some(to)))
+    }
+
+    /// A static member of franz-go leaves when it closes, if it has revoked partitions and has not rejoined since.
+    fn may_leave_as_it_closes(&self, process: &Process, at: Instant) -> bool {
+        (self.schedule.client, self.schedule.protocol) == (Library::FranzGo, Protocol::Cooperative)
+            && process.ended.is_some_and(|ended| (ended..ended + Duration::from_secs(2)).contains(&at))
     }
 
     /// KafkaJS retries its heartbeats at a broker that has exited, often for longer than its session.

@@ -179,6 +179,16 @@ fn a_static_member_that_ends_as_a_rebalance_begins_may_be_removed_after_one_reba
 }
 
 #[test]
+fn only_a_cooperative_static_member_of_franz_go_may_leave_as_it_closes() {
+    let franz_go =
+        |protocol| Schedule { client: Library::FranzGo, protocol, members: Membership::Static, ..with_steps(&[]) };
+    let removed = |at| removed_at(Process { ended: Some(second(5)), ..running(MEMBER) }, at);
+    assert_eq!(kinds_in(&franz_go(Protocol::Cooperative), &removed(6)), []);
+    assert_eq!(kinds_in(&franz_go(Protocol::Cooperative), &removed(10)), [Kind::StaticMemberDropped]);
+    assert_eq!(kinds_in(&franz_go(Protocol::Eager), &removed(6)), [Kind::StaticMemberDropped]);
+}
+
+#[test]
 fn a_member_that_loses_its_partitions_is_expelled() {
     assert_eq!(kinds(&member_with([Event::Lost(vec![0])])), [Kind::Expelled]);
 }
