@@ -86,7 +86,7 @@ struct Judge<'a> {
 
 impl Judge<'_> {
     fn exit(&self, process: &Process) -> Option<Failure> {
-        let (error, _) = process.error.as_ref().zip(process.ended)?;
+        let (error, ended) = process.error.as_ref().zip(process.ended)?;
         let is_producer = process.role == Role::Producer;
         // A coordinator that has forgotten a transactional id refuses its producer.
         let is_forgotten = self.total_deletions().any(|deletion| overlaps(deletion, process));
@@ -106,6 +106,14 @@ impl Judge<'_> {
         if self.schedule.client == Library::Kafkajs && error.contains("retriable error in EndTxn") {
             return None;
         }
+        // Nor does it retry FindCoordinator if the request has failed at every broker.
+        if error.contains("Failed to find group coordinator") && self.may_call_a_stopped_coordinator(ended) {
+            return None;
+        }
+        // Closing a consumer of aiokafka raises this error while a failed fetch waits for its retry.
+        if error.contains("asyncio.exceptions.CancelledError") && self.follows_a_broker_exit(ended) {
+            return None;
+        }
         if error.contains("UnreleasedInstanceIdException") && self.may_replace_a_member_that_could_not_leave(process) {
             return None;
         }
@@ -119,9 +127,12 @@ impl Judge<'_> {
         let same_instance = self.history.processes.iter().filter(|other| other.role == process.role);
         let mut stops = same_instance.filter(|other| other.error.is_none()).filter_map(|other| other.ended);
         stops.any(|stop| {
-            self.history.broker_exits.iter().any(|exit| (*exit..*exit + LONG_OUTAGE).contains(&stop))
-                && (stop..stop + LONG_OUTAGE + self.session()).contains(&process.started)
+            self.follows_a_broker_exit(stop) && (stop..stop + LONG_OUTAGE + self.session()).contains(&process.started)
         })
+    }
+
+    fn follows_a_broker_exit(&self, at: Instant) -> bool {
+        self.history.broker_exits.iter().any(|exit| (*exit..*exit + LONG_OUTAGE).contains(&at))
     }
 
     /// A deleted topic may be created automatically, without the partitions that were added to it. A member of KafkaJS

@@ -89,6 +89,22 @@ fn a_member_may_find_its_group_gone_only_after_a_restart_in_memory() {
 }
 
 #[test]
+fn kafkajs_and_aiokafka_may_exit_with_their_known_errors_only_soon_after_a_broker_has_exited() {
+    for (client, error) in [
+        (Library::Kafkajs, "Failed to find group coordinator"),
+        (Library::Aiokafka, "asyncio.exceptions.CancelledError"),
+    ] {
+        let schedule = Schedule { client, ..with_steps(&[]) };
+        let exits_at = |at| {
+            let processes = vec![Process { error: Some(error.into()), ..exited(MEMBER, at) }];
+            History { processes, broker_exits: vec![second(5)], ..History::default() }
+        };
+        assert_eq!(kinds_in(&schedule, &exits_at(6)), [], "{error}");
+        assert_eq!(kinds_in(&schedule, &exits_at(30)), [Kind::MemberFails], "{error}");
+    }
+}
+
+#[test]
 fn a_member_of_kafkajs_may_crash_only_if_a_topic_with_added_partitions_is_deleted() {
     let kafkajs = |steps| Schedule { client: Library::Kafkajs, ..with_steps(steps) };
     let crashed = |deleted| {
