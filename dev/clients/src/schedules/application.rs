@@ -147,7 +147,7 @@ impl<'a> Application<'a> {
         self.collect()?;
         self.restarts.retain(|(waiting, _)| *waiting != role);
         let Some(index) = self.index_of(role) else { return Ok(()) };
-        self.history.processes[self.running[index].position].ended = Some(Instant::now());
+        self.history.processes[self.running[index].position].ended.get_or_insert_with(Instant::now);
         match end {
             End::Stop => self.running[index].program.release(),
             End::Kill => {

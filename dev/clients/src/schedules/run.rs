@@ -269,7 +269,17 @@ impl<'b> Run<'_, 'b> {
     async fn end_client(&self, role: Role, end: End) -> anyhow::Result<()> {
         self.application.borrow_mut().end(role, end)?;
         let kind = if role == Role::Producer { Kind::ProducerStalls } else { Kind::GroupStalls };
-        self.wait(kind, &format!("{role} does not close"), |application| !application.runs(role)).await
+        match self.wait(kind, &format!("{role} does not close"), |application| !application.runs(role)).await {
+            Err(_) if self.may_spin_as_it_closes(role) => self.application.borrow_mut().end(role, End::Kill),
+            waited => waited,
+        }
+    }
+
+    /// A member of KafkaJS replaces its fetchers when it learns that a broker has left or returned. If it is closed just
+    /// then, the new fetchers loop forever.
+    fn may_spin_as_it_closes(&self, role: Role) -> bool {
+        let brokers_have_changed = self.state.nodes > 1 && !self.application.borrow().history.broker_exits.is_empty();
+        self.schedule.client == Library::Kafkajs && role != Role::Producer && brokers_have_changed
     }
 
     /// Gives the producer a batch, and waits for the results. The records have none if the producer exits.
@@ -340,9 +350,10 @@ impl<'b> Run<'_, 'b> {
     /// aiokafka does not refresh its metadata when ListOffsets fails at a former leader, nor when the group has
     /// rebalanced without partitions because the topic was missing.
     fn waits_for_the_metadata_age(&self) -> bool {
+        const SIGNS: [&str; 3] = ["Failed fetch offsets", "not found in cluster metadata", "No partition metadata"];
         let errors = self.application.borrow().last_errors(|role| role != Role::Producer);
         (self.schedule.client, self.schedule.metadata_age) == (Library::Aiokafka, MetadataAge::Default)
-            && ["Failed fetch offsets", "not found in cluster metadata"].iter().any(|error| errors.contains(error))
+            && SIGNS.iter().any(|sign| errors.contains(sign))
     }
 
     /// Whether the group is sure to assign added partitions. In a classic group, the leader must see them appear in its
