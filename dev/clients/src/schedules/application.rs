@@ -1,7 +1,7 @@
 //! The client processes of a schedule: a producer and the members of a group. What they report goes into the history.
 
 use std::ops::Range;
-use std::path::Path;
+use std::path::{Path, PathBuf};
 use std::sync::Arc;
 use std::time::{Duration, Instant};
 
@@ -96,12 +96,28 @@ impl<'a> Application<'a> {
 
     pub(super) fn start(&mut self, role: Role) -> anyhow::Result<()> {
         let position = self.history.processes.len();
-        let log = self.dir.join(format!("{position}-{role}.log"));
+        let log = self.log_file(position, role);
         let started = Instant::now();
         let program = Program::start(self.installed, &self.arguments(role), &log, self.records, false)?;
-        self.history.processes.push(Process { role, started, ended: None, error: None, events: Vec::new() });
+        let process = Process { role, started, ended: None, error: None, events: Vec::new(), log: String::new() };
+        self.history.processes.push(process);
         self.running.push(Running { program, position, batch: 0..0 });
         Ok(())
+    }
+
+    fn log_file(&self, position: usize, role: Role) -> PathBuf {
+        self.dir.join(format!("{position}-{role}.log"))
+    }
+
+    /// Kills the clients, and adds their logs to the history.
+    pub(super) fn finish(mut self) -> anyhow::Result<History> {
+        self.running.clear();
+        let mut history = std::mem::take(&mut self.history);
+        for (position, process) in history.processes.iter_mut().enumerate() {
+            let log = std::fs::read(self.log_file(position, process.role))?;
+            process.log = String::from_utf8_lossy(&log).into_owned();
+        }
+        Ok(history)
     }
 
     fn arguments(&self, role: Role) -> Vec<String> {

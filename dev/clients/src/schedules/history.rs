@@ -48,6 +48,8 @@ pub(super) struct Process {
     /// The error with which it has exited.
     pub(super) error: Option<String>,
     pub(super) events: Vec<(Instant, Event)>,
+    /// Its standard error. Empty until the run has ended.
+    pub(super) log: String,
 }
 
 #[derive(Clone, Debug, Default)]

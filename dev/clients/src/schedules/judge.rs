@@ -211,6 +211,7 @@ impl Judge<'_> {
                 || self.may_miss_its_new_epoch(at)
                 || self.may_miss_a_revocation(at)
                 || self.may_see_the_topic_missing(at)
+                || self.took_an_exit_for_a_missing_login(process, at)
         };
         while_running.find_map(|(at, event)| match event {
             Event::Lost(partitions) if !partitions.is_empty() && !is_excused(*at) => Some(Failure {
@@ -234,6 +235,12 @@ impl Judge<'_> {
     fn may_leave_as_it_closes(&self, process: &Process, at: Instant) -> bool {
         (self.schedule.client, self.schedule.protocol) == (Library::FranzGo, Protocol::Cooperative)
             && process.ended.is_some_and(|ended| (ended..ended + Duration::from_secs(2)).contains(&at))
+    }
+
+    /// If a broker exits before it has answered the first request on a connection, franz-go suspects that SASL is missing
+    /// and does not retry. If a heartbeat needed that request, the member gives up its partitions.
+    fn took_an_exit_for_a_missing_login(&self, process: &Process, at: Instant) -> bool {
+        process.log.contains("is SASL missing?") && self.follows_a_broker_exit(at)
     }
 
     /// KafkaJS retries its heartbeats at a broker that has exited, often for longer than its session.

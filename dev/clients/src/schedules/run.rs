@@ -62,8 +62,7 @@ pub(super) async fn run(schedule: &Schedule, setup: &Setup<'_>) -> anyhow::Resul
         error = supervise(&application) => error,
         () = watch(Group::new(&addresses, schedule.protocol), &application) => Ok(()),
     };
-    // This kills the clients.
-    let history = { application.into_inner() }.history;
+    let history = application.into_inner().finish()?;
     brokers.check_alive()?;
 
     let mut failures = judge(schedule, &history);
@@ -337,7 +336,7 @@ impl<'b> Run<'_, 'b> {
         let had_load = std::mem::replace(&mut self.application.borrow_mut().has_load, true);
         let wait_until_read = || self.wait(Kind::GroupStalls, "it does not read every partition", has_read);
         match wait_until_read().await {
-            Err(_) if self.waits_for_the_metadata_age() => {
+            Err(_) if self.waits_for_the_metadata_age() || self.gave_up_on_its_offsets() => {
                 self.restart_members().await?;
                 wait_until_read().await?;
             }
@@ -354,6 +353,13 @@ impl<'b> Run<'_, 'b> {
         let errors = self.application.borrow().last_errors(|role| role != Role::Producer);
         (self.schedule.client, self.schedule.metadata_age) == (Library::Aiokafka, MetadataAge::Default)
             && SIGNS.iter().any(|sign| errors.contains(sign))
+    }
+
+    /// librdkafka does not retry OffsetFetch if the coordinator has moved since the assignment. The member then reads
+    /// none of its new partitions.
+    fn gave_up_on_its_offsets(&self) -> bool {
+        let errors = self.application.borrow().last_errors(|role| role != Role::Producer);
+        errors.split("; ").any(|error| error.contains("Failed to fetch committed") && error.contains("NOT_COORDINATOR"))
     }
 
     /// Whether the group is sure to assign added partitions. In a classic group, the leader must see them appear in its

@@ -14,7 +14,7 @@ fn second(number: u64) -> Instant {
 }
 
 fn running(role: Role) -> Process {
-    Process { role, started: second(0), ended: None, error: None, events: Vec::new() }
+    Process { role, started: second(0), ended: None, error: None, events: Vec::new(), log: String::new() }
 }
 
 fn exited(role: Role, at: u64) -> Process {
@@ -216,6 +216,18 @@ fn only_franz_go_may_lose_its_partitions_in_a_short_outage() {
     history.descriptions.drain(10..13);
     assert_eq!(kinds(&history), [Kind::Expelled]);
     assert_eq!(kinds_in(&Schedule { client: Library::FranzGo, ..with_steps(&[]) }, &history), []);
+}
+
+#[test]
+fn franz_go_may_lose_its_partitions_if_it_takes_an_exit_for_a_missing_login() {
+    let franz_go = Schedule { client: Library::FranzGo, ..with_steps(&[]) };
+    let lost = |at, log: &str| {
+        let member = Process { events: vec![(second(at), Event::Lost(vec![0]))], log: log.into(), ..running(MEMBER) };
+        History { broker_exits: vec![second(5)], ..removed_at(member, 60) }
+    };
+    assert_eq!(kinds_in(&franz_go, &lost(6, "is SASL missing?")), []);
+    assert_eq!(kinds_in(&franz_go, &lost(6, "FENCED_MEMBER_EPOCH")), [Kind::Expelled]);
+    assert_eq!(kinds_in(&franz_go, &lost(15, "is SASL missing?")), [Kind::Expelled]);
 }
 
 #[test]
