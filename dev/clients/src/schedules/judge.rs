@@ -211,6 +211,7 @@ impl Judge<'_> {
                 || self.may_miss_its_new_epoch(at)
                 || self.may_miss_a_revocation(at)
                 || self.may_see_the_topic_missing(at)
+                || self.may_use_a_lost_generation(at)
                 || self.took_an_exit_for_a_missing_login(process, at)
         };
         while_running.find_map(|(at, event)| match event {
@@ -275,6 +276,22 @@ impl Judge<'_> {
             |deletion: &Deletion| deletion.began <= at && deletion.ended.is_none_or(|ended| at <= ended + METADATA_AGE);
         (self.schedule.client, self.schedule.protocol) == (Library::ConfluentKafka, Protocol::Cooperative)
             && self.history.deletions.iter().any(is_recent)
+    }
+
+    /// A generation is stored only at SyncGroup. If the coordinator exits before that, a cooperative member of librdkafka
+    /// still commits with the new generation, is refused, and reports its partitions as lost.
+    fn may_use_a_lost_generation(&self, at: Instant) -> bool {
+        let History { descriptions, processes, broker_exits, .. } = self.history;
+        let interrupted_a_rebalance = |exit: &Instant| {
+            let is_just_before = |time: Instant| (time..=time + Duration::from_secs(1)).contains(exit);
+            // No description may have shown yet that a member has left.
+            let mut members = processes.iter().filter(|process| process.role != Role::Producer);
+            descriptions.iter().any(|description| !description.is_stable && is_just_before(description.at))
+                || members.any(|member| member.ended.is_some_and(is_just_before))
+        };
+        let mut recent_exits = broker_exits.iter().filter(|exit| (**exit..**exit + LONG_OUTAGE).contains(&at));
+        (self.schedule.client, self.schedule.protocol) == (Library::ConfluentKafka, Protocol::Cooperative)
+            && recent_exits.any(interrupted_a_rebalance)
     }
 
     /// A record may be read again until a commit of a later offset has been acknowledged. A member that was removed and

@@ -219,6 +219,25 @@ fn only_franz_go_may_lose_its_partitions_in_a_short_outage() {
 }
 
 #[test]
+fn librdkafka_may_lose_its_partitions_if_a_broker_exits_during_a_cooperative_rebalance() {
+    let schedule = Schedule { client: Library::ConfluentKafka, protocol: Protocol::Cooperative, ..with_steps(&[]) };
+    let lost_after_an_exit = || {
+        let member = Process { events: vec![(second(14), Event::Lost(vec![0]))], ..running(MEMBER) };
+        History { broker_exits: vec![second(10)], ..removed_at(member, 60) }
+    };
+    assert_eq!(kinds_in(&schedule, &lost_after_an_exit()), [Kind::Expelled]);
+
+    let mut rebalancing = lost_after_an_exit();
+    rebalancing.descriptions[9].is_stable = false;
+    assert_eq!(kinds_in(&schedule, &rebalancing), []);
+    assert_eq!(kinds(&rebalancing), [Kind::Expelled]);
+
+    let mut just_left = lost_after_an_exit();
+    just_left.processes.push(Process { ended: Some(second(9)), ..running(Role::Member(2)) });
+    assert_eq!(kinds_in(&schedule, &just_left), []);
+}
+
+#[test]
 fn franz_go_may_lose_its_partitions_if_it_takes_an_exit_for_a_missing_login() {
     let franz_go = Schedule { client: Library::FranzGo, ..with_steps(&[]) };
     let lost = |at, log: &str| {
