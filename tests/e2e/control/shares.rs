@@ -1,5 +1,7 @@
 //! Share groups at the control address: their state, waits and faults.
 
+use std::ops::RangeInclusive;
+
 use bellwether_client::share::{AcknowledgeType, ShareMember};
 use bellwether_client::{Client, ClientConfig, ResponseError};
 use serde_json::{Value, json};
@@ -25,22 +27,28 @@ async fn next(member: &mut ShareMember) -> Vec<(i64, i16)> {
 }
 
 async fn accept(member: &mut ShareMember, first: i64, last: i64) -> Option<ResponseError> {
+    acknowledge(member, first..=last, AcknowledgeType::Accept).await
+}
+
+async fn acknowledge(
+    member: &mut ShareMember,
+    offsets: RangeInclusive<i64>,
+    kind: AcknowledgeType,
+) -> Option<ResponseError> {
     let node = member.sessions()[0];
-    member
-        .acknowledge(node, &[(0, first..=last, AcknowledgeType::Accept)], false)
-        .await
-        .unwrap()
-        .errors
-        .pop()
-        .map(|(_, error)| error)
+    member.acknowledge(node, &[(0, offsets, kind)], false).await.unwrap().errors.pop().map(|(_, error)| error)
+}
+
+async fn connect(kafka: &Controlled) -> Client {
+    let bootstrap: Vec<_> = kafka.bootstrap.split(',').map(String::from).collect();
+    Client::connect(&bootstrap, ClientConfig { request_timeout: TIMEOUT, ..ClientConfig::default() }).await.unwrap()
 }
 
 /// Writes three records, and returns a member of a new group that holds them.
 async fn holder(kafka: &Controlled, id: u128) -> ShareMember {
     kafka.post("/records", json!({"topic": "t", "records": [{"value": "a"}, {"value": "b"}, {"value": "c"}]}));
     kafka.post("/offsets", json!({"group": "g", "topic": "t", "to": "earliest", "share": true}));
-    let client = Client::connect(std::slice::from_ref(&kafka.bootstrap), ClientConfig::default()).await.unwrap();
-    let mut member = ShareMember::new(&client, "g", "t", id);
+    let mut member = ShareMember::new(&connect(kafka).await, "g", "t", id);
     assert_eq!(next(&mut member).await, [(0, 1), (1, 1), (2, 1)]);
     member
 }
@@ -89,4 +97,30 @@ async fn a_share_group_is_shown_awaited_aged_and_reset() {
     kafka.post("/reset", Value::Null);
     holder(&kafka, 2).await;
     assert_eq!(kafka.get("/verdict")["ok"], true);
+}
+
+#[tokio::test]
+async fn a_dead_letter_survives_a_restart_of_the_sources_leader() {
+    let kafka = cluster(4, LONG, "--verify --topic t:1:1 -c share.coordinator.state.topic.num.partitions=1");
+    let configs = json!({"errors.deadletterqueue.group.enable": "true"});
+    kafka.post("/topics", json!({"name": "dlq.t", "replicas": 1, "configs": configs}));
+    let client = connect(&kafka).await;
+    for (topic, node) in [("t", 1), ("dlq.t", 4)] {
+        client.reassign(topic, 0, Some(&[node])).await.unwrap();
+        kafka.wait(json!({"until": "leader", "topic": topic, "node": node}));
+    }
+    client.alter_group_config("g", "errors.deadletterqueue.topic.name", Some("dlq.t")).await.unwrap();
+    let mut member = holder(&kafka, 1).await;
+
+    kafka.fault(json!({"kind": "stop", "node": 4}));
+    assert_eq!(acknowledge(&mut member, 0..=2, AcknowledgeType::Reject).await, Some(ResponseError::RequestTimedOut));
+    kafka.fault(json!({"kind": "restart", "node": 1}));
+    kafka.delete("/faults");
+    kafka.wait(json!({"until": "leader", "topic": "dlq.t"}));
+
+    assert_eq!(next(&mut member).await, [(0, 1), (1, 1), (2, 1)]);
+    assert_eq!(acknowledge(&mut member, 0..=2, AcknowledgeType::Reject).await, None);
+    assert_eq!(kafka.get("/records?topic=dlq.t&all=true")["records"].as_array().unwrap().len(), 3);
+    let verdict = kafka.get("/verdict");
+    assert_eq!(verdict["ok"], true, "{verdict}");
 }

@@ -89,6 +89,7 @@ impl Following {
             delivery_limit: step.settings.limit.into(),
             window: step.settings.window.into(),
             read_committed: step.settings.read_committed,
+            has_dead_letters: false,
         };
         let mut leader = ShareLeader::new(GROUPS[0], settings, Rules::all());
         leader.lead(PARTITION, loaded.leader_epoch, &mut Vec::new());

@@ -35,15 +35,16 @@ impl GroupSettings {
         let own = image.configs(&ConfigResource::Group(group.to_owned())).unwrap_or(&none);
         let text = |name| GroupSetting::named(name).map(|setting| setting.value(config, own)).unwrap_or_default();
         let number = |name| text(name).parse::<i64>().unwrap_or(0);
+        let dead_letters = Some(text(DEAD_LETTERS)).filter(|topic| !topic.is_empty() && image.share_version() >= 2);
         let machine = ShareSettings {
             lock_duration: number("share.record.lock.duration.ms").unsigned_abs(),
             delivery_limit: number("share.delivery.count.limit") as i16,
             window: number("share.partition.max.record.locks"),
             read_committed: text("share.isolation.level") == "read_committed",
+            has_dead_letters: dead_letters.is_some(),
         };
         // Earlier releases without share groups stored this value unchecked, so it may be invalid.
         let reset = Reset::named(&text("share.auto.offset.reset")).unwrap_or(Reset::Latest);
-        let dead_letters = Some(text(DEAD_LETTERS)).filter(|topic| !topic.is_empty() && image.share_version() >= 2);
         let [renews, copies] = ["share.renew.acknowledge.enable", "errors.deadletterqueue.copy.record.enable"]
             .map(|name| text(name) == "true");
         GroupSettings { machine, reset, renews, dead_letters, copies }

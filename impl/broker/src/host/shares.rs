@@ -34,7 +34,7 @@ pub(crate) struct Shares {
     host: Host<ShareCoordinator>,
     /// To other brokers.
     links: BrokerLinks,
-    /// Limits how many reports to dead-letter topics are in progress at once.
+    /// Limits how many batches of dead letters are in flight at once.
     reporting: Semaphore,
     /// The groups that have a share session here, by id. To avoid a deadlock, lock this map before any queue in it.
     queues: Mutex<BTreeMap<String, Arc<Queue>>>,

@@ -60,11 +60,12 @@ use std::ops::Range;
 use bellwether_trace::{Event, RecordState, Rule, ShareAction, ShareStep, StateRange, TopicPartition};
 use bellwether_wire::ResponseError;
 
+use super::dead_letters::{Postponed, dead_in};
 use super::load::LedPartition;
 use super::sessions::{FINAL, Session};
 use super::{
-    Acknowledgement, Acquired, CallId, FetchLimit, LockId, LogRead, ShareEffect, SharePartition, ShareSettings,
-    ShareWrite,
+    Acknowledgement, Acquired, CallId, DeadRecords, FetchLimit, LockId, LogRead, ShareEffect, SharePartition,
+    ShareSettings, ShareWrite,
 };
 use crate::{Millis, Rules, Token};
 
@@ -80,6 +81,8 @@ pub struct ShareLeader {
     pub(super) partitions: BTreeMap<TopicPartition, LedPartition>,
     /// The writes in flight. They outlive a partition's state, so a member that waits for one still gets its response.
     writes: BTreeMap<CallId, WriteInFlight>,
+    /// What waits for dead letters, by the call that asked for them.
+    pub(super) postponed: BTreeMap<CallId, Postponed>,
     /// The first deadline of each partition that has a lock.
     timers: BTreeSet<(Millis, TopicPartition)>,
     pub(super) last_call: CallId,
@@ -90,9 +93,8 @@ struct WriteInFlight {
     /// A range that covers all records that the write changes.
     offsets: Range<i64>,
     cause: Cause,
-    /// The records that this write archives unprocessed, for the dead-letter topic. The flag says whether a member
-    /// rejected them.
-    dead: Vec<(StateRange, bool)>,
+    /// The records that get their dead letters before this write is sent.
+    dead: Vec<DeadRecords>,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -115,6 +117,7 @@ impl ShareLeader {
             sessions: BTreeMap::new(),
             partitions: BTreeMap::new(),
             writes: BTreeMap::new(),
+            postponed: BTreeMap::new(),
             timers: BTreeSet::new(),
             last_call: 0,
         }
@@ -155,7 +158,8 @@ impl ShareLeader {
     /// Whether the host may [unload](Self::unload) and drop this leader: it has no session, and knows nothing that is
     /// not stored.
     pub fn is_idle(&self) -> bool {
-        self.sessions.is_empty() && self.writes.is_empty() && !self.partitions.values().any(LedPartition::is_choosing)
+        let is_waiting = !self.writes.is_empty() || !self.postponed.is_empty();
+        self.sessions.is_empty() && !is_waiting && !self.partitions.values().any(LedPartition::is_choosing)
     }
 
     /// Ends a share session, and releases the member's records.
@@ -283,12 +287,9 @@ impl ShareLeader {
         outcome: Result<(), ResponseError>,
         fx: &mut Vec<ShareEffect>,
     ) {
-        let Some(WriteInFlight { offsets, cause, mut dead }) = self.writes.remove(&call) else {
+        let Some(WriteInFlight { offsets, cause, dead }) = self.writes.remove(&call) else {
             return self.start_written(tp, call, outcome, fx);
         };
-        if outcome.is_err_and(|error| cause != Cause::Timer || is_outdated(error)) {
-            dead.clear();
-        }
         // A write from before the state was loaded says nothing about the current state.
         if self.partition(tp).is_some_and(|state| state.loaded_by < call) {
             // There is a new leader, or the group was reset or deleted. The next fetch loads the state again.
@@ -304,16 +305,48 @@ impl ShareLeader {
                 Err(_) => state.undo(settings, call, offsets),
             });
             let changes = changes.unwrap_or_default();
-            // If a lock expired during a write that failed, and that was the last delivery, `undo` has archived the
-            // records.
-            let exhausted = changes.iter().filter(|change| outcome.is_err() && change.state == RecordState::Archived);
-            dead.extend(exhausted.map(|change| (change.clone(), false)));
+            if outcome.is_err() && self.settings.has_dead_letters {
+                self.report_undone(tp, &changes, &dead, fx);
+            }
             self.trace(tp, ShareAction::Answer { of: call, stored: outcome.is_ok() }, changes, None, fx);
             fx.push(ShareEffect::Wake { tp, error: None });
         }
-        fx.extend(dead.into_iter().map(|(records, is_rejected)| ShareEffect::Dead { tp, records, is_rejected }));
         if let Cause::Request(token) = cause {
             fx.push(ShareEffect::Acknowledged { token, outcome: outcome.map_err(for_member) });
+        }
+    }
+
+    /// If a lock expired during a write that failed, and that was the last delivery, `undo` has archived the records.
+    /// Those that the member had accepted have no dead letter yet.
+    fn report_undone(
+        &mut self,
+        tp: TopicPartition,
+        changes: &[StateRange],
+        reported: &[DeadRecords],
+        fx: &mut Vec<ShareEffect>,
+    ) {
+        let mut dead = Vec::new();
+        for StateRange { offsets, deliveries, .. } in changes.iter().filter(|c| c.state == RecordState::Archived) {
+            let is_reported =
+                |done: &DeadRecords| done.offsets.start <= offsets.start && offsets.end <= done.offsets.end;
+            if !reported.iter().any(is_reported) {
+                dead.push(DeadRecords { offsets: offsets.clone(), deliveries: *deliveries, is_rejected: false });
+            }
+        }
+        if !dead.is_empty() {
+            fx.push(ShareEffect::Report { tp, call: self.next_call(), dead });
+        }
+    }
+
+    /// Ends a member's wait for the dead letters of this call. Its acknowledgements still take effect once the dead
+    /// letters are written.
+    pub fn report_is_late(&mut self, call: CallId, fx: &mut Vec<ShareEffect>) {
+        let postponed = self.writes.get_mut(&call).filter(|_| self.postponed.contains_key(&call));
+        if let Some(write) = postponed
+            && let Cause::Request(token) = write.cause
+        {
+            write.cause = Cause::Unawaited;
+            fx.push(ShareEffect::Acknowledged { token, outcome: Err(ResponseError::RequestTimedOut) });
         }
     }
 
@@ -325,14 +358,21 @@ impl ShareLeader {
     /// Ends the locks that have expired.
     pub fn tick(&mut self, now: Millis, fx: &mut Vec<ShareEffect>) {
         while let Some((_, tp)) = self.timers.first().copied().filter(|(deadline, _)| *deadline <= now) {
-            let Some((_, lock, offsets)) = self.partition(tp).and_then(|state| state.records.first_timer()) else {
-                return;
-            };
-            self.expire(tp, lock, offsets, fx);
+            let Some(state) = self.partition(tp) else { return };
+            let Some((_, lock, offsets)) = state.records.first_timer() else { return };
+            let dead = state.dead_at_expiry(&self.settings, lock);
+            if dead.is_empty() {
+                self.expire(tp, lock, offsets, fx);
+            } else {
+                let expiry = Postponed::Expiry { loaded_by: state.loaded_by, lock };
+                self.change(tp, |state, _| state.records.stop_timer(lock));
+                let call = self.next_call();
+                self.report(tp, call, dead, expiry, fx);
+            }
         }
     }
 
-    /// Ends a lock on these offsets, whatever its deadline.
+    /// Ends a lock on these offsets, whatever its deadline. The records that this archives get no dead letters here.
     pub fn expire(&mut self, tp: TopicPartition, lock: LockId, offsets: Range<i64>, fx: &mut Vec<ShareEffect>) {
         let call = self.next_call();
         let write = self.change(tp, |state, settings| state.expire(settings, lock, offsets.clone())).flatten();
@@ -416,18 +456,14 @@ impl ShareLeader {
     ) {
         let ends = write.ranges.first().zip(write.ranges.last());
         let offsets = ends.map_or(write.start..write.start, |(first, last)| first.offsets.start..last.offsets.end);
-        let archived = write
-            .ranges
-            .iter()
-            .filter(|range| range.state == RecordState::Archived && range.offsets.start >= write.start);
-        let dead = archived.filter_map(|range| {
-            let kind = sent
-                .get(sent.partition_point(|(offsets, _)| offsets.end <= range.offsets.start))
-                .map(|(_, kind)| *kind);
-            (kind != Some(Acknowledgement::Gap)).then(|| (range.clone(), kind == Some(Acknowledgement::Reject)))
-        });
-        self.writes.insert(call, WriteInFlight { offsets, cause, dead: dead.collect() });
-        fx.push(ShareEffect::Write { tp, call, write });
+        let reports = self.settings.has_dead_letters && cause != Cause::Timer;
+        let dead = if reports { dead_in(&write, sent) } else { Vec::new() };
+        self.writes.insert(call, WriteInFlight { offsets, cause, dead: dead.clone() });
+        if dead.is_empty() {
+            fx.push(ShareEffect::Write { tp, call, write });
+        } else {
+            self.report(tp, call, dead, Postponed::Write(write), fx);
+        }
     }
 
     pub(super) fn next_call(&mut self) -> CallId {

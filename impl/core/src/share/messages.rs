@@ -18,6 +18,19 @@ pub struct ShareSettings {
     pub window: i64,
     /// Whether `share.isolation.level` is `read_committed`.
     pub read_committed: bool,
+    /// Whether the group has a dead-letter topic (KIP-1191).
+    pub has_dead_letters: bool,
+}
+
+/// Records that a group gives up on, for its dead-letter topic.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct DeadRecords {
+    /// Their offsets.
+    pub offsets: Range<i64>,
+    /// Their delivery count.
+    pub deliveries: i16,
+    /// Whether a member has rejected them. Otherwise they have reached the delivery limit.
+    pub is_rejected: bool,
 }
 
 /// Whether a record in this state is never delivered again.
@@ -170,14 +183,15 @@ pub enum ShareEffect {
         /// What to send.
         write: ShareWrite,
     },
-    /// These records are archived unprocessed: report them in the group's dead-letter topic, if it has one (KIP-1191).
-    Dead {
+    /// Write dead letters for these records, and call [`super::ShareLeader::reported`]. If that takes long, call
+    /// [`super::ShareLeader::report_is_late`] meanwhile.
+    Report {
         /// The partition.
         tp: TopicPartition,
+        /// The call.
+        call: CallId,
         /// The records.
-        records: StateRange,
-        /// Whether a member has rejected them. Otherwise they have reached the delivery limit.
-        is_rejected: bool,
+        dead: Vec<DeadRecords>,
     },
     /// Respond to an acknowledgement.
     Acknowledged {

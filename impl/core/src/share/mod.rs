@@ -18,6 +18,7 @@
 //! | `load.rs`, `partition.rs` | how a leader loads a partition's state, and how the start offset moves |
 //! | `fetch.rs`, `batching.rs` | which records a fetch acquires, and how many at once |
 //! | `acknowledge.rs` | acknowledgements, releases and expired locks |
+//! | `dead_letters.rs` | what waits until a dead letter is written |
 //! | `records.rs`, `spans.rs` | the states and locks of records, stored as ranges |
 //! | `coordinator.rs`, `stored.rs` | the share coordinator, and how it merges writes |
 //! | `messages.rs` | the inputs and effects of both machines |
@@ -25,6 +26,7 @@
 mod acknowledge;
 mod batching;
 mod coordinator;
+mod dead_letters;
 mod fetch;
 mod leader;
 mod load;
@@ -41,8 +43,8 @@ pub use bellwether_trace::{Acknowledgement, RecordState, StateRange};
 pub use coordinator::{ShareCoordinator, ShareCoordinatorConfig};
 pub use leader::ShareLeader;
 pub use messages::{
-    Acquired, CallId, FetchLimit, LogBatch, LogRead, ShareEffect, ShareRequest, ShareResponse, ShareSettings,
-    ShareState, ShareWrite,
+    Acquired, CallId, DeadRecords, FetchLimit, LogBatch, LogRead, ShareEffect, ShareRequest, ShareResponse,
+    ShareSettings, ShareState, ShareWrite,
 };
 pub use partition::SharePartition;
 pub use records::{LockId, Record};

@@ -126,6 +126,18 @@ impl Records {
         Some((deadline, id, self.locks.get(&id)?.offsets.clone()))
     }
 
+    /// A range that covers all records with this lock, if there are any.
+    pub(super) fn offsets_of(&self, lock: LockId) -> Option<Range<i64>> {
+        Some(self.locks.get(&lock)?.offsets.clone())
+    }
+
+    /// Stops a lock's timer. The lock stays until the caller ends it.
+    pub(super) fn stop_timer(&mut self, id: LockId) {
+        if let Some(lock) = self.locks.get(&id) {
+            self.timers.remove(&(lock.deadline, id));
+        }
+    }
+
     /// The number of records in a final state from this offset on. It visits the records below `start`, so it is cheap
     /// if `start` is the start offset.
     pub(super) fn finished_from(&self, start: i64) -> i64 {

@@ -101,6 +101,7 @@ impl Replay {
             delivery_limit: bound.limit as i16,
             window: bound.window.into(),
             read_committed: bound.transactional,
+            has_dead_letters: false,
         };
         let mut replay = Replay {
             bound,
@@ -342,7 +343,7 @@ impl Replay {
                     }
                 }
                 (ShareEffect::Trace(event), _) => record(&mut self.coordinator.lines, broker as NodeId + 1, event),
-                (ShareEffect::Wake { .. } | ShareEffect::Dead { .. }, _) => {}
+                (ShareEffect::Wake { .. } | ShareEffect::Report { .. }, _) => {}
             }
             self.carry_out(broker, fx, origin);
         }

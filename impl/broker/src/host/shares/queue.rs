@@ -2,8 +2,10 @@
 
 use std::collections::BTreeMap;
 use std::ops::Range;
+use std::pin::pin;
 use std::sync::Arc;
 use std::sync::atomic::Ordering;
+use std::time::Duration;
 
 use bellwether_core::share::{Acknowledgement, ShareEffect, ShareLeader, ShareRequest};
 use bellwether_core::{Millis, Token};
@@ -14,7 +16,6 @@ use parking_lot::Mutex;
 use tokio::sync::{Notify, oneshot};
 
 use super::Shares;
-use super::dead_letters::Archived;
 use super::fetch::Waiter;
 use crate::clock::clients_ms;
 use crate::config::share::{GroupSettings, Reset};
@@ -232,18 +233,6 @@ impl Shares {
                     let _ = state.acknowledging.remove(&token).map(|member| member.send(outcome));
                 }
                 ShareEffect::Wake { tp, error } => state.fetching.iter().for_each(|fetch| fetch.wake(tp, error)),
-                ShareEffect::Dead { tp, records, is_rejected } => {
-                    let Some(to) = state.settings.dead_letters.clone() else { continue };
-                    let (group, copies) = (queue.group.clone(), state.settings.copies);
-                    self.metadata.runtime.spawn(self.clone().report(Archived {
-                        group,
-                        tp,
-                        records,
-                        is_rejected,
-                        to,
-                        copies,
-                    }));
-                }
                 call => self.metadata.runtime.spawn(self.clone().make(queue.clone(), call)),
             }
         }
@@ -253,7 +242,7 @@ impl Shares {
         }
     }
 
-    /// Makes a call to the share coordinator for the machine, and passes the outcome back to it.
+    /// Makes a call for the machine, and passes the outcome back to it.
     #[expect(clippy::manual_async_fn, reason = "it spawns itself, so the compiler cannot infer that it is Send")]
     fn make(self: Arc<Self>, queue: Arc<Queue>, call: ShareEffect) -> impl Future<Output = ()> + Send {
         async move {
@@ -271,6 +260,18 @@ impl Shares {
                     let reset = queue.state.lock().settings.reset;
                     let chosen = self.metadata.replica_by_id(tp).and_then(|replica| first_offset(&replica, reset));
                     self.step(&queue, |state, fx| state.leader.chosen(tp, call, chosen, fx));
+                }
+                ShareEffect::Report { tp, call, dead } => {
+                    let mut report = pin!(self.report(&queue.group, tp, &dead));
+                    let timeout = self.metadata.runtime.config.number("share.coordinator.write.timeout.ms");
+                    let reported = match time::timeout(Duration::from_millis(timeout as u64), &mut report).await {
+                        Ok(reported) => reported,
+                        Err(_) => {
+                            self.step(&queue, |state, fx| state.leader.report_is_late(call, fx));
+                            report.await
+                        }
+                    };
+                    self.step(&queue, |state, fx| state.leader.reported(tp, call, reported, fx));
                 }
                 _ => {}
             }

@@ -12,8 +12,13 @@ use crate::share::*;
 use crate::{Millis, Rules};
 
 const LOCK: Millis = 30_000;
-const SETTINGS: ShareSettings =
-    ShareSettings { lock_duration: LOCK, delivery_limit: 5, window: 200, read_committed: true };
+const SETTINGS: ShareSettings = ShareSettings {
+    lock_duration: LOCK,
+    delivery_limit: 5,
+    window: 200,
+    read_committed: true,
+    has_dead_letters: false,
+};
 const ANY: FetchLimit = FetchLimit { records: 500, exact: false, range: 500 };
 
 struct World {
@@ -270,21 +275,73 @@ fn a_delivery_batch_that_nears_the_limit_comes_in_smaller_parts_and_at_last_reco
     assert_eq!(w.in_flight(), 1..8);
 }
 
-#[test]
-fn a_rejected_record_is_reported_as_dead_only_once_that_is_stored() {
+/// A leader whose group has a dead-letter topic, and delivers each record once. Member `a` holds the records 0 to 3.
+fn with_dead_letters() -> World {
     let mut w = World::loaded();
-    let dead = |w: &World| {
-        let dead = w.fx.iter().filter_map(|effect| match effect {
-            ShareEffect::Dead { records, is_rejected, .. } => Some((records.offsets.clone(), *is_rejected)),
-            _ => None,
-        });
-        dead.collect::<Vec<_>>()
-    };
+    w.leader.configure(ShareSettings { has_dead_letters: true, delivery_limit: 1, ..SETTINGS });
     w.fetch("a", &[(0, 4)], ANY);
-    for (outcome, expected) in [(Err(NotCoordinator), &[][..]), (Ok(()), &[(1..3, true)])] {
-        w.acknowledge("a", &[(0..1, Accept), (1..3, Reject), (3..4, Gap)]);
-        assert_eq!(dead(&w), []);
-        w.written(outcome);
-        assert_eq!(dead(&w), expected);
+    w.fx.clear();
+    w
+}
+
+/// The one request for dead letters since the last check. Fails if anything was written or confirmed meanwhile.
+fn only_report(w: &mut World) -> (CallId, Vec<DeadRecords>) {
+    w.fx.retain(|effect| !matches!(effect, ShareEffect::Trace(_)));
+    match <[_; 1]>::try_from(std::mem::take(&mut w.fx)).unwrap() {
+        [ShareEffect::Report { call, dead, .. }] => (call, dead),
+        other => panic!("{other:?}"),
     }
+}
+
+#[test]
+fn a_rejection_is_stored_only_after_its_dead_letter() {
+    let mut w = with_dead_letters();
+    w.acknowledge("a", &[(0..1, Accept), (1..3, Reject), (3..4, Gap)]);
+    let (call, dead) = only_report(&mut w);
+    assert_eq!(dead, [DeadRecords { offsets: 1..3, deliveries: 1, is_rejected: true }]);
+    assert_eq!(w.in_flight(), 0..4);
+    w.leader.reported(w.tp, call, Ok(()), &mut w.fx);
+    w.written(Ok(()));
+    assert_eq!(w.in_flight(), 4..4);
+}
+
+#[test]
+fn the_last_lock_of_a_record_expires_only_after_its_dead_letter() {
+    let mut w = with_dead_letters();
+    w.leader.tick(LOCK, &mut w.fx);
+    let (call, dead) = only_report(&mut w);
+    assert_eq!(dead, [DeadRecords { offsets: 0..4, deliveries: 1, is_rejected: false }]);
+    assert_eq!(w.leader.next_timer(), None);
+    w.leader.reported(w.tp, call, Ok(()), &mut w.fx);
+    assert_eq!(w.written(Ok(())).ranges, [range(0..4, Archived, 1)]);
+}
+
+#[test]
+fn a_session_that_ends_at_the_delivery_limit_is_stored_only_after_the_dead_letters() {
+    let mut w = with_dead_letters();
+    w.leader.close("a", &mut w.fx);
+    assert_eq!(only_report(&mut w).1, [DeadRecords { offsets: 0..4, deliveries: 1, is_rejected: false }]);
+}
+
+#[test]
+fn a_member_stops_waiting_for_a_late_dead_letter_and_its_rejection_still_takes_effect() {
+    let mut w = with_dead_letters();
+    w.acknowledge("a", &[(0..4, Reject)]);
+    let (call, _) = only_report(&mut w);
+    w.leader.report_is_late(call, &mut w.fx);
+    assert!(matches!(w.fx[..], [ShareEffect::Acknowledged { outcome: Err(RequestTimedOut), .. }]));
+    w.leader.reported(w.tp, call, Ok(()), &mut w.fx);
+    w.written(Ok(()));
+    assert!(!w.fx.iter().any(|effect| matches!(effect, ShareEffect::Acknowledged { .. })));
+    assert_eq!(w.in_flight(), 4..4);
+}
+
+#[test]
+fn a_leader_that_is_deposed_before_the_dead_letter_stores_nothing() {
+    let mut w = with_dead_letters();
+    w.acknowledge("a", &[(0..4, Reject)]);
+    let (call, _) = only_report(&mut w);
+    w.leader.reported(w.tp, call, Err(FencedLeaderEpoch), &mut w.fx);
+    assert!(!w.fx.iter().any(|effect| matches!(effect, ShareEffect::Write { .. })));
+    assert!(matches!(w.fx.last(), Some(ShareEffect::Acknowledged { outcome: Err(NotLeaderOrFollower), .. })));
 }
