@@ -4,6 +4,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use bellwether_client::Client;
+use bellwether_env::random;
 use bellwether_env::task::{self, Boxed};
 use bellwether_env::time::{self, Instant};
 use parking_lot::Mutex;
@@ -14,7 +15,7 @@ use crate::error::{Code, Error};
 use crate::record::Record;
 use crate::routes::{Call, Reply, Request};
 use crate::settings::Settings;
-use crate::state::State;
+use crate::state::{ALL_CONTEXTS, State};
 use crate::topic::{Cursor, Failure, Topic};
 
 /// The media type of all responses.
@@ -127,6 +128,7 @@ impl Registry {
         }
         let busy = |_| Code::TimedOut.with("The request timed out while it waited for earlier writes.");
         let _turn = time::timeout_at(retries.deadline, self.writing.lock()).await.map_err(busy)?;
+        self.choose_first_id(&mut retries).await?;
         loop {
             let Snapshot { state, end } = self.open(&mut retries).await?;
             if end != decided_at {
@@ -143,6 +145,29 @@ impl Registry {
                 return Ok(reply.body);
             }
         }
+    }
+
+    /// Makes the ids begin at a random multiple of 1,000 if the cluster is in memory, and no id has been given out. A
+    /// serializer may still hold an id from before a restart, which must not come to mean another schema.
+    async fn choose_first_id(&self, retries: &mut Retries) -> Result<(), Error> {
+        let mut has_failed = false;
+        while self.known().is_none_or(|known| known.state.max_ids.is_empty()) {
+            let Snapshot { state, end } = self.open(retries).await?;
+            if !state.max_ids.is_empty() {
+                break;
+            }
+            match self.topic.is_in_memory().await {
+                Ok(true) => {
+                    let thousands = 1 + (random::uuid().as_u128() % 1_000_000) as i32;
+                    let floor = Record::MaxIds([(ALL_CONTEXTS.to_owned(), thousands * 1_000)].into());
+                    self.append(end, &[floor], retries).await?;
+                }
+                Err(_) if !has_failed => has_failed = true,
+                // A cluster that serves the topic, but twice cannot describe its log directories, is not ours.
+                Ok(false) | Err(_) => break,
+            }
+        }
+        Ok(())
     }
 
     /// Large schemas take a while, so the route runs on a thread of its own.

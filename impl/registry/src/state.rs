@@ -13,6 +13,9 @@ use crate::record::Record;
 use crate::schema::{LATEST, Object, Version};
 use crate::subject::{DEFAULT_CONTEXT, Subject};
 
+/// Among the highest ids, the key of the number above which every context begins. No context has this name.
+pub(crate) const ALL_CONTEXTS: &str = "*";
+
 /// A subject and the number of a version.
 type Place = (Subject, i32);
 
@@ -22,7 +25,7 @@ pub(crate) struct State {
     index: BTreeSet<(By, Place)>,
     pub(crate) configs: BTreeMap<Subject, Object>,
     pub(crate) modes: BTreeMap<Subject, String>,
-    /// The highest id that each context has ever given out.
+    /// The highest id that each context has ever given out. The entry [`ALL_CONTEXTS`] applies to all of them.
     pub(crate) max_ids: BTreeMap<String, i32>,
 }
 
@@ -76,7 +79,7 @@ impl State {
     }
 
     pub(crate) fn max_id(&self, context: &str) -> i32 {
-        self.max_ids.get(context).copied().unwrap_or(0)
+        [context, ALL_CONTEXTS].iter().filter_map(|key| self.max_ids.get(*key).copied()).max().unwrap_or(0)
     }
 
     /// The versions of all subjects in order, also the soft-deleted ones.

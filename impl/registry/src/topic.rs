@@ -14,7 +14,9 @@ use bellwether_wire::compression::MAX_DECOMPRESSED;
 use bellwether_wire::messages::create_topics_request::{CreatableTopic, CreatableTopicConfig};
 use bellwether_wire::messages::incremental_alter_configs_request::{AlterConfigsResource, AlterableConfig};
 use bellwether_wire::messages::produce_request::{PartitionProduceData, TopicProduceData};
-use bellwether_wire::messages::{CreateTopicsRequest, IncrementalAlterConfigsRequest, ProduceRequest};
+use bellwether_wire::messages::{
+    CreateTopicsRequest, DescribeLogDirsRequest, IncrementalAlterConfigsRequest, ProduceRequest,
+};
 use bellwether_wire::{ApiKey, BatchError, ResponseError, Uuid, batch};
 use parking_lot::Mutex;
 
@@ -28,6 +30,8 @@ const FETCH_BYTES: i32 = 1 << 20;
 const QUICK: Duration = Duration::from_secs(2);
 /// The timeout of a request that needs other nodes.
 const SLOW_MS: u16 = 5000;
+/// What our broker calls its log directory if it has none, without and with a control address.
+const IN_MEMORY: [&str; 2] = ["memory", "/memory"];
 /// `ConfigResource.Type.TOPIC`.
 const TOPIC_RESOURCE: i8 = 2;
 
@@ -110,6 +114,12 @@ impl Topic {
         let topic = topic.with_resource_name(text(&self.name)).with_configs(CONFIGS.map(config).into());
         let response = self.ask(None, IncrementalAlterConfigsRequest::default().with_resources(vec![topic])).await?;
         self.check(self.only(response.responses)?.error_code)
+    }
+
+    /// Whether the cluster is a Bellwether that keeps its records in memory.
+    pub(crate) async fn is_in_memory(&self) -> Result<bool, Failure> {
+        let response = self.ask(None, DescribeLogDirsRequest::default().with_topics(Some(Vec::new()))).await?;
+        Ok(response.results.iter().any(|result| IN_MEMORY.contains(&result.log_dir.as_str())))
     }
 
     /// Reads from a cursor, or from the start, up to the high watermark.

@@ -1,6 +1,8 @@
 package main
 
 import (
+	"encoding/binary"
+	"encoding/json"
 	"net/http"
 	"strings"
 	"testing"
@@ -21,14 +23,30 @@ func register(kafka *bw.TestBroker) int {
 	return response.StatusCode
 }
 
+// registeredID returns the id of the schema that register has registered.
+func registeredID(t *testing.T, kafka *bw.TestBroker) int {
+	response, err := http.Get(kafka.SchemaRegistryURL() + "/subjects/orders-value/versions/1")
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer response.Body.Close()
+	var version struct{ ID int }
+	if err := json.NewDecoder(response.Body).Decode(&version); err != nil {
+		t.Fatal(err)
+	}
+	return version.ID
+}
+
 func TestTheRegistryTakesFaultsAndDecodesRecords(t *testing.T) {
 	kafka := bw.New(t, withRegistry)
 	kafka.Fault(bw.RegistryError().Subject("orders-value").Code(503).Times(1))
 	equal(t, register(kafka), 503)
 	equal(t, register(kafka), 200)
-	kafka.Produce("orders", []bw.NewRecord{{Key: []byte{0, 0, 0, 0, 1, 128}, Value: []byte{0, 0, 0, 0, 1, 14}}})
+	id := registeredID(t, kafka)
+	framed := func(data byte) []byte { return append(binary.BigEndian.AppendUint32([]byte{0}, uint32(id)), data) }
+	kafka.Produce("orders", []bw.NewRecord{{Key: framed(128), Value: framed(14)}})
 	record := kafka.Records("orders", 1)[0]
-	equal(t, *record.DecodedValue, bw.Decoded{SchemaID: 1, SchemaType: "AVRO", Text: "7"})
+	equal(t, *record.DecodedValue, bw.Decoded{SchemaID: id, SchemaType: "AVRO", Text: "7"})
 	equal(t, record.DecodedKey.Error != "", true)
 }
 

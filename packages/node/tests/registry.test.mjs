@@ -14,9 +14,12 @@ test("the registry takes faults and decodes records", async (t) => {
   t.after(() => kafka.stop());
   await kafka.fault("registry-error", { subject: "orders-value", code: 503, times: 1 });
   assert.deepEqual([await register(kafka), await register(kafka)], [503, 200]);
-  await kafka.produce("orders", Buffer.of(0, 0, 0, 0, 1, 14), { key: Buffer.of(0, 0, 0, 0, 1, 128) });
+  const version = await globalThis.fetch(`${kafka.schemaRegistryUrl}/subjects/orders-value/versions/1`);
+  const { id } = /** @type {{ id: number }} */ (await version.json());
+  const header = [0, id >> 24, id >> 16, id >> 8, id];
+  await kafka.produce("orders", Buffer.of(...header, 14), { key: Buffer.of(...header, 128) });
   const [record] = await kafka.records("orders");
-  assert.deepEqual(record?.decodedValue, { schemaId: 1, schemaType: "AVRO", text: "7", error: null });
+  assert.deepEqual(record?.decodedValue, { schemaId: id, schemaType: "AVRO", text: "7", error: null });
   assert.ok(record.decodedKey?.error);
 });
 

@@ -32,13 +32,21 @@ def register(kafka: Broker) -> int:
         return connection.getresponse().status
 
 
+def registered_id(kafka: Broker) -> int:
+    with closing(HTTPConnection(kafka.schema_registry_url.removeprefix("http://"))) as connection:
+        connection.request("GET", "/subjects/orders-value/versions/1")
+        return int(json.load(connection.getresponse())["id"])
+
+
 @pytest.mark.kafka(topics=["orders"], schema_registry=True, fresh=True)
 def test_the_registry_takes_faults_and_decodes_records(kafka: Broker) -> None:
     kafka.fault("registry-error", subject="orders-value", code=503, times=1)
     assert [register(kafka), register(kafka)] == [503, 200]
-    kafka.produce("orders", bytes([0, 0, 0, 0, 1, 14]), "plain", key=bytes([0, 0, 0, 0, 1, 128]))
+    schema_id = registered_id(kafka)
+    header = b"\0" + schema_id.to_bytes(4, "big")
+    kafka.produce("orders", header + bytes([14]), "plain", key=header + bytes([128]))
     first, second = kafka.records("orders")
-    assert [first.decoded_value, second.decoded_value] == [Decoded(1, "AVRO", "7", None), None]
+    assert [first.decoded_value, second.decoded_value] == [Decoded(schema_id, "AVRO", "7", None), None]
     assert first.decoded_key
     assert first.decoded_key.error
 

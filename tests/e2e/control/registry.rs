@@ -74,11 +74,27 @@ fn schemas_survive_a_restart_and_ids_keep_counting_after_a_reset() {
 #[test]
 fn a_reset_in_memory_empties_it_even_while_the_node_is_down() {
     let (kafka, registry) = start("");
-    assert_eq!(registry.register("a"), 1);
+    let id = registry.register("a");
     kafka.fault(json!({"kind": "kill"}));
     kafka.post("/reset", json!({}));
-    assert_eq!((registry.subjects(), registry.get("/schemas/ids/1").status), (json!([]), 404));
-    assert_eq!(registry.register("b"), 2);
+    assert_eq!((registry.subjects(), registry.get(&format!("/schemas/ids/{id}")).status), (json!([]), 404));
+    assert_eq!(registry.register("b"), id + 1);
+}
+
+#[test]
+fn an_id_from_before_a_restart_in_memory_does_not_come_to_mean_another_schema() {
+    for subject in ["a", ":.staging:a"] {
+        let (kafka, registry) = start("");
+        let register = |registry: &Registry, schema: &str| {
+            let body = json!({"schema": json!(schema).to_string()}).to_string();
+            exchange(&registry.0, &request(&format!("POST /subjects/{subject}/versions"), &[], body)).body["id"]
+                .as_u64()
+        };
+        let cached = register(&registry, "int").unwrap();
+        kafka.finish();
+        let (_kafka, registry) = start("");
+        assert_ne!(register(&registry, "string").unwrap(), cached);
+    }
 }
 
 #[test]
@@ -94,7 +110,8 @@ fn it_follows_the_leader_of_its_topic_and_is_no_application() {
         register(kind);
         kafka.clear(&fault);
     }
-    assert_eq!(["first", "pause", "kill"].map(|name| registry.register(name)), [1, 2, 3]);
+    let first = registry.register("first");
+    assert_eq!(["pause", "kill"].map(|name| registry.register(name)), [first + 1, first + 2]);
     let verdict = kafka.get("/verdict");
     assert_eq!(json!([verdict["ok"], verdict["lost"], verdict["application"]]), json!([true, [], []]), "{verdict}");
     assert_eq!(kafka.get("/requests")["requests"], json!([]));
@@ -110,7 +127,7 @@ fn it_needs_no_login_or_token_but_keeps_out_other_origins() {
     let kafka = Controlled::run(&mut command);
     let registry = Registry::of(&kafka.process);
     assert!(registry.0.starts_with("127.0.0.1:"));
-    assert_eq!(registry.register("a"), 1);
+    registry.register("a");
     for header in ["Origin: http://localhost:3000", "Host: registry.example", "Sec-Fetch-Site: cross-site"] {
         let refusal = exchange(&registry.0, &request("DELETE /subjects/a", &[header], ""));
         assert_eq!((refusal.status, &refusal.body["error_code"]), (403, &json!(403)), "{header}");

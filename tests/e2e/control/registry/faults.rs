@@ -17,16 +17,18 @@ fn an_error_goes_to_the_chosen_requests() {
     kafka.fault(json!({"kind": "registry-error", "subject": "x/y", "code": 429}));
     kafka.fault(json!({"kind": "registry-error", "path": "/schemas/ids", "code": 40403, "from_request": 2}));
     kafka.fault(json!({"kind": "registry-drop", "subject": "never"}));
-    assert_eq!((registry.get("/subjects/a/versions").status, registry.register("b")), (404, 1));
+    assert_eq!(registry.get("/subjects/a/versions").status, 404);
+    let id = registry.register("b");
     let failed = registry.try_register("a");
     assert_eq!((failed.status, &failed.body["error_code"], registry.subjects()), (500, &json!(50001), json!(["b"])));
-    assert_eq!(registry.register("a"), 2);
-    let paths = ["/config/x%2Fy", "/schemas/ids/1?subject=x%2Fy", "/schemas/ids/1", "/schemas/ids/1", "/schemas/types"];
+    assert_eq!(registry.register("a"), id + 1);
+    let by_id = format!("/schemas/ids/{id}");
+    let paths = ["/config/x%2Fy", &format!("{by_id}?subject=x%2Fy"), &by_id, &by_id, "/schemas/types"];
     assert_eq!(paths.map(|path| registry.get(path).status), [429, 429, 200, 404, 200]);
     assert!(kafka.get("/timeline").to_string().contains("'POST /subjects/a/versions' (fault 1)"));
     let warnings = kafka.delete("/faults")["warnings"].to_string();
     assert!(warnings.starts_with("[\"Fault 4 (registry-drop subject='never') was never applied"), "{warnings}");
-    assert_eq!(registry.get("/schemas/ids/1").status, 200);
+    assert_eq!(registry.get(&by_id).status, 200);
     assert_fails(&kafka, "/faults", json!({"kind": "registry-error", "code": 5000}), 400, "HTTP status");
     assert_fails(&Controlled::broker(&[]), "/faults", json!({"kind": "registry-drop"}), 409, "--schema-registry");
 }

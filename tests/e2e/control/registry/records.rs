@@ -25,29 +25,31 @@ fn page(kafka: &Controlled, query: &str) -> String {
 fn records_are_decoded_by_the_schemas_of_another_process() {
     let kafka = Controlled::broker(&["--topic", "t"]);
     let (registry, _process) = beside(&kafka);
+    let id = registry.register("a");
+    let too_short = format!("00{id:08x}08");
     let guid = registry.try_register("a").body["guid"].as_str().unwrap().replace('-', "");
     let header = json!({"key": "__value_schema_id", "value": {"hex": format!("01{guid}")}});
     let records = json!([
-        {"key": framed(1, "key"), "value": framed(1, "<b>")},
+        {"key": framed(id, "key"), "value": framed(id, "<b>")},
         {"key": "text", "value": {"hex": avro("tea")}, "headers": [header]},
-        {"value": {"hex": "000000000108"}},
-        {"value": framed(2, "unknown")},
+        {"value": {"hex": too_short}},
+        {"value": framed(id + 1, "unknown")},
     ]);
     kafka.post("/records", json!({"topic": "t", "records": records}));
     for query in ["", "&all=true"] {
         let read = kafka.get(&format!("/records?topic=t{query}"))["records"].take();
         assert_eq!(each(&read, "/key/decoded/text"), json!([r#"{"item":"key"}"#, null, null, null]));
         assert_eq!(each(&read, "/value/decoded/text"), json!([r#"{"item":"<b>"}"#, r#"{"item":"tea"}"#, null, null]));
-        assert_eq!(each(&read, "/value/decoded/schema_id"), json!([1, 1, 1, null]));
+        assert_eq!(each(&read, "/value/decoded/schema_id"), json!([id, id, id, null]));
         assert!(read[2]["value"]["decoded"]["error"].is_string());
         assert_eq!(read[0]["value"]["text"], records[0]["value"]["hex"]);
     }
     let table = String::from_utf8(bellwether(["fault", "records", "--control", &kafka.control, "--topic", "t"]).stdout)
         .unwrap();
-    assert!(table.contains(r#"{"item":"tea"}"#) && table.contains("0x000000000108"), "{table}");
+    assert!(table.contains(r#"{"item":"tea"}"#) && table.contains(&format!("0x{too_short}")), "{table}");
     for view in ["topic=t&view=records", "topic=t&partition=0"] {
         let html = page(&kafka, view);
-        for part in ["AVRO schema 1", "&quot;&lt;b&gt;&quot;", "The schema does not fit"] {
+        for part in [&format!("AVRO schema {id}"), "&quot;&lt;b&gt;&quot;", "The schema does not fit"] {
             assert!(html.contains(part), "{part}: {html}");
         }
     }

@@ -14,6 +14,7 @@ import bellwether.Sweep;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.net.URI;
+import java.nio.ByteBuffer;
 import java.util.List;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
@@ -23,15 +24,16 @@ import org.springframework.test.context.junit.jupiter.SpringJUnitConfig;
 /** The Schema Registry. A sweep that injects no fault fails. */
 class RegistryTest {
     @Test
-    void theRegistryTakesFaultsAndDecodesRecords() {
+    void theRegistryTakesFaultsAndDecodesRecords() throws IOException {
         try (Broker kafka = Broker.builder().topics("orders").schemaRegistry().start()) {
             kafka.fault(Fault.registryError().subject("orders-value").code(503).times(1));
             assertEquals(503, register(kafka.schemaRegistryUrl()));
             assertEquals(200, register(kafka.clientProperties().getProperty("schema.registry.url")));
-            kafka.produce("orders", 0, new byte[] {0, 0, 0, 0, 1, -128}, new byte[] {0, 0, 0, 0, 1, 14});
+            int id = registeredId(kafka.schemaRegistryUrl());
+            kafka.produce("orders", 0, framed(id, -128), framed(id, 14));
             KafkaRecord record = kafka.records("orders").get(0);
             Decoded value = record.decodedValue();
-            assertEquals(List.of(1, "AVRO", "7"), List.of(value.schemaId(), value.schemaType(), value.text()));
+            assertEquals(List.of(id, "AVRO", "7"), List.of(value.schemaId(), value.schemaType(), value.text()));
             assertNotNull(record.decodedKey().error());
         }
     }
@@ -59,6 +61,16 @@ class RegistryTest {
         void theContextHasTheUrl() {
             assertEquals(url, producerUrl);
             assertTrue(register(url) == 200 || register(url) == 200);
+        }
+    }
+
+    private static byte[] framed(int id, int data) {
+        return ByteBuffer.allocate(6).put((byte) 0).putInt(id).put((byte) data).array();
+    }
+
+    private static int registeredId(String url) throws IOException {
+        try (var version = URI.create(url + "/subjects/orders-value/versions/1").toURL().openStream()) {
+            return Integer.parseInt(new String(version.readAllBytes(), UTF_8).replaceAll(".*\"id\":(\\d+).*", "$1"));
         }
     }
 
