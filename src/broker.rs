@@ -42,7 +42,8 @@ pub(crate) struct Args {
     /// Address that clients are told to connect to, if it differs from the listen address.
     #[arg(long, value_name = "HOST:PORT")]
     advertise: Option<HostPort>,
-    /// Directory for logs, in Kafka's layout. With several nodes, each uses a subdirectory node-ID.
+    /// Directory for logs, in Kafka's layout. It must be new, empty, or one that this broker has used. With several
+    /// nodes, each uses a subdirectory node-ID.
     #[arg(long, value_name = "DIR")]
     data_dir: Option<PathBuf>,
     /// Write a trace of protocol events to this file.
@@ -126,7 +127,8 @@ pub(crate) fn run(args: Args) -> anyhow::Result<ExitCode> {
     if args.from_env && args.config.is_none() && args.nodes.is_none() && ZooKeeper::is_configured() {
         return crate::zookeeper::stand_in(ZooKeeper::read(None)?, true);
     }
-    let setup = args.serve.configure(|| args.options().resolve())?;
+    let mut setup = args.serve.configure(|| args.options().resolve())?;
+    setup.config.own_paths.extend(args.trace.iter().chain(&args.security.test_certificates).cloned());
     #[cfg(any(debug_assertions, feature = "mutants"))]
     let setup = args.mutated(setup);
     if cfg!(debug_assertions) {

@@ -22,7 +22,7 @@ const LONG: &[(&str, &str)] =
 const LAYERS: [(&str, &str); 3] = [
     (
         "impl/broker/src/",
-        "config clock error warnings sink security access runtime net replica quorum metadata replication host controller \
+        "config clock error warnings sink security access continuity runtime net replica quorum metadata replication host controller \
          api node cluster control launch released testing",
     ),
     (

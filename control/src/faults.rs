@@ -319,6 +319,10 @@ impl Target for Faults {
         Box::pin(async { self.reset_and_warn().await.map(drop) })
     }
 
+    fn kept_topics(&self) -> Option<Vec<String>> {
+        self.target.kept_topics()
+    }
+
     fn verdict(&self) -> Pending<'_, Value> {
         Box::pin(async { Ok(with_warnings(self.target.verdict().await?, self.warnings())) })
     }

@@ -3,8 +3,9 @@
 mod delete;
 mod remote;
 
+use std::collections::BTreeMap;
 use std::ops::RangeInclusive;
-use std::sync::Arc;
+use std::sync::{Arc, OnceLock};
 use std::time::Duration;
 
 use bellwether_broker::{
@@ -13,7 +14,7 @@ use bellwether_broker::{
 use bellwether_env::hosted::End;
 use bellwether_env::sim::HostId;
 use bellwether_trace::NodeId;
-use bellwether_wire::{RequestKind, ResponseKind, api};
+use bellwether_wire::{RequestKind, ResponseKind, Uuid, api};
 use tokio::sync::Mutex;
 use tokio::time::timeout;
 
@@ -44,6 +45,8 @@ pub struct Local {
     recorder: Arc<Recorder>,
     /// Held while a fault begins or ends.
     changing: Mutex<()>,
+    /// The topics that no reset deletes, by id.
+    kept: OnceLock<BTreeMap<Uuid, String>>,
 }
 
 struct Observers(Arc<Recorder>, Arc<Requests>);
@@ -77,7 +80,7 @@ impl Local {
         let processes = Processes { brokers: given.max().unwrap_or(1), may_be_alone: cluster.is_whole() };
         let processes = nodes.is_none().then_some(processes);
         let remote = RemoteBrokers::new(cluster.client_security());
-        Ok(Arc::new(Local { cluster, remote, processes, recorder, changing: Mutex::default() }))
+        Ok(Arc::new(Local { cluster, remote, processes, recorder, changing: Mutex::default(), kept: OnceLock::new() }))
     }
 
     /// Waits until all nodes serve clients.
@@ -246,6 +249,12 @@ impl Target for Local {
             timeout(TIMEOUT, self.ready()).await.map_err(late)??;
             self.delete_topics().await
         })
+    }
+
+    fn kept_topics(&self) -> Option<Vec<String>> {
+        let mut names: Vec<_> = self.kept.get().into_iter().flat_map(BTreeMap::values).cloned().collect();
+        names.sort();
+        Some(names)
     }
 
     fn verdict(&self) -> Pending<'_, serde_json::Value> {

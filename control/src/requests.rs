@@ -25,6 +25,7 @@ use bellwether_broker::Watcher;
 use bellwether_broker::tap::{ConnectionTap, Tap};
 use bellwether_trace::NodeId;
 use parking_lot::Mutex;
+use tokio::sync::watch;
 
 use crate::admin::{NewTopic, StartupTopics};
 use crate::application::Application;
@@ -73,6 +74,8 @@ pub struct Requests {
     topics: Mutex<Topics>,
     journal: Mutex<Journal>,
     startup_topics: Mutex<StartupTopics>,
+    /// Whether the clients' requests wait, because the requested topics do not exist yet.
+    are_held: watch::Sender<bool>,
     pub(crate) application: Mutex<Application>,
     pub(crate) permissions: Arc<Permissions>,
     /// Set while a sweep runs its test.
@@ -93,6 +96,20 @@ impl Requests {
     /// Sets the topics that other processes are told to create after a reset.
     pub(crate) fn announce(&self, topics: &[NewTopic]) {
         *self.startup_topics.lock() = StartupTopics(topics.to_vec());
+    }
+
+    /// Makes the requests of clients wait until the result is dropped. A client that is served before a requested topic
+    /// exists would create that topic itself, with the broker's defaults.
+    pub fn hold_clients(self: &Arc<Self>) -> HeldClients {
+        self.are_held.send_replace(true);
+        HeldClients(self.clone())
+    }
+
+    async fn clients_released(&self) {
+        if *self.are_held.borrow() {
+            // Cannot fail: the sender lives as long as `self`.
+            let _ = self.are_held.subscribe().wait_for(|are_held| !are_held).await;
+        }
     }
 
     /// Puts a fault into effect, under an id that the caller keeps unique. The result counts the requests that the fault is applied to.
@@ -142,6 +159,16 @@ impl Requests {
     /// The totals since the start or the last reset.
     pub fn counters(&self) -> Counters {
         self.journal.lock().counters.clone()
+    }
+}
+
+/// Releases the requests of [`Requests::hold_clients`] when it is dropped.
+#[must_use = "the clients are released at once"]
+pub struct HeldClients(Arc<Requests>);
+
+impl Drop for HeldClients {
+    fn drop(&mut self) {
+        self.0.are_held.send_replace(false);
     }
 }
 

@@ -171,12 +171,15 @@ impl ControlService {
                 // Learn the ids that other registries have given out, before their records are deleted.
                 self.registry.decoder().await;
             }
+            let _held = self.requests.hold_clients();
             let warnings = self.faults.reset_and_warn().await?;
             if self.serves_registry() {
                 self.registry.reset().await.map_err(Error::Unavailable)?;
             }
             topics::add_others(&mut topics, self.admin.startup_topics_of_others().await?, self.faults.brokers().len());
-            Ok(json!({"topics": self.admin.ensure_topics(&topics).await?, "warnings": warnings}))
+            let kept = self.faults.kept_topics();
+            let created = self.admin.replace_topics(&topics, kept.as_deref()).await?;
+            Ok(json!({"topics": created, "kept": kept.unwrap_or_default(), "warnings": warnings}))
         })
         .await
     }

@@ -43,6 +43,11 @@ pub trait Target: Send + Sync + 'static {
     /// Ends all node faults. Nodes in this process are also emptied, and are ready when this returns.
     fn reset(&self) -> Pending<'_, ()>;
 
+    /// The topics that a reset leaves alone. `None` if it leaves all, as in a cluster that is not ours.
+    fn kept_topics(&self) -> Option<Vec<String>> {
+        None
+    }
+
     /// Whether the cluster has kept its guarantees since its start or the last reset.
     fn verdict(&self) -> Pending<'_, serde_json::Value>;
 }

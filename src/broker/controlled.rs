@@ -29,16 +29,23 @@ pub(super) async fn run(args: &Args, mut setup: Setup, began: Instant) -> anyhow
     if args.verify {
         requests.watch_application();
     }
+    // A controller has no clients.
+    let held = config.broker.then(|| requests.hold_clients());
     let local = Local::start(setup.nodes, config, recorder.clone(), requests.clone()).await?;
     let door = ControlService::new(local.clone(), requests, args.topics.clone());
     let serve = async {
         let mut calls = JoinSet::new();
         local.ready().await?;
+        // The packages reset their broker between tests, without being asked to.
+        if args.serve.embedded && config.log_dir.is_some() {
+            local.keep_present_topics().await?;
+        }
         // A controller must report that it is ready before it creates topics, because the brokers may be waiting for
         // that.
         if config.broker {
             door.prepare().await?;
         }
+        drop(held);
         let addresses: Vec<_> = local.nodes().into_iter().map(|node| node.address).collect();
         let (url, registry) = registry.map(|listener| door.clone().schema_registry(listener)).transpose()?.unzip();
         args.serve.print_ready_with(&addresses.join(","), listener.as_ref(), url.as_deref(), began)?;

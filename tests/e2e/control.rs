@@ -21,6 +21,7 @@ mod raw;
 mod records;
 mod registry;
 mod requests;
+mod resets;
 mod security;
 mod shares;
 mod sweep;

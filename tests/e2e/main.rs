@@ -8,6 +8,7 @@ mod confluent;
 mod console;
 mod control;
 mod disk;
+mod foreign_files;
 mod log_start;
 mod mutants;
 mod quorum;

@@ -2,6 +2,7 @@
 //! and Maven. `recording` also checks that they give the results with which our own tools are compared.
 
 mod cases;
+mod lock;
 mod nodes;
 mod recording;
 mod security;

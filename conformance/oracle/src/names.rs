@@ -264,7 +264,9 @@ impl Nodes {
         isr.sort_unstable();
         check(isr == state.isr, || format!("the ISR must be the active replicas, {isr:?}"))?;
         check(first == state.leader, || format!("the leader must be the first active replica, {first:?}"))?;
-        check(state.leader_epoch == 0 && state.partition_epoch == 0, || "epochs must start at 0".into())?;
+        check(state.partition_epoch == 0, || "the partition epoch must start at 0".into())?;
+        // deviation[trace.first-leader-epoch]
+        check(state.leader_epoch >= 0, || "the leader epoch must not be negative".into())?;
         check(state.elr.is_empty() && state.last_known_leader.is_none(), || {
             "a new partition has no ELR and no last known leader".into()
         })?;
@@ -278,7 +280,7 @@ impl Nodes {
         }
         let entry = MetaEntry {
             leader: state.leader.and_then(|l| names.replica(l)),
-            leader_epoch: 0,
+            leader_epoch: state.leader_epoch.unsigned_abs(),
             isr: names.set(&state.isr).unwrap_or_default(),
             elr: BrokerSet::default(),
             last_known_leader: None,

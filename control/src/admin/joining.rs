@@ -74,7 +74,7 @@ impl Admin {
                 complete => complete?,
             }
         }
-        if missing.is_empty() { Ok(()) } else { self.request_topics(&missing).await }
+        if missing.is_empty() { Ok(()) } else { self.request_topics(&missing).await.map(drop) }
     }
 
     async fn no_broker_is_expected(&self, processes: Processes, quiet: Duration) -> Result<(), Error> {

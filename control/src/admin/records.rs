@@ -169,6 +169,8 @@ impl Log<'_> {
         let data = response.responses.into_iter().flat_map(|topic| topic.partitions).next().unwrap_or_default();
         require(data.error_code != ResponseError::OffsetOutOfRange.code(), || format!("the log changed while {what}"))?;
         succeeded(&what, data.error_code, None)?;
+        // A broker that has lost the leadership, or has just got it back, may not know yet that the range is committed.
+        require(data.high_watermark >= self.offsets.end, || format!("the leader changed while {what}"))?;
         let batches = batch::split_fetched(&data.records.unwrap_or_default());
         let mut batches = batches.map_err(|error| Error::Refused(format!("{what} failed: {error}")))?;
         batches.retain(|batch| batch.header.next_offset() > from);

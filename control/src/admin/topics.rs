@@ -3,9 +3,10 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::str::FromStr;
 
-use bellwether_wire::messages::CreateTopicsRequest;
 use bellwether_wire::messages::create_topics_request::{CreatableTopic, CreatableTopicConfig};
+use bellwether_wire::messages::{CreateTopicsRequest, DeleteTopicsRequest};
 use bellwether_wire::{LONGEST_STRING, ResponseError};
+use tokio::time::Instant;
 
 use super::{Admin, SLOW, STEP, TopicView, retry, succeeded, text};
 use crate::error::Error;
@@ -87,45 +88,89 @@ impl FromStr for NewTopic {
 impl Admin {
     /// Creates topics, and returns them when they are usable. Refuses a topic that exists.
     pub async fn create_topics(&self, topics: &[NewTopic]) -> Result<Vec<TopicView>, Error> {
-        self.create(topics, false).await
+        check_all(topics)?;
+        if !topics.is_empty() {
+            self.check_controller().await?;
+            let names = names_of(topics);
+            retry(STEP, || self.check_absent(&names)).await?;
+        }
+        let created = self.ensure_topics(topics).await?;
+        match with_other_partitions(topics, &created) {
+            Some(name) => Err(Error::Refused(format!("topic {name:?} already exists: a client has just created it"))),
+            None => Ok(created),
+        }
     }
 
     /// Like [`Admin::create_topics`], but leaves a topic that exists as it is.
     pub async fn ensure_topics(&self, topics: &[NewTopic]) -> Result<Vec<TopicView>, Error> {
-        self.create(topics, true).await
-    }
-
-    async fn create(&self, topics: &[NewTopic], may_exist: bool) -> Result<Vec<TopicView>, Error> {
         check_all(topics)?;
         if topics.is_empty() {
             return Ok(Vec::new());
         }
         self.check_controller().await?;
-        let names: Vec<_> = topics.iter().map(|topic| topic.name.as_str()).collect();
-        if !may_exist {
-            retry(STEP, || self.check_absent(&names)).await?;
-        }
         self.request_topics(topics).await?;
+        let names = names_of(topics);
         retry(STEP, || self.all_served(&names, None)).await
     }
 
-    /// Asks the controller to create the topics. A topic that exists is not an error.
-    pub(super) async fn request_topics(&self, topics: &[NewTopic]) -> Result<(), Error> {
+    /// Creates the topics after a reset, which has left the topics in `kept`, or with `None` all topics.
+    ///
+    /// Any other topic that exists is deleted first. A client has created it since the reset, through a broker in another
+    /// process or with a request that was already under way.
+    pub(crate) async fn replace_topics(
+        &self,
+        topics: &[NewTopic],
+        kept: Option<&[String]>,
+    ) -> Result<Vec<TopicView>, Error> {
+        let Some(kept) = kept.filter(|_| !topics.is_empty()) else { return self.ensure_topics(topics).await };
+        self.check_controller().await?;
+        let (mut missing, deadline) = (topics.to_vec(), Instant::now() + STEP);
+        loop {
+            let existing = self.request_topics(&missing).await?;
+            missing.retain(|topic| existing.contains(&topic.name) && !kept.contains(&topic.name));
+            let Some(NewTopic { name, .. }) = missing.first() else { break };
+            if Instant::now() >= deadline {
+                return Err(Error::TimedOut(format!("a client keeps creating topic {name:?} before the reset can")));
+            }
+            let names = missing.iter().map(|topic| text(&topic.name)).collect();
+            let request =
+                DeleteTopicsRequest::default().with_topic_names(names).with_timeout_ms(SLOW.as_millis() as i32);
+            retry(STEP, || async { self.ask(self.any_node().await?, request.clone()).await }).await?;
+        }
+        let names = names_of(topics);
+        retry(STEP, || async {
+            let created = self.all_served(&names, None).await?;
+            match with_other_partitions(topics, &created) {
+                Some(name) if kept.iter().any(|kept| kept == name) => Err(Error::Refused(format!(
+                    "topic {name:?} was in the data directory before, with another number of partitions, and a reset \
+                     does not delete it"
+                ))),
+                Some(name) => Err(Error::Unavailable(format!("the brokers still list an earlier topic {name:?}"))),
+                None => Ok(created),
+            }
+        })
+        .await
+    }
+
+    /// Asks the controller to create the topics. Returns the names of those that exist already.
+    ///
+    /// A retry may find the topic that its first attempt created. Brokers also retry when they forward to the controller.
+    pub(super) async fn request_topics(&self, topics: &[NewTopic]) -> Result<BTreeSet<String>, Error> {
         let nodes = self.ids().len();
         let request = CreateTopicsRequest::default()
             .with_topics(topics.iter().map(|topic| topic.creatable(nodes)).collect())
             .with_timeout_ms(SLOW.as_millis() as i32);
         retry(STEP, || async {
-            let node = self.any_node().await?;
+            let (node, mut existing) = (self.any_node().await?, BTreeSet::new());
             for topic in self.ask(node, request.clone()).await?.topics {
-                // A retry may find the topic that its first attempt created. Brokers also retry when they forward to
-                // the controller.
-                if topic.error_code != ResponseError::TopicAlreadyExists.code() {
+                if topic.error_code == ResponseError::TopicAlreadyExists.code() {
+                    existing.insert(topic.name.to_string());
+                } else {
                     let what = format!("creating topic {:?}", topic.name.as_str());
                     succeeded(&what, topic.error_code, topic.error_message.as_deref())?;
                 }
             }
-            Ok(())
+            Ok(existing)
         })
         .await
     }
@@ -138,6 +183,16 @@ impl Admin {
             Err(error) => Err(error),
         })
     }
+}
+
+fn names_of(topics: &[NewTopic]) -> Vec<&str> {
+    topics.iter().map(|topic| topic.name.as_str()).collect()
+}
+
+/// The first topic that does not have the requested number of partitions. Both lists are in the same order.
+fn with_other_partitions<'a>(requested: &'a [NewTopic], found: &[TopicView]) -> Option<&'a str> {
+    let differs = |(topic, view): &(&NewTopic, &TopicView)| view.partitions.len() != topic.partitions as usize;
+    requested.iter().zip(found).find(differs).map(|(topic, _)| topic.name.as_str())
 }
 
 pub(super) fn check_all(topics: &[NewTopic]) -> Result<(), Error> {

@@ -1,6 +1,6 @@
 //! Empties a cluster that cannot simply start anew, because it has files or nodes in other processes.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
 use bellwether_client::request;
@@ -15,7 +15,19 @@ use crate::error::Error;
 use crate::target::{NodeState, Target as _};
 
 impl Local {
-    /// Deletes all topics, including those that hold groups and transactions, until no running broker knows any.
+    /// Protects the topics that exist now from every reset. Call it once the nodes are ready.
+    pub async fn keep_present_topics(&self) -> Result<(), Error> {
+        let mut present = BTreeMap::new();
+        for node in self.cluster.nodes().iter().filter(|node| node.is_broker()) {
+            let topics = retry(TIMEOUT, || ask(self, node.id(), request::all_topics())).await?.topics;
+            present.extend(topics.into_iter().filter_map(|topic| Some((topic.topic_id, topic.name?.to_string()))));
+        }
+        self.kept.get_or_init(|| present);
+        Ok(())
+    }
+
+    /// Deletes all topics that are not kept, including those that hold groups and transactions, until no running broker
+    /// knows any.
     pub(super) async fn delete_topics(&self) -> Result<(), Error> {
         // `retry` does not limit its first attempt, so the whole loop gets a timeout below.
         let deleted = retry(TIMEOUT, || async {
@@ -33,7 +45,8 @@ impl Local {
 
     async fn delete_topics_of(&self, node: NodeId) -> Result<(), Error> {
         let all = || ask(self, node, request::all_topics());
-        let before = all().await?.topics;
+        let mut before = all().await?.topics;
+        before.retain(|topic| self.kept.get().is_none_or(|kept| !kept.contains_key(&topic.topic_id)));
         if before.is_empty() {
             return Ok(());
         }

@@ -71,7 +71,10 @@ impl ConnectionTap for Connection {
                 Ok(request) if request.client_id == CONTROL_CLIENT => {
                     untouched(self.requests.startup_topics.lock().respond(self.node, request.exchange, frame))
                 }
-                Ok(request) => InFlight::new(self.clone(), request, topic_name).before().await,
+                Ok(request) => {
+                    self.requests.clients_released().await;
+                    InFlight::new(self.clone(), request, topic_name).before().await
+                }
                 Err(error) => {
                     tracing::warn!(%error, "faults cannot apply to a request");
                     untouched(None)

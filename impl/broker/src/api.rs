@@ -9,6 +9,7 @@ mod groups;
 mod log_dirs;
 mod loggers;
 mod logs;
+mod lost_epochs;
 mod metadata;
 mod offsets;
 mod produce;
@@ -23,7 +24,6 @@ mod tests;
 mod throttle;
 mod transactions;
 
-use std::collections::BTreeSet;
 use std::net::IpAddr;
 use std::sync::Arc;
 use std::time::Duration;
@@ -32,7 +32,6 @@ use bellwether_core::{FetchSessions, MetadataImage, QuotaKind, TelemetryClients}
 use bellwether_env::time;
 use bellwether_sync::Budget;
 use bellwether_trace::TopicId;
-use bellwether_wire::messages::TopicName;
 use bellwether_wire::{RequestKind, ResponseKind, SUPPORTED, Uuid};
 use parking_lot::{Mutex, RwLock};
 
@@ -63,8 +62,6 @@ pub(crate) struct Api {
     /// followers' share.
     response_budget: Arc<Budget>,
     telemetry: Mutex<TelemetryClients>,
-    /// Topics whose auto-creation is in progress.
-    creating: Mutex<BTreeSet<TopicName>>,
     usage: throttle::Usage,
     release: Release,
 }
@@ -111,7 +108,6 @@ impl Api {
             fetch_sessions: Mutex::new(FetchSessions::new(runtime.config.fetch_sessions)),
             response_budget: Budget::new(response_budget - response_budget / 4, false),
             telemetry: Mutex::default(),
-            creating: Mutex::default(),
             usage: throttle::Usage::new(&runtime.config),
             release: runtime.config.release(),
             runtime,
@@ -198,6 +194,7 @@ impl Api {
     /// Passes an authorized request to its handler.
     async fn handle(self: &Arc<Self>, context: RequestContext, body: RequestKind) -> Response {
         let (api, version) = (self, context.version);
+        lost_epochs::note_lookup(&api.metadata, &context, &body);
         match body {
             RequestKind::Produce(request) => produce::produce(api, context, request).await,
             RequestKind::Fetch(request) => fetch::fetch(api, context, request),
@@ -265,7 +262,10 @@ impl Api {
             RequestKind::Metadata(request) if !metadata::readable(version, request) => Outcome::Malformed,
             RequestKind::Metadata(request) => match metadata::metadata(self, context, request) {
                 response if response.brokers.is_empty() && known.registration.is_leaving() => Outcome::LastBrokerStops,
-                response => response.into(),
+                mut response => {
+                    lost_epochs::leave_out(known, context, &mut response);
+                    response.into()
+                }
             },
             RequestKind::DescribeCluster(request) => metadata::describe_cluster(known, context, request).into(),
             RequestKind::DescribeTopicPartitions(request) => {

@@ -6,10 +6,12 @@ use std::sync::Arc;
 use bellwether_env::task::JoinSet;
 use bellwether_trace::NodeId;
 
-use crate::config::Config;
+use crate::config::{CLUSTER_ID, Config};
+use crate::continuity::{self, Continuity};
 use crate::error::StartError;
 use crate::net::OpenListeners;
 use crate::node::{Node, UnderTest};
+use crate::replica::{NODE_FOLDER, Store, check_cluster_folder};
 use crate::sink::TraceSink;
 
 /// The number of voters. It does not grow with the cluster, so that a data directory can be opened with more or fewer
@@ -36,11 +38,13 @@ impl Cluster {
         }
         let voters: Vec<_> = ready.iter().filter_map(|(node, opened)| opened.voter(node.node_id)).collect();
         let mut cluster = Cluster { nodes: Vec::with_capacity(nodes), sink };
+        let continuity = Continuity::of(config, Some(nodes));
         for (mut node, listeners) in ready {
             if nodes > 1 {
                 node.voters.clone_from(&voters);
             }
-            cluster.nodes.push(Node::start_on(listeners, node, cluster.sink.clone(), UnderTest::default()).await?);
+            let start = Node::start_on(listeners, node, cluster.sink.clone(), continuity.clone(), UnderTest::default());
+            cluster.nodes.push(start.await?);
         }
         Ok(cluster)
     }
@@ -85,7 +89,9 @@ impl Cluster {
         let first = self.nodes.first().map_or(0, Node::id);
         for node in self.nodes.into_iter().rev() {
             leaving.spawn(async move {
-                node.leave().await;
+                if !node.ends_whole_cluster_in_memory() {
+                    node.leave().await;
+                }
                 node
             });
         }
@@ -98,10 +104,14 @@ impl Cluster {
     }
 }
 
-/// The configuration of each node, without the voters.
+/// The configuration of each node, without the voters. Fails if a node would refuse its directories, so that the nodes
+/// before it write nothing.
 pub(crate) fn configs(nodes: usize, config: &Config) -> Result<Vec<Config>, StartError> {
     let node_id = Cluster::first_id(config, nodes);
-    let first = Config { broker: true, controller: true, node_id, ..config.clone() };
+    let mut first = Config { broker: true, controller: true, node_id, ..config.clone() };
+    if let Some(id) = continuity::cluster_id(&first) {
+        first.given.entry(CLUSTER_ID).or_insert(id);
+    }
     first.check()?;
     let others = first.node_ids(nodes)?.enumerate().skip(1).map(|(place, id)| first.of_node(id, nodes, place < VOTERS));
     let mut configs = Vec::with_capacity(nodes);
@@ -112,9 +122,13 @@ pub(crate) fn configs(nodes: usize, config: &Config) -> Result<Vec<Config>, Star
         }
         configs.push(node);
     }
+    if nodes > 1 {
+        first.log_dir.iter().chain(&first.metadata_dir()).try_for_each(|dir| check_cluster_folder(dir, &first))?;
+        configs.iter().try_for_each(Store::check)?;
+    }
     Ok(configs)
 }
 
 fn node_dir(dir: PathBuf, id: NodeId, nodes: usize) -> PathBuf {
-    if nodes == 1 { dir } else { dir.join(format!("node-{id}")) }
+    if nodes == 1 { dir } else { dir.join(format!("{NODE_FOLDER}{id}")) }
 }

@@ -165,6 +165,8 @@ pub struct Config {
     pub others: BTreeMap<String, String>,
     /// The place in a file that sets a configuration, for messages: `server.properties: line 3`.
     pub origins: BTreeMap<&'static str, String>,
+    /// What this process writes for other purposes, such as its trace. These paths may lie in a new data directory.
+    pub own_paths: Vec<PathBuf>,
 }
 
 /// The synonym of a configuration that has two names.
@@ -231,6 +233,7 @@ impl Default for Config {
             given: BTreeMap::new(),
             others: BTreeMap::new(),
             origins: BTreeMap::new(),
+            own_paths: Vec::new(),
         }
     }
 }
@@ -366,6 +369,11 @@ impl Config {
     /// metadata.log.dir, if it is set.
     pub(crate) fn metadata_dir(&self) -> Option<PathBuf> {
         Some(self.text("metadata.log.dir")).filter(|dir| !dir.is_empty()).map(Into::into)
+    }
+
+    /// Whether this node is a broker and the only voter.
+    pub(crate) fn needs_no_other_node(&self) -> bool {
+        self.broker && self.controller && self.voters.len() <= 1 && self.bootstrap_servers.len() <= 1
     }
 
     /// Whether a broker configuration was set, even to its default.

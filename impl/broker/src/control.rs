@@ -13,10 +13,10 @@ use bellwether_env::sim::HostId;
 use bellwether_env::task::JoinSet;
 use bellwether_security::ClientSecurity;
 use bellwether_trace::NodeId;
-use parking_lot::Mutex;
 
 use crate::cluster;
 use crate::config::{CLUSTER_ID, Config, IN_MEMORY};
+use crate::continuity::Continuity;
 use crate::error::StartError;
 use crate::net::tap::Tap;
 use crate::replica::new_cluster_id;
@@ -55,7 +55,7 @@ pub struct ControlledCluster {
     nodes: Vec<Arc<ControlledNode>>,
     /// No node in another program is known to belong to the cluster.
     is_whole: AtomicBool,
-    resets: Mutex<i32>,
+    continuity: Option<Arc<Continuity>>,
 }
 
 impl ControlledCluster {
@@ -66,27 +66,27 @@ impl ControlledCluster {
         config: &Config,
         observer: Arc<dyn Observer>,
     ) -> Result<ControlledCluster, ControlError> {
-        let mut config = config.clone();
         config.check().map_err(StartError::from)?;
-        // A reset keeps the cluster id, because clients refuse a cluster whose id has changed.
-        config.given.entry(CLUSTER_ID).or_insert_with(new_cluster_id);
-        let is_alone = config.controller && config.voters.len() <= 1 && config.bootstrap_servers.len() <= 1;
-        let is_whole = nodes.is_some() || (is_alone && config.broker);
+        let is_whole = nodes.is_some() || config.needs_no_other_node();
+        let continuity = Continuity::of(config, nodes);
         let configs = match nodes {
-            Some(nodes) => cluster::configs(nodes, &config)?,
-            None => vec![config],
+            Some(nodes) => cluster::configs(nodes, config)?,
+            None => vec![config.clone()],
         };
         let hosts = Arc::new(Hosts::default());
+        let cluster_id = new_cluster_id();
         let node = |mut config: Config| {
+            // A reset keeps the cluster id, because clients refuse a cluster whose id has changed.
+            config.given.entry(CLUSTER_ID).or_insert_with(|| cluster_id.clone());
             let mut disk = Disk::real();
             if config.log_dir.is_none() && (config.broker || config.metadata_dir().is_none()) {
                 (disk, config.log_dir) = (Disk::in_memory(), Some(IN_MEMORY.into()));
             }
             let host = hosts.add(HostId(config.node_id.unsigned_abs()), disk);
-            Arc::new(ControlledNode::new(host, config, observer.clone()))
+            Arc::new(ControlledNode::new(host, config, observer.clone(), continuity.clone()))
         };
         let nodes = configs.into_iter().map(node).collect();
-        let cluster = ControlledCluster { hosts, nodes, is_whole: is_whole.into(), resets: Mutex::new(0) };
+        let cluster = ControlledCluster { hosts, nodes, is_whole: is_whole.into(), continuity };
         cluster.start_all().await?;
         Ok(cluster)
     }
@@ -98,9 +98,8 @@ impl ControlledCluster {
             opened.push((node, node.listen().await?));
         }
         let voters: Vec<_> = opened.iter().filter_map(|(node, (_, listeners))| listeners.voter(node.id())).collect();
-        let resets = *self.resets.lock();
         for (node, (process, listeners)) in opened {
-            node.join((self.nodes.len() > 1).then_some(voters.as_slice()), resets);
+            node.join((self.nodes.len() > 1).then_some(voters.as_slice()));
             node.run(process, listeners).await?;
         }
         Ok(())
@@ -170,7 +169,7 @@ impl ControlledCluster {
     pub async fn start_anew(&self) -> Result<(), ControlError> {
         self.hosts.reset_clock();
         self.nodes.iter().for_each(|node| node.host().disk().erase());
-        *self.resets.lock() += 1;
+        self.continuity.iter().for_each(|continuity| continuity.reset());
         self.start_all().await
     }
 
@@ -180,7 +179,11 @@ impl ControlledCluster {
         // Without a quorum, a controlled shutdown could only time out.
         let running = self.nodes.iter().take(cluster::VOTERS).filter(|node| node.status() != NodeStatus::Down).count();
         for node in self.nodes.iter().rev().filter(|_| 2 * running > self.nodes.len().min(cluster::VOTERS)) {
-            leaving.spawn(node.inside(|node| async move { node.leave().await }));
+            leaving.spawn(node.inside(|node| async move {
+                if !node.ends_whole_cluster_in_memory() {
+                    node.leave().await;
+                }
+            }));
         }
         leaving.join_all().await;
         for node in self.nodes.iter().rev() {

@@ -50,6 +50,7 @@
 //! replica         a partition's state machine, log and waiting requests under one lock; the data directory
 //! net             listeners, connections, frames, limits; connections to other nodes
 //! runtime         configuration, clock, trace, tasks
+//! continuity      what lets clients stay open over a reset or a restart in memory
 //! access          the permissions that each request needs, and what its client may see
 //! security        TLS and SASL of the listeners, and how this node logs in to others
 //! ```
@@ -93,6 +94,7 @@ mod api;
 mod clock;
 mod cluster;
 mod config;
+mod continuity;
 mod control;
 mod controller;
 mod error;

@@ -19,12 +19,14 @@ pub(crate) mod tokens;
 mod topics;
 mod versions;
 
+use std::collections::BTreeSet;
 use std::sync::Arc;
 use std::time::Duration;
 
 use bellwether_core::{MetadataImage, ResourceKind, SessionTopic};
 use bellwether_env::{task, time};
 use bellwether_trace::{TopicId, TopicPartition};
+use bellwether_wire::messages::TopicName;
 use bellwether_wire::{ResponseError, Uuid};
 use parking_lot::{Mutex, RwLock};
 use tokio::sync::watch;
@@ -39,7 +41,7 @@ pub(crate) use controller_link::ControllerLink;
 pub(crate) use description::{CLUSTER_OPERATIONS, EndpointType, cluster_description};
 use follow::Followed;
 pub(crate) use forward::for_controller;
-pub(crate) use initial_topics::{CREATE_TOPICS, TOPIC_SEPARATOR, create_initial_topics};
+pub(crate) use initial_topics::{CREATE_TOPICS, TOPIC_SEPARATOR};
 pub(crate) use leaders::Leaders;
 pub(crate) use probes::LOG_END_TAG;
 use probes::ProbeLinks;
@@ -68,6 +70,8 @@ pub(crate) struct Metadata {
     pub(crate) followed: watch::Sender<Followed>,
     /// When this broker last learned that a topic was deleted.
     pub(crate) last_deletion: Mutex<Option<time::Instant>>,
+    /// The topics that this broker is creating by itself. A client's request does not create them again.
+    pub(crate) creating: Mutex<BTreeSet<TopicName>>,
     probes: ProbeLinks,
     producer_ids: ProducerIds,
 }
@@ -85,6 +89,7 @@ impl Metadata {
             image_offset: watch::Sender::new(-1),
             followed: watch::Sender::default(),
             last_deletion: Mutex::default(),
+            creating: Mutex::default(),
             probes: ProbeLinks::default(),
             producer_ids: ProducerIds::default(),
             runtime,

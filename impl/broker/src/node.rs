@@ -16,10 +16,11 @@ use tokio::sync::watch;
 use crate::api::Api;
 use crate::clock::Clock;
 use crate::config::{Config, ConfigError, HostPort, Voter};
+use crate::continuity::Continuity;
 use crate::controller::ControllerNode;
 use crate::error::StartError;
 use crate::host::{self, Groups, Shares, Transactions};
-use crate::metadata::{ControllerLink, Metadata, Registration, Signals, create_initial_topics};
+use crate::metadata::{ControllerLink, Metadata, Registration, Signals};
 use crate::net::tap::{Step, Tap};
 use crate::net::{
     BoundListener, Limits, OpenListener, OpenListeners, RequestContext, Response, Service, follow_limits, serve,
@@ -38,7 +39,6 @@ const SHUTDOWN_TIMEOUT: Duration = Duration::from_millis(1500);
 #[derive(Default)]
 pub(crate) struct UnderTest {
     pub(crate) tap: Option<Arc<dyn Tap>>,
-    pub(crate) first_producer_id: i64,
     pub(crate) quick_restart: bool,
 }
 
@@ -53,8 +53,6 @@ pub struct Node {
     controller: Option<Arc<ControllerNode>>,
     tasks: Mutex<Vec<JoinHandle<()>>>,
     store: Arc<Store>,
-    /// Closes when the initial topics exist.
-    topics: Option<watch::Receiver<()>>,
 }
 
 impl Node {
@@ -65,7 +63,8 @@ impl Node {
         if config.controller && config.voters.len() > 1 && config.log_dir.is_none() && config.metadata_dir().is_none() {
             tracing::warn!("this voter has no data directory: if it is restarted, the cluster may lose metadata");
         }
-        Node::start_on(OpenListeners::of_node(&config).await?, config, sink, UnderTest::default()).await
+        let (listeners, continuity) = (OpenListeners::of_node(&config).await?, Continuity::of(&config, None));
+        Node::start_on(listeners, config, sink, continuity, UnderTest::default()).await
     }
 
     /// Starts a node on open listeners. The future is boxed, or each crate that starts a node would compile the whole
@@ -74,15 +73,17 @@ impl Node {
         listeners: OpenListeners,
         config: Config,
         sink: Arc<TraceSink>,
+        continuity: Option<Arc<Continuity>>,
         test: UnderTest,
     ) -> Step<'static, Result<Node, StartError>> {
-        Box::pin(Node::assemble(listeners, config, sink, test))
+        Box::pin(Node::assemble(listeners, config, sink, continuity, test))
     }
 
     async fn assemble(
         listeners: OpenListeners,
         config: Config,
         sink: Arc<TraceSink>,
+        continuity: Option<Arc<Continuity>>,
         test: UnderTest,
     ) -> Result<Node, StartError> {
         let id = config.node_id;
@@ -94,13 +95,13 @@ impl Node {
             .filter_map(|open| Some((open.name.clone(), open.address.clone()?)));
         let (listener, address) = reached.next().ok_or_else(|| ConfigError("listeners: there is none".into()))?;
         let (clock, security) = (Clock::start(), Arc::new(Security::new(&config)?));
-        let runtime = || Runtime::secured(config.clone(), sink.clone(), clock, security.clone());
+        let runtime = || Runtime::secured(config.clone(), sink.clone(), clock, security.clone(), continuity.clone());
         // Locks the data directory first, so that no other process uses it from here on.
         let store = Arc::new(Store::open(&config)?);
         let recover = || Recovered::open(&config, &store, listeners.controller_endpoints(&config));
         let mut recovered = config.controller.then(recover).transpose()?;
         let broker = match config.broker {
-            true => Some(Broker::open(runtime(), &store, &listeners, test.first_producer_id)?),
+            true => Some(Broker::open(runtime(), &store, &listeners)?),
             false => None,
         };
         let logs = broker.as_ref().map_or_else(Vec::new, |broker| broker.api.replicas.recovered());
@@ -146,8 +147,7 @@ impl Node {
                 serve(bound_listeners, api, limits, sink, test.tap).await;
             }));
         }
-        let topics = broker.as_ref().and_then(|api| create_initial_topics(&api.metadata));
-        Ok(Node { id, address, listener, voter, broker, controller, tasks: Mutex::new(tasks), store, topics })
+        Ok(Node { id, address, listener, voter, broker, controller, tasks: Mutex::new(tasks), store })
     }
 
     /// The node's id.
@@ -180,15 +180,14 @@ impl Node {
         let unfenced = |image: &MetadataImage| image.brokers().values().filter(|b| !b.fenced).count();
         metadata.until(|image| image.unfenced(self.id) && unfenced(image) >= brokers).await;
         metadata.registration.serving_clients().await;
-        if let Some(mut topics) = self.topics.clone() {
-            let _ = topics.changed().await;
-        }
     }
 
     /// Shuts down cleanly: the controller moves the broker's leaderships, if it responds in time, and the leader of the
     /// quorum hands over. Then the node stops serving, and closes its logs.
     pub async fn shutdown(self) {
-        self.hand_over().await;
+        if !self.ends_whole_cluster_in_memory() {
+            self.hand_over().await;
+        }
         self.close().await;
     }
 
@@ -249,7 +248,6 @@ impl Node {
     pub(crate) async fn leave(&self) {
         if let Some(api) = &self.broker
             && api.runtime.config.text("controlled.shutdown.enable") == "true"
-            && !self.is_whole_cluster_in_memory(&api.runtime.config)
         {
             let registration = &api.metadata.registration;
             registration.leave();
@@ -258,11 +256,11 @@ impl Node {
         }
     }
 
-    /// Such a node has nothing to hand over, and must not show clients a leader epoch that its restart forgets.
-    /// deviation[broker.records-in-memory]
-    fn is_whole_cluster_in_memory(&self, config: &Config) -> bool {
-        let is_in_memory = config.log_dir.is_none() && config.metadata_dir().is_none();
-        is_in_memory && self.controller.is_some() && config.voters.len() <= 1 && self.brokers() == 1
+    /// Whether the cluster ends with this process. Its nodes then have nothing to hand over, and must not show clients a
+    /// leader epoch that the restart forgets. deviation[broker.records-in-memory]
+    pub(crate) fn ends_whole_cluster_in_memory(&self) -> bool {
+        let Some(api) = &self.broker else { return false };
+        api.runtime.continuity.as_ref().is_some_and(|continuity| continuity.is_whole(&api.metadata.image.read()))
     }
 
     pub(crate) async fn close(&self) {
@@ -315,9 +313,7 @@ impl Broker {
         runtime: Arc<Runtime>,
         store: &Arc<Store>,
         listeners: &OpenListeners,
-        first_producer_id: i64,
     ) -> Result<Broker, StartError> {
-        runtime.count_producer_ids_from(first_producer_id);
         let (outbox, inboxes) = Outbox::new();
         let (replicas, previous_epoch) = Replicas::open(&runtime, store.clone(), outbox)?;
         let link = ControllerLink::new(runtime.clone(), listeners.voter(runtime.node()));

@@ -56,7 +56,9 @@ pub(crate) use outbox::{Inboxes, IsrRequest, Outbox, Outgoing};
 pub(crate) use reading::Shared;
 pub(crate) use replicas::Replicas;
 pub(crate) use settings::TopicSettings;
-pub(crate) use store::{METADATA_NAME, Store, new_cluster_id, owner, replace, with_repair};
+pub(crate) use store::{
+    METADATA_NAME, NODE_FOLDER, Store, check_cluster_folder, new_cluster_id, owner, replace, with_repair,
+};
 use throttle::Throttled;
 pub(crate) use throttle::{Throttle, Throttles};
 

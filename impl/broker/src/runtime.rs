@@ -2,7 +2,6 @@
 
 use std::future::Future;
 use std::sync::Arc;
-use std::sync::atomic::{AtomicI64, Ordering};
 
 use bellwether_core::Rules;
 use bellwether_env::sim::World;
@@ -13,6 +12,7 @@ use tokio::sync::{Semaphore, watch};
 
 use crate::clock::Clock;
 use crate::config::Config;
+use crate::continuity::Continuity;
 use crate::security::Security;
 use crate::sink::TraceSink;
 
@@ -24,7 +24,8 @@ pub(crate) struct Runtime {
     pub(crate) sink: Arc<TraceSink>,
     /// Shared by a node's broker and its controller.
     pub(crate) security: Arc<Security>,
-    first_producer_id: AtomicI64,
+    /// Set if the whole cluster is in this process, and in memory.
+    pub(crate) continuity: Option<Arc<Continuity>>,
     /// Limits concurrent long-running work.
     long_running: Arc<Semaphore>,
     tasks: Mutex<JoinSet<()>>,
@@ -35,17 +36,23 @@ pub(crate) struct Runtime {
 impl Runtime {
     #[cfg(test)]
     pub(crate) fn new(config: Config, sink: Arc<TraceSink>, clock: Clock) -> Arc<Runtime> {
-        Runtime::secured(config, sink, clock, Arc::default())
+        Runtime::secured(config, sink, clock, Arc::default(), None)
     }
 
-    pub(crate) fn secured(config: Config, sink: Arc<TraceSink>, clock: Clock, security: Arc<Security>) -> Arc<Runtime> {
+    pub(crate) fn secured(
+        config: Config,
+        sink: Arc<TraceSink>,
+        clock: Clock,
+        security: Arc<Security>,
+        continuity: Option<Arc<Continuity>>,
+    ) -> Arc<Runtime> {
         Arc::new(Runtime {
             security,
             configured: watch::Sender::new(Arc::new(config.clone())),
             config,
             clock,
             sink,
-            first_producer_id: AtomicI64::new(0),
+            continuity,
             long_running: Arc::new(Semaphore::new(task::parallelism().div_ceil(2))),
             tasks: Mutex::new(JoinSet::new()),
             reloading: Mutex::new(()),
@@ -55,16 +62,6 @@ impl Runtime {
     /// This node's id.
     pub(crate) fn node(&self) -> NodeId {
         self.config.node_id
-    }
-
-    /// Makes producer ids start at `first` instead of 0. All brokers of the cluster must do the same.
-    pub(crate) fn count_producer_ids_from(&self, first: i64) {
-        self.first_producer_id.store(first, Ordering::Relaxed);
-    }
-
-    /// The lowest producer id that this cluster gives out.
-    pub(crate) fn first_producer_id(&self) -> i64 {
-        self.first_producer_id.load(Ordering::Relaxed)
     }
 
     /// The configuration in effect.

@@ -117,7 +117,7 @@ fn open(config: Config) -> (Broker, Arc<Store>) {
     let listeners = OpenListeners { broker: vec![], controller: vec![], inter_broker: "PLAINTEXT".into() };
     let store = Arc::new(Store::open(&config).unwrap());
     let runtime = Runtime::new(config, Arc::new(TraceSink::off()), Clock::start());
-    (Broker::open(runtime, &store, &listeners, 0).unwrap(), store)
+    (Broker::open(runtime, &store, &listeners).unwrap(), store)
 }
 
 /// A record batch with one record.

@@ -171,7 +171,7 @@ pub use observers::{Observer, Observers};
 pub use partition::{BatchSender, RefusedFirstBatches};
 pub use partition::{
     CleanBound, CleanReport, ConsumerFetch, ConsumerFetchResult, IncomingFetch, IsrProposalError, LeaderResponse,
-    OutgoingFetch, Partition, Permit, Produced, ReadCommitted, Recovered, ReplicaFetchResult, Verification,
+    LostEpochs, OutgoingFetch, Partition, Permit, Produced, ReadCommitted, Recovered, ReplicaFetchResult, Verification,
 };
 pub use quorum::{
     Leadership, LogFetch, Progress, Quorum, QuorumCall, QuorumConfig, QuorumEffect, QuorumLog, QuorumReply,

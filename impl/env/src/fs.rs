@@ -251,10 +251,12 @@ impl File {
         }
     }
 
-    /// Locks the file until this handle is dropped or the process ends.
+    /// Locks the file until this handle is dropped or the process ends. The lock also excludes that of Java's
+    /// `FileChannel.tryLock`, for as long as this process closes no other handle of the file. The file must be open for
+    /// writing.
     pub fn try_lock(&self) -> Result<(), TryLockError> {
         match &self.0 {
-            Handle::Real(file) => file.try_lock(),
+            Handle::Real(file) => system::try_lock(file),
             Handle::Sim(file) => match file.try_lock() {
                 Ok(true) => Ok(()),
                 Ok(false) => Err(TryLockError::WouldBlock),

@@ -41,6 +41,7 @@
   ConsumerGroupHeartbeat all: {groupId: nameless$v, memberId: "", memberEpoch: 0, rebalanceTimeoutMs: 60000, subscribedTopicNames: [t], topicPartitions: []}
 - step: There is no group to stay in
   ConsumerGroupHeartbeat all: {groupId: none, memberId: m, memberEpoch: 1}
+  deviation: broker.members-of-a-lost-group
 - step: There is no group to leave
   ConsumerGroupHeartbeat all: {groupId: none, memberId: m, memberEpoch: -1}
 - step: A pattern that nobody can read

@@ -35,6 +35,7 @@
   ShareGroupHeartbeat 1: {groupId: g, memberId: a, memberEpoch: -2, subscribedTopicNames: [t]}
 - step: A heartbeat does not create a group
   ShareGroupHeartbeat 1: {groupId: g, memberId: a, memberEpoch: 1}
+  deviation: broker.members-of-a-lost-group
 - step: Nor does leaving
   ShareGroupHeartbeat 1: {groupId: g, memberId: a, memberEpoch: -1}
 - step: A member joins, and has no partition yet

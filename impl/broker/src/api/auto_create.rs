@@ -20,7 +20,7 @@ pub(super) fn auto_create(api: &Arc<Api>, names: BTreeSet<TopicName>) {
     if names.is_empty() {
         return;
     }
-    let mut creating = api.creating.lock();
+    let mut creating = api.metadata.creating.lock();
     let begins = |name: &TopicName| check_topic_name(name).is_ok() && creating.insert(name.clone());
     let names: BTreeSet<_> = names.into_iter().filter(begins).collect();
     drop(creating);
@@ -50,6 +50,6 @@ pub(super) fn auto_create(api: &Arc<Api>, names: BTreeSet<TopicName>) {
         if !request.topics.is_empty() {
             creator.metadata.create_topics(&request).await;
         }
-        creator.creating.lock().retain(|name| !names.contains(name));
+        creator.metadata.creating.lock().retain(|name| !names.contains(name));
     });
 }

@@ -17,6 +17,7 @@ use bellwether_wire::messages::fetch_request::FetchPartition as FetchedPartition
 use bellwether_wire::{FetchPartition, FetchReply, FetchTopic, ResponseError, Uuid};
 
 use super::Api;
+use super::lost_epochs::{self, Belief};
 use crate::metadata::Leaders;
 use crate::net::{FetchResponse, RequestContext, Response, fail, topic_of};
 use crate::replica::Replica;
@@ -318,12 +319,14 @@ fn read(api: &Api, response: &mut FetchResponse, session: &SessionFetch, asked: 
         t.partitions.iter_mut().map(move |place| (name, id, place))
     });
     for ((name, id, place), one) in places.zip(asked) {
+        let (id, belief) = (Uuid::from_u128(id), Belief::Epoch(one.fetch.leader_epoch));
         let replica = match &one.replica {
             Ok(replica) => replica,
             Err(error) => {
                 fail(place, error_for_version(version, *error));
                 place.aborted = one.is_missing().then(Vec::new);
-                place.current_leader = leaders.of(metadata, hints, *error, name, Uuid::from_u128(id), place.index);
+                place.current_leader = leaders.of(metadata, hints, *error, name, id, place.index);
+                lost_epochs::note(metadata, &response.context, (name, id), place.index, belief);
                 continue;
             }
         };
@@ -348,7 +351,8 @@ fn read(api: &Api, response: &mut FetchResponse, session: &SessionFetch, asked: 
         place.aborted = (one.committed.is_some() && told_all).then_some(consumed.aborted);
         if let Some(error) = consumed.error {
             place.error_code = error_for_version(version, error).code();
-            place.current_leader = leaders.of(metadata, hints, error, name, Uuid::from_u128(id), place.index);
+            place.current_leader = leaders.of(metadata, hints, error, name, id, place.index);
+            lost_epochs::note(metadata, &response.context, (name, id), place.index, belief);
         }
         place.diverging = consumed.diverging;
         consumed.bounds.report(place);

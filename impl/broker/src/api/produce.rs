@@ -22,6 +22,7 @@ use bellwether_wire::{Batch, BatchError, ResponseError, StrBytes, Uuid, batch};
 use bytes::Bytes;
 
 use super::Api;
+use super::lost_epochs::{self, Belief};
 use crate::clock::wall_ms;
 use crate::metadata::{Leaders, Metadata};
 use crate::net::{RequestContext, Response, Sequenced, kept};
@@ -307,6 +308,7 @@ fn response(metadata: &Metadata, context: &RequestContext, outline: &Outline, ca
                     partition.error_message = (!message.is_empty()).then(|| StrBytes::from(message));
                     partition.record_errors = records.into_iter().map(record_error).collect();
                 }
+                lost_epochs::note(metadata, context, (name, *id), *index, Belief::ThisBrokerLeads);
                 let leader = leaders.of(metadata, version >= 10, error, name, *id, *index);
                 if let Some((leader, epoch)) = leader {
                     partition.current_leader.leader_id = leader.into();

@@ -13,6 +13,7 @@ use parking_lot::Mutex;
 use super::others::{OtherBroker, brokers_in};
 use super::{ControlError, Observer};
 use crate::config::{Config, HostPort, Voter};
+use crate::continuity::Continuity;
 use crate::error::StartError;
 use crate::net::OpenListeners;
 use crate::node::{Node, UnderTest};
@@ -37,6 +38,7 @@ pub struct ControlledNode {
     id: NodeId,
     host: Arc<Host>,
     observer: Arc<dyn Observer>,
+    continuity: Option<Arc<Continuity>>,
     state: Mutex<State>,
 }
 
@@ -45,7 +47,6 @@ struct State {
     /// only once they listen.
     config: Config,
     voters: Option<Vec<Voter>>,
-    resets: i32,
     /// Known from the first start on.
     address: Option<HostPort>,
     running: Option<Running>,
@@ -60,13 +61,19 @@ struct Running {
 }
 
 impl ControlledNode {
-    pub(super) fn new(host: Arc<Host>, config: Config, observer: Arc<dyn Observer>) -> ControlledNode {
+    pub(super) fn new(
+        host: Arc<Host>,
+        config: Config,
+        observer: Arc<dyn Observer>,
+        continuity: Option<Arc<Continuity>>,
+    ) -> ControlledNode {
         let id = config.node_id;
         ControlledNode {
             id,
             host,
             observer,
-            state: Mutex::new(State { config, voters: None, resets: 0, address: None, running: None }),
+            continuity,
+            state: Mutex::new(State { config, voters: None, address: None, running: None }),
         }
     }
 
@@ -194,10 +201,9 @@ impl ControlledNode {
         self.state.lock().running.iter().for_each(|running| running.was_ready.store(true, Ordering::Release));
     }
 
-    /// Prepares the node for the cluster that starts after this many resets.
-    pub(super) fn join(&self, voters: Option<&[Voter]>, resets: i32) {
-        let state = &mut *self.state.lock();
-        (state.voters, state.resets) = (voters.map(<[Voter]>::to_vec), resets);
+    /// Tells the node the voters of a cluster in one program.
+    pub(super) fn join(&self, voters: Option<&[Voter]>) {
+        self.state.lock().voters = voters.map(<[Voter]>::to_vec);
     }
 
     /// Starts a process, and opens the node's listeners in it.
@@ -210,20 +216,15 @@ impl ControlledNode {
 
     /// Starts the node in the process from [`ControlledNode::listen`].
     pub(super) async fn run(&self, process: Process, listeners: OpenListeners) -> Result<(), ControlError> {
-        let (config, resets) = {
+        let config = {
             let state = self.state.lock();
             let voters = state.voters.as_ref().unwrap_or(&state.config.voters).clone();
-            (Config { voters, ..state.config.clone() }, state.resets)
+            Config { voters, ..state.config.clone() }
         };
         let (sink, was_ready) = (self.observer.sink(self.id), Arc::new(AtomicBool::new(false)));
-        // A producer from before a reset keeps its id. If a new producer got the same id, its records would count as
-        // duplicates.
-        let test = UnderTest {
-            tap: Some(self.observer.tap(self.id)),
-            first_producer_id: i64::from(resets) << 32,
-            quick_restart: config.broker,
-        };
-        let (start, is_ready) = (Node::start_on(listeners, config, sink.clone(), test), was_ready.clone());
+        let test = UnderTest { tap: Some(self.observer.tap(self.id)), quick_restart: config.broker };
+        let start = Node::start_on(listeners, config, sink.clone(), self.continuity.clone(), test);
+        let is_ready = was_ready.clone();
         let started = process.spawn(async move {
             let node = Arc::new(start.await?);
             let started = (Arc::downgrade(&node), node.address().clone());

@@ -9,7 +9,6 @@ use bellwether_wire::messages::{
 };
 
 use super::ControllerNode;
-use crate::config::IN_MEMORY;
 use crate::metadata::LOST_DIRECTORY;
 
 impl ControllerNode {
@@ -52,8 +51,7 @@ impl ControllerNode {
 
     /// Whether the metadata is lost when this process ends. A process with several nodes has several voters.
     fn is_only_copy_in_memory(&self) -> bool {
-        self.runtime.config.voters.len() <= 1
-            && self.store.metadata_dir().is_none_or(|dir| dir.as_os_str() == IN_MEMORY)
+        self.runtime.config.voters.len() <= 1 && self.store.has_metadata_in_memory()
     }
 
     /// BrokerHeartbeat.

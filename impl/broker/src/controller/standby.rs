@@ -11,6 +11,7 @@ use bellwether_wire::batch::{Batch, SnapshotFile};
 use bytes::Bytes;
 
 use super::{ControllerLog, ControllerNode};
+use crate::continuity::random_first_producer_id;
 use crate::error::StartError;
 use crate::host::Shard;
 use crate::quorum::{image_of, replay};
@@ -114,6 +115,8 @@ impl Standby {
             replication_factor: config.replication_factor,
             rebalance_ms: config.auto_rebalance.then_some(config.rebalance_secs.saturating_mul(1000)),
             files_ignore_case: node.store.ignores_case(),
+            first_producer_id: if node.store.has_metadata_in_memory() { random_first_producer_id() } else { 0 },
+            first_leader_epochs: node.runtime.continuity.as_ref().map(|it| it.first_epochs()).unwrap_or_default(),
         };
         let (mut controller, image) =
             (Controller::new(node.node, config.rules, controller_config), node.image.read().clone());

@@ -28,9 +28,11 @@ impl ControllerNode {
         decisions: &mut Decisions<'_>,
         request: &CreateTopicsRequest,
     ) -> CreateTopicsResponse {
+        let continuity = self.runtime.continuity.as_ref().filter(|continuity| continuity.is_whole(decisions.image()));
+        let id_from_name = |name: &str| continuity?.id_for(name);
         let topic = |t: &messages::create_topics_request::CreatableTopic| CreateTopic {
             name: t.name.to_string(),
-            id: TopicId(random::uuid().as_u128()),
+            id: id_from_name(&t.name).unwrap_or_else(|| TopicId(random::uuid().as_u128())),
             num_partitions: t.num_partitions,
             replication_factor: t.replication_factor,
             assignments: t
@@ -56,6 +58,9 @@ impl ControllerNode {
                 Err(error) => result.error_code = error.code(),
                 Ok(outcomes) => match outcomes.next() {
                     Some(Ok(created)) => {
+                        if let Some(continuity) = continuity.filter(|_| !request.validate_only) {
+                            continuity.created(&topic.name, created.id);
+                        }
                         warn_without_effect(created.configs.keys().map(String::as_str));
                         result.topic_id = Uuid::from_u128(created.id.0);
                         result.num_partitions = created.num_partitions;

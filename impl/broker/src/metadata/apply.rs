@@ -53,6 +53,9 @@ fn adopt(metadata: &Metadata, image: MetadataImage) -> Result<(), String> {
 }
 
 fn notify(metadata: &Metadata, MetadataChanges { partitions, mut topics, resources, .. }: MetadataChanges) {
+    if let Some(continuity) = &metadata.runtime.continuity {
+        continuity.note_epochs(&metadata.image.read(), &partitions);
+    }
     let ours = ConfigResource::Broker(metadata.runtime.node());
     if resources.contains(&ours) || resources.contains(&ConfigResource::Brokers) {
         reconfigure(metadata);

@@ -17,12 +17,13 @@ pub(crate) const CREATE_TOPICS: &str = "create.topics";
 pub(crate) const TOPIC_SEPARATOR: &str = "create.topics.separator";
 const RETRY: Duration = Duration::from_millis(100);
 
-/// Starts to create the topics. The channel closes once only those are left that need more brokers, which may in turn
-/// wait until this one is healthy.
-pub(crate) fn create_initial_topics(metadata: &Arc<Metadata>) -> Option<watch::Receiver<()>> {
+/// Creates the topics. Returns once only those are left that need more brokers, which may in turn wait until this one is
+/// healthy.
+pub(super) async fn create_initial_topics(metadata: &Arc<Metadata>) {
     let others = &metadata.runtime.config.others;
     let separators = others.get(TOPIC_SEPARATOR).map_or(",", String::as_str);
-    let entries = others.get(CREATE_TOPICS)?.split(|c| c == '\n' || separators.contains(c)).map(str::trim);
+    let Some(list) = others.get(CREATE_TOPICS) else { return };
+    let entries = list.split(|c| c == '\n' || separators.contains(c)).map(str::trim);
     let topics = entries.filter(|entry| !entry.is_empty()).filter_map(|entry| {
         let topic = parse(entry);
         if topic.is_none() {
@@ -30,9 +31,11 @@ pub(crate) fn create_initial_topics(metadata: &Arc<Metadata>) -> Option<watch::R
         }
         topic
     });
-    let (busy, done) = watch::channel(());
-    metadata.runtime.spawn(create_all(metadata.clone(), topics.collect(), busy));
-    Some(done)
+    let topics: Vec<_> = topics.collect();
+    metadata.creating.lock().extend(topics.iter().map(|topic| topic.name.clone()));
+    let (busy, mut done) = watch::channel(());
+    metadata.runtime.spawn(create_all(metadata.clone(), topics, busy));
+    let _ = done.changed().await;
 }
 
 fn parse(entry: &str) -> Option<CreatableTopic> {
@@ -49,7 +52,6 @@ fn parse(entry: &str) -> Option<CreatableTopic> {
 
 async fn create_all(metadata: Arc<Metadata>, mut topics: Vec<CreatableTopic>, busy: watch::Sender<()>) {
     let _ = metadata.registration.running.subscribe().wait_for(|running| *running).await;
-    metadata.until(|image| image.unfenced(metadata.runtime.node())).await;
     topics.sort_by_key(|topic| topic.replication_factor);
     let mut busy = Some(busy);
     for topic in topics {
@@ -72,5 +74,6 @@ async fn create_all(metadata: Arc<Metadata>, mut topics: Vec<CreatableTopic>, bu
                 }
             }
         }
+        metadata.creating.lock().retain(|creating| creating.as_str() != name);
     }
 }

@@ -26,7 +26,7 @@ impl Metadata {
         body.broker_epoch = self.registration.epoch();
         match self.controller.call(0, body).await {
             Ok(ResponseKind::AllocateProducerIds(response)) if response.error_code == 0 => {
-                let first = response.producer_id_start.0.saturating_add(self.runtime.first_producer_id());
+                let first = response.producer_id_start.0;
                 *ids = first..first.saturating_add(i64::from(response.producer_id_len));
                 ids.next().ok_or(ResponseError::UnknownServerError)
             }

@@ -13,6 +13,7 @@ use bellwether_wire::{RequestKind, ResponseError, ResponseKind, StrBytes, Uuid};
 use tokio::sync::{mpsc, watch};
 
 use super::Metadata;
+use super::initial_topics::create_initial_topics;
 use crate::net::BoundListener;
 
 /// How much longer clients are refused once the session of an earlier process has expired. Its partitions have
@@ -138,11 +139,12 @@ impl Registration {
     }
 }
 
-/// Serves clients from the first time that the broker is unfenced.
+/// Serves clients once the broker has been unfenced, and has created its initial topics.
 pub(super) async fn admit_clients(metadata: Arc<Metadata>) {
     // Until the registration, the image may show an earlier process as unfenced.
     metadata.registration.serving().await;
     metadata.until(|image| image.unfenced(metadata.runtime.node())).await;
+    create_initial_topics(&metadata).await;
     let _ = metadata.registration.clients.subscribe().wait_for(|now| *now != Clients::Refused).await;
     metadata.registration.clients.send_replace(Clients::Served);
 }

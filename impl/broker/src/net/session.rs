@@ -4,7 +4,7 @@ use std::net::{IpAddr, Ipv4Addr};
 use std::sync::Arc;
 use std::time::Duration;
 
-use bellwether_core::{MetadataImage, Millis};
+use bellwether_core::{LostEpochs, MetadataImage, Millis};
 use bellwether_env::time::{self, Instant};
 use bellwether_wire::messages::ApiKey;
 use bellwether_wire::tree::{Exchange, ResponseTree};
@@ -27,6 +27,7 @@ pub(crate) struct Session {
     /// The client's address.
     pub(crate) peer: IpAddr,
     pub(crate) first_batches: FirstBatches,
+    pub(crate) lost_epochs: Mutex<LostEpochs>,
     /// Supplies the Lamport time for responses to other nodes.
     sink: Arc<TraceSink>,
     watcher: Option<Arc<dyn Watcher>>,
@@ -49,6 +50,7 @@ impl Session {
             principal: Arc::new(Principal::anonymous(peer)),
             peer,
             first_batches: FirstBatches::default(),
+            lost_epochs: Mutex::default(),
             sink,
             watcher,
             muted: Mutex::default(),

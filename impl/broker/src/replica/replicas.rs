@@ -54,11 +54,7 @@ impl Replicas {
         outbox: Arc<Outbox>,
     ) -> Result<(Arc<Replicas>, i64), StartError> {
         let config = &runtime.config;
-        // Remove the marker before recovery, so that a crash during recovery does not count as a clean stop.
-        let marked = store.take_clean_epoch()?;
-        let found = store.recover()?;
-        // The marker proves nothing about a log that was not closed, or has changed since (KIP-966).
-        let previous_epoch = marked.filter(|_| found.iter().all(|f| f.clean)).unwrap_or(-1);
+        let (found, clean_epoch) = store.recover()?;
         let must_lower_checkpoints = found.iter().any(|f| f.is_behind_checkpoints);
         let mut by_partition = HashMap::default();
         // Until the metadata provides the topics' own configurations.
@@ -87,7 +83,7 @@ impl Replicas {
             let dir = config.log_dir.clone().unwrap_or_default();
             replicas.try_checkpoint().map_err(|error| StartError::DataDir(dir, std::io::Error::other(error)))?;
         }
-        Ok((Arc::new(replicas), previous_epoch))
+        Ok((Arc::new(replicas), clean_epoch.unwrap_or(-1)))
     }
 
     /// The recovered state, for the `start` event.
@@ -325,8 +321,9 @@ impl Replicas {
         }
         self.write_checkpoint();
         // The marker tells the controller that nothing was lost. So write it last, and only if every log was flushed
-        // and closed.
+        // and closed. The checkpoints must list them all, or the next start could not tell that one is missing.
         if closed == replicas.len()
+            && !self.checkpoint_is_outdated()
             && broker_epoch >= 0
             && let Err(error) = self.store.write_clean_epoch(broker_epoch)
         {

@@ -1,24 +1,27 @@
 //! The data directory, in Kafka's layout: `meta.properties`, one folder for each partition, checkpoints.
 
 mod directory;
+mod foreign;
+mod survey;
 mod text;
 
-use std::collections::BTreeSet;
 use std::io;
 use std::path::{Path, PathBuf};
 use std::sync::atomic::{AtomicBool, Ordering};
 
 use bellwether_core::Recovered;
 use bellwether_env::{fs, random, spare};
-use bellwether_log::{Checkpoints, DELETED, EpochCache, Log, LogConfig, LogError, Recovery};
+use bellwether_log::{Checkpoints, EpochCache, Log, LogConfig, LogError, Recovery};
 use bellwether_trace::{NodeId, TopicPartition};
 use parking_lot::Mutex;
 
-use crate::config::{CLUSTER_ID, Config};
+use crate::config::{CLUSTER_ID, Config, IN_MEMORY};
 use crate::error::StartError;
 use crate::net::{descriptor_advice, raise_descriptors};
 use directory::Directory;
 pub(crate) use directory::with_repair;
+pub(crate) use foreign::{NODE_FOLDER, check_cluster_folder};
+use survey::{LogFolder, Survey};
 pub(crate) use text::replace;
 
 /// The topic of the metadata log, whose folder belongs to the controller.
@@ -48,6 +51,8 @@ pub(crate) struct Store {
     /// The variable or line that sets the cluster id, for messages. It is kept until the node has joined a cluster.
     cluster_origin: Mutex<Option<String>>,
     log_config: LogConfig,
+    /// What the data directory held at the start, until its logs are recovered.
+    survey: Mutex<Survey>,
     /// The checkpoints as last written, to skip writes that change nothing.
     written: Mutex<[String; 4]>,
     /// The checkpoints may describe deleted logs, and must not be applied to new ones with the same names.
@@ -92,12 +97,24 @@ pub(crate) fn new_cluster_id() -> String {
 }
 
 impl Store {
-    /// Locks the node's directories, and creates them if necessary.
+    /// Fails if [`Store::open`] would refuse the node's directories. Writes nothing.
+    pub(crate) fn check(config: &Config) -> Result<(), StartError> {
+        Store::inspect(config).map(drop)
+    }
+
+    /// Locks the node's directories, and creates them if necessary. If it refuses one, it has written nothing.
     pub(crate) fn open(config: &Config) -> Result<Store, StartError> {
         raise_descriptors();
+        let mut store = Store::inspect(config)?;
+        store.metadata.iter_mut().chain([&mut store.data]).try_for_each(Directory::claim)?;
+        Ok(store)
+    }
+
+    fn inspect(config: &Config) -> Result<Store, StartError> {
         let log_config = LogConfig { segment_bytes: config.segment_bytes as u64, ..LogConfig::default() };
+        let data = Directory::inspect(config.log_dir.clone(), config)?;
         let metadata = Directory::for_metadata(config)?;
-        let data = Directory::open(config.log_dir.clone(), config.node_id)?;
+        let survey = data.path.as_deref().filter(|_| config.broker).map(Survey::of).transpose()?;
         if let Some((_, id)) = config.initial_controllers().iter().find(|(voter, _)| voter.id == config.node_id) {
             metadata.as_ref().unwrap_or(&data).propose_id(*id);
         }
@@ -108,6 +125,7 @@ impl Store {
             configured_cluster,
             cluster_origin: Mutex::new(config.origins.get(CLUSTER_ID).cloned()),
             log_config,
+            survey: Mutex::new(survey.unwrap_or_default()),
             written: Mutex::default(),
             outdated: AtomicBool::new(false),
         })
@@ -116,6 +134,11 @@ impl Store {
     /// The directory for the metadata log, unless that is in memory.
     pub(crate) fn metadata_dir(&self) -> Option<&Path> {
         self.metadata.as_ref().unwrap_or(&self.data).path.as_deref()
+    }
+
+    /// Whether the metadata log ends with this process.
+    pub(crate) fn has_metadata_in_memory(&self) -> bool {
+        self.metadata_dir().is_none_or(|dir| dir.as_os_str() == IN_MEMORY)
     }
 
     /// The id of the metadata log's directory. It is on disk once the node has joined a cluster.
@@ -158,60 +181,48 @@ impl Store {
         self.metadata.iter().chain([&self.data]).try_for_each(|directory| directory.join(cluster))
     }
 
-    /// Recovers every partition in the directory.
-    pub(crate) fn recover(&self) -> Result<Vec<Found>, StartError> {
-        let Some(dir) = &self.data.path else { return Ok(Vec::new()) };
-        let [high_watermarks, recovery_points, log_starts, cleaned] = CHECKPOINTS.map(|name| dir.join(name));
-        let high_watermarks = text::read_offsets(&high_watermarks)?;
-        // Like Kafka's LogManager, ignore an unreadable checkpoint. Recovery and the cleaner then process more of the
-        // log, and records that retention or DeleteRecords removed from a segment reappear.
-        let or_none = |path: PathBuf| {
-            text::read_offsets(&path).unwrap_or_else(|error| {
-                tracing::warn!(%error, "ignoring an unreadable checkpoint");
-                text::Offsets::new()
-            })
-        };
-        let (recovery_points, log_starts, cleaned) = (or_none(recovery_points), or_none(log_starts), or_none(cleaned));
-        let mut found = Vec::new();
-        for entry in fs::read_dir(dir).map_err(|e| StartError::DataDir(dir.clone(), e))? {
-            let path = entry.map_err(|e| StartError::DataDir(dir.clone(), e))?.path();
-            let name = path.file_name().and_then(|n| n.to_str()).unwrap_or_default();
-            if name.starts_with(DELETED) {
-                fs::remove_dir_all(&path).map_err(|e| StartError::DataDir(path.clone(), e))?;
-                continue;
-            }
-            let Some((topic, partition)) = name.rsplit_once('-') else { continue };
-            let Ok(partition) = partition.parse::<i32>() else { continue };
-            if !fs::is_dir(&path) || topic == METADATA_NAME {
-                continue;
-            }
-            if is_partially_created(&path).map_err(|e| StartError::DataDir(path.clone(), e))? {
-                fs::remove_dir_all(&path).map_err(|e| StartError::DataDir(path.clone(), e))?;
-                continue;
-            }
-            let topic_id = text::read_topic_id(&path.join(PARTITION))?;
-            let key = (topic.to_string(), partition);
-            let of = |offsets: &text::Offsets| offsets.get(&key).copied().unwrap_or(0);
-            let checkpoints = Checkpoints { recovery_point: of(&recovery_points), log_start: of(&log_starts) };
-            let opened = Log::open_at(&path, self.log_config, checkpoints);
-            let (log, recovery) = opened.map_err(|e| StartError::Log(path.clone(), e))?;
-            if let Some(reason) = recovery.reason {
-                let (end, bytes) = (log.end_offset(), recovery.truncated_bytes);
-                tracing::warn!(log = name, end, bytes, %reason, "recovery cut the log's tail");
-            }
-            let recovered = recovered(&log, &recovery, of(&high_watermarks));
-            let tp = TopicPartition { topic: topic_id, partition };
-            let cleaned = cleaned.get(&key).copied();
-            let is_behind_checkpoints = log.end_offset() < of(&high_watermarks).max(of(&recovery_points));
-            let (topic, clean) = (topic.to_string(), recovery.clean);
-            found.push(Found { topic, tp, log, recovered, cleaned, clean, is_behind_checkpoints });
+    /// Recovers every partition in the directory. Also returns the broker epoch of the previous run, if that ended
+    /// cleanly, and has lost nothing since.
+    pub(crate) fn recover(&self) -> Result<(Vec<Found>, Option<i64>), StartError> {
+        let survey = std::mem::take(&mut *self.survey.lock());
+        // Remove the marker before recovery, so that a crash during recovery does not count as a clean stop.
+        let marked = self.take_clean_epoch()?;
+        for path in &survey.leftovers {
+            fs::remove_dir_all(path).map_err(|e| StartError::DataDir(path.clone(), e))?;
         }
-        found.sort_by_key(|f| f.tp);
-        let here: BTreeSet<_> = found.iter().map(|f| (f.topic.clone(), f.tp.partition)).collect();
-        let mut known =
-            [&high_watermarks, &recovery_points, &log_starts, &cleaned].into_iter().flat_map(|offsets| offsets.keys());
-        self.outdated.store(known.any(|key| !here.contains(key)), Ordering::Relaxed);
-        Ok(found)
+        let found =
+            survey.logs.iter().map(|folder| self.recover_log(folder, &survey)).collect::<Result<Vec<_>, _>>()?;
+        let missing = survey.missing_logs();
+        self.outdated.store(!missing.is_empty(), Ordering::Relaxed);
+        if let Some((topic, partition)) = missing.first().filter(|_| marked.is_some()) {
+            tracing::warn!("the log of {topic}-{partition} is missing, so the last stop does not count as clean");
+        }
+        // The marker proves nothing about a log that was not closed, has changed since, or is gone (KIP-966).
+        let has_all_logs = survey.has_list_of_logs && missing.is_empty();
+        let is_unchanged = found.iter().all(|log| log.clean && !log.is_behind_checkpoints);
+        Ok((found, marked.filter(|_| has_all_logs && is_unchanged)))
+    }
+
+    fn recover_log(&self, LogFolder { path, topic, tp }: &LogFolder, survey: &Survey) -> Result<Found, StartError> {
+        let key = (topic.clone(), tp.partition);
+        let of = |offsets: &text::Offsets| offsets.get(&key).copied().unwrap_or(0);
+        let (high_watermark, recovery_point) = (of(&survey.high_watermarks), of(&survey.recovery_points));
+        let checkpoints = Checkpoints { recovery_point, log_start: of(&survey.log_starts) };
+        let opened = Log::open_at(path, self.log_config, checkpoints);
+        let (log, recovery) = opened.map_err(|e| StartError::Log(path.clone(), e))?;
+        if let Some(reason) = recovery.reason {
+            let (name, end, bytes) = (format!("{topic}-{}", tp.partition), log.end_offset(), recovery.truncated_bytes);
+            tracing::warn!(log = name, end, bytes, %reason, "recovery cut the log's tail");
+        }
+        Ok(Found {
+            topic: topic.clone(),
+            tp: *tp,
+            recovered: recovered(&log, &recovery, high_watermark),
+            cleaned: survey.cleaned.get(&key).copied(),
+            clean: recovery.clean,
+            is_behind_checkpoints: log.end_offset() < high_watermark.max(recovery_point),
+            log,
+        })
     }
 
     /// The partition whose log is in the folder of this name, if there is one.
@@ -244,14 +255,14 @@ impl Store {
         };
         let path = dir.join(format!("{topic}-{}", tp.partition));
         let io = |source| LogError::Io { path: path.clone(), source };
-        if fs::exists(&path).map_err(io)? {
+        if fs::exists(&path).map_err(io)? && fs::read_dir(&path).map_err(io)?.next().is_some() {
             // Recovery has not assigned the folder to this topic id, so it belongs to another topic.
             let hint = if self.ignores_case() { ", whose name may differ in case" } else { "" };
             return Err(io(io::Error::other(format!("the folder belongs to another topic{hint}"))));
         }
         spare::check_room().map_err(|error| io(io::Error::new(error.kind(), descriptor_advice())))?;
-        // Write the topic id first. A crash in between then leaves either a folder that the next start removes, or an
-        // empty log of this topic.
+        // Write the topic id first. A crash in between then leaves an empty folder, a folder that the next start removes,
+        // or an empty log of this topic.
         let made = fs::create_dir_all(&path)
             .and_then(|()| text::write_topic_id(&path.join(PARTITION), tp.topic))
             .map_err(io)
@@ -289,7 +300,7 @@ impl Store {
 
     /// The broker epoch of the previous run, if that ended cleanly. Removes the marker, so that a later crash is not
     /// mistaken for a clean stop (KAFKA-10471).
-    pub(crate) fn take_clean_epoch(&self) -> Result<Option<i64>, StartError> {
+    fn take_clean_epoch(&self) -> Result<Option<i64>, StartError> {
         let Some(dir) = &self.data.path else { return Ok(None) };
         let path = dir.join(CLEAN);
         let text = match fs::read_to_string(&path) {
@@ -343,17 +354,6 @@ impl Store {
     }
 }
 
-/// Whether a crash interrupted the creation of this partition folder: it has no topic id, or only the temporary file
-/// for one, and no batch.
-fn is_partially_created(path: &Path) -> io::Result<bool> {
-    let unborn = |file: fs::DirEntry| {
-        let meant_to_say = file.path() == text::temporary_path(&path.join(PARTITION));
-        file.metadata().is_ok_and(|m| m.is_file() && (m.len() == 0 || meant_to_say))
-    };
-    let files = fs::read_dir(path)?.collect::<io::Result<Vec<_>>>()?;
-    Ok(!fs::exists(path.join(PARTITION))? && files.into_iter().all(unborn))
-}
-
 fn recovered(log: &Log, recovery: &Recovery, high_watermark: i64) -> Recovered {
     Recovered {
         log_start: log.start_offset(),
@@ -390,7 +390,7 @@ mod tests {
         };
         store.checkpoint(&[checkpoint]).unwrap();
         drop(store);
-        let found = Store::open(&config(dir.path(), 1)).unwrap().recover().unwrap();
+        let found = Store::open(&config(dir.path(), 1)).unwrap().recover().unwrap().0;
         assert_eq!(
             found.iter().map(|f| (f.topic.as_str(), f.tp, f.cleaned)).collect::<Vec<_>>(),
             [("a-b", tp, Some(7))]
@@ -405,7 +405,7 @@ mod tests {
         fs::write(dir.path().join(CHECKPOINTS[0]), "0\n1\na 0 7\n").unwrap();
         let store = Store::open(&config(dir.path(), 1)).unwrap();
         assert!(!store.is_outdated());
-        assert_eq!(store.recover().unwrap().len(), 0);
+        assert_eq!(store.recover().unwrap().0.len(), 0);
         assert!(store.is_outdated());
         // A folder blocks the temporary file.
         let way = text::temporary_path(&dir.path().join(CHECKPOINTS[0]));
@@ -419,11 +419,11 @@ mod tests {
     #[test]
     fn remains_of_a_deleted_log_are_removed_after_a_crash() {
         let dir = tempfile::tempdir().unwrap();
-        let left = dir.path().join(format!("{DELETED}0"));
+        let left = dir.path().join(".deleted-9f3b5c2e7a1d4086");
         fs::create_dir(&left).unwrap();
         fs::write(left.join("00000000000000000000.log"), "half").unwrap();
         let store = Store::open(&config(dir.path(), 1)).unwrap();
-        assert_eq!(store.recover().unwrap().len(), 0);
+        assert_eq!(store.recover().unwrap().0.len(), 0);
         assert!(!left.exists());
     }
 
@@ -435,14 +435,16 @@ mod tests {
             fs::create_dir(&folder).unwrap();
             folder
         };
+        Store::open(&config(dir.path(), 1)).unwrap().join("c").unwrap();
         let unborn = ["a-0", "a-1"].map(folder);
         fs::write(unborn[0].join("00000000000000000000.log"), "").unwrap();
         fs::write(unborn[1].join("partition.metadata.tmp"), "version: 0\ntopic_id: AAAAAAAAAAAAAAAAAAAABw\n").unwrap();
         let store = Store::open(&config(dir.path(), 1)).unwrap();
-        assert_eq!(store.recover().unwrap().len(), 0);
+        assert_eq!(store.recover().unwrap().0.len(), 0);
         assert!(!unborn.iter().any(|folder| folder.exists()));
         fs::write(folder("b-0").join("00000000000000000000.log"), "x").unwrap();
-        let error = store.recover().map(|found| found.len()).unwrap_err().to_string();
+        drop(store);
+        let error = Store::check(&config(dir.path(), 1)).unwrap_err().to_string();
         assert!(error.contains("partition.metadata"), "{error}");
     }
 
@@ -457,7 +459,8 @@ mod tests {
             // Names have at most 255 bytes.
             dir.push("d".repeat(if left > 200 { 100 } else { left }));
         }
-        let store = Store::open(&config(&dir, 1)).unwrap();
+        // A broker would read the checkpoints, whose paths are too long as well.
+        let store = Store::open(&Config { broker: false, ..config(&dir, 1) }).unwrap();
         let tp = TopicPartition { topic: TopicId(7), partition: 0 };
         for _ in 0..2 {
             let why = store.create("t", tp).map(|_| ()).unwrap_err().to_string();

@@ -109,10 +109,10 @@ async fn creating_a_partition_is_retried_until_it_succeeds() {
     let cluster = start(1, &Config { replica_lag_ms: 1_000, ..on_disk(dir.path()) }).await;
     let client = Client::connect(cluster.nodes()[0].address()).await;
     let in_the_way = dir.path().join("t-0");
-    fs::create_dir(&in_the_way).unwrap();
+    fs::write(&in_the_way, "").unwrap();
     assert_eq!(client.create("t", 1, 1).await, 0);
     assert_ne!(client.produce("t", 0, -1, values(&["a"])).await.0, 0);
-    fs::remove_dir(&in_the_way).unwrap();
+    fs::remove_file(&in_the_way).unwrap();
     let made = async || (client.produce("t", 0, -1, values(&["a"])).await.0 == 0).then_some(());
     until("the partition is created", made).await;
     cluster.shutdown().await;

@@ -1,6 +1,8 @@
 //! A node's life cycle: start, stop, restart with its data directory, and invalid input on its port.
 
+use std::fs;
 use std::io::{Read, Write};
+use std::path::Path;
 use std::sync::Arc;
 use std::time::Duration;
 
@@ -13,7 +15,7 @@ use crate::common::{Client, config, connect_raw, start, start_node, start_traced
 
 const TIMEOUT: Duration = Duration::from_secs(10);
 
-fn on_disk(dir: &std::path::Path) -> Config {
+fn on_disk(dir: &Path) -> Config {
     Config { log_dir: Some(dir.to_path_buf()), ..config() }
 }
 
@@ -58,8 +60,9 @@ async fn a_restart_keeps_topics_and_records() {
     }
 }
 
-#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn a_stop_does_not_count_as_clean_if_a_log_was_truncated() {
+/// Stops a node with two records cleanly, changes its directory, and starts it again. Returns whether the stop counts as
+/// clean, and the ends of the logs.
+async fn restart_after(change: impl FnOnce(&Path)) -> (bool, Vec<i64>) {
     let dir = tempfile::tempdir().unwrap();
     let config = on_disk(dir.path());
     let cluster = start(1, &config).await;
@@ -69,17 +72,39 @@ async fn a_stop_does_not_count_as_clean_if_a_log_was_truncated() {
     assert_eq!(leader.produce("t", 0, -1, values(&["a"])).await, (0, 0));
     assert_eq!(leader.produce("t", 0, -1, values(&["b"])).await, (0, 1));
     cluster.shutdown().await;
-    let segment = dir.path().join("t-0/00000000000000000000.log");
-    let length = std::fs::metadata(&segment).unwrap().len();
-    std::fs::OpenOptions::new().write(true).open(&segment).unwrap().set_len(length - 1).unwrap();
+    change(dir.path());
 
     let sink = Arc::new(TraceSink::memory());
     let cluster = start_traced(1, &config, sink.clone()).await;
     cluster.shutdown().await;
     let first = sink.take().into_iter().map(|l| l.event).next();
-    let Some(Event::Start { logs, clean: false }) = first else { panic!("the node starts with {first:?}") };
-    let logs = logs.iter().filter(|l| l.tp != TopicPartition::METADATA);
-    assert_eq!(logs.map(|l| l.log_end).collect::<Vec<_>>(), [1]);
+    let Some(Event::Start { logs, clean }) = first else { panic!("the node starts with {first:?}") };
+    (clean, logs.iter().filter(|l| l.tp != TopicPartition::METADATA).map(|l| l.log_end).collect())
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_stop_does_not_count_as_clean_if_a_log_was_truncated() {
+    let truncate = |dir: &Path| {
+        let segment = fs::OpenOptions::new().write(true).open(dir.join("t-0/00000000000000000000.log")).unwrap();
+        segment.set_len(segment.metadata().unwrap().len() - 1).unwrap();
+    };
+    assert_eq!(restart_after(truncate).await, (false, vec![1]));
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_stop_does_not_count_as_clean_if_a_log_is_missing() {
+    assert_eq!(restart_after(|_| {}).await, (true, vec![2]));
+    assert_eq!(restart_after(|dir| fs::remove_dir_all(dir.join("t-0")).unwrap()).await, (false, vec![]));
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_stop_does_not_count_as_clean_if_a_log_is_missing_with_the_checkpoints_that_list_it() {
+    let remove = |dir: &Path| {
+        fs::remove_dir_all(dir.join("t-0")).unwrap();
+        fs::remove_file(dir.join("replication-offset-checkpoint")).unwrap();
+        fs::remove_file(dir.join("recovery-point-offset-checkpoint")).unwrap();
+    };
+    assert_eq!(restart_after(remove).await, (false, vec![]));
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
@@ -155,7 +180,7 @@ async fn startup_failures_have_clear_messages() {
     assert!(error.contains("another process uses it"), "{error}");
     first.shutdown().await;
     let file = dir.path().join("file");
-    std::fs::write(&file, "").unwrap();
+    fs::write(&file, "").unwrap();
     assert!(matches!(refused(on_disk(&file)).await, StartError::DataDir(..)));
 }
 
@@ -178,7 +203,7 @@ async fn a_disk_failure_takes_only_its_partition_offline() {
     let client = Client::connect(cluster.nodes()[0].address()).await;
     assert_eq!(client.create("t", 2, 1).await, 0);
     assert_eq!(client.produce("t", 0, -1, values(&["a"])).await, (0, 0));
-    std::fs::remove_dir_all(dir.path().join("t-0")).unwrap();
+    fs::remove_dir_all(dir.path().join("t-0")).unwrap();
     let failed = ResponseError::KafkaStorageError.code();
     assert_eq!(client.produce("t", 0, -1, values(&["b"])).await, (failed, -1));
     assert_eq!(client.produce("t", 0, 1, values(&["b"])).await, (failed, -1));
@@ -210,7 +235,7 @@ async fn a_replica_whose_disk_fails_leaves_the_isr_without_lagging_first() {
     let leader = client.leader("t", 0).await;
     let follower = leader % 3 + 1;
     for (failed, in_sync) in [(follower, 2), (leader, 1)] {
-        std::fs::remove_dir_all(dirs[failed as usize - 1].path().join("t-0")).unwrap();
+        fs::remove_dir_all(dirs[failed as usize - 1].path().join("t-0")).unwrap();
         tokio::time::timeout(TIMEOUT, until("a write", write)).await.unwrap();
         let isr = async || client.metadata("t", false).await.topics[0].partitions[0].isr_nodes.len();
         until("a smaller ISR", async || (isr().await == in_sync).then_some(())).await;

@@ -1,9 +1,10 @@
 //! Creating, extending, describing and deleting topics over TCP, and the effect on waiting requests.
 
 use std::path::Path;
+use std::sync::Arc;
 use std::time::Duration;
 
-use bellwether_broker::{Config, Node};
+use bellwether_broker::{Cluster, Config, Node, TraceSink};
 use bellwether_wire::messages::create_partitions_request::{CreatePartitionsAssignment, CreatePartitionsTopic};
 use bellwether_wire::messages::create_topics_request::{CreatableTopic, CreatableTopicConfig};
 use bellwether_wire::messages::delete_topics_request::DeleteTopicState;
@@ -400,5 +401,15 @@ async fn with_zookeepers_settings_a_topic_that_is_being_created_has_no_leader_ye
     let error = async |create| client.metadata("t", create).await.topics[0].error_code;
     assert_eq!(error(false).await, ResponseError::UnknownTopicOrPartition.code());
     assert_eq!(error(true).await, ResponseError::LeaderNotAvailable.code());
+    cluster.shutdown().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn no_client_is_served_before_the_topics_of_a_container_exist() {
+    let mut config = config();
+    config.others.insert("create.topics".into(), "a:1:1,b:1:1,orders:6:1".into());
+    let cluster = Cluster::start(1, &config, Arc::new(TraceSink::off())).await.unwrap();
+    let client = Client::connect(cluster.nodes()[0].address()).await;
+    assert_eq!(client.metadata("orders", true).await.topics[0].partitions.len(), 6);
     cluster.shutdown().await;
 }

@@ -193,7 +193,8 @@ impl Controller {
         let active = || replicas.iter().copied().filter(|r| self.image.active(*r));
         let (leader, mut isr) = (active().next(), active().collect::<Vec<_>>());
         isr.sort_unstable();
-        let state = PartitionState { leader, isr, replicas, ..PartitionState::default() };
+        let leader_epoch = self.config.first_leader_epochs.get(&tp.topic).copied().unwrap_or(0);
+        let state = PartitionState { leader, leader_epoch, isr, replicas, ..PartitionState::default() };
         records.push(change::record(tp, state.clone()));
         let (topic, elr) = (topic.to_owned(), self.image.elr());
         events.push(Event::Create { tp, topic, min_isr, unclean, elr, metadata_offset: -1, state });

@@ -114,7 +114,7 @@ mod unregister;
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use bellwether_trace::{Event, NodeId, TopicPartition};
+use bellwether_trace::{Event, NodeId, TopicId, TopicPartition};
 use bellwether_wire::ResponseError;
 
 use crate::image::split;
@@ -155,6 +155,10 @@ pub struct ControllerConfig {
     /// Whether the file system ignores case, so that the logs of `orders` and `Orders` would share their folders.
     #[doc(hidden)]
     pub files_ignore_case: bool,
+    /// The first producer id of a new cluster.
+    pub first_producer_id: i64,
+    /// The leader epoch in which the partitions of these topics begin. All others begin in epoch 0.
+    pub first_leader_epochs: BTreeMap<TopicId, i32>,
 }
 
 impl Default for ControllerConfig {
@@ -166,6 +170,8 @@ impl Default for ControllerConfig {
             replication_factor: 1,
             rebalance_ms: Some(300_000),
             files_ignore_case: false,
+            first_producer_id: 0,
+            first_leader_epochs: BTreeMap::new(),
         }
     }
 }
@@ -327,7 +333,10 @@ impl Controller {
         }
         // The end of the block is in the log before the broker gets it, so no later controller hands out these ids
         // again.
-        let first = self.image.next_producer_id();
+        let first = match self.image.next_producer_id() {
+            0 => self.config.first_producer_id,
+            next => next,
+        };
         let Some(next) = first.checked_add(i64::from(PRODUCER_ID_BLOCK)) else {
             return self.reply(Err(ResponseError::UnknownServerError));
         };

@@ -71,6 +71,11 @@ impl GroupCoordinator {
         }
         let id = request.group_id.to_string();
         let joins = request.member_epoch == 0;
+        if !joins && self.is_without_group(&id) {
+            // deviation[broker.members-of-a-lost-group]
+            self.orphans.add(&id, &request.member_id, at.now + self.config.session_timeout_ms(at, &id));
+            return refuse(ResponseError::UnknownMemberId, format!("There is no consumer group {id}: join it again."));
+        }
         let mut records = Vec::new();
         let (mut group, is_upgrade) = self.working_copy(at, &id, joins, &mut records)?;
         let upgraded = is_upgrade.then(|| group.clone());
@@ -138,6 +143,14 @@ impl GroupCoordinator {
                 Ok((group, true))
             }
             _ => refuse(ResponseError::GroupIdNotFound, format!("There is no consumer group {id}.")),
+        }
+    }
+
+    /// Whether the name belongs to no group, or only to an empty classic one, as a commit creates it.
+    pub(super) fn is_without_group(&self, id: &str) -> bool {
+        match self.groups.get(id) {
+            Some(group) => matches!(group, Group::Classic(classic) if classic.members.is_empty()),
+            None => !self.is_share_group(id),
         }
     }
 

@@ -75,6 +75,7 @@
 //! | `generation.rs` | the number of a new generation, which is stored before the members learn it |
 //! | `assignor.rs`, `patterns.rs` | target assignments, and subscriptions by regular expression |
 //! | `migrate.rs`, `mixed.rs` | changes of protocol, and classic members of consumer groups |
+//! | `orphans.rs` | members whose group a reset has removed |
 //! | `share.rs`, `share/` | share groups |
 //! | `offsets.rs`, `transactions.rs`, `uncommitted.rs` | offsets: stored, in a transaction, or not yet replicated |
 //! | `admin.rs` | requests that list, describe and delete groups |
@@ -93,6 +94,7 @@ mod messages;
 mod migrate;
 mod mixed;
 mod offsets;
+mod orphans;
 mod patterns;
 mod reconcile;
 mod replay;
@@ -125,6 +127,7 @@ use classic::ClassicGroup;
 use consumer::ConsumerGroup;
 use heartbeat::HeartbeatError;
 use offsets::Offsets;
+use orphans::Orphans;
 use share::ShareGroup;
 use timers::Timers;
 use transactions::PendingOffsets;
@@ -170,6 +173,7 @@ pub struct GroupCoordinator {
     /// By consumer group, the member ids that have left it in its current epoch. Any other removal starts an epoch, so
     /// these belong to static members that were replaced. They are derived from the tombstones in the log.
     replaced: BTreeMap<String, BTreeSet<String>>,
+    orphans: Orphans,
     /// Appended records, each with the producer id of its transaction, and what waits for them.
     commits: Commits<(Option<i64>, GroupRecord), Continuation>,
     /// The record of a classic group in the append whose outcome the host has yet to report.
@@ -195,6 +199,7 @@ impl GroupCoordinator {
             timers: Timers::default(),
             checked: BTreeMap::new(),
             replaced: BTreeMap::new(),
+            orphans: Orphans::default(),
             commits: Commits::default(),
             appending: None,
             held: HeldResponses::new(tp, rules, |response| response.failed(ResponseError::NotCoordinator)),

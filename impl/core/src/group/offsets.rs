@@ -133,6 +133,10 @@ impl GroupCoordinator {
             Some(producer) => Event::TxnOffsetCommit(TxnOffsetCommit { producer, commit }),
             None => Event::OffsetCommit(commit),
         };
+        // deviation[broker.members-of-a-lost-group]
+        if self.is_without_group(&event.group) && self.orphans.contains(&event.group, &request.member_id, at.now) {
+            return Err(ResponseError::UnknownMemberId);
+        }
         self.check_commit(at, caller, request, producer.is_some()).inspect_err(|error| {
             if let Some(error) = refusal(*error).filter(|_| self.groups.contains_key(&event.group)) {
                 fx.push(GroupEffect::Trace(traced(OffsetCommit { error, ..event.clone() })));
@@ -221,6 +225,8 @@ impl GroupCoordinator {
             None if self.is_share_group(&request.group_id) => Err(ResponseError::GroupIdNotFound),
             // A consumer that only stores offsets needs no group: the first commit creates it.
             None if epoch < 0 => Ok(()),
+            // deviation[broker.members-of-a-lost-group]
+            None if knows_epochs && !transactional && !member.is_empty() => Err(ResponseError::UnknownMemberId),
             None if knows_epochs => Err(ResponseError::GroupIdNotFound),
             None => Err(ResponseError::IllegalGeneration),
             Some(_) if transactional && !self.rules.on(Rule::EosCommitFenced) => Ok(()),

@@ -6,10 +6,11 @@ use std::os::fd::AsRawFd as _;
 pub(crate) use std::os::unix::fs::FileExt;
 use std::path::Path;
 
+use rustix::fs::FlockOperation;
 pub(crate) use rustix::io::Errno;
 use rustix::process::{Resource, Rlimit, getrlimit, setrlimit};
 
-use crate::fs::{OpenOptions, Volume};
+use crate::fs::{OpenOptions, TryLockError, Volume};
 
 /// A file that can always be opened.
 pub(crate) const NULL_DEVICE: &str = "/dev/null";
@@ -21,6 +22,22 @@ pub(crate) const NEEDS_REUSEADDR: bool = true;
 
 pub(crate) fn open(path: &Path, how: &OpenOptions) -> io::Result<File> {
     how.for_std().open(path)
+}
+
+/// Takes both kinds of lock, which do not see each other on Linux. That of `flock` belongs to the handle, so it excludes
+/// other nodes of this process too. Java takes that of `fcntl`.
+pub(crate) fn try_lock(file: &File) -> Result<(), TryLockError> {
+    let lock_as_java = || match rustix::fs::fcntl_lock(file, FlockOperation::NonBlockingLockExclusive) {
+        Ok(()) => Ok(()),
+        Err(Errno::AGAIN | Errno::ACCESS) => Err(TryLockError::WouldBlock),
+        Err(error) => Err(TryLockError::Error(error.into())),
+    };
+    file.try_lock()?;
+    lock_as_java().or_else(|_| {
+        // On NFS and on macOS the two kinds do see each other, so the first lock may be what blocks the second.
+        file.unlock().map_err(TryLockError::Error)?;
+        lock_as_java()
+    })
 }
 
 /// Reads from a position on into the spare capacity of `bytes`, as much as one system call returns.

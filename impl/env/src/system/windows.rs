@@ -104,13 +104,14 @@ impl File {
         self.file.set_len(len)
     }
 
-    pub(crate) fn try_lock(&self) -> Result<(), TryLockError> {
-        self.file.try_lock()
-    }
-
     pub(crate) fn metadata(&self) -> io::Result<std::fs::Metadata> {
         self.file.metadata()
     }
+}
+
+/// Windows has one kind of lock, which Java takes too.
+pub(crate) fn try_lock(file: &File) -> Result<(), TryLockError> {
+    file.file.try_lock()
 }
 
 /// As `std::os::unix::fs::FileExt`.

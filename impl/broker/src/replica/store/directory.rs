@@ -3,17 +3,17 @@
 use std::io;
 use std::path::{Path, PathBuf};
 
-use bellwether_env::fs::{self, File, TryLockError};
+use bellwether_env::fs::{self, File, OpenOptions, TryLockError};
 use bellwether_env::{process, task};
-use bellwether_trace::NodeId;
 use bellwether_wire::Uuid;
 use parking_lot::Mutex;
 
-use super::{META, METADATA_NAME, text};
+use super::{META, METADATA_NAME, foreign, text};
 use crate::config::Config;
 use crate::error::StartError;
 
-const LOCK: &str = ".lock";
+/// The file that a node locks. Kafka locks the same one.
+pub(super) const LOCK: &str = ".lock";
 
 pub(super) struct Directory {
     /// None for a node in memory.
@@ -30,42 +30,45 @@ pub(super) struct Directory {
 }
 
 impl Directory {
-    /// Locks the directory, and creates it if necessary.
-    pub(super) fn open(path: Option<PathBuf>, node: NodeId) -> Result<Directory, StartError> {
-        let Some(dir) = &path else {
-            return Ok(Directory {
-                path,
-                meta: Mutex::new(text::Meta::new(node)),
-                joining: Mutex::default(),
-                was_used: false,
-                ignores_case: false,
-                lock: Mutex::default(),
-            });
-        };
-        let io = |e| StartError::DataDir(dir.clone(), with_repair(e, dir));
-        fs::create_dir_all(dir).map_err(io)?;
-        let was_used = fs::exists(dir.join(LOCK)).map_err(io)?;
-        if !was_used {
-            // Check the node id first: a start with the wrong id must not make the directory look used.
-            text::read_meta(&dir.join(META), node)?;
+    /// Checks that the directory is free for this node, and writes nothing. [`Directory::claim`] comes next.
+    pub(super) fn inspect(path: Option<PathBuf>, config: &Config) -> Result<Directory, StartError> {
+        let (mut lock, mut meta) = (None, text::Meta::new(config.node_id));
+        if let Some(dir) = &path {
+            lock = lock_if_used(dir)?;
+            foreign::check_node_folder(dir, config)?;
+            meta = text::read_meta(&dir.join(META), config.node_id)?;
         }
-        let lock = File::create(dir.join(LOCK)).map_err(io)?;
-        lock.try_lock().map_err(|e| match e {
-            TryLockError::WouldBlock => io(io::Error::other("another process uses it")),
-            TryLockError::Error(e) => io(e),
-        })?;
-        let meta = Mutex::new(text::read_meta(&dir.join(META), node)?);
-        let ignores_case = fs::exists(dir.join(LOCK.to_ascii_uppercase())).map_err(io)?;
-        Ok(Directory { path, meta, joining: Mutex::default(), was_used, ignores_case, lock: Mutex::new(Some(lock)) })
+        let (meta, joining, was_used) = (Mutex::new(meta), Mutex::default(), lock.is_some());
+        Ok(Directory { path, meta, joining, was_used, ignores_case: false, lock: Mutex::new(lock) })
+    }
+
+    /// Creates and locks a directory that has not been used yet.
+    pub(super) fn claim(&mut self) -> Result<(), StartError> {
+        let Some(dir) = &self.path else { return Ok(()) };
+        if !self.was_used {
+            fs::create_dir_all(dir).map_err(unusable(dir))?;
+            // If the file exists by now, another process has started since the directory was inspected.
+            let file = OpenOptions::new().write(true).create_new(true).open(dir.join(LOCK));
+            let file =
+                file.map_err(|error| if error.kind() == io::ErrorKind::AlreadyExists { in_use() } else { error });
+            *self.lock.get_mut() = Some(file.and_then(locked).map_err(unusable(dir))?);
+        }
+        self.ignores_case = fs::exists(dir.join(LOCK.to_ascii_uppercase())).map_err(unusable(dir))?;
+        Ok(())
     }
 
     pub(super) fn unlock(&self) {
         self.lock.lock().take();
     }
 
-    /// Opens metadata.log.dir, unless the node has no metadata log or keeps it with its other data.
+    /// Inspects metadata.log.dir, unless the node has no metadata log or keeps it with its other data.
     pub(super) fn for_metadata(config: &Config) -> Result<Option<Directory>, StartError> {
-        let Some(dir) = config.metadata_dir().filter(|_| config.controller) else { return Ok(None) };
+        let Some(dir) = config.metadata_dir() else { return Ok(None) };
+        // If Kafka has its metadata there, the other directory is Kafka's too.
+        foreign::check_not_kafkas(&dir)?;
+        if !config.controller {
+            return Ok(None);
+        }
         let folder = |dir: &Path| dir.join(format!("{METADATA_NAME}-0"));
         match &config.log_dir {
             None if config.broker => tracing::warn!("metadata.log.dir is ignored, because this broker is in memory"),
@@ -79,7 +82,7 @@ impl Directory {
                 }
                 tracing::warn!("metadata.log.dir is ignored, because the metadata log is already in {data}");
             }
-            _ => return Directory::open(Some(dir), config.node_id).map(Some),
+            _ => return Directory::inspect(Some(dir), config).map(Some),
         }
         Ok(None)
     }
@@ -120,6 +123,30 @@ impl Directory {
         }
         Ok(())
     }
+}
+
+/// Locks a directory that has a lock file.
+pub(super) fn lock_if_used(dir: &Path) -> Result<Option<File>, StartError> {
+    match OpenOptions::new().write(true).open(dir.join(LOCK)) {
+        Err(error) if error.kind() == io::ErrorKind::NotFound => Ok(None),
+        file => file.and_then(locked).map(Some).map_err(unusable(dir)),
+    }
+}
+
+fn locked(file: File) -> io::Result<File> {
+    match file.try_lock() {
+        Ok(()) => Ok(file),
+        Err(TryLockError::WouldBlock) => Err(in_use()),
+        Err(TryLockError::Error(error)) => Err(error),
+    }
+}
+
+fn in_use() -> io::Error {
+    io::Error::other("another process uses it, such as Apache Kafka or another broker")
+}
+
+fn unusable(dir: &Path) -> impl Fn(io::Error) -> StartError + '_ {
+    |error| StartError::DataDir(dir.to_owned(), with_repair(error, dir))
 }
 
 /// Adds the repair to the error of a directory that cannot be written.

@@ -29,7 +29,8 @@ impl GroupCoordinator {
     ) -> Result<Step, ShareRefusal> {
         check(request)?;
         let (id, name, new) = (request.group_id.as_str(), request.member_id.as_str(), ShareGroup::default());
-        let group = if request.member_epoch == 0 { self.share_group_or(id, &new)? } else { self.share_group(id)? };
+        // If the group is gone, its former members are unknown, and join again. deviation[broker.members-of-a-lost-group]
+        let group = if request.member_epoch == LEFT { self.share_group(id)? } else { self.share_group_or(id, &new)? };
         let known = group.members.get(name);
         if known.is_none() && request.member_epoch != LEFT && group.members.len() >= self.config.share_max_size {
             return refuse(ResponseError::GroupMaxSizeReached, "The share group is full.");

@@ -160,7 +160,7 @@ fn requests_with_something_wrong_get_kafkas_errors() {
     assert_eq!(wrong(&|r| r.member_epoch = -2), Some(InvalidRequest));
     assert_eq!(wrong(&|r| r.server_assignor = Some(text("sticky"))), Some(UnsupportedAssignor));
     assert_eq!(wrong(&|r| r.subscribed_topic_regex = Some(text("(")),), Some(InvalidRegularExpression));
-    assert_eq!(wrong(&|r| r.member_epoch = 5), Some(GroupIdNotFound));
+    assert_eq!(wrong(&|r| r.member_epoch = 5), Some(UnknownMemberId));
     assert_eq!(wrong(&|r| r.member_epoch = -1), Some(GroupIdNotFound));
     assert_eq!(w.state(), "Dead");
 }
@@ -565,4 +565,16 @@ fn group_configs_override_the_defaults() {
     assert_eq!(member.heartbeat(&mut w), None);
     w.pass(11_000);
     assert_eq!(member.heartbeat(&mut w), Some(UnknownMemberId));
+}
+
+#[test]
+fn a_member_of_a_lost_group_cannot_commit_its_old_offsets_before_it_joins_again() {
+    let mut w = world();
+    let mut a = Client { epoch: 5, ..Client::new("a") };
+    assert_eq!(a.heartbeat(&mut w), Some(UnknownMemberId));
+    let token = w.commit("a", -1, "t", 40);
+    assert_eq!(w.committed(token), [Some(UnknownMemberId)]);
+    assert_eq!(a.join(&mut w, &["t"]), None);
+    let token = w.commit("a", a.epoch, "t", 1);
+    assert_eq!(w.committed(token), [None]);
 }
