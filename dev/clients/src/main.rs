@@ -15,6 +15,7 @@ mod page;
 mod plan;
 mod program;
 mod report;
+mod resets;
 mod scenario;
 mod schedules;
 mod security;
@@ -79,9 +80,10 @@ fn run(args: &Args) -> anyhow::Result<ExitCode> {
     if args.schedules.are_wanted() {
         return schedules::check(args, &program, &places, get_kafka()?);
     }
-    let passed = match args.defaults {
-        true => defaults::check(&program, &places)?,
-        false => tables(args, &program, &places, get_kafka)?,
+    let passed = match args.resets {
+        Some(count) => resets::check(args, count, &program, &places)?,
+        None if args.defaults => defaults::check(&program, &places)?,
+        None => tables(args, &program, &places, get_kafka)?,
     };
     Ok(if passed { ExitCode::SUCCESS } else { ExitCode::from(1) })
 }

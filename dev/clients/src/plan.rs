@@ -66,6 +66,13 @@ pub(crate) struct Args {
         "departure", "kafka", "kills", "scenarios", "compressions", "out", "broker_arguments", "keep",
     ])]
     pub(crate) defaults: bool,
+    /// Only keep a producer and a member of five clients open over this many resets, and over a restart in memory after
+    /// every fourth
+    #[arg(long, value_name = "N", conflicts_with_all = [
+        "records", "groups", "transactions", "shares", "franz_tests", "security", "guarantees", "defaults",
+        "departure", "kafka", "kills", "scenarios", "compressions", "out",
+    ])]
+    pub(crate) resets: Option<usize>,
     /// Reproduce one section of specs/clients.md, and print what was sent, acknowledged and stored
     #[arg(long, value_name = "ID", value_parser = departures(), conflicts_with_all = ["clients", "ci", "out"])]
     pub(crate) departure: Option<String>,

@@ -35,6 +35,7 @@ use crate::install::{Installed, Places};
 use crate::plan::Args;
 use crate::report::Records;
 use crate::{block_on, catalog, install_all, run_parallel};
+pub(crate) use application::{SIZE, records};
 use judge::{Failure, Kind};
 use schedule::{Library, Schedule, word};
 use summary::{Case, Shrunk};
@@ -47,7 +48,8 @@ const MESSAGE_MAX_BYTES: usize = 10_000;
 const KAFKA_RUNS: usize = 5;
 
 /// The options that belong to the tables.
-const OTHER_MODES: [&str; 13] = [
+const OTHER_MODES: [&str; 14] = [
+    "resets",
     "records",
     "groups",
     "transactions",
@@ -139,7 +141,7 @@ pub(crate) fn check(args: &Args, program: &Path, places: &Places, kafka: Option<
         args,
         ours: Software::Program(program.to_owned()),
         installed,
-        records: application::records(),
+        records: records(),
         dir: std::path::absolute(args.keep.as_deref().unwrap_or(scratch.path()))?,
         runs: AtomicUsize::new(0),
     };

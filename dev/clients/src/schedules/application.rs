@@ -16,7 +16,7 @@ use crate::program::Program;
 use crate::report::{Event, Records};
 
 /// The size of an ordinary value, which is the record's number with leading zeros.
-pub(super) const SIZE: usize = 8;
+pub(crate) const SIZE: usize = 8;
 /// More records than any run writes.
 const MOST_RECORDS: usize = 20_000;
 /// The steady load is a batch of this many records after each pause.
@@ -26,7 +26,7 @@ const LOAD_PAUSE: Duration = Duration::from_millis(200);
 const RESTART_DELAY: Duration = Duration::from_secs(2);
 
 /// The records that a producer can be given.
-pub(super) fn records() -> Arc<Records> {
+pub(crate) fn records() -> Arc<Records> {
     let values: String = (0..MOST_RECORDS).map(|number| format!("{number:0SIZE$}")).collect();
     Arc::new(Records::new(values.as_bytes(), SIZE, 1))
 }

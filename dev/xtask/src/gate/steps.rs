@@ -120,6 +120,7 @@ pub(super) fn gate(readme: &str) -> Result<Vec<Step>, String> {
         step("kafka-search", "cargo xtask kafka-search --histories 30").needs_build().after("kafka-tests"),
         step("databases", "cargo xtask databases --fixed 0 stored_offset/sqlite").needs_build().after("recipes"),
         step("schedules", SCHEDULES).needs_build().after("kafka-search"),
+        step("resets", "cargo xtask clients --ci --resets 4").needs_build().after("schedules"),
     ])
 }
 
@@ -211,6 +212,7 @@ pub(super) fn deep() -> Vec<Step> {
         step("client-guarantees-kafka", "cargo xtask clients --guarantees --kafka"),
         step("client-defaults", "cargo xtask clients --defaults"),
         step("schedules", "cargo xtask clients --schedules 300 --seed $SEED --kafka"),
+        step("resets", "cargo xtask clients --resets 20"),
         step("kafka-tests", "cargo xtask kafka-tests"),
         step("kafka-go", "sh tests/clients/kafka_go/run.sh"),
         step("kafka-python", "sh tests/clients/kafka_python/own_tests/run.sh"),
