@@ -30,7 +30,8 @@ use crate::report::print;
 /// finding, and so does a baseline. Paths in .gitignore and .bellwetherignore are skipped. Tests, examples and vendored
 /// code are left out unless you give their path.
 ///
-/// Exit codes: 0 no error was found; 1 an error was found; 2 wrong usage; 3 a setting that matters could not be read.
+/// Exit codes: 0 no error was found; 1 an error was found; 2 wrong usage; 3 a setting that matters could not be read,
+/// or no cluster, topic or client was found.
 #[derive(clap::Args, Debug)]
 #[command(after_help = "Examples:
   bellwether lint
@@ -95,9 +96,9 @@ pub fn run(args: Args) -> anyhow::Result<ExitCode> {
     }
     let paths = if args.paths.is_empty() { vec![PathBuf::from(".")] } else { args.paths };
     let report = lint(&paths)?;
-    let code = match (report.count(Severity::Error), report.unread.len()) {
-        (0, 0) => 0,
-        (0, _) => 3,
+    let code = match (report.count(Severity::Error), report.is_incomplete()) {
+        (0, false) => 0,
+        (0, true) => 3,
         _ => 1,
     };
     print(&match args.format {

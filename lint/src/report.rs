@@ -62,6 +62,8 @@ pub struct Report {
     pub findings: Vec<Finding>,
     pub unread: Vec<Unread>,
     pub read: Read,
+    /// Whether the files show no cluster, topic or client, not even an unread one. No baseline accepts that.
+    pub is_empty: bool,
     pub left_out: LeftOut,
     /// How many findings and unread lines a comment accepts.
     pub allowed: usize,
@@ -75,6 +77,11 @@ impl Report {
     /// A finding with several places counts once.
     pub fn count(&self, severity: Severity) -> usize {
         self.grouped_findings().iter().filter(|group| group.first.severity == severity).count()
+    }
+
+    /// Whether something that was asked for was not checked.
+    pub fn is_incomplete(&self) -> bool {
+        self.is_empty || !self.unread.is_empty()
     }
 }
 
@@ -100,8 +107,10 @@ fn examine(repository: &mut Repository, paths: &[PathBuf], options: &Options) ->
         }
     }
     let mut unread: Vec<Unread> = found.unread.into_iter().chain(judged.unread).collect();
+    let subjects = read.clusters + read.topics + read.producers + read.unread_producers + read.consumers;
+    let is_empty = subjects == 0 && unread.is_empty();
     // Whatever is judged adds its version.
-    if !options.required.is_empty() && read.versions.is_empty() && unread.is_empty() {
+    if !options.required.is_empty() && read.versions.is_empty() && unread.is_empty() && !is_empty {
         let place = Place::of_file(&paths.first().map(|path| path.to_string_lossy()).unwrap_or_default());
         let why = "No cluster, topic or client was judged, so --require cannot be checked.".to_owned();
         unread.push(Unread { place, why });
@@ -110,7 +119,7 @@ fn examine(repository: &mut Repository, paths: &[PathBuf], options: &Options) ->
     unread.dedup();
     let allowed = judged.allowed + unread.extract_if(.., |unread| lines.allow(UNREAD, &unread.place)).count();
     let (findings, left_out) = (with_notes_for_development(judged.findings, repository), LeftOut::default());
-    Report { findings, unread, read, left_out, allowed, baseline: None, lines, weak_acks: found.weak_acks }
+    Report { findings, unread, read, is_empty, left_out, allowed, baseline: None, lines, weak_acks: found.weak_acks }
 }
 
 /// Makes notes of the findings in files for development and in samples, unless a profile for production uses the file.

@@ -7,6 +7,8 @@ use bellwether_lint::place::{Place, abbreviated};
 use bellwether_lint::report::{Group, Report, UNREAD};
 use serde_json::{Value, json};
 
+use super::summary::summary;
+
 const UNREAD_TITLE: &str = "A setting that matters could not be read.";
 const UNREAD_EXPLANATION: &str = "What could not be read is never a pass. Give the value a default, lint the rendered \
                                   file, or accept the line with a baseline or the comment \
@@ -57,11 +59,15 @@ pub(super) fn sarif(report: &Report) -> Value {
         let locations: Value = places.into_iter().map(location).collect();
         json!({"ruleId": id, "level": severity.name(), "message": {"text": text}, "locations": locations})
     };
+    // Without this, a run that has found nothing to check would look like a pass.
+    let level = if report.is_empty { "error" } else { "note" };
+    let notification = json!({"level": level, "message": {"text": summary(report)}});
     json!({
         "$schema": "https://docs.oasis-open.org/sarif/sarif/v2.1.0/errata01/os/schemas/sarif-schema-2.1.0.json",
         "version": "2.1.0",
         "runs": [{
             "tool": {"driver": {"name": "bellwether lint", "version": env!("CARGO_PKG_VERSION"), "rules": rules}},
+            "invocations": [{"executionSuccessful": !report.is_empty, "toolExecutionNotifications": [notification]}],
             "results": annotations(report).map(result).collect::<Value>(),
         }],
     })
@@ -93,5 +99,7 @@ pub(super) fn github(report: &Report) -> String {
     };
     // The note about Kafka's own defects would annotate every pull request.
     let shown = annotations(report).filter(|annotation| annotation.id != Check::KafkaDefects.id());
-    super::summary::summary(report) + "\n" + &shown.map(command).collect::<String>()
+    let line = summary(report) + "\n";
+    let of_run = report.is_empty.then(|| format!("::error title=bellwether lint::{line}"));
+    [line].into_iter().chain(of_run).chain(shown.map(command)).collect()
 }

@@ -7,7 +7,7 @@ use crate::report::{counted, listed};
 
 pub(super) fn summary(report: &Report) -> String {
     let unchecked = unchecked(report);
-    let mut line = result(report, !unchecked.is_empty());
+    let mut line = result(report);
     if !unchecked.is_empty() {
         line += &format!(" Not checked: {}.", unchecked.join("; "));
     }
@@ -24,7 +24,7 @@ pub(super) fn summary(report: &Report) -> String {
     }
 }
 
-fn result(report: &Report, has_unchecked: bool) -> String {
+fn result(report: &Report) -> String {
     let (read, errors, unread) = (&report.read, report.count(Severity::Error), report.grouped_unread().len());
     let problems = some(&[(errors, "error"), (report.count(Severity::Warning), "warning"), (unread, "unread setting")]);
     let checked = some(&[
@@ -42,17 +42,18 @@ fn result(report: &Report, has_unchecked: bool) -> String {
     if report.allowed > 0 {
         scope += &format!("; {} allowed by comments", report.allowed);
     }
-    let found = if errors == 0 && unread > 0 { "INCOMPLETE: found" } else { "Found" };
+    let found = if errors == 0 && report.is_incomplete() { "INCOMPLETE: found" } else { "Found" };
     let has_accepted = report.baseline.is_some_and(|baseline| baseline.accepted > 0);
     match (problems, checked) {
         (Some(problems), Some(checked)) => format!("{found} {problems} in {checked} ({scope})."),
+        (Some(problems), None) if report.is_empty => {
+            format!("{found} {problems}, but no cluster, topic or client ({scope}).")
+        }
         (Some(problems), None) => format!("{found} {problems}, and could check nothing else ({scope})."),
         (None, Some(checked)) if has_accepted => format!("Found no new problems in {checked} ({scope})."),
         (None, Some(checked)) => format!("Found no problems in {checked} ({scope})."),
-        (None, None) if has_unchecked || has_accepted || report.allowed > 0 => {
-            format!("Nothing was checked: no cluster, topic or client could be judged ({scope}).")
-        }
-        (None, None) => format!("Nothing was checked: no cluster, topic or client was found in {files}."),
+        (None, None) if report.is_empty => format!("INCOMPLETE: found no cluster, topic or client in {files}."),
+        (None, None) => format!("Nothing was checked: no cluster, topic or client could be judged ({scope})."),
     }
 }
 

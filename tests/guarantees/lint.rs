@@ -10,6 +10,7 @@ use crate::support::BELLWETHER;
 const SAFE: &str = "node.id=1\ndefault.replication.factor=3\nmin.insync.replicas=2\n";
 const UNSAFE: &str = "node.id=1\ndefault.replication.factor=3\nmin.insync.replicas=1\n";
 const UNRESOLVED: &str = "node.id=1\ndefault.replication.factor=3\nmin.insync.replicas=${ISR}\n";
+const EMPTY: &str = "INCOMPLETE: found no cluster, topic or client";
 
 /// Runs the command in a folder with these files. The file `-` is its input. Returns the exit code and the output.
 fn lint<T: AsRef<[u8]>>(files: &[(&str, T)], options: &str) -> (i32, String) {
@@ -58,17 +59,45 @@ fn a_repository_without_problems_gets_one_line() {
 fn the_first_line_says_what_was_not_checked() {
     let nothing = "Nothing was checked: no cluster, topic or client";
     for (name, text, start, end) in [
-        ("notes.md", "Hello", nothing, "was found in 1 file."),
         ("compose.yaml", "services: {kafka: {image: apache/kafka}}", nothing, "Not checked: 1 cluster of one broker."),
-        ("examples/server.properties", UNSAFE, nothing, "1 file of tests, examples or vendored code, with 1 finding."),
+        ("examples/server.properties", UNSAFE, EMPTY, "1 file of tests, examples or vendored code, with 1 finding."),
         ("producer.properties", "acks=${A}", "INCOMPLETE", "Not checked: 1 producer whose acks is not known."),
     ] {
-        let (code, text) = lint(&[(name, text)], "");
+        let (_, text) = lint(&[(name, text)], "");
         assert!(text.starts_with(start) && text.lines().next().unwrap().ends_with(end), "{text}");
-        assert_eq!(text.contains("`bellwether: allow unread`") && text.contains("--write-baseline"), code == 3);
+        assert_eq!(
+            text.contains("`bellwether: allow unread`") && text.contains("--write-baseline"),
+            start == "INCOMPLETE"
+        );
     }
+}
+
+#[test]
+fn a_run_that_finds_no_cluster_topic_or_client_is_incomplete_in_every_format() {
+    let (files, line) = ([("notes.md", "Hello")], format!("{EMPTY} in 1 file."));
+    assert_eq!(lint(&files, ""), (3, format!("{line}\n")));
+    assert_eq!(lint(&files, "--format github"), (3, format!("{line}\n::error title=bellwether lint::{line}\n")));
+    let (code, json) = as_json(&files, "--format json");
+    assert_eq!((code, &json["ok"], &json["summary"]), (3, &json!(false), &json!(line)));
+    let (code, sarif) = as_json(&files, "--format sarif");
+    let notification = json!({"level": "error", "message": {"text": line}});
+    let invocations = json!([{"executionSuccessful": false, "toolExecutionNotifications": [notification]}]);
+    assert_eq!((code, &sarif["runs"][0]["invocations"]), (3, &invocations));
+}
+
+#[test]
+fn a_baseline_accepts_an_unread_client_but_not_a_run_that_finds_nothing() {
+    let unread = [("Cargo.toml", "[dependencies]\nrdkafka = \"0.36\"")];
+    assert_eq!(lint(&unread, "--write-baseline known.json").0, 0);
+    assert_eq!(lint(&[("notes.md", "Hello")], "--write-baseline known.json").0, 3);
+}
+
+#[test]
+fn a_broker_for_development_alone_passes_unless_a_guarantee_is_required() {
+    let files = [("compose.yaml", "services: {kafka: {image: apache/kafka}}")];
+    assert_eq!(lint(&files, "").0, 0);
     // There is no file in which a comment could accept this.
-    let (code, text) = lint(&[("notes.md", "Hello")], "--require no-loss");
+    let (code, text) = lint(&files, "--require no-loss");
     assert!(code == 3 && text.starts_with("INCOMPLETE") && !text.contains("allow unread"), "{text}");
 }
 
@@ -76,7 +105,7 @@ fn the_first_line_says_what_was_not_checked() {
 fn an_example_is_left_out_unless_its_path_is_given() {
     let files = [("examples/a/server.properties", UNSAFE)];
     let (code, json) = as_json(&files, "--format json");
-    assert_eq!((code, &json["left_out"]), (0, &json!({"files": 1, "findings": 1, "unread": 0})));
+    assert_eq!((code, &json["left_out"]), (3, &json!({"files": 1, "findings": 1, "unread": 0})));
     let options = ["examples", ". ./examples/a/", files[0].0, "--require no-loss"];
     assert_eq!(options.map(|options| lint(&files, options).0), [1, 1, 1, 3]);
 }
@@ -107,8 +136,7 @@ fn an_error_outranks_what_was_not_read_and_neither_is_a_pass() {
     };
     assert_eq!(result(&[("a/server.properties", UNRESOLVED)], ""), (3, false, 1));
     assert_eq!(result(&[("a/server.properties", UNRESOLVED), ("b/server.properties", UNSAFE)], ""), (1, false, 1));
-    assert_eq!(result(&[("notes.md", "Hello")], ""), (0, true, 0));
-    assert_eq!(result(&[("notes.md", "Hello")], "--require no-loss"), (3, false, 1));
+    assert_eq!(result(&[("notes.md", "Hello")], "--require no-loss"), (3, false, 0));
     assert_eq!(result(&[("notes.md", "Hello")], "notes.md"), (3, false, 1));
     for options in ["missing", "--kafka-version 2.8", "--explain nothing"] {
         assert_eq!(lint(&[("server.properties", SAFE)], options).0, 2, "{options}");
@@ -160,7 +188,7 @@ fn ignored_files_are_skipped_unless_they_are_named() {
 
 #[test]
 fn an_ignore_file_above_the_repository_hides_nothing() {
-    for (git, code) in [("clone/.git/HEAD", 1), ("no-repository", 1), (".git/HEAD", 0)] {
+    for (git, code) in [("clone/.git/HEAD", 1), ("no-repository", 1), (".git/HEAD", 3)] {
         let files = [(".gitignore", "*.properties\n[z-a]\n"), (git, ""), ("clone/server.properties", UNSAFE)];
         assert_eq!(lint(&files, "clone").0, code, "{git}");
     }
