@@ -9,6 +9,7 @@ mod libraries;
 mod manifest;
 mod maven;
 mod packages;
+mod projects;
 mod range;
 
 use std::cell::{OnceCell, RefCell};
@@ -81,7 +82,8 @@ impl<'a> Dependencies<'a> {
             for &ecosystem in ecosystems {
                 let manifest = self.manifest(folder, ecosystem, false);
                 for package in manifest.packages.iter().filter(|package| package.role == Role::Direct) {
-                    let Some(library) = Library::named(ecosystem, &package.name) else { continue };
+                    let starter = || self.is_foreign_starter(ecosystem, &package.name).then_some(Library::Other);
+                    let Some(library) = Library::named(ecosystem, &package.name).or_else(starter) else { continue };
                     let (name, place) = (package.name.clone(), package.place.clone());
                     // The folder may also have manifests that are ignored, or that the user did not name.
                     let file = std::ffi::OsStr::new(&*place.file);

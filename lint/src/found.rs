@@ -135,6 +135,16 @@ pub(crate) struct Application {
     pub(crate) consumer: Option<Config>,
 }
 
+/// One way to start an application whose framework builds a producer from the files, if the code asks for one.
+pub(crate) struct Start {
+    /// The application's first file.
+    pub(crate) place: Place,
+    /// Whether its files are complete, and have no settings for that producer.
+    pub(crate) has_only_defaults: bool,
+    /// A line that adds settings which were not read.
+    pub(crate) unread: Option<Place>,
+}
+
 /// What a sentence calls an application with these clients.
 pub(crate) fn role(producer: &Option<Config>, consumer: &Option<Config>) -> &'static str {
     match (producer, consumer) {
@@ -150,6 +160,7 @@ pub(crate) struct Found {
     pub(crate) clusters: Vec<Cluster>,
     pub(crate) topics: Vec<Topic>,
     pub(crate) applications: Vec<Application>,
+    pub(crate) starts: Vec<Start>,
     pub(crate) unread: Vec<Unread>,
     /// The producers that were seen, but are not among the applications because their settings are unread.
     pub(crate) unread_producers: HashSet<Place>,

@@ -53,7 +53,7 @@ pub(super) struct Manifest {
     pub(super) packages: Vec<Package>,
     /// A variable that has several values is empty.
     pub(super) variables: HashMap<String, String>,
-    /// The artifact id of its `pom.xml`.
+    /// The name by which other projects depend on it: its artifact id, its Go module, or its name in `package.json`.
     pub(super) artifact: Option<String>,
     pub(super) parent: Option<maven::Parent>,
 }

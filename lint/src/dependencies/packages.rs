@@ -42,6 +42,7 @@ pub(super) fn go(document: &Document, _: Ecosystem, manifest: &mut Manifest) {
         match words[..] {
             [directive, "("] => block = Some(directive),
             [_, ")"] => block = None,
+            ["module", name] => manifest.artifact = Some(name.to_owned()),
             ["require", name, version] => manifest.add(name, version, role, document.place_of(number)),
             ["replace", .., "=>", name, version] => {
                 manifest.add(name, version, Role::Version, document.place_of(number))
@@ -54,6 +55,9 @@ pub(super) fn go(document: &Document, _: Ecosystem, manifest: &mut Manifest) {
 /// `package.json` and `composer.json`.
 pub(super) fn json(document: &Document, _: Ecosystem, manifest: &mut Manifest) {
     for (section, packages) in document.parts.iter().flat_map(|part| part.fields()) {
+        if section == "name" {
+            manifest.artifact = packages.text().map(str::to_owned);
+        }
         let role = match section.as_str() {
             "dependencies" | "optionalDependencies" | "peerDependencies" | "require" => Role::Direct,
             "devDependencies" | "overrides" | "resolutions" => Role::Version,

@@ -1,8 +1,12 @@
 //! Reads the clients and topics that source code builds.
 //!
-//! `constructors` finds the calls that build a client, and `flow` follows each setting back to its value. Where that
-//! ends at something that cannot be followed, `mentions` lists every line that could give the value. `decision` accepts
-//! a value only if all of these agree. Any other producer is unread, and so are those of which `unseen` finds signs.
+//! A producer is unread unless every source of its acks was read.
+//!
+//! `constructors` finds the calls that build a client, and `flow` follows each setting back to its sources. Where a
+//! source is a file or an option, `mentions` lists every line that could give the value, and `stages` checks that no
+//! stage lacks it. `decision` accepts a value only if all of these agree. `frameworks` leaves to the readers of files
+//! the producers that a framework builds, unless `replacements` finds that something else builds or changes them.
+//! `unseen` and `wrappers` report the signs of producers that were not found.
 
 mod channels;
 mod clients;
@@ -12,10 +16,13 @@ mod flow;
 mod frameworks;
 mod keys;
 mod mentions;
+mod replacements;
+mod stages;
 #[cfg(test)]
 mod tests;
 mod topics;
 mod unseen;
+mod wrappers;
 
 use std::collections::HashSet;
 use std::path::Path;
@@ -35,7 +42,7 @@ use crate::source::Format;
 static RELEVANT: LazyLock<Regex> = LazyLock::new(|| {
     words(
         r"(?-i) afka | AFKA | sarama | franz-go | faust | quixstreams | \.producer\( | [^a-zA-Z]acks | A(ck|CK)s | ACKS
-          | eplication.?[fF]actor | ICATION_FACTOR | dempotence | DEMPOTENCE",
+          | eplication.?[fF]actor | ICATION_FACTOR | dempotence | DEMPOTENCE | ClientCustomizer | roducerFactory",
     )
 });
 /// A file with one of these may use a library.
@@ -70,15 +77,26 @@ pub(super) fn read(repository: &Repository, found: &mut Found) {
             .retain(|one| one.language != "Go" || one.library == Library::Other || imported.contains(&one.library));
     }
     let configured = Configured::of(repository, &dependencies, found);
-    unseen::libraries(&libraries, &uses, &configured, found);
-    unseen::signs(&uses, &configured, found);
-    unseen::wrappers(&code, &libraries, &uses, &configured, found);
+    let replaced = replacements::report(repository, &code, &uses, &configured, &dependencies, found);
+    unseen::libraries(&libraries, &uses, &configured, &dependencies, found);
+    unseen::signs(&uses, &configured, &replaced, &dependencies, found);
+    unseen::stray_acks(&code, &uses, found);
+    wrappers::report(&code, &libraries, &dependencies, found);
     if libraries.iter().any(|one| one.name.ends_with("messaging-kafka")) {
-        channels::read(&code, found);
+        channels::of_quarkus(&code, found);
+    }
+    if libraries.iter().any(|one| one.name.contains("spring-cloud")) {
+        channels::of_spring(&code, &dependencies, found);
     }
     unseen::other_languages(repository, &libraries, found);
-    configured.divide(&mut uses, &dependencies, found);
-    let mut reader = clients::Reader { code: &code, dependencies: &dependencies, options: &mut options };
+    configured.divide(&code, &mut uses, &replaced, &dependencies, found);
+    let mut reader = clients::Reader {
+        repository,
+        code: &code,
+        configured: &configured,
+        dependencies: &dependencies,
+        options: &mut options,
+    };
     let (mut done, of_files) = (HashSet::new(), found.applications.len());
     for library in uses.iter().map(|one| one.library).filter(|library| done.insert(*library)) {
         reader.read(&uses.iter().filter(|one| one.library == library).collect::<Vec<_>>(), found);

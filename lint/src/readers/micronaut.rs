@@ -13,7 +13,7 @@ use crate::common::application_files::{self, Group, Layout};
 use crate::common::prefixed::SERVERS;
 use crate::common::profile_layers::{self, Client, Layers, Property, Role, View, setting_like, variable};
 use crate::dependencies::Dependencies;
-use crate::found::{Config, Found};
+use crate::found::{Config, Found, Start};
 use crate::place::{Unread, printable};
 use crate::repository::Repository;
 use crate::source::{Format, Node};
@@ -43,7 +43,17 @@ fn clients(repository: &Repository, found: &mut Found) -> Vec<Client> {
             continue;
         }
         let others: Vec<View> = layers.profiles().map(|name| layers.view(std::slice::from_ref(name))).collect();
-        all.extend(profile_layers::distinct(&layers.view(&[]), &others, &|view| clients_in(view, &group)));
+        let base = layers.view(&[]);
+        all.extend(profile_layers::distinct(&base, &others, &|view| clients_in(view, &group)));
+        if let Some(document) = group.documents.first() {
+            let has_producer = clients_in(&base, &group).iter().any(|client| client.role == Role::Producer);
+            let unread = others.iter().chain([&base]).find_map(remote).or_else(|| group.gaps().next().cloned());
+            found.starts.push(Start {
+                place: document.place.clone(),
+                has_only_defaults: !has_producer && !group.is_overlay(),
+                unread: unread.map(|unread| unread.place),
+            });
+        }
         group.documents.iter().for_each(|document| found.claim(document));
         found.unread.extend(group.unread.iter().cloned());
         found.ignored.extend(layers.wanted().filter_map(|property| {
@@ -129,9 +139,7 @@ fn clients_in(view: &View, group: &Group) -> Vec<Client> {
             first_lines.entry((*prefix, DEFAULT.to_owned())).or_insert(first);
         }
     }
-    let remote = view.get("micronaut.config-client.enabled").filter(|entry| entry.word() != "false");
-    let why = "The settings that a configuration server adds were not read.".to_owned();
-    let remote = remote.and_then(|entry| Some(Unread { place: entry.place()?.clone(), why }));
+    let remote = remote(view);
     let is_overlay = group.is_overlay();
     let has_kafka_keys = view.properties().any(|property| property.name.starts_with(SHARED));
     let client = |((start, name), first): ((&str, String), &Property)| {
@@ -157,6 +165,13 @@ fn clients_in(view: &View, group: &Group) -> Vec<Client> {
         Some(Client { name, role, cluster: cluster.map(|entry| entry.value.to_string()), config, unread })
     };
     first_lines.into_iter().filter_map(client).collect()
+}
+
+/// The line that turns on a configuration server.
+fn remote(view: &View) -> Option<Unread> {
+    let entry = view.get("micronaut.config-client.enabled").filter(|entry| entry.word() != "false")?;
+    let why = "The settings that a configuration server adds were not read.".to_owned();
+    Some(Unread { place: entry.place()?.clone(), why })
 }
 
 /// What to say about a setting that does not reach its client.

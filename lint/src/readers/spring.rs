@@ -26,7 +26,7 @@ use self::files::{Family, Files, Kind};
 use self::profiles::Run;
 use crate::clients::{ACKS, Client, TRANSACTIONAL_ID};
 use crate::dependencies::Dependencies;
-use crate::found::{Application, Config, Found, Spelling, Topic};
+use crate::found::{Application, Config, Found, Spelling, Start, Topic};
 use crate::place::{Place, printable};
 use crate::repository::Repository;
 use crate::server::REPLICATION_FACTOR;
@@ -153,13 +153,21 @@ pub(super) fn read(repository: &Repository, found: &mut Found) {
 
 fn read_run(family: &Family, run: &Run, context: &Context, reported: &mut Reported, found: &mut Found) {
     let mut subjects = binder::read(&run.environment, context, found);
-    subjects.extend(boot::read(&run.environment, context, &subjects));
+    let of_boot = boot::read(&run.environment, context, &subjects);
+    let has_producer = of_boot.iter().any(|one| matches!(one, Subject::Clients(both) if both.producer.is_some()));
+    subjects.extend(of_boot);
     // Lookups find nothing once the work is spent, so defaults would be blamed by mistake.
     if run.environment.is_spent() {
         return;
     }
     let missing = run.parts.iter().flat_map(|part| &part.missing);
     let missing: Vec<_> = missing.filter(|missing| missing.applies(&run.environment)).collect();
+    let is_whole = family.kind == Kind::Complete && !family.is_shared && !run.is_doubtful;
+    found.starts.push(Start {
+        place: family.start.place.clone(),
+        has_only_defaults: is_whole && !has_producer && !run.is_for_development(),
+        unread: missing.first().map(|missing| missing.unread.place.clone()),
+    });
     if !subjects.is_empty() {
         missing.iter().for_each(|missing| found.unread(&missing.unread.place, &missing.unread.why));
         // A file with nothing but addresses or serializers has been read too.

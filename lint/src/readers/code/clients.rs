@@ -6,15 +6,18 @@ use std::path::{Path, PathBuf};
 use super::constructors::{DIALS, Role, Use};
 use super::decision::{Candidates, Options};
 use super::flow::{Flow, Outcome, Outcomes};
+use super::frameworks::Configured;
 use super::keys::Key;
 use super::unseen::STRAY_ACKS;
 use super::{mentions, title};
 use crate::clients::{ACKS, Client, IDEMPOTENCE, OF_CONSUMERS, OF_PRODUCERS, RETRIES, TRANSACTIONAL_ID};
-use crate::code::{Code, Language};
+use crate::code::{Code, Kind, Language, Token};
 use crate::common::client_defaults::Defaults;
 use crate::common::streams::{self, GUARANTEE};
 use crate::dependencies::Dependencies;
 use crate::found::{Application, Config, Found, Spelling};
+use crate::place::printable;
+use crate::repository::Repository;
 use crate::server::REPLICATION_FACTOR;
 use crate::settings::{Entry, Notes};
 
@@ -22,7 +25,9 @@ use crate::settings::{Entry, Notes};
 type Settings = Vec<(&'static str, Candidates)>;
 
 pub(super) struct Reader<'a, 'o> {
+    pub(super) repository: &'a Repository,
     pub(super) code: &'a Code<'a>,
+    pub(super) configured: &'a Configured,
     pub(super) dependencies: &'a Dependencies<'a>,
     pub(super) options: &'o mut Options<'a>,
 }
@@ -74,7 +79,8 @@ impl<'a> Reader<'a, '_> {
             let file = one.token.file.path();
             let mut all = self.options.candidates(&Key::new(one.client(), name), outcomes, file);
             all.are_of_others = all.values.is_empty();
-            if outcomes.has(&Outcome::Elsewhere) {
+            all.unread = all.unread.or_else(|| outcomes.0.iter().find_map(|source| self.unread_source(one, source)));
+            if outcomes.is_open() {
                 let in_files = self.options.values(&key, if name == REPLICATION_FACTOR { name } else { "" });
                 let own = in_files.of_service(&[file]);
                 all.are_of_others &= own.as_ref().is_none_or(|own| own.values.is_empty());
@@ -83,12 +89,33 @@ impl<'a> Reader<'a, '_> {
             if one.role != Role::Send {
                 stray.get(&self.dependencies.root_of(one.token.file.path())).inspect(|values| all.add(values));
             }
-            if outcomes.has(&Outcome::Elsewhere) {
+            if outcomes.is_open() {
                 all.add(&anywhere);
             }
             all
         };
         writers.iter().zip(&outcomes).map(of_writer).collect()
+    }
+
+    /// The end of a sentence, if the producer takes settings from a source that was not read.
+    fn unread_source(&self, one: &Use<'_>, source: &Outcome<'_>) -> Option<String> {
+        let root = || self.dependencies.root_of(one.token.file.path());
+        match source {
+            Outcome::Elsewhere(token) if token.place() == one.token.place() => {
+                Some("may come from settings that could not be followed".to_owned())
+            }
+            Outcome::Elsewhere(token) => {
+                Some(format!("may come from settings that could not be followed at {}", token.place()))
+            }
+            Outcome::Framework => self.configured.unread_source(&root(), self.dependencies),
+            Outcome::File(path) => {
+                let name = path.text().trim_start_matches(['.', '/']);
+                let mut files = self.repository.paths.iter().filter(|file| file.ends_with(name));
+                let is_read = files.any(|file| !self.repository.is_left_out(file) && file.starts_with(root()));
+                (!is_read).then(|| format!("may come from {}, which the project lacks", printable(path.text())))
+            }
+            _ => None,
+        }
     }
 
     fn producer(&self, one: &Use<'a>, mut settings: Settings, found: &mut Found) {
@@ -120,11 +147,19 @@ impl<'a> Reader<'a, '_> {
     fn entries(
         &self,
         one: &Use<'a>,
-        acks: Candidates,
+        mut acks: Candidates,
         others: Settings,
         found: &mut Found,
     ) -> Result<Vec<Entry>, String> {
         let (client, place) = (one.client(), one.token.place());
+        // An idempotent producer does not start with a weaker acks. Sarama's does not start with its default either.
+        let is_idempotent = others.iter().any(|(name, values)| *name == IDEMPOTENCE && values.is_always("true"));
+        if is_idempotent && !matches!(client, Client::Sarama | Client::Kafkajs) {
+            acks.unread = None;
+        }
+        if let Some(why) = acks.unread_source() {
+            return Err(format!("This producer's acks {why}."));
+        }
         let defaults = match one.token.imported() {
             Some(path) if path.contains("/confluent-kafka-go/v2/") => Ok(Vec::new()),
             _ if one.token.is_any(DIALS) => Ok(vec![Entry::default_of("kafka-go's Conn", RETRIES, "0")]),
@@ -136,7 +171,7 @@ impl<'a> Reader<'a, '_> {
             client == Client::Aiokafka || entries.iter().any(|entry| entry.key == ACKS && entry.word() != "all");
         let decisive: &[&str] = match client {
             Client::Kafkajs => &[IDEMPOTENCE],
-            _ if acks.may_be_unset && has_low_default => &[IDEMPOTENCE, TRANSACTIONAL_ID, GUARANTEE],
+            _ if acks.may_be_unset && has_low_default && !is_idempotent => &[IDEMPOTENCE, TRANSACTIONAL_ID, GUARANTEE],
             _ => &[],
         };
         for (name, candidates) in others {
@@ -190,13 +225,21 @@ impl<'a> Reader<'a, '_> {
 }
 
 /// Follows a setting from the place that builds a client. Adds the tokens at which it found the key to `reached`.
-fn follow<'a>(code: &'a Code<'a>, one: &Use<'a>, key: &'a Key, reached: &mut HashSet<(usize, usize)>) -> Outcomes<'a> {
+pub(super) fn follow<'a>(
+    code: &'a Code<'a>,
+    one: &Use<'a>,
+    key: &'a Key,
+    reached: &mut HashSet<(usize, usize)>,
+) -> Outcomes<'a> {
     // KafkaJS takes acks with each send, and nothing else there.
     let is_per_send = key.client == Client::Kafkajs && key.name == ACKS;
     if key.own_name().is_none() || one.role != Role::Injected && (one.role == Role::Send) != is_per_send {
         return Outcome::Unset.into();
     }
-    let Some(settings) = &one.settings else { return Outcomes::elsewhere() };
+    let Some(settings) = &one.settings else {
+        let source = if one.role == Role::Injected { Outcome::Framework } else { Outcome::Elsewhere(one.token) };
+        return Outcomes::from_source(source);
+    };
     let mut flow = Flow::new(code, key);
     let mut outcomes = flow.items(settings);
     if matches!(key.client, Client::KafkaGo | Client::KafkaGoConfig) {
@@ -211,8 +254,19 @@ fn follow<'a>(code: &'a Code<'a>, one: &Use<'a>, key: &'a Key, reached: &mut Has
             }
         }
     }
+    // Reactor's options take more settings after they are created. Those with a plain key are among the mentions.
+    if one.token.is("SenderOptions") {
+        let is_plain = |name: &str| name.ends_with("_CONFIG") || name.starts_with("MAX_IN_FLIGHT");
+        let has_computed_key = |call: &Token<'a>| {
+            let name = call.next().next().expression().last();
+            call.previous().is("::") || call.next().is("(") && name.kind() != Kind::String && !is_plain(name.text())
+        };
+        if let Some(call) = one.token.file.words("producerProperty", 0..usize::MAX).find(has_computed_key) {
+            outcomes = outcomes.or(Outcome::Elsewhere(call).into());
+        }
+    }
     if flow.has_given_up() {
-        return Outcomes::elsewhere();
+        return Outcomes::elsewhere(one.token);
     }
     reached.extend(flow.reached);
     outcomes

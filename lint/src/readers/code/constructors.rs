@@ -52,8 +52,18 @@ const TABLE: &[(&[Library], &[&str], Role, Settings)] = &[
     ),
     (&[KafkaClients], &["KafkaStreams"], Role::Streams, Settings::Nth(1)),
     (&[KafkaClients], &["KafkaStreamsConfiguration"], Role::Streams, Settings::Nth(0)),
-    (&[KafkaClients], &["KafkaTemplate", "KafkaOperations", "KafkaClient"], Role::Injected, Settings::Elsewhere),
-    (&[KafkaClients], &["ProducerRecord", "ProducerConfig", "StreamsBuilder"], Role::Sign, Settings::Elsewhere),
+    (
+        &[KafkaClients],
+        &["KafkaTemplate", "ReplyingKafkaTemplate", "KafkaOperations", "ProducerFactory", "KafkaClient"],
+        Role::Injected,
+        Settings::Elsewhere,
+    ),
+    (
+        &[KafkaClients],
+        &["Producer", "ProducerRecord", "ProducerConfig", "KafkaSender", "StreamsBuilder"],
+        Role::Sign,
+        Settings::Elsewhere,
+    ),
     (&[KafkaClients], &["KafkaListener", "Admin", "AdminClient"], Role::Admin, Settings::Elsewhere),
     (&[Sarama], &["NewSyncProducer", "NewAsyncProducer", "OpenTopic"], Role::Producer, Settings::Nth(1)),
     (
@@ -65,7 +75,7 @@ const TABLE: &[(&[Library], &[&str], Role, Settings)] = &[
     (&[Sarama], &["NewConsumerGroup"], Role::Consumer, Settings::Nth(2)),
     (&[Sarama], &["NewConsumerGroupFromClient"], Role::Consumer, Settings::Nth(1)),
     (&[Sarama], &["NewConsumer", "NewConsumerFromClient", "NewSubscriber"], Role::Consumer, Settings::Elsewhere),
-    (&[Sarama], &["ProducerMessage"], Role::Sign, Settings::Elsewhere),
+    (&[Sarama], &["ProducerMessage", "SyncProducer", "AsyncProducer"], Role::Sign, Settings::Elsewhere),
     (&[Sarama], &["NewClusterAdmin", "NewClient"], Role::Admin, Settings::Elsewhere),
     (&[KafkaGo], &["Writer", "NewWriter", "ProduceRequest"], Role::Producer, Settings::All),
     (&[KafkaGo], &["NewReader", "NewConsumerGroup"], Role::Consumer, Settings::Elsewhere),
@@ -75,7 +85,12 @@ const TABLE: &[(&[Library], &[&str], Role, Settings)] = &[
     (&[ConfluentGo], &["NewConsumer"], Role::Consumer, Settings::All),
     (&[KafkaPython, Aiokafka], &["KafkaProducer", "AIOKafkaProducer"], Role::Producer, Settings::All),
     (&[KafkaPython, Aiokafka], &["KafkaConsumer", "AIOKafkaConsumer"], Role::Consumer, Settings::All),
-    (&[KafkaPython, Other], &["SimpleProducer", "KeyedProducer", "Producer"], Role::Sign, Settings::Elsewhere),
+    (
+        &[KafkaPython, ConfluentGo, Other],
+        &["SimpleProducer", "KeyedProducer", "Producer"],
+        Role::Sign,
+        Settings::Elsewhere,
+    ),
     (
         &[ConfluentPython],
         &["Producer", "SerializingProducer", "AvroProducer", "AIOProducer"],
@@ -95,7 +110,7 @@ const TABLE: &[(&[Library], &[&str], Role, Settings)] = &[
         Settings::All,
     ),
     (&[NodeRdkafka, ConfluentJs], &["KafkaConsumer", "createReadStream"], Role::Consumer, Settings::All),
-    (&[Kafkajs], &["ClientKafka", "ClientKafkaProxy", "KAFKA"], Role::Injected, Settings::Elsewhere),
+    (&[Kafkajs], &["ClientKafka", "ClientKafkaProxy", "KAFKA"], Role::Injected, Settings::All),
     (
         &[KafkaPython, Aiokafka, ConfluentPython, ConfluentGo],
         &["KafkaAdminClient", "AIOKafkaAdminClient", "AdminClient", "NewAdminClient"],
@@ -180,6 +195,9 @@ pub(super) fn in_file(file: &File, like_kafkajs: Option<Library>) -> Vec<Use<'_>
             settings: Some(Vec::new()),
         }));
     }
+    if file.language == Language::Go {
+        all.extend(writes_in_go(file));
+    }
     if file.language == Language::JavaScript {
         let imports = libraries_in(file);
         let library = [ConfluentJs, Kafkajs].into_iter().find(|library| imports.contains(library)).or(like_kafkajs);
@@ -206,6 +224,12 @@ fn use_at(token: Token<'_>, library: Library, mut role: Role, mut settings: Sett
     // Micronaut's annotation overrides the files.
     if token.is("KafkaClient") && open.is("(") && open.items().iter().any(|item| item.first.is("acks")) {
         (role, settings) = (Role::Producer, Settings::All);
+    }
+    // NestJS builds its producer from the options that are passed to the client, or that stand beside the transport.
+    if library == Kafkajs && !open.is("(") {
+        let is_in_options = token.is("KAFKA") && before.is(":") && token.parent().is("{");
+        let settings = is_in_options.then(|| token.parent().items());
+        return Some(Use { token, library, role: if is_in_options { role } else { Role::Sign }, settings });
     }
     if library == FranzGo {
         role = role_of_franz_go(token.file);
@@ -259,6 +283,22 @@ fn role_of_franz_go(file: &File) -> Role {
         () if has(&["kadm"]) => Role::Admin,
         () => Role::Producer,
     }
+}
+
+/// The calls that write records with a client of Go, which another module may have built.
+fn writes_in_go(file: &File) -> Vec<Use<'_>> {
+    let methods: [(Library, &[&str]); 3] = [
+        (KafkaGo, &["WriteMessages"]),
+        (FranzGo, &["Produce", "ProduceSync", "TryProduce"]),
+        (ConfluentGo, &["Produce"]),
+    ];
+    let imported = libraries_in(file);
+    let first_call = |(library, names): (Library, &[&str])| {
+        let mut words = names.iter().flat_map(|name| file.words(name, 0..usize::MAX));
+        let token = words.find(|word| word.qualifier().is_some() && word.next().is("("))?;
+        imported.contains(&library).then_some(Use { token, library, role: Role::Sign, settings: None })
+    };
+    methods.into_iter().filter_map(first_call).collect()
 }
 
 /// KafkaJS builds clients with methods, and the type of their receiver is not known.

@@ -1,12 +1,14 @@
-//! Decides the value of a setting: it is known only if all that the code and the files allow agrees.
+//! Decides the value of a setting: it is known only if each of its sources was read, and all of them agree.
 
+use std::cell::OnceCell;
 use std::collections::{HashMap, HashSet};
 use std::path::{Path, PathBuf};
 
 use super::flow::{Outcome, Outcomes};
 use super::keys::Key;
 use super::mentions;
-use crate::clients::ACKS;
+use super::stages::Stages;
+use crate::clients::{ACKS, IDEMPOTENCE};
 use crate::common::unknown_tool::keys::before;
 use crate::place::{Place, printable};
 use crate::repository::Repository;
@@ -27,6 +29,8 @@ pub(super) struct Candidates {
     pub(super) are_of_others: bool,
     /// A line whose value is not known.
     pub(super) unknown: Option<Place>,
+    /// The end of a sentence about a source that was not read, and that may give any value.
+    pub(super) unread: Option<String>,
 }
 
 impl Candidates {
@@ -45,11 +49,26 @@ impl Candidates {
     pub(super) fn add(&mut self, other: &Candidates) {
         other.values.iter().for_each(|entry| self.push(entry.clone()));
         self.unknown = self.unknown.take().or(other.unknown.clone());
+        self.unread = self.unread.take().or(other.unread.clone());
     }
 
     /// For acks: whether a line may set anything but `all`.
     pub(super) fn may_be_below_all(&self) -> bool {
-        self.unknown.is_some() || self.values.iter().any(|entry| !["all", "-1"].contains(&&*entry.word()))
+        let is_all = |entry: &Entry| ["all", "-1"].contains(&&*entry.word());
+        self.unknown.is_some() || self.unread.is_some() || !self.values.iter().all(is_all)
+    }
+
+    /// Whether every path sets it to this value.
+    pub(super) fn is_always(&self, word: &str) -> bool {
+        let is_read = self.unknown.is_none() && self.unread.is_none() && !self.may_be_unset;
+        is_read && matches!(&self.values[..], [only] if only.word() == word)
+    }
+
+    /// Why neither a pass nor the default is certain. A line that sets a weak acks is to blame whatever else there is.
+    pub(super) fn unread_source(&self) -> Option<&str> {
+        let is_weak = |entry: &Entry| entry.key == ACKS && ["0", "1"].contains(&&*entry.word());
+        let has_weak_line = !self.may_be_unset && self.values.iter().any(is_weak);
+        self.unread.as_deref().filter(|_| !has_weak_line)
     }
 
     /// For acks: each value below `all`, and `unset` if the default may apply.
@@ -64,6 +83,9 @@ impl Candidates {
         default: impl FnOnce() -> Option<Entry>,
         at: &Place,
     ) -> Result<Option<Entry>, String> {
+        if let Some(why) = self.unread_source() {
+            return Err(why.to_owned());
+        }
         if let Some(place) = self.unknown {
             let source = if place == *at { String::new() } else { format!(": it comes from {place}") };
             return Err(format!("cannot be resolved from the files{source}"));
@@ -110,11 +132,12 @@ pub(super) struct Options<'a> {
     services: HashSet<PathBuf>,
     by_setting: HashMap<&'static str, Vec<Entry>>,
     by_option: HashMap<(&'static str, String), InFiles>,
+    stages: OnceCell<Stages<'a>>,
 }
 
 impl<'a> Options<'a> {
     pub(super) fn of(repository: &'a Repository, services: HashSet<PathBuf>) -> Self {
-        Options { repository, services, by_setting: HashMap::new(), by_option: HashMap::new() }
+        Options { repository, services, by_setting: HashMap::new(), by_option: HashMap::new(), stages: OnceCell::new() }
     }
 
     /// The values of the keys that are named after a setting and end like `option`, which may be empty.
@@ -146,13 +169,14 @@ impl<'a> Options<'a> {
         })
     }
 
-    /// The values of these outcomes for the client in `file`, apart from what [`Outcome::Elsewhere`] may add.
+    /// The values of these outcomes for the client in `file`, apart from what an open source may add.
     pub(super) fn candidates(&mut self, key: &Key, outcomes: &Outcomes<'_>, file: &Path) -> Candidates {
         let mut all = Candidates::default();
+        let has_fallback = outcomes.0.iter().any(|outcome| matches!(outcome, Outcome::Unset | Outcome::Value(..)));
         for outcome in &outcomes.0 {
             match outcome {
                 Outcome::Unset => all.may_be_unset = true,
-                Outcome::Elsewhere => {}
+                Outcome::Elsewhere(_) | Outcome::Framework | Outcome::File(_) => {}
                 Outcome::Unknown(token) => all.unknown = all.unknown.or(Some(token.place())),
                 Outcome::Value(text, token) => {
                     let entry = Entry::at(&token.place(), key.own_name().unwrap_or(key.name), text);
@@ -164,10 +188,18 @@ impl<'a> Options<'a> {
                 Outcome::Option { name, token, has_default } => {
                     let in_files = self.values(key, name);
                     // Another service's value is only a guess. It can cast doubt on a default, but decides nothing.
-                    let own = in_files.of_service(&[file, token.file.path()]);
+                    let code = [file, token.file.path()];
+                    let own = in_files.of_service(&code);
                     all.add(own.as_ref().unwrap_or(&in_files.all));
-                    if own.is_none_or(|own| own.values.is_empty()) && !has_default {
+                    let is_of_producer = [ACKS, IDEMPOTENCE].contains(&key.name);
+                    if *has_default && (has_fallback || !is_of_producer) {
+                        continue;
+                    }
+                    if own.is_none_or(|own| own.values.is_empty()) {
                         all.unknown = all.unknown.or(Some(token.place()));
+                    } else if is_of_producer && all.unread.is_none() {
+                        let stages = self.stages.get_or_init(|| Stages::of(self.repository, &self.services));
+                        all.unread = stages.gap(name, &code);
                     }
                 }
             }

@@ -2,8 +2,10 @@
 //!
 //! `objects` follows the maps, structs and lists of options that hold settings, and `scalars` follows their values.
 //! Both pass through `variables`, `parameters`, and the functions that `names` finds. A value may end at one of the
-//! program's `options`. Conditions are not evaluated, so the result lists every [`Outcome`] that some path has.
+//! program's `options`, and an object at `files`. Conditions are not evaluated, so the result lists every [`Outcome`]
+//! that some path has.
 
+mod files;
 mod names;
 mod objects;
 mod options;
@@ -28,8 +30,12 @@ const MOVES_PER_STEP: usize = 8;
 pub(super) enum Outcome<'a> {
     /// The code does not set it.
     Unset,
-    /// The code takes settings from something that was not followed, such as a file or another library.
-    Elsewhere,
+    /// At this token, the code takes settings from something that was not followed, such as another library.
+    Elsewhere(Token<'a>),
+    /// The code takes the settings that a framework has read from the application's files.
+    Framework,
+    /// The code loads the file of settings that this string names.
+    File(Token<'a>),
     /// A literal, or a constant of the client.
     Value(String, Token<'a>),
     /// An option of the program, or a variable of its environment, with this name. A default is an outcome of its own.
@@ -44,7 +50,7 @@ pub(super) enum Outcome<'a> {
 impl<'a> Outcome<'a> {
     fn token(&self) -> Option<Token<'a>> {
         match self {
-            Outcome::Unset | Outcome::Elsewhere => None,
+            Outcome::Unset | Outcome::Elsewhere(_) | Outcome::Framework | Outcome::File(_) => None,
             Outcome::Value(_, token) | Outcome::Option { token, .. } | Outcome::Unknown(token) => Some(*token),
         }
     }
@@ -61,8 +67,23 @@ impl<'a> From<Outcome<'a>> for Outcomes<'a> {
 }
 
 impl<'a> Outcomes<'a> {
-    pub(super) fn elsewhere() -> Self {
-        Outcomes(vec![Outcome::Unset, Outcome::Elsewhere])
+    /// Settings from a source that may or may not have the key.
+    pub(super) fn from_source(source: Outcome<'a>) -> Self {
+        Outcomes(vec![Outcome::Unset, source])
+    }
+
+    pub(super) fn elsewhere(token: Token<'a>) -> Self {
+        Outcomes::from_source(Outcome::Elsewhere(token))
+    }
+
+    /// The first place at which the code could not be followed.
+    pub(super) fn unfollowed(&self) -> Option<Token<'a>> {
+        self.0.iter().find_map(|outcome| if let Outcome::Elsewhere(token) = outcome { Some(*token) } else { None })
+    }
+
+    /// Whether a source outside the code that was followed may give the value.
+    pub(super) fn is_open(&self) -> bool {
+        self.0.iter().any(|outcome| matches!(outcome, Outcome::Elsewhere(_) | Outcome::Framework | Outcome::File(_)))
     }
 
     pub(super) fn has(&self, outcome: &Outcome<'a>) -> bool {
@@ -76,7 +97,8 @@ impl<'a> Outcomes<'a> {
 
     /// The outcomes if either of two paths is taken.
     pub(super) fn or(mut self, mut other: Self) -> Self {
-        other.0.retain(|outcome| !self.has(outcome));
+        let is_unfollowed = self.unfollowed().is_some();
+        other.0.retain(|outcome| if let Outcome::Elsewhere(_) = outcome { !is_unfollowed } else { !self.has(outcome) });
         self.0.append(&mut other.0);
         match self.0.get(MAX_OUTCOMES..).and_then(|rest| rest.iter().find_map(Outcome::token)) {
             Some(token) => Outcome::Unknown(token).into(),
@@ -193,7 +215,7 @@ impl<'a> Flow<'a> {
 
 fn not_followed(token: Token<'_>, wanted: Wanted) -> Outcomes<'_> {
     match wanted {
-        Wanted::Object => Outcomes::elsewhere(),
+        Wanted::Object => Outcomes::elsewhere(token),
         Wanted::Scalar => Outcome::Unknown(token).into(),
     }
 }

@@ -31,7 +31,7 @@ const MODULES: [(Language, &str, Library); 19] = [
     (Language::Java, "kafka.javaapi.", Library::Other),
 ];
 
-fn library_named(language: Language, full_name: &str) -> Option<Library> {
+pub(super) fn library_named(language: Language, full_name: &str) -> Option<Library> {
     let full_name = format!("{full_name}.");
     let fits =
         |module| if language == Language::Go { full_name.contains(module) } else { full_name.starts_with(module) };
@@ -141,6 +141,11 @@ impl Key {
             }
             _ => false,
         }
+    }
+
+    /// Whether a key with this ending may be this one, perhaps after a prefix.
+    pub(super) fn may_end_with(&self, ending: &str) -> bool {
+        self.spellings.iter().any(|own| own.ends_with(ending) || ending.ends_with(own))
     }
 
     /// Whether the name of a variable or an option says that it holds this setting, as `KAFKA_REQUIRED_ACKS` does.

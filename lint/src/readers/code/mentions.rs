@@ -1,7 +1,6 @@
 //! Finds every line of a repository that names a setting.
 //!
-//! This is what makes syntax enough. If the code takes settings from something that was not followed, the value is the
-//! default, or one of those on these lines. A setting that no line names has its default.
+//! If the code takes settings from files that were read, the value is the default, or one of those on these lines.
 
 use std::collections::HashSet;
 use std::sync::LazyLock;

@@ -1,6 +1,8 @@
 //! Producers and topics as programs in each language write them.
 
+mod frameworks;
 mod languages;
+mod sources;
 
 use crate::checks::Severity;
 use crate::claim::Guarantee;
@@ -42,9 +44,9 @@ fn the_version_decides_the_default_and_an_unknown_one_decides_nothing() {
 }
 
 #[test]
-fn settings_from_elsewhere_have_their_default_unless_a_file_names_them() {
-    let code = format!("{AIOKAFKA}AIOKafkaProducer(**yaml.safe_load(text))");
-    let of = |name, text| errors(&[("a.py", &code), (name, text)]);
+fn settings_from_a_file_of_the_project_have_their_default_unless_a_line_names_them() {
+    let code = format!("{AIOKAFKA}AIOKafkaProducer(**yaml.safe_load(open('app.yaml')))");
+    let of = |name, text| errors(&[("a.py", &code), ("app.yaml", ""), (name, text)]);
     assert_eq!(of("app.yaml", "kafka:\n  linger_ms: 5"), ["acks a.py:2 set acks=all"]);
     assert_eq!(of("app.yaml", "kafka:\n  acks: all"), ["unread a.py:2"]);
     assert_eq!(of("b.py", "KAFKA_ACKS = 1"), ["acks a.py:2 set acks=all"]);
@@ -102,7 +104,8 @@ fn a_library_whose_producers_were_not_seen_is_unread() {
 fn a_template_of_spring_is_a_producer_unless_the_files_describe_it() {
     let code = ("A.java", "import org.springframework.kafka.core.KafkaTemplate;\nclass A { KafkaTemplate<K, V> a; }");
     let build = ("build.gradle", &*gradle("org.apache.kafka:kafka-clients:2.8.1"));
-    assert_eq!(errors(&[code, build]), ["acks A.java:2 set acks=all"]);
+    let servers = ("application.properties", "spring.kafka.bootstrap-servers=kafka:9092");
+    assert_eq!(errors(&[code, build, servers]), ["acks A.java:2 set acks=all"]);
     assert_eq!(errors(&[code, build, ("application.properties", "spring.kafka.producer.acks=all")]), NONE);
 }
 
@@ -278,12 +281,12 @@ fn what_cannot_give_acks_a_value_leaves_a_producer_decided() {
     let code = SARAMA.to_owned() + &open("a", -1) + &open("b", 1);
     assert_eq!(errors(&[("a.go", &code)]), ["acks a.go:11 set Producer.RequiredAcks=WaitForAll"]);
     let files = [
-        ("a.js", "require('kafkajs')\nkafka.producer()\nproducer.send(load())"),
+        ("a.js", "require('kafkajs')\nkafka.producer()\nproducer.send({ topic, messages })"),
         ("b.js", "reply({ acks: all.map(f) })"),
         ("package.json", r#"{"dependencies": {"kafkajs": "2"}}"#),
     ];
     assert_eq!(errors(&files), NONE);
-    let code = "import org.apache.kafka.clients.producer.*;\nenum A { B(ProducerConfig.ACKS_CONFIG); Object a = new KafkaProducer<>(load()); }";
+    let code = "import org.apache.kafka.clients.producer.*;\nenum A { B(ProducerConfig.ACKS_CONFIG); Object a = new KafkaProducer<>(Map.of()); }";
     assert_eq!(errors(&[("A.java", code), ("build.gradle", &gradle("org.apache.kafka:kafka-clients:4.0.0"))]), NONE);
 }
 

@@ -88,7 +88,7 @@ fn spread_at<'a>(code: &'a Code<'a>, key: &'a Key, name: Token<'a>) -> Option<Ou
         Language::Python if library_of(name).is_some() && !inside("replication_factor") => {
             let spread = &arguments[arguments.iter().position(|one| one.is_spread())?..];
             let all = flow.items(spread);
-            let is_open = spread[0].first.is("*") || all.has(&Outcome::Elsewhere) || flow.has_given_up();
+            let is_open = spread[0].first.is("*") || all.is_open() || flow.has_given_up();
             Some(if is_open { Outcome::Unknown(name).into() } else { all })
         }
         Language::JavaScript if name.path().to_lowercase().contains("admin") && !inside("replicationFactor") => {

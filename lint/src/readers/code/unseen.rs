@@ -1,8 +1,7 @@
 //! Reports the signs of producers that no reader has seen, so that a pass means that the producers were seen.
 
-use std::cell::LazyCell;
 use std::collections::HashSet;
-use std::path::Path;
+use std::path::{Path, PathBuf};
 use std::sync::LazyLock;
 
 use regex_automata::meta::Regex;
@@ -10,11 +9,11 @@ use regex_automata::meta::Regex;
 use super::constructors::{Role, Use};
 use super::flow::Outcome;
 use super::frameworks::Configured;
-use super::keys::{Key, libraries_in};
+use super::keys::Key;
 use super::mentions;
 use crate::clients::{ACKS, Client};
-use crate::code::{self, Code, Language, Token};
-use crate::dependencies::{Dependency, Library};
+use crate::code::{self, Code, Language};
+use crate::dependencies::{Dependencies, Dependency, Library};
 use crate::found::Found;
 use crate::place::{Place, printable};
 use crate::repository::{Repository, words};
@@ -41,61 +40,70 @@ static PRODUCER: LazyLock<Regex> = LazyLock::new(|| {
 });
 
 static OF_KAFKA: LazyLock<Regex> = LazyLock::new(|| words(r"kafka | karafka | waterdrop | brod"));
-static WRITES: LazyLock<Regex> = LazyLock::new(|| words(r"produce | publish | faust | quixstreams"));
 
 pub(super) const STRAY_ACKS: &str = "This line sets acks for a producer that was not found.";
 
-/// Reports each library that the repository depends on, unless its clients were found.
-pub(super) fn libraries(all: &[Dependency], uses: &[Use<'_>], configured: &Configured, found: &mut Found) {
-    let used: HashSet<Library> = uses.iter().map(|one| one.library).collect();
+/// The projects in which code uses each library.
+fn roots<'a>(uses: impl Iterator<Item = &'a Use<'a>>, dependencies: &Dependencies<'_>) -> HashSet<(Library, PathBuf)> {
+    uses.map(|one| (one.library, dependencies.root_of(one.token.file.path()))).collect()
+}
+
+/// Reports each library that a project depends on, unless its clients were found.
+pub(super) fn libraries<'a>(
+    all: &[Dependency],
+    uses: &'a [Use<'a>],
+    configured: &Configured,
+    dependencies: &Dependencies<'_>,
+    found: &mut Found,
+) {
+    let used = roots(uses.iter(), dependencies);
     let has_go_cloud = uses.iter().any(|one| one.token.is("OpenTopic"));
     let has_watermill = uses.iter().any(|one| one.token.is_any(&["NewPublisher", "NewSubscriber"]));
-    let above: HashSet<&Path> = configured.clients.iter().flat_map(|root| root.ancestors()).collect();
     for Dependency { library, name, language, place } in all {
-        let (name, is_configured) =
-            (printable(name), Path::new(&*place.file).parent().is_some_and(|root| above.contains(root)));
+        let (name, root) = (printable(name), dependencies.root_of(Path::new(&*place.file)));
+        let is_used = || used.iter().any(|(own, user)| own == library && dependencies.are_linked(user, &root));
+        // A config server's files may be anywhere.
+        let is_near = |folder: &Path| *library == Library::KafkaClients || folder.starts_with(&root);
         match library {
             Library::Other if name.ends_with("kafkapubsub") && has_go_cloud => {}
             Library::Other if name.contains("watermill") && has_watermill => {}
             Library::Other => {
                 found.unread(place, format!("Producers that {language} code builds with {name} are not read."))
             }
-            _ if used.contains(library) || is_configured || *library == Library::KafkaClients && !above.is_empty() => {}
+            _ if is_used() || configured.has(library.client(), is_near) => {}
             _ => found
                 .unread(place, format!("The project depends on {name}, but no code that builds a client was found.")),
         }
     }
 }
 
-/// Reports code that writes records with a library of which no producer was found.
-pub(super) fn signs(uses: &[Use<'_>], configured: &Configured, found: &mut Found) {
-    let builds = |one: &&Use<'_>| one.role.writes() && one.role != Role::Send;
-    let mut seen: HashSet<Library> = uses.iter().filter(builds).map(|one| one.library).collect();
-    seen.extend((!configured.producers.is_empty()).then_some(Library::KafkaClients));
-    for sign in uses.iter().filter(|one| matches!(one.role, Role::Sign | Role::Send) && seen.insert(one.library)) {
-        let why = format!(
-            "This code uses a producer of {}, but the code that builds it was not found.",
-            sign.library.title()
-        );
-        found.unread_producer(&sign.token.place(), why);
+/// Reports code that writes records with a library of which no producer was found, in its project or a linked one. In
+/// the `replaced` projects, Java's producer has been reported.
+pub(super) fn signs<'a>(
+    uses: &'a [Use<'a>],
+    configured: &Configured,
+    replaced: &HashSet<PathBuf>,
+    dependencies: &Dependencies<'_>,
+    found: &mut Found,
+) {
+    let mut seen = roots(uses.iter().filter(|one| one.role.writes() && one.role != Role::Send), dependencies);
+    seen.extend(configured.producers.union(replaced).map(|root| (Library::KafkaClients, root.clone())));
+    for sign in uses.iter().filter(|one| matches!(one.role, Role::Sign | Role::Send)) {
+        let own = (sign.library, dependencies.root_of(sign.token.file.path()));
+        let is_builder =
+            |(library, root): &(Library, PathBuf)| *library == own.0 && dependencies.are_linked(root, &own.1);
+        if !seen.contains(&own) && !seen.iter().any(is_builder) {
+            let title = sign.library.title();
+            let why = format!("This code uses a producer of {title}, but the code that builds it was not found.");
+            found.unread_producer(&sign.token.place(), why);
+            seen.insert(own);
+        }
     }
 }
 
-/// Reports the signs of a wrapper or an unknown client, in each language that has no known one.
-pub(super) fn wrappers<'a>(
-    code: &'a Code<'a>,
-    all: &[Dependency],
-    uses: &[Use<'_>],
-    configured: &Configured,
-    found: &mut Found,
-) {
-    let languages = [
-        (Language::Go, "Go"),
-        (Language::JavaScript, "JavaScript"),
-        (Language::Python, "Python"),
-        (Language::Java, "Java"),
-    ];
-    for (language, title) in languages {
+/// Reports the lines that set a weak acks, in each language that has no known client.
+pub(super) fn stray_acks<'a>(code: &'a Code<'a>, uses: &[Use<'_>], found: &mut Found) {
+    for language in [Language::Go, Language::JavaScript, Language::Python, Language::Java] {
         if uses.iter().any(|one| one.token.language().family() == language) {
             continue;
         }
@@ -106,37 +114,7 @@ pub(super) fn wrappers<'a>(
                 found.unread_producer(&mention.token.place(), STRAY_ACKS);
             }
         }
-        let is_explained =
-            all.iter().any(|one| one.language == title) || language == Language::Java && !configured.clients.is_empty();
-        if !is_explained && let Some((token, module)) = unknown_import(code, language) {
-            found
-                .unread(&token.place(), format!("Producers that code builds with {} are not read.", printable(module)));
-        }
     }
-}
-
-/// The first import of an unknown library that is named after Kafka, in a file that speaks of writing records.
-fn unknown_import<'a>(code: &'a Code<'a>, language: Language) -> Option<(Token<'a>, &'a str)> {
-    let own: LazyCell<HashSet<_>, _> = LazyCell::new(|| {
-        let sources = code.all().iter().filter(|source| source.language.family() == language);
-        sources.flat_map(|source| source.path.ancestors()).filter_map(|path| path.file_stem()?.to_str()).collect()
-    });
-    let is_foreign = |module: &str| {
-        // In JavaScript, only the start of the path is the name of a package.
-        let most = if language == Language::JavaScript { 1 + usize::from(module.starts_with('@')) } else { usize::MAX };
-        let mut parts = module.split(['/', '.']).take(most);
-        let named = parts.find(|part| part.contains("kafka") || ["faust", "quixstreams"].contains(part));
-        let is_member = |part: &str| language == Language::Python && module.ends_with(&format!(".{part}"));
-        !module.starts_with('.') && named.is_some_and(|part| !own.contains(part) && !is_member(part))
-    };
-    let sources =
-        code.relevant().filter(|source| source.language.family() == language && WRITES.is_match(&**source.text()));
-    sources.filter_map(|source| source.file()).filter(|file| libraries_in(file).is_empty()).find_map(|file| {
-        let imports = file.imports().filter(|(_, module)| is_foreign(module));
-        let used =
-            imports.map(|(name, module)| (file.words(name, 0..usize::MAX).next().unwrap_or(file.token(0)), module));
-        used.min_by_key(|(token, module)| (token.at, *module))
-    })
 }
 
 /// Reports the first producer in each file of a language that is not read, unless [`libraries`] has named its client.

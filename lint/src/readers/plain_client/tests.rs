@@ -169,13 +169,16 @@ fn the_build_decides_the_client_and_its_defaults() {
     let with = |needs: &str, rest: &str| {
         errors(&[("requirements.txt", needs), ("producer.yaml", &format!("bootstrap_servers: k:9092\n{rest}"))])
     };
-    for needs in ["kafka-python==2.0.2", "aiokafka", "kafka-python==2.0.2\naiokafka"] {
+    for needs in ["kafka-python==2.0.2", "aiokafka"] {
         assert_eq!(with(needs, ""), ["acks producer.yaml set acks=all"], "{needs}");
     }
-    for needs in ["kafka-python", "kafka-python==3.0.0\naiokafka"] {
-        assert_eq!(with(needs, ""), ["unread producer.yaml"], "{needs}");
-        assert_eq!(with(needs, "acks: all"), NONE, "{needs}");
-    }
+    assert_eq!(with("kafka-python", ""), ["unread producer.yaml"]);
+    assert_eq!(with("kafka-python", "acks: all"), NONE);
+    // One file describes the producer of one library.
+    let other = "unread requirements.txt:2";
+    assert_eq!(with("kafka-python==2.0.2\naiokafka", ""), ["acks producer.yaml set acks=all", other]);
+    assert_eq!(with("kafka-python==3.0.0\naiokafka", "acks: all"), [other]);
+    assert_eq!(with("kafka-python==3.0.0\naiokafka", ""), ["unread producer.yaml"]);
     assert_eq!(with("kafka-python==3.0.0", ""), NONE);
     let librdkafka = [("requirements.txt", "confluent-kafka==2.3.0"), ("producer.properties", "acks=all")];
     assert!(findings(&librdkafka, Severity::Warning)[0].starts_with("duplicates"));

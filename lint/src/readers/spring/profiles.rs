@@ -32,6 +32,12 @@ pub(super) struct Run<'a> {
     pub(super) siblings: HashSet<Arc<str>>,
 }
 
+impl Run<'_> {
+    pub(super) fn is_for_development(&self) -> bool {
+        !self.profiles.is_empty() && self.profiles.iter().all(|name| DEVELOPMENT.contains(&name.as_str()))
+    }
+}
+
 struct Profiles<'a> {
     family: &'a Family,
     ledger: &'a Ledger,

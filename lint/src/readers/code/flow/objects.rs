@@ -1,7 +1,9 @@
 //! Follows the maps, structs and lists of options that hold settings.
 
+use super::files::loaded_by;
 use super::{Flow, Outcome, Outcomes, Wanted};
 use crate::code::{Expression, Form, Kind, Language, Token};
+use crate::common::unknown_tool::keys::{listed, words_of};
 use crate::readers::code::keys::{holds_settings, is_of_library};
 
 /// Calls whose arguments are keys and values in turn.
@@ -40,9 +42,24 @@ pub(super) const COLLECTORS: &[&str] = &[
     "freeze",
     "append",
     "configs",
+    "updateConfigs",
 ];
 /// Calls that leave their receiver as it is.
-const READERS: &[&str] = &["get", "Get", "getProperty", "containsKey", "forEach", "items", "Validate", "Close"];
+const READERS: &[&str] = &[
+    "get",
+    "Get",
+    "getProperty",
+    "getOrDefault",
+    "containsKey",
+    "forEach",
+    "items",
+    "list",
+    "store",
+    "Validate",
+    "Close",
+];
+/// Words in the names of other libraries' constants for settings of serializers and of security.
+const OTHER_SETTINGS: &str = "schema schemas registry serializer avro subject auth sasl ssl";
 
 impl<'a> Flow<'a> {
     pub(super) fn object_of(&mut self, form: Form<'a>) -> Option<Outcomes<'a>> {
@@ -106,6 +123,9 @@ impl<'a> Flow<'a> {
             Form::Literal(_) => self.field(last, value),
             Form::Name(name) if self.key.is_at(name) && name.text().ends_with("_CONFIG") => self.field(name, value),
             Form::Name(name) if is_of_library(name) => Outcome::Unset.into(),
+            Form::Sum(..) if last.kind() == Kind::String && !self.key.may_end_with(last.text()) => {
+                Outcome::Unset.into()
+            }
             Form::Call { name, open, .. } if name.is_any(&["producerPrefix", "topicPrefix"]) => {
                 self.field(open.partner().previous(), value)
             }
@@ -114,9 +134,21 @@ impl<'a> Flow<'a> {
                     self.reached.insert(last.id());
                     self.field(text, value)
                 }
-                _ => Outcomes::elsewhere(),
+                _ if self.names_another_setting(last) => Outcome::Unset.into(),
+                _ => Outcomes::elsewhere(last),
             },
         }
+    }
+
+    /// Whether a constant whose value is not known shows by its name that it is the key of another setting.
+    fn names_another_setting(&self, constant: Token<'_>) -> bool {
+        let (name, words) = (constant.text(), words_of(constant.text()));
+        let is_constant = constant.is_word() && !name.contains(char::is_lowercase);
+        let is_key = name.ends_with("_CONFIG")
+            || name.starts_with("MAX_IN_FLIGHT")
+            || words.iter().any(|word| listed(OTHER_SETTINGS, word));
+        let own = words_of(self.key.name);
+        is_constant && is_key && !own.last().is_some_and(|last| words.contains(last))
     }
 
     fn call(&mut self, receiver: Option<Expression<'a>>, name: Token<'a>, open: Token<'a>) -> Outcomes<'a> {
@@ -135,7 +167,7 @@ impl<'a> Flow<'a> {
             _ => Outcome::Unset.into(),
         };
         match name.is_any(READERS) || is_known && name.is("config") && open.items().len() != 2 {
-            true => Outcomes::elsewhere(),
+            true => Outcomes::elsewhere(name),
             false => self.apply(before, name),
         }
     }
@@ -161,8 +193,10 @@ impl<'a> Flow<'a> {
             [.., last] if is_of_library(name) && name.is_any(&["NewClient", "ProducerConfig", "StreamsConfig"]) => {
                 self.object(*last)
             }
-            _ if is_of_library(name) => before,
-            _ => before.then(Outcomes::elsewhere()),
+            // The settings of a factory are followed from its own call.
+            _ if name.is("DefaultKafkaProducerFactory") || name.text().ends_with("KafkaTemplate") => before,
+            _ if is_of_library(name) || sets_something_else(name) => before,
+            _ => before.then(Outcomes::from_source(loaded_by(name).unwrap_or(Outcome::Elsewhere(name)))),
         }
     }
 
@@ -187,6 +221,15 @@ impl<'a> Flow<'a> {
         }
         all
     }
+}
+
+/// Whether this is a setter on the JVM, as of Spring's factories and templates, that leaves the settings alone.
+fn sets_something_else(method: Token<'_>) -> bool {
+    let words = words_of(method.text());
+    let is_setter = words.len() > 1 && listed("set add", &words[0]) && method.language().family() == Language::Java;
+    let is_general =
+        holds_settings(method.text()) || words.iter().any(|word| listed("all acks defaults property", word));
+    is_setter && !is_general
 }
 
 /// Whether the word before a colon is the name of a field, and not a variable that holds a key.

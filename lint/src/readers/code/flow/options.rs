@@ -1,6 +1,7 @@
 //! Follows the options of a program to their defaults: flags, variables of the environment, and fields of its settings.
 
 use super::{Flow, Outcome, Outcomes, Wanted};
+use crate::clients::ACKS;
 use crate::code::{Among, Expression, Kind, Language, Token};
 use crate::readers::code::keys::{is_of_library, is_type, value_at};
 
@@ -120,7 +121,22 @@ impl<'a> Flow<'a> {
         let in_literal = || Some(word.next().next()).filter(|value| is_key && !is_type(*value));
         let value = word.assigned().filter(|_| !is_local).or_else(|| in_literal().map(Token::expression))?;
         self.reached.insert(word.id());
-        Some(self.follow(value, Wanted::Scalar))
+        let all = self.follow(value, Wanted::Scalar);
+        let zero = Some(word).filter(|_| is_key && self.key.name == ACKS).and_then(|word| self.literal_without(word));
+        Some(all.or(Outcomes(Vec::from_iter(zero.map(|name| Outcome::Value("0".to_owned(), name))))))
+    }
+
+    /// Another literal of the Go struct in the same package, which sets some fields and leaves this one at zero.
+    fn literal_without(&mut self, field: Token<'a>) -> Option<Token<'a>> {
+        let name = Some(field.parent().previous()).filter(|name| name.is_word() && name.language() == Language::Go)?;
+        let sources = self.code.with_word(name.text(), Language::Go, Among::All)?;
+        let package = sources.filter(|source| source.path.parent() == field.file.path().parent());
+        let names = package.filter_map(|source| source.file()).flat_map(|file| file.words(name.text(), 0..usize::MAX));
+        names.take_while(|_| self.step()).find(|other| {
+            let open = other.next();
+            let is_literal = open.is("{") && open.next().next().is(":") && other.path() == name.path();
+            is_literal && other.file.words(field.text(), open.at..open.partner().at).next().is_none()
+        })
     }
 }
 

@@ -6,7 +6,12 @@ use super::objects::COLLECTORS;
 use super::options::annotated;
 use super::{Flow, Outcome, Outcomes, Wanted, not_followed};
 use crate::code::{Expression, Function, Token};
+use crate::common::unknown_tool::keys::listed;
 use crate::readers::code::keys::is_of_library;
+
+/// Keywords, and functions that only print or test their arguments. In lower case.
+const OBSERVERS: &str = "if while print println printf pprint sprintf errorf format log trace debug debugf info infof \
+                         warn warning error str repr len dumps stringify isinstance requirenonnull";
 
 impl<'a> Flow<'a> {
     /// The settings of an object after a call that has it as an argument.
@@ -20,7 +25,8 @@ impl<'a> Flow<'a> {
         if name.is("with") && open.partner().next().is("{") {
             return Some(self.block(before.clone(), open.partner().next()));
         }
-        if !name.is_word() || name.is_any(COLLECTORS) || is_of_library(name) {
+        let only_observes = listed(OBSERVERS, &name.text().to_ascii_lowercase());
+        if !name.is_word() || name.is_any(COLLECTORS) || is_of_library(name) || only_observes {
             return None;
         }
         let mut after = None;

@@ -4,6 +4,7 @@ use super::objects::{DEFAULT_SETTERS, SETTERS};
 use super::options::annotated;
 use super::{Flow, MAX_STEPS, Outcome, Outcomes, Variable, Wanted, not_followed};
 use crate::code::{Function, Language, Token};
+use crate::readers::code::keys::holds_settings;
 
 impl<'a> Flow<'a> {
     /// The value of a variable, a constant or an object's own field. `None` if nothing that was found assigns it.
@@ -43,8 +44,13 @@ impl<'a> Flow<'a> {
             if word.assigned().is_some() || !self.step() {
                 break;
             }
-            if let Some(mut after) = self.changed(&all, word, end).filter(Outcomes::is_set) {
-                after.0.retain(|outcome| *outcome != Outcome::Elsewhere);
+            let Some(mut after) = self.changed(&all, word, end) else { continue };
+            // Most calls only write with the object. One into another module that returns nothing may change it.
+            let callee = word.parent().previous();
+            let may_change = callee.imported().is_some() && callee.path_start().starts_statement();
+            let unfollowed = all.unfollowed().or(after.unfollowed().filter(|token| may_change && *token == word));
+            after.0.retain(|outcome| !matches!(outcome, Outcome::Elsewhere(token) if Some(*token) != unfollowed));
+            if after.is_set() || after.is_open() {
                 all = if word.is_in_branch_without(end) { all.or(after) } else { after };
             }
         }
@@ -89,13 +95,13 @@ impl<'a> Flow<'a> {
                 match wanted {
                     _ if !word.is_in_pattern() => value,
                     Wanted::Scalar => self.or_overridden(value, word),
-                    Wanted::Object => value.or(Outcomes::elsewhere()),
+                    Wanted::Object => value.or(Outcomes::elsewhere(word)),
                 }
             } else if word.declares() {
                 let Some(initial) = declared(word, wanted) else { continue };
                 initial
             } else if wanted == Wanted::Object {
-                let before = if all.0.is_empty() { Outcomes::elsewhere() } else { all.clone() };
+                let before = if all.0.is_empty() { Outcomes::elsewhere(word) } else { all.clone() };
                 let Some(after) = self.changed(&before, word, used) else { continue };
                 all = before;
                 after
@@ -148,6 +154,12 @@ impl<'a> Flow<'a> {
         }
         let (start, sign) = (word.path_start(), last.next());
         let is_pending = |open: Token<'a>| open.alone().contains(used);
+        let is_argument = match start.previous().code() {
+            "(" | "," => last == word,
+            "&" => last == word || holds_settings(&last.path()),
+            "=" => last == word && start.previous().previous().names_argument(),
+            _ => false,
+        };
         let change = match sign.code() {
             "=" if last.is("]") => self.entry(last.partner().next().up_to(last), sign.next().expression()),
             "=" if last != word => self.field(last, sign.next().expression()),
@@ -170,9 +182,14 @@ impl<'a> Flow<'a> {
                 }
                 return Some(all);
             }
-            "," | ")" if last == word && start.previous().is_any(&["(", ",", "&"]) && !is_pending(start.parent()) => {
-                return self.passed(before, start);
+            // Java's `other.forEach(settings::put)`.
+            "::" if last == word && sign.next().is_any(SETTERS) => Outcomes::elsewhere(word),
+            // Go's `(*settings)[key] = value`.
+            ")" if start.previous().is("*") && sign.next().is("[") && sign.next().partner().next().is("=") => {
+                let close = sign.next().partner();
+                self.entry(sign.next().next().up_to(close), close.next().next().expression())
             }
+            "," | ")" if is_argument && !is_pending(start.parent()) => return self.passed(before, start),
             _ if start.previous().is_any(&["del", "delete"])
                 && [last, last.previous()].iter().any(|key| self.key.is_at(*key)) =>
             {
@@ -196,7 +213,8 @@ fn hides_another(word: Token<'_>, used: Token<'_>) -> bool {
 fn declared(word: Token<'_>, wanted: Wanted) -> Option<Outcomes<'_>> {
     let (is_jvm, is_object) = (word.language().family() == Language::Java, wanted == Wanted::Object);
     if is_object && !is_jvm && word.previous().is("var") {
-        return Some(Outcome::Unset.into());
+        // Any file of the package may fill a global variable.
+        return Some(if word.function().is_some() { Outcome::Unset.into() } else { Outcomes::elsewhere(word) });
     }
     let is_bound = word.is_in_pattern() || word.previous().is_any(&["for", "as"]) || word.parent().previous().is("for");
     (is_bound || !is_jvm && !is_object).then(|| not_followed(word, wanted))

@@ -141,7 +141,7 @@ fn other_clients_for_go() {
         (FOLLOWED, "kafka.NewProducer(&kafka.ConfigMap{\"request.required.acks\": §})"),
         (FOLLOWED, "c := kafka.ConfigMap{}\n_ = c.SetKey(\"acks\", §)\nkafka.NewProducer(&c)"),
         (UNREAD, "c := kafka.ConfigMap{}\nerr := c.Set(\"acks=1\")\nkafka.NewProducer(&c)"),
-        (MAY_BREAK, "c := &kafka.ConfigMap{}\n(*c)[\"acks\"] = §\nkafka.NewProducer(c)"),
+        (FOLLOWED, "c := &kafka.ConfigMap{}\n(*c)[\"acks\"] = §\nkafka.NewProducer(c)"),
     ];
     check("a.go", &frame("confluentinc/confluent-kafka-go/v2/kafka"), ["\"all\"", "1"], &cases);
 }
@@ -166,7 +166,7 @@ fn python() {
         (MAY_REPAIR, "c = {}\ntry:\n  a()\n  c['acks'] = §\nexcept E:\n  pass\nP(**c)"),
         (MAY_BREAK, "c = {'acks': 'all'}\nfor a in b:\n  P(**c)\n  c['acks'] = §"),
         (FOLLOWED, "parser.add_argument('--required-acks', default=§)\nP(acks=args.required_acks)"),
-        (MAY_REPAIR, "class A(P):\n  pass\nA(acks=§)"),
+        (UNREAD, "class A(P):\n  pass\nA(acks=§)"),
         (UNSAFE, "c = {'acks': §}\ndel c['acks']\nP(**c)"),
         (UNSAFE, "\"\"\"P(acks=§) isn't used\"\"\"\nP() # acks=§"),
         (UNREAD, "level = §\ndef a(all):\n  for level in all:\n    P(acks=level)"),
@@ -174,7 +174,7 @@ fn python() {
         (FOLLOWED, "ALL = {'bus_acks': §}\nP(acks=ALL['bus_acks'])"),
         (FOLLOWED, "P(acks=os.getenv('BUS_LEVEL', §))"),
         (MAY_REPAIR, "def safer(c):\n  c = dict(c)\n  c['acks'] = §\nd = {}\nsafer(d)\nP(**d)"),
-        (MAY_REPAIR, "P(**load())¶b.py\nfrom kafka.errors import KafkaError\nALL = {'acks': §}"),
+        (UNREAD, "P(**load())¶b.py\nfrom kafka.errors import KafkaError\nALL = {'acks': §}"),
         (MAY_BREAK, "ALL = {'bus_acks': §}\nP(acks=ALL.get('bus_acks', 'all'))"),
         (MAY_BREAK, "level = 'all'\ndef a():\n  global level\n  level = §\ndef b():\n  P(acks=level)"),
         (MAY_BREAK, "class A:\n  acks = 'all'\n  def a(self):\n    P(acks=self.acks)¶b.py\nclass B(A):\n  acks = §"),
@@ -200,7 +200,7 @@ fn python() {
         (UNREAD, "k.Producer(load())¶b.py\nKAFKA = {'acks': §}\n("),
         (MAY_BREAK, "k.Producer(dict([('acks', §)]))"),
         (MAY_BREAK, "k.Producer({'topic.acks': §})"),
-        (MAY_BREAK, "k.Producer(merge(a, {'acks': §}))"),
+        (UNREAD, "k.Producer(merge(a, {'acks': §}))"),
     ];
     check("a.py", "import os, confluent_kafka as k\n…", ["'all'", "1"], &cases);
 }
