@@ -5,12 +5,12 @@ use std::process::ExitCode;
 use std::sync::Arc;
 use std::time::Instant;
 
+use anyhow::ensure;
 use bellwether_broker::HostPort;
 use bellwether_control::{ControlService, Proxy, ProxySecurity, Requests, Target};
 use bellwether_lint::command_config;
 use bellwether_security::authority::Authority;
 use bellwether_security::tls::ServerTls;
-use tokio::net::TcpListener;
 
 use crate::serve;
 
@@ -31,10 +31,15 @@ pub(crate) struct Args {
     /// Host that clients are told to connect to, if it differs from the listen address.
     #[arg(long, value_name = "HOST")]
     advertise: Option<String>,
-    /// A client's properties for TLS and SASL, in the spelling of Java or of librdkafka. The proxy logs in with them to
-    /// find the brokers. Clients get only its TLS, with its certificate if it has one, and log in by themselves.
+    /// A client's properties for TLS and SASL, in the spelling of Java or of librdkafka. The proxy uses them to find the
+    /// brokers, and for the calls of --control. So with a login or a certificate, --control needs a token in
+    /// BELLWETHER_CONTROL_TOKEN. Clients get neither the login nor the certificate, and log in by themselves.
     #[arg(long, value_name = "FILE")]
     command_config: Option<PathBuf>,
+    /// Present the certificate of --command-config on the clients' connections too. Every program that reaches the proxy
+    /// then has that certificate's permissions.
+    #[arg(long, requires = "command_config")]
+    lend_certificate: bool,
     /// Serve TLS, with certificates from the authority in this directory, which is created if necessary.
     #[arg(long, value_name = "DIR")]
     test_certificates: Option<PathBuf>,
@@ -42,19 +47,20 @@ pub(crate) struct Args {
     serve: serve::Options,
 }
 
-pub(crate) fn run(args: Args) -> anyhow::Result<ExitCode> {
+pub(crate) fn run(mut args: Args) -> anyhow::Result<ExitCode> {
     let began = Instant::now();
     serve::start_log();
     bellwether_broker::raise_descriptors();
+    let security = args.security()?;
+    if security.has_credentials() {
+        args.serve.require_token("the credentials of --command-config")?;
+    }
     serve::run(async {
         let mut stop = args.serve.stop()?;
-        let (service, listener) = tokio::select! {
-            started = start(&args, began) => started?,
+        let service = tokio::select! {
+            started = start(&args, security, began) => started?,
             () = stop.requested() => return Ok(ExitCode::SUCCESS),
         };
-        if let Some(listener) = listener {
-            tokio::spawn(service.clone().serve(listener));
-        }
         stop.requested().await;
         serve::log_warnings(&service);
         Ok(ExitCode::SUCCESS)
@@ -66,6 +72,11 @@ impl Args {
         let entries = command_config::read(self.command_config.as_deref())?;
         let mut security = ProxySecurity::default();
         security.to_brokers = command_config::security(&entries)?;
+        security.lends_certificate = self.lend_certificate;
+        ensure!(
+            !self.lend_certificate || security.to_brokers.has_certificate(),
+            "--lend-certificate: --command-config has no client certificate, or its security.protocol has no TLS"
+        );
         if let Some(dir) = &self.test_certificates {
             let hosts = self.advertise.iter().chain([&self.listen.host]).cloned();
             let (chain, key) = Authority::open(dir)?.for_nodes(hosts)?;
@@ -77,20 +88,19 @@ impl Args {
 }
 
 /// The proxy relays for as long as the result lives.
-async fn start(args: &Args, began: Instant) -> anyhow::Result<(Arc<ControlService>, Option<TcpListener>)> {
+async fn start(args: &Args, security: ProxySecurity, began: Instant) -> anyhow::Result<Arc<ControlService>> {
     let (listener, requests) = (args.serve.listen().await?, Requests::new());
     if listener.is_some() {
         requests.watch_application();
     }
-    let proxy = Proxy::start_secured(
-        &args.bootstrap,
-        &args.listen,
-        args.advertise.as_deref(),
-        requests.clone(),
-        args.security()?,
-    )
-    .await?;
+    let proxy =
+        Proxy::start_secured(&args.bootstrap, &args.listen, args.advertise.as_deref(), requests.clone(), security)
+            .await?;
     let addresses: Vec<_> = proxy.nodes().into_iter().map(|node| node.address).collect();
     args.serve.print_ready(&addresses.join(","), listener.as_ref(), began)?;
-    Ok((ControlService::new(proxy, requests, Vec::new()), listener))
+    let service = ControlService::new(proxy, requests, Vec::new());
+    if let Some(listener) = listener {
+        tokio::spawn(service.clone().serve_with_token(listener, args.serve.token()));
+    }
+    Ok(service)
 }

@@ -7,8 +7,10 @@ use std::time::Instant;
 
 use anyhow::Context as _;
 use bellwether_broker::HostPort;
-use bellwether_control::{ControlService, local_url};
+use bellwether_control::{ControlService, TOKEN_VARIABLE, control_token, local_url};
+use bellwether_env::random;
 use bellwether_process::Interrupts;
+use bellwether_security::Secret;
 use tokio::net::TcpListener;
 use tokio::runtime::Builder;
 use tokio::sync::mpsc;
@@ -34,6 +36,9 @@ pub(crate) struct Options {
     /// Format of the ready line.
     #[arg(long, value_enum, default_value_t = Format::Human)]
     format: Format,
+    /// The token that [`Options::require_token`] has made up. The ready line hands it to the parent process.
+    #[arg(skip)]
+    own_token: Option<String>,
 }
 
 #[derive(Clone, Copy, clap::ValueEnum)]
@@ -117,12 +122,31 @@ pub(crate) async fn listen(address: Option<HostPort>, option: &str) -> anyhow::R
 impl Options {
     /// For a server that has no control address.
     pub(crate) fn without_control(until_stdin_closes: bool, format: Format) -> Options {
-        Options { control: None, embedded: false, until_stdin_closes, format }
+        Options { control: None, embedded: false, until_stdin_closes, format, own_token: None }
     }
 
     /// The control address, if there is one.
     pub(crate) fn control(&self) -> Option<HostPort> {
         self.control.clone().or_else(|| self.embedded.then(|| loopback(0)))
+    }
+
+    /// Makes sure that the control address has a token, because its calls use these `credentials`. Only an embedded
+    /// server makes one up: the ready line of any other may well end in a log.
+    pub(crate) fn require_token(&mut self, credentials: &str) -> anyhow::Result<()> {
+        if self.control().is_some() && control_token().is_none() {
+            anyhow::ensure!(
+                self.embedded,
+                "--control would let every program that reaches it use {credentials}: set {TOKEN_VARIABLE} to a \
+                 secret, here and for `bellwether fault`"
+            );
+            self.own_token = Some(random::uuid().simple().to_string());
+        }
+        Ok(())
+    }
+
+    /// The token of the control address, if it has one.
+    pub(crate) fn token(&self) -> Option<Secret> {
+        self.own_token.as_deref().map(Secret::new).or_else(control_token)
     }
 
     /// Reads a configuration. Nobody looks at the log of an embedded broker, so its parent gets the warnings too.
@@ -158,7 +182,8 @@ impl Options {
         registry: Option<&str>,
         began: Instant,
     ) -> anyhow::Result<()> {
-        let end = registry.map(|url| format!(" schema-registry={url}")).unwrap_or_default();
+        let mut end = registry.map(|url| format!(" schema-registry={url}")).unwrap_or_default();
+        end.extend(self.own_token.iter().map(|token| format!(" token={token}")));
         let (ms, control) = (began.elapsed().as_millis() as u64, control.map(TcpListener::local_addr).transpose()?);
         let line = match (self.format, control) {
             (Format::Json, _) if self.embedded => {

@@ -15,6 +15,7 @@ use axum::middleware::map_request;
 use axum::response::{IntoResponse, Response};
 use axum::routing::{get, post};
 use axum::{Extension, Router};
+use bellwether_security::Secret;
 use serde_json::{Value, json};
 use tokio::net::TcpListener;
 
@@ -25,8 +26,7 @@ use crate::service::ControlService;
 use crate::spelling::{quote, unknown};
 use crate::summary::ConnectionGuard;
 use crate::sweep::Session;
-pub use guards::Allowed;
-pub(crate) use guards::TOKEN_VARIABLE;
+pub use guards::{Allowed, TOKEN_VARIABLE, control_token};
 pub use registry::{local_url, serve_schema_registry};
 use server::ClientPort;
 
@@ -85,7 +85,13 @@ fn failure(status: StatusCode, reason: &str) -> Response {
 impl ControlService {
     /// Serves HTTP until the future is dropped. Public host names must be listed in `BELLWETHER_CONTROL_HOSTS`.
     pub async fn serve(self: Arc<Self>, listener: TcpListener) {
-        server::serve(listener, routes(self)).await;
+        self.serve_with_token(listener, control_token()).await;
+    }
+
+    /// Like [`ControlService::serve`], with this token instead of the one in the environment.
+    #[doc(hidden)]
+    pub async fn serve_with_token(self: Arc<Self>, listener: TcpListener, token: Option<Secret>) {
+        server::serve(listener, routes(self), token).await;
     }
 }
 

@@ -104,7 +104,7 @@ pub use admin::{Admin, NewTopic};
 pub use application::{Finding, FindingKind};
 pub use error::Error;
 #[doc(hidden)]
-pub use http::{Allowed, explorer::guard_explorer, local_url, serve_schema_registry};
+pub use http::{Allowed, TOKEN_VARIABLE, control_token, explorer::guard_explorer, local_url, serve_schema_registry};
 pub use local::Local;
 pub use proxy::{Proxy, ProxySecurity};
 #[doc(hidden)]

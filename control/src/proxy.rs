@@ -30,10 +30,26 @@ const CLIENT_ID: &str = "bellwether-proxy";
 #[doc(hidden)]
 #[non_exhaustive]
 pub struct ProxySecurity {
-    /// The security of the proxy's own requests. Connections on behalf of clients use only the TLS settings.
+    /// The security of the proxy's own requests. Connections on behalf of clients use only the TLS settings, without
+    /// the certificate.
     pub to_brokers: ClientSecurity,
+    /// Whether connections on behalf of clients present the certificate of `to_brokers` all the same.
+    pub lends_certificate: bool,
     /// The TLS that the proxy serves to clients.
     pub for_clients: Option<ServerTls>,
+}
+
+impl ProxySecurity {
+    /// Whether the cluster knows the proxy by a login or by a certificate.
+    pub fn has_credentials(&self) -> bool {
+        self.to_brokers.protocol().sasl || self.to_brokers.has_certificate()
+    }
+
+    /// The security of connections on behalf of clients. They never log in, because a client's own SASL passes through.
+    fn relayed(&self) -> ClientSecurity {
+        let tls = self.to_brokers.without_login();
+        if self.lends_certificate { tls } else { tls.without_certificate() }
+    }
 }
 
 /// A running proxy. Dropping it closes its ports and connections.

@@ -9,7 +9,6 @@ use std::task::{Context, Waker};
 use std::time::Duration;
 
 use bellwether_broker::HostPort;
-use bellwether_security::transport::{Reader, Writer};
 use bellwether_security::{ClientSecurity, Connected};
 use bellwether_trace::NodeId;
 use bellwether_wire::messages::ApiVersionsRequest;
@@ -56,12 +55,8 @@ impl Upstream {
         Upstream { address: Mutex::new(address), client_id, security, idle: Mutex::default() }
     }
 
-    /// Opens a connection on behalf of a client. It is not logged in, because the client's own SASL passes through.
-    pub(crate) async fn connect(&self) -> Result<(Reader, Writer), Error> {
-        Ok(self.connect_with(&self.security.without_login()).await?.halves)
-    }
-
-    async fn connect_with(&self, security: &ClientSecurity) -> Result<Connected, Error> {
+    /// Opens a connection. One on behalf of a client has other `security` than our own requests.
+    pub(crate) async fn connect(&self, security: &ClientSecurity) -> Result<Connected, Error> {
         let HostPort { host, port } = self.address.lock().clone();
         let connected = timeout(TIMEOUT, security.connect((&host, port), self.client_id)).await;
         connected.unwrap_or_else(|late| Err(late.into())).map_err(|error| self.unavailable(&error))
@@ -114,7 +109,7 @@ impl Upstream {
         if let Some(link) = kept {
             return Ok(link);
         }
-        let mut connected = self.connect_with(&self.security).await?;
+        let mut connected = self.connect(&self.security).await?;
         let versions = match call(&mut connected, self.client_id, 0, &ApiVersionsRequest::default().into()).await {
             Ok(ResponseKind::ApiVersions(response)) => response.api_keys,
             Ok(_) => Vec::new(),

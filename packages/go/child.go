@@ -22,7 +22,8 @@ const (
 	tokenVariable = "BELLWETHER_CONTROL_TOKEN"
 )
 
-var readyLine = regexp.MustCompile(`^ready bootstrap=(\S+) .*control=(\S+)(?:.* schema-registry=(\S+))?`)
+var readyLine = regexp.MustCompile(
+	`^ready bootstrap=(\S+) .*control=(\S+)(?:.* schema-registry=(\S+))?(?:.* token=(\S+))?`)
 
 // child is a broker that ends when its standard input closes, and therefore with this process.
 type child struct {
@@ -78,6 +79,10 @@ func startChild(ctx context.Context, binary string, args []string) (*child, erro
 		return nil, fmt.Errorf("%s did not become ready:\n%s", binary, &c.log)
 	}
 	c.address, c.control, c.registryURL = ready[1], ready[2], ready[3]
+	// A proxy with credentials makes up a token, unless it has inherited one.
+	if ready[4] != "" {
+		c.token = ready[4]
+	}
 	return c, nil
 }
 

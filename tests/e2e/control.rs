@@ -48,6 +48,8 @@ struct Controlled {
     bootstrap: String,
     /// `host:port` of the control address.
     control: String,
+    /// The token that calls carry.
+    token: Option<String>,
 }
 
 /// A process whose addresses are not known yet.
@@ -60,7 +62,7 @@ impl Starting {
         let control = process.control().expect("no control address in the ready line").to_owned();
         let config = ureq::Agent::config_builder().proxy(None).http_status_as_error(false);
         let agent = config.timeout_recv_response(Some(2 * TIMEOUT)).build().into();
-        Controlled { bootstrap: process.bootstrap().to_owned(), control, agent, process }
+        Controlled { bootstrap: process.bootstrap().to_owned(), control, agent, process, token: None }
     }
 }
 
@@ -86,6 +88,10 @@ impl Controlled {
         Starting(spawn(command.stdin(Stdio::piped())))
     }
 
+    fn with_token(self, token: &str) -> Controlled {
+        Controlled { token: Some(token.to_owned()), ..self }
+    }
+
     /// Closes its standard input, after which it must exit successfully. Returns its standard error.
     #[track_caller]
     fn finish(mut self) -> String {
@@ -97,7 +103,10 @@ impl Controlled {
 
     /// The status and the response. `Value::Null` sends no body; a response that is not JSON becomes a string.
     fn call(&self, method: &str, path: &str, body: Value) -> (u16, Value) {
-        let request = ureq::http::Request::builder().method(method).uri(format!("http://{}{path}", self.control));
+        let mut request = ureq::http::Request::builder().method(method).uri(format!("http://{}{path}", self.control));
+        if let Some(token) = &self.token {
+            request = request.header("authorization", format!("Bearer {token}"));
+        }
         let response = match body {
             Value::Null => self.agent.run(request.body(()).unwrap()),
             body => self.agent.run(request.body(body.to_string()).unwrap()),

@@ -11,7 +11,8 @@ use crate::spelling::quote;
 /// Lists more host names to accept, separated by commas. `*` allows all.
 const HOSTS_VARIABLE: &str = "BELLWETHER_CONTROL_HOSTS";
 /// If this variable is set, every request except `/health` must carry its value as a token.
-pub(crate) const TOKEN_VARIABLE: &str = "BELLWETHER_CONTROL_TOKEN";
+#[doc(hidden)]
+pub const TOKEN_VARIABLE: &str = "BELLWETHER_CONTROL_TOKEN";
 /// Domains in which the public DNS has no names.
 const PRIVATE_DOMAINS: [&str; 4] = [".localhost", ".internal", ".svc", ".cluster.local"];
 
@@ -41,13 +42,19 @@ pub struct Allowed {
 /// Decides which requests are served.
 pub(super) struct Guards {
     allowed: Allowed,
-    pub(super) token: Option<Secret>,
+    token: Option<Secret>,
+}
+
+/// The token in the environment, unless it is empty.
+#[doc(hidden)]
+pub fn control_token() -> Option<Secret> {
+    let token = std::env::var_os(TOKEN_VARIABLE).map(|token| token.as_encoded_bytes().trim_ascii().to_vec());
+    token.filter(|token| !token.is_empty()).map(Secret::new)
 }
 
 impl Guards {
-    pub(super) fn from_environment() -> Guards {
-        let token = std::env::var_os(TOKEN_VARIABLE).map(|token| token.as_encoded_bytes().trim_ascii().to_vec());
-        let token = token.filter(|token| !token.is_empty()).map(Secret::new);
+    /// For a control address.
+    pub(super) fn new(token: Option<Secret>) -> Guards {
         Guards { token, ..Guards::without_token(Allowed::default()) }
     }
 

@@ -7,6 +7,7 @@ use std::sync::atomic::Ordering;
 use std::time::Duration;
 
 use bellwether_broker::HostPort;
+use bellwether_security::ClientSecurity;
 use bellwether_trace::NodeId;
 use parking_lot::Mutex;
 use tokio::sync::{Semaphore, watch};
@@ -30,6 +31,8 @@ const REFRESH: Duration = Duration::from_secs(1);
 pub(super) struct Cluster {
     pub(super) requests: Arc<Requests>,
     pub(super) security: ProxySecurity,
+    /// The security of connections on behalf of clients.
+    pub(super) relayed: ClientSecurity,
     bootstrap: Vec<Upstream>,
     listen: SocketAddr,
     advertise: String,
@@ -65,6 +68,7 @@ impl Cluster {
                 .iter()
                 .map(|server| Upstream::new(server.clone(), CLIENT_ID, security.to_brokers.clone()))
                 .collect(),
+            relayed: security.relayed(),
             security,
             listen: local,
             advertise,
@@ -76,13 +80,23 @@ impl Cluster {
 
     /// Opens a port for each live broker, and keeps looking for more.
     pub(super) async fn start(self: &Arc<Self>) -> Result<(), Error> {
-        let live =
-            self.first_response(self.bootstrap.iter().map(|server| server.address.lock().clone()).collect()).await?;
+        let own = &self.security.to_brokers;
+        let bootstrap = Vec::from_iter(self.bootstrap.iter().map(|server| server.address.lock().clone()));
+        let live = first_response(&bootstrap, own).await?;
         // Check the advertised addresses before any port is open. Otherwise a cluster that advertises the proxy's own
         // address would make the proxy call itself.
-        self.first_response(live.iter().take(MAX_BROKERS).map(|(_, real)| real.clone()).collect()).await.map_err(
-            |error| Error::Unavailable(format!("the cluster responds, but not at its advertised.listeners: {error}")),
-        )?;
+        let advertised = Vec::from_iter(live.iter().take(MAX_BROKERS).map(|(_, real)| real.clone()));
+        first_response(&advertised, own).await.map_err(|error| {
+            Error::Unavailable(format!("the cluster responds, but not at its advertised.listeners: {error}"))
+        })?;
+        if own.has_certificate() && !self.security.lends_certificate {
+            first_response(&advertised, &own.without_certificate()).await.map_err(|error| {
+                Error::Refused(format!(
+                    "the cluster requires a certificate, and those of clients cannot pass a proxy. With \
+                     --lend-certificate, every program that reaches the proxy gets the proxy's own. Without it: {error}"
+                ))
+            })?;
+        }
         for (id, real) in live {
             self.open(id, real, false)?;
         }
@@ -200,20 +214,20 @@ impl Cluster {
     fn upstream(&self, address: HostPort) -> Upstream {
         Upstream::new(address, CLIENT_ID, self.security.to_brokers.clone())
     }
+}
 
-    /// Asks all these servers at once for the live brokers, and returns the first successful response.
-    async fn first_response(&self, servers: Vec<HostPort>) -> Result<Vec<(NodeId, HostPort)>, Error> {
-        let mut asked: JoinSet<_> = servers
-            .into_iter()
-            .map(|server| self.upstream(server))
-            .map(|server| async move { server.brokers().await })
-            .collect();
-        let mut outcome = Err(Error::Invalid("the proxy needs a bootstrap server".into()));
-        while outcome.is_err()
-            && let Some(Ok(response)) = asked.join_next().await
-        {
-            outcome = response;
-        }
-        outcome
+/// Asks all these servers at once for the live brokers, and returns the first successful response.
+async fn first_response(servers: &[HostPort], security: &ClientSecurity) -> Result<Vec<(NodeId, HostPort)>, Error> {
+    let mut asked: JoinSet<_> = servers
+        .iter()
+        .map(|server| Upstream::new(server.clone(), CLIENT_ID, security.clone()))
+        .map(|server| async move { server.brokers().await })
+        .collect();
+    let mut outcome = Err(Error::Invalid("the proxy needs a bootstrap server".into()));
+    while outcome.is_err()
+        && let Some(Ok(response)) = asked.join_next().await
+    {
+        outcome = response;
     }
+    outcome
 }

@@ -58,8 +58,8 @@ pub(super) async fn relay(cluster: &Arc<Cluster>, broker: &Broker, client: TcpSt
             }
         }
     };
-    let (from_broker, to_broker) = match broker.upstream.connect().await {
-        Ok(real) => real,
+    let (from_broker, to_broker) = match broker.upstream.connect(&cluster.relayed).await {
+        Ok(real) => real.halves,
         Err(error) => return tracing::warn!(node = broker.id, %error, "closing a client's connection"),
     };
     let (queue, awaited) = mpsc::channel(PIPELINE);

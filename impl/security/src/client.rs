@@ -118,6 +118,16 @@ impl ClientSecurity {
         ClientSecurity { tls: self.tls.clone(), login: None }
     }
 
+    /// Whether it presents a certificate to a server that asks for one.
+    pub fn has_certificate(&self) -> bool {
+        self.tls.as_ref().is_some_and(ClientTls::has_certificate)
+    }
+
+    /// A copy that presents no certificate.
+    pub fn without_certificate(&self) -> ClientSecurity {
+        ClientSecurity { tls: self.tls.as_ref().map(ClientTls::without_certificate), login: self.login.clone() }
+    }
+
     /// A copy with a credential that no server knows. `None` without SASL.
     pub fn with_wrong_credential(&self) -> Option<ClientSecurity> {
         Some(ClientSecurity { tls: self.tls.clone(), login: Some(Arc::new(self.login.as_ref()?.with_unknown_user())) })

@@ -1,5 +1,6 @@
 //! TLS for a listener and for a client, from Kafka's `ssl.*` settings.
 
+mod anonymous;
 mod chain;
 mod mapping;
 mod names;

@@ -50,6 +50,19 @@ func TestATokenNamesAnyUserAndOwnCertificatesStay(t *testing.T) {
 	equal(t, err, nil)
 }
 
+func TestAProxyWithALoginGetsAToken(t *testing.T) {
+	login := filepath.Join(t.TempDir(), "login.properties")
+	settings := "security.protocol=SASL_PLAINTEXT\nsasl.mechanism=PLAIN\nsasl.username=app\nsasl.password=secret\n"
+	equal(t, os.WriteFile(login, []byte(settings), 0o600), nil)
+	upstream := bw.New(t, bw.Options{SASL: "PLAIN", Users: []bw.User{{Name: "app", Password: "secret"}}})
+	kafka := bw.New(t, bw.Options{Proxy: upstream.Address(), Args: []string{"--command-config=" + login}})
+	equal(t, len(kafka.Faults()), 0)
+	response, err := http.Get("http://" + kafka.Control() + "/state")
+	equal(t, err, nil)
+	defer response.Body.Close()
+	equal(t, response.StatusCode, http.StatusUnauthorized)
+}
+
 func TestCallsCarryTheControlToken(t *testing.T) {
 	t.Setenv("BELLWETHER_CONTROL_TOKEN", " secret\n")
 	kafka := bw.New(t, bw.Options{})

@@ -17,7 +17,7 @@ const LOG_BYTES = 64 * 1024;
 /** A broker that ends when its standard input closes, and therefore with this process. */
 export class Child {
   /** The control token, or "". The child keeps the one that it inherits, even if the variable changes. */
-  readonly token = controlToken(StartError);
+  token = controlToken(StartError);
   /** Known once the broker is ready, if it has a Schema Registry. */
   schemaRegistryUrl: string | undefined;
   readonly #binary: string;
@@ -63,6 +63,8 @@ export class Child {
     for (const [warning] of output.matchAll(/(?<=^ WARN ).*/gm)) warn(warning);
     const [, address, control] = /^ready bootstrap=(\S+) .*control=(\S+)/m.exec(output) ?? [];
     this.schemaRegistryUrl = /^ready .* schema-registry=(\S+)/m.exec(output)?.[1];
+    // A proxy with credentials makes up a token, unless it has inherited one.
+    this.token = /^ready .* token=(\S+)/m.exec(output)?.[1] ?? this.token;
     const { pid, stdout } = this.#process;
     stdout?.destroy();
     if (address && control && pid) {

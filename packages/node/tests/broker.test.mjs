@@ -1,6 +1,7 @@
 import assert from "node:assert/strict";
 import { execFileSync, execSync } from "node:child_process";
-import { existsSync } from "node:fs";
+import { existsSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
 import { join } from "node:path";
 import process, { env, execPath, platform } from "node:process";
 import { setImmediate } from "node:timers/promises";
@@ -164,6 +165,22 @@ test("the settings for librdkafka have the first user and certificates that end 
   assert.throws(() => kafka.librdkafkaConfig("nobody"), /no user 'nobody'/);
   await kafka.stop();
   assert.equal(existsSync(String(kafka.certificates)), false);
+});
+
+test("a proxy with a login gets a token", async (t) => {
+  const folder = mkdtempSync(join(tmpdir(), "bellwether-"));
+  t.after(() => rmSync(folder, { recursive: true }));
+  const login = join(folder, "login.properties");
+  writeFileSync(
+    login,
+    "security.protocol=SASL_PLAINTEXT\nsasl.mechanism=PLAIN\nsasl.username=app\nsasl.password=secret\n",
+  );
+  const real = await start({ topics: ["orders"], sasl: "PLAIN", users: { app: "secret" } });
+  const kafka = await start({ proxy: real.address, args: [`--command-config=${login}`] });
+  assert.deepEqual(await kafka.records("orders"), []);
+  assert.equal((await globalThis.fetch(`http://${kafka.control}/records?topic=orders&partition=0`)).status, 401);
+  await kafka.stop();
+  await real.stop();
 });
 
 test("calls carry the control token", async (t) => {

@@ -77,6 +77,21 @@ def test_passwords_tell_brokers_apart_and_are_not_shown(pytester: pytest.Pyteste
     assert "secret3" not in result.stdout.str()
 
 
+def test_a_proxy_with_a_login_gets_a_token(tmp_path: Path) -> None:
+    login = tmp_path / "login.properties"
+    login.write_text(
+        "security.protocol=SASL_PLAINTEXT\nsasl.mechanism=PLAIN\nsasl.username=app\nsasl.password=secret\n"
+    )
+    with bellwether.start(topics="orders", sasl="PLAIN", users={"app": "secret"}) as real:
+        real.produce("orders", "one")
+        with bellwether.start(proxy=real.address, args=[f"--command-config={login}"]) as kafka:
+            assert len(kafka.records("orders")) == 1
+            stranger = http.client.HTTPConnection(kafka.control)
+            stranger.request("GET", "/records?topic=orders&partition=0")
+            assert stranger.getresponse().status == 401
+            stranger.close()
+
+
 def test_calls_carry_the_control_token(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setenv("BELLWETHER_CONTROL_TOKEN", " secret\n")
     with bellwether.start() as kafka:

@@ -61,6 +61,8 @@ impl Child {
 
         let (address, control) = (field("bootstrap="), field("control="));
         let schema_registry_url = Some(field("schema-registry=")).filter(|url| !url.is_empty());
+        // A proxy with credentials makes up a token, unless it has inherited one.
+        let token = Some(field("token=")).filter(|own| !own.is_empty()).or(token);
         let child = Child { address, control, schema_registry_url, token, log: log.clone(), process, ended };
         if child.control.is_empty() {
             // Dropping the child waits for the end of its log.

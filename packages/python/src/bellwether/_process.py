@@ -61,6 +61,9 @@ class Process:
                 if line.startswith(_WARNING):
                     warn(line.removeprefix(_WARNING).strip())
                 ready = re.match(r"ready bootstrap=(\S+) .*control=(\S+)(?:.* schema-registry=(\S+))?", line)
+                # A proxy with credentials makes up a token, unless it has inherited one.
+                if ready and (own := re.search(r" token=(\S+)", line)):
+                    self.token = own[1]
             if not ready:
                 raise StartError(f"{binary} did not become ready:\n{self.log()}")
             self.address: str = ready[1]

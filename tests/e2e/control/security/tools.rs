@@ -1,14 +1,15 @@
 //! The proxy, `conform` and `guarantees` with `--command-config`.
 
-use std::process::Command;
+use std::process::{Command, Stdio};
 
+use bellwether_control::TOKEN_VARIABLE;
 use bellwether_wire::messages::SaslHandshakeRequest;
 use serde_json::{Value, json};
 
 use super::super::Controlled;
 use super::super::client::Client;
 use super::{broker, connect, login, refusal, security, write};
-use crate::support::{BELLWETHER, bellwether};
+use crate::support::{BELLWETHER, PROCESS_TIMEOUT, bellwether, launch, spawn};
 
 /// A broker with TLS and SASL, and a directory with its certificates and the files `java`, `librdkafka` and `wrong`.
 fn secured(more: &str) -> (Controlled, tempfile::TempDir) {
@@ -33,7 +34,8 @@ fn the_proxy_serves_tls_and_passes_logins_through() {
     let path = dir.path().display();
     let flags =
         format!("proxy --bootstrap {} --command-config {path}/java --test-certificates {path}/own", broker.bootstrap);
-    let proxy = Controlled::run(Command::new(BELLWETHER).args(flags.split(' ')));
+    let proxy = Controlled::run(Command::new(BELLWETHER).args(flags.split(' ')).env(TOKEN_VARIABLE, "secret"));
+    let proxy = proxy.with_token("secret");
     let tls = |protocol| format!("security.protocol={protocol} ssl.ca.location={path}/own/ca.pem");
     let with = |password| format!("{} {}", login("SCRAM-SHA-256", "app", password), tls("SASL_SSL"));
     let mut client = connect(&proxy.bootstrap, &with("hunter2")).unwrap();
@@ -51,6 +53,76 @@ fn the_proxy_serves_tls_and_passes_logins_through() {
     assert_eq!((old.stream.read_frame().unwrap().unwrap().len(), write(&mut old)), (0, 0));
     assert_eq!(proxy.call("POST", "/faults", json!({"kind": "expire-credential"})).0, 409);
     assert_eq!(proxy.get("/state")["topics"][0]["name"], "t");
+}
+
+/// A broker that has `ssl.client.auth` set like this, and lets only the client certificate write. The directory has the
+/// file `certificate`.
+fn asking_for_certificates(how: &str) -> (Controlled, tempfile::TempDir) {
+    let dir = tempfile::tempdir().unwrap();
+    let path = dir.path().display();
+    let settings = format!(
+        "security.protocol=SSL\nssl.ca.location={path}/ca.pem\nssl.certificate.location={path}/client.pem\n\
+         ssl.key.location={path}/client-key.pem\n"
+    );
+    std::fs::write(dir.path().join("certificate"), settings).unwrap();
+    let acls = "-c authorizer.class.name=StandardAuthorizer -c super.users=User:CN=client";
+    (broker(&format!("--test-certificates {path} -c ssl.client.auth={how} {acls} --topic t")), dir)
+}
+
+/// A proxy with the settings in this file, and without a token.
+fn proxy_with(broker: &Controlled, file: std::path::PathBuf) -> Command {
+    let mut command = Command::new(BELLWETHER);
+    command.args(["proxy", "--bootstrap", &broker.bootstrap, "--listen", "127.0.0.1:0", "--command-config"]).arg(file);
+    command.env(TOKEN_VARIABLE, " ").stdin(Stdio::piped());
+    command
+}
+
+/// The message of a command that must end as wrong usage, and not become ready.
+#[track_caller]
+fn refused_start(command: &mut Command) -> String {
+    let mut process = spawn(command);
+    assert!(process.wait_ready(PROCESS_TIMEOUT).is_err(), "it has started");
+    assert_eq!(process.wait(PROCESS_TIMEOUT).unwrap().code(), Some(2));
+    process.stderr()
+}
+
+#[test]
+fn a_proxy_with_a_login_or_a_certificate_has_no_control_address_without_a_token() {
+    for ((broker, dir), file) in [(secured(""), "java"), (asking_for_certificates("requested"), "certificate")] {
+        let proxy = || proxy_with(&broker, dir.path().join(file));
+        let error = refused_start(proxy().args(["--control", "0"]));
+        assert!(error.contains(TOKEN_VARIABLE), "{error}");
+
+        let embedded = Controlled::run(proxy().arg("--embedded"));
+        let paths = ["/records?topic=t&partition=0", "/state", "/", "/metrics"];
+        assert_eq!(paths.map(|path| embedded.call("GET", path, Value::Null).0), [401; 4]);
+        let token = embedded.process.ready_line().unwrap().split_once(" token=").unwrap().1.to_owned();
+        let embedded = embedded.with_token(&token);
+        assert_eq!(paths.map(|path| embedded.call("GET", path, Value::Null).0), [200; 4]);
+        assert!(!embedded.finish().contains(&token));
+    }
+}
+
+#[test]
+fn clients_get_the_certificate_of_the_proxy_only_on_request() {
+    let (broker, dir) = asking_for_certificates("requested");
+    let proxy = || proxy_with(&broker, dir.path().join("certificate"));
+    let (plain, lending) = (launch(&mut proxy()), launch(proxy().arg("--lend-certificate")));
+    assert_eq!(write(&mut Client::connect(plain.bootstrap())), 29, "TOPIC_AUTHORIZATION_FAILED");
+    assert_eq!(write(&mut Client::connect(lending.bootstrap())), 0);
+}
+
+#[test]
+fn a_proxy_that_no_client_could_use_names_the_option_that_lends_its_certificate() {
+    let (broker, dir) = asking_for_certificates("required");
+    let proxy = || proxy_with(&broker, dir.path().join("certificate"));
+    let error = refused_start(&mut proxy());
+    assert!(error.contains("requires a certificate") && error.contains("--lend-certificate"), "{error}");
+    assert_eq!(write(&mut Client::connect(launch(proxy().arg("--lend-certificate")).bootstrap())), 0);
+
+    let (broker, dir) = secured("");
+    let error = refused_start(proxy_with(&broker, dir.path().join("java")).arg("--lend-certificate"));
+    assert!(error.contains("has no client certificate"), "{error}");
 }
 
 /// The exit code, and the outcome of each check of the part `security`.

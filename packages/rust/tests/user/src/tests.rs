@@ -7,7 +7,7 @@ use std::process::Command;
 use std::sync::Arc;
 use std::task::{Context, Poll, Wake, Waker};
 use std::time::Duration;
-use std::{env, thread};
+use std::{env, fs, process, thread};
 
 use bellwether_testing::{Broker, Error, Fault, NewRecord, Sweep, Topic, Until, point};
 
@@ -194,6 +194,22 @@ fn a_client_logs_in_over_tls() -> Result<(), Error> {
     let certificates = kafka.certificates().unwrap().to_owned();
     kafka.stop()?;
     assert!(!certificates.exists());
+    Ok(())
+}
+
+#[test]
+fn a_proxy_with_a_login_gets_a_token() -> Result<(), Box<dyn std::error::Error>> {
+    let real = Broker::builder().sasl("PLAIN").user("app", "secret").start()?;
+    let login = env::temp_dir().join(format!("bellwether-login-{}.properties", process::id()));
+    let settings = "security.protocol=SASL_PLAINTEXT\nsasl.mechanism=PLAIN\nsasl.username=app\nsasl.password=secret\n";
+    fs::write(&login, settings)?;
+    let started = Broker::builder().proxy(real.address()).arg(format!("--command-config={}", login.display())).start();
+    fs::remove_file(login)?;
+    let kafka = started?;
+    assert_eq!(kafka.faults()?, []);
+    let mut stranger = TcpStream::connect(kafka.control())?;
+    stranger.write_all(b"GET /state HTTP/1.0\r\n\r\n")?;
+    assert!(io::read_to_string(stranger)?.contains(" 401 "));
     Ok(())
 }
 

@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.Reader;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
@@ -22,8 +23,8 @@ final class Child {
     private static final int LOG_CHARS = 64 * 1024;
     private static final String WARNING = " WARN ";
 
-    /** The control token that the child inherits, or "". */
-    final String token = Control.token();
+    /** The control token that the child inherits, or "". A proxy with credentials that inherits none makes one up. */
+    final String token;
     final Process process;
     final String address;
     final String control;
@@ -35,6 +36,7 @@ final class Child {
     private final Thread logReader;
 
     Child(List<String> command) {
+        String inherited = Control.token();
         try {
             process = new ProcessBuilder(escaped(command)).start();
         } catch (IOException e) {
@@ -45,6 +47,7 @@ final class Child {
         address = field(line, "bootstrap=");
         control = field(line, "control=");
         schemaRegistryUrl = field(line, "schema-registry=");
+        token = Objects.requireNonNullElse(field(line, "token="), inherited);
         if (address == null || control == null) {
             stop();
             throw new BellwetherException(command.get(0) + " did not become ready:\n" + log, null);

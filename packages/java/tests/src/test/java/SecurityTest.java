@@ -72,6 +72,19 @@ class SecurityTest {
     }
 
     @Test
+    void aProxyWithALoginGetsAToken(@TempDir Path folder) throws Exception {
+        Path login = Files.writeString(
+                folder.resolve("login.properties"),
+                "security.protocol=SASL_PLAINTEXT\nsasl.mechanism=PLAIN\nsasl.username=app\nsasl.password=secret\n");
+        try (Broker real = Broker.builder().sasl("PLAIN").user("app", "secret").start();
+                Broker kafka = Broker.builder().proxy(real.address()).args("--command-config=" + login).start()) {
+            assertEquals(List.of(), kafka.faults());
+            var stranger = URI.create("http://" + kafka.control() + "/state").toURL().openConnection(Proxy.NO_PROXY);
+            assertEquals(401, ((HttpURLConnection) stranger).getResponseCode());
+        }
+    }
+
+    @Test
     void callsCarryTheControlToken() throws Exception {
         String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
         var command = new ProcessBuilder(java, "-cp", System.getProperty("java.class.path"), WithToken.class.getName());
