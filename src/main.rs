@@ -1,5 +1,6 @@
 //! The `bellwether` command line: parses arguments, runs a subcommand, prints errors. Each subcommand has its own file.
 
+mod allocator;
 mod broker;
 mod conform;
 mod environment;
@@ -23,9 +24,6 @@ mod zookeeper;
 use std::process::ExitCode;
 
 use clap::{CommandFactory as _, FromArgMatches as _, Parser, Subcommand};
-
-#[global_allocator]
-static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
 
 #[derive(Parser)]
 #[command(version = bellwether_check::VERSION, max_term_width = 120, help_template = help::OVERVIEW)]
@@ -71,7 +69,10 @@ fn parse() -> Cli {
 
 fn run() -> ExitCode {
     let outcome = tool::run_by_file_name().unwrap_or_else(|| match parse().command {
-        Command::Broker(args) => broker::run(args),
+        Command::Broker(args) => {
+            allocator::fit_address_space();
+            broker::run(args)
+        }
         Command::Check(args) => bellwether_check::run(args),
         Command::Conform(args) => conform::run(args),
         Command::Explore(args) => explore::run(args),
@@ -82,7 +83,10 @@ fn run() -> ExitCode {
         Command::Proxy(args) => proxy::run(args),
         Command::SchemaRegistry(args) => registry::run(args),
         Command::Spec(args) => spec::run(args),
-        Command::Sweep(args) => sweep::run(args),
+        Command::Sweep(args) => {
+            allocator::fit_address_space();
+            sweep::run(args)
+        }
         Command::Tool(args) => tool::run(args),
         Command::Validate(args) => validate::run(args),
         Command::Verify(args) => verify::run(args),

@@ -9,6 +9,7 @@ use anyhow::Context as _;
 use bellwether_broker::HostPort;
 use bellwether_control::{ControlService, TOKEN_VARIABLE, control_token, local_url};
 use bellwether_env::random;
+use bellwether_env::task::{blocking_threads, parallelism};
 use bellwether_process::Interrupts;
 use bellwether_security::Secret;
 use tokio::net::TcpListener;
@@ -80,17 +81,13 @@ pub(crate) fn log_warnings(service: &ControlService) {
 
 /// Runs a server to its end.
 pub(crate) fn run(server: impl Future<Output = anyhow::Result<ExitCode>>) -> anyhow::Result<ExitCode> {
-    run_on(Builder::new_multi_thread().worker_threads(cores().max(2)), server)
+    run_on(Builder::new_multi_thread().worker_threads(parallelism().max(2)), server)
 }
 
 /// Like [`run`], for one node that never waits for a disk. It leaves one core to the clients, which usually share the
 /// machine: an idle worker thread would wake for each packet, and take that core from them.
 pub(crate) fn run_beside_clients(server: impl Future<Output = anyhow::Result<ExitCode>>) -> anyhow::Result<ExitCode> {
-    run_on(Builder::new_multi_thread().worker_threads((cores() - 1).max(1)), server)
-}
-
-fn cores() -> usize {
-    std::thread::available_parallelism().map_or(2, usize::from)
+    run_on(Builder::new_multi_thread().worker_threads((parallelism() - 1).max(1)), server)
 }
 
 /// Like [`run`], for a server whose nodes have their own threads. Control calls are quicker if they all stay on one
@@ -100,7 +97,8 @@ pub(crate) fn run_on_this_thread(server: impl Future<Output = anyhow::Result<Exi
 }
 
 fn run_on(runtime: &mut Builder, server: impl Future<Output = anyhow::Result<ExitCode>>) -> anyhow::Result<ExitCode> {
-    let runtime = runtime.enable_all().build().context("cannot start the runtime")?;
+    let runtime =
+        runtime.max_blocking_threads(blocking_threads(1)).enable_all().build().context("cannot start the runtime")?;
     let outcome = runtime.block_on(server);
     // Tasks that are still running end with the process.
     runtime.shutdown_background();

@@ -4,11 +4,11 @@ mod ports;
 
 use std::ffi::OsStr;
 use std::fs::File;
-use std::io;
 use std::os::unix::fs::FileExt as _;
 use std::os::unix::process::CommandExt as _;
 use std::process::{Child, Command, ExitStatus, Stdio};
 use std::task::Poll;
+use std::{env, io};
 
 use rustix::process::{Pid, Signal, WaitId, WaitIdOptions, WaitIdStatus, kill_process, kill_process_group, waitid};
 use tokio::signal::unix::{SignalKind, signal};
@@ -19,6 +19,18 @@ pub const CAN_PAUSE: bool = true;
 /// Runs the program's main function. The main thread has a stack of 8 MiB.
 pub fn run_main<T: Send>(main: impl FnOnce() -> T + Send) -> T {
     main()
+}
+
+/// Starts this program again in the same process, with these variables added to its environment. Returns if it has
+/// them all already, with whatever values, or if the program cannot be started.
+pub fn restart_with(variables: &[(&str, &str)]) -> io::Result<()> {
+    let missing = Vec::from_iter(variables.iter().copied().filter(|(name, _)| env::var_os(name).is_none()));
+    if missing.is_empty() {
+        return Ok(());
+    }
+    let mut arguments = env::args_os();
+    let name = arguments.next().unwrap_or_default();
+    Err(Command::new(env::current_exe()?).arg0(name).args(arguments).envs(missing).exec())
 }
 
 /// Whether a terminal interprets colour codes.
@@ -83,7 +95,7 @@ impl Interrupts {
         Ok(Interrupts(vec![signal(SignalKind::interrupt())?, signal(SignalKind::terminate())?]))
     }
 
-    /// Also listens for the closing of the terminal.
+    /// Also listens for the closing of the terminal, unless this process ignores SIGHUP, as it does under `nohup`.
     pub fn with_hang_up(mut self) -> io::Result<Interrupts> {
         self.0.push(signal(SignalKind::hangup())?);
         Ok(self)

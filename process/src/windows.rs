@@ -27,6 +27,11 @@ pub fn run_main<T: Send>(main: impl FnOnce() -> T + Send) -> T {
     })
 }
 
+/// Always fails.
+pub fn restart_with(_: &[(&str, &str)]) -> io::Result<()> {
+    Err(unsupported("Windows cannot replace the program of a process"))
+}
+
 /// Whether a terminal interprets colour codes. Windows Terminal does, but the older console prints them.
 pub fn terminal_has_colours() -> bool {
     env::var_os("WT_SESSION").is_some()

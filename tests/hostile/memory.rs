@@ -132,6 +132,54 @@ async fn the_default_limit_fits_the_address_space_and_records_take_their_size() 
     }
 }
 
+/// Fills a topic with three replicas, three times. In between, a node restarts and the cluster is reset. Returns the
+/// number of batches that fitted each time, and the last refusal.
+async fn fill_between_resets(broker: &Broker) -> (Vec<usize>, String) {
+    let control = ["--control", broker.process.control().unwrap()];
+    let fault = |arguments: &[&str]| run(Command::new(BELLWETHER).arg("fault").args(arguments).args(control));
+    let (mut accepted, mut message) = (Vec::new(), String::new());
+    for _ in 0..3 {
+        let client = connect(broker).await;
+        client.create_topic("t", 1, 3, &[]).await.unwrap();
+        accepted.push(fill(&client, "t", usize::MAX).await);
+        message = refusal(&client, "t");
+        fault(&["restart", "--node", "3"]);
+        fault(&["reset"]);
+    }
+    (accepted, message)
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn threads_and_allocators_leave_the_address_space_to_records() {
+    // The larger limit has room for the 1 GiB that mimalloc reserves by default, and for little else.
+    for (nodes, mebibytes) in [("3", 600), ("12", 800), ("3", 1250)] {
+        let broker = Broker::launch(&format!("-v {}", mebibytes << 10), &[CONTROLLED, &["--nodes", nodes]].concat());
+        let (accepted, message) = fill_between_resets(&broker).await;
+        let expected = (mebibytes << 20) / 4 / 3 / VALUE;
+        assert!(accepted.iter().all(|count| count.abs_diff(expected) <= 2), "{nodes} nodes: {accepted:?}, {message}");
+    }
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn producers_are_refused_before_the_address_space_ends_whatever_the_limit_on_records() {
+    for limit in ["-v 400000", "-d 250000"] {
+        let flags = ["--nodes", "3", "-c", "bellwether.memory.max.bytes=10000000000"];
+        let broker = Broker::launch(limit, &[CONTROLLED, &flags].concat());
+        let (accepted, message) = fill_between_resets(&broker).await;
+        assert!(accepted.iter().all(|count| *count > 40), "{limit}: {accepted:?}");
+        assert!(message.contains("the end of its address space") && message.contains("ulimit -v"), "{message}");
+    }
+}
+
+#[test]
+fn more_nodes_than_the_address_space_holds_do_not_start() {
+    let mut command = Command::new("sh");
+    command.args(["-c", "ulimit -v 800000 && exec \"$@\"", "sh", BELLWETHER, "broker", "--listen", "127.0.0.1:0"]);
+    let output = command.args(CONTROLLED).args(["--nodes", "20", "--until-stdin-closes"]).output().unwrap();
+    let error = String::from_utf8_lossy(&output.stderr);
+    assert!(output.status.code() == Some(2) && error.contains("too little address space"), "{output:?}");
+}
+
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn retention_frees_memory_whatever_the_segment_size_and_the_delay() {
     let flags =

@@ -8,7 +8,7 @@ mod network;
 mod process;
 
 use std::sync::Arc;
-use std::sync::atomic::{AtomicU64, Ordering};
+use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
 use std::time::Duration;
 
 pub use disk::Disk;
@@ -26,6 +26,9 @@ use crate::sim::HostId;
 pub struct Hosts {
     network: Network,
     skipped_ms: AtomicU64,
+    count: AtomicU64,
+    /// Whether any of them has had a process.
+    has_run: AtomicBool,
 }
 
 /// A machine. Its disk and its ports outlive its processes.
@@ -40,6 +43,7 @@ pub struct Host {
 impl Hosts {
     /// Adds a host.
     pub fn add(self: &Arc<Self>, id: HostId, disk: Disk) -> Arc<Host> {
+        self.count.fetch_add(1, Ordering::Relaxed);
         Arc::new(Host { hosts: self.clone(), id, disk, ports: Ports::default() })
     }
 

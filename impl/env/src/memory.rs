@@ -8,6 +8,7 @@ mod cgroup;
 use std::any::Any;
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::sync::{Arc, OnceLock};
+use std::time::{Duration, Instant};
 
 use parking_lot::Mutex;
 
@@ -15,6 +16,9 @@ use crate::hosted::with_process;
 use crate::sim::World;
 use crate::spare::with_spare_fd;
 use crate::system;
+
+/// How long a measurement of the address space is used. It takes longer than appending a small batch.
+const MEASURE_EVERY: Duration = Duration::from_millis(1);
 
 static HELD: AtomicU64 = AtomicU64::new(0);
 
@@ -37,6 +41,17 @@ pub fn capacity() -> Option<Capacity> {
         address_space: system::address_space_limit(),
     };
     (!World::is_here()).then(|| *CAPACITY.get_or_init(look))
+}
+
+/// How many more bytes this process can map before it reaches [`Capacity::address_space`]. `None` without such a limit,
+/// and on systems that do not report what a process has mapped.
+#[doc(hidden)]
+pub fn free_address_space() -> Option<u64> {
+    static LAST: Mutex<Option<(Instant, Option<u64>)>> = Mutex::new(None);
+    capacity()?.address_space?;
+    let mut last = LAST.lock();
+    last.take_if(|(measured, _)| measured.elapsed() >= MEASURE_EVERY);
+    last.get_or_insert_with(|| (Instant::now(), system::memory::free_address_space())).1
 }
 
 /// The resident memory of this process in bytes.

@@ -28,11 +28,17 @@ pub(crate) mod memory {
         system.refresh_processes_specifics(ProcessesToUpdate::Some(&[own]), false, only_memory);
         system.process(own).map(sysinfo::Process::memory)
     }
+
+    pub(crate) fn free_address_space() -> Option<u64> {
+        None
+    }
 }
 
 /// The memory of the machine and of this process.
 #[cfg(target_os = "linux")]
 pub(crate) mod memory {
+    use rustix::process::{Resource, getrlimit};
+
     use crate::spare::with_spare_fd;
 
     pub(crate) fn of_machine() -> Option<u64> {
@@ -41,6 +47,13 @@ pub(crate) mod memory {
 
     pub(crate) fn resident() -> Option<u64> {
         bytes_of("VmRSS:", &std::fs::read_to_string("/proc/self/status").ok()?)
+    }
+
+    /// What is left of `RLIMIT_AS` or of `RLIMIT_DATA`, whichever is less.
+    pub(crate) fn free_address_space() -> Option<u64> {
+        let status = with_spare_fd(|| std::fs::read_to_string("/proc/self/status")).ok()?;
+        let free = |(resource, name)| Some(getrlimit(resource).current?.saturating_sub(bytes_of(name, &status)?));
+        [(Resource::As, "VmSize:"), (Resource::Data, "VmData:")].into_iter().filter_map(free).min()
     }
 
     fn bytes_of(name: &str, text: &str) -> Option<u64> {

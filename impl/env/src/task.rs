@@ -7,7 +7,16 @@ use std::sync::{Arc, LazyLock};
 use std::task::{Context, Poll};
 
 use crate::hosted::with_process;
+use crate::memory;
 use crate::sim::{self, World};
+
+/// Under a limit on the address space, there is one thread for this many bytes of it. A busy thread's stack and its
+/// pages of the allocator take about an eighth of that.
+const ADDRESS_SPACE_PER_THREAD: u64 = 64 << 20;
+/// The same for a thread that runs blocking work, and needs little but its stack.
+const ADDRESS_SPACE_PER_BLOCKING_THREAD: u64 = 16 << 20;
+/// Tokio's default.
+const MOST_BLOCKING_THREADS: usize = 512;
 
 /// A future whose code is compiled once, in the crate that creates it. The body of an `async fn` is compiled again in
 /// every crate that awaits it, together with all that it awaits.
@@ -126,11 +135,27 @@ pub fn block_in_place<T>(work: impl FnOnce() -> T) -> T {
     }
 }
 
-/// How many threads can run in parallel.
+/// How many threads can run in parallel, and have room in the address space.
 pub fn parallelism() -> usize {
     // The query reads several files, and each node of a process needs the result.
-    static REAL: LazyLock<usize> = LazyLock::new(|| std::thread::available_parallelism().map_or(1, usize::from));
+    static REAL: LazyLock<usize> = LazyLock::new(|| {
+        let processors = std::thread::available_parallelism().map_or(1, usize::from);
+        room_for(ADDRESS_SPACE_PER_THREAD).clamp(1, processors)
+    });
     if World::is_here() { 1 } else { *REAL }
+}
+
+/// The most threads for blocking work that each of this many runtimes may have. Further work waits for a thread. There
+/// are at least two, because a task in [`block_in_place`] takes one, and may wait for work on another.
+#[doc(hidden)]
+pub fn blocking_threads(runtimes: u64) -> usize {
+    room_for(ADDRESS_SPACE_PER_BLOCKING_THREAD * runtimes.max(1)).clamp(2, MOST_BLOCKING_THREADS)
+}
+
+/// How many times the address space has this many bytes.
+fn room_for(bytes: u64) -> usize {
+    let limit = memory::capacity().and_then(|capacity| capacity.address_space);
+    limit.and_then(|limit| usize::try_from(limit / bytes).ok()).unwrap_or(usize::MAX)
 }
 
 /// Lets other tasks run first.

@@ -3,10 +3,13 @@
 //!
 //! Followers copy a record after it was admitted, perhaps much later. So a leader claims memory for all replicas of its
 //! partition, and the limit applies both to these claims and to what the logs really hold.
+//!
+//! Under a limit on the address space, an allocation that fails ends the process. Code, threads and topics take their
+//! share of that limit too, so producers are also refused when little of it is left, whatever has used it.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
-use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
+use std::sync::atomic::{AtomicU64, Ordering};
 use std::time::Duration;
 
 use bellwether_core::{Partition, Retention};
@@ -30,6 +33,11 @@ const LARGE_SEGMENT: u64 = 1 << 20;
 /// A growing claim is published in steps of this size, because all nodes share the lock.
 const STEP: u64 = 64 << 10;
 
+/// An eighth of the address space stays free for requests, responses and the cleaner, and at least this many bytes.
+const LEAST_FREE: u64 = 32 << 20;
+/// Each node may also start another thread, with a stack of 2 MiB and a large page of the allocator.
+const FREE_PER_NODE: u64 = 6 << 20;
+
 /// How long a producer waits for a node to free memory. A paused node never does.
 const FREE_WITHIN: Duration = Duration::from_secs(5);
 /// How often a waiting producer checks whether the other nodes have freed enough.
@@ -42,8 +50,8 @@ pub(super) struct Claims {
     /// while a deposed leader still believes that it leads.
     by_partition: Mutex<BTreeMap<TopicPartition, (NodeId, u64)>>,
     sum: AtomicU64,
-    /// Whether the warning that the limit is reached has been logged.
-    warned: AtomicBool,
+    /// The bytes in use when the warning that the limit is reached was logged, or 0 if a new warning is due.
+    warned_at: AtomicU64,
     /// Where to ask each node to free memory.
     nodes: Mutex<Vec<mpsc::UnboundedSender<Freed>>>,
 }
@@ -68,6 +76,19 @@ impl Claims {
     fn used(&self) -> u64 {
         memory::held().max(self.sum.load(Ordering::Relaxed))
     }
+
+    /// Whether too little address space is left, once the followers have copied what was admitted.
+    fn lack_address_space(&self) -> bool {
+        let Some((limit, free)) = address_space().zip(memory::free_address_space()) else { return false };
+        // A growing file maps up to twice its length.
+        let for_followers = 2 * self.sum.load(Ordering::Relaxed).saturating_sub(memory::held());
+        let nodes = self.nodes.lock().iter().filter(|node| !node.is_closed()).count() as u64;
+        free.saturating_sub(for_followers) < (limit / 8).max(LEAST_FREE) + nodes * FREE_PER_NODE
+    }
+}
+
+fn address_space() -> Option<u64> {
+    memory::capacity()?.address_space
 }
 
 impl MemoryLimit {
@@ -79,8 +100,8 @@ impl MemoryLimit {
         config.text(CONFIG).parse().ok().map(MemoryLimit).or_else(|| memory::capacity().map(MemoryLimit::within))
     }
 
-    /// The default limit. It leaves room for requests, responses and the cleaner. Threads and the allocator reserve
-    /// much more address space than they use.
+    /// The default limit. It leaves room for requests, responses and the cleaner. Records can take twice their size
+    /// in address space.
     fn within(capacity: Capacity) -> MemoryLimit {
         let resident = capacity.resident.map_or(FALLBACK, |bytes| bytes / 2);
         MemoryLimit(capacity.address_space.map_or(resident, |bytes| resident.min(bytes / 4)))
@@ -89,24 +110,27 @@ impl MemoryLimit {
     /// The largest segment. Retention and compaction free only whole, inactive segments, and the cleaner copies one.
     pub(super) fn segment_bytes(self, retention: Retention) -> u64 {
         let retained = u64::try_from(retention.bytes).ok().filter(|_| retention.delete).unwrap_or(u64::MAX);
-        (self.0 / 8).min(retained).max(LARGE_SEGMENT)
+        // The copy must fit into the address space that stays free, even if the user has raised the limit.
+        let fitting = address_space().map_or(u64::MAX, |bytes| bytes / 32);
+        (self.0 / 8).min(retained).min(fitting).max(LARGE_SEGMENT)
     }
 
     /// Whether to end the active segment before the log start moves to `start`, so that deleted records can be freed.
     pub(super) fn ends_segment(self, claims: &Claims, log: &Log, start: i64) -> bool {
         // Do not go by the memory in use alone: for a partition's last replica it is low, because the other replicas
         // have just freed their copies.
-        let is_worth_it = |size| size >= LARGE_SEGMENT.min(self.0 / 64) || claims.used() >= self.0 / 2;
+        let is_worth_it =
+            |size| size >= LARGE_SEGMENT.min(self.0 / 64) || claims.used() >= self.0 / 2 || claims.lack_address_space();
         log.segments().last().is_some_and(|active| active.base_offset < start && is_worth_it(active.size))
     }
 
     fn is_reached(self, claims: &Claims) -> bool {
         let used = claims.used();
         // Warn again only after usage has halved, so that memory that hovers at the limit does not flood the log.
-        if used < self.0 / 2 && claims.warned.load(Ordering::Relaxed) {
-            claims.warned.store(false, Ordering::Relaxed);
+        if used < claims.warned_at.load(Ordering::Relaxed) / 2 {
+            claims.warned_at.store(0, Ordering::Relaxed);
         }
-        used >= self.0
+        used >= self.0 || claims.lack_address_space()
     }
 }
 
@@ -138,11 +162,16 @@ impl Replica {
         if matches!(self.lock().partition.producers().check(&batch.header), ProducerCheck::Duplicate { .. }) {
             return Ok(batch);
         }
+        let (limit, setting) = match address_space().filter(|_| self.claims.lack_address_space()) {
+            Some(bytes) => (format!("the end of its address space of {bytes} bytes"), "`ulimit -v` or `ulimit -d`"),
+            None => (format!("its limit of {bytes} bytes"), CONFIG),
+        };
         let message = format!(
-            "the broker keeps records in memory, and has reached its limit of {bytes} bytes: delete topics or records, \
-             raise {CONFIG}, or use a data directory (--data-dir)"
+            "the broker keeps records in memory, and has reached {limit}: delete topics or records, raise {setting}, \
+             or use a data directory (--data-dir)"
         );
-        if !self.claims.warned.swap(true, Ordering::Relaxed) {
+        let used = self.claims.used().max(1);
+        if self.claims.warned_at.compare_exchange(0, used, Ordering::Relaxed, Ordering::Relaxed).is_ok() {
             tracing::warn!("producers get POLICY_VIOLATION: {message}");
         }
         Err(NotAdmitted { message, ..plain(ResponseError::PolicyViolation) })

@@ -12,7 +12,14 @@ use parking_lot::{Condvar, Mutex, RwLock};
 use tokio::runtime::{Builder, Handle, Runtime};
 
 use super::Host;
+use crate::memory;
 use crate::task::{self, JoinHandle};
+
+/// The address space that an idle process needs: a thread's stack, and its first pages of the allocator.
+const IDLE: u64 = 4 << 20;
+/// The same for a process that gets requests of all sizes. The allocator keeps a page of 4 MiB for each thread and each
+/// of about ten sizes, so refusing records does not prevent this.
+const BUSY: u64 = 48 << 20;
 
 thread_local! {
     static PROCESS_STATE: OnceCell<Arc<ProcessState>> = const { OnceCell::new() };
@@ -49,12 +56,20 @@ pub(crate) struct ProcessState {
 impl Process {
     /// Starts a process without tasks. The host's previous process must have been killed.
     pub fn start(host: &Arc<Host>) -> io::Result<Process> {
+        // An allocation that fails would end all processes. The first time, there must be room for each.
+        let hosts = host.hosts.count.load(Ordering::Relaxed);
+        let needed = if host.hosts.has_run.swap(true, Ordering::Relaxed) { IDLE } else { BUSY * hosts };
+        if memory::free_address_space().is_some_and(|free| free < needed) {
+            let why = "too little address space is left for the nodes: raise `ulimit -v` or `ulimit -d`, or run fewer";
+            return Err(io::Error::new(io::ErrorKind::OutOfMemory, why));
+        }
         let (ports, paused, killed, changed, polling) = Default::default();
         let process = Arc::new(ProcessState { host: host.clone(), ports, paused, killed, changed, polling });
         let shared = process.clone();
         // With one worker, a task that blocks it pauses all tasks and timers.
         let runtime = Builder::new_multi_thread()
             .worker_threads(1)
+            .max_blocking_threads(task::blocking_threads(hosts))
             .thread_name(host.id.name())
             .on_thread_start(move || PROCESS_STATE.with(|process| drop(process.set(shared.clone()))))
             .enable_all()
