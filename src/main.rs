@@ -27,8 +27,8 @@ use clap::{CommandFactory as _, FromArgMatches as _, Parser, Subcommand};
 
 #[derive(Parser)]
 #[command(version = bellwether_check::VERSION, max_term_width = 120, help_template = help::OVERVIEW)]
-#[command(after_help = "Exit codes: 0 everything that was checked holds; 1 a violation was found; 2 wrong usage or \
-    unsuitable environment; 3 the check is incomplete.")]
+#[command(after_help = "Exit codes: 0 what was asked for was checked, and holds; 1 a violation was found; 2 wrong \
+    usage or unsuitable environment; 3 the check is incomplete.")]
 struct Cli {
     #[command(subcommand)]
     command: Command,

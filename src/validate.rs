@@ -31,7 +31,8 @@ use crate::report::{self, counted, print, save};
 /// that protects them, the step that breaks the rule is reported. If an acknowledged record is lost, the report opens
 /// with that record and the steps that lost it.
 ///
-/// Exit codes: 0 all traces are accepted; 1 a trace is rejected, or breaks an invariant or such a rule; 2 a file cannot be read.
+/// Exit codes: 0 all traces are accepted; 1 a trace is rejected, or breaks an invariant or such a rule; 2 a file cannot be
+/// read; 3 nothing is wrong in what was checked, but a check was skipped.
 #[derive(clap::Args, Debug)]
 #[command(after_help = "Examples:
   bellwether validate node1.ndjson node2.ndjson node3.ndjson
@@ -84,7 +85,20 @@ pub fn run(args: Args) -> anyhow::Result<ExitCode> {
         };
         save(path, &report::page::page("bellwether validate", body))?;
     }
-    Ok(if results.iter().all(RunResult::holds) { ExitCode::SUCCESS } else { ExitCode::from(1) })
+    Ok(ExitCode::from(exit_code(&results)))
+}
+
+/// A violation outranks a skipped check.
+fn exit_code(results: &[RunResult]) -> u8 {
+    match (results.iter().all(RunResult::holds), is_complete(results)) {
+        (false, _) => 1,
+        (true, false) => 3,
+        (true, true) => 0,
+    }
+}
+
+fn is_complete(results: &[RunResult]) -> bool {
+    results.iter().all(|result| result.verdict.coverage.unchecked.is_empty())
 }
 
 /// The result for one run, and the names of its topics.
@@ -182,7 +196,8 @@ fn report(results: &[RunResult], protocol: Protocol) -> Value {
     let coverage = coverage(results);
     json!({
         "command": "validate",
-        "ok": results.iter().all(RunResult::holds),
+        "ok": exit_code(results) == 0,
+        "complete": is_complete(results),
         "as": protocol,
         "summary": summary(results),
         "lost": Vec::from_iter(results.iter().filter_map(RunResult::lost)),
@@ -214,7 +229,13 @@ fn worst_first(results: &[RunResult]) -> Vec<usize> {
 
 /// The lost record of the worst run, with which a report opens.
 fn opening_loss(results: &[RunResult]) -> Option<String> {
-    Some(results[*worst_first(results).first()?].lost()? + &unchecked(results))
+    let lost = results[*worst_first(results).first()?].lost()?;
+    Some(format!("{}{lost}{}", incomplete(results), unchecked(results)))
+}
+
+/// The first word of a report that has only skipped checks to show.
+fn incomplete(results: &[RunResult]) -> &'static str {
+    if exit_code(results) == 3 { "INCOMPLETE: " } else { "" }
 }
 
 /// A further sentence, if checks were skipped in a run that is accepted.
@@ -231,7 +252,8 @@ fn summary(results: &[RunResult]) -> String {
         let events = counted(results.iter().map(|r| r.verdict.events()).sum::<u64>(), "event");
         let (broken, unchecked) = (broken(results), unchecked(results));
         let allowed = if unchecked.is_empty() { "every event" } else { "all that was checked" };
-        return format!("{traces} with {events} accepted: the model allows {allowed}.{broken}{unchecked}");
+        let incomplete = incomplete(results);
+        return format!("{incomplete}{traces} with {events} accepted: the model allows {allowed}.{broken}{unchecked}");
     };
     let (place, why) = (format!("{}:{}", first.file.display(), first.line), topics.named(&reason(first)));
     let rejected = match rejections.count() {

@@ -20,7 +20,8 @@ use bellwether_suite::verify::{self, Conclusion, Options};
 /// restarted: the active controller once, and a partition's leader twice. Finally reads everything back, and validates
 /// the traces of all processes against the model.
 ///
-/// Exit codes: 0 everything holds; 1 a violation was found; 2 unsuitable environment; 3 stopped early.
+/// Exit codes: 0 everything holds; 1 a violation was found; 2 unsuitable environment; 3 stopped early, or a check of the
+/// traces was skipped.
 #[derive(clap::Args, Debug)]
 #[command(after_help = "Example: bellwether verify --keep run")]
 pub(crate) struct Args {
@@ -52,7 +53,7 @@ pub(crate) fn run(args: Args) -> anyhow::Result<ExitCode> {
     let program = std::env::current_exe().context("cannot find the path of this program")?;
     let options = Options { program, arguments: args.broker_arguments(), keep: args.keep };
     let bar = progress_bar(args.format == Format::Human);
-    let report = verify::run(options, signalled(), |what| {
+    let report = verify::run(options, signalled, |what| {
         bar.set_message(what.to_owned());
         bar.tick();
     })?;
@@ -68,8 +69,8 @@ pub(crate) fn run(args: Args) -> anyhow::Result<ExitCode> {
     })
 }
 
-/// Waits for SIGINT or SIGTERM.
+/// Waits for SIGINT, SIGTERM or SIGHUP.
 async fn signalled() -> std::io::Result<()> {
-    Interrupts::listen()?.next().await;
+    Interrupts::listen()?.with_hang_up()?.next().await;
     Ok(())
 }

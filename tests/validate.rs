@@ -42,16 +42,22 @@ fn good_traces_are_accepted() {
 }
 
 #[test]
-fn a_skipped_check_is_in_the_first_line_and_in_the_json() {
+fn a_skipped_check_makes_the_result_incomplete() {
     let files = [corpus("good/transactions.ndjson")];
     let (what, why) = ("whether coordinators know each open transaction", "a leader does not verify transactions");
     let output = validate(&[], &files);
     let text = String::from_utf8(output.stdout).unwrap();
     let (_, skipped) = text.lines().next().unwrap().split_once("NOT CHECKED: ").expect(&text);
-    assert!(output.status.success() && skipped.contains(&format!("{what}, because {why}")), "{text}");
+    assert!(text.starts_with("INCOMPLETE: ") && skipped.contains(&format!("{what}, because {why}")), "{text}");
+    assert_eq!(output.status.code(), Some(3));
     let report = json(&validate(&["--format", "json"], &files));
     assert!(report["unchecked"].as_array().unwrap().contains(&serde_json::json!({"what": what, "why": why})));
-    assert_eq!((&report["ok"], &report["traces"][0]["unchecked"]), (&true.into(), &report["unchecked"]));
+    assert_eq!(report["traces"][0]["unchecked"], report["unchecked"]);
+    assert_eq!((&report["ok"], &report["complete"]), (&false.into(), &false.into()));
+
+    let with_violation = [files[0].clone(), corpus("bad/acks.all-high-watermark.ndjson")];
+    let output = validate(&[], &with_violation);
+    assert!(output.status.code() == Some(1) && output.stdout.starts_with(b"1 of 2 traces REJECTED"), "{output:?}");
 }
 
 #[test]

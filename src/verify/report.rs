@@ -57,7 +57,7 @@ fn headline(report: &Report) -> String {
         }
         Conclusion::Violated => (
             "VIOLATED",
-            [
+            vec![
                 (report.check.violated(), "a model violates an invariant"),
                 (report.rejected().is_some(), "the model does not explain the cluster's traces"),
                 (!report.anomalies().is_empty(), "clients saw anomalies"),
@@ -66,11 +66,12 @@ fn headline(report: &Report) -> String {
         ),
         Conclusion::Incomplete => (
             "INCOMPLETE, so nothing is claimed",
-            [
+            vec![
                 (!report.check.ok, "the check of the models is inconclusive"),
                 (run.is_none(), "the cluster run was stopped early"),
                 (run.is_some() && !report.has_enough_operations(), "too few operations were checked"),
                 (run.is_some() && !report.accepted(), "no trace was accepted"),
+                (report.has_skipped_checks(), "a check of the traces was skipped"),
             ],
         ),
     };
@@ -286,13 +287,20 @@ mod tests {
     }
 
     #[test]
-    fn a_skipped_check_is_in_the_first_line_and_in_the_json() {
+    fn a_skipped_check_is_incomplete_unless_something_is_violated() {
         let mut report = report();
         report.verdicts[0].coverage.unchecked.insert(Unchecked::new("groups", "records were deleted"));
         let text = human(&report);
         assert!(text.lines().next().unwrap().ends_with("NOT CHECKED: groups, because records were deleted."), "{text}");
         assert_eq!(json(&report)["unchecked"], json!([{"what": "groups", "why": "records were deleted"}]));
-        assert_eq!(json(&report)["ok"], true);
+        assert!(text.starts_with("INCOMPLETE, so nothing is claimed: a check of the traces was skipped ("), "{text}");
+        assert_eq!(report.conclusion(), Conclusion::Incomplete);
+        assert_eq!((&json(&report)["ok"], &json(&report)["complete"]), (&json!(false), &json!(false)));
+        assert!(report.lacks_only_skipped_checks(), "the cluster runs again");
+
+        run(&mut report).cluster.findings.push("stuck".into());
+        assert_eq!(report.conclusion(), Conclusion::Violated);
+        assert!(!report.lacks_only_skipped_checks(), "another run must not hide a violation");
     }
 
     #[test]

@@ -101,8 +101,10 @@ impl Client {
 pub fn assert_valid(traces: &[PathBuf]) -> u64 {
     let output = Command::new(BELLWETHER).arg("validate").args(traces).args(["--format", "json"]).output().unwrap();
     let text = String::from_utf8_lossy(&output.stdout);
-    assert!(output.status.success(), "validate: {text}{}", String::from_utf8_lossy(&output.stderr));
-    let json: Value = serde_json::from_str(&text).unwrap_or_else(|e| panic!("{e}: {text}"));
-    assert_eq!(json["ok"], true);
+    let json: Value = serde_json::from_str(&text).unwrap_or_else(|e| panic!("{e}: {output:?}"));
+    // The faults of a test may cause a check to be skipped.
+    let is_complete = json["unchecked"].as_array().unwrap().is_empty();
+    assert_eq!(output.status.code(), Some(if is_complete { 0 } else { 3 }), "validate: {text}");
+    assert_eq!(json["ok"], is_complete);
     json["traces"].as_array().unwrap().iter().map(|trace| trace["events"].as_u64().unwrap()).sum()
 }
