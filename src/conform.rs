@@ -7,18 +7,16 @@ mod outside;
 mod pages;
 mod report;
 mod results;
+mod signals;
 mod simulated;
 mod summary;
 
 use std::collections::BTreeMap;
 use std::path::PathBuf;
 use std::process::ExitCode;
-use std::sync::Arc;
-use std::sync::atomic::{AtomicBool, Ordering};
 
 use anyhow::ensure;
 use bellwether_check::Format;
-use bellwether_process::Interrupts;
 use bellwether_sim::conform::watchdog;
 use serde_json::Value;
 
@@ -84,6 +82,8 @@ pub struct Args {
     bootstrap: outside::BootstrapArgs,
     #[command(flatten)]
     run: outside::RunArgs,
+    #[arg(skip)]
+    signals: signals::Signals,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug, clap::ValueEnum)]
@@ -97,15 +97,15 @@ enum Level {
 /// Runs the suite and prints the report.
 pub fn run(args: Args) -> anyhow::Result<ExitCode> {
     args.junit.iter().chain(&args.html).try_for_each(|path| check_writable(path))?;
-    let stop = stopped_by_signals(!args.bootstrap.bootstrap.is_empty())?;
+    args.signals.listen(!args.bootstrap.bootstrap.is_empty())?;
     if !args.bootstrap.bootstrap.is_empty() {
-        return outside::run(&args, stop);
+        return outside::run(&args);
     }
     let can_run_mutant = args.mutant.is_none() || cfg!(any(debug_assertions, feature = "mutants"));
     ensure!(can_run_mutant, "--mutant: this build cannot disable rules; build with --features mutants");
     if args.level == Some(Level::Cluster) {
         ensure!(!args.sim.are_given(), "--level cluster takes none of the options for simulations");
-        return cluster::run(&args, stop);
+        return cluster::run(&args);
     }
     ensure!(!args.run.are_given(), "--seconds, --timeout and --expected-failures need --bootstrap or --level cluster");
     ensure!(args.upgrade_from.is_none(), "--upgrade-from needs --level cluster");
@@ -116,8 +116,8 @@ pub fn run(args: Args) -> anyhow::Result<ExitCode> {
     });
     match &args.mutant {
         #[cfg(any(debug_assertions, feature = "mutants"))]
-        Some(mutant) => mutants::run(&args, mutant, &stop),
-        _ => simulated::run(&args, &stop),
+        Some(mutant) => mutants::run(&args, mutant, &args.signals.stop),
+        _ => simulated::run(&args, &args.signals.stop),
     }
 }
 
@@ -130,12 +130,14 @@ impl Args {
         junit: impl FnOnce() -> String,
         page: impl FnOnce() -> String,
     ) -> anyhow::Result<()> {
-        print(&match self.format {
+        let printed = print(&match self.format {
             Format::Human => human(),
             Format::Json => format!("{}\n", json()),
-        })?;
+        });
         self.junit.as_ref().map_or(Ok(()), |path| save(path, &junit()))?;
-        self.html.as_ref().map_or(Ok(()), |path| save(path, &page()))
+        self.html.as_ref().map_or(Ok(()), |path| save(path, &page()))?;
+        // The signal that has stopped a run may have come because its terminal is gone.
+        if self.signals.is_stopped() { Ok(()) } else { printed }
     }
 }
 
@@ -147,25 +149,4 @@ fn counted(faults: &BTreeMap<&str, u64>) -> String {
     let shown = |(name, count): (&&str, _)| format!("{} ({count})", name.replace("lost answers", "lost responses"));
     let faults: Vec<String> = faults.into_iter().map(shown).collect();
     if faults.is_empty() { "no faults".to_owned() } else { faults.join(", ") }
-}
-
-/// Returns a flag that becomes true on SIGINT or SIGTERM. The cleanup of someone else's cluster can take long, so with
-/// `exits_at_second` a second signal ends the program at once.
-fn stopped_by_signals(exits_at_second: bool) -> anyhow::Result<Arc<AtomicBool>> {
-    let stop = Arc::new(AtomicBool::new(false));
-    let flag = stop.clone();
-    let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build()?;
-    std::thread::spawn(move || {
-        runtime.block_on(async {
-            let Ok(mut interrupts) = Interrupts::listen() else { return };
-            loop {
-                interrupts.next().await;
-                if flag.swap(true, Ordering::Relaxed) && exits_at_second {
-                    eprintln!("stopped before the cleanup had ended");
-                    std::process::exit(3);
-                }
-            }
-        });
-    });
-    Ok(stop)
 }

@@ -6,6 +6,7 @@
 //! | a command line | `sh -c` | `cmd /C` |
 //! | a process with all that it starts | a process group | a job object |
 //! | a request to stop, from outside | SIGINT, SIGTERM | Ctrl-C, Ctrl-Break |
+//! | the terminal closes | SIGHUP | the close event of the console |
 //! | a request to stop, to one of our nodes | SIGTERM | the end of its standard input |
 //! | pausing a process | SIGSTOP | impossible |
 

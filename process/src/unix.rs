@@ -97,7 +97,9 @@ impl Interrupts {
 
     /// Also listens for the closing of the terminal, unless this process ignores SIGHUP, as it does under `nohup`.
     pub fn with_hang_up(mut self) -> io::Result<Interrupts> {
-        self.0.push(signal(SignalKind::hangup())?);
+        if !ignores_hang_up() {
+            self.0.push(signal(SignalKind::hangup())?);
+        }
         Ok(self)
     }
 
@@ -109,6 +111,12 @@ impl Interrupts {
         })
         .await;
     }
+}
+
+/// Safe code cannot call `sigaction`. But a child inherits an ignored signal, so it survives its own SIGHUP only then.
+fn ignores_hang_up() -> bool {
+    let mut child = Command::new("/bin/sh");
+    child.args(["-c", "kill -s HUP $$"]).output().is_ok_and(|output| output.status.success())
 }
 
 /// A process together with all processes that it starts. Dropping it kills them.

@@ -1,8 +1,6 @@
 //! `conform --level cluster`: the suite on our own processes, whose traces are validated too.
 
 use std::process::ExitCode;
-use std::sync::Arc;
-use std::sync::atomic::AtomicBool;
 
 use anyhow::{Context as _, ensure};
 use bellwether_suite::own_cluster::{self, RunDir};
@@ -13,14 +11,14 @@ use super::Args;
 use super::outside::{Run, runtime};
 use crate::validate;
 
-pub(super) fn run(args: &Args, stop: Arc<AtomicBool>) -> anyhow::Result<ExitCode> {
+pub(super) fn run(args: &Args) -> anyhow::Result<ExitCode> {
     ensure!(
         bellwether_process::CAN_PAUSE,
         "--level cluster pauses processes, which Windows cannot do. Start `bellwether broker --nodes 3`, and check it \
          with --bootstrap"
     );
     let checks = bellwether_suite::checks().into_iter().chain(own_cluster::checks());
-    let run = Run::new(args, &Vec::from_iter(checks.map(|check| check.id)), stop)?;
+    let run = Run::new(args, &Vec::from_iter(checks.map(|check| check.id)))?;
     let dir = RunDir::new(args.out.clone())?;
     let program = std::env::current_exe().context("cannot find the path of this program")?;
     let mut spec = ClusterSpec::new(args.upgrade_from.as_ref().unwrap_or(&program), dir.path());

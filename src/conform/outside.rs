@@ -3,8 +3,6 @@
 use std::io::Read as _;
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
-use std::sync::Arc;
-use std::sync::atomic::AtomicBool;
 use std::time::{Duration, Instant};
 
 use anyhow::{Context as _, anyhow, ensure};
@@ -95,9 +93,9 @@ pub(super) struct Run {
 
 impl Run {
     /// `ids` are those of all checks of the level.
-    pub fn new(args: &Args, ids: &[String], stop: Arc<AtomicBool>) -> anyhow::Result<Run> {
+    pub fn new(args: &Args, ids: &[String]) -> anyhow::Result<Run> {
         let mut options = Options::new(Vec::new());
-        options.stop = stop;
+        (options.stop, options.node_fault) = (args.signals.stop.clone(), args.signals.node_fault.clone());
         options.only = args
             .only
             .iter()
@@ -139,14 +137,14 @@ pub(super) fn runtime() -> std::io::Result<tokio::runtime::Runtime> {
     tokio::runtime::Builder::new_multi_thread().worker_threads(2).enable_all().build()
 }
 
-pub(super) fn run(args: &Args, stop: Arc<AtomicBool>) -> anyhow::Result<ExitCode> {
+pub(super) fn run(args: &Args) -> anyhow::Result<ExitCode> {
     let own = &args.bootstrap;
     let ids: Vec<String> = bellwether_suite::checks()
         .into_iter()
         .map(|check| check.id)
         .filter(|id| !id.starts_with("histories.upgrade"))
         .collect();
-    let mut run = Run::new(args, &ids, stop)?;
+    let mut run = Run::new(args, &ids)?;
     let entries = command_config::read(own.command_config.as_deref())?;
     run.options.client = command_config::config(entries, run.options.client)?;
     run.options.bootstrap = own.bootstrap.iter().map(HostPort::to_string).collect();

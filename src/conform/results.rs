@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 use std::fmt::Write as _;
+use std::io::Write as _;
 use std::path::PathBuf;
 use std::process::ExitCode;
 use std::time::Duration;
@@ -35,7 +36,8 @@ impl Results {
     pub fn publish(&self, args: &Args) -> anyhow::Result<ExitCode> {
         args.publish(|| self.human(), || self.json(), || self.junit(), || pages::of_checks(self))?;
         if let Some(error) = &self.evaluation.report.node_error {
-            eprintln!("error: {}", plain(error));
+            // The terminal may be gone.
+            let _ = writeln!(std::io::stderr(), "error: {}", plain(error));
         }
         Ok(ExitCode::from(self.evaluation.exit_code()))
     }

@@ -6,6 +6,7 @@ mod late_brokers;
 mod outside;
 mod proxy;
 mod report;
+mod signals;
 mod simulations;
 #[path = "../support/mod.rs"]
 mod support;

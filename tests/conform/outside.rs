@@ -20,12 +20,12 @@ use crate::{check, conform, judged, names, proxy};
 const LATE_END: &str = "guarantees.transactions.late-end";
 const RELEASED_LATE_END: &str = "promises.transactions.late-end";
 
-async fn connect(broker: &Process) -> Client {
+pub(super) async fn connect(broker: &Process) -> Client {
     Client::connect(&broker.addresses(), ClientConfig::default()).await.unwrap()
 }
 
 /// The names of all topics, groups and open transactions, except the cluster's own.
-async fn contents(client: &Client) -> Vec<String> {
+pub(super) async fn contents(client: &Client) -> Vec<String> {
     let mut names: Vec<String> =
         client.all_topics().await.unwrap().into_keys().filter(|name| !name.starts_with("__")).collect();
     for node in client.metadata().brokers.keys() {

@@ -68,6 +68,9 @@ pub struct Options {
     pub only: Vec<String>,
     /// Set this to end the run early. The run still restarts nodes, and removes what it has created.
     pub stop: Arc<AtomicBool>,
+    /// The run holds this lock while a node has a fault. Take it before you end the process without waiting for the run.
+    #[doc(hidden)]
+    pub node_fault: Arc<tokio::sync::Mutex<()>>,
 }
 
 impl Options {
@@ -81,6 +84,7 @@ impl Options {
             duration: Duration::from_secs(30),
             only: Vec::new(),
             stop: Arc::default(),
+            node_fault: Arc::default(),
         }
     }
 

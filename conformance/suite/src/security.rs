@@ -108,11 +108,14 @@ async fn denial(target: &Target) -> Result<(), NotPassed> {
             .with_permission_type(permission)
     };
     let request = CreateAclsRequest::default().with_creations(vec![acl(ALL, ALLOW), acl(WRITE, DENY)]);
-    let created = match target.client.call_broker(target.controller(), request).await? {
-        ResponseKind::CreateAcls(response) => {
+    let created = match target.client.call_broker(target.controller(), request).await {
+        Ok(ResponseKind::CreateAcls(response)) => {
             response.results.iter().try_for_each(|one| checked("CreateAcls", one.error_code))
         }
-        _ => Err(ClientError::Incomplete("CreateAcls".into())),
+        Ok(_) => Err(ClientError::Incomplete("CreateAcls".into())),
+        Err(error @ ClientError::Version { .. }) => return Err(error.into()),
+        // The ACLs may exist although the response is lost, so they are removed below.
+        Err(error) => Err(error),
     };
     let outcome = match created.as_ref().map_err(ClientError::broker_error) {
         Err(Some(ResponseError::SecurityDisabled)) => return Err(NotPassed::not_offered("it has no authorizer")),

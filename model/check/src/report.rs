@@ -14,7 +14,8 @@ use anyhow::Context as _;
 /// The exit code of a command. If the command has failed, prints its error.
 pub fn exit_code(outcome: anyhow::Result<ExitCode>) -> ExitCode {
     outcome.unwrap_or_else(|error| {
-        eprintln!("error: {error:#}");
+        // The error may be that the terminal is gone.
+        let _ = writeln!(std::io::stderr(), "error: {error:#}");
         ExitCode::from(2)
     })
 }

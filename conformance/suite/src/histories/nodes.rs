@@ -6,6 +6,7 @@ use std::time::Duration;
 use bellwether_client::{Client, Topic};
 use bellwether_env::time;
 use bellwether_trace::NodeId;
+use bellwether_wire::messages::ApiVersionsRequest;
 use bellwether_workload::cluster::ClusterError;
 use bellwether_workload::journal::{Kind, Operation};
 use bellwether_workload::processes::Processes;
@@ -131,6 +132,11 @@ impl<'a, 'b, P: Processes> Operator<'a, 'b, P> {
         (counted, text): (&'static str, &str),
         paused: &[NodeId],
     ) -> Result<(), NotPassed> {
+        let options = &self.target.options;
+        let _fault = options.node_fault.lock().await;
+        if options.is_stopped() {
+            return Err(NotPassed::stopped());
+        }
         let note = |node: NodeId, text: &str| {
             self.clients.journal.begin(|| Operation::new(&format!("node {node}"), Kind::Fault).with(text))
         };
@@ -151,15 +157,19 @@ impl<'a, 'b, P: Processes> Operator<'a, 'b, P> {
                 NodeFault::Pause => self.nodes.processes.pause(node),
             };
         }
-        let is_down = outcome.is_ok();
+        let has_succeeded = outcome.is_ok();
         for (follower, entry) in pauses {
             outcome = outcome.and(self.nodes.processes.resume(follower));
             entry.end(&Ok(()));
         }
-        if is_down {
+        if has_succeeded {
             *self.counts.entry(counted).or_default() += 1;
             // Whether the leaders have moved or not, the node returns.
-            let _ = self.target.options.within(FAILOVER.min(self.target.timeout()), self.failover(node)).await;
+            let _ = options.within(FAILOVER.min(self.target.timeout()), self.failover(node)).await;
+        }
+        // A command that has failed may have done its work all the same. Resuming a running node is harmless, but
+        // starting it a second time is not.
+        if has_succeeded || is_begun && (fault == NodeFault::Pause || !self.responds(node).await) {
             let back = match fault {
                 NodeFault::Pause => self.nodes.processes.resume(node),
                 _ => self.nodes.processes.restart(node).await,
@@ -168,6 +178,11 @@ impl<'a, 'b, P: Processes> Operator<'a, 'b, P> {
         }
         entry.into_iter().for_each(|entry| entry.end(&Ok(())));
         self.checked(outcome)
+    }
+
+    /// Whether a broker responds on a new connection.
+    async fn responds(&self, node: NodeId) -> bool {
+        self.client.sibling().call_broker(node, ApiVersionsRequest::default()).await.is_ok()
     }
 
     async fn failover(&self, node: NodeId) -> Result<(), NotPassed> {
@@ -207,7 +222,7 @@ impl<'a, 'b, P: Processes> Operator<'a, 'b, P> {
     async fn health(&self) -> Result<Topic, NotPassed> {
         let mut topics = self.client.all_topics().await?;
         for node in self.target.brokers.keys() {
-            self.client.call_broker(*node, bellwether_wire::messages::ApiVersionsRequest::default()).await?;
+            self.client.call_broker(*node, ApiVersionsRequest::default()).await?;
         }
         if !self.nodes.controllers.is_empty()
             && !self.client.describe_quorum().await?.is_in_sync(self.nodes.controllers.len())
