@@ -40,7 +40,8 @@ use crate::report::{check_writable, print, save};
 /// for that.
 ///
 /// Exit codes: 0 no failures; 1 a simulation or a check failed, or an expected situation never occurred; 2 wrong usage, no
-/// cluster at the address, or a command for a node failed; 3 stopped early, or too few operations succeeded.
+/// cluster at the address, or a command for a node failed; 3 stopped early, too few operations succeeded, or nothing was
+/// checked under a name of --only.
 #[derive(clap::Args, Debug)]
 #[command(group(clap::ArgGroup::new("ends_a_node").multiple(true)), after_help = "Examples:
   bellwether conform --seeds 1000

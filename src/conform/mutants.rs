@@ -56,8 +56,8 @@ pub(super) fn run(args: &Args, mutant: &str, stop: &AtomicBool) -> anyhow::Resul
     };
     args.publish(human, json, xml, page)?;
     Ok(match (complete, unexplained) {
-        (false, _) => ExitCode::from(3),
-        (true, true) => ExitCode::from(1),
+        (_, true) => ExitCode::from(1),
+        (false, false) => ExitCode::from(3),
         (true, false) => ExitCode::SUCCESS,
     })
 }
@@ -66,9 +66,9 @@ pub(super) fn run(args: &Args, mutant: &str, stop: &AtomicBool) -> anyhow::Resul
 fn summary(results: &[MutantResult], complete: bool, duration: Duration) -> String {
     let (unexplained, others): (Vec<_>, Vec<_>) = results.iter().partition(|result| result.is_unexplained());
     let start = match (complete, unexplained.len()) {
-        (false, _) => "INCOMPLETE: stopped before all rules were tried; ".to_owned(),
+        (false, 0) => "INCOMPLETE: stopped before all rules were tried; ".to_owned(),
         (true, 0) => String::new(),
-        (true, missed) => format!("FAILED: {missed} missed with no known reason; "),
+        (_, missed) => format!("FAILED: {missed} missed with no known reason; "),
     };
     let (caught, all) = (results.iter().filter(|result| result.caught.is_some()).count(), results.len());
     let lines: String = unexplained.into_iter().chain(others).map(|result| line(result) + "\n").collect();

@@ -113,7 +113,7 @@ impl Run {
 
     pub fn results(&self, level: &'static str, subject: String, report: Report) -> Results {
         self.bar.finish_and_clear();
-        let evaluation = Evaluation { report, expected: self.expected.clone() };
+        let evaluation = Evaluation { report, only: self.options.only.clone(), expected: self.expected.clone() };
         Results { level, subject, evaluation, duration: self.began.elapsed(), rejection: None, kept: None }
     }
 }

@@ -9,6 +9,7 @@ use serde_json::{Value, json};
 
 use super::counted;
 use crate::report::junit::{Case, CaseResult, junit};
+use crate::report::listed;
 
 /// Maximum number of steps in a diagram.
 const STEPS: usize = 24;
@@ -45,6 +46,9 @@ pub(super) fn headline(report: &Report) -> String {
         format!("INCOMPLETE, so nothing is claimed: stopped after {ran}")
     } else if let Some(situation) = report.missing().first() {
         format!("FAILED: in {} simulations there was never {situation}", report.seeds.len())
+    } else if !report.empty_parts.is_empty() {
+        let names = Vec::from_iter(report.empty_parts.iter().map(|part| part.name().to_owned()));
+        format!("INCOMPLETE, so nothing is claimed: this shard has none of the seeds of {}", listed(&names))
     } else if report.wanted_simulations + report.wanted_tasks == 0 {
         "Nothing was run: this shard has none of the seeds".to_owned()
     } else {
@@ -156,6 +160,8 @@ pub(super) fn xml(report: &Report) -> String {
     if !report.is_complete() {
         cases.push(case("the other seeds".into(), CaseResult::Error("the run was stopped".into())));
     }
+    let empty = |part: &Part| case(part.name().into(), CaseResult::Error("this shard has none of its seeds".into()));
+    cases.extend(report.empty_parts.iter().map(empty));
     junit("bellwether conform", &cases, report.duration)
 }
 

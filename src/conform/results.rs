@@ -18,7 +18,7 @@ use serde_json::{Value, json};
 use super::summary::{self, Item, title};
 use super::{Args, counted, pages};
 use crate::report::junit::{Case, CaseResult, junit};
-use crate::report::{capitalised, plain};
+use crate::report::{capitalised, listed, plain};
 
 pub(super) struct Results {
     pub level: &'static str,
@@ -94,7 +94,16 @@ impl Results {
             1 => "The cluster DOES NOT CONFORM",
             _ => "INCOMPLETE, so nothing is claimed",
         };
-        format!("{result}: {} ({}, {:.0} s).", self.count(""), self.subject, self.duration.as_secs_f64())
+        let unchecked = match &self.unchecked()[..] {
+            names @ [_, ..] if self.evaluation.exit_code() == 3 => format!(" NOT CHECKED: {}.", listed(names)),
+            _ => String::new(),
+        };
+        format!("{result}: {} ({}, {:.0} s).{unchecked}", self.count(""), self.subject, self.duration.as_secs_f64())
+    }
+
+    /// The names of `--only` under which nothing was checked.
+    fn unchecked(&self) -> Vec<String> {
+        self.evaluation.unchecked().map(name_of).collect()
     }
 
     fn human(&self) -> String {
@@ -232,6 +241,7 @@ impl Results {
             "command": "conform",
             "ok": self.evaluation.exit_code() == 0,
             "complete": self.evaluation.is_complete(),
+            "unchecked": self.unchecked(),
             "level": self.level,
             "anomalies": anomalies,
             "problems": Vec::from_iter(self.evaluation.problems().iter().map(problem)),

@@ -193,6 +193,33 @@ fn a_server_that_hangs_or_talks_nonsense_gets_a_verdict() {
 }
 
 #[test]
+fn a_name_under_which_nothing_was_checked_makes_the_run_incomplete() {
+    let (broker, dir) = (launch_broker(&["--listen", "127.0.0.1:0"]), tempfile::tempdir().unwrap());
+    let xml = dir.path().join("report.xml");
+    for (only, unchecked, errors) in [
+        ("security", "security", 4),
+        ("guarantees.records.order,security.without-tls", "security.without-tls", 1),
+        ("guarantees.records.order,histories.nodes", "histories.nodes", 4),
+    ] {
+        let arguments = ["--bootstrap", broker.bootstrap(), "--only", only, "--junit", xml.to_str().unwrap()];
+        let report = judged(3, &arguments);
+        assert_eq!((&report["complete"], &report["unchecked"]), (&false.into(), &vec![unchecked].into()));
+        assert!(std::fs::read_to_string(&xml).unwrap().contains(&format!(r#"errors="{errors}""#)), "{only}");
+        let text = String::from_utf8(conform(&arguments).stdout).unwrap();
+        let first = text.lines().next().unwrap();
+        assert!(first.starts_with("INCOMPLETE") && first.ends_with(&format!(" NOT CHECKED: {unchecked}.")), "{text}");
+    }
+}
+
+#[test]
+fn a_failure_outranks_a_name_under_which_nothing_was_checked() {
+    let broker = launch_broker(&["--listen", "127.0.0.1:0", "-c", "group.max.size=1"]);
+    let report = judged(1, &["--bootstrap", broker.bootstrap(), "--only", "guarantees.groups.classic,security"]);
+    assert_eq!(report["unchecked"][0], "security");
+    assert_eq!(check(&report, "security.without-login")["why"], "it needs a client with SASL");
+}
+
+#[test]
 fn an_address_without_a_server_is_the_users_mistake() {
     let ports = Ports::reserve(1).unwrap();
     let output = conform(&["--bootstrap", &format!("127.0.0.1:{}", ports.numbers().start)]);

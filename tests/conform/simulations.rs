@@ -43,9 +43,11 @@ fn the_report_counts_transactions() {
 
 #[test]
 fn the_released_names_of_parts_are_accepted_and_stay_in_the_ids() {
-    // The shard has no seed, so this only parses the names.
+    // The shard has no seed, so nothing runs under these names.
     let none = conform(&["--only", "promises,drills,audits,focused,days", "--seeds", "1", "--shard", "2/2"]);
-    assert!(none.status.success(), "{none:?}");
+    let first =
+        "INCOMPLETE, so nothing is claimed: this shard has none of the seeds of guarantees, timed, differential";
+    assert!(none.status.code() == Some(3) && none.stdout.starts_with(first.as_bytes()), "{none:?}");
     assert_eq!(Part::named("answers"), Some(Part::Responses));
 
     let report = crate::json(&conform(&["--only", "audits", "--seed", "4", "--format", "json"]));

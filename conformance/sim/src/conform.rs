@@ -184,6 +184,11 @@ pub fn run(options: &Options, stop: &AtomicBool, tick: impl Fn() + Sync) -> io::
     let (begun, tasks, mut seeds) = (Instant::now(), options.tasks(), options.simulation_seeds());
     let Options { fail_fast, twice, threads, .. } = *options;
     let mut report = Report::new(options.workload, seeds.len(), tasks.len());
+    let has_work = |part: &Part| match part {
+        Part::Simulations => !seeds.is_empty(),
+        _ => tasks.iter().any(|task| task.part() == *part),
+    };
+    report.empty_parts = options.only_parts.iter().copied().filter(|part| !has_work(part)).collect();
     report.tasks = parts::run(&tasks, threads, fail_fast, options.out.as_deref(), stop, &tick);
     if fail_fast && report.has_failed() {
         seeds.clear();

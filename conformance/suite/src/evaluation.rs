@@ -4,6 +4,8 @@ use crate::{Check, CheckStatus, Report, covers};
 
 pub struct Evaluation {
     pub report: Report,
+    /// The checks, and groups of checks, that were asked for by name.
+    pub only: Vec<String>,
     /// The checks, and groups of checks, that may fail.
     pub expected: Vec<String>,
 }
@@ -14,9 +16,30 @@ impl Evaluation {
         check.outcome == CheckStatus::Failed && self.may_fail(check)
     }
 
-    /// Whether a check should have run, and did not. A check that may fail may also be stopped by another's failure.
+    /// Whether a check should have run, and did not. Even one that the cluster does not offer is missing if nothing
+    /// else was checked in its place.
     pub fn is_missing(&self, check: &Check) -> bool {
-        check.is_incomplete && !(check.was_stopped() && self.may_fail(check))
+        check.is_incomplete && !self.is_excused(check)
+            || !is_decided(check) && (self.has_tested_nothing() || self.unchecked().any(|part| covers(part, &check.id)))
+    }
+
+    /// A check that may fail may also be stopped by another's failure.
+    fn is_excused(&self, check: &Check) -> bool {
+        check.was_stopped() && self.may_fail(check)
+    }
+
+    /// The entries of `only` under which no check has passed or failed.
+    pub fn unchecked(&self) -> impl Iterator<Item = &str> {
+        let counts =
+            |part: &str, check: &Check| covers(part, &check.id) && (is_decided(check) || self.is_excused(check));
+        self.only.iter().map(String::as_str).filter(move |part| !self.report.checks.iter().any(|one| counts(part, one)))
+    }
+
+    /// Whether checks of Kafka's behaviour were selected, and none has passed or failed. The checks under `cluster` run
+    /// in any case, so they do not count.
+    fn has_tested_nothing(&self) -> bool {
+        let mut selected = self.report.checks.iter().filter(|check| !covers("cluster", &check.id)).peekable();
+        selected.peek().is_some() && !selected.any(is_decided)
     }
 
     fn may_fail(&self, check: &Check) -> bool {
@@ -41,15 +64,9 @@ impl Evaluation {
             .collect()
     }
 
-    /// Whether every check that could run did run, and at least one selected check has tested Kafka's behaviour. The
-    /// checks under `cluster` run in any case, so they do not count unless nothing else was selected.
+    /// Whether every check that could run did run, and something was checked under each name that was asked for.
     pub fn is_complete(&self) -> bool {
-        let is_decided = |check: &Check| {
-            !covers("cluster", &check.id) && matches!(check.outcome, CheckStatus::Passed | CheckStatus::Failed)
-        };
-        let only_cluster = self.report.checks.iter().all(|check| covers("cluster", &check.id));
-        !self.report.checks.iter().any(|check| self.is_missing(check))
-            && (only_cluster || self.report.checks.iter().any(is_decided))
+        self.unchecked().next().is_none() && !self.report.checks.iter().any(|check| self.is_missing(check))
     }
 
     pub fn exit_code(&self) -> u8 {
@@ -60,4 +77,8 @@ impl Evaluation {
             _ => 0,
         }
     }
+}
+
+fn is_decided(check: &Check) -> bool {
+    matches!(check.outcome, CheckStatus::Passed | CheckStatus::Failed)
 }

@@ -184,12 +184,17 @@ impl Suite {
         };
         let mut reported = std::mem::take(&mut report.checks);
         for check in checks() {
+            let lacking = security::lacking(&check.id, &self.options);
             match reported.iter().position(|other| other.id == check.id) {
                 Some(index) => report.checks.push(reported.swap_remove(index)),
                 None if histories::is_of_upgrade(&check.id) && !may_upgrade => {}
-                None if !security::applies(&check.id, &self.options) => {}
+                // The checks of security are listed only if they apply, or were asked for by name.
+                None if lacking.is_some() && self.options.only.is_empty() => {}
                 None if check.id == cleanup::check().id && self.target.is_none() => {}
-                None if self.options.selects(&check.id) => report.checks.push(missing(check)),
+                None if self.options.selects(&check.id) => report.checks.push(match lacking {
+                    Some(what) => check.with(Err(NotPassed::not_run(format!("it needs a client with {what}")))),
+                    None => missing(check),
+                }),
                 None => {}
             }
         }

@@ -42,14 +42,14 @@ pub(crate) fn checks() -> Vec<Check> {
     ]
 }
 
-/// Whether a check applies to a client with these options. For example, `security.without-tls` needs a client with TLS.
-pub(crate) fn applies(id: &str, options: &Options) -> bool {
+/// What a client with these options lacks for a check, if anything. For example, `security.without-tls` needs TLS.
+pub(crate) fn lacking(id: &str, options: &Options) -> Option<&'static str> {
     let protocol = options.client.security.protocol();
     match id {
-        NO_TLS => protocol.tls,
-        NO_LOGIN | WRONG_LOGIN => protocol.sasl,
-        DENIAL => protocol.tls || protocol.sasl,
-        _ => true,
+        NO_TLS if !protocol.tls => Some("TLS"),
+        NO_LOGIN | WRONG_LOGIN if !protocol.sasl => Some("SASL"),
+        DENIAL if !protocol.tls && !protocol.sasl => Some("TLS or SASL"),
+        _ => None,
     }
 }
 
@@ -57,7 +57,8 @@ pub(crate) fn run(target: &Target) -> LocalBoxFuture<'_, Vec<Check>> {
     Box::pin(async move {
         let (options, mut done) = (&target.options, Vec::new());
         let own = &options.client.security;
-        for check in checks().into_iter().filter(|check| applies(&check.id, options) && options.selects(&check.id)) {
+        let is_due = |check: &Check| lacking(&check.id, options).is_none() && options.selects(&check.id);
+        for check in checks().into_iter().filter(is_due) {
             let began = time::now();
             let outcome = match check.id.as_str() {
                 _ if options.is_stopped() => Err(NotPassed::stopped()),

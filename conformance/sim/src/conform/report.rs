@@ -6,7 +6,7 @@ use std::time::Duration;
 use bellwether_oracle::Coverage;
 use bellwether_workload::history::{QueueCounts, TransactionCounts};
 
-use super::{Done, Workload};
+use super::{Done, Part, Workload};
 use crate::batch::missing_in_shares;
 use crate::{
     Activity, ENOUGH, ENOUGH_WITH_TRANSACTIONS, RunResult, Scenario, missing, missing_in_quorum,
@@ -28,6 +28,8 @@ pub struct Report {
     workload: Workload,
     pub wanted_simulations: usize,
     pub wanted_tasks: usize,
+    /// The parts that `--only` names, and that have no seed in this shard.
+    pub empty_parts: Vec<Part>,
     pub tasks: Vec<Done>,
     pub failures: Vec<FailedSimulation>,
     /// The seeds of the simulations that have run.
@@ -53,6 +55,7 @@ impl Report {
             workload,
             wanted_simulations,
             wanted_tasks,
+            empty_parts: Vec::new(),
             tasks: Vec::new(),
             failures: Vec::new(),
             seeds: Vec::new(),
@@ -126,8 +129,12 @@ impl Report {
             1
         } else if !self.is_complete() {
             3
+        } else if !self.missing().is_empty() {
+            1
+        } else if !self.empty_parts.is_empty() {
+            3
         } else {
-            u8::from(!self.missing().is_empty())
+            0
         }
     }
 }
