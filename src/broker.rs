@@ -109,8 +109,8 @@ pub(crate) struct Args {
 #[group(id = "secured")]
 #[command(next_help_heading = "Security")]
 struct SecurityArgs {
-    /// Serve TLS, with certificates from the authority in this directory, which is created if necessary. Clients trust
-    /// ca.pem, and may present client.pem with client-key.pem.
+    /// Serve TLS, with certificates from the authority in this directory, which is created if necessary. No
+    /// file is replaced. Clients trust ca.pem, and may present client.pem with client-key.pem.
     #[arg(long, value_name = "DIR")]
     test_certificates: Option<PathBuf>,
     /// Require a login with one of these mechanisms: PLAIN, SCRAM-SHA-256, SCRAM-SHA-512 or OAUTHBEARER.

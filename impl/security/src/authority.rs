@@ -5,7 +5,7 @@ use std::fmt::Display;
 use std::path::{Path, PathBuf};
 use std::time::Duration;
 
-use bellwether_env::{fs, random, time};
+use bellwether_env::{fs, time};
 use rcgen::{
     BasicConstraints, CertificateParams, DistinguishedName, DnType, ExtendedKeyUsagePurpose, IsCa, Issuer, KeyPair,
     KeyUsagePurpose,
@@ -13,10 +13,17 @@ use rcgen::{
 
 use crate::SecurityError;
 use crate::settings::{Result, read_file, text_of};
+use crate::stores;
+use crate::tls::subject;
 
 /// The common name of the nodes' certificate.
 pub const NODE: &str = "bellwether-node";
 const AUTHORITY: &str = "Bellwether test authority";
+const CERTIFICATE: &str = "ca.pem";
+const KEY: &str = "ca-key.pem";
+/// In the order in which they are created. The authority's certificate comes last: it marks the directory as complete.
+const FILES: [&str; 5] = [KEY, "client.pem", "client-key.pem", "client-store.pem", CERTIFICATE];
+const FOREIGN: &str = "is not part of a complete test authority, and is never replaced: name a new or empty directory";
 const DAY: Duration = Duration::from_secs(86_400);
 const LIFETIME: Duration = Duration::from_secs(3650 * 86_400);
 
@@ -28,7 +35,7 @@ pub struct Authority {
 
 impl Authority {
     /// Opens the authority in `dir`, or creates it: `ca.pem` and `ca-key.pem`, and for a client named `client` the
-    /// files `client.pem`, `client-key.pem`, and `client-store.pem` with both.
+    /// files `client.pem`, `client-key.pem`, and `client-store.pem` with both. Replaces no file.
     pub fn open(dir: &Path) -> Result<Authority> {
         let failed = |why: &dyn Display| SecurityError(format!("{}: {why}", dir.display()));
         fs::create_dir_all(dir).map_err(|why| failed(&why))?;
@@ -39,10 +46,21 @@ impl Authority {
         if !is_locked {
             return Err(failed(&"another process keeps it locked"));
         }
-        let (key_file, is_new) = (dir.join("ca-key.pem"), !fs::exists(dir.join("ca.pem")).map_err(|why| failed(&why))?);
+        let exists = |name: &str| fs::exists(dir.join(name)).map_err(|why| failed(&why));
+        let is_new = !exists(CERTIFICATE)?;
+        let foreign = |name: &str| failed(&format_args!("its {name} {FOREIGN}"));
+        if is_new {
+            for name in FILES {
+                if exists(name)? {
+                    return Err(foreign(name));
+                }
+            }
+        } else if !is_ours(&read_file("the authority", dir.join(CERTIFICATE))?) {
+            return Err(foreign(CERTIFICATE));
+        }
         let key = match is_new {
             true => KeyPair::generate(),
-            false => KeyPair::from_pem(&text_of(&read_file("ca.pem needs its key", &key_file)?)),
+            false => KeyPair::from_pem(&text_of(&read_file("ca.pem needs its key", dir.join(KEY))?)),
         };
         let (key, mut params) =
             (key.map_err(|why| failed(&why))?, params(AUTHORITY, Vec::new()).map_err(|why| failed(&why))?);
@@ -53,22 +71,15 @@ impl Authority {
         if is_new {
             let (certificate, key) = authority.issue("client", Vec::new(), false)?;
             let both = format!("{key}{certificate}");
-            // The authority's certificate comes last: it marks the directory as complete.
-            let files = [
-                ("ca-key", key_text),
-                ("client", certificate),
-                ("client-key", key),
-                ("client-store", both),
-                ("ca", own),
-            ];
-            files.iter().try_for_each(|(name, text)| authority.write(&format!("{name}.pem"), text))?;
+            let texts = [key_text, certificate, key, both, own];
+            FILES.into_iter().zip(texts).try_for_each(|(name, text)| authority.create(name, &text))?;
         }
         Ok(authority)
     }
 
     /// The file with the authority's certificate.
     pub fn certificate(&self) -> PathBuf {
-        self.dir.join("ca.pem")
+        self.dir.join(CERTIFICATE)
     }
 
     /// A new certificate for nodes at these hosts and on the loopback interface, and its key, both in PEM.
@@ -94,11 +105,19 @@ impl Authority {
         issue().map_err(|why: rcgen::Error| SecurityError(format!("cannot make a certificate for {name}: {why}")))
     }
 
-    fn write(&self, name: &str, text: &str) -> Result<()> {
-        let (path, unfinished) = (self.dir.join(name), self.dir.join(format!(".{}", random::uuid())));
-        let written = fs::write(&unfinished, text).and_then(|()| fs::rename(&unfinished, &path));
-        written.map_err(|why| SecurityError(format!("cannot write {}: {why}", path.display())))
+    /// Fails if the name is taken, even by a link that leads nowhere.
+    fn create(&self, name: &str, text: &str) -> Result<()> {
+        let path = self.dir.join(name);
+        let file = fs::OpenOptions::new().write(true).create_new(true).open(&path);
+        let written = file.and_then(|file| file.write_all_at(text.as_bytes(), 0));
+        written.map_err(|why| SecurityError(format!("cannot create {}: {why}", path.display())))
     }
+}
+
+/// Whether this file has the certificate of a test authority.
+fn is_ours(file: &[u8]) -> bool {
+    let store = stores::read(file, None, None).unwrap_or_default();
+    store.chain.first().and_then(|own| subject(own)) == Some(format!("CN={AUTHORITY}"))
 }
 
 fn params(name: &str, hosts: Vec<String>) -> Result<CertificateParams, rcgen::Error> {
