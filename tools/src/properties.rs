@@ -13,24 +13,6 @@ use bellwether_security::Protocol;
 
 use crate::failure::{CONFIG, Outcome, illegal, throw, unsupported};
 
-/// The properties of any client that name Java code, or a way to log in that we lack. A dot at the end marks a prefix.
-const UNSUPPORTED: [&str; 8] = [
-    "security.providers",
-    "ssl.provider",
-    "ssl.engine.factory.class",
-    "sasl.client.callback.handler.class",
-    "sasl.login.class",
-    "sasl.login.callback.handler.class",
-    "sasl.oauthbearer.assertion.",
-    "sasl.oauthbearer.jwt.retriever.class",
-];
-/// The classes that these properties may name, because our client does what they do.
-const BUILT_IN: [&str; 3] = [
-    "org.apache.kafka.common.security.oauthbearer.OAuthBearerLoginCallbackHandler",
-    "org.apache.kafka.common.security.oauthbearer.secured.OAuthBearerLoginCallbackHandler",
-    "org.apache.kafka.common.security.oauthbearer.ClientCredentialsJwtRetriever",
-];
-
 #[derive(Clone, Default)]
 pub struct Properties(pub BTreeMap<String, String>);
 
@@ -110,12 +92,11 @@ impl Properties {
         throw(CONFIG, format!("Invalid value {} for configuration {key}: {why}", self.raw(key).unwrap_or_default()))
     }
 
-    /// Fails if one of these properties has a value.
+    /// Fails if one of these properties has a value. A dot at the end marks a prefix.
     pub fn refuse(&self, keys: &[&str]) -> Outcome {
         let is_listed =
             |key: &str| keys.iter().any(|name| key == *name || name.ends_with('.') && key.starts_with(name));
-        let has_effect = |value: &str| !value.is_empty() && !BUILT_IN.contains(&value);
-        match self.0.iter().find(|(key, value)| is_listed(key) && has_effect(value.trim())) {
+        match self.0.iter().find(|(key, value)| is_listed(key) && !value.trim().is_empty()) {
             Some((key, _)) => unsupported(format_args!("the property {key}")),
             None => Ok(()),
         }
@@ -123,7 +104,6 @@ impl Properties {
 
     /// The client's name and timeouts, without TLS and SASL.
     pub fn client(&self, client_id: &str) -> Outcome<ClientConfig> {
-        self.refuse(&UNSUPPORTED)?;
         Ok(ClientConfig {
             client_id: self.get("client.id").unwrap_or(client_id).to_owned(),
             request_timeout: self.duration("request.timeout.ms", 30_000)?,

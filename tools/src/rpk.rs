@@ -88,6 +88,9 @@ async fn run(args: &[String]) -> Outcome {
             return unsupported(format_args!("-X {}", pair.split('=').next().unwrap_or_default()));
         }
     }
+    if let Some(variable) = variable_for_security() {
+        return unsupported(format_args!("TLS and SASL, for which {variable} asks"));
+    }
     let names = Vec::from_iter(options.words.iter().skip(2).map(String::as_str));
     match verbs[0] {
         _ if *noun == "cluster" && !names.is_empty() => unsupported(format_args!("the argument '{}'", names[0])),
@@ -101,6 +104,13 @@ async fn run(args: &[String]) -> Outcome {
             Ok(())
         }
     }
+}
+
+/// A variable that stands for one of the keys of `-X` for TLS or SASL.
+fn variable_for_security() -> Option<String> {
+    let starts = ["RPK_TLS_", "RPK_ADMIN_TLS_", "RPK_SASL_", "RPK_USER", "RPK_PASS"];
+    let set = std::env::vars_os().filter(|(_, value)| !value.is_empty() && value != "false");
+    set.filter_map(|(name, _)| name.into_string().ok()).find(|name| starts.iter().any(|start| name.starts_with(start)))
 }
 
 /// The addresses of an option, or else those of a key of `-X`, or else those of that key's variable.

@@ -15,6 +15,7 @@ use crate::jaas::{self, LoginModule};
 use crate::settings::{Result, Settings, wrong};
 use crate::tls::{ClientTls, Pending, is_about_certificates};
 use crate::transport::{self, Reader, Writer};
+use crate::unsupported::refuse_jvm_options;
 use login::Login;
 
 /// A security protocol.
@@ -81,6 +82,9 @@ impl ClientSecurity {
     pub fn with_jvm_options(settings: &Settings, variable: &str, options: &str) -> Result<ClientSecurity> {
         let (name, inline) = ("security.protocol", "sasl.jaas.config");
         let protocol: Protocol = settings.get(name).unwrap_or("PLAINTEXT").parse().map_err(|why| wrong(name, why))?;
+        if protocol.tls {
+            refuse_jvm_options(variable, options, settings)?;
+        }
         let modules = match (settings.get(inline), jaas::path_in(options)) {
             (Some(text), _) if protocol.sasl => Some(jaas::inline(inline, text)?),
             (None, Some(path)) if protocol.sasl => jaas::file(variable, path)?.remove("KafkaClient"),

@@ -29,6 +29,8 @@ pub mod stores;
 pub mod tls;
 #[doc(hidden)]
 pub mod transport;
+#[doc(hidden)]
+pub mod unsupported;
 
 pub use client::ClientSecurity;
 #[doc(hidden)]

@@ -13,7 +13,8 @@ use base64::Engine as _;
 use base64::prelude::BASE64_STANDARD;
 
 use crate::jaas::LoginModule;
-use crate::settings::{Result, Secret, Settings, wrong};
+use crate::settings::{Result, Secret, Settings};
+use crate::unsupported::{self, OF_SERVERS};
 use bearer::Validator;
 use scram::{Challenge, Credential, Hash};
 
@@ -142,11 +143,7 @@ impl Server {
         modules: &[LoginModule],
         users: &[(String, Secret)],
     ) -> Result<Server> {
-        let handler = "sasl.server.callback.handler.class";
-        let class = settings.get(handler).map(|class| (class.starts_with("org.apache.kafka."), class));
-        if let Some((false, class)) = class {
-            return Err(wrong(handler, format_args!("{class} cannot be loaded: there is no JVM")));
-        }
+        unsupported::refuse(settings, OF_SERVERS)?;
         let mut own = modules.iter().filter(|module| module.class.ends_with(mechanism.module()));
         let mut server =
             Server { mechanism, passwords: BTreeMap::new(), credentials: BTreeMap::new(), validator: None };
@@ -160,7 +157,7 @@ impl Server {
                 server.credentials.extend(users.iter().map(credential));
             }
             Mechanism::OAuthBearer => {
-                let is_signed = class.is_some_and(|(_, class)| class.ends_with(".OAuthBearerValidatorCallbackHandler"));
+                let is_signed = settings.get(bearer::HANDLER).is_some_and(bearer::checks_signatures);
                 let options = own.next().map(|module| module.options.clone()).unwrap_or_default();
                 server.validator = Some(Validator::new(is_signed, settings, &options)?);
             }

@@ -124,3 +124,10 @@ pub(crate) fn trusted(settings: &Settings) -> Result<Vec<CertificateDer<'static>
         None => Ok(rustls_native_certs::load_native_certs().certs),
     }
 }
+
+/// Whether these settings name certificates to trust in place of the system's.
+pub fn names_trust_store(settings: &Settings) -> bool {
+    settings
+        .first(&["ssl.truststore.certificates", "ssl.truststore.location", "ssl.ca.pem", "ssl.ca.location"])
+        .is_some()
+}

@@ -5,6 +5,8 @@ mod chain;
 mod mapping;
 mod names;
 mod refusal;
+mod revocation;
+mod suites;
 mod verify;
 
 use std::io;
@@ -17,15 +19,18 @@ use bellwether_env::time;
 use rustls::crypto::{CryptoProvider, ring};
 use rustls::pki_types::{CertificateDer, ServerName};
 use rustls::sign::{CertifiedKey, SingleCertAndKey};
-use rustls::{CertificateError, ClientConfig, ServerConfig, SupportedCipherSuite, SupportedProtocolVersion, version};
+use rustls::{CertificateError, ClientConfig, ServerConfig, SupportedProtocolVersion, version};
 use tokio_rustls::{TlsAcceptor, TlsConnector};
 use x509_parser::parse_x509_certificate;
 
 use crate::settings::{Result, Settings, wrong};
 use crate::stores::{self, Identity};
 use crate::transport::{self, Reader, Writer};
+use crate::unsupported::{self, OF_TLS};
 pub use mapping::MappingRules;
 pub use names::subject;
+use revocation::Revocations;
+use suites::SUITES;
 use verify::{Checks, Verifier};
 
 /// How long a refused client has to read the alert.
@@ -41,7 +46,7 @@ pub struct ServerTls {
     certificate: CertificateDer<'static>,
     issuers: Vec<CertificateDer<'static>>,
     /// Its trust store, if one is configured.
-    trust: Option<Arc<Verifier>>,
+    trust: Option<Verifier>,
 }
 
 /// A connection after its handshake.
@@ -65,13 +70,16 @@ impl ServerTls {
             "none" => builder.with_no_client_auth(),
             how @ ("required" | "requested") => {
                 let checks = Checks { chain: true, host: false, mandatory: how == "required" };
-                builder.with_client_cert_verifier(Verifier::new(stores::trusted(settings)?, &provider, checks))
+                builder.with_client_cert_verifier(Arc::new(Verifier::new(
+                    stores::trusted(settings)?,
+                    &provider,
+                    checks,
+                )))
             }
             _ => return Err(wrong("ssl.client.auth", "it must be required, requested or none")),
         };
         let rules = "ssl.principal.mapping.rules";
-        let has_store = settings.first(&["ssl.truststore.certificates", "ssl.truststore.location"]).is_some();
-        let trusted = has_store.then(|| stores::trusted(settings).ok()).flatten();
+        let trusted = stores::names_trust_store(settings).then(|| stores::trusted(settings).ok()).flatten();
         Ok(ServerTls {
             issuers: identity.chain.iter().skip(1).cloned().collect(),
             trust: trusted
@@ -179,8 +187,9 @@ impl ClientTls {
         let checks = Checks { chain, host: chain && !is(hosts, "") && !is(hosts, "none"), mandatory: true };
         let builder = ClientConfig::builder_with_provider(provider.clone());
         let builder = builder.with_protocol_versions(&versions(settings)?).map_err(|why| wrong(SUITES, why))?;
-        let verifier = Verifier::new(stores::trusted(settings)?, &provider, checks);
-        let builder = builder.dangerous().with_custom_certificate_verifier(verifier);
+        let mut verifier = Verifier::new(stores::trusted(settings)?, &provider, checks);
+        verifier.revocations = Revocations::read(settings)?;
+        let builder = builder.dangerous().with_custom_certificate_verifier(Arc::new(verifier));
         let config = match stores::identity(settings)? {
             Some(identity) => builder.with_client_cert_resolver(resolver(identity, &provider)?),
             None => builder.with_no_client_auth(),
@@ -194,20 +203,11 @@ impl ClientTls {
     }
 }
 
-const SUITES: &str = "ssl.cipher.suites";
-
 fn provider(settings: &Settings) -> Result<Arc<CryptoProvider>> {
+    unsupported::refuse(settings, OF_TLS)?;
     #[allow(deprecated, reason = "it lacks post-quantum key exchange, but the other provider takes minutes to build")]
     let mut provider = ring::default_provider();
-    // librdkafka has this setting too, in OpenSSL's syntax.
-    let wanted: Vec<_> = settings.list(SUITES).filter(|name| name.starts_with("TLS_")).collect();
-    if !wanted.is_empty() {
-        let name = |suite: &SupportedCipherSuite| format!("{:?}", suite.suite()).replace("TLS13_", "TLS_");
-        provider.cipher_suites.retain(|suite| wanted.contains(&name(suite).as_str()));
-    }
-    if provider.cipher_suites.is_empty() {
-        return Err(wrong(SUITES, "none is supported: they need ECDHE or TLS 1.3, and GCM or ChaCha20"));
-    }
+    suites::restrict(&mut provider.cipher_suites, settings)?;
     Ok(Arc::new(provider))
 }
 

@@ -14,6 +14,7 @@ use crate::jaas::LoginModule;
 use crate::sasl::{Mechanism, scram};
 use crate::settings::{Result, Secret, Settings, wrong};
 use crate::transport::{Reader, Writer};
+use crate::unsupported::{self, OF_LOGINS};
 
 /// Every Kafka since 2.2 has this version of both requests.
 const VERSION: i16 = 1;
@@ -31,6 +32,7 @@ enum Credential {
 
 impl Login {
     pub(super) fn new(mechanism: Mechanism, settings: &Settings, modules: &[LoginModule]) -> Result<Login> {
+        unsupported::refuse(settings, OF_LOGINS)?;
         let module = modules.iter().find(|module| module.class.ends_with(mechanism.module())).or(modules.first());
         let options = module.map(|module| module.options.clone()).unwrap_or_default();
         if mechanism == Mechanism::OAuthBearer {

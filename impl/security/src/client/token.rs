@@ -11,6 +11,7 @@ use serde_json::{Map, Value, json};
 use crate::http::Url;
 use crate::sasl::bearer::unsigned;
 use crate::settings::{Result, Secret, Settings, text_of, wrong};
+use crate::unsupported::{self, OF_TOKENS};
 
 const ENDPOINT: &str = "sasl.oauthbearer.token.endpoint.url";
 
@@ -29,6 +30,7 @@ enum Source {
 impl TokenSource {
     /// `options` are those of the login module.
     pub(super) fn new(settings: &Settings, options: &Settings) -> Result<TokenSource> {
+        unsupported::refuse(settings, OF_TOKENS)?;
         let named = |prefix| options.with_prefix(prefix);
         let of_java =
             named("extension_").chain(named("unsecuredLoginExtension_")).map(|(name, value)| format!("{name}={value}"));
@@ -53,7 +55,7 @@ impl TokenSource {
         let both = format!("{}:{}", id.unwrap_or_default(), either(&secret, "clientSecret").unwrap_or_default());
         let scope = either(&["sasl.oauthbearer.scope"], "scope").map(|scope| format!("&scope={}", escaped(scope)));
         let source = Source::Provider {
-            url: Url::new(ENDPOINT, url, options)?,
+            url: Url::new(ENDPOINT, url, &provider_trust(settings, options))?,
             authorization: Secret::new(format!("Basic {}", BASE64_STANDARD.encode(both))),
             form: format!("grant_type=client_credentials{}", scope.unwrap_or_default()),
             kept: Mutex::default(),
@@ -96,6 +98,12 @@ impl TokenSource {
             }
         }
     }
+}
+
+/// The settings for HTTPS to the provider. Java has them in the login module, and librdkafka under `https.ca.`.
+fn provider_trust(settings: &Settings, options: &Settings) -> Settings {
+    let of_librdkafka = settings.with_prefix("https.ca.").map(|(rest, value)| (format!("ssl.ca.{rest}"), value));
+    options.with_prefix("").map(|(name, value)| (name.to_owned(), value)).chain(of_librdkafka).collect()
 }
 
 /// Percent-encodes the value of a form field.

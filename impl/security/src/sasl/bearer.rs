@@ -7,8 +7,12 @@ use serde_json::{Value, json};
 use super::jwks::KeySet;
 use super::{Exchange, Reply, User};
 use crate::settings::{Result, Settings, wrong};
+use crate::unsupported::{self, OF_VALIDATORS};
 
-const KEYS: &str = "sasl.oauthbearer.jwks.endpoint.url";
+/// The setting that decides whether tokens must be signed.
+pub const HANDLER: &str = "sasl.server.callback.handler.class";
+/// The setting with the address of the provider's keys.
+pub const KEYS: &str = "sasl.oauthbearer.jwks.endpoint.url";
 const AUDIENCE: &str = "sasl.oauthbearer.expected.audience";
 const ISSUER: &str = "sasl.oauthbearer.expected.issuer";
 
@@ -30,12 +34,6 @@ impl Validator {
     pub(super) fn new(is_signed: bool, settings: &Settings, options: &Settings) -> Result<Validator> {
         let text = |of: &Settings, name, default: &str| of.get(name).unwrap_or(default).to_owned();
         if !is_signed {
-            if settings.get(KEYS).is_some() {
-                tracing::warn!(
-                    "{KEYS} has no effect, and unsigned tokens are accepted: to check signatures, set the listener's \
-                     oauthbearer.sasl.server.callback.handler.class to Kafka's OAuthBearerValidatorCallbackHandler"
-                );
-            }
             let scopes = options.get("unsecuredValidatorRequiredScope").unwrap_or_default();
             return Ok(Validator {
                 keys: None,
@@ -47,6 +45,7 @@ impl Validator {
                 skew_ms: options.number("unsecuredValidatorAllowableClockSkewMs", 0)? as f64,
             });
         }
+        unsupported::refuse(settings, OF_VALIDATORS)?;
         let url = settings.get(KEYS).ok_or_else(|| wrong(KEYS, "signed tokens need the address of their keys"))?;
         let refresh = settings.number("sasl.oauthbearer.jwks.endpoint.refresh.ms", 3_600_000)?;
         let audiences: Vec<_> = settings.list(AUDIENCE).map(String::from).collect();
@@ -148,6 +147,11 @@ impl Validator {
         let granted = words(claims.get(&self.scope_claim), true);
         self.scopes.iter().all(|scope| granted.contains(&scope.as_str()))
     }
+}
+
+/// Whether this value of [`HANDLER`] demands signed tokens.
+pub fn checks_signatures(handler: &str) -> bool {
+    handler.trim().ends_with(".OAuthBearerValidatorCallbackHandler")
 }
 
 /// Whether tokens may have any value in this claim, if none is expected.

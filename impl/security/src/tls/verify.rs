@@ -13,6 +13,7 @@ use x509_parser::prelude::{GeneralName, X509Certificate};
 
 use super::chain::{self, Purpose};
 use super::refusal::{Refusal, has_unsupported_key};
+use super::revocation::Revocations;
 
 /// With more trusted issuers than this, a CertificateRequest lists none, because they might not fit into the message.
 const MAX_HINTS: usize = 64;
@@ -33,6 +34,8 @@ pub(super) struct Verifier {
     issuers: Vec<DistinguishedName>,
     algorithms: WebPkiSupportedAlgorithms,
     checks: Checks,
+    /// They apply only to a server's certificate.
+    pub(super) revocations: Option<Revocations>,
 }
 
 pub(super) fn parse<'a>(der: &'a [u8]) -> Result<X509Certificate<'a>, CertificateError> {
@@ -40,16 +43,12 @@ pub(super) fn parse<'a>(der: &'a [u8]) -> Result<X509Certificate<'a>, Certificat
 }
 
 impl Verifier {
-    pub(super) fn new(
-        trusted: Vec<CertificateDer<'static>>,
-        provider: &CryptoProvider,
-        checks: Checks,
-    ) -> Arc<Verifier> {
+    pub(super) fn new(trusted: Vec<CertificateDer<'static>>, provider: &CryptoProvider, checks: Checks) -> Verifier {
         let anchors = trusted.iter().filter_map(|one| Some(webpki::anchor_from_trusted_cert(one).ok()?.to_owned()));
         let hinted = trusted.iter().filter(|_| trusted.len() <= MAX_HINTS);
         let issuers = hinted.filter_map(|one| Some(parse(one).ok()?.subject().as_raw().to_vec().into())).collect();
         let (anchors, algorithms) = (anchors.collect(), provider.signature_verification_algorithms);
-        Arc::new(Verifier { trusted, anchors, issuers, algorithms, checks })
+        Verifier { trusted, anchors, issuers, algorithms, checks, revocations: None }
     }
 
     pub(super) fn accepts_server(&self, own: &CertificateDer<'_>, issuers: &[CertificateDer<'_>]) -> bool {
@@ -173,6 +172,10 @@ impl ServerCertVerifier for Verifier {
     ) -> Result<ServerCertVerified, Error> {
         if self.checks.chain {
             self.check_chain(own, issuers, now, Purpose::Server)?;
+            if let Some(revocations) = &self.revocations {
+                let seconds = i64::try_from(now.as_secs()).unwrap_or(i64::MAX);
+                revocations.check(own, self.trusted.iter().chain(issuers), seconds)?;
+            }
         }
         if self.checks.host {
             self.check_host(own, host)?;
