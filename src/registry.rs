@@ -44,7 +44,8 @@ pub(crate) struct Args {
     /// Set one configuration, using Confluent's name for it, such as schema.compatibility.level.
     #[arg(short = 'c', value_name = "KEY=VALUE")]
     set: Vec<String>,
-    /// A client's properties for TLS and SASL, in the spelling of Java or of librdkafka.
+    /// A client's properties for TLS and SASL, in the spelling of Java or of librdkafka. They override the
+    /// variables, and -c overrides them.
     #[arg(long, value_name = "FILE")]
     command_config: Option<PathBuf>,
     /// Also stop when standard input is closed, as it is when the parent process ends.

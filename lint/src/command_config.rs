@@ -12,7 +12,7 @@ use crate::repository::Repository;
 use crate::settings::{Entry, Settings};
 
 /// The timeout for connecting with TLS or SASL. Both take several round trips, and a login may have to fetch a token.
-const SECURED_CONNECT: Duration = Duration::from_secs(15);
+pub const SECURED_CONNECT: Duration = Duration::from_secs(15);
 
 /// The entries of the file, or none if there is no file. References to config providers are replaced.
 pub fn read(path: Option<&Path>) -> anyhow::Result<Vec<Entry>> {
@@ -46,9 +46,13 @@ pub fn config(entries: Vec<Entry>, defaults: ClientConfig) -> anyhow::Result<Cli
 
 /// TLS and SASL from the entries of `--command-config`.
 pub fn security(entries: &[Entry]) -> anyhow::Result<ClientSecurity> {
-    let pair = |entry: &Entry| match entry.is("security.protocol") {
+    ClientSecurity::new(&entries.iter().map(pair).collect()).context("--command-config")
+}
+
+/// An entry's name and value, as [`ClientSecurity`] takes them.
+pub fn pair(entry: &Entry) -> (String, String) {
+    match entry.is("security.protocol") {
         true => ("security.protocol".to_owned(), entry.word()),
         false => (entry.key.clone(), entry.value.to_string()),
-    };
-    ClientSecurity::new(&entries.iter().map(pair).collect()).context("--command-config")
+    }
 }

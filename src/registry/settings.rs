@@ -1,11 +1,14 @@
 //! The settings of `bellwether schema-registry`, from its options and from the variables of Confluent's image.
 
+use std::path::Path;
+
 use anyhow::{Context as _, bail, ensure};
 use bellwether_broker::HostPort;
 use bellwether_client::{ClientConfig, ClientSecurity};
 use bellwether_control::Allowed;
 use bellwether_lint::command_config;
 use bellwether_registry::Settings;
+use bellwether_security::Protocol;
 
 use super::Args;
 
@@ -14,6 +17,40 @@ const DEFAULT_PORT: u16 = 8081;
 const ALL_INTERFACES: &str = "0.0.0.0";
 /// The starts of settings for the JVM and its log, which need no warning.
 const FOR_JAVA: [&str; 6] = ["debug", "log4j.", "tools.log4j.", "jmx.", "heap.opts", "jvm."];
+const PROTOCOL: &str = "security.protocol";
+/// Settings that protect the registry or its topic in a way that we lack: their names, the values that ask for nothing,
+/// and what we lack.
+const UNSUPPORTED: [(&[&str], &[&str], &str); 8] = [
+    (
+        &["authentication.method", "client.authentication", "ssl.client.auth", "ssl.client.authentication"],
+        &["none", "false"],
+        "has no authentication",
+    ),
+    (
+        &[
+            "resource.extension.class",
+            "resource.extension.classes",
+            "rest.servlet.initializor.classes",
+            "schema.registry.resource.extension.class",
+        ],
+        &[],
+        "cannot load Java classes, which may be meant to restrict access",
+    ),
+    (&["csrf.prevention.enable"], &["false"], "has no tokens against CSRF"),
+    (&["dos.filter.enabled", "network.traffic.rate.limit.enable"], &["false"], "has no rate limits"),
+    (&["metadata.encoder.secret"], &[], "does not encrypt metadata"),
+    (&["leader.eligibility", "master.eligibility"], &["true"], "always writes to its topic itself, and to no leader"),
+    (
+        &["kafka.key.password", "kafka.keystore.password", "kafka.truststore.password"],
+        &[],
+        "does not find Bitnami's stores: name them with kafkastore.ssl.*",
+    ),
+    (
+        &["client.authentication.file", "kafka.brokers.file", "listeners.file", "mounted.conf.dir"],
+        &[],
+        "reads no settings from Bitnami's files: set them as variables",
+    ),
+];
 
 #[derive(Default)]
 pub(super) struct Setup {
@@ -26,6 +63,8 @@ pub(super) struct Setup {
     pub allowed: Allowed,
     /// The client's settings for TLS and SASL. Of two with one name, the later one counts.
     security: Vec<(String, String)>,
+    /// The protocols in the URLs of `kafkastore.bootstrap.servers`.
+    protocols: Vec<Protocol>,
     /// They may name a JAAS file.
     jvm_options: String,
 }
@@ -41,6 +80,7 @@ impl Setup {
                 tracing::warn!("{name} is ignored: this registry has no such setting");
             }
         }
+        setup.read_command_config(args.command_config.as_deref())?;
         for pair in &args.set {
             let (key, value) = pair.split_once('=').context("-c takes KEY=VALUE")?;
             let is_known = setup.set(key.trim(), value.trim()).with_context(|| key.to_owned())?;
@@ -61,23 +101,45 @@ impl Setup {
         // A listener on all interfaces covers the others on its port.
         setup.listeners.sort_by_key(|listener| (listener.port, listener.host != ALL_INTERFACES));
         setup.listeners.dedup_by(|next, kept| next == kept || (next.port == kept.port && kept.host == ALL_INTERFACES));
-        setup.client.client_id = "schema-registry".into();
-        match &args.command_config {
-            Some(file) => setup.client = command_config::config(command_config::read(Some(file))?, setup.client)?,
-            None => {
-                let settings = setup.security.drain(..).collect();
-                let security = ClientSecurity::with_jvm_options(&settings, "SCHEMA_REGISTRY_OPTS", &setup.jvm_options);
-                setup.client.security = security.context("kafkastore")?;
-            }
-        }
+        setup.secure()?;
         Ok(setup)
+    }
+
+    /// Takes a client's properties. Those for TLS and SASL join the registry's own.
+    fn read_command_config(&mut self, file: Option<&Path>) -> anyhow::Result<()> {
+        let (security, others): (Vec<_>, _) =
+            command_config::read(file)?.into_iter().partition(|entry| is_for_security(&command_config::pair(entry).0));
+        self.security.extend(security.iter().map(command_config::pair));
+        let defaults = ClientConfig { client_id: "schema-registry".into(), ..ClientConfig::default() };
+        self.client = command_config::config(others, defaults)?;
+        Ok(())
+    }
+
+    /// Gives the client its TLS and SASL. The first URL's protocol applies unless a setting names one.
+    fn secure(&mut self) -> anyhow::Result<()> {
+        let of_url = self.protocols.first().map(|protocol| (PROTOCOL.to_owned(), protocol.name().to_owned()));
+        let settings = of_url.into_iter().chain(self.security.drain(..)).collect();
+        let security = ClientSecurity::with_jvm_options(&settings, "SCHEMA_REGISTRY_OPTS", &self.jvm_options);
+        self.client.security = security.context("the connection to Kafka")?;
+        let used = self.client.security.protocol();
+        let is_covered = |asked: &Protocol| (used.tls || !asked.tls) && (used.sasl || !asked.sasl);
+        if let Some(asked) = self.protocols.first().filter(|_| !self.protocols.iter().any(is_covered)) {
+            bail!(
+                "kafkastore.bootstrap.servers has {}://, but {PROTOCOL} is {}: make them agree",
+                asked.name(),
+                used.name()
+            );
+        }
+        if used != Protocol::default() {
+            self.client.connect_timeout = command_config::SECURED_CONNECT;
+        }
+        Ok(())
     }
 
     /// Returns false if there is no such setting.
     fn set(&mut self, key: &str, value: &str) -> anyhow::Result<bool> {
-        let is_security =
-            |name: &&str| ["security.protocol", "ssl.", "sasl."].iter().any(|start| name.starts_with(start));
-        if let Some(name) = key.strip_prefix("kafkastore.").filter(is_security) {
+        refuse_unsupported(key, value)?;
+        if let Some(name) = key.strip_prefix("kafkastore.").filter(|name| is_for_security(name)) {
             self.security.push((name.into(), value.into()));
             return Ok(true);
         }
@@ -93,25 +155,31 @@ impl Setup {
                 let servers: Vec<HostPort> =
                     list(value).map(address).collect::<Result<_, String>>().map_err(anyhow::Error::msg)?;
                 self.bootstrap = servers.iter().map(HostPort::to_string).collect();
-                if let Some((protocol @ ("SSL" | "SASL_SSL" | "SASL_PLAINTEXT"), _)) = value.split_once("://") {
-                    self.security.insert(0, ("security.protocol".into(), protocol.into()));
-                }
+                self.protocols = list(value).filter_map(|server| server.split_once("://")?.0.parse().ok()).collect();
             }
             "opts" | "jvm.performance.opts" | "jmx.opts" => self.jvm_options += &format!(" {value}"),
             "kafkastore.connection.url" => self.zookeeper = value.into(),
-            "authentication.method" => {
-                ensure!(value.eq_ignore_ascii_case("none"), "this registry has no authentication")
-            }
-            "resource.extension.class"
-            | "schema.registry.resource.extension.class"
-            | "rest.servlet.initializor.classes" => {
-                bail!("this registry cannot load Java classes, which may be meant to restrict access")
-            }
+            // Bitnami's image spells it like this.
+            "avro.compatibily.level" => return self.set("schema.compatibility.level", value),
+            _ if UNSUPPORTED.iter().any(|(names, ..)| names.contains(&key)) => {}
             _ if FOR_JAVA.iter().any(|start| key.starts_with(start)) => {}
             _ => return self.registry.set(key, value).map_err(anyhow::Error::msg),
         }
         Ok(true)
     }
+}
+
+/// Whether a client's setting is for TLS or SASL.
+fn is_for_security(name: &str) -> bool {
+    ["security.", "ssl.", "sasl.", "https.", "enable.ssl."].iter().any(|start| name.starts_with(start))
+}
+
+fn refuse_unsupported(key: &str, value: &str) -> anyhow::Result<()> {
+    if let Some((_, harmless, lack)) = UNSUPPORTED.iter().find(|(names, ..)| names.contains(&key)) {
+        let asks_for_nothing = value.is_empty() || harmless.iter().any(|word| word.eq_ignore_ascii_case(value));
+        ensure!(asks_for_nothing, "this registry {lack}");
+    }
+    Ok(())
 }
 
 fn list(value: &str) -> impl Iterator<Item = &str> {

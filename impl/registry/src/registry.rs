@@ -183,18 +183,17 @@ impl Registry {
         loop {
             match self.catch_up().await {
                 Ok(snapshot @ Snapshot { end: Some(end), .. }) => {
-                    // An operator who has created the topic may not have allowed us to configure it.
-                    if end.is_at_start()
-                        && !is_created
-                        && let Err(failure) = self.topic.configure().await
-                    {
-                        tracing::warn!("the Schema Registry cannot make sure of compaction for {}", failure.reason);
+                    if is_created || self.settings.skips_validation {
+                        self.topic.note_compaction(end);
                     }
-                    return Ok(snapshot);
+                    match self.topic.ensure_compaction(end).await {
+                        Ok(()) => return Ok(snapshot),
+                        Err(failure) => retries.after(failure).await?,
+                    }
                 }
                 Ok(_) => match self.topic.create(self.settings.replication_factor).await {
-                    Ok(()) => {
-                        is_created = true;
+                    Ok(is_ours) => {
+                        is_created |= is_ours;
                         retries.pause("the brokers do not list the new topic").await?;
                     }
                     Err(failure) => retries.after(failure).await?,

@@ -11,6 +11,8 @@ pub struct Settings {
     pub(crate) replication_factor: i16,
     pub(crate) level: Level,
     pub(crate) is_mode_mutable: bool,
+    /// Takes an existing topic as it is, even if it is not compacted.
+    pub(crate) skips_validation: bool,
 }
 
 /// A level of compatibility.
@@ -19,7 +21,13 @@ pub(crate) struct Level(pub(crate) &'static str);
 
 impl Default for Settings {
     fn default() -> Settings {
-        Settings { topic: "_schemas".into(), replication_factor: 3, level: Level("BACKWARD"), is_mode_mutable: true }
+        Settings {
+            topic: "_schemas".into(),
+            replication_factor: 3,
+            level: Level("BACKWARD"),
+            is_mode_mutable: true,
+            skips_validation: false,
+        }
     }
 }
 
@@ -32,15 +40,15 @@ impl Settings {
     /// Sets one setting, by the name that Confluent's registry has for it. Returns false for any other name.
     pub fn set(&mut self, key: &str, value: &str) -> Result<bool, String> {
         let value = value.trim();
+        let flag = || value.to_ascii_lowercase().parse::<bool>().map_err(|_| "expected true or false");
         match key {
             "kafkastore.topic" => self.topic = value.to_owned(),
             "kafkastore.topic.replication.factor" => {
                 self.replication_factor = value.parse().ok().filter(|n| *n > 0).ok_or("expected a positive number")?;
             }
             "schema.compatibility.level" | "avro.compatibility.level" => self.level = Level::parse(value)?,
-            "mode.mutability" => {
-                self.is_mode_mutable = value.to_ascii_lowercase().parse().map_err(|_| "expected true or false")?;
-            }
+            "mode.mutability" => self.is_mode_mutable = flag()?,
+            "kafkastore.topic.skip.validation" => self.skips_validation = flag()?,
             _ => return Ok(false),
         }
         Ok(true)

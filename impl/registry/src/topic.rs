@@ -12,10 +12,11 @@ use bellwether_env::time;
 use bellwether_trace::NodeId;
 use bellwether_wire::compression::MAX_DECOMPRESSED;
 use bellwether_wire::messages::create_topics_request::{CreatableTopic, CreatableTopicConfig};
+use bellwether_wire::messages::describe_configs_request::DescribeConfigsResource;
 use bellwether_wire::messages::incremental_alter_configs_request::{AlterConfigsResource, AlterableConfig};
 use bellwether_wire::messages::produce_request::{PartitionProduceData, TopicProduceData};
 use bellwether_wire::messages::{
-    CreateTopicsRequest, DescribeLogDirsRequest, IncrementalAlterConfigsRequest, ProduceRequest,
+    CreateTopicsRequest, DescribeConfigsRequest, DescribeLogDirsRequest, IncrementalAlterConfigsRequest, ProduceRequest,
 };
 use bellwether_wire::{ApiKey, BatchError, ResponseError, Uuid, batch};
 use parking_lot::Mutex;
@@ -23,8 +24,9 @@ use parking_lot::Mutex;
 use crate::cluster::Cluster;
 use crate::record::Encoded;
 
+const POLICY: &str = "cleanup.policy";
 /// A schema grows when it is written as a JSON string.
-const CONFIGS: [(&str, &str); 2] = [("cleanup.policy", "compact"), ("max.message.bytes", "8388608")];
+const CONFIGS: [(&str, &str); 2] = [(POLICY, "compact"), ("max.message.bytes", "8388608")];
 const FETCH_BYTES: i32 = 1 << 20;
 /// The timeout of a request that a broker serves by itself.
 const QUICK: Duration = Duration::from_secs(2);
@@ -40,6 +42,8 @@ pub(crate) struct Topic {
     name: String,
     /// Forgotten after any failure.
     leader: Mutex<Option<Leader>>,
+    /// The id of the topic that is known to be compacted.
+    compacted: Mutex<Option<Uuid>>,
     pub(crate) cluster_id: Mutex<String>,
 }
 
@@ -85,11 +89,18 @@ impl Cursor {
 
 impl Topic {
     pub(crate) fn new(cluster: Arc<dyn Cluster>, name: &str) -> Topic {
-        Topic { cluster, name: name.to_owned(), leader: Mutex::default(), cluster_id: Mutex::default() }
+        Topic {
+            cluster,
+            name: name.to_owned(),
+            leader: Mutex::default(),
+            compacted: Mutex::default(),
+            cluster_id: Mutex::default(),
+        }
     }
 
     /// Creates the topic, with fewer replicas if the cluster is too small. Only for a topic that is missing or empty.
-    pub(crate) async fn create(&self, mut replicas: i16) -> Result<(), Failure> {
+    /// Returns false if somebody else was quicker.
+    pub(crate) async fn create(&self, mut replicas: i16) -> Result<bool, Failure> {
         let config =
             |(name, value)| CreatableTopicConfig::default().with_name(text(name)).with_value(Some(text(value)));
         let topic = CreatableTopic::default().with_name(topic_name(&self.name)).with_num_partitions(1);
@@ -100,15 +111,51 @@ impl Topic {
             match ResponseError::try_from_code(code) {
                 Some(ResponseError::InvalidReplicationFactor) if replicas > 1 => replicas -= 1,
                 Some(ResponseError::InvalidReplicationFactor) => return Err(self.failed("no broker is up".into())),
-                Some(ResponseError::TopicAlreadyExists) => return Ok(()),
-                _ => return self.check(code),
+                Some(ResponseError::TopicAlreadyExists) => return Ok(false),
+                _ => return self.check(code).map(|()| true),
             }
         }
     }
 
-    /// Gives our configuration to an empty topic that we have not created. A consumer may have caused its creation,
-    /// and retention would then delete the schemas.
-    pub(crate) async fn configure(&self) -> Result<(), Failure> {
+    /// Fails unless the topic is compacted, because retention would delete the schemas. Asks only once for each topic.
+    pub(crate) async fn ensure_compaction(&self, end: Cursor) -> Result<(), Failure> {
+        if *self.compacted.lock() == Some(end.topic_id) {
+            return Ok(());
+        }
+        // An operator who has created the topic may not have allowed us to configure it.
+        let is_configured = end.is_at_start()
+            && match self.configure().await {
+                Err(failure) if failure.is_retriable => return Err(failure),
+                outcome => outcome.is_ok(),
+            };
+        if !is_configured && self.cleanup_policy().await? != "compact" {
+            let why = "retention would delete its schemas: set its cleanup.policy to compact";
+            return Err(Failure { is_retriable: false, ..self.failed(why.into()) });
+        }
+        self.note_compaction(end);
+        Ok(())
+    }
+
+    /// Remembers that the topic is compacted.
+    pub(crate) fn note_compaction(&self, end: Cursor) {
+        *self.compacted.lock() = Some(end.topic_id);
+    }
+
+    async fn cleanup_policy(&self) -> Result<String, Failure> {
+        let topic = DescribeConfigsResource::default().with_resource_type(TOPIC_RESOURCE);
+        let topic = topic.with_resource_name(text(&self.name)).with_configuration_keys(Some(vec![text(POLICY)]));
+        let response = self.ask(None, DescribeConfigsRequest::default().with_resources(vec![topic])).await?;
+        let described = self.only(response.results)?;
+        self.check(described.error_code).map_err(|failure| Failure {
+            reason: format!("{}, so its {POLICY} is unknown: allow DescribeConfigs", failure.reason),
+            ..failure
+        })?;
+        let policy = self.only(described.configs.into_iter().filter(|config| config.name.as_str() == POLICY))?;
+        Ok(policy.value.unwrap_or_default().to_string())
+    }
+
+    /// Gives our configuration to an empty topic that we have not created. A consumer may have caused its creation.
+    async fn configure(&self) -> Result<(), Failure> {
         let config = |(name, value)| AlterableConfig::default().with_name(text(name)).with_value(Some(text(value)));
         let topic = AlterConfigsResource::default().with_resource_type(TOPIC_RESOURCE);
         let topic = topic.with_resource_name(text(&self.name)).with_configs(CONFIGS.map(config).into());

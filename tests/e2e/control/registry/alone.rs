@@ -10,7 +10,7 @@ use serde_json::json;
 use super::{Registry, start};
 use crate::control::raw::{eventually, exchange, request};
 use crate::control::{Controlled, TIMEOUT};
-use crate::support::{BELLWETHER, launch, ready, spawn, stop};
+use crate::support::{BELLWETHER, bellwether, launch, ready, spawn, stop};
 
 pub(super) fn beside(kafka: &Controlled) -> (Registry, Process) {
     let process =
@@ -103,6 +103,11 @@ fn a_variable_that_it_cannot_honour_stops_it_by_name() {
     for (name, value) in [
         ("LISTENERS", "https://127.0.0.1:0"),
         ("AUTHENTICATION_METHOD", "BASIC"),
+        ("SSL_CLIENT_AUTHENTICATION", "REQUIRED"),
+        ("LEADER_ELIGIBILITY", "false"),
+        ("METADATA_ENCODER_SECRET", "secret"),
+        ("KAFKA_TRUSTSTORE_PASSWORD", "secret"),
+        ("AVRO_COMPATIBILY_LEVEL", "sideways"),
         ("SCHEMA_COMPATIBILITY_LEVEL", "sideways"),
         ("KAFKASTORE_BOOTSTRAP_SERVERS", ""),
     ] {
@@ -111,4 +116,44 @@ fn a_variable_that_it_cannot_honour_stops_it_by_name() {
         let error = stderr.lines().find(|line| line.starts_with("error:"));
         assert!(output.status.code() == Some(2) && error.is_some_and(|line| line.contains(name)), "{output:?}");
     }
+}
+
+#[test]
+fn a_command_config_adds_to_its_other_settings_for_security() {
+    let kafka = Controlled::broker(&["--listen", "127.0.0.1:0", "--sasl", "PLAIN", "--user", "app:secret"]);
+    let file = tempfile::NamedTempFile::new().unwrap();
+    std::fs::write(&file, "client.id=registry\nsasl.username=app\nsasl.password=overridden\n").unwrap();
+    let mut command = from_env(&[
+        ("KAFKASTORE_BOOTSTRAP_SERVERS", &format!("SASL_PLAINTEXT://{}", kafka.bootstrap)),
+        ("KAFKASTORE_SASL_MECHANISM", "PLAIN"),
+        ("KAFKASTORE_SASL_USERNAME", "overridden"),
+    ]);
+    command.args(["-c", "kafkastore.sasl.password=secret", "--command-config"]).arg(file.path());
+    assert_eq!(Registry::of(&launch(&mut command)).subjects(), json!([]));
+}
+
+#[test]
+fn it_does_not_talk_in_plain_text_to_a_url_with_tls() {
+    let variables =
+        [("KAFKASTORE_BOOTSTRAP_SERVERS", "SSL://127.0.0.1:0"), ("KAFKASTORE_SECURITY_PROTOCOL", "PLAINTEXT")];
+    let output = from_env(&variables).arg("--until-stdin-closes").output().unwrap();
+    assert!(String::from_utf8_lossy(&output.stderr).contains("has SSL://, but security.protocol is PLAINTEXT"));
+}
+
+#[test]
+fn it_does_not_serve_from_a_topic_whose_retention_would_delete_the_schemas() {
+    let (kafka, inside) = start("");
+    inside.register("first");
+    let set_policy = |policy: &str| {
+        let alter = format!("tool configs --alter --topic _schemas --add-config cleanup.policy={policy}");
+        assert!(bellwether(alter.split(' ').chain(["--bootstrap-server", &kafka.bootstrap])).status.success());
+    };
+    set_policy("delete");
+    let servers = ("KAFKASTORE_BOOTSTRAP_SERVERS", kafka.bootstrap.as_str());
+    let waiting = spawn(&mut from_env(&[servers]));
+    eventually(|| waiting.stderr().contains("set its cleanup.policy to compact"));
+    let unchecked = launch(&mut from_env(&[servers, ("KAFKASTORE_TOPIC_SKIP_VALIDATION", "true")]));
+    assert_eq!(Registry::of(&unchecked).subjects(), json!(["first"]));
+    set_policy("compact");
+    assert_eq!(Registry::of(&ready(waiting)).subjects(), json!(["first"]));
 }
