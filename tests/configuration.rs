@@ -6,6 +6,8 @@ mod administration;
 mod containers;
 #[path = "configuration/releases.rs"]
 mod releases;
+#[path = "configuration/safeguards.rs"]
+mod safeguards;
 mod support;
 #[path = "configuration/zookeeper.rs"]
 mod zookeeper;

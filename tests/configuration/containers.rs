@@ -18,6 +18,8 @@ use super::Broker;
 use crate::support::{self, BELLWETHER, PROCESS_TIMEOUT};
 
 pub(super) const LISTENER: &str = "KAFKA_LISTENERS=PLAINTEXT://127.0.0.1:0";
+/// Keeps a stand-in for ZooKeeper on this machine.
+pub(super) const LOOPBACK: &str = "ZOOKEEPER_CLIENT_PORT_ADDRESS=127.0.0.1";
 const COMBINED: &str = "KAFKA_PROCESS_ROLES=broker,controller KAFKA_CONTROLLER_LISTENER_NAMES=C";
 
 /// Starts the script with variables like `A=1 B=2`, in which `+` stands for a space.
@@ -36,9 +38,25 @@ pub(super) fn start(root: &TempDir, variables: &str) -> Broker {
     Broker(support::ready(spawn(root, variables)))
 }
 
-fn mount(root: &TempDir, folder: &str, text: &str) {
-    fs::create_dir_all(root.path().join(folder)).unwrap();
-    fs::write(root.path().join(folder).join("server.properties"), text).unwrap();
+/// Waits until the process has stopped with an error that contains `why`. Returns all that it has said.
+#[track_caller]
+pub(super) fn fails(mut process: Process, why: &str) -> String {
+    let status = process.wait(PROCESS_TIMEOUT);
+    let said = process.stderr();
+    let has_error = said.lines().any(|line| line.starts_with("error: ") && line.contains(why));
+    assert!(status.is_ok_and(|status| status.code() == Some(2)) && has_error, "{why}: {said}");
+    said
+}
+
+/// Creates a file of the container.
+pub(super) fn write(root: &TempDir, path: &str, text: &str) {
+    let path = root.path().join(path);
+    fs::create_dir_all(path.parent().unwrap()).unwrap();
+    fs::write(path, text).unwrap();
+}
+
+pub(super) fn mount(root: &TempDir, folder: &str, text: &str) {
+    write(root, &format!("{folder}/server.properties"), text);
 }
 
 /// The address of container number `host`, with the first of these ports.
@@ -99,20 +117,6 @@ fn variables_override_apaches_file_and_bitnamis_file_replaces_them() {
 }
 
 #[test]
-fn what_a_mounted_file_asks_in_vain_is_a_warning() {
-    for (line, partitions, warning) in [
-        ("authorizer.class.name=A", "3", "A cannot be loaded"),
-        ("inter.broker.listener.name=SSL", "1", "nothing that it sets applies"),
-    ] {
-        let root = tempdir().unwrap();
-        mount(&root, "mnt/shared/config", &format!("{line}\nnum.partitions=3\n"));
-        let broker = start(&root, LISTENER);
-        assert_eq!(broker.value("num.partitions").0.as_deref(), Some(partitions));
-        assert!(broker.messages().contains(warning), "{line}");
-    }
-}
-
-#[test]
 fn the_jaas_file_is_found_below_the_root_and_other_options_are_named() {
     let sasl = "KAFKA_LISTENER_SECURITY_PROTOCOL_MAP=PLAINTEXT:SASL_PLAINTEXT KAFKA_SASL_ENABLED_MECHANISMS=PLAIN \
                 KAFKA_SASL_MECHANISM_INTER_BROKER_PROTOCOL=PLAIN";
@@ -156,21 +160,49 @@ fn a_controller_and_a_broker_keep_their_data_when_they_restart() {
 }
 
 #[test]
-fn the_only_voter_stays_in_memory_unless_it_expects_brokers() {
-    for (more, is_kept) in [
-        ("KAFKA_CONTROLLER_QUORUM_VOTERS=1@OWN", false),
-        ("KAFKA_CONTROLLER_QUORUM_BOOTSTRAP_SERVERS=OWN", false),
-        ("KAFKA_CONTROLLER_QUORUM_VOTERS=1@OWN KAFKA_DEFAULT_REPLICATION_FACTOR=2", true),
+fn a_container_that_is_configured_like_kafkas_keeps_its_topics_unless_it_is_told_not_to() {
+    let ports = Ports::reserve(1).unwrap();
+    let own = address(&ports, 2);
+    let voter = format!("{COMBINED} {LISTENER},C://{own} KAFKA_CONTROLLER_QUORUM_VOTERS=1@{own}");
+    let zookeeper = format!("{LISTENER} KAFKA_ZOOKEEPER_CONNECT=127.0.0.1:0 KAFKA_ZOOKEEPER_CONNECTION_TIMEOUT_MS=0");
+    for (variables, file, is_kept) in [
+        (LISTENER, None, true),
+        (&voter, None, true),
+        (&zookeeper, None, true),
+        (&format!("{LISTENER} BELLWETHER_ARGS=--nodes+2+--test-timeouts"), None, true),
+        ("", Some("listeners=PLAINTEXT://127.0.0.1:0"), true),
+        ("BELLWETHER_ARGS=--listen+127.0.0.1:0", None, false),
+        (&format!("{voter} BELLWETHER_IN_MEMORY=true"), None, false),
+        (&format!("{LISTENER} KAFKA_LOG_DIRS=/dev/null/logs BELLWETHER_IN_MEMORY=true"), None, false),
     ] {
-        let ports = Ports::reserve(1).unwrap();
-        let (root, own) = (tempdir().unwrap(), address(&ports, 2));
-        let voter = start(&root, &format!("{COMBINED} {LISTENER},C://OWN {more}").replace("OWN", &own));
-        let variables =
-            format!("{LISTENER} KAFKA_NODE_ID=2 KAFKA_PROCESS_ROLES=broker KAFKA_CONTROLLER_QUORUM_VOTERS=1@{own}");
-        let other = tempdir().unwrap();
-        assert_eq!(start(&other, &variables).ids(), [1, 2]);
-        assert_eq!((has_data(&root), voter.messages().contains("all topics are lost")), (is_kept, !is_kept), "{more}");
+        let root = tempdir().unwrap();
+        file.inspect(|text| mount(&root, "mnt/shared/config", text));
+        let mut broker = start(&root, variables);
+        until("the topic exists", || broker.metadata(Some("kept")).topics[0].error_code == 0);
+        broker.terminate();
+        assert_eq!(start(&root, variables).metadata(None).topics.len(), usize::from(is_kept), "{variables}");
     }
+}
+
+#[test]
+fn a_container_that_cannot_write_stops_and_names_the_variable_for_memory() {
+    for variables in [LISTENER, &format!("{LISTENER} KAFKA_LOG_DIRS=/dev/null/logs"), "ZOOKEEPER_CLIENT_PORT=0"] {
+        let root = tempdir().unwrap();
+        // Not even root can make a folder below a file.
+        fs::write(root.path().join("var"), "").unwrap();
+        fails(spawn(&root, &format!("{variables} {LOOPBACK}")), "set BELLWETHER_IN_MEMORY=true");
+    }
+}
+
+#[test]
+fn the_only_voter_in_memory_warns_when_a_broker_joins_it() {
+    let ports = Ports::reserve(1).unwrap();
+    let (roots, own) = ([tempdir().unwrap(), tempdir().unwrap()], address(&ports, 8));
+    let voters = format!("KAFKA_CONTROLLER_QUORUM_VOTERS=1@{own}");
+    let voter = start(&roots[0], &format!("{COMBINED} {LISTENER},C://{own} {voters} BELLWETHER_IN_MEMORY=true"));
+    let broker = start(&roots[1], &format!("{LISTENER} KAFKA_NODE_ID=2 KAFKA_PROCESS_ROLES=broker {voters}"));
+    assert_eq!(broker.ids(), [1, 2]);
+    assert!(voter.messages().contains("all topics are lost"));
 }
 
 #[test]
@@ -252,7 +284,7 @@ fn three_nodes_start_with_the_voters_and_adjacent_ports_of_testcontainers() {
     let cluster = start(&root, &variables);
     assert!(cluster.0.bootstrap().contains(&first), "{}", cluster.messages());
     assert_eq!(cluster.ids(), [1, 2, 3]);
-    assert!(!root.path().join("var").exists(), "a whole cluster stays in memory");
+    assert!(root.path().join("var/lib/kafka/data/node-3/meta.properties").exists());
 }
 
 #[test]

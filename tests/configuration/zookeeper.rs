@@ -9,10 +9,11 @@ use bellwether_workload::ports::Ports;
 use tempfile::{TempDir, tempdir};
 
 use super::Broker;
-use super::containers::{LISTENER, spawn, start, until};
+use super::containers::{LISTENER, LOOPBACK, fails, spawn, start, until, write};
 use crate::support::{self, BELLWETHER};
 
 const SEVERAL: &str = "KAFKA_OFFSETS_TOPIC_REPLICATION_FACTOR=2";
+const ACCEPT: &str = "BELLWETHER_ALLOW_OPEN_ZOOKEEPER=true";
 const NO_WAIT: &str = "KAFKA_ZOOKEEPER_CONNECTION_TIMEOUT_MS=0";
 
 /// ZooKeeper's port, and the files of four containers, of which the first is ZooKeeper's.
@@ -29,7 +30,7 @@ impl Containers {
 
     fn zookeeper(&self) -> Broker {
         let port = self.0.numbers().start;
-        start(&self.1[0], &format!("ZOOKEEPER_CLIENT_PORT={port} ZOOKEEPER_CLIENT_PORT_ADDRESS=127.0.0.1"))
+        start(&self.1[0], &format!("ZOOKEEPER_CLIENT_PORT={port} {LOOPBACK}"))
     }
 
     fn broker(&self, container: usize, more: &str) -> Process {
@@ -39,12 +40,6 @@ impl Containers {
 
 fn ready(process: Process) -> Broker {
     Broker(support::ready(process))
-}
-
-fn fails(mut process: Process, why: &str) {
-    until(why, || process.stderr().lines().any(|line| line.starts_with("error: ") && line.contains(why)));
-    while process.next_line(support::PROCESS_TIMEOUT).is_ok() {}
-    assert_eq!(process.exited().and_then(|status| status.code()), Some(2));
 }
 
 /// What a tool prints on both streams.
@@ -133,4 +128,52 @@ fn advertised_listeners_change_only_under_zookeeper() {
     assert!(tool(&broker, &format!("{alter}=OTHER://localhost:7")).contains("no listener OTHER"));
     tool(&broker, &format!("{alter}=PLAINTEXT://localhost:7"));
     until("clients get the new port", || broker.metadata(None).brokers[0].port == 7);
+}
+
+#[test]
+fn asked_for_tls_or_logins_the_stand_in_runs_only_if_open_ports_are_accepted() {
+    let (root, ports) = (tempdir().unwrap(), Ports::reserve(1).unwrap());
+    write(&root, "zookeeper.jaas", "Server { DigestLoginModule required user_kafka=secret; };");
+    write(&root, "broker.jaas", "KafkaServer { PlainLoginModule required user_app=secret; };");
+    let stand_in = |more: &str| spawn(&root, &format!("ZOOKEEPER_CLIENT_PORT=0 {LOOPBACK} {more}"));
+    for variable in [
+        &format!("ZOOKEEPER_SECURE_CLIENT_PORT={}", ports.numbers().start),
+        "ZOOKEEPER_AUTH_PROVIDER_SASL=org.apache.zookeeper.server.auth.SASLAuthenticationProvider",
+        "ZOO_ENABLE_AUTH=yes",
+        "ZOO_TLS_QUORUM_ENABLE=true",
+        "ZOO_CFG_EXTRA=tickTime=9+sslQuorum=true",
+        "SERVER_JVMFLAGS=-Dzookeeper.requireClientAuthScheme=sasl",
+        "KAFKA_OPTS=-Djava.security.auth.login.config=/zookeeper.jaas",
+    ] {
+        let said = fails(stand_in(variable), ACCEPT);
+        assert!(said.contains(variable.split('=').next().unwrap()), "{said}");
+        ready(stand_in(&format!("{variable} {ACCEPT}"))).terminate();
+    }
+    ready(stand_in("ZOO_ENABLE_AUTH=no KAFKA_OPTS=-Djava.security.auth.login.config=/broker.jaas")).terminate();
+    write(&root, "conf/zoo.cfg", "secureClientPort=2281");
+    fails(stand_in(""), "secureClientPort in ");
+}
+
+#[test]
+fn a_broker_that_wants_tls_or_a_login_at_zookeeper_runs_only_if_open_ports_are_accepted() {
+    let all = Containers::new();
+    let _zookeeper = all.zookeeper();
+    for variable in
+        ["KAFKA_ZOOKEEPER_SSL_CLIENT_ENABLE=true", "KAFKA_ZOOKEEPER_SET_ACL=true", "KAFKA_ZOOKEEPER_PROTOCOL=SASL"]
+    {
+        fails(all.broker(1, variable), ACCEPT);
+    }
+    assert_eq!(ready(all.broker(1, &format!("KAFKA_ZOOKEEPER_SET_ACL=true {ACCEPT}"))).ids(), [1001]);
+}
+
+#[test]
+fn no_broker_gets_a_lower_min_insync_replicas_from_another() {
+    let all = Containers::new();
+    let _zookeeper = all.zookeeper();
+    let _first = ready(all.broker(1, "KAFKA_BROKER_ID=2 KAFKA_MIN_INSYNC_REPLICAS=2"));
+    fails(
+        all.broker(2, "KAFKA_BROKER_ID=3 KAFKA_MIN_INSYNC_REPLICAS=3"),
+        "min.insync.replicas=3, and its cluster has 2",
+    );
+    fails(all.broker(3, "KAFKA_BROKER_ID=1"), "min.insync.replicas=1, and its cluster has 2");
 }

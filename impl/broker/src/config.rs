@@ -37,7 +37,7 @@ use bellwether_trace::{IntoMap as _, NodeId};
 
 pub(crate) use effect::warn_without_effect;
 use effect::{has_effect, warn_of_value};
-use keys::{Key, NOT_YET};
+use keys::Key;
 pub use listeners::Listener;
 pub(crate) use listeners::Listeners;
 use table::BrokerConfig;
@@ -288,24 +288,20 @@ impl Config {
             self.others.insert(key.to_owned(), value.to_owned());
             return Ok(());
         }
+        let bad = |why: String| ConfigError(format!("{key}: {why}"));
         let Some(row) = BrokerConfig::named(key) else {
             let base = of_listener(key).ok_or_else(|| unknown(key))?;
-            if let (true, Err(why)) = (has_effect(key) && base.name.starts_with("max."), base.kind.check(value)) {
-                tracing::warn!("{key}: '{value}': {why}; the listener has no such limit");
+            // Kafka checks a listener's other values only where it uses them.
+            if has_effect(key) && base.name.starts_with("max.") {
+                base.kind.check(value).map_err(|why| bad(format!("'{value}': {why}")))?;
             }
+            keys::check_supported(base, value.trim()).map_err(bad)?;
             self.others.insert(key.to_owned(), value.to_owned());
             return Ok(());
         };
-        let bad = |why: String| ConfigError(format!("{key}: {why}"));
         row.kind.check(value).map_err(|why| bad(format!("'{value}': {why}")))?;
         let value = row.kind.normal(value);
-        if NOT_YET.contains(&key) && Some(value.as_str()) != row.default {
-            // The value may be a secret.
-            return Err(bad("only the default is supported".to_owned()));
-        }
-        if key == "authorizer.class.name" && !keys::is_known_authorizer(&value) {
-            return Err(bad(format!("{value} cannot be loaded: only Kafka's StandardAuthorizer is supported")));
-        }
+        keys::check_supported(row, &value).map_err(bad)?;
         if let Some(Key { set, .. }) = Key::named(key) {
             set(self, &value).map_err(bad)?;
         }

@@ -157,6 +157,23 @@ fn process_login() -> Result<Vec<LoginModule>, ConfigError> {
         .map_err(invalid)
 }
 
+/// The settings of a listener, and of one of its mechanisms. The more specific one wins.
+pub(crate) fn listener_settings(config: &Config, listener: &str, mechanism: Option<&str>) -> Settings {
+    let own = format!("listener.name.{}.", listener.to_ascii_lowercase());
+    // Kafka ignores these unless they are set for the listener, or for its mechanism.
+    let is_general =
+        |name: &str| name != "sasl.jaas.config" && !(name == "ssl.client.auth" && config.protocol_of(listener).sasl);
+    let general = config.given.iter().filter(|(name, _)| is_general(name)).map(|(name, value)| (*name, value));
+    let of_mechanism = mechanism.map(|mechanism| format!("{own}{}.", mechanism.to_ascii_lowercase()));
+    let specific = [Some(&own), of_mechanism.as_ref()].into_iter().flatten().flat_map(|prefix| {
+        config.others.iter().filter_map(move |(name, value)| {
+            let (start, rest) = name.split_at_checked(prefix.len())?;
+            start.eq_ignore_ascii_case(prefix).then_some((rest, value))
+        })
+    });
+    general.chain(specific).collect()
+}
+
 /// Where the settings of listeners come from.
 struct Sources<'a> {
     config: &'a Config,
@@ -170,24 +187,6 @@ impl Sources<'_> {
         let file = Some(config.text(JAAS_FILE)).filter(|file| uses_sasl && !file.is_empty());
         let jaas = file.map(|file| jaas::file("the JAAS file", file)).transpose().map_err(invalid)?;
         Ok(Sources { config, jaas: jaas.unwrap_or_default() })
-    }
-
-    /// The settings of a listener, and of one of its mechanisms. The more specific one wins.
-    fn settings(&self, listener: &str, mechanism: Option<&str>) -> Settings {
-        let (config, own) = (self.config, format!("listener.name.{}.", listener.to_ascii_lowercase()));
-        // Kafka ignores these unless they are set for the listener, or for its mechanism.
-        let is_general = |name: &str| {
-            name != "sasl.jaas.config" && !(name == "ssl.client.auth" && config.protocol_of(listener).sasl)
-        };
-        let general = config.given.iter().filter(|(name, _)| is_general(name)).map(|(name, value)| (*name, value));
-        let of_mechanism = mechanism.map(|mechanism| format!("{own}{}.", mechanism.to_ascii_lowercase()));
-        let specific = [Some(&own), of_mechanism.as_ref()].into_iter().flatten().flat_map(|prefix| {
-            config.others.iter().filter_map(move |(name, value)| {
-                let (start, rest) = name.split_at_checked(prefix.len())?;
-                start.eq_ignore_ascii_case(prefix).then_some((rest, value))
-            })
-        });
-        general.chain(specific).collect()
     }
 
     /// The JAAS entries of a listener, given the settings of a mechanism (`JaasContext.loadServerContext`).
@@ -206,7 +205,7 @@ impl Sources<'_> {
             return Ok(ClientSecurity::default());
         }
         let mechanism = self.config.text(mechanism_setting);
-        let settings = self.settings(listener, Some(mechanism));
+        let settings = listener_settings(self.config, listener, Some(mechanism));
         let client = self
             .modules(listener, &settings)
             .and_then(|modules| ClientSecurity::with(protocol, (mechanism_setting, mechanism), &settings, &modules));

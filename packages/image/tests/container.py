@@ -26,7 +26,7 @@ mount --bind . . && cd "$PWD"
 mount -t proc proc proc
 mount -t tmpfs dev dev && mkdir -m 1777 dev/shm
 for device in null urandom; do touch dev/$device && mount --bind /dev/$device dev/$device; done
-if [ "$VOLUME" ]; then mount --bind "$VOLUME" ".$MOUNT_POINT"; fi
+if [ "$VOLUME" ]; then mkdir -p ".$MOUNT_POINT" && mount --bind "$VOLUME" ".$MOUNT_POINT"; fi
 bin/busybox hostname "$NAME"
 echo unshared && read -r address
 ip link set lo up && ip addr add "$address/24" dev eth0 && ip link set eth0 up

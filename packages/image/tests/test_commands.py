@@ -108,10 +108,34 @@ def test_kafka_server_start_reads_its_file_and_not_the_variables(create: Create)
 @pytest.mark.parametrize(("variable", "runs"), [("KAFKA_CFG_NODE_ID", True), ("KAFKA_NODE_ID", False)])
 def test_init_scripts_run_only_with_bitnamis_variables(create: Create, variable: str, runs: bool) -> None:
     kafka = create({variable: "1"})
-    kafka.write("/docker-entrypoint-initdb.d/1.sh", "exit 1")
-    kafka.write("/docker-entrypoint-initdb.d/2.sh", "echo the second script")
+    kafka.write("/docker-entrypoint-initdb.d/1.sh", "echo the first script")
     log = started(kafka).log()
-    assert ("1.sh has failed" in log, "the second script" in log, "are not run" in log) == (runs, runs, not runs)
+    assert ("the first script" in log, "are not run" in log) == (runs, not runs)
+
+
+@pytest.mark.parametrize(
+    ("script", "why"),
+    [
+        (
+            "printf 'false\\ntrue\\n' >>/etc/confluent/docker/configure; /etc/confluent/docker/run",
+            "configure has failed",
+        ),
+        (
+            (
+                "echo node.id=1 >>/etc/kafka/kafka.properties; KAFKA_LISTENERS=SASL_SSL://:9092 "
+                "kafka-server-start /etc/kafka/kafka.properties"
+            ),
+            "KAFKA_LISTENERS does not apply",
+        ),
+        ("zookeeper-server-start /secured.properties", "there is no /secured.properties"),
+        ("echo secureClientPort=2182 >zk; zookeeper-server-start zk", "BELLWETHER_ALLOW_OPEN_ZOOKEEPER"),
+        ("kafka-configs --zookeeper localhost --zk-tls-config-file tls --describe", "BELLWETHER_ALLOW_OPEN_ZOOKEEPER"),
+    ],
+)
+def test_a_command_stops_rather_than_do_without_a_setting(create: Create, script: str, why: str) -> None:
+    container = create({}, command=["sh", "-c", script])
+    container.start()
+    assert container.process.wait(PATIENCE) != 0 and why in container.log()
 
 
 def test_the_tags_are_the_workspaces_version_and_latest(image: Image) -> None:

@@ -111,7 +111,9 @@ def test_one_service_serves_until_sigterm(create: Create, record_property: Recor
     assert "control=" not in kafka.log()
     assert kafka.succeeds("sh", "-c", '[ "$(whoami)" = appuser ]')
     assert kafka.stop() == 0
-    assert not any((kafka.root / "var/lib/kafka/data").iterdir())
+    variables = ENVIRONMENTS["single"][name]
+    data = kafka.root / variables.get("KAFKA_LOG_DIRS", "/var/lib/kafka/data").lstrip("/")
+    assert (data / "greetings-0").exists() == bool(variables)
 
 
 def test_bootstrap_servers_find_each_other_by_name(create: Create) -> None:
@@ -158,10 +160,12 @@ def test_a_controller_and_a_broker_as_two_services(create: Create) -> None:
     write_and_read("localhost:9092")
 
 
-def test_a_volume_keeps_the_records(create: Create, tmp_path: Path) -> None:
+@pytest.mark.parametrize("mount_point", ["/var/lib/kafka/data", "/tmp/kafka-logs"])
+def test_a_volume_keeps_the_records(create: Create, tmp_path: Path, mount_point: str) -> None:
     tmp_path.chmod(0o777)
     for port, use in [(9092, write_and_read), (9192, read)]:
-        kafka = create({"KAFKA_ADVERTISED_LISTENERS": f"PLAINTEXT://localhost:{port}"}, volume=tmp_path)
+        environment = {"KAFKA_ADVERTISED_LISTENERS": f"PLAINTEXT://localhost:{port}"}
+        kafka = create(environment, volume=tmp_path, mount_point=mount_point)
         kafka.publish(port, port)
         start(kafka)
         use(f"localhost:{port}")
@@ -183,7 +187,17 @@ def test_a_volume_that_cannot_be_written_stops_it(
     container = create(environment, volume=tmp_path, mount_point=mount_point)
     container.start()
     assert container.process.wait(PATIENCE) == 2
-    assert f"chown -R 1000 {mount_point}" in container.log()
+    assert f"chown -R 1000 {mount_point}" in container.log() and "BELLWETHER_IN_MEMORY=true" in container.log()
+
+
+def test_a_folder_of_settings_that_cannot_be_read_stops_it(create: Create, tmp_path: Path) -> None:
+    (tmp_path / "server.properties").write_text("authorizer.class.name=StandardAuthorizer")
+    tmp_path.chmod(0)
+    kafka = create({}, volume=tmp_path, mount_point="/mnt/shared/config")
+    kafka.start()
+    code = kafka.process.wait(PATIENCE)
+    tmp_path.chmod(0o700)
+    assert code == 2 and "cannot read /mnt/shared/config" in kafka.log()
 
 
 def test_a_bad_value_stops_it_and_names_the_variable(create: Create) -> None:

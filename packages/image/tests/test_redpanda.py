@@ -2,6 +2,8 @@
 
 import re
 
+import pytest
+
 from client import number_of_voters, write_and_read
 from container import PATIENCE, Container, Create
 from test_registry import shell
@@ -46,6 +48,18 @@ def test_one_node_with_its_registry_and_admin_port(create: Create) -> None:
     assert shell(kafka, "rpk topic create greetings -p 1")[0] == 0
     write_and_read("localhost:19092")
     assert kafka.stop() == 0
+
+
+@pytest.mark.parametrize("flag", ["--unsafe-bypass-fsync=false", "--set redpanda.write_caching_default=false"])
+def test_it_keeps_loopback_ports_private_and_flushes_on_request(create: Create, flag: str) -> None:
+    private = {"REDPANDA_RPC_ADDRESS": "127.0.0.1:33145", "REDPANDA_SCHEMA_REGISTRY_ADDRESS": "127.0.0.1:8081"}
+    kafka = create(private, command=["redpanda", "start", flag])
+    kafka.start()
+    kafka.wait_for_line("Successfully started Redpanda!")
+    for port in ["8081", "33145", "33245"]:
+        assert [kafka.succeeds("/bin/nc", "-z", host, port) for host in ["127.0.0.1", "kafka"]] == [True, False], port
+    _, settings = shell(kafka, "kafka-configs --bootstrap-server localhost:9092 --broker 0 --describe --all")
+    assert " log.flush.interval.messages=1 " in settings
 
 
 def test_a_node_with_seeds_waits_for_them_and_joins(create: Create) -> None:
@@ -103,6 +117,7 @@ def test_anything_else_is_refused_by_name(create: Create) -> None:
         ("redpanda start --advertise-kafka-addr other://kafka", "OTHER"),
         ("redpanda start --seeds kafka,earlier", "--seeds"),
         ("redpanda start --set redpanda.empty_seed_starts_cluster=false", "--seeds"),
+        ("redpanda start --rpc-addr 127.0.0.1 --advertise-rpc-addr kafka", "--advertise-rpc-addr"),
         ("touch /etc/redpanda/redpanda.yaml; redpanda start", "redpanda.yaml"),
     ]:
         done = idle.execute("/bin/sh", "-c", line)

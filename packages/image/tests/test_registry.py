@@ -65,3 +65,11 @@ def test_a_registrys_variables_start_one_that_waits_for_its_cluster(create: Crea
     for registry in registries:
         registry.wait_for(registry.healthy)
         assert registry.stop() == 0
+
+
+def test_bitnamis_mounted_file_stops_the_registry(create: Create) -> None:
+    registry = create(REGISTRY, name="registry")
+    folder = "/bitnami/schema-registry/etc/schema-registry"
+    registry.write(f"{folder}/schema-registry.properties", "authentication.method=BASIC")
+    registry.start()
+    assert registry.process.wait(PATIENCE) == 2 and "the registry does not read" in registry.log()

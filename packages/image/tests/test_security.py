@@ -73,13 +73,14 @@ def test_the_secure_listener_of_testcontainers_for_node(create: Create) -> None:
         (TLS, "KAFKA_SSL_KEY_CREDENTIALS", "key-secret"),
         (TLS, "KAFKA_SSL_KEYSTORE_FILENAME", "missing.jks"),
         (TLS, "KAFKA_TLS_TYPE", "P12"),
+        (TLS, "KAFKA_CERTIFICATE_PASSWORD_FILE", "store-secret"),
         (SASL, "KAFKA_CLIENT_PASSWORDS", "one-secret,two-secret"),
     ],
 )
 def test_an_error_names_the_variable_and_no_password(
     create: Create, listeners: dict[str, str], variable: str, value: str
 ) -> None:
-    kafka = create(listeners | {variable: value, "KAFKA_CERTIFICATE_PASSWORD_FILE": "store-secret"})
+    kafka = create(listeners | {variable: value})
     kafka.start()
     assert kafka.process.wait(PATIENCE) == 2
     assert f"error: {variable}: " in kafka.log() and "-secret" not in kafka.log()

@@ -128,7 +128,7 @@ impl Config {
     }
 
     /// The value of a configuration, from whatever source.
-    pub(super) fn value(&self, name: &str) -> Option<String> {
+    pub(crate) fn value(&self, name: &str) -> Option<String> {
         match Key::named(name) {
             Some(field) => (field.get)(self),
             None => self.given.get(name).cloned().or_else(|| Some(BrokerConfig::named(name)?.default?.to_owned())),

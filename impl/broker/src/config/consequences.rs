@@ -8,10 +8,9 @@ const CONSEQUENCES: &[(&str, &[&str])] = &[
         "there is no ZooKeeper, so this broker is a cluster of its own, unless our image stands in for it",
         &["zookeeper."],
     ),
-    ("there is no authorizer, so every client may do everything", &["authorizer.class.name"]),
     ("there is no Kerberos", &["sasl.kerberos."]),
     (
-        "there is no JVM, so TLS, logins and principals are those of Kafka's own classes",
+        "TLS, logins and principals are those of Kafka's own classes, and a listener that needs another class does not start",
         &[
             "principal.builder.class",
             "sasl.client.callback.handler.class",

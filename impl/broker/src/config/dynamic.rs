@@ -275,11 +275,8 @@ fn check_value(name: &str, value: &str) -> Result<(), String> {
     if let Some(config) = BrokerConfig::named(name).or_else(|| of_listener(name)) {
         config.kind.take(name, value)?;
     }
-    if BrokerConfig::named(name).is_some() {
-        // Some formats are only checked when the field is set.
-        Config::default().take(name, value).map_err(|error| error.to_string())?;
-    }
-    Ok(())
+    // Some values are only checked when they are set.
+    Config::default().take(name, value).map_err(|error| error.to_string())
 }
 
 fn refused(message: String) -> TopicError {

@@ -4,13 +4,12 @@ use std::path::Path;
 
 use bellwether_java::properties::{self, Entry, Malformed};
 
-use super::consequences::consequence;
 use super::effect::{warn_in, warn_of_value};
 use super::table::BrokerConfig;
 use super::{Config, ConfigError, alias, is_known, unknown};
 
-/// What to do about a configuration whose value is refused.
-type Refused<'a> = &'a dyn Fn(&str, ConfigError) -> Result<(), ConfigError>;
+/// Whether another source sets this configuration, so that its value in the file does not matter.
+type IsOverridden<'a> = &'a dyn Fn(&str) -> bool;
 
 /// Whether a name may be a line of a private key that was pasted without backslashes. Warnings must not repeat such a
 /// name.
@@ -21,45 +20,41 @@ fn may_be_part_of_a_key(name: &str) -> bool {
 impl Config {
     /// Reads a server.properties file like Java. Names that Kafka does not know cause a warning.
     pub fn read_file(&mut self, path: &Path) -> Result<(), ConfigError> {
-        self.open_file(path, &|_, error| Err(error))
+        self.read_base_file(path, &|_| false)
     }
 
-    /// Like [`Config::read_file`], but a value that is invalid or unsupported causes a warning too.
-    pub fn read_file_leniently(&mut self, path: &Path) -> Result<(), ConfigError> {
-        self.open_file(path, &|key, error| {
-            let consequence = consequence(key).unwrap_or("the broker runs as if it were not set");
-            tracing::warn!("{error}; it is ignored: {consequence}");
-            Ok(())
-        })
-    }
-
-    fn open_file(&mut self, path: &Path, refused: Refused<'_>) -> Result<(), ConfigError> {
+    /// Reads a file to which other settings are appended. Kafka never sees the lines that those override, so such a
+    /// line may have any value.
+    pub(crate) fn read_base_file(&mut self, path: &Path, is_overridden: IsOverridden<'_>) -> Result<(), ConfigError> {
         let name = path.display().to_string();
         let bytes = bellwether_env::fs::read(path).map_err(|e| ConfigError(format!("{name}: {e}")))?;
-        self.take_file(&format!("{name}: "), properties::read(&bytes), refused)
+        self.take_file(&format!("{name}: "), properties::read(&bytes), is_overridden)
     }
 
     /// Reads the text of a server.properties file.
     pub fn read_text(&mut self, text: &str) -> Result<(), ConfigError> {
-        self.take_file("", properties::parse(text), &|_, error| Err(error))
+        self.take_file("", properties::parse(text), &|_| false)
     }
 
     fn take_file(
         &mut self,
         file: &str,
         entries: Result<Vec<Entry>, Malformed>,
-        refused: Refused<'_>,
+        is_overridden: IsOverridden<'_>,
     ) -> Result<(), ConfigError> {
         let at = |line: usize| format!("{file}line {line}");
         let mut entries = entries.map_err(|(line, why)| ConfigError(format!("{}: {why}", at(line))))?;
         entries.sort_by_key(|entry| !Config::declares_providers(&entry.key));
         let named = |name: &str| entries.iter().find(|entry| entry.key == name);
+        let refused = |key: &str, error| if is_overridden(key) { Ok(()) } else { Err(error) };
         let mut taken = Vec::new();
         for Entry { line, key, value, .. } in &entries {
             let wrong = |why: String| ConfigError(format!("{}: {why}", at(*line)));
             match (key.as_str(), alias(key).and_then(named)) {
                 // log.dirs overrides log.dir, whichever comes first.
                 ("log.dir", Some(_)) => continue,
+                // Kafka's default, with which ZooKeeper generates an id.
+                ("broker.id", None) if value.trim() == "-1" => continue,
                 ("broker.id", Some(id)) if id.value.trim() != value.trim() => {
                     refused(key, wrong(format!("broker.id: it must equal node.id, which is {}", id.value.trim())))?;
                     continue;

@@ -15,7 +15,7 @@ impl Config {
         self.list(NAME).filter_map(parse).collect()
     }
 
-    pub(super) fn check_initial_controllers(&self) -> Result<(), ConfigError> {
+    pub(crate) fn check_initial_controllers(&self) -> Result<(), ConfigError> {
         let ids: BTreeSet<_> = self.initial_controllers().iter().map(|(voter, _)| voter.id).collect();
         if let Some(wrong) = self.list(NAME).find(|entry| parse(entry).is_none()) {
             self.refuse(NAME, &format!("'{wrong}' is not ID@HOST:PORT:DIRECTORY"))

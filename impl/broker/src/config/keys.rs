@@ -2,6 +2,7 @@
 
 use std::path::PathBuf;
 
+use super::table::BrokerConfig;
 use super::{Config, HostPort, Voter, listeners, release};
 
 type Set = fn(&mut Config, &str) -> Result<(), String>;
@@ -230,14 +231,27 @@ pub(super) const NOT_YET: &[&str] = &[
     "alter.config.policy.class.name",
     "client.quota.callback.class",
     "create.topic.policy.class.name",
+    "principal.builder.class",
     "remote.log.storage.system.enable",
 ];
 
 /// The classes of Kafka's own authorizers, without their packages. All of them make the same decisions.
 const AUTHORIZERS: [&str; 3] = ["StandardAuthorizer", "AclAuthorizer", "SimpleAclAuthorizer"];
 
+/// Refuses a value that asks for something which this broker lacks.
+pub(super) fn check_supported(row: &BrokerConfig, value: &str) -> Result<(), String> {
+    if NOT_YET.contains(&row.name) && Some(value) != row.default {
+        // The value may be a secret.
+        Err("only the default is supported".to_owned())
+    } else if row.name == "authorizer.class.name" && !is_known_authorizer(value) {
+        Err(format!("{value} cannot be loaded: only Kafka's StandardAuthorizer is supported"))
+    } else {
+        Ok(())
+    }
+}
+
 /// Whether this value of authorizer.class.name is supported.
-pub(super) fn is_known_authorizer(class: &str) -> bool {
+fn is_known_authorizer(class: &str) -> bool {
     let (package, name) = class.rsplit_once('.').unwrap_or(("", class));
     let is_kafkas = package.is_empty() || package.starts_with("kafka.") || package.starts_with("org.apache.kafka.");
     class.is_empty() || is_kafkas && AUTHORIZERS.contains(&name)
@@ -305,7 +319,7 @@ fn set_log_dir(config: &mut Config, v: &str) -> Result<(), String> {
     match (dirs.next(), dirs.next()) {
         (Some(dir), None) => config.log_dir = Some(PathBuf::from(dir)),
         (None, _) => return Err("no directory is given".into()),
-        _ => return Err("only one directory is supported".into()),
+        _ => return Err("only one directory is supported: name a single one".into()),
     }
     Ok(())
 }

@@ -153,7 +153,8 @@ fn without_effect() -> String {
     section(
         "Settings without an effect",
         "These are accepted, so that configurations and tools made for Kafka work. A warning says\n\
-         [what happens instead](../impl/broker/src/config/consequences.rs).",
+         [what happens instead](../impl/broker/src/config/consequences.rs). Those that name Java classes, or another\n\
+         way to log in, are [an error where they would take effect](security.md#settings-that-are-refused).",
         &item(&families(ignored)),
     )
 }

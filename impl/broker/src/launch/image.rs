@@ -2,13 +2,16 @@
 //!
 //! [`variables`] turns the variables into configurations by name, and [`configure`] applies them. [`secrets`] and
 //! [`bitnami`] then do what the images' start scripts do for TLS and SASL, and [`files`] finds the mounted files.
+//! [`unread`] checks what does not apply, and [`directory`] decides where the data goes.
 
 mod before_kraft;
 mod bitnami;
+mod directory;
 mod files;
 mod listeners;
 mod secrets;
 mod security;
+mod unread;
 mod variables;
 
 use anyhow::{Context as _, anyhow};
@@ -16,31 +19,35 @@ use bellwether_java::properties;
 
 use crate::config::{CLUSTER_ID, Config, HostPort, Listener, ZOOKEEPER_CONNECT};
 
-pub(super) use files::{Mounted, choose_directory, create_writable};
-pub(super) use security::name_jaas_file;
+pub(super) use directory::{IN_MEMORY_HINT, check_writable, choose_directory, is_in_memory};
+pub(super) use files::{Mounted, locate};
+pub(super) use security::{check_jvm_options, check_trust_stores, name_jaas_file};
+pub(super) use unread::Unread;
 use variables::{Settings, settings};
-pub(super) use variables::{configures_node, origin, value};
+pub(super) use variables::{check_files, configures_node, is_on, origin, value};
 
 /// The configuration for what Kafka's images pass to `kafka-storage.sh format --initial-controllers`.
 pub(super) const INITIAL_CONTROLLERS: &str = "bellwether.initial.controllers";
 
-/// Applies `KAFKA_*`, `KAFKA_CFG_*` and `CLUSTER_ID`. An unknown name is a warning, and a bad value an error.
-pub(super) fn configure(config: &mut Config, mounted: Option<&Mounted>) -> anyhow::Result<()> {
+/// Applies `KAFKA_*`, `KAFKA_CFG_*` and `CLUSTER_ID`. An unknown name is a warning, and a bad value an error. Returns
+/// the variables and files that do not apply.
+pub(super) fn configure(config: &mut Config, mounted: Option<&Mounted>) -> anyhow::Result<Unread> {
+    let mut unread = Unread::default();
+    unread.add_from_scripts()?;
     let (used, leftovers) = variables::without_leftovers(variables::all().collect());
-    if !leftovers.is_empty() {
-        let names = leftovers.join(", ");
-        tracing::warn!("{names}: ignored, because the other variables are for Apache's or Confluent's image");
-    }
+    unread.add_variables(&leftovers, "the other variables are for Apache's or Confluent's image");
     let mut settings = settings(used.into_iter());
     if let Some(file) = mounted.filter(|file| file.replaces_variables) {
+        let name = file.path.display();
+        if let Some(base) = &file.replaced {
+            unread.add_file(base, &format!("{name} replaces it"))?;
+        }
         let replaced: Settings;
         (settings, replaced) = settings.into_iter().partition(|(key, _)| key.starts_with("bellwether."));
-        if !replaced.is_empty() {
-            let names = replaced.into_values().map(|(variable, _)| variable).collect::<Vec<_>>().join(", ");
-            tracing::warn!("{names}: ignored, because {} replaces the variables", file.path.display());
-        }
+        unread.add_variables(&Vec::from_iter(replaced.into_values()), &format!("{name} replaces the variables"));
     }
-    apply(config, settings)
+    apply(config, settings)?;
+    Ok(unread)
 }
 
 /// Applies only the variables that declare config providers.
@@ -87,10 +94,12 @@ fn apply(config: &mut Config, settings: Settings) -> anyhow::Result<()> {
     if let Some((variable, _)) = settings.remove(CLUSTER_ID) {
         config.origins.insert(CLUSTER_ID, variable);
     }
-    if let Some((variable, list)) = initial
-        && let Err(error) = set_initial_controllers(config, &list)
-    {
-        tracing::warn!("{variable} is ignored, so the other settings decide who the voters are: {error}");
+    match initial {
+        Some((variable, _)) if !config.voters.is_empty() => {
+            tracing::warn!("{variable} is ignored: controller.quorum.voters says who the voters are");
+        }
+        Some((variable, list)) => set_initial_controllers(config, &list).context(variable)?,
+        None => {}
     }
     if !config.given.contains_key("listeners") {
         config.listeners = default_listeners(config);
@@ -125,18 +134,12 @@ fn configure_listeners(config: &mut Config, settings: &Settings) -> anyhow::Resu
 
 /// Sets the first voters, and makes them the bootstrap servers if there are none.
 fn set_initial_controllers(config: &mut Config, list: &str) -> anyhow::Result<()> {
-    let mut with = config.clone();
-    with.set(INITIAL_CONTROLLERS, list)?;
-    if with.bootstrap_servers.is_empty() {
+    config.set(INITIAL_CONTROLLERS, list)?;
+    if config.bootstrap_servers.is_empty() {
         let addresses = list.split(',').filter_map(|entry| entry.split_once('@')?.1.rsplit_once(':')?.0.parse().ok());
-        with.bootstrap_servers = addresses.collect();
+        config.bootstrap_servers = addresses.collect();
     }
-    // Other settings may be incomplete until the command line has been read.
-    match with.check() {
-        Err(error) if error.0.starts_with(INITIAL_CONTROLLERS) => return Err(error.into()),
-        _ => *config = with,
-    }
-    Ok(())
+    Ok(config.check_initial_controllers()?)
 }
 
 /// The listeners if none are configured: the advertised ports or 9092, and the controller's port. They bind all
@@ -205,15 +208,13 @@ mod tests {
     }
 
     #[test]
-    fn initial_controllers_are_the_default_bootstrap_servers_unless_they_cannot_apply() {
+    fn initial_controllers_are_the_default_bootstrap_servers_unless_there_are_voters() {
         let initial = "KAFKA_INITIAL_CONTROLLERS=1@kafka:9093:abcdefghijklmnopqrstuv";
         let broker = of(&format!("{initial} KAFKA_PROCESS_ROLES=broker KAFKA_NODE_ID=2")).unwrap();
         assert_eq!(broker.bootstrap_servers, ["kafka:9093".parse().unwrap()]);
-        for unusable in
-            [&format!("{initial} KAFKA_CONTROLLER_QUORUM_VOTERS=1@kafka:9093"), "KAFKA_INITIAL_CONTROLLERS=1"]
-        {
-            assert!(!of(unusable).unwrap().given.contains_key(INITIAL_CONTROLLERS));
-        }
+        let with_voters = of(&format!("{initial} KAFKA_CONTROLLER_QUORUM_VOTERS=1@kafka:9093")).unwrap();
+        assert!(!with_voters.given.contains_key(INITIAL_CONTROLLERS));
+        assert_eq!(of("KAFKA_INITIAL_CONTROLLERS=1").unwrap_err().to_string(), "KAFKA_INITIAL_CONTROLLERS");
     }
 
     #[test]

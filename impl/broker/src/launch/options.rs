@@ -5,10 +5,10 @@ use std::path::PathBuf;
 use anyhow::bail;
 use bellwether_trace::NodeId;
 
-use super::image::{self, Mounted};
+use super::image::{self, Mounted, Unread};
 use super::{SecurityOptions, Setup, founding};
 use crate::cluster::Cluster;
-use crate::config::{Config, HostPort, Listener};
+use crate::config::{CLUSTER_ID, Config, HostPort, Listener};
 
 /// The options of `bellwether broker` that affect the configuration. Each field has the name of its flag.
 #[derive(Clone, Default)]
@@ -33,18 +33,10 @@ pub struct Options {
 }
 
 impl Options {
-    /// Reads and checks the configuration. A mounted server.properties that makes it invalid is ignored with a warning.
+    /// Reads and checks the configuration.
     pub fn resolve(&self) -> anyhow::Result<Setup> {
-        let Some(mounted) = self.from_env.then(Mounted::find).flatten() else { return self.resolve_with(None) };
-        self.resolve_with(Some(&mounted)).or_else(|error| {
-            let Ok(without) = self.resolve_with(None) else { return Err(error) };
-            tracing::warn!("{} is ignored, so nothing that it sets applies: {error:#}", mounted.path.display());
-            Ok(without)
-        })
-    }
-
-    fn resolve_with(&self, mounted: Option<&Mounted>) -> anyhow::Result<Setup> {
-        let mut config = self.merge(mounted)?;
+        let mounted = if self.from_env { image::check_files().and_then(|()| Mounted::find())? } else { None };
+        let (mut config, unread) = self.merge(mounted.as_ref())?;
         let both = config.broker && config.controller;
         if self.nodes.is_some() && both {
             founding::forget_sole_voter(&mut config);
@@ -58,9 +50,19 @@ impl Options {
         config.check()?;
         let nodes = (!one_of_several).then(|| self.nodes.unwrap_or(1).into());
         let has_peers = self.nodes.is_none() && founding::names_other_controllers(&config, self.from_env);
+        image::check_jvm_options(&config, self.from_env)?;
         if self.from_env {
-            image::choose_directory(&mut config, self.nodes.is_some(), has_peers);
+            image::check_trust_stores(&config)?;
         }
+        if self.from_env && self.data_dir.is_none() {
+            let has_file = mounted.is_some() || self.config.is_some();
+            let is_configured = has_file || image::configures_node() || config.given.contains_key(CLUSTER_ID);
+            image::choose_directory(&mut config, is_configured)?;
+        }
+        if both && config.log_dir.is_none() && config.metadata_dir().is_some() {
+            bail!("metadata.log.dir would have no effect on a broker in memory: set log.dirs or --data-dir too");
+        }
+        unread.check(&config)?;
         if let Some(nodes) = nodes {
             config.node_id = Cluster::first_id(&config, nodes);
         }
@@ -73,7 +75,7 @@ impl Options {
     }
 
     /// Applies each source over the previous ones: presets, the mounted file, `--config`, variables, `-c`, other flags.
-    fn merge(&self, mounted: Option<&Mounted>) -> anyhow::Result<Config> {
+    fn merge(&self, mounted: Option<&Mounted>) -> anyhow::Result<(Config, Unread)> {
         let mut config = Config::default();
         if self.test_timeouts {
             config.test_timeouts();
@@ -92,7 +94,7 @@ impl Options {
             |pair: &&String| pair.split_once('=').is_some_and(|(key, _)| Config::declares_providers(key.trim()));
         self.set.iter().filter(declares).try_for_each(|pair| config.set_pair(pair))?;
         if let Some(mounted) = mounted {
-            config.read_file_leniently(&mounted.path)?;
+            mounted.read(&mut config)?;
         }
         match &self.config {
             Some(file) => config.read_file(file)?,
@@ -100,9 +102,7 @@ impl Options {
             None => config.without_file(),
         }
         image::name_jaas_file(&mut config)?;
-        if self.from_env {
-            image::configure(&mut config, mounted)?;
-        }
+        let unread = if self.from_env { image::configure(&mut config, mounted)? } else { Unread::default() };
         for pair in &self.set {
             match pair.split_once('=').filter(|(key, _)| self.from_env && key.starts_with("zookeeper.")) {
                 Some((key, value)) => drop(config.others.insert(key.to_owned(), value.to_owned())),
@@ -121,13 +121,13 @@ impl Options {
         if let Some(voters) = &self.voters {
             config.set("controller.quorum.voters", voters)?;
         }
-        self.set_addresses(&mut config);
+        self.set_addresses(&mut config)?;
         config.log_dir = self.data_dir.clone().or(config.log_dir);
-        Ok(config)
+        Ok((config, unread))
     }
 
     /// Applies --advertise and --listen, or the default of --embedded.
-    fn set_addresses(&self, config: &mut Config) {
+    fn set_addresses(&self, config: &mut Config) -> anyhow::Result<()> {
         if let Some(advertise) = &self.advertise {
             let before = std::mem::replace(&mut config.advertised, vec![Listener::plaintext(advertise.clone())]);
             warn_of_dropped("--advertise", "advertised.listeners", &before, &config.advertised);
@@ -136,6 +136,7 @@ impl Options {
         if let Some(listen) = &self.listen {
             let before = if is_configured { config.listeners.clone() } else { Vec::new() };
             config.listen_on(listen.clone());
+            self.check_replacement(config, &before)?;
             warn_of_dropped("--listen", "listeners", &before, &config.listeners);
         } else if self.embedded && !is_configured {
             // If a port is advertised, listen on that port: clients could not find a randomly chosen one.
@@ -143,6 +144,21 @@ impl Options {
             let port = advertised.map_or(0, |published| published.address.port);
             config.listen_on(HostPort { host: "127.0.0.1".to_owned(), port });
         }
+        Ok(())
+    }
+
+    /// Fails if the listener of --listen lacks the TLS or the SASL of one that it replaces.
+    fn check_replacement(&self, config: &Config, before: &[Listener]) -> anyhow::Result<()> {
+        let (mapped, added) = (config.protocol_of("PLAINTEXT"), self.security.protocol());
+        let (has_tls, has_sasl) = (mapped.tls || added.tls, mapped.sasl || added.sasl);
+        for dropped in before.iter().filter(|listener| !config.listeners.contains(listener)) {
+            let protocol = config.protocol_of(&dropped.name);
+            if protocol.tls && !has_tls || protocol.sasl && !has_sasl {
+                let name = protocol.name();
+                bail!("--listen would replace {dropped} with a listener without {name}: set the address in listeners");
+            }
+        }
+        Ok(())
     }
 }
 

@@ -41,7 +41,7 @@ impl SecurityOptions {
             let names: Vec<_> = self.sasl.iter().map(|mechanism| mechanism.name()).collect();
             config.set("sasl.enabled.mechanisms", &names.join(","))?;
         }
-        let protocol = Protocol { tls: self.test_certificates.is_some(), sasl: !self.sasl.is_empty() };
+        let protocol = self.protocol();
         let configured: Vec<_> = config.listeners.iter().map(|listener| config.protocol_of(&listener.name)).collect();
         if !users.is_empty() && !protocol.sasl && !configured.iter().any(|own| own.sasl) {
             bail!("--user needs --sasl, or a listener with SASL");
@@ -75,6 +75,11 @@ impl SecurityOptions {
                 log_in_as(config, protocol, *mechanism, *first)
             }
         }
+    }
+
+    /// What the options ask for.
+    pub(super) fn protocol(&self) -> Protocol {
+        Protocol { tls: self.test_certificates.is_some(), sasl: !self.sasl.is_empty() }
     }
 
     /// An error does not repeat the argument, which may be a password.

@@ -15,6 +15,7 @@
 
 mod broker;
 mod clusters;
+mod security;
 mod server;
 mod settings;
 mod users;

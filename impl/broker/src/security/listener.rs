@@ -6,12 +6,14 @@ use std::time::Duration;
 
 use bellwether_core::Rules;
 use bellwether_security::jaas::LoginModule;
+use bellwether_security::sasl::bearer::{HANDLER, KEYS, checks_signatures};
 use bellwether_security::sasl::{Mechanism, Server};
 use bellwether_security::tls::ServerTls;
 use bellwether_security::{Protocol, SecurityError, Settings};
 use parking_lot::RwLock;
 
-use super::{Logins, Sources};
+use super::{Logins, Sources, listener_settings};
+use crate::config::Config;
 
 const MECHANISMS: &str = "sasl.enabled.mechanisms";
 
@@ -37,16 +39,19 @@ impl ListenerSecurity {
         protocol: Protocol,
         logins: Arc<Logins>,
     ) -> Result<ListenerSecurity, Box<dyn Error>> {
-        let settings = sources.settings(name, None);
+        let settings = listener_settings(sources.config, name, None);
         let mut listener = ListenerSecurity::without_credentials(protocol, &settings, logins)?;
         listener.rules = sources.config.rules;
         *listener.tls.get_mut() = protocol.tls.then(|| ServerTls::new(&settings)).transpose()?.map(Arc::new);
         for mechanism in if protocol.sasl { enabled(name, &settings)? } else { Vec::new() } {
-            let settings = sources.settings(name, Some(mechanism.name()));
+            let settings = listener_settings(sources.config, name, Some(mechanism.name()));
             let (modules, users) = (sources.modules(name, &settings)?, &listener.logins.users);
             if mechanism == Mechanism::Plain && modules.is_empty() && users.is_empty() {
                 let inline = format!("listener.name.{}.plain.sasl.jaas.config", name.to_ascii_lowercase());
                 return Err(format!("PLAIN has no users: set {inline}, or name a JAAS file in KAFKA_OPTS").into());
+            }
+            if mechanism == Mechanism::OAuthBearer {
+                check_keys_are_used(sources.config, name, &settings)?;
             }
             let longest = u64::try_from(settings.number("connections.max.reauth.ms", 0)?).ok().filter(|ms| *ms > 0);
             let server = Server::new(mechanism, &settings, &modules, users)?;
@@ -94,7 +99,7 @@ impl ListenerSecurity {
     /// The listener's TLS with the stores that are configured now, ready to replace the current one.
     pub(super) fn next_tls(&self, sources: &Sources<'_>, name: &str) -> Result<Option<ServerTls>, SecurityError> {
         let Some(current) = self.tls() else { return Ok(None) };
-        let settings = sources.settings(name, None);
+        let settings = listener_settings(sources.config, name, None);
         let next = ServerTls::new(&settings)?;
         if sources.config.broker && sources.config.inter_broker() == name {
             current.check_trust(&next)?;
@@ -105,6 +110,21 @@ impl ListenerSecurity {
     pub(super) fn replace_tls(&self, tls: ServerTls) {
         *self.tls.write() = Some(Arc::new(tls));
     }
+}
+
+/// Fails if a listener has an identity provider's keys, but would accept unsigned tokens because it names no handler.
+/// Keys for all listeners may be meant for another one that does.
+fn check_keys_are_used(config: &Config, listener: &str, settings: &Settings) -> Result<(), String> {
+    let own = format!("listener.name.{}.", listener.to_ascii_lowercase());
+    let has_own_keys = config.others.keys().any(|key| key.starts_with(&own) && key.ends_with(KEYS));
+    let another_checks = config.others.iter().any(|(key, class)| key.ends_with(HANDLER) && checks_signatures(class));
+    if settings.get(KEYS).is_some() && settings.get(HANDLER).is_none() && (has_own_keys || !another_checks) {
+        return Err(format!(
+            "{KEYS} would have no effect, and unsigned tokens would be accepted: set {own}oauthbearer.{HANDLER} to \
+             org.apache.kafka.common.security.oauthbearer.OAuthBearerValidatorCallbackHandler"
+        ));
+    }
+    Ok(())
 }
 
 /// The enabled mechanisms that are supported. Fails if there is none.

@@ -10,6 +10,7 @@ from client import read, write_and_read
 from engine import docker, eventually, inspect, run, wait_until_healthy
 
 SCRAM = "kafka-storage format --add-scram 'SCRAM-SHA-256=[name=a,password=a-secret]' && exec /etc/kafka/docker/run"
+CONFIGURED = "--env=KAFKA_ADVERTISED_LISTENERS=PLAINTEXT://localhost:9092"
 
 
 def start(*arguments):
@@ -35,7 +36,25 @@ def test_sigterm_stops_it_cleanly_and_a_volume_keeps_the_records(image):
         assert docker("wait", kafka) == "0"
 
 
-@pytest.mark.parametrize("options", [[], ["--volume=data:/bitnami", "--user=1001"]], ids=["memory", "volume"])
+def test_with_kafkas_variables_a_restart_keeps_the_records(image):
+    kafka = start(CONFIGURED, image)
+    write_and_read("localhost:9092")
+    docker("restart", kafka)
+    wait_until_healthy(kafka)
+    read("localhost:9092")
+
+
+def test_with_kafkas_variables_a_read_only_root_stops_it(image):
+    failed = run("docker", "run", "--read-only", CONFIGURED, image, check=False)
+    assert failed.returncode == 2
+    assert "BELLWETHER_IN_MEMORY=true" in failed.stdout
+
+
+@pytest.mark.parametrize(
+    "options",
+    [[], [CONFIGURED, "--env=BELLWETHER_IN_MEMORY=true"], ["--volume=data:/bitnami", "--user=1001"]],
+    ids=["no variables", "memory", "volume"],
+)
 def test_it_runs_with_a_read_only_root_and_no_capabilities(image, options):
     kafka = start("--read-only", "--cap-drop=ALL", *options, image)
     write_and_read("localhost:9092")

@@ -73,6 +73,10 @@ fn since_kafka_4_4_signed_tokens_need_an_expected_issuer_and_audience() {
         );
     }
     broker(&format!("{flags} --kafka-version 4.3"));
+    let own_validator = "--kafka-version 4.3 -c sasl.oauthbearer.jwt.validator.class=com.example.Stricter";
+    let command = format!("broker --listen 127.0.0.1:0 --until-stdin-closes {flags} {own_validator}");
+    let output = crate::support::bellwether(command.split_whitespace());
+    assert!(String::from_utf8_lossy(&output.stderr).contains("com.example.Stricter is not supported"), "{output:?}");
 }
 
 /// Serves its RSA key at `/keys`, and a token to the client "id" with the secret "hunter2".
@@ -158,5 +162,6 @@ fn keys_and_tokens_come_from_a_providers_server() {
         connect(&broker.bootstrap, &client("hunter2", &trust)).expect(scheme);
         assert!(refusal(&broker.bootstrap, &client("wrong", &trust)).contains("status 401"));
         assert_eq!(connect(&broker.bootstrap, &client("hunter2", "")).is_ok(), scheme == "http");
+        connect(&broker.bootstrap, &format!("{} https.ca.location={STORES}/ca.pem", client("hunter2", ""))).unwrap();
     }
 }

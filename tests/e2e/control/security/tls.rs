@@ -169,6 +169,12 @@ fn security_that_cannot_work_is_refused_without_showing_a_secret() {
             format!("{sasl} --sasl OAUTHBEARER --test-certificates {}", dir.path().display()),
             "--test-certificates would have no effect",
         ),
+        ("--sasl OAUTHBEARER -c sasl.oauthbearer.jwks.endpoint.url=file:keys".to_owned(), "unsigned tokens would be"),
+        (
+            "--sasl OAUTHBEARER -c sasl.server.callback.handler.class=org.apache.kafka.Misspelt".to_owned(),
+            "org.apache.kafka.Misspelt is not supported",
+        ),
+        ("--sasl OAUTHBEARER -c sasl.login.class=com.example.Login".to_owned(), "com.example.Login is not supported"),
         ("-c authorizer.class.name=com.example.Authorizer".to_owned(), "cannot be loaded"),
     ] {
         let output = bellwether(format!("broker --listen 127.0.0.1:0 --until-stdin-closes {flags}").split(' '));
@@ -186,4 +192,49 @@ fn a_key_that_is_pasted_without_backslashes_is_not_logged() {
         log.contains("line 2") && key.lines().filter(|line| line.len() == 64).all(|line| !log.contains(line)),
         "{log}"
     );
+}
+
+#[test]
+fn a_client_with_a_revocation_list_takes_only_a_certificate_that_the_list_clears() {
+    let (key, folder) = (std::fs::read_to_string(format!("{STORES}/key.pem")).unwrap(), format!("{STORES}/revocation"));
+    let dir = tempfile::tempdir().unwrap();
+    let [good, revoked] = ["good.pem", "revoked.pem"].map(|name| {
+        let store = dir.path().join(name);
+        std::fs::write(&store, key.clone() + &std::fs::read_to_string(format!("{folder}/{name}")).unwrap()).unwrap();
+        broker(&format!("{SSL} -c ssl.keystore.location={}", store.display()))
+    });
+    let trusting = format!("security.protocol=SSL ssl.ca.location={folder}/ca.pem");
+    let with = |list| format!("{trusting} ssl.crl.location={folder}/{list}");
+    connect(&revoked.bootstrap, &trusting).unwrap();
+    connect(&good.bootstrap, &with("list.pem")).unwrap();
+    assert!(refusal(&revoked.bootstrap, &with("list.pem")).contains("Revoked"));
+    for list in ["list-expired.pem", "list-forged.pem"] {
+        assert!(refusal(&good.bootstrap, &with(list)).contains("no current list"), "{list}");
+    }
+}
+
+#[test]
+fn test_certificates_replace_no_file_and_their_own_directory_serves_again() {
+    let start = |dir: &std::path::Path| {
+        bellwether(
+            format!("broker --listen 127.0.0.1:0 --until-stdin-closes --test-certificates {}", dir.display())
+                .split(' '),
+        )
+    };
+    let foreign = std::fs::read(format!("{STORES}/ca.pem")).unwrap();
+    for name in ["ca.pem", "ca-key.pem", "client.pem", "client-key.pem", "client-store.pem"] {
+        let dir = tempfile::tempdir().unwrap();
+        std::fs::write(dir.path().join(name), &foreign).unwrap();
+        let output = start(dir.path());
+        let said = String::from_utf8_lossy(&output.stderr);
+        assert!(output.status.code() == Some(2) && said.contains(&format!("its {name} is not")), "{said}");
+        assert_eq!(std::fs::read(dir.path().join(name)).unwrap(), foreign);
+    }
+    let dir = tempfile::tempdir().unwrap();
+    std::fs::write(dir.path().join("notes.txt"), "unrelated").unwrap();
+    let [first, second] = [(); 2].map(|()| {
+        assert!(start(dir.path()).status.success());
+        std::fs::read(dir.path().join("client-store.pem")).unwrap()
+    });
+    assert_eq!(first, second);
 }

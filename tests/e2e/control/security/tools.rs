@@ -174,3 +174,51 @@ fn the_suite_notices_a_write_that_is_not_refused_properly() {
     broker.fault(json!({"kind": "error", "api": "Produce", "error": "UNKNOWN_SERVER_ERROR"}));
     assert_eq!(conform(&broker, &dir.path().join("java"), "security.deny-wins"), (Some(1), vec!["failed".to_owned()]));
 }
+
+#[test]
+fn every_command_refuses_a_clients_setting_that_it_cannot_honour() {
+    let (broker, dir) = secured("");
+    let (file, usual) = (dir.path().join("stricter"), std::fs::read_to_string(dir.path().join("librdkafka")).unwrap());
+    let by_token = "sasl.mechanisms=OAUTHBEARER\nsasl.oauthbearer.config=principal=app";
+    for lines in [
+        "ssl.crl.location=missing.pem",
+        "ssl.curves.list=P-384",
+        "ssl.sigalgs.list=ECDSA+SHA384",
+        "ssl.cipher.suites=HIGH:!AES128",
+        "ssl.providers=fips",
+        "ssl.engine.factory.class=com.example.Pinning",
+        "ssl.trustmanager.algorithm=Spiffe",
+        "sasl.login.callback.handler.class=com.example.Vault",
+        &format!("sasl.oauthbearer.assertion.file=assertion\n{by_token}"),
+    ] {
+        std::fs::write(&file, format!("{usual}{lines}\n")).unwrap();
+        let (name, _) = lines.split_once('=').unwrap();
+        for command in [
+            "guarantees --bootstrap",
+            "conform --only security --bootstrap",
+            "proxy --until-stdin-closes --listen 127.0.0.1:0 --bootstrap",
+            "schema-registry --until-stdin-closes --listen 0 --bootstrap",
+            "tool topics --list --bootstrap-server",
+        ] {
+            let output =
+                bellwether(format!("{command} {} --command-config {}", broker.bootstrap, file.display()).split(' '));
+            let said = String::from_utf8_lossy(&[output.stdout, output.stderr].concat()).into_owned();
+            assert!(!output.status.success() && said.contains(&format!("{name}: ")), "{command}: {name}: {said}");
+        }
+    }
+}
+
+#[test]
+fn the_tools_refuse_variables_for_security_that_they_cannot_honour() {
+    let (broker, dir) = secured("");
+    let topics = format!("topics --list --command-config {}/java --bootstrap-server", dir.path().display());
+    for (tool, name, value) in [
+        (topics.as_str(), "KAFKA_OPTS", "-Dcom.sun.net.ssl.checkRevocation=true"),
+        ("rpk topic list --brokers", "RPK_TLS_ENABLED", "true"),
+    ] {
+        let line = format!("tool {tool} {}", broker.bootstrap);
+        let output = Command::new(BELLWETHER).args(line.split(' ')).env(name, value).output().unwrap();
+        let said = String::from_utf8_lossy(&[output.stdout, output.stderr].concat()).into_owned();
+        assert!(!output.status.success() && said.contains(name), "{said}");
+    }
+}

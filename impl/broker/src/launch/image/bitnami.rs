@@ -1,7 +1,7 @@
 //! The users, certificates and defaults of Bitnami's image (`libkafka.sh`). Any configuration overrides them.
 
 use anyhow::{Context as _, bail, ensure};
-use bellwether_env::fs;
+use bellwether_env::{fs, process};
 use bellwether_security::jaas::quoted;
 use bellwether_security::sasl::Mechanism;
 
@@ -91,16 +91,22 @@ impl<'a> Variables<'a> {
         }
     }
 
-    fn password(self, key: &str, listener: &str) -> &'a str {
-        self.get(key).unwrap_or_else(|| {
-            let [variable, listener] = [&key.replace('.', "_"), listener].map(str::to_ascii_uppercase);
-            tracing::warn!("KAFKA_{variable} is not set, so listener {listener} has Bitnami's default password");
-            DEFAULT_PASSWORD
-        })
+    fn password(self, key: &str, listener: &str) -> anyhow::Result<&'a str> {
+        if let Some(password) = self.get(key) {
+            return Ok(password);
+        }
+        let [name, listener] = [&key.replace('.', "_"), listener].map(str::to_ascii_uppercase);
+        // Compose passes a variable that it cannot fill in as an empty one.
+        let mut variables = [format!("KAFKA_{name}_FILE"), format!("KAFKA_{name}")].into_iter();
+        if let Some(variable) = variables.find(|variable| process::variable(variable).is_some()) {
+            bail!("{variable}: it gives no password, and Bitnami's default is public: set one, or remove the variable");
+        }
+        tracing::warn!("KAFKA_{name} is not set, so listener {listener} has Bitnami's default password");
+        Ok(DEFAULT_PASSWORD)
     }
 
     fn clients(self, listener: &str) -> anyhow::Result<Vec<User<'a>>> {
-        let lists = [self.get("client.users").unwrap_or("user"), self.password("client.passwords", listener)];
+        let lists = [self.get("client.users").unwrap_or("user"), self.password("client.passwords", listener)?];
         let is_separator = |c: char| c == ',' || c == ';' || c.is_whitespace();
         let [names, passwords] =
             lists.map(|list| list.split(is_separator).filter(|item| !item.is_empty()).collect::<Vec<_>>());
@@ -133,11 +139,15 @@ impl<'a> Variables<'a> {
             return Ok(());
         }
         let node = |role: &str, name| {
-            (self.get(&format!("{role}.user")).unwrap_or(name), self.password(&format!("{role}.password"), listener))
+            let password = self.password(&format!("{role}.password"), listener)?;
+            anyhow::Ok((self.get(&format!("{role}.user")).unwrap_or(name), password))
         };
         let (mut users, node) = match is_for_controllers {
-            true => (Vec::new(), Some(node("controller", "controller_user"))),
-            false => (self.clients(listener)?, is_inter_broker(config, listener).then(|| node("inter.broker", "user"))),
+            true => (Vec::new(), Some(node("controller", "controller_user")?)),
+            false => {
+                let clients = self.clients(listener)?;
+                (clients, is_inter_broker(config, listener).then(|| node("inter.broker", "user")).transpose()?)
+            }
         };
         users.extend(node);
         for mechanism in mechanisms {
@@ -170,7 +180,8 @@ impl<'a> Variables<'a> {
         let in_folder = |name: &str| format!("{BITNAMI_CONFIG}/certs/kafka.{name}");
         let is_set = |config: &Config, keys: [&str; 2]| keys.iter().any(|key| config.given.contains_key(key));
         let expects_files = !config.others.keys().any(|key| key.contains(".ssl.keystore."));
-        // A missing store is only a warning, because the command line may provide another.
+        // A missing store is only a warning, because the command line may provide another. A listener that
+        // needs one does not start without it.
         let find = |path: &str| {
             let found = locate(path);
             if found.is_none() && expects_files {
@@ -188,11 +199,17 @@ impl<'a> Variables<'a> {
                 config.set("ssl.keystore.location", &path)?;
             }
         }
-        let usual = in_folder(&format!("truststore.{}", kind.to_ascii_lowercase()));
-        if !is_set(config, ["ssl.truststore.location", "ssl.truststore.certificates"])
-            && let Some(path) = find(self.get("tls.truststore.file").unwrap_or(&usual))
-        {
-            config.set("ssl.truststore.location", &path)?;
+        if !is_set(config, ["ssl.truststore.location", "ssl.truststore.certificates"]) {
+            let path = match self.get("tls.truststore.file") {
+                Some(path) => {
+                    // Bitnami's image also finds a file of that name among the certificates.
+                    let name = path.rsplit('/').next().unwrap_or(path);
+                    let found = locate(path).or_else(|| locate(&format!("{BITNAMI_CONFIG}/certs/{name}")));
+                    Some(found.with_context(|| format!("KAFKA_TLS_TRUSTSTORE_FILE: there is no {path}"))?)
+                }
+                None => find(&in_folder(&format!("truststore.{}", kind.to_ascii_lowercase()))),
+            };
+            path.map(|path| config.set("ssl.truststore.location", &path)).transpose()?;
         }
         set_default(config, "ssl.keystore.type", &kind)?;
         set_default(config, "ssl.truststore.type", &kind)?;

@@ -2,6 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use anyhow::anyhow;
 use bellwether_env::{fs, process};
 
 use super::INITIAL_CONTROLLERS;
@@ -10,6 +11,9 @@ use crate::config::{CLUSTER_ID, Config, ZOOKEEPER_CONNECT, is_known};
 
 /// Configurations by name, each with its variable and its value.
 pub(super) type Settings = BTreeMap<String, (String, String)>;
+
+/// Variables, each as its name and its value.
+type Variables = Vec<(String, String)>;
 
 /// The folder of Bitnami's image for a user's own files.
 pub(super) const MOUNTED_DIR: &str = "KAFKA_MOUNTED_CONF_DIR";
@@ -43,6 +47,8 @@ const FROM_FILES: &[&str] = &[
     "KAFKA_KRAFT_CLUSTER_ID",
     "KAFKA_TLS_CLIENT_AUTH",
     "KAFKA_TLS_TYPE",
+    "KAFKA_ZOOKEEPER_PROTOCOL",
+    JVM_OPTIONS,
     MOUNTED_DIR,
 ];
 
@@ -63,16 +69,28 @@ const MAY_BE_EMPTY: &str = "_SSL_ENDPOINT_IDENTIFICATION_ALGORITHM";
 /// The value of an environment variable. An empty value counts as unset, because Compose passes unset variables as
 /// empty.
 pub(in crate::launch) fn value(name: &str) -> Option<String> {
-    let read = |name: &str| process::variable(name).map(|value| value.trim().to_owned());
-    let file = read(&format!("{name}_FILE")).filter(|file| !file.is_empty() && FROM_FILES.contains(&name));
-    let content = file.and_then(|file| {
-        let content = fs::read_to_string(&file);
-        // The variable may hold the password itself by mistake.
-        let file = if name.contains("PASSWORD") { "its file" } else { &file };
-        content.inspect_err(|error| tracing::warn!("{name}_FILE is ignored: cannot read {file}: {error}")).ok()
-    });
-    let content = content.map(|content| content.trim_start_matches('\u{feff}').trim().to_owned());
-    content.or_else(|| read(name)).filter(|value| !value.is_empty())
+    let text = from_file(name).ok().flatten().or_else(|| process::variable(name))?;
+    Some(text.trim_start_matches('\u{feff}').trim().to_owned()).filter(|value| !value.is_empty())
+}
+
+/// Whether a variable switches something on.
+pub(in crate::launch) fn is_on(name: &str) -> bool {
+    value(name).is_some_and(|value| ["true", "yes", "1"].contains(&value.to_ascii_lowercase().as_str()))
+}
+
+/// The content of the file that `NAME_FILE` names.
+fn from_file(name: &str) -> anyhow::Result<Option<String>> {
+    let file = process::variable(&format!("{name}_FILE")).filter(|_| FROM_FILES.contains(&name));
+    let Some(file) = file.as_deref().map(str::trim).filter(|file| !file.is_empty()) else { return Ok(None) };
+    // The variable may hold the password itself by mistake.
+    let shown = if name.contains("PASSWORD") { "its file" } else { file };
+    let repair = "mount the file so that the container's user can read it";
+    fs::read_to_string(file).map(Some).map_err(|error| anyhow!("{name}_FILE: cannot read {shown}: {error}; {repair}"))
+}
+
+/// Fails if a variable names a file that cannot be read. Its default, such as a public password, must not apply then.
+pub(in crate::launch) fn check_files() -> anyhow::Result<()> {
+    FROM_FILES.iter().try_for_each(|name| from_file(name).map(drop))
 }
 
 /// The variables of this process.
@@ -107,8 +125,8 @@ pub(in crate::launch) fn origin(config: &Config, name: &str) -> String {
     }
 }
 
-/// Removes and names the `KAFKA_CFG_` variables that are left over in a set-up for Apache's or Confluent's image.
-pub(super) fn without_leftovers(variables: Vec<(String, String)>) -> (Vec<(String, String)>, Vec<String>) {
+/// Separates the `KAFKA_CFG_` variables that are left over in a set-up for Apache's or Confluent's image.
+pub(super) fn without_leftovers(variables: Variables) -> (Variables, Variables) {
     let set: BTreeSet<_> = variables.iter().filter(|(_, value)| !value.is_empty()).map(|(n, _)| n.clone()).collect();
     let plain = |name: &str| set.contains(&format!("KAFKA_{name}"));
     let prefixed = |name: &str| set.contains(&format!("KAFKA_CFG_{name}"));
@@ -120,7 +138,7 @@ pub(super) fn without_leftovers(variables: Vec<(String, String)>) -> (Vec<(Strin
     let (leftovers, used): (Vec<_>, _) = variables.into_iter().partition(|(name, _)| {
         is_plain && name.strip_prefix("KAFKA_CFG_").is_some_and(|name| prefixed(name) && (is_sure || plain(name)))
     });
-    (used, leftovers.into_iter().map(|(name, _)| name).collect())
+    (used, leftovers)
 }
 
 /// The configurations that these variables set. Warns about those that are overridden, or meant for other programs.
@@ -185,7 +203,7 @@ fn for_another_program(variable: &str) -> Option<&'static str> {
 }
 
 /// The configuration that a variable sets (`KafkaDockerWrapper`).
-fn key(variable: &str) -> Option<String> {
+pub(super) fn key(variable: &str) -> Option<String> {
     if let Some((_, key)) = ALIASES.iter().find(|(alias, _)| *alias == variable) {
         return Some((*key).to_owned());
     }
@@ -210,7 +228,8 @@ mod tests {
         ] {
             let names = node.split(' ').chain(["A", "CFG_A", "CFG_B"]);
             let variables = names.map(|name| (format!("KAFKA_{name}"), "1".to_owned()));
-            assert_eq!(without_leftovers(variables.collect()).1, leftovers, "{node}");
+            let (_, found) = without_leftovers(variables.collect());
+            assert_eq!(Vec::from_iter(found.into_iter().map(|(name, _)| name)), leftovers, "{node}");
         }
     }
 

@@ -12,10 +12,10 @@ use bellwether_security::Protocol;
 use bellwether_trace::NodeId;
 use tokio::io::{AsyncReadExt as _, AsyncWriteExt as _};
 
-use super::{CLIENT_PORT, MAX_MESSAGE, REPORT_EVERY, Reply, Report, STANDALONE, State, VERSION};
+use super::{CLIENT_PORT, MAX_MESSAGE, REPORT_EVERY, Reply, Report, STANDALONE, State, VERSION, security};
 use crate::config::{CLUSTER_ID, Config, HostPort};
 use crate::launch::Setup;
-use crate::launch::image::{self, value};
+use crate::launch::image;
 use crate::replica::{METADATA_NAME, owner};
 
 /// How long a broker waits if there is no sign that ZooKeeper will start.
@@ -43,8 +43,9 @@ enum Found {
 pub(in crate::launch) async fn join(setup: &mut Setup) -> anyhow::Result<Option<Boxed<'static, anyhow::Error>>> {
     let config = &setup.config;
     let Some((named, chroot)) = config.zookeeper() else { return Ok(None) };
+    security::check_broker(config)?;
     let (servers, mut report) = (servers(named), describe(config, chroot)?);
-    let dir = config.log_dir.clone().or_else(|| value("BELLWETHER_NODE_DIR").map(PathBuf::from));
+    let dir = config.log_dir.clone();
     let stored_id = dir.as_deref().and_then(owner);
     let has_metadata = |dir: &PathBuf| fs::is_dir(dir.join(format!("{METADATA_NAME}-0")));
     let several = several_replicas(config);
@@ -186,7 +187,6 @@ fn become_member(setup: &mut Setup, id: NodeId, controllers: Vec<HostPort>) {
     let config = &mut setup.config;
     (setup.nodes, config.controller, config.node_id) = (None, false, id);
     (config.voters, config.bootstrap_servers) = (Vec::new(), controllers);
-    image::choose_directory(config, false, false);
     config.given.retain(|name, _| ![CLUSTER_ID, "controller.listener.names"].contains(name));
     // A listener without a host is advertised under this machine's name, where the other brokers can reach it.
     for listener in config.listeners.iter_mut().filter(|listener| listener.address.is_wildcard()) {

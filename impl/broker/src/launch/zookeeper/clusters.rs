@@ -25,12 +25,13 @@ const FIRST_ID: NodeId = 1001;
 const MAX_CLUSTERS: usize = 64;
 const MAX_BROKERS: usize = 1000;
 const MAX_WAITING_USERS: usize = 1000;
+const MIN_ISR: &str = "min.insync.replicas";
 const FILE: &str = "clusters.json";
 const LOST: &str = "ZooKeeper has lost the metadata of this broker's cluster. Delete the broker's data, or replace its \
     container; to keep a cluster, give ZooKeeper a volume too";
 const SEPARATE: &str = "other brokers have the same zookeeper.connect, but this one runs alone. If ZooKeeper started \
     late, add `depends_on` for it, or raise KAFKA_ZOOKEEPER_CONNECTION_TIMEOUT_MS. Delete any data that this broker \
-    has written alone, and start it again";
+    has written alone, or replace its container, and start it again";
 
 #[derive(Default)]
 pub(super) struct Clusters {
@@ -132,11 +133,19 @@ impl Clusters {
         let free = || (FIRST_ID..CONTROLLER_ID).find(|id| !cluster.brokers.contains_key(id));
         let id = report.id.or(replaced).or_else(free).filter(|id| (0..CONTROLLER_ID).contains(id));
         let id = id.with_context(|| format!("broker.id must be at least 0, and less than {CONTROLLER_ID}"))?;
-        cluster.brokers.insert(id, listeners.clone());
+        let is_new = cluster.brokers.insert(id, listeners.clone()).is_none();
         ensure!(cluster.brokers.len() <= MAX_BROKERS, "this cluster has had {MAX_BROKERS} brokers already");
 
         // The lowest id decides, so the order in which brokers start does not. A controller in memory cannot restart.
         let decides = cluster.brokers.keys().next() == Some(&id) && self.dir.is_some();
+        // The brokers enforce the cluster's value, whereas under ZooKeeper each would enforce its own.
+        let (own, of_cluster) = (min_isr(settings), min_isr(&cluster.settings));
+        let would_lower = if decides { is_new && own < of_cluster } else { own > of_cluster };
+        ensure!(
+            !would_lower || !self.controllers.contains_key(chroot),
+            "this broker has {MIN_ISR}={own}, and its cluster has {of_cluster}: give all brokers the same value, and \
+             start the one with the lowest id first"
+        );
         if !self.controllers.contains_key(chroot) || decides && cluster.settings != *settings {
             cluster.settings.clone_from(settings);
             self.start_controller(chroot, &cluster).await?;
@@ -202,4 +211,8 @@ impl Clusters {
             controller.shutdown().await;
         }
     }
+}
+
+fn min_isr(settings: &BTreeMap<String, String>) -> i32 {
+    settings.get(MIN_ISR).and_then(|value| value.parse().ok()).unwrap_or(1)
 }

@@ -1,7 +1,6 @@
 //! Reads ZooKeeper's ports, ensemble and data directory from its file, or from the variables of its images.
 
 use std::collections::BTreeMap;
-use std::io::ErrorKind;
 use std::path::{Path, PathBuf};
 
 use anyhow::{Context as _, anyhow};
@@ -9,9 +8,9 @@ use bellwether_env::{fs, process};
 use bellwether_java::properties;
 use bellwether_trace::IntoMap as _;
 
-use super::CLIENT_PORT;
+use super::{CLIENT_PORT, security};
 use crate::config::HostPort;
-use crate::launch::image::{configures_node, create_writable, value};
+use crate::launch::image::{IN_MEMORY_HINT, check_writable, configures_node, is_in_memory, value};
 use crate::replica::with_repair;
 
 /// Where the images of Confluent, Bitnami, Docker and wurstmeister keep ZooKeeper's data.
@@ -70,6 +69,7 @@ impl ZooKeeper {
     /// Reads the variables, and a file like zookeeper.properties, which overrides them.
     pub fn read(file: Option<&Path>) -> anyhow::Result<ZooKeeper> {
         let file = file.map(read_file).transpose()?.unwrap_or_default();
+        security::check_server(&file)?;
         let get = |key: &str, variables: &[&str]| {
             let set = variables.iter().find_map(|name| Some(((*name).to_owned(), value(name)?)));
             let set = set.filter(|(_, text)| !text.contains("://"));
@@ -91,7 +91,7 @@ impl ZooKeeper {
         let client = number("clientPort", &["ZOOKEEPER_CLIENT_PORT", "ZOO_PORT_NUMBER", "ZOO_PORT"])?;
         let mut ports = vec![members.get(&id).and_then(|own| own.client_port).or(client).unwrap_or(CLIENT_PORT)];
         let secure = number("secureClientPort", &["ZOOKEEPER_SECURE_CLIENT_PORT", "ZOO_TLS_PORT_NUMBER"])?;
-        if let Some(port) = secure {
+        if let Some(port) = secure.filter(|_| security::accepts_open_ports()) {
             tracing::warn!("port {port} has no TLS: this image's brokers connect to it without");
             ports.push(port);
         }
@@ -126,7 +126,7 @@ fn is_for_broker() -> bool {
         || configures_node() && !any(&["ZOOKEEPER_CLIENT_PORT", "ALLOW_ANONYMOUS_LOGIN", "ZOO_MY_ID"])
 }
 
-fn read_file(path: &Path) -> anyhow::Result<BTreeMap<String, String>> {
+pub(super) fn read_file(path: &Path) -> anyhow::Result<BTreeMap<String, String>> {
     let bytes = fs::read_configuration(path, 1 << 20).with_context(|| path.display().to_string())?;
     let entries = properties::read(&bytes).map_err(|(line, why)| anyhow!("{}: line {line}: {why}", path.display()))?;
     Ok(entries.into_iter().map(|entry| (entry.key, entry.value.trim().to_owned())).into_map())
@@ -153,8 +153,11 @@ fn members(list: &str) -> Option<BTreeMap<u16, Member>> {
 }
 
 /// Our folder in the first directory that can be written: the configured one, a volume, or one of the container.
-/// Fails if a volume belongs to another user, because the metadata would then be lost with the container.
+/// Fails if none can, or if a volume cannot, because the metadata would then be lost with the container.
 fn directory(configured: Option<String>) -> anyhow::Result<Option<PathBuf>> {
+    if is_in_memory() {
+        return Ok(None);
+    }
     // The image's scripts set the root. Outside the image, these paths belong to other programs.
     let root = process::variable("BELLWETHER_DATA_ROOT");
     let mounts = fs::read_to_string("/proc/mounts").unwrap_or_default();
@@ -165,17 +168,17 @@ fn directory(configured: Option<String>) -> anyhow::Result<Option<PathBuf>> {
     let of_image = of_image.filter_map(|path| Some(format!("{}{path}", root.as_ref()?)));
     let mount_points = mounts.lines().filter_map(|line| line.split(' ').nth(1)).filter(|point| *point != "/");
     let is_in_volume = |dir: &Path| root.is_some() && mount_points.clone().any(|point| dir.starts_with(point));
+    let mut failure = None;
     for dir in configured.into_iter().chain(of_image).map(|dir| Path::new(&dir).join("bellwether")) {
+        let Err(error) = check_writable(&dir) else { return Ok(Some(dir)) };
         let cannot = format!("the cluster's metadata cannot be kept in {}", dir.display());
-        match create_writable(&dir) {
-            Ok(()) => return Ok(Some(dir)),
-            Err(error) if error.kind() == ErrorKind::PermissionDenied && is_in_volume(&dir) => {
-                anyhow::bail!("{cannot}: {}", with_repair(error, dir.parent().unwrap_or(&dir)))
-            }
-            Err(error) => tracing::warn!("{cannot}: {error}"),
+        tracing::warn!("{cannot}: {error}");
+        failure = Some(anyhow!("{cannot}: {}. {IN_MEMORY_HINT}", with_repair(error, dir.parent().unwrap_or(&dir))));
+        if is_in_volume(&dir) {
+            break;
         }
     }
-    Ok(None)
+    failure.map_or(Ok(None), Err)
 }
 
 #[cfg(test)]
