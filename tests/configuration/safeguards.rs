@@ -87,7 +87,7 @@ fn a_protection_in_a_source_that_does_not_apply_stops_it() {
 #[test]
 fn a_source_that_does_not_apply_is_only_a_warning_if_no_protection_is_lost() {
     let root = tempdir().unwrap();
-    let sample = "log.dirs=/tmp/logs\nlog.retention.hours=168\nlistener.security.protocol.map=C:PLAINTEXT,SSL:SSL\n";
+    let sample = "log.dirs=/logs\nlog.retention.hours=168\nlistener.security.protocol.map=C:PLAINTEXT,SSL:SSL\n";
     mount(&root, "etc/kafka", sample);
     mount(&root, BITNAMIS, &format!("{OWN_LISTENER}\nlog.retention.hours=999\n"));
     let harmless = "KAFKA_CFG_LOG_RETENTION_MS=-1 KAFKA_CFG_MIN_INSYNC_REPLICAS=1 KAFKA_CFG_SSL_CLIENT_AUTH=required \

@@ -9,7 +9,9 @@ use std::sync::{Arc, Mutex};
 use bellwether_env::task::Boxed;
 use bellwether_registry::{Cluster, Registry, Settings};
 use bellwether_trace::NodeId;
-use bellwether_wire::messages::{FetchResponse, ListOffsetsResponse, MetadataResponse, ProduceResponse};
+use bellwether_wire::messages::{
+    FetchResponse, IncrementalAlterConfigsResponse, ListOffsetsResponse, MetadataResponse, ProduceResponse,
+};
 use bellwether_wire::{RequestKind, ResponseKind, batch};
 
 #[cfg(not(test))]
@@ -51,6 +53,11 @@ impl Cluster for Partition {
                 let stored = [&end.to_be_bytes(), &sent[8..]].concat();
                 *end = batch::parse_header(&stored).unwrap().next_offset();
                 log.extend(stored);
+                Ok(response.into())
+            }
+            RequestKind::IncrementalAlterConfigs(_) => {
+                let mut response = IncrementalAlterConfigsResponse::default();
+                add(&mut response.responses);
                 Ok(response.into())
             }
             _ => Err("not supported".to_owned()),

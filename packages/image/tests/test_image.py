@@ -20,6 +20,7 @@ from container import PATIENCE, Container, Create, Image
 
 PACKAGES = Path(__file__).parents[2]
 ENVIRONMENTS = yaml.safe_load(Path(__file__).with_name("environments.yaml").read_text())
+APACHES_SAMPLE_DIR = ENVIRONMENTS["single"]["Apache's style"]["KAFKA_LOG_DIRS"]
 MODULES = {
     starts.java: ["apache", "confluent"],
     starts.go: ["kraft"],
@@ -160,7 +161,7 @@ def test_a_controller_and_a_broker_as_two_services(create: Create) -> None:
     write_and_read("localhost:9092")
 
 
-@pytest.mark.parametrize("mount_point", ["/var/lib/kafka/data", "/tmp/kafka-logs"])
+@pytest.mark.parametrize("mount_point", ["/var/lib/kafka/data", APACHES_SAMPLE_DIR])
 def test_a_volume_keeps_the_records(create: Create, tmp_path: Path, mount_point: str) -> None:
     tmp_path.chmod(0o777)
     for port, use in [(9092, write_and_read), (9192, read)]:

@@ -6,8 +6,8 @@ use bellwether_control::TOKEN_VARIABLE;
 use bellwether_wire::messages::SaslHandshakeRequest;
 use serde_json::{Value, json};
 
-use super::super::Controlled;
 use super::super::client::Client;
+use super::super::{Controlled, TIMEOUT};
 use super::{broker, connect, login, refusal, security, write};
 use crate::support::{BELLWETHER, PROCESS_TIMEOUT, bellwether, launch, spawn};
 
@@ -196,14 +196,16 @@ fn every_command_refuses_a_clients_setting_that_it_cannot_honour() {
         for command in [
             "guarantees --bootstrap",
             "conform --only security --bootstrap",
-            "proxy --until-stdin-closes --listen 127.0.0.1:0 --bootstrap",
-            "schema-registry --until-stdin-closes --listen 0 --bootstrap",
+            "proxy --listen 127.0.0.1:0 --bootstrap",
+            "schema-registry --listen 0 --bootstrap",
             "tool topics --list --bootstrap-server",
         ] {
-            let output =
-                bellwether(format!("{command} {} --command-config {}", broker.bootstrap, file.display()).split(' '));
-            let said = String::from_utf8_lossy(&[output.stdout, output.stderr].concat()).into_owned();
-            assert!(!output.status.success() && said.contains(&format!("{name}: ")), "{command}: {name}: {said}");
+            let line = format!("{command} {} --command-config {}", broker.bootstrap, file.display());
+            let mut process = spawn(Command::new(BELLWETHER).args(line.split(' ')));
+            while process.next_line(TIMEOUT).is_ok() {}
+            let has_failed = process.wait(TIMEOUT).is_ok_and(|status| !status.success());
+            let said = process.stdout().concat() + &process.stderr();
+            assert!(has_failed && said.contains(&format!("{name}: ")), "{command}: {name}: {said}");
         }
     }
 }
