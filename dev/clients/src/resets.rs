@@ -18,6 +18,7 @@ use crate::catalog::{CLIENTS, CLIENTS_GATE, Client, Protocol};
 use crate::install::{Installed, Places};
 use crate::plan::Args;
 use crate::program::Program;
+use crate::report::Event;
 use crate::schedules::{SIZE, records};
 use crate::{PARTITIONS, install_all, print_result, run_parallel};
 
@@ -60,7 +61,9 @@ pub(crate) fn check(args: &Args, resets: usize, program: &Path, places: &Places)
         let dir = args.keep.as_deref().unwrap_or(scratch.path()).join(&name);
         let broker = SETTINGS.iter().fold(Broker::builder().binary(program), |it, (name, ms)| it.config(name, ms));
         let broker = args.broker_arguments.iter().fold(broker, Builder::arg);
-        let outcome = Run::start(broker, nodes, &installed[client], protocol, &dir).and_then(|run| run.go(resets));
+        let commits_without_epoch = client == "java" && protocol == Protocol::Consumer;
+        let run = Run::start(broker, nodes, &installed[client], protocol, &dir);
+        let outcome = run.and_then(|run| Run { commits_without_epoch, ..run }.go(resets));
         let faults = Vec::from_iter(outcome.err().map(|error| format!("{name}: {error:#}")));
         print_result(&name, faults.is_empty(), &faults, begun.elapsed().as_secs_f64());
         faults.is_empty()
@@ -78,6 +81,9 @@ struct Run {
     member: Program,
     /// The number of records that the producer has been given.
     sent: usize,
+    /// Whether the member commits without an epoch once it is fenced. If it repeats such a commit to the next cluster,
+    /// that looks like the commit of a consumer without a group. So each test waits for this member's commit.
+    commits_without_epoch: bool,
     _ports: Ports,
 }
 
@@ -100,7 +106,7 @@ impl Run {
         let producer = start("producer", "--mode write")?;
         let member =
             start("member", &format!("--mode member --group readers --session 10000 --protocol {}", protocol.name()))?;
-        Ok(Run { builder, broker, nodes, producer, member, sent: 0, _ports: ports })
+        Ok(Run { builder, broker, nodes, producer, member, sent: 0, commits_without_epoch: false, _ports: ports })
     }
 
     fn go(mut self, resets: usize) -> anyhow::Result<()> {
@@ -150,6 +156,11 @@ impl Run {
             let read: BTreeSet<_> = member.report().reads.iter().filter_map(|read| read.number.clone().ok()).collect();
             batch.clone().all(|number| read.contains(&number))
         })?;
+        if self.commits_without_epoch {
+            wait(&mut self.member, "the member does not commit", |member| {
+                matches!(member.report().events.last(), Some((_, Event::Committed { .. })))
+            })?;
+        }
         let stored = self.broker.records(TOPIC, 0, Duration::from_secs(10))?;
         let keys: Vec<_> = stored.into_iter().filter_map(|record| record.key).collect();
         for number in batch {
