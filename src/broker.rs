@@ -8,7 +8,7 @@ use std::process::ExitCode;
 use std::sync::Arc;
 use std::time::{Duration, Instant};
 
-use bellwether_broker::launch::{Options, SecurityOptions, Setup, ZooKeeper};
+use bellwether_broker::launch::{Options, SecurityOptions, Setup, ZooKeeper, with_memory_hint};
 use bellwether_broker::{HostPort, TraceSink};
 use bellwether_control::NewTopic;
 use bellwether_security::sasl::Mechanism;
@@ -135,13 +135,16 @@ pub(crate) fn run(args: Args) -> anyhow::Result<ExitCode> {
         // Standard error may be closed, or on a full disk.
         let _ = writeln!(std::io::stderr(), "note: this build is unoptimised; to measure it, build with --release");
     }
-    match args.serve.control().is_some() || args.schema_registry.is_some() || args.verify || !args.topics.is_empty() {
+    let is_controlled =
+        args.serve.control().is_some() || args.schema_registry.is_some() || args.verify || !args.topics.is_empty();
+    let outcome = match is_controlled {
         true => serve::run_on_this_thread(controlled::run(&args, setup, began)),
         false if setup.nodes == Some(1) && setup.config.log_dir.is_none() => {
             serve::run_beside_clients(run_plain(&args, setup, began))
         }
         false => serve::run(run_plain(&args, setup, began)),
-    }
+    };
+    if args.from_env && args.data_dir.is_none() { outcome.map_err(with_memory_hint) } else { outcome }
 }
 
 impl Args {

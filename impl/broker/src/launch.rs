@@ -24,6 +24,7 @@ use crate::error::StartError;
 use crate::node::Node;
 use crate::sink::TraceSink;
 
+pub use image::with_memory_hint;
 pub use options::{Options, as_test_cluster, quicken_coordinators};
 pub use security::SecurityOptions;
 pub use zookeeper::ZooKeeper;

@@ -181,9 +181,12 @@ def test_a_volume_keeps_the_records(create: Create, tmp_path: Path, mount_point:
         ({"ZOO_MY_ID": "1"}, "/data"),
     ],
 )
+@pytest.mark.parametrize("is_new_file_system", [False, True])
 def test_a_volume_that_cannot_be_written_stops_it(
-    create: Create, tmp_path: Path, environment: dict[str, str], mount_point: str
+    create: Create, tmp_path: Path, environment: dict[str, str], mount_point: str, is_new_file_system: bool
 ) -> None:
+    if is_new_file_system:
+        (tmp_path / "lost+found").mkdir()
     tmp_path.chmod(0o555)
     container = create(environment, volume=tmp_path, mount_point=mount_point)
     container.start()

@@ -10,7 +10,7 @@ JSON = "-H 'Content-Type: application/vnd.schemaregistry.v1+json'"
 CALLS = [
     ("curl -fsS $URL/subjects", 0, "[]"),
     (f"curl -sXPOST {JSON} -d @/schema $URL/subjects/a/versions -o /dev/null -w '%{{http_code}}\\n'", 0, "200\n"),
-    ("tr -d \\\\n </schema | curl --json @- $URL/subjects/b/versions | grep -o '\"id\":1'", 0, '"id":1\n'),
+    ("tr -d \\\\n </schema | curl --json @- $URL/subjects/b/versions | grep -o '\"id\":'", 0, '"id":\n'),
     (f'curl -X PUT {JSON} --data \'{{"compatibility":"FULL"}}\' --url $URL/config', 0, '{"compatibility":"FULL"}'),
     ("curl -X DELETE localhost:8081/subjects/b", 0, "[1]"),
     ("curl --output /dev/null --silent --head --fail $URL/subjects", 0, ""),

@@ -19,6 +19,7 @@ use bellwether_java::properties;
 
 use crate::config::{CLUSTER_ID, Config, HostPort, Listener, ZOOKEEPER_CONNECT};
 
+pub use directory::with_memory_hint;
 pub(super) use directory::{IN_MEMORY_HINT, check_writable, choose_directory, is_in_memory};
 pub(super) use files::{Mounted, locate};
 pub(super) use security::{check_jvm_options, check_trust_stores, name_jaas_file};

@@ -9,6 +9,7 @@ use bellwether_env::{fs, random};
 
 use super::variables::{is_on, value};
 use crate::config::{CLUSTER_ID, Config};
+use crate::error::StartError;
 use crate::replica::with_repair;
 
 /// Ends an error about a directory.
@@ -49,6 +50,15 @@ pub(in crate::launch) fn choose_directory(config: &mut Config, is_configured: bo
         config.given.entry(CLUSTER_ID).or_insert_with(|| DEFAULT_CLUSTER_ID.to_owned());
     }
     Ok(())
+}
+
+/// Names the variable for memory, if a container has not started because it cannot write to its data directory.
+pub fn with_memory_hint(error: anyhow::Error) -> anyhow::Error {
+    let kinds = [io::ErrorKind::PermissionDenied, io::ErrorKind::ReadOnlyFilesystem];
+    match error.downcast_ref() {
+        Some(StartError::DataDir(_, cause)) if kinds.contains(&cause.kind()) => anyhow!("{error:#}. {IN_MEMORY_HINT}"),
+        _ => error,
+    }
 }
 
 /// Creates a directory if necessary, and checks that this process may create files in it.
