@@ -32,10 +32,7 @@
 - step: The others are committed
   OffsetFetch 5: {groupId: alone4, topics: [{name: t, partitionIndexes: [1]}]}
 - step: A generation needs a group
-  OffsetCommit 2-8: {groupId: none, memberId: m, generationIdOrMemberEpoch: 1, topics: [{name: t, partitions: [{partitionIndex: 0, committedOffset: 5}]}]}
-- step: From version 9 on, the error says that the group is missing
-  OffsetCommit 9: {groupId: none, memberId: m, generationIdOrMemberEpoch: 1, topics: [{name: t, partitions: [{partitionIndex: 0, committedOffset: 5}]}]}
-  deviation: broker.members-of-a-lost-group
+  OffsetCommit 2-9: {groupId: none, memberId: m, generationIdOrMemberEpoch: 1, topics: [{name: t, partitions: [{partitionIndex: 0, committedOffset: 5}]}]}
 - step: A member id without a generation needs no group
   OffsetCommit 2-9: {groupId: new$v, memberId: m, topics: [{name: t, partitions: [{partitionIndex: 0, committedOffset: 5}]}]}
 - step: In an empty group a generation needs a member

@@ -239,10 +239,13 @@
   ConsumerGroupHeartbeat 1: {groupId: g4, memberId: a, memberEpoch: 1}
 - step: The topics of pattern 5
   ConsumerGroupHeartbeat 1: {groupId: g5, memberId: a, memberEpoch: 1}
+  deviation: broker.members-of-a-lost-group
 - step: The topics of pattern 6
   ConsumerGroupHeartbeat 1: {groupId: g6, memberId: a, memberEpoch: 1}
+  deviation: broker.members-of-a-lost-group
 - step: The topics of pattern 7
   ConsumerGroupHeartbeat 1: {groupId: g7, memberId: a, memberEpoch: 1}
+  deviation: broker.members-of-a-lost-group
 - step: The topics of pattern 8
   ConsumerGroupHeartbeat 1: {groupId: g8, memberId: a, memberEpoch: 1}
 - step: The topics of pattern 9
@@ -257,24 +260,30 @@
   ConsumerGroupHeartbeat 1: {groupId: g13, memberId: a, memberEpoch: 1}
 - step: The topics of pattern 14
   ConsumerGroupHeartbeat 1: {groupId: g14, memberId: a, memberEpoch: 1}
+  deviation: broker.members-of-a-lost-group
 - step: The topics of pattern 15
   ConsumerGroupHeartbeat 1: {groupId: g15, memberId: a, memberEpoch: 1}
 - step: The topics of pattern 16
   ConsumerGroupHeartbeat 1: {groupId: g16, memberId: a, memberEpoch: 1}
+  deviation: broker.members-of-a-lost-group
 - step: The topics of pattern 17
   ConsumerGroupHeartbeat 1: {groupId: g17, memberId: a, memberEpoch: 1}
 - step: The topics of pattern 18
   ConsumerGroupHeartbeat 1: {groupId: g18, memberId: a, memberEpoch: 1}
 - step: The topics of pattern 19
   ConsumerGroupHeartbeat 1: {groupId: g19, memberId: a, memberEpoch: 1}
+  deviation: broker.members-of-a-lost-group
 - step: The topics of pattern 20
   ConsumerGroupHeartbeat 1: {groupId: g20, memberId: a, memberEpoch: 1}
+  deviation: broker.members-of-a-lost-group
 - step: The topics of pattern 21
   ConsumerGroupHeartbeat 1: {groupId: g21, memberId: a, memberEpoch: 1}
 - step: The topics of pattern 22
   ConsumerGroupHeartbeat 1: {groupId: g22, memberId: a, memberEpoch: 1}
+  deviation: broker.members-of-a-lost-group
 - step: The topics of pattern 23
   ConsumerGroupHeartbeat 1: {groupId: g23, memberId: a, memberEpoch: 1}
+  deviation: broker.members-of-a-lost-group
 - step: The topics of pattern 24
   ConsumerGroupHeartbeat 1: {groupId: g24, memberId: a, memberEpoch: 1}
 - step: The topics of pattern 25
@@ -297,24 +306,28 @@
   ConsumerGroupHeartbeat 1: {groupId: g33, memberId: a, memberEpoch: 1}
 - step: The topics of pattern 34
   ConsumerGroupHeartbeat 1: {groupId: g34, memberId: a, memberEpoch: 1}
+  deviation: broker.members-of-a-lost-group
 - step: The topics of pattern 35
   ConsumerGroupHeartbeat 1: {groupId: g35, memberId: a, memberEpoch: 1}
 - step: The topics of pattern 36
   ConsumerGroupHeartbeat 1: {groupId: g36, memberId: a, memberEpoch: 1}
 - step: The topics of pattern 37
   ConsumerGroupHeartbeat 1: {groupId: g37, memberId: a, memberEpoch: 1}
+  deviation: broker.members-of-a-lost-group
 - step: The topics of pattern 38
   ConsumerGroupHeartbeat 1: {groupId: g38, memberId: a, memberEpoch: 1}
 - step: The topics of pattern 39
   ConsumerGroupHeartbeat 1: {groupId: g39, memberId: a, memberEpoch: 1}
 - step: The topics of pattern 40
   ConsumerGroupHeartbeat 1: {groupId: g40, memberId: a, memberEpoch: 1}
+  deviation: broker.members-of-a-lost-group
 - step: The topics of pattern 41
   ConsumerGroupHeartbeat 1: {groupId: g41, memberId: a, memberEpoch: 1}
 - step: The topics of pattern 42
   ConsumerGroupHeartbeat 1: {groupId: g42, memberId: a, memberEpoch: 1}
 - step: The topics of pattern 43
   ConsumerGroupHeartbeat 1: {groupId: g43, memberId: a, memberEpoch: 1}
+  deviation: broker.members-of-a-lost-group
 - step: The topics of pattern 44
   ConsumerGroupHeartbeat 1: {groupId: g44, memberId: a, memberEpoch: 1}
 - step: The topics of pattern 45
@@ -349,6 +362,7 @@
   ConsumerGroupHeartbeat 1: {groupId: g59, memberId: a, memberEpoch: 1}
 - step: The topics of pattern 60
   ConsumerGroupHeartbeat 1: {groupId: g60, memberId: a, memberEpoch: 1}
+  deviation: broker.members-of-a-lost-group
 - step: The topics of pattern 61
   ConsumerGroupHeartbeat 1: {groupId: g61, memberId: a, memberEpoch: 1}
 - step: The topics of pattern 62
@@ -373,16 +387,21 @@
   ConsumerGroupHeartbeat 1: {groupId: g71, memberId: a, memberEpoch: 1}
 - step: The topics of pattern 72
   ConsumerGroupHeartbeat 1: {groupId: g72, memberId: a, memberEpoch: 1}
+  deviation: broker.members-of-a-lost-group
 - step: The topics of pattern 73
   ConsumerGroupHeartbeat 1: {groupId: g73, memberId: a, memberEpoch: 1}
 - step: The topics of pattern 74
   ConsumerGroupHeartbeat 1: {groupId: g74, memberId: a, memberEpoch: 1}
+  deviation: broker.members-of-a-lost-group
 - step: The topics of pattern 75
   ConsumerGroupHeartbeat 1: {groupId: g75, memberId: a, memberEpoch: 1}
+  deviation: broker.members-of-a-lost-group
 - step: The topics of pattern 76
   ConsumerGroupHeartbeat 1: {groupId: g76, memberId: a, memberEpoch: 1}
+  deviation: broker.members-of-a-lost-group
 - step: The topics of pattern 77
   ConsumerGroupHeartbeat 1: {groupId: g77, memberId: a, memberEpoch: 1}
+  deviation: broker.members-of-a-lost-group
 - step: The topics of pattern 78
   ConsumerGroupHeartbeat 1: {groupId: g78, memberId: a, memberEpoch: 1}
 - step: The topics of pattern 79
@@ -395,5 +414,7 @@
   ConsumerGroupHeartbeat 1: {groupId: g82, memberId: a, memberEpoch: 1}
 - step: The topics of pattern 83
   ConsumerGroupHeartbeat 1: {groupId: g83, memberId: a, memberEpoch: 1}
+  deviation: broker.members-of-a-lost-group
 - step: The topics of pattern 84
   ConsumerGroupHeartbeat 1: {groupId: g84, memberId: a, memberEpoch: 1}
+  deviation: broker.members-of-a-lost-group

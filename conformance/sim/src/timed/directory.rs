@@ -60,7 +60,7 @@ impl TimedScenario<'_> {
         self.on_disk(|dir| Ok(fs::rename(dir.join("aside"), dir.join(PARTITION))?))?;
 
         self.on_disk(|dir| {
-            for folder in ["lost+found", "notes-old", ".deleted-7", "half-0"] {
+            for folder in ["lost+found", "notes-old", ".deleted-9f3b5c2e7a1d4086", "half-0"] {
                 fs::create_dir(dir.join(folder))?;
             }
             write(dir.join("half-0/partition.metadata.tmp"), "vers")?;
@@ -72,7 +72,7 @@ impl TimedScenario<'_> {
         expect("the latest offset", self.client.list_offset(TOPIC, 0, LATEST).await?, 1)?;
         let names = self.on_disk(names)?;
         let has = |end| names.iter().any(|name| name.ends_with(end));
-        let found = ["lost+found", "notes-old", ".deleted-7", "half-0"].map(has);
+        let found = ["lost+found", "notes-old", ".deleted-9f3b5c2e7a1d4086", "half-0"].map(has);
         expect("whether foreign folders stay and those of a crash go", found, [true, true, false, false])
     }
 

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use bellwether_wire::ResponseError;
 use bellwether_wire::coordinator::GroupRecord;
 
 use super::compare::{Difference, WRITE_TIMEOUT_MS};
@@ -70,7 +71,12 @@ impl Causes {
     /// Explains a difference between two responses.
     pub fn of_responses(&self, request: &Request, both: [&Response; 2]) -> Option<Difference> {
         let is_accepted = both.iter().all(|response| response.error.is_none() || response.is_retriable());
+        let has_no_group = both.map(|response| response.error)
+            == [Some(ResponseError::GroupIdNotFound), Some(ResponseError::UnknownMemberId)];
         let why = match request.body {
+            Body::Heartbeat { .. } if request.from.protocol != Classic && has_no_group => {
+                "comparisons ended by broker.members-of-a-lost-group"
+            }
             Body::Heartbeat { .. } if request.from.protocol == Share && is_accepted && self.has_slow_initialisation => {
                 "comparisons ended by broker.share-timing"
             }

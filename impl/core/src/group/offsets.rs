@@ -21,7 +21,7 @@ use super::classic::{ClassicGroup, ClassicState};
 use super::messages::{Caller, GroupEffect, GroupResponse, StepContext};
 use super::timers::Timer;
 use super::trace::{refusal, topic_partition};
-use super::{Continuation, Group, GroupCoordinator, millis, orphans};
+use super::{Continuation, Group, GroupCoordinator, millis};
 use crate::invariants::CHECKED;
 use crate::{Rules, Token};
 
@@ -225,8 +225,6 @@ impl GroupCoordinator {
             None if self.is_share_group(&request.group_id) => Err(ResponseError::GroupIdNotFound),
             // A consumer that only stores offsets needs no group: the first commit creates it.
             None if epoch < 0 => Ok(()),
-            // deviation[broker.members-of-a-lost-group]
-            None if knows_epochs && !transactional && !member.is_empty() => Err(orphans::commit_error(member)),
             None if knows_epochs => Err(ResponseError::GroupIdNotFound),
             None => Err(ResponseError::IllegalGeneration),
             Some(_) if transactional && !self.rules.on(Rule::EosCommitFenced) => Ok(()),

@@ -7,23 +7,10 @@
 
 use std::collections::VecDeque;
 
-use bellwether_wire::{ResponseError, Uuid};
-
 use crate::Millis;
 
 /// The number of members that a coordinator remembers.
 const MOST: usize = 1_000;
-
-/// The error for a commit of such a member, with its generation or epoch.
-///
-/// A member of the classic protocol must learn from its heartbeat that it is unknown. If franz-go learns that from a
-/// commit, it joins again but keeps its positions, and so skips records of the new cluster.
-pub(super) fn commit_error(member: &str) -> ResponseError {
-    // The coordinator ends a classic member's id with a UUID. Members of KIP-848 choose their own ids.
-    let is_classic =
-        member.rmatch_indices('-').nth(4).is_some_and(|(at, _)| Uuid::try_parse(&member[at + 1..]).is_ok());
-    if is_classic { ResponseError::RebalanceInProgress } else { ResponseError::UnknownMemberId }
-}
 
 /// The members that have been told to join again, oldest first.
 #[derive(Debug, Default)]

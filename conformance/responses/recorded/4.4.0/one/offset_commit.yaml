@@ -38,7 +38,6 @@
   5: {topics: [{name: t, partitions: [{partitionIndex: 1, committedOffset: 2}]}]}
 - step: A generation needs a group
   2-8: {topics: [{name: t, partitions: [{errorCode: ILLEGAL_GENERATION}]}]}
-- step: "From version 9 on, the error says that the group is missing"
   9: {topics: [{name: t, partitions: [{errorCode: GROUP_ID_NOT_FOUND}]}]}
 - step: A member id without a generation needs no group
   2-9: {topics: [{name: t, partitions: [{}]}]}

@@ -53,10 +53,6 @@ fn a_commit_is_fenced_by_member_generation_and_state() {
 fn a_commit_to_a_missing_group_gets_a_version_specific_error() {
     let mut w = world();
     let token = w.commit("a", 3, "t", 1);
-    assert_eq!(w.committed(token), [Some(UnknownMemberId)]);
-    let token = w.commit("classic-client-0f8fad5b-d9cb-469f-a165-70867728950e", 3, "t", 1);
-    assert_eq!(w.committed(token), [Some(RebalanceInProgress)]);
-    let token = w.commit("", 3, "t", 1);
     assert_eq!(w.committed(token), [Some(GroupIdNotFound)]);
     w.version = 8;
     let token = w.commit("a", 3, "t", 1);
