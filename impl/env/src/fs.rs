@@ -251,9 +251,8 @@ impl File {
         }
     }
 
-    /// Locks the file until this handle is dropped or the process ends. The lock also excludes that of Java's
-    /// `FileChannel.tryLock`, for as long as this process closes no other handle of the file. The file must be open for
-    /// writing.
+    /// Locks the file until this handle is dropped or the process ends. If the file is open for writing, the lock also
+    /// excludes that of Java's `FileChannel.tryLock`, for as long as this process closes no other handle of the file.
     pub fn try_lock(&self) -> Result<(), TryLockError> {
         match &self.0 {
             Handle::Real(file) => system::try_lock(file),

@@ -28,7 +28,8 @@ pub(crate) fn open(path: &Path, how: &OpenOptions) -> io::Result<File> {
 /// other nodes of this process too. Java takes that of `fcntl`.
 pub(crate) fn try_lock(file: &File) -> Result<(), TryLockError> {
     let lock_as_java = || match rustix::fs::fcntl_lock(file, FlockOperation::NonBlockingLockExclusive) {
-        Ok(()) => Ok(()),
+        // A handle that cannot write gets only the first kind.
+        Ok(()) | Err(Errno::BADF) => Ok(()),
         Err(Errno::AGAIN | Errno::ACCESS) => Err(TryLockError::WouldBlock),
         Err(error) => Err(TryLockError::Error(error.into())),
     };
