@@ -17,7 +17,7 @@ use bellwether_wire::messages::{
 };
 use bellwether_wire::{ResponseError, ResponseKind, StrBytes, Uuid};
 
-use crate::common::{Client, config, name, start, start_node, until, values};
+use crate::common::{Client, config, connect_raw, name, start, start_node, until, values};
 
 fn text(s: &str) -> StrBytes {
     StrBytes::from(s.to_owned())
@@ -409,7 +409,11 @@ async fn no_client_is_served_before_the_topics_of_a_container_exist() {
     let mut config = config();
     config.others.insert("create.topics".into(), "a:1:1,b:1:1,orders:6:1".into());
     let cluster = Cluster::start(1, &config, Arc::new(TraceSink::off())).await.unwrap();
-    let client = Client::connect(cluster.nodes()[0].address()).await;
-    assert_eq!(client.metadata("orders", true).await.topics[0].partitions.len(), 6);
+    // `Client` would count as a node, and nodes are served at once.
+    let mut client = connect_raw(cluster.nodes()[0].address(), Duration::from_secs(20));
+    let request = MetadataRequest::default()
+        .with_topics(Some(vec![MetadataRequestTopic::default().with_name(Some(name("orders")))]));
+    let Some(ResponseKind::Metadata(response)) = client.call(9, request).unwrap() else { panic!("no response") };
+    assert_eq!(response.topics[0].partitions.len(), 6);
     cluster.shutdown().await;
 }
