@@ -62,7 +62,10 @@ pub(crate) fn check(args: &Args, resets: usize, program: &Path, places: &Places)
         let broker = SETTINGS.iter().fold(Broker::builder().binary(program), |it, (name, ms)| it.config(name, ms));
         let broker = args.broker_arguments.iter().fold(broker, Builder::arg);
         let commits_without_epoch = client == "java" && protocol == Protocol::Consumer;
-        let run = Run::start(broker, nodes, &installed[client], protocol, &dir);
+        // If a leader moves just before aiokafka resets an offset, it asks the former one until its metadata expires.
+        let age = if client == "aiokafka" { " --metadata-age 10000" } else { "" };
+        let member = format!("--mode member --group readers --session 10000 --protocol {}{age}", protocol.name());
+        let run = Run::start(broker, nodes, &installed[client], &member, &dir);
         let outcome = run.and_then(|run| Run { commits_without_epoch, ..run }.go(resets));
         let faults = Vec::from_iter(outcome.err().map(|error| format!("{name}: {error:#}")));
         print_result(&name, faults.is_empty(), &faults, begun.elapsed().as_secs_f64());
@@ -88,7 +91,8 @@ struct Run {
 }
 
 impl Run {
-    fn start(builder: Builder, nodes: u16, client: &Installed, protocol: Protocol, dir: &Path) -> anyhow::Result<Run> {
+    /// `member` has the options of the member's program.
+    fn start(builder: Builder, nodes: u16, client: &Installed, member: &str, dir: &Path) -> anyhow::Result<Run> {
         fs::create_dir_all(dir)?;
         let ports = Ports::reserve(nodes.into())?;
         let builder = builder
@@ -104,8 +108,7 @@ impl Run {
             Program::start(client, &arguments, &dir.join(format!("{role}.log")), &records(), false)
         };
         let producer = start("producer", "--mode write")?;
-        let member =
-            start("member", &format!("--mode member --group readers --session 10000 --protocol {}", protocol.name()))?;
+        let member = start("member", member)?;
         Ok(Run { builder, broker, nodes, producer, member, sent: 0, commits_without_epoch: false, _ports: ports })
     }
 
