@@ -53,7 +53,7 @@ pub(crate) fn run(args: Args) -> anyhow::Result<ExitCode> {
     let program = std::env::current_exe().context("cannot find the path of this program")?;
     let options = Options { program, arguments: args.broker_arguments(), keep: args.keep };
     let bar = progress_bar(args.format == Format::Human);
-    let report = verify::run(options, signalled, |what| {
+    let report = verify::run(options, signalled(), |what| {
         bar.set_message(what.to_owned());
         bar.tick();
     })?;

@@ -296,11 +296,9 @@ mod tests {
         assert!(text.starts_with("INCOMPLETE, so nothing is claimed: a check of the traces was skipped ("), "{text}");
         assert_eq!(report.conclusion(), Conclusion::Incomplete);
         assert_eq!((&json(&report)["ok"], &json(&report)["complete"]), (&json!(false), &json!(false)));
-        assert!(report.lacks_only_skipped_checks(), "the cluster runs again");
 
         run(&mut report).cluster.findings.push("stuck".into());
         assert_eq!(report.conclusion(), Conclusion::Violated);
-        assert!(!report.lacks_only_skipped_checks(), "another run must not hide a violation");
     }
 
     #[test]

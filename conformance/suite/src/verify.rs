@@ -19,10 +19,6 @@ const EXPLORATION: Duration = Duration::from_secs(60);
 /// The time limit for the cluster run. Beyond it, the run is incomplete. A good run takes a few seconds.
 const CLUSTER: Duration = Duration::from_secs(120);
 
-/// The most runs of the cluster. By chance, a correct broker is deposed just as one of its coordinators ends its load,
-/// and the oracle cannot check what that coordinator has read. Such a run is repeated.
-const CLUSTER_RUNS: u32 = 3;
-
 pub struct Options {
     /// The program with the subcommand `broker`.
     pub program: PathBuf,
@@ -58,32 +54,25 @@ pub enum Conclusion {
 /// cluster's processes are gone in every case.
 pub fn run(
     Options { program, arguments, keep }: Options,
-    stop: impl AsyncFn() -> io::Result<()>,
+    stop: impl Future<Output = io::Result<()>>,
     progress: impl Fn(&str) + Sync,
 ) -> anyhow::Result<Report> {
     let begun = Instant::now();
     let check = check_models(&progress)?;
-    let (check_seconds, verdicts) = (begun.elapsed().as_secs_f64(), Vec::new());
-    let mut report = Report { check, check_seconds, run: None, run_seconds: 0.0, verdicts, kept: None, seconds: 0.0 };
+    let check_seconds = begun.elapsed().as_secs_f64();
 
     let dir = RunDir::new(keep)?;
-    for number in 1..=CLUSTER_RUNS {
-        let folder = if number == 1 { dir.path().to_owned() } else { dir.path().join(format!("run-{number}")) };
-        let spec = ClusterSpec { arguments: arguments.clone(), ..ClusterSpec::new(&program, folder) };
-        let begun_run = Instant::now();
-        let runtime = tokio::runtime::Builder::new_multi_thread().worker_threads(2).enable_all().build()?;
-        report.run = runtime.block_on(drive(spec, stop(), &progress))?;
-        drop(runtime);
-        report.run_seconds = begun_run.elapsed().as_secs_f64();
+    let spec = ClusterSpec { arguments, ..ClusterSpec::new(program, dir.path()) };
+    let begun_run = Instant::now();
+    let runtime = tokio::runtime::Builder::new_multi_thread().worker_threads(2).enable_all().build()?;
+    let run = runtime.block_on(drive(spec, stop, &progress))?;
+    drop(runtime);
+    let run_seconds = begun_run.elapsed().as_secs_f64();
 
-        progress("validating the traces");
-        let verdicts = report.run.as_ref().map(|run| validate_files(&run.cluster.traces));
-        report.verdicts = verdicts.transpose()?.unwrap_or_default();
-        if !report.lacks_only_skipped_checks() {
-            break;
-        }
-    }
-    report.seconds = begun.elapsed().as_secs_f64();
+    progress("validating the traces");
+    let verdicts = run.as_ref().map(|run| validate_files(&run.cluster.traces)).transpose()?.unwrap_or_default();
+    let seconds = begun.elapsed().as_secs_f64();
+    let mut report = Report { check, check_seconds, run, run_seconds, verdicts, kept: None, seconds };
     report.kept = dir.keep_if(report.conclusion() == Conclusion::Violated);
     Ok(report)
 }
@@ -128,14 +117,13 @@ async fn drive(
 impl Report {
     /// A violation outranks an incomplete run.
     pub fn conclusion(&self) -> Conclusion {
-        if self.lacks_only_skipped_checks() { Conclusion::Incomplete } else { self.conclusion_of_checked() }
+        match self.conclusion_of_checked() {
+            Conclusion::Holds if self.has_skipped_checks() => Conclusion::Incomplete,
+            conclusion => conclusion,
+        }
     }
 
-    /// Whether everything holds that was checked, but the oracle had to skip a check.
-    pub fn lacks_only_skipped_checks(&self) -> bool {
-        self.has_skipped_checks() && self.conclusion_of_checked() == Conclusion::Holds
-    }
-
+    /// Whether the oracle had to skip a check.
     pub fn has_skipped_checks(&self) -> bool {
         self.verdicts.iter().any(|verdict| !verdict.coverage.unchecked.is_empty())
     }
