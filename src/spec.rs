@@ -76,7 +76,7 @@ pub fn run(args: Args) -> anyhow::Result<ExitCode> {
         }
     } else if args.words.is_empty() {
         list(&sections, args.format)
-    } else if let Some(section) = sections.iter().find(|section| section.id == bellwether_trace::current_id(&asked)) {
+    } else if let Some(section) = sections.iter().find(|section| section.id == asked) {
         explain(section, args.format)
     } else if let Some((file, page)) = pages::find(&asked) {
         match args.format {

@@ -23,12 +23,12 @@ const LAYERS: [(&str, &str); 3] = [
     (
         "impl/broker/src/",
         "config clock error warnings sink security access continuity runtime net replica quorum metadata replication host controller \
-         api node cluster control launch released testing",
+         api node cluster control launch testing",
     ),
     (
         "control/src/",
         "error spelling names target admin fields summary application verdict requests faults upstream local proxy \
-         service sweep metrics page http runner client released",
+         service sweep metrics page http runner client",
     ),
     (
         "lint/src/",

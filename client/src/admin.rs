@@ -111,7 +111,6 @@ impl Client {
     }
 
     /// Sets a configuration of a group, or resets it to the default.
-    #[doc(hidden)]
     pub async fn alter_group_config(&self, group: &str, name: &str, value: Option<&str>) -> Result<(), ClientError> {
         self.alter_configs_of((GROUP, group), name, value).await
     }

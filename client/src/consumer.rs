@@ -90,7 +90,6 @@ impl Consumer {
     }
 
     /// Asks for at most this many bytes in each fetch. A larger first batch is still returned whole (KIP-74).
-    #[doc(hidden)]
     pub fn with_max_bytes(self, max_bytes: i32) -> Consumer {
         Consumer { max_bytes, ..self }
     }
@@ -112,7 +111,6 @@ impl Consumer {
     }
 
     /// Like [`Consumer::poll`], and also returns all batches of the response, including markers.
-    #[doc(hidden)]
     pub fn poll_batches(&mut self) -> Boxed<'_, Result<(Fetched, Vec<Batch>), ClientError>> {
         Box::pin(async move {
             let tries = self.client.tries();

@@ -17,7 +17,6 @@ const TOPICS_AT_ONCE: usize = 500;
 /// Values by name. A setting without a value is left out.
 type Configs = BTreeMap<String, String>;
 
-#[doc(hidden)]
 impl Client {
     /// Every topic that this client may see, including the internal ones.
     pub async fn all_topics(&self) -> Result<BTreeMap<String, Result<Topic, ClientError>>, ClientError> {

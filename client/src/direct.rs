@@ -10,7 +10,6 @@ use bellwether_wire::{ApiKey, RequestKind, ResponseKind};
 
 use super::{ANY_VERSION, Client, ClientError, highest_common, negotiated};
 
-#[doc(hidden)]
 impl Client {
     /// Sends a request to a broker of the cached metadata, without retries.
     pub async fn call_broker(

@@ -12,7 +12,7 @@
 //! | [`Consumer`] | a reader of one partition that follows its leader, without a group |
 //! | [`Member`] | a member of a consumer group, in the classic protocol or that of KIP-848 |
 //!
-//! The tools use more of it, which is not part of the released interface:
+//! The tools use more of it:
 //!
 //! | file | holds |
 //! |---|---|
@@ -58,20 +58,14 @@ mod position;
 mod produce;
 mod producer;
 mod quorum;
-#[doc(hidden)]
 pub mod raw;
-mod released;
-#[doc(hidden)]
 pub mod request;
 mod retries;
 mod routing;
-#[doc(hidden)]
 pub mod share;
 #[cfg(test)]
 mod tests;
-#[doc(hidden)]
 pub mod topic_consumer;
-#[doc(hidden)]
 pub mod topic_producer;
 mod topics;
 mod transactional;
@@ -90,33 +84,23 @@ use bellwether_wire::messages::{InitProducerIdRequest, MetadataRequest, Metadata
 use bellwether_wire::{ApiKey, BatchError, RequestKind, ResponseKind, Uuid, WireError};
 
 pub use bellwether_security::{ClientSecurity, SecurityError, Settings as SecuritySettings};
-#[doc(hidden)]
 pub use connection::{CLOSED, host_and_port};
 use connection::{Connection, REFUSED};
 pub use consumer::{Consumer, Fetched};
-#[doc(hidden)]
 pub use interference::Interference;
-#[doc(hidden)]
 pub use isolation::Aborted;
-#[doc(hidden)]
 pub use member::Assignor;
 pub use member::{Change, Member, MemberConfig, Protocol};
 pub use metadata::{Metadata, Partition, Topic};
-#[doc(hidden)]
 pub use monitor::{Monitor, Unanswered, Unreadable};
-#[doc(hidden)]
 pub use position::{Consumed, Position};
 pub use produce::Acks;
-#[doc(hidden)]
 pub use produce::murmur2;
 pub use producer::{Delivered, Delivery, Producer, ProducerConfig};
 pub use quorum::Quorum;
 use request::{Addressed, topic_name};
-#[doc(hidden)]
 pub use retries::admin_retries;
-#[doc(hidden)]
 pub use routing::{CONTROLLERS, KafkaError, To, Warn};
-#[doc(hidden)]
 pub use transactional::{Request, Route};
 pub use transactional::{TransactionProtocol, TransactionalProducer};
 
@@ -226,7 +210,6 @@ impl ClientError {
 }
 
 /// The error's name in Kafka, such as `NOT_LEADER_OR_FOLLOWER` for `NotLeaderOrFollower`.
-#[doc(hidden)]
 pub fn error_name(error: ResponseError) -> String {
     let mut name = String::new();
     for c in format!("{error:?}").chars() {
@@ -293,7 +276,6 @@ impl Client {
     }
 
     /// Like [`Client::connect`], for a client that has not connected yet.
-    #[doc(hidden)]
     pub async fn connected(self) -> Result<Client, ClientError> {
         let tries = self.tries();
         loop {
@@ -305,7 +287,6 @@ impl Client {
     }
 
     /// A client that connects with its first request.
-    #[doc(hidden)]
     pub fn unconnected(bootstrap: Vec<String>, config: ClientConfig) -> Client {
         Client(Arc::new(Inner {
             config,
@@ -332,13 +313,11 @@ impl Client {
     }
 
     /// A sibling whose requests get faults. Its own siblings inherit them.
-    #[doc(hidden)]
     pub fn with_interference(&self, interference: Arc<Interference>) -> Client {
         self.with(self.0.config.clone(), Some(interference), self.0.monitor.as_ref())
     }
 
     /// A sibling that reports to a monitor. Its own siblings do so too.
-    #[doc(hidden)]
     pub fn with_monitor(&self, monitor: &Monitor) -> Client {
         self.with(self.0.config.clone(), self.0.interference.clone(), Some(monitor))
     }

@@ -161,7 +161,6 @@ impl Member {
     }
 
     /// Like [`Member::commit`], for a request that was made in this generation or member epoch.
-    #[doc(hidden)]
     pub async fn commit_in(
         &mut self,
         epoch: i32,
@@ -207,7 +206,6 @@ impl Member {
 
     /// Like [`Member::leave`], but retries until `timeout` expires. If the request never succeeds, the group may have
     /// to wait for the member's session to expire.
-    #[doc(hidden)]
     pub async fn leave_within(mut self, timeout: Duration) -> Result<(), ClientError> {
         let tries = self.client.with_retry_timeout(timeout).tries();
         loop {

@@ -32,7 +32,6 @@ struct State {
 
 /// The requests of one API that a client has sent since its last response in that API.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct Unanswered {
     /// The API.
     pub api: ApiKey,
@@ -56,7 +55,6 @@ impl Unanswered {
 
 /// A fetched batch that cannot be read.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct Unreadable {
     /// Which batch it is, such as "the batch at offset 3 of orders-0".
     pub batch: String,

@@ -15,7 +15,6 @@ use crate::{Client, ClientError, Position, To};
 /// The first version of OffsetFetch that can wait for the offsets of open transactions (KIP-447).
 const STABLE_OFFSETS: i16 = 7;
 
-#[doc(hidden)]
 impl Client {
     /// The offsets at a time in ms, or at `EARLIEST` or `LATEST`. An offset is -1 if no record is so late.
     pub async fn offsets_at(

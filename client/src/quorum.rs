@@ -14,7 +14,6 @@ use super::{Client, ClientError, topic_name};
 
 /// The quorum as its leader sees it.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct Quorum {
     /// The active controller.
     pub leader: NodeId,

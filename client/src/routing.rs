@@ -71,7 +71,6 @@ impl KafkaError for ClientError {
 /// Receives what a client would log as a warning.
 pub type Warn = fn(&str);
 
-#[doc(hidden)]
 impl Client {
     /// Makes the client take its bootstrap servers for controllers.
     pub fn talk_to_controllers(&self) {

@@ -21,7 +21,6 @@ pub use member::{AcknowledgeType, Acknowledgement, Acquired, ShareMember, ShareR
 
 impl Client {
     /// The stored start offsets of a share group in a topic, without partitions that have none. It is tried once.
-    #[doc(hidden)]
     pub async fn share_starts(&self, group: &str, topic: &str, count: i32) -> Result<BTreeMap<i32, i64>, ClientError> {
         const WHAT: &str = "DescribeShareGroupOffsets";
         let asked = DescribeShareGroupOffsetsRequestTopic::default()
@@ -42,7 +41,6 @@ impl Client {
     }
 
     /// Sets the start offset of a share group without members. It is tried once.
-    #[doc(hidden)]
     pub async fn reset_share(&self, group: &str, topic: &str, partition: i32, start: i64) -> Result<(), ClientError> {
         const WHAT: &str = "AlterShareGroupOffsets";
         let asked =

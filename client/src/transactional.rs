@@ -24,7 +24,6 @@ const REMEMBERED: usize = 10;
 
 /// The protocol of a transactional producer. Brokers recognise it by the versions of its requests.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
-#[non_exhaustive]
 pub enum TransactionProtocol {
     /// The producer adds partitions to its transactions, and keeps its epoch from one to the next.
     Older,
@@ -78,7 +77,6 @@ impl TransactionalProducer {
     }
 
     /// The request that would get a new epoch.
-    #[doc(hidden)]
     pub fn init_request(&self) -> Request {
         let body = InitProducerIdRequest::default()
             .with_transactional_id(Some(self.id.clone()))
@@ -89,13 +87,11 @@ impl TransactionalProducer {
     }
 
     /// Gives its next records this key.
-    #[doc(hidden)]
     pub fn set_key(&mut self, key: Bytes) {
         self.key = Some(key);
     }
 
     /// Its producer id.
-    #[doc(hidden)]
     pub fn id(&self) -> i64 {
         self.producer_id.0
     }
@@ -107,7 +103,6 @@ impl TransactionalProducer {
     }
 
     /// Like [`TransactionalProducer::write`], but returns the Produce request instead of sending it.
-    #[doc(hidden)]
     pub async fn prepare_write(&mut self, topic: &str, partition: i32, value: Bytes) -> Result<Request, ClientError> {
         let place = (topic.to_owned(), partition);
         if self.protocol == TransactionProtocol::Older && self.added.insert(place.clone()) {
@@ -147,7 +142,6 @@ impl TransactionalProducer {
     }
 
     /// The request that would end the open transaction.
-    #[doc(hidden)]
     pub fn end_request(&self, commit: bool) -> Request {
         let body = EndTxnRequest::default()
             .with_transactional_id(self.id.clone())
@@ -158,13 +152,11 @@ impl TransactionalProducer {
     }
 
     /// The latest requests of its transactions, oldest first.
-    #[doc(hidden)]
     pub fn recent(&self) -> &[Request] {
         &self.recent
     }
 
     /// The client whose connections it uses.
-    #[doc(hidden)]
     pub fn client(&self) -> &Client {
         self.route.client()
     }

@@ -37,7 +37,6 @@ type TopicPartition = (String, i32);
 /// The kinds of findings. More may be added.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Serialize)]
 #[serde(rename_all = "kebab-case")]
-#[non_exhaustive]
 pub enum FindingKind {
     /// Acknowledged records are no longer in the log.
     Lost,
@@ -75,7 +74,6 @@ impl FindingKind {
 
 /// Something that went wrong for a client. Offset and key are those of the first record that it concerns.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
-#[non_exhaustive]
 pub struct Finding {
     /// Its kind.
     pub kind: FindingKind,

@@ -4,7 +4,6 @@ use bellwether_trace::NodeId;
 
 /// An error, by what the caller can do about it. The text is for the user.
 #[derive(Clone, PartialEq, Eq, Debug, thiserror::Error)]
-#[non_exhaustive]
 pub enum Error {
     /// The request is malformed.
     #[error("{0}")]

@@ -34,7 +34,6 @@ pub struct Form {
 
 /// A field of a [`Form`].
 #[derive(Clone, Copy, Debug)]
-#[non_exhaustive]
 pub struct Field {
     /// Its name in JSON.
     pub name: &'static str,

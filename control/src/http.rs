@@ -89,7 +89,6 @@ impl ControlService {
     }
 
     /// Like [`ControlService::serve`], with this token instead of the one in the environment.
-    #[doc(hidden)]
     pub async fn serve_with_token(self: Arc<Self>, listener: TcpListener, token: Option<Secret>) {
         server::serve(listener, routes(self), token).await;
     }

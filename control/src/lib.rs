@@ -65,7 +65,6 @@
 //! | | `http` | the routes, the Schema Registry's address, the server and its guards |
 //! | commands | `runner` | runs the test and the application of `bellwether sweep` |
 //! | | `client` | sends the calls of `bellwether fault` |
-//! | | `released` | the released names of renamed items |
 //!
 //! The verdicts lie below the faults and the targets, because those feed them: [`Requests`] passes each summary to
 //! `application`, and [`Local`] passes each event to the [`Recorder`].
@@ -77,7 +76,6 @@
 
 pub mod admin;
 mod application;
-#[doc(hidden)]
 pub mod client;
 mod error;
 mod faults;
@@ -88,9 +86,7 @@ mod metrics;
 mod names;
 mod page;
 mod proxy;
-mod released;
 pub mod requests;
-#[doc(hidden)]
 pub mod runner;
 mod service;
 mod spelling;
@@ -103,12 +99,9 @@ mod verdict;
 pub use admin::{Admin, NewTopic};
 pub use application::{Finding, FindingKind};
 pub use error::Error;
-#[doc(hidden)]
 pub use http::{Allowed, TOKEN_VARIABLE, control_token, explorer::guard_explorer, local_url, serve_schema_registry};
 pub use local::Local;
 pub use proxy::{Proxy, ProxySecurity};
-#[doc(hidden)]
-pub use released::*;
 pub use requests::Requests;
 pub use service::ControlService;
 pub use target::{NodeFault, NodeState, NodeView, Party, Pending, Processes, Target};

@@ -27,8 +27,6 @@ const CLIENT_ID: &str = "bellwether-proxy";
 
 /// The security of both sides of a proxy. SASL passes through it.
 #[derive(Default)]
-#[doc(hidden)]
-#[non_exhaustive]
 pub struct ProxySecurity {
     /// The security of the proxy's own requests. Connections on behalf of clients use only the TLS settings, without
     /// the certificate.
@@ -68,7 +66,6 @@ impl Proxy {
     }
 
     /// Like [`Proxy::start`], with TLS or SASL.
-    #[doc(hidden)]
     pub async fn start_secured(
         bootstrap: &[HostPort],
         listen: &HostPort,

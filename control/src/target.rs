@@ -54,7 +54,6 @@ pub trait Target: Send + Sync + 'static {
 
 /// What the configuration of one node says about the rest of its cluster.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct Processes {
     /// The number of brokers that its replication factors count on.
     pub brokers: usize,
@@ -64,7 +63,6 @@ pub struct Processes {
 
 /// A broker.
 #[derive(Clone, PartialEq, Eq, Debug, serde::Serialize)]
-#[non_exhaustive]
 pub struct NodeView {
     /// Its node.id.
     pub id: NodeId,
@@ -84,7 +82,6 @@ impl NodeView {
 /// Whether a node runs.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, serde::Serialize)]
 #[serde(rename_all = "lowercase")]
-#[non_exhaustive]
 pub enum NodeState {
     /// It runs, but does not serve clients yet.
     Starting,
@@ -98,7 +95,6 @@ pub enum NodeState {
 
 /// What can happen to a node.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum NodeFault {
     /// A controlled shutdown.
     Stop,

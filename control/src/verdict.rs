@@ -14,7 +14,7 @@ use std::path::PathBuf;
 use std::sync::Arc;
 
 use bellwether_broker::TraceSink;
-use bellwether_trace::{Event, FORMAT, Header, Line, NodeId, Rule};
+use bellwether_trace::{Event, Header, Line, NodeId, Rule};
 use parking_lot::Mutex;
 
 use crate::error::Error;
@@ -47,7 +47,7 @@ impl Recorder {
         nodes: Vec<NodeId>,
     ) -> io::Result<Arc<Recorder>> {
         let run = run_id.unwrap_or_else(bellwether_broker::random_id);
-        let header = Header { format: FORMAT, run, nodes: nodes.clone(), rules_off };
+        let header = Header::new(&run, nodes.clone(), &rules_off);
         let file = trace.map(|path| TraceFile::create(&path, header)).transpose()?.map(Mutex::new).map(Arc::new);
         let run = Mutex::new(Run::start(verify, &nodes, file.clone()));
         Ok(Arc::new(Recorder { verify, nodes, file, run }))

@@ -37,39 +37,28 @@
 //! | | `answers` | asks the models about them |
 
 mod allow;
-#[doc(hidden)]
 pub mod answers;
 mod charts;
-#[doc(hidden)]
 pub mod checks;
-#[doc(hidden)]
 pub mod claim;
-#[doc(hidden)]
 pub mod clients;
 mod code;
-#[doc(hidden)]
 pub mod command_config;
 mod common;
 mod dependencies;
 mod found;
 mod judge;
 mod lines;
-#[doc(hidden)]
 pub mod place;
-#[doc(hidden)]
 pub mod question;
 mod readers;
-#[doc(hidden)]
 pub mod report;
 mod repository;
 mod running;
 mod server;
-#[doc(hidden)]
 pub mod settings;
 mod source;
 #[cfg(test)]
 mod testing;
-#[doc(hidden)]
 pub mod values;
-#[doc(hidden)]
 pub mod version;

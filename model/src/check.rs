@@ -65,8 +65,6 @@ use crate::shares::{self, Shares};
 use crate::transactions::{self, ExtendedTransactions};
 
 #[doc(hidden)]
-pub use crate::released::check::*;
-#[doc(hidden)]
 pub use harms::{GUARANTEES, when_not_guaranteed};
 pub(crate) use harms::{Harms, Watch, watched};
 

@@ -136,8 +136,6 @@ pub mod state;
 pub mod step;
 mod symmetry;
 
-#[doc(hidden)]
-pub use crate::released::groups_state::*;
 pub use action::{Action, Call, Config, DeposedStep, Target};
 pub use bounds::Bound;
 pub use model::NAME;

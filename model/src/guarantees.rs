@@ -28,8 +28,6 @@ use crate::engine::{Options, Progress, explore};
 use crate::replication::bounds::Bound;
 use crate::replication::{Acks, Noted};
 
-#[doc(hidden)]
-pub use crate::released::guarantees::*;
 pub use consumers::{ConsumerRow, ConsumerSetting, Fault, derive_consumers};
 #[doc(hidden)]
 pub use examples::{Example, find_examples};

@@ -130,7 +130,6 @@ pub mod quorum;
 mod random;
 #[cfg(test)]
 mod random_paths;
-mod released;
 pub mod replication;
 pub mod rules;
 pub mod set;

@@ -118,8 +118,6 @@ pub mod state;
 pub mod step;
 mod symmetry;
 
-#[doc(hidden)]
-pub use crate::released::quorum::*;
 pub use action::{Action, Call, Delivery};
 pub use bounds::Bound;
 pub use model::{NAME, Quorum};

@@ -134,10 +134,6 @@ pub mod step;
 mod symmetry;
 mod whole_states;
 
-#[doc(hidden)]
-pub use crate::released::{
-    replication_producers::*, replication_properties::*, replication_state::*, replication_step::*,
-};
 pub use action::{Acks, Action, Budget, Config, Noted, Refusal, Rules};
 pub use bounds::Bound;
 pub use describe::{describe, error_name};

@@ -1,8 +1,6 @@
 //! Switches for the rules of the protocols. A *rule* is a guard with a permanent id, and a *mutant* is a model with one
 //! rule switched off.
 
-#[doc(hidden)]
-pub use crate::released::rules::*;
 use bellwether_trace::{Invariant, Rule};
 
 /// One bit for each rule.

@@ -135,8 +135,6 @@ pub mod state;
 pub mod step;
 
 #[doc(hidden)]
-pub use crate::released::transactions_state::*;
-#[doc(hidden)]
 pub use action::Trigger;
 pub use action::{Action, Call, Config};
 pub use bounds::Bound;

@@ -16,10 +16,8 @@ mod unix;
 mod windows;
 
 #[cfg(unix)]
-#[doc(hidden)]
 pub use unix::*;
 #[cfg(windows)]
-#[doc(hidden)]
 pub use windows::*;
 
 #[cfg(test)]

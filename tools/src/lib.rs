@@ -51,13 +51,11 @@ use failure::{Failure, Outcome};
 pub use zookeeper::brokers_at_zookeeper;
 
 /// Completes when a signal asks the tool to stop, with the exit code for that signal.
-#[doc(hidden)]
 pub type Stop<'a> = LocalBoxFuture<'a, u8>;
 
 type Main = for<'a> fn(&'a [String], Stop<'a>) -> LocalBoxFuture<'a, Outcome>;
 
 /// One of the tools.
-#[doc(hidden)]
 #[derive(Clone, Copy)]
 pub struct Tool {
     /// The name of its script, without `.sh`.
@@ -66,7 +64,6 @@ pub struct Tool {
 }
 
 /// All tools.
-#[doc(hidden)]
 pub const TOOLS: [Tool; 12] = [
     Tool { name: "kafka-topics", main: |args, stop| until(stop, topics::main(args)) },
     Tool { name: "kafka-configs", main: |args, stop| until(stop, configs::main(args)) },

@@ -11,7 +11,6 @@ const TIMEOUT: Duration = Duration::from_secs(5);
 const MAX_RESPONSE: u64 = 1 << 20;
 
 /// The PLAINTEXT addresses of the brokers whose `zookeeper.connect` is `HOST[:PORT],…[/CHROOT]`. Asks each server once.
-#[doc(hidden)]
 pub async fn brokers_at_zookeeper(connect: &str) -> Result<Vec<String>, String> {
     let (servers, chroot) = connect.split_at(connect.find('/').unwrap_or(connect.len()));
     let prefix = format!("{}/brokers/ids/", chroot.trim().trim_end_matches('/'));

@@ -18,9 +18,18 @@ pub struct Header {
     pub run: String,
     /// The nodes of this process.
     pub nodes: Vec<NodeId>,
-    /// Rules that were disabled. For information only: traces are always checked against the full model.
+    /// The ids of the rules that were disabled. For information only: traces are always checked against the full
+    /// model. They are text, so that a file still opens after a rule has been replaced.
     #[serde(default)]
-    pub rules_off: Vec<Rule>,
+    pub rules_off: Vec<String>,
+}
+
+impl Header {
+    /// The header of a file that this build writes.
+    pub fn new(run: &str, nodes: Vec<NodeId>, rules_off: &[Rule]) -> Header {
+        let rules_off = rules_off.iter().map(|rule| rule.id().to_owned()).collect();
+        Header { format: FORMAT, run: run.to_owned(), nodes, rules_off }
+    }
 }
 
 /// One event with its position: `n` is the node, `s` the event's number in its file (from 0, without gaps), `l` its

@@ -36,7 +36,6 @@ mod into_map;
 mod kafka;
 mod quorum;
 mod registry;
-mod released;
 mod request;
 mod share;
 mod transaction;
@@ -60,8 +59,6 @@ pub use quorum::{
     QuorumStart, QuorumVote, QuorumVoters, QuorumWin, ReplicaKey,
 };
 pub use registry::{Invariant, Judge, Kind, Rule};
-#[doc(hidden)]
-pub use released::*;
 pub use request::{FetchEffect, FetchRequest, FetchResult, ProducerBatch};
 pub use share::{
     Acknowledgement, RecordState, ShareAction, ShareCall, ShareGroup, ShareGroupChange, ShareLoad, ShareSession,

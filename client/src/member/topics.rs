@@ -9,7 +9,6 @@ use bellwether_wire::messages::OffsetCommitRequest;
 use super::{Assignor, Member, Protocol, text};
 use crate::request::group_id;
 
-#[doc(hidden)]
 impl Member {
     /// Replaces the assignors that it offers. Whichever the group chooses, this member gives up all its partitions in
     /// each rebalance, like a Java consumer that also offers `RangeAssignor`.

@@ -23,7 +23,6 @@ const LAST: i32 = -1;
 
 /// How a member acknowledges a record, with Kafka's numbers.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum AcknowledgeType {
     /// The offset has no record.
     Gap = 0,
@@ -42,7 +41,6 @@ pub type Acknowledgement = (i32, RangeInclusive<i64>, AcknowledgeType);
 
 /// What a fetch acquired in one partition.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct Acquired {
     /// The partition.
     pub partition: i32,
@@ -68,7 +66,6 @@ impl Acquired {
 
 /// A leader's response to ShareFetch or ShareAcknowledge.
 #[derive(Clone, Debug, Default)]
-#[non_exhaustive]
 pub struct ShareResponse {
     /// The partitions whose acknowledgements were all confirmed.
     pub confirmed: Vec<i32>,
@@ -141,7 +138,6 @@ impl ShareMember {
     }
 
     /// The member's own client, whose metadata decides where it fetches.
-    #[doc(hidden)]
     pub fn client(&self) -> &Client {
         &self.client
     }

@@ -16,7 +16,6 @@ use crate::{ClientError, topic_name};
 
 impl TransactionalProducer {
     /// Adds offsets of a group without members to the open transaction.
-    #[doc(hidden)]
     pub async fn send_offsets(
         &mut self,
         group: &str,

@@ -65,9 +65,7 @@ pub struct RejectedAt {
 }
 
 /// The result for a run of a protocol that may break invariants without breaking its own rules.
-#[doc(hidden)]
 #[derive(Clone, PartialEq, Debug)]
-#[non_exhaustive]
 pub struct Judgement {
     /// Whether the model allows every step.
     pub verdict: Verdict,
@@ -93,7 +91,6 @@ pub fn judge_with(run: &Result<Run, BadRun>, rules: Rules) -> Verdict {
 }
 
 /// Like [`judge_with`], for the rules of a protocol, whose invariants matter even if it lacks rules.
-#[doc(hidden)]
 pub fn judge_as(run: &Result<Run, BadRun>, rules: Rules) -> Judgement {
     judge_and_watch(run, rules, rules != Rules::ALL)
 }

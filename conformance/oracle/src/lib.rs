@@ -72,7 +72,6 @@ mod projection;
 mod quorum;
 pub mod reader;
 mod registration;
-mod released;
 mod removals;
 mod replication;
 mod responses;
@@ -91,27 +90,20 @@ use bellwether_model::replication::Rules;
 use bellwether_trace::{Event, Line, NodeId, Rule, TopicPartition};
 
 pub use batches::Batches;
-#[doc(hidden)]
 pub use clients::records;
-#[doc(hidden)]
 pub use compared::assignments;
 pub use coverage::{
     Coverage, OF_COMPACTION, OF_EXACTLY_ONCE, OF_GROUPS, OF_QUORUM, OF_SHARES, OF_TRANSACTIONS, OUTCOMES, OUTSIDE_MODEL,
 };
-#[doc(hidden)]
 pub use events::decided;
 pub use events::{action_of, event_of};
 pub use explain::Shown;
-#[doc(hidden)]
 pub use judge::{Judgement, judge_as};
 pub use judge::{RejectedAt, Verdict, judge, judge_with, validate_files};
 pub use live::{Interim, LiveOracle};
-#[doc(hidden)]
 pub use moments::{Moment, last_moments, moments_until};
 pub use names::{Names, Nodes};
 pub use partition::PartitionOracle;
-#[doc(hidden)]
-pub use released::*;
 pub use unchecked::Unchecked;
 pub use undetectable::{UNDETECTABLE, undetectable};
 pub use usage::PartitionUsage;
@@ -204,7 +196,6 @@ impl Default for Oracle {
 
 impl Oracle {
     /// An oracle for the models with only these rules.
-    #[doc(hidden)]
     pub fn with_rules(rules: Rules) -> Self {
         Oracle { rules, ..Oracle::default() }
     }

@@ -24,7 +24,6 @@ pub struct LiveOracle {
 
 /// The result for a run so far.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct Interim {
     /// The first event that the model does not explain.
     pub rejected_at: Option<RejectedAt>,

@@ -10,7 +10,6 @@ use crate::reader::Run;
 use crate::{Oracle, RejectedAt, Rejection, Shown, explain};
 
 /// An event, and the state after it.
-#[doc(hidden)]
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Moment {
     /// The event's line, and its file if the run has several.
@@ -24,13 +23,11 @@ pub struct Moment {
 }
 
 /// The events that lead to a run's rejection; empty if the run is accepted.
-#[doc(hidden)]
 pub fn last_moments(run: &Run) -> Vec<Moment> {
     moments(run, Rules::ALL, None)
 }
 
 /// The events that lead to a rejection or a violation that [`judge_as`](crate::judge_as) has reported.
-#[doc(hidden)]
 pub fn moments_until(run: &Run, rules: Rules, last: &RejectedAt) -> Vec<Moment> {
     moments(run, rules, Some(last))
 }

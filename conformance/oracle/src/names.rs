@@ -58,7 +58,6 @@ impl Nodes {
     }
 
     /// Handles the start of a node.
-    #[doc(hidden)]
     pub fn started(&mut self, node: NodeId, clean: bool) {
         let node = self.nodes.entry(node).or_default();
         node.was_clean = (node.clean || node.was_clean) && node.epochs.last().is_some_and(|e| *e < 0);
@@ -137,7 +136,6 @@ impl Nodes {
 
     /// Applies an event of the controller: checks that only one node acts as controller, adds its records to the
     /// metadata log, and updates the broker's state.
-    #[doc(hidden)]
     pub fn decided(&mut self, node: NodeId, event: &Event) -> Result<(), String> {
         match self.controller {
             // The quorum's oracle knows who may decide. For Kafka, the first pass has left out a deposed controller.
@@ -243,7 +241,6 @@ impl Nodes {
     }
 
     /// The replicas of a newly created partition, and its first metadata entry.
-    #[doc(hidden)]
     pub fn create(
         &self,
         state: &PartitionState,
@@ -305,7 +302,6 @@ impl Nodes {
     /// Gives a slot in the model's state to each of these nodes that has none, and returns the new slots. From here on
     /// the partition gets those nodes' events. If all slots are taken, a new node reuses the slot of a former replica
     /// that has no state left.
-    #[doc(hidden)]
     pub fn assign<L: Log>(
         &self,
         names: &mut Names,
@@ -384,7 +380,6 @@ impl Names {
     }
 
     /// The replicas on these nodes, which may be listed in any order. None if a node has no replica or is listed twice.
-    #[doc(hidden)]
     pub fn among(&self, nodes: &[NodeId]) -> Option<BrokerSet> {
         let mut ascending = nodes.to_vec();
         ascending.sort_unstable();

@@ -658,7 +658,6 @@ impl PartitionOracle {
     }
 
     /// What [`event_of`] needs to describe a further step from that state.
-    #[doc(hidden)]
     pub fn names_and_config(&self) -> (&Names, &Config) {
         (&self.names, &self.config)
     }

@@ -6,7 +6,6 @@ use serde::Serialize;
 
 /// A check that the oracle had to skip, because the trace does not say enough.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Serialize)]
-#[non_exhaustive]
 pub struct Unchecked {
     /// What was not checked.
     pub what: &'static str,
@@ -19,13 +18,11 @@ pub(crate) type Skipped = BTreeSet<Unchecked>;
 
 impl Unchecked {
     /// Both parts must fit into the sentence "`what`, because `why`".
-    #[doc(hidden)]
     pub const fn new(what: &'static str, why: &'static str) -> Unchecked {
         Unchecked { what, why }
     }
 
     /// A space and a sentence, to end the first line of a report. Empty if nothing was skipped.
-    #[doc(hidden)]
     pub fn remark(skipped: &BTreeSet<Unchecked>) -> String {
         let parts = Vec::from_iter(skipped.iter().map(|Unchecked { what, why }| format!("{what}, because {why}")));
         if parts.is_empty() { String::new() } else { format!(" NOT CHECKED: {}.", parts.join("; ")) }

@@ -12,7 +12,6 @@ const ALL: i16 = -1;
 
 /// The facts that determine a partition's guarantees, and the records that it has lost.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
-#[non_exhaustive]
 pub struct PartitionUsage {
     /// The topic's name.
     pub topic: String,

@@ -46,13 +46,11 @@ impl Topology {
     }
 
     /// All nodes, the controller first.
-    #[doc(hidden)]
     pub fn nodes(self) -> &'static [i32] {
         if self == Topology::One { &[1] } else { &[100, 1, 2, 3] }
     }
 
     /// The nodes that are brokers.
-    #[doc(hidden)]
     pub fn brokers(self) -> &'static [i32] {
         if self == Topology::One { &[1] } else { &[1, 2, 3] }
     }

@@ -9,7 +9,6 @@
 //! broker's codec.
 
 mod archive;
-#[doc(hidden)]
 pub mod cluster;
 mod codec;
 mod connection;
@@ -29,9 +28,7 @@ mod value;
 #[doc(inline)]
 pub use cluster::Topology;
 pub use play::Response;
-#[doc(hidden)]
 pub use play::play_on;
-#[doc(hidden)]
 pub use recording::ranges;
 pub use recording::{Comparison, Recording, judge};
 pub use script::{RequestStep, Script, Step};
@@ -41,7 +38,6 @@ pub use value::Value;
 pub const REFERENCE: &str = "4.4.0";
 /// An earlier version of Apache Kafka, whose responses someone else's cluster may give too. Its directory in
 /// `recorded/` covers only the [`portable`] scripts, and only responses that differ from the reference.
-#[doc(hidden)]
 pub const EARLIER: &str = "4.1.2";
 /// The directory in `recorded/` with our responses to steps with a declared deviation.
 pub const OURS: &str = "bellwether";

@@ -20,7 +20,6 @@ pub use table::{PortableScript, SCRIPTS};
 
 /// A cluster that scripts can be played to.
 #[derive(Clone, Debug, Default)]
-#[non_exhaustive]
 pub struct ClusterInfo {
     /// `host:port` of each broker.
     pub brokers: BTreeMap<i32, String>,
@@ -44,7 +43,6 @@ pub struct ClusterInfo {
 
 /// What a script needs besides topics.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum Requirement {
     /// A group coordinator.
     Groups,
@@ -58,7 +56,6 @@ pub enum Requirement {
 
 /// The result of a script.
 #[derive(Clone, Debug, Default)]
-#[non_exhaustive]
 pub struct ScriptResult {
     /// The number of the script's steps that apply to any cluster. Each version of a request is a step.
     pub steps: usize,
@@ -84,7 +81,6 @@ pub struct ScriptResult {
 
 /// A request that got no response in time.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct Unanswered {
     /// The API, such as `Fetch`.
     pub api: String,
@@ -96,7 +92,6 @@ pub struct Unanswered {
 
 /// A response that differs from Apache Kafka's.
 #[derive(Clone, Debug, Default)]
-#[non_exhaustive]
 pub struct Difference {
     /// The step's title in the script.
     pub step: String,
@@ -118,7 +113,6 @@ pub struct Difference {
 
 /// Why a script ended early.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum Halt {
     /// The cluster lacks an API or a version that later steps depend on.
     NotOffered(String),

@@ -84,7 +84,6 @@ impl Script {
     }
 
     /// Whether the script's responses depend on when a request arrives. On a busy machine they could differ.
-    #[doc(hidden)]
     pub fn is_timed(&self) -> bool {
         self.steps.iter().any(|step| matches!(step, Step::Node(what, _) if what == WAIT))
     }

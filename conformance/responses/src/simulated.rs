@@ -65,7 +65,6 @@ pub fn scripts() -> Vec<&'static str> {
 
 /// Where a broker keeps its records.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum Storage {
     /// In files. A single broker is restarted after the script, and must still have the state that the script has left.
     Files,

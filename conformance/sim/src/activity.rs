@@ -9,7 +9,6 @@ use bellwether_workload::journal::{Kind, Operation};
 
 /// The faults and operations of a simulation.
 #[derive(Clone, Debug, Default)]
-#[non_exhaustive]
 pub struct Activity {
     /// How much the transactional clients did.
     pub transactions: TransactionCounts,

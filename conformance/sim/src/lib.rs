@@ -33,7 +33,6 @@ mod activity;
 mod batch;
 mod budget;
 mod cluster;
-#[doc(hidden)]
 pub mod conform;
 mod diagram;
 mod differential;
@@ -45,7 +44,6 @@ mod inspect;
 mod isolation;
 mod mutants;
 mod quorum;
-mod released;
 mod restarts;
 mod run;
 mod scenario;
@@ -68,8 +66,6 @@ pub use guarantees::guarantees;
 pub use isolation::Isolation;
 pub use mutants::UNNOTICED;
 pub use quorum::{Quorum, QuorumFault};
-#[doc(hidden)]
-pub use released::*;
 pub use run::{RunResult, replay, run, run_scenario, verify};
 pub use scenario::Scenario;
 pub use scripts::{play_script, scripts};

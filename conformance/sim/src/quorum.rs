@@ -12,7 +12,6 @@ use crate::simulation::name;
 
 /// The controller quorum of a simulation.
 #[derive(Clone, PartialEq, Debug)]
-#[non_exhaustive]
 pub struct Quorum {
     /// The initial voters. A voter with the id of a broker shares that broker's process.
     pub controllers: Vec<NodeId>,

@@ -32,7 +32,6 @@ pub(crate) const OFFSETS: &str = "__consumer_offsets";
 
 /// A [`Simulation`] together with its controllers, its transactional clients and its share group.
 #[derive(Clone, PartialEq, Debug)]
-#[non_exhaustive]
 pub struct Scenario {
     /// The base [`Simulation`]: all other clients, and the faults.
     pub day: Simulation,

@@ -32,7 +32,6 @@ const OF_OFFSETS: &str = "guarantees.transactions.offsets";
 
 /// How bad a failure is. The worst comes first.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
-#[non_exhaustive]
 pub enum Severity {
     /// A record is lost or corrupt.
     Records,

@@ -12,24 +12,18 @@
 
 mod cause;
 mod cleanup;
-#[doc(hidden)]
 pub mod evaluation;
 mod guarantees;
 mod hangs;
 mod histories;
-#[doc(hidden)]
 pub mod ids;
-#[doc(hidden)]
 pub mod own_cluster;
-#[doc(hidden)]
 pub mod problems;
-mod released;
 mod report;
 mod responses;
 mod security;
 mod survey;
 mod target;
-#[doc(hidden)]
 pub mod verify;
 
 use std::collections::BTreeMap;
@@ -44,8 +38,6 @@ use bellwether_workload::processes::Processes;
 
 pub use histories::{NodeFault, Nodes, operations_named_in};
 pub use ids::covers;
-#[doc(hidden)]
-pub use released::*;
 pub use report::{Check, CheckStatus, Example, Report, Timeline};
 
 use report::NotPassed;
@@ -53,7 +45,6 @@ use target::Target;
 
 /// The settings of a run.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct Options {
     /// `host:port` of some brokers.
     pub bootstrap: Vec<String>,
@@ -69,7 +60,6 @@ pub struct Options {
     /// Set this to end the run early. The run still restarts nodes, and removes what it has created.
     pub stop: Arc<AtomicBool>,
     /// The run holds this lock while a node has a fault. Take it before you end the process without waiting for the run.
-    #[doc(hidden)]
     pub node_fault: Arc<tokio::sync::Mutex<()>>,
 }
 

@@ -11,7 +11,6 @@ use crate::ids::name_of;
 use crate::{Check, CheckStatus, Example};
 
 /// The failures that show the same observation.
-#[non_exhaustive]
 pub struct Problem<'a> {
     pub severity: Severity,
     /// A word for it: an anomaly, an API or a check.
@@ -83,7 +82,6 @@ pub(crate) struct Blocker {
 
 impl Check {
     /// The id of the check whose failure has kept this one from running.
-    #[doc(hidden)]
     pub fn blocked_by(&self) -> Option<&str> {
         self.blocked_by.as_ref().map(|blocker| blocker.id.as_str())
     }

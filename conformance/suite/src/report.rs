@@ -11,7 +11,6 @@ use crate::problems::Blocker;
 
 /// The result of a check.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum CheckStatus {
     /// The cluster did what Kafka guarantees.
     Passed,
@@ -37,7 +36,6 @@ impl CheckStatus {
 
 /// A check, and its result.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct Check {
     /// Its permanent id, such as `histories.calm.records`. Ids that begin with `answers` and `promises` are shown to
     /// people with `responses` and `guarantees` instead. [`covers`](crate::covers) accepts both forms.
@@ -63,7 +61,6 @@ pub struct Check {
 
 /// Something that went wrong, and the operations that show it.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct Example {
     /// What went wrong.
     pub what: String,
@@ -87,7 +84,6 @@ impl Default for Example {
 
 impl Example {
     /// The whole response, if the example is a response that differs from Apache Kafka's.
-    #[doc(hidden)]
     pub fn response(&self) -> Option<&str> {
         self.response.as_deref()
     }
@@ -95,7 +91,6 @@ impl Example {
 
 /// All that happened in one history.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct Timeline {
     /// The common prefix of the ids of its checks, such as `histories.nodes`.
     pub id: String,
@@ -109,7 +104,6 @@ pub struct Timeline {
 
 /// The results of all checks.
 #[derive(Clone, Debug, Default)]
-#[non_exhaustive]
 pub struct Report {
     /// The prefix of the names that this run has used.
     pub prefix: String,
@@ -149,7 +143,6 @@ impl Check {
     }
 
     /// The id in the form that people see.
-    #[doc(hidden)]
     pub fn name(&self) -> String {
         crate::ids::name_of(&self.id)
     }

@@ -21,7 +21,6 @@ const TAIL: u64 = 1_000;
 
 /// Lines for `sh -c`, or `cmd /C` on Windows, in which `{node}` stands for a broker's id.
 #[derive(Clone, Debug, Default)]
-#[non_exhaustive]
 pub struct CommandLines {
     /// Kills a node.
     pub kill: Option<String>,

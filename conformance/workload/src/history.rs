@@ -20,8 +20,6 @@ use std::collections::BTreeMap;
 use bellwether_env::random::HashMap;
 use bytes::Bytes;
 
-#[doc(hidden)]
-pub use crate::released::history::*;
 pub use anomaly::Anomaly;
 pub use cluster::{ClusterHistory, ClusterJudgement, Log, ReaderIndex};
 pub use groups::{CommitIndex, CommitOutcome, GroupAnomaly, GroupHistory, GroupJudgement, Moment, TopicPartition};

@@ -28,7 +28,6 @@ struct Kept {
 
 /// The kinds of operations.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
-#[non_exhaustive]
 pub enum Kind {
     /// A producer writes records.
     Send,
@@ -64,7 +63,6 @@ pub enum Kind {
 
 /// Something that a client did, or that happened to the cluster.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct Operation {
     /// The client or the node.
     pub client: String,

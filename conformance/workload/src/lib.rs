@@ -39,5 +39,4 @@ pub mod launcher;
 pub mod load;
 pub mod ports;
 pub mod processes;
-mod released;
 pub mod verify;

@@ -28,12 +28,9 @@ use tokio::sync::watch;
 
 use crate::history::{ClusterHistory, Log};
 use crate::journal::{Journal, Kind, Operation};
-#[doc(hidden)]
-pub use crate::released::load::*;
 use bellwether_client::{Client, ClientError, EARLIEST, LATEST, ResponseError, Topic};
 pub use command::{CommandOutcome, carry_out};
 pub use plan::{ClientPlan, Command, MemberPlan};
-#[doc(hidden)]
 pub use queue::{QueueLoad, QueuePlan};
 pub use transactions::{ProcessorPlan, TransactionConfig, TransactionLoad, TransactionalPlan};
 
@@ -231,7 +228,6 @@ impl Load {
 
     /// Makes [`Load::finish`] stop waiting for a client as soon as `is_stuck` says that it makes no progress. The caller
     /// must report that.
-    #[doc(hidden)]
     pub fn give_up_when(&mut self, is_stuck: impl Fn(&ClientPlan) -> bool + Send + Sync + 'static) {
         self.is_stuck = Some(Box::new(is_stuck));
     }

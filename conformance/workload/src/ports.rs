@@ -21,7 +21,6 @@ pub struct Ports {
 /// Too few adjacent ports are free.
 #[derive(Debug, thiserror::Error)]
 #[error("found no free ports on 127.0.0.1 between {} and {}", searched.start, searched.end)]
-#[non_exhaustive]
 pub struct NoPorts {
     /// The ports that were tried.
     pub searched: Range<u16>,

@@ -25,7 +25,6 @@ pub(super) const OFFSETS_TOPIC: &str = "__consumer_offsets";
 
 /// Something that has a coordinator.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum Key {
     /// A group id.
     Group(String),

@@ -13,7 +13,6 @@ use crate::target::NodeFault;
 
 /// A choice among the members of a group.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum Members {
     /// All members.
     All,

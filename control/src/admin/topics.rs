@@ -26,7 +26,6 @@ pub(super) const REPLICAS: usize = 3;
 /// # Ok::<(), bellwether_control::Error>(())
 /// ```
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct NewTopic {
     /// Its name.
     pub name: String,

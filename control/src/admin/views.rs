@@ -7,7 +7,6 @@ use crate::target::NodeState;
 
 /// The state of a cluster.
 #[derive(Clone, PartialEq, Eq, Debug, Default, Serialize)]
-#[non_exhaustive]
 pub struct State {
     /// Its id.
     pub cluster_id: Option<String>,
@@ -23,7 +22,6 @@ pub struct State {
 
 /// A broker.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
-#[non_exhaustive]
 pub struct BrokerView {
     /// Its node.id.
     pub id: NodeId,
@@ -41,7 +39,6 @@ pub struct BrokerView {
 
 /// A topic.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
-#[non_exhaustive]
 pub struct TopicView {
     /// Its name.
     pub name: String,
@@ -53,7 +50,6 @@ pub struct TopicView {
 
 /// A partition.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
-#[non_exhaustive]
 pub struct PartitionView {
     /// Its number.
     pub partition: i32,
@@ -75,7 +71,6 @@ pub struct PartitionView {
 
 /// A group.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
-#[non_exhaustive]
 pub struct GroupView {
     /// Its id.
     pub id: String,
@@ -95,7 +90,6 @@ pub struct GroupView {
 
 /// A member of a group.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
-#[non_exhaustive]
 pub struct MemberView {
     /// Its member id.
     pub id: String,
@@ -111,7 +105,6 @@ pub struct MemberView {
 
 /// A member's partitions of one topic.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Debug, Serialize)]
-#[non_exhaustive]
 pub struct Assigned {
     /// The topic.
     pub topic: String,
@@ -121,7 +114,6 @@ pub struct Assigned {
 
 /// A group's position in a partition.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
-#[non_exhaustive]
 pub struct OffsetView {
     /// The topic.
     pub topic: String,
@@ -136,7 +128,6 @@ pub struct OffsetView {
 
 /// The last committed records of a partition.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
-#[non_exhaustive]
 pub struct Records {
     /// The topic.
     pub topic: String,
@@ -154,7 +145,6 @@ pub struct Records {
 
 /// A record, or the marker that ends a transaction.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
-#[non_exhaustive]
 pub struct RecordView {
     /// Its partition.
     pub partition: i32,
@@ -174,7 +164,6 @@ pub struct RecordView {
 
 /// A header of a record.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
-#[non_exhaustive]
 pub struct HeaderView {
     /// Its key.
     pub key: String,
@@ -184,7 +173,6 @@ pub struct HeaderView {
 
 /// The start of a key or value.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
-#[non_exhaustive]
 pub struct Data {
     /// The bytes as text, or in hexadecimal if they are binary.
     pub text: String,

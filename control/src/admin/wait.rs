@@ -18,7 +18,6 @@ const LONGEST: Duration = Duration::from_secs(24 * 3600);
 
 /// A condition to wait for. Its topic or group need not exist yet.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum Until {
     /// A group has finished rebalancing.
     Stable {

@@ -343,7 +343,6 @@ pub static OFFSETS: Form = form(
 );
 
 /// `POST /points`.
-#[doc(hidden)]
 pub static POINT: Form = form(
     "point",
     "Declare a point in the application at which a sweep may kill or pause it",

@@ -19,7 +19,6 @@ const UNITS: [(&str, f64); 5] = [("ms", 1.0), ("s", 1e3), ("m", 60e3), ("h", 3_6
 
 /// The values that a field takes.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum Type {
     /// True or false.
     Flag,

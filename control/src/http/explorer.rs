@@ -14,7 +14,6 @@ use super::guards::{Allowed, Guards};
 use super::{failure, server};
 
 /// Forwards requests to `explorer`, except those from another origin, until the future is dropped.
-#[doc(hidden)]
 pub async fn guard_explorer(listener: TcpListener, explorer: SocketAddr) {
     let guards = Guards::without_token(Allowed::default());
     server::serve_with(listener, Router::new().fallback(forward).with_state(explorer), guards, server::CONTROL).await;

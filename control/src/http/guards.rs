@@ -11,7 +11,6 @@ use crate::spelling::quote;
 /// Lists more host names to accept, separated by commas. `*` allows all.
 const HOSTS_VARIABLE: &str = "BELLWETHER_CONTROL_HOSTS";
 /// If this variable is set, every request except `/health` must carry its value as a token.
-#[doc(hidden)]
 pub const TOKEN_VARIABLE: &str = "BELLWETHER_CONTROL_TOKEN";
 /// Domains in which the public DNS has no names.
 const PRIVATE_DOMAINS: [&str; 4] = [".localhost", ".internal", ".svc", ".cluster.local"];
@@ -28,7 +27,6 @@ const HEADERS: [(&str, &str); 7] = [
 ];
 
 /// Who may reach the Schema Registry, besides those who may reach a control address.
-#[doc(hidden)]
 #[derive(Clone, Default)]
 pub struct Allowed {
     /// Public host names.
@@ -46,7 +44,6 @@ pub(super) struct Guards {
 }
 
 /// The token in the environment, unless it is empty.
-#[doc(hidden)]
 pub fn control_token() -> Option<Secret> {
     let token = std::env::var_os(TOKEN_VARIABLE).map(|token| token.as_encoded_bytes().trim_ascii().to_vec());
     token.filter(|token| !token.is_empty()).map(Secret::new)

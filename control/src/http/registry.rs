@@ -27,13 +27,11 @@ enum Backend {
 }
 
 /// Serves a registry without faults until the future is dropped.
-#[doc(hidden)]
 pub fn serve_schema_registry(listener: TcpListener, registry: Arc<Registry>, allowed: Allowed) -> Boxed<'static, ()> {
     serve(listener, Backend::Alone(registry), allowed)
 }
 
 /// The URL at which programs on this machine reach a listener.
-#[doc(hidden)]
 pub fn local_url(mut address: SocketAddr) -> String {
     if address.ip().is_unspecified() {
         address.set_ip(if address.is_ipv4() { Ipv4Addr::LOCALHOST.into() } else { Ipv6Addr::LOCALHOST.into() });
@@ -43,7 +41,6 @@ pub fn local_url(mut address: SocketAddr) -> String {
 
 impl ControlService {
     /// Switches the Schema Registry on. Returns its URL, and a future that serves it until the future is dropped.
-    #[doc(hidden)]
     pub fn schema_registry(self: Arc<Self>, listener: TcpListener) -> io::Result<(String, Boxed<'static, ()>)> {
         self.registry_at(listener, true)
     }

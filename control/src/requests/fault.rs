@@ -14,7 +14,6 @@ pub const LONGEST_DELAY: Duration = Duration::from_secs(24 * 60 * 60);
 
 /// A fault that applies to the requests of clients.
 #[derive(Clone, PartialEq, Debug)]
-#[non_exhaustive]
 pub struct RequestFault {
     /// The requests that match.
     pub selector: Selector,
@@ -32,7 +31,6 @@ pub struct RequestFault {
 
 /// Chooses requests. A request matches if it has everything that is set here.
 #[derive(Clone, PartialEq, Eq, Default, Debug)]
-#[non_exhaustive]
 pub struct Selector {
     /// Its API.
     pub api: Option<ApiKey>,
@@ -52,7 +50,6 @@ pub struct Selector {
 
 /// What happens to a request.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum Action {
     /// The response has this error code, where Kafka would report it.
     Error(i16, When),

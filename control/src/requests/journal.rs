@@ -19,7 +19,6 @@ const SERIES: usize = 10_000;
 
 /// A request in the log.
 #[derive(Clone, PartialEq, Debug, serde::Serialize)]
-#[non_exhaustive]
 pub struct LoggedRequest {
     /// Counts from 1 in the order in which requests ended, and continues through resets.
     pub seq: u64,
@@ -61,7 +60,6 @@ impl LoggedRequest {
 
 /// A partition of a request in the log.
 #[derive(Clone, PartialEq, Eq, Debug, serde::Serialize)]
-#[non_exhaustive]
 pub struct LoggedPartition {
     /// Its topic.
     pub topic: String,
@@ -87,7 +85,6 @@ impl std::fmt::Display for LoggedPartition {
 /// How a request ended.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, serde::Serialize)]
 #[serde(rename_all = "kebab-case")]
-#[non_exhaustive]
 pub enum Outcome {
     /// With a response.
     Answered,
@@ -101,7 +98,6 @@ pub enum Outcome {
 
 /// Totals since the start or the last reset.
 #[derive(Clone, PartialEq, Default, Debug)]
-#[non_exhaustive]
 pub struct Counters {
     /// By node, API name and version.
     pub requests: BTreeMap<(NodeId, String, i16), RequestCounters>,
@@ -113,7 +109,6 @@ pub struct Counters {
 
 /// Totals of one kind of request.
 #[derive(Clone, Copy, PartialEq, Default, Debug)]
-#[non_exhaustive]
 pub struct RequestCounters {
     /// Their number.
     pub count: u64,
@@ -123,7 +118,6 @@ pub struct RequestCounters {
 
 /// Totals of a topic.
 #[derive(Clone, Copy, PartialEq, Eq, Default, Debug)]
-#[non_exhaustive]
 pub struct TopicCounters {
     /// Records that the broker accepted, including retries that it recognised as duplicates.
     pub messages_in: u64,

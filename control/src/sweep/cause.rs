@@ -2,7 +2,6 @@
 
 /// What went wrong, the worst first. More kinds may be added.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Default, Debug)]
-#[non_exhaustive]
 pub enum FailureKind {
     /// A record or a write is missing, and nothing will make up for it.
     Lost,
@@ -33,7 +32,6 @@ impl FailureKind {
 /// Why a test failed, as far as the wire shows. Schedules with the same kind of failure and the same cause are reported
 /// once.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct Cause {
     /// Its id, such as `redelivery`. More ids may be added.
     pub id: &'static str,

@@ -81,7 +81,6 @@ pub(super) fn counts(records: &[Committed]) -> BTreeMap<&Content, usize> {
 
 /// How the committed records of a topic compare with those of the run without faults, in any order.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum Expectation {
     /// Each key and value occurs equally often.
     ExactlyOnce,

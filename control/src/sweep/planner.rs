@@ -24,7 +24,6 @@ const UNNAMED: u64 = 32;
 
 /// What a sweep tries.
 #[derive(Clone, Default, Debug)]
-#[non_exhaustive]
 pub struct Options {
     /// Try pairs of faults too.
     pub pairs: bool,
@@ -94,7 +93,6 @@ enum Purpose {
 
 /// What to do now.
 #[derive(Debug)]
-#[non_exhaustive]
 pub enum Next {
     /// Run the test, and [record](Planner::record) the outcome.
     Run(Trial),

@@ -22,7 +22,6 @@ const LONG_WAIT: Duration = Duration::from_secs(3);
 
 /// The result of a sweep.
 #[derive(Clone, Default, Debug)]
-#[non_exhaustive]
 pub struct Report {
     /// One failure for each cause, with its shortest schedule. The worst comes first.
     pub failures: Vec<Failure>,
@@ -62,7 +61,6 @@ pub struct Report {
 
 /// A schedule with which the test fails.
 #[derive(Clone, Default, Debug)]
-#[non_exhaustive]
 pub struct Failure {
     /// The faults.
     pub schedule: Schedule,
@@ -107,7 +105,6 @@ pub(super) enum Repeats {
 
 /// A schedule that has run or was skipped, with its result.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct Tried {
     /// The faults.
     pub schedule: Schedule,
@@ -119,7 +116,6 @@ pub struct Tried {
 
 /// The outcome of a schedule.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum ScheduleResult {
     /// Its faults were injected, and the test passed.
     Passed,
@@ -181,7 +177,6 @@ impl Failure {
     }
 
     /// What to do if the fault has hit the test's own input.
-    #[doc(hidden)]
     pub fn input_hint(&self) -> Option<String> {
         let topic = self.possible_input.as_ref()?.escape_debug();
         Some(format!(
@@ -298,7 +293,6 @@ impl Report {
     }
 
     /// The reason, if the sweep is usable but not complete.
-    #[doc(hidden)]
     pub fn why_incomplete(&self) -> &str {
         if let Some(why) = &self.stopped {
             why
@@ -340,7 +334,6 @@ impl Report {
     }
 
     /// What the sweep has not shown, and where it waited longest: a line for each.
-    #[doc(hidden)]
     pub fn limits(&self) -> Vec<String> {
         let mut reasons: Vec<(&str, Vec<&str>)> = Vec::new();
         for (fault, why) in &self.not_tried {

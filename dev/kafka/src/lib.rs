@@ -11,7 +11,6 @@ use std::process::{Child, Command, Stdio};
 
 use anyhow::{Context as _, ensure};
 
-#[doc(hidden)]
 pub use launcher::{Launcher, Software};
 
 /// The id with which every cluster is formatted. A cluster id is any 128 bits in base64.
@@ -47,7 +46,6 @@ impl Kafka {
     }
 
     /// The folder with all jars.
-    #[doc(hidden)]
     pub fn jars(&self) -> &Path {
         &self.jars
     }
@@ -86,7 +84,6 @@ impl Kafka {
 }
 
 /// Builds our Java agent in the repository at `root`, and returns its jar.
-#[doc(hidden)]
 pub fn build_agent(root: &Path) -> anyhow::Result<PathBuf> {
     let project = root.join("conformance/agent");
     let target = project.join("target");

@@ -17,11 +17,9 @@
 //! path of replication is a type of its own, because it runs one copy of the model for each partition.
 //! [`exactly_once`] joins groups and transactions, and reuses their modules.
 
-#[doc(hidden)]
 pub mod exactly_once;
 pub mod groups;
 pub mod quorum;
-mod released;
 pub mod replication;
 pub mod shares;
 pub mod transactions;
@@ -44,7 +42,6 @@ pub trait ModelPath {
 
 /// A step in which the core differs from the model.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct Mismatch {
     /// The index of the step.
     pub step: usize,

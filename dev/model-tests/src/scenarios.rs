@@ -7,7 +7,6 @@
 
 pub mod groups;
 pub mod quorum;
-#[doc(hidden)]
 pub mod replicas;
 pub mod shares;
 pub mod transactions;
@@ -15,7 +14,7 @@ pub mod transactions;
 use std::collections::{BTreeMap, BTreeSet};
 
 use bellwether_core::Topics;
-use bellwether_trace::{Event, FORMAT, Header, Line, NodeId, Rule, TopicId, TopicPartition, write_header, write_line};
+use bellwether_trace::{Event, Header, Line, NodeId, Rule, TopicId, TopicPartition, write_header, write_line};
 use bellwether_wire::Uuid;
 
 /// The partition of the offsets topic.
@@ -49,7 +48,6 @@ const CONTROLLER: NodeId = 100;
 const BROKER_EPOCHS: [i64; 2] = [0, 2];
 
 /// Adds an event of node `n` to a trace.
-#[doc(hidden)]
 pub fn record(lines: &mut Vec<Line>, n: NodeId, event: Event) {
     let s = lines.len() as u64;
     lines.push(Line { n, s, l: 1_000 + s, event });
@@ -75,7 +73,7 @@ pub fn trace_file(mut lines: Vec<Line>, run: &str, rules_off: Vec<Rule>) -> Vec<
     let events = lines.len() as u64;
     record(&mut lines, nodes.last().copied().unwrap_or(CONTROLLER), Event::End { events });
     let mut out = Vec::new();
-    write_header(&mut out, &Header { format: FORMAT, run: run.into(), nodes, rules_off });
+    write_header(&mut out, &Header::new(run, nodes, &rules_off));
     for line in &lines {
         write_line(&mut out, line.n, line.s, line.l, &line.event);
     }

@@ -110,7 +110,7 @@ fn run(args: &Args) -> anyhow::Result<bool> {
 }
 
 fn proposed(root: &Path, files: &[String]) -> anyhow::Result<Vec<Mistake>> {
-    let is_left_out = |file: &str| ["tests", "invariants.rs", "released.rs"].iter().any(|part| file.contains(part));
+    let is_left_out = |file: &str| ["tests", "invariants.rs"].iter().any(|part| file.contains(part));
     let is_run = |file: &str| SOURCES.iter().any(|start| file.starts_with(start));
     let mut all = Vec::new();
     for file in files.iter().filter(|file| is_run(file) && file.ends_with(".rs") && !is_left_out(file)) {

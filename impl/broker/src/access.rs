@@ -59,7 +59,6 @@ impl Principal {
 
 /// A permission that a request asks for.
 #[derive(Clone, Copy, Debug)]
-#[non_exhaustive]
 pub struct Need<'a> {
     /// Such as `User:alice`.
     pub principal: &'a str,

@@ -35,7 +35,6 @@ pub trait Observer: Send + Sync + 'static {
 
 /// Why a node could not be started or changed.
 #[derive(Debug, thiserror::Error)]
-#[non_exhaustive]
 pub enum ControlError {
     /// The node does not start.
     #[error(transparent)]
@@ -129,7 +128,6 @@ impl ControlledCluster {
     }
 
     /// How the cluster's nodes log in to other brokers.
-    #[doc(hidden)]
     pub fn client_security(&self) -> ClientSecurity {
         self.nodes.iter().find_map(|node| node.client_security()).unwrap_or_default()
     }

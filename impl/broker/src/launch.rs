@@ -16,7 +16,7 @@ use std::sync::Arc;
 
 use bellwether_env::random;
 use bellwether_env::task::Boxed;
-use bellwether_trace::{FORMAT, Header, NodeId, Rule};
+use bellwether_trace::{Header, NodeId, Rule};
 
 use crate::cluster::Cluster;
 use crate::config::Config;
@@ -59,7 +59,7 @@ impl Setup {
     /// Creates a trace file for these nodes.
     pub fn trace_file(&self, path: &Path, rules_off: Vec<Rule>) -> anyhow::Result<TraceSink> {
         let run = self.config.run_id.clone().unwrap_or_else(|| random::uuid().to_string());
-        let header = Header { format: FORMAT, run, nodes: self.node_ids()?, rules_off };
+        let header = Header::new(&run, self.node_ids()?, &rules_off);
         Ok(TraceSink::file(path, &header).map_err(|error| StartError::Trace(path.to_owned(), error))?)
     }
 

@@ -99,7 +99,6 @@ mod control;
 mod controller;
 mod error;
 mod host;
-#[doc(hidden)]
 pub mod launch;
 mod metadata;
 mod net;
@@ -114,11 +113,9 @@ mod sink;
 mod testing;
 mod warnings;
 
-#[doc(hidden)]
 pub use access::{Need, Watcher};
 pub use api::{install_loggers, install_root_logger};
 pub use bellwether_core::Rules;
-#[doc(hidden)]
 pub use bellwether_java::properties;
 pub use cluster::Cluster;
 pub use config::{Config, ConfigError, HostPort, Listener, Voter};

@@ -80,7 +80,6 @@ impl MetadataImage {
     }
 
     /// The level of `share.version`.
-    #[doc(hidden)]
     pub fn share_version(&self) -> i16 {
         self.level_of(&SHARE)
     }

@@ -309,7 +309,6 @@ impl FetchSessions {
     }
 
     /// An invariant that does not hold, if there is one. It is checked only while there are few sessions.
-    #[doc(hidden)]
     pub fn broken_invariant(&self) -> Option<&'static str> {
         let sessions = || Some(self.sessions.values()).filter(|all| all.len() <= CHECKED);
         first_broken([

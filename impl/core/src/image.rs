@@ -389,7 +389,6 @@ impl MetadataImage {
 
     /// The partition epoch in which `node` became a replica of `tp`, if a reassignment has added it and it has not been
     /// in the ISR since. Any log that the node has from before that epoch is outdated.
-    #[doc(hidden)]
     pub fn added_in(&self, tp: TopicPartition, node: NodeId) -> Option<i32> {
         self.added.get(&(tp, node)).copied()
     }
@@ -441,19 +440,16 @@ impl MetadataImage {
     }
 
     /// The ACLs.
-    #[doc(hidden)]
     pub fn acls(&self) -> &Arc<Acls> {
         &self.acls
     }
 
     /// The keys of a user's SCRAM credential.
-    #[doc(hidden)]
     pub fn scram_keys(&self, user: &str, mechanism: &str) -> Option<&ScramKeys> {
         self.scram_keys.get(&(user.to_owned(), mechanism.to_owned()))
     }
 
     /// The delegation tokens, by id.
-    #[doc(hidden)]
     pub fn tokens(&self) -> &BTreeMap<String, DelegationToken> {
         &self.tokens
     }

@@ -118,10 +118,8 @@ mod observers;
 mod partition;
 mod quorum;
 mod quotas;
-mod released;
 mod retention;
 mod rules;
-#[doc(hidden)]
 pub mod share;
 mod telemetry;
 #[cfg(test)]
@@ -130,14 +128,12 @@ mod throttle;
 mod topic_pattern;
 mod transaction;
 
-#[doc(hidden)]
 pub use access::{
     Acl, AclFilter, Acls, Authorizer, CLUSTER, Operation, Requester, ResourceKind, WILDCARD, is_session_valid,
 };
 pub use client_metrics::{CLIENT_METRICS_CONFIGS, ClientMetricsTable, is_pattern};
 pub use compaction::{CompactionPolicy, Dirty};
 pub use config_kind::{ConfigKind, ConfigType};
-#[doc(hidden)]
 pub use controller::TokenChange;
 pub use controller::{
     AlterPartition, CONTROLLER_EPOCH, ConfigChange, ConfigTable, Controller, ControllerConfig, ControllerMachine,
@@ -146,7 +142,6 @@ pub use controller::{
     Registration, SCRAM_MECHANISMS, ScramChange, TOPIC_CONFIGS, TopicConfig, TopicError, UpgradeType, changed_configs,
     check_bootstrap, check_topic_name,
 };
-#[doc(hidden)]
 pub use credentials::{DelegationToken, ScramKeys};
 pub use effect::{Action, Cut, Effect, Effects, Millis, Shell, Token};
 pub use features::{FEATURES, Feature};
@@ -155,11 +150,9 @@ pub use group::{
     Caller, GroupConfig, GroupCoordinator, GroupEffect, GroupRequest, GroupResponse, MigrationPolicy, StepContext,
     Topics, partition_for,
 };
-#[doc(hidden)]
 pub use group::{PendingOperation, ShareGroupReply, ShareGroupRequest, ShareRefusal, Timer as GroupTimer};
 pub use growth::more_replicas;
 pub use host::{Commits, HostEffect, Machine};
-#[doc(hidden)]
 pub use host::{Confirmation, ControllerLogEnd, HeldResponses, Round, RoundOutcome, driver};
 pub use image::{Broker, MetadataChanges, MetadataImage, ReplayError, Topic, TopicDefaults};
 pub use lifecycle::{Lifecycle, LifecycleInput, LifecycleOutput, LifecycleState, clean_stop_proof};
@@ -167,7 +160,6 @@ pub use metadata::{
     AcceptedIsr, BrokerStatus, ConfigResource, Endpoint, Endpoints, MalformedRecord, MetadataRecord, PartitionDelta,
 };
 pub use observers::{Observer, Observers};
-#[doc(hidden)]
 pub use partition::{BatchSender, RefusedFirstBatches};
 pub use partition::{
     CleanBound, CleanReport, ConsumerFetch, ConsumerFetchResult, IncomingFetch, IsrProposalError, LeaderResponse,
@@ -177,11 +169,8 @@ pub use quorum::{
     Leadership, LogFetch, Progress, Quorum, QuorumCall, QuorumConfig, QuorumEffect, QuorumLog, QuorumReply,
     QuorumRequest, QuorumResponse, Snapshot, SnapshotDownload, SnapshotFetch, VoterChange, VoterChangeError, Voters,
 };
-#[doc(hidden)]
 pub use quotas::{ClientQuota, Meters, QuotaKind};
 pub use quotas::{QuotaEntity, QuotaTable, is_mixed, is_quota_kind};
-#[doc(hidden)]
-pub use released::*;
 pub use retention::{Expired, Retention};
 pub use rules::Rules;
 pub use telemetry::{Push, TELEMETRY_INTERVAL_MS, TELEMETRY_MAX_BYTES, TelemetryClients, subscription_of};

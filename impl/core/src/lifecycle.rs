@@ -59,7 +59,6 @@ const SHUTDOWN_RETRY_MS: u64 = 20;
 ///
 /// A process that has not registered has not written to its logs, so they are as the previous clean stop left them.
 /// Without that proof the broker would leave the ELRs, although it may have the only complete log.
-#[doc(hidden)]
 pub fn clean_stop_proof(rules: Rules, registered: i64, previous: i64) -> i64 {
     if registered < 0 && rules.on(Rule::RegistrationKeepsProof) { previous } else { registered }
 }

@@ -121,26 +121,21 @@ pub enum MetadataRecord {
     },
     /// A user's SCRAM credential. [`ConfigResource::User`] has its iterations as a configuration. Unsetting that
     /// configuration removes the credential.
-    #[doc(hidden)]
     Credential { user: String, mechanism: String, keys: ScramKeys },
     /// A new ACL.
-    #[doc(hidden)]
     Acl {
         #[serde(with = "as_id")]
         id: u128,
         acl: Acl,
     },
     /// An ACL is deleted.
-    #[doc(hidden)]
     RemoveAcl {
         #[serde(with = "as_id")]
         id: u128,
     },
     /// A new or renewed delegation token.
-    #[doc(hidden)]
     Token { token: DelegationToken },
     /// A delegation token is deleted.
-    #[doc(hidden)]
     RemoveToken { id: String },
 }
 

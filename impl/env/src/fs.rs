@@ -13,7 +13,6 @@ use std::time::SystemTime;
 pub use std::fs::TryLockError;
 
 use bytes::Bytes;
-#[doc(hidden)]
 pub use region::Region;
 
 use crate::hosted::{Watched, with_process};
@@ -159,7 +158,6 @@ impl File {
     }
 
     /// Reads exactly this many bytes from a position on. A file in memory shares most of them instead of copying them.
-    #[doc(hidden)]
     pub fn read_pieces(&self, len: usize, from: u64) -> io::Result<Vec<Bytes>> {
         match &self.0 {
             _ if len == 0 => Ok(Vec::new()),
@@ -449,7 +447,6 @@ pub fn read(path: impl AsRef<Path>) -> io::Result<Vec<u8>> {
 
 /// Reads up to `limit` bytes of a file that configures a node. The file is read from the real disk even if the node's
 /// disk is in memory, and injected faults do not apply to it.
-#[doc(hidden)]
 pub fn read_configuration(path: &Path, limit: u64) -> io::Result<Vec<u8>> {
     if sim::World::is_here() {
         return read(path);

@@ -48,17 +48,11 @@ pub mod fs;
 pub mod hosted;
 pub mod memory;
 pub mod net;
-#[doc(hidden)]
 pub mod ports;
-#[doc(hidden)]
 pub mod process;
 pub mod random;
-mod released;
 pub mod sim;
 pub mod spare;
 mod system;
 pub mod task;
 pub mod time;
-
-#[doc(hidden)]
-pub use released::chance;

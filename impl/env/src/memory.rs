@@ -24,7 +24,6 @@ static HELD: AtomicU64 = AtomicU64::new(0);
 
 /// The memory limits of this process in bytes, each if the system has such a limit and reports it.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
-#[non_exhaustive]
 pub struct Capacity {
     /// The machine's memory or the limit of the cgroup, whichever is less.
     pub resident: Option<u64>,
@@ -45,7 +44,6 @@ pub fn capacity() -> Option<Capacity> {
 
 /// How many more bytes this process can map before it reaches [`Capacity::address_space`]. `None` without such a limit,
 /// and on systems that do not report what a process has mapped.
-#[doc(hidden)]
 pub fn free_address_space() -> Option<u64> {
     static LAST: Mutex<Option<(Instant, Option<u64>)>> = Mutex::new(None);
     capacity()?.address_space?;
@@ -55,7 +53,6 @@ pub fn free_address_space() -> Option<u64> {
 }
 
 /// The resident memory of this process in bytes.
-#[doc(hidden)]
 pub fn resident() -> Option<u64> {
     system::memory::resident()
 }
@@ -86,7 +83,6 @@ impl Shared {
 }
 
 /// The value of this type that all nodes of this process share, or all nodes of this simulation.
-#[doc(hidden)]
 pub fn shared<T: Any + Default + Send + Sync>() -> Arc<T> {
     static SHARED: Shared = Shared(Mutex::new(Vec::new()));
     World::with(|world| world.shared.get()).unwrap_or_else(|| SHARED.get())
@@ -119,7 +115,6 @@ impl Held {
     }
 
     /// The bytes that it counts.
-    #[doc(hidden)]
     pub fn bytes(&self) -> u64 {
         self.bytes
     }

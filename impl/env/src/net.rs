@@ -69,7 +69,6 @@ pub async fn lookup_host(name: &str) -> io::Result<Vec<IpAddr>> {
 }
 
 /// Like [`lookup_host`], for callers that have no runtime yet.
-#[doc(hidden)]
 pub fn lookup_host_blocking(name: &str) -> io::Result<Vec<IpAddr>> {
     match World::is_here() {
         true => sim::look_up(name).map(|address| vec![address]),
@@ -78,7 +77,6 @@ pub fn lookup_host_blocking(name: &str) -> io::Result<Vec<IpAddr>> {
 }
 
 /// Whether an address belongs to this machine.
-#[doc(hidden)]
 pub fn is_local(address: IpAddr) -> bool {
     match World::is_here() {
         true => sim::look_up(&sim::process().host.name()).is_ok_and(|own| own == address),
@@ -141,7 +139,6 @@ impl TcpListener {
     }
 
     /// Refuses connections until [`TcpListener::resume`], and resets those that have not been accepted.
-    #[doc(hidden)]
     pub fn pause(&mut self) -> io::Result<()> {
         let address = self.local_addr()?;
         // The port can be bound only once this socket is closed.
@@ -153,7 +150,6 @@ impl TcpListener {
     }
 
     /// Listens again after [`TcpListener::pause`]. Does nothing if it still listens.
-    #[doc(hidden)]
     pub async fn resume(&mut self) -> io::Result<()> {
         let Listening::Paused { address, .. } = self.0 else { return Ok(()) };
         self.0 = match World::here() {
@@ -292,7 +288,6 @@ impl AsyncRead for OwnedReadHalf {
 
 impl OwnedWriteHalf {
     /// Sends the beginning of a region, and advances the region past the bytes sent.
-    #[doc(hidden)]
     pub async fn send(&mut self, region: &mut Region) -> io::Result<()> {
         let Writing::Real(write, link) = &self.0 else { return Err(io::ErrorKind::Unsupported.into()) };
         poll_fn(|context| poll_open(link.as_deref(), Direction::Out, context)).await;

@@ -16,7 +16,6 @@ pub fn uuid() -> Uuid {
 }
 
 /// A random secret of this process. It does not come from a simulation's seed, because it never affects a run.
-#[doc(hidden)]
 pub fn process_secret() -> Uuid {
     static SECRET: std::sync::LazyLock<Uuid> = std::sync::LazyLock::new(Uuid::new_v4);
     *SECRET

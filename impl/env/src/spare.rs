@@ -59,13 +59,11 @@ pub fn is_exhausted(error: &io::Error) -> bool {
 }
 
 /// How many descriptors this process may have, if there is a limit.
-#[doc(hidden)]
 pub fn limit() -> Option<u64> {
     system::descriptor_limit()
 }
 
 /// Raises [`limit`] as far as the system allows.
-#[doc(hidden)]
 pub fn raise_limit() -> io::Result<()> {
     system::raise_descriptor_limit()
 }

@@ -20,7 +20,6 @@ const MOST_BLOCKING_THREADS: usize = 512;
 
 /// A future whose code is compiled once, in the crate that creates it. The body of an `async fn` is compiled again in
 /// every crate that awaits it, together with all that it awaits.
-#[doc(hidden)]
 pub type Boxed<'a, T> = Pin<Box<dyn Future<Output = T> + Send + 'a>>;
 
 // Futures and closures are boxed before they reach a runtime. Otherwise each place that starts a task would compile its
@@ -147,7 +146,6 @@ pub fn parallelism() -> usize {
 
 /// The most threads for blocking work that each of this many runtimes may have. Further work waits for a thread. There
 /// are at least two, because a task in [`block_in_place`] takes one, and may wait for work on another.
-#[doc(hidden)]
 pub fn blocking_threads(runtimes: u64) -> usize {
     room_for(ADDRESS_SPACE_PER_BLOCKING_THREAD * runtimes.max(1)).clamp(2, MOST_BLOCKING_THREADS)
 }

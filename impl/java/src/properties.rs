@@ -9,7 +9,6 @@ use std::str::Chars;
 
 /// One key of a file.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct Entry {
     /// The line on which it starts, counted from 1.
     pub line: usize,
@@ -23,7 +22,6 @@ pub struct Entry {
 pub type Malformed = (usize, String);
 
 /// Decodes and parses a file.
-#[doc(hidden)]
 pub fn read(bytes: &[u8]) -> Result<Vec<Entry>, Malformed> {
     parse(&decode(bytes)?)
 }
@@ -59,7 +57,6 @@ pub fn decode(bytes: &[u8]) -> Result<String, Malformed> {
 
 /// Unescapes a value as Java does with the text after `key=`. In Java, the value ends at the first line without a
 /// trailing backslash. Here the following lines belong to the value too, so that a certificate can be pasted.
-#[doc(hidden)]
 pub fn unescape_value(value: &str) -> Result<String, String> {
     let (mut joined, mut continues) = (String::new(), false);
     for line in value.split_inclusive('\n') {

@@ -56,7 +56,6 @@ impl LogError {
     }
 
     /// Whether the disk works, but a segment contains corrupt bytes.
-    #[doc(hidden)]
     pub fn is_damage(&self) -> bool {
         match self {
             LogError::Io { source, .. } => {

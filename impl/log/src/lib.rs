@@ -47,7 +47,6 @@ mod index;
 mod log;
 mod memory;
 mod recovery;
-mod released;
 mod segment;
 mod snapshot;
 mod walk;
@@ -62,5 +61,3 @@ pub use files::{DELETED, delete_folder};
 pub use flush::FlushJob;
 pub use log::{Log, LogConfig, Slice, TimestampOffset};
 pub use recovery::{Checkpoints, Recovery};
-#[doc(hidden)]
-pub use released::*;

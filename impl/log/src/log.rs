@@ -268,7 +268,6 @@ impl Log {
 
     /// Makes the next append roll the active segment, if a batch with the timestamp `now` would do so. This is for a
     /// test's jump in time, which the timestamps of later batches do not show.
-    #[doc(hidden)]
     pub fn pass_time(&mut self, now: i64) {
         let overdue = self.active().filter(|active| active.is_too_old(now, &self.config));
         self.overdue = overdue.map(|active| active.base_offset);
@@ -424,7 +423,6 @@ impl Log {
     /// Like [`Self::read_bytes`], but the slice holds only the first bytes, and the rest is a region of the file.
     /// Returns `None` unless that pays off: the read is large, comes from a real file, and has large batches and no
     /// empty ones.
-    #[doc(hidden)]
     pub fn read_lazily(&self, from: i64, below: i64, max_bytes: usize) -> Option<(Slice, bellwether_env::fs::Region)> {
         match &self.storage {
             Storage::Files(files) if (self.start..self.end).contains(&from) => {

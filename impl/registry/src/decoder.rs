@@ -17,7 +17,6 @@ pub struct Decoder {
 
 /// A key or value that names a known schema.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct Decoded {
     /// The schema's id.
     pub id: i32,

@@ -16,7 +16,7 @@
 //! | `routes`, `decoder` | the API; users' records as JSON |
 //! | `cluster`, `topic`, `registry` | the requests to Kafka, and the three steps |
 //!
-//! Users run it through the binary (`docs/schema-registry.md`). Its Rust items are not part of the released interface.
+//! Users run it through the binary (`docs/schema-registry.md`).
 // Input from sockets must never cause a panic.
 #![cfg_attr(
     not(test),
@@ -37,7 +37,6 @@ mod state;
 mod subject;
 mod topic;
 
-#[doc(hidden)]
 pub use {
     cluster::Cluster,
     decoder::{Decoded, Decoder},

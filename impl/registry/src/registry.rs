@@ -49,7 +49,6 @@ struct Snapshot {
 
 /// An HTTP response.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct Response {
     /// The status code.
     pub status: u16,

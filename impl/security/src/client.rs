@@ -78,7 +78,6 @@ impl ClientSecurity {
 
     /// Like [`ClientSecurity::new`]. Without `sasl.jaas.config`, the login comes from the section `KafkaClient` of the
     /// JAAS file that the JVM's `options` name. `variable` holds the options, and is named in error messages.
-    #[doc(hidden)]
     pub fn with_jvm_options(settings: &Settings, variable: &str, options: &str) -> Result<ClientSecurity> {
         let (name, inline) = ("security.protocol", "sasl.jaas.config");
         let protocol: Protocol = settings.get(name).unwrap_or("PLAINTEXT").parse().map_err(|why| wrong(name, why))?;
@@ -96,7 +95,6 @@ impl ClientSecurity {
 
     /// Like [`ClientSecurity::new`] for a node, whose protocol, mechanism and JAAS configuration come from other
     /// settings. The mechanism comes with the name of its setting, for error messages.
-    #[doc(hidden)]
     pub fn with(
         protocol: Protocol,
         (setting, mechanism): (&str, &str),
@@ -110,7 +108,6 @@ impl ClientSecurity {
     }
 }
 
-#[doc(hidden)]
 impl ClientSecurity {
     /// Its protocol.
     pub fn protocol(&self) -> Protocol {

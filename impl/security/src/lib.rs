@@ -14,27 +14,18 @@
     warn(clippy::unwrap_used, clippy::expect_used, clippy::indexing_slicing, clippy::panic, clippy::unreachable)
 )]
 
-#[doc(hidden)]
 pub mod authority;
 mod client;
 mod http;
-#[doc(hidden)]
 pub mod jaas;
-#[doc(hidden)]
 pub mod sasl;
 mod settings;
-#[doc(hidden)]
 pub mod stores;
-#[doc(hidden)]
 pub mod tls;
-#[doc(hidden)]
 pub mod transport;
-#[doc(hidden)]
 pub mod unsupported;
 
 pub use client::ClientSecurity;
-#[doc(hidden)]
 pub use client::{Connected, Protocol};
-#[doc(hidden)]
 pub use settings::Secret;
 pub use settings::{SecurityError, Settings};

@@ -166,7 +166,6 @@ impl Server {
     }
 
     /// Fails if signed tokens of any audience or issuer would be accepted, unless the settings allow that.
-    #[doc(hidden)]
     pub fn check_expected_claims(&self, settings: &Settings) -> Result<()> {
         self.validator.as_ref().map_or(Ok(()), |validator| validator.check_expected_claims(settings))
     }

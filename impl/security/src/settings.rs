@@ -39,7 +39,6 @@ impl fmt::Debug for Settings {
     }
 }
 
-#[doc(hidden)]
 impl Settings {
     /// A value, which may be empty.
     pub fn given(&self, name: &str) -> Option<&str> {

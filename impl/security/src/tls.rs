@@ -106,7 +106,6 @@ impl ServerTls {
 
     /// Checks that nodes with `next` and nodes with this configuration would still trust each other
     /// (`SslFactory.SslEngineValidator`).
-    #[doc(hidden)]
     pub fn check_trust(&self, next: &ServerTls) -> Result<()> {
         let trusts = |one: &ServerTls, other: &ServerTls| {
             one.trust.as_ref().is_some_and(|trust| trust.accepts_server(&other.certificate, &other.issuers))
@@ -150,7 +149,6 @@ impl ServerTls {
 }
 
 /// What is wrong with a client's certificate, if a listener's handshake failed because of it.
-#[doc(hidden)]
 pub fn certificate_problem(error: &io::Error) -> Option<String> {
     match error.get_ref()?.downcast_ref()? {
         rustls::Error::InvalidCertificate(CertificateError::Other(refusal)) => Some(refusal.to_string()),

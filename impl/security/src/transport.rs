@@ -58,7 +58,6 @@ impl AsyncRead for Reader {
 
 impl Writer {
     /// The socket, unless the connection is encrypted.
-    #[doc(hidden)]
     pub fn plain(&mut self) -> Option<&mut OwnedWriteHalf> {
         if let Half::Plain(write) = &mut self.0 { Some(write) } else { None }
     }

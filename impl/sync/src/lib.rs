@@ -20,13 +20,10 @@ mod clock;
 mod notifier;
 mod parked;
 mod primitives;
-mod released;
 mod slots;
 
 pub use budget::{Budget, Charge};
 pub use clock::Lamport;
 pub use notifier::{Notified, Notifier, Notifiers};
 pub use parked::{Parked, Released};
-#[doc(hidden)]
-pub use released::*;
 pub use slots::Slots;

@@ -138,14 +138,12 @@ macro_rules! bodies {
     ($($key:ident $request:ident $response:ident),* $(,)?) => {
         /// The body of a request that we serve.
         #[derive(PartialEq, Debug)]
-        #[non_exhaustive]
         pub enum RequestKind {
             $(#[doc = concat!("`", stringify!($request), "`")] $key(messages::$request),)*
         }
 
         /// The body of a response to such a request.
         #[derive(Clone, PartialEq, Debug)]
-        #[non_exhaustive]
         pub enum ResponseKind {
             $(#[doc = concat!("`", stringify!($response), "`")] $key(messages::$response),)*
         }

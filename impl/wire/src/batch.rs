@@ -20,7 +20,6 @@ pub use marker::{Marker, build_marker, marker};
 pub(crate) use records::build_like;
 pub use records::{Record, build, build_transactional, first_at_or_after, latest_from, records};
 pub use request::{check_request, check_transactional_request, only};
-#[doc(hidden)]
 pub use {pieces::in_pieces, records::build_compressed, records::build_with_headers, records::decompressed};
 
 use bytes::Bytes;

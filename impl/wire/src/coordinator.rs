@@ -9,9 +9,7 @@
 mod codec;
 mod consumer_protocol;
 mod embedded;
-#[doc(hidden)]
 pub mod latest_generation;
-#[doc(hidden)]
 pub mod older_commits;
 mod reader;
 mod records;
@@ -27,7 +25,6 @@ use bytes::Bytes;
 use uuid::Uuid;
 
 pub use embedded::{ConsumerAssignment, Partitions, Subscription};
-#[doc(hidden)]
 pub use share::{ShareKey, ShareRecord, ShareSnapshot, ShareUpdate, StateBatch};
 pub use transaction::{TransactionRecord, TransactionTopic, TransactionValue};
 

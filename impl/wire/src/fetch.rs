@@ -14,7 +14,6 @@ use crate::varint::put_u32;
 
 /// The tag in which a follower and its leader agree on what the log cleaner may remove. It is in a partition of a fetch
 /// and of its response, and is far above the tags that Kafka uses.
-#[doc(hidden)]
 pub const CLEANING_TAG: i32 = 0x4c43;
 
 /// A fetch response. Each version leaves out what it cannot express: topic names from version 13, topic ids before it,
@@ -69,7 +68,6 @@ pub struct FetchPartition {
     /// The records, in the pieces that the log returned.
     pub records: Vec<Bytes>,
     /// The two offsets in [`CLEANING_TAG`], from version 12.
-    #[doc(hidden)]
     pub cleaning: Option<(i64, i64)>,
 }
 
@@ -108,7 +106,6 @@ pub fn encode_fetch(
 
 /// Like [`encode_fetch`], but the caller sends some of the records itself. For each partition with records, `gaps` has
 /// the number of further bytes that the caller sends after them. Each gap that is not 0 appears as an empty piece.
-#[doc(hidden)]
 pub fn encode_fetch_with_gaps(
     version: i16,
     (correlation_id, lamport): (i32, Option<u64>),

@@ -56,7 +56,6 @@ pub mod fetch;
 pub mod frame;
 pub mod messages;
 pub mod metadata;
-mod released;
 pub mod sample;
 mod schema;
 #[cfg(test)]
@@ -68,7 +67,6 @@ pub use api::{INTERNAL, RequestKind, ResponseKind, SUPPORTED, VersionRange, serv
 pub use batch::{Batch, BatchError, BatchHeader};
 pub use bound::LONGEST_STRING;
 pub use fetch::{AbortedTransaction, FetchPartition, FetchReply, FetchTopic, NodeEndpoint, encode_fetch};
-#[doc(hidden)]
 pub use fetch::{encode_fetch_with_gaps, encode_share_fetch};
 pub use frame::{
     LAMPORT_TAG, MAX_FRAME, Request, WireError, decode_request, decode_response, encode_request, encode_response,

@@ -16,7 +16,6 @@ const FRAME_VERSION: u32 = 1;
 
 /// Why a metadata record cannot be read or written.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, thiserror::Error)]
-#[non_exhaustive]
 pub enum KafkaRecordError {
     /// Truncated, or with a length that does not match the bytes.
     #[error("the record is malformed: {0}")]

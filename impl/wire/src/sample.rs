@@ -5,9 +5,6 @@ use kafka_protocol::messages::ApiKey;
 use crate::schema::{self, Kind, Message, Schema};
 use crate::varint::put_u32;
 
-#[doc(hidden)]
-pub use crate::released::sample::*;
-
 /// Random numbers from a seed (xorshift64*), the same on every machine.
 #[derive(Clone, Debug)]
 pub struct SampleRng(u64);

@@ -187,7 +187,6 @@ impl Struct {
     }
 
     /// A field that is a single struct, unless it is null.
-    #[doc(hidden)]
     pub fn child(&self, name: &str) -> Option<&Struct> {
         self.get(name)?.as_struct()
     }

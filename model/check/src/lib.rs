@@ -3,7 +3,6 @@
 //! This part of the command line is a crate, so that the program `bellwether-check` builds without the broker. The other
 //! commands use its options and its [`report`] too. Nothing here is an interface for other programs: they use
 //! `bellwether_model::check`.
-#![doc(hidden)]
 
 mod breaks;
 mod drawn;

@@ -22,7 +22,6 @@
 //! | `replication.rs`, `groups.rs`, `quorum.rs`, `transactions.rs` | for each model, the map of its states and the explanation of its steps |
 //! | `idempotence.rs` | the same for the idempotent producers in the model of replication |
 //! | `theorems.rs` | the list of specifications, and what they prove |
-#![doc(hidden)]
 #![allow(missing_docs, reason = "the interface is internal")]
 
 mod counterexample;

@@ -5,8 +5,6 @@ use bellwether_trace::Invariant;
 use super::action::Config;
 use super::state::{ClientOf, GroupOf, MemberId, Phase, ReplyKind, Set, Stage, StateOf, Status};
 use super::step::{accepts, holder, is_zombie};
-#[doc(hidden)]
-pub use crate::released::groups_properties::*;
 
 /// The largest epoch or generation that fits into a packed state.
 pub const MOST_EPOCHS: u8 = 14;

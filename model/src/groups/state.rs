@@ -7,8 +7,6 @@
 use super::guards::{AWAY, Progress, Round};
 use crate::coordinator_log::Deposed;
 use crate::nibbles::enumerated;
-#[doc(hidden)]
-pub use crate::released::groups_state::*;
 pub use crate::set::Set;
 
 /// Maximum number of members in a [`State`].

@@ -6,8 +6,6 @@
 use bellwether_trace::{Election, LogEnd, NodeId, QuorumRole as Role, ReplicaKey, Rule};
 
 use super::guards::{GuardResult, may_start_as, require};
-#[doc(hidden)]
-pub use crate::released::quorum_election_state::*;
 use crate::rules::Rules;
 
 /// A node's epoch, leader, vote and role. `N` is the type that identifies a leader, and `K` the type that identifies a

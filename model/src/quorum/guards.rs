@@ -3,8 +3,6 @@
 
 use bellwether_trace::{LogEnd, QuorumRole, ReplicaKey, Rule};
 
-#[doc(hidden)]
-pub use crate::released::guards::*;
 use crate::rules::Rules;
 pub use crate::rules::{GuardResult, require};
 

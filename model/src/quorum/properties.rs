@@ -6,8 +6,6 @@ use super::log::{Entry, Record};
 use super::model::Quorum;
 use super::recovery;
 use super::state::{History, Incident, Node, State};
-#[doc(hidden)]
-pub use crate::released::quorum_properties::*;
 
 /// Whether the protocol guarantees an invariant in this state.
 #[inline(always)]

@@ -5,8 +5,6 @@ use bellwether_trace::{Invariant, Rule};
 
 use super::bounds::{Bound, NOTHING};
 use super::scopes::BASE;
-#[doc(hidden)]
-pub use crate::released::replication_mutants::*;
 pub use crate::rules::ExpectedResult;
 
 /// A rule, and the bound in which to test the protocol without it.

@@ -13,8 +13,6 @@ use super::action::{Config, Rules};
 use super::guards;
 use super::log::{Epoch, Log, Offset};
 use super::state::{BrokerId, State};
-#[doc(hidden)]
-pub use crate::released::replication_producers::*;
 
 /// Number of batches that a log remembers per producer: as many as can be in flight (KAFKA-5494).
 pub const WINDOW: usize = 5;

@@ -10,8 +10,6 @@ use super::producers::{in_order, keeps_first, no_duplicate};
 use super::state::{BrokerId, FetchResponse, MetaEntry, Phase, State};
 use super::step::kafka::is_starting;
 use super::step::{fetched_outcome, min_isr, reset};
-#[doc(hidden)]
-pub use crate::released::replication_properties::*;
 
 /// The `always` invariants that are guaranteed in this state, but false.
 pub fn violations<L: Log>(state: &State<L>, config: &Config) -> Vec<Invariant> {

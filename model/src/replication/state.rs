@@ -7,8 +7,6 @@ use smallvec::SmallVec;
 
 use super::log::{Epoch, Log, Offset};
 use super::producers::Sent;
-#[doc(hidden)]
-pub use crate::released::replication_state::*;
 /// A set of brokers.
 pub use crate::set::Set as BrokerSet;
 

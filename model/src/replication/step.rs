@@ -31,8 +31,6 @@ pub use reassign::{keeps_leader, reassigned};
 use super::action::{Action, Config, Refusal};
 use super::log::Log;
 use super::state::{Broker, BrokerId, MetaEntry, State};
-#[doc(hidden)]
-pub use crate::released::replication_step::*;
 use crate::rules::GuardResult;
 
 /// The state after `action`, or why it is impossible.

@@ -6,8 +6,6 @@ use bellwether_trace::Rule;
 
 use super::state::{Entry, Pending, Stage};
 use crate::coordinator_log::may_respond;
-#[doc(hidden)]
-pub use crate::released::shares_guards::*;
 use crate::rules::{GuardResult, Rules, require};
 
 /// Whether a fetch may acquire a record for which the leader has a state. A released record must wait for its write: if

@@ -3,8 +3,6 @@
 use super::bounds::Bound;
 use crate::coordinator_log::{Deposed, Uncommitted};
 use crate::nibbles::enumerated;
-#[doc(hidden)]
-pub use crate::released::shares_state::*;
 use crate::set::Set;
 
 /// The maximum number of members.

@@ -7,8 +7,6 @@ use bellwether_trace::{Rule, TxnError, TxnPhase};
 
 use super::state::{Guard, Phase, RecordStatus};
 use crate::coordinator_log::may_respond;
-#[doc(hidden)]
-pub use crate::released::guards::*;
 pub use crate::rules::GuardResult;
 use crate::rules::{Rules, require};
 

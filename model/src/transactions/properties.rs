@@ -6,8 +6,6 @@ use super::action::Config;
 use super::state::{
     Attempt, MessageKind, OFFSETS, OUTPUT, PARTITIONS, Phase, RecordStatus, ReportedOutcome, Stage, State,
 };
-#[doc(hidden)]
-pub use crate::released::transactions_properties::*;
 
 /// The largest epoch that fits into a packed state.
 pub const MOST_EPOCHS: u8 = 14;

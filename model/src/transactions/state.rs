@@ -5,8 +5,6 @@
 use super::ids::{Epochs, IDS};
 use crate::coordinator_log::{Deposed, Uncommitted};
 use crate::nibbles::enumerated;
-#[doc(hidden)]
-pub use crate::released::transactions_state::*;
 pub use crate::set::Set;
 
 /// Number of producers with the transactional id.

@@ -27,7 +27,6 @@ mod child;
 mod faults;
 mod point;
 mod records;
-mod released;
 mod responses;
 mod security;
 mod sweep;
@@ -37,8 +36,6 @@ pub use broker::{Broker, Builder};
 pub use faults::{Fault, Until};
 pub use point::point;
 pub use records::{Decoded, NewRecord, Record};
-#[doc(hidden)]
-pub use released::*;
 pub use responses::{Acl, Error, Finding, Injected, Loss, Problem, Verdict};
 pub use sweep::Sweep;
 pub use topic::Topic;

@@ -9,7 +9,6 @@ use crate::{EARLIER, REFERENCE, archive};
 
 /// A script of `scripts/one/`, with its recordings.
 #[derive(Debug)]
-#[non_exhaustive]
 pub struct PortableScript {
     /// The file's name, such as `fetch_limits`.
     pub name: &'static str,

@@ -24,7 +24,6 @@ const FAILOVER: Duration = Duration::from_secs(20);
 
 /// What can happen to a node.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum NodeFault {
     /// It is killed, and started again.
     Kill,
@@ -35,7 +34,6 @@ pub enum NodeFault {
 }
 
 /// The nodes of a cluster, and what may be done to them.
-#[non_exhaustive]
 pub struct Nodes<'a, P> {
     /// Carries out the faults.
     pub processes: &'a mut P,

@@ -33,7 +33,6 @@ struct RecordState {
 
 /// How much the members of a share group did.
 #[derive(Clone, Copy, Default, PartialEq, Eq, Debug, Serialize)]
-#[non_exhaustive]
 pub struct QueueCounts {
     /// Records that were delivered.
     pub delivered: u64,
@@ -60,7 +59,6 @@ impl fmt::Display for QueueCounts {
 
 /// The judgement on what the members of a share group saw.
 #[derive(Clone, Default, Debug)]
-#[non_exhaustive]
 pub struct QueueJudgement {
     /// How much they did.
     pub counts: QueueCounts,

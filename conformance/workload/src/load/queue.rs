@@ -28,7 +28,6 @@ const LOCK: Duration = Duration::from_secs(1);
 
 /// The plan of one client of a [`QueueLoad`].
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
-#[non_exhaustive]
 pub enum QueuePlan {
     /// Writes batches of different sizes.
     Writer {

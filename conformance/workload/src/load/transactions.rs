@@ -25,7 +25,6 @@ const PARTITIONS: i32 = TransactionLoad::PARTITIONS;
 
 /// The plan of one client of a [`TransactionLoad`].
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
-#[non_exhaustive]
 pub enum TransactionalPlan {
     /// Writes an output for each input, with the input offsets in the same transaction.
     Processor(ProcessorPlan),
@@ -40,7 +39,6 @@ pub enum TransactionalPlan {
 
 /// The plan of the successive processes that use one transactional id.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct ProcessorPlan {
     /// `transactional.id`, and `group.id`.
     pub id: String,
@@ -63,7 +61,6 @@ impl ProcessorPlan {
 
 /// Settings shared by all clients of a [`TransactionLoad`].
 #[derive(Clone, Debug, Default)]
-#[non_exhaustive]
 pub struct TransactionConfig {
     /// The prefix of the load's topics, groups and transactional ids.
     pub prefix: String,
@@ -179,7 +176,6 @@ impl TransactionLoad {
     }
 
     /// Like [`TransactionLoad::finish`]. If `stuck` completes first, judges only what the clients have seen until then.
-    #[doc(hidden)]
     pub async fn finish_unless(mut self, stuck: impl Future<Output = ()>) -> (Vec<String>, TransactionJudgement) {
         let mut findings = Vec::new();
         let ending = async {

@@ -15,7 +15,6 @@ use bellwether_client::{Client, Protocol};
 
 /// The controllers of a run, and what happens to them.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct QuorumPlan {
     /// The voters. A voter with the id of a broker shares that broker's process.
     pub controllers: Vec<NodeId>,
@@ -76,7 +75,6 @@ impl Default for QuorumPlan {
 
 /// The results of a run with a quorum.
 #[derive(Clone, Debug, Default)]
-#[non_exhaustive]
 pub struct QuorumReport {
     /// What clients without transactions saw. Its kills do not include those of the active controller.
     pub cluster: ClusterReport,

@@ -3,7 +3,6 @@
 //! `script` derives from the model's states what reaches the coordinator in each step, and what leaves it. `trace` puts
 //! that script on a replicated log. `replay` gives the script's inputs to the core, and expects the script's outputs.
 
-#[doc(hidden)]
 pub mod choices;
 mod exchange;
 mod membership;
@@ -20,14 +19,12 @@ use bellwether_trace::{ErrorCode, Line};
 use stateright::Model;
 
 use super::Mismatch;
-pub use super::released::groups::*;
 use super::walker::{self, Protocol};
 pub(super) use choices::is_replayable;
 pub(super) use membership::Membership;
 use script::script;
 
 /// A path of the model of groups, within an extended bound.
-#[doc(hidden)]
 pub type ExtendedPath = walker::Path<SmallGroups>;
 pub(super) type Step = walker::Step<State, Action>;
 

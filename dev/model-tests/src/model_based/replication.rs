@@ -170,7 +170,6 @@ impl Path {
 
     /// The leader of the first partition deletes its committed records, if it has any. No step may follow, since the
     /// model's logs keep deleted records.
-    #[doc(hidden)]
     pub fn end_with_deletion(&mut self) -> bool {
         let state = &mut self.partitions[0].2;
         let Some(broker) = state.current_leader() else { return false };

@@ -3,7 +3,6 @@
 //! `trace` derives the events from the model's states and messages alone. `replay` sends each message to the core, and
 //! expects the model's response and the trace's events.
 
-#[doc(hidden)]
 pub mod choices;
 mod replay;
 mod trace;
@@ -19,14 +18,12 @@ use bellwether_trace::{Line, Producer, TxnError};
 use stateright::Model;
 
 use super::Mismatch;
-pub use super::released::transactions::*;
 use super::walker::{self, Protocol};
 use crate::scenarios::transactions::logs::Topic;
 use crate::scenarios::transactions::{BEGINNING, Cluster, TIMEOUT, skip_to_epoch};
 use trace::Trace;
 
 /// A path of the model of transactions, within an extended bound.
-#[doc(hidden)]
 pub type ExtendedPath = walker::Path<ExtendedTransactions>;
 type Step = walker::Step<State, Action>;
 
@@ -46,7 +43,6 @@ impl Protocol for ExtendedTransactions {
 }
 
 /// The messages of a step, each with its outcome.
-#[doc(hidden)]
 pub fn extended_messages(model: &ExtendedTransactions, step: &walker::Step<State, Action>) -> Vec<Fact> {
     facts(&step.before, &step.action, &model.config)
 }

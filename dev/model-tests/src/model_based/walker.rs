@@ -30,7 +30,6 @@ pub trait Protocol: Explore<State: Copy + Eq + Hash, Action: Copy + PartialEq + 
 
 /// A step of a model, or a request that leaves the state unchanged.
 #[derive(Clone, Copy, Debug)]
-#[non_exhaustive]
 pub struct Step<State, Action> {
     /// The state before the step.
     pub before: State,
@@ -44,7 +43,6 @@ type StepOf<M> = Step<<M as Model>::State, <M as Model>::Action>;
 
 /// A path from a model's initial state.
 #[derive(Clone)]
-#[non_exhaustive]
 pub struct Path<M: Protocol> {
     /// The model, with its bound and its rules.
     pub model: M,

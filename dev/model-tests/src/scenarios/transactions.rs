@@ -112,7 +112,6 @@ impl Topics for Metadata {
 }
 
 /// The states of transactional ids that an event shows.
-#[doc(hidden)]
 pub fn states_in(event: &mut Event) -> Vec<&mut TxnState> {
     match event {
         Event::TxnInit(TxnInit { outcome: TxnOutcome::Stores(state), .. })

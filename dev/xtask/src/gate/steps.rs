@@ -171,7 +171,6 @@ pub(super) fn deep() -> Vec<Step> {
         doc(),
         loom,
         seeded,
-        step("released", "python3 -B dev/released/check.py"),
         step("conform", "cargo run --release -- conform"),
         step("mutants", "cargo run --release --features mutants -- conform --mutant all"),
         step("power", "cargo xtask power"),

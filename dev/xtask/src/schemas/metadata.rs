@@ -71,7 +71,7 @@ pub fn records(definitions: &BTreeMap<String, Value>) -> Result<String, String> 
          #![allow(missing_docs, reason = \"the names are Kafka's\")]\n\n\
          use bytes::Bytes;\nuse uuid::Uuid;\n\nuse super::begin;\nuse crate::coordinator::{{Reader, Result, Writer}};\n\n\
          /// A record of the metadata log in Kafka's schema.\n\
-         #[derive(PartialEq, Debug)]\n#[non_exhaustive]\npub enum KafkaRecord {{ {variants} }}\n\n\
+         #[derive(PartialEq, Debug)]\npub enum KafkaRecord {{ {variants} }}\n\n\
          impl KafkaRecord {{\n\
          /// Reads the fields after type and version. `None` if either is unknown.\n\
          pub(super) fn read(kind: i16, r: &mut Reader<'_>) -> Result<Option<Self>> {{\n\

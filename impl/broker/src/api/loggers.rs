@@ -94,7 +94,6 @@ pub fn install_root_logger(level: tracing::Level, change: impl Fn(tracing::Level
 }
 
 /// Like [`install_root_logger`], for a log that has a filter, and so can follow the other loggers too.
-#[doc(hidden)]
 pub fn install_loggers(level: tracing::Level, filter: String, change: Change) {
     *LOG.lock() = Some(Loggers { root: (level.as_str(), level), base: filter, set: BTreeMap::new(), change });
 }

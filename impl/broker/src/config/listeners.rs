@@ -118,7 +118,6 @@ impl Config {
     }
 
     /// The security protocol of a listener. [`Config::check`] has made sure that it has one.
-    #[doc(hidden)]
     pub fn protocol_of(&self, listener: &str) -> Protocol {
         let mut entries = self.list(PROTOCOLS).filter_map(|entry| entry.split_once(':'));
         let found = entries.find(|(name, _)| name.trim().eq_ignore_ascii_case(listener));

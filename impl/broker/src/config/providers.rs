@@ -13,7 +13,6 @@ pub(super) fn has_reference(value: &str) -> bool {
 
 impl Config {
     /// Whether this key must be set before the values that refer to providers.
-    #[doc(hidden)]
     pub fn declares_providers(key: &str) -> bool {
         key == PROVIDERS || is_of_provider(key)
     }

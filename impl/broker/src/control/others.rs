@@ -9,7 +9,6 @@ use crate::config::HostPort;
 
 /// A registered broker that runs in another program.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct OtherBroker {
     /// Its node.id.
     pub id: NodeId,

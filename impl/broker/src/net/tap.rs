@@ -19,13 +19,11 @@ pub trait Tap: Send + Sync + 'static {
     fn connect(&self) -> Box<dyn ConnectionTap>;
 
     /// Like [`Tap::connect`], for a tap that needs the client's port.
-    #[doc(hidden)]
     fn connect_from(&self, _port: u16) -> Box<dyn ConnectionTap> {
         self.connect()
     }
 
     /// The observer of the permissions that these requests need.
-    #[doc(hidden)]
     fn watcher(&self) -> Option<Arc<dyn Watcher>> {
         None
     }

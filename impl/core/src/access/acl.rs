@@ -24,7 +24,6 @@ macro_rules! numbered {
         $(#[$meta])*
         #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Serialize, Deserialize)]
         #[allow(missing_docs, reason = "the names are Kafka's")]
-        #[non_exhaustive]
         pub enum $name { $($variant = $code),* }
 
         impl $name {
@@ -97,7 +96,6 @@ impl ResourceKind {
 
 /// Allows or denies a principal an operation on resources.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Debug, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct Acl {
     /// The kind of the resources.
     pub kind: ResourceKind,

@@ -20,7 +20,6 @@ pub enum TokenChange {
     Remove,
 }
 
-#[doc(hidden)]
 impl Controller {
     /// Creates the given ACLs, each with its random id, unless they exist. The caller has validated them.
     pub fn create_acls(&mut self, acls: &[(u128, Acl)]) -> Decision<Result<(), ResponseError>> {

@@ -153,7 +153,6 @@ pub struct ControllerConfig {
     /// None without auto.leader.rebalance.enable.
     pub rebalance_ms: Option<u64>,
     /// Whether the file system ignores case, so that the logs of `orders` and `Orders` would share their folders.
-    #[doc(hidden)]
     pub files_ignore_case: bool,
     /// The first producer id of a new cluster.
     pub first_producer_id: i64,

@@ -39,7 +39,6 @@ impl Controller {
     }
 
     /// [`Controller::alter_scram`] with the keys of the new credentials.
-    #[doc(hidden)]
     pub fn alter_credentials(
         &mut self,
         changes: &[(ScramChange, Option<ScramKeys>)],

@@ -314,7 +314,6 @@ impl GroupCoordinator {
     }
 
     /// Makes a timer due, if it is set. Model-based tests need this, because the model lets timeouts fire in any order.
-    #[doc(hidden)]
     pub fn make_due(&mut self, timer: Timer) {
         self.timers.make_due(timer);
     }

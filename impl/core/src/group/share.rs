@@ -167,7 +167,6 @@ impl GroupCoordinator {
     /// Handles a request about a share group. The returned reply is provisional. The host may use it only after the
     /// coordinator has responded to `token` with a heartbeat response without an error. That response is sent once all
     /// state that the reply shows is committed.
-    #[doc(hidden)]
     pub fn share_request(
         &mut self,
         at: &StepContext<'_>,
@@ -202,7 +201,6 @@ impl GroupCoordinator {
     }
 
     /// Whether the group of this name is a share group.
-    #[doc(hidden)]
     pub fn is_share_group(&self, id: &str) -> bool {
         self.shares.contains_key(id)
     }

@@ -6,8 +6,6 @@ use crate::Millis;
 
 /// The purpose of a timer. Each timer exists once; setting it again moves it.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Debug)]
-#[doc(hidden)]
-#[non_exhaustive]
 pub enum Timer {
     /// A classic group continues with the members that have joined.
     Join { group: String },

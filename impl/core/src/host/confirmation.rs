@@ -31,7 +31,6 @@ pub struct Confirmation {
 
 /// How a round ends.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum RoundOutcome {
     /// There was no successor when the round began.
     Confirmed,
@@ -61,7 +60,6 @@ impl ControllerLogEnd {
     }
 
     /// The offset after the last record, committed or not.
-    #[doc(hidden)]
     pub fn offset(&self) -> i64 {
         self.end
     }

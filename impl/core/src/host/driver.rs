@@ -62,7 +62,6 @@ impl<F: FnMut(Event)> TestLog for ReadOnlyLog<F> {
 
 /// What a coordinator reads from its log.
 #[derive(Clone, Copy, Debug)]
-#[non_exhaustive]
 pub enum LogEntry<'a> {
     /// A record.
     Record {

@@ -102,14 +102,12 @@ pub trait Machine: Sized {
     fn high_watermark(&mut self, at: &StepContext<'_>, high_watermark: i64, fx: &mut Vec<HostEffect<Self::Response>>);
 
     /// The responses that wait until the host has confirmed its leadership. `None` if the machine never holds any.
-    #[doc(hidden)]
     fn held(&mut self) -> Option<&mut HeldResponses<Self::Response>> {
         None
     }
 
     /// The first of the machine's invariants that does not hold, if any. Tests and simulations call this after each
     /// step. `unanswered` is the number of requests that still wait for their response.
-    #[doc(hidden)]
     fn broken_invariant(&self, _unanswered: usize) -> Option<&'static str> {
         None
     }

@@ -31,7 +31,6 @@ pub(super) struct Cleaning {
 }
 
 /// What a follower's fetch says about cleaning.
-#[doc(hidden)]
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub struct CleanReport {
     /// The offset below which its log is clean.
@@ -41,7 +40,6 @@ pub struct CleanReport {
 }
 
 /// What the leader's response says about cleaning.
-#[doc(hidden)]
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub struct CleanBound {
     /// The removal bound.
@@ -71,7 +69,6 @@ impl Cleaning {
     }
 }
 
-#[doc(hidden)]
 impl Partition {
     /// Sets the offset from the cleaner's checkpoint. A checkpoint beyond the log is ignored: it says nothing about the
     /// records that will get those offsets.

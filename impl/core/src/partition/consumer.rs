@@ -57,7 +57,6 @@ impl Partition {
 
     /// Whether this follower will serve the fetch once it has compared its log with the leader's. Until then the
     /// consumer should get no records, but no error either: KafkaJS would join its group again.
-    #[doc(hidden)]
     pub fn serves_later(&self, fetch: &ConsumerFetch) -> bool {
         !self.is_in_step() && self.check_role(fetch).is_ok()
     }

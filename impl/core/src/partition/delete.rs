@@ -17,7 +17,6 @@ impl Partition {
     /// The metadata shows that this broker was removed from the replicas and added again, and this log is from before
     /// that: event `discard-log`. The other replicas may have removed tombstones and markers that the log lacks, so it
     /// is deleted. This is the last step, see [`Partition::is_removed`].
-    #[doc(hidden)]
     pub fn on_missed_removal(&mut self, fx: &mut Effects) {
         if self.rules.on(Rule::CompactionDiscardOldLog) {
             self.delete(ResponseError::NotLeaderOrFollower, fx);

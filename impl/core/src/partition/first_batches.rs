@@ -19,7 +19,6 @@ const MOST_FOLLOWERS: u8 = 4;
 const MOST_REFUSED: usize = 1_000;
 
 /// What the broker knows about the sender of a batch, apart from the batch.
-#[doc(hidden)]
 #[derive(Clone, Copy, Debug, Default)]
 pub struct BatchSender<'a> {
     /// Its permit, if the batch belongs to a transaction.
@@ -29,7 +28,6 @@ pub struct BatchSender<'a> {
 }
 
 /// The first batches that were refused on one connection. A `key` stands for a partition, a producer id and an epoch.
-#[doc(hidden)]
 #[derive(Debug, Default)]
 pub struct RefusedFirstBatches {
     /// By key: how many later batches may still be in flight.

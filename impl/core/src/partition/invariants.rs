@@ -5,7 +5,6 @@ use crate::invariants::{CHECKED, first_broken};
 
 impl Partition {
     /// An invariant that does not hold, if there is one.
-    #[doc(hidden)]
     pub fn broken_invariant(&self) -> Option<&'static str> {
         let Partition { log_start, high_watermark, log_end, .. } = *self;
         let (epochs, leading) = (self.epochs.entries(), self.leading.as_ref());

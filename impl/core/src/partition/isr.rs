@@ -104,7 +104,6 @@ impl Partition {
     }
 
     /// Begins a round in which this leader asks the replicas that the controller could have elected in its place.
-    #[doc(hidden)]
     pub fn begin_confirmation(&self, allows_unclean_election: bool) -> Confirmation {
         // Below min.insync.replicas, replicas outside the ISR are eligible too (KIP-966). Pending members do not count
         // towards that minimum, because the controller may not have accepted them.

@@ -42,7 +42,6 @@ impl Partition {
     }
 
     /// [`Partition::produce`] with all that is known about the sender.
-    #[doc(hidden)]
     pub fn produce_from(
         &mut self,
         now: Millis,

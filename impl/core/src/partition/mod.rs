@@ -397,7 +397,6 @@ impl Partition {
     }
 
     /// Proposes to remove a follower from the ISR without waiting until it lags, because its log has failed.
-    #[doc(hidden)]
     pub fn on_failed_follower(&mut self, now: Millis, follower: NodeId, fx: &mut Effects) {
         let Some(remote) = self.leading.as_mut().and_then(|leading| leading.remote_mut(follower)) else { return };
         // Otherwise the high watermark would wait for it even outside the ISR.

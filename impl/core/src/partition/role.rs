@@ -74,7 +74,6 @@ impl LeaderState {
 
 impl Partition {
     /// Whether this replica leads, and has done so in every leader epoch from this one on.
-    #[doc(hidden)]
     pub fn has_led_since(&self, epoch: i32) -> bool {
         self.leading.is_some() && (self.leads_since..=self.leader_epoch).contains(&epoch)
     }

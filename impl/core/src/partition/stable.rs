@@ -93,7 +93,6 @@ impl Partition {
 
     /// Says that the request behind the last read has asked for `read_committed`: event `txn-isolation`. The host takes
     /// this from the request, so that a trace shows a fetch that was served with the wrong isolation level.
-    #[doc(hidden)]
     pub fn report_isolation(&self, fx: &mut Effects) {
         fx.trace(Event::TxnIsolation { tp: self.tp });
     }

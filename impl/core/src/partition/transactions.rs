@@ -162,7 +162,6 @@ impl Partition {
     }
 
     /// [`Partition::on_produce_with`] with all that is known about the sender.
-    #[doc(hidden)]
     pub fn on_produce_from(
         &mut self,
         now: Millis,
@@ -217,7 +216,6 @@ impl Partition {
 
     /// Whether the shell should ask for another permit, because a marker has cancelled this one without fencing its
     /// producer. If the leader adds the partition, that marker may belong to the producer's previous transaction.
-    #[doc(hidden)]
     pub fn should_verify_again(&self, permit: &Permit) -> bool {
         permit.verification == Verification::Add
             && permit.needs_verification()

@@ -7,7 +7,6 @@ use crate::invariants::{CHECKED, first_broken};
 
 impl Quorum {
     /// An invariant that does not hold, if there is one.
-    #[doc(hidden)]
     pub fn broken_invariant(&self) -> Option<&'static str> {
         let (end, leads) = (self.log.end(), self.role == QuorumRole::Leader);
         let (Election { leader, voted, .. }, me) = (self.election, self.config.me);

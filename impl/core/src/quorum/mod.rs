@@ -122,7 +122,6 @@ pub use voters::Voters;
 
 /// A node's configuration.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct QuorumConfig {
     /// The node and its directory.
     pub me: ReplicaKey,

@@ -47,7 +47,6 @@ pub struct ClientQuota {
 
 impl MetadataImage {
     /// Whether any quota is set.
-    #[doc(hidden)]
     pub fn has_quotas(&self) -> bool {
         let mut from = self.all_configs().range(ConfigResource::Quota(QuotaEntity::new())..);
         matches!(from.next(), Some((ConfigResource::Quota(_), _)))
@@ -55,7 +54,6 @@ impl MetadataImage {
 
     /// The most specific quota of a client. A quota for the user's name comes first, then one for the default user,
     /// then one without a user. Within each of these, the client id is matched in the same order.
-    #[doc(hidden)]
     pub fn allowance(&self, kind: QuotaKind, user: &str, client_id: &str) -> Option<ClientQuota> {
         let levels = |name| [Some(Some(name)), Some(None), None];
         let mut all = levels(user).into_iter().flat_map(|user| levels(client_id).map(|client| (user, client)));
@@ -70,7 +68,6 @@ impl MetadataImage {
     }
 
     /// The quota of an address.
-    #[doc(hidden)]
     pub fn connection_allowance(&self, address: IpAddr) -> Option<ClientQuota> {
         let (kind, name) = (QuotaKind::Connection, address.to_string());
         let host = if address == Ipv4Addr::LOCALHOST { LOCALHOST } else { &name };

@@ -9,7 +9,6 @@ use crate::{HostEffect, Millis};
 
 /// A coordinator's configuration.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct TransactionConfig {
     /// transaction.max.timeout.ms
     pub max_timeout_ms: i64,
@@ -36,7 +35,6 @@ impl Default for TransactionConfig {
 /// A request to a coordinator. `id` is the transactional id, and `older` stands for the protocol before KIP-890.
 #[derive(Clone, PartialEq, Eq, Debug)]
 #[allow(missing_docs, reason = "the fields are those of Kafka's requests")]
-#[non_exhaustive]
 pub enum TxnRequest {
     /// InitProducerId, with the producer's id and epoch if it has any (KIP-360).
     Init { id: String, timeout_ms: i32, producer: Option<Producer> },
@@ -80,7 +78,6 @@ impl TxnRequest {
 
 /// The response to a request that is not refused.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum TxnReply {
     /// The producer continues with this id and epoch.
     Done(Producer),

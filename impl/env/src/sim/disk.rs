@@ -92,7 +92,6 @@ impl World {
     }
 
     /// Whether a file has writes that a power cut could lose.
-    #[doc(hidden)]
     pub fn is_unsynced(&self, host: HostId, path: &Path) -> bool {
         matches!(self.disk(host).0.lock().find(path), Ok(Node::File(file)) if file.lock().last_change() > 0)
     }

@@ -30,9 +30,6 @@ pub(crate) use link::{Listener, Reader, Writer, look_up};
 pub(crate) use tasks::Joined;
 use tasks::Tasks;
 
-#[doc(hidden)]
-pub use crate::released::sim::*;
-
 /// The wall-clock time when a world begins: 2023-11-14.
 const EPOCH: Duration = Duration::from_secs(1_700_000_000);
 /// How many tasks may run while no time passes. More than that is an endless loop.
@@ -167,13 +164,11 @@ impl World {
     }
 
     /// The number of task polls so far. Another thread may call this while a task is stuck.
-    #[doc(hidden)]
     pub fn polls(&self) -> u64 {
         self.tasks.polls()
     }
 
     /// Makes the run panic once tasks have run more often than this.
-    #[doc(hidden)]
     pub fn limit_polls(&self, most: u64) {
         self.most_polls.store(most, Ordering::Relaxed);
     }
@@ -251,14 +246,12 @@ impl Rng {
     }
 
     /// Advances by `n` numbers in constant time, and returns the last of them.
-    #[doc(hidden)]
     pub fn nth(&mut self, n: u64) -> u64 {
         self.0 = self.0.wrapping_add(n.wrapping_mul(0x9e37_79b9_7f4a_7c15));
         mixed(self.0)
     }
 
     /// The seed of a generator that continues this one's sequence.
-    #[doc(hidden)]
     pub fn state(&self) -> u64 {
         self.0
     }
@@ -269,7 +262,6 @@ impl Rng {
     }
 
     /// [`Rng::below`] for indexes and lengths.
-    #[doc(hidden)]
     pub fn index(&mut self, len: usize) -> usize {
         self.below(len as u64) as usize
     }

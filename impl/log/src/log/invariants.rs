@@ -10,7 +10,6 @@ const PRODUCERS: usize = 16;
 impl Log {
     /// A violated invariant, if there is one. Only the newest segments are checked. `producers` is the replica's own
     /// producer state.
-    #[doc(hidden)]
     pub fn broken_invariant(&self, producers: Option<&ProducerStates>) -> Option<&'static str> {
         let (newest, own, stored): (Vec<Extent>, _, _) = match &self.storage {
             Storage::Memory(memory) => {

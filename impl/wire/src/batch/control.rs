@@ -28,7 +28,6 @@ pub struct VoterRecord {
 
 /// A control record to be written.
 #[derive(Clone, Copy, Debug)]
-#[non_exhaustive]
 pub enum Control<'a> {
     /// The first record of an epoch.
     LeaderChange {

@@ -27,7 +27,6 @@ pub struct Record {
 
 impl Record {
     /// The bytes that its key, value and headers take in a batch, with their lengths.
-    #[doc(hidden)]
     pub fn body_size(&self) -> usize {
         // A length is a zigzag varint, and -1 for null takes one byte like 0.
         let varint = |number: usize| ((2 * number) | 1).ilog2() as usize / 7 + 1;

@@ -5,7 +5,6 @@ macro_rules! structure {
     ($name:ident { $($field:ident $with:ident: $kind:ty = $default:expr, $place:expr;)* }) => {
         #[doc = concat!("Kafka's `", stringify!($name), "`.")]
         #[derive(Clone, PartialEq, Debug)]
-        #[non_exhaustive]
         #[allow(missing_docs, reason = "Kafka's own names")]
         pub struct $name {
             $(pub $field: $kind,)*

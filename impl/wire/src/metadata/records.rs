@@ -10,7 +10,6 @@ use crate::coordinator::{Reader, Result, Writer};
 
 /// A record of the metadata log in Kafka's schema.
 #[derive(PartialEq, Debug)]
-#[non_exhaustive]
 pub enum KafkaRecord {
     RegisterBroker(RegisterBrokerRecord),
     UnregisterBroker(UnregisterBrokerRecord),

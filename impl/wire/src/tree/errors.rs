@@ -12,7 +12,6 @@ use crate::schema::{Field, Kind, Schema};
 
 impl Exchange {
     /// The exchange of a request with this header. `None` if the API is unknown.
-    #[doc(hidden)]
     pub fn new(api: ApiKey, version: i16, correlation_id: i32) -> Option<Exchange> {
         Some(Exchange { api, version, correlation_id, response: crate::schema::of_response(api)? })
     }
@@ -106,7 +105,6 @@ impl ResponseTree {
     }
 
     /// Adds the text from `message` to each error that has no message yet.
-    #[doc(hidden)]
     pub fn explain(&mut self, message: fn(i16) -> Option<&'static str>) {
         fn within(fields: &mut Struct, message: fn(i16) -> Option<&'static str>) {
             let own = fields.int("error_code").and_then(|code| message(code as i16));

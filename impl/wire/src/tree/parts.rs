@@ -9,7 +9,6 @@ use crate::schema::{self, Field, Kind};
 
 /// What a field names.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum Role {
     /// A topic, by name.
     Topic,

@@ -6,7 +6,6 @@ use serde::Serialize;
 
 /// The judgement on what transactional clients saw.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
-#[non_exhaustive]
 pub struct TransactionJudgement {
     /// How much was checked. All zero if the output could not be read back.
     pub counts: TransactionCounts,
@@ -16,7 +15,6 @@ pub struct TransactionJudgement {
 
 /// How much transactional clients did.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default, Serialize)]
-#[non_exhaustive]
 pub struct TransactionCounts {
     /// Transactions whose records are all committed.
     pub committed: u64,
@@ -65,7 +63,6 @@ impl fmt::Display for TransactionCounts {
 
 /// An anomaly seen by transactional clients.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct TransactionAnomaly {
     /// Which guarantee is broken.
     pub kind: TransactionAnomalyKind,
@@ -88,7 +85,6 @@ impl fmt::Display for TransactionAnomaly {
 
 /// The kinds of [`TransactionAnomaly`].
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum TransactionAnomalyKind {
     /// A consumer with `read_committed` got an aborted record.
     AbortedRead,

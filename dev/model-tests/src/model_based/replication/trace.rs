@@ -28,7 +28,7 @@ impl Path {
             nodes.push(self.controller());
         }
         let mut out = Vec::new();
-        write_header(&mut out, &Header { format: 1, run: self.run.clone(), nodes, rules_off: self.rules_off() });
+        write_header(&mut out, &Header::new(&self.run, nodes, &self.rules_off()));
         for line in &self.lines {
             write_line(&mut out, line.n, line.s, line.l, &line.event);
         }

@@ -144,7 +144,6 @@ impl GroupCluster {
     }
 
     /// JoinGroup from a cooperative consumer, which keeps its partitions (KIP-429).
-    #[doc(hidden)]
     pub fn join_owning(&mut self, member: &str, partitions: &[i32]) {
         self.join_with(member, None, subscription(&["t"], &[("t", partitions)], -1));
     }

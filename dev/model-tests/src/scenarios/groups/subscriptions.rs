@@ -32,7 +32,6 @@ pub(super) fn restart_with_more_topics(c: &mut GroupCluster) {
 }
 
 /// A static member restarts between the two rebalances of a handover.
-#[doc(hidden)]
 pub fn restart_while_revoking(c: &mut GroupCluster) {
     let a = static_member(c);
     c.newcomer();

@@ -54,7 +54,6 @@ fn replace_in_end(c: &mut Cluster, last: Producer) -> Producer {
 
 /// A producer bumps through every epoch of two ids, without a shortcut. The first id is replaced by an EndTxn, and the
 /// second by a bump after a timeout.
-#[doc(hidden)]
 pub fn every_epoch(c: &mut Cluster) {
     let bump = |c: &mut Cluster, producer| c.init(Some(producer)).expect("the only producer may bump its epoch");
     let open_last = |c: &mut Cluster, first: Producer| {

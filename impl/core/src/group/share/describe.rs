@@ -11,7 +11,6 @@ use crate::group::{GroupCoordinator, Topics};
 
 impl GroupCoordinator {
     /// ShareGroupDescribe.
-    #[doc(hidden)]
     pub fn describe_share_group(&self, topics: &dyn Topics, id: &str) -> Result<DescribedGroup, ShareRefusal> {
         self.check_loaded().map_err(|error| (error, String::new()))?;
         let group = self.share_group(id)?;
@@ -26,7 +25,6 @@ impl GroupCoordinator {
     }
 
     /// The partitions for which a group has a state. Empty if it is not a share group.
-    #[doc(hidden)]
     pub fn share_partitions(&self, id: &str) -> Result<Assignment, ResponseError> {
         self.check_loaded()?;
         Ok(self.shares.get(id).map(|group| group.states.initialized.clone()).unwrap_or_default())
