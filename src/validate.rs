@@ -12,7 +12,7 @@ use bellwether_check::{As, Format};
 use bellwether_model::counterexample::Step;
 use bellwether_model::kafka::Protocol;
 use bellwether_oracle::reader::{Run, read_runs};
-use bellwether_oracle::{Coverage, Judgement, RejectedAt, Unchecked, Verdict, judge_as};
+use bellwether_oracle::{Coverage, RejectedAt, Unchecked, Verdict, judge};
 use bellwether_trace::{Invariant, Rule};
 use maud::html;
 use serde_json::{Value, json};
@@ -63,8 +63,7 @@ pub fn run(args: Args) -> anyhow::Result<ExitCode> {
     let (protocol, mut results, mut sections) = (Protocol::from(args.protocol), Vec::new(), Vec::new());
     let is_alone = runs.len() == 1;
     for run in runs {
-        let Judgement { verdict, violations, .. } = judge_as(&run, protocol.rules());
-        let result = RunResult::new(verdict, violations, run.as_ref().ok(), protocol);
+        let result = RunResult::new(judge(&run, protocol.rules()), run.as_ref().ok(), protocol);
         sections.extend(args.html.is_some().then(|| page::section(&result, run.as_ref().ok(), protocol, is_alone)));
         results.push(result);
     }
@@ -104,16 +103,14 @@ fn is_complete(results: &[RunResult]) -> bool {
 /// The result for one run, and the names of its topics.
 struct RunResult {
     verdict: Verdict,
-    /// The accepted events after which an invariant is false, then those that break a rule that protects clients.
-    violations: Vec<RejectedAt>,
     topics: Topics,
     loss: Option<Loss>,
 }
 
 impl RunResult {
-    fn new(verdict: Verdict, violations: Vec<RejectedAt>, run: Option<&Run>, protocol: Protocol) -> RunResult {
+    fn new(verdict: Verdict, run: Option<&Run>, protocol: Protocol) -> RunResult {
         let topics = run.map(Topics::of).unwrap_or_default();
-        let mut result = RunResult { verdict, violations, topics, loss: None };
+        let mut result = RunResult { verdict, topics, loss: None };
         // The events after a rejection are unchecked, so they are no evidence of a loss.
         if let Some(run) = run.filter(|_| result.verdict.accepted && protocol != Protocol::Design) {
             result.loss = Loss::first(run, result.violated_durability().and_then(|at| at.partition));
@@ -122,7 +119,7 @@ impl RunResult {
     }
 
     fn violated_durability(&self) -> Option<&RejectedAt> {
-        self.violations.iter().find(|at| at.id.as_deref() == Some(Invariant::AckedAllIsDurable.id()))
+        self.verdict.violations.iter().find(|at| at.id.as_deref() == Some(Invariant::AckedAllIsDurable.id()))
     }
 
     /// Says that an acknowledged record is lost, if one is.
@@ -151,17 +148,17 @@ impl RunResult {
     /// The first lost record, then the other violations in their order.
     fn worst_violations_first(&self) -> impl Iterator<Item = &RejectedAt> {
         let loss = self.violated_durability();
-        loss.into_iter().chain(self.violations.iter().filter(move |at| Some(*at) != loss))
+        loss.into_iter().chain(self.verdict.violations.iter().filter(move |at| Some(*at) != loss))
     }
 
     fn holds(&self) -> bool {
-        self.verdict.accepted && self.violations.is_empty()
+        self.verdict.accepted && self.verdict.violations.is_empty()
     }
 
     /// The violations that are shown with their events: the first lost record, and the earliest violation.
     fn shown_violations(&self) -> impl Iterator<Item = &RejectedAt> {
         let loss = self.violated_durability();
-        loss.into_iter().chain(self.violations.first().filter(|first| Some(*first) != loss))
+        loss.into_iter().chain(self.verdict.violations.first().filter(|first| Some(*first) != loss))
     }
 }
 
@@ -174,7 +171,7 @@ fn is_of_rule(violation: &RejectedAt) -> bool {
 /// rejected line has `rejected_at`, and a violation is listed with the file of its line.
 fn report(results: &[RunResult], protocol: Protocol) -> Value {
     let mut traces = Vec::new();
-    for RunResult { verdict, violations, topics, .. } in results {
+    for RunResult { verdict, topics, .. } in results {
         let place = |r: &RejectedAt| {
             json!({
                 "line": r.line, "event": r.event, "id": r.id, "why": r.why, "nearest": r.nearest,
@@ -185,7 +182,7 @@ fn report(results: &[RunResult], protocol: Protocol) -> Value {
         };
         for (file, events) in &verdict.files {
             let rejected_at = verdict.rejected_at.as_ref().filter(|r| r.file == *file).map(place);
-            let violations: Vec<Value> = violations.iter().filter(|r| r.file == *file).map(place).collect();
+            let violations: Vec<Value> = verdict.violations.iter().filter(|r| r.file == *file).map(place).collect();
             traces.push(json!({
                 "file": file, "run": verdict.run, "events": events, "accepted": verdict.accepted,
                 "rejected_at": rejected_at, "rejected_in": verdict.rejected_at.as_ref().map(|r| &r.file),
@@ -267,7 +264,7 @@ fn summary(results: &[RunResult]) -> String {
 /// Further sentences, if accepted events have broken invariants or rules.
 fn broken(results: &[RunResult]) -> String {
     let sentence = |of_rules: bool, noun: &str, remark: &str| {
-        let violations = results.iter().flat_map(|r| &r.violations).filter(|at| is_of_rule(at) == of_rules);
+        let violations = results.iter().flat_map(|r| &r.verdict.violations).filter(|at| is_of_rule(at) == of_rules);
         let ids: BTreeSet<&str> = violations.filter_map(|at| at.id.as_deref()).collect();
         if ids.is_empty() {
             return String::new();
@@ -278,10 +275,10 @@ fn broken(results: &[RunResult]) -> String {
     sentence(false, "invariant", "") + &sentence(true, "rule", " that Kafka lacks, which may harm clients")
 }
 
-fn heading(RunResult { verdict, violations, .. }: &RunResult) -> String {
-    let word = match (verdict.accepted, violations.is_empty()) {
+fn heading(RunResult { verdict, .. }: &RunResult) -> String {
+    let word = match (verdict.accepted, verdict.violations.is_empty()) {
         (false, _) => "REJECTED",
-        (true, false) if violations.iter().all(is_of_rule) => "accepted, with BROKEN rules",
+        (true, false) if verdict.violations.iter().all(is_of_rule) => "accepted, with BROKEN rules",
         (true, false) => "accepted, with BROKEN invariants",
         (true, true) if !verdict.coverage.unchecked.is_empty() => "accepted, with parts NOT CHECKED",
         (true, true) => "accepted",

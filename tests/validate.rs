@@ -146,6 +146,50 @@ fn a_trace_of_the_first_release_is_judged_like_a_new_one() {
     }
 }
 
+/// Writes a bad trace without its `group-owners`, and with this format in its header.
+fn without_group_owners(rule: &str, format: u32, dir: &std::path::Path) -> PathBuf {
+    let text = std::fs::read_to_string(corpus(&format!("bad/{rule}.ndjson"))).unwrap();
+    let mut lines: Vec<Value> = text.lines().map(|line| serde_json::from_str(line).unwrap()).collect();
+    lines.retain(|line| line["e"] != "group-owners");
+    lines[0]["format"] = format.into();
+    for (number, line) in lines[1..].iter_mut().enumerate() {
+        line["s"] = number.into();
+        if line["e"] == "end" {
+            line["events"] = number.into();
+        }
+    }
+    let path = dir.join(format!("{rule}-{format}.ndjson"));
+    std::fs::write(&path, lines.iter().map(|line| format!("{line}\n")).collect::<String>()).unwrap();
+    path
+}
+
+#[test]
+fn a_missing_event_switches_checks_off_only_in_format_1() {
+    let dir = tempfile::tempdir().unwrap();
+    for rule in ["assignment.next-epoch", "member.static-return"] {
+        let current = validate(&[], &[without_group_owners(rule, bellwether_trace::FORMAT, dir.path())]);
+        let text = String::from_utf8_lossy(&current.stdout);
+        assert_eq!(current.status.code(), Some(1), "{rule}: {text}");
+        assert!(text.contains("No `group-owners` has followed `group-load`"), "{rule}: {text}");
+
+        let old = validate(&[], &[without_group_owners(rule, 1, dir.path())]);
+        let text = String::from_utf8_lossy(&old.stdout);
+        assert_eq!(old.status.code(), Some(3), "{rule}: {text}");
+        assert!(text.contains("a coordinator is of an earlier release"), "{rule}: {text}");
+    }
+}
+
+#[test]
+fn a_header_may_name_a_rule_that_has_been_replaced() {
+    let text = std::fs::read_to_string(corpus("good/broker-three-nodes.ndjson")).unwrap();
+    let edited = text.replacen(r#""rules_off":[]"#, r#""rules_off":["group.sync-fits"]"#, 1);
+    assert_ne!(edited, text);
+    let dir = tempfile::tempdir().unwrap();
+    let path = dir.path().join("replaced.ndjson");
+    std::fs::write(&path, edited).unwrap();
+    assert_eq!(validate(&[], &[path]).status.code(), Some(0));
+}
+
 #[test]
 fn a_step_that_may_harm_a_client_is_reported_although_kafka_takes_it() {
     let bad =

@@ -3,7 +3,7 @@
 use bellwether_model::counterexample::{Fact, Mark, MarkKind, Node, Step};
 use bellwether_model::kafka::Protocol;
 use bellwether_oracle::reader::Run;
-use bellwether_oracle::{Moment, RejectedAt, Verdict, last_moments, moments_until};
+use bellwether_oracle::{Moment, RejectedAt, Rules, Verdict, moments_until};
 use maud::{Markup, html};
 
 use super::RunResult;
@@ -33,9 +33,9 @@ pub(super) fn section(result: &RunResult, run: Option<&Run>, protocol: Protocol,
                 (diagram(violation, true))
             }
         }
-        @if result.violations.len() > 1 {
+        @if result.verdict.violations.len() > 1 {
             details {
-                summary { "All " (result.violations.len()) " violations" }
+                summary { "All " (result.verdict.violations.len()) " violations" }
                 ul { @for at in result.worst_violations_first() {
                     li { (result.topics.named(&super::reason(at))) " (line " (at.line) " of " (at.file.display()) ")" }
                 } }
@@ -51,7 +51,8 @@ fn last_marked(steps: &[Step]) -> Vec<Mark> {
 /// The last events before a rejection, if there is one.
 pub(crate) fn rejection(verdict: &Verdict, run: Option<&Run>) -> Markup {
     let Some(rejected) = &verdict.rejected_at else { return html! {} };
-    diagram(rejected, false, run.map(last_moments).unwrap_or_default(), &run.map(Topics::of).unwrap_or_default())
+    let moments = run.map(|run| moments_until(run, Rules::ALL, rejected)).unwrap_or_default();
+    diagram(rejected, false, moments, &run.map(Topics::of).unwrap_or_default())
 }
 
 /// The events up to one that the model rejects, or that it allows although it breaks an invariant or a rule.

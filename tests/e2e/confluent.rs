@@ -6,8 +6,8 @@ use std::process::Command;
 use std::time::{Duration, Instant};
 
 use bellwether_client::{self as client, ClientConfig};
-use bellwether_oracle::judge;
 use bellwether_oracle::reader::read_runs;
+use bellwether_oracle::{Rules, judge};
 use bellwether_workload::cluster::{Cluster, ClusterSpec};
 use bellwether_workload::history::Judgement;
 use serde_json::Value;
@@ -126,7 +126,7 @@ fn a_consumer_reads_from_the_follower_in_its_rack() {
     assert!(fetches(3) > fetches(1) && fetches(2) == 0, "{asked:?}");
     let events = assert_valid(cluster.traces());
     let runs = read_runs(cluster.traces()).unwrap();
-    let outcomes = &judge(&runs[0]).coverage.outcomes;
+    let outcomes = &judge(&runs[0], Rules::ALL).coverage.outcomes;
     let served = outcomes.get("read follower").copied().unwrap_or(0);
     assert!(served > 0, "{outcomes:?}");
     println!("fetches by node {asked:?}, {served} responses of the follower among {events} events");

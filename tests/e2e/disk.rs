@@ -8,8 +8,8 @@ use std::process::Command;
 use std::time::{Duration, Instant};
 
 use bellwether_client::{self as client, Acks, Client, ClientConfig, Producer, ProducerConfig};
-use bellwether_oracle::judge;
 use bellwether_oracle::reader::read_runs;
+use bellwether_oracle::{Rules, judge};
 use bellwether_wire::ResponseError;
 use bellwether_workload::cluster::{Cluster, ClusterSpec};
 use bellwether_workload::launcher::Process;
@@ -106,7 +106,7 @@ async fn a_full_disk_only_affects_partitions_that_need_space() {
     }
     cluster.stop().await.unwrap();
     let runs = read_runs(cluster.traces()).unwrap();
-    let verdict = judge(&runs[0]);
+    let verdict = judge(&runs[0], Rules::ALL);
     assert!(verdict.accepted, "{:?}", verdict.rejected_at);
 }
 

@@ -6,13 +6,16 @@ use serde::{Deserialize, Serialize};
 
 use crate::{Event, NodeId, Rule};
 
-/// The version of the trace format.
-pub const FORMAT: u32 = 1;
+/// The version of the trace format that this build writes. It also reads the earlier versions.
+///
+/// Increase it when the oracle begins to demand something that earlier brokers did not do or did not trace. The oracle
+/// waives that demand only for files with an earlier version.
+pub const FORMAT: u32 = 2;
 
 /// The first line of a trace file. Each process writes its own file.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub struct Header {
-    /// [`FORMAT`].
+    /// The version of the format, from 1 to [`FORMAT`].
     pub format: u32,
     /// Files with the same run id are checked as one trace.
     pub run: String,
@@ -60,7 +63,7 @@ pub enum ParseError {
     #[error("not a trace line: {0}")]
     Malformed(#[from] serde_json::Error),
     /// The header has a format version that this build cannot read.
-    #[error("trace format {0}, but this build reads format {FORMAT}")]
+    #[error("trace format {0}, but this build reads formats 1 to {FORMAT}")]
     Format(u32),
 }
 
@@ -83,7 +86,7 @@ pub fn write_line(out: &mut Vec<u8>, n: NodeId, s: u64, l: u64, event: &Event) {
 /// Parses the first line of a file.
 pub fn parse_header(line: &str) -> Result<Header, ParseError> {
     let header: Header = serde_json::from_str(line)?;
-    if header.format == FORMAT { Ok(header) } else { Err(ParseError::Format(header.format)) }
+    if (1..=FORMAT).contains(&header.format) { Ok(header) } else { Err(ParseError::Format(header.format)) }
 }
 
 /// Parses any other line of a file.

@@ -200,7 +200,6 @@ pub struct GroupJoin {
 
 /// What a consumer has told its coordinator. Topics that the coordinator does not know are left out.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct Subscribed {
     /// The topics that it subscribes to, ascending.
     pub topics: Vec<TopicId>,
@@ -217,9 +216,8 @@ impl Subscribed {
 }
 
 /// A request has another subscription than the one that the coordinator has for its member. Unless it is refused, the
-/// request's [`GroupJoin`] or [`GroupHeartbeat`] follows. Earlier releases lack this event.
+/// request's [`GroupJoin`] or [`GroupHeartbeat`] follows.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct GroupSubscribe {
     /// The partition of the offsets topic.
     pub tp: TopicPartition,
@@ -282,7 +280,6 @@ pub struct GroupGeneration {
 ///
 /// The releases without this event respond as soon as the generation begins, and do not store its number.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct GroupJoined {
     /// The partition of the offsets topic.
     pub tp: TopicPartition,
@@ -322,7 +319,6 @@ pub struct GroupSync {
 
 /// Who has which partitions in one generation of a classic group of consumers.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct GroupAssignment {
     /// The group.
     pub group: String,
@@ -343,21 +339,17 @@ impl GroupAssignment {
 ///
 /// There is no such event if the members are not consumers, or if the assignment cannot be decoded.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct GroupAssign {
     /// The partition of the offsets topic.
     pub tp: TopicPartition,
     /// The assignment.
     pub assignment: GroupAssignment,
-    /// It does not fit the members' subscriptions. Only the release 7521fc7 sets this, and nothing reads it.
-    #[serde(default, skip_serializing_if = "is_false")]
-    pub unfit: bool,
 }
 
 impl GroupAssign {
     /// The event for this assignment.
     pub fn new(tp: TopicPartition, assignment: GroupAssignment) -> Self {
-        GroupAssign { tp, assignment, unfit: false }
+        GroupAssign { tp, assignment }
     }
 }
 
@@ -366,7 +358,6 @@ impl GroupAssign {
 /// The releases without this event also lack the rules `assignment.next-epoch`, `group.one-assignment` and
 /// `member.static-return`.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct GroupOwners {
     /// The partition of the offsets topic.
     pub tp: TopicPartition,
@@ -450,7 +441,6 @@ pub struct OffsetFetch {
 
 /// A coordinator looks up offsets for an OffsetFetch with `require_stable` (KIP-447). The response is an [`OffsetFetch`].
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct StableFetch {
     /// The partition of the offsets topic.
     pub tp: TopicPartition,

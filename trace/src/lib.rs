@@ -51,7 +51,6 @@ pub use group::{
     Subscribed, Target,
 };
 pub use ids::{NodeId, TopicId, TopicPartition};
-#[doc(hidden)]
 pub use into_map::IntoMap;
 pub use kafka::{Activate, ApplyConfig, BumpEpoch, CheckFetch, Launch, RecordFetch, Recover};
 pub use quorum::{

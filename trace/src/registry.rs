@@ -141,7 +141,4 @@ mod tests {
         }
         assert!("fetch.nonsense".parse::<Rule>().is_err());
     }
-
-    #[test]
-    fn the_id_of_a_replaced_rule_names_its_replacement() {}
 }

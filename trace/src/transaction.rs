@@ -47,7 +47,6 @@ pub enum TxnPhase {
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
 #[serde(rename_all = "SCREAMING_SNAKE_CASE")]
 #[allow(missing_docs, reason = "Kafka's own names")]
-#[non_exhaustive]
 pub enum TxnError {
     InvalidProducerIdMapping,
     ProducerFenced,

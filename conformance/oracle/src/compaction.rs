@@ -126,7 +126,8 @@ impl Cleaners {
             }
             Event::CleanReport(report) => {
                 // An earlier process may be of a release without these events, and have left a checkpoint.
-                let cleaned = cleaner.cleaned.unwrap_or(if nodes.incarnation(node) > 1 { log_end } else { 0 });
+                let may_have_cleaned = nodes.format_1.in_run && nodes.incarnation(node) > 1;
+                let cleaned = cleaner.cleaned.unwrap_or(if may_have_cleaned { log_end } else { 0 });
                 need(
                     (1..=cleaned.min(log_end)).contains(&report.offset),
                     "the replica has not cleaned its log that far",

@@ -1,36 +1,40 @@
 //! Removes the differences between an event and the model's that do not matter.
 
-use bellwether_trace::{Event, NodeId, PartitionState, RecoveredLog};
+use bellwether_trace::{Event, PartitionState, RecoveredLog};
 
 use super::names::Names;
 
-/// Normalises an event for comparison with the model's event `due`: equivalent values are made equal.
-pub(super) fn as_compared(names: &Names, due: &Event, event: &Event) -> Event {
+/// Normalises an event for comparison with the model's event `expected`: equivalent values are made equal.
+pub(super) fn as_compared(names: &Names, expected: &Event, event: &Event) -> Event {
     let mut event = event.clone();
-    for (is, due) in assignments(&mut event).into_iter().zip(assignments(&mut due.clone())) {
-        same_order(names, is, due);
+    for (traced, expected) in assignments(&mut event).into_iter().zip(assignments(&mut expected.clone())) {
+        adopt_replica_order(names, traced, expected);
     }
-    match (&mut event, due) {
+    match (&mut event, expected) {
         // Clients are checked outside the model.
-        (Event::Produce { producer: is, .. }, Event::Produce { producer: due, .. }) => is.clone_from(due),
-        (Event::Duplicate { producer: is, .. }, Event::Duplicate { producer: due, .. }) => is.clone_from(due),
+        (Event::Produce { producer: traced, .. }, Event::Produce { producer: expected, .. }) => {
+            traced.clone_from(expected)
+        }
+        (Event::Duplicate { producer: traced, .. }, Event::Duplicate { producer: expected, .. }) => {
+            traced.clone_from(expected)
+        }
         (
             Event::Read { fetch_offset: position, leader_epoch: knows, last_fetched_epoch: read, .. },
             Event::Read { fetch_offset, leader_epoch, last_fetched_epoch, .. },
         ) => (*position, *knows, *read) = (*fetch_offset, *leader_epoch, *last_fetched_epoch),
         // The model ignores the order of the assignment.
-        (Event::Reassign { target: Some(is), .. }, _) => is.sort_unstable(),
+        (Event::Reassign { target: Some(traced), .. }, _) => traced.sort_unstable(),
         // Metadata offsets that map to the same entry of the model are equivalent.
-        (Event::Apply { metadata_offset: is, .. }, Event::Apply { metadata_offset: due, .. })
-            if names.index(*is) == names.index(*due) =>
+        (Event::Apply { metadata_offset: traced, .. }, Event::Apply { metadata_offset: expected, .. })
+            if names.index(*traced) == names.index(*expected) =>
         {
-            *is = *due;
+            *traced = *expected;
         }
         // A log that was never written to may be missing.
-        (Event::Start { logs: is, .. }, Event::Start { logs: due, .. }) => {
+        (Event::Start { logs: traced, .. }, Event::Start { logs: expected, .. }) => {
             let empty = |l: &RecoveredLog| l.log_end == 0 && l.high_watermark == 0 && l.epochs.is_empty();
-            if is.is_empty() && due.iter().all(empty) {
-                is.clone_from(due);
+            if traced.is_empty() && expected.iter().all(empty) {
+                traced.clone_from(expected);
             }
         }
         _ => {}
@@ -53,16 +57,12 @@ pub fn assignments(event: &mut Event) -> Vec<&mut PartitionState> {
     }
 }
 
-/// Gives `is` the replica order of `due` if both have the same replicas, because the model does not track the order. An
-/// empty list in `is` stands for the original assignment.
-fn same_order(names: &Names, is: &mut PartitionState, due: &PartitionState) {
-    let ascending = |nodes: &[NodeId]| {
-        let mut nodes = nodes.to_vec();
-        nodes.sort_unstable();
-        nodes
-    };
-    let stated = if is.replicas.is_empty() { names.created() } else { &is.replicas };
-    if ascending(stated) == due.replicas {
-        is.replicas.clone_from(&due.replicas);
+/// If the event and the model have the same replicas, gives the event the model's order, which is ascending. The model
+/// does not track the order. An empty list in an event stands for the original assignment.
+fn adopt_replica_order(names: &Names, traced: &mut PartitionState, expected: &PartitionState) {
+    let mut replicas = if traced.replicas.is_empty() { names.created().to_vec() } else { traced.replicas.clone() };
+    replicas.sort_unstable();
+    if replicas == expected.replicas {
+        traced.replicas = replicas;
     }
 }

@@ -26,7 +26,11 @@ pub struct Verdict {
     pub accepted: bool,
     /// The first line that the model rejects, if any.
     pub rejected_at: Option<RejectedAt>,
-    /// The coverage up to that point.
+    /// The allowed steps after which an invariant is false: the first one for each invariant and partition. Then, under
+    /// the rule's id, the first allowed step that breaks each rule of [`LACKING_FOR_CLIENTS`]. Always empty for
+    /// Bellwether's protocol, where such steps are rejected.
+    pub violations: Vec<RejectedAt>,
+    /// The coverage up to the rejection.
     pub coverage: Coverage,
     /// How long the check took.
     pub seconds: f64,
@@ -64,70 +68,67 @@ pub struct RejectedAt {
     pub exchange: Vec<String>,
 }
 
-/// The result for a run of a protocol that may break invariants without breaking its own rules.
-#[derive(Clone, PartialEq, Debug)]
-pub struct Judgement {
-    /// Whether the model allows every step.
-    pub verdict: Verdict,
-    /// The allowed steps after which an invariant is false: the first one for each invariant and partition. Then, under
-    /// the rule's id, the first allowed step that breaks each rule of [`LACKING_FOR_CLIENTS`]. Always empty for
-    /// Bellwether's protocol, where such steps are rejected.
-    pub violations: Vec<RejectedAt>,
-}
-
-/// Reads and checks files. Returns one verdict per run.
+/// Reads files and checks them against Bellwether's protocol. Returns one verdict per run.
 pub fn validate_files(paths: &[PathBuf]) -> Result<Vec<Verdict>, ReadError> {
-    Ok(read_runs(paths)?.into_iter().map(|run| judge(&run)).collect())
+    Ok(read_runs(paths)?.iter().map(|run| judge(run, Rules::ALL)).collect())
 }
 
-/// Checks a run.
-pub fn judge(run: &Result<Run, BadRun>) -> Verdict {
-    judge_with(run, Rules::ALL)
-}
-
-/// Checks a run against the model with only these rules.
-pub fn judge_with(run: &Result<Run, BadRun>, rules: Rules) -> Verdict {
-    judge_and_watch(run, rules, false).verdict
-}
-
-/// Like [`judge_with`], for the rules of a protocol, whose invariants matter even if it lacks rules.
-pub fn judge_as(run: &Result<Run, BadRun>, rules: Rules) -> Judgement {
-    judge_and_watch(run, rules, rules != Rules::ALL)
-}
-
-fn judge_and_watch(run: &Result<Run, BadRun>, rules: Rules, reports_violations: bool) -> Judgement {
+/// Checks a run against the models with these rules.
+pub fn judge(run: &Result<Run, BadRun>, rules: Rules) -> Verdict {
     let begun = Instant::now();
-    let mut oracle = Oracle { rules, ..Oracle::default() };
-    let mut found = Violations::default();
-    let (id, files, rejected_at) = match run {
-        Err(bad) => (bad.id.clone(), bad.files.clone(), Some(unreadable(bad))),
-        Ok(run) => {
-            let files = run.files.iter().map(|f| (f.path.clone(), f.lines.len() as u64)).collect();
-            let hindsight = Hindsight::of(run, rules);
-            let mut allowed = 0;
-            let rejected = hindsight.steps(run).find_map(|(file, line, lost)| {
-                let Err(rejection) = oracle.step_unless_lost(file, line, lost) else {
-                    allowed += 1;
-                    if reports_violations {
-                        found.look(&oracle, run, file, line);
-                    }
-                    return None;
-                };
-                let mut report = report(&oracle, run, file, line, rejection);
-                if let Some(rule) = root_of(run, rules, &hindsight, allowed, report.id.as_deref()) {
-                    report.id = Some(rule.id().into());
-                }
-                Some(report)
-            });
-            if reports_violations {
-                found.reports.extend(harmful_to_clients(run, rules, &hindsight, allowed));
-            }
-            (run.id.clone(), files, rejected)
+    let run = match run {
+        Ok(run) => run,
+        Err(bad) => {
+            return Verdict {
+                run: bad.id.clone(),
+                files: bad.files.clone(),
+                accepted: false,
+                rejected_at: Some(unreadable(bad)),
+                violations: Vec::new(),
+                coverage: Coverage::default(),
+                seconds: 0.0,
+            };
         }
     };
-    let (accepted, seconds) = (rejected_at.is_none(), begun.elapsed().as_secs_f64());
-    let verdict = Verdict { run: id, files, accepted, rejected_at, coverage: oracle.coverage, seconds };
-    Judgement { verdict, violations: found.reports }
+    // With all rules, a step that breaks an invariant is rejected.
+    let lacks_rules = rules != Rules::ALL;
+    let hindsight = Hindsight::of(run, rules);
+    let mut oracle = Oracle::for_run(run, rules);
+    let mut violations = Violations::default();
+    let mut allowed = 0;
+    let mut rejected_at = None;
+    for (file, line, lost) in hindsight.steps(run) {
+        if let Err(rejection) = oracle.step_unless_lost(file, line, lost) {
+            let mut report = report(&oracle, run, file, line, rejection);
+            if let Some(rule) = root_of(run, rules, &hindsight, allowed, report.id.as_deref()) {
+                report.id = Some(rule.id().into());
+            }
+            rejected_at = Some(report);
+            break;
+        }
+        allowed += 1;
+        if lacks_rules {
+            violations.look(&oracle, run, file, line);
+        }
+    }
+    if lacks_rules {
+        violations.reports.extend(harmful_to_clients(run, rules, &hindsight, allowed));
+    }
+    Verdict {
+        run: run.id.clone(),
+        files: run.files.iter().map(|file| (file.path.clone(), file.lines.len() as u64)).collect(),
+        accepted: rejected_at.is_none(),
+        rejected_at,
+        violations: violations.reports,
+        coverage: oracle.coverage,
+        seconds: begun.elapsed().as_secs_f64(),
+    }
+}
+
+/// Whether the models with these rules allow every step of a run. It takes one pass, while [`judge`] may need several
+/// to find causes and violations.
+pub fn accepts(run: &Run, rules: Rules) -> bool {
+    first_rejection(run, rules, &Hindsight::of(run, rules), usize::MAX).is_none()
 }
 
 fn unreadable(bad: &BadRun) -> RejectedAt {
@@ -181,7 +182,7 @@ fn harmful_to_clients(run: &Run, rules: Rules, hindsight: &Hindsight, steps: usi
 
 /// Validates only the run's first `steps`.
 fn first_rejection(run: &Run, rules: Rules, hindsight: &Hindsight, steps: usize) -> Option<RejectedAt> {
-    let mut oracle = Oracle { rules, ..Oracle::default() };
+    let mut oracle = Oracle::for_run(run, rules);
     hindsight.steps(run).take(steps).find_map(|(file, line, lost)| {
         let rejection = oracle.step_unless_lost(file, line, lost).err()?;
         Some(report(&oracle, run, file, line, rejection))

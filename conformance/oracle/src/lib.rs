@@ -32,15 +32,15 @@
 //! # Example
 //!
 //! ```
-//! use bellwether_oracle::{judge, reader::runs_of};
+//! use bellwether_oracle::{Rules, judge, reader::runs_of};
 //!
-//! let trace = r#"{"format":1,"run":"example","nodes":[1]}
+//! let trace = r#"{"format":2,"run":"example","nodes":[1]}
 //! {"n":1,"s":0,"l":1,"e":"start","logs":[],"clean":false}
 //! {"n":1,"s":1,"l":2,"e":"register","broker":1,"broker_epoch":0,"clean":false,"metadata_offset":0,"changes":[]}
 //! {"n":1,"s":2,"l":3,"e":"unfence","broker":1,"metadata_offset":1,"changes":[]}
 //! {"n":1,"s":3,"l":4,"e":"end","events":3}
 //! "#;
-//! let validate = |text: &str| judge(&runs_of(&[("example.ndjson".into(), text.into())])[0]);
+//! let validate = |text: &str| judge(&runs_of(&[("example.ndjson".into(), text.into())])[0], Rules::ALL);
 //! assert!(validate(trace).accepted);
 //!
 //! // The controller must not accept a clean stop that the broker cannot prove.
@@ -56,6 +56,7 @@ mod compared;
 mod coverage;
 mod events;
 mod explain;
+mod format_1;
 mod gaps;
 mod groups;
 mod hindsight;
@@ -86,22 +87,20 @@ mod usage;
 use std::collections::{BTreeMap, VecDeque};
 use std::path::PathBuf;
 
-use bellwether_model::replication::Rules;
 use bellwether_trace::{Event, Line, NodeId, Rule, TopicPartition};
 
 pub use batches::Batches;
+pub use bellwether_model::rules::Rules;
 pub use clients::records;
 pub use compared::assignments;
 pub use coverage::{
     Coverage, OF_COMPACTION, OF_EXACTLY_ONCE, OF_GROUPS, OF_QUORUM, OF_SHARES, OF_TRANSACTIONS, OUTCOMES, OUTSIDE_MODEL,
 };
-pub use events::decided;
-pub use events::{action_of, event_of};
+pub use events::{action_of, decided, event_of};
 pub use explain::Shown;
-pub use judge::{Judgement, judge_as};
-pub use judge::{RejectedAt, Verdict, judge, judge_with, validate_files};
+pub use judge::{RejectedAt, Verdict, accepts, judge, validate_files};
 pub use live::{Interim, LiveOracle};
-pub use moments::{Moment, last_moments, moments_until};
+pub use moments::{Moment, moments_until};
 pub use names::{Names, Nodes};
 pub use partition::PartitionOracle;
 pub use unchecked::Unchecked;
@@ -109,6 +108,7 @@ pub use undetectable::{UNDETECTABLE, undetectable};
 pub use usage::PartitionUsage;
 
 use compaction::Cleaners;
+use format_1::FilesInFormat1;
 use groups::Coordinators;
 use projection::Projections;
 use quorum::Quorum;
@@ -158,6 +158,7 @@ impl Rejection {
 #[derive(Clone, Debug)]
 pub struct Oracle {
     rules: Rules,
+    files_in_format_1: FilesInFormat1,
     nodes: Nodes,
     partitions: BTreeMap<TopicPartition, PartitionOracle>,
     /// The partitions with a replica on each node.
@@ -179,6 +180,7 @@ impl Default for Oracle {
     fn default() -> Self {
         Oracle {
             rules: Rules::ALL,
+            files_in_format_1: FilesInFormat1::default(),
             nodes: Nodes::default(),
             partitions: BTreeMap::new(),
             replicas: BTreeMap::new(),
@@ -195,9 +197,14 @@ impl Default for Oracle {
 }
 
 impl Oracle {
-    /// An oracle for the models with only these rules.
+    /// An oracle for events of the current format, and for the models with only these rules.
     pub fn with_rules(rules: Rules) -> Self {
         Oracle { rules, ..Oracle::default() }
+    }
+
+    /// An oracle for the events of this run, whose files may have an earlier format.
+    fn for_run(run: &reader::Run, rules: Rules) -> Self {
+        Oracle { rules, files_in_format_1: FilesInFormat1::of(run), ..Oracle::default() }
     }
 
     /// Checks the next event. Events must come in the order of (Lamport time, node, sequence number). After a
@@ -207,6 +214,7 @@ impl Oracle {
     /// decisions that are never committed.
     pub fn step(&mut self, file: usize, line: &Line) -> Result<(), Rejection> {
         let (node, event) = (line.n, &line.event);
+        self.nodes.format_1 = self.files_in_format_1.for_file(file);
         if quorum::handles(event) {
             return self.step_quorum(file, line);
         }
@@ -268,7 +276,7 @@ impl Oracle {
             return Err(rejection(partition::Reason::new("the offsets topic has no such partition")));
         };
         let deleted = |topic| self.nodes.is_deleted(topic);
-        let judged = coordinators.step(partition, line.n, &line.event, deleted, &mut self.coverage.unchecked);
+        let judged = coordinators.step(partition, &self.nodes, line.n, &line.event, &mut self.coverage.unchecked);
         let judged = judged.map_err(rejection)?;
         let outdated = coordinators.outdated(line.n, &line.event, deleted);
         self.shares.coordinated(self.rules, partition, line.n, &line.event).map_err(rejection)?;
@@ -287,10 +295,11 @@ impl Oracle {
         if self.nodes.is_deleted(tp.topic) {
             return Ok(());
         }
-        let checked = self.transactions.step(&self.partitions, tp, line.n, &line.event, &mut self.coverage.unchecked);
+        let format_1 = self.nodes.format_1;
+        let checked = self.transactions.step(&self.partitions, tp, line, format_1, &mut self.coverage.unchecked);
         checked.map_err(|why| Rejection::of(tp, why))?;
         if transactions::is_of_coordinator(&line.event) {
-            let outdated = self.transactions.outdated(self.rules, tp, line.n, &line.event);
+            let outdated = self.transactions.outdated(self.rules, tp, line, format_1);
             self.respond(tp, line, outdated).map_err(|why| Rejection::of(tp, why))?;
         }
         // With a rule switched off, the model has outcomes that the coverage does not list.

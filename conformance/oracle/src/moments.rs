@@ -22,21 +22,13 @@ pub struct Moment {
     pub state: String,
 }
 
-/// The events that lead to a run's rejection; empty if the run is accepted.
-pub fn last_moments(run: &Run) -> Vec<Moment> {
-    moments(run, Rules::ALL, None)
-}
-
-/// The events that lead to a rejection or a violation that [`judge_as`](crate::judge_as) has reported.
-pub fn moments_until(run: &Run, rules: Rules, last: &RejectedAt) -> Vec<Moment> {
-    moments(run, rules, Some(last))
-}
-
+/// The events that lead to a rejection or a violation that [`judge`](crate::judge()) has reported.
+///
 /// Validates the run twice, because describing every state in a single pass would take far longer.
-fn moments(run: &Run, rules: Rules, last: Option<&RejectedAt>) -> Vec<Moment> {
+pub fn moments_until(run: &Run, rules: Rules, last: &RejectedAt) -> Vec<Moment> {
     let hindsight = Hindsight::of(run, rules);
     let Some((shown, partition)) = exchange(run, rules, &hindsight, last) else { return Vec::new() };
-    let (mut oracle, mut moments) = (Oracle { rules, ..Oracle::default() }, Vec::new());
+    let (mut oracle, mut moments) = (Oracle::for_run(run, rules), Vec::new());
     let mut wanted = shown.iter().peekable();
     for (file, line, lost) in hindsight.steps(run) {
         let accepted = oracle.step_unless_lost(file, line, lost).is_ok();
@@ -50,18 +42,18 @@ fn moments(run: &Run, rules: Rules, last: Option<&RejectedAt>) -> Vec<Moment> {
     moments
 }
 
-/// The events that a report shows, and their partition. The report is about `last`, or else about the rejection.
+/// The events that the report `last` shows, and their partition.
 fn exchange(
     run: &Run,
     rules: Rules,
     hindsight: &Hindsight,
-    last: Option<&RejectedAt>,
+    last: &RejectedAt,
 ) -> Option<(Vec<Shown>, Option<TopicPartition>)> {
-    let mut oracle = Oracle { rules, ..Oracle::default() };
+    let mut oracle = Oracle::for_run(run, rules);
     hindsight.steps(run).find_map(|(file, line, lost)| {
-        let is_here = |at: &&RejectedAt| at.line == line.s + 2 && run.files[file].path == at.file;
         let partition = match oracle.step_unless_lost(file, line, lost) {
-            Ok(()) => last.filter(is_here)?.partition,
+            Ok(()) if last.line == line.s + 2 && last.file == run.files[file].path => last.partition,
+            Ok(()) => return None,
             Err(rejection) => rejection.partition,
         };
         let recent = match partition {

@@ -7,6 +7,8 @@ use std::mem::take;
 use bellwether_model::replication::{BrokerId, BrokerSet, Log, MAX_BROKERS, MetaEntry, Start, State};
 use bellwether_trace::{Event, NodeId, PartitionState, TopicId, TopicPartition};
 
+use super::format_1::Format1;
+
 /// What the trace has said about nodes and the metadata log, shared by all partitions.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Nodes {
@@ -17,6 +19,8 @@ pub struct Nodes {
     pub(super) committed: Option<i64>,
     /// Whether the nodes are Apache Kafka's. Their trace has neither the quorum's events nor every metadata record.
     pub(super) are_kafka: bool,
+    /// The allowances for the event that is being checked.
+    pub(super) format_1: Format1,
     /// First and last offset of each metadata log batch known from events.
     batches: Vec<(i64, i64)>,
     /// The last `create`, while more partitions of its batch may follow.

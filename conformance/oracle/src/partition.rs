@@ -235,10 +235,11 @@ impl PartitionOracle {
             oracle.outside_model(nodes, node, event).unwrap_or_else(|| oracle.follow(nodes, node, event))
         };
         let may_complete = matches!(event, Event::Reassign { .. } | Event::AlterPartition { .. });
-        if nodes.are_kafka || !may_complete || !self.state.controller().is_reassigning() {
+        let may_be_earlier_release = nodes.format_1.in_file && !nodes.are_kafka;
+        if !may_be_earlier_release || !may_complete || !self.state.controller().is_reassigning() {
             return take(self);
         }
-        // The trace may be of an earlier release, whose reassignments complete later.
+        // The releases up to 7521fc7 complete a reassignment later.
         let (before, rules) = (self.known(), self.config.rules);
         take(self).or_else(|why| {
             self.restore(before);

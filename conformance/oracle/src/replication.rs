@@ -103,7 +103,7 @@ impl Oracle {
         seen.follows = here.is_some_and(|b| !partition.state.leads(b));
         seen.isr = here.and_then(|b| partition.state.broker(b)).map_or(0, |b| b.isr.len() as usize);
         let rejection = |why| Rejection::of(tp, why);
-        // An old log does harm only if the partition is compacted. Earlier releases keep it, and show no cleaner.
+        // An old log does harm only if the partition is compacted, so a broker may keep it otherwise, as Kafka does.
         if self.cleaners.contains_key(&tp) {
             partition.check_return(node, event).map_err(rejection)?;
         }

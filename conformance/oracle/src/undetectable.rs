@@ -25,7 +25,7 @@ pub const UNDETECTABLE: &[(Rule, &str)] = &[
 /// Liveness rules. For each, a scenario test shows that the quorum is stuck without it.
 const STUCK: &str = "A node without this rule takes no wrong step: it omits one, and the oracle does not check timing.";
 
-/// The brokers of earlier releases stop like that, and their traces stay valid.
+/// The oracle must accept a crash at any time.
 const LIKE_A_CRASH: &str = "A clean stop that leaves no proof looks like a crash that has lost nothing.";
 
 /// The deviation `trace.groups`.

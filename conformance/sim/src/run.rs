@@ -10,8 +10,8 @@ use bellwether_client::{Client, ClientConfig, ClientError};
 use bellwether_env::sim::{Counts, Latency, Rng, World};
 use bellwether_env::time;
 use bellwether_oracle::reader::{BadRun, Ending, Run, TraceFile};
-use bellwether_oracle::{Verdict, judge};
-use bellwether_trace::{FORMAT, Header, NodeId, write_header, write_line};
+use bellwether_oracle::{Rules as ModelRules, Verdict, judge};
+use bellwether_trace::{Header, NodeId, write_header, write_line};
 use bellwether_workload::history::{
     ClusterHistory, QueueCounts, QueueJudgement, TransactionCounts, TransactionJudgement,
 };
@@ -190,12 +190,12 @@ pub(crate) fn simulate(
         })
     }));
     let seen = ran.unwrap_or_else(|panic| Observed::of(vec![describe_panic(&*panic)]));
-    let header = Header { format: FORMAT, run: format!("seed-{seed}"), nodes, rules_off: vec![] };
+    let header = Header::new(&format!("seed-{seed}"), nodes, &[]);
     let lines = trace.get().map(|trace| std::mem::take(&mut *trace.lines())).unwrap_or_default();
     let order = (0..lines.len()).map(|at| (0, at)).collect();
     let trace = TraceFile { path: format!("seed-{seed}.ndjson").into(), header, lines, ending: Ending::Clean };
     let read: Result<Run, BadRun> = Ok(Run { id: trace.header.run.clone(), files: vec![trace], order });
-    let verdict = judge(&read);
+    let verdict = judge(&read, ModelRules::ALL);
     let trace = read.ok().and_then(|run| run.files.into_iter().next()).unwrap_or_else(|| unreachable!("the one above"));
     let outcome = RunResult {
         verdict,

@@ -5,7 +5,7 @@ use std::path::{Path, PathBuf};
 use anyhow::Context as _;
 use bellwether_client::Client;
 use bellwether_oracle::reader::{Run, read_runs};
-use bellwether_oracle::{Verdict, judge};
+use bellwether_oracle::{Rules, Verdict, judge};
 use bellwether_workload::cluster::{Cluster, ClusterSpec};
 use bellwether_workload::load::TransactionLoad;
 use bellwether_workload::verify::QuorumPlan;
@@ -106,7 +106,7 @@ pub async fn run(
 fn validate(check: Check, traces: &[PathBuf]) -> anyhow::Result<(Check, Option<Rejection>)> {
     let runs = read_runs(traces).map_err(|error| anyhow::anyhow!("{error}"))?;
     let run = runs.into_iter().next().context("there is no trace")?;
-    let verdict = judge(&run);
+    let verdict = judge(&run, Rules::ALL);
     let Some(at) = &verdict.rejected_at else {
         let counted = format!("{} events of {} processes accepted", verdict.events(), traces.len());
         return Ok((check.with(Ok(Some(counted))), None));

@@ -122,7 +122,7 @@ pub fn trace(data: &[u8]) {
         if let Ok(run) = run {
             assert_eq!(run.lines().count(), run.files.iter().map(|f| f.lines.len()).sum::<usize>());
         }
-        let _ = bellwether_oracle::judge(run);
+        let _ = bellwether_oracle::judge(run, bellwether_oracle::Rules::ALL);
     }
     for line in String::from_utf8_lossy(data).lines() {
         if let Ok(line) = bellwether_trace::parse_line(line) {

@@ -5,8 +5,8 @@ use std::fmt::Display;
 
 use bellwether_model::kafka::Protocol;
 use bellwether_oracle::reader::{Ending, Run, TraceFile};
-use bellwether_oracle::{RejectedAt, judge_as, judge_with};
-use bellwether_trace::{FORMAT, Header, Line, Rule};
+use bellwether_oracle::{RejectedAt, accepts, judge};
+use bellwether_trace::{Header, Line, Rule};
 
 /// The judge that found a failure.
 #[derive(Clone, Copy)]
@@ -74,18 +74,19 @@ impl Outcome {
     pub fn validate_naming(&mut self, lines: Vec<Line>, narrower: impl Fn(Judge, &RejectedAt) -> Option<String>) {
         self.count("trace events", lines.len());
         let order = (0..lines.len()).map(|line| (0, line)).collect();
-        let header = Header { format: FORMAT, run: String::new(), nodes: Vec::new(), rules_off: Vec::new() };
+        let header = Header::new("", Vec::new(), &[]);
         let files = vec![TraceFile { path: "".into(), header, lines, ending: Ending::Clean }];
         let run = Ok(Run { id: String::new(), files, order });
         let rules = Protocol::Kafka44.rules();
-        let judgement = judge_as(&run, rules);
-        for violation in &judgement.violations {
+        let verdict = judge(&run, rules);
+        for violation in &verdict.violations {
             self.fail_at(Judge::Violated, violation, &narrower);
         }
         let rejects = |added: &[Rule]| {
-            !added.is_empty() && !judge_with(&run, added.iter().fold(rules, |rules, rule| rules.with(*rule))).accepted
+            let stricter = added.iter().fold(rules, |rules, rule| rules.with(*rule));
+            !added.is_empty() && !run.as_ref().is_ok_and(|run| accepts(run, stricter))
         };
-        if let Some(rejection) = &judgement.verdict.rejected_at {
+        if let Some(rejection) = &verdict.rejected_at {
             self.fail_at(Judge::Rejected, rejection, &narrower);
         } else if rejects(&self.wanted) {
             self.lacking.extend(self.wanted.iter().filter(|rule| rejects(&[**rule])));

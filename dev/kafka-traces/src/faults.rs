@@ -83,17 +83,17 @@ pub async fn run(setup: &Setup, seeds: Range<u64>) -> anyhow::Result<bool> {
     let runs = seeds.end - seeds.start;
     for seed in seeds {
         let (folder, problems) = record(setup, seed).await?;
-        let judgement = traces::validate(&folder, Protocol::Kafka44.rules())?;
-        println!("seed {seed}: {}", traces::describe(&judgement));
+        let verdict = traces::validate(&folder, Protocol::Kafka44.rules())?;
+        println!("seed {seed}: {}", traces::describe(&verdict));
         if let Some(first) = problems.first() {
             println!("    problems that the clients saw: {}. The first: {first}", problems.len());
         }
-        for id in judgement.violations.iter().filter_map(|at| at.id.clone()).collect::<BTreeSet<_>>() {
+        for id in verdict.violations.iter().filter_map(|at| at.id.clone()).collect::<BTreeSet<_>>() {
             *broken.entry(id).or_insert(0) += 1;
         }
-        if judgement.verdict.accepted {
-            (accepted, events) = (accepted + 1, events + judgement.verdict.events());
-            coverage.add(&judgement.verdict.coverage);
+        if verdict.accepted {
+            (accepted, events) = (accepted + 1, events + verdict.events());
+            coverage.add(&verdict.coverage);
             traces::seen_lacking(&folder)?.into_iter().for_each(|rule| *lacking.entry(rule).or_default() += 1);
         }
     }

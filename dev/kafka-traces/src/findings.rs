@@ -116,23 +116,23 @@ async fn run_one(setup: &Setup, finding: Finding, repaired: bool) -> anyhow::Res
     let folder = script.cluster.end()?;
     // The oracle counts its second stop as a crash, so the loss breaks no invariant.
     if finding == Finding::CleanStop {
-        let judgement = traces::validate(&folder, Protocol::Kafka44.rules())?;
-        println!("  --as kafka-4.4: {}", traces::describe(&judgement));
-        return Ok(lost != repaired && judgement.verdict.accepted);
+        let verdict = traces::validate(&folder, Protocol::Kafka44.rules())?;
+        println!("  --as kafka-4.4: {}", traces::describe(&verdict));
+        return Ok(lost != repaired && verdict.accepted);
     }
     if repaired {
         let (rules, rule) = (Protocol::Kafka44.rules(), finding.rule());
-        let judgement = traces::validate(&folder, rule.map_or(rules, |rule| rules.with(rule)))?;
+        let verdict = traces::validate(&folder, rule.map_or(rules, |rule| rules.with(rule)))?;
         let with = rule.map(|rule| format!(" with {rule}")).unwrap_or_default();
-        println!("  as kafka-4.4{with}: {}", traces::describe(&judgement));
-        return Ok(!lost && judgement.verdict.accepted && judgement.violations.is_empty());
+        println!("  as kafka-4.4{with}: {}", traces::describe(&verdict));
+        return Ok(!lost && verdict.accepted && verdict.violations.is_empty());
     }
     let design = traces::validate(&folder, Protocol::Design.rules())?;
     println!("  --as design: {}", traces::describe(&design));
     let kafka = traces::validate(&folder, Protocol::Kafka44.rules())?;
     println!("  --as kafka-4.4: {}", traces::describe(&kafka));
     let shows_loss = kafka.violations.iter().any(|at| at.id.as_deref() == Some(Invariant::AckedAllIsDurable.id()));
-    Ok(lost && kafka.verdict.accepted && shows_loss && !design.verdict.accepted)
+    Ok(lost && kafka.accepted && shows_loss && !design.accepted)
 }
 
 async fn is_acknowledged(script: &Script, sent: JoinHandle<Result<Option<i64>, ClientError>>) -> bool {

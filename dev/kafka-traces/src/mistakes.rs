@@ -23,9 +23,9 @@ const MISTAKES: [Rule; 5] = [
 pub async fn run(setup: &Setup) -> anyhow::Result<bool> {
     let mut as_expected = true;
     for mistake in [None].into_iter().chain(MISTAKES.map(|rule| Some(rule.id()))) {
-        let judgement = traces::validate(&record(setup, mistake).await?, Protocol::Kafka44.rules())?;
-        println!("{}: {}", mistake.unwrap_or("no mistake"), traces::describe(&judgement));
-        as_expected &= judgement.verdict.rejected_at.map(|at| at.id) == mistake.map(|id| Some(id.to_owned()));
+        let verdict = traces::validate(&record(setup, mistake).await?, Protocol::Kafka44.rules())?;
+        println!("{}: {}", mistake.unwrap_or("no mistake"), traces::describe(&verdict));
+        as_expected &= verdict.rejected_at.map(|at| at.id) == mistake.map(|id| Some(id.to_owned()));
     }
     Ok(as_expected)
 }

@@ -40,9 +40,9 @@ pub async fn run(setup: &Setup) -> anyhow::Result<bool> {
     println!("  with the agent     {}", summary(traced_rates, 0));
     println!("  ratio              {}", summary(&mut ratios, 2));
     drop(plain);
-    let judgement = traces::validate(&traced.end()?, Protocol::Kafka44.rules())?;
-    println!("{}", traces::describe(&judgement));
-    Ok(judgement.verdict.accepted)
+    let verdict = traces::validate(&traced.end()?, Protocol::Kafka44.rules())?;
+    println!("{}", traces::describe(&verdict));
+    Ok(verdict.accepted)
 }
 
 /// Writes to all partitions as fast as the cluster acknowledges.

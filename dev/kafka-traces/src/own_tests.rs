@@ -39,14 +39,14 @@ pub fn run(setup: &Setup, class_path: &str, names: &[String]) -> anyhow::Result<
         java.arg(setup.agent_flag(&folder)).arg(class).stderr(File::create(folder.join("output.txt"))?);
         let output = java.output().context("java")?;
         let runs = traces::validate_all(&folder, Protocol::Kafka44.rules())?;
-        let accepted = runs.iter().filter(|run| run.verdict.accepted);
-        let (count, events) = (accepted.clone().count(), accepted.map(|run| run.verdict.events()).sum::<u64>());
+        let accepted = runs.iter().filter(|run| run.accepted);
+        let (count, events) = (accepted.clone().count(), accepted.map(|run| run.events()).sum::<u64>());
         let tests = String::from_utf8_lossy(&output.stdout);
         println!("{name}: {}; {count} of {} runs with {events} events accepted", tests.trim(), runs.len());
         if !output.status.success() {
             println!("  FAILED ({}): see {}", output.status, folder.join("output.txt").display());
         }
-        for run in runs.iter().filter(|run| !run.verdict.accepted || !run.violations.is_empty()) {
+        for run in runs.iter().filter(|run| !run.accepted || !run.violations.is_empty()) {
             println!("  {}", traces::describe(run));
         }
         as_expected &= output.status.success() && count == runs.len();

@@ -8,7 +8,7 @@ use anyhow::{Context as _, anyhow, ensure};
 use bellwether_model::kafka::{LACKING, Protocol};
 use bellwether_model::replication::{self, Rules};
 use bellwether_oracle::reader::read_runs;
-use bellwether_oracle::{Judgement, RejectedAt, judge_as, judge_with, undetectable};
+use bellwether_oracle::{RejectedAt, Verdict, accepts, judge, undetectable};
 use bellwether_trace::{Line, Rule, parse_line};
 
 use crate::cluster::TIMEOUT;
@@ -41,15 +41,15 @@ pub async fn wait_for(folder: &Path, after: u64, is_it: impl Fn(&Line) -> bool) 
 }
 
 /// Validates the one run in a folder.
-pub fn validate(folder: &Path, rules: Rules) -> anyhow::Result<Judgement> {
-    let runs = <[Judgement; 1]>::try_from(validate_all(folder, rules)?);
+pub fn validate(folder: &Path, rules: Rules) -> anyhow::Result<Verdict> {
+    let runs = <[Verdict; 1]>::try_from(validate_all(folder, rules)?);
     let [run] = runs.map_err(|runs| anyhow!("{} has the traces of {} runs", folder.display(), runs.len()))?;
     Ok(run)
 }
 
-pub fn validate_all(folder: &Path, rules: Rules) -> anyhow::Result<Vec<Judgement>> {
+pub fn validate_all(folder: &Path, rules: Rules) -> anyhow::Result<Vec<Verdict>> {
     let runs = read_runs(&files(folder)?).with_context(|| folder.display().to_string())?;
-    Ok(runs.iter().map(|run| judge_as(run, rules)).collect())
+    Ok(runs.iter().map(|run| judge(run, rules)).collect())
 }
 
 /// The rules of replication that Kafka lacks, and that a trace can show it to lack.
@@ -60,17 +60,20 @@ pub fn lacking_rules() -> impl Iterator<Item = Rule> {
 /// Those of them that would each reject an accepted run, if Kafka's model had them.
 pub fn seen_lacking(folder: &Path) -> anyhow::Result<Vec<Rule>> {
     let runs = read_runs(&files(folder)?)?;
-    let rejects = |rule: &Rule| runs.iter().any(|run| !judge_with(run, Protocol::Kafka44.rules().with(*rule)).accepted);
+    let rejects = |rule: &Rule| {
+        let stricter = Protocol::Kafka44.rules().with(*rule);
+        !runs.iter().all(|run| run.as_ref().is_ok_and(|run| accepts(run, stricter)))
+    };
     Ok(lacking_rules().filter(rejects).collect())
 }
 
 /// The result in one line, and another for each broken invariant.
-pub fn describe(Judgement { verdict, violations, .. }: &Judgement) -> String {
+pub fn describe(verdict: &Verdict) -> String {
     let place = |at: &RejectedAt| format!("{} at {}:{}", at.event, at.file.display(), at.line);
     let id = |at: &RejectedAt| at.id.clone().unwrap_or_else(|| "no rule".to_owned());
     let steps = match &verdict.rejected_at {
         None => format!("{} events accepted", verdict.events()),
         Some(at) => format!("REJECTED under {}: {}: {}", id(at), place(at), at.why),
     };
-    violations.iter().fold(steps, |text, at| format!("{text}\n    {} is broken by {}", id(at), place(at)))
+    verdict.violations.iter().fold(steps, |text, at| format!("{text}\n    {} is broken by {}", id(at), place(at)))
 }

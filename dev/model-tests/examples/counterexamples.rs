@@ -67,7 +67,7 @@ fn trace(mutant: &Mutant) -> Result<(Vec<u8>, String), String> {
 
 /// The line at which a trace is rejected, and the id.
 fn rejected_for(text: &[u8]) -> Option<(u64, Option<String>)> {
-    let verdict = judge(&runs_of(&[("path".into(), text.to_vec())])[0]);
+    let verdict = judge(&runs_of(&[("path".into(), text.to_vec())])[0], Rules::ALL);
     verdict.rejected_at.map(|at| (at.line, at.id))
 }
 

@@ -9,7 +9,7 @@ use std::time::Duration;
 use anyhow::{Context, ensure};
 use bellwether_client::{Acks, Client, ClientConfig, EARLIEST};
 use bellwether_oracle::reader::{Run, read_runs, runs_of};
-use bellwether_oracle::{OUTSIDE_MODEL, judge};
+use bellwether_oracle::{OUTSIDE_MODEL, Rules, judge};
 use bellwether_trace::{Event, FORMAT, Header, write_header, write_line};
 use bellwether_wire::batch;
 use bellwether_workload::cluster::{CONTROLLER, Cluster, ClusterSpec};
@@ -33,7 +33,7 @@ fn main() -> anyhow::Result<()> {
     let run = runs.first().context("no run")?.as_ref().map_err(|bad| anyhow::anyhow!("{:?}", bad.fault))?;
     let text = in_one(run)?;
     // A corpus trace must be valid, and show what it is there for.
-    let verdict = judge(&runs_of(&[(PathBuf::from(&file), text.clone())])[0]);
+    let verdict = judge(&runs_of(&[(PathBuf::from(&file), text.clone())])[0], Rules::ALL);
     ensure!(verdict.accepted, "rejected: {:#?}", verdict.rejected_at);
     for shown in OUTSIDE_MODEL.iter().filter(|name| !["delete-topic", "forget-producers", "switch-elr"].contains(name))
     {

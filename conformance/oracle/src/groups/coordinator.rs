@@ -8,6 +8,7 @@ use bellwether_trace::{
     ErrorCode, Event, GroupAssignment, GroupJoined, GroupStable, OffsetFetch, Rule, TopicId, TopicPartition,
 };
 
+use super::super::format_1::Format1;
 use super::super::partition::Reason;
 use super::check::{check, need};
 use super::log::OffsetsLog;
@@ -28,7 +29,7 @@ pub(super) struct Coordinator {
     /// The groups in its memory.
     pub groups: Groups,
     /// Changes since the last append, which the next append must contain.
-    pub due: Vec<(String, Change)>,
+    pub unappended: Vec<(String, Change)>,
     /// A leader's assignment among these changes. It has no members unless the trace shows them.
     pub syncs: Option<GroupAssignment>,
     /// The group and the generation that the last step has begun. An append of that number follows, except in the traces
@@ -67,7 +68,7 @@ pub(super) struct Coordinator {
 impl Coordinator {
     /// Whether this event may follow before the pending changes are appended: some steps have more than one event.
     pub(super) fn goes_on(&self, event: &Event) -> bool {
-        let Some((name, change)) = self.due.last() else { return true };
+        let Some((name, change)) = self.unappended.last() else { return true };
         let same = event.group() == Some(name);
         match (change, event) {
             (_, Event::GroupRefused { .. }) => true,
@@ -80,6 +81,22 @@ impl Coordinator {
                 event.group() > Some(name)
             }
             _ => false,
+        }
+    }
+
+    /// Checks that `group-owners` directly follows `group-load`. Returns whether the coordinator is of a release without
+    /// that event, which only format 1 allows.
+    pub(super) fn note_owners(&mut self, event: &Event, format_1: Format1) -> Result<bool, Reason> {
+        const NO_OWNERS: &str = "no `group-owners` has followed `group-load`";
+        let is_first = self.reports_owners.is_none();
+        let reports_owners = *self.reports_owners.get_or_insert(matches!(event, Event::GroupOwners(_)));
+        match event {
+            Event::GroupOwners(_) if !is_first => Err(Reason::new("it must directly follow `group-load`")),
+            // A coordinator that serves before it has loaded the log has no assignments to report.
+            _ if reports_owners || self.early => Ok(false),
+            Event::GroupAssign(_) => Err(Reason::new(NO_OWNERS)),
+            _ if format_1.in_file => Ok(true),
+            _ => Err(Reason::new(NO_OWNERS)),
         }
     }
 
@@ -117,6 +134,7 @@ impl Coordinator {
         log: &OffsetsLog,
         deleted: impl Fn(TopicId) -> bool,
         rules: Rules,
+        format_1: Format1,
     ) -> Result<(), Reason> {
         let committed = |guard: fn(Rules, i64, i64) -> GuardResult, end: i64| {
             let refused =
@@ -125,7 +143,7 @@ impl Coordinator {
         };
         let group = event.group().and_then(|name| self.groups.get(name));
         match event {
-            Event::GroupRefused { .. } if self.due.is_empty() && self.just_begun.is_none() => {
+            Event::GroupRefused { .. } if self.unappended.is_empty() && self.just_begun.is_none() => {
                 Err(Reason::new("no append was pending"))
             }
             Event::GroupRefused { .. } => Ok(()),
@@ -138,7 +156,8 @@ impl Coordinator {
             }
             // After a failover, the release 7521fc7 refuses an assignment that names a client outside the group.
             Event::GroupSync(e)
-                if e.error == ErrorCode::IllegalGeneration
+                if format_1.in_file
+                    && e.error == ErrorCode::IllegalGeneration
                     && self.has_failed_over
                     && group.is_some_and(|g| g.awaits(e, rules)) =>
             {

@@ -15,8 +15,8 @@ use super::state::{Change, Group};
 /// The rule or invariant that a coordinator violates if it has the `wrong` offset instead of the committed one.
 pub(super) fn broken_by(group: Option<&Group>, wrong: Option<&GroupOffset>, rules: Rules) -> &'static str {
     let early = group.zip(wrong).is_some_and(|(group, wrong)| group.pending.has(wrong.partition, wrong.offset));
-    let fate = if early { RecordStatus::Open } else { RecordStatus::Committed };
-    may_count_offset(rules, fate).map_or_else(Rule::id, |()| Invariant::OffsetsDurable.id())
+    let status = if early { RecordStatus::Open } else { RecordStatus::Committed };
+    may_count_offset(rules, status).map_or_else(Rule::id, |()| Invariant::OffsetsDurable.id())
 }
 
 impl Coordinators {
@@ -127,7 +127,7 @@ impl Coordinator {
     }
 
     /// Notes that a response has returned the offsets as of `end`. Later responses must not return older ones.
-    pub(super) fn shown(&mut self, end: i64) {
+    pub(super) fn note_offsets_sent(&mut self, end: i64) {
         // Keep the append that ends exactly at `end`: its request may still be waiting for a response.
         while self.ends.get(1).is_some_and(|(next, _)| *next < end) {
             self.ends.pop_front();

@@ -1,6 +1,6 @@
 //! Applies a coordinator's allowed steps to its memory, and matches them with its appends.
 
-use bellwether_trace::{ErrorCode, Event, GroupAssignment, GroupHeartbeat, Target, TxnOffsetCommit};
+use bellwether_trace::{ErrorCode, Event, GroupAssignment, GroupGeneration, GroupHeartbeat, OffsetCommit, Target};
 
 use super::super::ledger::{Content, Entry};
 use super::super::partition::Reason;
@@ -15,9 +15,10 @@ impl Coordinator {
         end: i64,
         entry: Option<Entry>,
     ) -> Result<Vec<(String, Change)>, Reason> {
-        if let Some((group, number)) = self.just_begun.take().filter(|_| self.due.is_empty() && entry.is_none()) {
+        if let Some((group, number)) = self.just_begun.take().filter(|_| self.unappended.is_empty() && entry.is_none())
+        {
             self.stored_generations.insert(end, (group.clone(), number));
-            self.due.push((group, Change::Generation(number)));
+            self.unappended.push((group, Change::Generation(number)));
         }
         let changes = self.changes_in(end - base, entry)?;
         self.before = None;
@@ -32,7 +33,7 @@ impl Coordinator {
 
     /// The changes that a newly appended batch of `count` records makes to the groups.
     fn changes_in(&mut self, count: i64, entry: Option<Entry>) -> Result<Vec<(String, Change)>, Reason> {
-        let changes = std::mem::take(&mut self.due);
+        let changes = std::mem::take(&mut self.unappended);
         let (group, producer) = match (changes.last(), entry) {
             (None, Some(Entry { producer, content: Content::Marker { commit, .. } })) => {
                 let groups = self.open.remove(&producer.id).into_iter().flatten();
@@ -56,7 +57,7 @@ impl Coordinator {
     }
 
     /// Records that the responses for all appends up to this offset have been sent.
-    fn answered(&mut self, end: i64) {
+    fn note_responses_up_to(&mut self, end: i64) {
         while self.ends.get(1).is_some_and(|(next, _)| *next <= end) {
             self.ends.pop_front();
         }
@@ -73,72 +74,85 @@ impl Coordinator {
             Event::GroupGeneration(e) if !e.members.is_empty() => Some((e.group.clone(), e.generation)),
             _ => None,
         };
-        let Some(name) = event.group().map(str::to_owned) else {
-            match event {
-                Event::GroupRefused { .. } => {
-                    self.due.clear();
-                    self.syncs = None;
-                    match self.before.take() {
-                        Some((name, Some(group))) => _ = self.groups.insert(name, group),
-                        Some((name, None)) => _ = self.groups.remove(&name),
-                        None => {}
-                    }
-                }
-                Event::GroupReply(e) => self.answered(e.end),
-                _ => {}
-            }
-            return;
-        };
+        match (event, event.group()) {
+            (Event::GroupRefused { .. }, _) => self.undo_unappended(),
+            (Event::GroupReply(e), _) => self.note_responses_up_to(e.end),
+            (_, Some(name)) => self.follow_in_group(name.to_owned(), event),
+            (_, None) => {}
+        }
+    }
+
+    /// The log has refused the last step's records, so its changes never happened.
+    fn undo_unappended(&mut self) {
+        self.unappended.clear();
+        self.syncs = None;
+        match self.before.take() {
+            Some((name, Some(group))) => _ = self.groups.insert(name, group),
+            Some((name, None)) => _ = self.groups.remove(&name),
+            None => {}
+        }
+    }
+
+    /// Most steps queue a change, which takes effect with the append that must follow.
+    fn follow_in_group(&mut self, name: String, event: &Event) {
         if let Some(group) = self.groups.get_mut(&name) {
             group.note_subscription(event);
         }
         match event {
+            Event::OffsetCommit(e) => self.follow_commit(name, e, None),
+            Event::TxnOffsetCommit(e) => self.follow_commit(name, &e.commit, Some(e.producer)),
+            Event::OffsetFetch(e) => self.note_offsets_sent(e.end),
+            Event::OffsetDelete(e) => self.unappended.push((name, Change::Forgotten(e.partitions.clone()))),
+            Event::GroupNew(_) => self.apply_before_append(name, Change::New),
+            Event::GroupDelete(e) => self.unappended.push((name, Change::Deleted(e.records))),
+            Event::ShareGroup(_) => self.unappended.push((name, Change::Share)),
             Event::GroupHeartbeat(e) => self.follow_heartbeat(name, e),
-            Event::OffsetCommit(e) | Event::TxnOffsetCommit(TxnOffsetCommit { commit: e, .. })
-                if e.error == ErrorCode::None =>
-            {
-                let producer = if let Event::TxnOffsetCommit(e) = event { Some(e.producer) } else { None };
-                let (by, epoch, offsets) = (e.member.clone(), e.epoch, e.offsets.clone());
-                self.due.push((name, Change::Offsets { by, epoch, offsets, producer }));
+            Event::GroupRemove(e) if self.groups.get(&name).is_some_and(|g| g.consumer) => {
+                self.unappended.push((name.clone(), Change::Removed(e.members.clone())));
+                self.unappended.extend(e.group_epoch.map(|epoch| (name, Change::Epoch(epoch))));
             }
-            Event::OffsetFetch(e) => self.shown(e.end),
-            Event::StableFetch(_) => {}
-            Event::GroupJoined(e) if self.has_stored(e) => self.answered(e.end),
-            Event::GroupJoined(_) => {}
-            Event::ShareGroup(_) => self.due.push((name, Change::Share)),
-            Event::GroupAssign(e) => {
-                if let (Some((_, Change::Classic { assignment, .. })), Some(sync)) =
-                    (self.due.last_mut(), &mut self.syncs)
-                {
-                    assignment.clone_from(&e.assignment.members);
-                    sync.members.clone_from(&e.assignment.members);
-                }
+            Event::GroupUpgrade(e) => {
+                self.apply_before_append(name, Change::Upgraded { epoch: e.epoch, members: e.members.clone() });
             }
+            Event::GroupDowngrade(e) => self.follow_downgrade(name, e),
+            Event::GroupJoined(e) if self.has_stored(e) => self.note_responses_up_to(e.end),
+            Event::GroupAssign(e) => self.follow_assignment(&e.assignment.members),
             // The coordinator loaded this assignment from the log. The group has been stable since, or has moved on.
             Event::GroupStable(e) if self.has_loaded(e) => {}
-            Event::OffsetDelete(e) => self.due.push((name, Change::Forgotten(e.partitions.clone()))),
-            Event::GroupDelete(e) => self.due.push((name, Change::Deleted(e.records))),
-            Event::GroupNew(_) => self.at_once(name, Change::New),
-            Event::GroupUpgrade(e) => {
-                self.at_once(name, Change::Upgraded { epoch: e.epoch, members: e.members.clone() });
-            }
-            Event::GroupDowngrade(e) => {
-                let known = self.groups.get(&name).map(|g| &g.members);
-                let instance = |id: &String| known.and_then(|k| k.get(id)).and_then(|m| m.instance.clone());
-                let members = e.members.iter().map(|id| (id.clone(), instance(id))).collect();
-                let (generation, topics) = (e.generation, e.topics.iter().copied().collect());
-                // The remaining members keep their partitions until the rebalance.
-                let assignment = self.groups.get(&name).map(Group::assignment).unwrap_or_default();
-                let group =
-                    Change::Classic { generation, latest_generation: 0, members, assignment, topics, unsettled: true };
-                self.at_once(name, group);
-            }
-            Event::GroupRemove(e) if self.groups.get(&name).is_some_and(|g| g.consumer) => {
-                self.due.push((name.clone(), Change::Removed(e.members.clone())));
-                self.due.extend(e.group_epoch.map(|epoch| (name, Change::Epoch(epoch))));
-            }
+            Event::GroupJoined(_) | Event::StableFetch(_) => {}
             _ => self.follow_classic(name, event),
         }
+    }
+
+    /// `producer` is the id of the producer whose transaction the commit belongs to.
+    fn follow_commit(&mut self, name: String, e: &OffsetCommit, producer: Option<i64>) {
+        if e.error == ErrorCode::None {
+            let change = Change::Offsets { by: e.member.clone(), epoch: e.epoch, offsets: e.offsets.clone(), producer };
+            self.unappended.push((name, change));
+        }
+    }
+
+    /// Adds the decoded assignment to the change that the leader's SyncGroup has just queued.
+    fn follow_assignment(&mut self, members: &[Target]) {
+        let Some((_, Change::Classic { assignment, .. })) = self.unappended.last_mut() else { return };
+        let Some(sync) = &mut self.syncs else { return };
+        *assignment = members.to_vec();
+        sync.members = members.to_vec();
+    }
+
+    /// The remaining members keep their instance ids, and until the rebalance their partitions.
+    fn follow_downgrade(&mut self, name: String, e: &GroupGeneration) {
+        let group = self.groups.get(&name);
+        let instance_of = |id: &String| group?.members.get(id)?.instance.clone();
+        let classic = Change::Classic {
+            generation: e.generation,
+            latest_generation: 0,
+            members: e.members.iter().map(|id| (id.clone(), instance_of(id))).collect(),
+            assignment: group.map(Group::assignment).unwrap_or_default(),
+            topics: e.topics.iter().copied().collect(),
+            unsettled: true,
+        };
+        self.apply_before_append(name, classic);
     }
 
     fn follow_heartbeat(&mut self, name: String, e: &GroupHeartbeat) {
@@ -149,21 +163,21 @@ impl Coordinator {
         let replaces = bearer.filter(|_| e.epoch == 0 && e.instance.is_some()).map(str::to_owned);
         let same = group.and_then(|g| g.members.get(&e.member)).is_some_and(|m| m.state == *state);
         if same && replaces.is_none() && e.group_epoch.is_none() && e.target.is_none() {
-            self.due.extend(e.about.then_some((name, Change::About)));
+            self.unappended.extend(e.about.then_some((name, Change::About)));
             return;
         }
         let member =
             Change::Member { member: e.member.clone(), instance: e.instance.clone(), replaces, state: state.clone() };
-        self.due.push((name.clone(), member));
-        self.due.extend(e.group_epoch.map(|epoch| (name.clone(), Change::Epoch(epoch))));
-        self.due.extend(e.target.clone().map(|target| (name, Change::Target(target))));
+        self.unappended.push((name.clone(), member));
+        self.unappended.extend(e.group_epoch.map(|epoch| (name.clone(), Change::Epoch(epoch))));
+        self.unappended.extend(e.target.clone().map(|target| (name, Change::Target(target))));
     }
 
     fn follow_classic(&mut self, name: String, event: &Event) {
         let mut assignment: Option<Vec<Target>> = None;
         if let Event::GroupStable(e) = event {
             assignment = self.appended_assignment(e).map(|sync| sync.members.clone());
-            self.answered(e.end);
+            self.note_responses_up_to(e.end);
         }
         let Some(group) = self.groups.get_mut(&name) else { return };
         assignment.inspect(|assignment| group.assign(assignment));
@@ -178,13 +192,13 @@ impl Coordinator {
             }
             _ => group.stored(group.assignment()),
         };
-        self.due.push((name, change));
+        self.unappended.push((name, change));
     }
 
     /// Applies a change that takes effect in memory before it is stored. The change is undone if the append fails.
-    fn at_once(&mut self, name: String, change: Change) {
+    fn apply_before_append(&mut self, name: String, change: Change) {
         self.before = Some((name.clone(), self.groups.get(&name).cloned()));
         apply(&mut self.groups, &name, &change);
-        self.due.push((name, change));
+        self.unappended.push((name, change));
     }
 }

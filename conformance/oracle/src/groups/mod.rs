@@ -26,12 +26,12 @@ use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use bellwether_model::exactly_once::guards::most_specific_first;
 use bellwether_model::groups::guards;
 use bellwether_model::rules::Rules;
-use bellwether_trace::{Event, NodeId, Rule, TopicId};
+use bellwether_trace::{Event, NodeId, Rule};
 
 use super::ledger::{Entry, Position};
+use super::names::Nodes;
 use super::partition::{PartitionOracle, Reason};
 use super::unchecked::{DIVERGED_OWNERS, EARLIER_GROUPS, LATE_LOAD, Skipped};
-use check::need;
 use coordinator::Coordinator;
 use invariants::Violation;
 use log::OffsetsLog;
@@ -49,7 +49,7 @@ pub(super) struct Coordinators {
     /// The leaders of each leader epoch.
     led: BTreeSet<(NodeId, i32)>,
     handed_out: HandedOut,
-    /// A coordinator of [an earlier release](guards::of_earlier_releases) has taken a step, so the invariants need not hold.
+    /// A coordinator that writes no `group-owners` has taken a step, so the invariants need not hold.
     has_older_release: bool,
     /// The invariants that the last step has made false. Only a protocol that lacks rules goes on after that.
     pub(super) violated: Vec<Violation>,
@@ -68,6 +68,12 @@ fn serving(nodes: &mut BTreeMap<NodeId, Coordinator>, node: NodeId, rules: Rules
         .map_err(|rule| Reason::named(rule.id(), "no coordinator has loaded this partition here"))?;
     let early = || Coordinator { early: true, ends: VecDeque::from([(0, None)]), ..Coordinator::default() };
     Ok(nodes.entry(node).or_insert_with(early))
+}
+
+/// The rules of the releases that write no `group-owners`.
+fn without_rules_of_owners(rules: Rules) -> Rules {
+    let later = [Rule::MemberStaticReturn, Rule::AssignmentNextEpoch, Rule::GroupOneAssignment];
+    later.into_iter().fold(rules, Rules::without)
 }
 
 impl Coordinators {
@@ -128,16 +134,16 @@ impl Coordinators {
         }
     }
 
-    /// Handles an event of a coordinator. Returns whether it was checked. Offsets of deleted topics (`deleted`) are
-    /// ignored.
+    /// Handles an event of a coordinator. Returns whether it was checked. Offsets of deleted topics are ignored.
     pub(super) fn step(
         &mut self,
         partition: &PartitionOracle,
+        nodes: &Nodes,
         node: NodeId,
         event: &Event,
-        deleted: impl Fn(TopicId) -> bool,
         skipped: &mut Skipped,
     ) -> Result<bool, Reason> {
+        let deleted = |topic| nodes.is_deleted(topic);
         self.violated.clear();
         if let Event::GroupLoad(load) = event {
             self.load(partition, node, load, deleted, skipped)?;
@@ -156,21 +162,15 @@ impl Coordinators {
         if !coordinator.goes_on(event) {
             return Err(Reason::new("the changes of the previous step are not in the log yet"));
         }
-        let is_first = coordinator.reports_owners.is_none();
-        let reports_owners = *coordinator.reports_owners.get_or_insert(matches!(event, Event::GroupOwners(_)));
-        match event {
-            Event::GroupOwners(_) => need(is_first, || "it must directly follow `group-load`".into())?,
-            Event::GroupAssign(_) => need(reports_owners, || "no `group-owners` has followed `group-load`".into())?,
-            _ => {}
-        }
-        self.has_older_release |= !reports_owners;
+        let is_of_earlier_release = coordinator.note_owners(event, nodes.format_1)?;
+        self.has_older_release |= is_of_earlier_release;
         skipped.extend(self.has_older_release.then_some(EARLIER_GROUPS));
         if !coordinator.can_judge(event) {
             coordinator.follow(event);
             return Ok(false);
         }
-        let rules = if reports_owners { self.rules } else { guards::of_earlier_releases(self.rules) };
-        let judge = |rules| coordinator.judge(event, &self.log, &deleted, rules);
+        let rules = if is_of_earlier_release { without_rules_of_owners(self.rules) } else { self.rules };
+        let judge = |rules| coordinator.judge(event, &self.log, deleted, rules, nodes.format_1);
         if let Err(why) = judge(rules) {
             let explains = |rule: &Rule| judge(rules.without(*rule)).is_ok();
             let id = why.id.or_else(|| most_specific_first().find(explains).map(|rule| rule.id()));

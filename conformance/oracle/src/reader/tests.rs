@@ -6,7 +6,7 @@ use super::*;
 
 fn text(run: &str, nodes: &[NodeId], events: &[(NodeId, u64, Event)]) -> Vec<u8> {
     let mut out = Vec::new();
-    write_header(&mut out, &Header { format: 1, run: run.into(), nodes: nodes.to_vec(), rules_off: vec![] });
+    write_header(&mut out, &Header::new(run, nodes.to_vec(), &[]));
     for (s, (n, l, event)) in events.iter().enumerate() {
         write_line(&mut out, *n, s as u64, *l, event);
     }
@@ -62,7 +62,7 @@ fn files_of_a_run_are_merged_by_lamport_time_and_runs_are_kept_apart() {
 fn a_file_without_a_header_or_events_is_rejected() {
     assert_eq!(faults(&[vec![]]), ["f0:1 empty file"]);
     assert_eq!(faults(&[b"{\"format\":1".to_vec()]), ["f0:1 cut header"]);
-    assert_eq!(faults(&[b"{\"format\":2,\"run\":\"r\",\"nodes\":[1]}\n".to_vec()]), ["f0:1 no header"]);
+    assert_eq!(faults(&[b"{\"format\":3,\"run\":\"r\",\"nodes\":[1]}\n".to_vec()]), ["f0:1 no header"]);
     assert_eq!(faults(&[vec![0xff, b'\n']]), ["f0:1 no header"]);
     assert_eq!(faults(&[text("r", &[1], &[])]), ["f0:2 no event"]);
     assert_eq!(faults(&[text("r", &[], &[(1, 1, start())])]), ["f0:1 header"]);

@@ -133,9 +133,10 @@ impl<K: Ord + Clone, V: Clone + PartialEq, N> Journal<K, V, N> {
 
     /// Whether a successor of this coordinator has committed another value than this one has in memory.
     pub(super) fn is_outdated(&self, node: NodeId, key: &K) -> bool {
-        self.nodes.get(&node).zip(self.committed.get(key)).is_some_and(|(coordinator, (leader_epoch, value))| {
-            *leader_epoch > coordinator.last_epoch && value.as_ref() != coordinator.values.get(key)
-        })
+        let Some(coordinator) = self.nodes.get(&node) else { return false };
+        let Some((leader_epoch, committed)) = self.committed.get(key) else { return false };
+        let is_from_successor = *leader_epoch > coordinator.last_epoch;
+        is_from_successor && committed.as_ref() != coordinator.values.get(key)
     }
 
     pub(super) fn get(&self, node: NodeId, key: &K) -> Option<&V> {

@@ -10,6 +10,7 @@ use bellwether_trace::{
     Event, IntoMap as _, Invariant, NodeId, Producer, TxnEnd, TxnError, TxnLoad, TxnOutcome, TxnState,
 };
 
+use super::super::format_1::Format1;
 use super::super::ledger::Position;
 use super::super::partition::{PartitionOracle, Reason};
 use super::super::unchecked::{ADOPTED_TRANSACTIONS, LATE_LOAD, Skipped};
@@ -81,12 +82,19 @@ impl Coordinators {
     }
 
     /// Whether the latest coordinator has another state than this node's, which does not allow the event's response.
-    pub(super) fn contradicts(&self, rules: Rules, node: NodeId, event: &Event, own_id: bool) -> bool {
+    pub(super) fn contradicts(
+        &self,
+        rules: Rules,
+        node: NodeId,
+        event: &Event,
+        own_id: bool,
+        format_1: Format1,
+    ) -> bool {
         let Some((latest, id)) = self.latest().zip(transactional_id(event)) else { return false };
         let (state, retry_epoch) = (latest.states.get(id), latest.retry_epochs.get(id).copied());
         state != self.state(node, id).map(|(_, own)| own)
             && !matches!(event, Event::TxnEnd(e) if latest.fences_zombie(e))
-            && Before { state, pending: false, retry_epoch, own_id, rules }.judge(event).is_err()
+            && Before { state, pending: false, retry_epoch, own_id, rules, format_1 }.judge(event).is_err()
     }
 
     fn stop(&mut self, node: NodeId) {
@@ -135,6 +143,7 @@ impl Coordinators {
         node: NodeId,
         event: &Event,
         own_id: bool,
+        format_1: Format1,
         skipped: &mut Skipped,
     ) -> Result<Option<Event>, Reason> {
         if let Event::TxnLoad(load) = event {
@@ -161,7 +170,7 @@ impl Coordinators {
                 let id = transactional_id(event).unwrap_or_default();
                 let (state, pending) = (coordinator.states.get(id), coordinator.pending.contains_key(id));
                 let retry_epoch = coordinator.retry_epochs.get(id).copied();
-                Before { state, pending, retry_epoch, own_id, rules }.judge(event)?;
+                Before { state, pending, retry_epoch, own_id, rules, format_1 }.judge(event)?;
                 if stored_by(event).is_some() || matches!(event, Event::TxnExpire(_)) {
                     coordinator.due = Some((id.to_owned(), event.clone()));
                 }

@@ -20,9 +20,10 @@ use bellwether_model::rules::Rules;
 use bellwether_model::transactions::guards::{self, GuardResult};
 use bellwether_model::transactions::guards::{may_respond_to_leader, may_respond_to_producer};
 use bellwether_trace::{
-    Event, Invariant, NodeId, Producer, TopicId, TopicPartition, TxnOutcome, TxnPartition, TxnState,
+    Event, Invariant, Line, NodeId, Producer, TopicId, TopicPartition, TxnOutcome, TxnPartition, TxnState,
 };
 
+use super::format_1::Format1;
 use super::ledger::Entry;
 use super::partition::{PartitionOracle, Reason};
 use super::responses::is_from_memory;
@@ -159,15 +160,16 @@ impl Transactions {
         &mut self,
         partitions: &Partitions,
         tp: TopicPartition,
-        node: NodeId,
-        event: &Event,
+        line: &Line,
+        format_1: Format1,
         skipped: &mut Skipped,
     ) -> Checked {
+        let (node, event) = (line.n, &line.event);
         let (Some(partition), Some(replicas)) = (partitions.get(&tp), self.replicas.get_mut(&tp)) else {
             return Err(Reason::new("the partition was never created"));
         };
         if !is_of_replica(event) {
-            return self.coordinate(partitions, partition, node, event, skipped);
+            return self.coordinate(partitions, partition, node, event, format_1, skipped);
         }
         // The coordinators of a deleted topic go on for a while, and their events are ignored.
         let unseen = self.deleted.contains(STATE_TOPIC);
@@ -183,7 +185,7 @@ impl Transactions {
             }
             _ => {}
         }
-        replicas.step(partition, node, event, skipped)?;
+        replicas.step(partition, node, event, format_1, skipped)?;
         match event {
             Event::TxnAppend(e) => self.check_opened(partitions, partition, node, e, skipped),
             Event::TxnMarker(e) if e.forced => self.check_forced(partition, node, e, skipped),
@@ -196,7 +198,8 @@ impl Transactions {
     }
 
     /// Why the response of an accepted step must not be sent, if a later coordinator would respond otherwise.
-    pub(super) fn outdated(&self, rules: Rules, tp: TopicPartition, node: NodeId, event: &Event) -> Option<Reason> {
+    pub(super) fn outdated(&self, rules: Rules, tp: TopicPartition, line: &Line, format_1: Format1) -> Option<Reason> {
+        let (node, event) = (line.n, &line.event);
         let coordinators = self.coordinators.get(&tp).filter(|_| is_from_memory(event))?;
         let had_successor = coordinators.has_successor(node);
         let to_leader = may_respond_to_leader(rules, had_successor).err();
@@ -211,7 +214,7 @@ impl Transactions {
             _ => to_producer?,
         };
         let id = transactional_id(event)?;
-        coordinators.contradicts(rules, node, event, self.has_own_id(event)).then(|| {
+        coordinators.contradicts(rules, node, event, self.has_own_id(event), format_1).then(|| {
             let current = coordinators.current(id).map_or("nothing".into(), steps::describe);
             Reason::breaks(rule, format!("the response is outdated: for {id}, a later coordinator has {current}"))
         })
@@ -238,13 +241,14 @@ impl Transactions {
         log: &PartitionOracle,
         node: NodeId,
         event: &Event,
+        format_1: Format1,
         skipped: &mut Skipped,
     ) -> Checked {
         let id = transactional_id(event).unwrap_or_default();
         let own_id = self.has_own_id(event);
         let coordinators = self.coordinators.get_mut(&log.tp);
         let coordinators = coordinators.ok_or_else(|| Reason::new(format!("{STATE_TOPIC} has no such partition")))?;
-        let stored = coordinators.step(log, node, event, own_id, skipped)?;
+        let stored = coordinators.step(log, node, event, own_id, format_1, skipped)?;
         let is_deposed = coordinators.has_successor(node);
         match (event, stored.as_ref().and_then(stored_by)) {
             _ if is_deposed => {}

@@ -7,6 +7,7 @@ use bellwether_model::rules::Rules;
 use bellwether_model::transactions::guards;
 use bellwether_trace::{Event, Invariant, MarkerOutcome, NodeId, Producer, ProducerBatch, TxnPartition, TxnRead};
 
+use super::super::format_1::Format1;
 use super::super::groups::OFFSETS_TOPIC;
 use super::super::ledger::{Content, Entry, Position, View};
 use super::super::partition::{PartitionOracle, Reason};
@@ -80,6 +81,7 @@ impl Replicas {
         partition: &PartitionOracle,
         node: NodeId,
         event: &Event,
+        format_1: Format1,
         skipped: &mut Skipped,
     ) -> Checked {
         let here =
@@ -90,7 +92,7 @@ impl Replicas {
         let next = match event {
             Event::TxnRead(e) => {
                 let read = read.ok_or_else(|| Reason::new(NO_READ))?;
-                return self.check_read(partition, node, read, e, skipped);
+                return self.check_read(partition, node, read, e, format_1, skipped);
             }
             Event::TxnIsolation { .. } => {
                 let ignored = || read.map_or_else(|| Reason::new(NO_READ), |read| read.ignores_isolation(partition));
@@ -121,6 +123,7 @@ impl Replicas {
         node: NodeId,
         read: Read,
         e: &TxnRead,
+        format_1: Format1,
         skipped: &mut Skipped,
     ) -> Checked {
         self.compacted |= e.compacted;
@@ -128,7 +131,7 @@ impl Replicas {
         if traced.is_err() {
             traced = read.check(partition, e);
             // The cleaners of earlier releases have no events. A `txn-isolation` shows that this is a later one.
-            let may_be_untraced = self.compacted && read.cleaned == 0;
+            let may_be_untraced = format_1.in_run && self.compacted && read.cleaned == 0;
             if !may_be_untraced || (Read { cleaned: i64::MAX, ..read }).check(partition, e).is_err() {
                 traced.clone()?;
             }

@@ -14,6 +14,7 @@ use bellwether_trace::{
     Event, Invariant, Producer, TxnAdd, TxnEnd, TxnError, TxnInit, TxnOutcome, TxnPartition, TxnPhase, TxnState,
 };
 
+use super::super::format_1::Format1;
 use super::super::partition::Reason;
 use super::{Checked, guard, invariant, need};
 
@@ -29,6 +30,7 @@ pub(super) struct Before<'a> {
     /// The producer id in the request has belonged to this transactional id.
     pub own_id: bool,
     pub rules: Rules,
+    pub format_1: Format1,
 }
 
 /// A state as the guards see it.
@@ -64,7 +66,7 @@ fn compare(due: Option<TxnOutcome>, outcome: &TxnOutcome) -> Checked {
         && due.next_id == found.next_id
         && is_same_transaction(due, found)
     {
-        // With transaction.version 0, and in traces of earlier releases, a state shows neither.
+        // With transaction.version 0, a state shows neither. No event tells which version is in effect.
         need(found.previous_id.is_none() || found.previous_id == due.previous_id, "the previous id is wrong")?;
         return need(
             found.previous_epoch.is_none() || found.previous_epoch == due.previous_epoch,
@@ -126,7 +128,8 @@ impl Before<'_> {
             }
             // The release 7521fc7 fences a producer once it has aborted the transaction of its last epoch.
             Event::TxnEnd(TxnEnd { outcome: Refuses(TxnError::ProducerFenced), .. })
-                if self.state.is_some_and(|state| state.producer.epoch == i16::MAX && state.next_id.is_none()) =>
+                if self.format_1.in_file
+                    && self.state.is_some_and(|state| state.producer.epoch == i16::MAX && state.next_id.is_none()) =>
             {
                 Ok(())
             }

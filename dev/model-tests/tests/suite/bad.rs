@@ -8,7 +8,7 @@ use std::path::{Path, PathBuf};
 use bellwether_model::check::{Planned, planned};
 use bellwether_model::rules::ExpectedResult;
 use bellwether_oracle::reader::runs_of;
-use bellwether_oracle::{Oracle, UNDETECTABLE, judge, undetectable};
+use bellwether_oracle::{Oracle, Rules, UNDETECTABLE, judge, undetectable};
 use bellwether_trace::{Line, Rule};
 
 pub fn corpus() -> Vec<(String, Vec<u8>)> {
@@ -22,7 +22,7 @@ pub fn corpus() -> Vec<(String, Vec<u8>)> {
 #[test]
 fn each_bad_trace_is_rejected_for_the_id_in_its_name() {
     for (id, text) in corpus() {
-        let verdict = judge(&runs_of(&[(PathBuf::from(&id), text)])[0]);
+        let verdict = judge(&runs_of(&[(PathBuf::from(&id), text)])[0], Rules::ALL);
         let rejected = verdict.rejected_at.unwrap_or_else(|| panic!("{id} is accepted"));
         println!("{id}: line {} of {}, {}: {}", rejected.line, verdict.files[0].1 + 1, rejected.event, rejected.why);
         assert_eq!(rejected.id.as_deref(), Some(id.as_str()), "line {}: {}", rejected.line, rejected.why);
@@ -140,7 +140,7 @@ fn reject_extremes(nth: usize) {
                 let mut all = lines.clone();
                 all[at] = &new;
                 let text = format!("{}\n", all.join("\n")).into_bytes();
-                let accepted = judge(&runs_of(&[(PathBuf::from(&id), text)])[0]).accepted;
+                let accepted = judge(&runs_of(&[(PathBuf::from(&id), text)])[0], Rules::ALL).accepted;
                 assert!(!accepted || without_clients(value.clone()) == known, "{id}: {new}");
                 judged += 1;
             }

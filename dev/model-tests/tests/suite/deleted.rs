@@ -3,7 +3,7 @@
 use std::path::PathBuf;
 
 use bellwether_oracle::reader::runs_of;
-use bellwether_oracle::{Verdict, judge};
+use bellwether_oracle::{Rules, Verdict, judge};
 use bellwether_trace::{
     Change, EpochStart, Event, FORMAT, Header, PartitionState, RecoveredLog, TopicId, TopicPartition, write_header,
     write_line,
@@ -25,7 +25,7 @@ fn judged(events: &[Event]) -> Verdict {
         events.len() as u64 + 1,
         &Event::End { events: events.len() as u64 },
     );
-    judge(&runs_of(&[(PathBuf::from("t"), text)])[0])
+    judge(&runs_of(&[(PathBuf::from("t"), text)])[0], Rules::ALL)
 }
 
 fn state() -> PartitionState {

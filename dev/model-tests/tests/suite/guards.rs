@@ -6,7 +6,7 @@ use std::path::PathBuf;
 use bellwether_model::rules::Rules;
 use bellwether_model_tests::scenarios::quorum::LIVENESS_SCENARIOS;
 use bellwether_oracle::reader::runs_of;
-use bellwether_oracle::{UNDETECTABLE, judge_with, undetectable};
+use bellwether_oracle::{UNDETECTABLE, judge, undetectable};
 use bellwether_trace::Rule;
 
 use crate::bad::{corpus, is_traced};
@@ -21,7 +21,7 @@ fn a_bad_trace_is_rejected_for_its_rule_only_while_the_model_has_that_rule() {
             continue;
         };
         let run = runs_of(&[(PathBuf::from(rule.id()), text)]).remove(0);
-        let names_it = |rules| judge_with(&run, rules).rejected_at.filter(|at| at.id.as_deref() == Some(rule.id()));
+        let names_it = |rules| judge(&run, rules).rejected_at.filter(|at| at.id.as_deref() == Some(rule.id()));
         if names_it(Rules::ALL).is_none() {
             wrong.push(format!("{rule}: with the rule, its trace is not rejected for it"));
         }
@@ -40,7 +40,7 @@ fn a_root_cause_is_searched_among_the_given_rules() {
     // The first registration is made to break the other rule.
     let text = String::from_utf8(text).unwrap().replacen(r#""e":"register""#, r#""e":"register","clean":true"#, 1);
     let run = runs_of(&[(PathBuf::from(cause.id()), text.into_bytes())]).remove(0);
-    let named = |rules| judge_with(&run, rules).rejected_at.and_then(|at| at.id);
+    let named = |rules| judge(&run, rules).rejected_at.and_then(|at| at.id);
     assert_eq!(named(Rules::ALL).as_deref(), Some(other.id()));
     assert_eq!(named(Rules::ALL.without(other)).as_deref(), Some(cause.id()));
 }

@@ -6,7 +6,7 @@ use std::path::{Path, PathBuf};
 
 use bellwether_model::kafka::Protocol;
 use bellwether_oracle::reader::{Run, read_runs, runs_of};
-use bellwether_oracle::{RejectedAt, judge_as};
+use bellwether_oracle::{RejectedAt, judge};
 
 use crate::bad::with_extremes;
 
@@ -25,7 +25,7 @@ fn recorded(folder: &Path) -> Run {
 }
 
 fn rejection(run: Run) -> Option<RejectedAt> {
-    judge_as(&Ok(run), Protocol::Kafka44.rules()).verdict.rejected_at
+    judge(&Ok(run), Protocol::Kafka44.rules()).rejected_at
 }
 
 #[test]
@@ -91,7 +91,7 @@ fn why(parts: &[&str]) -> Option<String> {
     let mut events: Vec<(&str, &str)> = text.lines().filter_map(|line| line.trim().split_once(' ')).collect();
     let end = format!(r#""e":"end","events":{}"#, events.len());
     events.push(("9", &end));
-    let mut lines = vec![r#"{"format":1,"run":"r","nodes":[1,2,8,9]}"#.to_owned()];
+    let mut lines = vec![r#"{"format":2,"run":"r","nodes":[1,2,8,9]}"#.to_owned()];
     lines.extend((0..).zip(events).map(|(s, (n, event))| format!(r#"{{"n":{n},"s":{s},"l":{},{event}}}"#, s + 1)));
     let run = runs_of(&[(PathBuf::from("trace"), (lines.join("\n") + "\n").into_bytes())]).remove(0).unwrap();
     rejection(run).map(|at| at.why)

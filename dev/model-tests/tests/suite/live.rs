@@ -5,7 +5,7 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 use bellwether_oracle::reader::{Run, read_runs, runs_of};
-use bellwether_oracle::{LiveOracle, RejectedAt, judge};
+use bellwether_oracle::{LiveOracle, RejectedAt, Rules, judge};
 
 fn corpus(folder: &str) -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("../../conformance/traces").join(folder)
@@ -22,7 +22,7 @@ fn interim_verdicts_match_those_on_the_run_so_far() {
             live.push(line.clone());
             if nth + 1 == run.order.len() || live.held() > 0 && nth % 19 == 0 {
                 with_open_decisions += usize::from(live.held() > 0);
-                let whole = judge(&Ok(Run { order: run.order[..=nth].to_vec(), ..run.clone() }));
+                let whole = judge(&Ok(Run { order: run.order[..=nth].to_vec(), ..run.clone() }), Rules::ALL);
                 assert_eq!(place(live.interim(&[]).rejected_at), place(whole.rejected_at), "{}, event {nth}", run.id);
             }
         }
@@ -34,7 +34,7 @@ fn interim_verdicts_match_those_on_the_run_so_far() {
 fn a_file_may_hold_one_run_after_another_if_each_has_its_end() {
     let read = |name: &str| fs::read_to_string(corpus(name)).unwrap();
     let verdicts = |text: String| {
-        let verdicts = runs_of(&[("t".into(), text.into())]).into_iter().map(|run| judge(&run));
+        let verdicts = runs_of(&[("t".into(), text.into())]).into_iter().map(|run| judge(&run, Rules::ALL));
         verdicts.map(|verdict| (verdict.files[0].0.clone(), verdict.accepted)).collect::<Vec<_>>()
     };
     let (first, second) = (read("good/groups.ndjson"), read("good/quorum.ndjson"));

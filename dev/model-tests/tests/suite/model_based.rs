@@ -12,11 +12,11 @@ use bellwether_model::rules::Rules as ModelRules;
 use bellwether_model_tests::model_based::ModelPath;
 use bellwether_model_tests::model_based::walker::{Path, Protocol};
 use bellwether_oracle::reader::runs_of;
-use bellwether_oracle::{Coverage, Verdict, judge_with};
+use bellwether_oracle::{Coverage, Verdict, judge};
 
 /// The verdict of an oracle with these rules on the trace of a path.
 fn verdict(path: &impl ModelPath, rules: ModelRules) -> Verdict {
-    judge_with(&runs_of(&[("path".into(), path.trace())])[0], rules)
+    judge(&runs_of(&[("path".into(), path.trace())])[0], rules)
 }
 
 /// Fails unless an oracle with these rules accepts the trace of a path.

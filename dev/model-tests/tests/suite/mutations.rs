@@ -8,7 +8,7 @@ use std::path::{Path, PathBuf};
 use bellwether_model_tests::model_based::replication::{self, Plan};
 use bellwether_model_tests::mutate::{Edit, Mutant, apply, mutants, swap};
 use bellwether_oracle::reader::runs_of;
-use bellwether_oracle::{Oracle, judge};
+use bellwether_oracle::{Oracle, Rules, judge};
 use bellwether_trace::{Event, Header, Line, NodeId, write_header, write_line};
 
 struct Good {
@@ -55,7 +55,7 @@ impl Good {
     /// `validate` does.
     fn judged_as_a_file(&self, mutant: &Mutant) -> Option<usize> {
         let text = self.text(&apply(&self.lines, mutant));
-        let verdict = judge(&runs_of(&[("mutant".into(), text)])[0]);
+        let verdict = judge(&runs_of(&[("mutant".into(), text)])[0], Rules::ALL);
         verdict.rejected_at.map(|r| r.line as usize - 2)
     }
 
@@ -243,11 +243,11 @@ fn a_file_truncated_anywhere_is_rejected() {
         let text = good.text(&good.lines);
         let step = text.len() / 150 + 1;
         for len in (0..text.len()).step_by(step) {
-            let verdict = judge(&runs_of(&[("cut".into(), text[..len].to_vec())])[0]);
+            let verdict = judge(&runs_of(&[("cut".into(), text[..len].to_vec())])[0], Rules::ALL);
             assert!(!verdict.accepted, "{} cut at byte {len}", good.name);
         }
         for lines in [0, 1, good.lines.len() / 2, good.lines.len() - 1] {
-            let verdict = judge(&runs_of(&[("cut".into(), good.text(&good.lines[..lines]))])[0]);
+            let verdict = judge(&runs_of(&[("cut".into(), good.text(&good.lines[..lines]))])[0], Rules::ALL);
             assert!(!verdict.accepted, "{} cut after {lines} events", good.name);
         }
     }

@@ -2,8 +2,8 @@
 
 use std::path::PathBuf;
 
-use bellwether_oracle::judge;
 use bellwether_oracle::reader::runs_of;
+use bellwether_oracle::{Rules, judge};
 use serde_json::{Value, json};
 
 const TP: &str = "AAAAAAAAAAAAAAAAAAAABw:0";
@@ -21,12 +21,12 @@ fn parts() -> (Vec<Value>, Vec<Value>, Value) {
 fn rejection(parts: &[&[Value]]) -> Option<String> {
     let mut steps = parts.concat();
     steps.push(json!({"n": 1, "e": "end", "events": steps.len()}));
-    let mut text = json!({"format": 1, "run": "r", "nodes": [1, 2, 100]}).to_string() + "\n";
+    let mut text = json!({"format": 2, "run": "r", "nodes": [1, 2, 100]}).to_string() + "\n";
     for (at, mut step) in steps.into_iter().enumerate() {
         (step["s"], step["l"]) = (at.into(), (at + 1).into());
         text += &format!("{step}\n");
     }
-    judge(&runs_of(&[(PathBuf::from("r"), text.into_bytes())])[0]).rejected_at.map(|rejected| rejected.why)
+    judge(&runs_of(&[(PathBuf::from("r"), text.into_bytes())])[0], Rules::ALL).rejected_at.map(|rejected| rejected.why)
 }
 
 fn discard() -> Value {

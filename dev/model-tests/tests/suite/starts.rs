@@ -3,7 +3,7 @@
 use std::path::PathBuf;
 
 use bellwether_oracle::reader::runs_of;
-use bellwether_oracle::{OUTSIDE_MODEL, Oracle, Verdict, judge};
+use bellwether_oracle::{OUTSIDE_MODEL, Oracle, Rules, Verdict, judge};
 use bellwether_trace::{
     Change, EpochStart, ErrorCode, Event, FORMAT, FetchEffect, FetchResult, Header, Line, NodeId, PartitionState,
     RecoveredLog, Rule, TopicId, TopicPartition, write_header, write_line,
@@ -29,7 +29,7 @@ fn judged(events: &[At]) -> Verdict {
     for line in lines(&[events, &[end]].concat()) {
         write_line(&mut text, line.n, line.s, line.l, &line.event);
     }
-    judge(&runs_of(&[(PathBuf::from("t"), text)])[0])
+    judge(&runs_of(&[(PathBuf::from("t"), text)])[0], Rules::ALL)
 }
 
 fn state(leader: Option<NodeId>, leader_epoch: i32, isr: &[NodeId], partition_epoch: i32) -> PartitionState {

@@ -51,7 +51,7 @@ impl Path {
         let mut files = Vec::new();
         for (i, (node, life)) in lives.iter().enumerate() {
             let mut out = Vec::new();
-            write_header(&mut out, &Header { format: 1, run: self.run.clone(), nodes: vec![*node], rules_off: vec![] });
+            write_header(&mut out, &Header::new(&self.run, vec![*node], &[]));
             for (s, line) in life.iter().enumerate() {
                 write_line(&mut out, line.n, s as u64, line.l, &line.event);
             }

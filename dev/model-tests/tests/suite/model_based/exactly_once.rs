@@ -40,7 +40,7 @@ fn only_the_core_without_a_rule_follows_a_path_that_breaks_it() {
     use bellwether_model::exactly_once::mutants::mutant;
     use bellwether_model_tests::model_based::ModelPath as _;
     use bellwether_model_tests::model_based::exactly_once::{bad_trace, forbidden};
-    use bellwether_oracle::{judge, reader::runs_of};
+    use bellwether_oracle::{Rules as ModelRules, judge, reader::runs_of};
 
     for mutant in bellwether_trace::Rule::ALL.iter().filter_map(|rule| mutant(*rule)) {
         for consumer in [true, false] {
@@ -48,7 +48,7 @@ fn only_the_core_without_a_rule_follows_a_path_that_breaks_it() {
             let path = forbidden(Bound { consumer, ..mutant.bound }, rule).next().unwrap();
             assert!(path.replay(Rules::all()).is_err(), "{rule}");
             assert_eq!(super::replayed(&path, without), Ok(()));
-            let verdict = judge(&runs_of(&[("path".into(), bad_trace(&path, without, rule))])[0]);
+            let verdict = judge(&runs_of(&[("path".into(), bad_trace(&path, without, rule))])[0], ModelRules::ALL);
             assert_eq!(verdict.rejected_at.and_then(|at| at.id).as_deref(), Some(rule.id()));
         }
     }

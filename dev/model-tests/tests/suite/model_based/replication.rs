@@ -9,8 +9,8 @@ use bellwether_model::replication;
 #[cfg(any(debug_assertions, feature = "mutants"))]
 use bellwether_model_tests::model_based::replication::replay_trace;
 use bellwether_model_tests::model_based::replication::{Path, Plan};
-use bellwether_oracle::judge;
 use bellwether_oracle::reader::runs_of;
+use bellwether_oracle::{Rules as ModelRules, judge};
 
 use super::{accepted, accepted_and_replayed, check_each, total};
 
@@ -53,7 +53,7 @@ fn paths_with_choices_that_the_core_lacks_are_accepted_and_cover_the_whole_model
         let path = Path::new(seed, Plan { combined, partitions, drivable: false, ..plan(seed, 600) });
         let coverage = accepted(&path, replication::Rules::ALL)?;
         let files = (0..).zip(path.a_file_each()).map(|(i, text)| (format!("{i}.ndjson").into(), text));
-        let each = judge(&runs_of(&Vec::from_iter(files))[0]);
+        let each = judge(&runs_of(&Vec::from_iter(files))[0], ModelRules::ALL);
         assert!(each.accepted, "seed {seed}, one file per process: {:#?}", each.rejected_at);
         assert_eq!(coverage, each.coverage);
         Ok(coverage)

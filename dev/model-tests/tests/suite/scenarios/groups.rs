@@ -4,12 +4,12 @@
 use bellwether_core::Rules;
 use bellwether_model_tests::scenarios::groups::{GroupCluster, SCENARIOS, config, edge_cases, lifecycle};
 use bellwether_oracle::reader::runs_of;
-use bellwether_oracle::{OF_GROUPS, RejectedAt, judge};
+use bellwether_oracle::{OF_GROUPS, RejectedAt, Rules as ModelRules, judge};
 use bellwether_trace::{Judge, Rule};
 
 fn rejected(cluster: GroupCluster) -> Option<RejectedAt> {
     let text = cluster.file("groups", vec![]);
-    let verdict = judge(&runs_of(&[("groups".into(), text.clone())])[0]);
+    let verdict = judge(&runs_of(&[("groups".into(), text.clone())])[0], ModelRules::ALL);
     if let Some(r) = &verdict.rejected_at {
         let text = String::from_utf8(text).unwrap();
         let upto: Vec<&str> = text.lines().take(r.line as usize).collect();
@@ -70,22 +70,27 @@ fn the_model_without_a_rule_finds_the_invariants_that_a_trace_then_violates() {
         (Rule::OffsetsCommitEpoch, &["offsets.by-owner"]),
     ] {
         let runs = runs_of(&[("groups".into(), without(rule).file("groups", vec![]))]);
-        let judgement = bellwether_oracle::judge_as(&runs[0], bellwether_model::rules::Rules::ALL.without(rule));
-        assert_eq!(judgement.verdict.rejected_at, None, "{rule}");
-        assert_eq!(Vec::from_iter(judgement.violations.iter().flat_map(|at| &at.id)), expected, "{rule}");
+        let verdict = judge(&runs[0], ModelRules::ALL.without(rule));
+        assert_eq!(verdict.rejected_at, None, "{rule}");
+        assert_eq!(Vec::from_iter(verdict.violations.iter().flat_map(|at| &at.id)), expected, "{rule}");
     }
 }
 
 #[cfg(any(debug_assertions, feature = "mutants"))]
 #[test]
-fn a_release_that_traces_no_assignments_need_not_follow_the_rules_that_came_with_them() {
+fn only_format_1_may_lack_the_assignments_and_the_rules_that_came_with_them() {
     use bellwether_trace::Event;
 
     for rule in [Rule::AssignmentNextEpoch, Rule::GroupOneAssignment, Rule::MemberStaticReturn] {
         let mut cluster = without(rule);
         cluster.lines.retain(|line| !matches!(line.event, Event::GroupOwners(_) | Event::GroupAssign(_)));
         cluster.lines.iter_mut().zip(0..).for_each(|(line, number)| (line.s, line.l) = (number, 1_000 + number));
-        assert_eq!(rejected(cluster), None, "{rule}");
+        let mut run = runs_of(&[("groups".into(), cluster.file("groups", vec![]))]).remove(0);
+        let rejection = judge(&run, ModelRules::ALL).rejected_at.expect("a rejection in the current format");
+        assert_eq!(rejection.why, "No `group-owners` has followed `group-load`.", "{rule}");
+
+        run.as_mut().unwrap().files[0].header.format = 1;
+        assert_eq!(judge(&run, ModelRules::ALL).rejected_at, None, "{rule}");
     }
 }
 
@@ -155,7 +160,7 @@ fn a_coordinator_must_load_the_assignment_that_is_in_its_log() {
     let text = String::from_utf8(c.file("groups", vec![])).unwrap();
     let line = text.lines().rfind(|line| line.contains("group-owners")).unwrap();
     let lie = text.replacen(line, &line.replace(&a, &b), 1);
-    let rejection = judge(&runs_of(&[("groups".into(), lie.into_bytes())])[0]).rejected_at.unwrap();
+    let rejection = judge(&runs_of(&[("groups".into(), lie.into_bytes())])[0], ModelRules::ALL).rejected_at.unwrap();
     assert!(rejection.why.starts_with("The assignment of g in the log is"), "{}", rejection.why);
 }
 
@@ -178,7 +183,7 @@ fn the_good_group_trace_is_up_to_date() {
 fn the_lifecycle_scenario_covers_all_group_outcomes() {
     let mut cluster = GroupCluster::new(config(), Rules::all());
     lifecycle(&mut cluster);
-    let verdict = judge(&runs_of(&[("groups".into(), cluster.file("groups", vec![]))])[0]);
+    let verdict = judge(&runs_of(&[("groups".into(), cluster.file("groups", vec![]))])[0], ModelRules::ALL);
     let missing: Vec<_> = OF_GROUPS.iter().filter(|name| !verdict.coverage.outcomes.contains_key(*name)).collect();
     assert!(missing.is_empty(), "{missing:?}");
 }
@@ -197,7 +202,7 @@ fn impossible_group_events_are_rejected() {
         let of = |line: &&str| line.contains(&format!(r#""e":"{event}""#)) && line.contains(from);
         let line = text.lines().find(of).unwrap();
         let lie = text.replacen(line, &line.replace(from, to), 1);
-        let verdict = judge(&runs_of(&[("groups".into(), lie.into_bytes())])[0]);
+        let verdict = judge(&runs_of(&[("groups".into(), lie.into_bytes())])[0], ModelRules::ALL);
         assert!(verdict.rejected_at.is_some(), "{event}");
     }
 }

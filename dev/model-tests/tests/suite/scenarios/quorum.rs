@@ -8,13 +8,13 @@ use bellwether_model_tests::scenarios::quorum::{
     random_faults, upgrade,
 };
 use bellwether_oracle::reader::runs_of;
-use bellwether_oracle::{Coverage, OF_QUORUM, Oracle, Verdict, judge};
+use bellwether_oracle::{Coverage, OF_QUORUM, Oracle, Rules as ModelRules, Verdict, judge};
 use bellwether_trace::{Event, Line, PartitionState, Rule, TopicId, TopicPartition};
 
 use super::assert_in_corpus;
 
 fn verdict(file: Vec<u8>) -> Verdict {
-    judge(&runs_of(&[("scenario".into(), file)])[0])
+    judge(&runs_of(&[("scenario".into(), file)])[0], ModelRules::ALL)
 }
 
 fn assert_accepted(controllers: Controllers, name: &str) -> Coverage {

@@ -56,7 +56,7 @@ fn a_zombie_does_not_get_the_epoch_of_an_older_successor() {
     assert_eq!(rejected(cluster.lines()), None);
 }
 
-/// Traces of earlier releases show neither, and their coordinators lost the previous epoch in a failover.
+/// With transaction.version 0, a record stores neither, so a coordinator loses the previous epoch in a failover.
 #[cfg(any(debug_assertions, feature = "mutants"))]
 #[test]
 fn states_need_not_show_the_previous_id_and_epoch() {

@@ -12,7 +12,7 @@ import java.util.concurrent.locks.LockSupport;
 
 /** The trace file of one node, from its start to its stop. Kafka's tests run several nodes and clusters in one JVM. */
 final class Node {
-    private static final int FORMAT = 1;
+    private static final int FORMAT = 2;
     private static final long POLL_NANOS = 200_000_000;
     private static final Map<String, Node> RUNNING = new ConcurrentHashMap<>();
 
