@@ -178,11 +178,7 @@ struct NodeTap {
 }
 
 impl Tap for NodeTap {
-    fn connect(&self) -> Box<dyn ConnectionTap> {
-        self.connect_from(0)
-    }
-
-    fn connect_from(&self, port: u16) -> Box<dyn ConnectionTap> {
+    fn connect(&self, port: u16) -> Box<dyn ConnectionTap> {
         Box::new(Connection::new(self.requests.clone(), self.node, port))
     }
 

@@ -19,7 +19,6 @@ pub const UNNOTICED: &[(Rule, &str)] = &[
     ),
     (Rule::RegistrationKeepsProof, "to the oracle, a stop that leaves no proof is a crash; the model finds the loss"),
     (Rule::ElrAssigned, "a replica must join, fall behind and be removed again, all while the ISR is too small"),
-    (Rule::IdempotenceFirstSequence, "our producers send their first batch alone, so no other can overtake it"),
     (Rule::GroupSyncCommitted, "a SyncGroup must reach a new coordinator before its followers have fetched its log"),
     (Rule::GroupOneAssignment, "our leaders send one SyncGroup for each generation, and wait for its response"),
     (Rule::MemberStaticReturn, "our static members return with a new member id"),

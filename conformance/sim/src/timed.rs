@@ -150,6 +150,7 @@ scenarios! {
     "damaged-directory": damage_directory,
     "topic-created-again": create_topic_again with [("replica.high.watermark.checkpoint.interval.ms", "600000")],
     "producer-outlives-topic": outlive_topic,
+    "first-batch-refused": refuse_first_batches,
     "coordinator-cut-off": cut_off_coordinator with coordinators::SETTINGS,
     "earlier-epoch": commit_in_earlier_epoch,
     "nodes-stay-down": lose_nodes_for_good with dead_nodes::SETTINGS,

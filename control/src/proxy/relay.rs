@@ -48,7 +48,7 @@ struct Awaited {
 /// Relays until either side closes the connection.
 pub(super) async fn relay(cluster: &Arc<Cluster>, broker: &Broker, client: TcpStream) {
     let _ = client.set_nodelay(true);
-    let tap = cluster.requests.tap(broker.id).connect_from(client.peer_addr().map_or(0, |peer| peer.port()));
+    let tap = cluster.requests.tap(broker.id).connect(client.peer_addr().map_or(0, |peer| peer.port()));
     let (from_client, to_client) = match &cluster.security.for_clients {
         None => transport::plain(client.into()),
         Some(tls) => {

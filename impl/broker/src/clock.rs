@@ -26,7 +26,12 @@ impl Clock {
     }
 
     pub(crate) fn now(&self) -> Millis {
-        time::now().duration_since(self.0).as_millis() as u64
+        self.at(time::now())
+    }
+
+    /// What this clock showed at an instant: 0 before its start.
+    pub(crate) fn at(&self, instant: Instant) -> Millis {
+        instant.saturating_duration_since(self.0).as_millis() as u64
     }
 
     /// The time at which this clock reaches `at`.

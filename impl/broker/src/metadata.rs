@@ -10,6 +10,7 @@ mod follow;
 mod forward;
 mod initial_topics;
 mod leaders;
+mod ports;
 mod probes;
 mod producer_ids;
 mod refusals;
@@ -43,6 +44,7 @@ use follow::Followed;
 pub(crate) use forward::for_controller;
 pub(crate) use initial_topics::{CREATE_TOPICS, TOPIC_SEPARATOR};
 pub(crate) use leaders::Leaders;
+pub(crate) use ports::wait_until_accepting;
 pub(crate) use probes::LOG_END_TAG;
 use probes::ProbeLinks;
 use producer_ids::ProducerIds;
@@ -103,7 +105,6 @@ impl Metadata {
     /// Registers with the controller, and follows the metadata log.
     pub(crate) fn run(self: &Arc<Self>, signals: Signals) {
         self.runtime.spawn(registration::run(self.clone(), signals));
-        self.runtime.spawn(registration::admit_clients(self.clone()));
         self.runtime.spawn(follow::follow_metadata(self.clone()));
         self.runtime.spawn(create_missing(self.clone()));
     }

@@ -143,7 +143,7 @@ impl Node {
             tasks.push(task::spawn(follow_limits(limits.clone(), api.runtime.configured())));
             let api = api.clone();
             tasks.push(task::spawn(async move {
-                api.metadata.registration.before_accepting(&mut bound_listeners).await;
+                crate::metadata::wait_until_accepting(&api.metadata.registration, &mut bound_listeners).await;
                 serve(bound_listeners, api, limits, sink, test.tap).await;
             }));
         }

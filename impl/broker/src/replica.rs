@@ -288,7 +288,7 @@ impl Replica {
             return Some(Err(error));
         }
         let token = token();
-        let produced = inner.partition.on_produce_from(now, token, acks, &batch.header, sender, &mut inner.fx);
+        let produced = inner.partition.on_produce(now, token, acks, &batch.header, sender, &mut inner.fx);
         let log_start = inner.partition.log_start();
         let placed = |p: &Produced| {
             // Like Kafka, responds to a duplicate with its timestamp whatever the timestamp type (UnifiedLog.append).

@@ -1,6 +1,7 @@
 //! Replication: fetches from leaders, serves followers, and keeps the ISR up to date with the controller.
 
-mod failed;
+mod failed_follower;
+mod failed_log;
 mod fetcher;
 mod followers;
 mod isr;
@@ -14,7 +15,7 @@ use tokio::sync::mpsc::{UnboundedReceiver, unbounded_channel};
 
 use crate::metadata::Metadata;
 use crate::replica::Outgoing;
-pub(crate) use failed::drop_failed_follower;
+pub(crate) use failed_follower::drop_failed_follower;
 use fetcher::Fetchers;
 use followers::Followers;
 pub(crate) use followers::follow;
@@ -41,7 +42,7 @@ impl Replication {
 
 async fn carry_out(metadata: Arc<Metadata>, mut queue: UnboundedReceiver<Outgoing>) {
     let mut fetchers = Fetchers::new(metadata.clone());
-    let mut failures = failed::Reports::default();
+    let mut failures = failed_log::Reports::default();
     let (proposals, proposed) = unbounded_channel();
     metadata.runtime.spawn(isr::propose(metadata.clone(), proposed));
     let mut batch = Vec::new();

@@ -27,7 +27,7 @@
 //! ```
 //! use std::sync::Arc;
 //!
-//! use bellwether_core::{Effect, Effects, IncomingFetch, Partition, PartitionDelta, Recovered, Rules};
+//! use bellwether_core::{BatchSender, Effect, Effects, IncomingFetch, Partition, PartitionDelta, Recovered, Rules};
 //! use bellwether_trace::{PartitionState, TopicId, TopicPartition};
 //! use bellwether_wire::batch::BatchHeader;
 //!
@@ -46,7 +46,7 @@
 //!
 //! // Step 2: a producer sends one record. The machine sees only the header of the batch.
 //! let batch = BatchHeader { record_count: 1, producer_id: -1, ..Default::default() };
-//! partition.on_produce(now, token, acks_all, &batch, &mut fx)?;
+//! partition.on_produce(now, token, acks_all, &batch, BatchSender::default(), &mut fx)?;
 //! let effects: Vec<Effect> = fx.drain().collect();
 //! assert!(matches!(&effects[0], Effect::Trace(event) if event.name() == "produce"));
 //! // The shell is to append the batch and to wake the followers' fetches. The producer gets no response yet.
@@ -80,7 +80,8 @@
 //! | [`Partition`] | `partition` | what one replica appends, commits, truncates and serves |
 //! | [`Quorum`] | `quorum` | which controller leads the metadata log, and what is committed there |
 //! | [`Controller`] | `controller` | which brokers are alive, and each partition's leader and ISR |
-//! | [`Lifecycle`] | `lifecycle` | when a broker registers, serves and stops |
+//! | [`Lifecycle`] | `lifecycle` | when a broker registers, serves clients and stops |
+//! | [`FailedLogReport`] | `failed_log` | whom a broker tells that one of its logs has failed, and for how long |
 //! | [`MetadataImage`] | `image` | what the metadata log says at one offset |
 //! | [`GroupCoordinator`] | `group` | the members and assignments of groups, and their committed offsets |
 //! | [`TransactionCoordinator`] | `transaction` | whether a transaction commits, and which producer may write |
@@ -104,6 +105,7 @@ mod config_kind;
 mod controller;
 mod credentials;
 mod effect;
+mod failed_log;
 mod features;
 mod fetch_sessions;
 mod group;
@@ -144,6 +146,7 @@ pub use controller::{
 };
 pub use credentials::{DelegationToken, ScramKeys};
 pub use effect::{Action, Cut, Effect, Effects, Millis, Shell, Token};
+pub use failed_log::{FailedLogReport, FailedReplica, ReportRecipient};
 pub use features::{FEATURES, Feature};
 pub use fetch_sessions::{FetchSessions, SessionFetch, SessionPartition, SessionRequest, SessionTopic};
 pub use group::{
@@ -155,12 +158,12 @@ pub use growth::more_replicas;
 pub use host::{Commits, HostEffect, Machine};
 pub use host::{Confirmation, ControllerLogEnd, HeldResponses, Round, RoundOutcome, driver};
 pub use image::{Broker, MetadataChanges, MetadataImage, ReplayError, Topic, TopicDefaults};
-pub use lifecycle::{Lifecycle, LifecycleInput, LifecycleOutput, LifecycleState, clean_stop_proof};
+pub use lifecycle::{ClientAdmission, Lifecycle, LifecycleInput, LifecycleOutput, LifecycleState, clean_stop_proof};
 pub use metadata::{
     AcceptedIsr, BrokerStatus, ConfigResource, Endpoint, Endpoints, MalformedRecord, MetadataRecord, PartitionDelta,
 };
 pub use observers::{Observer, Observers};
-pub use partition::{BatchSender, RefusedFirstBatches};
+pub use partition::{BatchSender, RefusedFirstBatches, is_first_batch};
 pub use partition::{
     CleanBound, CleanReport, ConsumerFetch, ConsumerFetchResult, IncomingFetch, IsrProposalError, LeaderResponse,
     LostEpochs, OutgoingFetch, Partition, Permit, Produced, ReadCommitted, Recovered, ReplicaFetchResult, Verification,

@@ -25,6 +25,13 @@
 //!    every active broker has applied that change. A broker that sees such a controlled shutdown in the metadata
 //!    reports its offset at once, so that the other broker need not wait for a whole interval.
 //!
+//! # Clients
+//!
+//! Kafka opens its port only once the broker is unfenced (KAFKA-14658), because before that a client would get metadata
+//! that lacks this broker. Our ports are open from the start, and [`ClientAdmission`] says what clients meet there. They
+//! wait until the metadata shows this process as unfenced and the initial topics exist, which usually takes
+//! milliseconds. But while the session of an earlier process lasts, they are refused.
+//!
 //! # What can go wrong
 //!
 //! - **A restarted broker replays its own past.** The log may say that it leads in epoch 3, but it has since lost
@@ -80,6 +87,20 @@ pub enum LifecycleState {
     Stopped,
 }
 
+/// What happens to the clients of a broker.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum ClientAdmission {
+    /// The broker is starting, and their requests wait.
+    Waiting,
+    /// The session of an earlier process has yet to expire, and its partitions will get other leaders. Some clients look
+    /// for those only after a connection has failed, so their connections are refused.
+    Refused,
+    /// The broker is unfenced, and their requests wait for the initial topics.
+    WaitingForTopics,
+    /// They are served.
+    Served,
+}
+
 /// An input of the state machine.
 #[derive(Clone, Copy, PartialEq, Debug)]
 pub enum LifecycleInput {
@@ -90,8 +111,8 @@ pub enum LifecycleInput {
         /// The broker epoch.
         broker_epoch: i64,
     },
-    /// The registration was refused, or the controller could not be reached.
-    RegisterFailed,
+    /// The registration was refused with this error, or the controller could not be reached (none).
+    RegisterFailed(Option<ResponseError>),
     /// A heartbeat got its response.
     HeartbeatAnswered {
         /// Whether the broker is fenced.
@@ -106,6 +127,10 @@ pub enum LifecycleInput {
     /// The metadata up to this offset shows a broker in controlled shutdown. That broker may stop only after this one
     /// has reported the offset.
     ShutdownSeen(i64),
+    /// The metadata up to this offset shows this broker's id as unfenced.
+    UnfencedSeen(i64),
+    /// The work of [`LifecycleOutput::CreateInitialTopics`] is done.
+    InitialTopicsCreated,
     /// The broker is asked to stop.
     Shutdown,
 }
@@ -129,6 +154,8 @@ pub enum LifecycleOutput {
         /// The broker epoch for fetches.
         broker_epoch: i64,
     },
+    /// Create the topics that the configuration lists, if there are any.
+    CreateInitialTopics,
     /// The broker may stop.
     Stop,
 }
@@ -142,6 +169,9 @@ pub struct Lifecycle {
     broker_epoch: Option<i64>,
     metadata_offset: i64,
     serving: bool,
+    clients: ClientAdmission,
+    /// Whether this process has ever had a broker epoch.
+    has_registered: bool,
     in_flight: bool,
     /// The metadata offset of the last heartbeat, and whether it asked to stop.
     last_sent: (i64, bool),
@@ -162,6 +192,8 @@ impl Lifecycle {
             broker_epoch: None,
             metadata_offset: -1,
             serving: false,
+            clients: ClientAdmission::Waiting,
+            has_registered: false,
             in_flight: false,
             last_sent: (-1, false),
             offset_to_report: -1,
@@ -187,6 +219,11 @@ impl Lifecycle {
         self.serving
     }
 
+    /// What happens to clients.
+    pub fn clients(&self) -> ClientAdmission {
+        self.clients
+    }
+
     /// When the next tick is due; none while a request is in flight or after the broker has stopped.
     pub fn next_tick(&self) -> Option<Millis> {
         (!self.in_flight && self.state != LifecycleState::Stopped).then_some(self.next)
@@ -206,13 +243,22 @@ impl Lifecycle {
                 if self.broker_epoch.is_none() {
                     self.broker_epoch = Some(broker_epoch);
                     self.state = LifecycleState::CatchingUp;
+                    if !self.has_registered {
+                        // No earlier session is left.
+                        self.clients = ClientAdmission::Waiting;
+                    }
+                    self.has_registered = true;
                     self.retry_ms = FIRST_RETRY_MS;
                     self.next = now;
                     self.serve_when_caught_up(&mut out);
                 }
             }
-            LifecycleInput::RegisterFailed => {
+            LifecycleInput::RegisterFailed(error) => {
                 self.in_flight = false;
+                // If this process has been registered before, the other process is a later one.
+                if error == Some(ResponseError::DuplicateBrokerRegistration) && !self.has_registered {
+                    self.clients = ClientAdmission::Refused;
+                }
                 self.back_off(now);
             }
             LifecycleInput::HeartbeatAnswered { is_fenced, should_shut_down } => {
@@ -266,6 +312,15 @@ impl Lifecycle {
                     self.next = now;
                 }
             }
+            LifecycleInput::UnfencedSeen(offset) => {
+                // Before this process's registration, the metadata may show an earlier process as unfenced.
+                let is_this_process = self.broker_epoch.is_some_and(|epoch| offset >= epoch);
+                if is_this_process && self.clients == ClientAdmission::Waiting {
+                    self.clients = ClientAdmission::WaitingForTopics;
+                    out.push(LifecycleOutput::CreateInitialTopics);
+                }
+            }
+            LifecycleInput::InitialTopicsCreated => self.clients = ClientAdmission::Served,
             LifecycleInput::Shutdown => {
                 self.shutting_down = true;
                 self.next = now;

@@ -53,6 +53,10 @@ pub fn search(options: &Options, rule: Rule, shrinks: bool, stop: &AtomicBool) -
     if rule == Rule::ShareReadCurrent {
         return search_timed(options, rule, "share-reset-deposed");
     }
+    // The producers of ordinary simulations send their first batch alone, so no other can overtake it.
+    if rule == Rule::IdempotenceFirstSequence {
+        return search_timed(options, rule, "first-batch-refused");
+    }
     // In ordinary simulations, every controller returns within seconds.
     if rule == Rule::QuorumObserverStands {
         return search_timed(options, rule, "observer-stands");

@@ -3,7 +3,8 @@
 use std::fmt::Debug;
 
 use bellwether_core::{
-    Effects, MarkerSource, Partition, PartitionDelta, Permit, Recovered, Rules, TransactionMarker, Verification,
+    BatchSender, Effects, MarkerSource, Partition, PartitionDelta, Permit, Recovered, Rules, TransactionMarker,
+    Verification,
 };
 use bellwether_model_tests::scenarios::record;
 use bellwether_trace::{
@@ -102,7 +103,7 @@ impl Leader {
         }
         let (is_new, header) = (appended.map(|appended| !appended.duplicate), batch::parse_header(&bytes)?);
         self.compare(run, "whether a record is appended", is_new, |partition, fx| {
-            Ok(!partition.on_produce_with(0, 0, 1, &header, guard.ours.as_ref(), fx)?.duplicate)
+            Ok(!partition.on_produce(0, 0, 1, &header, BatchSender::with_permit(guard.ours.as_ref()), fx)?.duplicate)
         });
         Ok(is_new)
     }

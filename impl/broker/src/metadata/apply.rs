@@ -72,14 +72,18 @@ fn notify(metadata: &Metadata, MetadataChanges { partitions, mut topics, resourc
             metadata.replicas.apply(&metadata.image, Some(&partitions));
         });
     }
-    let (offset, last_shutdown) = {
-        let image = metadata.image.read();
-        (image.offset(), image.brokers().values().filter_map(|broker| broker.shutting_down).max())
-    };
+    let image = metadata.image.read();
+    let offset = image.offset();
+    let last_shutdown = image.brokers().values().filter_map(|broker| broker.shutting_down).max();
+    let is_unfenced = image.unfenced(metadata.runtime.node());
+    drop(image);
     // Publish the offset only after the partitions have applied it, so that they are ready for tasks that wait for the
     // image.
     let before = metadata.image_offset.send_replace(offset);
     metadata.registration.signal(LifecycleInput::MetadataOffset(offset));
+    if is_unfenced {
+        metadata.registration.signal(LifecycleInput::UnfencedSeen(offset));
+    }
     if last_shutdown > Some(before) {
         metadata.registration.signal(LifecycleInput::ShutdownSeen(offset));
     }

@@ -5,7 +5,9 @@ use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, AtomicI64, Ordering};
 use std::time::Duration;
 
-use bellwether_core::{Endpoint, Endpoints, Lifecycle, LifecycleInput, LifecycleOutput, LifecycleState};
+use bellwether_core::{
+    ClientAdmission, Endpoint, Endpoints, Lifecycle, LifecycleInput, LifecycleOutput, LifecycleState,
+};
 use bellwether_env::{random, task, time};
 use bellwether_wire::messages::broker_registration_request::Listener;
 use bellwether_wire::messages::{BrokerHeartbeatRequest, BrokerRegistrationRequest};
@@ -14,11 +16,6 @@ use tokio::sync::{mpsc, watch};
 
 use super::Metadata;
 use super::initial_topics::create_initial_topics;
-use crate::net::BoundListener;
-
-/// How much longer clients are refused once the session of an earlier process has expired. Its partitions have
-/// only just got other leaders, and clients ask for them every 100 ms by default (`retry.backoff.ms`).
-const FIND_NEW_LEADERS: Duration = Duration::from_millis(300);
 
 /// The state of the broker's registration.
 pub(crate) struct Registration {
@@ -31,7 +28,8 @@ pub(crate) struct Registration {
     epoch: AtomicI64,
     /// From the first registration on: partitions follow the metadata, and other nodes are served.
     serving: watch::Sender<bool>,
-    clients: watch::Sender<Clients>,
+    /// The state machine's decision about clients.
+    pub(crate) clients: watch::Sender<ClientAdmission>,
     /// The controller considers this broker running.
     pub(crate) running: watch::Sender<bool>,
     /// The broker has asked for a controlled shutdown.
@@ -39,20 +37,6 @@ pub(crate) struct Registration {
     /// The controller has completed the controlled shutdown, so the broker may stop.
     pub(crate) stopped: watch::Sender<bool>,
     signals: mpsc::UnboundedSender<LifecycleInput>,
-}
-
-/// What happens to clients. Kafka opens its port only once the broker has been unfenced (KAFKA-14658).
-/// Before that, a client would get metadata that lacks this broker.
-#[derive(Clone, Copy, PartialEq, Eq)]
-enum Clients {
-    /// The broker is starting, which usually takes milliseconds.
-    Wait,
-    /// The session of an earlier process has yet to expire, and its partitions will get other leaders. Some clients
-    /// look for those only after a connection has failed. The ports are closed, because franz-go takes a connection that
-    /// is accepted and then closed for a wrong configuration.
-    Refused,
-    /// The image has shown this process as unfenced.
-    Served,
 }
 
 /// Input for the state machine, received by its task.
@@ -67,7 +51,7 @@ impl Registration {
             previous_epoch,
             epoch: AtomicI64::new(-1),
             serving: watch::Sender::new(false),
-            clients: watch::Sender::new(Clients::Wait),
+            clients: watch::Sender::new(ClientAdmission::Waiting),
             running: watch::Sender::new(false),
             leaving: AtomicBool::new(false),
             stopped: watch::Sender::new(false),
@@ -92,34 +76,10 @@ impl Registration {
         let _ = self.serving.subscribe().wait_for(|serving| *serving).await;
     }
 
-    /// Waits until the broker may accept connections, which is at its first registration. Until then, connections wait
-    /// in the backlog of these listeners, or are [refused](Clients::Refused).
-    pub(crate) async fn before_accepting(&self, listeners: &mut [BoundListener]) {
-        let mut clients = self.clients.subscribe();
-        tokio::select! {
-            biased;
-            _ = clients.wait_for(|now| *now == Clients::Refused) => {}
-            () = self.serving() => return,
-        }
-        for BoundListener { name, socket, .. } in listeners.iter_mut() {
-            if let Err(error) = socket.pause() {
-                tracing::warn!(listener = &**name, %error, "cannot close the port");
-            }
-        }
-        self.serving().await;
-        for BoundListener { name, socket, .. } in listeners {
-            while let Err(error) = socket.resume().await {
-                tracing::error!(listener = &**name, %error, "cannot open the port again");
-                time::sleep(Duration::from_secs(1)).await;
-            }
-        }
-        self.clients.send_replace(Clients::Wait);
-    }
-
     /// Waits until a client's request can be served.
     pub(crate) async fn serving_clients(&self) {
-        if *self.clients.borrow() != Clients::Served {
-            let _ = self.clients.subscribe().wait_for(|now| *now == Clients::Served).await;
+        if *self.clients.borrow() != ClientAdmission::Served {
+            let _ = self.clients.subscribe().wait_for(|now| *now == ClientAdmission::Served).await;
         }
     }
 
@@ -137,16 +97,6 @@ impl Registration {
         // Sending fails only when the broker stops, which is harmless.
         let _ = self.signals.send(signal);
     }
-}
-
-/// Serves clients once the broker has been unfenced, and has created its initial topics.
-pub(super) async fn admit_clients(metadata: Arc<Metadata>) {
-    // Until the registration, the image may show an earlier process as unfenced.
-    metadata.registration.serving().await;
-    metadata.until(|image| image.unfenced(metadata.runtime.node())).await;
-    create_initial_topics(&metadata).await;
-    let _ = metadata.registration.clients.subscribe().wait_for(|now| *now != Clients::Refused).await;
-    metadata.registration.clients.send_replace(Clients::Served);
 }
 
 /// Runs until the broker stops.
@@ -178,6 +128,13 @@ pub(super) async fn run(metadata: Arc<Metadata>, mut signals: Signals) {
                     let has_topics = metadata.image.read().topics().next().is_some();
                     if has_topics { task::block_in_place(apply) } else { apply() }
                 }
+                LifecycleOutput::CreateInitialTopics => {
+                    let own = metadata.clone();
+                    runtime.spawn(async move {
+                        create_initial_topics(&own).await;
+                        own.registration.signal(LifecycleInput::InitialTopicsCreated);
+                    });
+                }
                 LifecycleOutput::Stop => {
                     registration.stopped.send_replace(true);
                 }
@@ -185,6 +142,8 @@ pub(super) async fn run(metadata: Arc<Metadata>, mut signals: Signals) {
         }
         let running = machine.state() == LifecycleState::Running;
         registration.running.send_if_modified(|was| std::mem::replace(was, running) != running);
+        let clients = machine.clients();
+        registration.clients.send_if_modified(|was| std::mem::replace(was, clients) != clients);
         let wake = machine.next_tick().map(|at| runtime.clock.instant(at));
         input = tokio::select! {
             biased;
@@ -218,21 +177,14 @@ async fn register(metadata: Arc<Metadata>, incarnation: Uuid) {
     body.previous_broker_epoch = metadata.registration.previous_epoch;
     let signal = match timely(&metadata, 3, body).await {
         Some(ResponseKind::BrokerRegistration(response)) if response.error_code == 0 => {
-            if *metadata.registration.clients.borrow() == Clients::Refused {
-                time::sleep(FIND_NEW_LEADERS).await;
-            }
             LifecycleInput::Registered { broker_epoch: response.broker_epoch }
         }
         Some(ResponseKind::BrokerRegistration(response)) => {
             let error = ResponseError::try_from_code(response.error_code);
             tracing::warn!(node = metadata.runtime.node(), ?error, "the controller rejected the registration");
-            let is_first = metadata.registration.epoch() == -1;
-            if is_first && error == Some(ResponseError::DuplicateBrokerRegistration) {
-                metadata.registration.clients.send_replace(Clients::Refused);
-            }
-            LifecycleInput::RegisterFailed
+            LifecycleInput::RegisterFailed(error)
         }
-        _ => LifecycleInput::RegisterFailed,
+        _ => LifecycleInput::RegisterFailed(None),
     };
     metadata.registration.signal(signal);
 }

@@ -2,26 +2,23 @@
 
 use std::collections::BTreeMap;
 use std::hash::BuildHasher as _;
-use std::time::Duration;
 
-use bellwether_core::RefusedFirstBatches;
+use bellwether_core::{RefusedFirstBatches, is_first_batch};
 use bellwether_env::random::Keys;
-use bellwether_env::time::{self, Instant};
+use bellwether_env::time::Instant;
 use bellwether_wire::messages::{ApiKey, ProduceRequest, TopicName};
 use bellwether_wire::{BatchHeader, ResponseError, ResponseKind, Uuid, batch, decode_response};
 use bytes::Bytes;
 use parking_lot::Mutex;
 
-/// A batch that arrives this long after the last refusal was not in flight behind the refused one. Its producer has
-/// retried over another connection.
-const IN_FLIGHT_FOR: Duration = Duration::from_secs(5);
+use crate::clock::Clock;
 
 /// The first batches that were refused on a connection.
-#[derive(Default)]
 pub(crate) struct FirstBatches {
     keys: Keys,
-    /// The batches, and the time of the last refusal.
-    refused: Mutex<(RefusedFirstBatches, Option<Instant>)>,
+    /// Counts from the start of the connection.
+    clock: Clock,
+    refused: Mutex<RefusedFirstBatches>,
 }
 
 /// An idempotent producer's batch, and its partition as the request names it.
@@ -45,32 +42,32 @@ impl Sequenced {
         for topic in &request.topic_data {
             let all = topic.partition_data.iter();
             let all = all.filter_map(|p| Sequenced::of(&topic.name, topic.topic_id, p.index, p.records.as_ref()));
-            first.extend(all.filter(|batch| batch.header.base_sequence == 0));
+            first.extend(all.filter(|batch| is_first_batch(&batch.header)));
         }
         first
     }
 }
 
 impl FirstBatches {
-    /// Notes that a batch has arrived. Returns whether its producer will send its first batch again.
-    ///
-    /// `last_deletion` tells when a topic was last deleted. Refusals before that are forgotten: the retry may have gone
-    /// to another leader of the old topic, and a new topic of the same name would wait for it in vain.
+    pub(super) fn new() -> FirstBatches {
+        FirstBatches { keys: Keys::default(), clock: Clock::start(), refused: Mutex::default() }
+    }
+
+    /// Notes that a batch has arrived. Returns whether its producer will send its first batch again. `last_deletion`
+    /// tells when a topic was last deleted.
     pub(crate) fn arrived(&self, batch: &Sequenced, last_deletion: impl FnOnce() -> Option<Instant>) -> bool {
-        let (refused, last) = &mut *self.refused.lock();
-        let is_outdated =
-            |at: &mut Instant| time::now().duration_since(*at) > IN_FLIGHT_FOR || last_deletion() > Some(*at);
-        if last.take_if(is_outdated).is_some() {
-            *refused = RefusedFirstBatches::default();
+        let mut refused = self.refused.lock();
+        // Nearly all batches end here, without the cost of a hash and of the clock.
+        if refused.is_empty() {
+            return false;
         }
-        !refused.is_empty() && refused.arrived(self.key(batch), &batch.header)
+        let last_deletion = last_deletion().map(|instant| self.clock.at(instant));
+        refused.arrived(self.clock.now(), last_deletion, self.key(batch), &batch.header)
     }
 
     /// Notes that a batch has got this error.
     pub(crate) fn refused(&self, batch: &Sequenced, error: ResponseError) {
-        let (refused, last) = &mut *self.refused.lock();
-        refused.refused(self.key(batch), &batch.header, error);
-        *last = Some(time::now());
+        self.refused.lock().refused(self.clock.now(), self.key(batch), &batch.header, error);
     }
 
     /// Notes the errors that a Produce response has for these batches. The frame has its length prefix.

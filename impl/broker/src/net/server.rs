@@ -157,7 +157,7 @@ pub(crate) async fn serve<S: Service>(
                         let (service, limits, security) = (service.clone(), limits.clone(), security.clone());
                         let watcher = tap.as_ref().and_then(|tap| tap.watcher());
                         let session = Session::new(name.clone(), peer.ip().to_canonical(), sink.clone(), watcher);
-                        let tap = tap.as_ref().map(|tap| tap.connect_from(peer.port()));
+                        let tap = tap.as_ref().map(|tap| tap.connect(peer.port()));
                         connections.spawn(async move {
                             let _place = place;
                             admitted.turn().await;

@@ -49,7 +49,7 @@ impl Session {
             listener,
             principal: Arc::new(Principal::anonymous(peer)),
             peer,
-            first_batches: FirstBatches::default(),
+            first_batches: FirstBatches::new(),
             lost_epochs: Mutex::default(),
             sink,
             watcher,

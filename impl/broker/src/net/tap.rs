@@ -15,13 +15,8 @@ use crate::access::Watcher;
 /// Sees the requests of a node's clients. It does not see their logins, nor the requests of other nodes, which carry a
 /// Lamport time.
 pub trait Tap: Send + Sync + 'static {
-    /// Called for each new connection.
-    fn connect(&self) -> Box<dyn ConnectionTap>;
-
-    /// Like [`Tap::connect`], for a tap that needs the client's port.
-    fn connect_from(&self, _port: u16) -> Box<dyn ConnectionTap> {
-        self.connect()
-    }
+    /// Called for each new connection, with the client's port.
+    fn connect(&self, port: u16) -> Box<dyn ConnectionTap>;
 
     /// The observer of the permissions that these requests need.
     fn watcher(&self) -> Option<Arc<dyn Watcher>> {

@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use bellwether_core::{Millis, Partition, Permit};
+use bellwether_core::{BatchSender, Millis, Partition, Permit};
 use bellwether_log::LogError;
 use bellwether_sync::Notifier;
 use bellwether_wire::{Batch, ResponseError, batch};
@@ -54,7 +54,8 @@ impl Replica {
     ) -> Result<(i64, i64), ResponseError> {
         let inner = &mut *self.lock();
         self.check_coordinator(inner, epoch).map_err(|_| inner.closed.unwrap_or(ResponseError::NotLeaderOrFollower))?;
-        let produced = inner.partition.on_produce_with(now, token(), -1, &batch.header, permit, &mut inner.fx);
+        let sender = BatchSender::with_permit(permit);
+        let produced = inner.partition.on_produce(now, token(), -1, &batch.header, sender, &mut inner.fx);
         match (self.carry_out(inner, std::slice::from_ref(&batch)), produced) {
             (_, Err(error)) => Err(error),
             (Err(Offline), Ok(_)) => Err(ResponseError::KafkaStorageError),

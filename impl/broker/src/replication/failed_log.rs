@@ -1,11 +1,10 @@
-//! Reports a failed log: to the controller, which moves the leadership, and to the leader, which shrinks the ISR.
-//!
-//! deviation[broker.offline-partition]
+//! Sends the reports of a failed log, for as long as the core's [`FailedLogReport`] asks for them.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
 use std::time::Duration;
 
+use bellwether_core::{FailedLogReport, FailedReplica, ReportRecipient};
 use bellwether_env::time;
 use bellwether_trace::{NodeId, TopicPartition};
 use bellwether_wire::messages::assign_replicas_to_dirs_request::{DirectoryData, PartitionData, TopicData};
@@ -15,13 +14,8 @@ use bellwether_wire::{ResponseKind, StrBytes, Uuid};
 use bytes::Bytes;
 use tokio::sync::oneshot;
 
+use super::failed_follower::FAILED_TAG;
 use crate::metadata::{LOST_DIRECTORY, Metadata};
-
-/// The tagged field of OffsetForLeaderEpoch with which a follower says that its logs of the partitions have failed.
-const FAILED_TAG: i32 = 0x4c46;
-/// The first pause between two attempts, which doubles up to the longest.
-const FIRST_PAUSE: Duration = Duration::from_millis(10);
-const LONGEST_PAUSE: Duration = Duration::from_secs(1);
 
 /// For each partition whose log has failed, a sender whose drop ends the report.
 #[derive(Default)]
@@ -34,7 +28,8 @@ impl Reports {
         self.0.insert(tp, sender);
         let own = metadata.clone();
         metadata.runtime.spawn(async move {
-            let report = async { tokio::join!(tell_controller(&own, tp), tell_leader(&own, tp)) };
+            let [first, second] = FailedLogReport::after_failure();
+            let report = async { tokio::join!(repeat(&own, tp, first), repeat(&own, tp, second)) };
             tokio::select! {
                 biased;
                 _ = replaced => {}
@@ -44,66 +39,48 @@ impl Reports {
     }
 }
 
-/// Repeats the report until the controller acknowledges it (AssignReplicasToDirs to the lost directory, KIP-858).
-async fn tell_controller(metadata: &Metadata, tp: TopicPartition) {
+async fn repeat(metadata: &Metadata, tp: TopicPartition, mut report: FailedLogReport) {
+    while let Some(recipient) = next_recipient(metadata, tp, &report) {
+        let is_acknowledged = match recipient {
+            ReportRecipient::Controller => tell_controller(metadata, tp).await,
+            ReportRecipient::Leader { leader, leader_epoch } => tell_leader(metadata, tp, leader, leader_epoch).await,
+        };
+        let Some(pause_ms) = report.attempted(is_acknowledged) else { return };
+        time::sleep(Duration::from_millis(pause_ms)).await;
+    }
+}
+
+fn next_recipient(metadata: &Metadata, tp: TopicPartition, report: &FailedLogReport) -> Option<ReportRecipient> {
+    let has_working_log = metadata.replicas.get(tp).is_some_and(|replica| !replica.has_failed());
+    let image = metadata.image.read();
+    report.recipient(FailedReplica { node: metadata.runtime.node(), partition: image.partition(tp), has_working_log })
+}
+
+/// Assigns the replica to the lost directory (KIP-858). Returns whether the controller has acknowledged that.
+async fn tell_controller(metadata: &Metadata, tp: TopicPartition) -> bool {
     let partition = PartitionData::default().with_partition_index(tp.partition);
     let topic = TopicData::default().with_topic_id(Uuid::from_u128(tp.topic.0)).with_partitions(vec![partition]);
     let directory = DirectoryData::default().with_id(Uuid::from_u128(LOST_DIRECTORY)).with_topics(vec![topic]);
-    let mut body = AssignReplicasToDirsRequest::default()
+    let request = AssignReplicasToDirsRequest::default()
         .with_broker_id(metadata.runtime.node().into())
+        .with_broker_epoch(metadata.registration.epoch())
         .with_directories(vec![directory]);
-    let mut pause = FIRST_PAUSE;
-    loop {
-        // If the broker registers again meanwhile, the next attempt uses its new epoch.
-        body.broker_epoch = metadata.registration.epoch();
-        match metadata.controller.call(0, body.clone()).await {
-            Ok(ResponseKind::AssignReplicasToDirs(response)) if response.error_code == 0 => return,
-            Ok(_) => {}
-            Err(error) => tracing::warn!(%error, "AssignReplicasToDirs"),
-        }
-        time::sleep(pause).await;
-        pause = (pause * 2).min(LONGEST_PAUSE);
+    let response = metadata.controller.call(0, request).await;
+    if let Err(error) = &response {
+        tracing::warn!(%error, "AssignReplicasToDirs");
     }
+    matches!(response, Ok(ResponseKind::AssignReplicasToDirs(response)) if response.error_code == 0)
 }
 
-/// Repeats the report for as long as this broker is a follower in the ISR, and has no working log.
-async fn tell_leader(metadata: &Metadata, tp: TopicPartition) {
-    let mut pause = FIRST_PAUSE;
-    while metadata.replicas.get(tp).is_none_or(|replica| replica.has_failed())
-        && let Some((leader, request)) = report_to_leader(metadata, tp)
-    {
-        metadata.ask_broker(leader, request).await;
-        time::sleep(pause).await;
-        pause = (pause * 2).min(LONGEST_PAUSE);
-    }
-}
-
-/// The leader and the request for it, if this broker is a follower in the ISR.
-fn report_to_leader(metadata: &Metadata, tp: TopicPartition) -> Option<(NodeId, OffsetForLeaderEpochRequest)> {
-    let (image, node) = (metadata.image.read(), metadata.runtime.node());
-    let state = image.partition(tp).filter(|state| state.isr.contains(&node))?;
-    let leader = state.leader.filter(|leader| *leader != node)?;
+/// Returns whether the leader has responded.
+async fn tell_leader(metadata: &Metadata, tp: TopicPartition, leader: NodeId, leader_epoch: i32) -> bool {
+    let Some(name) = metadata.image.read().topic(tp.topic).map(|topic| topic.name.clone()) else { return false };
     let partition =
-        OffsetForLeaderPartition::default().with_partition(tp.partition).with_current_leader_epoch(state.leader_epoch);
-    let topic = OffsetForLeaderTopic::default()
-        .with_topic(StrBytes::from(image.topic(tp.topic)?.name.clone()).into())
-        .with_partitions(vec![partition]);
+        OffsetForLeaderPartition::default().with_partition(tp.partition).with_current_leader_epoch(leader_epoch);
+    let topic =
+        OffsetForLeaderTopic::default().with_topic(StrBytes::from(name).into()).with_partitions(vec![partition]);
+    let node = metadata.runtime.node();
     let mut request = OffsetForLeaderEpochRequest::default().with_replica_id(node.into()).with_topics(vec![topic]);
     request.unknown_tagged_fields.insert(FAILED_TAG, Bytes::new());
-    Some((leader, request))
-}
-
-/// Handles another node's request, if it is such a report.
-pub(crate) fn drop_failed_follower(metadata: &Metadata, request: &OffsetForLeaderEpochRequest) {
-    if !request.unknown_tagged_fields.contains_key(&FAILED_TAG) {
-        return;
-    }
-    let now = metadata.runtime.clock.now();
-    for topic in &request.topics {
-        for partition in &topic.partitions {
-            if let Ok(replica) = metadata.replica_by_name(&topic.topic, partition.partition) {
-                replica.drop_failed_follower(now, partition.current_leader_epoch, request.replica_id.0);
-            }
-        }
-    }
+    metadata.ask_broker(leader, request).await.is_some()
 }

@@ -113,6 +113,10 @@ async fn a_brokers_port_is_closed_while_the_session_of_an_earlier_process_lasts(
         assert_eq!(early.read(&mut [0]).unwrap_err().kind(), ErrorKind::ConnectionReset);
     }
     assert_eq!(TcpStream::connect(&address).unwrap_err().kind(), ErrorKind::ConnectionRefused);
+    if cfg!(target_os = "linux") {
+        let other_program = tokio::net::TcpSocket::new_v4().unwrap();
+        assert_eq!(other_program.bind(address.parse().unwrap()).unwrap_err().kind(), ErrorKind::AddrInUse);
+    }
 
     earlier.shutdown().await;
     restarted.ready(2).await;

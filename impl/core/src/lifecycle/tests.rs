@@ -39,7 +39,7 @@ fn registrations_are_retried_with_backoff() {
     let mut waits = Vec::new();
     for _ in 0..8 {
         assert_eq!(lifecycle.next_tick(), None, "one request at a time");
-        assert_eq!(lifecycle.step(now, In::RegisterFailed), vec![]);
+        assert_eq!(lifecycle.step(now, In::RegisterFailed(None)), vec![]);
         let next = lifecycle.next_tick().unwrap();
         assert_eq!(lifecycle.step(next - 1, In::Tick), vec![]);
         assert_eq!(lifecycle.step(next, In::Tick), vec![Out::SendRegister]);
@@ -166,7 +166,7 @@ fn broker_and_controller_recover_from_restarts_and_silence() {
                     };
                     match controller.register(now, registration).reply {
                         Ok(broker_epoch) => In::Registered { broker_epoch },
-                        Err(_) => In::RegisterFailed,
+                        Err(_) => In::RegisterFailed(None),
                     }
                 }
                 Some(Out::SendHeartbeat { broker_epoch, metadata_offset, want_shut_down }) => {
@@ -180,7 +180,7 @@ fn broker_and_controller_recover_from_restarts_and_silence() {
                     serving_from = Some(broker_epoch);
                     continue;
                 }
-                Some(Out::Stop) => panic!("stopped without a request"),
+                Some(other @ (Out::Stop | Out::CreateInitialTopics)) => panic!("{other:?} without a cause"),
                 None => In::Tick,
             };
             requests.extend(lifecycle.step(now, input));
@@ -193,12 +193,50 @@ fn broker_and_controller_recover_from_restarts_and_silence() {
     }
 }
 
+const DUPLICATE: In = In::RegisterFailed(Some(ResponseError::DuplicateBrokerRegistration));
+
+#[test]
+fn clients_are_refused_only_while_an_earlier_session_lasts() {
+    let mut lifecycle = started();
+    lifecycle.step(0, In::RegisterFailed(None));
+    assert_eq!(lifecycle.clients(), ClientAdmission::Waiting, "an unreachable controller says nothing of a session");
+    lifecycle.step(100, In::Tick);
+    lifecycle.step(100, DUPLICATE);
+    assert_eq!(lifecycle.clients(), ClientAdmission::Refused);
+    lifecycle.step(9000, In::Tick);
+    lifecycle.step(9000, In::Registered { broker_epoch: 7 });
+    assert_eq!(lifecycle.clients(), ClientAdmission::Waiting);
+}
+
+#[test]
+fn clients_are_served_once_this_process_is_unfenced_and_the_initial_topics_exist() {
+    let mut lifecycle = started();
+    assert_eq!(lifecycle.step(0, In::UnfencedSeen(3)), vec![], "an earlier process");
+    lifecycle.step(0, In::Registered { broker_epoch: 7 });
+    assert_eq!(lifecycle.step(0, In::UnfencedSeen(6)), vec![], "still an earlier process");
+    assert_eq!(lifecycle.step(0, In::UnfencedSeen(8)), vec![Out::CreateInitialTopics]);
+    assert_eq!(lifecycle.step(0, In::UnfencedSeen(9)), vec![]);
+    assert_eq!(lifecycle.clients(), ClientAdmission::WaitingForTopics);
+    lifecycle.step(0, In::InitialTopicsCreated);
+    assert_eq!(lifecycle.clients(), ClientAdmission::Served);
+}
+
+#[test]
+fn a_later_process_with_the_same_id_closes_no_port() {
+    let mut lifecycle = running();
+    lifecycle.step(3000, In::Tick);
+    lifecycle.step(3000, In::HeartbeatFailed(Some(ResponseError::StaleBrokerEpoch)));
+    assert_eq!(lifecycle.step(4000, In::Tick), vec![Out::SendRegister]);
+    lifecycle.step(4000, DUPLICATE);
+    assert_eq!(lifecycle.clients(), ClientAdmission::Waiting);
+}
+
 fn input() -> impl Strategy<Value = In> {
     let epoch = 0..20i64;
     prop_oneof![
         4 => Just(In::Tick),
         2 => epoch.clone().prop_map(|broker_epoch| In::Registered { broker_epoch }),
-        1 => Just(In::RegisterFailed),
+        1 => Just(In::RegisterFailed(None)),
         4 => any::<(bool, bool)>()
             .prop_map(|(is_fenced, should_shut_down)| In::HeartbeatAnswered { is_fenced, should_shut_down }),
         1 => Just(In::HeartbeatFailed(None)),
@@ -237,6 +275,7 @@ proptest! {
                         in_flight = true;
                     }
                     Out::StartServing { broker_epoch } => prop_assert!(metadata >= broker_epoch),
+                    Out::CreateInitialTopics => prop_assert!(false, "nothing has shown the broker as unfenced"),
                     Out::Stop => stopped = true,
                 }
             }

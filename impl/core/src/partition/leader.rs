@@ -27,22 +27,14 @@ impl Partition {
     ///
     /// Errors, in Kafka's order (ReplicaManager.appendRecords, Partition.appendRecordsToLeader, UnifiedLog.append):
     /// INVALID_REQUIRED_ACKS; NOT_LEADER_OR_FOLLOWER; NOT_ENOUGH_REPLICAS with acks=-1 and fewer in-sync replicas than
-    /// min.insync.replicas; INVALID_RECORD for control batches; INVALID_TXN_STATE for transactional ones, which need
-    /// [`Partition::on_produce_with`]; INVALID_PRODUCER_EPOCH and OUT_OF_ORDER_SEQUENCE_NUMBER (KIP-98);
-    /// INVALID_TXN_STATE if the producer has an open transaction here.
+    /// min.insync.replicas; INVALID_RECORD for control batches; INVALID_TXN_STATE for transactional ones without a
+    /// permit; INVALID_PRODUCER_EPOCH and OUT_OF_ORDER_SEQUENCE_NUMBER (KIP-98); INVALID_TXN_STATE if the producer has
+    /// an open transaction here.
+    ///
+    /// A batch of a transaction needs the permit from [`Partition::ask`], and has the event `txn-append` before the
+    /// `produce`. It gets INVALID_TXN_STATE if the transaction has ended since, and NOT_LEADER_OR_FOLLOWER if the leader
+    /// epoch has changed.
     pub fn produce(
-        &mut self,
-        now: Millis,
-        token: Token,
-        acks: i16,
-        batch: &BatchHeader,
-        fx: &mut Effects,
-    ) -> Result<Produced, ResponseError> {
-        self.produce_from(now, token, acks, batch, BatchSender::default(), fx)
-    }
-
-    /// [`Partition::produce`] with all that is known about the sender.
-    pub fn produce_from(
         &mut self,
         now: Millis,
         token: Token,

@@ -114,7 +114,7 @@ mod tests;
 
 pub use cleaning::{CleanBound, CleanReport};
 pub use consumer::{ConsumerFetch, ConsumerFetchResult};
-pub use first_batches::{BatchSender, RefusedFirstBatches};
+pub use first_batches::{BatchSender, RefusedFirstBatches, is_first_batch};
 pub use isr::IsrProposalError;
 pub use lost_epochs::LostEpochs;
 pub use stable::ReadCommitted;
@@ -341,9 +341,12 @@ impl Partition {
         token: Token,
         acks: i16,
         batch: &BatchHeader,
+        sender: BatchSender<'_>,
         fx: &mut Effects,
     ) -> Result<Produced, ResponseError> {
-        self.on_produce_with(now, token, acks, batch, None, fx)
+        let produced = self.produce(now, token, acks, batch, sender, fx)?;
+        self.settle(fx);
+        Ok(produced)
     }
 
     /// [`Partition::receive`] and the consequences of a valid fetch: the follower may join the ISR, the high watermark

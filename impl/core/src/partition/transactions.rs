@@ -7,7 +7,6 @@ use bellwether_trace::{Event, MarkerOutcome, Producer, Rule, TxnAppend, TxnAsk, 
 use bellwether_wire::ResponseError;
 use bellwether_wire::batch::BatchHeader;
 
-use super::BatchSender;
 use super::{Partition, Produced};
 use crate::transaction::response_error;
 use crate::{Effects, MarkerSource, Millis, Token, TransactionMarker};
@@ -144,36 +143,6 @@ impl Partition {
         // With KIP-890, a record of the next epoch can arrive before the marker of the open transaction, and must not
         // join that transaction (KAFKA-18575).
         Ok(known.txn_first_offset >= 0 && self.rules.holds(Rule::TxnOpenSameEpoch, producer.epoch == known.epoch))
-    }
-
-    /// The second step: [`Partition::on_produce`] for a batch of a transaction, with the event `txn-append` before the
-    /// `produce`. INVALID_TXN_STATE if the transaction has ended since [`Partition::ask`], and NOT_LEADER_OR_FOLLOWER
-    /// if the leader epoch has changed.
-    pub fn on_produce_with(
-        &mut self,
-        now: Millis,
-        token: Token,
-        acks: i16,
-        batch: &BatchHeader,
-        permit: Option<&Permit>,
-        fx: &mut Effects,
-    ) -> Result<Produced, ResponseError> {
-        self.on_produce_from(now, token, acks, batch, BatchSender { permit, ..BatchSender::default() }, fx)
-    }
-
-    /// [`Partition::on_produce_with`] with all that is known about the sender.
-    pub fn on_produce_from(
-        &mut self,
-        now: Millis,
-        token: Token,
-        acks: i16,
-        batch: &BatchHeader,
-        sender: BatchSender<'_>,
-        fx: &mut Effects,
-    ) -> Result<Produced, ResponseError> {
-        let produced = self.produce_from(now, token, acks, batch, sender, fx)?;
-        self.settle(fx);
-        Ok(produced)
     }
 
     /// Whether a batch may join its producer's transaction, or open it. Returns the event.

@@ -364,7 +364,7 @@ impl DrivenCluster {
             }
             Event::Produce { base_offset, log_end, acks, producer, .. } => {
                 let batch = batch(producer.as_ref(), log_end - base_offset);
-                let produced = partition.produce_from(now, token, *acks, &batch, RETRIES, &mut fx);
+                let produced = partition.produce(now, token, *acks, &batch, RETRIES, &mut fx);
                 input = Some(batch);
                 let produced = produced.map_err(refused)?;
                 if produced.waiting {
@@ -372,19 +372,19 @@ impl DrivenCluster {
                 }
             }
             Event::Reject { .. } => {
-                if partition.produce(now, token, -1, &batch(None, 1), &mut fx).is_ok() {
+                if partition.produce(now, token, -1, &batch(None, 1), BatchSender::default(), &mut fx).is_ok() {
                     return Err("the produce is accepted".into());
                 }
             }
             Event::Duplicate { end, producer, .. } => {
                 let batch = batch(Some(producer), records(producer));
                 input = Some(batch);
-                partition.produce(now, token, -1, &batch, &mut fx).map_err(refused)?;
+                partition.produce(now, token, -1, &batch, BatchSender::default(), &mut fx).map_err(refused)?;
                 broker.waiting.push((token, *end));
             }
             Event::OutOfOrder { producer, .. } => {
                 let batch = batch(Some(producer), records(producer));
-                if partition.produce_from(now, token, 1, &batch, RETRIES, &mut fx).is_ok() {
+                if partition.produce(now, token, 1, &batch, RETRIES, &mut fx).is_ok() {
                     return Err("the batch is accepted".into());
                 }
             }

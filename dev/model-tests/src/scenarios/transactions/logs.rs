@@ -4,8 +4,8 @@ use std::sync::Arc;
 
 use bellwether_core::driver::{KeyValue, LogEntry, TestLog};
 use bellwether_core::{
-    BrokerStatus, Effect, Effects, IncomingFetch, LeaderResponse, OutgoingFetch, Partition, PartitionDelta, Permit,
-    Recovered, Rules, TransactionMarker,
+    BatchSender, BrokerStatus, Effect, Effects, IncomingFetch, LeaderResponse, OutgoingFetch, Partition,
+    PartitionDelta, Permit, Recovered, Rules, TransactionMarker,
 };
 use bellwether_log::{AbortedTransaction, ProducerStates};
 use bellwether_trace::{
@@ -315,7 +315,7 @@ impl Logs {
         let (header, marker) = (batch.header, batch.marker);
         let produced = self.pairs[topic as usize].leader.step(&mut self.lines, &[batch], |p, fx| match marker {
             Some(marker) => p.on_marker(0, 0, &marker, &header, fx),
-            None => p.on_produce_with(0, 0, 1, &header, permit.as_ref(), fx),
+            None => p.on_produce(0, 0, 1, &header, BatchSender::with_permit(permit.as_ref()), fx),
         });
         Ok(produced?.end)
     }

@@ -13,7 +13,7 @@ fn assigned(mut delta: PartitionDelta, replicas: &[NodeId]) -> PartitionDelta {
 #[test]
 fn a_removed_replica_deletes_its_log_before_the_event_and_answers_waiting_requests() {
     let mut p = leader(Rules::all(), &[1, 2, 3]);
-    p.produce(0, 5, -1, &batch(1), &mut Effects::default()).expect("produce");
+    p.produce(0, 5, -1, &batch(1), PLAIN, &mut Effects::default()).expect("produce");
     let fx = &mut Effects::default();
     let delta = assigned(metadata(101, 2, 1, &[2, 3], 1), &[2, 3]);
     assert!(p.on_metadata(0, &delta, fx));
@@ -32,7 +32,7 @@ fn a_removed_replica_deletes_its_log_before_the_event_and_answers_waiting_reques
 #[test]
 fn deleting_the_topic_deletes_the_log_and_answers_waiting_requests() {
     let mut p = leader(Rules::all(), &[1, 2, 3]);
-    p.produce(0, 5, -1, &batch(1), &mut Effects::default()).expect("produce");
+    p.produce(0, 5, -1, &batch(1), PLAIN, &mut Effects::default()).expect("produce");
     let fx = &mut Effects::default();
     p.on_deleted(fx);
     let unknown = Err(ResponseError::UnknownTopicOrPartition);
@@ -98,7 +98,7 @@ fn a_leader_that_completed_a_reassignment_waits_for_the_metadata_of_its_new_epoc
 #[test]
 fn acks_and_high_watermark_use_the_latest_min_isr_and_assignment() {
     let mut p = leader(Rules::all(), &[1]);
-    let reject = |p: &mut Partition| p.produce(0, 5, -1, &batch(1), &mut Effects::default()).is_err();
+    let reject = |p: &mut Partition| p.produce(0, 5, -1, &batch(1), PLAIN, &mut Effects::default()).is_err();
     assert!(reject(&mut p), "one of two");
     p.apply(0, &PartitionDelta { min_isr: 1, ..metadata(101, 1, 0, &[1], 1) }, &mut Effects::default());
     assert!(!reject(&mut p));

@@ -144,7 +144,7 @@ fn op() -> impl Strategy<Value = Op> {
 fn step(p: &mut Partition, op: &Op, fx: &mut Effects) {
     match op {
         Op::Metadata(delta) => drop(p.on_metadata(0, delta, fx)),
-        Op::Produce(token, acks, batch) => drop(p.on_produce(0, *token, *acks, batch, fx)),
+        Op::Produce(token, acks, batch) => drop(p.on_produce(0, *token, *acks, batch, PLAIN, fx)),
         Op::Ack => drop(p.ack(fx)),
         Op::Expire(token) => drop(p.expire(*token, fx)),
         Op::Advance => drop(p.advance_high_watermark(fx)),

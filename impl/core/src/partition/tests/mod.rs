@@ -23,7 +23,9 @@ use bellwether_trace::{
 };
 use bellwether_wire::batch::BatchHeader;
 
-use super::{ConsumerFetch, IncomingFetch, LeaderResponse, OutgoingFetch, Partition, Recovered, ReplicaFetchResult};
+use super::{
+    BatchSender, ConsumerFetch, IncomingFetch, LeaderResponse, OutgoingFetch, Partition, Recovered, ReplicaFetchResult,
+};
 use crate::tests::guards;
 use crate::{AcceptedIsr, BrokerStatus, Effect, Effects, PartitionDelta, Rules};
 
@@ -100,6 +102,9 @@ fn idempotent(producer_epoch: i16, base_sequence: i32, count: i32) -> BatchHeade
     BatchHeader { producer_id: 4000, producer_epoch, base_sequence, ..batch(count) }
 }
 
+/// The sender of a batch outside a transaction, which has no first batch to retry.
+const PLAIN: BatchSender<'static> = BatchSender { permit: None, retries_first_batch: false };
+
 /// The same batch as traces name it.
 fn named(epoch: i16, base_sequence: i32, count: i32) -> ProducerBatch {
     ProducerBatch { id: 4000, epoch, base_sequence, last_sequence: base_sequence + (count - 1) }
@@ -116,7 +121,7 @@ fn asks(leader_epoch: i32, offset: i64, last_fetched_epoch: i32) -> ConsumerFetc
 }
 
 fn produce(p: &mut Partition, count: i32, acks: i16) {
-    p.produce(0, 0, acks, &batch(count), &mut Effects::default()).expect("produce");
+    p.produce(0, 0, acks, &batch(count), PLAIN, &mut Effects::default()).expect("produce");
 }
 
 /// Followers 2 and 3 fetch at these offsets in epoch 0.

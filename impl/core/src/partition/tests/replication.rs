@@ -57,7 +57,7 @@ fn metadata_that_is_not_newer_is_ignored() {
 fn an_isr_change_alone_keeps_roles_and_waiting_requests() {
     let fx = &mut Effects::default();
     let mut p = leader(Rules::all(), &[1, 2, 3]);
-    p.produce(0, 5, -1, &batch(1), &mut Effects::default()).expect("produce");
+    p.produce(0, 5, -1, &batch(1), PLAIN, &mut Effects::default()).expect("produce");
     fetched_up_to(&mut p, 1, 0);
     p.apply(0, &metadata(101, 1, 0, &[1, 2], 1), fx);
     assert_eq!(fx.0.len(), 1, "only the event: {fx:?}");

@@ -299,7 +299,7 @@ fn acks_all_waits_for_the_high_watermark() {
 #[test]
 fn acks_all_is_refused_below_min_insync_replicas() {
     guards(Rule::AckMinIsr, Some(ResponseError::NotEnoughReplicas), None, |rules| {
-        leader(rules, &[1]).produce(0, 0, -1, &batch(1), &mut Effects::default()).err()
+        leader(rules, &[1]).produce(0, 0, -1, &batch(1), PLAIN, &mut Effects::default()).err()
     });
 }
 
@@ -307,7 +307,7 @@ fn acks_all_is_refused_below_min_insync_replicas() {
 fn a_follower_rejects_produce_requests() {
     guards(Rule::ProduceLeader, (Some(ResponseError::NotLeaderOrFollower), 4), (None, 5), |rules| {
         let mut p = follower(rules, 4, 4);
-        let error = p.produce(0, 0, -1, &batch(1), &mut Effects::default()).err();
+        let error = p.produce(0, 0, -1, &batch(1), PLAIN, &mut Effects::default()).err();
         (error, p.log_end())
     });
 }
@@ -394,9 +394,9 @@ fn a_duplicate_of_a_producers_last_five_batches_is_not_appended() {
     guards(Rule::IdempotenceWindow, (true, 0, 5), (false, 5, 6), |rules| {
         let mut p = leader(rules, &[1, 2, 3]);
         for sequence in 0..5 {
-            p.produce(0, 0, 1, &idempotent(0, sequence, 1), &mut Effects::default()).expect("in order");
+            p.produce(0, 0, 1, &idempotent(0, sequence, 1), PLAIN, &mut Effects::default()).expect("in order");
         }
-        let again = p.produce(0, 0, 1, &idempotent(0, 0, 1), &mut Effects::default()).expect("a retry");
+        let again = p.produce(0, 0, 1, &idempotent(0, 0, 1), PLAIN, &mut Effects::default()).expect("a retry");
         (again.duplicate, again.base_offset, p.log_end())
     });
 }
@@ -405,8 +405,8 @@ fn a_duplicate_of_a_producers_last_five_batches_is_not_appended() {
 fn a_sequence_gap_is_refused() {
     guards(Rule::IdempotenceSequence, Some(ResponseError::OutOfOrderSequenceNumber), None, |rules| {
         let mut p = leader(rules, &[1, 2, 3]);
-        p.produce(0, 0, 1, &idempotent(0, 0, 1), &mut Effects::default()).expect("the first");
-        p.produce(0, 0, 1, &idempotent(0, 2, 1), &mut Effects::default()).err()
+        p.produce(0, 0, 1, &idempotent(0, 0, 1), PLAIN, &mut Effects::default()).expect("the first");
+        p.produce(0, 0, 1, &idempotent(0, 2, 1), PLAIN, &mut Effects::default()).err()
     });
 }
 
@@ -416,7 +416,7 @@ fn a_second_batch_cannot_overtake_the_first_in_an_empty_log() {
     guards(Rule::IdempotenceFirstSequence, [refused, Ok(0), Ok(2)], [Ok(0), refused, Ok(0)], |rules| {
         let mut p = leader(rules, &[1, 2, 3]);
         let sender = BatchSender { permit: None, retries_first_batch: true };
-        let mut send = |sequence| p.produce_from(0, 0, 1, &idempotent(0, sequence, 2), sender, &mut Effects::default());
+        let mut send = |sequence| p.produce(0, 0, 1, &idempotent(0, sequence, 2), sender, &mut Effects::default());
         [2, 0, 2].map(|sequence| send(sequence).map(|produced| produced.base_offset))
     });
 }
@@ -425,7 +425,7 @@ fn a_second_batch_cannot_overtake_the_first_in_an_empty_log() {
 fn a_producer_whose_earlier_batches_are_gone_continues_in_an_empty_log() {
     let fx = &mut Effects::default();
     let mut p = leader(Rules::all(), &[1, 2, 3]);
-    assert_eq!(p.produce(0, 0, 1, &idempotent(0, 7, 1), fx).map(|produced| produced.base_offset), Ok(0));
+    assert_eq!(p.produce(0, 0, 1, &idempotent(0, 7, 1), PLAIN, fx).map(|produced| produced.base_offset), Ok(0));
     assert_eq!(events(fx)[0], Event::ForgetProducers { tp: TP, producers: vec![4000] });
 }
 
@@ -433,7 +433,7 @@ fn a_producer_whose_earlier_batches_are_gone_continues_in_an_empty_log() {
 fn a_log_whose_records_are_all_deleted_accepts_any_first_sequence() {
     let mut p = Partition::new(TP, 1, Recovered { log_start: 5, ..recovered(5, 5, &[(0, 5)]) }, Rules::all());
     p.apply(0, &metadata(100, 1, 1, &[1, 2, 3], 0), &mut Effects::default());
-    assert_eq!(p.produce(0, 0, 1, &idempotent(0, 7, 1), &mut Effects::default()).map(|p| p.base_offset), Ok(5));
+    assert_eq!(p.produce(0, 0, 1, &idempotent(0, 7, 1), PLAIN, &mut Effects::default()).map(|p| p.base_offset), Ok(5));
 }
 
 #[test]
@@ -441,9 +441,9 @@ fn a_duplicate_of_an_older_batch_is_recognised() {
     guards(Rule::IdempotenceLastFive, Ok(true), Err(ResponseError::OutOfOrderSequenceNumber), |rules| {
         let mut p = leader(rules, &[1, 2, 3]);
         for sequence in 0..2 {
-            p.produce(0, 0, 1, &idempotent(0, sequence, 1), &mut Effects::default()).expect("in order");
+            p.produce(0, 0, 1, &idempotent(0, sequence, 1), PLAIN, &mut Effects::default()).expect("in order");
         }
-        p.produce(0, 0, 1, &idempotent(0, 0, 1), &mut Effects::default()).map(|produced| produced.duplicate)
+        p.produce(0, 0, 1, &idempotent(0, 0, 1), PLAIN, &mut Effects::default()).map(|produced| produced.duplicate)
     });
 }
 
@@ -455,7 +455,7 @@ fn a_new_leader_recognises_duplicates_of_replicated_batches() {
         let theirs = [BatchHeader { leader_epoch: 0, ..idempotent(0, 0, 1) }];
         p.fetched(&request, 1, &records(0, &theirs), &mut Effects::default());
         p.apply(0, &metadata(101, 2, 1, &[1, 2], 1), &mut Effects::default());
-        let again = p.produce(0, 0, 1, &idempotent(0, 0, 1), &mut Effects::default()).expect("a retry");
+        let again = p.produce(0, 0, 1, &idempotent(0, 0, 1), PLAIN, &mut Effects::default()).expect("a retry");
         (again.duplicate, p.log_end())
     });
 }
@@ -464,13 +464,13 @@ fn a_new_leader_recognises_duplicates_of_replicated_batches() {
 fn truncation_removes_producer_state() {
     guards(Rule::IdempotenceTruncation, (false, 1), (true, 0), |rules| {
         let mut p = leader(rules, &[1, 2, 3]);
-        p.produce(0, 0, 1, &idempotent(0, 0, 1), &mut Effects::default()).expect("the first");
+        p.produce(0, 0, 1, &idempotent(0, 0, 1), PLAIN, &mut Effects::default()).expect("the first");
         p.apply(0, &metadata(101, 2, 1, &[1, 2], 1), &mut Effects::default());
         let request = p.fetch(20, &mut Effects::default()).expect("a follower fetches");
         p.fetched(&request, 2, &diverging(0, 0), &mut Effects::default());
         p.rebuild_producers([].into_iter());
         p.apply(0, &metadata(102, 1, 2, &[1, 2], 2), &mut Effects::default());
-        let again = p.produce(0, 0, 1, &idempotent(0, 0, 1), &mut Effects::default()).expect("a retry");
+        let again = p.produce(0, 0, 1, &idempotent(0, 0, 1), PLAIN, &mut Effects::default()).expect("a retry");
         (again.duplicate, p.log_end())
     });
 }

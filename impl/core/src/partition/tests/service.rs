@@ -19,7 +19,8 @@ fn alone(rules: Rules) -> Partition {
 #[test]
 fn produce_checks_acks_then_leadership_then_isr_then_the_batch() {
     let fx = &mut Effects::default();
-    let refused = |p: &mut Partition, acks, b: &BatchHeader, fx: &mut Effects| p.produce(0, 0, acks, b, fx).err();
+    let refused =
+        |p: &mut Partition, acks, b: &BatchHeader, fx: &mut Effects| p.produce(0, 0, acks, b, PLAIN, fx).err();
     let control = BatchHeader { attributes: 0x20, ..batch(1) };
     let mut nobody = empty(1, Rules::all());
     assert_eq!(refused(&mut nobody, 2, &control, fx), Some(ResponseError::InvalidRequiredAcks));
@@ -40,9 +41,9 @@ fn produce_checks_acks_then_leadership_then_isr_then_the_batch() {
 fn an_offset_overflow_is_refused() {
     let mut p = Partition::new(TP, 1, recovered(i64::MAX - 1, 0, &[]), Rules::all());
     p.apply(0, &metadata(100, 1, 0, &[1], 0), &mut Effects::default());
-    assert_eq!(p.produce(0, 0, 1, &batch(2), &mut Effects::default()), Err(ResponseError::InvalidRecord));
-    assert!(p.produce(0, 0, 1, &batch(1), &mut Effects::default()).is_ok());
-    assert_eq!(p.produce(0, 0, 1, &batch(1), &mut Effects::default()), Err(ResponseError::InvalidRecord));
+    assert_eq!(p.produce(0, 0, 1, &batch(2), PLAIN, &mut Effects::default()), Err(ResponseError::InvalidRecord));
+    assert!(p.produce(0, 0, 1, &batch(1), PLAIN, &mut Effects::default()).is_ok());
+    assert_eq!(p.produce(0, 0, 1, &batch(1), PLAIN, &mut Effects::default()), Err(ResponseError::InvalidRecord));
 }
 
 #[test]
@@ -50,7 +51,7 @@ fn the_event_precedes_the_append_and_the_wake_up_follows_it() {
     let fx = &mut Effects::default();
     let mut p = leader(Rules::all(), &[1, 2, 3]);
     produce(&mut p, 2, 1);
-    let got = p.produce(0, 9, -1, &batch(3), fx).expect("produce");
+    let got = p.produce(0, 9, -1, &batch(3), PLAIN, fx).expect("produce");
     assert_eq!((got.base_offset, got.end, got.duplicate, got.waiting), (2, 5, false, true));
     assert_eq!(
         fx.0,
@@ -74,7 +75,7 @@ fn the_event_precedes_the_append_and_the_wake_up_follows_it() {
 fn a_single_replica_answers_acks_all_in_the_same_step() {
     let fx = &mut Effects::default();
     let mut p = alone(Rules::all());
-    assert!(p.on_produce(0, 9, -1, &batch(3), fx).expect("produce").waiting);
+    assert!(p.on_produce(0, 9, -1, &batch(3), PLAIN, fx).expect("produce").waiting);
     let at = |wanted: &Effect| fx.0.iter().position(|e| e == wanted).expect("an effect");
     let append = at(&Effect::Append { index: 0, base_offset: 0, leader_epoch: 0 });
     let raised = at(&Effect::Trace(Event::HighWatermark { tp: TP, high_watermark: 3 }));
@@ -88,7 +89,7 @@ fn a_single_replica_answers_acks_all_in_the_same_step() {
 fn acks_come_in_log_order_and_never_before_the_high_watermark() {
     let mut p = leader(Rules::all(), &[1, 2]);
     for token in 1..=3 {
-        p.produce(0, token, -1, &batch(2), &mut Effects::default()).expect("produce");
+        p.produce(0, token, -1, &batch(2), PLAIN, &mut Effects::default()).expect("produce");
     }
     fetched_up_to(&mut p, 4, 0);
     let fx = &mut Effects::default();
@@ -102,7 +103,7 @@ fn acks_come_in_log_order_and_never_before_the_high_watermark() {
 fn an_expired_produce_is_answered_once_and_keeps_its_records() {
     let fx = &mut Effects::default();
     let mut p = leader(Rules::all(), &[1, 2]);
-    p.produce(0, 5, -1, &batch(2), &mut Effects::default()).expect("produce");
+    p.produce(0, 5, -1, &batch(2), PLAIN, &mut Effects::default()).expect("produce");
     assert!(p.expire(5, fx));
     assert_eq!(
         fx.0,
@@ -118,7 +119,7 @@ fn an_expired_produce_is_answered_once_and_keeps_its_records() {
 #[test]
 fn an_isr_too_small_after_the_append_has_its_own_error() {
     let mut p = leader(Rules::all(), &[1, 2]);
-    p.produce(0, 5, -1, &batch(1), &mut Effects::default()).expect("produce");
+    p.produce(0, 5, -1, &batch(1), PLAIN, &mut Effects::default()).expect("produce");
     fetched_up_to(&mut p, 1, 0);
     assert!(p.advance_high_watermark(&mut Effects::default()));
     p.apply(0, &metadata(101, 1, 0, &[1], 1), &mut Effects::default());
@@ -130,7 +131,7 @@ fn an_isr_too_small_after_the_append_has_its_own_error() {
 #[test]
 fn pending_members_count_towards_min_isr_after_the_append() {
     let mut p = leader(Rules::all(), &[1, 2]);
-    p.produce(0, 5, -1, &batch(1), &mut Effects::default()).expect("produce");
+    p.produce(0, 5, -1, &batch(1), PLAIN, &mut Effects::default()).expect("produce");
     fetched_up_to(&mut p, 1, 1);
     assert!(p.advance_high_watermark(&mut Effects::default()));
     p.apply(0, &metadata(101, 1, 0, &[1], 1), &mut Effects::default());
@@ -145,7 +146,7 @@ fn a_change_of_leader_answers_waiting_produces_without_an_ack_event() {
     for next in [metadata(101, 2, 1, &[1, 2], 1), metadata(101, 1, 2, &[1, 2], 2), metadata(101, None, 1, &[1, 2], 1)] {
         let fx = &mut Effects::default();
         let mut p = leader(Rules::all(), &[1, 2]);
-        p.produce(0, 5, -1, &batch(1), &mut Effects::default()).expect("produce");
+        p.produce(0, 5, -1, &batch(1), PLAIN, &mut Effects::default()).expect("produce");
         p.apply(0, &next, fx);
         let response = Effect::Produced { token: 5, result: Err(ResponseError::NotLeaderOrFollower) };
         assert!(fx.0.contains(&response) && fx.0.contains(&Effect::LogGrew));
@@ -158,7 +159,7 @@ fn a_change_of_leader_answers_waiting_produces_without_an_ack_event() {
 fn a_produce_goes_on_waiting_if_its_leader_also_leads_the_next_epoch() {
     let fx = &mut Effects::default();
     let mut p = leader(Rules::all(), &[1, 2]);
-    p.produce(0, 5, -1, &batch(1), &mut Effects::default()).expect("produce");
+    p.produce(0, 5, -1, &batch(1), PLAIN, &mut Effects::default()).expect("produce");
     p.on_metadata(0, &metadata(101, 1, 1, &[1, 2], 1), fx);
     assert_eq!(produced(fx), []);
     p.receive(0, &fetch_of(2, 1, 1, 0), fx);
@@ -169,10 +170,10 @@ fn a_produce_goes_on_waiting_if_its_leader_also_leads_the_next_epoch() {
 #[test]
 fn a_duplicate_waits_for_the_original_and_gets_its_offset() {
     let mut p = leader(Rules::all(), &[1, 2]);
-    p.produce(0, 1, -1, &idempotent(0, 0, 2), &mut Effects::default()).expect("first");
-    p.produce(0, 2, -1, &idempotent(0, 2, 3), &mut Effects::default()).expect("second");
+    p.produce(0, 1, -1, &idempotent(0, 0, 2), PLAIN, &mut Effects::default()).expect("first");
+    p.produce(0, 2, -1, &idempotent(0, 2, 3), PLAIN, &mut Effects::default()).expect("second");
     let fx = &mut Effects::default();
-    let again = p.produce(0, 3, -1, &idempotent(0, 0, 2), fx).expect("a retry");
+    let again = p.produce(0, 3, -1, &idempotent(0, 0, 2), PLAIN, fx).expect("a retry");
     assert_eq!((again.base_offset, again.end, again.duplicate, again.waiting), (0, 2, true, true));
     assert_eq!(fx.0, [Effect::Trace(Event::Duplicate { tp: TP, end: 2, producer: named(0, 0, 2) })]);
     assert_eq!(p.log_end(), 5);
@@ -187,15 +188,16 @@ fn a_duplicate_with_acks_1_is_answered_immediately_without_an_event() {
     let fx = &mut Effects::default();
     let mut p = leader(Rules::all(), &[1, 2]);
     produce(&mut p, 4, 1);
-    p.produce(0, 0, 1, &idempotent(0, 0, 2), &mut Effects::default()).expect("first");
-    let again = p.produce(0, 0, 1, &idempotent(0, 0, 2), fx).expect("a retry");
+    p.produce(0, 0, 1, &idempotent(0, 0, 2), PLAIN, &mut Effects::default()).expect("first");
+    let again = p.produce(0, 0, 1, &idempotent(0, 0, 2), PLAIN, fx).expect("a retry");
     assert_eq!((again.base_offset, again.duplicate, again.waiting, fx.0.len()), (4, true, false, 0));
 }
 
 #[test]
 fn an_older_producer_epoch_is_fenced_and_a_new_one_starts_at_sequence_0() {
     let mut p = leader(Rules::all(), &[1, 2]);
-    let mut send = |epoch, sequence| p.produce(0, 0, 1, &idempotent(epoch, sequence, 1), &mut Effects::default()).err();
+    let mut send =
+        |epoch, sequence| p.produce(0, 0, 1, &idempotent(epoch, sequence, 1), PLAIN, &mut Effects::default()).err();
     assert_eq!(send(1, 0), None);
     assert_eq!(send(0, 1), Some(ResponseError::InvalidProducerEpoch));
     assert_eq!(send(2, 1), Some(ResponseError::OutOfOrderSequenceNumber));
@@ -206,13 +208,13 @@ fn an_older_producer_epoch_is_fenced_and_a_new_one_starts_at_sequence_0() {
 fn events_name_idempotent_batches_even_if_refused() {
     let fx = &mut Effects::default();
     let mut p = leader(Rules::all(), &[1, 2]);
-    p.produce(0, 0, 1, &batch(1), &mut Effects::default()).expect("a first record");
-    p.produce(0, 0, 1, &idempotent(0, i32::MAX, 3), fx).expect("a producer may then start at any sequence");
+    p.produce(0, 0, 1, &batch(1), PLAIN, &mut Effects::default()).expect("a first record");
+    p.produce(0, 0, 1, &idempotent(0, i32::MAX, 3), PLAIN, fx).expect("a producer may then start at any sequence");
     let producer = ProducerBatch { last_sequence: 1, ..named(0, i32::MAX, 1) };
     let (leader_epoch, base_offset, log_end, acks) = (0, 1, 4, 1);
     let produced = Event::Produce { tp: TP, leader_epoch, base_offset, log_end, acks, producer: Some(producer) };
     assert_eq!(events(fx), [produced]);
-    assert_eq!(p.produce(0, 0, 1, &idempotent(0, 3, 2), fx), Err(ResponseError::OutOfOrderSequenceNumber));
+    assert_eq!(p.produce(0, 0, 1, &idempotent(0, 3, 2), PLAIN, fx), Err(ResponseError::OutOfOrderSequenceNumber));
     assert_eq!(events(fx), [Event::OutOfOrder { tp: TP, producer: named(0, 3, 2) }]);
 }
 
@@ -221,12 +223,12 @@ fn expired_producers_are_forgotten_with_an_event() {
     let fx = &mut Effects::default();
     let mut p = leader(Rules::all(), &[1, 2]);
     let batch = BatchHeader { max_timestamp: 7, ..idempotent(0, 0, 1) };
-    p.produce(0, 0, 1, &batch, &mut Effects::default()).expect("the first");
+    p.produce(0, 0, 1, &batch, PLAIN, &mut Effects::default()).expect("the first");
     p.expire_producers(6, fx);
     assert_eq!(fx.0, []);
     p.expire_producers(7, fx);
     assert_eq!(events(fx), [Event::ForgetProducers { tp: TP, producers: vec![4000] }]);
-    assert!(!p.produce(0, 0, 1, &batch, fx).expect("new").duplicate);
+    assert!(!p.produce(0, 0, 1, &batch, PLAIN, fx).expect("new").duplicate);
 }
 
 #[test]
@@ -243,7 +245,7 @@ fn truncated_batches_are_not_duplicates() {
     assert!(fx.0.contains(&Effect::Truncate { to: 2 }));
     p.rebuild_producers(theirs.into_iter().take(1));
     p.apply(0, &metadata(102, 2, 3, &[2, 3], 2), &mut Effects::default());
-    let mut send = |sequence| p.produce(0, 0, 1, &idempotent(0, sequence, 2), &mut Effects::default());
+    let mut send = |sequence| p.produce(0, 0, 1, &idempotent(0, sequence, 2), PLAIN, &mut Effects::default());
     assert!(send(0).expect("known").duplicate);
     assert!(!send(2).expect("truncated, so it is new").duplicate);
 }

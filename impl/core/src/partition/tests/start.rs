@@ -9,7 +9,7 @@ use bellwether_wire::ResponseError;
 fn committed(rules: Rules, records: i32) -> Partition {
     let mut p = leader(rules, &[1, 2, 3]);
     let fx = &mut Effects::default();
-    p.on_produce(0, 1, 1, &batch(records), fx).expect("appended");
+    p.on_produce(0, 1, 1, &batch(records), PLAIN, fx).expect("appended");
     fetched_up_to(&mut p, records.into(), records.into());
     p.settle(fx);
     assert_eq!((p.log_end(), p.high_watermark()), (records.into(), records.into()));
@@ -26,7 +26,7 @@ fn starts(fx: &Effects) -> Vec<i64> {
 fn the_log_start_only_rises_and_stays_within_committed_records() {
     let mut p = leader(Rules::all(), &[1, 2]);
     let fx = &mut Effects::default();
-    p.on_produce(0, 1, 1, &batch(5), fx).expect("appended");
+    p.on_produce(0, 1, 1, &batch(5), PLAIN, fx).expect("appended");
     p.on_replica_fetch(0, &fetch_of(2, 0, 3, 0), fx);
     assert_eq!(p.high_watermark(), 3);
     fx.0.clear();
@@ -48,7 +48,7 @@ fn the_log_start_only_rises_and_stays_within_committed_records() {
 fn without_the_rule_the_log_start_passes_the_high_watermark() {
     let mut p = leader(Rules::without(Rule::LogStartBelowHighWatermark), &[1, 2]);
     let fx = &mut Effects::default();
-    p.on_produce(0, 1, 1, &batch(5), fx).expect("appended");
+    p.on_produce(0, 1, 1, &batch(5), PLAIN, fx).expect("appended");
     assert!(p.advance_log_start(4, fx) && p.log_start() > p.high_watermark());
 }
 
@@ -73,7 +73,7 @@ fn only_leaders_delete_records_and_only_if_the_policy_allows_it() {
 fn the_low_watermark_waits_for_every_unfenced_replica() {
     let mut p = leader(Rules::all(), &[1, 2, 3]);
     let fx = &mut Effects::default();
-    p.on_produce(0, 1, 1, &batch(6), fx).expect("appended");
+    p.on_produce(0, 1, 1, &batch(6), PLAIN, fx).expect("appended");
     for follower in [2, 3] {
         p.on_replica_fetch(0, &fetch_of(follower, 0, 6, 0), fx);
     }

@@ -20,7 +20,7 @@ fn ask(p: &mut Partition, epoch: i16, sequence: i32, verification: Verification)
 
 fn append(p: &mut Partition, permit: &Permit, sequence: i32) -> Option<ResponseError> {
     let batch = in_transaction(permit.producer().epoch, sequence);
-    p.on_produce_with(0, 0, -1, &batch, Some(permit), &mut Effects::default()).err()
+    p.on_produce(0, 0, -1, &batch, BatchSender::with_permit(Some(permit)), &mut Effects::default()).err()
 }
 
 fn mark(p: &mut Partition, epoch: i16, source: MarkerSource) {

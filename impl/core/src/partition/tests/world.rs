@@ -384,7 +384,7 @@ impl Cluster {
             if acks == -1 && p.is_leader() && (p.isr().len() >= 2 || !self.rules.on(Rule::AckMinIsr)) {
                 self.nodes[n].waiting.insert(token, before + 1);
             }
-            let result = self.step(n, |p, fx| p.produce(0, token, acks, &batch(1), fx), &[record])?;
+            let result = self.step(n, |p, fx| p.produce(0, token, acks, &batch(1), PLAIN, fx), &[record])?;
             if let Ok(Produced { base_offset, end, duplicate, .. }) = result {
                 holds!((base_offset, end, duplicate) == (before, before + 1, false), "{result:?}");
             }
