@@ -217,6 +217,7 @@ mod tests {
             run: "r".into(),
             files: vec![("node-1.ndjson".into(), 77)],
             accepted: true,
+            violations: Vec::new(),
             rejected_at: None,
             coverage: Coverage::default(),
             seconds: 0.1,
