@@ -477,6 +477,12 @@ pub fn may_expire(rules: Rules, members: usize, subscribed: bool) -> GuardResult
     require(rules, Rule::OffsetsExpireEmpty, members == 0 || !subscribed)
 }
 
+/// The rules of the releases whose traces lack the event `group-owners`.
+pub fn without_rules_of_owners(rules: Rules) -> Rules {
+    let later = [Rule::MemberStaticReturn, Rule::AssignmentNextEpoch, Rule::GroupOneAssignment];
+    later.into_iter().fold(rules, Rules::without)
+}
+
 /// The rules of groups, in the order in which to blame them for a step. The last rules of the registry say what an epoch
 /// permits, and not only that the epoch is wrong. The rule on returning members is narrower still than those on commits.
 #[doc(hidden)]

@@ -70,12 +70,6 @@ fn serving(nodes: &mut BTreeMap<NodeId, Coordinator>, node: NodeId, rules: Rules
     Ok(nodes.entry(node).or_insert_with(early))
 }
 
-/// The rules of the releases that write no `group-owners`.
-fn without_rules_of_owners(rules: Rules) -> Rules {
-    let later = [Rule::MemberStaticReturn, Rule::AssignmentNextEpoch, Rule::GroupOneAssignment];
-    later.into_iter().fold(rules, Rules::without)
-}
-
 impl Coordinators {
     /// The coordinators of a new partition, which must follow these rules.
     pub(super) fn new(rules: Rules) -> Self {
@@ -169,7 +163,7 @@ impl Coordinators {
             coordinator.follow(event);
             return Ok(false);
         }
-        let rules = if is_of_earlier_release { without_rules_of_owners(self.rules) } else { self.rules };
+        let rules = if is_of_earlier_release { guards::without_rules_of_owners(self.rules) } else { self.rules };
         let judge = |rules| coordinator.judge(event, &self.log, deleted, rules, nodes.format_1);
         if let Err(why) = judge(rules) {
             let explains = |rule: &Rule| judge(rules.without(*rule)).is_ok();
