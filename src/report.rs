@@ -7,8 +7,9 @@ pub(crate) mod timeline;
 use std::io::IsTerminal as _;
 
 use bellwether_check::Format;
+pub(crate) use bellwether_check::options::shard;
 pub(crate) use bellwether_check::report::{
-    check_writable, counted, counterexample, diagram, exit_code, itf, listed, page, print, save, shard, thousands,
+    check_writable, counted, counterexample, diagram, exit_code, itf, listed, page, print, save, thousands,
 };
 use indicatif::{ProgressBar, ProgressDrawTarget, ProgressStyle};
 

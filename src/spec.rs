@@ -231,7 +231,7 @@ fn explain(section: &Section, format: Format) -> String {
     out += &evidence(rule, invariant);
     if let Some(mutant) = rule.and_then(planned) {
         let _ = write!(out, "\nWithout this rule, in the model with the bound {}: ", bound::line(&mutant.bound));
-        let _ = match mutant.fate {
+        let _ = match mutant.expected {
             ExpectedResult::Caught(Some(invariant)) => writeln!(out, "{invariant} is violated."),
             ExpectedResult::Caught(None) => writeln!(out, "an invariant is violated."),
             ExpectedResult::Explained(why) => writeln!(out, "no invariant is violated. {why}"),
@@ -271,7 +271,7 @@ fn evidence(rule: Option<Rule>, invariant: Option<Invariant>) -> String {
 }
 
 fn facts_of_mutant(mutant: &Planned) -> Value {
-    let (caught_by, explained) = match mutant.fate {
+    let (caught_by, explained) = match mutant.expected {
         ExpectedResult::Caught(invariant) => (invariant.map(Invariant::id), None),
         ExpectedResult::Explained(why) => (None, Some(why)),
     };

@@ -404,8 +404,8 @@ fn each_model_reports_the_anomaly_that_a_configuration_allows() {
     ] {
         let (report, code) = json(&["--bound", bound]);
         let found = report["counterexamples"].as_array().unwrap().iter().find(|found| found["invariant"] == anomaly);
-        let guaranteed = found.map(|found| (found["guaranteed"].as_bool(), found["promised"].as_bool()));
-        assert_eq!((code, guaranteed), (Some(0), Some((Some(false), Some(false)))), "{bound}");
+        let guaranteed = found.and_then(|found| found["guaranteed"].as_bool());
+        assert_eq!((code, guaranteed), (Some(0), Some(false)), "{bound}");
     }
 }
 
@@ -527,8 +527,8 @@ fn liveness_says_what_it_covered_and_assumed_and_a_limit_is_never_a_pass() {
     let (full, _) = json(&[&["--no-symmetry"], &args[1..]].concat());
     assert_eq!(model["searches"][0]["distinct"], full["models"][0]["distinct"]);
     let text = String::from_utf8(check(&args).stdout).unwrap();
-    for said in [&model["goal"], &model["assumes"][0], &model["unexplored"][0], &report["liveness"]["assumes"]] {
-        assert!(text.contains(said.as_str().unwrap()) && text.contains("crashes=1"), "{text}");
+    for field in [&model["goal"], &model["assumes"][0], &model["unexplored"][0], &report["liveness"]["assumes"]] {
+        assert!(text.contains(field.as_str().unwrap()) && text.contains("crashes=1"), "{text}");
     }
     for (limit, cut) in [("--max-memory=9K", "memory"), ("--max-seconds=0", "time")] {
         let (report, code) = json(&[&[limit], &args[..]].concat());

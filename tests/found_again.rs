@@ -36,7 +36,7 @@ fn wrong_about_bugs(page: &str, runs: &str) -> Vec<String> {
         if bug.starts_with("KAFKA-") && !mentions(rule.source(), bug) {
             wrong.push(format!("{bug}: the source of {rule} is {}", rule.source()));
         }
-        if !planned(rule).is_some_and(|mutant| matches!(mutant.fate, ExpectedResult::Caught(_))) {
+        if !planned(rule).is_some_and(|mutant| matches!(mutant.expected, ExpectedResult::Caught(_))) {
             wrong.push(format!("{bug}: nothing breaks without {rule}"));
         }
         let recorded = runs.lines().find(|line| line.contains(&format!("\"rule\": \"{rule}\""))).unwrap_or("");

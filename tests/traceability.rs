@@ -334,9 +334,10 @@ fn mismatched_mutants(sections: &[Section], mutant: impl Fn(Rule) -> Option<Plan
                 }
                 // If the protocol works without a rule, that is a finding. The section of the rule must say so, with
                 // the reason and the bound.
-                if matches!(mutant.fate, ExpectedResult::Explained(_)) != says_alone {
-                    let fate = mutant.fate;
-                    mismatched.push(format!("{rule}: the mutant is {fate:?}, the section has *Alone.*: {says_alone}"));
+                if matches!(mutant.expected, ExpectedResult::Explained(_)) != says_alone {
+                    let expected = mutant.expected;
+                    mismatched
+                        .push(format!("{rule}: the mutant is {expected:?}, the section has *Alone.*: {says_alone}"));
                 }
                 let bound = format!("`{}`", line(&mutant.bound));
                 if says_alone && !prose.is_some_and(|s| s.text.replace('\n', " ").contains(&bound)) {
@@ -360,7 +361,7 @@ fn missing_mutants_and_sections_with_a_wrong_result_are_reported() {
     assert_eq!(mismatched_mutants(&sections, none_for(Rule::ReadHighWatermark)).len(), 1);
     let explained = |rule| {
         let harmless = ExpectedResult::Explained("only for this test");
-        planned(rule).map(|m| if rule == Rule::ReadHighWatermark { Planned { fate: harmless, ..m } } else { m })
+        planned(rule).map(|m| if rule == Rule::ReadHighWatermark { Planned { expected: harmless, ..m } } else { m })
     };
     assert_eq!(mismatched_mutants(&sections, explained).len(), 1);
 }

@@ -1,6 +1,6 @@
 //! The guarantees that a user can require, and the claims about which the models are asked.
 
-use bellwether_model::guarantees::advice::{Advisor, Anomaly, Answer, Change, Log, Producer, Setup};
+use bellwether_model::guarantees::advice::{Advisor, Anomaly, Answer, Change, Log, Producer, Setup, never_departs};
 use bellwether_model::kafka::Protocol;
 use bellwether_model::replication::Acks;
 
@@ -63,10 +63,10 @@ impl Claim {
         };
         let departs =
             |producer: &Producer| departures::find(client, producer, anomaly).is_some() || is_ruled_out(producer);
-        let mut answer = advisor.answer_for_client(&setup, anomaly, protocol, &departs);
+        let mut answer = advisor.answer(&setup, anomaly, protocol, &departs);
         let has_idempotence = setup.producer.idempotent_in_flight > 0;
         if has_idempotence && answer.remedy.is_none() && answer.finding.is_none() && self.is_allowed_by_model(&answer) {
-            let plain = advisor.answer(&setup, anomaly, Protocol::Design).remedy;
+            let plain = advisor.answer(&setup, anomaly, Protocol::Design, &never_departs).remedy;
             let both =
                 plain.into_iter().flat_map(|changes| [changes.clone(), [changes, vec![Change::InFlight(1)]].concat()]);
             answer.remedy = both.into_iter().find(|changes| !is_ruled_out(&setup.changed(changes).producer));

@@ -35,7 +35,6 @@ const LOSSES: [Invariant; 4] =
 /// One value in a node's state, such as its log or its epoch.
 #[derive(Clone, PartialEq, Eq, Debug)]
 #[allow(missing_docs, reason = "the variants are named after what they hold")]
-#[non_exhaustive]
 pub enum Fact {
     Number(Option<i64>),
     Numbers(Set),
@@ -73,7 +72,6 @@ impl fmt::Display for Fact {
 
 /// A server or a client. The names of its facts are the same in every state of a path.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct Node {
     /// Its name in the steps.
     pub name: String,
@@ -82,7 +80,7 @@ pub struct Node {
 }
 
 impl Node {
-    #[doc(hidden)]
+    /// A node with these facts.
     pub fn new<const N: usize>(name: impl Into<String>, facts: [(&'static str, Fact); N]) -> Node {
         Node { name: name.into(), facts: facts.into() }
     }
@@ -114,7 +112,6 @@ impl Serialize for Step {
 
 /// A path to a state in which something is wrong.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
-#[non_exhaustive]
 pub struct Counterexample {
     /// The model.
     pub model: &'static str,
@@ -124,9 +121,8 @@ pub struct Counterexample {
     pub mutant: Option<&'static str>,
     /// The invariant that the path is about. `None` for a deadlock.
     pub invariant: Option<&'static str>,
-    /// Whether the settings guarantee that this cannot happen. JSON has it as `promised` and as `guaranteed`.
-    #[serde(flatten, serialize_with = "under_both_names")]
-    pub promised: bool,
+    /// Whether the settings guarantee that this cannot happen.
+    pub guaranteed: bool,
     /// What is wrong in the end, in a sentence.
     pub wrong: String,
     /// The nodes before the first step.
@@ -136,10 +132,6 @@ pub struct Counterexample {
     pub steps: Vec<Step>,
     /// The steps that cause the problem.
     pub marks: Vec<Mark>,
-}
-
-fn under_both_names<S: Serializer>(guaranteed: &bool, serializer: S) -> Result<S::Ok, S::Error> {
-    serializer.collect_map([("promised", guaranteed), ("guaranteed", guaranteed)])
 }
 
 impl Counterexample {
@@ -198,7 +190,7 @@ impl Counterexample {
         });
         let marks = marks(model, &path, last_step_is_wrong);
         let invariant = invariant.map(Invariant::id);
-        Counterexample { model: name, bound, mutant: None, invariant, promised: true, wrong, start, steps, marks }
+        Counterexample { model: name, bound, mutant: None, invariant, guaranteed: true, wrong, start, steps, marks }
     }
 
     /// Replays the choices of a shortest path, and also returns the last state. The caller fills in `wrong`.
@@ -222,7 +214,7 @@ impl Counterexample {
             bound,
             mutant: None,
             invariant: None,
-            promised: false,
+            guaranteed: false,
             wrong,
             start,
             steps,

@@ -95,7 +95,6 @@ use ::stateright::Model;
 pub(crate) use self::stateright::explore_with_stateright;
 pub use asked::{Ask, Asked, Unjudged};
 pub(crate) use parallel::MOST_THREADS;
-#[doc(hidden)]
 pub use reduction::{Pace, Reduction};
 pub use search::explore;
 
@@ -115,7 +114,6 @@ macro_rules! conditions {
 pub(crate) use conditions;
 
 /// Builds an array of 64 conditions, the most that a search can have. Condition `nth` calls `judge(model, state, nth)`.
-#[doc(hidden)]
 #[macro_export]
 macro_rules! numbered_conditions {
     ($model:ty, $judge:expr) => {
@@ -138,19 +136,16 @@ pub trait Explore: Model {
 
     /// Like [`Model::next_state`], but reuses the memory of `next`. If the action is impossible, this returns false and
     /// the content of `next` is unspecified.
-    #[doc(hidden)]
     fn step_into(&self, state: &Self::State, action: Self::Action, next: &mut Self::State) -> bool {
         self.next_state(state, action).map(|after| *next = after).is_some()
     }
 
     /// Whether an action is always possible, and leads to the same state.
-    #[doc(hidden)]
     fn stutters(&self, _action: &Self::Action) -> bool {
         false
     }
 
     /// A smaller search that can replace the full one, if the model has such a search for this bound.
-    #[doc(hidden)]
     fn reduction(&self) -> Option<&dyn Reduction<Self::State, Self::Action>> {
         None
     }
@@ -175,7 +170,6 @@ pub trait Explore: Model {
     /// Whether the next step of recovery is certain to be one of the state's own actions, and of a kind that cannot
     /// repeat forever. A complete search can then skip the recovery of this state: it also visits the state where such
     /// steps end, and follows the recovery from there.
-    #[doc(hidden)]
     fn is_on_its_way(&self, _state: &Self::State) -> bool {
         false
     }
@@ -194,7 +188,6 @@ pub struct Options {
     /// Use the model's [`Reduction`], if the model has one and `symmetry` is set. This is sound for the model's own
     /// properties and for those of [`crate::guarantees`], but not for arbitrary properties. A second search then finds
     /// the paths, and the limits apply to each search separately.
-    #[doc(hidden)]
     pub reduction: bool,
     /// Check that every state recovers until it is settled.
     pub convergence: bool,
@@ -202,7 +195,6 @@ pub struct Options {
     pub max_states: u64,
     /// Replaces `max_states` in the searches that confirm what a reduced search has found. They have more states, and
     /// with the same limit they could stop before they reach it.
-    #[doc(hidden)]
     pub max_states_to_confirm: Option<u64>,
     /// Stop when the engine's tables exceed this many bytes.
     pub max_memory: u64,

@@ -4,7 +4,6 @@
 //! *witness*, which is a shortest path that violates the guarantee, or the list of bounds that were explored completely
 //! without finding such a path.
 
-#[doc(hidden)]
 pub mod advice;
 mod bounds;
 mod consumers;
@@ -13,7 +12,6 @@ mod markdown;
 mod page;
 mod question;
 mod report;
-#[doc(hidden)]
 pub mod shares;
 mod split;
 pub mod transactions;
@@ -29,12 +27,10 @@ use crate::replication::bounds::Bound;
 use crate::replication::{Acks, Noted};
 
 pub use consumers::{ConsumerRow, ConsumerSetting, Fault, derive_consumers};
-#[doc(hidden)]
 pub use examples::{Example, find_examples};
 pub use page::{lines, page};
 pub use question::{GuaranteeModel, Question};
 pub use report::Report;
-#[doc(hidden)]
 pub use split::{WITNESSES, split};
 
 /// Who may become leader.

@@ -10,9 +10,11 @@ use crate::check::MODELS;
 use crate::checked::{Checked, for_model};
 use crate::kafka::Protocol;
 
+/// A bound as it is written: keys and their values. The value of a key that stands alone is empty.
+pub type Pairs = Vec<(String, String)>;
+
 /// A key of a bound.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
-#[non_exhaustive]
 pub struct Key {
     /// The key's name.
     pub key: &'static str,
@@ -42,14 +44,9 @@ pub(crate) fn all_declared() -> impl Iterator<Item = &'static Declaration> {
     MODELS.iter().flat_map(|model| for_model!(*model, Protocol::Kafka44, of()))
 }
 
-/// The keys of a model, in the order of their declaration. Empty if there is no such model.
-pub fn keys(model: &str) -> Vec<Key> {
-    keys_as(model, Protocol::Design)
-}
-
-/// Like [`keys`], for a protocol. Kafka's model of replication has further keys, which come last.
-#[doc(hidden)]
-pub fn keys_as(model: &str, protocol: Protocol) -> Vec<Key> {
+/// The keys of a model, in the order of their declaration. Empty if there is no such model. Kafka's model of replication
+/// has further keys, which come last.
+pub fn keys(model: &str, protocol: Protocol) -> Vec<Key> {
     let (declarations, defaults) = declared(model, protocol).unwrap_or_default();
     let key = |&Declaration { key, meaning, fault, settings, .. }| Key {
         key,
@@ -80,9 +77,19 @@ pub(crate) fn unexplored(model: &str, bounds: &[&BTreeMap<&'static str, Value>])
     declarations.iter().filter(|known| !is_explored(known)).filter_map(|known| known.fault).collect()
 }
 
+/// Splits a bound such as `brokers=2 unclean` into its keys and values.
+pub fn pairs(bound: &str) -> Result<Pairs, String> {
+    let pair = |word: &str| match word.split_once('=') {
+        Some((key, "")) => Err(format!("{key} has no value")),
+        Some((key, value)) => Ok((key.to_owned(), value.to_owned())),
+        None => Ok((word.to_owned(), String::new())),
+    };
+    bound.split_whitespace().map(pair).collect()
+}
+
 /// Translates a bound as users write it, perhaps with Kafka's settings, into the models' own keys. An empty value turns
 /// a switch on.
-pub(crate) fn translated(written: &[(String, String)]) -> Result<Vec<(String, String)>, String> {
+pub(crate) fn translated(written: &[(String, String)]) -> Result<Pairs, String> {
     let mut own = Vec::new();
     for (name, value) in written {
         let (name, value) = (name.to_lowercase(), value.to_lowercase());
@@ -102,7 +109,7 @@ pub(crate) fn translated(written: &[(String, String)]) -> Result<Vec<(String, St
                 _ if !on.is_empty() => {
                     return Err(format!("{name}: '{value}' is none of {}", [on, off].concat().join(", ")));
                 }
-                "" if MODELS.iter().flat_map(|model| keys_as(model, Protocol::Kafka44)).any(is_count) => {
+                "" if MODELS.iter().flat_map(|model| keys(model, Protocol::Kafka44)).any(is_count) => {
                     return Err(format!("{name} needs a number, as in {name}=1"));
                 }
                 "" => "true",
@@ -120,10 +127,8 @@ mod tests {
     use crate::bound::{Scope, line};
     use crate::replication;
 
-    fn pasted(text: &str) -> Result<Vec<(String, String)>, String> {
-        let pair =
-            |word: &str| word.split_once('=').map_or((word.into(), String::new()), |(k, v)| (k.into(), v.into()));
-        translated(&text.split(' ').map(pair).collect::<Vec<_>>())
+    fn pasted(text: &str) -> Result<Pairs, String> {
+        translated(&pairs(text)?)
     }
 
     #[test]
@@ -137,6 +142,12 @@ mod tests {
             }
         }
         MODELS.iter().for_each(|model| for_model!(*model, Protocol::Design, of()));
+    }
+
+    #[test]
+    fn a_key_may_stand_alone_but_an_equals_sign_needs_a_value() {
+        assert_eq!(pairs("records=2 reads"), Ok(vec![("records".into(), "2".into()), ("reads".into(), "".into())]));
+        assert_eq!(pairs("records="), Err("records has no value".into()));
     }
 
     #[test]

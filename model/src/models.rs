@@ -76,8 +76,7 @@ macro_rules! kafka_models {
 
         impl KafkaModel for $model {
             fn within(bound: &str) -> Result<Self, String> {
-                let pairs = bound.split_whitespace().map(|word| word.split_once('=').unwrap_or((word, "")));
-                let pairs = Vec::from_iter(pairs.map(|(key, value)| (key.to_owned(), value.to_owned())));
+                let pairs = keys::pairs(bound)?;
                 Ok(Self::with(Self::custom(&keys::translated(&pairs)?)?.unwrap_or_else(Self::base), Rules::ALL))
             }
 

@@ -47,7 +47,7 @@ pub(super) struct OwnArgs {
     #[arg(long, value_name = "VERSION", conflicts_with = "bootstrap")]
     kafka_version: Option<Version>,
     /// How many crashes may lose unflushed data, at most 2 [default: 1]
-    #[arg(long, alias = "lossy-stops", value_name = "N")]
+    #[arg(long, value_name = "N")]
     #[arg(value_parser = clap::value_parser!(u32).range(0..=i64::from(MAX_CRASHES_WITH_DATA_LOSS)))]
     crashes_with_data_loss: Option<u32>,
     /// Which protocol to answer for [default: design]

@@ -3,7 +3,7 @@
 use std::fmt::Write as _;
 
 use bellwether_lint::checks::{Check, Finding};
-use bellwether_model::guarantees::advice::{Advisor, Answer};
+use bellwether_model::guarantees::advice::{Advisor, Answer, never_departs};
 use bellwether_model::kafka::Protocol;
 use serde_json::json;
 
@@ -17,8 +17,9 @@ pub(super) fn explain(check: Check, finding: Option<&Finding>, as_json: bool) ->
     let before = claim.map(|claim| claim.answer(&mut advisor, Protocol::Kafka44));
     // Kafka's own defects remain after any repair, so the repair is shown to hold without them.
     let repair = claim.zip(before.as_ref().and_then(|answer| answer.remedy.as_ref()));
-    let after =
-        repair.map(|(claim, changes)| advisor.answer(&claim.setup.changed(changes), claim.anomaly, Protocol::Design));
+    let after = repair.map(|(claim, changes)| {
+        advisor.answer(&claim.setup.changed(changes), claim.anomaly, Protocol::Design, &never_departs)
+    });
     let departure = claim
         .zip(before.as_ref())
         .and_then(|(claim, answer)| claim.departure(answer).or(claim.departure_after_remedy(answer)));

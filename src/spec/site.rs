@@ -2,13 +2,11 @@
 
 use std::collections::BTreeMap;
 use std::path::Path;
-use std::time::Duration;
 
 use anyhow::{Context as _, anyhow};
 use bellwether_check::progress_bar;
-use bellwether_model::bound::{Scope, line};
-use bellwether_model::check::{Mutants, Request, examine};
-use bellwether_model::kafka::Protocol;
+use bellwether_model::bound::line;
+use bellwether_model::check::{self, Mutants, Request};
 use maud::{Markup, PreEscaped, html};
 use pulldown_cmark::{Event, Options, Parser, Tag, TagEnd};
 
@@ -36,22 +34,12 @@ pub(super) fn write(directory: &Path, shows_progress: bool) -> anyhow::Result<us
 }
 
 fn mutants(mutants: Mutants, shows_progress: bool) -> anyhow::Result<Additions> {
-    let request = Request {
-        models: Vec::new(),
-        scope: Scope::Quick,
-        bound: Vec::new(),
-        mutants,
-        breaks: None,
-        threads: std::thread::available_parallelism().map_or(1, usize::from),
-        max_memory: u64::MAX,
-        max_time: Duration::MAX,
-        symmetry: true,
-    };
+    let request = Request { mutants, ..Request::default() };
     let bar = progress_bar(shows_progress).with_message("exploring the mutants");
-    let found = examine(&request, Protocol::Design, Some(&|_, _, _| bar.tick())).map_err(|why| anyhow!(why))?;
+    let found = check::run(&request, Some(&|_, _, _| bar.tick())).map_err(|why| anyhow!(why))?;
     bar.finish_and_clear();
     let mut additions = Additions::new();
-    for mutant in found.report.models.iter().flat_map(|model| &model.mutants) {
+    for mutant in found.models.iter().flat_map(|model| &model.mutants) {
         let example = found.counterexamples.iter().find(|example| example.mutant == Some(mutant.rule));
         let shown = html! {
             p { em { "Without this rule." } " In the bound " code { (line(&mutant.bound)) } ", "

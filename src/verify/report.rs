@@ -171,7 +171,7 @@ pub(super) fn json(report: &Report) -> Value {
     "as": Protocol::Design,
         "ok": report.conclusion() == Conclusion::Holds,
         "complete": report.conclusion() != Conclusion::Incomplete,
-        "check": report.check,
+        "check": {"command": report.check.command, "ok": report.check.ok, "models": report.check.models},
         "kills": cluster.map(|cluster| cluster.kills),
         "failovers_ms": failovers,
         "controller_kills": run.map(|run| run.kills),
@@ -210,7 +210,7 @@ mod tests {
     use bellwether_workload::verify::ClusterReport;
 
     fn report() -> Report {
-        let check = check::Report { command: "check", ok: true, models: Vec::new() };
+        let check = check::Report::new(Protocol::Design);
         let judgement = Judgement { acknowledged: 1234, found: 1234, ..Judgement::default() };
         let cluster = ClusterReport { judgement, complete: true, kills: 2, ..ClusterReport::default() };
         let verdict = Verdict {

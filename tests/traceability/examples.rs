@@ -146,7 +146,7 @@ fn every_possibility_and_every_caught_mutant_has_an_example() {
     let possibilities = Invariant::ALL.iter().filter(|invariant| invariant.kind() == Kind::Sometimes);
     let mut needed: Vec<_> = possibilities.map(|possibility| (*possibility, Cause::Settings)).collect();
     for mutant in Rule::ALL.iter().filter_map(|rule| planned(*rule)) {
-        if let ExpectedResult::Caught(Some(invariant)) = mutant.fate {
+        if let ExpectedResult::Caught(Some(invariant)) = mutant.expected {
             needed.push((invariant, Cause::Without(mutant.rule)));
         }
     }

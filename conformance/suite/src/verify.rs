@@ -5,8 +5,7 @@ use std::io;
 use std::path::PathBuf;
 use std::time::{Duration, Instant};
 
-use bellwether_model::bound::Scope;
-use bellwether_model::check::{self, Mutants};
+use bellwether_model::check;
 use bellwether_oracle::{Coverage, RejectedAt, Verdict, validate_files};
 use bellwether_workload::cluster::ClusterSpec;
 use bellwether_workload::verify::{Plan, QuorumPlan, QuorumReport, run_with_quorum};
@@ -79,17 +78,7 @@ pub fn run(
 
 fn check_models(progress: &(impl Fn(&str) + Sync)) -> anyhow::Result<check::Report> {
     progress("exploring the model");
-    let request = check::Request {
-        models: Vec::new(),
-        scope: Scope::Quick,
-        bound: Vec::new(),
-        mutants: Mutants::None,
-        breaks: None,
-        threads: std::thread::available_parallelism().map_or(1, usize::from),
-        max_memory: u64::MAX,
-        max_time: EXPLORATION,
-        symmetry: true,
-    };
+    let request = check::Request { finds_harms: false, max_time: EXPLORATION, ..check::Request::default() };
     let tick = |depth: u32, states: u64, _frontier: u64| {
         progress(&format!("exploring the model: {states} states, depth {depth}"))
     };

@@ -44,7 +44,7 @@ fn main() -> std::io::Result<()> {
 
 /// Returns a trace of the mutant that is rejected for the missing rule, with a description.
 fn trace(mutant: &Mutant) -> Result<(Vec<u8>, String), String> {
-    let (text, what) = match mutant.fate {
+    let (text, what) = match mutant.expected {
         // In a trace, a follower has only one fetch in flight to each leader.
         ExpectedResult::Caught(wanted) if mutant.bound.stale == 0 => {
             let (invariant, trail) = counterexample(mutant, wanted).ok_or("the model check does not catch it")?;

@@ -1,9 +1,6 @@
 //! Judges how long the replicas of a compacted topic keep tombstones and transaction markers.
 
-use std::time::Duration;
-
-use bellwether_model::bound::Scope;
-use bellwether_model::check::{Mutants, Request, examine};
+use bellwether_model::check::{self, Request};
 use bellwether_model::kafka::Protocol;
 
 use super::Judge;
@@ -29,16 +26,12 @@ fn may_resurrect(is_replicated: bool) -> bool {
     let bound = [("brokers", 1 + u8::from(is_replicated)), ("tombstones", 1), ("shrinks", 1), ("elections", 1)];
     let request = Request {
         models: vec!["compaction".to_owned()],
-        scope: Scope::Quick,
+        protocol: Protocol::Kafka44,
         bound: bound.map(|(key, value)| (key.to_owned(), value.to_string())).into(),
-        mutants: Mutants::None,
-        breaks: None,
         threads: 1,
-        max_memory: u64::MAX,
-        max_time: Duration::MAX,
-        symmetry: true,
+        ..Request::default()
     };
-    !examine(&request, Protocol::Kafka44, None).is_ok_and(|found| found.report.ok)
+    !check::run(&request, None).is_ok_and(|report| report.ok)
 }
 
 impl Judge<'_> {

@@ -18,9 +18,12 @@ pub enum Cause {
     Without(Rule),
 }
 
+/// A search that finds steps for an invariant.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Example {
+    /// The invariant that the steps violate, or the possibility that they reach.
     pub invariant: Invariant,
+    /// Which model to search.
     pub cause: Cause,
     /// As `--bound` takes it.
     pub bound: String,

@@ -173,7 +173,7 @@ const BESIDE_THE_THEOREMS: &[&str] = &[
 fn a_rule_that_a_theorem_depends_on_is_in_its_specification_or_breaks_its_tie() {
     let is_needed = |rule: &Rule| {
         ["replication", "groups", "quorum", "transactions"].contains(&rule.model())
-            && planned(*rule).is_some_and(|mutant| matches!(mutant.fate, ExpectedResult::Caught(_)))
+            && planned(*rule).is_some_and(|mutant| matches!(mutant.expected, ExpectedResult::Caught(_)))
             && !BESIDE_THE_THEOREMS.iter().any(|id| rule.id().starts_with(id))
     };
     let breaks_a_tie = |rule| {

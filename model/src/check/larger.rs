@@ -5,6 +5,7 @@
 
 use crate::bound::Scope;
 use crate::checked::Checked;
+use crate::keys;
 
 /// A model, and the keys that differ from its default bound.
 const STANDARD: &[(&str, &str)] = &[
@@ -52,9 +53,8 @@ pub(super) fn bounds<M: Checked>(scope: Scope) -> Result<Vec<M::Bound>, String> 
         Scope::Deep => &[STANDARD, DEEP],
     };
     let mut all = Vec::new();
-    for (_, keys) in lists.concat().into_iter().filter(|(model, _)| *model == M::NAME) {
-        let pairs = keys.split(' ').map(|word| word.split_once('=').unwrap_or((word, "true")));
-        all.extend(M::custom(&Vec::from_iter(pairs.map(|(key, value)| (key.into(), value.into()))))?);
+    for (_, bound) in lists.concat().into_iter().filter(|(model, _)| *model == M::NAME) {
+        all.extend(M::custom(&keys::translated(&keys::pairs(bound)?)?)?);
     }
     Ok(all)
 }

@@ -6,20 +6,20 @@ use std::time::Instant;
 use bellwether_trace::Rule;
 use serde::Serialize;
 
-use super::{Mutants, PropertyResult, Request, selected};
+use super::selection::selected;
+use super::{Mutants, PropertyResult, Request};
 use crate::bound::Value;
 use crate::checked::{Checked, for_model};
 pub use crate::engine::liveness::Lasso;
 use crate::engine::liveness::{PackedModel, search};
 use crate::engine::{Options, Progress};
-use crate::kafka::Protocol;
 use crate::keys;
 use crate::rules::ExpectedResult;
 
 /// The report on one model. Its JSON form is the command's contract.
 #[derive(Clone, Debug, Serialize)]
-#[non_exhaustive]
 pub struct Liveness {
+    /// The model's name.
     pub model: &'static str,
     /// What it means to have recovered.
     pub goal: &'static str,
@@ -27,23 +27,28 @@ pub struct Liveness {
     pub assumes: &'static [&'static str],
     /// The kinds of faults that no finished search allows.
     pub unexplored: Vec<&'static str>,
+    /// One report per bound or mutant.
     pub searches: Vec<Search>,
 }
 
 /// The report on one bound.
 #[derive(Clone, Debug, Serialize)]
-#[non_exhaustive]
 pub struct Search {
+    /// The bound of the search.
     pub bound: BTreeMap<&'static str, Value>,
     /// The rule that is switched off.
     pub mutant: Option<&'static str>,
+    /// Whether every fair execution recovers.
     pub result: PropertyResult,
     /// None for a mutant that may or may not recover.
     pub expected: Option<PropertyResult>,
     /// The limit that left the result unknown: `memory`, `time` or `epochs`.
     pub cut: Option<&'static str>,
+    /// Number of distinct states.
     pub distinct: u64,
+    /// Wall-clock time.
     pub seconds: f64,
+    /// A fair execution that does not recover.
     pub counterexample: Option<Lasso>,
 }
 
@@ -56,26 +61,20 @@ impl Search {
 
 struct Run<'a> {
     request: &'a Request,
-    protocol: Protocol,
     uses_scope: bool,
     progress: Option<Progress<'a>>,
 }
 
 /// Checks liveness. Unless it `uses_scope`, each model's own bounds for liveness replace the request's scope.
 /// [`Mutants::All`] stands for the rules that only recovery needs. An error means that the request is invalid.
-pub fn liveness(
-    request: &Request,
-    protocol: Protocol,
-    uses_scope: bool,
-    progress: Option<Progress<'_>>,
-) -> Result<Vec<Liveness>, String> {
-    let request = &Request { bound: keys::translated(&request.bound)?, ..request.clone() };
-    let run = &Run { request, protocol, uses_scope, progress };
-    selected(request)?.into_iter().map(|model| for_model!(model, protocol, run_model(run))).collect()
+pub fn liveness(request: &Request, uses_scope: bool, progress: Option<Progress<'_>>) -> Result<Vec<Liveness>, String> {
+    let request = &request.translated()?;
+    let run = &Run { request, uses_scope, progress };
+    selected(request)?.into_iter().map(|model| for_model!(model, request.protocol, run_model(run))).collect()
 }
 
 fn run_model<M: Checked>(run: &Run<'_>) -> Result<Liveness, String> {
-    let (request, rules) = (run.request, run.protocol.rules());
+    let (request, rules) = (run.request, run.request.protocol.rules());
     let (own, mut searches) = (M::custom(&request.bound)?, Vec::new());
     if request.mutants == Mutants::None {
         let usual = if run.uses_scope { M::bounds(request.scope) } else { M::liveness_bounds() };

@@ -22,12 +22,12 @@ use std::time::Instant;
 use bellwether_trace::{IntoMap as _, Invariant, Kind, Rule};
 use serde::Serialize;
 
+use super::selection::asked_models;
 use super::subject::{Configuration, Subject};
 use super::threads::{locked, on_threads};
 use super::violation::{Repair, Violation};
-use super::{Examination, Mutants, Report, Request, asked_models, planned};
+use super::{Mutants, Report, Request, planned};
 use crate::counterexample::Counterexample;
-use crate::kafka::Protocol;
 use crate::keys;
 use crate::random::Random;
 use crate::rules::{ExpectedResult, Rules};
@@ -41,7 +41,6 @@ const REPAIRED: usize = 4;
 
 /// Which paths a simulation follows.
 #[derive(Clone, Copy, Debug)]
-#[non_exhaustive]
 pub struct Plan {
     /// Draws the bounds and the paths.
     pub seed: u64,
@@ -59,8 +58,8 @@ impl Default for Plan {
 
 /// What the paths of one model have reached.
 #[derive(Clone, PartialEq, Eq, Debug, Default, Serialize)]
-#[non_exhaustive]
 pub struct Coverage {
+    /// How many paths were followed.
     pub paths: u64,
     /// The steps of these paths, without those of their recovery.
     pub steps: u64,
@@ -76,23 +75,27 @@ pub struct Coverage {
 
 /// The simulation of one mutant.
 #[derive(Clone, Debug, Serialize)]
-#[non_exhaustive]
 pub struct SimulatedMutant {
+    /// The missing rule.
     pub rule: &'static str,
     /// None if no path violated an invariant.
     pub caught_by: Option<Invariant>,
+    /// How many paths were followed.
     pub paths: u64,
+    /// Wall-clock time.
     pub seconds: f64,
 }
 
 /// The result of a simulation. Its JSON form is the command's contract.
 #[derive(Clone, Debug, Serialize)]
-#[non_exhaustive]
 pub struct Simulation {
+    /// The seed of the bounds and the paths.
     pub seed: u64,
+    /// What the paths of each model have reached.
     pub models: BTreeMap<&'static str, Coverage>,
-    /// The examination has a counterexample for each, in the same order.
+    /// The report has a counterexample for each, in the same order.
     pub violations: Vec<Violation>,
+    /// The result for each mutant of the request.
     pub mutants: Vec<SimulatedMutant>,
 }
 
@@ -109,11 +112,11 @@ impl Simulation {
 /// its first violation. `progress` gets the number of paths so far. An error means that the request is invalid.
 pub fn simulate(
     request: &Request,
-    protocol: Protocol,
     plan: &Plan,
     progress: &(dyn Fn(u64) + Sync),
-) -> Result<(Examination, Simulation), String> {
-    let request = &Request { bound: keys::translated(&request.bound)?, ..request.clone() };
+) -> Result<(Report, Simulation), String> {
+    let request = &request.translated()?;
+    let protocol = request.protocol;
     if let Some(possibility) = request.breaks.filter(|invariant| invariant.kind() == Kind::Sometimes) {
         return Err(format!("a simulation looks for violations, and {possibility} is something that can happen"));
     }
@@ -131,7 +134,7 @@ pub fn simulate(
         Mutants::All => {
             for planned in Rule::ALL.iter().filter_map(|rule| planned(*rule)) {
                 let subject = subjects.iter().position(|subject| subject.name == planned.model);
-                let (Some(subject), ExpectedResult::Caught(by)) = (subject, planned.fate) else { continue };
+                let (Some(subject), ExpectedResult::Caught(by)) = (subject, planned.expected) else { continue };
                 // A mutant that breaks a safety invariant does not count as caught by a failed recovery.
                 let kind = by.map_or(Kind::Always, Invariant::kind);
                 mutants.push(run.mutant(subject, planned.rule, &|invariant| invariant.kind() == kind, &mut found));
@@ -153,8 +156,7 @@ pub fn simulate(
         }
         _ => simulation.mutants.iter().all(|mutant| mutant.caught_by.is_some()),
     };
-    let report = Report { command: "check", ok, models: Vec::new() };
-    Ok((Examination { report, protocol, counterexamples, unexplored }, simulation))
+    Ok((Report { ok, counterexamples, unexplored, ..Report::new(protocol) }, simulation))
 }
 
 /// What all batches of one model have reached.

@@ -6,10 +6,11 @@ use std::time::{Duration, Instant};
 use bellwether_trace::{IntoMap as _, Invariant, Kind};
 
 use crate::bound::{Declaration, Scope, Value};
+use crate::check::ModelReport;
 use crate::check::harms::{severity_rank, watched_for};
+use crate::check::search::Searcher;
 use crate::check::simulate::batch::{self, Batch, FailedPath, Walked};
 use crate::check::violation::Violation;
-use crate::check::{ModelReport, Run, check_bound};
 use crate::checked::{Checked, for_model};
 use crate::counterexample::Counterexample;
 use crate::engine::{Cut, Options, explore};
@@ -83,7 +84,7 @@ pub(super) struct Subject {
     scope: fn(Scope) -> Vec<Configuration>,
     fits: fn(&Subject, &Configuration) -> bool,
     search: fn(&Subject, &Configuration, Rules, Option<Invariant>, Limits) -> Searched,
-    report: fn(&Subject, &Configuration, &mut Run<'_>) -> ModelReport,
+    report: fn(&Subject, &Configuration, &mut Searcher<'_>) -> ModelReport,
     custom: fn(&Pairs) -> Result<Option<Configuration>, String>,
     guaranteed: fn(&Subject, &Configuration) -> Vec<Invariant>,
     walk: fn(&Subject, &Batch<'_>) -> Walked,
@@ -103,7 +104,7 @@ impl Subject {
                 scope: |scope| M::bounds(scope).iter().map(numbers::<M>).collect(),
                 fits: |subject, configuration| M::fits(&subject.bound::<M>(configuration)).is_ok(),
                 search: search::<M>,
-                report: |subject, configuration, run| check_bound::<M>(subject.bound::<M>(configuration), run),
+                report: |subject, configuration, searcher| searcher.check_bound::<M>(subject.bound::<M>(configuration)),
                 custom: |pairs| Ok(M::custom(pairs)?.as_ref().map(numbers::<M>)),
                 guaranteed: guaranteed::<M>,
                 walk: batch::walk::<M>,
@@ -207,8 +208,8 @@ impl Subject {
     }
 
     /// Explores the bound as `check --bound` does.
-    pub(super) fn report(&self, configuration: &Configuration, run: &mut Run<'_>) -> ModelReport {
-        (self.report)(self, configuration, run)
+    pub(super) fn report(&self, configuration: &Configuration, searcher: &mut Searcher<'_>) -> ModelReport {
+        (self.report)(self, configuration, searcher)
     }
 
     pub(super) fn values(&self, configuration: &Configuration) -> BTreeMap<&'static str, Value> {

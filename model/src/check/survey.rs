@@ -15,18 +15,20 @@ mod picks;
 
 use std::collections::BTreeMap;
 use std::sync::{Mutex, PoisonError};
-use std::time::Instant;
+use std::time::{Duration, Instant};
 
 use bellwether_trace::IntoMap as _;
 use serde::Serialize;
 
 use super::harms::severity_rank;
+use super::search::Searcher;
+use super::selection::selected;
 use super::simulate::Failures;
 use super::simulate::batch::Batch;
 use super::subject::{Configuration, Limits, Searched, Subject};
 use super::threads::{locked, on_threads};
 pub use super::violation::{Cause, Violation};
-use super::{Examination, Mutants, Report, Request, Run, selected};
+use super::{Engine, Mutants, PropertyResult, Report, Request};
 use crate::bound::{Scope, Value, line};
 use crate::counterexample::Counterexample;
 use crate::kafka::Protocol;
@@ -40,7 +42,6 @@ pub const SIMULATED_PATHS: u64 = 500;
 
 /// Which configurations a survey tries, and how far it searches each.
 #[derive(Clone, Copy, Debug)]
-#[non_exhaustive]
 pub struct Plan {
     /// Draws the mixes.
     pub seed: u64,
@@ -62,7 +63,6 @@ impl Default for Plan {
 
 /// How the searches of a survey ended. Each configuration that was tried counts once.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default, Serialize)]
-#[non_exhaustive]
 pub struct Counts {
     /// Searched to the end, without a violation.
     pub finished: u64,
@@ -94,29 +94,31 @@ impl Counts {
 
 /// The counts of the configurations of a model that have one size and one number of faults.
 #[derive(Clone, Copy, Debug, Serialize)]
-#[non_exhaustive]
 pub struct Class {
+    /// The model's name.
     pub model: &'static str,
     /// The key of the bound that gives the size, such as `brokers`. None if the model has only one size.
     pub key: Option<&'static str>,
+    /// The value of that key.
     pub size: Option<u32>,
     /// The sum of the faults that the bound allows. A switch counts as one.
     pub faults: u32,
+    /// How the searches of these configurations ended.
     #[serde(flatten)]
     pub counts: Counts,
 }
 
 /// A configuration whose search did not finish.
 #[derive(Clone, Debug, Serialize)]
-#[non_exhaustive]
 pub struct Unfinished {
+    /// The model's name.
     pub model: &'static str,
+    /// The bound of the search.
     pub bound: BTreeMap<&'static str, Value>,
 }
 
 /// The result of a survey. Its JSON form is the command's contract.
 #[derive(Clone, Debug, Serialize)]
-#[non_exhaustive]
 pub struct Survey {
     /// The counts of all models.
     #[serde(flatten)]
@@ -180,13 +182,9 @@ pub fn bounds(model: &str, protocol: Protocol, plan: &Plan) -> Vec<String> {
 }
 
 /// Runs a survey of the request's models. `request.max_time` limits the whole survey. With a mutant, the survey ends at
-/// the first violation. The examination has a counterexample for each violation, and a report if a search found it.
-pub fn survey(
-    request: &Request,
-    protocol: Protocol,
-    plan: &Plan,
-    progress: &(dyn Fn(&Counts) + Sync),
-) -> Result<(Examination, Survey), String> {
+/// the first violation. The report has a counterexample for each violation, and the figures if a search found it.
+pub fn survey(request: &Request, plan: &Plan, progress: &(dyn Fn(&Counts) + Sync)) -> Result<(Report, Survey), String> {
+    let protocol = request.protocol;
     let (mutant, rules) = match request.mutants {
         Mutants::None => (None, protocol.rules()),
         Mutants::One(rule) => (Some(rule), protocol.rules().without(rule)),
@@ -240,12 +238,23 @@ pub fn survey(
     for (nth, diagnosis, configurations) in merged(findings.violations) {
         let (subject, Diagnosis { invariant, configuration, rules, cause }) = (&subjects[nth], diagnosis);
         // The shrunk bound is known to show the violation, so this search needs no limit.
-        let request = &Request { breaks: Some(invariant), max_time: std::time::Duration::MAX, ..request.clone() };
-        let mut run = Run { rules, stops: true, ..Run::new(request, protocol, None) };
-        reports.push(subject.report(&configuration, &mut run));
+        let request = &Request {
+            breaks: Some(invariant),
+            finds_harms: false,
+            engine: Engine::Own { reduction: true },
+            max_time: Duration::MAX,
+            ..request.clone()
+        };
+        let mut searcher = Searcher { rules, stops_at_violation: true, ..Searcher::new(request, None) };
+        let mut report = subject.report(&configuration, &mut searcher);
+        // A survey looks for no harms, so it reports each invariant that holds as guaranteed.
+        for property in report.properties.iter_mut().filter(|property| property.result == PropertyResult::Holds) {
+            property.guaranteed = Some(true);
+        }
+        reports.push(report);
         let bound = subject.values(&configuration);
         let violation = Violation { model: subject.name, invariant, bound, configurations, cause, simulated: false };
-        found.push((violation, run.counterexamples));
+        found.push((violation, searcher.counterexamples));
     }
     for (violation, counterexample) in findings.failed_paths.explained(&subjects) {
         let is_known = matches!(violation.cause, Some(Cause::Known(_)));
@@ -287,8 +296,8 @@ pub fn survey(
     };
     let ok =
         if mutant.is_some() { survey.counts.violated > 0 } else { survey.counts.violated == 0 && survey.is_complete() };
-    let report = Report { command: "check", ok, models: reports };
-    Ok((Examination { report, protocol, counterexamples, unexplored: unexplored.into_map() }, survey))
+    let unexplored = unexplored.into_map();
+    Ok((Report { ok, models: reports, counterexamples, unexplored, ..Report::new(protocol) }, survey))
 }
 
 impl Survey {

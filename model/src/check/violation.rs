@@ -13,7 +13,6 @@ use crate::rules::Rules;
 
 /// A violation that one or more configurations have shown.
 #[derive(Clone, Debug, Serialize)]
-#[non_exhaustive]
 pub struct Violation {
     /// The model.
     pub model: &'static str,
@@ -32,7 +31,6 @@ pub struct Violation {
 
 /// Why Kafka's model violates an invariant.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Debug)]
-#[non_exhaustive]
 pub enum Cause {
     /// The violation remains with every known repair.
     New,

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use serde::Serialize;
 
 use crate::bound::Value;
-use crate::check::Examination;
+use crate::check::Report;
 use crate::checked::{Checked, for_model};
 use crate::kafka::Protocol;
 use crate::rules::Rules;
@@ -26,9 +26,9 @@ pub struct ReducedSearch<'a> {
 /// Mutants that were caught are left out: the full model has replayed their counterexamples. The engine also falls back
 /// to the full search if such a replay fails, or if a mutant deadlocks. A report does not show these two cases, so they
 /// are listed although their result does not depend on the reduction.
-pub fn reduced_searches(found: &Examination) -> Vec<ReducedSearch<'_>> {
+pub fn reduced_searches(found: &Report) -> Vec<ReducedSearch<'_>> {
     let mut all = Vec::new();
-    for report in &found.report.models {
+    for report in &found.models {
         let search = |bound, mutant| ReducedSearch { model: report.model, bound, mutant };
         // After a deadlock or a failure to recover, the engine repeats the search in full.
         let fails_to_recover = report.properties.iter().any(|p| p.kind == "convergence" && p.steps.is_some());

@@ -107,7 +107,6 @@ impl<M: Live> PackedModel for M {
 
 /// A fair execution that does not recover.
 #[derive(Clone, PartialEq, Eq, Debug, serde::Serialize)]
-#[non_exhaustive]
 pub struct Lasso {
     /// A shortest path to the state in which the loop begins. That state has not recovered.
     pub path: Vec<String>,

@@ -21,7 +21,6 @@ use super::{Cut, Explore, Options, Outcome, Progress};
 
 /// Which of the two reduced searches is running.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum Pace {
     /// The first search, which takes several steps in one move. It has the fewest states, and determines which
     /// properties have a counterexample or a witness.

@@ -59,7 +59,6 @@ pub enum Possibility {
 
 /// An anomaly that Apache Kafka allows, because it lacks one of Bellwether's rules.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
-#[non_exhaustive]
 pub struct Finding {
     /// The rule, unless Kafka differs in a step.
     pub rule: Option<Rule>,
@@ -101,7 +100,6 @@ const UNNAMED: Finding =
 
 /// A bound that was searched.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
-#[non_exhaustive]
 pub struct Explored {
     /// The model.
     pub model: &'static str,
@@ -115,7 +113,6 @@ pub struct Explored {
 
 /// The answer about one anomaly.
 #[derive(Clone, PartialEq, Debug)]
-#[non_exhaustive]
 pub struct Answer {
     /// The anomaly.
     pub anomaly: Anomaly,
@@ -140,8 +137,9 @@ impl Answer {
     pub fn faults(&self) -> (Vec<&'static str>, Vec<&'static str>) {
         let (mut with, mut without) = (Vec::new(), Vec::new());
         for explored in &self.explored {
-            let has_own_steps = explored.bound.len() > keys::keys(explored.model).len();
-            for key in keys::keys_as(explored.model, if has_own_steps { Protocol::Kafka44 } else { Protocol::Design }) {
+            let has_own_steps = explored.bound.len() > keys::keys(explored.model, Protocol::Design).len();
+            let protocol = if has_own_steps { Protocol::Kafka44 } else { Protocol::Design };
+            for key in keys::keys(explored.model, protocol) {
                 // These bounds lack the keys of an extended bound.
                 let is_set = explored.bound.get(key.key).is_some_and(|value| value.is_set());
                 let list = if is_set { &mut with } else { &mut without };
@@ -151,6 +149,11 @@ impl Answer {
         without.retain(|fault| !with.contains(fault));
         (with, without)
     }
+}
+
+/// For [`Advisor::answer`]: a client that behaves like the model's producer with any settings.
+pub fn never_departs(_: &Producer) -> bool {
+    false
 }
 
 /// Answers questions, and remembers its searches.
@@ -177,7 +180,6 @@ impl<'a> Advisor<'a> {
     }
 
     /// An advisor that also looks up the results of short searches, and so answers in milliseconds.
-    #[doc(hidden)]
     pub fn with_all_records() -> Self {
         Advisor { limits: UNLIMITED, progress: None, known: recorded::read(RECORDED) }
     }
@@ -187,15 +189,9 @@ impl<'a> Advisor<'a> {
         Advisor { limits, progress: None, known: BTreeMap::new() }
     }
 
-    /// Answers one question.
-    pub fn answer(&mut self, setup: &Setup, anomaly: Anomaly, protocol: Protocol) -> Answer {
-        self.answer_for_client(setup, anomaly, protocol, &|_| false)
-    }
-
-    /// Answers one question about a client that departs from the model: with the settings for which `departs` is
-    /// true, the client itself causes the anomaly. The answer is then "may", and no remedy leads to such settings.
-    #[doc(hidden)]
-    pub fn answer_for_client(
+    /// Answers one question. A real client may depart from the model: with the settings for which `departs` is true, the
+    /// client itself causes the anomaly. The answer is then "may", and no remedy leads to such settings.
+    pub fn answer(
         &mut self,
         setup: &Setup,
         anomaly: Anomaly,

@@ -11,7 +11,6 @@ use super::{
 use crate::bound;
 
 /// An example that the tables cite.
-#[doc(hidden)]
 #[derive(Clone, PartialEq, Debug, Serialize)]
 pub struct Example {
     /// The letter of its model, and its number.
@@ -77,7 +76,6 @@ impl Examples {
 
 /// Searches for all examples whose names start with this letter. `None` if a search was stopped, because a missing
 /// example would shift the numbers of the later ones.
-#[doc(hidden)]
 pub fn find_examples(letter: char, limits: &Limits) -> Option<Vec<Example>> {
     let examples = match letter {
         'R' => of_replication(limits),

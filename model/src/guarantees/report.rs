@@ -7,7 +7,6 @@ use super::{Question, Row, Table, Witness, lines, page, shares, transactions};
 
 /// Everything that `bellwether guarantees` derives. Its JSON form is the command's output contract.
 #[derive(Clone, PartialEq, Debug, Serialize)]
-#[non_exhaustive]
 pub struct Report {
     /// The rows about replication and groups. Its `ok` covers the whole report.
     #[serde(flatten)]
@@ -77,13 +76,11 @@ impl Report {
     }
 
     /// The number of rows of all models.
-    #[doc(hidden)]
     pub fn row_count(&self) -> usize {
         self.table.rows.len() + self.table.consumers.len() + self.transactions.len() + self.shares.len()
     }
 
     /// Describes each row that allows what Kafka's documentation rules out, with the steps that lead there.
-    #[doc(hidden)]
     pub fn violations(&self) -> Vec<String> {
         fn describe<'a>(row: String, witnesses: impl IntoIterator<Item = &'a Witness>) -> String {
             let steps: String = witnesses.into_iter().map(Witness::numbered).collect();
@@ -106,7 +103,6 @@ impl Report {
     }
 
     /// Whether the model of Apache Kafka 4.4 violates a guarantee that holds in Bellwether's protocol.
-    #[doc(hidden)]
     pub fn kafka_differs(&self) -> bool {
         !self.kafka.is_empty()
             || !self.kafka_failovers.is_empty()

@@ -41,7 +41,6 @@ const FAULTS: [(&str, &str, Bound); 9] = [
 
 /// The answers for one kind of fault.
 #[derive(Clone, PartialEq, Debug, Serialize)]
-#[non_exhaustive]
 pub struct Row {
     /// The id of the fault, such as `expiry`.
     pub fault: &'static str,
@@ -55,7 +54,6 @@ pub struct Row {
 
 /// The answers of one exploration. Each is `never`, `may`, or null: undecided.
 #[derive(Clone, PartialEq, Debug, Serialize)]
-#[non_exhaustive]
 pub struct Answers {
     /// Can the start offset pass a record that is not finished?
     pub skipped: Option<&'static str>,

@@ -1,12 +1,10 @@
 //! Divides the page of guarantees in two: the tables that people read, and the evidence that they look up.
 
 /// The name of the page with the evidence. It is in the same folder as the tables.
-#[doc(hidden)]
 pub const WITNESSES: &str = "witnesses.md";
 
 /// Returns the tables of a page, and the page [`WITNESSES`] to which they link. Neither has the examples, which
 /// `guarantees --example` prints.
-#[doc(hidden)]
 pub fn split(page: &str) -> (String, String) {
     let (mut tables, mut evidence) = (String::new(), String::new());
     let mut heading = "";

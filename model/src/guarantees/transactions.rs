@@ -27,7 +27,6 @@ const QUESTIONS: [&str; 3] = ["lost", "duplicated", "torn"];
 /// What goes wrong.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[serde(rename_all = "kebab-case")]
-#[non_exhaustive]
 pub enum Fault {
     /// The coordinator moves to another broker.
     Failover,
@@ -49,7 +48,6 @@ pub enum Fault {
 
 /// A configuration and a fault.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
-#[non_exhaustive]
 pub struct Setting {
     /// transaction.version: 2 with KIP-890, 1 before it.
     pub transaction_version: u8,
@@ -63,7 +61,6 @@ pub struct Setting {
 
 /// The answers for one setting: each is `never`, `may`, or null if it is undecided.
 #[derive(Clone, PartialEq, Debug, Serialize)]
-#[non_exhaustive]
 pub struct Row {
     /// The setting.
     pub config: Setting,

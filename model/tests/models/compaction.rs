@@ -2,8 +2,9 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use bellwether_model::check::{Mutants, PropertyResult, Request, examine, planned, run};
+use bellwether_model::check::{Mutants, PropertyResult, Request, planned, run};
 use bellwether_model::kafka::Protocol;
+use bellwether_model::keys::pairs;
 use bellwether_model::rules::ExpectedResult;
 use bellwether_trace::{Invariant, Kind};
 
@@ -11,8 +12,7 @@ use crate::quick_check;
 use crate::recorded::assert_as_recorded;
 
 fn within(bound: &str) -> Request {
-    let pair = |word: &str| word.split_once('=').map_or((word.into(), String::new()), |(k, v)| (k.into(), v.into()));
-    Request { bound: bound.split(' ').map(pair).collect(), ..quick_check("compaction", Mutants::None) }
+    Request { bound: pairs(bound).unwrap(), ..quick_check("compaction", Mutants::None) }
 }
 
 #[test]
@@ -38,8 +38,8 @@ fn every_mutant_breaks_the_expected_invariant() {
     let all = &report.models[0].mutants;
     assert_as_recorded(include_str!("../../runs/compaction_mutants.json"), all);
     for mutant in all {
-        let (fate, broken) = (planned(mutant.rule.parse().unwrap()).unwrap().fate, mutant.caught_by);
-        assert_eq!(fate, ExpectedResult::Caught(broken.map(|id| id.parse().unwrap())), "{}", mutant.rule);
+        let (expected, broken) = (planned(mutant.rule.parse().unwrap()).unwrap().expected, mutant.caught_by);
+        assert_eq!(expected, ExpectedResult::Caught(broken.map(|id| id.parse().unwrap())), "{}", mutant.rule);
     }
 }
 
@@ -51,9 +51,10 @@ fn kafkas_model_has_all_four_forms_and_bellwethers_protocol_has_none() {
         page.lines().filter_map(|line| line.strip_prefix("$ bellwether check compaction --as kafka-4.4 --breaks "));
     let mut forms = BTreeSet::new();
     for (id, bound) in commands.map(|rest| rest.split_once(" --bound ").unwrap()) {
-        assert!(examine(&within(bound), Protocol::Design, None).unwrap().report.ok, "{bound}");
-        let kafka = examine(&Request { breaks: id.parse().ok(), ..within(bound) }, Protocol::Kafka44, None).unwrap();
-        assert!(kafka.counterexamples.iter().any(|found| found.promised && found.invariant == Some(id)), "{bound}");
+        assert!(run(&within(bound), None).unwrap().ok, "{bound}");
+        let kafka =
+            run(&Request { protocol: Protocol::Kafka44, breaks: id.parse().ok(), ..within(bound) }, None).unwrap();
+        assert!(kafka.counterexamples.iter().any(|found| found.guaranteed && found.invariant == Some(id)), "{bound}");
         forms.insert(id);
     }
     assert_eq!(forms.len(), 4);

@@ -2,11 +2,12 @@
 
 use std::collections::BTreeSet;
 
-use bellwether_model::check::{Examination, Mutants, PropertyResult, Request, examine, planned, run};
+use bellwether_model::check::{Mutants, PropertyResult, Report, Request, planned, run};
 use bellwether_model::engine::{Options, explore};
 use bellwether_model::exactly_once::scopes::{BASE, CLASSIC};
 use bellwether_model::exactly_once::{Action, Bound, ExactlyOnce, NAME};
 use bellwether_model::kafka::Protocol;
+use bellwether_model::keys::pairs;
 use bellwether_model::rules::{ExpectedResult, Rules};
 use bellwether_trace::{Invariant, Rule};
 use stateright::{Checker as _, Model as _};
@@ -16,11 +17,10 @@ use crate::recorded::assert_as_recorded;
 
 const PAGE: &str = include_str!("../../../specs/exactly-once.md");
 
-fn within(bound: &str, protocol: Protocol) -> Result<Examination, String> {
-    let pair = |word: &str| word.split_once('=').map_or((word.into(), String::new()), |(k, v)| (k.into(), v.into()));
-    let request = Request { bound: bound.split(' ').map(pair).collect(), ..quick_check(NAME, Mutants::None) };
+fn within(bound: &str, protocol: Protocol) -> Result<Report, String> {
+    let request = Request { bound: pairs(bound).unwrap(), ..quick_check(NAME, Mutants::None) };
     let breaks = (protocol == Protocol::Kafka44).then_some(Invariant::EosOneOutput);
-    examine(&Request { breaks, ..request }, protocol, None)
+    run(&Request { protocol, breaks, ..request }, None)
 }
 
 #[test]
@@ -41,8 +41,8 @@ fn every_mutant_breaks_the_expected_invariant() {
     let all = &report.models[0].mutants;
     assert_as_recorded(include_str!("../../runs/exactly-once_mutants.json"), all);
     for mutant in all {
-        let (fate, broken) = (planned(mutant.rule.parse().unwrap()).unwrap().fate, mutant.caught_by);
-        assert_eq!(fate, ExpectedResult::Caught(broken.map(|id| id.parse().unwrap())), "{}", mutant.rule);
+        let (expected, broken) = (planned(mutant.rule.parse().unwrap()).unwrap().expected, mutant.caught_by);
+        assert_eq!(expected, ExpectedResult::Caught(broken.map(|id| id.parse().unwrap())), "{}", mutant.rule);
     }
 }
 
@@ -62,7 +62,7 @@ fn stateright_counts_the_same_states() {
     for bound in [BASE, Bound { no_stable: true, ..CLASSIC }, alone, failing] {
         let ours = within(&bellwether_model::bound::line(&bound.values()), Protocol::Design).unwrap();
         let theirs = ExactlyOnce::new(bound).checker().spawn_bfs().join();
-        assert_eq!(ours.report.models[0].distinct, Some(theirs.unique_state_count() as u64), "{bound:?}");
+        assert_eq!(ours.models[0].distinct, Some(theirs.unique_state_count() as u64), "{bound:?}");
     }
 }
 
@@ -85,10 +85,10 @@ fn each_mistake_does_harm_and_is_not_blamed_on_the_broker() {
     for (bound, result) in rows {
         let found = within(bound, Protocol::Design).unwrap();
         let [harm] = &found.counterexamples[..] else { panic!("{bound}: {:?}", found.counterexamples) };
-        assert!(found.report.ok && !harm.promised, "{bound}");
+        assert!(found.ok && !harm.guaranteed, "{bound}");
         assert!(harm.wrong.contains(result.split(':').next().unwrap()), "{bound}: {}", harm.wrong);
         let repaired = within(bound.split_once(' ').unwrap().1, Protocol::Design).unwrap();
-        assert!(repaired.report.ok && repaired.counterexamples.is_empty(), "{bound}");
+        assert!(repaired.ok && repaired.counterexamples.is_empty(), "{bound}");
     }
 }
 
@@ -97,7 +97,7 @@ fn kafkas_model_repeats_an_output_after_an_abort_and_a_stale_read() {
     let command = "$ bellwether check exactly-once --as kafka-4.4 --breaks eos.one-output --bound ";
     let bound = PAGE.lines().find_map(|line| line.strip_prefix(command)).unwrap();
     let found = within(bound, Protocol::Kafka44).unwrap().counterexamples.remove(0);
-    assert!(found.promised && found.invariant == Some(Invariant::EosOneOutput.id()), "{}", found.wrong);
+    assert!(found.guaranteed && found.invariant == Some(Invariant::EosOneOutput.id()), "{}", found.wrong);
     let blamed = found.marks.iter().find(|mark| mark.rule == Some(Rule::OffsetsFetchCurrent)).unwrap();
     assert_eq!(found.steps[blamed.step - 1].text, "client 0 → old coordinator: OffsetFetch of p0: 0");
 }

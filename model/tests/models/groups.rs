@@ -30,7 +30,7 @@ fn every_mutant_breaks_the_expected_invariant_or_is_explained() {
     assert_as_recorded(include_str!("../../runs/groups_mutants.json"), all);
     assert_eq!(all.len(), Rule::ALL.iter().filter(|r| r.model() == "groups").count());
     for m in all {
-        let expected = planned(m.rule.parse().unwrap()).unwrap().fate;
+        let expected = planned(m.rule.parse().unwrap()).unwrap().expected;
         match expected {
             ExpectedResult::Caught(Some(wanted)) => assert_eq!(m.caught_by, Some(wanted.id()), "{}", m.rule),
             ExpectedResult::Caught(None) => assert!(m.caught_by.is_some(), "{}", m.rule),

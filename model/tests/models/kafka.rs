@@ -100,17 +100,16 @@ fn each_missing_rule_has_its_harm_its_advice_and_a_link_to_the_evidence() {
 
 mod deep {
     use bellwether_model::bound::Scope;
+    use bellwether_model::check::Request;
     use bellwether_model::check::survey::{Cause, Plan, Violation, survey};
-    use bellwether_model::check::{Mutants, Request};
     use bellwether_model::kafka::Protocol;
 
     #[test]
     #[ignore = "slow: explores millions of states"]
     fn each_violation_that_a_survey_finds_is_traced_to_a_known_difference() {
-        let request = Request { models: Vec::new(), scope: Scope::Deep, ..crate::quick_check("", Mutants::None) };
-        let mut plan = Plan::default();
-        (plan.neighbours, plan.mixes, plan.seed) = (false, Some(100), crate::seed());
-        let (_, found) = survey(&request, Protocol::Kafka44, &plan, &|_| {}).unwrap();
+        let request = Request { protocol: Protocol::Kafka44, scope: Scope::Deep, threads: 2, ..Request::default() };
+        let plan = Plan { seed: crate::seed(), mixes: Some(100), neighbours: false, ..Plan::default() };
+        let (_, found) = survey(&request, &plan, &|_| {}).unwrap();
         // Some bounds have too many states to finish with the repair.
         let is_traced =
             |violation: &&Violation| matches!(violation.cause, Some(Cause::Known(_) | Cause::Unconfirmed(_)));

@@ -2,7 +2,6 @@
 
 use bellwether_model::check::liveness::{Search, liveness};
 use bellwether_model::check::{MODELS, Mutants, PropertyResult, Request, planned};
-use bellwether_model::kafka::Protocol;
 use bellwether_model::rules::ExpectedResult;
 use bellwether_trace::{Kind, Rule};
 
@@ -12,7 +11,7 @@ use crate::quick_check;
 const SLOW: [Rule; 3] = [Rule::QuorumResignWithoutMajority, Rule::QuorumObserverTimesOut, Rule::QuorumObserverStands];
 
 fn searches(request: &Request) -> Vec<Search> {
-    liveness(request, Protocol::Design, false, None).unwrap().remove(0).searches
+    liveness(request, false, None).unwrap().remove(0).searches
 }
 
 fn assert_recovers_only_with(rule: Rule) {
@@ -34,7 +33,7 @@ fn every_model_recovers_in_its_own_bounds() {
 fn each_rule_that_only_recovery_needs_has_a_mutant_that_loops_or_is_stuck() {
     let plans = Rule::ALL.iter().filter(|rule| !SLOW.contains(rule)).filter_map(|rule| planned(*rule));
     let plans = Vec::from_iter(plans.filter(
-        |plan| matches!(plan.fate, ExpectedResult::Caught(Some(broken)) if broken.kind() == Kind::Convergence),
+        |plan| matches!(plan.expected, ExpectedResult::Caught(Some(broken)) if broken.kind() == Kind::Convergence),
     ));
     assert!(MODELS.iter().all(|model| plans.iter().any(|plan| plan.model == *model)));
     plans.iter().for_each(|plan| assert_recovers_only_with(plan.rule));

@@ -19,9 +19,6 @@ mod successors;
 mod transactions;
 mod with_stateright;
 
-use std::time::Duration;
-
-use bellwether_model::bound::Scope;
 use bellwether_model::check::{Mutants, Request};
 
 /// The seed of the slow tests that draw their bounds. `cargo xtask deep` sets a fresh one in each run.
@@ -31,15 +28,5 @@ fn seed() -> u64 {
 
 /// A request to check one model in the quick scope, without limits.
 fn quick_check(model: &str, mutants: Mutants) -> Request {
-    Request {
-        models: vec![model.into()],
-        scope: Scope::Quick,
-        bound: vec![],
-        mutants,
-        breaks: None,
-        threads: 2,
-        max_memory: u64::MAX,
-        max_time: Duration::MAX,
-        symmetry: true,
-    }
+    Request { models: vec![model.into()], mutants, threads: 2, ..Request::default() }
 }

@@ -3,8 +3,9 @@
 
 use std::collections::BTreeMap;
 
-use bellwether_model::check::{Mutants, PropertyResult, Request, examine, planned, run};
+use bellwether_model::check::{Mutants, PropertyResult, Request, planned, run};
 use bellwether_model::kafka::{LACKING, Protocol};
+use bellwether_model::keys::pairs;
 use bellwether_model::rules::ExpectedResult;
 use bellwether_trace::{Invariant, Kind};
 
@@ -36,7 +37,7 @@ fn every_mutant_breaks_the_expected_invariant() {
     for mutant in all {
         let broken = mutant.caught_by.map(|id| id.parse().unwrap());
         assert_eq!(
-            planned(mutant.rule.parse().unwrap()).unwrap().fate,
+            planned(mutant.rule.parse().unwrap()).unwrap().expected,
             ExpectedResult::Caught(broken),
             "{}",
             mutant.rule
@@ -52,12 +53,10 @@ fn kafkas_model_breaks_what_the_findings_say_and_bellwethers_protocol_does_not()
         page.lines().filter_map(|line| line.strip_prefix("$ bellwether check shares --as kafka-4.4 --breaks "));
     let mut seen = 0;
     for (id, bound) in commands.map(|rest| rest.split_once(" --bound ").unwrap()) {
-        let pair =
-            |word: &str| word.split_once('=').map_or((word.into(), String::new()), |(k, v)| (k.into(), v.into()));
-        let design = Request { bound: bound.split(' ').map(pair).collect(), ..quick_check("shares", Mutants::None) };
-        assert!(examine(&design, Protocol::Design, None).unwrap().report.ok, "{bound}");
-        let kafka = examine(&Request { breaks: id.parse().ok(), ..design }, Protocol::Kafka44, None).unwrap();
-        assert!(kafka.counterexamples.iter().any(|found| found.promised && found.invariant == Some(id)), "{bound}");
+        let design = Request { bound: pairs(bound).unwrap(), ..quick_check("shares", Mutants::None) };
+        assert!(run(&design, None).unwrap().ok, "{bound}");
+        let kafka = run(&Request { protocol: Protocol::Kafka44, breaks: id.parse().ok(), ..design }, None).unwrap();
+        assert!(kafka.counterexamples.iter().any(|found| found.guaranteed && found.invariant == Some(id)), "{bound}");
         seen += 1;
     }
     assert_eq!(seen, LACKING.iter().filter(|rule| rule.model() == "shares").count());

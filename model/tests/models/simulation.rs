@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use bellwether_model::check::simulate::{Plan, Simulation, simulate};
 use bellwether_model::check::survey::Cause;
-use bellwether_model::check::{Examination, MODELS, Mutants, Request};
+use bellwether_model::check::{MODELS, Mutants, Report, Request};
 use bellwether_model::counterexample::MarkKind;
 use bellwether_model::kafka::Protocol;
 use bellwether_trace::{Invariant, Rule};
@@ -12,20 +12,18 @@ use bellwether_trace::{Invariant, Rule};
 use crate::quick_check;
 
 fn paths(count: u64) -> Plan {
-    let mut plan = Plan::default();
-    plan.paths = Some(count);
-    plan
+    Plan { paths: Some(count), ..Plan::default() }
 }
 
-fn run(request: &Request, protocol: Protocol, plan: &Plan) -> (Examination, Simulation) {
-    simulate(request, protocol, plan, &|_| {}).unwrap()
+fn run(request: &Request, plan: &Plan) -> (Report, Simulation) {
+    simulate(request, plan, &|_| {}).unwrap()
 }
 
 #[test]
 fn no_model_violates_an_invariant_and_each_takes_every_kind_of_action() {
     for model in MODELS {
-        let (found, simulation) = run(&quick_check(model, Mutants::None), Protocol::Design, &paths(5_000));
-        assert!(found.report.ok, "{:#?}", simulation.violations);
+        let (found, simulation) = run(&quick_check(model, Mutants::None), &paths(5_000));
+        assert!(found.ok, "{:#?}", simulation.violations);
         let coverage = &simulation.models[model];
         assert_eq!((coverage.paths, coverage.configurations), (5_000, 50));
         assert!(coverage.actions.values().all(|count| *count > 0), "{coverage:#?}");
@@ -36,10 +34,9 @@ fn no_model_violates_an_invariant_and_each_takes_every_kind_of_action() {
 #[test]
 fn the_seed_alone_decides_the_paths() {
     let steps = |threads, seed, shard| {
-        let mut plan = paths(950);
-        (plan.seed, plan.shard) = (seed, shard);
+        let plan = Plan { seed, shard, ..paths(950) };
         let request = Request { threads, ..quick_check("quorum", Mutants::None) };
-        run(&request, Protocol::Design, &plan).1.models["quorum"].steps
+        run(&request, &plan).1.models["quorum"].steps
     };
     let whole = steps(1, 1, (1, 1));
     assert_eq!(steps(3, 1, (1, 1)), whole);
@@ -51,7 +48,7 @@ fn the_seed_alone_decides_the_paths() {
 fn a_mutant_has_the_same_counterexample_with_any_number_of_threads() {
     let counterexamples = |threads| {
         let request = Request { threads, ..quick_check("replication", Mutants::One(Rule::IsrExpandEpochStart)) };
-        run(&request, Protocol::Design, &paths(50_000)).0.counterexamples
+        run(&request, &paths(50_000)).0.counterexamples
     };
     let alone = counterexamples(1);
     assert_eq!(alone.len(), 1);
@@ -65,7 +62,7 @@ fn a_counterexample_and_its_bound_are_shrunk() {
         breaks: Some(Invariant::AckedAllIsReplicated),
         ..quick_check("replication", Mutants::One(Rule::AckHighWatermark))
     };
-    let (found, _) = run(&request, Protocol::Design, &paths(100));
+    let (found, _) = run(&request, &paths(100));
     let example = &found.counterexamples[0];
     assert_eq!(example.steps.len(), 2, "a write, and its early response: {example:#?}");
     let line = bellwether_model::bound::line(&example.bound);
@@ -79,7 +76,7 @@ fn a_failed_recovery_is_shown_up_to_its_loop() {
         breaks: Some(Invariant::Convergence),
         ..quick_check("replication", Mutants::One(Rule::TruncateCommonEpoch))
     };
-    let (found, _) = run(&request, Protocol::Design, &paths(50_000));
+    let (found, _) = run(&request, &paths(50_000));
     assert_eq!(found.counterexamples[0].steps.last().unwrap().text, "and so on, forever");
 }
 
@@ -92,10 +89,10 @@ fn a_lost_record_of_kafka_is_traced_to_the_rule_that_kafka_lacks() {
         breaks: Some(Invariant::AckedAllIsDurable),
         ..quick_check("replication", Mutants::None)
     };
-    let (found, simulation) = run(&request, Protocol::Kafka44, &paths(30_000));
+    let (found, simulation) = run(&Request { protocol: Protocol::Kafka44, ..request }, &paths(30_000));
     let causes = Vec::from_iter(simulation.violations.iter().filter_map(|violation| violation.cause.clone()));
     assert!(causes.contains(&Cause::Known(vec!["config.new-partition-epoch"])), "{causes:?}");
-    assert!(!found.report.ok && !causes.contains(&Cause::New), "{causes:?}");
+    assert!(!found.ok && !causes.contains(&Cause::New), "{causes:?}");
 }
 
 #[test]
@@ -107,15 +104,15 @@ fn a_path_that_runs_out_of_generations_violates_nothing() {
         let pairs = bound.split(' ').filter_map(|pair| pair.split_once('='));
         let bound = pairs.map(|(key, value)| (key.into(), value.into())).collect();
         let request = Request { bound, ..quick_check(model, Mutants::None) };
-        let (found, simulation) = run(&request, Protocol::Design, &paths(20_000));
-        assert!(found.report.ok, "{:#?}", simulation.violations);
+        let (found, simulation) = run(&request, &paths(20_000));
+        assert!(found.ok, "{:#?}", simulation.violations);
     }
 }
 
 #[test]
 fn a_simulation_without_a_path_is_no_pass() {
     let request = Request { max_time: Duration::ZERO, ..quick_check("groups", Mutants::None) };
-    assert!(!run(&request, Protocol::Design, &Plan::default()).0.report.ok);
+    assert!(!run(&request, &Plan::default()).0.ok);
 }
 
 mod deep {
@@ -125,7 +122,7 @@ mod deep {
     #[ignore = "slow: follows millions of paths"]
     fn nine_mutants_of_ten_are_caught() {
         let request = Request { models: Vec::new(), ..quick_check("", Mutants::All) };
-        let mutants = run(&request, Protocol::Design, &paths(200_000)).1.mutants;
+        let mutants = run(&request, &paths(200_000)).1.mutants;
         let missed = Vec::from_iter(mutants.iter().filter(|mutant| mutant.caught_by.is_none()));
         assert!(10 * missed.len() <= mutants.len(), "{missed:#?}");
     }

@@ -53,7 +53,7 @@ fn every_mutant_breaks_the_expected_invariant_or_is_explained() {
     assert_as_recorded(include_str!("../../runs/transactions_mutants.json"), all);
     assert_eq!(all.len(), Rule::ALL.iter().filter(|r| r.model() == "transactions").count());
     for m in all {
-        let expected = planned(m.rule.parse().unwrap()).unwrap().fate;
+        let expected = planned(m.rule.parse().unwrap()).unwrap().expected;
         match expected {
             ExpectedResult::Caught(wanted) => assert_eq!(m.caught_by, wanted.map(Invariant::id), "{}", m.rule),
             ExpectedResult::Explained(_) => assert!(m.caught_by.is_none() && m.explained.is_some(), "{}", m.rule),

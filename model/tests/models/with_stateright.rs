@@ -1,7 +1,7 @@
 //! Stateright's own checker gives the verdicts of our engine, and the models work as its library.
 
 use bellwether_model::bound::line;
-use bellwether_model::check::{Engine, Examination, MODELS, ModelReport, Mutants, Request, examine, examine_with};
+use bellwether_model::check::{Engine, MODELS, ModelReport, Mutants, Report, Request, run};
 use bellwether_model::kafka::Protocol;
 use bellwether_model::models::{
     Compaction, ExactlyOnce, Groups, KafkaModel, Quorum, Replication, Shares, Transactions,
@@ -11,25 +11,24 @@ use stateright::{Checker as _, Model as _, Property};
 
 use crate::quick_check;
 
-fn by_stateright(request: &Request, protocol: Protocol, max_states: u64) -> Examination {
-    examine_with(request, protocol, Engine::Stateright { max_states }, None).unwrap()
+fn by_stateright(request: &Request, protocol: Protocol, max_states: u64) -> Report {
+    run(&Request { protocol, engine: Engine::Stateright { max_states }, ..request.clone() }, None).unwrap()
 }
 
 /// The result of each property but convergence, and the invariants that the settings do not guarantee.
-fn verdicts(found: &Examination, search: &ModelReport) -> Vec<String> {
+fn verdicts(found: &Report, search: &ModelReport) -> Vec<String> {
     let properties = search.properties.iter().filter(|property| property.kind != "convergence");
     let allowed = found.counterexamples.iter().filter(|example| example.bound == search.bound);
     let results = properties.map(|property| format!("{} {:?}", property.id, property.result));
-    results.chain(allowed.map(|example| format!("{:?} {}", example.invariant, example.promised))).collect()
+    results.chain(allowed.map(|example| format!("{:?} {}", example.invariant, example.guaranteed))).collect()
 }
 
 /// Compares the engines in each quick bound with at most this many states. Each model must have such a bound.
 fn compare_quick_bounds(max_states: u64) {
     for model in MODELS {
         let request = quick_check(model, Mutants::None);
-        let (ours, theirs) =
-            (examine(&request, Protocol::Design, None).unwrap(), by_stateright(&request, Protocol::Design, max_states));
-        let pairs = ours.report.models.iter().zip(&theirs.report.models);
+        let (ours, theirs) = (run(&request, None).unwrap(), by_stateright(&request, Protocol::Design, max_states));
+        let pairs = ours.models.iter().zip(&theirs.models);
         let finished = Vec::from_iter(pairs.filter(|(_, search)| search.complete));
         assert!(!finished.is_empty(), "{model}");
         for (our, their) in finished {
@@ -49,10 +48,10 @@ fn both_engines_give_the_same_verdicts_in_a_small_bound_of_each_model() {
         MODELS.iter().zip(["elections", "crashes", "aborts", "records", "releases", "tombstones", "aborts"])
     {
         let request = with_bound(model, Mutants::None, &[(fault, "1")]);
-        let ours = examine(&request, Protocol::Design, None).unwrap();
+        let ours = run(&request, None).unwrap();
         let theirs = by_stateright(&request, Protocol::Design, u64::MAX);
-        assert!(theirs.report.ok, "{model}");
-        assert_eq!(verdicts(&ours, &ours.report.models[0]), verdicts(&theirs, &theirs.report.models[0]), "{model}");
+        assert!(theirs.ok, "{model}");
+        assert_eq!(verdicts(&ours, &ours.models[0]), verdicts(&theirs, &theirs.models[0]), "{model}");
     }
 }
 
@@ -60,10 +59,10 @@ fn both_engines_give_the_same_verdicts_in_a_small_bound_of_each_model() {
 fn a_loss_that_the_settings_allow_is_no_violation() {
     let bound = [("brokers", "2"), ("min-isr", "1"), ("crashes", "1"), ("shrinks", "1"), ("unclean", "true")];
     let request = with_bound("replication", Mutants::None, &bound);
-    let ours = examine(&request, Protocol::Design, None).unwrap();
+    let ours = run(&request, None).unwrap();
     let theirs = by_stateright(&request, Protocol::Design, u64::MAX);
-    assert!(theirs.report.ok && !theirs.counterexamples.is_empty());
-    assert_eq!(verdicts(&ours, &ours.report.models[0]), verdicts(&theirs, &theirs.report.models[0]));
+    assert!(theirs.ok && !theirs.counterexamples.is_empty());
+    assert_eq!(verdicts(&ours, &ours.models[0]), verdicts(&theirs, &theirs.models[0]));
 }
 
 #[test]
@@ -71,26 +70,26 @@ fn stateright_catches_a_mutant_and_the_steps_end_at_the_first_violation() {
     let request = with_bound("replication", Mutants::One(Rule::AckHighWatermark), &[("brokers", "2")]);
     let found = by_stateright(&request, Protocol::Design, u64::MAX);
     let last = &found.counterexamples[0].steps.last().unwrap().text;
-    assert!(found.report.ok && last.contains("acknowledged up to offset 1"), "{last}");
+    assert!(found.ok && last.contains("acknowledged up to offset 1"), "{last}");
 }
 
 #[test]
 fn stateright_finds_a_violation_of_kafka() {
     let request = with_bound("replication", Mutants::None, &[("brokers", "2"), ("min-isr", "1"), ("shrinks", "1")]);
-    assert!(by_stateright(&request, Protocol::Kafka44, u64::MAX).report.violated());
+    assert!(by_stateright(&request, Protocol::Kafka44, u64::MAX).violated());
 }
 
 #[test]
 fn a_bound_that_is_too_large_is_no_pass() {
     let request = with_bound("replication", Mutants::None, &[("crashes", "3"), ("records", "3")]);
-    let report = by_stateright(&request, Protocol::Design, 1_000).report;
+    let report = by_stateright(&request, Protocol::Design, 1_000);
     assert_eq!((report.ok, report.models[0].cut), (false, Some("states")));
 }
 
 #[test]
 fn a_rule_that_only_recovery_needs_is_undecided() {
     let request = quick_check("replication", Mutants::One(Rule::TruncateCommonEpoch));
-    let report = by_stateright(&request, Protocol::Design, u64::MAX).report;
+    let report = by_stateright(&request, Protocol::Design, u64::MAX);
     assert!(!report.complete() && !report.violated(), "{report:#?}");
 }
 

@@ -50,7 +50,7 @@ pub fn is_traced(rule: Rule) -> bool {
 }
 
 fn caught(mutant: &Planned) -> bool {
-    matches!(mutant.fate, ExpectedResult::Caught(_))
+    matches!(mutant.expected, ExpectedResult::Caught(_))
 }
 
 /// Replaces every number in an event by extreme ones, one at a time.

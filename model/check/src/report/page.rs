@@ -28,6 +28,7 @@ rect.cause { fill: var(--mark); }
 .wrong { border-left: 4px solid var(--wrong); padding: 0.4rem 0.8rem; font-size: 1.1em; }
 ";
 
+/// A whole page with this title and body.
 pub fn page(title: &str, body: Markup) -> String {
     let page = html! {
         (DOCTYPE)

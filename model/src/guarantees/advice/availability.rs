@@ -13,7 +13,6 @@ const MAX_STEPS: usize = 1_000;
 
 /// How many replicas of a partition may be down, once the controller has fenced them.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
-#[non_exhaustive]
 pub struct Availability {
     /// With this many replicas down, writes still succeed.
     pub writes: u32,

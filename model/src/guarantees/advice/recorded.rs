@@ -123,6 +123,7 @@ mod tests {
 
     use super::*;
     use crate::guarantees::Limits;
+    use crate::guarantees::advice::never_departs;
     use crate::guarantees::advice::search::Goal;
     use crate::guarantees::advice::{DEPOSED, Possibility, UNCOMMITTED_LOAD};
 
@@ -174,7 +175,7 @@ mod tests {
         let mut setup = setups().into_iter().find(is_safe).unwrap();
         (setup.producer.transactional, setup.consumer.read_committed) = (true, true);
         for (anomaly, finding) in [(Anomaly::Twice, DEPOSED), (Anomaly::Missed, UNCOMMITTED_LOAD)] {
-            let ours = Advisor::with_all_records().answer(&setup, anomaly, Protocol::Design);
+            let ours = Advisor::with_all_records().answer(&setup, anomaly, Protocol::Design, &never_departs);
             assert_eq!((ours.possibility, ours.on_kafka), (Possibility::Never, Some(finding)));
         }
     }

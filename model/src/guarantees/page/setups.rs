@@ -2,6 +2,7 @@
 
 use crate::guarantees::advice::{
     Advisor, Anomaly, Consumer, Idempotence, Log, MAX_CRASHES_WITH_DATA_LOSS, Possibility, Producer, Setup, Topic,
+    never_departs,
 };
 use crate::guarantees::markdown;
 use crate::kafka::Protocol;
@@ -55,7 +56,12 @@ pub(super) fn table() -> String {
 /// Says how few crashes with data loss are enough to lose an acknowledged record.
 fn when_lost(advisor: &mut Advisor<'_>, setup: Setup, protocol: Protocol) -> String {
     for crashes_with_data_loss in 0..=MAX_CRASHES_WITH_DATA_LOSS {
-        let answer = advisor.answer(&Setup { crashes_with_data_loss, ..setup }, Anomaly::Lost(Log::Topic), protocol);
+        let answer = advisor.answer(
+            &Setup { crashes_with_data_loss, ..setup },
+            Anomaly::Lost(Log::Topic),
+            protocol,
+            &never_departs,
+        );
         if answer.possibility != Possibility::Never {
             let when = match crashes_with_data_loss {
                 0 => "even if no disk loses data",

@@ -5,15 +5,15 @@ use std::time::Duration;
 use bellwether_model::assumptions::{self, Assumption};
 use bellwether_model::bound;
 use bellwether_model::check::{
-    Examination, GUARANTEES, MODELS, ModelReport, MutantReport, Mutants, PropertyResult, Request, has_rule,
+    GUARANTEES, MODELS, ModelReport, MutantReport, Mutants, PropertyResult, Report, Request, has_rule,
     when_not_guaranteed,
 };
 use bellwether_model::counterexample::Counterexample;
 use bellwether_model::kafka::{LACKING, Protocol};
-use bellwether_model::keys::keys_as;
+use bellwether_model::keys::keys;
 use bellwether_trace::{Invariant, Kind};
 
-use crate::breaks;
+use super::breaks;
 use crate::report::{counted, listed};
 
 /// The result names this many mutants that were not caught, and counts the others.
@@ -41,12 +41,13 @@ pub(super) struct List {
 
 impl<'a> Summary<'a> {
     /// `reduced` is the number of searches that used the reduction.
-    pub(super) fn new(found: &'a Examination, request: &Request, reduced: usize, elapsed: Duration) -> Self {
+    pub(super) fn new(found: &'a Report, request: &Request, reduced: usize, elapsed: Duration) -> Self {
         let (mutants, nothing_found) = (request.mutants, nothing_found(request.breaks));
         let mut sorted: Vec<&Counterexample> = found.counterexamples.iter().collect();
         sorted
             .sort_by_key(|example| (rank(example).unwrap_or(GUARANTEES.len()), example.invariant, example.steps.len()));
-        let (mut violations, mut allowed): (Vec<_>, Vec<_>) = sorted.into_iter().partition(|example| example.promised);
+        let (mut violations, mut allowed): (Vec<_>, Vec<_>) =
+            sorted.into_iter().partition(|example| example.guaranteed);
         violations.sort_by_key(|example| (rank(example).unwrap_or(GUARANTEES.len()), example.steps.len()));
         allowed.dedup_by_key(|example| example.invariant);
         let is_custom = !request.bound.is_empty();
@@ -54,7 +55,7 @@ impl<'a> Summary<'a> {
         let wanted = allowed.iter().copied().find(is_wanted);
         let wanted_violation = violations.iter().copied().find(is_wanted);
         let faults = is_custom.then(|| faults_of_bound(found));
-        let unchecked = request.breaks.filter(|id| !found.report.violated() && !breaks::is_checked(found, *id));
+        let unchecked = request.breaks.filter(|id| !found.violated() && !breaks::is_checked(found, *id));
         let result = match (unchecked, mutants) {
             (Some(id), _) => format!("NOT CHECKED: {id} does not apply to the settings of this bound"),
             (None, Mutants::None) => {
@@ -65,7 +66,7 @@ impl<'a> Summary<'a> {
                 };
                 let result = result_of_models(found, violations.first().copied(), &outcome);
                 // Kafka's model may violate another invariant on the way.
-                let hides_outcome = found.report.violated() && wanted.is_some() && wanted_violation.is_none();
+                let hides_outcome = found.violated() && wanted.is_some() && wanted_violation.is_none();
                 if hides_outcome { format!("{result}; also, {outcome}") } else { result }
             }
             _ => result_of_mutants(found, &nothing_found),
@@ -101,8 +102,8 @@ impl<'a> Summary<'a> {
     }
 
     /// Says what Stateright's checker has left out, and names each bound that was too large for it.
-    pub(super) fn add_limits_of_stateright(&mut self, found: &Examination, max_states: u64) {
-        let too_large = found.report.models.iter().filter(|search| matches!(search.cut, Some("states" | "time")));
+    pub(super) fn add_limits_of_stateright(&mut self, found: &Report, max_states: u64) {
+        let too_large = found.models.iter().filter(|search| matches!(search.cut, Some("states" | "time")));
         let lines = Vec::from_iter(too_large.map(|search| format!("{}: {}", search.model, bound::line(&search.bound))));
         let limit = counted(max_states, "state");
         let title = format!(
@@ -117,10 +118,10 @@ impl<'a> Summary<'a> {
 }
 
 /// The kinds of faults that a custom bound allows.
-fn faults_of_bound(found: &Examination) -> Vec<String> {
+fn faults_of_bound(found: &Report) -> Vec<String> {
     let mut allowed = Vec::new();
     for (model, unexplored) in &found.unexplored {
-        let faults = keys_as(model, found.protocol).into_iter().filter_map(|key| key.fault);
+        let faults = keys(model, found.protocol).into_iter().filter_map(|key| key.fault);
         allowed.extend(faults.filter(|fault| !unexplored.contains(fault)).map(str::to_owned));
     }
     allowed
@@ -136,7 +137,7 @@ fn caveat(worst_allowed: Option<&Counterexample>, faults: &[String]) -> String {
 }
 
 fn how_to_add_faults(model: &str, protocol: Protocol) -> String {
-    let first = keys_as(model, protocol).into_iter().find(|key| key.fault.is_some());
+    let first = keys(model, protocol).into_iter().find(|key| key.fault.is_some());
     let example = first.map(|key| format!(", such as {}=1", key.key)).unwrap_or_default();
     format!("Add faults to the bound{example}: `bellwether check --bounds {model}` lists them.")
 }
@@ -146,7 +147,7 @@ pub(super) fn with_time(result: &str, elapsed: Duration) -> String {
 }
 
 /// The faults that were not explored, and the protocol.
-pub(super) fn limits(found: &Examination) -> Vec<String> {
+pub(super) fn limits(found: &Report) -> Vec<String> {
     let unexplored = found.unexplored.iter().filter(|(_, faults)| !faults.is_empty()).map(|(model, faults)| {
         let of = if found.unexplored.len() > 1 { format!(" in {model}") } else { String::new() };
         format!("Not explored{of}: {}.", faults.join(", "))
@@ -155,9 +156,9 @@ pub(super) fn limits(found: &Examination) -> Vec<String> {
 }
 
 /// What was searched in each model, and with which result.
-fn lines_of_models(found: &Examination, is_custom: bool, nothing_found: &str) -> Vec<String> {
+fn lines_of_models(found: &Report, is_custom: bool, nothing_found: &str) -> Vec<String> {
     let line = |name: &&str| {
-        let searches = found.report.models.iter().filter(|model| model.model == *name && model.distinct.is_some());
+        let searches = found.models.iter().filter(|model| model.model == *name && model.distinct.is_some());
         let searches = Vec::from_iter(searches);
         let first = searches.first()?;
         if is_custom {
@@ -183,7 +184,7 @@ pub(super) fn title(example: &Counterexample) -> String {
     match (example.invariant, example.mutant) {
         (None, _) => "A deadlock".to_owned(),
         (Some(invariant), Some(rule)) => format!("Without the rule {rule}, {invariant} is violated"),
-        (Some(invariant), None) if example.promised => format!("The invariant {invariant} is violated"),
+        (Some(invariant), None) if example.guaranteed => format!("The invariant {invariant} is violated"),
         (Some(invariant), None) => format!("The settings allow this ({invariant})"),
     }
 }
@@ -194,14 +195,14 @@ fn rank(example: &Counterexample) -> Option<usize> {
 }
 
 /// What the settings do not guarantee, and when, the worst first. Invariants that clients do not notice are only counted.
-fn not_guaranteed(found: &Examination, allowed: &[&Counterexample]) -> Vec<String> {
+fn not_guaranteed(found: &Report, allowed: &[&Counterexample]) -> Vec<String> {
     let worded = allowed.iter().filter_map(|example| rank(example)).map(|nth| GUARANTEES[nth]);
     let line = |(invariant, words): (Invariant, &str)| match when_not_guaranteed(invariant) {
         Some(when) => format!("{words}, {when}"),
         None => words.to_owned(),
     };
     let mut all = Vec::from_iter(worded.map(line));
-    if found.report.models.iter().any(|model| model.bound.get("acks0").is_some_and(|on| on.is_set())) {
+    if found.models.iter().any(|model| model.bound.get("acks0").is_some_and(|on| on.is_set())) {
         all.push("that a record sent with acks=0 arrives".to_owned());
     }
     let unranked = allowed.iter().filter(|example| rank(example).is_none());
@@ -223,8 +224,7 @@ pub(super) fn nothing_found(breaks: Option<Invariant>) -> String {
 }
 
 /// `outcome` is the result if the searches are complete and found no violation.
-fn result_of_models(found: &Examination, violation: Option<&Counterexample>, outcome: &str) -> String {
-    let report = &found.report;
+fn result_of_models(report: &Report, violation: Option<&Counterexample>, outcome: &str) -> String {
     let states: u64 = report.models.iter().filter_map(|model| model.distinct).sum();
     let searched = format!("{} in {}", counted(states, "state"), counted(report.models.len(), "configuration"));
     if report.violated() {
@@ -251,8 +251,8 @@ fn result_of_models(found: &Examination, violation: Option<&Counterexample>, out
     format!("{searched}: {outcome}")
 }
 
-fn result_of_mutants(found: &Examination, nothing_found: &str) -> String {
-    let all: Vec<&MutantReport> = found.report.models.iter().flat_map(|model| &model.mutants).collect();
+fn result_of_mutants(found: &Report, nothing_found: &str) -> String {
+    let all: Vec<&MutantReport> = found.models.iter().flat_map(|model| &model.mutants).collect();
     let caught = all.iter().filter(|mutant| mutant.caught_by.is_some()).count();
     let open = |complete: bool| {
         let open = all.iter().filter(|m| m.caught_by.is_none() && m.explained.is_none() && m.complete == complete);
@@ -276,24 +276,24 @@ fn result_of_mutants(found: &Examination, nothing_found: &str) -> String {
     }
 }
 
-pub(super) fn explored_models(found: &Examination) -> impl Iterator<Item = &'static str> {
-    let has_report = |model: &str| found.report.models.iter().any(|report| report.model == model);
+pub(super) fn explored_models(found: &Report) -> impl Iterator<Item = &'static str> {
+    let has_report = |model: &str| found.models.iter().any(|report| report.model == model);
     MODELS.iter().copied().filter(move |model| found.unexplored.contains_key(model) || has_report(model))
 }
 
 /// The counterexample that a search has found for an invariant: one that its settings guarantee, or one that they don't.
 pub(super) fn example_in<'a>(
-    found: &'a Examination,
+    found: &'a Report,
     search: &ModelReport,
     invariant: Option<&str>,
     is_guaranteed: bool,
 ) -> Option<&'a Counterexample> {
     let mut own = found.counterexamples.iter().filter(|example| example.bound == search.bound);
-    own.find(|example| (example.invariant, example.promised) == (invariant, is_guaranteed))
+    own.find(|example| (example.invariant, example.guaranteed) == (invariant, is_guaranteed))
 }
 
 /// What each explored model assumes.
-pub(super) fn assumptions(found: &Examination) -> impl Iterator<Item = List> {
+pub(super) fn assumptions(found: &Report) -> impl Iterator<Item = List> {
     explored_models(found).map(|model| {
         let lines = assumptions::of(model).map(|Assumption { id, statement, .. }| format!("{statement} [{id}]"));
         List { title: Some(format!("Assumptions of the model {model}:")), lines: lines.collect() }
@@ -301,7 +301,7 @@ pub(super) fn assumptions(found: &Examination) -> impl Iterator<Item = List> {
 }
 
 /// Says which protocol was explored, if the two differ in the explored models.
-fn protocol(found: &Examination) -> Option<String> {
+fn protocol(found: &Report) -> Option<String> {
     let lacking = LACKING.iter().filter(|rule| explored_models(found).any(|model| has_rule(model, **rule))).count();
     let rules = counted(lacking, "rule");
     (lacking > 0).then(|| match found.protocol {
@@ -316,8 +316,8 @@ fn protocol(found: &Examination) -> Option<String> {
     })
 }
 
-fn reduction(found: &Examination, mutants: Mutants, reduced: usize) -> String {
-    let searches = match (mutants, found.report.models.len()) {
+fn reduction(found: &Report, mutants: Mutants, reduced: usize) -> String {
+    let searches = match (mutants, found.models.len()) {
         (Mutants::None, 1) | (Mutants::One(_), _) => "The search".to_owned(),
         (Mutants::None, all) => format!("{reduced} of {all} searches"),
         (Mutants::All, _) => format!("Of the mutants that were not caught, {reduced}"),

@@ -3,7 +3,7 @@
 use std::fmt::{Result, Write as _};
 
 use bellwether_model::bound;
-use bellwether_model::check::{Examination, ModelReport, PropertyResult};
+use bellwether_model::check::{ModelReport, PropertyResult, Report};
 use bellwether_model::counterexample::Counterexample;
 use bellwether_model::keys::Key;
 
@@ -13,14 +13,14 @@ use crate::report::{counted, counterexample};
 const LINES_OF_A_SCREEN: usize = 60;
 
 /// The result, the worst violation, and what the result covers. With `verbose`, the figures of each search follow.
-pub(super) fn report(found: &Examination, summary: &Summary<'_>, verbose: bool) -> String {
+pub(super) fn report(found: &Report, summary: &Summary<'_>, verbose: bool) -> String {
     let mut out = String::new();
     // Writing into a string cannot fail.
     let _ = write_report(&mut out, found, summary, verbose);
     out
 }
 
-fn write_report(out: &mut String, found: &Examination, summary: &Summary<'_>, verbose: bool) -> Result {
+fn write_report(out: &mut String, found: &Report, summary: &Summary<'_>, verbose: bool) -> Result {
     writeln!(out, "{}", summary.result)?;
     if let Some(example) = summary.opening {
         write_counterexample(out, "", example)?;
@@ -36,10 +36,10 @@ fn write_report(out: &mut String, found: &Examination, summary: &Summary<'_>, ve
     }
     // Whoever asks about a single configuration wants to see what its settings allow.
     let allowed = summary.allowed.first().filter(|example| summary.opening != Some(example));
-    if let Some(example) = allowed.filter(|_| verbose || found.report.models.len() == 1) {
+    if let Some(example) = allowed.filter(|_| verbose || found.models.len() == 1) {
         write_counterexample(out, "", example)?;
     }
-    for model in &found.report.models {
+    for model in &found.models {
         if verbose && model.distinct.is_some() {
             write_model(out, model, found, summary.opening)?;
         }
@@ -59,7 +59,7 @@ fn write_counterexample(out: &mut String, indent: &str, example: &Counterexample
 }
 
 /// `shown` is the counterexample that the report has printed already.
-fn write_model(out: &mut String, model: &ModelReport, found: &Examination, shown: Option<&Counterexample>) -> Result {
+fn write_model(out: &mut String, model: &ModelReport, found: &Report, shown: Option<&Counterexample>) -> Result {
     let example = |invariant, guaranteed| example_in(found, model, invariant, guaranteed);
     let write_violation = |out: &mut String, invariant| match example(invariant, true) {
         Some(violation) if Some(violation) == shown => writeln!(out, "    The counterexample is at the top."),

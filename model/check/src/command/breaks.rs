@@ -1,13 +1,13 @@
 //! `check --breaks ID`: turns the id of an invariant or a rule into a search that shows its steps.
 
 use bellwether_model::check::probe::checks;
-use bellwether_model::check::{Examination, Mutants, Request};
+use bellwether_model::check::{Mutants, Report, Request};
 use bellwether_model::counterexample::Counterexample;
 use bellwether_model::kafka::Protocol;
+use bellwether_model::keys::pairs;
 use bellwether_trace::{Invariant, Kind, Rule};
 
 use crate::examples::{self, Cause};
-use crate::pairs;
 
 #[derive(Clone, Copy, Debug)]
 pub(super) enum Id {
@@ -21,7 +21,8 @@ pub(super) fn id(text: &str) -> Result<Id, String> {
 }
 
 /// Makes the request search for `id`. Unless the user has given a bound or a scope, it gets the bound of a known example.
-pub(super) fn aim(request: &mut Request, id: Id, protocol: Protocol, has_scope: bool) -> Result<(), String> {
+pub(super) fn aim(request: &mut Request, id: Id, has_scope: bool) -> Result<(), String> {
+    let protocol = request.protocol;
     let invariant = match id {
         Id::Invariant(invariant) => invariant,
         Id::Rule(rule) if request.mutants == Mutants::None && protocol == Protocol::Design => {
@@ -54,9 +55,9 @@ pub(super) fn aim(request: &mut Request, id: Id, protocol: Protocol, has_scope: 
 
 /// Whether any search has looked for the invariant. A bound leaves out the invariants whose settings it lacks, such as
 /// those of an idempotent producer.
-pub(super) fn is_checked(found: &Examination, invariant: Invariant) -> bool {
-    let mutants = found.report.models.iter().flat_map(|model| &model.mutants).map(|mutant| &mutant.bound);
-    let searches = found.report.models.iter().filter(|model| model.distinct.is_some()).map(|model| &model.bound);
+pub(super) fn is_checked(found: &Report, invariant: Invariant) -> bool {
+    let mutants = found.models.iter().flat_map(|model| &model.mutants).map(|mutant| &mutant.bound);
+    let searches = found.models.iter().filter(|model| model.distinct.is_some()).map(|model| &model.bound);
     invariant.kind() == Kind::Sometimes || mutants.chain(searches).any(|bound| checks(bound, invariant, found.protocol))
 }
 
@@ -74,7 +75,7 @@ pub(super) fn other_examples(invariant: Invariant, protocol: Protocol, found: Op
     if found.is_none() && examples::of(invariant).any(|example| example.cause != Cause::Kafka) {
         notes.push(format!("To see what it takes: bellwether check --breaks {invariant}"));
     }
-    let shows_kafkas_violation = protocol != Protocol::Design && found.is_some_and(|steps| steps.promised);
+    let shows_kafkas_violation = protocol != Protocol::Design && found.is_some_and(|steps| steps.guaranteed);
     if !shows_kafkas_violation && examples::find(invariant, Cause::Kafka).is_some() {
         notes.push(format!(
             "The model of Apache Kafka violates this invariant: bellwether check --as kafka-4.4 --breaks {invariant}"

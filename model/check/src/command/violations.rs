@@ -5,8 +5,8 @@ use bellwether_model::check::Mutants;
 use bellwether_model::check::survey::{Cause, Violation};
 use bellwether_model::kafka::Protocol;
 
+use super::summary::List;
 use crate::report::{counted, listed};
-use crate::summary::List;
 
 /// None if there is no violation.
 pub(super) fn list(violations: &[Violation], protocol: Protocol, mutants: Mutants) -> Option<List> {
@@ -28,7 +28,7 @@ fn describe(violation: &Violation, protocol: Protocol, mutants: Mutants) -> [Str
             listed(&Vec::from_iter(lacks.iter().map(ToString::to_string)))
         ),
         Some(Cause::New) => ", NEW: it remains with every rule that Kafka lacks".to_owned(),
-        Some(_) => ", NOT TRACED: a search with the rules that Kafka lacks did not finish".to_owned(),
+        Some(Cause::Unknown) => ", NOT TRACED: a search with the rules that Kafka lacks did not finish".to_owned(),
     };
     let options = match (mutants, protocol) {
         (Mutants::One(rule), _) => format!(" --mutant {rule} --breaks {invariant}"),

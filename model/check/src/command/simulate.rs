@@ -4,30 +4,24 @@ use std::time::Duration;
 
 use bellwether_model::check::simulate::{Coverage, Plan, SimulatedMutant, Simulation, simulate};
 use bellwether_model::check::survey::{Cause, Violation};
-use bellwether_model::check::{Examination, MODELS, Mutants, Request};
-use bellwether_model::kafka::Protocol;
+use bellwether_model::check::{MODELS, Mutants, Report, Request};
 use bellwether_trace::Kind;
 use indicatif::ProgressBar;
 
+use super::progress::Progress;
 use super::summary::{List, Summary, limits, nothing_found, with_time};
-use crate::progress::Progress;
+use super::violations;
 use crate::report::{counted, thousands};
-use crate::violations;
 
 const NOT_EXHAUSTIVE: &str = "Random paths reach only a small part of their bounds, so a violation can go unnoticed.";
 
-pub(super) fn run(
-    request: &Request,
-    protocol: Protocol,
-    plan: &Plan,
-    bar: &ProgressBar,
-) -> Result<(Examination, Simulation), String> {
+pub(super) fn run(request: &Request, plan: &Plan, bar: &ProgressBar) -> Result<(Report, Simulation), String> {
     let progress = Progress::new(bar);
-    simulate(request, protocol, plan, &|paths| progress.show(counted(paths, "path")))
+    simulate(request, plan, &|paths| progress.show(counted(paths, "path")))
 }
 
 pub(super) fn summary<'a>(
-    found: &'a Examination,
+    found: &'a Report,
     simulation: &Simulation,
     request: &Request,
     elapsed: Duration,

@@ -4,7 +4,7 @@ use std::num::NonZeroU64;
 
 use bellwether_model::check::{simulate, survey};
 
-use crate::report::shard;
+use crate::options::shard;
 
 #[derive(clap::Args, Debug)]
 #[group(id = "drawn-options")]
@@ -43,18 +43,22 @@ impl Args {
     /// None without `--survey` and `--simulate`.
     pub(super) fn plan(&self, has_time_limit: bool, max_states: Option<NonZeroU64>) -> Option<Plan> {
         if self.simulate {
-            let mut plan = simulate::Plan::default();
-            plan.seed = self.seed.unwrap_or(plan.seed);
-            plan.paths = self.paths.map(NonZeroU64::get).or(plan.paths.filter(|_| !has_time_limit));
-            plan.shard = self.shard.unwrap_or(plan.shard);
-            return Some(Plan::Simulation(plan));
+            let default = simulate::Plan::default();
+            let default_paths = if has_time_limit { None } else { default.paths };
+            return Some(Plan::Simulation(simulate::Plan {
+                seed: self.seed.unwrap_or(default.seed),
+                paths: self.paths.map(NonZeroU64::get).or(default_paths),
+                shard: self.shard.unwrap_or(default.shard),
+            }));
         }
-        let mut plan = survey::Plan::default();
-        plan.seed = self.seed.unwrap_or(plan.seed);
-        plan.mixes = self.mixes.or(plan.mixes.filter(|_| !has_time_limit));
-        plan.neighbours = !self.no_neighbours;
-        plan.max_states = max_states.map_or(plan.max_states, NonZeroU64::get);
-        plan.shard = self.shard.unwrap_or(plan.shard);
-        self.survey.then_some(Plan::Survey(plan))
+        let default = survey::Plan::default();
+        let default_mixes = if has_time_limit { None } else { default.mixes };
+        self.survey.then_some(Plan::Survey(survey::Plan {
+            seed: self.seed.unwrap_or(default.seed),
+            mixes: self.mixes.or(default_mixes),
+            neighbours: !self.no_neighbours,
+            max_states: max_states.map_or(default.max_states, NonZeroU64::get),
+            shard: self.shard.unwrap_or(default.shard),
+        }))
     }
 }

@@ -4,26 +4,20 @@ use std::time::Duration;
 
 use bellwether_model::bound;
 use bellwether_model::check::survey::{Cause, Class, Counts, Plan, SIMULATED_PATHS, Survey, Violation, survey};
-use bellwether_model::check::{Examination, MODELS, Mutants, Request};
-use bellwether_model::kafka::Protocol;
+use bellwether_model::check::{MODELS, Mutants, Report, Request};
 use indicatif::ProgressBar;
 
+use super::progress::Progress;
 use super::summary::{List, Summary, limits, with_time};
-use crate::progress::Progress;
+use super::violations;
 use crate::report::{counted, thousands};
-use crate::violations;
 
 /// The last column of the table has the configurations with at least this many faults.
 const MANY_FAULTS: u32 = 4;
 
-pub(super) fn run(
-    request: &Request,
-    protocol: Protocol,
-    plan: &Plan,
-    bar: &ProgressBar,
-) -> Result<(Examination, Survey), String> {
+pub(super) fn run(request: &Request, plan: &Plan, bar: &ProgressBar) -> Result<(Report, Survey), String> {
     let progress = Progress::new(bar);
-    survey(request, protocol, plan, &|counts| progress.show(in_words(counts)))
+    survey(request, plan, &|counts| progress.show(in_words(counts)))
 }
 
 fn in_words(counts: &Counts) -> String {
@@ -32,7 +26,7 @@ fn in_words(counts: &Counts) -> String {
 }
 
 pub(super) fn summary<'a>(
-    found: &'a Examination,
+    found: &'a Report,
     survey: &Survey,
     mutants: Mutants,
     elapsed: Duration,
@@ -98,7 +92,9 @@ fn result(survey: &Survey, mutants: Mutants) -> String {
                 Some(Cause::Unconfirmed(_)) => {
                     format!("{among}, and the cause of a violation of {invariant} is not confirmed")
                 }
-                Some(_) => format!("{among}, and a violation of {invariant} could not be traced to its cause"),
+                Some(Cause::Unknown) => {
+                    format!("{among}, and a violation of {invariant} could not be traced to its cause")
+                }
             }
         }
         (None, _) if survey.neighbours_left > 0 => format!(

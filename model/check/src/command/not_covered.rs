@@ -1,10 +1,10 @@
 //! The findings about Apache Kafka's coordinators that its model does not reproduce, or only in part.
 
-use bellwether_model::check::Examination;
+use bellwether_model::check::Report;
 use bellwether_model::kafka::Protocol;
 use serde::Serialize;
 
-use crate::summary::{List, explored_models};
+use super::summary::{List, explored_models};
 
 /// Findings of one page.
 #[derive(Serialize)]
@@ -62,12 +62,12 @@ const ALL: &[NotCovered] = &[
 ];
 
 /// The findings that the explored models miss. None unless they are models of Kafka.
-pub(super) fn of(found: &Examination) -> Vec<&'static NotCovered> {
+pub(super) fn of(found: &Report) -> Vec<&'static NotCovered> {
     let applies = |page: &&NotCovered| explored_models(found).any(|model| page.models.contains(&model));
     ALL.iter().filter(|_| found.protocol != Protocol::Design).filter(applies).collect()
 }
 
-pub(super) fn list(found: &Examination) -> Option<List> {
+pub(super) fn list(found: &Report) -> Option<List> {
     let line = |page: &NotCovered| format!("{}: {}.", page.page, page.findings.join(". "));
     let lines = Vec::from_iter(of(found).into_iter().map(line));
     let title = "Seen on Apache Kafka, but not covered by its model (read them with `bellwether spec PAGE`):";

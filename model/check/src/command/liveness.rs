@@ -9,8 +9,8 @@ use bellwether_model::check::liveness::{Liveness, Search};
 use bellwether_model::kafka::Protocol;
 use serde_json::json;
 
-use super::Format;
 use super::summary::with_time;
+use crate::Format;
 use crate::report::{counted, print, thousands};
 
 /// The default of `--max-memory`. Without symmetry and the reduction, many bounds fit in no machine.
