@@ -112,7 +112,7 @@ pub fn run(args: Args) -> anyhow::Result<ExitCode> {
     let rows = asked(transactions::NAME).then(|| guarantees::transactions::derive(&limits, Some(&tick)));
     bar.set_prefix("share groups");
     let of_shares = asked(shares::NAME).then(|| shares::derive(&limits, Some(&tick)));
-    let report = Report::new(table, rows.unwrap_or_default()).with_shares(of_shares.unwrap_or_default());
+    let report = Report::new(table, rows.unwrap_or_default(), of_shares.unwrap_or_default());
     bar.finish_and_clear();
 
     let text = match args.format {

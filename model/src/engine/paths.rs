@@ -22,6 +22,8 @@ use schedule::Schedule;
 
 /// A recovery that takes more steps than this counts as endless. The longest ones that end take a few hundred.
 const MOST_RECOVERY_STEPS: usize = 5_000;
+/// The delay of an action that is not to be tried.
+const NEVER: u64 = u64::MAX;
 
 /// What a schedule needs to know about an action, besides its kind.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -104,11 +106,19 @@ impl<'a, M: Simulated> Walker<'a, M> {
     /// Follows one path from `start`. Returns each new failure, with all steps up to there. The path goes
     /// on after a violation, because a worse one often follows.
     pub(crate) fn walk(&mut self, start: &Start<M>, random: Random) -> Vec<(Failure, Vec<usize>)> {
-        let (model, mut schedule) = (self.model, Schedule::new(random));
-        let (mut state, mut next) = (start.state.clone(), start.state.clone());
-        let (mut choices, mut failures) = (start.choices.clone(), Vec::new());
+        let model = self.model;
+        let mut schedule = Schedule::new(random);
+        let mut choices = start.choices.clone();
+        let mut state = start.state.clone();
+        // Each step writes into this state, and the two are then swapped, so that no step allocates.
+        let mut next = state.clone();
+        // The invariants that this path has not violated yet.
         let mut holding = Vec::from_iter(self.invariants.iter().map(|invariant| (invariant.name, invariant.condition)));
-        holding.retain(|(_, condition)| start.choices.is_empty() || condition(model, &state));
+        if !start.choices.is_empty() {
+            // A violation within the first steps is not new: the path that took them has reported it.
+            holding.retain(|(_, condition)| condition(model, &state));
+        }
+        let mut failures = Vec::new();
         while schedule.advance() {
             let Some(choice) = self.step(&schedule, &state, &mut next) else { break };
             std::mem::swap(&mut state, &mut next);
@@ -130,14 +140,16 @@ impl<'a, M: Simulated> Walker<'a, M> {
         model.actions(state, &mut self.actions);
         self.delays.clear();
         self.delays.extend(self.actions.iter().enumerate().map(|(nth, action)| match model.stutters(action) {
-            true => u64::MAX,
+            true => NEVER,
             false => schedule.delay(model.action_kind(action), model.role(state, action), nth),
         }));
         loop {
             let nth = (0..self.delays.len()).min_by_key(|nth| self.delays[*nth])?;
-            if std::mem::replace(&mut self.delays[nth], u64::MAX) == u64::MAX {
+            if self.delays[nth] == NEVER {
                 return None;
             }
+            // If the action turns out to be impossible, the one with the next delay is tried.
+            self.delays[nth] = NEVER;
             if model.step_into(state, self.actions[nth], next) && model.may_enter(next) {
                 self.taken[model.action_kind(&self.actions[nth])] += 1;
                 return Some(nth);
@@ -155,7 +167,8 @@ type See<'a, M> = &'a mut dyn FnMut(
 
 /// Whether the model recovers from a state: first by the steps that must happen, and then with every node restarted.
 fn recovers<M: Simulated>(model: &M, mut state: M::State, see: See<'_, M>) -> bool {
-    let (mut next, mut has_recovered) = (state.clone(), false);
+    let mut next = state.clone();
+    let mut has_recovered = false;
     // A loop returns to this state, which is replaced after twice as many steps each time (Brent's method).
     let mut earlier = state.clone();
     for count in 1..=MOST_RECOVERY_STEPS {

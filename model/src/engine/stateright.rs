@@ -56,30 +56,33 @@ pub(crate) fn explore_with_stateright<M>(model: M, options: &Options, progress: 
 where
     M: Explore<State: Hash + Clone + PartialEq + Send + Sync, Action: Clone + PartialEq> + Send + Sync + 'static,
 {
-    let (start, properties) = (Instant::now(), model.properties());
-    let stops = BTreeSet::from_iter((0..properties.len()).filter(|nth| options.stop_at & 1 << nth != 0).map(name_of));
+    let start = Instant::now();
+    let properties = model.properties();
+    let stopping = (0..properties.len()).filter(|nth| options.stop_at & 1 << nth != 0);
+    let stopping = BTreeSet::from_iter(stopping.map(name_of));
     let question = Stoppable { own: model.properties(), is_stopped: AtomicBool::new(false) };
     let mut checker = Asked { model, question }
         .checker()
         .threads(options.threads.min(MOST_THREADS))
-        .finish_when(HasDiscoveries::AnyOf(stops.iter().copied().chain([STOPPED]).collect()))
+        .finish_when(HasDiscoveries::AnyOf(stopping.iter().copied().chain([STOPPED]).collect()))
         .spawn_bfs();
+    let limit = supervise(&mut checker, options, start, progress);
 
-    let (threads, mut limit) = (checker.handles(), None);
-    while !threads.iter().all(JoinHandle::is_finished) {
-        std::thread::sleep(POLL);
-        let states = checker.unique_state_count() as u64;
-        progress.inspect(|progress| progress(checker.max_depth() as u32, states, 0));
-        let is_late = start.elapsed() > options.max_time;
-        limit = limit.or((states > options.max_states).then_some(Cut::States)).or(is_late.then_some(Cut::Time));
-        checker.model().question.is_stopped.store(limit.is_some(), Ordering::Relaxed);
+    let mut paths = checker.discoveries();
+    let cut = if stopping.iter().any(|name| paths.contains_key(name)) {
+        Some(Cut::Found)
+    } else if paths.contains_key(STOPPED) {
+        limit
+    } else {
+        // The search may have seen its last state before it noticed a limit.
+        None
+    };
+    let mut discoveries = Vec::new();
+    for (nth, property) in properties.iter().enumerate() {
+        discoveries.push(paths.remove(name_of(nth)).map(|path| trail(&checker.model().model, property, path)));
     }
-    threads.into_iter().for_each(|thread| thread.join().unwrap_or_else(|panic| std::panic::resume_unwind(panic)));
-
-    let (model, mut found) = (&checker.model().model, checker.discoveries());
-    let has_stopped_at_a_violation = stops.iter().any(|name| found.contains_key(name));
     Outcome {
-        cut: has_stopped_at_a_violation.then_some(Cut::Found).or(limit.filter(|_| found.contains_key(STOPPED))),
+        cut,
         distinct: checker.unique_state_count() as u64,
         generated: checker.state_count() as u64,
         // Stateright counts the states of a path, and we count its steps.
@@ -88,12 +91,45 @@ where
         elapsed: start.elapsed(),
         peak_bytes: 0,
         actions: Vec::new(),
-        discoveries: (0..)
-            .zip(&properties)
-            .map(|(nth, known)| Some(trail(model, known, found.remove(name_of(nth))?)))
-            .collect(),
+        discoveries,
         unhealed: None,
         deadlock: None,
+    }
+}
+
+/// Waits for the checker's threads, and tells them to stop at the first limit that they reach. Returns that limit.
+fn supervise<M: Model>(
+    checker: &mut impl Checker<Asked<M, Stoppable<M>>>,
+    options: &Options,
+    start: Instant,
+    progress: Option<Progress<'_>>,
+) -> Option<Cut> {
+    let threads = checker.handles();
+    let mut limit = None;
+    while !threads.iter().all(JoinHandle::is_finished) {
+        std::thread::sleep(POLL);
+        let states = checker.unique_state_count() as u64;
+        if let Some(progress) = progress {
+            progress(checker.max_depth() as u32, states, 0);
+        }
+        if limit.is_none() {
+            limit = reached_limit(options, states, start.elapsed());
+            checker.model().question.is_stopped.store(limit.is_some(), Ordering::Relaxed);
+        }
+    }
+    for thread in threads {
+        thread.join().unwrap_or_else(|panic| std::panic::resume_unwind(panic));
+    }
+    limit
+}
+
+fn reached_limit(options: &Options, states: u64, elapsed: Duration) -> Option<Cut> {
+    if states > options.max_states {
+        Some(Cut::States)
+    } else if elapsed > options.max_time {
+        Some(Cut::Time)
+    } else {
+        None
     }
 }
 
@@ -104,8 +140,13 @@ where
     M: Explore<Action: PartialEq>,
 {
     let is_found = |state| (property.condition)(model, state) != (property.expectation == Expectation::Always);
-    let (path, mut steps, mut choices) = (path.into_vec(), Vec::new(), Vec::new());
-    for ((before, action), (after, _)) in path.iter().zip(&path[1..]).take_while(|((state, _), _)| !is_found(state)) {
+    let path = path.into_vec();
+    let mut steps = Vec::new();
+    let mut choices = Vec::new();
+    for ((before, action), (after, _)) in path.iter().zip(&path[1..]) {
+        if is_found(before) {
+            break;
+        }
         let action = action.as_ref().expect("only the last state has no action");
         steps.push(model.describe(before, action, after));
         choices.extend(enabled(model, before).iter().position(|listed| listed == action));

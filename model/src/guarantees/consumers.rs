@@ -8,7 +8,7 @@ use bellwether_trace::Invariant;
 use serde::Serialize;
 use stateright::{Expectation, Property};
 
-use super::examples::Examples;
+use super::examples::{Examples, Series};
 use super::{Exploration, Limits, Witness, markdown};
 use crate::engine::{Ask, Asked, Options, Progress, explore};
 use crate::groups::bounds::NOTHING;
@@ -230,7 +230,7 @@ pub(super) fn examples(rows: &[ConsumerRow]) -> Examples {
         let label = move |name| format!("{name}: commit {commit}, {protocol}, {}", fault.words());
         row.witness.iter().map(move |(name, witness)| (label(name), witness.clone()))
     });
-    Examples::new('G', answers)
+    Examples::new(Series::Groups, answers)
 }
 
 /// The rows and their examples as sections of the page.

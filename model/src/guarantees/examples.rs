@@ -32,12 +32,41 @@ impl fmt::Display for Example {
     }
 }
 
+/// The examples of one model. Their names begin with the same letter, and they are numbered together.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
+pub enum Series {
+    /// R1, R2 and so on.
+    Replication,
+    /// G1, G2 and so on.
+    Groups,
+    /// T1, T2 and so on.
+    Transactions,
+}
+
+impl Series {
+    /// The series of the example with this name. None unless the name is the letter of a series and a number.
+    pub fn of(name: &str) -> Option<Series> {
+        let has_name =
+            |series: &Series| name.strip_prefix(series.letter()).is_some_and(|number| number.parse::<u32>().is_ok());
+        [Series::Replication, Series::Groups, Series::Transactions].into_iter().find(has_name)
+    }
+
+    fn letter(self) -> char {
+        match self {
+            Series::Replication => 'R',
+            Series::Groups => 'G',
+            Series::Transactions => 'T',
+        }
+    }
+}
+
 /// The distinct examples of one model, numbered from 1.
 pub(super) struct Examples(Vec<Example>);
 
 impl Examples {
     /// Names the witnesses of some answers, in order. Witnesses with the same steps are one example.
-    pub(super) fn new(letter: char, answers: impl IntoIterator<Item = (String, Witness)>) -> Self {
+    pub(super) fn new(series: Series, answers: impl IntoIterator<Item = (String, Witness)>) -> Self {
+        let letter = series.letter();
         let mut all: Vec<Example> = Vec::new();
         for (answer, witness) in answers {
             match all.iter_mut().find(|known| known.witness.steps == witness.steps) {
@@ -74,36 +103,37 @@ impl Examples {
     }
 }
 
-/// Searches for all examples whose names start with this letter. `None` if a search was stopped, because a missing
+/// Searches for all examples of a series. `None` if a search was stopped, because a missing
 /// example would shift the numbers of the later ones.
-pub fn find_examples(letter: char, limits: &Limits) -> Option<Vec<Example>> {
-    let examples = match letter {
-        'R' => of_replication(limits),
-        'G' => {
+pub fn find_examples(series: Series, limits: &Limits) -> Option<Vec<Example>> {
+    let examples = match series {
+        Series::Replication => of_replication(limits),
+        Series::Groups => {
             let rows = derive_consumers(&ConsumerSetting::all(), limits, None);
             rows.iter().all(|row| row.complete).then(|| consumers::examples(&rows))
         }
-        'T' => {
+        Series::Transactions => {
             let rows = transactions::derive(limits, None);
             rows.iter().all(|row| row.complete).then(|| transactions::examples(&rows))
         }
-        _ => return Some(Vec::new()),
     };
     examples.map(|examples| examples.0)
 }
 
 /// Skips the guaranteed answers: they have no example, and their searches take most of the table's time.
 fn of_replication(limits: &Limits) -> Option<Examples> {
-    let (mut finished, mut answers) = (Vec::new(), Vec::new());
+    let mut finished = Vec::new();
+    let mut answers = Vec::new();
     for setting in Setting::all() {
         for question in Question::ALL.into_iter().filter(|q| setting.is_listed(*q) && !setting.guaranteed(*q)) {
             let found = answer(&setting, question, limits, &mut finished, None);
             // Only the search that found the witness may have ended early.
-            if !found.explored.iter().rev().skip(usize::from(found.witness.is_some())).all(|search| search.exhausted) {
+            let mut without_witness = found.explored.iter().rev().skip(usize::from(found.witness.is_some()));
+            if without_witness.any(|search| !search.exhausted) {
                 return None;
             }
             answers.extend(found.witness.map(|witness| (setting.label(question), witness)));
         }
     }
-    Some(Examples::new('R', answers))
+    Some(Examples::new(Series::Replication, answers))
 }

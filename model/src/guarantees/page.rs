@@ -6,7 +6,7 @@ mod tables;
 use std::fmt::{self, Write as _};
 
 use super::advice::{self, Finding};
-use super::examples::Examples;
+use super::examples::{Examples, Series};
 use super::{Election, Question, Row, Setting, Table, Witness};
 use crate::kafka::LACKING;
 
@@ -99,7 +99,7 @@ fn examples(rows: &[Row]) -> Examples {
         let listed = Question::ALL.into_iter().filter(|question| row.config.is_listed(*question));
         listed.filter_map(|question| Some((row.config.label(question), row.answer(question).1?.clone())))
     });
-    Examples::new('R', answers)
+    Examples::new(Series::Replication, answers)
 }
 
 fn losses(n: u32) -> String {

@@ -43,20 +43,13 @@ fn differences(rows: &[Row]) -> Vec<Difference> {
 
 impl Report {
     /// Puts the rows together.
-    pub fn new(table: Table, transactions: Vec<transactions::Row>) -> Report {
+    pub fn new(table: Table, transactions: Vec<transactions::Row>, shares: Vec<shares::Row>) -> Report {
         let kafka_failovers: &[Finding] = match (transactions.is_empty(), table.consumers.is_empty()) {
             (false, _) => &[DEPOSED, UNCOMMITTED_LOAD],
             (true, false) => &[DEPOSED],
             (true, true) => &[],
         };
-        Report { kafka: differences(&table.rows), kafka_failovers, table, transactions, shares: Vec::new() }
-            .with_shares(Vec::new())
-    }
-
-    /// Adds the rows about share groups.
-    #[must_use]
-    pub fn with_shares(self, shares: Vec<shares::Row>) -> Report {
-        let mut report = Report { shares, ..self };
+        let mut report = Report { kafka: differences(&table.rows), kafka_failovers, table, transactions, shares };
         report.table.ok = report.complete() && !report.broken();
         report
     }

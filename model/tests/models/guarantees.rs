@@ -5,7 +5,8 @@ use std::time::Duration;
 use bellwether_model::engine::{Options, explore};
 use bellwether_model::guarantees::transactions::{self, Fault, Isolation, OffsetCommit};
 use bellwether_model::guarantees::{
-    Election, GuaranteeModel, Limits, Question, Report, Setting, Table, answer_of, derive, find_examples, page, split,
+    Election, GuaranteeModel, Limits, Question, Report, Series, Setting, Table, answer_of, derive, find_examples, page,
+    split,
 };
 use bellwether_model::replication::bounds::NOTHING;
 use bellwether_model::replication::{Acks, Bound, Noted};
@@ -133,7 +134,7 @@ fn a_table_that_guarantees_less_than_kafkas_documentation_is_broken() {
     assert!(!table.broken());
     table.rows[0].config.lossy_crashes = 0;
     assert!(table.broken());
-    let violations = Report::new(table.clone(), Vec::new()).violations();
+    let violations = Report::new(table.clone(), Vec::new(), Vec::new()).violations();
     let expected = "it: lost (acks=all, min.insync.replicas=2, clean, no ELR, no loss)\n 1. ";
     assert!(violations.len() == 2 && violations[0].contains(expected), "{violations:?}");
     table.rows[0].config.acks = Acks::One;
@@ -155,7 +156,7 @@ fn exactly_once_needs_kip_890_offsets_in_the_transaction_and_read_committed() {
     let mut rows = transactions::derive(&LIMITS, None);
     let (section, _) = split(&transactions::section(&rows));
     assert!(TABLES.contains(&section), "specs/guarantees.md is stale");
-    assert!(Report::new(table(&[]), rows.clone()).table.ok);
+    assert!(Report::new(table(&[]), rows.clone(), Vec::new()).table.ok);
 
     let setup = |row: &transactions::Row| (row.config.transaction_version, row.config.commit, row.config.isolation);
     for row in &rows {
@@ -168,7 +169,7 @@ fn exactly_once_needs_kip_890_offsets_in_the_transaction_and_read_committed() {
     let late = rows.iter_mut().find(|row| setup(row) == older && row.config.fault == Fault::Late).unwrap();
     assert_eq!(late.torn, Some("may"));
     late.config.transaction_version = 2;
-    let report = Report::new(table(&[]), rows);
+    let report = Report::new(table(&[]), rows, Vec::new());
     assert!(report.broken() && !report.table.ok);
 }
 
@@ -185,7 +186,7 @@ fn the_page_has_the_rows_of_share_groups_and_only_kafka_breaks_them() {
     );
     let cut_short = shares::derive(&Limits { max_time: Duration::ZERO, ..LIMITS }, None);
     assert!(cut_short.iter().all(|row| row.design.skipped.is_none()));
-    assert!(!Report::new(table(&[]), Vec::new()).with_shares(cut_short).table.ok);
+    assert!(!Report::new(table(&[]), Vec::new(), cut_short).table.ok);
 }
 
 #[test]
@@ -210,7 +211,7 @@ mod deep {
     #[ignore = "slow: explores millions of states"]
     fn the_page_matches_the_witnesses_and_words_of_the_model() {
         let table = table(&failing());
-        let examples = find_examples('R', &LIMITS).unwrap();
+        let examples = find_examples(Series::Replication, &LIMITS).unwrap();
         assert!(table.rows.len() > 24 && table.ok);
         for row in &table.rows {
             let witness = row.witness.as_ref().unwrap();

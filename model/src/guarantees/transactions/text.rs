@@ -1,7 +1,7 @@
 //! The rows about transactions as text for a terminal, and as a section of the page.
 
 use super::{Fault, Isolation, OffsetCommit, QUESTIONS, Row};
-use crate::guarantees::examples::Examples;
+use crate::guarantees::examples::{Examples, Series};
 use crate::guarantees::markdown;
 
 /// The rows and their examples for a terminal.
@@ -58,7 +58,7 @@ pub(in crate::guarantees) fn examples(rows: &[Row]) -> Examples {
             move |name| format!("{name}: version {version}; offset commit: {commit}; {}; {fault}", isolation(row));
         QUESTIONS.into_iter().filter_map(move |name| Some((label(name), row.witness.get(name)?.clone())))
     });
-    Examples::new('T', answers)
+    Examples::new(Series::Transactions, answers)
 }
 
 fn isolation(row: &Row) -> &'static str {
