@@ -1,4 +1,4 @@
-//! Reads the generated end of a section, which `tests/traceability/verdicts.rs` writes, and shows Markdown on a terminal.
+//! Reads the generated end of a section, which `tests/traceability/generator/verdicts.rs` writes, and shows Markdown on a terminal.
 
 use pulldown_cmark::{Event, Parser, Tag, TagEnd};
 use serde_json::{Value, json};

@@ -5,7 +5,9 @@ use std::fs;
 
 use bellwether_trace::Event;
 
-use super::{fail_with, names, root, source};
+use crate::fail_with;
+use crate::files::root;
+use crate::sources::{names, source};
 
 /// Every variant with its name in traces. The match in [`listed`] does not compile if it lacks a variant.
 pub const EVENTS: &[(&str, &str)] = &[

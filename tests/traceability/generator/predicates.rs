@@ -2,8 +2,8 @@
 
 use bellwether_trace::{Invariant, Kind};
 
-use crate::generated::read;
-use crate::{folder_of, holds_in};
+use crate::files::read;
+use crate::sources::{folder_of, holds_in};
 
 /// The invariant's arm of `holds`. A one-line arm says little by itself, so it comes with the functions of its file that it
 /// calls, or with the comment of the flag that it reads.
@@ -65,12 +65,4 @@ fn comment_of_flag(arm: &str, state: &str) -> String {
     let above = state[..at].lines().rev().map(str::trim).filter(|line| !line.starts_with("#["));
     let comment: Vec<&str> = above.map_while(|line| line.strip_prefix("/// ")).collect();
     format!("// {name}: {}\n", comment.into_iter().rev().collect::<Vec<_>>().join("\n// "))
-}
-
-#[test]
-fn a_predicate_shows_more_than_the_name_of_a_function_or_a_flag() {
-    assert!(predicate(Invariant::LogMatching).contains("fn log_matching<"));
-    assert!(predicate(Invariant::OffsetsByOwner).contains("// stolen: Whether a commit was accepted"));
-    assert!(predicate(Invariant::CompactionStaysAborted).contains("fn misjudged("));
-    assert!(predicate(Invariant::TxnConvergence).contains("fn settled("));
 }

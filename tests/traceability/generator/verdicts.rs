@@ -11,9 +11,10 @@ use bellwether_proof::Theorem;
 use bellwether_trace::{Invariant, Kind, Rule};
 use serde_json::Value;
 
-use crate::generated::{anchor, names_in, parts, read, wrapped};
-use crate::predicates::predicate;
-use crate::{Section, all_sections, root};
+use super::markdown::{anchor, parts, wrapped};
+use super::predicates::predicate;
+use crate::files::{names_in, read, root};
+use crate::sections::{Section, all_sections};
 
 const TRACES: &str = "specs/findings/traces";
 
