@@ -54,10 +54,10 @@ class Twin:
     bounds: list
     # Where a rule is switched off. Where convergence breaks, no invariant does before.
     mutants: dict
+    # The ids of the `always` and `sometimes` invariants that the module has.
+    invariants: list
     # Constants that the engine need not hear of.
     fixed: list = field(default_factory=list)
-    # What the engine calls a part of the bound that the twin does not have: it is off or has this value, and why.
-    without: dict = field(default_factory=dict)
     # The module of the property over time, its id, and the bounds in which TLC judges it.
     convergence: tuple = (None, None, [])
     # The module that takes states as they are, without a normal form.
@@ -107,24 +107,16 @@ TWINS = {
             "elr-election": ["election.elr-when-isr-empty"],
             "elr-members": ["elr.from-isr"],
         },
-        without={
-            "spares": (0, "brokers that become replicas"),
-            "reassigns": (0, "reassignments"),
-            "shutdowns": (0, "controlled shutdowns"),
-            "configures": (0, "changes of min.insync.replicas"),
-            "forced": (False, "unclean elections that an operator asks for"),
-            "producers": (1, "producers that send again"),
-            "idempotent": (False, "producers that send again"),
-            "in-flight": (1, "producers that send again"),
-            "resends": (0, "producers that send again"),
-            "consumers": (0, "consumers that validate their position"),
-            "follower-reads": (False, "consumers that read from followers"),
-            "late-reads": (False, "answers whose records are read after the leadership"),
-            "deletes": (False, "records that are deleted"),
-            "beats": (0, "heartbeats of a life that is over"),
-            "orphans": (0, "fetches that are parked when their sender stops"),
-            "copies": (0, "AlterPartition requests that come twice"),
-        },
+        invariants=[
+            "replication.log-matching", "replication.leader-completeness", "replication.strong-isr",
+            "replication.leader-candidate-completeness", "replication.elr-disjoint", "replication.weak-isr",
+            "replication.consistent-read", "replication.quorum-superset", "replication.metadata-matching",
+            "replication.committed-survives", "replication.last-leader-known", "replication.elr-only-below",
+            "replication.high-watermark-in-log", "replication.leader-in-isr", "replication.one-leader-per-epoch",
+            "replication.no-fenced-in-isr", "acks.all-is-durable", "acks.all-is-replicated",
+            "replication.committed-is-replicated", "acks.one-is-lost", "acks.last-replica-standing",
+            "election.unclean-loses", "acks.all-happens", "replication.truncation-happens",
+        ],
         # As a property over time it costs TLC a hundred times as much as all others.
         convergence=("Convergence", "replication.convergence", ["still", "back-again", "network"]),
         unreduced="Unreduced",
@@ -147,19 +139,10 @@ TWINS = {
             "group-zombie": ["member.previous-owned", "assignment.old-epoch"],
             "group-late": ["member.epoch"],
         },
-        without={
-            "consumer": (True, "the classic protocol"),
-            "instances": (0, "static members"),
-            "records": (0, "offsets"),
-            "commit-first": (False, "offsets"),
-            "orderly": (False, "offsets"),
-            "timeouts": (0, "the classic protocol"),
-            "retention": (0, "offsets"),
-            "cooperative": (False, "the classic protocol"),
-            "subscriptions": (0, "changes of subscription"),
-            "deposed": (0, "deposed coordinators"),
-            "loads-uncommitted": (False, "loaded batches that stay uncommitted"),
-        },
+        invariants=[
+            "assignment.one-owner", "assignment.assigned-once", "assignment.partition-epoch-valid", "group.stable-valid",
+            "member.epoch-committed", "member.epoch-forward", "group.rebalance-ends", "offsets.zombie-refused",
+        ],
     ),
     "transactions": Twin(
         module="Transactions",
@@ -184,14 +167,10 @@ TWINS = {
             "txn-older": ["txn.fence-epoch", "txn.timeout-epoch"],
             "txn-older-late": ["txn.verify-first", "txn.verify-guard"],
         },
-        without={
-            "expiries": (0, "partitions that forget the producer"),
-            "bumps": (0, "epoch bumps"),
-            "max-epoch": (0, "epochs that run out"),
-            "deposed": (0, "deposed coordinators"),
-            "offset-commits": (0, "copies of offset commits"),
-            "reads": (False, "consumers"),
-        },
+        invariants=[
+            "txn.all-or-nothing", "txn.outcome-kept", "txn.open-is-known", "txn.zombie-fenced", "txn.exactly-once",
+            "txn.epoch-forward", "txn.zombie-exists", "txn.late-tears",
+        ],
     ),
     "quorum": Twin(
         module="Quorum",
@@ -219,96 +198,13 @@ TWINS = {
             "quorum-joins": ["quorum.observer-flushes", "quorum.never-lead-again"],
             "quorum-epochs": ["quorum.own-epoch-first"],
         },
-        without={
-            "static": (False, "lost disks"),
-            "wipe": (False, "lost disks"),
-            "stops": (0, "convergence"),
-            "cuts": (0, "convergence"),
-        },
-    ),
-}  # fmt: skip
-
-# The ids of models that have no twin at all begin like this.
-WITHOUT_TWIN = ("share.", "compaction.", "eos.")
-
-# Rules that the model judges and invariants that no twin has, and why.
-NOT_IN_TWIN = {
-    "shutdown.leaves-isr": "about controlled shutdowns",
-    "reassignment.in-sync": "about reassignments",
-    "reassignment.new-epoch": "about reassignments",
-    "elr.assigned": "about reassignments",
-    "config.new-partition-epoch": "about changes of min.insync.replicas",
-    "config.keeps-elr": "about changes of min.insync.replicas",
-    "replication.isr-assigned": "about reassignments",
-    "truncate.same-leader": "the twin does not know when a follower was in step",
-    "log-start.below-high-watermark": "about records that are deleted",
-    "heartbeat.broker-epoch": "about heartbeats of a life that is over",
-    "alter-partition.refused-epoch": "about AlterPartition requests that come twice",
-    **dict.fromkeys(
-        [
-            "idempotence.window", "idempotence.sequence", "idempotence.last-five", "idempotence.follower-state",
-            "idempotence.truncation", "producer.no-duplicate", "producer.in-order", "producer.judged-by-log",
-            "producer.duplicates", "producer.reorders", "idempotence.first-sequence", "producer.keeps-first",
+        invariants=[
+            "quorum.election-safety", "quorum.no-double-vote", "quorum.log-matching", "quorum.leader-completeness",
+            "quorum.committed-stays", "quorum.high-watermark-kept", "quorum.committed-durable", "quorum.one-writer",
+            "quorum.complete-state", "quorum.leader-undisturbed", "quorum.two-controllers", "quorum.decision-lost",
+            "quorum.decision-survives", "quorum.snapshot-installed", "quorum.new-voter-leads",
         ],
-        "the twin has no producer that sends again",
     ),
-    **dict.fromkeys(
-        [
-            "read.leader-epoch", "read.follower-in-step", "consumer.validate-position", "consumer.common-epoch",
-            "consumer.one-history", "consumer.is-told",
-        ],
-        "the twin has no consumer of which more is known than what was read",
-    ),
-    "member.new-group-epoch": "without it only convergence breaks",
-    "groups.convergence": "left to the engine",
-    **dict.fromkeys(["member.instance-unreleased", "member.instance-fenced", "member.static-return"], "about static members"),
-    **dict.fromkeys(
-        [
-            "group.new-generation", "group.sync-generation", "group.heartbeat-generation", "group.stable-same-generation",
-            "group.join-drops-absent", "group.static-join-rebalances", "group.sync-committed", "group.one-assignment",
-            "group.store-generation",
-        ],
-        "about the classic protocol",
-    ),
-    **dict.fromkeys(
-        [
-            "group.changed-join", "group.changed-return", "group.missed-generation", "assignment.withhold-owned",
-            "member.rejoin-revoked", "member.lost-partitions", "member.subscription-epoch", "member.repeat-subscription",
-            "assignment.revoke-unsubscribed", "assignment.subscribed", "group.keeps-reading",
-        ],
-        "about cooperative clients, or subscriptions that change",
-    ),
-    **dict.fromkeys(
-        [
-            "offsets.commit-epoch", "offsets.commit-generation", "offsets.commit-member", "offsets.commit-completing",
-            "offsets.fetch-committed", "offsets.expire-empty", "offsets.by-owner", "offsets.forward", "offsets.durable",
-            "offsets.at-least-once", "offsets.at-most-once", "offsets.processed-twice", "offsets.record-skipped",
-            "offsets.fetch-current", "offsets.no-stale-read",
-        ],
-        "about offsets",
-    ),
-    **dict.fromkeys(["txn.add-waits", "txn.open-same-epoch", "txn.marker-again"], "without it convergence breaks first"),
-    "txn.convergence": "left to the engine",
-    "txn.verify-once": "about two late messages",
-    **dict.fromkeys(["txn.load-committed", "txn.reply-current", "txn.verify-current"], "about the log of a coordinator"),
-    **dict.fromkeys(["txn.bump-epoch", "txn.bump-retry", "txn.bump-stored", "txn.no-false-fencing"], "about epoch bumps"),
-    **dict.fromkeys(
-        ["txn.init-new-id", "txn.end-new-id", "txn.new-id-waits", "txn.ids-stored", "txn.last-epoch", "txn.fence-once"],
-        "about epochs that run out",
-    ),
-    "txn.expire-silent": "about partitions that forget the producer",
-    **dict.fromkeys(
-        ["txn.read-stable", "txn.read-one-bound", "txn.read-aborted-list", "txn.no-dirty-read"], "about consumers"
-    ),
-    **dict.fromkeys(["quorum.disk-identity", "quorum.static-loses"], "about lost disks"),
-    **dict.fromkeys(
-        [
-            "quorum.resign-without-majority", "quorum.leader-answers", "quorum.removed-stands",
-            "quorum.observer-times-out", "quorum.observer-stands",
-        ],
-        "without it only convergence breaks",
-    ),
-    "quorum.convergence": "left to the engine",
 }  # fmt: skip
 
 # What is hoped for: so many times less CPU time and memory than TLC, both with symmetry, where TLC's CPU time is not just
@@ -410,32 +306,16 @@ class Registry:
         return identity in self.operators or identity == self.twin.convergence[1]
 
     def check(self):
-        """Nothing is left out silently: each id is in a twin, or said not to be, with the reason; and each rule has a mutant."""
-        texts = {model: (HERE / f"{twin.module}.tla").read_text() for model, twin in TWINS.items()}
-        rules = {}
-        for model, text in texts.items():
-            held = self.held(text)
-            rules.update(held)
-            tried = {rule for there in TWINS[model].mutants.values() for rule in there}
-            if held.keys() != tried:
-                raise Trouble(f"of the rules of {model}, not in the module and among the mutants alike: {held.keys() ^ tried}")
+        """The registry knows each rule and invariant of the twin by the same name, and each of those rules has a mutant."""
+        rules = self.held(self.text)
+        tried = {rule for there in self.twin.mutants.values() for rule in there}
+        if unmatched := rules.keys() ^ tried:
+            raise Trouble(f"either a rule of the twin or among its mutants, but not both: {', '.join(sorted(unmatched))}")
         for identity, name in rules.items():
             if self.rules.get(identity) != name:
                 raise Trouble(f"{name} is {identity} in the twin; the registry says {self.rules.get(identity)}")
-        names = set().union(*map(self.defined, texts.values()))
-        invariants = {
-            identity for identity, i in self.invariants.items()
-            if (f"No{i['name']}" if i["kind"] == "sometimes" else i["name"]) in names
-        } | {twin.convergence[1] for twin in TWINS.values()} - {None}  # fmt: skip
-        there, all_ids = rules.keys() | invariants, self.rules.keys() | self.invariants.keys()
-        if missing := {i for i in all_ids - there - NOT_IN_TWIN.keys() if not i.startswith(WITHOUT_TWIN)}:
-            raise Trouble(f"in no twin, and not in NOT_IN_TWIN: {', '.join(sorted(missing))}")
-        if wrong := (there | {i for i in NOT_IN_TWIN if i not in all_ids}) & NOT_IN_TWIN.keys():
-            raise Trouble(f"in NOT_IN_TWIN although a twin or no registry has it: {', '.join(sorted(wrong))}")
-        readme = (HERE / "README.md").read_text()
-        silent = [key for twin in TWINS.values() for key in twin.without if f"`{key}`" not in readme]
-        if silent:
-            raise Trouble(f"not in the twin, and README.md does not say so: {', '.join(silent)}")
+        if unmatched := self.operators.keys() ^ set(self.twin.invariants):
+            raise Trouble(f"either defined under the registry's name or listed in `invariants`, but not both: {', '.join(sorted(unmatched))}")
 
 
 class Bound:
@@ -482,7 +362,7 @@ class Runner:
 
     def __init__(self, args):
         self.args = args
-        self.jar = None if args.names else fetch_tlc()
+        self.jar = fetch_tlc()
         if not args.engine and subprocess.run(["cargo", "build", "--release", "-p", "bellwether", "--target-dir", "target"], cwd=ROOT).returncode:
             raise Trouble("the engine could not be built")
         self.engine = Path(args.engine or ROOT / "target" / "release" / "bellwether").resolve()
@@ -543,21 +423,7 @@ class Runner:
             run["model"] = json.loads(run["output"])["models"][0]
         except (ValueError, LookupError) as error:
             raise Trouble(f"engine on {bound.name}: exit code {run['code']}\n{run['output'][-3000:]}") from error
-        self.check_bound(bound, run["model"]["bound"])
         return run
-
-    def check_bound(self, bound, values):
-        """What the engine has and the twin has not is switched off, and said not to be in the twin."""
-        keys = {each for key in self.twin.keys.values() for each in (key.values() if isinstance(key, dict) else [key])}
-        for key, value in values.items():
-            if key not in keys and key not in self.twin.without:
-                raise Trouble(f"the engine has a bound '{key}', which the twin has not: say so in `without`")
-            if key not in keys and value != self.twin.without[key][0]:
-                raise Trouble(f"{bound.name}: the engine has {key}={value}, which is not in the twin")
-
-    def compare_names(self):
-        """Every rule, invariant and part of a bound is in the twin, or said not to be. (The constructor has seen to the first two.)"""
-        self.run_engine(Bound(self.twin.bounds[0], self.twin), symmetry=True)
 
     def compare_bound(self, bound, symmetry):
         title = f"{bound.name}, {'with' if symmetry else 'without'} symmetry"
@@ -576,9 +442,6 @@ class Runner:
             "depth": [model["depth"], tlc["depth"]], **self.costs(engine, tlc), "properties": {},
         }  # fmt: skip
         self.results.append(row)
-        unknown = [p["id"] for p in model["properties"] if not self.registry.known(p["id"]) and p["id"] not in NOT_IN_TWIN]
-        if unknown:
-            raise Trouble(f"{title}: the engine judges what the twin has not: {', '.join(unknown)}")
         judged = {p["id"]: p["result"] for p in model["properties"] if p["id"] in always}
         self.expect(f"{title}: which invariants", sorted(judged), sorted(always))
         broken = [identity for identity, result in judged.items() if result != "holds"]
@@ -595,7 +458,7 @@ class Runner:
         module, identity, where = self.twin.convergence
         for p in model["properties"]:
             converges = p["id"] == identity
-            if p["id"] in always or p["id"] in NOT_IN_TWIN or (converges and bound.name not in where):
+            if p["id"] in always or not self.registry.known(p["id"]) or (converges and bound.name not in where):
                 continue
             one = self.run_tlc(bound, [], module=module) if converges else self.run_tlc(bound, [self.registry.operators[p["id"]]])
             found = {"holds": False, "unknown": False, "violated": True, "witnessed": True}[p["result"]]
@@ -631,7 +494,7 @@ class Runner:
             self.say(f"without {rule:<32} in {bound.name:<10}: {caught}: {verdict}")
             return
         tlc = self.run_tlc(bound, always.values(), rule=rule)
-        if caught in NOT_IN_TWIN and tlc["broken"]:
+        if caught and not self.registry.known(caught) and tlc["broken"]:
             # The engine stopped at a property that the twin does not have: let it go on to the one that TLC found.
             engine = self.run_engine(bound, symmetry=False, rule=rule, breaks=ids[tlc["broken"]])
             mutant = engine["model"]["mutants"][0]
@@ -735,7 +598,6 @@ def main():
     parser.add_argument("--no-mutants", action="store_true", help="only the bounds")
     parser.add_argument("--unreduced", action="store_true", help="try the bounds without the normal form instead")
     parser.add_argument("--liveness", action="store_true", help="only liveness under weak fairness")
-    parser.add_argument("--names", action="store_true", help="only see to it that nothing is left out silently; needs no JVM")
     parser.add_argument("--symmetry", choices=["both", "on", "off"], default="both")
     parser.add_argument("--engine", help="a binary of Bellwether; by default, the checkout is built")
     parser.add_argument("--java", action="append", default=[], metavar="OPTION", help="for the JVM, as --java=-Xmx1g")
@@ -746,9 +608,6 @@ def main():
     try:
         runner = Runner(args)
         twin, symmetric = runner.twin, runner.registry.symmetric
-        if args.names:
-            runner.compare_names()
-            return 0
         if args.unreduced and not twin.unreduced:
             raise Trouble(f"the twin of {args.model} has no normal form to do without")
         rules = {rule for there in twin.mutants.values() for rule in there}

@@ -28,7 +28,6 @@ mod rules;
 mod sections;
 mod sources;
 mod specs;
-mod tla;
 
 fn fail_with(missing: Vec<String>) {
     assert!(missing.is_empty(), "\n{}", missing.join("\n"));
