@@ -35,6 +35,7 @@ const LOSSES: [Invariant; 4] =
 /// One value in a node's state, such as its log or its epoch.
 #[derive(Clone, PartialEq, Eq, Debug)]
 #[allow(missing_docs, reason = "the variants are named after what they hold")]
+#[non_exhaustive]
 pub enum Fact {
     Number(Option<i64>),
     Numbers(Set),
@@ -72,6 +73,7 @@ impl fmt::Display for Fact {
 
 /// A server or a client. The names of its facts are the same in every state of a path.
 #[derive(Clone, PartialEq, Eq, Debug)]
+#[non_exhaustive]
 pub struct Node {
     /// Its name in the steps.
     pub name: String,

@@ -63,6 +63,6 @@ fn value(fact: &Fact) -> Value {
         Fact::Log(log) => {
             log.iter().map(|record| json!({"id": integer(record.id), "epoch": integer(record.epoch)})).collect()
         }
-        Fact::Text(text) => json!(text),
+        text => json!(text.to_string()),
     }
 }
