@@ -7,7 +7,6 @@ use crate::{compaction, exactly_once, groups, quorum, replication, shares, trans
 
 /// A simplification that no key of a bound removes.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
-#[non_exhaustive]
 pub struct Assumption {
     /// The id of its deviation, as `bellwether spec` takes it.
     pub id: &'static str,

@@ -4,10 +4,11 @@
 //! on the command line. A [`Scope`] is a list of bounds that are explored together.
 //!
 //! To add a key, add one entry to `declare_bound!` in the model's `bounds.rs`. The field, the parser, the printer and
-//! the help text all come from that entry, and `check --survey` tries the key. If the `Bound` is released, add the
-//! entry to `extend_bound!` instead.
+//! the help text all come from that entry, and `check --survey` tries the key.
 
 use std::collections::BTreeMap;
+
+use crate::kafka::Protocol;
 
 /// The value of a key: a number or a switch.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, serde::Serialize)]
@@ -21,7 +22,6 @@ pub enum Value {
 
 impl Value {
     /// Whether the value is neither zero nor false.
-    #[doc(hidden)]
     pub fn is_set(self) -> bool {
         !matches!(self, Value::Count(0) | Value::Switch(false))
     }
@@ -62,7 +62,7 @@ pub fn line(values: &BTreeMap<&'static str, Value>) -> String {
 }
 
 /// How much to explore. Each scope includes the bounds of the smaller ones.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub enum Scope {
     /// Over a million states in seconds.
     Quick,
@@ -70,6 +70,13 @@ pub enum Scope {
     Standard,
     /// The longest explorations: a few minutes, and half a gigabyte.
     Deep,
+}
+
+impl Scope {
+    /// The bounds of this scope, from a table that gives each bound with the smallest scope that has it.
+    pub(crate) fn select<B: Copy>(self, table: &[(Scope, B)]) -> Vec<B> {
+        table.iter().filter(|(smallest, _)| *smallest <= self).map(|(_, bound)| *bound).collect()
+    }
 }
 
 /// The largest count allowed. No bound that can be explored comes close, and sums of a few counts cannot overflow.
@@ -125,6 +132,7 @@ pub(crate) struct Declaration {
     pub(crate) off: &'static [&'static str],
     pub(crate) omits_one: bool,
     pub(crate) usual_size: Option<u32>,
+    only_kafka: bool,
 }
 
 impl Declaration {
@@ -139,6 +147,7 @@ impl Declaration {
             off: &[],
             omits_one: false,
             usual_size: None,
+            only_kafka: false,
         }
     }
 
@@ -171,6 +180,19 @@ impl Declaration {
     pub(crate) const fn omits_one(self) -> Self {
         Declaration { omits_one: true, ..self }
     }
+
+    /// The key allows a step that only Apache Kafka's model has. Such keys are declared last.
+    pub(crate) const fn only_kafka(self) -> Self {
+        Declaration { only_kafka: true, ..self }
+    }
+}
+
+/// The keys that the model of this protocol has.
+pub(crate) const fn keys_of(protocol: Protocol, mut declared: &[Declaration]) -> &[Declaration] {
+    while let (Protocol::Design, [earlier @ .., Declaration { only_kafka: true, .. }]) = (protocol, declared) {
+        declared = earlier;
+    }
+    declared
 }
 
 /// The error for a key that a model does not have.

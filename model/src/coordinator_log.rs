@@ -6,7 +6,7 @@
 //!
 //! - **Committed batches survive a failover** (`replication.leader-completeness`).
 //! - **Of the others, any prefix may survive** (`replication.log-matching`). The successor loads them like committed
-//!   ones, although the next failover can still lose them. [`Uncommitted`] holds these batches.
+//!   ones, although the next failover can still lose them. `Uncommitted` holds these batches.
 //! - **A deposed coordinator does not know of its successor**, and goes on responding from memory ([`Deposed`]). It can
 //!   commit nothing that it appends from then on, because its successor is one of the replicas that it must wait for
 //!   (`replication.quorum-superset`). For the same reason, it cannot confirm that it still leads ([`may_respond`]).

@@ -98,7 +98,7 @@
 //! - Real assignors. Any balanced assignment is allowed, and a cooperative leader moves as little as it can.
 //! - Groups that mix or change protocols, and late JoinGroup requests.
 //!
-//! `model/deviations.md` gives the reasons. [The model](crate::models::Groups) allows four clients, four partitions and
+//! `model/deviations.md` gives the reasons. [The model](Groups) allows four clients, four partitions and
 //! four records.
 //!
 //! # Files
@@ -138,15 +138,9 @@ mod symmetry;
 
 pub use action::{Action, Call, Config, DeposedStep, Target};
 pub use bounds::Bound;
-pub use model::NAME;
+pub use model::{Groups, NAME};
 pub use state::{
     Batch, Client, Committed, Group, MEMBERS, Member, MemberId, PARTITIONS, Phase, Reply, ReplyKind, Request,
     RequestKind, Set, Stage, State, Status, Used,
 };
 pub use step::step;
-#[doc(hidden)]
-pub use {
-    bounds::Extended,
-    model::{ExtendedGroups, Groups, GroupsOf, SmallGroups},
-    state::ExtendedState,
-};

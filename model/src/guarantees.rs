@@ -22,9 +22,10 @@ use std::time::Duration;
 use serde::Serialize;
 
 use crate::bound::Value;
+use crate::checked::Checked as _;
 use crate::engine::{Options, Progress, explore};
 use crate::replication::bounds::Bound;
-use crate::replication::{Acks, Noted};
+use crate::replication::{Acks, Noted, Replication};
 
 pub use consumers::{ConsumerRow, ConsumerSetting, Fault, derive_consumers};
 pub use examples::{Example, Series, find_examples};
@@ -438,8 +439,8 @@ fn run_exploration(
         bound,
         noted,
         question,
-        exploration: Exploration { bound: bound.values(), distinct, depth, exhausted },
-        witness: trail.map(|t| Witness { bound: bound.values(), depth: t.depth, steps: t.steps }),
+        exploration: Exploration { bound: Replication::values(&bound), distinct, depth, exhausted },
+        witness: trail.map(|t| Witness { bound: Replication::values(&bound), depth: t.depth, steps: t.steps }),
         settles_retries,
     }
 }

@@ -7,7 +7,6 @@ use crate::rules::Rules;
 
 /// Which protocol to explore.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
-#[non_exhaustive]
 pub enum Protocol {
     /// Bellwether's protocol: all rules are on, as in the broker.
     #[serde(rename = "design")]
@@ -45,7 +44,6 @@ const LACKING_FOR_SERVERS: &[Rule] = &[
 
 /// The rules in [`LACKING`] whose invariants are about what clients have seen. A trace does not show that, so the oracle
 /// cannot check these invariants. It reports the steps that break the rules instead.
-#[doc(hidden)]
 pub const LACKING_FOR_CLIENTS: [Rule; 26] = [
     Rule::ReadFollowerInStep,
     Rule::ConsumerCommonEpoch,

@@ -58,7 +58,7 @@ pub fn keys(model: &str, protocol: Protocol) -> Vec<Key> {
     declarations.iter().map(key).collect()
 }
 
-/// The defaults of the model that has exactly these keys, with or without those of its extended bound.
+/// The defaults of the model that has exactly these keys, with or without those that only Kafka's model has.
 pub(crate) fn defaults(values: &BTreeMap<&'static str, Value>) -> Option<BTreeMap<&'static str, Value>> {
     MODELS.iter().find_map(|model| {
         let (declarations, defaults) = declared(model, Protocol::Kafka44)?;

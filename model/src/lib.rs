@@ -109,14 +109,12 @@ mod checked;
 mod choice;
 #[doc(hidden)]
 pub mod compaction;
-#[doc(hidden)]
 pub mod coordinator_log;
 #[doc(hidden)]
 pub mod counterexample;
 pub mod engine;
 #[doc(hidden)]
 pub mod exactly_once;
-mod extended;
 pub mod groups;
 pub mod guarantees;
 #[doc(hidden)]

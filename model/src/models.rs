@@ -34,8 +34,8 @@ pub use crate::counterexample::{Fact, Node};
 use crate::engine::Explore;
 #[doc(inline)]
 pub use crate::exactly_once::ExactlyOnce;
-#[doc(inline)]
-pub use crate::groups::model::GroupsOf as Groups;
+#[doc(no_inline)]
+pub use crate::groups::Groups;
 use crate::keys;
 #[doc(no_inline)]
 pub use crate::quorum::Quorum;
@@ -44,8 +44,8 @@ pub use crate::replication::Replication;
 use crate::rules::Rules;
 #[doc(inline)]
 pub use crate::shares::Shares;
-#[doc(inline)]
-pub use crate::transactions::model::ExtendedTransactions as Transactions;
+#[doc(no_inline)]
+pub use crate::transactions::Transactions;
 
 /// What all seven models offer. Only this crate implements it.
 pub trait KafkaModel: Explore + sealed::Sealed {

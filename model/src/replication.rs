@@ -146,9 +146,7 @@ pub use state::{
     Alter, AlterStatus, Broker, BrokerId, BrokerSet, Consumer, FetchResponse, Flight, MAX_BROKERS, MetaEntry, Metadata,
     Phase, Remote, Start, State, Used,
 };
-#[doc(hidden)]
-pub use step::switch_elr;
 pub use step::{
-    Departure, advance, alter_decision, altered, decision, departed, electable, fetch_verdict, fetched_outcome,
-    high_watermark_limit, keeps_leader, parked_response, reassigned, step,
+    Departure, advance, altered, decision, departed, electable, fetch_verdict, fetched_outcome, high_watermark_limit,
+    keeps_leader, parked_response, reassigned, step, switch_elr,
 };

@@ -38,7 +38,6 @@ impl Rules {
     }
 
     /// These rules and the given one.
-    #[doc(hidden)]
     #[must_use]
     pub fn with(mut self, rule: Rule) -> Self {
         self.off[rule as usize / 64] &= !(1 << (rule as usize % 64));
@@ -93,7 +92,6 @@ impl Rules {
 
     /// The same rules, for the traces of releases up to 7521fc7. Their reassignments wait for every replica that stays,
     /// and a replica that is being added counts as such until it is in sync.
-    #[doc(hidden)]
     #[must_use]
     pub fn with_earlier_reassignments(self) -> Self {
         Rules { earlier_reassignments: true, ..self }
@@ -131,7 +129,7 @@ pub struct Mutant<B> {
     /// The bound.
     pub bound: B,
     /// The expected result.
-    pub fate: ExpectedResult,
+    pub expected: ExpectedResult,
 }
 
 /// What exploring a mutant in its bound is expected to show.

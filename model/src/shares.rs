@@ -112,7 +112,6 @@ pub mod mutants;
 mod pack;
 pub(crate) mod properties;
 mod reduced;
-#[doc(hidden)]
 pub mod scopes;
 pub mod state;
 mod step;

@@ -122,7 +122,6 @@ pub mod facts;
 pub(crate) mod fairness;
 #[doc(hidden)]
 pub mod guards;
-#[doc(hidden)]
 pub mod ids;
 pub(crate) mod model;
 pub mod mutants;
@@ -134,15 +133,9 @@ pub mod scopes;
 pub mod state;
 pub mod step;
 
-#[doc(hidden)]
-pub use action::Trigger;
-pub use action::{Action, Call, Config};
+pub use action::{Action, Call, Config, Trigger};
 pub use bounds::Bound;
-#[doc(hidden)]
-pub use bounds::Extended;
-pub use model::NAME;
-#[doc(hidden)]
-pub use model::{ExtendedTransactions, Transactions};
+pub use model::{NAME, Transactions};
 pub use state::{
     ATTEMPTS, Attempt, Guard, INPUTS, LATE, Message, MessageKind, OFFSETS, OUTPUT, PARTITIONS, PRODUCERS, Partition,
     Phase, Producer, Reader, RecordStatus, ReportedOutcome, Set, Stage, State, Txn, Used,

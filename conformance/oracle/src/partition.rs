@@ -184,9 +184,9 @@ impl PartitionOracle {
         }
         if nodes.are_kafka {
             // A broker that starts may apply entries from before its registration.
-            self.state.trim(false);
+            self.state.trim(self.config.rules.without(Rule::RegistrationCatchUp));
         } else {
-            self.state.trim_under(self.config.rules);
+            self.state.trim(self.config.rules);
         }
         self.switch_elr(self.cluster_elr);
         for (highest, b) in self.highest.iter_mut().zip(&self.state.brokers) {

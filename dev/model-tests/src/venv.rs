@@ -17,12 +17,12 @@ pub enum VenvError {
         source: io::Error,
     },
     /// Python or pip failed, for instance without a network.
-    #[error("{command} failed:\n{said}")]
+    #[error("{command} failed:\n{stderr}")]
     Failed {
         /// The command.
         command: String,
         /// The end of its standard error.
-        said: String,
+        stderr: String,
     },
 }
 
@@ -69,7 +69,7 @@ fn run(command: &mut Command) -> Result<(), VenvError> {
     if output.status.success() {
         return Ok(());
     }
-    let said = String::from_utf8_lossy(&output.stderr);
-    let lines: Vec<&str> = said.lines().collect();
-    Err(VenvError::Failed { command: shown, said: lines[lines.len().saturating_sub(15)..].join("\n") })
+    let stderr = String::from_utf8_lossy(&output.stderr);
+    let lines: Vec<&str> = stderr.lines().collect();
+    Err(VenvError::Failed { command: shown, stderr: lines[lines.len().saturating_sub(15)..].join("\n") })
 }

@@ -12,7 +12,7 @@ use bellwether_model::groups::scopes::{self, BASE};
 use bellwether_model::groups::state::MEMBERS;
 use bellwether_model::groups::step::deposed_view;
 use bellwether_model::groups::{
-    Action, Bound, Client, Config, Extended, Group, MemberId, ReplyKind, RequestKind, SmallGroups, State, mutants,
+    Action, Bound, Client, Config, Group, Groups, MemberId, ReplyKind, RequestKind, State, mutants,
 };
 use stateright::Model;
 
@@ -38,12 +38,12 @@ const NUMBERS: usize = 16;
 const LATE_READS: Bound = Bound { partitions: 1, records: 1, late: 1, ..BASE };
 
 /// The bounds in which a deposed coordinator responds, and a second failover loses what the first has kept.
-fn failover_bounds(consumer: bool) -> [Extended; 3] {
+fn failover_bounds(consumer: bool) -> [Bound; 3] {
     let base = Bound { consumer, failovers: 1, late: 0, ..LATE_READS };
     [
-        Extended { deposed: 2, ..base.into() },
-        Extended { deposed: 2, ..Bound { instances: 2, expiries: 1, records: 0, ..base }.into() },
-        Extended { deposed: 1, loads_uncommitted: consumer, ..Bound { failovers: 2, ..base }.into() },
+        Bound { deposed: 2, ..base },
+        Bound { deposed: 2, instances: 2, expiries: 1, records: 0, ..base },
+        Bound { deposed: 1, loads_uncommitted: consumer, failovers: 2, ..base },
     ]
 }
 
@@ -66,16 +66,24 @@ trait Protocol: Sized + Send + Sync + 'static {
     fn unmapped(tie: &GroupTie<Self>) -> Vec<usize>;
 }
 
+/// Whether a bound of a scope or a mutant gets a tie. The specifications have no cooperative clients and no
+/// subscriptions. [`failover_bounds`] has the deposed coordinators, and the largest groups are left to `check`.
+fn is_tied(bound: &Bound) -> bool {
+    let has_subscriptions = bound.cooperative || bound.subscriptions > 0;
+    let is_about_failovers = bound.deposed > 0 || bound.loads_uncommitted;
+    !has_subscriptions && !is_about_failovers && bound.members <= 3 && bound.partitions <= 2
+}
+
 /// The ties for the bounds with this protocol.
 fn ties<P: Protocol>(spec: &Spec, models: Models) -> Ties {
-    let (bounds, rules) = models.bounds(scopes::bounds, |rule| mutants::mutant(rule).map(|mutant| mutant.bound));
-    let mut bounds: Vec<Extended> = bounds.into_iter().map(Extended::from).collect();
+    let (mut bounds, rules) = models.bounds(scopes::bounds, |rule| mutants::mutant(rule).map(|mutant| mutant.bound));
+    bounds.retain(is_tied);
     if matches!(models, Models::Scope(_)) {
-        bounds.extend(P::BOUNDS.iter().copied().map(Extended::from));
+        bounds.extend(P::BOUNDS);
         bounds.extend(failover_bounds(P::IS_CONSUMER));
     }
-    let tie = |bound: Extended| {
-        let mut model = SmallGroups::new(bound);
+    let tie = |bound: Bound| {
+        let mut model = Groups::new(bound);
         model.config.rules = rules;
         Ok(Box::new(GroupTie { model, shared: Shared::of(spec)?, protocol: P::new(spec)? }) as Box<dyn Check>)
     };
@@ -165,7 +173,7 @@ fn commit_response(client: &Client) -> Option<[Value; 2]> {
 }
 
 struct GroupTie<P> {
-    model: SmallGroups,
+    model: Groups,
     shared: Shared,
     protocol: P,
 }

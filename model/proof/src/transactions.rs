@@ -15,8 +15,8 @@ use bellwether_model::transactions::facts::{Appended, Fact};
 use bellwether_model::transactions::guards::Reply;
 use bellwether_model::transactions::properties::MOST_EPOCHS;
 use bellwether_model::transactions::{
-    self, Action, Call, Extended, ExtendedTransactions, Guard, Message, MessageKind, OFFSETS, OUTPUT, PARTITIONS,
-    PRODUCERS, Phase, RecordStatus, Set, Stage, Txn, mutants, scopes, step,
+    self, Action, Bound, Call, Guard, Message, MessageKind, OFFSETS, OUTPUT, PARTITIONS, PRODUCERS, Phase,
+    RecordStatus, Set, Stage, Transactions, Txn, mutants, scopes, step,
 };
 use stateright::Model as _;
 
@@ -42,9 +42,9 @@ const EPOCHS: usize = MOST_EPOCHS as usize + 2;
 /// One tie for each bound with transaction version 2, endless epochs and one offset in a transaction.
 pub(crate) fn ties(spec: &Spec, models: Models) -> Ties {
     let names = Names::of(spec)?;
-    let (bounds, rules) = models.bounds(scopes::extended, |rule| Some(mutants::extended(rule)?.bound));
-    let tie = |bound: Extended| {
-        let mut model = ExtendedTransactions::new(bound);
+    let (bounds, rules) = models.bounds(scopes::bounds, |rule| Some(mutants::mutant(rule)?.bound));
+    let tie = |bound: Bound| {
+        let mut model = Transactions::new(bound);
         model.config.rules = rules;
         Box::new(TransactionsTie { model, names }) as Box<dyn Check>
     };
@@ -56,7 +56,7 @@ pub(crate) fn ties(spec: &Spec, models: Models) -> Ties {
 }
 
 struct TransactionsTie {
-    model: ExtendedTransactions,
+    model: Transactions,
     names: Names,
 }
 

@@ -10,12 +10,12 @@ use stateright::{Model, Property};
 use crate::compaction::{self, Compaction};
 use crate::engine::{Ask, Asked};
 use crate::exactly_once::{self, ExactlyOnce};
-use crate::groups::{self, GroupsOf};
+use crate::groups::{self, Groups};
 use crate::quorum::{self, Quorum};
 use crate::replication::kafka::KafkaReplication;
 use crate::replication::{self, Replication};
 use crate::shares::{self, Shares};
-use crate::transactions::{self, ExtendedTransactions};
+use crate::transactions::{self, Transactions};
 
 /// The harms that clients notice, the worst first. Each comes with the wording of the guarantee that it contradicts.
 pub const GUARANTEES: [(Invariant, &str); 15] = [
@@ -120,7 +120,7 @@ impl Harms for KafkaReplication {
     }
 }
 
-impl<const M: usize, const P: usize> Harms for GroupsOf<M, P> {
+impl Harms for Groups {
     fn harmful(&self) -> Vec<Invariant> {
         let first = self.bound.commit_first;
         chosen([(Invariant::RecordSkipped, first), (Invariant::ProcessedTwice, !first)])
@@ -137,7 +137,7 @@ impl<const M: usize, const P: usize> Harms for GroupsOf<M, P> {
     }
 }
 
-impl Harms for ExtendedTransactions {
+impl Harms for Transactions {
     #[inline(always)]
     fn gives_up(&self, invariant: Invariant, state: &Self::State) -> bool {
         !transactions::properties::is_guaranteed(invariant, state, &self.config)

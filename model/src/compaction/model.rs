@@ -21,13 +21,12 @@ pub const NAME: &str = "compaction";
 #[derive(Clone, Debug)]
 #[non_exhaustive]
 pub struct Compaction {
-    #[doc(hidden)]
+    /// The bound and the rules.
     pub config: Config,
 }
 
 impl Compaction {
     /// The full protocol within a bound.
-    #[doc(hidden)]
     pub fn new(bound: Bound) -> Self {
         Compaction { config: Config { bound, rules: Rules::ALL } }
     }

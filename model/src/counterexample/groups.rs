@@ -5,19 +5,19 @@ use stateright::Model as _;
 
 use super::{Fact, Node, Show};
 use crate::groups::describe::DEPOSED;
-use crate::groups::state::{GroupOf, StateOf, Used};
+use crate::groups::state::{Group, State, Used};
 use crate::groups::step::deposed_can_act;
-use crate::groups::{Action, GroupsOf, Set, Stage};
+use crate::groups::{Action, Groups, Set, Stage};
 use crate::rules::Rules;
 
-impl<const M: usize, const P: usize> GroupsOf<M, P> {
+impl Groups {
     /// A fact with one entry for each partition.
     fn by_partition(&self, text: impl Fn(usize) -> String) -> Fact {
         Fact::Texts((0..self.bound.partitions as usize).map(|nth| format!("p{nth}: {}", text(nth))).collect())
     }
 
-    fn coordinator(&self, state: &StateOf<M, P>) -> Node {
-        let offsets = |group: &GroupOf<_, _>| self.by_partition(|nth| group.offsets[nth].offset.to_string());
+    fn coordinator(&self, state: &State) -> Node {
+        let offsets = |group: &Group| self.by_partition(|nth| group.offsets[nth].offset.to_string());
         let member = |id| {
             let member = state.group.member(id);
             let epoch = if self.bound.consumer { format!(" in epoch {}", member.epoch) } else { String::new() };
@@ -42,7 +42,7 @@ impl<const M: usize, const P: usize> GroupsOf<M, P> {
     }
 
     /// The node of a deposed coordinator. None if the bound and the rules give it no steps.
-    pub(super) fn deposed(&self, state: &StateOf<M, P>) -> Option<Node> {
+    pub(super) fn deposed(&self, state: &State) -> Option<Node> {
         let can_act = self.bound.deposed > 0 || deposed_can_act(state, &self.config);
         let mut node = (can_act && self.bound.failovers > 0).then(|| Node::new(DEPOSED, []))?;
         if self.bound.deposed > 0 {
@@ -58,8 +58,8 @@ impl<const M: usize, const P: usize> GroupsOf<M, P> {
     }
 }
 
-impl<const M: usize, const P: usize> Show for GroupsOf<M, P> {
-    fn nodes(&self, state: &StateOf<M, P>) -> Vec<Node> {
+impl Show for Groups {
+    fn nodes(&self, state: &State) -> Vec<Node> {
         let mut nodes = vec![self.coordinator(state)];
         for (id, client) in state.clients.iter().enumerate().take(self.bound.members as usize) {
             let is = match client.stage {
@@ -96,16 +96,16 @@ impl<const M: usize, const P: usize> Show for GroupsOf<M, P> {
         model
     }
 
-    fn is_fault(&self, before: &StateOf<M, P>, action: &Action, after: &StateOf<M, P>) -> bool {
-        let faults = |state: &StateOf<M, P>| Used { joins: 0, ..state.used };
+    fn is_fault(&self, before: &State, action: &Action, after: &State) -> bool {
+        let faults = |state: &State| Used { joins: 0, ..state.used };
         faults(before) != faults(after) || matches!(action, Action::Arrive { .. })
     }
 
-    fn effect(&self, state: &StateOf<M, P>, action: &Action) -> Option<StateOf<M, P>> {
+    fn effect(&self, state: &State, action: &Action) -> Option<State> {
         self.next_state(state, action.without_memory())
     }
 
-    fn wrong(&self, invariant: Invariant, state: &StateOf<M, P>) -> Option<String> {
+    fn wrong(&self, invariant: Invariant, state: &State) -> Option<String> {
         match invariant {
             Invariant::ProcessedTwice | Invariant::AtMostOnce => Some("A record has been processed twice.".to_owned()),
             Invariant::RecordSkipped => (0..self.bound.partitions as usize).find_map(|nth| {

@@ -5,38 +5,40 @@ use bellwether_trace::Invariant;
 use super::{Fact, Node, Show, Step};
 use crate::engine::Explore as _;
 use crate::rules::Rules;
+use crate::transactions::ids::Epochs;
 use crate::transactions::pipeline::{Pipeline, PipelineAction, PipelineState};
-use crate::transactions::{Action, ExtendedTransactions, OFFSETS, OUTPUT, RecordStatus, State, step};
+use crate::transactions::{Action, OFFSETS, OUTPUT, RecordStatus, State, Transactions, step};
 
-fn epoch(state: &State, number: u8) -> Fact {
-    match state.epochs.max {
+fn epoch(epochs: Epochs, number: u8) -> Fact {
+    match epochs.max {
         0 => Fact::number(number),
-        _ => Fact::Texts(Vec::from_iter((number > 0).then(|| state.epochs.name(number)))),
+        _ => Fact::Texts(Vec::from_iter((number > 0).then(|| epochs.name(number)))),
     }
 }
 
-fn partition(name: &str, state: &State, partition: u8, committed: (&'static str, Fact)) -> Node {
+fn partition(name: &str, state: &State, epochs: Epochs, partition: u8, committed: (&'static str, Fact)) -> Node {
     let nth = usize::from(partition);
     let present = state.attempts.iter().filter(|attempt| attempt.used && attempt.records[nth] != RecordStatus::Missing);
     let records = present.map(|attempt| format!("input {}: {:?}", attempt.input, attempt.records[nth]).to_lowercase());
-    let epoch = epoch(state, state.latest_epoch(partition));
+    let epoch = epoch(epochs, state.latest_epoch(partition));
     Node::new(name, [("producer epoch", epoch), ("latest records", Fact::Texts(records.collect())), committed])
 }
 
-impl Show for ExtendedTransactions {
+impl Show for Transactions {
     fn nodes(&self, state: &State) -> Vec<Node> {
+        let epochs = self.config.epochs;
         let mut nodes = Vec::new();
         for (id, process) in state.producers.iter().enumerate() {
-            let (epoch, next) = (epoch(state, process.epoch), Fact::number(process.position));
+            let (epoch, next) = (epoch(epochs, process.epoch), Fact::number(process.position));
             let facts = [("is", Fact::name(process.stage)), ("epoch", epoch), ("next input", next)];
             nodes.push(Node::new(format!("process {id}"), facts));
         }
-        let facts = [("transaction", Fact::name(state.txn.phase)), ("epoch", epoch(state, state.txn.epoch))];
+        let facts = [("transaction", Fact::name(state.txn.phase)), ("epoch", epoch(epochs, state.txn.epoch))];
         let outputs = state.outputs.iter().take(self.bound.inputs as usize).map(u8::to_string).collect();
         nodes.extend([
             Node::new("coordinator", facts),
-            partition("the output", state, OUTPUT, ("committed outputs of each input", Fact::Texts(outputs))),
-            partition("the offsets", state, OFFSETS, ("committed offset", Fact::number(state.offset))),
+            partition("the output", state, epochs, OUTPUT, ("committed outputs of each input", Fact::Texts(outputs))),
+            partition("the offsets", state, epochs, OFFSETS, ("committed offset", Fact::number(state.offset))),
         ]);
         if self.bound.deposed > 0 {
             let memory = state.deposed.0.and_then(|memory| memory.txn);

@@ -2,7 +2,7 @@
 
 use bellwether_trace::{Invariant, Kind};
 
-use super::state::RECORDS;
+use super::state::{MEMBERS, PARTITIONS, RECORDS};
 use crate::bound::declare_bound;
 use crate::groups;
 
@@ -56,8 +56,8 @@ declare_bound! {
 
 impl Bound {
     /// The bound of the group.
-    pub fn groups(&self) -> groups::Extended {
-        let base = groups::Bound {
+    pub fn groups(&self) -> groups::Bound {
+        groups::Bound {
             consumer: self.consumer,
             members: self.members,
             instances: self.instances,
@@ -72,10 +72,11 @@ impl Bound {
             failovers: self.failovers,
             lost: self.lost,
             late: self.late,
+            cooperative: self.cooperative,
+            deposed: self.deposed,
+            loads_uncommitted: self.loads_uncommitted,
             ..groups::bounds::NOTHING
-        };
-        let Bound { cooperative, deposed, loads_uncommitted, .. } = *self;
-        groups::Extended { cooperative, deposed, loads_uncommitted, ..base.extended() }
+        }
     }
 
     /// Checks that every state within the bound fits its packed form.
@@ -89,7 +90,12 @@ impl Bound {
         {
             return Err("aborts, bumps, txn-timeouts, txn-failovers, txn-late: at most 15".to_owned());
         }
-        self.groups().base.check()?;
+        if !(1..=MEMBERS as u32).contains(&self.members) {
+            return Err(format!("members: 1 to {MEMBERS}"));
+        }
+        if !(1..=PARTITIONS as u32).contains(&self.partitions) {
+            return Err(format!("partitions: 1 to {PARTITIONS}"));
+        }
         self.groups().check()
     }
 

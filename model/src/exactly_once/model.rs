@@ -10,7 +10,7 @@ use crate::check::Harms;
 use crate::choice::{best_possible, left, offer};
 use crate::engine::Explore;
 use crate::engine::liveness::{Fairness, Live};
-use crate::groups::{self, MemberId, SmallGroups};
+use crate::groups::{self, Groups, MemberId};
 use crate::rules::Rules;
 use crate::transactions::{OFFSETS, Phase};
 
@@ -21,18 +21,16 @@ pub const NAME: &str = "exactly-once";
 #[derive(Clone, Debug)]
 #[non_exhaustive]
 pub struct ExactlyOnce {
-    #[doc(hidden)]
+    /// The limits of the exploration.
     pub bound: Bound,
     /// The model of their group. Its rules apply to the transactions too.
-    #[doc(hidden)]
-    pub groups: SmallGroups,
+    pub groups: Groups,
 }
 
 impl ExactlyOnce {
     /// The full protocol within a bound.
-    #[doc(hidden)]
     pub fn new(bound: Bound) -> Self {
-        ExactlyOnce { bound, groups: SmallGroups::new(bound.groups()) }
+        ExactlyOnce { bound, groups: Groups::new(bound.groups()) }
     }
 
     pub(super) fn rules(&self) -> Rules {

@@ -15,5 +15,5 @@ pub fn mutant(rule: Rule) -> Option<Mutant<Bound>> {
         // Rules of other models.
         _ => return None,
     };
-    Some(Mutant { rule, bound, fate: ExpectedResult::Caught(Some(broken)) })
+    Some(Mutant { rule, bound, expected: ExpectedResult::Caught(Some(broken)) })
 }

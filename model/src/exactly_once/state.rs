@@ -3,11 +3,15 @@
 //! A producer epoch is stored as its *age*: how far it is behind the coordinator's epoch. So a process can abort any
 //! number of transactions in a finite model.
 
-use crate::groups::{self, MEMBERS, MemberId, PARTITIONS};
+use crate::groups::{self, MemberId};
 use crate::nibbles::enumerated;
 use crate::set::Set;
 use crate::transactions::{self, Phase};
 
+/// Maximum number of processes.
+pub const MEMBERS: usize = 3;
+/// Maximum number of input partitions.
+pub const PARTITIONS: usize = 2;
 /// Maximum number of inputs in a partition.
 pub const RECORDS: usize = 2;
 /// The largest age. The coordinator accepts the previous epoch in a retry, and treats all earlier ones alike.
@@ -117,7 +121,6 @@ pub type PendingOffsets = [[Option<Pending>; MEMBERS]; PARTITIONS];
 /// A transaction's offsets or marker in an uncommitted batch of the group's log, with what a failover restores if it
 /// loses the batch.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
-#[non_exhaustive]
 pub struct Write {
     pub member: MemberId,
     pub is_marker: bool,

@@ -8,17 +8,17 @@ pub use crate::rules::Rules;
 
 /// A target assignment: for each partition, the id of its new owner plus 1. 0 means no owner.
 ///
-/// `check` allows two more partitions, whose owners are in the upper four bits.
-pub type Target = [u8; PARTITIONS];
+/// The entries of partitions 0 and 1 are in the lower four bits of the two bytes, and those of 2 and 3 in the upper four.
+pub type Target = [u8; 2];
 
 /// The entry of each partition in a target assignment.
-pub(super) fn owners<const P: usize>(target: Target) -> [u8; P] {
-    std::array::from_fn(|p| target[p % PARTITIONS] >> (4 * (p / PARTITIONS)) & 15)
+pub fn owners(target: Target) -> [u8; PARTITIONS] {
+    std::array::from_fn(|p| target[p % 2] >> (4 * (p / 2)) & 15)
 }
 
 /// Gives a member a partition that has no owner.
 pub(super) fn with_owner(mut target: Target, partition: usize, member: MemberId) -> Target {
-    target[partition % PARTITIONS] |= (member + 1) << (4 * (partition / PARTITIONS));
+    target[partition % 2] |= (member + 1) << (4 * (partition / 2));
     target
 }
 
@@ -173,7 +173,6 @@ pub enum Action {
 
 /// What a deposed coordinator can do without committing anything.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
-#[non_exhaustive]
 pub enum DeposedStep {
     /// It responds to a client's heartbeat.
     Heartbeat(MemberId),
@@ -209,8 +208,8 @@ impl DeposedStep {
 }
 
 impl Action {
-    /// The names of the kinds of actions of [`Groups`](super::Groups), in the order of [`Action::kind`].
-    pub const NAMES: [&str; 20] = [
+    /// The names of all kinds of actions, in the order of [`Action::kind`].
+    pub const NAMES: &[&str] = &[
         "enter",
         "join",
         "complete-join",
@@ -231,17 +230,10 @@ impl Action {
         "failover",
         "load",
         "retain",
+        "subscribe",
+        "delay-sync",
+        "deposed",
     ];
-
-    /// [`Action::NAMES`], and the kinds that need an extended bound.
-    #[doc(hidden)]
-    pub const ALL_NAMES: [&str; 23] = {
-        let mut all = [""; _];
-        let (released, more) = all.split_at_mut(Action::NAMES.len());
-        released.copy_from_slice(&Action::NAMES);
-        more.copy_from_slice(&["subscribe", "delay-sync", "deposed"]);
-        all
-    };
 
     /// The same action, except that a coordinator stops instead of being deposed. The rules decide how much of its memory
     /// a state keeps, so comparisons between sets of rules use this.
@@ -249,7 +241,7 @@ impl Action {
         if let Action::Depose { keep } = self { Action::Failover { keep } } else { self }
     }
 
-    /// The index of its kind in [`Action::NAMES`]. The kinds that only `check` explores come after those.
+    /// The index of its kind in [`Action::NAMES`].
     pub fn kind(&self) -> usize {
         match self {
             Action::Enter { .. } => 0,

@@ -3,16 +3,12 @@
 use bellwether_trace::{Invariant, Kind};
 
 use super::action::{Config, Rules};
-use super::state::{MEMBERS, MOST, PARTITIONS};
+use super::state::{MEMBERS, PARTITIONS, RECORDS};
 use crate::bound::declare_bound;
-use crate::extended::extend_bound;
 
 declare_bound! {
     /// The limits of an exploration. Recovery steps are never limited: heartbeats, rejoining, commits, the end of a
     /// failover.
-    ///
-    /// The limits of the keys are those of `check`. [`Bound::check`] allows three members, two partitions and two
-    /// records, which fit a [`State`](super::State).
     pub struct Bound;
     /// The minimal bound: two KIP-848 clients that never join.
     pub const NOTHING;
@@ -44,9 +40,6 @@ declare_bound! {
     "lost" lost: u32 = 0, "responses that are lost", fault("lost responses");
     "late" late: u32 = 0, "requests that arrive after their client has stopped waiting", fault("late requests");
     "retention" retention: u32 = 0, "times that the offsets of an empty group expire", fault("expired offsets");
-}
-
-extend_bound! {
     "cooperative" cooperative: bool = false, "classic clients keep their partitions during a rebalance (KIP-429)";
     "subscriptions" subscriptions: u32 = 0, "times that a client subscribes to other topics",
         fault("changes of subscription");
@@ -54,40 +47,6 @@ extend_bound! {
         fault("deposed coordinators"), needs("failovers");
     "loads-uncommitted" loads_uncommitted: bool = false,
         "with KIP-848 too, a second failover can lose what a new coordinator has loaded", needs("failovers");
-}
-
-impl Extended {
-    pub fn check(&self) -> Result<(), String> {
-        self.fits(MOST, MOST, MOST)?;
-        // A late heartbeat can undo a change of subscription. A cooperative rebalance may need a second generation,
-        // unless it is the first.
-        let epochs =
-            self.epochs() + self.subscriptions + self.late * u32::from(self.consumer && self.subscriptions > 0);
-        let moves = self.joins.saturating_sub(1) + self.subscriptions + self.expiries + self.timeouts + self.failovers;
-        let epochs = epochs + moves * u32::from(self.cooperative);
-        // A client that a deposed coordinator refuses may be removed, and joins again.
-        let epochs = epochs + self.deposed * (1 + u32::from(self.consumer));
-        if self.cooperative && self.consumer {
-            Err("cooperative: only in the classic protocol, so set consumer=false".to_owned())
-        } else if self.subscriptions > 0 && self.partitions < 2 {
-            Err("subscriptions: needs at least 2 partitions".to_owned())
-        } else if epochs > 14 {
-            Err(format!(
-                "with cooperative, subscriptions and deposed, the bound may reach {epochs} epochs, more than \
-                 the 14 that fit"
-            ))
-        } else {
-            Ok(())
-        }
-    }
-
-    pub fn properties(&self) -> Vec<Invariant> {
-        let mut all = self.base.properties();
-        let moves = self.cooperative && all.contains(&Invariant::RebalanceEnds);
-        let more = [(Invariant::AssignedSubscribed, self.subscriptions > 0), (Invariant::KeepsReading, moves)];
-        all.extend(more.into_iter().filter_map(|(invariant, applies)| applies.then_some(invariant)));
-        all
-    }
 }
 
 impl Bound {
@@ -107,50 +66,67 @@ impl Bound {
     }
 
     /// Checks that every state within the bound fits its packed form.
-    ///
-    /// Each join and each removal starts a new epoch. If a member does not know of its removal, it joins again, so
-    /// such a removal takes two epochs. With KIP-848 a failover can cause one too, since it loses the response to a join.
-    /// This is only an estimate: if a search reaches an epoch that does not fit,
-    /// member.epoch-committed fails, so no state is left out silently.
     pub fn check(&self) -> Result<(), String> {
-        self.fits(MEMBERS, PARTITIONS, 2)
-    }
-
-    fn epochs(&self) -> u32 {
-        let silent_removals = self.expiries + self.timeouts + self.lost + self.late;
-        self.joins + self.leaves + self.crashes + (1 + u32::from(self.consumer)) * self.failovers + 2 * silent_removals
-    }
-
-    fn fits(&self, members: usize, partitions: usize, records: usize) -> Result<(), String> {
-        let (epochs, failovers) = (self.epochs(), if self.consumer { "2 failovers" } else { "failovers" });
-        if self.members == 0 || self.members as usize > members {
-            Err(format!("members: 1 to {members}"))
+        let failovers = if self.consumer { "2 failovers" } else { "failovers" };
+        if self.members == 0 || self.members as usize > MEMBERS {
+            Err(format!("members: 1 to {MEMBERS}"))
         } else if self.instances == 1 || self.instances > 2 || self.instances > self.members {
             Err("instances: 0 or 2, and no more than members".to_owned())
-        } else if self.partitions == 0 || self.partitions as usize > partitions {
-            Err(format!("partitions: 1 to {partitions}"))
-        } else if self.records as usize > records {
-            Err(format!("records: at most {records}"))
+        } else if self.partitions == 0 || self.partitions as usize > PARTITIONS {
+            Err(format!("partitions: 1 to {PARTITIONS}"))
+        } else if self.records as usize > RECORDS {
+            Err(format!("records: at most {RECORDS}"))
         } else if !(1..=2).contains(&self.uncommitted) {
             Err("uncommitted: 1 or 2".to_owned())
         } else if self.timeouts > 0 && self.consumer {
             Err("timeouts: only in the classic protocol; with KIP-848 they count as expiries".to_owned())
         } else if self.retention > 15 {
             Err("retention: at most 15".to_owned())
-        } else if epochs > 14 {
+        } else if self.membership_epochs() > 14 {
             Err(format!(
-                "joins + leaves + crashes + {failovers} + 2 (expiries + timeouts + lost + late) may reach {epochs} epochs, more \
-                 than the 14 that fit"
+                "joins + leaves + crashes + {failovers} + 2 (expiries + timeouts + lost + late) may reach {} epochs, more \
+                 than the 14 that fit",
+                self.membership_epochs()
+            ))
+        } else if self.cooperative && self.consumer {
+            Err("cooperative: only in the classic protocol, so set consumer=false".to_owned())
+        } else if self.subscriptions > 0 && self.partitions < 2 {
+            Err("subscriptions: needs at least 2 partitions".to_owned())
+        } else if self.most_epochs() > 14 {
+            Err(format!(
+                "with cooperative, subscriptions and deposed, the bound may reach {} epochs, more than the 14 that fit",
+                self.most_epochs()
             ))
         } else {
             Ok(())
         }
     }
 
+    /// Each join and each removal starts a new epoch. If a member does not know of its removal, it joins again, so
+    /// such a removal takes two epochs. With KIP-848 a failover can cause one too, since it loses the response to a join.
+    fn membership_epochs(&self) -> u32 {
+        let silent_removals = self.expiries + self.timeouts + self.lost + self.late;
+        self.joins + self.leaves + self.crashes + (1 + u32::from(self.consumer)) * self.failovers + 2 * silent_removals
+    }
+
+    /// The largest epoch within the bound. This is only an estimate: if a search reaches an epoch that does not fit,
+    /// member.epoch-committed fails, so no state is left out silently.
+    fn most_epochs(&self) -> u32 {
+        // A late heartbeat can undo a change of subscription.
+        let undone = if self.consumer && self.subscriptions > 0 { self.late } else { 0 };
+        // A cooperative rebalance may need a second generation, unless it is the first.
+        let moves = self.joins.saturating_sub(1) + self.subscriptions + self.expiries + self.timeouts + self.failovers;
+        let second_generations = if self.cooperative { moves } else { 0 };
+        // A client that a deposed coordinator refuses may be removed, and joins again.
+        let refusals = self.deposed * (1 + u32::from(self.consumer));
+        self.membership_epochs() + self.subscriptions + undone + second_generations + refusals
+    }
+
     /// The properties that are meaningful within this bound: every `always`, and each `sometimes` that can be expected.
     pub fn properties(&self) -> Vec<Invariant> {
         let away = self.expiries + self.timeouts > 0;
         let again = self.expiries + self.crashes + self.failovers > 0 && self.joins > 1;
+        let moves = self.joins > 1 && self.members > self.instances.max(1) && self.partitions > 1;
         let applies = |i: &Invariant| match i {
             Invariant::PartitionEpochValid | Invariant::MemberEpochForward => self.consumer,
             Invariant::OffsetsDurable
@@ -159,15 +135,19 @@ impl Bound {
             | Invariant::OffsetsNoStaleRead => self.records > 0,
             Invariant::AtLeastOnce => self.records > 0 && !self.commit_first,
             Invariant::AtMostOnce => self.records > 0 && self.commit_first,
-            Invariant::AssignedSubscribed => false,
+            Invariant::AssignedSubscribed => self.subscriptions > 0,
             _ if i.kind() == Kind::Always => true,
-            Invariant::RebalanceEnds => self.joins > 1 && self.members > self.instances.max(1) && self.partitions > 1,
+            Invariant::RebalanceEnds => moves,
+            Invariant::KeepsReading => moves && self.cooperative,
             Invariant::ZombieRefused => away && self.joins > 0,
             Invariant::ProcessedTwice => self.records > 0 && !self.commit_first && again && self.members > 1,
             Invariant::RecordSkipped => self.records > 0 && self.commit_first && self.crashes > 0,
             _ => false,
         };
-        Invariant::ALL.iter().copied().filter(|i| i.model() == super::NAME && applies(i)).collect()
+        let mut all = Vec::from_iter(Invariant::ALL.iter().copied().filter(|i| i.model() == super::NAME && applies(i)));
+        // Reports and recorded runs list these two last.
+        all.sort_by_key(|i| matches!(i, Invariant::AssignedSubscribed | Invariant::KeepsReading));
+        all
     }
 }
 
@@ -187,10 +167,10 @@ mod tests {
         assert!(bound.set("brokers", "1").is_err() && bound.set("joins", "many").is_err());
         assert_eq!(NOTHING.check(), Ok(()));
         for wrong in [
-            Bound { members: 4, ..NOTHING },
+            Bound { members: 5, ..NOTHING },
             Bound { instances: 1, ..NOTHING },
-            Bound { partitions: 3, ..NOTHING },
-            Bound { records: 3, ..NOTHING },
+            Bound { partitions: 5, ..NOTHING },
+            Bound { records: 5, ..NOTHING },
             Bound { uncommitted: 3, ..NOTHING },
             Bound { timeouts: 1, ..NOTHING },
             Bound { joins: 15, ..NOTHING },

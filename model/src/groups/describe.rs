@@ -2,7 +2,8 @@
 
 use super::action::{Action, Call, Config, Target, owners};
 use super::state::{
-    ClientOf, GroupOf, MOST, MemberId, Phase, Reply, ReplyKind, Request, RequestKind, Set, Stage, StateOf, Status,
+    Client, Group, MEMBERS, MemberId, PARTITIONS, Phase, Reply, ReplyKind, Request, RequestKind, Set, Stage, State,
+    Status,
 };
 use super::step::{deposed_view, reported};
 
@@ -20,14 +21,15 @@ fn parts(set: Set) -> String {
 
 fn shares(target: &Target) -> String {
     let of = |m: MemberId| {
-        (0..MOST as u8).filter(|p| owners::<MOST>(*target)[usize::from(*p)] == m + 1).fold(Set::default(), Set::with)
+        (0..PARTITIONS as u8).filter(|p| owners(*target)[usize::from(*p)] == m + 1).fold(Set::default(), Set::with)
     };
-    let all = (0..MOST as MemberId).filter(|m| !of(*m).is_empty()).map(|m| format!("{} to member {m}", parts(of(m))));
+    let all =
+        (0..MEMBERS as MemberId).filter(|m| !of(*m).is_empty()).map(|m| format!("{} to member {m}", parts(of(m))));
     if *target == Target::default() { "nothing".to_owned() } else { all.collect::<Vec<_>>().join(", ") }
 }
 
 /// Describes a client's state after a rejection, with the name of the error.
-fn refusal<const P: usize>(before: &ClientOf<P>, after: &ClientOf<P>, consumer: bool) -> &'static str {
+fn refusal(before: &Client, after: &Client, consumer: bool) -> &'static str {
     match after.stage {
         Stage::Gone => "FENCED_INSTANCE_ID",
         Stage::Joining if consumer && before.epoch > 0 => "refused, it gives up its partitions and rejoins",
@@ -37,7 +39,7 @@ fn refusal<const P: usize>(before: &ClientOf<P>, after: &ClientOf<P>, consumer: 
     }
 }
 
-fn member_state<const M: usize, const P: usize>(group: &GroupOf<M, P>, m: MemberId) -> String {
+fn member_state(group: &Group, m: MemberId) -> String {
     let known = group.member(m);
     let status = match known.status {
         Status::Stable => "stable",
@@ -50,7 +52,7 @@ fn member_state<const M: usize, const P: usize>(group: &GroupOf<M, P>, m: Member
 }
 
 /// Describes the new phase of a classic group.
-fn phase<const M: usize, const P: usize>(before: &GroupOf<M, P>, after: &GroupOf<M, P>) -> String {
+fn phase(before: &Group, after: &Group) -> String {
     let name = |p: Phase| match p {
         Phase::Empty => "Empty",
         Phase::Preparing => "PreparingRebalance",
@@ -85,12 +87,7 @@ fn response(r: &Reply) -> String {
 }
 
 /// Describes a step in one line. `after` is the state that the step leads to.
-pub fn describe<const M: usize, const P: usize>(
-    before: &StateOf<M, P>,
-    action: &Action,
-    after: &StateOf<M, P>,
-    config: &Config,
-) -> String {
+pub fn describe(before: &State, action: &Action, after: &State, config: &Config) -> String {
     let c = |m: MemberId| before.client(m);
     let then = |m: MemberId| after.client(m);
     let moves = || if config.consumer { String::new() } else { phase(&before.group, &after.group) };

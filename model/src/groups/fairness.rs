@@ -1,9 +1,9 @@
 //! What liveness means in this model, what it assumes, and the bounds in which `check --liveness` checks it.
 
-use super::scopes::{BASE, cooperative, deposing, resubscribing};
-use super::state::StateOf;
+use super::scopes::{BASE, cooperative};
+use super::state::State;
 use super::step::is_silent;
-use super::{Action, Bound, Extended, GroupsOf};
+use super::{Action, Bound, Groups};
 use crate::engine::liveness::{Fairness, Live};
 
 pub(crate) const GOAL: &str = "the rebalance has ended, and each partition has an owner unless the group is empty";
@@ -19,26 +19,26 @@ pub(crate) const ASSUMES: &[&str] = &[
 
 const CLASSIC: Bound = Bound { consumer: false, ..BASE };
 
-pub(crate) const BOUNDS: &[Extended] = &[
-    Bound { joins: 3, leaves: 1, crashes: 1, ..BASE }.extended(),
-    Bound { expiries: 1, lost: 1, failovers: 1, uncommitted: 2, ..BASE }.extended(),
-    Bound { expiries: 1, late: 1, ..BASE }.extended(),
-    Bound { instances: 2, joins: 3, leaves: 1, expiries: 1, late: 1, ..BASE }.extended(),
-    Bound { members: 3, joins: 3, ..BASE }.extended(),
-    Bound { records: 1, orderly: true, crashes: 1, ..BASE }.extended(),
-    Bound { expiries: 1, timeouts: 1, lost: 1, ..CLASSIC }.extended(),
-    Bound { joins: 3, leaves: 1, late: 1, failovers: 1, ..CLASSIC }.extended(),
-    Bound { members: 3, instances: 2, timeouts: 1, failovers: 1, ..CLASSIC }.extended(),
-    Bound { records: 1, crashes: 1, timeouts: 1, ..CLASSIC }.extended(),
+pub(crate) const BOUNDS: &[Bound] = &[
+    Bound { joins: 3, leaves: 1, crashes: 1, ..BASE },
+    Bound { expiries: 1, lost: 1, failovers: 1, uncommitted: 2, ..BASE },
+    Bound { expiries: 1, late: 1, ..BASE },
+    Bound { instances: 2, joins: 3, leaves: 1, expiries: 1, late: 1, ..BASE },
+    Bound { members: 3, joins: 3, ..BASE },
+    Bound { records: 1, orderly: true, crashes: 1, ..BASE },
+    Bound { expiries: 1, timeouts: 1, lost: 1, ..CLASSIC },
+    Bound { joins: 3, leaves: 1, late: 1, failovers: 1, ..CLASSIC },
+    Bound { members: 3, instances: 2, timeouts: 1, failovers: 1, ..CLASSIC },
+    Bound { records: 1, crashes: 1, timeouts: 1, ..CLASSIC },
     cooperative(Bound { expiries: 1, lost: 1, ..BASE }),
     cooperative(Bound { late: 1, failovers: 1, ..BASE }),
-    Extended { subscriptions: 1, ..cooperative(Bound { failovers: 1, ..BASE }) },
-    resubscribing(1, Bound { lost: 1, ..BASE }),
-    deposing(1, BASE.extended()),
+    Bound { subscriptions: 1, ..cooperative(Bound { failovers: 1, ..BASE }) },
+    Bound { subscriptions: 1, lost: 1, ..BASE },
+    Bound { failovers: 1, deposed: 1, ..BASE },
 ];
 
-impl<const M: usize, const P: usize> Live for GroupsOf<M, P> {
-    fn fairness(&self, state: &StateOf<M, P>, action: &Action) -> Fairness {
+impl Live for Groups {
+    fn fairness(&self, state: &State, action: &Action) -> Fairness {
         let (participants, is_due) = match *action {
             Action::Load | Action::Replicate => ([0, 0], true),
             Action::CompleteJoin => ([0, 0], state.group.initial),

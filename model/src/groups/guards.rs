@@ -234,14 +234,12 @@ pub fn take_place<P>(old: Progress<P>) -> Progress<P> {
 /// has had the place before, with the same member id, and that another client took it in the current group epoch.
 ///
 /// The client would otherwise be back in its old epoch, and its late commits would overwrite those of the other client.
-#[doc(hidden)]
 pub fn return_needs_epoch(rules: Rules, was_replaced: bool) -> bool {
     require(rules, Rule::MemberStaticReturn, !was_replaced).is_err()
 }
 
 /// The [`assignment_epoch`] of the partitions that a client inherits from a static member, once it has got its first
 /// epoch. Any earlier epoch is from a former membership, and others may have had the partitions since.
-#[doc(hidden)]
 pub fn inherited_since(rules: Rules, first_epoch: i32) -> i32 {
     if rules.holds(Rule::MemberStaticReturn) { first_epoch } else { 0 }
 }
@@ -390,7 +388,6 @@ pub fn may_tell_generation(rules: Rules, is_stored: bool) -> GuardResult {
 
 /// Whether the coordinator may append the assignment in the leader's SyncGroup. `has_one` says that it has already
 /// appended one for this generation. The members will get that one, so the next coordinator must not find another.
-#[doc(hidden)]
 pub fn may_store_assignment(rules: Rules, has_one: bool) -> GuardResult {
     require(rules, Rule::GroupOneAssignment, !has_one)
 }
@@ -485,7 +482,6 @@ pub fn without_rules_of_owners(rules: Rules) -> Rules {
 
 /// The rules of groups, in the order in which to blame them for a step. The last rules of the registry say what an epoch
 /// permits, and not only that the epoch is wrong. The rule on returning members is narrower still than those on commits.
-#[doc(hidden)]
 pub fn most_specific_first() -> impl Iterator<Item = Rule> {
     let all = Rule::ALL.iter().rev().copied().filter(|rule| rule.model() == super::NAME);
     [Rule::MemberStaticReturn].into_iter().chain(all)

@@ -1,27 +1,26 @@
 //! Lists the actions to try in each state, and connects the model to the engine. The step function decides which of the
 //! actions are possible.
 
-use bellwether_trace::{Invariant, Kind, Rule};
+use bellwether_trace::{Invariant, Kind};
 use stateright::{Model, Property};
 
 use super::action::{Action, Call, Config, DeposedStep, Target};
-use super::bounds::{Bound, Extended};
+use super::bounds::Bound;
 use super::describe::describe;
-use super::state::{MEMBERS, MOST, MemberId, PARTITIONS, ReplyKind, RequestKind, Set, Stage, State, StateOf};
+use super::state::{MemberId, ReplyKind, RequestKind, Set, Stage, State};
 use super::step::{choices, deposed_can_act, is_silent, step, step_into};
 use super::{pack, properties, symmetry};
 use crate::check::Harms;
 use crate::choice::{best_possible, left, offer};
 use crate::coordinator_log::survivors;
 use crate::engine::{Explore, Reduction};
-use crate::extended::forward_model;
 
 /// The model's name.
 pub const NAME: &str = "groups";
 
-/// [`SmallGroups`] without the keys of [`Extended`], as it was released.
-#[doc(hidden)]
+/// [A consumer group](crate::groups) and its coordinator.
 #[derive(Clone, Debug)]
+#[non_exhaustive]
 pub struct Groups {
     /// The limits of the exploration.
     pub bound: Bound,
@@ -35,46 +34,8 @@ impl Groups {
         Groups { bound, config: bound.config() }
     }
 
-    /// The protocol without one rule.
-    pub fn mutant(bound: Bound, rule: Rule) -> Self {
-        let mut model = Groups::new(bound);
-        model.config.rules = model.config.rules.without(rule);
-        model
-    }
-}
-
-forward_model!(Groups => SmallGroups);
-
-/// [A consumer group](crate::groups), whose states have room for `M` members and `P` partitions.
-#[derive(Clone, Debug)]
-#[non_exhaustive]
-pub struct GroupsOf<const M: usize = MOST, const P: usize = MOST> {
-    #[doc(hidden)]
-    pub bound: Extended,
-    #[doc(hidden)]
-    pub config: Config,
-}
-
-/// The model that `check` explores.
-#[doc(hidden)]
-pub type ExtendedGroups = GroupsOf<MOST, MOST>;
-
-/// The model whose state is [`State`].
-#[doc(hidden)]
-pub type SmallGroups = GroupsOf<MEMBERS, PARTITIONS>;
-
-impl<const M: usize, const P: usize> GroupsOf<M, P> {
-    /// Stateright needs a plain function for each property.
-    const CONDITIONS: Conditions<Self> = crate::engine::conditions!(condition<Self>);
-
-    #[doc(hidden)]
-    pub fn new(bound: impl Into<Extended>) -> Self {
-        let bound = bound.into();
-        GroupsOf { bound, config: bound.config() }
-    }
-
     /// The actions of the coordinator that the bound has a budget for.
-    fn coordinator_actions(&self, state: &StateOf<M, P>, out: &mut Vec<Action>) {
+    fn coordinator_actions(&self, state: &State, out: &mut Vec<Action>) {
         let (used, bound) = (&state.used, &self.bound);
         offer(out, state.appended > 0, Action::Replicate);
         offer(out, !state.loaded, Action::Load);
@@ -101,7 +62,7 @@ impl<const M: usize, const P: usize> GroupsOf<M, P> {
     }
 
     /// The actions that fit a client's stage, and that the bound has a budget for.
-    fn member_actions(&self, state: &StateOf<M, P>, member: MemberId, out: &mut Vec<Action>) {
+    fn member_actions(&self, state: &State, member: MemberId, out: &mut Vec<Action>) {
         let (used, bound, client) = (&state.used, &self.bound, state.client(member));
         let (has_reply, delays) = (client.reply.said != ReplyKind::Nothing, left(used.late, bound.late));
         let sends = client.stage.wants() && !has_reply;
@@ -154,31 +115,31 @@ impl<const M: usize, const P: usize> GroupsOf<M, P> {
 
     /// Lists the action once for each assignment that the assignor may choose, or once without an assignment if the
     /// assignor is not called.
-    fn with_targets(&self, state: &StateOf<M, P>, action: impl Fn(Option<Target>) -> Action, out: &mut Vec<Action>) {
+    fn with_targets(&self, state: &State, action: impl Fn(Option<Target>) -> Action, out: &mut Vec<Action>) {
         let targets = choices(state, &action(None), &self.config);
         offer(out, targets.is_empty(), action(None));
         out.extend(targets.into_iter().map(Some).map(action));
     }
 }
 
-impl<const M: usize, const P: usize> Model for GroupsOf<M, P> {
-    type State = StateOf<M, P>;
+impl Model for Groups {
+    type State = State;
     type Action = Action;
 
-    fn init_states(&self) -> Vec<StateOf<M, P>> {
-        let Extended { cooperative, subscriptions, deposed, loads_uncommitted, .. } = self.bound;
+    fn init_states(&self) -> Vec<State> {
+        let Bound { cooperative, subscriptions, deposed, loads_uncommitted, .. } = self.bound;
         let has_subscriptions = cooperative || subscriptions > 0;
-        vec![StateOf {
+        vec![State {
             loaded: true,
             cooperative,
             has_subscriptions,
             deposed_steps: deposed as u8,
             loads_uncommitted,
-            ..StateOf::default()
+            ..State::default()
         }]
     }
 
-    fn actions(&self, state: &StateOf<M, P>, out: &mut Vec<Action>) {
+    fn actions(&self, state: &State, out: &mut Vec<Action>) {
         self.coordinator_actions(state, out);
         self.config.ids().for_each(|member| self.member_actions(state, member, out));
         if state.deposed.0.is_some() {
@@ -186,7 +147,7 @@ impl<const M: usize, const P: usize> Model for GroupsOf<M, P> {
         }
     }
 
-    fn next_state(&self, state: &StateOf<M, P>, action: Action) -> Option<StateOf<M, P>> {
+    fn next_state(&self, state: &State, action: Action) -> Option<State> {
         // Counterexamples are also replayed with other rules, under which a leader may not choose this assignment.
         if let Action::Sync { target: Some(target), .. } = action
             && state.cooperative
@@ -197,14 +158,14 @@ impl<const M: usize, const P: usize> Model for GroupsOf<M, P> {
         step(state, &action, &self.config)
     }
 
-    fn within_boundary(&self, state: &StateOf<M, P>) -> bool {
+    fn within_boundary(&self, state: &State) -> bool {
         // Allow one epoch beyond `MOST_EPOCHS`. A search that gets there violates member.epoch-committed, instead of
         // silently leaving states out.
         state.group.epoch <= properties::MOST_EPOCHS + 1
     }
 
     fn format_action(&self, action: &Action) -> String {
-        Action::ALL_NAMES[action.kind()].to_owned()
+        Action::NAMES[action.kind()].to_owned()
     }
 
     fn properties(&self) -> Vec<Property<Self>> {
@@ -214,26 +175,21 @@ impl<const M: usize, const P: usize> Model for GroupsOf<M, P> {
                 _ => stateright::Expectation::Sometimes,
             },
             name: i.id(),
-            condition: Self::CONDITIONS[*i as usize],
+            condition: CONDITIONS[*i as usize],
         };
         self.bound.properties().iter().map(with).collect()
     }
 }
 
-fn condition<G: Harms, const I: usize>(model: &G, state: &G::State) -> bool {
+fn condition<const I: usize>(model: &Groups, state: &State) -> bool {
     model.gives_up(Invariant::ALL[I], state) || model.holds(Invariant::ALL[I], state)
 }
 
-type Conditions<G> = [fn(&G, &<G as Model>::State) -> bool; Invariant::ALL.len()];
-
-const CONDITIONS: Conditions<SmallGroups> = SmallGroups::CONDITIONS;
+/// Stateright needs a plain function for each property.
+const CONDITIONS: [fn(&Groups, &State) -> bool; Invariant::ALL.len()] = crate::engine::conditions!(condition);
 
 /// The order of recovery steps. None for faults, and for steps that clients take on their own initiative.
-fn recovery_rank<const M: usize, const P: usize>(
-    model: &GroupsOf<M, P>,
-    state: &StateOf<M, P>,
-    action: &Action,
-) -> Option<u32> {
+fn recovery_rank(model: &Groups, state: &State, action: &Action) -> Option<u32> {
     Some(match *action {
         Action::Load => 0,
         Action::Replicate => 1,
@@ -252,44 +208,44 @@ fn recovery_rank<const M: usize, const P: usize>(
     })
 }
 
-impl<const M: usize, const P: usize> Explore for GroupsOf<M, P> {
+impl Explore for Groups {
     fn action_names(&self) -> &'static [&'static str] {
-        &Action::ALL_NAMES
+        Action::NAMES
     }
 
     fn action_kind(&self, action: &Action) -> usize {
         action.kind()
     }
 
-    fn step_into(&self, state: &StateOf<M, P>, action: Action, next: &mut StateOf<M, P>) -> bool {
+    fn step_into(&self, state: &State, action: Action, next: &mut State) -> bool {
         step_into(state, &action, &self.config, next)
     }
 
-    fn reduction(&self) -> Option<&dyn Reduction<StateOf<M, P>, Action>> {
+    fn reduction(&self) -> Option<&dyn Reduction<State, Action>> {
         self.is_reducible().then_some(self)
     }
 
-    fn pack(&self, state: &StateOf<M, P>, out: &mut Vec<u8>) {
+    fn pack(&self, state: &State, out: &mut Vec<u8>) {
         pack::pack(state, &self.config, out);
     }
 
-    fn unpack(&self, bytes: &[u8]) -> StateOf<M, P> {
+    fn unpack(&self, bytes: &[u8]) -> State {
         pack::unpack(bytes, &self.config)
     }
 
-    fn symmetric(&self, state: &StateOf<M, P>, out: &mut Vec<u8>) {
+    fn symmetric(&self, state: &State, out: &mut Vec<u8>) {
         symmetry::symmetric(state, &self.config, out);
     }
 
-    fn heal(&self, state: &StateOf<M, P>) -> Option<Action> {
+    fn heal(&self, state: &State) -> Option<Action> {
         best_possible(self, state, |action| recovery_rank(self, state, action))
     }
 
-    fn settled(&self, state: &StateOf<M, P>) -> bool {
+    fn settled(&self, state: &State) -> bool {
         properties::settled(state, &self.config)
     }
 
-    fn describe(&self, before: &StateOf<M, P>, action: &Action, after: &StateOf<M, P>) -> String {
+    fn describe(&self, before: &State, action: &Action, after: &State) -> String {
         describe(before, action, after, &self.config)
     }
 }

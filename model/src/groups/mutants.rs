@@ -3,8 +3,8 @@
 
 use bellwether_trace::{Invariant, Rule};
 
-use super::bounds::{Bound, Extended};
-use super::scopes::{BASE, cooperative, resubscribing};
+use super::bounds::Bound;
+use super::scopes::{BASE, cooperative};
 use crate::rules::ExpectedResult;
 
 /// A rule, and the bound in which to test the protocol without it.
@@ -115,35 +115,26 @@ pub fn mutant(rule: Rule) -> Option<Mutant> {
         Rule::GroupStaticJoinRebalances => {
             (Bound { instances: 2, ..CLASSIC }, Caught(Some(Invariant::StableGroupValid)))
         }
-        // Rules of other models.
-        _ => return None,
-    };
-    Some(Mutant { rule, bound, fate: expected })
-}
-
-/// Like [`mutant`], and also for the rules that need the keys of an extended bound.
-#[doc(hidden)]
-pub fn extended(rule: Rule) -> Option<crate::rules::Mutant<Extended>> {
-    let by = |invariant| ExpectedResult::Caught(Some(invariant));
-    let (bound, fate) = match rule {
-        Rule::AssignmentWithholdOwned => (cooperative(BASE), by(Invariant::OneOwner)),
-        Rule::MemberRejoinRevoked => (cooperative(BASE), by(Invariant::GroupsConvergence)),
-        Rule::MemberLostPartitions => (cooperative(Bound { expiries: 1, ..BASE }), by(Invariant::OneOwner)),
-        Rule::GroupChangedJoin => (resubscribing(1, CLASSIC), by(Invariant::GroupsConvergence)),
+        Rule::AssignmentWithholdOwned => (cooperative(BASE), Caught(Some(Invariant::OneOwner))),
+        Rule::MemberRejoinRevoked => (cooperative(BASE), Caught(Some(Invariant::GroupsConvergence))),
+        Rule::MemberLostPartitions => (cooperative(Bound { expiries: 1, ..BASE }), Caught(Some(Invariant::OneOwner))),
+        Rule::GroupChangedJoin => (Bound { subscriptions: 1, ..CLASSIC }, Caught(Some(Invariant::GroupsConvergence))),
         Rule::GroupChangedReturn => {
-            (resubscribing(1, Bound { instances: 2, ..CLASSIC }), by(Invariant::StableGroupValid))
+            (Bound { subscriptions: 1, instances: 2, ..CLASSIC }, Caught(Some(Invariant::StableGroupValid)))
         }
         Rule::GroupMissedGeneration => (
             cooperative(Bound { members: 3, instances: 2, partitions: 1, timeouts: 1, ..BASE }),
-            by(Invariant::OneOwner),
+            Caught(Some(Invariant::OneOwner)),
         ),
         Rule::MemberSubscriptionEpoch | Rule::AssignmentRevokeUnsubscribed => {
-            (resubscribing(1, BASE), by(Invariant::AssignedSubscribed))
+            (Bound { subscriptions: 1, ..BASE }, Caught(Some(Invariant::AssignedSubscribed)))
         }
-        Rule::MemberRepeatSubscription => {
-            (resubscribing(1, Bound { members: 1, joins: 1, late: 1, ..BASE }), by(Invariant::GroupsConvergence))
-        }
-        _ => mutant(rule).map(|mutant| (mutant.bound.extended(), mutant.fate))?,
+        Rule::MemberRepeatSubscription => (
+            Bound { subscriptions: 1, members: 1, joins: 1, late: 1, ..BASE },
+            Caught(Some(Invariant::GroupsConvergence)),
+        ),
+        // Rules of other models.
+        _ => return None,
     };
-    Some(crate::rules::Mutant { rule, bound, fate })
+    Some(Mutant { rule, bound, expected })
 }

@@ -2,8 +2,8 @@
 
 use super::action::Config;
 use super::state::{
-    BatchOf, ClientOf, Committed, DeposedGroup, DeposedOffsets, GroupOf, MemberOf, Phase, Reply, ReplyKind, Request,
-    RequestKind, Stage, StateOf, Status,
+    Batch, Client, Committed, DeposedGroup, DeposedOffsets, Group, Member, Phase, Reply, ReplyKind, Request,
+    RequestKind, Stage, State, Status,
 };
 use crate::nibbles::{self, Visit, code};
 
@@ -11,7 +11,7 @@ use crate::nibbles::{self, Visit, code};
 const NUMBERS: usize = 576;
 
 #[inline(always)]
-fn member<const P: usize>(v: &mut impl Visit, m: &mut MemberOf<P>, consumer: bool) {
+fn member(v: &mut impl Visit, m: &mut Member, consumer: bool) {
     v.flag(&mut m.present);
     if !m.present {
         return;
@@ -32,18 +32,18 @@ fn member<const P: usize>(v: &mut impl Visit, m: &mut MemberOf<P>, consumer: boo
 }
 
 #[inline(always)]
-fn group<const M: usize, const P: usize>(v: &mut impl Visit, g: &mut GroupOf<M, P>, config: &Config) {
+fn group(v: &mut impl Visit, g: &mut Group, config: &Config) {
     v.number(&mut g.epoch);
     for m in &mut g.members[..config.members as usize] {
         member(v, m, config.consumer);
         if config.consumer && config.records > 0 && m.present {
-            m.since.iter_mut().for_each(|epoch| v.number(epoch));
+            m.since[..config.partitions as usize].iter_mut().for_each(|epoch| v.number(epoch));
         }
     }
     if config.consumer {
         v.number(&mut g.target_epoch);
-        g.target.iter_mut().for_each(|to| v.number(to));
-        g.partition_epoch.iter_mut().for_each(|e| v.number(e));
+        g.target[..config.partitions as usize].iter_mut().for_each(|to| v.number(to));
+        g.partition_epoch[..config.partitions as usize].iter_mut().for_each(|e| v.number(e));
         if config.instances > 0 {
             v.set(&mut g.replaced);
         }
@@ -63,7 +63,7 @@ fn group<const M: usize, const P: usize>(v: &mut impl Visit, g: &mut GroupOf<M, 
 }
 
 #[inline(always)]
-fn client<const P: usize>(v: &mut impl Visit, c: &mut ClientOf<P>, config: &Config) {
+fn client(v: &mut impl Visit, c: &mut Client, config: &Config) {
     code!(v, c.stage, Stage);
     code!(v, c.late.kind, RequestKind);
     if c.late.kind != RequestKind::Nothing {
@@ -89,16 +89,16 @@ fn client<const P: usize>(v: &mut impl Visit, c: &mut ClientOf<P>, config: &Conf
     if config.records > 0 {
         v.set(&mut c.resumed);
         v.set(&mut c.cleared);
-        c.positions.iter_mut().for_each(|p| v.number(p));
+        c.positions[..config.partitions as usize].iter_mut().for_each(|p| v.number(p));
     }
 }
 
 #[inline(always)]
-fn visit<const M: usize, const P: usize>(v: &mut impl Visit, s: &mut StateOf<M, P>, config: &Config) {
+fn visit(v: &mut impl Visit, s: &mut State, config: &Config) {
     v.flag(&mut s.loaded);
     v.number(&mut s.appended);
     group(v, &mut s.committed, config);
-    for BatchOf { group: g, assigns, returns, loaded } in &mut s.pending[..usize::from(s.appended)] {
+    for Batch { group: g, assigns, returns, loaded } in &mut s.pending[..usize::from(s.appended)] {
         group(v, g, config);
         v.number(returns);
         v.flag(loaded);
@@ -111,8 +111,8 @@ fn visit<const M: usize, const P: usize>(v: &mut impl Visit, s: &mut StateOf<M, 
         client(v, c, config);
     }
     if config.records > 0 {
-        s.acked.iter_mut().for_each(|n| v.number(n));
-        s.processed.iter_mut().for_each(|set| v.set(set));
+        s.acked[..config.partitions as usize].iter_mut().for_each(|n| v.number(n));
+        s.processed[..config.partitions as usize].iter_mut().for_each(|set| v.set(set));
         v.flag(&mut s.twice);
     }
     let mut flags = u8::from(s.went_back) << 2 | u8::from(s.stolen) << 1 | u8::from(s.regressed);
@@ -144,7 +144,7 @@ fn visit<const M: usize, const P: usize>(v: &mut impl Visit, s: &mut StateOf<M, 
 }
 
 /// The fields that only `deposed`, `loads-uncommitted` and mutants use.
-fn deposed<const M: usize, const P: usize>(v: &mut impl Visit, s: &mut StateOf<M, P>, config: &Config) {
+fn deposed(v: &mut impl Visit, s: &mut State, config: &Config) {
     v.flag(&mut s.loads_uncommitted);
     v.flag(&mut s.stale_read);
     v.number(&mut s.deposed_steps);
@@ -171,7 +171,7 @@ pub(crate) fn optional<'a, T: Default>(v: &mut impl Visit, value: &'a mut Option
 
 /// The fields that only `cooperative` and `subscriptions` use.
 #[inline(always)]
-fn subscriptions<const M: usize, const P: usize>(v: &mut impl Visit, s: &mut StateOf<M, P>, config: &Config) {
+fn subscriptions(v: &mut impl Visit, s: &mut State, config: &Config) {
     v.flag(&mut s.cooperative);
     v.number(&mut s.used.subscriptions);
     let pending = s.pending[..usize::from(s.appended)].iter_mut().map(|batch| &mut batch.group);
@@ -188,7 +188,7 @@ fn subscriptions<const M: usize, const P: usize>(v: &mut impl Visit, s: &mut Sta
 }
 
 #[inline(always)]
-fn subscriptions_of<const M: usize, const P: usize>(v: &mut impl Visit, g: &mut GroupOf<M, P>) {
+fn subscriptions_of(v: &mut impl Visit, g: &mut Group) {
     for m in g.members.iter_mut().filter(|m| m.present) {
         [&mut m.unsubscribed, &mut m.claimed, &mut m.revoking].into_iter().for_each(|set| v.set(set));
     }
@@ -202,13 +202,13 @@ fn byte(v: &mut impl Visit, byte: &mut u8) {
 }
 
 /// Packs a state.
-pub fn pack<const M: usize, const P: usize>(state: &StateOf<M, P>, config: &Config, out: &mut Vec<u8>) {
+pub fn pack(state: &State, config: &Config, out: &mut Vec<u8>) {
     nibbles::write::<NUMBERS>(out, |write| visit(write, &mut { *state }, config));
 }
 
 /// Unpacks a state.
-pub fn unpack<const M: usize, const P: usize>(bytes: &[u8], config: &Config) -> StateOf<M, P> {
-    nibbles::read::<NUMBERS, _>(bytes, |read, state: &mut StateOf<M, P>| {
+pub fn unpack(bytes: &[u8], config: &Config) -> State {
+    nibbles::read::<NUMBERS, _>(bytes, |read, state: &mut State| {
         visit(read, state, config);
         if config.consumer {
             // With KIP-848, the coordinator's memory equals the state according to the log.

@@ -3,7 +3,7 @@
 use bellwether_trace::Invariant;
 
 use super::action::Config;
-use super::state::{ClientOf, GroupOf, MemberId, Phase, ReplyKind, Set, Stage, StateOf, Status};
+use super::state::{Client, Group, MemberId, PARTITIONS, Phase, ReplyKind, Set, Stage, State, Status};
 use super::step::{accepts, holder, is_zombie};
 
 /// The largest epoch or generation that fits into a packed state.
@@ -14,11 +14,7 @@ pub const MOST_EPOCHS: u8 = 14;
 /// At-most-once processing has two exceptions. A commit has no sequence number, so a member's late commit can undo its
 /// newer one in the same epoch. And the offsets of a group that was empty for too long expire.
 #[inline(always)]
-pub fn is_guaranteed<const M: usize, const P: usize>(
-    invariant: Invariant,
-    state: &StateOf<M, P>,
-    _config: &Config,
-) -> bool {
+pub fn is_guaranteed(invariant: Invariant, state: &State, _config: &Config) -> bool {
     match invariant {
         Invariant::AtMostOnce => state.used.late == 0 && state.used.retention == 0,
         _ => true,
@@ -27,7 +23,7 @@ pub fn is_guaranteed<const M: usize, const P: usize>(
 
 /// Whether an invariant is true in a state or, for kind `sometimes`, whether the state is a witness.
 #[inline(always)]
-pub fn holds<const M: usize, const P: usize>(invariant: Invariant, state: &StateOf<M, P>, config: &Config) -> bool {
+pub fn holds(invariant: Invariant, state: &State, config: &Config) -> bool {
     let group = &state.group;
     match invariant {
         Invariant::OneOwner => one_owner(state, config),
@@ -40,14 +36,14 @@ pub fn holds<const M: usize, const P: usize>(invariant: Invariant, state: &State
             })
         }
         Invariant::PartitionEpochValid => (0..config.partitions as u8).all(|p| {
-            let has = |m: &&super::state::MemberOf<P>| m.present && m.holds().contains(p);
+            let has = |m: &&super::state::Member| m.present && m.holds().contains(p);
             let epoch = group.members.iter().find(has).map_or(0, |m| m.epoch + 1);
             group.partition_epoch[usize::from(p)] == epoch
         }),
         Invariant::StableGroupValid => stable_is_valid(group, config),
         Invariant::EpochCommitted => {
-            let knows = |c: &ClientOf<P>| c.stage != Stage::In || c.epoch <= state.committed.epoch;
-            let ordered = |m: &super::state::MemberOf<P>| m.epoch <= group.target_epoch && m.previous <= group.epoch;
+            let knows = |c: &Client| c.stage != Stage::In || c.epoch <= state.committed.epoch;
+            let ordered = |m: &super::state::Member| m.epoch <= group.target_epoch && m.previous <= group.epoch;
             let forward = state.committed.epoch <= state.last().epoch;
             let members = !config.consumer || group.members.iter().all(ordered) && group.target_epoch <= group.epoch;
             // An epoch is stored in four bits. A bound that reaches a larger epoch was not explored completely, so this
@@ -59,8 +55,8 @@ pub fn holds<const M: usize, const P: usize>(invariant: Invariant, state: &State
         Invariant::OffsetsByOwner => !state.stolen,
         Invariant::OffsetsForward => !state.went_back,
         Invariant::OffsetsNoStaleRead => !state.stale_read,
-        Invariant::OffsetsDurable => (0..P).all(|p| state.committed.offsets[p].offset >= state.acked[p]),
-        Invariant::AtLeastOnce => (0..P).all(|p| {
+        Invariant::OffsetsDurable => (0..PARTITIONS).all(|p| state.committed.offsets[p].offset >= state.acked[p]),
+        Invariant::AtLeastOnce => (0..PARTITIONS).all(|p| {
             let committed = state.group.offsets[p].offset;
             (0..committed).all(|r| state.processed[p].contains(r))
         }),
@@ -79,7 +75,7 @@ pub fn holds<const M: usize, const P: usize>(invariant: Invariant, state: &State
         }),
         Invariant::ZombieRefused => config.ids().any(|m| is_zombie(state, m, config)),
         Invariant::ProcessedTwice => state.twice,
-        Invariant::RecordSkipped => (0..P as u8).any(|p| skipped(state, p)),
+        Invariant::RecordSkipped => (0..PARTITIONS as u8).any(|p| skipped(state, p)),
         // Not a predicate over a single state: the engine follows the recovery of each state.
         Invariant::GroupsConvergence => true,
         // Other models' invariants count as true. An invariant of this model that lacks a predicate is always false, so
@@ -89,13 +85,13 @@ pub fn holds<const M: usize, const P: usize>(invariant: Invariant, state: &State
 }
 
 /// Whether a client is a member with the current epoch or generation, so that the coordinator accepts its commits.
-fn is_current<const M: usize, const P: usize>(state: &StateOf<M, P>, member: MemberId, config: &Config) -> bool {
+fn is_current(state: &State, member: MemberId, config: &Config) -> bool {
     let (client, known) = (state.client(member), state.group.member(member));
     let epoch = if config.consumer { known.epoch } else { state.group.epoch };
     client.stage == Stage::In && known.present && !known.away && client.epoch == epoch
 }
 
-fn one_owner<const M: usize, const P: usize>(state: &StateOf<M, P>, config: &Config) -> bool {
+fn one_owner(state: &State, config: &Config) -> bool {
     let mut taken = Set::default();
     // A cooperative client reads during a rebalance too.
     let keeps = |m| state.cooperative && state.group.member(m).present && state.client(m).epoch == state.group.epoch;
@@ -107,7 +103,7 @@ fn one_owner<const M: usize, const P: usize>(state: &StateOf<M, P>, config: &Con
     })
 }
 
-fn stable_is_valid<const M: usize, const P: usize>(group: &GroupOf<M, P>, config: &Config) -> bool {
+fn stable_is_valid(group: &Group, config: &Config) -> bool {
     if config.consumer {
         return (0..config.members as MemberId).all(|i| {
             let m = group.member(i);
@@ -120,16 +116,16 @@ fn stable_is_valid<const M: usize, const P: usize>(group: &GroupOf<M, P>, config
 }
 
 /// Whether a committed record was processed by nobody, and no member is about to process it.
-fn skipped<const M: usize, const P: usize>(state: &StateOf<M, P>, p: u8) -> bool {
+fn skipped(state: &State, p: u8) -> bool {
     let i = usize::from(p);
-    let pending = |c: &ClientOf<P>, r: u8| c.resumed.contains(p) && c.positions[i] <= r;
+    let pending = |c: &Client, r: u8| c.resumed.contains(p) && c.positions[i] <= r;
     (0..state.committed.offsets[i].offset)
         .any(|r| !state.processed[i].contains(r) && !state.clients.iter().any(|c| pending(c, r)))
 }
 
 /// Whether the group has fully recovered: every client that wants to be a member is one, knows it, and reads its
 /// assignment; every partition of their topics is read; and no message is in flight.
-pub fn settled<const M: usize, const P: usize>(state: &StateOf<M, P>, config: &Config) -> bool {
+pub fn settled(state: &State, config: &Config) -> bool {
     let group = &state.group;
     if !state.loaded || state.appended > 0 || state.clients.iter().any(|c| c.reply.said != ReplyKind::Nothing) {
         return false;

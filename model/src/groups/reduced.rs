@@ -19,28 +19,23 @@ use bellwether_trace::Invariant;
 use stateright::Model;
 
 use super::action::Action;
-use super::model::GroupsOf;
+use super::model::Groups;
 use super::properties::holds;
-use super::state::{GroupOf, MemberId, MemberOf, ReplyKind, Request, RequestKind, Set, Stage, StateOf, Status, Used};
+use super::state::{
+    Group, Member, MemberId, PARTITIONS, ReplyKind, Request, RequestKind, Set, Stage, State, Status, Used,
+};
 use super::step::refuses;
 use crate::choice::{Spent, left, spent};
 use crate::engine::{Explore, Pace, Reduction};
 use crate::nibbles::Ranks;
 use crate::rules::Rules;
 
-impl<const M: usize, const P: usize> Reduction<StateOf<M, P>, Action> for GroupsOf<M, P> {
-    fn choices(&self, _: Pace, state: &StateOf<M, P>, out: &mut Vec<Action>) {
+impl Reduction<State, Action> for Groups {
+    fn choices(&self, _: Pace, state: &State, out: &mut Vec<Action>) {
         self.actions(state, out);
     }
 
-    fn move_into(
-        &self,
-        pace: Pace,
-        state: &StateOf<M, P>,
-        action: Action,
-        next: &mut StateOf<M, P>,
-        _: &mut [u64],
-    ) -> bool {
+    fn move_into(&self, pace: Pace, state: &State, action: Action, next: &mut State, _: &mut [u64]) -> bool {
         let is_needless = match action {
             Action::Load => false,
             Action::Failover { .. } => self.config.consumer && state.appended == 0,
@@ -60,7 +55,7 @@ impl<const M: usize, const P: usize> Reduction<StateOf<M, P>, Action> for Groups
         true
     }
 
-    fn identify(&self, state: &StateOf<M, P>, out: &mut Vec<u8>) {
+    fn identify(&self, state: &State, out: &mut Vec<u8>) {
         // These invariants read what is forgotten, so a state that breaks one is kept whole.
         let config = &self.config;
         if !holds(Invariant::EpochCommitted, state, config)
@@ -69,7 +64,7 @@ impl<const M: usize, const P: usize> Reduction<StateOf<M, P>, Action> for Groups
         {
             return self.pack(state, out);
         }
-        let kept = &mut StateOf { loaded: true, used: Used::default(), ..*state };
+        let kept = &mut State { loaded: true, used: Used::default(), ..*state };
         each_version(kept, config.consumer, |group| {
             group.offsets.iter_mut().filter(|o| o.offset <= 1).for_each(|o| (o.by, o.epoch) = (0, 0));
         });
@@ -85,7 +80,7 @@ impl<const M: usize, const P: usize> Reduction<StateOf<M, P>, Action> for Groups
         self.symmetric(kept, out);
     }
 
-    fn spent(&self, state: &StateOf<M, P>) -> u32 {
+    fn spent(&self, state: &State) -> u32 {
         self.budgets(state.used, state.loaded).unwrap_or_default().bits
     }
 
@@ -98,7 +93,7 @@ impl<const M: usize, const P: usize> Reduction<StateOf<M, P>, Action> for Groups
     }
 }
 
-impl<const M: usize, const P: usize> GroupsOf<M, P> {
+impl Groups {
     pub(super) fn is_reducible(&self) -> bool {
         self.config.rules == Rules::ALL && self.bound.deposed == 0 && self.budgets(Used::default(), true).is_some()
     }
@@ -134,17 +129,17 @@ impl<const M: usize, const P: usize> GroupsOf<M, P> {
         ])
     }
 
-    fn may_fail_over(&self, state: &StateOf<M, P>) -> bool {
+    fn may_fail_over(&self, state: &State) -> bool {
         left(state.used.failovers, self.bound.failovers)
     }
 
     /// The newest version of the group that no failover can undo.
-    fn lasting<'a>(&self, state: &'a StateOf<M, P>) -> &'a GroupOf<M, P> {
+    fn lasting<'a>(&self, state: &'a State) -> &'a Group {
         if self.may_fail_over(state) { &state.committed } else { &state.group }
     }
 
     /// Whether a client has a late request that will be refused whenever it arrives.
-    fn is_too_late(&self, state: &StateOf<M, P>, member: MemberId) -> bool {
+    fn is_too_late(&self, state: &State, member: MemberId) -> bool {
         let (late, group) = (state.client(member).late, self.lasting(state));
         match late.kind {
             RequestKind::Nothing => false,
@@ -154,32 +149,32 @@ impl<const M: usize, const P: usize> GroupsOf<M, P> {
     }
 
     /// Keeps only what OffsetFetch reads, and the assignments that classic members wait for.
-    fn forget_older_versions(&self, state: &mut StateOf<M, P>) {
+    fn forget_older_versions(&self, state: &mut State) {
         let count = usize::from(state.appended) + usize::from(!self.config.consumer);
         let pending = state.pending.iter_mut().map(|batch| (&mut batch.group, batch.assigns));
         for (group, _) in
             [(&mut state.committed, false)].into_iter().chain(pending).take(count).filter(|(_, assigns)| !assigns)
         {
-            let GroupOf { members, offsets, .. } = std::mem::take(group);
+            let Group { members, offsets, .. } = std::mem::take(group);
             group.offsets.iter_mut().zip(offsets).for_each(|(kept, old)| kept.offset = old.offset);
             if self.config.consumer && self.config.records > 0 {
-                group.members = members.map(|MemberOf { present, epoch, away, .. }| MemberOf {
+                group.members = members.map(|Member { present, epoch, away, .. }| Member {
                     present,
                     epoch,
                     away,
-                    ..MemberOf::default()
+                    ..Member::default()
                 });
             }
         }
     }
 
     /// KIP-848: replaces each epoch by its rank among the epochs of the same member.
-    fn rank_epochs(&self, state: &mut StateOf<M, P>) {
+    fn rank_epochs(&self, state: &mut State) {
         // Static members take each other's place in the current target epoch, so they and the targets share their ranks.
         let mut shared = Ranks::default();
         each_version(state, true, |group| {
             if group.epoch > group.target_epoch {
-                (group.target_epoch, group.target) = (0, [0; P]);
+                (group.target_epoch, group.target) = (0, [0; PARTITIONS]);
             }
             shared.add(group.target_epoch);
         });
@@ -221,11 +216,7 @@ impl<const M: usize, const P: usize> GroupsOf<M, P> {
 
 /// Visits the versions of the group. With KIP-848, the one in memory is only a copy.
 #[inline(always)]
-fn each_version<const M: usize, const P: usize>(
-    state: &mut StateOf<M, P>,
-    consumer: bool,
-    mut visit: impl FnMut(&mut GroupOf<M, P>),
-) {
+fn each_version(state: &mut State, consumer: bool, mut visit: impl FnMut(&mut Group)) {
     for nth in consumer.into()..2 + usize::from(state.appended) {
         visit(match nth {
             0 => &mut state.group,
@@ -237,11 +228,7 @@ fn each_version<const M: usize, const P: usize>(
 
 /// KIP-848: visits the epochs that a member has, can send, or has committed with.
 #[inline(always)]
-fn each_epoch<const M: usize, const P: usize>(
-    state: &mut StateOf<M, P>,
-    member: MemberId,
-    mut visit: impl FnMut(&mut u8),
-) {
+fn each_epoch(state: &mut State, member: MemberId, mut visit: impl FnMut(&mut u8)) {
     let client = &mut state.clients[usize::from(member)];
     visit(&mut client.epoch);
     visit(&mut client.late.epoch);
@@ -255,7 +242,7 @@ fn each_epoch<const M: usize, const P: usize>(
 }
 
 /// Classic: calls this generation 1, and all earlier ones 0.
-fn count_generations_from<const M: usize, const P: usize>(oldest: u8, state: &mut StateOf<M, P>) {
+fn count_generations_from(oldest: u8, state: &mut State) {
     let shift = |generation: &mut u8| *generation = (*generation + 1).saturating_sub(oldest);
     // A cooperative member may move back an offset of an earlier generation, if that is its own.
     let keeps_author = state.cooperative;

@@ -1,35 +1,18 @@
 //! The state: the coordinator's memory and log, the clients, and the messages between them.
 //!
 //! Every number of a state within a bound fits into four bits, so packed states use half a byte for each.
-//!
-//! The types have room for `M` members and `P` partitions. [`State`] and its parts fix these numbers.
 
 use super::guards::{AWAY, Progress, Round};
 use crate::coordinator_log::Deposed;
 use crate::nibbles::enumerated;
 pub use crate::set::Set;
 
-/// Maximum number of members in a [`State`].
-pub const MEMBERS: usize = 3;
-/// Maximum number of partitions in a [`State`], each in its own topic.
-pub const PARTITIONS: usize = 2;
-
-/// Maximum number of members, partitions and records in an extended bound. A set of each must fit into four bits.
-pub(super) const MOST: usize = 4;
-
-/// A state with room for [`MEMBERS`] and [`PARTITIONS`].
-pub type State = StateOf<MEMBERS, PARTITIONS>;
-/// A group in a [`State`].
-pub type Group = GroupOf<MEMBERS, PARTITIONS>;
-/// A batch in a [`State`].
-pub type Batch = BatchOf<MEMBERS, PARTITIONS>;
-/// A member in a [`State`].
-pub type Member = MemberOf<PARTITIONS>;
-/// A client in a [`State`].
-pub type Client = ClientOf<PARTITIONS>;
-/// The state of an extended bound.
-#[doc(hidden)]
-pub type ExtendedState = StateOf<MOST, MOST>;
+/// Maximum number of members. A set of them must fit into four bits, like a set of partitions or of records.
+pub const MEMBERS: usize = 4;
+/// Maximum number of partitions, each in its own topic.
+pub const PARTITIONS: usize = 4;
+/// Maximum number of records in a partition.
+pub const RECORDS: usize = 4;
 
 /// A member, and the client with its id, counted from 0.
 pub type MemberId = u8;
@@ -81,8 +64,8 @@ impl From<Status> for bellwether_trace::Status {
 }
 
 /// A member's state in the coordinator.
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
-pub struct MemberOf<const P: usize> {
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
+pub struct Member {
     /// Whether it is in the group. If not, all other fields have their defaults.
     pub present: bool,
     /// KIP-848: its member epoch. 0 for a static member that has just replaced another one.
@@ -97,7 +80,7 @@ pub struct MemberOf<const P: usize> {
     pub revoking: Set,
     /// KIP-848: for each partition that the member holds, the member epoch in which it got the partition. 0 for other
     /// partitions, and in bounds without records.
-    pub since: [u8; P],
+    pub since: [u8; PARTITIONS],
     /// KIP-848: whether it is a static member that has left temporarily (epoch -2).
     pub away: bool,
     /// Classic: whether its JoinGroup is waiting for a response.
@@ -110,7 +93,7 @@ pub struct MemberOf<const P: usize> {
     pub claimed: Set,
 }
 
-impl<const P: usize> MemberOf<P> {
+impl Member {
     /// The partitions that no other member may have.
     pub fn holds(&self) -> Set {
         self.assigned.union(self.revoking)
@@ -122,20 +105,19 @@ impl<const P: usize> MemberOf<P> {
     }
 
     /// KIP-848: the member as the guards see it.
-    #[doc(hidden)]
     pub fn progress(&self) -> Progress<Set> {
-        let MemberOf { previous, status, assigned, revoking, .. } = *self;
+        let Member { previous, status, assigned, revoking, .. } = *self;
         let epoch = if self.away { AWAY } else { self.epoch.into() };
         Progress { epoch, previous: previous.into(), status, assigned, revoking }
     }
 
     /// KIP-848: the member with the state that a guard returned. [`AWAY`] is negative and cannot be stored as an epoch,
     /// so the flag `away` stands for it.
-    pub(super) fn with(self, progress: Progress<Set>) -> MemberOf<P> {
+    pub(super) fn with(self, progress: Progress<Set>) -> Member {
         let Progress { epoch, previous, status, assigned, revoking } = progress;
         let stored = |epoch| u8::try_from(epoch).unwrap_or(self.epoch);
         let away = epoch == AWAY;
-        MemberOf { epoch: stored(epoch), previous: stored(previous), status, assigned, revoking, away, ..self }
+        Member { epoch: stored(epoch), previous: stored(previous), status, assigned, revoking, away, ..self }
     }
 }
 
@@ -151,8 +133,8 @@ pub struct Committed {
 }
 
 /// A group, either in the coordinator's memory or according to a log.
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
-pub struct GroupOf<const M: usize, const P: usize> {
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
+pub struct Group {
     /// Classic protocol only.
     pub phase: Phase,
     /// Classic: whether the rebalance began with an empty group, so that it only ends by timeout.
@@ -162,30 +144,29 @@ pub struct GroupOf<const M: usize, const P: usize> {
     /// KIP-848: the group epoch of the target assignment.
     pub target_epoch: u8,
     /// KIP-848: the target owner of each partition, plus 1; 0 for none.
-    pub target: [u8; P],
+    pub target: [u8; PARTITIONS],
     /// Classic: the leader, plus 1; 0 for none.
     pub leader: u8,
     /// The members, by id.
-    pub members: [MemberOf<P>; M],
+    pub members: [Member; MEMBERS],
     /// KIP-848: the epoch of each partition's owner, plus 1; 0 if the partition is free.
-    pub partition_epoch: [u8; P],
+    pub partition_epoch: [u8; PARTITIONS],
     /// KIP-848: the static members whose place another client has taken in this group epoch.
     pub replaced: Set,
     /// The committed offsets, by partition.
-    pub offsets: [Committed; P],
+    pub offsets: [Committed; PARTITIONS],
     /// Classic: the number of generations after `epoch` that have begun, but whose assignments were not stored. The
     /// next generation skips their numbers.
     pub skipped: u8,
 }
 
-impl<const M: usize, const P: usize> GroupOf<M, P> {
+impl Group {
     /// The current members.
     pub fn present(&self) -> Set {
-        (0..M as u8).filter(|m| self.members[usize::from(*m)].present).fold(Set::default(), Set::with)
+        (0..MEMBERS as u8).filter(|m| self.members[usize::from(*m)].present).fold(Set::default(), Set::with)
     }
 
     /// The partitions that some member subscribes to, of the first `partitions`.
-    #[doc(hidden)]
     pub fn subscribed(&self, partitions: u32) -> Set {
         let all = Set::all(partitions as usize);
         all.minus(self.members.iter().filter(|m| m.present).fold(all, |unread, m| unread.both(m.unsubscribed)))
@@ -193,7 +174,7 @@ impl<const M: usize, const P: usize> GroupOf<M, P> {
 
     /// A member's partitions in the target assignment.
     pub fn target_of(&self, member: MemberId) -> Set {
-        (0..P as u8).filter(|p| self.target[usize::from(*p)] == member + 1).fold(Set::default(), Set::with)
+        (0..PARTITIONS as u8).filter(|p| self.target[usize::from(*p)] == member + 1).fold(Set::default(), Set::with)
     }
 
     /// Classic: the group as the guards see it.
@@ -202,7 +183,7 @@ impl<const M: usize, const P: usize> GroupOf<M, P> {
     }
 
     /// One member.
-    pub fn member(&self, member: MemberId) -> &MemberOf<P> {
+    pub fn member(&self, member: MemberId) -> &Member {
         &self.members[usize::from(member)]
     }
 }
@@ -289,8 +270,8 @@ pub struct Request {
 }
 
 /// A client.
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
-pub struct ClientOf<const P: usize> {
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
+pub struct Client {
     /// Its state.
     pub stage: Stage,
     /// The member epoch or generation that it knows; 0 for none.
@@ -306,7 +287,7 @@ pub struct ClientOf<const P: usize> {
     /// The partitions whose next record it has committed and may now process, if it commits first.
     pub cleared: Set,
     /// The next offset of each partition.
-    pub positions: [u8; P],
+    pub positions: [u8; PARTITIONS],
     /// The response in flight to it.
     pub reply: Reply,
     /// A delayed request. The client has stopped waiting for it, but it may still arrive.
@@ -320,10 +301,10 @@ pub struct ClientOf<const P: usize> {
 }
 
 /// Appended records that may still be lost.
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
-pub struct BatchOf<const M: usize, const P: usize> {
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
+pub struct Batch {
     /// The group's state after these records.
-    pub group: GroupOf<M, P>,
+    pub group: Group,
     /// Classic: whether they contain the leader's assignment, which makes the group stable once committed.
     pub assigns: bool,
     /// Classic: the id of the static member whose new member id these records store, plus 1; 0 for none. The member
@@ -335,10 +316,9 @@ pub struct BatchOf<const M: usize, const P: usize> {
 
 /// What a deposed coordinator knows about the members.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
-#[non_exhaustive]
-pub struct DeposedGroup<const M: usize, const P: usize> {
+pub struct DeposedGroup {
     /// The group in its memory, without the offsets.
-    pub group: GroupOf<M, P>,
+    pub group: Group,
     /// Whether it has a batch that it will never commit, and that a generation or an assignment must wait for.
     pub is_blocked: bool,
     /// Classic: the clients that have got a new member id from a successor.
@@ -346,13 +326,12 @@ pub struct DeposedGroup<const M: usize, const P: usize> {
 }
 
 /// What a deposed coordinator reads for OffsetFetch. That is the committed part of its log, so it never changes.
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
-#[non_exhaustive]
-pub struct DeposedOffsets<const M: usize, const P: usize> {
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
+pub struct DeposedOffsets {
     /// The offset of each partition.
-    pub offsets: [u8; P],
+    pub offsets: [u8; PARTITIONS],
     /// KIP-848: the epoch with which each member may fetch; 0 for none.
-    pub epochs: [u8; M],
+    pub epochs: [u8; MEMBERS],
     /// The partitions whose offsets a client with `require_stable` does not get. Only exactly once has such clients.
     pub unstable: Set,
 }
@@ -375,24 +354,24 @@ pub struct Used {
 }
 
 /// The state of the model.
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
-pub struct StateOf<const M: usize, const P: usize> {
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
+pub struct State {
     /// Whether the coordinator has loaded its log, and serves requests.
     pub loaded: bool,
     /// The group in the coordinator's memory.
-    pub group: GroupOf<M, P>,
+    pub group: Group,
     /// The group according to the committed part of the log.
-    pub committed: GroupOf<M, P>,
+    pub committed: Group,
     /// The batches that are appended but not committed, oldest first.
-    pub pending: [BatchOf<M, P>; 2],
+    pub pending: [Batch; 2],
     /// Number of batches in `pending`.
     pub appended: u8,
     /// The clients, by member id.
-    pub clients: [ClientOf<P>; M],
+    pub clients: [Client; MEMBERS],
     /// For each partition, the largest offset that was acknowledged or returned, unless its owner moved it back.
-    pub acked: [u8; P],
+    pub acked: [u8; PARTITIONS],
     /// For each partition, the records that were processed by any client.
-    pub processed: [Set; P],
+    pub processed: [Set; PARTITIONS],
     /// Whether a record was processed twice.
     pub twice: bool,
     /// Whether a commit has moved an offset backwards, although the previous offset came from another member, or from
@@ -408,13 +387,10 @@ pub struct StateOf<const M: usize, const P: usize> {
     pub cooperative: bool,
     /// A parameter: whether the members' subscriptions can differ, in topics or in owned partitions.
     pub has_subscriptions: bool,
-    /// Always false. The field was released, and no step uses it.
-    #[doc(hidden)]
-    pub static_is_loaded: bool,
     /// A deposed coordinator's group, while the bound allows that coordinator another step.
-    pub deposed: Deposed<DeposedGroup<M, P>>,
+    pub deposed: Deposed<DeposedGroup>,
     /// A deposed coordinator's offsets, if the rules let it return them.
-    pub deposed_offsets: Deposed<DeposedOffsets<M, P>>,
+    pub deposed_offsets: Deposed<DeposedOffsets>,
     /// Whether OffsetFetch has returned an older offset than one that was acknowledged or returned before.
     pub stale_read: bool,
     /// A parameter: the number of steps that deposed coordinators may take, apart from OffsetFetch.
@@ -423,9 +399,9 @@ pub struct StateOf<const M: usize, const P: usize> {
     pub loads_uncommitted: bool,
 }
 
-impl<const M: usize, const P: usize> StateOf<M, P> {
+impl State {
     /// The group according to the whole log.
-    pub fn last(&self) -> &GroupOf<M, P> {
+    pub fn last(&self) -> &Group {
         match self.appended {
             0 => &self.committed,
             n => &self.pending[usize::from(n) - 1].group,
@@ -433,27 +409,7 @@ impl<const M: usize, const P: usize> StateOf<M, P> {
     }
 
     /// The client with this id.
-    pub fn client(&self, member: MemberId) -> &ClientOf<P> {
+    pub fn client(&self, member: MemberId) -> &Client {
         &self.clients[usize::from(member)]
     }
 }
-
-/// Implements `Default`, which cannot be derived for arrays of a generic length. The arrays follow the semicolon.
-macro_rules! default {
-    ($name:ident<$($size:ident),*>: $($field:ident)*; $($array:ident)*) => {
-        impl<$(const $size: usize),*> Default for $name<$($size),*> {
-            fn default() -> Self {
-                $name { $($field: Default::default(),)* $($array: [Default::default(); _],)* }
-            }
-        }
-    };
-}
-
-default!(MemberOf<P>: present epoch previous status assigned revoking away joined synced unsubscribed claimed; since);
-default!(GroupOf<M, P>: phase initial epoch target_epoch leader replaced skipped; target members partition_epoch offsets);
-default!(ClientOf<P>: stage epoch owned given list resumed cleared reply late unsubscribed resubscribes revoking; positions);
-default!(BatchOf<M, P>: group assigns returns loaded;);
-default!(DeposedOffsets<M, P>: unstable; offsets epochs);
-default!(StateOf<M, P>: loaded group committed pending appended twice went_back stolen regressed used
-    cooperative has_subscriptions static_is_loaded deposed deposed_offsets stale_read deposed_steps loads_uncommitted;
-    clients acked processed);

@@ -14,38 +14,28 @@ use bellwether_trace::Rule;
 
 use super::action::{Action, Call, Config, Target, owners, with_owner};
 use super::guards::{self, Holder};
-use super::state::{BatchOf, GroupOf, MOST, MemberId, ReplyKind, Request, RequestKind, Set, Stage, StateOf};
+use super::state::{Batch, Group, MEMBERS, MemberId, ReplyKind, Request, RequestKind, Set, Stage, State};
 use crate::coordinator_log::Uncommitted;
 
 pub use client::is_zombie;
 pub(crate) use deposed::deposed_can_act;
 pub use offsets::accepts;
 pub(crate) use offsets::{check_offset, store_offsets};
-#[doc(hidden)]
 pub use {consumer::reported, deposed::deposed_view, request::request};
 
 /// Takes a step. None if the action is impossible or changes nothing.
-pub fn step<const M: usize, const P: usize>(
-    state: &StateOf<M, P>,
-    action: &Action,
-    config: &Config,
-) -> Option<StateOf<M, P>> {
+pub fn step(state: &State, action: &Action, config: &Config) -> Option<State> {
     let mut next = *state;
     step_into(state, action, config, &mut next).then_some(next)
 }
 
 /// Like [`step`], but overwrites `next`.
-pub(super) fn step_into<const M: usize, const P: usize>(
-    state: &StateOf<M, P>,
-    action: &Action,
-    config: &Config,
-    next: &mut StateOf<M, P>,
-) -> bool {
+pub(super) fn step_into(state: &State, action: &Action, config: &Config, next: &mut State) -> bool {
     *next = *state;
     apply(next, action, config).is_some() && (next.clients != state.clients || next != state)
 }
 
-fn apply<const M: usize, const P: usize>(state: &mut StateOf<M, P>, action: &Action, config: &Config) -> Option<()> {
+fn apply(state: &mut State, action: &Action, config: &Config) -> Option<()> {
     let handled = !matches!(
         action,
         Action::Enter { .. }
@@ -120,11 +110,7 @@ impl Config {
 
 /// The member that has a client's id: its instance id if the client is static, and otherwise its member id. None if the
 /// group has no such member.
-pub fn holder<const M: usize, const P: usize>(
-    group: &GroupOf<M, P>,
-    member: MemberId,
-    config: &Config,
-) -> Option<MemberId> {
+pub fn holder(group: &Group, member: MemberId, config: &Config) -> Option<MemberId> {
     let present = |m: &MemberId| group.member(*m).present;
     if config.is_static(member) {
         (0..config.instances as MemberId).find(present)
@@ -134,40 +120,32 @@ pub fn holder<const M: usize, const P: usize>(
 }
 
 /// Whether the sender of a request is the [`holder`] of its id.
-fn holder_of<const M: usize, const P: usize>(group: &GroupOf<M, P>, sender: MemberId, config: &Config) -> Holder {
+fn holder_of(group: &Group, sender: MemberId, config: &Config) -> Holder {
     Holder::of(holder(group, sender, config), sender)
 }
 
 /// Appends a batch to the coordinator's log. None if the bound allows no further uncommitted batch, so that the request
 /// has to wait.
-fn append<const M: usize, const P: usize>(
-    state: &mut StateOf<M, P>,
-    group: GroupOf<M, P>,
-    assigns: bool,
-    config: &Config,
-) -> Option<()> {
-    uncommitted(state, config).append(BatchOf { group, assigns, ..BatchOf::default() })
+fn append(state: &mut State, group: Group, assigns: bool, config: &Config) -> Option<()> {
+    uncommitted(state, config).append(Batch { group, assigns, ..Batch::default() })
 }
 
-fn uncommitted<'a, const M: usize, const P: usize>(
-    state: &'a mut StateOf<M, P>,
-    config: &Config,
-) -> Uncommitted<'a, BatchOf<M, P>> {
+fn uncommitted<'a>(state: &'a mut State, config: &Config) -> Uncommitted<'a, Batch> {
     let room = state.pending.len().min(config.uncommitted as usize);
     Uncommitted::new(&mut state.pending[..room], &mut state.appended)
 }
 
 /// Number of uncommitted batches that a response sent now must wait for.
-fn wait<const M: usize, const P: usize>(state: &StateOf<M, P>, config: &Config) -> u8 {
+fn wait(state: &State, config: &Config) -> u8 {
     if guards::may_reply(config.rules, state.appended.into(), 0).is_ok() { 0 } else { state.appended }
 }
 
 /// The high watermark passes the oldest batch.
-fn replicate<const M: usize, const P: usize>(state: &mut StateOf<M, P>, config: &Config) -> Option<()> {
+fn replicate(state: &mut State, config: &Config) -> Option<()> {
     state.loaded.then_some(())?;
     let batch = uncommitted(state, config).commit()?;
     state.committed = batch.group;
-    for member in everybody::<M>() {
+    for member in everybody() {
         let reply = &mut state.clients[usize::from(member)].reply;
         if reply.wait > 0 {
             reply.wait -= 1;
@@ -190,10 +168,10 @@ fn replicate<const M: usize, const P: usize>(state: &mut StateOf<M, P>, config: 
 /// A second failover may still lose the uncommitted batches. With KIP-848, every response waits until the whole log is
 /// committed, so no client can see those batches while they can still be lost. The model therefore counts them as
 /// committed at once, which saves states, unless the bound has `loads-uncommitted`.
-fn fail_over<const M: usize, const P: usize>(state: &mut StateOf<M, P>, keep: u8, config: &Config) -> Option<()> {
+fn fail_over(state: &mut State, keep: u8, config: &Config) -> Option<()> {
     state.loaded.then_some(())?;
     for batch in uncommitted(state, config).fail_over(keep)? {
-        *batch = BatchOf { group: batch.group, loaded: true, ..BatchOf::default() };
+        *batch = Batch { group: batch.group, loaded: true, ..Batch::default() };
     }
     // Only the mutant without coordinator.load-first serves requests without loading. It starts with an empty group.
     let loads = guards::may_serve(config.rules, false).is_err();
@@ -210,7 +188,7 @@ fn fail_over<const M: usize, const P: usize>(state: &mut StateOf<M, P>, keep: u8
     state.loaded = false;
     if !loads {
         state.loaded = true;
-        state.committed = GroupOf::default();
+        state.committed = Group::default();
     }
     state.group = *state.last();
     state.used.failovers += 1;
@@ -219,7 +197,7 @@ fn fail_over<const M: usize, const P: usize>(state: &mut StateOf<M, P>, keep: u8
 
 /// Whether a member's session expires without a fault: its client sends nothing, or only heartbeats that the
 /// coordinator rejects.
-pub fn is_silent<const M: usize, const P: usize>(state: &StateOf<M, P>, member: MemberId, config: &Config) -> bool {
+pub fn is_silent(state: &State, member: MemberId, config: &Config) -> bool {
     let client = state.client(member);
     let away = matches!(client.stage, Stage::Gone | Stage::Out);
     let refused = || {
@@ -229,7 +207,7 @@ pub fn is_silent<const M: usize, const P: usize>(state: &StateOf<M, P>, member: 
     away || config.consumer && refused()
 }
 
-fn expire<const M: usize, const P: usize>(state: &mut StateOf<M, P>, member: MemberId, config: &Config) -> Option<()> {
+fn expire(state: &mut State, member: MemberId, config: &Config) -> Option<()> {
     let known = *state.group.member(member);
     // A session does not expire while the member's JoinGroup or SyncGroup is waiting for a response.
     if !known.present || known.joined || known.synced {
@@ -248,12 +226,7 @@ fn expire<const M: usize, const P: usize>(state: &mut StateOf<M, P>, member: Mem
     }
 }
 
-fn arrive<const M: usize, const P: usize>(
-    state: &mut StateOf<M, P>,
-    member: MemberId,
-    target: Option<Target>,
-    config: &Config,
-) -> Option<()> {
+fn arrive(state: &mut State, member: MemberId, target: Option<Target>, config: &Config) -> Option<()> {
     let request = std::mem::take(&mut state.clients[usize::from(member)].late);
     match request.kind {
         RequestKind::Nothing => None,
@@ -287,12 +260,7 @@ fn arrive<const M: usize, const P: usize>(
 }
 
 /// KIP-848: whether this group refuses a heartbeat or a commit.
-pub(super) fn refuses<const M: usize, const P: usize>(
-    group: &GroupOf<M, P>,
-    member: MemberId,
-    request: Request,
-    config: &Config,
-) -> bool {
+pub(super) fn refuses(group: &Group, member: MemberId, request: Request, config: &Config) -> bool {
     let Request { kind, epoch, set, .. } = request;
     match kind {
         RequestKind::Commit => set.iter().all(|p| check_offset(group, member, epoch, p, config).is_err()),
@@ -305,7 +273,7 @@ pub fn targets(members: Set, config: &Config) -> Vec<Target> {
     let mut all = vec![Target::default()];
     let Some(least) = config.partitions.checked_div(members.len()) else { return all };
     let most = config.partitions.div_ceil(members.len());
-    let count = |target, member| owners::<MOST>(target).iter().filter(|to| **to == member + 1).count() as u32;
+    let count = |target, member| owners(target).iter().filter(|to| **to == member + 1).count() as u32;
     for p in 0..config.partitions as usize {
         for target in std::mem::take(&mut all) {
             all.extend(members.iter().filter(|m| count(target, *m) < most).map(|m| with_owner(target, p, m)));
@@ -316,7 +284,7 @@ pub fn targets(members: Set, config: &Config) -> Vec<Target> {
 }
 
 /// The assignments that an assignor may choose in this action; empty if it is not called.
-pub fn choices<const M: usize, const P: usize>(state: &StateOf<M, P>, action: &Action, config: &Config) -> Vec<Target> {
+pub fn choices(state: &State, action: &Action, config: &Config) -> Vec<Target> {
     let (member, request) = match *action {
         Action::Heartbeat { member, .. } if config.consumer => {
             (member, client::next_request(state, member, Call::Heartbeat, config))
@@ -345,21 +313,14 @@ pub fn choices<const M: usize, const P: usize>(state: &StateOf<M, P>, action: &A
 }
 
 /// Sends a response, if the client is still waiting for one.
-fn send_reply<const M: usize, const P: usize>(
-    state: &mut StateOf<M, P>,
-    member: MemberId,
-    said: ReplyKind,
-    epoch: u8,
-    set: Set,
-    wait: u8,
-) {
+fn send_reply(state: &mut State, member: MemberId, kind: ReplyKind, epoch: u8, set: Set, wait: u8) {
     let client = &mut state.clients[usize::from(member)];
     if matches!(client.stage, Stage::Joining | Stage::Syncing) {
-        client.reply = super::Reply { said, wait, epoch, set };
+        client.reply = super::Reply { said: kind, wait, epoch, set };
     }
 }
 
 /// All member ids, including those without a client.
-fn everybody<const M: usize>() -> impl Iterator<Item = MemberId> {
-    0..M as MemberId
+fn everybody() -> impl Iterator<Item = MemberId> {
+    0..MEMBERS as MemberId
 }

@@ -5,8 +5,8 @@
 
 use super::action::{Config, owners};
 use super::state::{
-    BatchOf, ClientOf, Committed, DeposedGroup, DeposedOffsets, GroupOf, MemberOf, ReplyKind, RequestKind, Set,
-    StateOf, Used,
+    Batch, Client, Committed, DeposedGroup, DeposedOffsets, Group, MEMBERS, Member, PARTITIONS, ReplyKind, RequestKind,
+    Set, State, Used,
 };
 use super::step::reported;
 use crate::label::{Label, Labels, sum};
@@ -16,8 +16,8 @@ use crate::nibbles::of;
 ///
 /// Classic members are not renumbered, because the model elects the group leader by number, where Kafka takes the first
 /// member in a hash map.
-pub fn symmetric<const M: usize, const P: usize>(state: &StateOf<M, P>, config: &Config, out: &mut Vec<u8>) {
-    let StateOf {
+pub fn symmetric(state: &State, config: &Config, out: &mut Vec<u8>) {
+    let State {
         loaded,
         group,
         committed,
@@ -33,7 +33,6 @@ pub fn symmetric<const M: usize, const P: usize>(state: &StateOf<M, P>, config: 
         used,
         cooperative: _,
         has_subscriptions,
-        static_is_loaded: _,
         deposed,
         deposed_offsets,
         stale_read,
@@ -58,13 +57,13 @@ pub fn symmetric<const M: usize, const P: usize>(state: &StateOf<M, P>, config: 
     let mut table = Table {
         config,
         whole: Label::EMPTY.with(flags, used),
-        rows: [Label::EMPTY; M],
+        rows: [Label::EMPTY; MEMBERS],
         columns: std::array::from_fn(|p| u64::from(acked[p] << 4 | processed[p].0)),
-        cells: [[0; P]; M],
+        cells: [[0; PARTITIONS]; MEMBERS],
     };
     config.ids().zip(clients).for_each(|(member, client)| table.add_client(member, client));
     table.add_group(committed, 0);
-    for BatchOf { group, assigns, returns, loaded } in &pending[..usize::from(*appended)] {
+    for Batch { group, assigns, returns, loaded } in &pending[..usize::from(*appended)] {
         table.add_group(group, of([u8::from(*assigns), *returns, u8::from(*loaded)]));
     }
     // With KIP-848, the coordinator's memory equals the state according to the log.
@@ -85,17 +84,17 @@ pub fn symmetric<const M: usize, const P: usize>(state: &StateOf<M, P>, config: 
 
 /// The fields of a state, by what they concern. Each of up to four versions of the group adds 12 bits to a column, and
 /// 8 to a cell.
-struct Table<'a, const M: usize, const P: usize> {
+struct Table<'a> {
     config: &'a Config,
     whole: Label,
-    rows: [Label; M],
-    columns: [u64; P],
-    cells: [[u64; P]; M],
+    rows: [Label; MEMBERS],
+    columns: [u64; PARTITIONS],
+    cells: [[u64; PARTITIONS]; MEMBERS],
 }
 
-impl<const M: usize, const P: usize> Table<'_, M, P> {
-    fn add_client(&mut self, member: u8, client: &ClientOf<P>) {
-        let ClientOf {
+impl Table<'_> {
+    fn add_client(&mut self, member: u8, client: &Client) {
+        let Client {
             stage,
             epoch,
             owned,
@@ -131,8 +130,8 @@ impl<const M: usize, const P: usize> Table<'_, M, P> {
             std::array::from_fn(|p| (sets >> p & 0x1111_1111) << 3 | u64::from(positions[p]));
     }
 
-    fn add_group(&mut self, group: &GroupOf<M, P>, batch: u64) {
-        let GroupOf {
+    fn add_group(&mut self, group: &Group, batch: u64) {
+        let Group {
             phase,
             initial,
             epoch,
@@ -146,14 +145,14 @@ impl<const M: usize, const P: usize> Table<'_, M, P> {
             skipped,
         } = *group;
         self.whole = self.whole.with(of([phase as u8, initial.into(), epoch, target_epoch, leader, skipped]), batch);
-        let partitions = 0..P.min(self.config.partitions as usize);
+        let partitions = 0..PARTITIONS.min(self.config.partitions as usize);
         for p in partitions.clone() {
             let Committed { offset, epoch, by: _ } = offsets[p];
             let numbers = [offset, epoch, partition_epoch[p]];
             self.columns[p] = numbers.iter().fold(self.columns[p], |all, n| all << 4 | u64::from(*n.min(&15)));
         }
         for (m, member) in self.config.ids().zip(members) {
-            let MemberOf {
+            let Member {
                 present,
                 epoch,
                 previous,
@@ -185,26 +184,26 @@ impl<const M: usize, const P: usize> Table<'_, M, P> {
     }
 
     /// Adds the sets that the other functions skip. The cells are full by now, so each is replaced by a hash.
-    fn add_subscriptions(&mut self, state: &StateOf<M, P>) {
+    fn add_subscriptions(&mut self, state: &State) {
         let pending = state.pending[..usize::from(state.appended)].iter().map(|batch| &batch.group);
         let versions = pending.chain([&state.committed]).chain((!self.config.consumer).then_some(&state.group));
         for (m, cells) in self.config.ids().zip(&mut self.cells) {
-            let ClientOf { unsubscribed, revoking, late, .. } = *state.client(m);
+            let Client { unsubscribed, revoking, late, .. } = *state.client(m);
             let known = versions.clone().flat_map(|group| [group.member(m).unsubscribed, group.member(m).claimed]);
             let sets = known
                 .chain([unsubscribed, revoking, late.unsubscribed])
                 .fold(0, |all, set| all << 4 | u64::from(set.0));
-            for (p, owner) in owners::<P>(late.target).into_iter().enumerate() {
+            for (p, owner) in owners(late.target).into_iter().enumerate() {
                 let more = (sets >> p & 0x111_1111_1111) << 4 | u64::from(owner);
                 cells[p] = mix(cells[p], more);
             }
         }
     }
 
-    fn add_deposed_group(&mut self, memory: &DeposedGroup<M, P>) {
+    fn add_deposed_group(&mut self, memory: &DeposedGroup) {
         let DeposedGroup { group, is_blocked, renamed } = memory;
         // This table has no room for a fifth version, so the version gets a table of its own.
-        let mut own = Table { columns: [0; P], cells: [[0; P]; M], ..*self };
+        let mut own = Table { columns: [0; PARTITIONS], cells: [[0; PARTITIONS]; MEMBERS], ..*self };
         own.add_group(group, append(1, [*is_blocked]));
         self.whole = own.whole;
         self.columns = std::array::from_fn(|p| mix(self.columns[p], own.columns[p]));
@@ -217,7 +216,7 @@ impl<const M: usize, const P: usize> Table<'_, M, P> {
         }
     }
 
-    fn add_deposed_offsets(&mut self, DeposedOffsets { offsets, epochs, unstable }: &DeposedOffsets<M, P>) {
+    fn add_deposed_offsets(&mut self, DeposedOffsets { offsets, epochs, unstable }: &DeposedOffsets) {
         for (row, epoch) in self.rows.iter_mut().zip(epochs) {
             *row = row.with((*epoch).into(), 1);
         }
@@ -237,8 +236,9 @@ impl<const M: usize, const P: usize> Table<'_, M, P> {
             return sum(columns.all().iter().copied());
         }
         columns.least(&|columns| {
-            let across =
-                |cells: &[u64; P]| sum(columns.all().iter().zip(cells).map(|(column, cell)| column.with(0, *cell)));
+            let across = |cells: &[u64; PARTITIONS]| {
+                sum(columns.all().iter().zip(cells).map(|(column, cell)| column.with(0, *cell)))
+            };
             sum(rows().map(|(row, cells)| row.with(0, across(cells))))
         })
     }

@@ -140,7 +140,6 @@ impl Answer {
             let has_own_steps = explored.bound.len() > keys::keys(explored.model, Protocol::Design).len();
             let protocol = if has_own_steps { Protocol::Kafka44 } else { Protocol::Design };
             for key in keys::keys(explored.model, protocol) {
-                // These bounds lack the keys of an extended bound.
                 let is_set = explored.bound.get(key.key).is_some_and(|value| value.is_set());
                 let list = if is_set { &mut with } else { &mut without };
                 list.extend(key.fault.filter(|fault| !list.contains(fault)));

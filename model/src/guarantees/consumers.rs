@@ -12,8 +12,8 @@ use super::examples::{Examples, Series};
 use super::{Exploration, Limits, Witness, markdown};
 use crate::engine::{Ask, Asked, Options, Progress, explore};
 use crate::groups::bounds::NOTHING;
-use crate::groups::state::ClientOf;
-use crate::groups::{Bound, ExtendedGroups, ExtendedState, properties};
+use crate::groups::state::Client;
+use crate::groups::{Bound, Groups, State, properties};
 use crate::set::Set;
 
 /// What goes wrong.
@@ -141,14 +141,14 @@ impl ConsumerSetting {
 pub(super) struct SkippedTwice;
 
 /// Whether a client has found no offset, although the first record is processed and the second is not.
-fn is_reset(state: &ExtendedState) -> bool {
-    let starts_over = |client: &ClientOf<_>| client.resumed.contains(0) && client.positions[0] == 0;
+fn is_reset(state: &State) -> bool {
+    let starts_over = |client: &Client| client.resumed.contains(0) && client.positions[0] == 0;
     state.processed[0] == Set::only(0) && state.clients.iter().any(starts_over)
 }
 
-impl Ask<ExtendedGroups> for SkippedTwice {
-    fn properties(&self) -> Vec<Property<Asked<ExtendedGroups, Self>>> {
-        type Condition = fn(&Asked<ExtendedGroups, SkippedTwice>, &ExtendedState) -> bool;
+impl Ask<Groups> for SkippedTwice {
+    fn properties(&self) -> Vec<Property<Asked<Groups, Self>>> {
+        type Condition = fn(&Asked<Groups, SkippedTwice>, &State) -> bool;
         let sometimes = |name, condition: Condition| Property { expectation: Expectation::Sometimes, name, condition };
         vec![
             sometimes("skipped", |m, s| properties::holds(Invariant::RecordSkipped, s, &m.model.config)),
@@ -171,7 +171,7 @@ fn row(config: ConsumerSetting, limits: &Limits, progress: Option<Progress<'_>>)
     let bound = config.bound();
     // These bounds are small, so their answers need not rest on the reduction.
     let outcome = explore(
-        &Asked { model: ExtendedGroups::new(bound), question: SkippedTwice },
+        &Asked { model: Groups::new(bound), question: SkippedTwice },
         &Options { reduction: false, ..limits.options() },
         progress,
     );

@@ -12,7 +12,7 @@ use super::{Exploration, Limits, Witness};
 use crate::engine::{Progress, Trail, explore};
 use crate::transactions::bounds::NOTHING;
 use crate::transactions::pipeline::Pipeline;
-use crate::transactions::{Bound, ExtendedTransactions};
+use crate::transactions::{Bound, Transactions};
 
 pub use crate::transactions::pipeline::{Isolation, OffsetCommit};
 pub(super) use text::examples;
@@ -166,7 +166,7 @@ pub fn derive(limits: &Limits, progress: Option<Progress<'_>>) -> Vec<Row> {
     for older in [false, true] {
         for commit in [OffsetCommit::InTransaction, OffsetCommit::Before, OffsetCommit::After] {
             for fault in Fault::ALL {
-                let model = Pipeline { protocol: ExtendedTransactions::new(Bound { older, ..fault.bound() }), commit };
+                let model = Pipeline { protocol: Transactions::new(Bound { older, ..fault.bound() }), commit };
                 rows.extend(rows_of(&model, fault, limits, progress));
             }
         }
@@ -199,10 +199,8 @@ mod tests {
 
     /// Derives the row for the settings that guarantee exactly-once, with one rule switched off.
     fn without(rule: Rule, fault: Fault) -> Row {
-        let model = Pipeline {
-            protocol: ExtendedTransactions::mutant(fault.bound(), rule),
-            commit: OffsetCommit::InTransaction,
-        };
+        let model =
+            Pipeline { protocol: Transactions::mutant(fault.bound(), rule), commit: OffsetCommit::InTransaction };
         let limits = Limits { threads: 1, max_memory: u64::MAX, max_time: Duration::MAX };
         rows_of(&model, fault, &limits, None).remove(0)
     }

@@ -29,7 +29,6 @@ pub struct Call {
 
 /// One step.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
-#[non_exhaustive]
 #[allow(missing_docs, reason = "the variants explain their fields")]
 pub enum Action {
     /// A node starts a round of pre-votes.

@@ -18,14 +18,12 @@ pub fn is_voter(rules: Rules, voter: ReplicaKey, replica: ReplicaKey) -> bool {
 
 /// Whether a replica may act as a voter that has the same node id. A node with another disk has forgotten the voter's
 /// votes and records, so it may not (KIP-853).
-#[doc(hidden)]
 pub fn may_act_as(rules: Rules, voter: ReplicaKey, replica: ReplicaKey) -> GuardResult {
     require(rules, Rule::QuorumDiskIdentity, voter.directory == 0 || voter.directory == replica.directory)
 }
 
 /// Whether a node may have this role when it starts. A restarted leader may have lost records of its epoch, and would
 /// write other records at the same epoch and offset (KAFKA-10527).
-#[doc(hidden)]
 pub fn may_start_as(rules: Rules, role: QuorumRole) -> GuardResult {
     require(rules, Rule::QuorumNeverLeadAgain, role != QuorumRole::Leader)
 }
@@ -39,7 +37,6 @@ pub fn may_prospect(rules: Rules, voter: bool, leaving: bool) -> bool {
 /// Whether an observer that is not in touch with a leader asks for pre-votes itself, when a node with the log
 /// `candidate_log` has asked for its pre-vote. That node takes the observer for a voter, and may need the vote that the
 /// observer must refuse.
-#[doc(hidden)]
 pub fn observer_stands(rules: Rules, candidate_log: LogEnd, log: LogEnd) -> bool {
     candidate_log < log && rules.holds(Rule::QuorumObserverStands)
 }
@@ -145,7 +142,6 @@ pub fn may_change_voters(rules: Rules, high_watermark: i64, epoch_start: i64, la
 }
 
 /// Whether one batch may add and remove these numbers of voters.
-#[doc(hidden)]
 pub fn may_change_at_once(rules: Rules, added: usize, removed: usize) -> GuardResult {
     require(rules, Rule::QuorumOneChange, added + removed <= 1)
 }

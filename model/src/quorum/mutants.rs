@@ -35,7 +35,7 @@ pub fn mutant(rule: Rule) -> Option<Mutant> {
                  so it has the record too. With five voters a committed record is lost, in an exchange that is too \
                  long for a search. A test replays it.",
             );
-            return Some(Mutant { rule, bound: Bound { late: 1, ..DIRECT }, fate: expected });
+            return Some(Mutant { rule, bound: Bound { late: 1, ..DIRECT }, expected });
         }
         // An old snapshot replaces records that the follower has reported, but does not know to be committed.
         Rule::QuorumResponseEpoch => {
@@ -77,5 +77,5 @@ pub fn mutant(rule: Rule) -> Option<Mutant> {
         // Rules of other models.
         _ => return None,
     };
-    Some(Mutant { rule, bound, fate: ExpectedResult::Caught(Some(broken)) })
+    Some(Mutant { rule, bound, expected: ExpectedResult::Caught(Some(broken)) })
 }

@@ -7,7 +7,6 @@ use super::action::{Acks, Budget, Config, Noted, Rules};
 use super::log::PackedLog;
 use super::producers::WINDOW;
 use crate::bound::declare_bound;
-use crate::extended::extend_bound;
 
 /// The maximum number of brokers: a packed state has five bits for a set of them.
 pub const MAX_BROKERS: usize = 5;
@@ -78,22 +77,15 @@ declare_bound! {
     "late-reads" late_reads: bool = false, "a response's records are read only when it is sent",
         fault("logs that change during a response");
     "deletes" deletes: bool = false, "replicas delete old records";
-}
-
-// Only Apache Kafka's model has these keys.
-extend_bound! {
+    /// Only Apache Kafka's model has this key.
     "early-starts" early_starts: bool = false, "a starting broker may apply old metadata, and fetch without a broker epoch",
-        fault("steps of starting brokers"), needs("crashes");
+        fault("steps of starting brokers"), needs("crashes"), only_kafka();
+    /// Only Apache Kafka's model has this key.
     "late-configs" late_configs: bool = false, "a leader may use a new min.insync.replicas later than its other metadata",
-        fault("late changes of min.insync.replicas"), needs("configures");
+        fault("late changes of min.insync.replicas"), needs("configures"), only_kafka();
+    /// Only Apache Kafka's model has this key.
     "reorders" reorders: u32 = 0, "new partition epochs without another change, as when the replicas are reordered",
-        fault("reordered replicas");
-}
-
-impl Extended {
-    pub fn check(&self) -> Result<(), String> {
-        if self.reorders > 3 { Err("reorders: at most 3".to_owned()) } else { self.base.check() }
-    }
+        fault("reordered replicas"), only_kafka();
 }
 
 impl Bound {
@@ -164,6 +156,8 @@ impl Bound {
         } else if self.resends > 0 && self.acks0 && (self.acks1 || self.acks_all) {
             Err("resends: a producer with acks=0 never retries, so acks0 cannot be combined with acks1 or acks-all"
                 .to_owned())
+        } else if self.reorders > 3 {
+            Err("reorders: at most 3".to_owned())
         } else if self.stops > 3 {
             Err("stops: at most 3".to_owned())
         } else if self.configures > 7 || self.min_isr > 7 {

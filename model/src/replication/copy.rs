@@ -7,7 +7,6 @@ use super::{Broker, Log, Metadata, State};
 
 impl<L: Log> State<L> {
     /// Makes this state equal to another one.
-    #[doc(hidden)]
     pub fn copy_from(&mut self, from: &State<L>) {
         let State { metadata: Metadata { base, entries }, brokers, seen, consumer, acked_all, acked_one, sent, used } =
             from;

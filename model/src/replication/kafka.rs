@@ -13,11 +13,8 @@ use bellwether_trace::{FetchResult, Invariant};
 use stateright::{Model, Property};
 
 use self::own_steps::OwnState;
-#[doc(hidden)]
 pub use self::own_steps::OwnStep;
-use super::bounds::Extended;
 use super::properties::is_suspended;
-#[doc(hidden)]
 pub use super::step::kafka::reader_of_min_isr;
 use super::step::kafka::{NO_BROKER_EPOCH, is_starting};
 pub use super::step::kafka::{advance_with_min_isr, bump_partition_epoch, record_fetch, rules_of_first_half};
@@ -29,7 +26,6 @@ use crate::kafka::Protocol;
 
 /// The replication of one partition by Apache Kafka.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct KafkaReplication {
     /// The steps that both protocols have.
     pub shared: Replication,
@@ -37,15 +33,10 @@ pub struct KafkaReplication {
     pub split_fetch: bool,
     /// A proposed fix: a leader forgets its followers' offsets if it has skipped a leader epoch. False in Kafka.
     pub forgets_after_missed_epoch: bool,
-    // The keys of `Extended`.
-    early_starts: bool,
-    late_configs: bool,
-    reorders: u32,
 }
 
 /// A fetch whose epoch the leader has checked, but whose offset it has not recorded yet.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
-#[non_exhaustive]
 pub struct Checked {
     pub(super) leader: BrokerId,
     pub(super) follower: BrokerId,
@@ -63,7 +54,6 @@ pub struct KafkaState {
 
 /// An action of [`KafkaReplication`].
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum KafkaAction {
     /// An action that both protocols have.
     Shared(Action),
@@ -72,29 +62,15 @@ pub enum KafkaAction {
     /// The second half: the leader records the follower's offset.
     Record(Checked),
     /// Another step that only Kafka has.
-    #[doc(hidden)]
     Own(OwnStep),
 }
 
 impl KafkaReplication {
     /// Kafka 4.4 within a bound.
     pub fn new(bound: Bound) -> Self {
-        Self::extended(bound.extended())
-    }
-
-    /// The same, with the keys that only Kafka's model has.
-    #[doc(hidden)]
-    pub fn extended(Extended { base, early_starts, late_configs, reorders }: Extended) -> Self {
-        let mut shared = Replication::new(base);
+        let mut shared = Replication::new(bound);
         shared.config.rules = Protocol::Kafka44.rules();
-        KafkaReplication {
-            shared,
-            split_fetch: true,
-            forgets_after_missed_epoch: false,
-            early_starts,
-            late_configs,
-            reorders,
-        }
+        KafkaReplication { shared, split_fetch: true, forgets_after_missed_epoch: false }
     }
 
     pub(super) fn splits_fetches(&self) -> bool {
@@ -155,7 +131,7 @@ impl KafkaReplication {
 
     /// Whether an invariant about leaders does not apply, because a starting broker takes itself for the leader.
     pub(crate) fn suspends(&self, invariant: Invariant, state: &KafkaState) -> bool {
-        self.early_starts && is_suspended(invariant, &state.shared, &self.shared.config)
+        self.shared.bound.early_starts && is_suspended(invariant, &state.shared, &self.shared.config)
     }
 }
 
@@ -166,7 +142,6 @@ pub(super) fn elected_again(state: &Packed) -> Option<BrokerId> {
 
 impl KafkaState {
     /// The state without its split fetch.
-    #[doc(hidden)]
     pub fn shared(&self) -> &Packed {
         &self.shared
     }

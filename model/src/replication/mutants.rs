@@ -201,5 +201,5 @@ pub fn mutant(rule: Rule) -> Option<Mutant> {
         // Rules of other models.
         _ => return None,
     };
-    Some(Mutant { rule, bound, fate: expected })
+    Some(Mutant { rule, bound, expected })
 }

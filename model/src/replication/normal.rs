@@ -17,7 +17,7 @@ pub fn normalise(state: &mut State<PackedLog>, config: &Config) {
 pub(super) fn normalise_keeping(state: &mut State<PackedLog>, needed: u32, config: &Config) {
     drop_messages(state, config);
     clear_unused_fields(state, config);
-    state.trim_before(needed, config.rules.holds(Rule::RegistrationCatchUp));
+    state.trim_before(needed, config.rules);
     rebase(state);
 }
 
@@ -64,7 +64,7 @@ fn restore_after_apply(state: &mut State<PackedLog>, broker: BrokerId, config: &
     }
     let view = state.view(broker).copied();
     clear_by_view(&mut state.brokers[usize::from(broker)], broker, view.as_ref(), config);
-    state.trim_under(config.rules);
+    state.trim(config.rules);
     rebase(state);
 }
 

@@ -1,6 +1,6 @@
 //! The bounds explored by the scopes `quick`, `standard` and `deep`.
 
-use super::bounds::{Bound, Extended, NOTHING};
+use super::bounds::{Bound, NOTHING};
 use crate::bound::Scope;
 
 /// The defaults of a custom bound: one record with acks=all, read by consumers, without faults.
@@ -142,12 +142,12 @@ pub fn bounds(scope: Scope) -> Vec<Bound> {
 }
 
 /// The bounds of a scope for Apache Kafka's model: the same, and some with the steps that only Kafka has.
-pub(crate) fn kafka(scope: Scope) -> Vec<Extended> {
+pub(crate) fn kafka(scope: Scope) -> Vec<Bound> {
     let two = Bound { brokers: 2, reads: false, ..BASE };
     let own = [
-        Extended { early_starts: true, ..Bound { elr: true, crashes: 1, lossy: 1, ..two }.extended() },
-        Extended { late_configs: true, ..Bound { configures: 1, elections: 1, ..two }.extended() },
-        Extended { reorders: 1, ..Bound { fences: 1, ..two }.extended() },
+        Bound { early_starts: true, elr: true, crashes: 1, lossy: 1, ..two },
+        Bound { late_configs: true, configures: 1, elections: 1, ..two },
+        Bound { reorders: 1, fences: 1, ..two },
     ];
-    bounds(scope).into_iter().map(Bound::extended).chain(own).collect()
+    bounds(scope).into_iter().chain(own).collect()
 }

@@ -2,11 +2,12 @@
 //!
 //! Nothing is stored that can be derived: a broker's role and view follow from the metadata entry that it has applied.
 
-use bellwether_trace::ErrorCode;
+use bellwether_trace::{ErrorCode, Rule};
 use smallvec::SmallVec;
 
 use super::log::{Epoch, Log, Offset};
 use super::producers::Sent;
+use crate::rules::Rules;
 /// A set of brokers.
 pub use crate::set::Set as BrokerSet;
 
@@ -481,26 +482,21 @@ impl<L: Log> State<L> {
         c.leader.filter(|l| self.leads(*l) && self.view(*l).is_some_and(|v| v.leader_epoch == c.leader_epoch))
     }
 
-    /// Like [`State::trim`], for brokers with these rules.
-    #[doc(hidden)]
-    pub fn trim_under(&mut self, rules: crate::rules::Rules) {
-        self.trim(rules.holds(bellwether_trace::Rule::RegistrationCatchUp));
-    }
-
-    /// Drops the metadata entries that no broker can act on any more. Indices do not change.
-    pub fn trim(&mut self, catch_up: bool) {
-        self.trim_before(self.metadata.last_index(), catch_up);
+    /// Drops the metadata entries that no broker with these rules can act on any more. Indices do not change.
+    pub fn trim(&mut self, rules: Rules) {
+        self.trim_before(self.metadata.last_index(), rules);
     }
 
     /// Like [`State::trim`], but keeps the entries from the index `needed` on.
-    pub(super) fn trim_before(&mut self, mut needed: u32, catch_up: bool) {
+    pub(super) fn trim_before(&mut self, mut needed: u32, rules: Rules) {
+        let catches_up = rules.holds(Rule::RegistrationCatchUp);
         let last = self.metadata.last_index();
         for (i, b) in self.brokers.iter().enumerate() {
             let from = match b.applied {
                 Some(index) => index,
                 // A broker that has applied nothing starts at its own registration at the earliest. That entry may not
                 // exist yet.
-                None if catch_up => {
+                None if catches_up => {
                     let own = |e: &MetaEntry| b.alive && e.incarnations[i] == b.incarnation;
                     let first = self.metadata.entries.iter().position(own);
                     first.map_or(last, |n| self.metadata.base + n as u32)

@@ -17,16 +17,12 @@ mod replica;
 
 use bellwether_trace::Rule;
 
-pub use alter::{alter_decision, altered, decision};
+pub use alter::{altered, decision};
 pub use consumer::reset;
-#[doc(hidden)]
-pub use controller::switch_elr;
-pub use controller::{Departure, departed, electable};
+pub use controller::{Departure, departed, electable, switch_elr};
 pub use fetch::{compared_epoch, fetch_verdict, fetched_outcome, parked_response, read_late};
 pub use leader::high_watermark_limit;
-#[doc(hidden)]
-pub use reassign::is_move;
-pub use reassign::{keeps_leader, reassigned};
+pub use reassign::{is_move, keeps_leader, reassigned};
 
 use super::action::{Action, Config, Refusal};
 use super::log::Log;

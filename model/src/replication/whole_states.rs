@@ -6,7 +6,6 @@
 use super::{Action, Packed, Replication, normal, step};
 use crate::engine::{Explore, Pace, Reduction};
 
-#[doc(hidden)]
 impl Replication {
     /// The state after an action, without the messages that can no longer have an effect.
     pub fn whole_step(&self, state: &Packed, action: Action) -> Option<Packed> {

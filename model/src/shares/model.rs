@@ -22,13 +22,12 @@ pub const NAME: &str = "shares";
 #[derive(Clone, Debug)]
 #[non_exhaustive]
 pub struct Shares {
-    #[doc(hidden)]
+    /// The bound and the rules.
     pub config: Config,
 }
 
 impl Shares {
     /// The full protocol within a bound.
-    #[doc(hidden)]
     pub fn new(bound: Bound) -> Self {
         Shares { config: Config { bound, rules: Rules::ALL } }
     }

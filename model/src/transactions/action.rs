@@ -3,6 +3,8 @@
 //! A request that is not late is sent, handled and responded to in one step: whatever could happen in between could
 //! also happen before or after that step.
 
+use super::ids::Epochs;
+use super::state::OFFSETS;
 pub use crate::rules::Rules;
 
 /// A message that may be late.
@@ -23,9 +25,7 @@ pub enum Call {
 }
 
 /// What makes a coordinator act.
-#[doc(hidden)]
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
-#[non_exhaustive]
 pub enum Trigger {
     /// A message that is not late.
     Call(Call),
@@ -131,30 +131,40 @@ pub enum Action {
     /// The same fetch returns records.
     Read,
     /// A producer gives up its epoch and its transaction, for example after a failed batch. Its next `Init` has its id
-    /// and epoch (KIP-360). Only an extended bound has this action.
-    #[doc(hidden)]
-    Bump { producer: u8 },
-    /// The coordinator appends a record, and is replaced before the record is committed. Its successor has the first
-    /// `keep` uncommitted records.
-    #[doc(hidden)]
-    Interrupt { trigger: Trigger, keep: u8 },
-    /// A failover to a broker that has the first `keep` uncommitted records.
-    #[doc(hidden)]
-    Elect { keep: u8 },
+    /// and epoch (KIP-360).
+    Bump {
+        /// The producer.
+        producer: u8,
+    },
+    /// The coordinator appends a record, and is replaced before the record is committed.
+    Interrupt {
+        /// What makes it append the record.
+        trigger: Trigger,
+        /// How many of the uncommitted records its successor has.
+        keep: u8,
+    },
+    /// A failover to a broker that may have uncommitted records.
+    Elect {
+        /// How many of the uncommitted records that broker has.
+        keep: u8,
+    },
     /// A failover to a broker that still has a record which an earlier failover has lost.
-    #[doc(hidden)]
     Restore,
     /// Like `Elect`, but the old coordinator does not learn of it.
-    #[doc(hidden)]
-    Depose { keep: u8 },
+    Depose {
+        /// How many of the uncommitted records its successor has.
+        keep: u8,
+    },
     /// The deposed coordinator sends a marker, or responds from memory.
-    #[doc(hidden)]
-    Deposed { trigger: Trigger },
+    Deposed {
+        /// The marker, or the request.
+        trigger: Trigger,
+    },
 }
 
 impl Action {
     /// The names of all kinds of actions, in the order of [`Action::kind`].
-    pub const NAMES: [&str; 17] = [
+    pub const NAMES: &[&str] = &[
         "start",
         "init",
         "begin",
@@ -172,17 +182,13 @@ impl Action {
         "forget",
         "look",
         "read",
+        "bump",
+        "interrupt",
+        "elect",
+        "restore",
+        "depose",
+        "deposed",
     ];
-
-    /// [`Action::NAMES`], followed by the actions of an extended bound.
-    #[doc(hidden)]
-    pub const ALL_NAMES: [&str; 23] = {
-        let mut all = [""; _];
-        let (released, more) = all.split_at_mut(Self::NAMES.len());
-        released.copy_from_slice(&Self::NAMES);
-        more.copy_from_slice(&["bump", "interrupt", "elect", "restore", "depose", "deposed"]);
-        all
-    };
 
     /// The trigger of an action in which the coordinator may store something, or respond.
     pub(super) fn trigger(self) -> Option<Trigger> {
@@ -235,6 +241,18 @@ pub struct Config {
     pub older: bool,
     /// Number of input records.
     pub inputs: u32,
+    /// Whether epochs are bumped, and where they run out.
+    pub epochs: Epochs,
+    /// Number of offset commits in a transaction, whose late copies are appended too; 0 if copies are dropped.
+    pub offset_commits: u32,
     /// The enabled rules.
     pub rules: Rules,
+}
+
+impl Config {
+    /// Whether a late record for this partition is the first of a transaction's two offset commits. That one has the
+    /// offset from before the transaction's input.
+    pub fn delays_first_commit(&self, partition: u8) -> bool {
+        partition == OFFSETS && self.offset_commits > 1
+    }
 }

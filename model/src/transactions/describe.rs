@@ -1,6 +1,6 @@
 //! Describes steps in words: who sends what to whom.
 
-use super::action::{Action, Call, Trigger};
+use super::action::{Action, Call, Config, Trigger};
 use super::state::{Guard, Message, MessageKind, OUTPUT, PARTITIONS, Phase, RecordStatus, Stage, State, Txn};
 
 fn partition_name(partition: u8) -> &'static str {
@@ -23,33 +23,33 @@ fn phase_name(phase: Phase) -> &'static str {
 }
 
 /// The coordinator's new state, if it has changed.
-fn moves(before: &State, after: &State) -> String {
+fn moves(before: &State, after: &State, config: &Config) -> String {
     if before.txn == after.txn {
         return String::new();
     }
-    format!("; the transaction is {}", transaction(after.txn, before))
+    format!("; the transaction is {}", transaction(after.txn, config))
 }
 
-fn transaction(txn: Txn, state: &State) -> String {
+fn transaction(txn: Txn, config: &Config) -> String {
     let partitions: Vec<&str> = txn.partitions.iter().map(partition_name).collect();
     let with = if partitions.is_empty() { String::new() } else { format!(" with {}", partitions.join(" and ")) };
     let next = if txn.has_next_id { ", and a new producer id follows" } else { "" };
-    format!("{} in {}{with}{next}", phase_name(txn.phase), state.epochs.name(txn.epoch))
+    format!("{} in {}{with}{next}", phase_name(txn.phase), config.epochs.name(txn.epoch))
 }
 
 /// A failover while the log has this many uncommitted records.
-fn failover(before: &State, uncommitted: u8, after: &State) -> String {
-    let record = transaction(after.last_record(), after);
+fn failover(before: &State, uncommitted: u8, after: &State, config: &Config) -> String {
+    let record = transaction(after.last_record(), config);
     match after.appended_len {
-        0 if uncommitted == 0 => format!("another broker takes over{}", moves(before, after)),
-        0 => format!("another broker takes over, and lacks what is not committed{}", moves(before, after)),
+        0 if uncommitted == 0 => format!("another broker takes over{}", moves(before, after, config)),
+        0 => format!("another broker takes over, and lacks what is not committed{}", moves(before, after, config)),
         _ if after.is_loading() => format!("another broker takes over, and waits for the commit of {record}"),
         _ => format!("another broker takes over, and acts on an uncommitted record: {record}"),
     }
 }
 
 /// What makes the coordinator append a record.
-fn cause(trigger: Trigger, state: &State) -> String {
+fn cause(trigger: Trigger, state: &State, config: &Config) -> String {
     match trigger {
         Trigger::Call(Call::Init(producer)) => format!("process {producer} → coordinator: InitProducerId"),
         Trigger::Call(Call::Add(producer, partition)) => {
@@ -62,18 +62,18 @@ fn cause(trigger: Trigger, state: &State) -> String {
             format!("process {producer} → coordinator: EndTxn {}", outcome(commit))
         }
         Trigger::Call(Call::Marker(_) | Call::Complete) => "coordinator: all markers are written".to_owned(),
-        Trigger::Late(nth) => format!("late: {} arrives", message(&state.late[usize::from(nth)], state)),
+        Trigger::Late(nth) => format!("late: {} arrives", message(&state.late[usize::from(nth)], state, config)),
         Trigger::Timeout => "coordinator: the transaction has taken too long".to_owned(),
     }
 }
 
 /// A step of the deposed coordinator.
-fn deposed(before: &State, trigger: Trigger, after: &State) -> String {
-    let usual = || describe(before, &trigger.into(), after);
+fn deposed(before: &State, trigger: Trigger, after: &State, config: &Config) -> String {
+    let usual = || describe(before, &trigger.into(), after, config);
     match trigger {
         Trigger::Call(Call::Marker(partition)) => {
             let marker = before.deposed.0.unwrap_or_default().markers[usize::from(partition)];
-            let (to, epoch) = (partition_name(partition), before.epochs.name(marker.epoch));
+            let (to, epoch) = (partition_name(partition), config.epochs.name(marker.epoch));
             let then = records(before, after, partition);
             format!("deposed coordinator → {to}: marker {} of {epoch}{then}", outcome(marker.commit))
         }
@@ -96,14 +96,14 @@ fn records(before: &State, after: &State, partition: u8) -> String {
     }
 }
 
-fn message(l: &Message, state: &State) -> String {
-    let (to, epoch) = (partition_name(l.partition), state.epochs.name(l.epoch));
+fn message(l: &Message, state: &State, config: &Config) -> String {
+    let (to, epoch) = (partition_name(l.partition), config.epochs.name(l.epoch));
     match l.kind {
         MessageKind::Nothing => "nothing".to_owned(),
         MessageKind::Init if l.epoch > 0 => format!("InitProducerId to bump {epoch}"),
         MessageKind::Init => "InitProducerId".to_owned(),
         MessageKind::Add => format!("AddPartitionsToTxn for {to} in {epoch}"),
-        MessageKind::Produce | MessageKind::Asked if state.delays_first_commit(l.partition) => {
+        MessageKind::Produce | MessageKind::Asked if config.delays_first_commit(l.partition) => {
             let offset = state.attempts[usize::from(l.attempt)].input;
             format!("the first of two offset commits (offset {offset}) in {epoch}")
         }
@@ -126,20 +126,20 @@ fn is_stopped(before: &State, after: &State, producer: u8) -> bool {
 }
 
 /// Describes a step in one line. `after` is the state that the step leads to.
-pub fn describe(before: &State, action: &Action, after: &State) -> String {
-    let epoch = |producer: u8| before.epochs.name(before.producers[usize::from(producer)].epoch);
-    let moves = || moves(before, after);
+pub fn describe(before: &State, action: &Action, after: &State, config: &Config) -> String {
+    let epoch = |producer: u8| config.epochs.name(before.producers[usize::from(producer)].epoch);
+    let moves = || moves(before, after, config);
     let fenced = |producer| if is_stopped(before, after, producer) { ": refused, the process stops" } else { "" };
     match *action {
         Action::Start { producer } => format!("process {producer}: starts"),
         Action::Init { producer } => {
             let told = match after.producers[usize::from(producer)] {
-                now if now.stage == Stage::Ready => format!(": {}", before.epochs.name(now.epoch)),
+                now if now.stage == Stage::Ready => format!(": {}", config.epochs.name(now.epoch)),
                 now if now.stage == Stage::Out => fenced(producer).to_owned(),
                 _ => ": CONCURRENT_TRANSACTIONS".to_owned(),
             };
             let epoch = before.producers[usize::from(producer)].epoch;
-            let asked = message(&Message { kind: MessageKind::Init, epoch, ..Message::default() }, before);
+            let asked = message(&Message { kind: MessageKind::Init, epoch, ..Message::default() }, before, config);
             format!("process {producer} → coordinator: {asked}{told}{}", moves())
         }
         Action::Begin { producer } => {
@@ -147,7 +147,7 @@ pub fn describe(before: &State, action: &Action, after: &State) -> String {
             format!(
                 "process {producer}: begins a transaction for input {} in {}",
                 now.position,
-                before.epochs.name(now.epoch)
+                config.epochs.name(now.epoch)
             )
         }
         Action::Add { producer, partition } => {
@@ -177,21 +177,21 @@ pub fn describe(before: &State, action: &Action, after: &State) -> String {
             let commit = before.txn.phase == Phase::PrepareCommit;
             let then = records(before, after, partition);
             let to = partition_name(partition);
-            format!("coordinator → {to}: marker {} of {}{then}", outcome(commit), before.epochs.name(before.txn.epoch))
+            format!("coordinator → {to}: marker {} of {}{then}", outcome(commit), config.epochs.name(before.txn.epoch))
         }
         Action::Complete => format!("coordinator: all markers are written{}", moves()),
         Action::Timeout => format!("coordinator: the transaction has taken too long{}", moves()),
         Action::Interrupt { trigger, .. } => {
-            let failover = failover(before, before.appended_len + 1, after);
-            format!("{}; before the append is committed, {failover}", cause(trigger, before))
+            let failover = failover(before, before.appended_len + 1, after, config);
+            format!("{}; before the append is committed, {failover}", cause(trigger, before, config))
         }
         Action::Elect { .. } | Action::Restore => {
-            format!("coordinator: {}", failover(before, before.appended_len, after))
+            format!("coordinator: {}", failover(before, before.appended_len, after, config))
         }
         Action::Depose { .. } => {
-            format!("coordinator: does not learn that {}", failover(before, before.appended_len, after))
+            format!("coordinator: does not learn that {}", failover(before, before.appended_len, after, config))
         }
-        Action::Deposed { trigger } => deposed(before, trigger, after),
+        Action::Deposed { trigger } => deposed(before, trigger, after, config),
         Action::Replicate if before.appended_len > 0 => {
             format!("coordinator: a record that it has loaded is committed{}", moves())
         }
@@ -208,14 +208,14 @@ pub fn describe(before: &State, action: &Action, after: &State) -> String {
             };
             format!("coordinator: another broker takes over, and does not find the {lost} in the log")
         }
-        Action::Failover => format!("coordinator: {}", failover(before, before.appended_len, after)),
+        Action::Failover => format!("coordinator: {}", failover(before, before.appended_len, after, config)),
         Action::Delay { call } => {
             let sent = after
                 .late
                 .iter()
                 .zip(&before.late)
                 .find(|(now, then)| now != then)
-                .map(|(now, _)| message(now, before));
+                .map(|(now, _)| message(now, before, config));
             let by = match call {
                 Call::Init(p) | Call::Add(p, _) | Call::Produce(p, _) | Call::End(p, _) => format!("process {p}"),
                 Call::Marker(_) | Call::Complete => "coordinator".to_owned(),
@@ -225,7 +225,7 @@ pub fn describe(before: &State, action: &Action, after: &State) -> String {
         Action::Arrive { nth } => {
             let arrived = &before.late[usize::from(nth)];
             let changed = (0..PARTITIONS as u8).map(|p| records(before, after, p)).collect::<String>();
-            format!("late: {} arrives{changed}{}", message(arrived, before), moves())
+            format!("late: {} arrives{changed}{}", message(arrived, before, config), moves())
         }
         Action::Forget { partition } => format!("{}: forgets the producer", partition_name(partition)),
         Action::Look => "consumer → the output: Fetch with read_committed".to_owned(),

@@ -3,7 +3,7 @@
 use super::model::is_abandoned;
 use super::scopes::{BASE, deposed};
 use super::state::Stage;
-use super::{Action, Bound, Extended, ExtendedTransactions, State};
+use super::{Action, Bound, State, Transactions};
 use crate::engine::Explore;
 use crate::engine::liveness::{Fairness, Live};
 
@@ -16,21 +16,21 @@ pub(crate) const ASSUMES: &[&str] = &[
     "before KIP-890, or with two offset commits in a transaction, an input may stay unprocessed after a late message",
 ];
 
-pub(crate) const BOUNDS: &[Extended] = &[
-    Bound { overlaps: 1, crashes: 1, aborts: 1, ..BASE }.extended(),
-    Bound { overlaps: 1, timeouts: 1, failovers: 1, ..BASE }.extended(),
-    Bound { late: 1, aborts: 1, timeouts: 1, ..BASE }.extended(),
-    Bound { late: 1, overlaps: 1, ..BASE }.extended(),
-    Bound { aborts: 1, expiries: 1, reads: true, ..BASE }.extended(),
-    Bound { older: true, overlaps: 1, crashes: 1, timeouts: 1, failovers: 1, ..BASE }.extended(),
-    Bound { older: true, late: 1, aborts: 1, ..BASE }.extended(),
-    Extended { bumps: 1, max_epoch: 2, ..Bound { timeouts: 1, failovers: 1, ..BASE }.extended() },
-    Extended { bumps: 1, max_epoch: 2, ..Bound { late: 1, ..BASE }.extended() },
-    Extended { bumps: 1, max_epoch: 2, ..Bound { older: true, overlaps: 1, ..BASE }.extended() },
+pub(crate) const BOUNDS: &[Bound] = &[
+    Bound { overlaps: 1, crashes: 1, aborts: 1, ..BASE },
+    Bound { overlaps: 1, timeouts: 1, failovers: 1, ..BASE },
+    Bound { late: 1, aborts: 1, timeouts: 1, ..BASE },
+    Bound { late: 1, overlaps: 1, ..BASE },
+    Bound { aborts: 1, expiries: 1, reads: true, ..BASE },
+    Bound { older: true, overlaps: 1, crashes: 1, timeouts: 1, failovers: 1, ..BASE },
+    Bound { older: true, late: 1, aborts: 1, ..BASE },
+    Bound { bumps: 1, max_epoch: 2, timeouts: 1, failovers: 1, ..BASE },
+    Bound { bumps: 1, max_epoch: 2, late: 1, ..BASE },
+    Bound { bumps: 1, max_epoch: 2, older: true, overlaps: 1, ..BASE },
     deposed(Bound { failovers: 2, ..BASE }),
 ];
 
-impl Live for ExtendedTransactions {
+impl Live for Transactions {
     fn fairness(&self, state: &State, action: &Action) -> Fairness {
         let (participants, is_due) = match *action {
             Action::Replicate | Action::Complete | Action::Read => ([0, 0], true),

@@ -13,7 +13,7 @@ use super::state::{Partition, RecordStatus, Set, State, Txn};
 /// The number of producer ids whose epochs fit into a packed state.
 pub const IDS: usize = 5;
 
-/// What the steps need to know of an extended bound. It is the same in all states of a search.
+/// Whether epochs are bumped, and where they run out.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
 pub struct Epochs {
     /// The largest epoch of a producer id; 0 if epochs never run out.
@@ -23,8 +23,8 @@ pub struct Epochs {
 }
 
 impl Epochs {
-    /// Whether epochs are bumped or run out. If not, all hidden fields of a state keep their defaults.
-    pub fn are_extended(self) -> bool {
+    /// Whether epochs are bumped or run out. If not, the fields for bumps and further producer ids keep their defaults.
+    pub fn bump_or_run_out(self) -> bool {
         self != Epochs::default()
     }
 
@@ -33,15 +33,18 @@ impl Epochs {
         if self.max == 0 { 0 } else { number.saturating_sub(1) / (self.max + 1) }
     }
 
+    /// The producer id and the epoch that a number stands for.
     pub fn producer(self, number: u8) -> Producer {
         let id = self.id(number);
         Producer { id: id.into(), epoch: i16::from(number - id * (self.max + 1)) - 1 }
     }
 
+    /// The inverse of [`Epochs::producer`].
     pub fn number(self, producer: Producer) -> u8 {
         (producer.id * i64::from(self.max + 1) + i64::from(producer.epoch) + 1) as u8
     }
 
+    /// A transaction as the guards see it.
     pub fn entry(self, txn: Txn) -> Entry {
         let producer = self.producer(txn.epoch);
         Entry {
@@ -74,12 +77,11 @@ impl Epochs {
     }
 }
 
-#[doc(hidden)]
 impl State {
     /// The coordinator, as its guards see it.
     pub fn guards(&self, config: &Config) -> Coordinator {
-        let entry = self.epochs.entry(self.txn);
-        let max_epoch = if self.epochs.max == 0 { i16::MAX } else { self.epochs.max.into() };
+        let entry = config.epochs.entry(self.txn);
+        let max_epoch = if config.epochs.max == 0 { i16::MAX } else { config.epochs.max.into() };
         Coordinator { entry, rules: config.rules, older: config.older, max_epoch, unused_id: entry.producer.id + 1 }
     }
 

@@ -5,7 +5,7 @@ use bellwether_trace::{Invariant, Kind, Rule};
 use stateright::{Model, Property};
 
 use super::action::{Action, Call, Config, Trigger};
-use super::bounds::{Bound, Extended};
+use super::bounds::Bound;
 use super::describe::describe;
 use super::state::{MessageKind, PARTITIONS, PRODUCERS, Stage, State};
 use super::step::{step, step_into};
@@ -13,14 +13,13 @@ use super::{pack, properties};
 use crate::choice::{best_possible, left, offer};
 use crate::coordinator_log::survivors;
 use crate::engine::{Explore, Reduction};
-use crate::extended::forward_model;
 
 /// The model's name.
 pub const NAME: &str = "transactions";
 
-/// [`ExtendedTransactions`] without the keys of [`Extended`], as it was released.
-#[doc(hidden)]
+/// [The transactions of one transactional id](crate::transactions).
 #[derive(Clone, Debug)]
+#[non_exhaustive]
 pub struct Transactions {
     /// The limits of the exploration.
     pub bound: Bound,
@@ -36,33 +35,6 @@ impl Transactions {
 
     /// The protocol without one rule.
     pub fn mutant(bound: Bound, rule: Rule) -> Self {
-        let mut model = Transactions::new(bound);
-        model.config.rules = model.config.rules.without(rule);
-        model
-    }
-}
-
-forward_model!(Transactions => ExtendedTransactions);
-
-/// [The transactions of one transactional id](crate::transactions).
-#[derive(Clone, Debug)]
-#[non_exhaustive]
-pub struct ExtendedTransactions {
-    #[doc(hidden)]
-    pub bound: Extended,
-    #[doc(hidden)]
-    pub config: Config,
-}
-
-impl ExtendedTransactions {
-    #[doc(hidden)]
-    pub fn new(bound: impl Into<Extended>) -> Self {
-        let bound = bound.into();
-        ExtendedTransactions { bound, config: bound.config() }
-    }
-
-    #[doc(hidden)]
-    pub fn mutant(bound: impl Into<Extended>, rule: Rule) -> Self {
         let mut model = Self::new(bound);
         model.config.rules = model.config.rules.without(rule);
         model
@@ -138,12 +110,12 @@ pub(super) fn is_abandoned(state: &State) -> bool {
     state.producers.iter().all(|producer| !producer.is_busy())
 }
 
-impl Model for ExtendedTransactions {
+impl Model for Transactions {
     type State = State;
     type Action = Action;
 
     fn init_states(&self) -> Vec<State> {
-        vec![State { epochs: self.bound.epochs(), offset_commits: self.bound.offset_commits as u8, ..State::default() }]
+        vec![State::default()]
     }
 
     fn actions(&self, state: &State, out: &mut Vec<Action>) {
@@ -178,11 +150,11 @@ impl Model for ExtendedTransactions {
     fn within_boundary(&self, state: &State) -> bool {
         // Allow one epoch beyond `MOST_EPOCHS`. A search that gets there violates txn.epoch-forward, instead of
         // silently leaving states out. A new producer id can skip an epoch.
-        state.txn.epoch <= properties::MOST_EPOCHS + 1 + u8::from(state.epochs.max > 0)
+        state.txn.epoch <= properties::MOST_EPOCHS + 1 + u8::from(self.config.epochs.max > 0)
     }
 
     fn format_action(&self, action: &Action) -> String {
-        Action::ALL_NAMES[action.kind()].to_owned()
+        Action::NAMES[action.kind()].to_owned()
     }
 
     fn properties(&self) -> Vec<Property<Self>> {
@@ -198,15 +170,14 @@ impl Model for ExtendedTransactions {
     }
 }
 
-fn condition<const I: usize>(model: &ExtendedTransactions, state: &State) -> bool {
+fn condition<const I: usize>(model: &Transactions, state: &State) -> bool {
     let invariant = Invariant::ALL[I];
     let excused = invariant.kind() == Kind::Always && !properties::is_guaranteed(invariant, state, &model.config);
     excused || properties::holds(invariant, state, &model.config)
 }
 
 /// Stateright needs a plain function for each property.
-const CONDITIONS: [fn(&ExtendedTransactions, &State) -> bool; Invariant::ALL.len()] =
-    crate::engine::conditions!(condition);
+const CONDITIONS: [fn(&Transactions, &State) -> bool; Invariant::ALL.len()] = crate::engine::conditions!(condition);
 
 /// The order of recovery steps. None for faults, and for choices of a producer.
 fn recovery_rank(action: &Action) -> Option<u32> {
@@ -227,9 +198,9 @@ fn recovery_rank(action: &Action) -> Option<u32> {
     })
 }
 
-impl Explore for ExtendedTransactions {
+impl Explore for Transactions {
     fn action_names(&self) -> &'static [&'static str] {
-        &Action::ALL_NAMES
+        Action::NAMES
     }
 
     fn action_kind(&self, action: &Action) -> usize {
@@ -245,15 +216,15 @@ impl Explore for ExtendedTransactions {
     }
 
     fn pack(&self, state: &State, out: &mut Vec<u8>) {
-        pack::pack(state, out);
+        pack::pack(state, &self.config, out);
     }
 
     fn unpack(&self, bytes: &[u8]) -> State {
-        pack::unpack(bytes)
+        pack::unpack(bytes, &self.config)
     }
 
     fn symmetric(&self, state: &State, out: &mut Vec<u8>) {
-        pack::pack(state, out);
+        pack::pack(state, &self.config, out);
     }
 
     fn heal(&self, state: &State) -> Option<Action> {
@@ -277,6 +248,6 @@ impl Explore for ExtendedTransactions {
     }
 
     fn describe(&self, before: &State, action: &Action, after: &State) -> String {
-        describe(before, action, after)
+        describe(before, action, after, &self.config)
     }
 }

@@ -3,8 +3,8 @@
 
 use bellwether_trace::{Invariant, Rule};
 
-use super::bounds::{Bound, Extended};
-use super::scopes::{BASE, deposed};
+use super::bounds::Bound;
+use super::scopes::BASE;
 use crate::rules::ExpectedResult;
 
 /// A rule, and the bound in which to test the protocol without it.
@@ -16,10 +16,13 @@ const OLDER: Bound = Bound { older: true, ..BASE };
 const MOVED: Bound = Bound { failovers: 1, ..OLDER };
 /// A second process starts.
 const TWO: Bound = Bound { overlaps: 1, ..BASE };
+/// A producer id runs out of epochs.
+const EXHAUSTED: Bound = Bound { max_epoch: 2, ..BASE };
 
-/// The mutant without this rule; None if the model does not cover the rule, or needs a key for it that [`Bound`] lacks.
+/// The mutant without this rule; None if the model does not cover the rule.
 pub fn mutant(rule: Rule) -> Option<Mutant> {
     use ExpectedResult::{Caught, Explained};
+    let fenced = Caught(Some(Invariant::TxnNoFalseFencing));
     let (bound, expected) = match rule {
         // The markers are never written.
         Rule::TxnInitWaits => (TWO, Caught(Some(Invariant::TxnOpenIsKnown))),
@@ -70,13 +73,10 @@ pub fn mutant(rule: Rule) -> Option<Mutant> {
         Rule::TxnMarkerEpoch => (Bound { late: 1, ..TWO }, Caught(Some(Invariant::TxnEpochForward))),
         Rule::TxnMarkerNewer => (Bound { late: 1, aborts: 1, ..BASE }, Caught(Some(Invariant::TxnAllOrNothing))),
         Rule::TxnMarkerAgain => (Bound { failovers: 1, ..BASE }, Caught(Some(Invariant::TxnConvergence))),
-        Rule::TxnMarkerCoordinator => (
-            Bound { late: 1, aborts: 1, failovers: 1, ..BASE },
-            Explained(
-                "With KIP-890 each transaction has its own epoch, which already tells an earlier marker from a later \
-                 one. Before, a late marker did harm whether or not the coordinator had moved.",
-            ),
-        ),
+        // The marker of a deposed coordinator ends the next transaction.
+        Rule::TxnMarkerCoordinator => {
+            (Bound { aborts: 1, deposed: 1, ..MOVED }, Caught(Some(Invariant::TxnAllOrNothing)))
+        }
         Rule::TxnMarkerRaises => (
             Bound { late: 1, aborts: 1, ..TWO },
             Explained(
@@ -89,37 +89,22 @@ pub fn mutant(rule: Rule) -> Option<Mutant> {
         Rule::TxnReadStable => (Bound { reads: true, ..BASE }, Caught(Some(Invariant::TxnNoDirtyRead))),
         Rule::TxnReadOneBound => (Bound { reads: true, ..BASE }, Caught(Some(Invariant::TxnNoDirtyRead))),
         Rule::TxnReadAbortedList => (Bound { aborts: 1, reads: true, ..BASE }, Caught(Some(Invariant::TxnNoDirtyRead))),
+        // The zombie gets the epoch of its successor.
+        Rule::TxnBumpEpoch => (Bound { bumps: 1, ..TWO }, Caught(Some(Invariant::TxnExactlyOnce))),
+        Rule::TxnBumpRetry => (Bound { bumps: 1, late: 1, ..BASE }, fenced),
+        Rule::TxnBumpStored => (Bound { bumps: 1, late: 1, failovers: 1, ..BASE }, fenced),
+        Rule::TxnInitNewId => (Bound { bumps: 1, ..EXHAUSTED }, fenced),
+        Rule::TxnEndNewId | Rule::TxnNewIdWaits => (Bound { aborts: 1, ..EXHAUSTED }, fenced),
+        Rule::TxnIdsStored => (Bound { aborts: 1, failovers: 1, ..EXHAUSTED }, fenced),
+        // No marker can have a higher epoch than the transaction that it must end.
+        Rule::TxnLastEpoch => (Bound { aborts: 1, timeouts: 1, ..EXHAUSTED }, Caught(Some(Invariant::TxnConvergence))),
+        Rule::TxnFenceOnce => (Bound { crashes: 1, ..EXHAUSTED }, Caught(Some(Invariant::TxnConvergence))),
+        // A deposed coordinator takes the commit of the next transaction for a retry.
+        Rule::TxnReplyCurrent => (Bound { deposed: 1, ..MOVED }, Caught(Some(Invariant::TxnOutcomeKept))),
+        // It refuses an epoch that its successor has given out. Only a bound with bumps checks for that.
+        Rule::TxnVerifyCurrent => (Bound { bumps: 1, failovers: 1, deposed: 1, ..BASE }, fenced),
         // Rules of other models.
         _ => return None,
     };
-    Some(Mutant { rule, bound, fate: expected })
-}
-
-/// Like [`mutant`], and also for the rules that need the keys of an extended bound.
-#[doc(hidden)]
-pub fn extended(rule: Rule) -> Option<crate::rules::Mutant<Extended>> {
-    let bumped = |base: Bound| Extended { bumps: 1, ..base.extended() };
-    let exhausted = |base: Bound| Extended { max_epoch: 2, ..base.extended() };
-    let breaks = |invariant| ExpectedResult::Caught(Some(invariant));
-    let (fenced, stuck) = (breaks(Invariant::TxnNoFalseFencing), breaks(Invariant::TxnConvergence));
-    let (bound, fate) = match rule {
-        // The zombie gets the epoch of its successor.
-        Rule::TxnBumpEpoch => (bumped(TWO), breaks(Invariant::TxnExactlyOnce)),
-        Rule::TxnBumpRetry => (bumped(Bound { late: 1, ..BASE }), fenced),
-        Rule::TxnBumpStored => (bumped(Bound { late: 1, failovers: 1, ..BASE }), fenced),
-        Rule::TxnInitNewId => (Extended { bumps: 1, ..exhausted(BASE) }, fenced),
-        Rule::TxnEndNewId | Rule::TxnNewIdWaits => (exhausted(Bound { aborts: 1, ..BASE }), fenced),
-        Rule::TxnIdsStored => (exhausted(Bound { aborts: 1, failovers: 1, ..BASE }), fenced),
-        // No marker can have a higher epoch than the transaction that it must end.
-        Rule::TxnLastEpoch => (exhausted(Bound { aborts: 1, timeouts: 1, ..BASE }), stuck),
-        Rule::TxnFenceOnce => (exhausted(Bound { crashes: 1, ..BASE }), stuck),
-        // A deposed coordinator takes the commit of the next transaction for a retry.
-        Rule::TxnReplyCurrent => (deposed(MOVED), breaks(Invariant::TxnOutcomeKept)),
-        // It refuses an epoch that its successor has given out. Only a bound with bumps checks for that.
-        Rule::TxnVerifyCurrent => (Extended { bumps: 1, ..deposed(Bound { failovers: 1, ..BASE }) }, fenced),
-        // The marker of a deposed coordinator ends the next transaction.
-        Rule::TxnMarkerCoordinator => (deposed(Bound { aborts: 1, ..MOVED }), breaks(Invariant::TxnAllOrNothing)),
-        _ => mutant(rule).map(|mutant| (mutant.bound.extended(), mutant.fate))?,
-    };
-    Some(crate::rules::Mutant { rule, bound, fate })
+    Some(Mutant { rule, bound, expected })
 }

@@ -1,5 +1,6 @@
 //! Packs states into bytes.
 
+use super::action::Config;
 use super::state::{
     Attempt, Guard, Message, MessageKind, Partition, Phase, Producer, RecordStatus, ReportedOutcome, Stage, State, Txn,
     Used,
@@ -71,11 +72,14 @@ fn message(v: &mut impl Visit, l: &mut Message) {
 }
 
 #[inline(always)]
-pub(super) fn visit(v: &mut impl Visit, s: &mut State) {
+pub(super) fn visit(v: &mut impl Visit, s: &mut State, config: &Config) {
     txn(v, &mut s.txn);
     let mut same = s.logged == s.txn;
-    let mut is_rare =
-        s.appended_len > 0 || s.lost.is_some() || s.deposed.0.is_some() || s.has_late_marker || s.offset_commits > 0;
+    let mut is_rare = s.appended_len > 0
+        || s.lost.is_some()
+        || s.deposed.0.is_some()
+        || s.has_late_marker
+        || config.offset_commits > 0;
     two_flags(v, &mut is_rare, &mut same);
     if same {
         s.logged = s.txn;
@@ -95,16 +99,15 @@ pub(super) fn visit(v: &mut impl Visit, s: &mut State) {
     v.number(&mut s.offset);
     s.outputs.iter_mut().for_each(|n| v.number(n));
     v.number(&mut s.newest);
-    let extended = u8::from(s.epochs.are_extended());
-    let mut flags = extended << 3 | u8::from(s.zombie) << 2 | u8::from(s.dirty) << 1 | u8::from(s.regressed);
+    let mut flags = u8::from(s.zombie) << 2 | u8::from(s.dirty) << 1 | u8::from(s.regressed);
     v.number(&mut flags);
     (s.zombie, s.dirty, s.regressed) = (flags & 4 != 0, flags & 2 != 0, flags & 1 != 0);
     let Used { overlaps, crashes, aborts, timeouts, failovers, late, expiries, bumps: _ } = &mut s.used;
     for n in [overlaps, crashes, aborts, timeouts, failovers, late, expiries] {
         v.number(n);
     }
-    if flags & 8 != 0 {
-        extension(v, s);
+    if config.epochs.bump_or_run_out() {
+        bumps_and_ids(v, s, config);
     }
     if is_rare {
         rare(v, s);
@@ -118,11 +121,10 @@ fn two_flags(v: &mut impl Visit, first: &mut bool, second: &mut bool) {
     (*first, *second) = (both & 2 != 0, both & 1 != 0);
 }
 
-/// The fields that only an extended bound uses.
+/// The fields that only the keys `bumps` and `max-epoch` bring into use.
 #[inline(always)]
-fn extension(v: &mut impl Visit, s: &mut State) {
-    v.number(&mut s.epochs.max);
-    two_flags(v, &mut s.epochs.bumps, &mut s.falsely_fenced);
+fn bumps_and_ids(v: &mut impl Visit, s: &mut State, config: &Config) {
+    v.flag(&mut s.falsely_fenced);
     v.number(&mut s.used.bumps);
     for txn in [&mut s.txn, &mut s.logged] {
         two_flags(v, &mut txn.has_next_id, &mut txn.has_previous_id);
@@ -132,7 +134,7 @@ fn extension(v: &mut impl Visit, s: &mut State) {
         v.number(&mut producer.epoch);
         two_flags(v, &mut producer.displaced, &mut producer.aborted);
     }
-    if s.epochs.max > 0 {
+    if config.epochs.max > 0 {
         s.attempts.iter_mut().for_each(|attempt| v.number(&mut attempt.id));
         s.later_ids.as_flattened_mut().iter_mut().for_each(|p| partition(v, p));
     }
@@ -140,7 +142,6 @@ fn extension(v: &mut impl Visit, s: &mut State) {
 
 /// The fields that only the keys `deposed` and `offset-commits`, or the lack of txn.load-committed, bring into use.
 fn rare(v: &mut impl Visit, s: &mut State) {
-    v.number(&mut s.offset_commits);
     v.number(&mut s.pending_offset);
     v.flag(&mut s.has_late_marker);
     v.number(&mut s.appended_len);
@@ -167,11 +168,11 @@ fn optional<V: Visit, T: Default>(v: &mut V, value: &mut Option<T>, visit: impl 
 }
 
 /// Packs a state.
-pub fn pack(state: &State, out: &mut Vec<u8>) {
-    nibbles::write::<NUMBERS>(out, |write| visit(write, &mut { *state }));
+pub fn pack(state: &State, config: &Config, out: &mut Vec<u8>) {
+    nibbles::write::<NUMBERS>(out, |write| visit(write, &mut { *state }, config));
 }
 
 /// Unpacks a state.
-pub fn unpack(bytes: &[u8]) -> State {
-    nibbles::read::<NUMBERS, _>(bytes, |read, state| visit(read, state))
+pub fn unpack(bytes: &[u8], config: &Config) -> State {
+    nibbles::read::<NUMBERS, _>(bytes, |read, state| visit(read, state, config))
 }

@@ -1,6 +1,6 @@
 //! The model of transactions as an application sees it: who commits the offset of an input, and what readers get.
 //!
-//! All protocol steps are those of [`ExtendedTransactions`]. If the consumer commits the offsets instead of the producer, the
+//! All protocol steps are those of [`Transactions`]. If the consumer commits the offsets instead of the producer, the
 //! transaction's second partition gets a second output. The transaction then still spans two partitions, so a violation
 //! of atomicity can show.
 
@@ -11,7 +11,7 @@ use serde::Serialize;
 use stateright::{Model, Property};
 
 use super::step::{apply, tidy};
-use super::{Action, Call, ExtendedTransactions, OFFSETS, OUTPUT, PRODUCERS, Producer, Stage, State, pack, properties};
+use super::{Action, Call, OFFSETS, OUTPUT, PRODUCERS, Producer, Stage, State, Transactions, pack, properties};
 use crate::engine::Explore;
 use crate::nibbles::{self, Visit};
 
@@ -24,7 +24,6 @@ const NUMBERS: usize = 128;
 /// Who commits the offset of an input, and when.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[serde(rename_all = "kebab-case")]
-#[non_exhaustive]
 pub enum OffsetCommit {
     /// The producer, as part of the transaction.
     InTransaction,
@@ -36,7 +35,7 @@ pub enum OffsetCommit {
 
 /// Processes that read, transform and write, and the readers of their output.
 pub(crate) struct Pipeline {
-    pub(crate) protocol: ExtendedTransactions,
+    pub(crate) protocol: Transactions,
     pub(crate) commit: OffsetCommit,
 }
 
@@ -215,14 +214,14 @@ impl Explore for Pipeline {
     fn pack(&self, state: &PipelineState, out: &mut Vec<u8>) {
         let mut copy = *state;
         nibbles::write::<NUMBERS>(out, |write| {
-            pack::visit(write, &mut copy.protocol);
+            pack::visit(write, &mut copy.protocol, &self.protocol.config);
             copy.visit(write);
         });
     }
 
     fn unpack(&self, bytes: &[u8]) -> PipelineState {
         nibbles::read::<NUMBERS, PipelineState>(bytes, |read, state| {
-            pack::visit(read, &mut state.protocol);
+            pack::visit(read, &mut state.protocol, &self.protocol.config);
             state.visit(read);
         })
     }

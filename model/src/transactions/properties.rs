@@ -32,16 +32,18 @@ fn had_late_message(state: &State) -> bool {
 /// Whether a late message may have made the committed offset disagree with the committed outputs.
 #[inline(always)]
 pub(super) fn may_have_wrong_offset(state: &State, config: &Config) -> bool {
-    had_late_message(state) && (config.older || state.delays_first_commit(OFFSETS))
+    had_late_message(state) && (config.older || config.delays_first_commit(OFFSETS))
 }
 
 /// Whether an invariant is true in a state or, for kind `sometimes`, whether the state is a witness.
 #[inline(always)]
 pub fn holds(invariant: Invariant, state: &State, config: &Config) -> bool {
     match invariant {
-        Invariant::TxnAllOrNothing => state.attempts.iter().all(|a| is_atomic(a) && !hangs_in_part(state, a)),
+        Invariant::TxnAllOrNothing => state.attempts.iter().all(|a| is_atomic(a) && !hangs_in_part(state, a, config)),
         Invariant::TxnOutcomeKept => state.attempts.iter().all(is_as_told),
-        Invariant::TxnOpenIsKnown => (0..PARTITIONS as u8).all(|p| state.open_ids(p).all(|id| is_known(state, p, id))),
+        Invariant::TxnOpenIsKnown => {
+            (0..PARTITIONS as u8).all(|p| state.open_ids(p).all(|id| is_known(state, p, id, config)))
+        }
         Invariant::TxnZombieFenced => !state.zombie,
         Invariant::TxnExactlyOnce => is_exactly_once(state),
         Invariant::TxnNoDirtyRead => !state.dirty,
@@ -75,8 +77,9 @@ fn is_atomic(attempt: &Attempt) -> bool {
 }
 
 /// Whether a confirmed commit has taken effect in one partition, while another is not going to get its marker.
-fn hangs_in_part(state: &State, attempt: &Attempt) -> bool {
-    let hangs = |p: u8| attempt.records[usize::from(p)] == RecordStatus::Open && !is_known(state, p, attempt.id);
+fn hangs_in_part(state: &State, attempt: &Attempt, config: &Config) -> bool {
+    let hangs =
+        |p: u8| attempt.records[usize::from(p)] == RecordStatus::Open && !is_known(state, p, attempt.id, config);
     attempt.told == ReportedOutcome::Committed
         && attempt.records.contains(&RecordStatus::Committed)
         && attempt.acked.iter().any(hangs)
@@ -93,9 +96,9 @@ fn is_as_told(attempt: &Attempt) -> bool {
 
 /// Whether the transaction that a producer id has open in a partition will end: the coordinator knows of it, or its
 /// marker is on the way.
-fn is_known(state: &State, partition: u8, id: u8) -> bool {
+fn is_known(state: &State, partition: u8, id: u8, config: &Config) -> bool {
     let txn = &state.txn;
-    let has_id = |epoch| state.epochs.id(epoch) == id;
+    let has_id = |epoch| config.epochs.id(epoch) == id;
     let marker = |message: &super::Message| {
         message.kind == MessageKind::Marker && message.partition == partition && has_id(message.epoch)
     };

@@ -15,8 +15,8 @@
 use stateright::Model;
 
 use super::action::Action;
-use super::ids::IDS;
-use super::model::ExtendedTransactions;
+use super::ids::{Epochs, IDS};
+use super::model::Transactions;
 use super::properties::{MOST_EPOCHS, may_have_wrong_offset};
 use super::state::{Message, MessageKind, PARTITIONS, State, Used};
 use super::step::tidy;
@@ -25,7 +25,7 @@ use crate::engine::{Explore, Pace, Reduction};
 use crate::nibbles::Ranks;
 use crate::rules::Rules;
 
-impl Reduction<State, Action> for ExtendedTransactions {
+impl Reduction<State, Action> for Transactions {
     fn choices(&self, _: Pace, state: &State, out: &mut Vec<Action>) {
         self.actions(state, out);
     }
@@ -35,7 +35,7 @@ impl Reduction<State, Action> for ExtendedTransactions {
             return false;
         }
         // A shortest path has no use for such a message, so the paths need no second search.
-        while let Some(nth) = next.late.iter().position(|message| is_too_late(next, message)) {
+        while let Some(nth) = next.late.iter().position(|message| is_too_late(next, message, self.config.epochs)) {
             let Some(after) = self.next_state(next, Action::Arrive { nth: nth as u8 }) else { break };
             *next = after;
         }
@@ -49,7 +49,7 @@ impl Reduction<State, Action> for ExtendedTransactions {
         let late = u8::from(may_have_wrong_offset(state, &self.config));
         let kept = &mut State { used: Used { late, ..Used::default() }, ..*state };
         self.forget_old_epochs(state, kept);
-        let has_previous = rank_epochs(kept);
+        let has_previous = rank_epochs(kept, self.config.epochs);
         let [first, second] = kept.producers.map(|producer| (producer.epoch, producer.stage));
         if first < second {
             kept.producers.reverse();
@@ -74,7 +74,7 @@ impl Reduction<State, Action> for ExtendedTransactions {
     }
 }
 
-impl ExtendedTransactions {
+impl Transactions {
     pub(super) fn is_reducible(&self) -> bool {
         self.config.rules == Rules::ALL && self.budgets(Used::default()).is_some()
     }
@@ -97,16 +97,17 @@ impl ExtendedTransactions {
     /// Keeps of a coordinator's epoch only which late markers it fences. Forgets a partition's producer epoch once it is
     /// over.
     fn forget_old_epochs(&self, state: &State, kept: &mut State) {
+        let epochs = self.config.epochs;
         let fenced_by =
             |epoch| state.in_flight().filter(|l| l.kind == MessageKind::Marker && l.coordinator < epoch).count() as u8;
         kept.coordinator = fenced_by(state.coordinator);
         kept.in_flight_mut().for_each(|message| message.coordinator = fenced_by(message.coordinator));
         for partition in 0..PARTITIONS as u8 {
-            for id in 0..if state.epochs.max == 0 { 1 } else { IDS as u8 } {
+            for id in 0..if epochs.max == 0 { 1 } else { IDS as u8 } {
                 let known = kept.known_mut(partition, id);
                 known.coordinator = fenced_by(known.coordinator);
                 // With `expiries`, it matters whether there is an epoch to forget.
-                if self.bound.expiries == 0 && known.epoch > 0 && is_over(state, partition, known.epoch) {
+                if self.bound.expiries == 0 && known.epoch > 0 && is_over(state, partition, known.epoch, epochs) {
                     (known.epoch, known.seen) = (0, 0);
                 }
             }
@@ -116,8 +117,8 @@ impl ExtendedTransactions {
 
 /// Whether nothing more can be written to a partition in this epoch: the leader would have to ask the coordinator,
 /// which would refuse.
-fn is_over(state: &State, partition: u8, epoch: u8) -> bool {
-    let id = state.epochs.id(epoch);
+fn is_over(state: &State, partition: u8, epoch: u8, epochs: Epochs) -> bool {
+    let id = epochs.id(epoch);
     let is_open = || state.known(partition, id).epoch == epoch && state.open_ids(partition).any(|open| open == id);
     let is_agreed = |l: &Message| {
         matches!(l.kind, MessageKind::Asked | MessageKind::Marker) && (l.partition, l.epoch) == (partition, epoch)
@@ -126,20 +127,20 @@ fn is_over(state: &State, partition: u8, epoch: u8) -> bool {
 }
 
 /// Whether a late message will have no effect, whenever it arrives.
-fn is_too_late(state: &State, &Message { kind, epoch, partition, .. }: &Message) -> bool {
+fn is_too_late(state: &State, &Message { kind, epoch, partition, .. }: &Message, epochs: Epochs) -> bool {
     match kind {
         MessageKind::Nothing | MessageKind::Init => false,
         MessageKind::Complete => true,
         MessageKind::Add | MessageKind::End => epoch < state.txn.epoch,
-        MessageKind::Produce => is_over(state, partition, epoch),
-        MessageKind::Asked | MessageKind::Marker => epoch < state.known(partition, state.epochs.id(epoch)).epoch,
+        MessageKind::Produce => is_over(state, partition, epoch, epochs),
+        MessageKind::Asked | MessageKind::Marker => epoch < state.known(partition, epochs.id(epoch)).epoch,
     }
 }
 
 /// Replaces each producer epoch by its rank, unless epochs run out. Returns whether a producer has the epoch just below
 /// the coordinator's, with which it can repeat an EndTxn.
-fn rank_epochs(state: &mut State) -> bool {
-    if state.epochs.max > 0 {
+fn rank_epochs(state: &mut State, epochs: Epochs) -> bool {
+    if epochs.max > 0 {
         return false;
     }
     let has_previous = state.producers.iter().any(|p| p.epoch > 0 && p.epoch + 1 == state.txn.epoch);

@@ -2,7 +2,7 @@
 //!
 //! Every number of a state within a bound fits into four bits, so packed states use half a byte for each.
 
-use super::ids::{Epochs, IDS};
+use super::ids::IDS;
 use crate::coordinator_log::{Deposed, Uncommitted};
 use crate::nibbles::enumerated;
 pub use crate::set::Set;
@@ -59,13 +59,10 @@ pub struct Txn {
     /// The partitions in the transaction.
     pub partitions: Set,
     /// The next producer id takes over when the transaction is complete.
-    #[doc(hidden)]
     pub has_next_id: bool,
     /// The last change has replaced the producer id.
-    #[doc(hidden)]
     pub has_previous_id: bool,
     /// The epoch with which a bump may be repeated, counted from 1 within its producer id; 0 for none.
-    #[doc(hidden)]
     pub previous_epoch: u8,
 }
 
@@ -103,10 +100,8 @@ pub struct Producer {
     /// Older protocol: the partitions that it has added to the transaction.
     pub added: Set,
     /// Since it got its epoch, an InitProducerId for which it was not waiting has taken effect.
-    #[doc(hidden)]
     pub displaced: bool,
     /// Since it got its epoch, the coordinator has aborted a transaction without an EndTxn.
-    #[doc(hidden)]
     pub aborted: bool,
 }
 
@@ -158,7 +153,6 @@ pub struct Attempt {
     /// The outcome that the producer was told.
     pub told: ReportedOutcome,
     /// The producer id of its records, counted from 0.
-    #[doc(hidden)]
     pub id: u8,
 }
 
@@ -229,9 +223,7 @@ pub struct Message {
 }
 
 /// What a deposed coordinator can still use of its memory.
-#[doc(hidden)]
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
-#[non_exhaustive]
 pub struct Memory {
     /// The transaction. None if the rules let it send no response.
     pub txn: Option<Txn>,
@@ -267,7 +259,6 @@ pub struct Used {
     pub failovers: u8,
     pub late: u8,
     pub expiries: u8,
-    #[doc(hidden)]
     pub bumps: u8,
 }
 
@@ -306,35 +297,22 @@ pub struct State {
     pub regressed: bool,
     /// The used part of the budget.
     pub used: Used,
-    /// Whether epochs are bumped, and where they run out.
-    #[doc(hidden)]
-    pub epochs: Epochs,
     /// Like `partitions`, for each producer id after the first.
-    #[doc(hidden)]
     pub later_ids: [[Partition; PARTITIONS]; IDS - 1],
     /// Whether a producer was fenced without a cause.
-    #[doc(hidden)]
     pub falsely_fenced: bool,
-    /// The records after `logged`, which earlier coordinators have appended, and their number.
-    #[doc(hidden)]
+    /// The records after `logged`, which earlier coordinators have appended.
     pub appended: [Txn; UNCOMMITTED],
-    #[doc(hidden)]
+    /// Number of records in `appended`.
     pub appended_len: u8,
     /// A record directly after `logged` that the coordinator lacks. Another replica may have it until the next commit.
-    #[doc(hidden)]
     pub lost: Option<Txn>,
     /// An earlier coordinator that still runs.
-    #[doc(hidden)]
     pub deposed: Deposed<Memory>,
     /// Before KIP-890: a lost completion has returned, although the deposed coordinator has yet to repeat a marker. No
     /// later marker fences that one, so it counts as a late message.
-    #[doc(hidden)]
     pub has_late_marker: bool,
-    /// The bound's key `offset-commits`. It is the same in all states of a search.
-    #[doc(hidden)]
-    pub offset_commits: u8,
-    /// With that key: the last offset that the open transaction has written.
-    #[doc(hidden)]
+    /// With the key `offset-commits`: the last offset that the open transaction has written.
     pub pending_offset: u8,
 }
 
@@ -350,28 +328,18 @@ impl State {
     }
 
     /// The uncommitted records that the coordinator has loaded, oldest first.
-    #[doc(hidden)]
     pub fn uncommitted(&self) -> &[Txn] {
         &self.appended[..usize::from(self.appended_len)]
     }
 
     /// The transaction according to the committed log and [`State::uncommitted`].
-    #[doc(hidden)]
     pub fn last_record(&self) -> Txn {
         *self.uncommitted().last().unwrap_or(&self.logged)
     }
 
     /// Whether the coordinator does nothing until the records that it has loaded are committed.
-    #[doc(hidden)]
     pub fn is_loading(&self) -> bool {
         self.uncommitted().last().is_some_and(|record| *record != self.txn)
-    }
-
-    /// Whether a late record for this partition is the first of a transaction's two offset commits. That one has the
-    /// offset from before the transaction's input.
-    #[doc(hidden)]
-    pub fn delays_first_commit(&self, partition: u8) -> bool {
-        partition == OFFSETS && self.offset_commits > 1
     }
 
     pub(super) fn log(&mut self) -> Uncommitted<'_, Txn> {

@@ -38,7 +38,6 @@ pub(super) fn step_into(state: &State, action: &Action, config: &Config, next: &
 
 /// The messages that an action causes, in order. An action can cause messages without being a step, for example if its
 /// request only gets CONCURRENT_TRANSACTIONS.
-#[doc(hidden)]
 pub fn facts(state: &State, action: &Action, config: &Config) -> Vec<Fact> {
     let mut facts = Vec::new();
     apply(&mut { *state }, action, config, &mut |fact| facts.push(fact));

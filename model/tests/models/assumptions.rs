@@ -32,8 +32,8 @@ fn every_deviation_is_a_rule_a_key_or_an_assumption() {
         assert!(deviations.remove(id), "{id} has no section");
         assert!(replication::mutants::mutant(*rule).is_some(), "{id} has no mutant");
     }
-    let mut keys = replication::scopes::BASE.extended().values();
-    keys.extend(transactions::scopes::BASE.extended().values());
+    let mut keys = replication::scopes::BASE.values();
+    keys.extend(transactions::scopes::BASE.values());
     for (id, key) in KEYS {
         assert!(deviations.remove(id), "{id} has no section");
         assert!(keys.contains_key(key), "{id} has no key");

@@ -7,9 +7,9 @@ use bellwether_model::check::{Mutants, PropertyResult, Report, planned, run};
 use bellwether_model::engine::{Asked, Explore, Options, Unjudged, explore};
 use bellwether_model::groups::bounds::NOTHING;
 use bellwether_model::groups::mutants::mutant;
-use bellwether_model::groups::scopes::{BASE, bounds, extended};
+use bellwether_model::groups::scopes::{BASE, bounds};
 use bellwether_model::groups::step::targets;
-use bellwether_model::groups::{Action, Bound, Extended, ExtendedGroups, ExtendedState, Groups, Set};
+use bellwether_model::groups::{Action, Bound, Groups, Set, State};
 use bellwether_model::guarantees::{ConsumerSetting, Fault, Limits, derive_consumers};
 use bellwether_model::rules::ExpectedResult;
 use bellwether_trace::{Invariant, Kind, Rule};
@@ -43,7 +43,9 @@ fn every_mutant_breaks_the_expected_invariant_or_is_explained() {
 
 #[test]
 fn the_full_protocol_holds_in_the_bound_of_every_mutant() {
-    let all: HashSet<Bound> = Rule::ALL.iter().filter_map(|r| Some(mutant(*r)?.bound)).collect();
+    let mut all: HashSet<Bound> = Rule::ALL.iter().filter_map(|r| Some(mutant(*r)?.bound)).collect();
+    // The module `subscriptions` explores the others, with the reduction.
+    all.retain(|bound| !bound.cooperative && bound.subscriptions == 0);
     assert!(all.len() > 8);
     for bound in all {
         let out = explore(&Groups::new(bound), &Options { convergence: true, ..Options::default() }, None);
@@ -108,8 +110,7 @@ fn the_number_of_states_is_the_same_as_in_stateright() {
 #[test]
 fn all_bounds_of_scopes_readings_and_walks_fit() {
     for scope in [Scope::Quick, Scope::Standard, Scope::Deep] {
-        assert!(bounds(scope).iter().all(|bound| bound.check().is_ok()));
-        for bound in extended(scope) {
+        for bound in bounds(scope) {
             assert_eq!(bound.check(), Ok(()), "{bound:?}");
         }
     }
@@ -122,11 +123,11 @@ fn all_bounds_of_scopes_readings_and_walks_fit() {
 }
 
 #[test]
-fn an_extended_bound_has_up_to_four_members_partitions_and_records() {
+fn a_bound_has_up_to_four_members_partitions_and_records() {
     for key in ["members", "partitions", "records"] {
-        let mut bound = BASE.extended();
+        let mut bound = BASE;
         bound.set(key, "4").unwrap();
-        assert!(bound.check().is_ok() && bound.base.check().is_err(), "{key}");
+        assert_eq!(bound.check(), Ok(()), "{key}");
         bound.set(key, "5").unwrap();
         assert!(bound.check().unwrap_err().starts_with(key));
     }
@@ -160,12 +161,12 @@ fn committing_after_processing_skips_nothing_and_committing_before_repeats_nothi
     }
 }
 
-fn walk(model: &ExtendedGroups, choices: &[u16], mut visit: impl FnMut(&ExtendedState)) {
+fn walk(model: &Groups, choices: &[u16], mut visit: impl FnMut(&State)) {
     let mut state = model.init_states().remove(0);
     for choice in choices {
         let mut actions = Vec::new();
         model.actions(&state, &mut actions);
-        let possible: Vec<ExtendedState> = actions.into_iter().filter_map(|a| model.next_state(&state, a)).collect();
+        let possible: Vec<State> = actions.into_iter().filter_map(|a| model.next_state(&state, a)).collect();
         let Some(next) = possible.get(usize::from(*choice) % possible.len().max(1)) else { return };
         state = *next;
         visit(&state);
@@ -173,7 +174,7 @@ fn walk(model: &ExtendedGroups, choices: &[u16], mut visit: impl FnMut(&Extended
 }
 
 /// A bound with all faults that the protocol can have.
-fn rough(consumer: bool, static_members: bool, commit_first: bool) -> Extended {
+fn rough(consumer: bool, static_members: bool, commit_first: bool) -> Bound {
     Bound {
         consumer,
         instances: 2 * u32::from(static_members),
@@ -193,13 +194,12 @@ fn rough(consumer: bool, static_members: bool, commit_first: bool) -> Extended {
         retention: 1,
         ..NOTHING
     }
-    .extended()
 }
 
 proptest! {
     #[test]
     fn packed_states_round_trip(choices in prop::collection::vec(any::<u16>(), 1..120), consumer: bool, static_members: bool, commit_first: bool) {
-        let model = ExtendedGroups::new(rough(consumer, static_members, commit_first));
+        let model = Groups::new(rough(consumer, static_members, commit_first));
         walk(&model, &choices, |state| {
             let mut bytes = Vec::new();
             model.pack(state, &mut bytes);
@@ -209,7 +209,7 @@ proptest! {
 
     #[test]
     fn invariants_hold_on_long_walks_with_every_fault(choices in prop::collection::vec(any::<u16>(), 1..200), consumer: bool, static_members: bool, commit_first: bool) {
-        let model = ExtendedGroups::new(rough(consumer, static_members, commit_first));
+        let model = Groups::new(rough(consumer, static_members, commit_first));
         let properties = model.properties();
         walk(&model, &choices, |state| {
             for p in properties.iter().filter(|p| p.expectation == stateright::Expectation::Always) {
@@ -243,7 +243,7 @@ mod deep {
             m.actions.iter().for_each(|(name, n)| *seen.entry(name).or_default() += n);
         }
         assert!(report.ok);
-        for name in Action::ALL_NAMES {
+        for name in Action::NAMES {
             assert!(seen.get(name).is_some_and(|n| *n > 0), "no {name} in the whole scope");
         }
         for invariant in Invariant::ALL.iter().filter(|i| i.model() == "groups" && i.kind() == Kind::Sometimes) {

@@ -3,7 +3,6 @@
 use bellwether_model::engine::{Explore as _, Options, explore};
 use bellwether_model::kafka::LACKING;
 use bellwether_model::replication::Bound;
-use bellwether_model::replication::bounds::Extended;
 use bellwether_model::replication::kafka::KafkaReplication;
 use bellwether_model::replication::scopes::BASE;
 use bellwether_trace::{Invariant, Kind, Rule};
@@ -58,12 +57,12 @@ fn the_search_takes_each_step_that_only_kafka_has_and_recovers_from_it() {
     let restart = Bound { crashes: 1, lossy: 1, reads: true, consumers: 1, ..two };
     let offline = Bound { brokers: 1, spares: 1, unclean: true, crashes: 1, reassigns: 1, records: 0, ..two };
     for (step, bound) in [
-        ("fetch-without-epoch", Extended { early_starts: true, ..restart.extended() }),
-        ("apply-config", Extended { late_configs: true, ..Bound { configures: 1, ..two }.extended() }),
-        ("bump-epoch", Extended { reorders: 1, ..Bound { fences: 1, ..two }.extended() }),
-        ("elect-later", offline.extended()),
+        ("fetch-without-epoch", Bound { early_starts: true, ..restart }),
+        ("apply-config", Bound { late_configs: true, configures: 1, ..two }),
+        ("bump-epoch", Bound { reorders: 1, fences: 1, ..two }),
+        ("elect-later", offline),
     ] {
-        let model = KafkaReplication::extended(bound);
+        let model = KafkaReplication::new(bound);
         let outcome = explore(&model, &Options { convergence: true, reduction: true, ..Options::default() }, None);
         let kind = model.action_names().iter().position(|name| *name == step).unwrap();
         assert!(outcome.complete() && outcome.actions[kind] > 0, "{step}");

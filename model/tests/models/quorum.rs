@@ -79,7 +79,7 @@ fn every_mutant_breaks_the_expected_invariant_or_is_explained() {
     assert_as_recorded(include_str!("../../runs/quorum_mutants.json"), all);
     assert_eq!(all.len(), Rule::ALL.iter().filter(|r| r.model() == NAME).count());
     for m in all {
-        match mutant(m.rule.parse().unwrap()).unwrap().fate {
+        match mutant(m.rule.parse().unwrap()).unwrap().expected {
             ExpectedResult::Caught(wanted) => assert_eq!(m.caught_by, wanted.map(Invariant::id), "{}", m.rule),
             ExpectedResult::Explained(_) => assert!(m.caught_by.is_none() && m.explained.is_some(), "{}", m.rule),
         }

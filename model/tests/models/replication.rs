@@ -32,8 +32,7 @@ fn every_mutant_breaks_the_expected_invariant_or_is_explained() {
     let judged = Rule::ALL.iter().filter(|r| r.model() == "replication" && r.judge() == Judge::Model).count();
     assert_eq!(all.len(), judged);
     for m in all {
-        let expected = mutant(m.rule.parse().unwrap()).unwrap();
-        match expected.fate {
+        match mutant(m.rule.parse().unwrap()).unwrap().expected {
             ExpectedResult::Caught(Some(wanted)) => assert_eq!(m.caught_by, Some(wanted.id()), "{}", m.rule),
             ExpectedResult::Caught(None) => assert!(m.caught_by.is_some(), "{}", m.rule),
             ExpectedResult::Explained(_) => assert!(m.caught_by.is_none() && m.explained.is_some(), "{}", m.rule),

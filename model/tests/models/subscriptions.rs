@@ -3,12 +3,12 @@
 use std::collections::{BTreeSet, HashMap, HashSet};
 
 use bellwether_model::engine::{Explore, Options, explore};
-use bellwether_model::groups::scopes::{BASE, cooperative, deposing, resubscribing};
-use bellwether_model::groups::{Bound, Extended, ExtendedGroups, ExtendedState, mutants};
+use bellwether_model::groups::scopes::{BASE, cooperative};
+use bellwether_model::groups::{Bound, Groups, State, mutants};
 use bellwether_trace::{Invariant, Kind, Rule};
 use stateright::Model;
 
-fn violated(model: &ExtendedGroups) -> Vec<Invariant> {
+fn violated(model: &Groups) -> Vec<Invariant> {
     let out = explore(model, &Options { convergence: true, reduction: true, ..Options::default() }, None);
     let found = model.bound.properties().into_iter().zip(&out.discoveries);
     let wrong = found.filter(|(i, path)| (i.kind() == Kind::Always) == path.is_some()).map(|(i, _)| i);
@@ -17,15 +17,15 @@ fn violated(model: &ExtendedGroups) -> Vec<Invariant> {
 
 #[test]
 fn the_full_protocol_holds_in_the_bounds_of_the_mutants() {
-    let rules = Rule::ALL.iter().copied().filter(|rule| mutants::mutant(*rule).is_none());
-    let bounds: HashSet<Extended> = rules.filter_map(|rule| Some(mutants::extended(rule)?.bound)).collect();
+    let mut bounds: HashSet<Bound> = Rule::ALL.iter().filter_map(|rule| Some(mutants::mutant(*rule)?.bound)).collect();
+    bounds.retain(|bound| bound.cooperative || bound.subscriptions > 0);
     assert!(bounds.len() > 5);
-    bounds.into_iter().for_each(|bound| assert_eq!(violated(&ExtendedGroups::new(bound)), [], "{bound:?}"));
+    bounds.into_iter().for_each(|bound| assert_eq!(violated(&Groups::new(bound)), [], "{bound:?}"));
 }
 
 #[test]
 fn a_restart_between_two_cooperative_rebalances_needs_a_rebalance() {
-    let mut model = ExtendedGroups::new(cooperative(Bound { members: 3, instances: 2, joins: 3, ..BASE }));
+    let mut model = Groups::new(cooperative(Bound { members: 3, instances: 2, joins: 3, ..BASE }));
     assert_eq!(violated(&model), []);
     model.config.rules = model.config.rules.without(Rule::GroupChangedReturn);
     assert!(violated(&model).contains(&Invariant::StableGroupValid));
@@ -34,7 +34,7 @@ fn a_restart_between_two_cooperative_rebalances_needs_a_rebalance() {
 #[test]
 #[ignore = "slow: explores two models without the reduction"]
 fn a_generation_of_a_deposed_coordinator_leaves_a_partition_unread() {
-    let mut model = ExtendedGroups::new(deposing(2, cooperative(BASE)));
+    let mut model = Groups::new(cooperative(Bound { failovers: 1, deposed: 2, ..BASE }));
     assert_eq!(violated(&model), []);
     model.config.rules = model.config.rules.without(Rule::GroupStoreGeneration);
     assert_eq!(violated(&model), [Invariant::StableGroupValid, Invariant::GroupsConvergence]);
@@ -46,15 +46,15 @@ fn packing_loses_nothing_and_symmetric_states_have_symmetric_successors() {
     let alone = Bound { members: 1, joins: 1, late: 1, ..BASE };
     for bound in [
         cooperative(Bound { late: 1, ..BASE }),
-        Extended { subscriptions: 1, ..cooperative(BASE) },
-        Extended { subscriptions: 2, ..cooperative(Bound { failovers: 1, ..alone }) },
-        resubscribing(1, BASE),
-        resubscribing(2, Bound { partitions: 3, ..alone }),
-        deposing(2, Extended { subscriptions: 2, ..cooperative(Bound { late: 0, ..alone }) }),
-        Extended { loads_uncommitted: true, ..deposing(1, BASE.extended()) },
+        Bound { subscriptions: 1, ..cooperative(BASE) },
+        Bound { subscriptions: 2, ..cooperative(Bound { failovers: 1, ..alone }) },
+        Bound { subscriptions: 1, ..BASE },
+        Bound { subscriptions: 2, partitions: 3, ..alone },
+        cooperative(Bound { failovers: 1, deposed: 2, subscriptions: 2, late: 0, ..alone }),
+        Bound { loads_uncommitted: true, failovers: 1, deposed: 1, ..BASE },
     ] {
-        let model = ExtendedGroups::new(bound);
-        let hash = |state: &ExtendedState| {
+        let model = Groups::new(bound);
+        let hash = |state: &State| {
             let mut bytes = Vec::new();
             model.symmetric(state, &mut bytes);
             bytes
@@ -77,8 +77,9 @@ fn packing_loses_nothing_and_symmetric_states_have_symmetric_successors() {
 
 #[test]
 fn keys_that_cannot_apply_are_rejected() {
-    let with_kip_848 = Extended { cooperative: true, ..BASE.extended() };
-    for wrong in [with_kip_848, resubscribing(1, Bound { partitions: 1, ..BASE }), resubscribing(13, BASE)] {
+    let with_kip_848 = Bound { cooperative: true, ..BASE };
+    for wrong in [with_kip_848, Bound { subscriptions: 1, partitions: 1, ..BASE }, Bound { subscriptions: 13, ..BASE }]
+    {
         assert!(wrong.check().is_err(), "{wrong:?}");
     }
 }

@@ -8,10 +8,10 @@ use bellwether_model::check::{Mutants, PropertyResult, planned, run};
 use bellwether_model::engine::{Asked, Explore, Options, Unjudged, explore};
 use bellwether_model::kafka::Protocol;
 use bellwether_model::rules::ExpectedResult;
-use bellwether_model::transactions::mutants::extended as mutant;
+use bellwether_model::transactions::mutants::mutant;
 use bellwether_model::transactions::properties::holds;
-use bellwether_model::transactions::scopes::{BASE, deposed, extended};
-use bellwether_model::transactions::{Action, Bound, Extended, ExtendedTransactions, State, Transactions};
+use bellwether_model::transactions::scopes::{BASE, bounds, deposed};
+use bellwether_model::transactions::{Action, Bound, State, Transactions};
 use bellwether_trace::{Invariant, Kind, Rule};
 use proptest::prelude::*;
 use stateright::{Checker, Model};
@@ -38,7 +38,7 @@ fn the_quick_scope_holds_and_witnesses_every_property() {
         m.actions.iter().for_each(|(name, n)| *seen.entry(name).or_default() += n);
     }
     assert!(report.ok);
-    for name in Action::ALL_NAMES {
+    for name in Action::NAMES {
         assert!(seen.get(name).is_some_and(|n| *n > 0), "no {name} in the whole scope");
     }
     for invariant in Invariant::ALL.iter().filter(|i| i.model() == "transactions" && i.kind() == Kind::Sometimes) {
@@ -65,11 +65,10 @@ fn every_mutant_breaks_the_expected_invariant_or_is_explained() {
 
 #[test]
 fn the_full_protocol_holds_in_the_bound_of_every_mutant() {
-    let all: HashSet<Extended> = Rule::ALL.iter().filter_map(|r| Some(mutant(*r)?.bound)).collect();
+    let all: HashSet<Bound> = Rule::ALL.iter().filter_map(|r| Some(mutant(*r)?.bound)).collect();
     assert!(all.len() > 8);
     for bound in all {
-        let out =
-            explore(&ExtendedTransactions::new(bound), &Options { convergence: true, ..Options::default() }, None);
+        let out = explore(&Transactions::new(bound), &Options { convergence: true, ..Options::default() }, None);
         let kinds = bound.properties();
         let broken = kinds.iter().zip(&out.discoveries).find(|(i, t)| i.kind() == Kind::Always && t.is_some());
         assert!(out.complete() && broken.is_none() && out.unhealed.is_none(), "{bound:?} {broken:?}");
@@ -89,32 +88,32 @@ fn a_late_message_tears_transactions_only_before_kip_890() {
 }
 
 /// Whether a search finds a state in which the invariant is guaranteed, and false.
-fn violates(model: &ExtendedTransactions, invariant: Invariant) -> bool {
+fn violates(model: &Transactions, invariant: Invariant) -> bool {
     let at = model.bound.properties().iter().position(|i| *i == invariant).unwrap();
     explore(model, &Options { stop_at: 1 << at, ..Options::default() }, None).discoveries[at].is_some()
 }
 
 #[test]
 fn kafka_commits_part_of_a_transaction_after_two_failovers_but_not_after_one() {
-    let kafka = |bound: Extended| {
-        let mut model = ExtendedTransactions::new(bound);
+    let kafka = |bound: Bound| {
+        let mut model = Transactions::new(bound);
         model.config.rules = Protocol::Kafka44.rules();
         model
     };
-    assert!(violates(&kafka(Bound { failovers: 2, ..BASE }.extended()), Invariant::TxnAllOrNothing));
+    assert!(violates(&kafka(Bound { failovers: 2, ..BASE }), Invariant::TxnAllOrNothing));
     assert!(!violates(&kafka(deposed(Bound { failovers: 1, ..BASE })), Invariant::TxnAllOrNothing));
 }
 
 #[test]
 fn a_deposed_coordinator_that_responds_fences_a_current_producer() {
-    let bound = Extended { bumps: 1, ..deposed(Bound { failovers: 1, ..BASE }) };
-    let model = ExtendedTransactions::mutant(bound, Rule::TxnReplyCurrent);
+    let bound = Bound { bumps: 1, ..deposed(Bound { failovers: 1, ..BASE }) };
+    let model = Transactions::mutant(bound, Rule::TxnReplyCurrent);
     assert!(violates(&model, Invariant::TxnNoFalseFencing));
     assert!(!violates(&model, Invariant::TxnEpochForward), "restarts must not use up the epochs");
 }
 
 /// The states of a model, found without packing them.
-fn reachable_up_to_epoch(model: &ExtendedTransactions, epoch: u8) -> HashSet<State> {
+fn reachable_up_to_epoch(model: &Transactions, epoch: u8) -> HashSet<State> {
     let (mut seen, mut next) = (HashSet::new(), model.init_states());
     while let Some(state) = next.pop() {
         next.extend(
@@ -126,8 +125,8 @@ fn reachable_up_to_epoch(model: &ExtendedTransactions, epoch: u8) -> HashSet<Sta
 
 #[test]
 fn packing_keeps_uncommitted_records_and_the_memory_of_a_deposed_coordinator() {
-    let bound = Extended { bumps: 1, offset_commits: 1, ..deposed(Bound { inputs: 1, failovers: 1, ..BASE }) };
-    let model = ExtendedTransactions::mutant(bound, Rule::TxnReplyCurrent);
+    let bound = Bound { bumps: 1, offset_commits: 1, ..deposed(Bound { inputs: 1, failovers: 1, ..BASE }) };
+    let model = Transactions::mutant(bound, Rule::TxnReplyCurrent);
     let states = reachable_up_to_epoch(&model, 4);
     assert!(states.iter().any(|state| state.deposed.0.is_some()) && states.iter().any(State::is_loading));
     for state in states {
@@ -140,7 +139,7 @@ fn packing_keeps_uncommitted_records_and_the_memory_of_a_deposed_coordinator() {
 #[test]
 fn a_completion_that_returns_makes_a_marker_late_which_tears_transactions_only_before_kip_890() {
     let tears = |older| {
-        let model = ExtendedTransactions::new(deposed(Bound { older, inputs: 1, failovers: 3, aborts: 1, ..BASE }));
+        let model = Transactions::new(deposed(Bound { older, inputs: 1, failovers: 3, aborts: 1, ..BASE }));
         let mut torn = reachable_up_to_epoch(&model, if older { 1 } else { 3 });
         torn.retain(|state| !holds(Invariant::TxnAllOrNothing, state, &model.config));
         assert!(torn.iter().all(|state| state.has_late_marker));
@@ -153,8 +152,8 @@ fn a_completion_that_returns_makes_a_marker_late_which_tears_transactions_only_b
 #[test]
 fn with_kip_890_a_late_offset_commit_repeats_an_output_only_if_its_transaction_has_two() {
     let repeats = |offset_commits| {
-        let bound = Extended { offset_commits, ..Bound { inputs: 1, late: 1, crashes: 1, ..BASE }.extended() };
-        let model = ExtendedTransactions::new(bound);
+        let bound = Bound { offset_commits, inputs: 1, late: 1, crashes: 1, ..BASE };
+        let model = Transactions::new(bound);
         reachable_up_to_epoch(&model, 14).iter().any(|state| !holds(Invariant::TxnExactlyOnce, state, &model.config))
     };
     assert!(repeats(2));
@@ -180,7 +179,7 @@ fn the_number_of_states_is_the_same_as_in_stateright() {
 #[test]
 fn all_bounds_of_scopes_and_walks_fit() {
     for scope in [Scope::Quick, Scope::Standard, Scope::Deep] {
-        for bound in extended(scope) {
+        for bound in bounds(scope) {
             assert_eq!(bound.check(), Ok(()), "{bound:?}");
         }
     }
@@ -189,7 +188,7 @@ fn all_bounds_of_scopes_and_walks_fit() {
 }
 
 /// A bound with all faults, or with those that fit beside bumps and epochs that run out.
-fn rough(older: bool, runs_out: bool) -> Extended {
+fn rough(older: bool, runs_out: bool) -> Bound {
     let all = Bound {
         older,
         inputs: 3,
@@ -201,14 +200,15 @@ fn rough(older: bool, runs_out: bool) -> Extended {
         late: 1,
         expiries: 2,
         reads: true,
+        ..BASE
     };
     match runs_out {
-        true => Extended { bumps: 1, max_epoch: 2, ..Bound { inputs: 2, crashes: 0, timeouts: 0, ..all }.extended() },
-        false => all.into(),
+        true => Bound { bumps: 1, max_epoch: 2, inputs: 2, crashes: 0, timeouts: 0, ..all },
+        false => all,
     }
 }
 
-fn walk(model: &ExtendedTransactions, choices: &[u16], mut visit: impl FnMut(&State)) {
+fn walk(model: &Transactions, choices: &[u16], mut visit: impl FnMut(&State)) {
     let mut state = model.init_states().remove(0);
     for choice in choices {
         let mut actions = Vec::new();
@@ -223,7 +223,7 @@ fn walk(model: &ExtendedTransactions, choices: &[u16], mut visit: impl FnMut(&St
 proptest! {
     #[test]
     fn packed_states_round_trip(choices in prop::collection::vec(any::<u16>(), 1..120), older: bool, runs_out: bool) {
-        let model = ExtendedTransactions::new(rough(older, runs_out));
+        let model = Transactions::new(rough(older, runs_out));
         walk(&model, &choices, |state| {
             let mut bytes = Vec::new();
             model.pack(state, &mut bytes);
@@ -233,7 +233,7 @@ proptest! {
 
     #[test]
     fn invariants_hold_on_long_walks_with_every_fault(choices in prop::collection::vec(any::<u16>(), 1..200), older: bool, runs_out: bool) {
-        let model = ExtendedTransactions::new(rough(older, runs_out));
+        let model = Transactions::new(rough(older, runs_out));
         let properties = model.properties();
         walk(&model, &choices, |state| {
             for p in properties.iter().filter(|p| p.expectation == stateright::Expectation::Always) {

@@ -190,7 +190,7 @@ pub fn of_model(seed: u64) -> Vec<Step> {
             Action::Retain => Step::Wait(65_000),
         })
     };
-    steps.extend(unrestricted(model::SmallGroups::new(bound), seed).actions().filter_map(step));
+    steps.extend(unrestricted(model::Groups::new(bound), seed).actions().filter_map(step));
     with_segments(steps, &mut Rng::new(seed))
 }
 

@@ -186,7 +186,7 @@ pub fn of_model(seed: u64) -> Vec<Step> {
     let deliver = |call| send(call, Network::Delivers);
     // The model's places of the late messages, in our order.
     let mut late = Vec::new();
-    for step in paths::random(model::ExtendedTransactions::new(bound), seed).steps {
+    for step in paths::random(model::Transactions::new(bound), seed).steps {
         let next = match step.action {
             Action::Start { producer } => Some(Step::Start { client: producer.into(), older: bound.older }),
             Action::Init { producer } => deliver(model::Call::Init(producer)),

@@ -10,7 +10,7 @@ use bellwether_model::engine::Explore as _;
 use bellwether_model::exactly_once::scopes::BASE;
 use bellwether_model::exactly_once::state::{Call, State};
 use bellwether_model::exactly_once::{Action, Bound, ExactlyOnce};
-use bellwether_model::groups::{Action as GroupAction, SmallGroups};
+use bellwether_model::groups::{Action as GroupAction, Groups};
 use bellwether_trace::{Line, Rule};
 use stateright::Model as _;
 
@@ -100,11 +100,8 @@ fn of_group(step: &Step) -> Option<groups::Step> {
     (!commits_write).then_some(groups::Step { before: step.before.group, action, after: step.after.group })
 }
 
-fn group_path(model: &ExactlyOnce, steps: &[Step]) -> groups::ExtendedPath {
-    groups::ExtendedPath {
-        model: SmallGroups::new(model.bound.groups()),
-        steps: steps.iter().filter_map(of_group).collect(),
-    }
+fn group_path(model: &ExactlyOnce, steps: &[Step]) -> groups::Path {
+    groups::Path { model: Groups::new(model.bound.groups()), steps: steps.iter().filter_map(of_group).collect() }
 }
 
 fn is_replayable(path: &Path, step: &Step) -> bool {

@@ -14,7 +14,7 @@ mod trace;
 
 use bellwether_core::Rules;
 use bellwether_model::groups::step::request;
-use bellwether_model::groups::{Action, SmallGroups, State};
+use bellwether_model::groups::{Action, Groups, State};
 use bellwether_trace::{ErrorCode, Line};
 use stateright::Model;
 
@@ -24,11 +24,11 @@ pub(super) use choices::is_replayable;
 pub(super) use membership::Membership;
 use script::script;
 
-/// A path of the model of groups, within an extended bound.
-pub type ExtendedPath = walker::Path<SmallGroups>;
+/// A path of the model of groups.
+pub type Path = walker::Path<Groups>;
 pub(super) type Step = walker::Step<State, Action>;
 
-impl Protocol for SmallGroups {
+impl Protocol for Groups {
     fn after(&self, state: &State, action: Action) -> Option<State> {
         let gets_response = || match (action, request(state, &action, &self.config)) {
             (Action::Heartbeat { .. }, Some(_)) if !self.config.consumer => true,
@@ -38,11 +38,11 @@ impl Protocol for SmallGroups {
         self.next_state(state, action).or_else(|| gets_response().then_some(*state))
     }
 
-    fn trace(path: &ExtendedPath) -> Vec<Line> {
+    fn trace(path: &Path) -> Vec<Line> {
         trace::lines(path)
     }
 
-    fn replay(path: &ExtendedPath, rules: Rules) -> Result<(), Mismatch> {
+    fn replay(path: &Path, rules: Rules) -> Result<(), Mismatch> {
         replay::replay(&script(path), &path.model.config, rules)
     }
 }

@@ -12,7 +12,7 @@ use bellwether_model::transactions::facts::Fact;
 use bellwether_model::transactions::ids::Epochs;
 use bellwether_model::transactions::step::{facts, step};
 use bellwether_model::transactions::{
-    Action, Call, ExtendedTransactions, LATE, MessageKind, OFFSETS, OUTPUT, PARTITIONS, PRODUCERS, State,
+    Action, Call, Config, LATE, MessageKind, OFFSETS, OUTPUT, PARTITIONS, PRODUCERS, State, Transactions, Trigger, Txn,
 };
 use bellwether_trace::{Line, Producer, TxnError};
 use stateright::Model;
@@ -23,27 +23,27 @@ use crate::scenarios::transactions::logs::Topic;
 use crate::scenarios::transactions::{BEGINNING, Cluster, TIMEOUT, skip_to_epoch};
 use trace::Trace;
 
-/// A path of the model of transactions, within an extended bound.
-pub type ExtendedPath = walker::Path<ExtendedTransactions>;
+/// A path of the model of transactions.
+pub type Path = walker::Path<Transactions>;
 type Step = walker::Step<State, Action>;
 
-impl Protocol for ExtendedTransactions {
+impl Protocol for Transactions {
     fn after(&self, state: &State, action: Action) -> Option<State> {
         let sends_message = || !facts(state, &action, &self.config).is_empty();
         self.next_state(state, action).or_else(|| sends_message().then_some(*state))
     }
 
-    fn trace(path: &ExtendedPath) -> Vec<Line> {
+    fn trace(path: &Path) -> Vec<Line> {
         Trace::of(path).into_lines()
     }
 
-    fn replay(path: &ExtendedPath, rules: Rules) -> Result<(), Mismatch> {
+    fn replay(path: &Path, rules: Rules) -> Result<(), Mismatch> {
         replay::replay(path, rules)
     }
 }
 
 /// The messages of a step, each with its outcome.
-pub fn extended_messages(model: &ExtendedTransactions, step: &walker::Step<State, Action>) -> Vec<Fact> {
+pub fn messages(model: &Transactions, step: &walker::Step<State, Action>) -> Vec<Fact> {
     facts(&step.before, &step.action, &model.config)
 }
 
@@ -57,11 +57,11 @@ fn shifted(epochs: Epochs, epoch: i16) -> i16 {
 }
 
 /// The cluster before the first step of a path.
-fn cluster(path: &ExtendedPath, rules: Rules) -> Cluster {
+fn cluster(path: &Path, rules: Rules) -> Cluster {
     Cluster::after(rules, |cluster| {
         cluster.metadata.older = path.model.config.older;
         if path.model.bound.max_epoch > 0 {
-            skip_to_epoch(cluster, shifted(path.model.bound.epochs(), -1));
+            skip_to_epoch(cluster, shifted(path.model.config.epochs, -1));
         }
     })
 }
@@ -83,6 +83,7 @@ enum Coordinator {
 
 /// A step with its messages, and with what a cluster has but the model lacks: a clock, and identities for records.
 struct DetailedStep {
+    config: Config,
     /// The index of the model's step. [`Action::Interrupt`] has two detailed steps: the append, and the failover.
     nth: usize,
     coordinator: Coordinator,
@@ -106,8 +107,8 @@ struct DetailedStep {
 impl DetailedStep {
     /// The core's producer for one of the model's epochs.
     fn producer(&self, epoch: impl Into<i32>) -> Producer {
-        let Producer { id, epoch } = self.before.epochs.producer(epoch.into() as u8);
-        Producer { id: PRODUCER_ID + id, epoch: if id == 0 { shifted(self.before.epochs, epoch) } else { epoch } }
+        let Producer { id, epoch } = self.config.epochs.producer(epoch.into() as u8);
+        Producer { id: PRODUCER_ID + id, epoch: if id == 0 { shifted(self.config.epochs, epoch) } else { epoch } }
     }
 
     /// The producer id that the coordinator may give out in this step.
@@ -126,52 +127,66 @@ impl DetailedStep {
 
     /// The offset that the step's record commits.
     fn offset(&self, input: u8) -> u8 {
-        let is_first = self.place.is_some() && self.before.delays_first_commit(OFFSETS);
+        let is_first = self.place.is_some() && self.config.delays_first_commit(OFFSETS);
         if is_first { input } else { input + 1 }
     }
 }
 
-/// Expresses a step in the actions that have no trigger, each with its messages.
-fn parts(model: &ExtendedTransactions, taken: &Step) -> Vec<(Coordinator, Step, Vec<Fact>)> {
-    let Step { before, action, after } = *taken;
-    let mut facts = extended_messages(model, taken);
-    match action {
+/// What one coordinator does in a step, as an action without a trigger.
+struct Part {
+    coordinator: Coordinator,
+    step: Step,
+    messages: Vec<Fact>,
+}
+
+/// Expresses a step in the actions that have no trigger.
+fn parts(model: &Transactions, taken: &Step) -> Vec<Part> {
+    let messages = messages(model, taken);
+    match taken.action {
         Action::Interrupt { trigger, keep } => {
-            let keeps_all = Action::Interrupt { trigger, keep: before.appended_len + 1 };
-            let txn = step(&before, &keeps_all, &model.config).expect("the record may survive").last_record();
-            let appended = State { txn, ..before };
-            let of_failover = Vec::from_iter(facts.pop());
+            let appended = State { txn: interrupted_record(model, &taken.before, trigger), ..taken.before };
+            let append = Step { before: taken.before, action: trigger.into(), after: appended };
+            let failover = Step { before: appended, action: Action::Elect { keep }, after: taken.after };
+            let (of_failover, of_append) = messages.into_iter().partition(|fact| matches!(fact, Fact::Serve { .. }));
             vec![
-                (Coordinator::Interrupted, Step { before, action: trigger.into(), after: appended }, facts),
-                (Coordinator::Current, Step { before: appended, action: Action::Elect { keep }, after }, of_failover),
+                Part { coordinator: Coordinator::Interrupted, step: append, messages: of_append },
+                Part { coordinator: Coordinator::Current, step: failover, messages: of_failover },
             ]
         }
         Action::Deposed { trigger } => {
-            let mut usual = Step { before, action: trigger.into(), after };
-            if let Some(txn) = before.deposed.0.and_then(|memory| memory.txn) {
-                usual.before = State { txn, logged: txn, ..before };
-                usual.after = State { txn, logged: txn, ..after };
+            let mut step = Step { action: trigger.into(), ..*taken };
+            if let Some(txn) = taken.before.deposed.0.and_then(|memory| memory.txn) {
+                step.before = State { txn, logged: txn, ..step.before };
+                step.after = State { txn, logged: txn, ..step.after };
             }
-            vec![(Coordinator::Deposed, usual, facts)]
+            vec![Part { coordinator: Coordinator::Deposed, step, messages }]
         }
-        _ => vec![(Coordinator::Current, *taken, facts)],
+        _ => vec![Part { coordinator: Coordinator::Current, step: *taken, messages }],
     }
 }
 
-fn detailed_steps(path: &ExtendedPath) -> Vec<DetailedStep> {
+/// The record that a coordinator appends before it is interrupted. A state shows it only if the successor keeps it.
+fn interrupted_record(model: &Transactions, before: &State, trigger: Trigger) -> Txn {
+    let keeps_all = Action::Interrupt { trigger, keep: before.appended_len + 1 };
+    step(before, &keeps_all, &model.config).expect("the record may survive").last_record()
+}
+
+fn detailed_steps(path: &Path) -> Vec<DetailedStep> {
+    let config = path.model.config;
     let (mut steps, mut now) = (Vec::new(), 0);
     let (mut begun, mut delayed, mut marked) = ([0; PRODUCERS], [0; LATE], [0; PARTITIONS]);
     let numbered =
         path.steps.iter().enumerate().flat_map(|(nth, taken)| std::iter::repeat(nth).zip(parts(&path.model, taken)));
-    for (nth, (coordinator, Step { before, action, after }, facts)) in numbered {
+    for (nth, Part { coordinator, step: Step { before, action, after }, messages: facts }) in numbered {
         now += if action == Action::Timeout { 2 * TIMEOUT } else { 1 };
-        let refusal = |epoch, ends| before.guards(&path.model.config).refusal(before.epochs.producer(epoch), ends);
+        let refusal = |epoch, ends| before.guards(&config).refusal(config.epochs.producer(epoch), ends);
         let refusal = match facts.last() {
             Some(Fact::Add { epoch, .. } | Fact::Verify { epoch, .. }) => refusal(*epoch, false),
             Some(Fact::End { epoch, .. }) => refusal(*epoch, true),
             _ => TxnError::ProducerFenced,
         };
         let mut step = DetailedStep {
+            config,
             nth,
             coordinator,
             action,
@@ -188,7 +203,7 @@ fn detailed_steps(path: &ExtendedPath) -> Vec<DetailedStep> {
             Action::Begin { producer } => begun[usize::from(producer)] = nth,
             Action::Produce { producer, .. } => step.attempt = begun[usize::from(producer)],
             Action::Delay { call } => {
-                step.place = before.late.iter().position(|letter| letter.kind == MessageKind::Nothing);
+                step.place = before.late.iter().position(|message| message.kind == MessageKind::Nothing);
                 if let (Call::Produce(producer, _), Some(place)) = (call, step.place) {
                     delayed[place] = begun[usize::from(producer)];
                 }
@@ -196,7 +211,7 @@ fn detailed_steps(path: &ExtendedPath) -> Vec<DetailedStep> {
             Action::Arrive { nth } => (step.place, step.attempt) = (Some(nth.into()), delayed[usize::from(nth)]),
             // While a message is in flight, the producer must not look expired: use a time before the last marker.
             Action::Forget { partition } => {
-                let calm = before.late.iter().all(|letter| letter.kind == MessageKind::Nothing);
+                let calm = before.late.iter().all(|message| message.kind == MessageKind::Nothing);
                 step.since = if calm { step.wall() } else { marked[usize::from(partition)] - 1 };
             }
             _ => {}

@@ -5,12 +5,12 @@ use crate::engine::liveness::{Fairness, Live as _};
 use crate::engine::paths::{Role, Simulated};
 use crate::exactly_once::state::{Call, Stage};
 use crate::exactly_once::{self, ExactlyOnce};
-use crate::groups::{self, GroupsOf};
+use crate::groups::{self, Groups};
 use crate::quorum::{self, Quorum};
 use crate::replication::kafka::{KafkaAction, KafkaReplication, OwnStep};
 use crate::replication::{self, Replication};
 use crate::shares::{self, Shares};
-use crate::transactions::{self, ExtendedTransactions};
+use crate::transactions::{self, Transactions};
 
 // The numbers of brokers, voters and clients are lower than these.
 /// The controller, or a coordinator.
@@ -98,7 +98,7 @@ impl Simulated for Quorum {
     }
 }
 
-impl<const M: usize, const P: usize> Simulated for GroupsOf<M, P> {
+impl Simulated for Groups {
     fn role(&self, state: &Self::State, action: &groups::Action) -> Role {
         use groups::Action::*;
         match *action {
@@ -131,7 +131,7 @@ impl<const M: usize, const P: usize> Simulated for GroupsOf<M, P> {
     }
 }
 
-impl Simulated for ExtendedTransactions {
+impl Simulated for Transactions {
     fn role(&self, state: &transactions::State, action: &transactions::Action) -> Role {
         use transactions::Action::*;
         match *action {

@@ -5,22 +5,18 @@ use stateright::Model;
 use super::*;
 use crate::engine::explore;
 use crate::transactions::scopes::BASE;
-use crate::transactions::{Action, Bound, ExtendedTransactions, State};
+use crate::transactions::{Action, Bound, State, Transactions};
 
 /// A coordinator that starts its markers all over whenever it answers InitProducerId with CONCURRENT_TRANSACTIONS.
 struct Planted {
-    model: ExtendedTransactions,
+    model: Transactions,
     /// Whether such a request counts as a fault.
     retries_stop: bool,
     last_epoch: u8,
 }
 
 fn planted() -> Planted {
-    Planted {
-        model: ExtendedTransactions::new(Bound { inputs: 1, crashes: 1, ..BASE }),
-        retries_stop: false,
-        last_epoch: 14,
-    }
+    Planted { model: Transactions::new(Bound { inputs: 1, crashes: 1, ..BASE }), retries_stop: false, last_epoch: 14 }
 }
 
 fn is_retry(state: &State, action: &Action) -> bool {

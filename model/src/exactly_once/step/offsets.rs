@@ -4,10 +4,10 @@ use bellwether_trace::ErrorCode;
 
 use super::Response;
 use super::log::is_committed;
-use crate::exactly_once::state::{Pending, Request, State, Write, partitions};
+use crate::exactly_once::state::{MEMBERS, Pending, Request, State, Write, partitions};
 use crate::exactly_once::{ExactlyOnce, guards};
+use crate::groups::MemberId;
 use crate::groups::step::check_offset;
-use crate::groups::{MEMBERS, MemberId};
 use crate::set::Set;
 use crate::transactions::OFFSETS;
 

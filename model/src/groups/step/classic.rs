@@ -5,29 +5,25 @@ use bellwether_trace::ErrorCode;
 use super::{append, everybody, holder, holder_of, rejoin, send_reply, wait};
 use crate::groups::action::{Config, Target, owners};
 use crate::groups::guards::{self, Holder, Return};
-use crate::groups::state::{ClientOf, GroupOf, MemberId, MemberOf, Phase, ReplyKind, Request, Set, Stage, StateOf};
+use crate::groups::state::{Client, Group, Member, MemberId, Phase, ReplyKind, Request, Set, Stage, State};
 
 /// The group as stored in the log: without pending joins, with or without an assignment.
-fn stored<const M: usize, const P: usize>(state: &StateOf<M, P>) -> GroupOf<M, P> {
+fn stored(state: &State) -> Group {
     let mut group = state.group;
     for m in &mut group.members {
-        *m = MemberOf { joined: false, synced: false, ..*m };
+        *m = Member { joined: false, synced: false, ..*m };
     }
     group.phase = if group.present().is_empty() { Phase::Empty } else { Phase::Stable };
     group.initial = false;
     group
 }
 
-fn all_joined<const M: usize, const P: usize>(group: &GroupOf<M, P>) -> bool {
+fn all_joined(group: &Group) -> bool {
     group.members.iter().all(|m| m.joined || !m.present)
 }
 
 /// A client sends JoinGroup.
-pub(super) fn join<const M: usize, const P: usize>(
-    state: &mut StateOf<M, P>,
-    member: MemberId,
-    config: &Config,
-) -> Option<()> {
+pub(super) fn join(state: &mut State, member: MemberId, config: &Config) -> Option<()> {
     let i = usize::from(member);
     let client = state.client(member);
     if client.stage != Stage::Joining || client.reply.said != ReplyKind::Nothing || state.group.members[i].joined {
@@ -47,8 +43,8 @@ pub(super) fn join<const M: usize, const P: usize>(
         }
     }
     state.clients[i].resubscribes = false;
-    let ClientOf { unsubscribed, owned: claimed, .. } = state.clients[i];
-    let joined = MemberOf { present: true, joined: true, unsubscribed, claimed, ..known };
+    let Client { unsubscribed, owned: claimed, .. } = state.clients[i];
+    let joined = Member { present: true, joined: true, unsubscribed, claimed, ..known };
     if !known.present {
         // The client gets a new member id, so the coordinator would reject any delayed request with the old id.
         state.clients[i].late = Request::default();
@@ -79,7 +75,7 @@ pub(super) fn join<const M: usize, const P: usize>(
     Some(())
 }
 
-fn respond_to_join<const M: usize, const P: usize>(state: &mut StateOf<M, P>, member: MemberId, config: &Config) {
+fn respond_to_join(state: &mut State, member: MemberId, config: &Config) {
     let group = &state.group;
     let leads = group.leader == member + 1 && group.phase == Phase::Completing;
     let list = if leads { group.present() } else { Set::default() };
@@ -89,7 +85,7 @@ fn respond_to_join<const M: usize, const P: usize>(state: &mut StateOf<M, P>, me
 
 /// Whether a JoinGroup response waits until the log is committed. A generation's number is committed before its
 /// assignment, so only a group that awaits its assignment can have an uncommitted number.
-pub(super) fn joins_wait<const M: usize, const P: usize>(group: &GroupOf<M, P>, config: &Config) -> bool {
+pub(super) fn joins_wait(group: &Group, config: &Config) -> bool {
     group.phase == Phase::Completing && stores_generations(config)
 }
 
@@ -98,20 +94,14 @@ fn stores_generations(config: &Config) -> bool {
 }
 
 /// Responds to a member's JoinGroup, if one is waiting.
-pub(super) fn end_join<const M: usize, const P: usize>(state: &mut StateOf<M, P>, member: MemberId, config: &Config) {
+pub(super) fn end_join(state: &mut State, member: MemberId, config: &Config) {
     if std::mem::take(&mut state.group.members[usize::from(member)].joined) {
         respond_to_join(state, member, config);
     }
 }
 
 /// A client with a new member id replaces a static member.
-fn replace<const M: usize, const P: usize>(
-    state: &mut StateOf<M, P>,
-    old: MemberId,
-    new: MemberId,
-    joined: MemberOf<P>,
-    config: &Config,
-) -> Option<()> {
+fn replace(state: &mut State, old: MemberId, new: MemberId, joined: Member, config: &Config) -> Option<()> {
     let before = std::mem::take(&mut state.group.members[usize::from(old)]);
     if before.joined || before.synced {
         send_reply(state, old, ReplyKind::Fenced, 0, Set::default(), 0);
@@ -121,7 +111,7 @@ fn replace<const M: usize, const P: usize>(
     }
     // The new member counts as joined until it gets its response. That includes a rebalance that begins while its id is
     // being stored.
-    state.group.members[usize::from(new)] = MemberOf { assigned: before.assigned, ..joined };
+    state.group.members[usize::from(new)] = Member { assigned: before.assigned, ..joined };
     if guards::return_rebalances(config.rules, before.unsubscribed != joined.unsubscribed, !before.revoking.is_empty())
     {
         return rebalance(state, config);
@@ -142,13 +132,13 @@ fn replace<const M: usize, const P: usize>(
 }
 
 /// Begins a rebalance, or completes it if all members have joined.
-fn rebalance<const M: usize, const P: usize>(state: &mut StateOf<M, P>, config: &Config) -> Option<()> {
+fn rebalance(state: &mut State, config: &Config) -> Option<()> {
     if state.group.phase == Phase::Preparing {
         let done = !state.group.initial && all_joined(&state.group);
         return if done { complete(state, config) } else { Some(()) };
     }
     if state.group.phase == Phase::Completing {
-        for m in everybody::<M>() {
+        for m in everybody() {
             let known = &mut state.group.members[usize::from(m)];
             (known.assigned, known.revoking) = Default::default();
             if std::mem::take(&mut known.synced) {
@@ -165,10 +155,7 @@ fn rebalance<const M: usize, const P: usize>(state: &mut StateOf<M, P>, config: 
 }
 
 /// The rebalance timeout, or the end of the initial rebalance delay.
-pub(super) fn rebalance_timeout<const M: usize, const P: usize>(
-    state: &mut StateOf<M, P>,
-    config: &Config,
-) -> Option<()> {
+pub(super) fn rebalance_timeout(state: &mut State, config: &Config) -> Option<()> {
     if state.group.phase != Phase::Preparing {
         return None;
     }
@@ -179,15 +166,15 @@ pub(super) fn rebalance_timeout<const M: usize, const P: usize>(
     let absent = |m: MemberId| state.group.member(m).present && !state.group.member(m).joined;
     let stays = |m: MemberId| guards::stays(config.rules, false, config.is_static(m));
     let joined = state.group.members.iter().any(|m| m.joined);
-    if !joined && everybody::<M>().any(|m| absent(m) && stays(m)) {
+    if !joined && everybody().any(|m| absent(m) && stays(m)) {
         return None;
     }
     complete(state, config)
 }
 
 /// Completes a rebalance with the members that have joined.
-fn complete<const M: usize, const P: usize>(state: &mut StateOf<M, P>, config: &Config) -> Option<()> {
-    for m in everybody::<M>() {
+fn complete(state: &mut State, config: &Config) -> Option<()> {
+    for m in everybody() {
         let known = state.group.member(m);
         if known.present && !guards::stays(config.rules, known.joined, config.is_static(m)) {
             remove(state, m);
@@ -195,8 +182,8 @@ fn complete<const M: usize, const P: usize>(state: &mut StateOf<M, P>, config: &
     }
     let leads = |m: MemberId| state.group.leader == m + 1;
     let joined = |m: &MemberId| state.group.member(*m).joined;
-    if !everybody::<M>().any(|m| leads(m) && joined(&m)) {
-        state.group.leader = everybody::<M>().find(joined).map_or(state.group.leader, |m| m + 1);
+    if !everybody().any(|m| leads(m) && joined(&m)) {
+        state.group.leader = everybody().find(joined).map_or(state.group.leader, |m| m + 1);
     }
     let latest = state.group.epoch + std::mem::take(&mut state.group.skipped);
     state.group.epoch = guards::next_generation(config.rules, latest.into()) as u8;
@@ -210,20 +197,15 @@ fn complete<const M: usize, const P: usize>(state: &mut StateOf<M, P>, config: &
     if stores_generations(config) {
         // Only the number is stored. The next coordinator still goes back to the last generation with an assignment.
         let last = *state.last();
-        append(state, GroupOf { skipped: state.group.epoch.saturating_sub(last.epoch), ..last }, false, config)?;
+        append(state, Group { skipped: state.group.epoch.saturating_sub(last.epoch), ..last }, false, config)?;
     }
-    everybody::<M>().for_each(|m| end_join(state, m, config));
+    everybody().for_each(|m| end_join(state, m, config));
     Some(())
 }
 
 /// Accepts or rejects a SyncGroup. Returns whether it contains the assignment that the group is waiting for. If not, it
 /// counts as a follower's.
-pub(super) fn check_sync<const M: usize, const P: usize>(
-    state: &StateOf<M, P>,
-    member: MemberId,
-    generation: u8,
-    config: &Config,
-) -> Result<bool, ErrorCode> {
+pub(super) fn check_sync(state: &State, member: MemberId, generation: u8, config: &Config) -> Result<bool, ErrorCode> {
     let group = &state.group;
     guards::check_sync(config.rules, group.round(), holder_of(group, member, config), generation.into())?;
     let leads = group.leader == member + 1 && group.phase == Phase::Completing;
@@ -232,8 +214,8 @@ pub(super) fn check_sync<const M: usize, const P: usize>(
 }
 
 /// Handles a SyncGroup. None if that is not possible yet.
-pub(super) fn sync<const M: usize, const P: usize>(
-    state: &mut StateOf<M, P>,
+pub(super) fn sync(
+    state: &mut State,
     member: MemberId,
     generation: u8,
     list: Set,
@@ -263,9 +245,9 @@ pub(super) fn sync<const M: usize, const P: usize>(
     } else {
         state.group.members[i].synced = true;
     }
-    if let Some(target) = target.map(owners::<P>) {
+    if let Some(target) = target.map(owners) {
         let mut group = stored(state);
-        for m in everybody::<M>() {
+        for m in everybody() {
             let of_m = |p: &u8| target[usize::from(*p)] == m + 1 && list.contains(m);
             let assigned = (0..config.partitions as u8).filter(of_m).fold(Set::default(), Set::with);
             let known = &mut group.members[usize::from(m)];
@@ -283,15 +265,11 @@ pub(super) fn sync<const M: usize, const P: usize>(
 }
 
 /// The leader's assignment is committed.
-pub(super) fn stabilise<const M: usize, const P: usize>(
-    state: &mut StateOf<M, P>,
-    committed: &GroupOf<M, P>,
-    config: &Config,
-) {
+pub(super) fn stabilise(state: &mut State, committed: &Group, config: &Config) {
     if guards::may_stabilise(config.rules, state.group.round(), committed.epoch.into()).is_err() {
         return;
     }
-    for m in everybody::<M>() {
+    for m in everybody() {
         let known = &mut state.group.members[usize::from(m)];
         known.assigned = if known.present { committed.member(m).assigned } else { Set::default() };
         let assigned = known.assigned;
@@ -304,11 +282,7 @@ pub(super) fn stabilise<const M: usize, const P: usize>(
 }
 
 /// A client sends a heartbeat. The response only matters if the client must rejoin.
-pub(super) fn heartbeat<const M: usize, const P: usize>(
-    state: &mut StateOf<M, P>,
-    member: MemberId,
-    config: &Config,
-) -> Option<()> {
+pub(super) fn heartbeat(state: &mut State, member: MemberId, config: &Config) -> Option<()> {
     let client = state.client(member);
     if !matches!(client.stage, Stage::In | Stage::Syncing) || client.reply.said != ReplyKind::Nothing {
         return None;
@@ -326,20 +300,16 @@ pub(super) fn heartbeat<const M: usize, const P: usize>(
 }
 
 /// Removes a member from the group.
-pub(super) fn remove<const M: usize, const P: usize>(state: &mut StateOf<M, P>, member: MemberId) {
-    state.group.members[usize::from(member)] = MemberOf::default();
+pub(super) fn remove(state: &mut State, member: MemberId) {
+    state.group.members[usize::from(member)] = Member::default();
     if state.group.leader == member + 1 {
-        state.group.leader = everybody::<M>().find(|m| state.group.member(*m).present).map_or(0, |m| m + 1);
+        state.group.leader = everybody().find(|m| state.group.member(*m).present).map_or(0, |m| m + 1);
     }
 }
 
 /// Continues after a member was removed. Either the other members must rejoin, or the rebalance was waiting only for
 /// the removed member and can complete. An expired session also cuts the initial rebalance delay short.
-pub(super) fn after_removal<const M: usize, const P: usize>(
-    state: &mut StateOf<M, P>,
-    expired: bool,
-    config: &Config,
-) -> Option<()> {
+pub(super) fn after_removal(state: &mut State, expired: bool, config: &Config) -> Option<()> {
     if expired && state.group.phase == Phase::Preparing && all_joined(&state.group) {
         return complete(state, config);
     }

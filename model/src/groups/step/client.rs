@@ -5,14 +5,14 @@ use bellwether_trace::{ErrorCode, Rule};
 use super::consumer::{self, UNREPORTED};
 use super::{append, classic, holder, rejoin, wait};
 use crate::groups::action::{Call, Config, Target};
-use crate::groups::state::{ClientOf, MemberId, Reply, ReplyKind, Request, RequestKind, Set, Stage, StateOf};
+use crate::groups::state::{Client, MemberId, PARTITIONS, Reply, ReplyKind, Request, RequestKind, Set, Stage, State};
 
-impl<const P: usize> ClientOf<P> {
+impl Client {
     /// Resets a client that is not a member, or no longer one, so that it reads nothing. Its delayed request may still
     /// arrive.
     pub(super) fn reset(&mut self, stage: Stage) {
         let unsubscribed = if stage.wants() { self.unsubscribed } else { Set::default() };
-        *self = ClientOf { stage, unsubscribed, late: self.late, ..ClientOf::default() };
+        *self = Client { stage, unsubscribed, late: self.late, ..Client::default() };
     }
 
     /// Sets the partitions that the client reads, and forgets its position in the others.
@@ -21,23 +21,18 @@ impl<const P: usize> ClientOf<P> {
         self.revoking = self.revoking.both(owned);
         self.resumed = self.resumed.both(owned);
         self.cleared = self.cleared.both(owned);
-        for p in (0..P as u8).filter(|p| !owned.contains(*p)) {
+        for p in (0..PARTITIONS as u8).filter(|p| !owned.contains(*p)) {
             self.positions[usize::from(p)] = 0;
         }
     }
 }
 
-fn idle<const P: usize>(client: &ClientOf<P>) -> bool {
+fn idle(client: &Client) -> bool {
     client.reply.said == ReplyKind::Nothing
 }
 
 /// Whether an orderly client must finish started work on these partitions before it revokes them.
-pub(super) fn is_busy<const M: usize, const P: usize>(
-    state: &StateOf<M, P>,
-    member: MemberId,
-    partitions: Set,
-    config: &Config,
-) -> bool {
+pub(super) fn is_busy(state: &State, member: MemberId, partitions: Set, config: &Config) -> bool {
     let client = state.client(member);
     let begun = |p: u8| {
         let i = usize::from(p);
@@ -50,7 +45,7 @@ pub(super) fn is_busy<const M: usize, const P: usize>(
     config.orderly && partitions.both(client.resumed).iter().any(begun)
 }
 
-pub(super) fn enter<const M: usize, const P: usize>(state: &mut StateOf<M, P>, member: MemberId) -> Option<()> {
+pub(super) fn enter(state: &mut State, member: MemberId) -> Option<()> {
     let client = &mut state.clients[usize::from(member)];
     if client.stage != Stage::Out {
         return None;
@@ -61,12 +56,7 @@ pub(super) fn enter<const M: usize, const P: usize>(state: &mut StateOf<M, P>, m
 }
 
 /// The request that a client would send now.
-pub(super) fn next_request<const M: usize, const P: usize>(
-    state: &StateOf<M, P>,
-    member: MemberId,
-    call: Call,
-    config: &Config,
-) -> Option<Request> {
+pub(super) fn next_request(state: &State, member: MemberId, call: Call, config: &Config) -> Option<Request> {
     let client = state.client(member);
     if !idle(client) {
         return None;
@@ -96,12 +86,7 @@ pub(super) fn next_request<const M: usize, const P: usize>(
 }
 
 /// KIP-848: sends a heartbeat, which the coordinator handles.
-pub(super) fn heartbeat<const M: usize, const P: usize>(
-    state: &mut StateOf<M, P>,
-    member: MemberId,
-    target: Option<Target>,
-    config: &Config,
-) -> Option<()> {
+pub(super) fn heartbeat(state: &mut State, member: MemberId, target: Option<Target>, config: &Config) -> Option<()> {
     let sent = next_request(state, member, Call::Heartbeat, config)?;
     match consumer::heartbeat(&state.group, member, sent, target, config)? {
         Ok((group, who)) => {
@@ -130,12 +115,7 @@ pub(super) fn heartbeat<const M: usize, const P: usize>(
 }
 
 /// Classic: requests the assignment.
-pub(super) fn sync<const M: usize, const P: usize>(
-    state: &mut StateOf<M, P>,
-    member: MemberId,
-    target: Option<Target>,
-    config: &Config,
-) -> Option<()> {
+pub(super) fn sync(state: &mut State, member: MemberId, target: Option<Target>, config: &Config) -> Option<()> {
     let sent = next_request(state, member, Call::Sync, config)?;
     if state.group.member(member).synced {
         return None;
@@ -146,11 +126,7 @@ pub(super) fn sync<const M: usize, const P: usize>(
     Some(())
 }
 
-pub(super) fn receive<const M: usize, const P: usize>(
-    state: &mut StateOf<M, P>,
-    member: MemberId,
-    config: &Config,
-) -> Option<()> {
+pub(super) fn receive(state: &mut State, member: MemberId, config: &Config) -> Option<()> {
     let client = &mut state.clients[usize::from(member)];
     if idle(client) || client.reply.wait > 0 {
         return None;
@@ -191,11 +167,7 @@ pub(super) fn receive<const M: usize, const P: usize>(
     Some(())
 }
 
-pub(super) fn reconcile<const M: usize, const P: usize>(
-    state: &mut StateOf<M, P>,
-    member: MemberId,
-    config: &Config,
-) -> Option<()> {
+pub(super) fn reconcile(state: &mut State, member: MemberId, config: &Config) -> Option<()> {
     let client = state.client(member);
     if client.owned == client.given || client.stage != Stage::In {
         return None;
@@ -210,11 +182,7 @@ pub(super) fn reconcile<const M: usize, const P: usize>(
 
 /// A client that leaves revokes its partitions immediately, and does not wait for a response. A static member leaves
 /// temporarily (KIP-848), or just stops (classic).
-pub(super) fn leave<const M: usize, const P: usize>(
-    state: &mut StateOf<M, P>,
-    member: MemberId,
-    config: &Config,
-) -> Option<()> {
+pub(super) fn leave(state: &mut State, member: MemberId, config: &Config) -> Option<()> {
     if state.client(member).stage != Stage::In || config.is_static(member) && !config.consumer {
         return None;
     }
@@ -239,7 +207,7 @@ pub(super) fn leave<const M: usize, const P: usize>(
     append(state, group, false, config)
 }
 
-pub(super) fn crash<const M: usize, const P: usize>(state: &mut StateOf<M, P>, member: MemberId) -> Option<()> {
+pub(super) fn crash(state: &mut State, member: MemberId) -> Option<()> {
     let client = &mut state.clients[usize::from(member)];
     if matches!(client.stage, Stage::Out | Stage::Gone) {
         return None;
@@ -249,12 +217,7 @@ pub(super) fn crash<const M: usize, const P: usize>(state: &mut StateOf<M, P>, m
     Some(())
 }
 
-pub(super) fn delay<const M: usize, const P: usize>(
-    state: &mut StateOf<M, P>,
-    member: MemberId,
-    call: Call,
-    config: &Config,
-) -> Option<()> {
+pub(super) fn delay(state: &mut State, member: MemberId, call: Call, config: &Config) -> Option<()> {
     rejoin::resend(state, member, config);
     let mut sent = next_request(state, member, call, config)?;
     let client = &mut state.clients[usize::from(member)];
@@ -279,11 +242,7 @@ pub(super) fn delay<const M: usize, const P: usize>(
     Some(())
 }
 
-pub(super) fn lose<const M: usize, const P: usize>(
-    state: &mut StateOf<M, P>,
-    member: MemberId,
-    config: &Config,
-) -> Option<()> {
+pub(super) fn lose(state: &mut State, member: MemberId, config: &Config) -> Option<()> {
     let client = &mut state.clients[usize::from(member)];
     if idle(client) {
         return None;
@@ -296,7 +255,7 @@ pub(super) fn lose<const M: usize, const P: usize>(
 
 /// Whether a client is a zombie: it still reads partitions, and does not know that the coordinator would reject its
 /// commits.
-pub fn is_zombie<const M: usize, const P: usize>(state: &StateOf<M, P>, member: MemberId, config: &Config) -> bool {
+pub fn is_zombie(state: &State, member: MemberId, config: &Config) -> bool {
     let client = state.client(member);
     let refused = !super::accepts(&state.group, member, client.epoch, config);
     client.stage == Stage::In && !client.owned.is_empty() && refused && config.holds(Rule::OffsetsCommitMember)

@@ -6,7 +6,7 @@ use bellwether_trace::{ErrorCode, Rule};
 use super::holder;
 use crate::groups::action::{Config, Target, owners};
 use crate::groups::guards::{self, Admission, Heartbeat, Holder};
-use crate::groups::state::{GroupOf, MemberId, MemberOf, Request, Set};
+use crate::groups::state::{Group, Member, MemberId, PARTITIONS, Request, Set};
 
 /// Marks a heartbeat that does not report its partitions. No real report has this value.
 pub(super) const UNREPORTED: Set = Set(u8::MAX);
@@ -18,12 +18,12 @@ pub fn reported(owned: Set) -> Option<Set> {
 
 /// Validates a heartbeat. Returns the group, which the sender has joined if necessary, and the member that the
 /// heartbeat applies to.
-pub fn admit<const M: usize, const P: usize>(
-    group: &GroupOf<M, P>,
+pub fn admit(
+    group: &Group,
     member: MemberId,
     Request { epoch, set: owned, unsubscribed, .. }: Request,
     config: &Config,
-) -> Result<(GroupOf<M, P>, MemberId), ErrorCode> {
+) -> Result<(Group, MemberId), ErrorCode> {
     let holder = holder(group, member, config);
     let known = holder.unwrap_or(member);
     let heartbeat =
@@ -33,7 +33,7 @@ pub fn admit<const M: usize, const P: usize>(
     let (before, mut group) = (group, *group);
     match admission {
         Admission::New => {
-            group.members[usize::from(member)] = MemberOf { present: true, unsubscribed, ..MemberOf::default() };
+            group.members[usize::from(member)] = Member { present: true, unsubscribed, ..Member::default() };
             change(&mut group, config);
         }
         Admission::Replaces => take_place(&mut group, known, member, config),
@@ -51,19 +51,19 @@ pub fn admit<const M: usize, const P: usize>(
 }
 
 /// Whether the assignor is called.
-pub(super) fn needs_target<const M: usize, const P: usize>(group: &GroupOf<M, P>) -> bool {
+pub(super) fn needs_target(group: &Group) -> bool {
     guards::needs_target(group.epoch.into(), group.target_epoch.into())
 }
 
 /// Handles a heartbeat. None if the step needs an assignor's choice and has none, or has a choice that it does not
 /// need.
-pub fn heartbeat<const M: usize, const P: usize>(
-    group: &GroupOf<M, P>,
+pub fn heartbeat(
+    group: &Group,
     member: MemberId,
     sent: Request,
     target: Option<Target>,
     config: &Config,
-) -> Option<Result<(GroupOf<M, P>, MemberId), ErrorCode>> {
+) -> Option<Result<(Group, MemberId), ErrorCode>> {
     let (mut group, who) = match admit(group, member, sent, config) {
         Ok(admitted) => admitted,
         Err(refusal) => return target.is_none().then_some(Err(refusal)),
@@ -79,17 +79,17 @@ pub fn heartbeat<const M: usize, const P: usize>(
 }
 
 /// The members or their subscriptions have changed, so a new target assignment is needed.
-fn change<const M: usize, const P: usize>(group: &mut GroupOf<M, P>, config: &Config) {
+fn change(group: &mut Group, config: &Config) {
     group.epoch = guards::next_group_epoch(config.rules, group.epoch.into()) as u8;
     group.replaced = Set::default();
 }
 
 /// Removes a member.
-pub fn remove<const M: usize, const P: usize>(group: &mut GroupOf<M, P>, member: MemberId, config: &Config) {
+pub fn remove(group: &mut Group, member: MemberId, config: &Config) {
     if config.holds(Rule::MemberRemovedFrees) {
         free(group, group.member(member).holds());
     }
-    group.members[usize::from(member)] = MemberOf::default();
+    group.members[usize::from(member)] = Member::default();
     for to in group.target.iter_mut().filter(|to| **to == member + 1) {
         *to = 0;
     }
@@ -97,20 +97,15 @@ pub fn remove<const M: usize, const P: usize>(group: &mut GroupOf<M, P>, member:
 }
 
 /// A static member leaves temporarily.
-pub fn leave_for_now<const M: usize, const P: usize>(group: &mut GroupOf<M, P>, member: MemberId) {
+pub fn leave_for_now(group: &mut Group, member: MemberId) {
     let known = *group.member(member);
-    let after = MemberOf { since: [0; P], ..known.with(guards::go_away(known.progress())) };
+    let after = Member { since: [0; PARTITIONS], ..known.with(guards::go_away(known.progress())) };
     free(group, known.holds().minus(after.holds()));
     group.members[usize::from(member)] = after;
 }
 
 /// A client replaces a static member.
-fn take_place<const M: usize, const P: usize>(
-    group: &mut GroupOf<M, P>,
-    old: MemberId,
-    new: MemberId,
-    config: &Config,
-) {
+fn take_place(group: &mut Group, old: MemberId, new: MemberId, config: &Config) {
     let before = std::mem::take(&mut group.members[usize::from(old)]);
     free(group, before.holds());
     for to in group.target.iter_mut().filter(|to| **to == old + 1) {
@@ -124,27 +119,22 @@ fn take_place<const M: usize, const P: usize>(
     }
 }
 
-fn free<const M: usize, const P: usize>(group: &mut GroupOf<M, P>, partitions: Set) {
+fn free(group: &mut Group, partitions: Set) {
     for p in partitions.iter() {
         group.partition_epoch[usize::from(p)] = 0;
     }
 }
 
-fn occupy<const M: usize, const P: usize>(group: &mut GroupOf<M, P>, partitions: Set, epoch: u8) {
+fn occupy(group: &mut Group, partitions: Set, epoch: u8) {
     for p in partitions.iter() {
         group.partition_epoch[usize::from(p)] = epoch + 1;
     }
 }
 
 /// Replaces a member's state, and updates the epochs of its partitions.
-fn update<const M: usize, const P: usize>(
-    group: &mut GroupOf<M, P>,
-    member: MemberId,
-    mut after: MemberOf<P>,
-    config: &Config,
-) {
+fn update(group: &mut Group, member: MemberId, mut after: Member, config: &Config) {
     let before = *group.member(member);
-    after.since = [0; P];
+    after.since = [0; PARTITIONS];
     // Only commits depend on the assignment epochs, so bounds without records leave them at 0.
     for p in after.holds().iter().filter(|_| config.records > 0) {
         let is_given_back = before.revoking.both(after.assigned).contains(p);
@@ -167,7 +157,7 @@ fn update<const M: usize, const P: usize>(
 }
 
 /// Moves a member as close to its target assignment as possible.
-fn advance<const M: usize, const P: usize>(group: &mut GroupOf<M, P>, who: MemberId, owned: Set, config: &Config) {
+fn advance(group: &mut Group, who: MemberId, owned: Set, config: &Config) {
     let known = *group.member(who);
     let target = (group.target_epoch.into(), &group.target_of(who));
     let held = |wanted: &Set| wanted.iter().filter(|p| group.partition_epoch[usize::from(*p)] != 0).collect();

@@ -9,10 +9,10 @@ use super::{apply, classic, client, fail_over, offsets};
 use crate::coordinator_log::{Deposed, may_respond};
 use crate::groups::action::{Config, DeposedStep};
 use crate::groups::state::{
-    BatchOf, ClientOf, Committed, DeposedGroup, DeposedOffsets, GroupOf, MemberId, ReplyKind, Set, StateOf,
+    Batch, Client, Committed, DeposedGroup, DeposedOffsets, Group, MemberId, PARTITIONS, ReplyKind, Set, State,
 };
 
-fn has_steps_left<const M: usize, const P: usize>(state: &StateOf<M, P>) -> bool {
+fn has_steps_left(state: &State) -> bool {
     state.used.deposed < state.deposed_steps
 }
 
@@ -21,31 +21,23 @@ fn returns_offsets(config: &Config) -> bool {
 }
 
 /// Whether a deposed coordinator could take a step. If not, it is like one that has stopped.
-pub(crate) fn deposed_can_act<const M: usize, const P: usize>(state: &StateOf<M, P>, config: &Config) -> bool {
+pub(crate) fn deposed_can_act(state: &State, config: &Config) -> bool {
     has_steps_left(state) || returns_offsets(config)
 }
 
 /// KIP-848 and a new generation wait for the whole log, but a classic assignment only for the batches that were loaded.
-fn is_blocked<const M: usize, const P: usize>(state: &StateOf<M, P>, config: &Config) -> bool {
+fn is_blocked(state: &State, config: &Config) -> bool {
     let awaits_whole_log = config.consumer || classic::joins_wait(&state.group, config);
     if awaits_whole_log { state.appended > 0 } else { state.pending[0].loaded }
 }
 
-fn memory_of<const M: usize, const P: usize>(
-    state: &StateOf<M, P>,
-    renamed: Set,
-    config: &Config,
-) -> DeposedGroup<M, P> {
-    let group = GroupOf { offsets: [Committed::default(); P], ..state.group };
+fn memory_of(state: &State, renamed: Set, config: &Config) -> DeposedGroup {
+    let group = Group { offsets: [Committed::default(); PARTITIONS], ..state.group };
     DeposedGroup { group, is_blocked: is_blocked(state, config), renamed }
 }
 
 /// Elects a successor, and keeps the parts of the old coordinator's memory that a later step can read.
-pub(super) fn depose<const M: usize, const P: usize>(
-    state: &mut StateOf<M, P>,
-    keep: u8,
-    config: &Config,
-) -> Option<()> {
+pub(super) fn depose(state: &mut State, keep: u8, config: &Config) -> Option<()> {
     state.deposed = Deposed(has_steps_left(state).then(|| memory_of(state, Set::default(), config)));
     let source = offsets::fetched_version(state, config);
     state.deposed_offsets = Deposed(returns_offsets(config).then(|| DeposedOffsets {
@@ -57,12 +49,7 @@ pub(super) fn depose<const M: usize, const P: usize>(
 }
 
 /// A client fetches an offset from the deposed coordinator.
-pub(super) fn resume<const M: usize, const P: usize>(
-    state: &mut StateOf<M, P>,
-    member: MemberId,
-    partition: u8,
-    config: &Config,
-) -> Option<()> {
+pub(super) fn resume(state: &mut State, member: MemberId, partition: u8, config: &Config) -> Option<()> {
     let memory = *state.deposed_offsets.responds_without(config.rules, Rule::OffsetsFetchCurrent)?;
     let is_refused = config.consumer && memory.epochs[usize::from(member)] != state.client(member).epoch;
     if is_refused || memory.unstable.contains(partition) {
@@ -72,15 +59,11 @@ pub(super) fn resume<const M: usize, const P: usize>(
 }
 
 /// The states before and after a step, as the deposed coordinator sees them. None if the step is impossible.
-pub fn deposed_view<const M: usize, const P: usize>(
-    state: &StateOf<M, P>,
-    step: DeposedStep,
-    config: &Config,
-) -> Option<[StateOf<M, P>; 2]> {
+pub fn deposed_view(state: &State, step: DeposedStep, config: &Config) -> Option<[State; 2]> {
     let DeposedGroup { group, is_blocked, .. } = state.deposed.0?;
     // One batch stands for all that it cannot commit, which leaves room for another.
-    let pending = [BatchOf { group, loaded: is_blocked, ..BatchOf::default() }, BatchOf::default()];
-    let before = StateOf { loaded: true, group, pending, appended: is_blocked.into(), ..*state };
+    let pending = [Batch { group, loaded: is_blocked, ..Batch::default() }, Batch::default()];
+    let before = State { loaded: true, group, pending, appended: is_blocked.into(), ..*state };
     let mut after = before;
     apply(&mut after, &step.action(), &Config { uncommitted: 2, ..*config })?;
     for (client, old) in after.clients.iter_mut().zip(&before.clients) {
@@ -93,11 +76,7 @@ pub fn deposed_view<const M: usize, const P: usize>(
 }
 
 /// Whether a client can send this request to the deposed coordinator.
-fn can_send<const M: usize, const P: usize>(
-    state: &StateOf<M, P>,
-    memory: &DeposedGroup<M, P>,
-    step: DeposedStep,
-) -> bool {
+fn can_send(state: &State, memory: &DeposedGroup, step: DeposedStep) -> bool {
     let Some(member) = step.sender() else { return true };
     let waits_for_successor = state.group.member(member).joined || state.group.member(member).synced;
     // A new member could get no assignment here, and the successor would not know its id.
@@ -107,17 +86,13 @@ fn can_send<const M: usize, const P: usize>(
 }
 
 /// Whether a step has sent a client a response that matters to it.
-fn is_told<const P: usize>(before: &ClientOf<P>, after: &ClientOf<P>) -> bool {
-    after.reply.wait == 0 && *before != ClientOf { resubscribes: before.resubscribes, ..*after }
+fn is_told(before: &Client, after: &Client) -> bool {
+    after.reply.wait == 0 && *before != Client { resubscribes: before.resubscribes, ..*after }
 }
 
 /// The deposed coordinator handles a request or a timeout. Only the sender gets a response. A client that was waiting
 /// for one has given up, and gets the same response if it asks again.
-pub(super) fn handle<const M: usize, const P: usize>(
-    state: &mut StateOf<M, P>,
-    step: DeposedStep,
-    config: &Config,
-) -> Option<()> {
+pub(super) fn handle(state: &mut State, step: DeposedStep, config: &Config) -> Option<()> {
     let memory = state.deposed.0.filter(|memory| can_send(state, memory, step))?;
     let [_, after] = deposed_view(state, step, config)?;
     state.used.deposed += 1;

@@ -6,21 +6,16 @@ use bellwether_trace::ErrorCode;
 use super::{append, holder_of, wait};
 use crate::groups::action::Config;
 use crate::groups::guards;
-use crate::groups::state::{Committed, GroupOf, MemberId, Reply, ReplyKind, Set, Stage, StateOf};
+use crate::groups::state::{Committed, Group, MemberId, PARTITIONS, Reply, ReplyKind, Set, Stage, State};
 
 /// Whether an OffsetCommit from a member is accepted, whatever its partition.
-pub fn accepts<const M: usize, const P: usize>(
-    group: &GroupOf<M, P>,
-    member: MemberId,
-    epoch: u8,
-    config: &Config,
-) -> bool {
+pub fn accepts(group: &Group, member: MemberId, epoch: u8, config: &Config) -> bool {
     check_commit(group, member, epoch, config).is_ok()
 }
 
 /// Accepts or rejects a member's OffsetCommit for this partition.
-pub(crate) fn check_offset<const M: usize, const P: usize>(
-    group: &GroupOf<M, P>,
+pub(crate) fn check_offset(
+    group: &Group,
     member: MemberId,
     epoch: u8,
     partition: u8,
@@ -33,12 +28,7 @@ pub(crate) fn check_offset<const M: usize, const P: usize>(
     check_commit(group, member, epoch, config)
 }
 
-fn check_commit<const M: usize, const P: usize>(
-    group: &GroupOf<M, P>,
-    member: MemberId,
-    epoch: u8,
-    config: &Config,
-) -> Result<(), ErrorCode> {
+fn check_commit(group: &Group, member: MemberId, epoch: u8, config: &Config) -> Result<(), ErrorCode> {
     if config.consumer {
         let known = group.member(member);
         return guards::check_consumer_commit(
@@ -51,8 +41,8 @@ fn check_commit<const M: usize, const P: usize>(
 }
 
 /// Writes an accepted offset.
-pub(super) fn write<const M: usize, const P: usize>(
-    state: &mut StateOf<M, P>,
+pub(super) fn write(
+    state: &mut State,
     member: MemberId,
     epoch: u8,
     partition: u8,
@@ -81,7 +71,7 @@ pub(super) fn write<const M: usize, const P: usize>(
 }
 
 /// Appends a batch with the offsets in the coordinator's memory. None if the log has no room.
-pub(crate) fn store_offsets<const M: usize, const P: usize>(state: &mut StateOf<M, P>, config: &Config) -> Option<()> {
+pub(crate) fn store_offsets(state: &mut State, config: &Config) -> Option<()> {
     let mut group = if config.consumer { state.group } else { *state.last() };
     group.offsets = state.group.offsets;
     append(state, group, false, config)
@@ -89,7 +79,7 @@ pub(crate) fn store_offsets<const M: usize, const P: usize>(state: &mut StateOf<
 
 /// Marks an offset as acknowledged once the response to its commit is sent. If the partition's owner has committed a
 /// lower offset in the meantime, only that lower offset counts.
-pub(super) fn acknowledge<const M: usize, const P: usize>(state: &mut StateOf<M, P>, member: MemberId) {
+pub(super) fn acknowledge(state: &mut State, member: MemberId) {
     let reply = state.client(member).reply;
     if let (ReplyKind::Committed, 0, Some(p)) = (reply.said, reply.wait, reply.set.iter().next()) {
         let i = usize::from(p);
@@ -98,12 +88,7 @@ pub(super) fn acknowledge<const M: usize, const P: usize>(state: &mut StateOf<M,
 }
 
 /// A client commits.
-pub(super) fn commit<const M: usize, const P: usize>(
-    state: &mut StateOf<M, P>,
-    member: MemberId,
-    partition: u8,
-    config: &Config,
-) -> Option<()> {
+pub(super) fn commit(state: &mut State, member: MemberId, partition: u8, config: &Config) -> Option<()> {
     let client = state.client(member);
     let position = client.positions[usize::from(partition)];
     let able =
@@ -127,25 +112,17 @@ pub(super) fn commit<const M: usize, const P: usize>(
     Some(())
 }
 
-fn shows_newest<const M: usize, const P: usize>(state: &StateOf<M, P>, config: &Config) -> bool {
+fn shows_newest(state: &State, config: &Config) -> bool {
     guards::may_show_offsets(config.rules, state.appended.into(), 0).is_ok()
 }
 
 /// The version of the group that OffsetFetch reads.
-pub(super) fn fetched_version<'a, const M: usize, const P: usize>(
-    state: &'a StateOf<M, P>,
-    config: &Config,
-) -> &'a GroupOf<M, P> {
+pub(super) fn fetched_version<'a>(state: &'a State, config: &Config) -> &'a Group {
     if shows_newest(state, config) { &state.group } else { &state.committed }
 }
 
 /// A client fetches the committed offset.
-pub(super) fn resume<const M: usize, const P: usize>(
-    state: &mut StateOf<M, P>,
-    member: MemberId,
-    partition: u8,
-    config: &Config,
-) -> Option<()> {
+pub(super) fn resume(state: &mut State, member: MemberId, partition: u8, config: &Config) -> Option<()> {
     let client = state.client(member);
     let source = fetched_version(state, config);
     let known = source.member(member);
@@ -164,12 +141,7 @@ pub(super) fn resume<const M: usize, const P: usize>(
 }
 
 /// OffsetFetch returns this offset. None if the client has no reason to ask.
-pub(super) fn resume_at<const M: usize, const P: usize>(
-    state: &mut StateOf<M, P>,
-    member: MemberId,
-    partition: u8,
-    offset: u8,
-) -> Option<()> {
+pub(super) fn resume_at(state: &mut State, member: MemberId, partition: u8, offset: u8) -> Option<()> {
     let i = usize::from(partition);
     let client = &mut state.clients[usize::from(member)];
     if client.stage != Stage::In || !client.owned.contains(partition) || client.resumed.contains(partition) {
@@ -183,12 +155,7 @@ pub(super) fn resume_at<const M: usize, const P: usize>(
 }
 
 /// A client processes a record.
-pub(super) fn process<const M: usize, const P: usize>(
-    state: &mut StateOf<M, P>,
-    member: MemberId,
-    partition: u8,
-    config: &Config,
-) -> Option<()> {
+pub(super) fn process(state: &mut State, member: MemberId, partition: u8, config: &Config) -> Option<()> {
     let client = &mut state.clients[usize::from(member)];
     let i = usize::from(partition);
     let able = client.resumed.contains(partition);
@@ -205,15 +172,15 @@ pub(super) fn process<const M: usize, const P: usize>(
 }
 
 /// Removes expired offsets, which only happens in groups without members.
-pub(super) fn retain<const M: usize, const P: usize>(state: &mut StateOf<M, P>, config: &Config) -> Option<()> {
+pub(super) fn retain(state: &mut State, config: &Config) -> Option<()> {
     let members = state.group.present().len() as usize;
     if guards::may_expire(config.rules, members, true).is_err() || state.group.offsets.iter().all(|o| o.offset == 0) {
         return None;
     }
     if members == 0 {
-        state.acked = [0; P];
+        state.acked = [0; PARTITIONS];
     }
-    state.group.offsets = [Committed::default(); P];
+    state.group.offsets = [Committed::default(); PARTITIONS];
     state.used.retention += 1;
     store_offsets(state, config)
 }

@@ -5,14 +5,9 @@ use bellwether_trace::{ErrorCode, Rule};
 
 use super::client::is_busy;
 use crate::groups::action::Config;
-use crate::groups::state::{MemberId, Set, Stage, StateOf};
+use crate::groups::state::{MemberId, Set, Stage, State};
 
-pub(super) fn subscribe<const M: usize, const P: usize>(
-    state: &mut StateOf<M, P>,
-    member: MemberId,
-    unsubscribed: Set,
-    config: &Config,
-) -> Option<()> {
+pub(super) fn subscribe(state: &mut State, member: MemberId, unsubscribed: Set, config: &Config) -> Option<()> {
     let client = &mut state.clients[usize::from(member)];
     if !client.stage.wants() || client.unsubscribed == unsubscribed {
         return None;
@@ -24,7 +19,7 @@ pub(super) fn subscribe<const M: usize, const P: usize>(
 }
 
 /// KIP-848: after a failed request, even a client without member.repeat-subscription sends its subscription again.
-pub(super) fn resend<const M: usize, const P: usize>(state: &mut StateOf<M, P>, member: MemberId, config: &Config) {
+pub(super) fn resend(state: &mut State, member: MemberId, config: &Config) {
     if state.has_subscriptions && config.consumer && !config.holds(Rule::MemberRepeatSubscription) {
         let client = &mut state.clients[usize::from(member)];
         client.resubscribes = client.stage.wants();
@@ -32,11 +27,7 @@ pub(super) fn resend<const M: usize, const P: usize>(state: &mut StateOf<M, P>, 
 }
 
 /// A classic client acts on a new subscription, or on an assignment that takes partitions away.
-pub(super) fn reconcile<const M: usize, const P: usize>(
-    state: &mut StateOf<M, P>,
-    member: MemberId,
-    config: &Config,
-) -> Option<()> {
+pub(super) fn reconcile(state: &mut State, member: MemberId, config: &Config) -> Option<()> {
     let client = *state.client(member);
     if client.stage != Stage::In || !client.resubscribes && client.revoking.is_empty() {
         return None;
@@ -49,11 +40,7 @@ pub(super) fn reconcile<const M: usize, const P: usize>(
 }
 
 /// A classic client gives up what it must before a rebalance. None if it has to finish some work first.
-pub(super) fn revoke<const M: usize, const P: usize>(
-    state: &mut StateOf<M, P>,
-    member: MemberId,
-    config: &Config,
-) -> Option<()> {
+pub(super) fn revoke(state: &mut State, member: MemberId, config: &Config) -> Option<()> {
     let client = *state.client(member);
     // A client that is still in its last rebalance keeps what it has.
     if client.stage != Stage::In {
@@ -65,12 +52,7 @@ pub(super) fn revoke<const M: usize, const P: usize>(
 }
 
 /// A classic client gets an error.
-pub(super) fn refused<const M: usize, const P: usize>(
-    state: &mut StateOf<M, P>,
-    member: MemberId,
-    error: ErrorCode,
-    config: &Config,
-) {
+pub(super) fn refused(state: &mut State, member: MemberId, error: ErrorCode, config: &Config) {
     let client = &mut state.clients[usize::from(member)];
     client.stage = Stage::Joining;
     match error {

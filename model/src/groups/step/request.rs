@@ -6,15 +6,11 @@ use bellwether_trace::ErrorCode;
 use super::{classic, client, consumer, holder_of, offsets};
 use crate::groups::action::{Action, Call, Config};
 use crate::groups::guards;
-use crate::groups::state::{ReplyKind, Request, RequestKind, Stage, StateOf};
+use crate::groups::state::{ReplyKind, Request, RequestKind, Stage, State};
 
 /// The heartbeat, SyncGroup or OffsetCommit that the coordinator handles in this action, and the error code of the
 /// response. None for other actions, and if the request cannot be sent or handled.
-pub fn request<const M: usize, const P: usize>(
-    state: &StateOf<M, P>,
-    action: &Action,
-    config: &Config,
-) -> Option<(Request, ErrorCode)> {
+pub fn request(state: &State, action: &Action, config: &Config) -> Option<(Request, ErrorCode)> {
     guards::may_serve(config.rules, state.loaded).ok()?;
     let (member, request) = match *action {
         Action::Heartbeat { member, .. } if !config.consumer => {

@@ -11,16 +11,15 @@ use crate::checked::Checked as _;
 use crate::counterexample::{Counterexample, Show};
 use crate::engine::{Ask, Asked, Explore, Options, Progress, explore};
 use crate::exactly_once::{self, ExactlyOnce};
-use crate::groups::{self, ExtendedGroups};
+use crate::groups::{self, Groups};
 use crate::guarantees::consumers::SkippedTwice;
 use crate::guarantees::transactions::{Isolation, OffsetCommit};
 use crate::guarantees::{GuaranteeModel, Limits, Question};
 use crate::kafka::Protocol;
-use crate::replication::bounds::Extended;
 use crate::replication::kafka::{KafkaReplication, KafkaState};
 use crate::replication::{self, Noted};
 use crate::transactions::pipeline::Pipeline;
-use crate::transactions::{self, ExtendedTransactions};
+use crate::transactions::{self, Transactions};
 
 /// The properties of [`SkippedTwice`], in its order.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -82,11 +81,11 @@ impl Search {
 
     /// These searches have no reduction, so each gets one kind of step: early starts if a broker crashes, and otherwise
     /// a new partition epoch. No bound here changes min.insync.replicas.
-    fn extended(&self, bound: replication::Bound) -> Extended {
+    fn with_own_steps(&self, bound: replication::Bound) -> replication::Bound {
         match (self.own_steps, bound.crashes) {
-            (false, _) => bound.extended(),
-            (true, 0) => Extended { reorders: 1, ..bound.extended() },
-            (true, _) => Extended { early_starts: true, ..bound.extended() },
+            (false, _) => bound,
+            (true, 0) => replication::Bound { reorders: 1, ..bound },
+            (true, _) => replication::Bound { early_starts: true, ..bound },
         }
     }
 
@@ -104,8 +103,8 @@ impl Search {
 
     fn place(&self) -> (&'static str, BTreeMap<&'static str, Value>) {
         match self.goal {
-            Goal::Log(_, bound) if self.own_steps => (replication::NAME, self.extended(bound).values()),
-            Goal::Log(_, bound) => (replication::NAME, bound.values()),
+            Goal::Log(_, bound) if self.own_steps => (replication::NAME, self.with_own_steps(bound).values()),
+            Goal::Log(_, bound) => (replication::NAME, replication::Replication::values(&bound)),
             Goal::Group(_, bound) => (groups::NAME, bound.values()),
             Goal::Pipeline { bound, .. } => (transactions::NAME, bound.values()),
             Goal::SecondOutput(bound) => (exactly_once::NAME, bound.values()),
@@ -122,7 +121,9 @@ impl Search {
         let options = Options { reduction: matches!(self.goal, Goal::Log(..)), ..limits.options() };
         match (self.goal, self.protocol) {
             (Goal::Log(question, bound), Protocol::Design) => find(&in_design(question, bound), 0, options, progress),
-            (Goal::Log(question, bound), _) => find(&on_kafka(question, self.extended(bound)), 0, options, progress),
+            (Goal::Log(question, bound), _) => {
+                find(&on_kafka(question, self.with_own_steps(bound)), 0, options, progress)
+            }
             (Goal::Group(anomaly, bound), _) => find(&self.group(bound), anomaly as usize, options, progress),
             (Goal::Pipeline { twice, isolation, bound }, _) => {
                 find(&self.pipeline(bound), pipeline_property(twice, isolation), options, progress)
@@ -139,7 +140,7 @@ impl Search {
                 self.replay(&asked.model, choices, |state| asked.broken(state))
             }
             (Goal::Log(question, bound), _) => {
-                let asked = on_kafka(question, self.extended(bound));
+                let asked = on_kafka(question, self.with_own_steps(bound));
                 self.replay(&asked.model, choices, |state| broken_on_kafka(&asked, state))
             }
             (Goal::Group(anomaly, bound), _) => {
@@ -186,14 +187,14 @@ impl Search {
         is_reached(&end).then_some(example)
     }
 
-    fn group(&self, bound: groups::Bound) -> Asked<ExtendedGroups, SkippedTwice> {
-        let mut model = ExtendedGroups::new(bound);
+    fn group(&self, bound: groups::Bound) -> Asked<Groups, SkippedTwice> {
+        let mut model = Groups::new(bound);
         model.config.rules = self.protocol.rules();
         Asked { model, question: SkippedTwice }
     }
 
     fn pipeline(&self, bound: transactions::Bound) -> Pipeline {
-        let protocol = ExtendedTransactions::with(bound.extended(), self.protocol.rules());
+        let protocol = Transactions::with(bound, self.protocol.rules());
         Pipeline { protocol, commit: OffsetCommit::InTransaction }
     }
 
@@ -240,8 +241,8 @@ fn in_design(question: Question, bound: replication::Bound) -> GuaranteeModel {
     GuaranteeModel::new(bound, noted, question)
 }
 
-fn on_kafka(question: Question, bound: Extended) -> Asked<KafkaReplication, GuaranteeModel> {
-    let (mut model, question) = (KafkaReplication::extended(bound), in_design(question, bound.base));
+fn on_kafka(question: Question, bound: replication::Bound) -> Asked<KafkaReplication, GuaranteeModel> {
+    let (mut model, question) = (KafkaReplication::new(bound), in_design(question, bound));
     model.shared.config.noted = question.model.config.noted;
     Asked { model, question }
 }

@@ -1,9 +1,7 @@
-//! The steps of Apache Kafka that the reduction does not know: those that the keys of [`Extended`] allow, and the
+//! The steps of Apache Kafka that the reduction does not know: those that its own keys in a bound allow, and the
 //! unclean election that a reassignment leaves for later. A bound with any of them is explored in full.
 //!
 //! The oracle accepts the same steps in a trace. `specs/kafka.md` describes them.
-//!
-//! [`Extended`]: crate::replication::bounds::Extended
 
 use bellwether_trace::Rule;
 
@@ -13,7 +11,6 @@ use crate::replication::step::kafka::{NO_BROKER_EPOCH, may_serve, reader_of_min_
 use crate::replication::{Action, BrokerId, BrokerSet, Packed, advance, describe, electable, normal};
 
 /// A step that only Kafka has, other than the halves of a fetch.
-#[doc(hidden)]
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum OwnStep {
     /// A starting broker fetches before it has learned its broker epoch.
@@ -110,14 +107,14 @@ impl KafkaReplication {
     /// Whether the bound allows any of these steps.
     pub(in crate::replication) fn has_own_steps(&self) -> bool {
         let bound = &self.shared.bound;
-        self.early_starts && bound.crashes + bound.stops + bound.shutdowns > 0
+        bound.early_starts && bound.crashes + bound.stops + bound.shutdowns > 0
             || self.applies_configs_late() && bound.configures > 0
-            || self.reorders > 0
+            || bound.reorders > 0
             || bound.unclean && bound.reassigns > 0
     }
 
     fn applies_configs_late(&self) -> bool {
-        self.late_configs && !self.shared.config.rules.has_whole_applies()
+        self.shared.bound.late_configs && !self.shared.config.rules.has_whole_applies()
     }
 
     /// The steps that happen without a fault or a request.
@@ -134,10 +131,10 @@ impl KafkaReplication {
         let (now, config) = (state.shared.controller(), &self.shared.config);
         state.shared.ids().for_each(|broker| self.adapt_to_broker(state, broker, &mut shared));
         let mut own: Vec<OwnStep> = self.due_steps(state).collect();
-        own.extend((u32::from(state.own.reorders) < self.reorders).then_some(OwnStep::BumpEpoch));
+        own.extend((u32::from(state.own.reorders) < self.shared.bound.reorders).then_some(OwnStep::BumpEpoch));
         for action in shared.into_iter().filter(|action| may_serve(&state.shared, action, config).is_ok()) {
             match action {
-                Action::Fetch { follower, leader } if self.early_starts => {
+                Action::Fetch { follower, leader } if self.shared.bound.early_starts => {
                     let f = usize::from(follower);
                     let is_registered = state.shared.brokers[f].incarnation == now.incarnations[f];
                     if (!is_registered || state.own.brokers[f].awaits_epoch) && !config.rules.has_epochs_in_fetches() {
@@ -166,7 +163,7 @@ impl KafkaReplication {
     fn adapt_to_broker(&self, state: &KafkaState, broker: BrokerId, actions: &mut Vec<Action>) {
         let (b, own) = (&state.shared.brokers[usize::from(broker)], state.own.brokers[usize::from(broker)]);
         // A mutant without the rule has these actions already.
-        if self.early_starts && b.alive && self.shared.config.rules.holds(Rule::RegistrationCatchUp) {
+        if self.shared.bound.early_starts && b.alive && self.shared.config.rules.holds(Rule::RegistrationCatchUp) {
             let first = b.applied.map_or(own.resumes_at.unwrap_or(0).into(), |index| index + 1);
             let is_early = |index: &u32| {
                 state.shared.metadata.get(*index).is_some_and(|e| e.incarnations[usize::from(broker)] < b.incarnation)
@@ -190,11 +187,11 @@ impl KafkaReplication {
         let (KafkaState { shared, own, .. }, config) = (state, &self.shared.config);
         match action {
             Action::Crash { broker, .. } | Action::Stop { broker, .. } => {
-                let applied = shared.broker(broker)?.applied.filter(|_| self.early_starts);
+                let applied = shared.broker(broker)?.applied.filter(|_| self.shared.bound.early_starts);
                 let resumes_at = applied.map(|index| index as u8).or(own.of(broker).resumes_at);
                 *own.of(broker) = OwnBroker { resumes_at, ..OwnBroker::default() };
             }
-            Action::Register { broker, .. } => own.of(broker).awaits_epoch = self.early_starts,
+            Action::Register { broker, .. } => own.of(broker).awaits_epoch = self.shared.bound.early_starts,
             Action::Unfence { broker } => own.of(broker).awaits_epoch = false,
             Action::Apply { broker, index } => {
                 let entry = shared.metadata.get(index)?;
@@ -268,13 +265,12 @@ mod tests {
     use crate::engine::Explore as _;
     use crate::random_paths;
     use crate::replication::Bound;
-    use crate::replication::bounds::Extended;
     use crate::replication::scopes::BASE;
 
     #[test]
     fn each_listed_action_is_possible_and_its_state_can_be_packed() {
         let base = Bound { crashes: 2, lossy: 1, configures: 2, elections: 2, shrinks: 1, orphans: 1, ..BASE };
-        let model = KafkaReplication::extended(Extended { base, early_starts: true, late_configs: true, reorders: 1 });
+        let model = KafkaReplication::new(Bound { early_starts: true, late_configs: true, reorders: 1, ..base });
         random_paths::each_action(&model, |state, action| {
             let (next, mut bytes) = (model.next_state(state, action).expect("the action is possible"), Vec::new());
             model.pack(&next, &mut bytes);

@@ -9,18 +9,8 @@ use crate::replication::action::{Config, Refusal};
 use crate::replication::log::Log;
 use crate::replication::state::{Alter, AlterStatus, BrokerId, BrokerSet, MetaEntry, State};
 
-/// The controller's response to a broker's AlterPartition request, with the checks in Kafka's order; None if there is
-/// no request. (`ReplicationControlManager.validateAlterPartitionData`)
-pub fn alter_decision<L: Log>(
-    state: &State<L>,
-    broker: BrokerId,
-    config: &Config,
-) -> Option<(ErrorCode, Option<Rule>)> {
-    let alter = state.broker(broker)?.alter.filter(|a| a.status == AlterStatus::Sent)?;
-    Some(decision(state.controller(), broker, &alter, config))
-}
-
-/// The controller's response to any AlterPartition request, and the rule that rejects the request, if one does.
+/// The controller's response to an AlterPartition request, and the rule that rejects the request, if one does. The
+/// checks are in Kafka's order. (`ReplicationControlManager.validateAlterPartitionData`)
 pub fn decision(now: &MetaEntry, broker: BrokerId, alter: &Alter, config: &Config) -> (ErrorCode, Option<Rule>) {
     let rules = config.rules;
     if alter.incarnation != now.incarnations[usize::from(broker)] {

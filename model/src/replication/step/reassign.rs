@@ -114,7 +114,6 @@ pub(super) fn reassign<L: Log>(
 }
 
 /// Whether a reassignment has completed with a new replica for each one that it removes.
-#[doc(hidden)]
 pub fn is_move(old: &MetaEntry, entry: &MetaEntry) -> bool {
     old.adding.both(entry.replicas).len() >= old.replicas.minus(entry.replicas).len()
 }

@@ -68,7 +68,7 @@ impl Pipeline {
                 let verb = if message.kind == MessageKind::Asked { "is handled" } else { "arrives" };
                 format!("the late {} {verb}", self.message(message))
             }
-            _ => describe(&before.protocol, &action, &after.protocol),
+            _ => describe(&before.protocol, &action, &after.protocol, &self.protocol.config),
         }
     }
 

@@ -14,7 +14,7 @@ fn store(state: &mut State, next: Entry, partitions: Set, config: &Config) {
         state.logged = record;
     }
     state.lost = None;
-    state.txn = state.epochs.txn(next, partitions);
+    state.txn = config.epochs.txn(next, partitions);
     // The offsets 1 and 0 stand for a new record that the high watermark has not passed yet. Only the mutant without
     // txn.decision-committed may act on such a record.
     let early = next.phase.is_prepared() && guards::may_act(config.rules, 1, 0).is_ok();
@@ -45,12 +45,12 @@ fn carry_out(state: &mut State, reply: Reply, next: Entry, config: &Config) -> R
     if let Reply::Stores(_) | Reply::StoresAndWaits(_) = reply {
         conclude(state, next, config);
     }
-    response(reply, state.epochs.number(next.next_producer()))
+    response(reply, config.epochs.number(next.next_producer()))
 }
 
 /// The producers for which txn.no-false-fencing notes the causes of fencing.
-fn watched(state: &mut State) -> impl Iterator<Item = &mut Producer> {
-    let is_checked = state.epochs.are_extended();
+fn watched<'a>(state: &'a mut State, config: &Config) -> impl Iterator<Item = &'a mut Producer> {
+    let is_checked = config.epochs.bump_or_run_out();
     state.producers.iter_mut().filter(move |producer| is_checked && producer.epoch > 0)
 }
 
@@ -62,9 +62,9 @@ pub(super) fn init(state: &mut State, epoch: u8, config: &Config, see: &mut impl
     // The first process gets the first epoch, whatever the rules.
     let rules = if state.txn.epoch == 0 { Rules::ALL } else { config.rules };
     let before = state.guards(&Config { rules, ..*config });
-    let (reply, next) = before.init((epoch > 0).then(|| state.epochs.producer(epoch)));
+    let (reply, next) = before.init((epoch > 0).then(|| config.epochs.producer(epoch)));
     see(Fact::Init { epoch, reply });
-    for producer in watched(state).filter(|_| next != before.entry) {
+    for producer in watched(state, config).filter(|_| next != before.entry) {
         producer.displaced |= producer.stage != Stage::Starting || producer.epoch != epoch;
         producer.aborted |= next.phase.is_prepared();
     }
@@ -83,7 +83,7 @@ pub(super) fn add(
         return Response::Again;
     }
     let (reply, next) =
-        state.guards(config).add(state.epochs.producer(epoch), state.txn.partitions.contains(partition));
+        state.guards(config).add(config.epochs.producer(epoch), state.txn.partitions.contains(partition));
     see(Fact::Add { epoch, partition, reply });
     if let Reply::Stores(_) = reply {
         store(state, next, state.txn.partitions.with(partition), config);
@@ -96,7 +96,7 @@ pub(super) fn verify(state: &State, epoch: u8, partition: u8, config: &Config, s
     if state.is_loading() {
         return Response::Again;
     }
-    let reply = state.guards(config).verify(state.epochs.producer(epoch), state.txn.partitions.contains(partition));
+    let reply = state.guards(config).verify(config.epochs.producer(epoch), state.txn.partitions.contains(partition));
     see(Fact::Verify { epoch, partition, reply });
     response(reply, epoch)
 }
@@ -106,7 +106,7 @@ pub(super) fn end(state: &mut State, epoch: u8, commit: bool, config: &Config, s
     if state.is_loading() {
         return Response::Again;
     }
-    let (reply, next) = state.guards(config).end(state.epochs.producer(epoch), commit);
+    let (reply, next) = state.guards(config).end(config.epochs.producer(epoch), commit);
     see(Fact::End { epoch, commit, reply });
     carry_out(state, reply, next, config)
 }
@@ -141,14 +141,14 @@ pub(super) fn complete(state: &mut State, config: &Config) -> Option<()> {
 /// which txn.complete-once forbids.
 pub(super) fn write_completion(state: &mut State, commit: bool, again: bool, config: &Config) {
     if guards::may_complete(config.rules, state.txn.phase, again).is_ok() {
-        conclude(state, state.epochs.entry(state.txn).completed(commit), config);
+        conclude(state, config.epochs.entry(state.txn).completed(commit), config);
     }
 }
 
 /// Aborts a transaction that has been open for too long.
 pub(super) fn time_out(state: &mut State, config: &Config) -> Option<()> {
     let next = state.guards(config).time_out().filter(|_| !state.is_loading())?;
-    watched(state).for_each(|producer| producer.aborted = true);
+    watched(state, config).for_each(|producer| producer.aborted = true);
     let abandoned = state.producers.iter().all(|producer| !producer.is_busy());
     conclude(state, next, config);
     state.used.timeouts += u8::from(!abandoned);

@@ -11,7 +11,7 @@ use crate::coordinator_log::{Deposed, may_respond};
 /// Another broker becomes the coordinator. It has the committed records, and the first `keep` of the others.
 pub(super) fn elect(state: &mut State, keep: u8, config: &Config, see: &mut impl FnMut(Fact)) -> Option<()> {
     state.lost = state.uncommitted().first().copied().filter(|_| keep == 0).or(state.lost);
-    let epochs = state.epochs;
+    let epochs = config.epochs;
     let load = |txn: &mut Txn| *txn = epochs.txn(epochs.entry(*txn).loaded(config.rules), txn.partitions);
     state.log().fail_over(keep)?.iter_mut().for_each(load);
     state.coordinator += 1;
@@ -23,8 +23,8 @@ pub(super) fn elect(state: &mut State, keep: u8, config: &Config, see: &mut impl
     }
     load(&mut state.logged);
     // The offsets count from the high watermark.
-    let acts = guards::may_act_on_loaded(config.rules, keep.into(), 0).is_ok();
-    take_over(state, if acts { state.last_record() } else { state.logged }, config);
+    let acts_before_commit = guards::may_act_on_loaded(config.rules, keep.into(), 0).is_ok();
+    take_over(state, if acts_before_commit { state.last_record() } else { state.logged }, config);
     // A delayed completion is work inside the old coordinator, so it is lost in the failover.
     state
         .late
@@ -64,7 +64,10 @@ pub(super) fn interrupt(
             deliver(state, message, config, note);
         }
     }
-    let record = Some(state.txn).filter(|record| *record != before.txn)?;
+    let record = state.txn;
+    if record == before.txn {
+        return None;
+    }
     // The handlers commit what they store. Take that back.
     let State { logged, appended, appended_len, lost, .. } = before;
     *state = State { logged, appended, appended_len, lost, ..*state };
@@ -78,7 +81,7 @@ pub(super) fn interrupt(
 pub(super) fn restore(state: &mut State, config: &Config, see: &mut impl FnMut(Fact)) -> Option<()> {
     let record = state.lost?;
     let is_unfenced = |marker: &Message| {
-        let known = state.known(marker.partition, state.epochs.id(marker.epoch));
+        let known = state.known(marker.partition, config.epochs.id(marker.epoch));
         marker.kind == MessageKind::Marker && marker.coordinator >= known.coordinator
     };
     let leaves_marker = state.deposed.0.is_some_and(|memory| memory.markers.iter().any(is_unfenced));
@@ -92,9 +95,13 @@ pub(super) fn restore(state: &mut State, config: &Config, see: &mut impl FnMut(F
 /// The oldest uncommitted record is committed. A coordinator that has waited for that begins to serve.
 pub(super) fn replicate(state: &mut State, config: &Config) -> Option<()> {
     let was_loading = state.is_loading();
-    // Without txn.decision-committed, the record can be the coordinator's own decision.
-    let decision = Some(state.txn).filter(|txn| *txn != state.logged);
-    state.logged = state.log().commit().or(decision)?;
+    state.logged = match state.log().commit() {
+        Some(loaded_record) => loaded_record,
+        // Only without txn.decision-committed can the coordinator's own decision be ahead of the committed log.
+        None if state.txn != state.logged => state.txn,
+        None => return None,
+    };
+    // After a commit, no replica that could be elected has a record that this coordinator lacks.
     state.lost = None;
     if was_loading {
         take_over(state, state.logged, config);

@@ -9,8 +9,8 @@ use super::super::state::{Guard, Message, MessageKind, OFFSETS, OUTPUT, Partitio
 use super::{Config, Fact, Response, coordinator};
 
 /// What a partition knows about the producer id of this epoch. It keeps all producer ids apart.
-fn known(state: &State, partition: u8, epoch: u8) -> Known {
-    let id = state.epochs.id(epoch);
+fn known(state: &State, partition: u8, epoch: u8, config: &Config) -> Known {
+    let id = config.epochs.id(epoch);
     let Partition { epoch, coordinator, .. } = state.known(partition, id);
     Known {
         epoch: epoch.into(),
@@ -28,7 +28,7 @@ pub(super) fn ask(
     config: &Config,
     see: &mut impl FnMut(Fact),
 ) -> Result<Guard, Response> {
-    let (rules, known) = (config.rules, known(state, partition, epoch));
+    let (rules, known) = (config.rules, known(state, partition, epoch, config));
     let asks = match guards::may_write(rules, known, epoch.into()) {
         Ok(()) => Ok(guards::may_skip_question(rules, known, epoch.into()).is_err()),
         Err(_) => Err(TxnError::InvalidProducerEpoch),
@@ -48,8 +48,8 @@ pub(super) fn ask(
 }
 
 /// Whether a partition appends every copy of a record. Offset commits have no sequence numbers.
-fn appends_copies(state: &State, partition: u8) -> bool {
-    partition == OFFSETS && state.offset_commits > 0
+fn appends_copies(partition: u8, config: &Config) -> bool {
+    partition == OFFSETS && config.offset_commits > 0
 }
 
 /// What the leader does with a record. `record` is the status of an earlier copy of the same record.
@@ -61,9 +61,9 @@ fn admit(
     guard: Guard,
     config: &Config,
 ) -> Result<Appended, TxnError> {
-    let (rules, known, epoch) = (config.rules, known(state, partition, epoch), i32::from(epoch));
+    let (rules, known, epoch) = (config.rules, known(state, partition, epoch, config), i32::from(epoch));
     guards::may_write(rules, known, epoch).map_err(|_| TxnError::InvalidProducerEpoch)?;
-    if record != RecordStatus::Missing && known.epoch == epoch && !appends_copies(state, partition) {
+    if record != RecordStatus::Missing && known.epoch == epoch && !appends_copies(partition, config) {
         return Ok(Appended::Duplicate { open: record == RecordStatus::Open });
     }
     if guards::is_ongoing(rules, known, epoch) {
@@ -88,14 +88,14 @@ pub(super) fn append(state: &mut State, message: &Message, config: &Config, see:
         Ok(Appended::Duplicate { .. }) => return Response::Done(epoch),
         Ok(Appended::Opens | Appended::Joins) => {}
     }
-    if appends_copies(state, partition) {
-        let is_first = message.kind == MessageKind::Asked && state.delays_first_commit(partition);
+    if appends_copies(partition, config) {
+        let is_first = message.kind == MessageKind::Asked && config.delays_first_commit(partition);
         state.pending_offset = if is_first { input } else { input + 1 };
     }
     set_status(state, attempt, partition, RecordStatus::Open, config);
     state.zombie |= epoch < state.newest;
-    learn(state, epoch, partition);
-    spend_guards(state, partition, epoch, |_| false);
+    learn(state, epoch, partition, config);
+    spend_guards(state, partition, epoch, config, |_| false);
     Response::Done(epoch)
 }
 
@@ -109,14 +109,14 @@ fn set_status(state: &mut State, attempt: usize, partition: u8, status: RecordSt
     }
     if partition == OFFSETS && guards::may_count_offset(config.rules, status).is_ok() {
         let highest = state.offset.max(attempt.input + 1);
-        state.offset = if appends_copies(state, partition) { state.pending_offset } else { highest };
+        state.offset = if appends_copies(partition, config) { state.pending_offset } else { highest };
     }
 }
 
 /// Invalidates the verification guards of delayed records for a partition and the producer id of `epoch`, except for
 /// the epochs for which `stays` is true.
-fn spend_guards(state: &mut State, partition: u8, epoch: u8, stays: impl Fn(u8) -> bool) {
-    let epochs = state.epochs;
+fn spend_guards(state: &mut State, partition: u8, epoch: u8, config: &Config, stays: impl Fn(u8) -> bool) {
+    let epochs = config.epochs;
     for message in state.late.iter_mut().filter(|l| l.kind == MessageKind::Asked && l.partition == partition) {
         if message.guard == Guard::Valid && epochs.id(message.epoch) == epochs.id(epoch) && !stays(message.epoch) {
             message.guard = Guard::Spent;
@@ -125,8 +125,8 @@ fn spend_guards(state: &mut State, partition: u8, epoch: u8, stays: impl Fn(u8) 
 }
 
 /// The partition stores the producer epoch of a record or a marker.
-fn learn(state: &mut State, epoch: u8, partition: u8) {
-    let id = state.epochs.id(epoch);
+fn learn(state: &mut State, epoch: u8, partition: u8, config: &Config) {
+    let id = config.epochs.id(epoch);
     state.regressed |= epoch < state.known(partition, id).seen;
     let known = state.known_mut(partition, id);
     known.epoch = epoch;
@@ -136,7 +136,7 @@ fn learn(state: &mut State, epoch: u8, partition: u8) {
 /// A marker ends the open transaction. Returns whether the partition accepts it.
 pub(super) fn mark(state: &mut State, message: &Message, config: &Config, see: &mut impl FnMut(Fact)) -> bool {
     let Message { partition, epoch, coordinator, commit, .. } = *message;
-    let (at, id, known) = (usize::from(partition), state.epochs.id(epoch), known(state, partition, epoch));
+    let (at, id, known) = (usize::from(partition), config.epochs.id(epoch), known(state, partition, epoch, config));
     let marker = Marker { epoch: epoch.into(), coordinator: coordinator.into(), raised: config.raises() };
     let outcome = guards::objection(config.rules, known, marker).map_or(Ok(()), |(error, _)| Err(error));
     see(Fact::Marker { partition, marker, commit, outcome });
@@ -161,10 +161,12 @@ pub(super) fn mark(state: &mut State, message: &Message, config: &Config, see: &
         state.pending_offset = 0;
     }
     if guards::may_have_epoch(config.rules, known.epoch, marker).is_err() {
-        learn(state, epoch, partition);
+        learn(state, epoch, partition, config);
     }
     state.known_mut(partition, id).coordinator = coordinator;
-    spend_guards(state, partition, epoch, |asked| guards::outlives_marker(marker.raised, asked.into(), marker.epoch));
+    spend_guards(state, partition, epoch, config, |asked| {
+        guards::outlives_marker(marker.raised, asked.into(), marker.epoch)
+    });
     true
 }
 

@@ -29,7 +29,7 @@ fn stop(state: &mut State, producer: u8) -> Option<()> {
 fn fenced(state: &mut State, producer: u8, config: &Config) -> Option<()> {
     let this = *of(state, producer)?;
     let has_cause = this.displaced || this.aborted && (config.older || this.stage != Stage::Starting);
-    state.falsely_fenced |= state.epochs.are_extended() && !has_cause;
+    state.falsely_fenced |= config.epochs.bump_or_run_out() && !has_cause;
     stop(state, producer)
 }
 
@@ -72,7 +72,7 @@ pub(super) fn begin(state: &mut State, producer: u8, config: &Config) -> Option<
     }
     let place = state.attempts.iter().position(|attempt| !attempt.used)?;
     state.attempts[place] =
-        Attempt { used: true, input: position, id: state.epochs.id(this.epoch), ..Attempt::default() };
+        Attempt { used: true, input: position, id: config.epochs.id(this.epoch), ..Attempt::default() };
     let attempt = place as u8;
     *of(state, producer)? =
         Producer { stage: Stage::Open, fresh: false, position, attempt, added: Set::default(), ..this };

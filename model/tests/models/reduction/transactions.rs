@@ -4,9 +4,9 @@ use bellwether_model::bound::{Scope, line};
 use bellwether_model::engine::{Explore, Options, explore};
 use bellwether_model::rules::Rules;
 use bellwether_model::transactions::properties::holds;
-use bellwether_model::transactions::scopes::{BASE, deposed, extended};
+use bellwether_model::transactions::scopes::{BASE, bounds, deposed};
 use bellwether_model::transactions::state::{Attempt, Phase, RecordStatus, Set, Stage};
-use bellwether_model::transactions::{Bound, Extended, ExtendedTransactions, State};
+use bellwether_model::transactions::{Bound, State, Transactions};
 use bellwether_trace::Rule;
 use stateright::Model;
 
@@ -24,7 +24,7 @@ pub struct Fact {
     results: u64,
 }
 
-impl Compared for ExtendedTransactions {
+impl Compared for Transactions {
     type Fact = Fact;
 
     fn facts(&self) -> impl Fn(&State) -> Vec<Fact> {
@@ -51,16 +51,16 @@ impl Compared for ExtendedTransactions {
     }
 }
 
-fn drawn(seed: u64) -> Option<ExtendedTransactions> {
-    let mut bound = Bound { inputs: 1 + (seed % 2) as u32, ..BASE }.extended();
+fn drawn(seed: u64) -> Option<Transactions> {
+    let mut bound = Bound { inputs: 1 + (seed % 2) as u32, ..BASE };
     draw(seed, &Vec::from_iter(bound.values().into_keys()), |key, value| bound.set(key, value));
     bound.max_epoch = [0, 2, 0, 3][(seed / 2 % 4) as usize];
-    bound.check().ok().map(|()| ExtendedTransactions::new(bound))
+    bound.check().ok().map(|()| Transactions::new(bound))
 }
 
 #[test]
 fn nothing_is_lost_in_the_smallest_bounds() {
-    assert!(compare_up_to(15_000, extended(Scope::Quick).into_iter().map(ExtendedTransactions::new)) >= 7);
+    assert!(compare_up_to(15_000, bounds(Scope::Quick).into_iter().map(Transactions::new)) >= 7);
 }
 
 #[test]
@@ -74,23 +74,22 @@ fn nothing_is_lost_with_deposed_coordinators_or_copies_of_offset_commits() {
     let bounds = [
         deposed(Bound { failovers: 2, aborts: 1, older: true, ..one }),
         deposed(Bound { failovers: 1, late: 1, ..one }),
-        Extended { bumps: 1, ..deposed(Bound { failovers: 2, ..one }) },
-        Extended { offset_commits: 2, ..Bound { late: 1, crashes: 1, ..one }.extended() },
+        Bound { bumps: 1, ..deposed(Bound { failovers: 2, ..one }) },
+        Bound { offset_commits: 2, late: 1, crashes: 1, ..one },
     ];
-    assert_eq!(compare_up_to(15_000, bounds.into_iter().map(ExtendedTransactions::new)), 4);
+    assert_eq!(compare_up_to(15_000, bounds.into_iter().map(Transactions::new)), 4);
 }
 
 #[test]
 fn many_faults_need_few_states() {
-    let model =
-        ExtendedTransactions::new(Bound { overlaps: 2, crashes: 1, aborts: 1, timeouts: 1, failovers: 1, ..BASE });
+    let model = Transactions::new(Bound { overlaps: 2, crashes: 1, aborts: 1, timeouts: 1, failovers: 1, ..BASE });
     let outcome = explore(&model, &Options { reduction: true, convergence: true, ..Options::default() }, None);
     assert!(outcome.distinct < 10_000, "{}", outcome.distinct);
 }
 
 #[test]
 fn mutants_are_explored_in_full() {
-    let mut model = ExtendedTransactions::new(BASE);
+    let mut model = Transactions::new(BASE);
     for rule in Rule::ALL {
         model.config.rules = Rules::ALL.without(*rule);
         assert!(model.reduction().is_none(), "{rule}");
@@ -100,8 +99,8 @@ fn mutants_are_explored_in_full() {
 #[test]
 #[should_panic(expected = " loses ")]
 fn dropping_every_late_message_is_caught() {
-    let model = &ExtendedTransactions::new(Bound { late: 1, ..BASE });
-    let leap = |_: &ExtendedTransactions, state: &mut State| state.late = Default::default();
+    let model = &Transactions::new(Bound { late: 1, ..BASE });
+    let leap = |_: &Transactions, state: &mut State| state.late = Default::default();
     assert_reaches_everything(model, &Unsound { model, leap, forget: |_| {} });
 }
 
@@ -111,7 +110,7 @@ mod deep {
     #[test]
     #[ignore = "slow: explores millions of states"]
     fn nothing_is_lost_in_small_bounds() {
-        assert!(compare_up_to(400_000, extended(Scope::Standard).into_iter().map(ExtendedTransactions::new)) >= 14);
+        assert!(compare_up_to(400_000, bounds(Scope::Standard).into_iter().map(Transactions::new)) >= 14);
     }
 
     #[test]

@@ -5,19 +5,17 @@ use std::cmp::Reverse;
 use bellwether_env::sim::Rng;
 use bellwether_model::groups::bounds::NOTHING;
 use bellwether_model::groups::step::{choices, request};
-use bellwether_model::groups::{
-    Action, Bound, Config, Extended, MemberId, Phase, RequestKind, SmallGroups, State, Target, step,
-};
+use bellwether_model::groups::{Action, Bound, Config, Groups, MemberId, Phase, RequestKind, State, Target, step};
 use bellwether_trace::{ErrorCode, Rule};
 
-use super::{ExtendedPath, Step};
+use super::{Path, Step};
 use crate::model_based::walker::InFullModel;
 
 /// The most steps of a random path.
 const LENGTH: usize = 90;
 
 /// The bound for a seed. Epochs must fit into the model's states, so no single bound has many faults of every kind.
-pub fn bound(seed: u64) -> Extended {
+pub fn bound(seed: u64) -> Bound {
     let mut rng = Rng::new(!seed);
     let mut below = |n| rng.index(n) as u32;
     let members = 2 + below(2);
@@ -35,9 +33,9 @@ pub fn bound(seed: u64) -> Extended {
         ..NOTHING
     };
     let cooperative = !base.consumer && below(2) == 0;
-    let mut bound = Extended { cooperative, subscriptions: below(2) * (base.partitions - 1) * 2, ..base.extended() };
+    let mut bound = Bound { cooperative, subscriptions: below(2) * (base.partitions - 1) * 2, ..base };
     for _ in 0..10 {
-        let mut larger = bound.base;
+        let mut larger = bound;
         match below(9) {
             0 => (larger.joins, larger.leaves) = (larger.joins + 1, larger.leaves + 1),
             1 => larger.crashes += 1,
@@ -48,36 +46,35 @@ pub fn bound(seed: u64) -> Extended {
             _ => larger.failovers += 1,
         }
         // Each failover takes one more broker in a trace.
-        if (Extended { base: larger, ..bound }).check().is_ok() && larger.failovers <= 2 {
-            bound.base = larger;
+        if larger.check().is_ok() && larger.failovers <= 2 {
+            bound = larger;
         }
     }
     bound
 }
 
 /// The bound for a seed, with deposed coordinators in place of most other faults.
-pub fn deposed_bound(seed: u64) -> Extended {
-    let drawn = bound(seed);
-    let base = Bound { failovers: 2, leaves: 0, crashes: 0, expiries: 0, timeouts: 0, late: 0, ..drawn.base };
-    Extended { base, deposed: 4, loads_uncommitted: true, ..drawn }
+pub fn deposed_bound(seed: u64) -> Bound {
+    let calm = Bound { leaves: 0, crashes: 0, expiries: 0, timeouts: 0, late: 0, ..bound(seed) };
+    Bound { failovers: 2, deposed: 4, loads_uncommitted: true, ..calm }
 }
 
 /// A random path that is replayable.
-pub fn random(model: SmallGroups, seed: u64) -> ExtendedPath {
-    ExtendedPath::weighted_walk(model, seed, LENGTH, is_replayable, weight)
+pub fn random(model: Groups, seed: u64) -> Path {
+    Path::weighted_walk(model, seed, LENGTH, is_replayable, weight)
 }
 
 /// A random path that may also make choices that the core does not have.
-pub fn unrestricted(model: SmallGroups, seed: u64) -> ExtendedPath {
-    ExtendedPath::weighted_walk(model, seed, LENGTH, |_, _| true, weight)
+pub fn unrestricted(model: Groups, seed: u64) -> Path {
+    Path::weighted_walk(model, seed, LENGTH, |_, _| true, weight)
 }
 
 /// The replayable paths of the model without a rule that end with the first step that the rule forbids, shortest first.
-pub fn forbidden(bound: Extended, rule: Rule) -> impl Iterator<Item = ExtendedPath> {
+pub fn forbidden(bound: Bound, rule: Rule) -> impl Iterator<Item = Path> {
     let full = bound.config();
-    let mut mutant = SmallGroups::new(bound);
+    let mut mutant = Groups::new(bound);
     mutant.config.rules = full.rules.without(rule);
-    ExtendedPath::search(mutant, move |path, state, next| {
+    Path::search(mutant, move |path, state, next| {
         let config = &path.model.config;
         if !is_replayable(path, next) || replaces_itself(next, config) {
             return InFullModel::Skipped;
@@ -128,7 +125,7 @@ fn weight(step: &Step) -> usize {
 }
 
 /// Whether the core can take this step after the path. The deviation `trace.groups` lists the same cases.
-pub(crate) fn is_replayable(path: &ExtendedPath, step: &Step) -> bool {
+pub(crate) fn is_replayable(path: &Path, step: &Step) -> bool {
     let (state, config) = (&step.before, &path.model.config);
     match step.action {
         Action::Heartbeat { target: Some(target), .. } | Action::Arrive { target: Some(target), .. }

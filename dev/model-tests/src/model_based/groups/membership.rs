@@ -6,7 +6,7 @@ use bellwether_wire::messages::OffsetCommitRequest;
 
 use super::exchange::{Exchange, Input, Request};
 use super::names::{CLIENT, GROUP, fresh, id};
-use super::{ExtendedPath, messages, script};
+use super::{Path, messages, script};
 
 /// The consumers of a path.
 pub(crate) struct Membership {
@@ -21,7 +21,7 @@ fn caller(member: MemberId, version: i16) -> Caller {
 }
 
 impl Membership {
-    pub(crate) fn of(path: &ExtendedPath, is_stable: bool) -> Self {
+    pub(crate) fn of(path: &Path, is_stable: bool) -> Self {
         Membership { script: script(path), config: path.model.config, is_stable }
     }
 

@@ -1,6 +1,7 @@
 //! The model's requests as Kafka's messages, and Kafka's responses as the model's responses.
 
 use bellwether_core::{GroupRequest, GroupResponse};
+use bellwether_model::groups::action::owners;
 use bellwether_model::groups::{Config, MEMBERS, MemberId, Set};
 use bellwether_wire::StrBytes;
 use bellwether_wire::coordinator::ConsumerAssignment;
@@ -52,7 +53,7 @@ pub(super) fn request(member: MemberId, request: Request, config: &Config) -> (i
             // The model has no target for an assignment that the coordinator ignores or refuses.
             let row = |m| {
                 let mut assignment = ConsumerAssignment::default();
-                let given = share(&target.unwrap_or_default(), m);
+                let given = share(owners(target.unwrap_or_default()), m);
                 assignment.partitions.extend(given.iter().map(|p| (topic(p), [0].into())));
                 let assignment = assignment.encode(&Bytes::new()).expect("a short assignment");
                 SyncGroupRequestAssignment::default().with_member_id(text(&id(m))).with_assignment(assignment)

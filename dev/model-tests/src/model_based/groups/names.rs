@@ -1,6 +1,6 @@
 //! The names that the model's members and partitions have in traces and requests.
 
-use bellwether_model::groups::{Config, Member, MemberId, Set, Target};
+use bellwether_model::groups::{Config, Member, MemberId, PARTITIONS, Set};
 use bellwether_trace::{GroupMember, GroupOffset, Subscribed, TopicId, TopicPartition};
 use bellwether_wire::Uuid;
 
@@ -52,9 +52,9 @@ pub(super) fn subscribed(unsubscribed: Set, owned: Set, config: &Config) -> Subs
     Subscribed::new(topics.collect(), partitions(owned))
 }
 
-/// A member's part of an assignment.
-pub(super) fn share(target: &Target, member: MemberId) -> Set {
-    (0..).zip(target).filter(|(_, owner)| **owner == member + 1).map(|(p, _)| p).collect()
+/// A member's part of an assignment, which has the owner of each partition plus 1.
+pub(super) fn share(owners: [u8; PARTITIONS], member: MemberId) -> Set {
+    (0..).zip(owners).filter(|(_, owner)| *owner == member + 1).map(|(p, _)| p).collect()
 }
 
 /// A member of a KIP-848 group.

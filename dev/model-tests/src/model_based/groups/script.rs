@@ -4,6 +4,7 @@
 
 mod deposed;
 
+use bellwether_model::groups::action::owners;
 use bellwether_model::groups::guards::{self, AWAY};
 use bellwether_model::groups::step::{deposed_view, holder, reported, request};
 use bellwether_model::groups::{
@@ -19,11 +20,11 @@ use bellwether_wire::ResponseError;
 
 use super::exchange::{Effect, Exchange, Input, Request, Response};
 use super::names::{GROUP, UNREAD, id, instance, partition, partitions, share, subscribed, traced};
-use super::{ExtendedPath, Step};
+use super::{Path, Step};
 use crate::scenarios::OFFSETS;
 
 /// The exchanges of a path.
-pub(super) fn script(path: &ExtendedPath) -> Vec<Exchange> {
+pub(super) fn script(path: &Path) -> Vec<Exchange> {
     let mut writer = Writer {
         config: path.model.config,
         exchanges: Vec::new(),
@@ -267,7 +268,7 @@ impl Writer {
         if before == after && sent.epoch == after.member(member).epoch {
             return;
         }
-        let share = |m| trace::Target { member: id(m), partitions: partitions(share(&after.target, m)) };
+        let share = |m| trace::Target { member: id(m), partitions: partitions(share(after.target, m)) };
         let target = self.config.ids().map(share).filter(|t| !t.partitions.is_empty());
         event.target = (after.target_epoch != before.target_epoch).then(|| target.collect());
         event.group_epoch = new_epoch(step);
@@ -299,7 +300,7 @@ impl Writer {
             self.emit(Event::GroupSync(GroupSync { tp, group, member, instance, generation, error }));
         }
         if let Some(target) = target {
-            let assignment = self.assignment(before.epoch, |m| share(&target, m));
+            let assignment = self.assignment(before.epoch, |m| share(owners(target), m));
             self.emit(Event::GroupAssign(GroupAssign::new(OFFSETS, assignment)));
             let end = self.append(1);
             stabilised(step, before.epoch, end).into_iter().for_each(|event| self.emit(event));

@@ -3,11 +3,11 @@
 use bellwether_trace::{Event, Line, NodeId};
 
 use super::exchange::{Effect, Input};
-use super::{ExtendedPath, script};
+use super::{Path, script};
 use crate::scenarios::replicas::Replicas;
 use crate::scenarios::{OFFSETS, record};
 
-pub(super) fn lines(path: &ExtendedPath) -> Vec<Line> {
+pub(super) fn lines(path: &Path) -> Vec<Line> {
     // Each failover goes to a broker that has only the committed records. One more such broker keeps the high watermark
     // from rising before the path says so.
     let brokers = usize::from(path.end().used.failovers) + 2;

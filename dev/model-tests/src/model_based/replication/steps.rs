@@ -119,7 +119,7 @@ impl Path {
                 }
                 let event = event_of(*tp, names, &self.nodes, &self.config, &before, &action, state);
                 let mut event = event.unwrap_or_else(|| panic!("{action:?} has an event"));
-                state.trim_under(self.config.rules);
+                state.trim(self.config.rules);
                 if decides {
                     self.decide(event);
                 } else {
@@ -194,7 +194,7 @@ impl Path {
             let (_, names, state) = &mut self.partitions[place];
             names.offsets.push(metadata_offset);
             *state = after;
-            state.trim_under(self.config.rules);
+            state.trim(self.config.rules);
         }
     }
 

@@ -3,11 +3,11 @@
 use bellwether_model::transactions::facts::{Appended, Fact};
 use bellwether_model::transactions::scopes::{BASE, deposed};
 use bellwether_model::transactions::{
-    Action, Bound, Call, Extended, ExtendedTransactions, Guard, MessageKind, OFFSETS, RecordStatus, State, Trigger,
+    Action, Bound, Call, Guard, MessageKind, OFFSETS, RecordStatus, State, Transactions, Trigger,
 };
 use bellwether_trace::Rule;
 
-use super::{ExtendedPath, Step, extended_messages};
+use super::{Path, Step, messages};
 use crate::model_based::walker::{InFullModel, Protocol};
 
 /// The most steps of a random path.
@@ -15,41 +15,41 @@ const LENGTH: usize = 60;
 
 /// The bound for a seed. Together these bounds allow every fault; a single bound with all faults would have too many
 /// epochs.
-pub fn bound(seed: u64) -> Extended {
+pub fn bound(seed: u64) -> Bound {
     let base = Bound { older: seed % 2 == 1, inputs: 3, aborts: 2, failovers: 2, expiries: 1, reads: true, ..BASE };
     let short = Bound { inputs: 2, aborts: 1, ..base };
     match seed / 2 % 8 {
-        0 => Bound { overlaps: 2, crashes: 1, timeouts: 1, ..base }.into(),
-        1 => Bound { late: 2, overlaps: 1, timeouts: 1, ..base }.into(),
-        2 => Bound { late: 2, crashes: 1, reads: false, ..base }.into(),
-        3 => Bound { late: 2, ..base }.into(),
-        4 => Extended { bumps: 2, max_epoch: 0, ..Bound { late: 1, overlaps: 1, ..base }.extended() },
-        5 => Extended { bumps: 1, max_epoch: 2, ..Bound { late: 2, ..short }.extended() },
-        6 => Extended { bumps: 1, max_epoch: 2, ..Bound { overlaps: 1, timeouts: 1, ..short }.extended() },
-        _ => Extended { bumps: 1, max_epoch: 3, ..Bound { inputs: 3, late: 1, timeouts: 1, ..short }.extended() },
+        0 => Bound { overlaps: 2, crashes: 1, timeouts: 1, ..base },
+        1 => Bound { late: 2, overlaps: 1, timeouts: 1, ..base },
+        2 => Bound { late: 2, crashes: 1, reads: false, ..base },
+        3 => Bound { late: 2, ..base },
+        4 => Bound { bumps: 2, max_epoch: 0, late: 1, overlaps: 1, ..base },
+        5 => Bound { bumps: 1, max_epoch: 2, late: 2, ..short },
+        6 => Bound { bumps: 1, max_epoch: 2, overlaps: 1, timeouts: 1, ..short },
+        _ => Bound { bumps: 1, max_epoch: 3, inputs: 3, late: 1, timeouts: 1, ..short },
     }
 }
 
 /// A bound with deposed coordinators, interrupted appends and copies of offset commits.
-pub fn bound_with_failovers(seed: u64) -> Extended {
+pub fn bound_with_failovers(seed: u64) -> Bound {
     let base = Bound { older: seed % 2 == 1, aborts: 1, failovers: 4, late: 1, timeouts: 1, ..BASE };
-    Extended { bumps: 1, offset_commits: 1 + (seed / 2 % 2) as u32, ..deposed(base) }
+    Bound { bumps: 1, offset_commits: 1 + (seed / 2 % 2) as u32, ..deposed(base) }
 }
 
 /// A random path that is replayable.
-pub fn random(model: ExtendedTransactions, seed: u64) -> ExtendedPath {
-    ExtendedPath::weighted_walk(model, seed, LENGTH, is_replayable, weight)
+pub fn random(model: Transactions, seed: u64) -> Path {
+    Path::weighted_walk(model, seed, LENGTH, is_replayable, weight)
 }
 
 /// The paths of the model without a rule that end with the first step that the rule forbids, shortest first.
-pub fn forbidden(bound: Extended, rule: Rule) -> impl Iterator<Item = ExtendedPath> {
-    let full = ExtendedTransactions::new(bound);
-    ExtendedPath::search(ExtendedTransactions::mutant(bound, rule), move |path, state, next| {
-        let sent = extended_messages(&path.model, next);
+pub fn forbidden(bound: Bound, rule: Rule) -> impl Iterator<Item = Path> {
+    let full = Transactions::new(bound);
+    Path::search(Transactions::mutant(bound, rule), move |path, state, next| {
+        let sent = messages(&path.model, next);
         // Only a mutant keeps a deposed coordinator's transaction in its state.
         let visible = |state: State| State { deposed: Default::default(), ..state };
-        let is_allowed = full.after(state, next.action).map(visible) == Some(visible(next.after))
-            && extended_messages(&full, next) == sent;
+        let is_allowed =
+            full.after(state, next.action).map(visible) == Some(visible(next.after)) && messages(&full, next) == sent;
         match is_allowed {
             true if is_replayable(path, next) => InFullModel::Allowed(next.after),
             false if !may_wait(next, &sent) => InFullModel::Forbidden,
@@ -59,10 +59,10 @@ pub fn forbidden(bound: Extended, rule: Rule) -> impl Iterator<Item = ExtendedPa
 }
 
 /// Whether the core can take a step. deviation[trace.transaction-paths]
-fn is_replayable(path: &ExtendedPath, next: &Step) -> bool {
+fn is_replayable(path: &Path, next: &Step) -> bool {
     let (model, before) = (&path.model, &next.before);
     // In the core, only the first producer id starts near its last epoch.
-    if before.epochs.max > 0 && next.after.txn.epoch >= 2 * (before.epochs.max + 1) {
+    if model.config.epochs.max > 0 && next.after.txn.epoch >= 2 * (model.config.epochs.max + 1) {
         return false;
     }
     if !fits_two_replicas(next) {
@@ -82,15 +82,14 @@ fn is_replayable(path: &ExtendedPath, next: &Step) -> bool {
     }
     // The traces of these tests write the offset 0 as no offset.
     if let Action::Delay { call: Call::Produce(producer, partition) } = next.action
-        && before.delays_first_commit(partition)
+        && model.config.delays_first_commit(partition)
     {
         return before.producers[usize::from(producer)].position > 0;
     }
     if model.bound.offset_commits > 0 {
         return true;
     }
-    let Some(Fact::Append { partition: OFFSETS, input, outcome: Ok(appended), .. }) =
-        extended_messages(model, next).pop()
+    let Some(Fact::Append { partition: OFFSETS, input, outcome: Ok(appended), .. }) = messages(model, next).pop()
     else {
         return true;
     };
@@ -126,7 +125,7 @@ fn weight(next: &Step) -> usize {
         Action::Start { .. } if before.running() > 0 => 1,
         Action::Timeout | Action::Look | Action::Bump { .. } => 2,
         Action::Arrive { nth } => match before.late[usize::from(nth)] {
-            letter if letter.kind == MessageKind::Asked && letter.guard != Guard::Spent => 2,
+            message if message.kind == MessageKind::Asked && message.guard != Guard::Spent => 2,
             _ => 4,
         },
         Action::Delay { .. } | Action::Forget { .. } | Action::End { commit: false, .. } => 4,

@@ -13,7 +13,7 @@ use bellwether_model::transactions::{Action, Call, LATE, MessageKind, OUTPUT};
 use bellwether_trace::{Event, Line, NodeId, TxnAdd, TxnEnd, TxnError, TxnOutcome};
 use bellwether_wire::ResponseError;
 
-use super::{Coordinator, DetailedStep, ExtendedPath, ID, Trace, cluster, detailed_steps, topic};
+use super::{Coordinator, DetailedStep, ID, Path, Trace, cluster, detailed_steps, topic};
 use crate::model_based::{Compared, Mismatch, same};
 use crate::scenarios::transactions::logs::Topic;
 use crate::scenarios::transactions::{Cluster, TIMEOUT, states_in};
@@ -40,7 +40,7 @@ struct Replay {
 }
 
 /// Replays a path in a core with these rules.
-pub(super) fn replay(path: &ExtendedPath, rules: Rules) -> Result<(), Mismatch> {
+pub(super) fn replay(path: &Path, rules: Rules) -> Result<(), Mismatch> {
     let older = path.model.config.older;
     let cluster = cluster(path, rules);
     let (permits, sequences, markers, unreported, decisions, postponed, look, position) = Default::default();
@@ -107,7 +107,7 @@ impl Replay {
         let mut actual = modelled(&self.cluster.lines()[lines..]);
         // The model keeps the previous epoch only if a bump can read it.
         for state in actual.iter_mut().flat_map(|(_, event)| states_in(event)) {
-            state.previous_epoch.take_if(|_| !step.after.epochs.bumps);
+            state.previous_epoch.take_if(|_| !step.config.epochs.bumps);
         }
         same("the events", actual, expected)?;
         if step.action == Action::Complete && step.coordinator == Coordinator::Current {

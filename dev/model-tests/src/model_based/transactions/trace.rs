@@ -14,7 +14,7 @@ use bellwether_trace::{
     TxnMarker, TxnName, TxnOffsetCommit, TxnOutcome, TxnRead, TxnState, TxnVerify,
 };
 
-use super::{Coordinator, DetailedStep, ExtendedPath, ID, PRODUCER_ID, cluster, detailed_steps, shifted, topic};
+use super::{Coordinator, DetailedStep, ID, PRODUCER_ID, Path, cluster, detailed_steps, shifted, topic};
 use crate::scenarios::transactions::GROUP;
 use crate::scenarios::transactions::logs::{Batch, Logs, Topic};
 
@@ -55,7 +55,7 @@ struct Output {
 }
 
 fn state_after(step: &DetailedStep) -> TxnState {
-    let (txn, epochs) = (step.after.txn, step.after.epochs);
+    let (txn, epochs) = (step.after.txn, step.config.epochs);
     let entry = epochs.entry(txn);
     let [next_id, previous_id] = [entry.next_id, entry.previous_id].map(|id| id.map(|id| PRODUCER_ID + id));
     // A previous epoch above the current one is that of the replaced id.
@@ -80,7 +80,7 @@ fn offsets(offset: u8) -> Vec<GroupOffset> {
 
 impl Trace {
     /// Writes a path.
-    pub fn of(path: &ExtendedPath) -> Trace {
+    pub fn of(path: &Path) -> Trace {
         let (logs, older) = (cluster(path, Rules::all()).logs, path.model.config.older);
         let (ends, leaders, verifications, output) = Default::default();
         let mut trace = Trace { logs, ends, older, has_deposed: false, leaders, verifications, output };
@@ -200,7 +200,7 @@ impl Trace {
             self.logs.replicate(Topic::State);
         }
         let found = LoadedTxn { id: ID.into(), state: state_after(step), resumes: !step.after.unmarked.is_empty() };
-        let transactions = Vec::from_iter((step.after.txn.epoch > 0 || step.after.epochs.max > 0).then_some(found));
+        let transactions = Vec::from_iter((step.after.txn.epoch > 0 || step.config.epochs.max > 0).then_some(found));
         let (leader_epoch, log_end) = (self.logs.leader(Topic::State).leader_epoch(), self.log_end(Topic::State));
         let load = TxnLoad { tp: Topic::State.tp(), leader_epoch, log_end, transactions };
         self.logs.record(Topic::State, Event::TxnLoad(load));

@@ -47,15 +47,17 @@ pub(crate) fn commit_request(
     partition: i32,
     offset: i64,
 ) -> OffsetCommitRequest {
-    let mut row = OffsetCommitRequestPartition::default();
-    (row.partition_index, row.committed_offset, row.committed_leader_epoch) = (partition, offset, -1);
-    let mut topics = OffsetCommitRequestTopic::default();
-    (topics.name, topics.partitions) = (text("t").into(), vec![row]);
-    let mut request = OffsetCommitRequest::default();
-    request.group_id = text(group).into();
-    (request.member_id, request.generation_id_or_member_epoch) = (text(member), epoch);
-    (request.retention_time_ms, request.topics) = (-1, vec![topics]);
-    request
+    let row = OffsetCommitRequestPartition::default()
+        .with_partition_index(partition)
+        .with_committed_offset(offset)
+        .with_committed_leader_epoch(-1);
+    let topic = OffsetCommitRequestTopic::default().with_name(text("t").into()).with_partitions(vec![row]);
+    OffsetCommitRequest::default()
+        .with_group_id(text(group).into())
+        .with_member_id(text(member))
+        .with_generation_id_or_member_epoch(epoch)
+        .with_retention_time_ms(-1)
+        .with_topics(vec![topic])
 }
 
 /// Requests from clients of [`GroupCluster::group`].
@@ -125,12 +127,12 @@ impl GroupCluster {
 
     /// Fetches the committed offset of a partition of `t`, as an administrator.
     pub fn offset(&mut self, partition: i32) -> Option<i64> {
-        let mut request = OffsetFetchRequestGroup::default();
-        request.group_id = text(&self.group).into();
-        request.member_epoch = -1;
-        let mut row = OffsetFetchRequestTopics::default();
-        (row.name, row.partition_indexes) = (text("t").into(), vec![partition]);
-        request.topics = Some(vec![row]);
+        let topic =
+            OffsetFetchRequestTopics::default().with_name(text("t").into()).with_partition_indexes(vec![partition]);
+        let request = OffsetFetchRequestGroup::default()
+            .with_group_id(text(&self.group).into())
+            .with_member_epoch(-1)
+            .with_topics(Some(vec![topic]));
         match self.ask(9, GroupRequest::Fetch(request)) {
             Some(GroupResponse::Fetch(r)) => Some(r.topics.first()?.partitions.first()?.committed_offset),
             _ => None,

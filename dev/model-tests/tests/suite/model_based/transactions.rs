@@ -3,11 +3,11 @@
 use std::collections::BTreeSet;
 
 use bellwether_model::transactions::facts::{Appended, Fact};
-use bellwether_model::transactions::mutants::extended as mutant;
+use bellwether_model::transactions::mutants::mutant;
 use bellwether_model::transactions::scopes::BASE;
-use bellwether_model::transactions::{Action, Bound, Call, Extended, ExtendedTransactions, OFFSETS, OUTPUT};
+use bellwether_model::transactions::{Action, Bound, Call, OFFSETS, OUTPUT, Transactions};
 use bellwether_model_tests::model_based::transactions::choices::{bound, bound_with_failovers, forbidden, random};
-use bellwether_model_tests::model_based::transactions::{ExtendedPath, extended_messages};
+use bellwether_model_tests::model_based::transactions::{Path, messages};
 use bellwether_trace::Rule;
 
 use super::{accepted_and_replayed, check_each, first, refused_at_last_step};
@@ -34,15 +34,15 @@ fn random_paths_are_accepted_and_replayed_and_together_take_every_action() {
     let (mut actions, mut kinds, mut replaced) = (BTreeSet::new(), BTreeSet::new(), BTreeSet::new());
     check_each(0..1_000, |seed| {
         assert_eq!(bound(seed).check(), Ok(()));
-        let path = random(ExtendedTransactions::new(bound(seed)), seed);
-        actions.extend(path.actions().map(|action| Action::ALL_NAMES[action.kind()]));
-        kinds.extend(path.steps.iter().flat_map(|step| extended_messages(&path.model, step)).map(|fact| kind(&fact)));
+        let path = random(Transactions::new(bound(seed)), seed);
+        actions.extend(path.actions().map(|action| Action::NAMES[action.kind()]));
+        kinds.extend(path.steps.iter().flat_map(|step| messages(&path.model, step)).map(|fact| kind(&fact)));
         let replacing = path.steps.iter().find(|step| step.after.txn.has_previous_id);
-        replaced.extend(replacing.map(|step| (path.model.config.older, Action::ALL_NAMES[step.action.kind()])));
+        replaced.extend(replacing.map(|step| (path.model.config.older, Action::NAMES[step.action.kind()])));
         accepted_and_replayed(&path)
     });
     // These need the key `deposed`: see the next test.
-    let missing = Vec::from_iter(Action::ALL_NAMES.into_iter().filter(|name| !actions.contains(name)));
+    let missing = Vec::from_iter(Action::NAMES.iter().copied().filter(|name| !actions.contains(name)));
     assert_eq!(missing, ["replicate", "interrupt", "elect", "restore", "depose", "deposed"]);
     // Everything that the full protocol can do with a message: 3 for Init, 4 each for Bump, Add and Verify, 5 for End,
     // 3 for Ask, 6 for Append, 3 for Marker, and one each for Serve and Read.
@@ -56,8 +56,8 @@ fn paths_with_interrupted_appends_and_deposed_coordinators_are_accepted_and_repl
     let mut actions = BTreeSet::new();
     check_each(0..100, |seed| {
         assert_eq!(bound_with_failovers(seed).check(), Ok(()));
-        let path = random(ExtendedTransactions::new(bound_with_failovers(seed)), seed);
-        actions.extend(path.actions().map(|action| Action::ALL_NAMES[action.kind()]));
+        let path = random(Transactions::new(bound_with_failovers(seed)), seed);
+        actions.extend(path.actions().map(|action| Action::NAMES[action.kind()]));
         accepted_and_replayed(&path)
     });
     assert!(actions.is_superset(&["replicate", "interrupt", "elect", "depose", "deposed"].into()), "{actions:?}");
@@ -82,8 +82,8 @@ fn a_late_copy_of_an_offset_commit_replaces_the_next_one_of_its_transaction() {
         Action::Complete,
     ];
     let actions = [&start[..], &begin, &[offset], &commit, &begin, &overtaken, &commit].concat();
-    let bound = Extended { offset_commits: 2, ..Bound { late: 1, ..BASE }.extended() };
-    let path = ExtendedPath::of(ExtendedTransactions::new(bound), actions).unwrap();
+    let bound = Bound { offset_commits: 2, late: 1, ..BASE };
+    let path = Path::of(Transactions::new(bound), actions).unwrap();
     assert_eq!(accepted_and_replayed(&path).err(), None);
     let end = path.steps.last().unwrap().after;
     assert_eq!((end.outputs, end.offset), ([1, 1, 0], 1));
@@ -94,11 +94,11 @@ fn a_late_copy_of_an_offset_commit_replaces_the_next_one_of_its_transaction() {
 fn paths_with_decisions_that_are_replicated_later_are_accepted_and_replayed_without_that_rule() {
     let rule = Rule::TxnDecisionCommitted;
     let paths = check_each(0..40, |seed| {
-        let path = random(ExtendedTransactions::mutant(bound(seed), rule), seed);
+        let path = random(Transactions::mutant(bound(seed), rule), seed);
         super::accepted(&path, path.model.config.rules)?;
         super::replayed(&path, bellwether_core::Rules::without(rule)).map(|()| path)
     });
-    assert!(paths.iter().flat_map(ExtendedPath::actions).any(|action| action == Action::Replicate));
+    assert!(paths.iter().flat_map(Path::actions).any(|action| action == Action::Replicate));
 }
 
 fn rules() -> impl Iterator<Item = Rule> {
@@ -106,11 +106,11 @@ fn rules() -> impl Iterator<Item = Rule> {
 }
 
 /// The paths up to a step that a rule forbids. Some mutants need an abort to behave the same in model and core.
-fn forbidden_by(rule: Rule) -> impl Iterator<Item = ExtendedPath> {
+fn forbidden_by(rule: Rule) -> impl Iterator<Item = Path> {
     let bound = mutant(rule).unwrap().bound;
     // Without the previous epoch, a trace looks like one of transaction.version 0, which stores no ids.
     let bumps = bound.bumps.max((rule == Rule::TxnIdsStored).into());
-    forbidden(Extended { base: Bound { aborts: 1, ..bound.base }, bumps, ..bound }, rule)
+    forbidden(Bound { aborts: 1, bumps, ..bound }, rule)
 }
 
 #[test]
@@ -119,7 +119,7 @@ fn a_step_that_a_rule_forbids_is_refused_by_the_core() {
         for path in first(3, forbidden_by(rule))? {
             refused_at_last_step(&path)?;
             // If the full model allows the same actions, its last step is one in which the rule matters.
-            if let Some(allowed) = ExtendedPath::of(ExtendedTransactions::new(path.model.bound), path.actions()) {
+            if let Some(allowed) = Path::of(Transactions::new(path.model.bound), path.actions()) {
                 accepted_and_replayed(&allowed)?;
             }
         }
@@ -134,10 +134,8 @@ fn a_core_without_the_rule_takes_such_a_step_and_the_oracle_names_the_rule() {
 
     check_each(rules(), |rule| {
         let core = bellwether_core::Rules::without(rule);
-        let rejected_for =
-            |path: &ExtendedPath| super::verdict(path, bellwether_model::rules::Rules::ALL).rejected_at?.id;
-        let shows_it =
-            |path: ExtendedPath| path.replay(core).is_ok() && rejected_for(&path).as_deref() == Some(rule.id());
+        let rejected_for = |path: &Path| super::verdict(path, bellwether_model::rules::Rules::ALL).rejected_at?.id;
+        let shows_it = |path: Path| path.replay(core).is_ok() && rejected_for(&path).as_deref() == Some(rule.id());
         // Try many paths that the rule forbids. Without the rule, the core may behave differently from the model, and
         // the oracle may blame another rule for the trace.
         if forbidden_by(rule).take(5_000).any(shows_it) {
@@ -168,8 +166,8 @@ fn a_repeated_marker_leaves_the_verification_of_the_next_transaction_open() {
         Action::Arrive { nth: 0 },
         Action::Arrive { nth: 1 },
     ];
-    let path = ExtendedPath::of(ExtendedTransactions::new(Bound { late: 2, aborts: 1, ..BASE }), actions).unwrap();
+    let path = Path::of(Transactions::new(Bound { late: 2, aborts: 1, ..BASE }), actions).unwrap();
     assert_eq!(accepted_and_replayed(&path).err(), None);
-    let last = extended_messages(&path.model, path.steps.last().unwrap());
+    let last = messages(&path.model, path.steps.last().unwrap());
     assert!(matches!(last[..], [Fact::Append { outcome: Ok(Appended::Opens), .. }]), "{last:?}");
 }
