@@ -7,6 +7,7 @@ mod exactly_once;
 mod groups;
 mod guarantees;
 mod kafka;
+mod library;
 mod liveness;
 mod quorum;
 mod recorded;
