@@ -10,9 +10,11 @@
 //! | `compaction` | the log cleaners of a replicated partition |
 //! | `exactly_once` | a group whose members use transactions (KIP-447) |
 //!
-//! Each of these modules opens with an overview of its protocol. The last three have no stable Rust interface beyond
-//! their type in [`models`], which is the place to start for users of Stateright. [`engine`] explains the search, [`check`] builds the
+//! Each of these modules opens with an overview of its protocol. [`engine`] explains the search, [`check`] builds the
 //! report of `bellwether check`, and [`guarantees`] derives which guarantees hold with which settings.
+//!
+//! Users of Stateright start at [`models`]. That module and the fields of the first four models' states are stable.
+//! Everything else may change in any release.
 //!
 //! # Terms
 //!

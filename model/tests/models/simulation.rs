@@ -110,9 +110,12 @@ fn a_path_that_runs_out_of_generations_violates_nothing() {
 }
 
 #[test]
-fn a_simulation_without_a_path_is_no_pass() {
+fn a_simulation_without_a_path_is_incomplete() {
     let request = Request { max_time: Duration::ZERO, ..quick_check("groups", Mutants::None) };
-    assert!(!run(&request, &Plan::default()).0.ok);
+    let (report, simulation) = run(&request, &Plan::default());
+    assert_eq!(simulation.paths(), 0);
+    assert!(!report.ok, "it is no pass");
+    assert!(simulation.violations.is_empty() && !report.violated(), "and no violation either");
 }
 
 mod deep {

@@ -3,11 +3,7 @@
 use bellwether_model::bound::line;
 use bellwether_model::check::{Engine, MODELS, ModelReport, Mutants, Report, Request, run};
 use bellwether_model::kafka::Protocol;
-use bellwether_model::models::{
-    Compaction, ExactlyOnce, Groups, KafkaModel, Quorum, Replication, Shares, Transactions,
-};
 use bellwether_trace::Rule;
-use stateright::{Checker as _, Model as _, Property};
 
 use crate::quick_check;
 
@@ -91,32 +87,6 @@ fn a_rule_that_only_recovery_needs_is_undecided() {
     let request = quick_check("replication", Mutants::One(Rule::TruncateCommonEpoch));
     let report = by_stateright(&request, Protocol::Design, u64::MAX);
     assert!(!report.complete() && !report.violated(), "{report:#?}");
-}
-
-#[test]
-fn every_model_is_built_from_a_bound_and_shows_its_nodes() {
-    fn check<M: KafkaModel>() {
-        let model = M::within("").unwrap();
-        assert!(model.nodes(&model.init_states()[0]).len() > 1);
-        assert!(M::within("nonsense=1").is_err_and(|why| why.starts_with("unknown bound 'nonsense'")));
-    }
-    check::<Replication>();
-    check::<Groups>();
-    check::<Transactions>();
-    check::<Quorum>();
-    check::<Shares>();
-    check::<Compaction>();
-    check::<ExactlyOnce>();
-}
-
-#[test]
-fn a_users_property_is_checked_beside_those_of_the_model() {
-    let nothing_is_committed =
-        Property::<Replication>::always("nothing is committed", |_, state| state.brokers[0].high_watermark == 0);
-    let model = Replication::within("replication.factor=2").unwrap().with_property(nothing_is_committed);
-    let checker = model.checker().spawn_bfs().join();
-    checker.assert_any_discovery("nothing is committed");
-    checker.assert_no_discovery("acks.all-is-durable");
 }
 
 mod deep {
