@@ -9,7 +9,7 @@ pub(super) const GROUP: &str = "g";
 /// The client id and the instance id. A classic coordinator begins member ids with one or the other.
 pub(super) const CLIENT: &str = "client";
 
-/// The number of a partition that the model does not have, so that no member reads it.
+/// The number of a partition that the bounds of these tests do not have, so that no member reads it.
 pub(super) const SPARE: u8 = 2;
 
 /// An offset of that partition.
