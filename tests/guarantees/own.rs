@@ -138,10 +138,9 @@ fn the_text_opens_with_the_result_and_the_worst_problem() {
 }
 
 #[test]
-fn the_released_name_of_the_flag_for_crashes_works_and_is_hidden() {
-    let (_, json) = ask(SAFE, "", &format!("--lossy-stops 2 {ONLY_READ}"));
+fn the_number_of_crashes_with_data_loss_is_among_the_assumptions() {
+    let (_, json) = ask(SAFE, "", &format!("--crashes-with-data-loss 2 {ONLY_READ}"));
     assert!(json["assumptions"][0].as_str().unwrap().contains("two crashes may lose"), "{}", json["assumptions"]);
-    assert!(!String::from_utf8(run(&[], "--help").stdout).unwrap().contains("lossy"));
 }
 
 #[test]

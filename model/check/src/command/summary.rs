@@ -308,7 +308,7 @@ fn protocol(found: &Report) -> Option<String> {
         Protocol::Design => {
             format!("The model is of Bellwether's protocol, with {rules} that Apache Kafka lacks (see --as kafka-4.4).")
         }
-        _ => {
+        Protocol::Kafka44 => {
             format!(
                 "The model is of Apache Kafka 4.4, without {rules} of Bellwether's protocol (bellwether spec kafka.md)."
             )

@@ -33,7 +33,7 @@ fn describe(violation: &Violation, protocol: Protocol, mutants: Mutants) -> [Str
     let options = match (mutants, protocol) {
         (Mutants::One(rule), _) => format!(" --mutant {rule} --breaks {invariant}"),
         (_, Protocol::Design) => String::new(),
-        _ => format!(" --as kafka-4.4 --breaks {invariant}"),
+        (_, Protocol::Kafka44) => format!(" --as kafka-4.4 --breaks {invariant}"),
     };
     let simulate = if *simulated { " --simulate" } else { "" };
     [
