@@ -85,9 +85,10 @@ fn line(result: &MutantResult) -> String {
 }
 
 fn entry(result: &MutantResult) -> Value {
-    let smallest = result.smallest.as_ref().map(|(FailedSimulation { again, scenario, .. }, duration)| {
-        let faults = scenario.day.acts.len() + scenario.quorum.acts.len() + scenario.isolations.len();
-        json!({"again": again, "clients": scenario.parts().len() - faults, "faults": faults, "seconds": duration.as_secs_f64()})
+    let smallest = result.smallest.as_ref().map(|(FailedSimulation { again, simulation, .. }, duration)| {
+        let clients = simulation.client_parts().len();
+        let faults = simulation.fault_parts().len();
+        json!({"again": again, "clients": clients, "faults": faults, "seconds": duration.as_secs_f64()})
     });
     let by = result.caught.as_ref().map(|(seed, what)| format!("seed {seed}: {what}"));
     json!({

@@ -4,7 +4,7 @@ use bellwether_broker::Rules;
 use bellwether_model::counterexample::Step;
 use bellwether_oracle::reader::Run;
 use bellwether_sim::conform::{FailedSimulation, Report, SHRUNK};
-use bellwether_sim::{Activity, RunResult, Scenario, replay};
+use bellwether_sim::{RunResult, Simulation};
 use bellwether_suite::ids::name_of;
 use bellwether_suite::problems::Problem;
 use bellwether_suite::{Check, CheckStatus, Example};
@@ -104,7 +104,7 @@ fn parties(operation: &Operation) -> Vec<String> {
 }
 
 /// Without failures, the page shows the timeline of the `first` simulation.
-pub(super) fn of_simulations(report: &Report, first: Option<Scenario>) -> String {
+pub(super) fn of_simulations(report: &Report, first: Option<Simulation>) -> String {
     let body = html! {
         p.verdict { (report::headline(report)) }
         @for failure in report.failures.iter().take(SHRUNK) { (failed_simulation(failure, Rules::all())) }
@@ -114,8 +114,8 @@ pub(super) fn of_simulations(report: &Report, first: Option<Scenario>) -> String
         @for problem in report::other_problems(report) { @for line in problem.lines() { p { (line) } } }
         @for line in report::statistics(report) { p { (line) } }
         @if let Some(first) = first.filter(|_| report.failures.is_empty()) {
-            @let (_, activity) = replay(&first, Rules::all());
-            h2 { "The first simulation: seed " (first.day.seed) }
+            @let activity = replay(&first, Rules::all()).activity;
+            h2 { "The first simulation: seed " (first.seed) }
             p { "It had " (counted(&activity.faults)) "." }
             (timeline(&activity.operations, &plain))
         }
@@ -123,20 +123,25 @@ pub(super) fn of_simulations(report: &Report, first: Option<Scenario>) -> String
     titled(body)
 }
 
-/// Runs a failed simulation again under the same `rules`, to record the operations for its timeline.
+/// Runs a simulation again, to record the operations for its timeline.
+fn replay(simulation: &Simulation, rules: Rules) -> RunResult {
+    bellwether_sim::run(&Simulation { records_operations: true, ..simulation.clone() }, rules)
+}
+
+/// `rules` are those under which the simulation has failed.
 pub(super) fn failed_simulation(failure: &FailedSimulation, rules: Rules) -> Markup {
-    let (outcome, activity) = replay(&failure.scenario, rules);
+    let outcome = replay(&failure.simulation, rules);
     html! {
         h2 { "Seed " (failure.seed) " failed" }
         p { "To reproduce it: " code { (failure.again) } }
-        pre { (report::parts(&failure.scenario).join("\n")) }
-        (timeline(&activity.operations, &plain))
-        (diagram_of_simulation(outcome, &activity))
+        pre { (report::parts(&failure.simulation).join("\n")) }
+        (timeline(&outcome.activity.operations, &plain))
+        (diagram_of_simulation(outcome))
     }
 }
 
 /// A diagram of the events before a rejection, or else of the operations on the records that an anomaly names.
-fn diagram_of_simulation(outcome: RunResult, activity: &Activity) -> Markup {
+fn diagram_of_simulation(outcome: RunResult) -> Markup {
     let complaint = outcome.complaint().unwrap_or_default();
     if outcome.verdict.rejected_at.is_some() {
         let order = (0..outcome.trace.lines.len()).map(|line| (0, line)).collect();
@@ -149,7 +154,9 @@ fn diagram_of_simulation(outcome: RunResult, activity: &Activity) -> Markup {
     };
     steps(
         &[],
-        &Vec::from_iter(bellwether_suite::operations_named_in(&complaint, &activity.operations).iter().map(step)),
+        &Vec::from_iter(
+            bellwether_suite::operations_named_in(&complaint, &outcome.activity.operations).iter().map(step),
+        ),
         &complaint,
         false,
     )

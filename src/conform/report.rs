@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use bellwether_sim::conform::{Done, FailedSimulation, Part, Report, SHRUNK};
-use bellwether_sim::{Scenario, diagram};
+use bellwether_sim::{Simulation, diagram};
 use bellwether_workload::history::{QueueCounts, TransactionCounts};
 use serde_json::{Value, json};
 
@@ -166,19 +166,19 @@ pub(super) fn xml(report: &Report) -> String {
 }
 
 /// The clients and faults of a simulation, each with its number.
-pub(super) fn parts(scenario: &Scenario) -> Vec<String> {
-    let version = scenario.transaction_version;
-    let clients = scenario.day.clients.iter().map(|(n, client)| format!("{n:>3}  {client:?}"));
+pub(super) fn parts(simulation: &Simulation) -> Vec<String> {
+    let version = simulation.transaction_version;
+    let clients = simulation.clients.iter().map(|(n, client)| format!("{n:>3}  {client:?}"));
     let transactional =
-        scenario.transactional.iter().map(|(n, client)| format!("{n:>3}  {client:?}, transaction.version {version}"));
-    let acts = scenario.day.acts.iter().map(|(n, act)| format!("{n:>3}  {act}"));
-    let of_quorum = scenario.quorum.acts.iter().map(|(n, act)| format!("{n:>3}  {act}"));
+        simulation.transactional.iter().map(|(n, client)| format!("{n:>3}  {client:?}, transaction.version {version}"));
+    let faults = simulation.faults.iter().map(|(n, fault)| format!("{n:>3}  {fault}"));
+    let of_quorum = simulation.quorum.faults.iter().map(|(n, fault)| format!("{n:>3}  {fault}"));
     clients
         .chain(transactional)
-        .chain(scenario.queue.iter().map(|(n, client)| format!("{n:>3}  {client:?}")))
-        .chain(acts)
-        .chain(scenario.isolations.iter().map(|(n, isolation)| format!("{n:>3}  {isolation}")))
-        .chain([String::new(), scenario.quorum.to_string()])
+        .chain(simulation.queue.iter().map(|(n, client)| format!("{n:>3}  {client:?}")))
+        .chain(faults)
+        .chain(simulation.isolations.iter().map(|(n, isolation)| format!("{n:>3}  {isolation}")))
+        .chain([String::new(), simulation.quorum.to_string()])
         .chain(of_quorum)
         .collect()
 }
@@ -189,11 +189,11 @@ fn first_line(failure: &FailedSimulation) -> String {
 
 /// A failed simulation in full: its findings, its command, its parts, and the exchange before a rejected event.
 pub(super) fn details(failure: &FailedSimulation) -> String {
-    let FailedSimulation { again, scenario, result, .. } = failure;
+    let FailedSimulation { again, simulation, result, .. } = failure;
     let mut lines = vec![first_line(failure)];
     lines.extend(result.findings.iter().take(5).map(|finding| format!("  {finding}")));
     lines.push(format!("\n  to reproduce:\n    {again}\n\n  clients and faults:"));
-    lines.extend(parts(scenario).iter().map(|line| format!("  {line}").trim_end().to_owned()));
+    lines.extend(parts(simulation).iter().map(|line| format!("  {line}").trim_end().to_owned()));
     if let Some(at) = &result.verdict.rejected_at {
         lines.push(format!("\n  the first event that the model does not explain, line {}:\n    {}", at.line, at.shown));
         lines.push("\n  the last good state:".into());

@@ -113,7 +113,7 @@ pub(super) fn run(args: &Args, stop: &AtomicBool) -> anyhow::Result<ExitCode> {
         || report::human(&report),
         || report::json(&report),
         || report::xml(&report),
-        || pages::of_simulations(&report, options.first_scenario()),
+        || pages::of_simulations(&report, options.first_simulation()),
     )?;
     Ok(report.exit_code().into())
 }

@@ -16,7 +16,8 @@ pub struct Activity {
     pub queue: QueueCounts,
     /// How often each fault was injected. A fault that is aimed at a node that is down does not count.
     pub faults: BTreeMap<&'static str, u64>,
-    /// The operations of clients, the faults and the leader changes. Only [`replay`](crate::replay) records them.
+    /// The operations of clients, the faults and the leader changes. Empty without
+    /// [`Simulation::records_operations`](crate::Simulation::records_operations).
     pub operations: Vec<Operation>,
 }
 

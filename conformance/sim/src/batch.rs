@@ -1,21 +1,11 @@
-//! Runs many simulations in parallel, and names the situations that a large batch must contain.
+//! Names the situations that a large batch of simulations must contain.
 
-use std::collections::BTreeMap;
-use std::sync::atomic::{AtomicBool, AtomicUsize, Ordering};
-use std::sync::{Mutex, PoisonError};
-
-use bellwether_broker::Rules;
 use bellwether_oracle::Coverage;
 use bellwether_workload::history::TransactionCounts;
 
-use crate::activity::Activity;
-use crate::run::{RunResult, run_one};
-use crate::scenario::Scenario;
-use crate::simulation::{Simulation, Size};
-
 /// Situations that must occur in a large batch, or its faults were too mild to show much. Each has a name, and the
 /// oracle outcomes that count as this situation.
-pub const SITUATIONS: &[(&str, &[&str])] = &[
+const SITUATIONS: &[(&str, &[&str])] = &[
     ("an election", &["fence elects", "register elects", "shut-down elects", "unfence elects"]),
     ("a truncation", &["fetched truncated"]),
     (
@@ -80,17 +70,17 @@ const OF_SHARES: &[(&str, &[&str])] = &[
     ("share state that was pruned", &["share-prune"]),
 ];
 /// In a batch of at least this many simulations, every expected situation must occur.
-pub const ENOUGH: usize = 100;
-/// Like [`ENOUGH`], for the situations of transactions. Only simulations with transactional clients count.
+pub(crate) const ENOUGH: usize = 100;
+/// Like `ENOUGH`, for the situations of transactions. Only simulations with transactional clients count.
 pub const ENOUGH_WITH_TRANSACTIONS: usize = 8;
 
 /// The expected situations that never occurred.
-pub fn missing(coverage: &Coverage) -> Vec<&'static str> {
+pub(crate) fn missing(coverage: &Coverage) -> Vec<&'static str> {
     missing_of(SITUATIONS, coverage)
 }
 
 /// The expected situations of the controller quorum that never occurred.
-pub fn missing_in_quorum(coverage: &Coverage) -> Vec<&'static str> {
+pub(crate) fn missing_in_quorum(coverage: &Coverage) -> Vec<&'static str> {
     missing_of(OF_QUORUM, coverage)
 }
 
@@ -105,7 +95,7 @@ fn missing_of(situations: &[(&'static str, &[&str])], coverage: &Coverage) -> Ve
 }
 
 /// The expected situations of transactions that never occurred.
-pub fn missing_in_transactions(counts: &TransactionCounts, coverage: &Coverage) -> Vec<&'static str> {
+pub(crate) fn missing_in_transactions(counts: &TransactionCounts, coverage: &Coverage) -> Vec<&'static str> {
     let of_clients = [
         ("a committed transaction", counts.committed),
         ("an aborted transaction", counts.aborted),
@@ -115,80 +105,4 @@ pub fn missing_in_transactions(counts: &TransactionCounts, coverage: &Coverage) 
     ];
     let unseen = of_clients.into_iter().filter(|(_, count)| *count == 0).map(|(name, _)| name);
     unseen.chain(missing_of(OF_TRANSACTIONS, coverage)).collect()
-}
-
-/// Describes where the second run of a simulation diverged from the first.
-fn difference(first: &RunResult, second: &RunResult) -> Option<String> {
-    let (first, second) = (&first.trace.lines, &second.trace.lines);
-    let same = first.iter().zip(second).take_while(|(one, other)| one == other).count();
-    let differs = same < first.len().max(second.len());
-    differs.then(|| format!("the same seed gave a different trace the second time, from line {} on", same + 2))
-}
-
-/// Runs the simulations of these seeds, and passes each result to `take` in seed order. With `twice`, each seed runs a
-/// second time, and the two traces must be equal. Ends early if `take` returns false, or `stop` becomes true.
-pub fn run_all(
-    seeds: &[u64],
-    size: Size,
-    rules: Rules,
-    twice: bool,
-    threads: usize,
-    stop: &AtomicBool,
-    mut take: impl FnMut(Simulation, RunResult) -> bool + Send,
-) {
-    let simulation = |seed| Simulation::of(seed, size).into();
-    run_scenarios(seeds, simulation, rules, twice, threads, stop, |scenario, outcome, _| take(scenario.day, outcome));
-}
-
-/// Like [`run_all`], for the scenario that `generate` returns for each seed.
-pub fn run_scenarios(
-    seeds: &[u64],
-    generate: impl Fn(u64) -> Scenario + Sync,
-    rules: Rules,
-    twice: bool,
-    threads: usize,
-    stop: &AtomicBool,
-    mut take: impl FnMut(Scenario, RunResult, TransactionCounts) -> bool + Send,
-) {
-    let take = |scenario, outcome, activity: Activity| take(scenario, outcome, activity.transactions);
-    run_simulations(seeds, generate, rules, twice, threads, stop, take);
-}
-
-/// Like [`run_scenarios`], and also passes the counts of faults to `take`.
-pub fn run_simulations(
-    seeds: &[u64],
-    generate: impl Fn(u64) -> Scenario + Sync,
-    rules: Rules,
-    twice: bool,
-    threads: usize,
-    stop: &AtomicBool,
-    mut take: impl FnMut(Scenario, RunResult, Activity) -> bool + Send,
-) {
-    let next = AtomicUsize::new(0);
-    let ended = AtomicBool::new(false);
-    // The index of the next result to pass on, and the results that wait for those of earlier seeds.
-    let waiting = Mutex::new((0, BTreeMap::new(), &mut take));
-    std::thread::scope(|scope| {
-        for _ in 0..threads.clamp(1, seeds.len().max(1)) {
-            scope.spawn(|| {
-                while !ended.load(Ordering::Relaxed) && !stop.load(Ordering::Relaxed) {
-                    let at = next.fetch_add(1, Ordering::Relaxed);
-                    let Some(seed) = seeds.get(at) else { return };
-                    let scenario = generate(*seed);
-                    let (mut outcome, activity) = run_one(&scenario, rules, false);
-                    if twice {
-                        outcome.findings.extend(difference(&outcome, &run_one(&scenario, rules, false).0));
-                    }
-                    let (due, waiting, take) = &mut *waiting.lock().unwrap_or_else(PoisonError::into_inner);
-                    waiting.insert(at, (scenario, outcome, activity));
-                    while let Some((scenario, outcome, activity)) = waiting.remove(due) {
-                        *due += 1;
-                        if !ended.load(Ordering::Relaxed) && !take(scenario, outcome, activity) {
-                            ended.store(true, Ordering::Relaxed);
-                        }
-                    }
-                }
-            });
-        }
-    });
 }

@@ -86,7 +86,7 @@ mod tests {
     /// Runs an idle cluster with this budget, and returns its failure. With `is_busy`, a task beside it wakes every ms.
     fn complaint(events: u64, is_busy: bool) -> String {
         let setup = ClusterConfig { budget: Budget { events }, ..ClusterConfig::new(Quorum::default(), Rules::all()) };
-        let (outcome, _) = simulate(("a test", 987_654), setup, false, async |cluster| {
+        let outcome = simulate(("a test", 987_654), setup, async |cluster| {
             assert!(running(|all| all.iter().any(|one| one.name == "a test, seed 987654")));
             let _busy = is_busy.then(|| {
                 cluster.world.start(crate::cluster::host(99), async {

@@ -56,12 +56,21 @@ pub(crate) struct ClusterConfig {
     pub(crate) settings: Vec<(&'static str, &'static str)>,
     /// Whether the brokers keep their records in memory.
     pub(crate) in_memory: bool,
+    /// Whether the cluster has a journal of operations and faults.
+    pub(crate) keeps_journal: bool,
     pub(crate) budget: Budget,
 }
 
 impl ClusterConfig {
     pub(crate) fn new(quorum: Quorum, rules: Rules) -> ClusterConfig {
-        ClusterConfig { quorum, rules, settings: Vec::new(), in_memory: false, budget: Budget::USUAL }
+        ClusterConfig {
+            quorum,
+            rules,
+            settings: Vec::new(),
+            in_memory: false,
+            keeps_journal: false,
+            budget: Budget::USUAL,
+        }
     }
 
     /// All nodes, the brokers first.

@@ -7,13 +7,14 @@ mod report;
 pub mod watchdog;
 
 use std::io;
+use std::ops::ControlFlow;
 use std::path::PathBuf;
 use std::sync::atomic::AtomicBool;
 use std::time::Instant;
 
 use bellwether_broker::Rules;
 
-use crate::{RunResult, Scenario, Size, USUAL_MS, run_scenario, run_simulations, shrink_freely};
+use crate::{RunResult, Simulation, Size, USUAL_MS, parallel, shrink};
 pub use parts::{Done, Part, Task};
 pub use report::{FailedSimulation, Report};
 
@@ -25,8 +26,11 @@ const SEEDS: u64 = 100;
 /// The clients of each simulation, and the faults that go with them.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Workload {
+    /// Clients of all kinds, several topics and an operator.
     Full,
+    /// One producer and one reader.
     Light,
+    /// Only transactional clients.
     Transactional,
     /// The light load, with many faults for the controller quorum.
     Quorum,
@@ -37,13 +41,13 @@ pub enum Workload {
 }
 
 impl Workload {
-    fn scenario(self, seed: u64, lasts_ms: u64) -> Scenario {
+    fn simulation(self, seed: u64, lasts_ms: u64) -> Simulation {
         match self {
-            Workload::Transactional => Scenario::of_transactions(seed, lasts_ms),
-            Workload::Quorum => Scenario::of_quorum(seed, lasts_ms),
-            Workload::Restarts => Scenario::of_restarts(seed, lasts_ms),
-            Workload::Shares => Scenario::of_shares(seed, lasts_ms),
-            _ => Scenario::of(seed, Size { lasts_ms, full: self == Workload::Full }),
+            Workload::Transactional => Simulation::of_transactions(seed, lasts_ms),
+            Workload::Quorum => Simulation::of_quorum(seed, lasts_ms),
+            Workload::Restarts => Simulation::of_restarts(seed, lasts_ms),
+            Workload::Shares => Simulation::of_shares(seed, lasts_ms),
+            Workload::Full | Workload::Light => Simulation::of(seed, Size { lasts_ms, full: self == Workload::Full }),
         }
     }
 
@@ -63,14 +67,23 @@ impl Workload {
 /// What to run. The fields are the command's flags, which `bellwether conform --help` describes.
 #[derive(Clone, Debug)]
 pub struct Options {
+    /// The clients of each simulation.
     pub workload: Workload,
+    /// The first seed.
     pub seed: Option<u64>,
+    /// The number of seeds.
     pub seeds: Option<u64>,
+    /// The seed of the timing, if it is not the seed of the clients and faults.
     pub timing: Option<u64>,
+    /// Run only part I of N of the seeds.
     pub shard: Option<(u32, u32)>,
+    /// The duration of each simulation.
     pub lasts_ms: Option<u64>,
+    /// Whether each seed runs a second time, and must give the same trace.
     pub twice: bool,
+    /// Whether the run ends at the first failure, without shrinking it.
     pub fail_fast: bool,
+    /// The number of simulations that run at once.
     pub threads: usize,
     /// The parts that `--only` names.
     pub only_parts: Vec<Part>,
@@ -95,8 +108,8 @@ impl Options {
     }
 
     /// The first ordinary simulation, if any will run.
-    pub fn first_scenario(&self) -> Option<Scenario> {
-        self.simulation_seeds().first().map(|seed| self.scenario(*seed))
+    pub fn first_simulation(&self) -> Option<Simulation> {
+        self.simulation_seeds().first().map(|seed| self.simulation(*seed))
     }
 
     fn parts(&self) -> &[Part] {
@@ -125,49 +138,65 @@ impl Options {
         (first..first.saturating_add(count)).filter(|seed| seed % of == shard % of).collect()
     }
 
-    fn scenario(&self, seed: u64) -> Scenario {
-        let whole = self.workload.scenario(seed, self.lasts_ms.unwrap_or(USUAL_MS));
-        let mut scenario = if self.only_numbers.is_empty() { whole } else { whole.only(&self.only_numbers) };
-        scenario.day.seed = self.timing.unwrap_or(seed);
-        scenario
+    fn simulation(&self, seed: u64) -> Simulation {
+        let whole = self.workload.simulation(seed, self.lasts_ms.unwrap_or(USUAL_MS));
+        let mut simulation = if self.only_numbers.is_empty() { whole } else { whole.only(&self.only_numbers) };
+        simulation.seed = self.timing.unwrap_or(seed);
+        simulation
+    }
+
+    /// Runs the simulation of a seed with all rules.
+    fn simulate(&self, seed: u64) -> (Simulation, RunResult) {
+        let simulation = self.simulation(seed);
+        let mut result = crate::run(&simulation, Rules::all());
+        if self.twice {
+            let again = crate::run(&simulation, Rules::all());
+            result.findings.extend(difference(&result, &again));
+        }
+        (simulation, result)
     }
 
     /// Describes the failure of a seed. With `rules`, the simulation is first shrunk under these rules.
     fn failure(
         &self,
         seed: u64,
-        mut scenario: Scenario,
+        mut simulation: Simulation,
         mut result: RunResult,
         rules: Option<Rules>,
         stop: &AtomicBool,
     ) -> FailedSimulation {
         // In a simulation that is longer than the default, the numbers of the parts depend on its duration. So the
         // shrunk simulation keeps that duration. Otherwise the command that reproduces it would select other parts.
-        let lasts_ms = scenario.day.lasts_ms;
-        let keep_numbers = |mut scenario: Scenario| {
+        let lasts_ms = simulation.lasts_ms;
+        let keep_numbers = |mut simulation: Simulation| {
             if lasts_ms > USUAL_MS {
-                scenario.day.lasts_ms = lasts_ms;
+                simulation.lasts_ms = lasts_ms;
             }
-            scenario
+            simulation
         };
         if let Some(rules) = rules.filter(|_| self.only_numbers.is_empty()) {
-            let run_one = |scenario: &Scenario| run_scenario(&keep_numbers(scenario.clone()), rules).0;
-            (scenario, result) = shrink_freely(&scenario, result, run_one, self.threads, stop);
-            scenario = keep_numbers(scenario);
+            let run_one = |simulation: &Simulation| crate::run(&keep_numbers(simulation.clone()), rules);
+            (simulation, result) = shrink(&simulation, result, run_one, self.threads, stop);
+            simulation = keep_numbers(simulation);
         }
-        FailedSimulation { seed, again: self.command(seed, &scenario), scenario, result }
+        FailedSimulation { seed, again: self.command(seed, &simulation), simulation, result }
+    }
+
+    /// Whether the run goes on after the results so far.
+    fn next_step(&self, report: &Report) -> ControlFlow<()> {
+        if self.fail_fast && report.has_failed() { ControlFlow::Break(()) } else { ControlFlow::Continue(()) }
     }
 
     /// The command that reproduces a simulation.
-    fn command(&self, seed: u64, scenario: &Scenario) -> String {
+    fn command(&self, seed: u64, simulation: &Simulation) -> String {
         let mut command = format!("bellwether conform --level sim --seed {seed}{}", self.workload.flag());
-        if scenario.day.lasts_ms != USUAL_MS {
-            command += &format!(" --lasts {}", scenario.day.lasts_ms);
+        if simulation.lasts_ms != USUAL_MS {
+            command += &format!(" --lasts {}", simulation.lasts_ms);
         }
-        if scenario.day.seed != seed {
-            command += &format!(" --timing {}", scenario.day.seed);
+        if simulation.seed != seed {
+            command += &format!(" --timing {}", simulation.seed);
         }
-        let (parts, whole) = (scenario.parts(), self.workload.scenario(seed, scenario.day.lasts_ms).parts());
+        let (parts, whole) = (simulation.parts(), self.workload.simulation(seed, simulation.lasts_ms).parts());
         if parts != whole {
             // An empty list would keep every part. To keep none, name a number that no part has.
             let none = whole.iter().max().filter(|_| parts.is_empty()).map(|last| last + 1);
@@ -182,36 +211,50 @@ impl Options {
 /// only if a simulation's trace cannot be written.
 pub fn run(options: &Options, stop: &AtomicBool, tick: impl Fn() + Sync) -> io::Result<Report> {
     let (begun, tasks, mut seeds) = (Instant::now(), options.tasks(), options.simulation_seeds());
-    let Options { fail_fast, twice, threads, .. } = *options;
+    let Options { fail_fast, threads, .. } = *options;
     let mut report = Report::new(options.workload, seeds.len(), tasks.len());
     let has_work = |part: &Part| match part {
         Part::Simulations => !seeds.is_empty(),
         _ => tasks.iter().any(|task| task.part() == *part),
     };
     report.empty_parts = options.only_parts.iter().copied().filter(|part| !has_work(part)).collect();
-    report.tasks = parts::run(&tasks, threads, fail_fast, options.out.as_deref(), stop, &tick);
+    let run_task = |task: Task| {
+        let outcome = task.run(options.out.as_deref());
+        tick();
+        outcome
+    };
+    parallel::in_order(&tasks, threads, stop, run_task, |task, outcome| {
+        report.tasks.push(Done { task, outcome });
+        options.next_step(&report)
+    });
     if fail_fast && report.has_failed() {
         seeds.clear();
     }
     let mut written = Ok(());
-    let generate = |seed| options.scenario(seed);
-    run_simulations(&seeds, generate, Rules::all(), twice, threads, stop, |scenario, result, activity| {
+    let simulate = |seed| options.simulate(seed);
+    parallel::in_order(&seeds, threads, stop, simulate, |seed, (simulation, result)| {
         tick();
         if let Some(dir) = &options.out {
             written = std::fs::write(dir.join(&result.trace.path), result.text());
             if written.is_err() {
-                return false;
+                return ControlFlow::Break(());
             }
         }
-        // Results arrive in seed order. Do not use the scenario's own seed, which `--timing` may have replaced.
-        let seed = seeds[report.seeds.len()];
-        report.add(seed, &scenario, &result, &activity);
+        report.add(seed, &simulation, &result);
         if result.complaint().is_some() {
             let rules = (report.failures.len() < SHRUNK && !fail_fast).then(Rules::all);
-            report.failures.push(options.failure(seed, scenario, result, rules, stop));
+            report.failures.push(options.failure(seed, simulation, result, rules, stop));
         }
-        !(fail_fast && report.has_failed())
+        options.next_step(&report)
     });
     report.duration = begun.elapsed();
     written.map(|()| report)
+}
+
+/// Describes where the second run of a simulation diverged from the first.
+fn difference(first: &RunResult, second: &RunResult) -> Option<String> {
+    let (first, second) = (&first.trace.lines, &second.trace.lines);
+    let same = first.iter().zip(second).take_while(|(one, other)| one == other).count();
+    let differs = same < first.len().max(second.len());
+    differs.then(|| format!("the same seed gave a different trace the second time, from line {} on", same + 2))
 }

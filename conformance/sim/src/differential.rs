@@ -99,13 +99,12 @@ pub fn differential_test(seed: u64, rules: Rules) -> RunResult {
         in_memory: storage == Storage::Memory,
         ..ClusterConfig::new(Quorum::default(), rules)
     };
-    let (outcome, _) = simulate(("a differential test", seed), setup, false, async |cluster| {
+    simulate(("a differential test", seed), setup, async |cluster| {
         let tested = async { DifferentialTest::start(cluster, storage, seed).await?.run().await };
         let mut findings = Vec::from_iter(tested.await.err().map(|Failure(why)| why));
         findings.extend(cluster.shut_down_all().await);
         Observed::of(findings)
-    });
-    outcome
+    })
 }
 
 impl<'a> DifferentialTest<'a> {

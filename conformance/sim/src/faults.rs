@@ -14,8 +14,7 @@ use crate::cluster::{BROKERS, Cluster, host};
 use crate::isolation::Isolation;
 use crate::quorum::Step;
 use crate::quorum::operator::Operator;
-use crate::scenario::Scenario;
-use crate::simulation::Fault;
+use crate::simulation::{Fault, Simulation};
 
 /// A scheduled action.
 enum Due {
@@ -60,20 +59,20 @@ fn ms(ms: u64) -> Duration {
 
 /// Runs all faults and commands. When it returns, every node is running and no fault remains.
 pub(crate) async fn carry_out(
-    scenario: &Scenario,
+    simulation: &Simulation,
     cluster: &mut Cluster,
     client: &Client,
     operator: &mut Operator,
     history: &SharedHistory,
 ) -> Vec<String> {
-    let ends = time::now() + ms(scenario.day.lasts_ms);
+    let ends = time::now() + ms(simulation.lasts_ms);
     let mut faults =
         Faults { cluster, client, operator, history, ends, commands: JoinSet::new(), findings: Vec::new() };
-    let acts = scenario.day.acts.iter().map(|(_, act)| (act.at_ms, Due::Begin(act.what.clone())));
-    let steps = scenario.quorum.acts.iter().map(|(_, act)| (act.at_ms, Due::Step(act.step)));
-    let isolations = scenario.isolations.iter().map(|(_, isolation)| (isolation.at_ms, Due::Isolate(*isolation)));
+    let begins = simulation.faults.iter().map(|(_, fault)| (fault.at_ms, Due::Begin(fault.what.clone())));
+    let steps = simulation.quorum.faults.iter().map(|(_, fault)| (fault.at_ms, Due::Step(fault.step)));
+    let isolations = simulation.isolations.iter().map(|(_, isolation)| (isolation.at_ms, Due::Isolate(*isolation)));
     let mut due: BTreeMap<_, _> =
-        acts.chain(steps).chain(isolations).enumerate().map(|(nth, (at, what))| ((at, nth), what)).collect();
+        begins.chain(steps).chain(isolations).enumerate().map(|(nth, (at, what))| ((at, nth), what)).collect();
     let (begun, mut number) = (time::now(), due.len());
     while let Some(((at, _), next)) = due.pop_first() {
         time::sleep_until(begun + ms(at)).await;

@@ -1,4 +1,4 @@
-//! Generates a simulation from a seed: its clients, faults and operator commands.
+//! Generates the basic simulation of a seed: its clients, faults and operator commands.
 
 use bellwether_client::Protocol;
 use bellwether_env::sim::Rng;
@@ -56,19 +56,18 @@ const KINDS: [Kind; 14] = [
 ];
 
 impl Simulation {
-    /// Generates the simulation of a seed. A shorter simulation is a prefix of a longer one.
-    pub fn of(seed: u64, size: Size) -> Simulation {
+    /// The basic simulation of a seed, which has one controller, and no transactions, share group or isolations. A
+    /// shorter simulation is a prefix of a longer one.
+    pub fn basic(seed: u64, size: Size) -> Simulation {
         let mut rng = Rng::new(seed ^ 0x5eed);
         let whole_ms = size.lasts_ms.max(USUAL_MS);
         let clients = if size.full { clients(&mut rng) } else { light_load() };
-        let mut acts = faults(whole_ms, clients.len(), &mut rng);
+        let mut schedule = faults(whole_ms, clients.len(), &mut rng);
         if size.full {
             let risky = rng.below(2) == 0;
-            acts.extend(commands(whole_ms, risky, &mut rng));
+            schedule.extend(commands(whole_ms, risky, &mut rng));
         }
-        acts.sort_by_key(|act| act.at_ms);
-        let acts = (clients.len()..).zip(acts).filter(|(_, act)| act.at_ms < size.lasts_ms).collect();
-        Simulation { seed, lasts_ms: size.lasts_ms, clients: clients.into_iter().enumerate().collect(), acts }
+        Simulation::new(seed, whole_ms, clients, schedule).until(size.lasts_ms)
     }
 }
 
@@ -144,16 +143,16 @@ fn faults(lasts_ms: u64, clients: usize, rng: &mut Rng) -> Vec<ScheduledFault> {
         true => vec![any(&[1, 2, 3], 1, rng), CONTROLLER],
         false => vec![1, 2, 3, CONTROLLER],
     };
-    let mut acts = Vec::new();
+    let mut schedule = Vec::new();
     let mut at_ms = rng.below(pause_ms);
     while at_ms < lasts_ms && !kinds.is_empty() {
-        acts.extend(match any(&kinds, Kind::Pause, rng) {
+        schedule.extend(match any(&kinds, Kind::Pause, rng) {
             Kind::LateMessages => late_messages(at_ms, &weak, rng).into(),
             kind => vec![ScheduledFault { at_ms, what: fault(kind, longest_ms, &weak, clients, rng) }],
         });
         at_ms += 1 + rng.below(pause_ms);
     }
-    acts
+    schedule
 }
 
 /// Delays everything sent on a link for a moment, and kills a node, often the sender, which restarts soon.
@@ -196,12 +195,12 @@ fn fault(kind: Kind, longest_ms: u64, weak: &[NodeId], clients: usize, rng: &mut
 fn commands(lasts_ms: u64, risky: bool, rng: &mut Rng) -> Vec<ScheduledFault> {
     let first = if risky { risky_topic() } else { temporary_topic() };
     let mut at_ms = rng.below(500);
-    let mut acts = vec![ScheduledFault { at_ms, what: Fault::Command(first) }];
+    let mut schedule = vec![ScheduledFault { at_ms, what: Fault::Command(first) }];
     while at_ms < lasts_ms {
-        acts.push(ScheduledFault { at_ms, what: Fault::Command(command(risky, rng)) });
+        schedule.push(ScheduledFault { at_ms, what: Fault::Command(command(risky, rng)) });
         at_ms += 200 + rng.below(1_500);
     }
-    acts
+    schedule
 }
 
 /// The command that creates the temporary topic.

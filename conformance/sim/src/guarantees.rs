@@ -22,7 +22,7 @@ pub fn guarantees(seed: u64, rules: Rules) -> RunResult {
         in_memory: seed.is_multiple_of(2),
         ..ClusterConfig::new(Quorum::default(), rules)
     };
-    let (outcome, _) = simulate(("the guarantees", seed), setup, false, async |cluster| {
+    simulate(("the guarantees", seed), setup, async |cluster| {
         let mut options = Options::new(cluster.bootstrap());
         (options.only, options.duration) = (vec!["guarantees".into()], Duration::from_secs(60));
         let connect = async {
@@ -42,6 +42,5 @@ pub fn guarantees(seed: u64, rules: Rules) -> RunResult {
         };
         findings.extend(cluster.shut_down_all().await);
         Observed::of(findings)
-    });
-    outcome
+    })
 }

@@ -13,8 +13,8 @@ use bellwether_workload::load::{Command, TransactionLoad};
 
 use crate::cluster::{BROKERS, Cluster, host};
 use crate::generate::any;
-use crate::scenario::{STATE, Scenario};
-use crate::simulation::Fault;
+use crate::simulation::{Fault, Simulation};
+use crate::workloads::STATE;
 
 /// The shortest isolation. It lets the controller fence the broker, and clients time out and work with its successor.
 const SHORTEST_MS: u64 = 1_500;
@@ -47,22 +47,22 @@ enum Peers {
     Controllers,
 }
 
-/// Adds isolations to half of all scenarios, mostly of the leaders of `topics`. The others keep their throughput, which
+/// Adds isolations to half of all simulations, mostly of the leaders of `topics`. The others keep their throughput, which
 /// races need. Isolations have their own random numbers and the last part numbers, so no other number changes.
-pub(crate) fn with_isolations(mut scenario: Scenario, topics: &[&'static str]) -> Scenario {
-    let mut rng = Rng::new(scenario.day.seed ^ 0x489);
+pub(crate) fn with_isolations(mut simulation: Simulation, topics: &[&'static str]) -> Simulation {
+    let mut rng = Rng::new(simulation.seed ^ 0x489);
     if rng.below(2) == 0 {
-        return scenario;
+        return simulation;
     }
-    let first = scenario.parts().into_iter().max().map_or(0, |last| last + 1);
+    let first = simulation.parts().into_iter().max().map_or(0, |last| last + 1);
     // The successor needs both remaining brokers to commit anything. Beside other faults, it seldom has them.
     if rng.below(2) == 0 {
         let is_harmless = |command: &Command| !matches!(command, Command::Reassign { .. });
-        scenario.day.acts.retain(|(_, act)| matches!(&act.what, Fault::Command(command) if is_harmless(command)));
-        scenario.quorum.acts.clear();
+        simulation.faults.retain(|(_, fault)| matches!(&fault.what, Fault::Command(command) if is_harmless(command)));
+        simulation.quorum.faults.clear();
     }
     let mut at_ms = 100 + rng.below(1_000);
-    while at_ms + SHORTEST_MS < scenario.day.lasts_ms {
+    while at_ms + SHORTEST_MS < simulation.lasts_ms {
         let target = match rng.below(6) {
             0 => Target::Broker(1 + rng.below(BROKERS as u64) as NodeId),
             _ => Target::Leader(any(topics, STATE, &mut rng), rng.below(TransactionLoad::PARTITIONS as u64) as i32),
@@ -71,11 +71,11 @@ pub(crate) fn with_isolations(mut scenario: Scenario, topics: &[&'static str]) -
         let (target, after) = if waits { (Target::Verifier, OPENS_TRANSACTION) } else { (target, &[][..]) };
         let from = if rng.below(4) == 0 { Peers::Controllers } else { Peers::Nodes };
         let lasts_ms = SHORTEST_MS + rng.below(2_000);
-        let number = first + scenario.isolations.len();
-        scenario.isolations.push((number, Isolation { at_ms, lasts_ms, target, from, after }));
+        let number = first + simulation.isolations.len();
+        simulation.isolations.push((number, Isolation { at_ms, lasts_ms, target, from, after }));
         at_ms += lasts_ms + 500 + rng.below(1_500);
     }
-    scenario
+    simulation
 }
 
 impl Isolation {

@@ -20,10 +20,9 @@
 //! | to | use |
 //! |---|---|
 //! | generate the clients and faults of a seed | [`Simulation::of`] |
-//! | add transactions, a share group or more controllers | [`Scenario`] |
-//! | run one seed | [`run()`], [`run_scenario`], [`replay`] |
-//! | run many seeds on threads | [`run_simulations`] |
-//! | reduce a failure to the few faults that cause it | [`shrink_freely`] |
+//! | run one seed | [`run()`] |
+//! | run many seeds on threads | [`conform::run`] |
+//! | reduce a failure to the few faults that cause it | [`shrink()`] |
 //! | check how fast the cluster reacts to one fault | [`timed_scenario`] |
 //! | compare every field of every response with a reference log | [`differential_test`] |
 //! | check Kafka's guarantees one by one | [`guarantees()`] |
@@ -43,22 +42,20 @@ mod guarantees;
 mod inspect;
 mod isolation;
 mod mutants;
+mod parallel;
 mod quorum;
 mod restarts;
 mod run;
-mod scenario;
 mod scripts;
 mod shrink;
 mod simulation;
 mod situations;
 mod timed;
 mod trace;
+mod workloads;
 
 pub use activity::Activity;
-pub use batch::{
-    ENOUGH, ENOUGH_WITH_TRANSACTIONS, SITUATIONS, missing, missing_in_quorum, missing_in_transactions, run_all,
-    run_scenarios, run_simulations,
-};
+pub use batch::ENOUGH_WITH_TRANSACTIONS;
 pub use diagram::diagram;
 pub use differential::differential_test;
 pub use generate::USUAL_MS;
@@ -66,9 +63,8 @@ pub use guarantees::guarantees;
 pub use isolation::Isolation;
 pub use mutants::UNNOTICED;
 pub use quorum::{Quorum, QuorumFault};
-pub use run::{RunResult, replay, run, run_scenario, verify};
-pub use scenario::Scenario;
+pub use run::{RunResult, run, verify};
 pub use scripts::{play_script, scripts};
-pub use shrink::{shrink, shrink_freely, shrink_scenario};
+pub use shrink::shrink;
 pub use simulation::{Fault, ScheduledFault, Simulation, Size};
 pub use timed::{TIMED_SCENARIOS, timed_scenario};

@@ -18,13 +18,13 @@ pub struct Quorum {
     /// If set, controllers take a snapshot after this many bytes, and keep no more of the log.
     pub snapshot_bytes: Option<u64>,
     /// The faults and commands for the quorum, in time order. Only isolations have higher numbers.
-    pub acts: Vec<(usize, QuorumFault)>,
+    pub faults: Vec<(usize, QuorumFault)>,
 }
 
 /// One controller in a process of its own.
 impl Default for Quorum {
     fn default() -> Quorum {
-        Quorum { controllers: vec![CONTROLLER], snapshot_bytes: None, acts: Vec::new() }
+        Quorum { controllers: vec![CONTROLLER], snapshot_bytes: None, faults: Vec::new() }
     }
 }
 

@@ -6,8 +6,8 @@ use bellwether_workload::load::ClientPlan;
 
 use crate::cluster::{BROKERS, CONTROLLER};
 use crate::generate::{TEMPORARY, light_load, risky_topic};
-use crate::scenario::brokers_from;
 use crate::simulation::{Fault, ScheduledFault, Simulation};
+use crate::workloads::brokers_from;
 
 /// How long a broker's requests are held back before it is killed: longer than the interval between heartbeats.
 const LATE_MS: u64 = 300;
@@ -17,13 +17,11 @@ const RESPONSE_MS: u64 = 100;
 /// The simulation of a seed, with one of the two patterns.
 pub(crate) fn simulation(seed: u64, lasts_ms: u64) -> Simulation {
     let mut rng = Rng::new(seed ^ 0x903);
-    let (clients, mut acts) = match rng.below(2) {
+    let (clients, faults) = match rng.below(2) {
         0 => (light_load(), late_requests(lasts_ms, &mut rng)),
         _ => (risky_load(), unclean_turns(lasts_ms, &mut rng)),
     };
-    acts.sort_by_key(|act| act.at_ms);
-    let acts = (clients.len()..).zip(acts).collect();
-    Simulation { seed, lasts_ms, clients: clients.into_iter().enumerate().collect(), acts }
+    Simulation::new(seed, lasts_ms, clients, faults)
 }
 
 fn broker(rng: &mut Rng) -> NodeId {
@@ -35,7 +33,7 @@ fn broker(rng: &mut Rng) -> NodeId {
 /// A late fetch matters only if it opens a fetch session, so the broker's connections are reset first. A late heartbeat
 /// matters only until the new process has caught up. Slow responses make both windows long enough to hit.
 fn late_requests(lasts_ms: u64, rng: &mut Rng) -> Vec<ScheduledFault> {
-    let mut acts = Vec::new();
+    let mut faults = Vec::new();
     let mut at_ms = 200 + rng.below(500);
     while at_ms < lasts_ms {
         let [victim, second, third] = brokers_from(broker(rng));
@@ -44,16 +42,17 @@ fn late_requests(lasts_ms: u64, rng: &mut Rng) -> Vec<ScheduledFault> {
             let responses = Fault::SlowLink { from: other, to: victim, extra_ms: RESPONSE_MS, lasts_ms: 1_500 };
             let extra_ms = 600 + rng.below(1_000);
             let requests = Fault::SlowLink { from: victim, to: other, extra_ms, lasts_ms: LATE_MS };
-            acts.extend([ScheduledFault { at_ms, what: responses }, ScheduledFault { at_ms: late_ms, what: requests }]);
+            faults
+                .extend([ScheduledFault { at_ms, what: responses }, ScheduledFault { at_ms: late_ms, what: requests }]);
         }
-        acts.extend([second, third].map(|other| ScheduledFault { at_ms, what: Fault::Reset { one: victim, other } }));
-        acts.push(ScheduledFault {
+        faults.extend([second, third].map(|other| ScheduledFault { at_ms, what: Fault::Reset { one: victim, other } }));
+        faults.push(ScheduledFault {
             at_ms: late_ms + LATE_MS,
             what: Fault::Kill { node: victim, back_ms: 1 + rng.below(50) },
         });
         at_ms += 2_000 + rng.below(500);
     }
-    acts
+    faults
 }
 
 fn risky_load() -> Vec<ClientPlan> {
@@ -70,15 +69,15 @@ fn risky_load() -> Vec<ClientPlan> {
 fn unclean_turns(lasts_ms: u64, rng: &mut Rng) -> Vec<ScheduledFault> {
     let [mut running, mut waiting, absent] = brokers_from(broker(rng));
     let mut at_ms = 500;
-    let mut acts = vec![
+    let mut faults = vec![
         ScheduledFault { at_ms: 0, what: Fault::Command(risky_topic()) },
         ScheduledFault { at_ms, what: Fault::Kill { node: absent, back_ms: lasts_ms.saturating_sub(at_ms) } },
     ];
     while at_ms < lasts_ms {
         let back_ms = 1_000 + rng.below(2_000);
-        acts.push(ScheduledFault { at_ms, what: Fault::Kill { node: waiting, back_ms } });
+        faults.push(ScheduledFault { at_ms, what: Fault::Kill { node: waiting, back_ms } });
         (running, waiting) = (waiting, running);
         at_ms += back_ms;
     }
-    acts
+    faults
 }

@@ -26,8 +26,7 @@ use crate::faults;
 use crate::generate::{self, PARTITIONS, TOPIC};
 use crate::quorum::Quorum;
 use crate::quorum::operator::{self, Operator};
-use crate::scenario::{KIP_890, Scenario};
-use crate::simulation::Simulation;
+use crate::simulation::{KIP_890, Simulation};
 use crate::trace::Trace;
 
 /// The result of a simulation.
@@ -45,6 +44,8 @@ pub struct RunResult {
     pub findings: Vec<String>,
     /// The anomalies among the findings, counted by kind.
     pub anomalies: BTreeMap<&'static str, u64>,
+    /// What the clients did, and which faults were injected.
+    pub activity: Activity,
 }
 
 impl RunResult {
@@ -111,31 +112,14 @@ impl Observed {
 
 /// Runs a simulation with these rules enabled in the brokers.
 pub fn run(simulation: &Simulation, rules: Rules) -> RunResult {
-    run_scenario(&simulation.clone().into(), rules).0
-}
-
-/// Like [`run`], for a whole [`Scenario`]. Also returns the counts of its transactions.
-pub fn run_scenario(scenario: &Scenario, rules: Rules) -> (RunResult, TransactionCounts) {
-    let (outcome, activity) = run_one(scenario, rules, false);
-    (outcome, activity.transactions)
-}
-
-/// Like [`run_scenario`], and also returns every operation of the clients. Recording them does not change the run.
-pub fn replay(scenario: &Scenario, rules: Rules) -> (RunResult, Activity) {
-    let (outcome, mut activity) = run_one(scenario, rules, true);
-    activity.operations.extend(activity::leaders(&outcome.trace.lines));
-    activity.operations.sort_by_key(|operation| operation.began);
-    (outcome, activity)
-}
-
-pub(crate) fn run_one(scenario: &Scenario, rules: Rules, keeps_journal: bool) -> (RunResult, Activity) {
-    let mut setup = ClusterConfig::new(scenario.quorum.clone(), rules);
-    setup.budget = Budget::of_simulation(scenario.day.lasts_ms);
-    if !scenario.queue.is_empty() {
+    let mut setup = ClusterConfig::new(simulation.quorum.clone(), rules);
+    setup.keeps_journal = simulation.records_operations;
+    setup.budget = Budget::of_simulation(simulation.lasts_ms);
+    if !simulation.queue.is_empty() {
         setup.settings.extend(QueueLoad::BROKER_CONFIG);
     }
-    simulate(("a simulation", scenario.day.seed), setup, keeps_journal, async |cluster| {
-        let mut seen = run_load(scenario, cluster).await.unwrap_or_else(|stuck| Observed::of(vec![stuck]));
+    simulate(("a simulation", simulation.seed), setup, async |cluster| {
+        let mut seen = run_load(simulation, cluster).await.unwrap_or_else(|stuck| Observed::of(vec![stuck]));
         seen.findings.extend(cluster.shut_down_all().await);
         seen
     })
@@ -147,7 +131,7 @@ pub fn verify(seed: u64, plan: &Plan, rules: Rules) -> RunResult {
     controllers.shares = true;
     let quorum = Quorum { controllers: controllers.controllers.clone(), ..Quorum::default() };
     let setup = ClusterConfig { settings: QueueLoad::BROKER_CONFIG.into(), ..ClusterConfig::new(quorum, rules) };
-    let (outcome, _) = simulate(("verify", seed), setup, false, async |cluster| {
+    simulate(("verify", seed), setup, async |cluster| {
         let QuorumReport { cluster: report, transactions, shares, .. } =
             carry_out_with_quorum(cluster, plan, &controllers, |_| {}).await;
         let mut anomalies = BTreeMap::new();
@@ -155,19 +139,18 @@ pub fn verify(seed: u64, plan: &Plan, rules: Rules) -> RunResult {
         let wrong = report.judgement.anomalies.iter().map(ToString::to_string);
         let findings = report.findings.into_iter().chain(wrong).collect();
         Observed { findings, anomalies, ..Observed::default() }.with(&transactions).with_queue(shares)
-    });
-    outcome
+    })
 }
 
-/// Runs `act` on a cluster in a new simulation, and checks its trace.
+/// Runs `drive` on a cluster in a new simulation, and checks its trace.
 pub(crate) fn simulate(
     (name, seed): (&str, u64),
     setup: ClusterConfig,
-    keeps_journal: bool,
-    act: impl AsyncFnOnce(&mut Cluster) -> Observed,
-) -> (RunResult, Activity) {
+    drive: impl AsyncFnOnce(&mut Cluster) -> Observed,
+) -> RunResult {
     let latency = Latency { at_once: 500, most_ms: 5 };
     let nodes = setup.nodes();
+    let keeps_journal = setup.keeps_journal;
     // The trace uses the simulated clock, so it is created inside the simulation. It is kept here to survive a panic.
     let trace: OnceLock<Arc<Trace>> = OnceLock::new();
     let (mut counts, mut journal, mut faults) =
@@ -183,7 +166,7 @@ pub(crate) fn simulate(
                 cluster.journal = journal.clone();
             }
             cluster.start_all();
-            let seen = act(&mut cluster).await;
+            let seen = drive(&mut cluster).await;
             counts = (world.elapsed(), world.counts());
             faults = std::mem::take(&mut cluster.faults);
             seen
@@ -197,15 +180,20 @@ pub(crate) fn simulate(
     let read: Result<Run, BadRun> = Ok(Run { id: trace.header.run.clone(), files: vec![trace], order });
     let verdict = judge(&read, ModelRules::ALL);
     let trace = read.ok().and_then(|run| run.files.into_iter().next()).unwrap_or_else(|| unreachable!("the one above"));
-    let outcome = RunResult {
+    let mut operations = journal.operations();
+    if keeps_journal {
+        operations.extend(activity::leaders(&trace.lines));
+        operations.sort_by_key(|operation| operation.began);
+    }
+    RunResult {
         verdict,
         trace,
         simulated: counts.0,
         counts: counts.1,
         findings: seen.findings,
         anomalies: seen.anomalies,
-    };
-    (outcome, Activity { transactions: seen.transactions, queue: seen.queue, faults, operations: journal.operations() })
+        activity: Activity { transactions: seen.transactions, queue: seen.queue, faults, operations },
+    }
 }
 
 pub(crate) fn describe_panic(panic: &(dyn std::any::Any + Send)) -> String {
@@ -225,19 +213,18 @@ const REBALANCE_TIMEOUT: Duration = Duration::from_secs(1);
 const OPERATOR_TIMEOUT: Duration = Duration::from_secs(3);
 
 /// Runs the simulation's clients and faults on the cluster. Returns an error if the simulation cannot continue.
-async fn run_load(scenario: &Scenario, cluster: &mut Cluster) -> Result<Observed, String> {
-    let simulation = &scenario.day;
+async fn run_load(simulation: &Simulation, cluster: &mut Cluster) -> Result<Observed, String> {
     let config = ClientConfig { patience: TIMEOUT, request_timeout: REQUEST_TIMEOUT, ..ClientConfig::default() };
     let client = Client::connect(&cluster.bootstrap(), config).await.map_err(|e| format!("no broker responds: {e}"))?;
     client.wait_for_brokers(BROKERS as usize).await.map_err(|e| format!("not all brokers are there: {e}"))?;
     let configs = [("min.insync.replicas", "2")];
     let partitions = if simulation.clients.len() > 2 { PARTITIONS } else { 1 };
     client.create_topic(TOPIC, partitions, 3, &configs).await.map_err(|e| format!("cannot create {TOPIC}: {e}"))?;
-    let transactions = start_transactions(scenario, cluster, &client).await;
+    let transactions = start_transactions(simulation, cluster, &client).await;
     let transactions = transactions.map_err(|e| format!("cannot prepare transactions: {e}"))?;
     let queue =
-        start_queue(scenario, cluster, &client).await.map_err(|e| format!("cannot prepare a share group: {e}"))?;
-    operator::prepare(&scenario.quorum, &client).await.map_err(|e| format!("cannot upgrade the quorum: {e}"))?;
+        start_queue(simulation, cluster, &client).await.map_err(|e| format!("cannot prepare a share group: {e}"))?;
+    operator::prepare(&simulation.quorum, &client).await.map_err(|e| format!("cannot upgrade the quorum: {e}"))?;
     let history = SharedHistory::default();
     let clients: Vec<_> = simulation.clients.iter().map(|(_, plan)| plan.clone()).collect();
     let begun = time::now();
@@ -254,7 +241,7 @@ async fn run_load(scenario: &Scenario, cluster: &mut Cluster) -> Result<Observed
     });
     let admin = client.with_retry_timeout(OPERATOR_TIMEOUT);
     let mut operator = Operator::new(&admin);
-    let mut findings = faults::carry_out(scenario, cluster, &admin, &mut operator, &history).await;
+    let mut findings = faults::carry_out(simulation, cluster, &admin, &mut operator, &history).await;
     time::sleep_until(begun + Duration::from_millis(simulation.lasts_ms)).await;
     operator.finish(cluster, &client).await?;
     let in_sync = client.wait_for_topic(TOPIC, TIMEOUT, |topic| {
@@ -284,35 +271,35 @@ async fn run_load(scenario: &Scenario, cluster: &mut Cluster) -> Result<Observed
 
 /// Starts the clients of the share group, if there are any, each on its own host.
 async fn start_queue(
-    scenario: &Scenario,
+    simulation: &Simulation,
     cluster: &Cluster,
     client: &Client,
 ) -> Result<Option<QueueLoad>, ClientError> {
-    if scenario.queue.is_empty() {
+    if simulation.queue.is_empty() {
         return Ok(None);
     }
     let mut load = QueueLoad::prepare(client, cluster.journal.clone()).await?;
-    for (number, plan) in &scenario.queue {
-        load.start(*plan, scenario.day.seed, |work| cluster.world.start(host(CLIENTS + *number as NodeId), work));
+    for (number, plan) in &simulation.queue {
+        load.start(*plan, simulation.seed, |work| cluster.world.start(host(CLIENTS + *number as NodeId), work));
     }
     Ok(Some(load))
 }
 
 /// Starts the transactional clients, if there are any, each on its own host.
 async fn start_transactions(
-    scenario: &Scenario,
+    simulation: &Simulation,
     cluster: &Cluster,
     client: &Client,
 ) -> Result<Option<TransactionLoad>, ClientError> {
-    if scenario.transactional.is_empty() {
+    if simulation.transactional.is_empty() {
         return Ok(None);
     }
-    if scenario.transaction_version < KIP_890 {
-        client.downgrade_feature("transaction.version", scenario.transaction_version).await?;
+    if simulation.transaction_version < KIP_890 {
+        client.downgrade_feature("transaction.version", simulation.transaction_version).await?;
     }
     let mut load = TransactionLoad::prepare_with(client, cluster.journal.clone()).await?;
-    for (number, plan) in &scenario.transactional {
-        load.start(plan, scenario.day.seed, |work| cluster.world.start(host(CLIENTS + *number as NodeId), work));
+    for (number, plan) in &simulation.transactional {
+        load.start(plan, simulation.seed, |work| cluster.world.start(host(CLIENTS + *number as NodeId), work));
     }
     Ok(Some(load))
 }

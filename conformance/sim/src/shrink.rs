@@ -1,13 +1,12 @@
 //! Shrinks a failing simulation: leaves out parts for as long as it still fails in the same way.
 //!
 //! Leaving out a part also changes the timing of everything after it, so a failure often disappears although the part
-//! had nothing to do with it. [`shrink_freely`] therefore tries the smaller simulation again with other timings.
+//! had nothing to do with it. [`shrink`] therefore tries the smaller simulation again with other timings.
 
 use std::panic::resume_unwind;
 use std::sync::atomic::{AtomicBool, Ordering};
 
 use crate::run::RunResult;
-use crate::scenario::Scenario;
 use crate::simulation::Simulation;
 
 /// The work after which the search ends, in polls of simulated tasks. Unlike time, it is the same on each machine.
@@ -22,88 +21,43 @@ const FEW: usize = 2;
 /// The number of attempts for each chunk size in the first round. Each further round has twice as many.
 const FIRST_TRIES: usize = 4;
 
-/// The smallest simulation found that fails in the same way, and its outcome.
+/// The smallest simulation found that fails in the same way, and its outcome. It may have another seed, which then
+/// determines only the timing. The result does not depend on `threads`. Once `stop` is true, this returns the smallest
+/// simulation so far.
 pub fn shrink(
     simulation: &Simulation,
     outcome: RunResult,
-    run_one: impl Fn(&Simulation) -> RunResult,
+    run_one: impl Fn(&Simulation) -> RunResult + Sync,
+    threads: usize,
+    stop: &AtomicBool,
 ) -> (Simulation, RunResult) {
-    let (smallest, outcome) = shrink_scenario(&simulation.clone().into(), outcome, |scenario| run_one(&scenario.day));
-    (smallest.day, outcome)
-}
-
-/// Like [`shrink`], for a whole [`Scenario`].
-pub fn shrink_scenario(
-    scenario: &Scenario,
-    outcome: RunResult,
-    run_one: impl Fn(&Scenario) -> RunResult,
-) -> (Scenario, RunResult) {
-    search(
-        scenario,
+    let Some(kind) = kind(&outcome) else { return (simulation.clone(), outcome) };
+    let mut search = Search {
+        run_one,
+        threads: threads.max(1),
+        stop,
+        kind,
+        simulation: simulation.clone(),
         outcome,
-        |simulations| simulations.iter().map(&run_one).collect(),
-        1,
-        false,
-        &AtomicBool::new(false),
-    )
-}
-
-/// Like [`shrink_scenario`], but the result may have another seed, which then determines only the timing. The result
-/// does not depend on `threads`. Once `stop` is true, this returns the smallest scenario so far.
-pub fn shrink_freely(
-    scenario: &Scenario,
-    outcome: RunResult,
-    run_one: impl Fn(&Scenario) -> RunResult + Sync,
-    threads: usize,
-    stop: &AtomicBool,
-) -> (Scenario, RunResult) {
-    let side_by_side = |simulations: &[Scenario]| {
-        std::thread::scope(|scope| {
-            let running: Vec<_> = simulations.iter().map(|simulation| scope.spawn(|| run_one(simulation))).collect();
-            running.into_iter().map(|thread| thread.join().unwrap_or_else(|panic| resume_unwind(panic))).collect()
-        })
+        spent: 0,
+        tries: 0,
     };
-    search(scenario, outcome, side_by_side, threads.max(1), true, stop)
-}
-
-struct Search<'a, F> {
-    run_many: F,
-    /// The number of simulations that are run at once.
-    threads: usize,
-    stop: &'a AtomicBool,
-    kind: String,
-    scenario: Scenario,
-    outcome: RunResult,
-    spent: u64,
-    /// The number of candidates so far. It is also the seed for a new timing.
-    tries: u64,
-}
-
-fn search(
-    scenario: &Scenario,
-    outcome: RunResult,
-    run_many: impl Fn(&[Scenario]) -> Vec<RunResult>,
-    threads: usize,
-    may_reseed: bool,
-    stop: &AtomicBool,
-) -> (Scenario, RunResult) {
-    let Some(kind) = kind(&outcome) else { return (scenario.clone(), outcome) };
-    let mut search = Search { run_many, threads, stop, kind, scenario: scenario.clone(), outcome, spent: 0, tries: 0 };
-    let mut tries = may_reseed.then_some(FIRST_TRIES);
+    let mut tries = FIRST_TRIES;
     while !search.is_over() {
-        let before = search.scenario.parts().len();
+        let before = search.simulation.parts().len();
         search.shorten();
         // Clients come first: without them, every later try is cheaper.
-        search.leave_out(clients, tries);
-        search.leave_out(faults, tries);
-        let is_small = |tries| faults(&search.scenario).len() <= FEW && clients(&search.scenario).len() <= tries;
-        if search.scenario.parts().len() == before && tries.is_none_or(is_small) {
+        search.leave_out(Simulation::client_parts, tries);
+        search.leave_out(Simulation::fault_parts, tries);
+        let smallest = &search.simulation;
+        let is_small = smallest.fault_parts().len() <= FEW && smallest.client_parts().len() <= tries;
+        if smallest.parts().len() == before && is_small {
             break;
         }
-        tries = tries.map(|tries| 2 * tries);
+        tries *= 2;
     }
     search.shorten();
-    (search.scenario, search.outcome)
+    (search.simulation, search.outcome)
 }
 
 /// Identifies a failure. Two violations of the same rule or invariant are the same failure, even at different events.
@@ -111,39 +65,47 @@ fn kind(outcome: &RunResult) -> Option<String> {
     outcome.verdict.rejected_at.as_ref().and_then(|at| at.id.clone()).or_else(|| outcome.kind())
 }
 
-fn clients(scenario: &Scenario) -> Vec<usize> {
-    let added = scenario.transactional.iter().map(|(n, _)| *n).chain(scenario.queue.iter().map(|(n, _)| *n));
-    scenario.day.clients.iter().map(|(n, _)| *n).chain(added).collect()
+struct Search<'a, F> {
+    run_one: F,
+    /// The number of simulations that are run at once.
+    threads: usize,
+    stop: &'a AtomicBool,
+    kind: String,
+    simulation: Simulation,
+    outcome: RunResult,
+    spent: u64,
+    /// The number of candidates so far. It is also the seed for a new timing.
+    tries: u64,
 }
 
-/// Faults and commands, in the order of their times.
-fn faults(scenario: &Scenario) -> Vec<usize> {
-    let of_simulation = scenario.day.acts.iter().map(|(n, act)| (act.at_ms, *n));
-    let mut all: Vec<_> = of_simulation.chain(scenario.quorum.acts.iter().map(|(n, act)| (act.at_ms, *n))).collect();
-    all.extend(scenario.isolations.iter().map(|(n, isolation)| (isolation.at_ms, *n)));
-    all.sort_unstable();
-    all.into_iter().map(|(_, n)| n).collect()
-}
-
-impl<F: Fn(&[Scenario]) -> Vec<RunResult>> Search<'_, F> {
+impl<F: Fn(&Simulation) -> RunResult + Sync> Search<'_, F> {
     fn is_over(&self) -> bool {
         self.spent >= BUDGET || self.stop.load(Ordering::Relaxed)
     }
 
+    /// Runs each simulation on a thread of its own.
+    fn run_many(&self, simulations: &[Simulation]) -> Vec<RunResult> {
+        std::thread::scope(|scope| {
+            let start = |simulation| scope.spawn(move || (self.run_one)(simulation));
+            let running: Vec<_> = simulations.iter().map(start).collect();
+            running.into_iter().map(|thread| thread.join().unwrap_or_else(|panic| resume_unwind(panic))).collect()
+        })
+    }
+
     /// Adopts the first candidate that fails in the same way, and returns its label. Later candidates that ran in
     /// parallel are ignored and cost nothing, so the result is the same for any number of threads.
-    fn take_first<T>(&mut self, mut candidates: impl Iterator<Item = (T, Scenario)>) -> Option<T> {
+    fn take_first<T>(&mut self, mut candidates: impl Iterator<Item = (T, Simulation)>) -> Option<T> {
         loop {
-            let (labels, scenarios): (Vec<T>, Vec<Scenario>) = candidates.by_ref().take(self.threads).unzip();
-            if scenarios.is_empty() {
+            let (labels, simulations): (Vec<T>, Vec<Simulation>) = candidates.by_ref().take(self.threads).unzip();
+            if simulations.is_empty() {
                 return None;
             }
-            let outcomes = (self.run_many)(&scenarios);
-            for ((label, scenario), outcome) in labels.into_iter().zip(scenarios).zip(outcomes) {
+            let outcomes = self.run_many(&simulations);
+            for ((label, simulation), outcome) in labels.into_iter().zip(simulations).zip(outcomes) {
                 self.tries += 1;
                 self.spent += START + outcome.counts.polls.max(EVENT * outcome.trace.lines.len() as u64);
                 if kind(&outcome).as_ref() == Some(&self.kind) {
-                    (self.scenario, self.outcome) = (scenario, outcome);
+                    (self.simulation, self.outcome) = (simulation, outcome);
                     return Some(label);
                 }
                 if self.is_over() {
@@ -155,20 +117,20 @@ impl<F: Fn(&[Scenario]) -> Vec<RunResult>> Search<'_, F> {
 
     /// Tries to leave out all of these parts, then halves of them, then quarters, and finally single parts.
     ///
-    /// With `tries`, each chunk size gets about that many attempts. They are divided among the chunks, and each attempt
+    /// Each chunk size gets about `tries` attempts. They are divided among the chunks, and each attempt
     /// at a chunk has another timing. A size with more chunks than `tries` is left to a later round, because removing a
     /// small chunk hides a rare race almost as often as removing a large chunk.
-    fn leave_out(&mut self, parts: fn(&Scenario) -> Vec<usize>, tries: Option<usize>) {
-        let mut size = parts(&self.scenario).len();
+    fn leave_out(&mut self, parts: fn(&Simulation) -> Vec<usize>, tries: usize) {
+        let mut size = parts(&self.simulation).len();
         while size > 0 && !self.is_over() {
-            let cuts = parts(&self.scenario).len().div_ceil(size).max(1);
-            let timings = tries.map_or(1, |tries| tries / cuts);
+            let cuts = parts(&self.simulation).len().div_ceil(size).max(1);
+            let timings = tries / cuts;
             let mut from = 0;
-            while let Some(at) = self.leave_out_some(&parts(&self.scenario), from, size, timings) {
+            while let Some(at) = self.leave_out_some(&parts(&self.simulation), from, size, timings) {
                 from = at;
                 self.cut_at_rejection();
             }
-            size = if size == 1 { 0 } else { size.div_ceil(2).min(parts(&self.scenario).len()) };
+            size = if size == 1 { 0 } else { size.div_ceil(2).min(parts(&self.simulation).len()) };
         }
     }
 
@@ -178,12 +140,12 @@ impl<F: Fn(&[Scenario]) -> Vec<RunResult>> Search<'_, F> {
         if self.is_over() {
             return None;
         }
-        let whole = self.scenario.clone();
+        let whole = self.simulation.clone();
         let tries = parts.get(from..)?.chunks(size).enumerate().flat_map(|run| (0..timings).map(move |nth| (run, nth)));
         let candidates = tries.zip(self.tries..).map(|(((run, dropped), nth), new_seed)| {
             let mut smaller = whole.only(&Vec::from_iter(whole.parts().into_iter().filter(|p| !dropped.contains(p))));
             if nth > 0 {
-                smaller.day.seed = new_seed;
+                smaller.seed = new_seed;
             }
             (from + run * size, smaller)
         });
@@ -191,7 +153,7 @@ impl<F: Fn(&[Scenario]) -> Vec<RunResult>> Search<'_, F> {
     }
 
     fn end_at(&mut self, ms: u64) {
-        self.take_first(std::iter::once(((), self.scenario.clone().until(ms))));
+        self.take_first(std::iter::once(((), self.simulation.clone().until(ms))));
     }
 
     /// Ends the simulation at its rejected event, since nothing later can have caused the rejection. Returns false if
@@ -202,7 +164,7 @@ impl<F: Fn(&[Scenario]) -> Vec<RunResult>> Search<'_, F> {
         let Some(ms) = line.zip(lines.first()).map(|(line, first)| line.l.saturating_sub(first.l) / 1_000 + 1) else {
             return false;
         };
-        if ms < self.scenario.day.lasts_ms {
+        if ms < self.simulation.lasts_ms {
             self.end_at(ms);
         }
         true
@@ -210,9 +172,9 @@ impl<F: Fn(&[Scenario]) -> Vec<RunResult>> Search<'_, F> {
 
     /// Ends the simulation as early as possible.
     fn shorten(&mut self) {
-        let mut step = if self.cut_at_rejection() { 0 } else { self.scenario.day.lasts_ms / 2 };
+        let mut step = if self.cut_at_rejection() { 0 } else { self.simulation.lasts_ms / 2 };
         while step >= 250 && !self.stop.load(Ordering::Relaxed) {
-            self.end_at(self.scenario.day.lasts_ms.saturating_sub(step).max(1));
+            self.end_at(self.simulation.lasts_ms.saturating_sub(step).max(1));
             step /= 2;
         }
     }

@@ -4,9 +4,14 @@
 use std::fmt;
 
 use bellwether_trace::NodeId;
-use bellwether_workload::load::{ClientPlan, Command};
+use bellwether_workload::load::{ClientPlan, Command, QueuePlan, TransactionalPlan};
 
 use crate::cluster::{CLIENTS, CONTROLLER};
+use crate::isolation::Isolation;
+use crate::quorum::Quorum;
+
+/// The `transaction.version` of a new cluster.
+pub(crate) const KIP_890: i16 = 2;
 
 /// The duration and the load of a simulation.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -18,17 +23,30 @@ pub struct Size {
     pub full: bool,
 }
 
-/// The plan of one simulation: its clients, and the faults that are injected while they work.
+/// The plan of one simulation: its controllers, its clients, and the faults that are injected while they work.
 #[derive(Clone, PartialEq, Debug)]
 pub struct Simulation {
     /// The seed of all random choices.
     pub seed: u64,
     /// The duration, in ms.
     pub lasts_ms: u64,
-    /// The clients, each with a number for keeping or omitting it.
+    /// The producers, readers and group members, each with a number for keeping or omitting it.
     pub clients: Vec<(usize, ClientPlan)>,
-    /// Faults and commands in time order, numbered after the clients.
-    pub acts: Vec<(usize, ScheduledFault)>,
+    /// The transactional clients.
+    pub transactional: Vec<(usize, TransactionalPlan)>,
+    /// The clients of a share group.
+    pub queue: Vec<(usize, QueuePlan)>,
+    /// Faults and commands, in time order.
+    pub faults: Vec<(usize, ScheduledFault)>,
+    /// The faults that cut off a broker from other nodes, numbered after all other parts.
+    pub isolations: Vec<(usize, Isolation)>,
+    /// The controllers, and the faults that only they have.
+    pub quorum: Quorum,
+    /// The cluster's `transaction.version`.
+    pub transaction_version: i16,
+    /// Whether the result has [`Activity::operations`](crate::Activity::operations). Recording them does not change the
+    /// run.
+    pub records_operations: bool,
 }
 
 /// A fault or command at a certain time.
@@ -236,15 +254,75 @@ impl fmt::Display for Fault {
 }
 
 impl Simulation {
+    /// A simulation with one controller. The clients are numbered first, and then the faults in time order.
+    pub(crate) fn new(
+        seed: u64,
+        lasts_ms: u64,
+        clients: Vec<ClientPlan>,
+        mut faults: Vec<ScheduledFault>,
+    ) -> Simulation {
+        faults.sort_by_key(|fault| fault.at_ms);
+        Simulation {
+            seed,
+            lasts_ms,
+            faults: (clients.len()..).zip(faults).collect(),
+            clients: clients.into_iter().enumerate().collect(),
+            transactional: Vec::new(),
+            queue: Vec::new(),
+            isolations: Vec::new(),
+            quorum: Quorum::default(),
+            transaction_version: KIP_890,
+            records_operations: false,
+        }
+    }
+
     /// The numbers of all parts: clients, faults and commands.
     pub fn parts(&self) -> Vec<usize> {
-        self.clients.iter().map(|(n, _)| *n).chain(self.acts.iter().map(|(n, _)| *n)).collect()
+        numbers(&self.clients)
+            .chain(numbers(&self.faults))
+            .chain(numbers(&self.transactional))
+            .chain(numbers(&self.quorum.faults))
+            .chain(numbers(&self.queue))
+            .chain(numbers(&self.isolations))
+            .collect()
+    }
+
+    /// The numbers of the clients of all kinds.
+    pub fn client_parts(&self) -> Vec<usize> {
+        numbers(&self.clients).chain(numbers(&self.transactional)).chain(numbers(&self.queue)).collect()
+    }
+
+    /// The numbers of all faults and commands, in time order.
+    pub fn fault_parts(&self) -> Vec<usize> {
+        let mut all = Vec::from_iter(self.faults.iter().map(|(n, fault)| (fault.at_ms, *n)));
+        all.extend(self.quorum.faults.iter().map(|(n, fault)| (fault.at_ms, *n)));
+        all.extend(self.isolations.iter().map(|(n, isolation)| (isolation.at_ms, *n)));
+        all.sort_unstable();
+        all.into_iter().map(|(_, n)| n).collect()
     }
 
     /// The same simulation with only these parts.
     pub fn only(&self, parts: &[usize]) -> Simulation {
-        let clients = self.clients.iter().filter(|(n, _)| parts.contains(n)).cloned().collect();
-        let acts = self.acts.iter().filter(|(n, _)| parts.contains(n)).cloned().collect();
-        Simulation { clients, acts, ..*self }
+        let mut rest = self.clone();
+        rest.clients.retain(|(n, _)| parts.contains(n));
+        rest.transactional.retain(|(n, _)| parts.contains(n));
+        rest.queue.retain(|(n, _)| parts.contains(n));
+        rest.faults.retain(|(n, _)| parts.contains(n));
+        rest.isolations.retain(|(n, _)| parts.contains(n));
+        rest.quorum.faults.retain(|(n, _)| parts.contains(n));
+        rest
     }
+
+    /// The first `lasts_ms` of this simulation.
+    pub(crate) fn until(mut self, lasts_ms: u64) -> Simulation {
+        self.lasts_ms = lasts_ms;
+        self.faults.retain(|(_, fault)| fault.at_ms < lasts_ms);
+        self.quorum.faults.retain(|(_, fault)| fault.at_ms < lasts_ms);
+        self.isolations.retain(|(_, isolation)| isolation.at_ms < lasts_ms);
+        self
+    }
+}
+
+fn numbers<T>(parts: &[(usize, T)]) -> impl Iterator<Item = usize> {
+    parts.iter().map(|(number, _)| *number)
 }

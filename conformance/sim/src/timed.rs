@@ -172,13 +172,12 @@ pub fn timed_scenario(name: &str, seed: u64, rules: Rules) -> RunResult {
     let quorum = Quorum { controllers, ..Quorum::default() };
     let settings = [&SETTINGS[..], own_settings(name)].concat();
     let setup = ClusterConfig { settings, in_memory: name == "memory-limit", ..ClusterConfig::new(quorum, rules) };
-    let (outcome, _) = simulate((&format!("the timed scenario {name}"), seed), setup, false, async |cluster| {
+    simulate((&format!("the timed scenario {name}"), seed), setup, async |cluster| {
         let played = async { TimedScenario::start(cluster, seed).await?.run(name).await };
         let mut findings = Vec::from_iter(played.await.err().map(|Failure(why)| why));
         findings.extend(cluster.shut_down_all().await);
         Observed::of(findings)
-    });
-    outcome
+    })
 }
 
 impl<'a> TimedScenario<'a> {

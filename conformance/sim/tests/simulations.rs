@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 use std::sync::atomic::AtomicBool;
 
 use bellwether_broker::Rules;
-use bellwether_sim::{ENOUGH_WITH_TRANSACTIONS, Scenario, Simulation, Size, run, run_scenario, shrink_freely, verify};
+use bellwether_sim::{ENOUGH_WITH_TRANSACTIONS, Simulation, Size, run, shrink, verify};
 use bellwether_workload::verify::Plan;
 
 const FULL: Size = Size { lasts_ms: 5_000, full: true };
@@ -12,7 +12,7 @@ const FULL: Size = Size { lasts_ms: 5_000, full: true };
 #[test]
 fn the_same_seed_gives_the_same_trace_and_another_seed_a_different_one() {
     let trace = |seed| {
-        let outcome = run(&Simulation::of(seed, FULL), Rules::all());
+        let outcome = run(&Simulation::basic(seed, FULL), Rules::all());
         assert_eq!(outcome.complaint(), None, "seed {seed}");
         outcome.text()
     };
@@ -23,61 +23,64 @@ fn the_same_seed_gives_the_same_trace_and_another_seed_a_different_one() {
 
 #[test]
 fn parts_of_a_simulation_can_be_left_out() {
-    let simulation = Simulation::of(5, FULL);
+    let simulation = Simulation::basic(5, FULL);
     let parts = simulation.parts();
     assert!(parts.len() > 12);
     let some: Vec<usize> = parts.iter().copied().filter(|part| part % 2 == 0).collect();
     let rest = simulation.only(&some);
     assert_eq!(rest.parts(), some);
     assert!(rest.clients.iter().all(|client| simulation.clients.contains(client)));
-    assert!(rest.acts.iter().all(|act| simulation.acts.contains(act)));
+    assert!(rest.faults.iter().all(|fault| simulation.faults.contains(fault)));
 }
 
 #[test]
 fn a_simulation_of_transactions_has_commits_and_aborts_and_is_repeatable() {
-    let scenario = Scenario::of_transactions(3, 3_000);
-    let (outcome, counts) = run_scenario(&scenario, Rules::all());
+    let simulation = Simulation::of_transactions(3, 3_000);
+    let outcome = run(&simulation, Rules::all());
+    let counts = outcome.activity.transactions;
     assert_eq!(outcome.complaint(), None);
     assert!(counts.are_evidence(), "{counts:?}");
-    assert!(outcome.text() == run_scenario(&scenario, Rules::all()).0.text());
+    assert!(outcome.text() == run(&simulation, Rules::all()).text());
 }
 
 #[test]
 fn a_simulation_of_a_share_group_has_records_that_come_again_and_is_repeatable() {
-    let scenario = Scenario::of_shares(3, 4_000);
-    let (outcome, activity) = bellwether_sim::replay(&scenario, Rules::all());
+    let simulation = Simulation::of_shares(3, 4_000);
+    let outcome = run(&Simulation { records_operations: true, ..simulation.clone() }, Rules::all());
+    let activity = &outcome.activity;
     assert_eq!(outcome.complaint(), None);
     assert!(activity.queue.finished > 0 && activity.queue.again > 0, "{:?}", activity.queue);
-    assert!(outcome.text() == run_scenario(&scenario, Rules::all()).0.text());
+    assert!(outcome.text() == run(&simulation, Rules::all()).text());
 }
 
 #[test]
 fn transactions_add_parts_to_some_simulations_and_change_no_others() {
     let mut with_transactions = 0;
     for seed in 1..=100 {
-        let (simulation, scenario) = (Simulation::of(seed, FULL), Scenario::of(seed, FULL));
-        let rest = scenario.only(&simulation.parts());
+        let basic = Simulation::basic(seed, FULL);
+        let whole = Simulation::of(seed, FULL);
+        let rest = whole.only(&basic.parts());
         // Isolations may take the place of other faults.
-        let kept = if scenario.isolations.is_empty() { simulation } else { simulation.only(&scenario.parts()) };
-        assert_eq!((rest.day, rest.transactional), (kept, Vec::new()));
-        with_transactions += usize::from(!scenario.transactional.is_empty());
+        let kept = if whole.isolations.is_empty() { basic } else { basic.only(&whole.parts()) };
+        assert_eq!((rest.clients, rest.faults, rest.transactional), (kept.clients, kept.faults, Vec::new()));
+        with_transactions += usize::from(!whole.transactional.is_empty());
     }
     assert!((ENOUGH_WITH_TRANSACTIONS..50).contains(&with_transactions), "{with_transactions}");
 }
 
 #[test]
 fn a_simulation_of_the_quorum_has_elections_and_is_repeatable() {
-    let scenario = Scenario::of_quorum(1, 4_000);
-    let (outcome, _) = run_scenario(&scenario, Rules::all());
+    let simulation = Simulation::of_quorum(1, 4_000);
+    let outcome = run(&simulation, Rules::all());
     assert_eq!(outcome.complaint(), None);
     assert!(outcome.verdict.coverage.outcomes["quorum-lead"] > 1);
-    assert!(outcome.text() == run_scenario(&scenario, Rules::all()).0.text());
+    assert!(outcome.text() == run(&simulation, Rules::all()).text());
 }
 
 #[test]
 fn simulations_have_one_three_and_five_voters_with_combined_and_separate_roles() {
     let shape = |seed| {
-        let controllers = Scenario::of(seed, FULL).quorum.controllers;
+        let controllers = Simulation::of(seed, FULL).quorum.controllers;
         (controllers.len(), controllers.iter().filter(|node| **node <= 3).count())
     };
     let shapes: BTreeSet<_> = (1..=100).map(shape).collect();
@@ -86,11 +89,11 @@ fn simulations_have_one_three_and_five_voters_with_combined_and_separate_roles()
 
 /// The command that reproduces a shrunk simulation relies on this.
 #[test]
-fn a_shorter_scenario_is_the_beginning_of_a_longer_one() {
+fn a_shorter_simulation_is_the_beginning_of_a_longer_one() {
     for seed in 1..=50 {
-        let short = Scenario::of(seed, Size { lasts_ms: 2_000, ..FULL });
-        let mut long = Scenario::of(seed, FULL).only(&short.parts());
-        long.day.lasts_ms = 2_000;
+        let short = Simulation::of(seed, Size { lasts_ms: 2_000, ..FULL });
+        let mut long = Simulation::of(seed, FULL).only(&short.parts());
+        long.lasts_ms = 2_000;
         assert_eq!(short, long);
     }
 }
@@ -109,13 +112,13 @@ mod deep {
     #[test]
     #[ignore = "slow: simulates many seeds"]
     fn the_default_seeds_detect_a_coordinator_that_responds_too_early() {
-        use super::{Rules, Scenario, run_scenario};
+        use super::{Rules, Simulation, run};
         use bellwether_trace::Rule;
 
         let runs = |rule| {
-            let scenarios = (1..=24).map(|seed| Scenario::of_transactions(seed, 10_000));
-            let isolated = scenarios.filter(|scenario| !scenario.isolations.is_empty());
-            isolated.map(move |scenario| run_scenario(&scenario, Rules::without(rule)).0)
+            let simulations = (1..=24).map(|seed| Simulation::of_transactions(seed, 10_000));
+            let isolated = simulations.filter(|simulation| !simulation.isolations.is_empty());
+            isolated.map(move |simulation| run(&simulation, Rules::without(rule)))
         };
         for rule in [Rule::OffsetsFetchCurrent, Rule::TxnVerifyCurrent, Rule::TxnLoadCommitted] {
             assert!(runs(rule).filter_map(|run| run.verdict.rejected_at?.id).any(|id| id == rule.id()), "{rule}");
@@ -162,7 +165,7 @@ fn simulations_that_once_found_bugs_pass() {
         (9467, 10_000, &whole),
         (13788, 9_260, &[61, 64, 84, 97, 100, 107, 110, 115]),
     ] {
-        let outcome = run(&Simulation::of(seed, Size { lasts_ms, full: true }).only(parts), Rules::all());
+        let outcome = run(&Simulation::basic(seed, Size { lasts_ms, full: true }).only(parts), Rules::all());
         assert_eq!(outcome.complaint(), None, "seed {seed}");
     }
 }
@@ -170,19 +173,19 @@ fn simulations_that_once_found_bugs_pass() {
 #[cfg(any(debug_assertions, feature = "mutants"))]
 #[test]
 fn a_broker_without_a_rule_is_detected_and_the_simulation_shrunk() {
-    use bellwether_sim::shrink;
     use bellwether_trace::Rule;
 
     // A leader that shows records before all in-sync replicas have them.
     let rules = Rules::without(Rule::HighWatermarkReplicated);
     let size = Size { lasts_ms: 3_000, full: false };
-    let failing = (1..50).map(|seed| Simulation::of(seed, size)).find_map(|simulation| {
+    let failing = (1..50).map(|seed| Simulation::basic(seed, size)).find_map(|simulation| {
         let outcome = run(&simulation, rules);
         outcome.complaint().is_some().then_some((simulation, outcome))
     });
     let (simulation, outcome) = failing.expect("no seed detects it");
     let kind = outcome.kind();
-    let (smaller, outcome) = shrink(&simulation, outcome, |simulation| run(simulation, rules));
+    let (smaller, outcome) =
+        shrink(&simulation, outcome, |simulation| run(simulation, rules), 2, &AtomicBool::new(false));
     assert_eq!(outcome.kind(), kind);
     assert!(smaller.parts().len() < simulation.parts().len(), "{smaller:?}");
     assert_eq!(run(&smaller, Rules::all()).complaint(), None, "with the rule, the same simulation passes");
@@ -196,8 +199,7 @@ fn the_oracle_names_rules_that_only_a_race_breaks() {
     use bellwether_trace::Rule;
 
     for rule in [Rule::RegistrationCatchUp, Rule::QuorumVoteRound, Rule::QuorumFlushBeforeFetch] {
-        let named =
-            |seed| run_scenario(&Scenario::of_quorum(seed, 3_000), Rules::without(rule)).0.verdict.rejected_at?.id;
+        let named = |seed| run(&Simulation::of_quorum(seed, 3_000), Rules::without(rule)).verdict.rejected_at?.id;
         assert!((1..50).filter_map(named).any(|id| id == rule.id()), "{rule}");
     }
 }
@@ -209,7 +211,7 @@ fn simulations_of_restarts_detect_the_rules_that_ordinary_ones_miss() {
     use bellwether_trace::Rule;
 
     for rule in [Rule::FetchBrokerEpoch, Rule::HeartbeatBrokerEpoch, Rule::ConsumerCommonEpoch] {
-        let complaint = |seed, rules| run_scenario(&Scenario::of_restarts(seed, 10_000), rules).0.complaint();
+        let complaint = |seed, rules| run(&Simulation::of_restarts(seed, 10_000), rules).complaint();
         let names_it = |seed: &u64| complaint(*seed, Rules::without(rule)).is_some_and(|what| what.contains(rule.id()));
         let seed = (1..50).find(names_it).unwrap_or_else(|| panic!("no simulation detects {rule}"));
         assert_eq!(complaint(seed, Rules::all()), None, "seed {seed}");
@@ -256,19 +258,19 @@ fn a_cleaner_without_a_rule_is_detected() {
 }
 
 #[test]
-fn a_failure_that_depends_on_timing_shrinks_to_the_same_scenario_with_any_number_of_threads() {
-    let whole = Scenario::of(1, Size { lasts_ms: 1_000, full: false });
+fn a_failure_that_depends_on_timing_shrinks_to_the_same_simulation_with_any_number_of_threads() {
+    let whole = Simulation::of(1, Size { lasts_ms: 1_000, full: false });
     let needed = [whole.parts()[0], whole.parts()[2]];
     // The failure needs two parts. Once any part is left out, it also needs an even seed.
-    let run_one = |simulation: &Scenario| {
-        let mut outcome = run(&Simulation::of(1, Size { lasts_ms: 1, full: false }).only(&[]), Rules::all());
-        let is_timed = *simulation == whole || simulation.day.seed.is_multiple_of(2);
+    let run_one = |simulation: &Simulation| {
+        let mut outcome = run(&Simulation::basic(1, Size { lasts_ms: 1, full: false }).only(&[]), Rules::all());
+        let is_timed = *simulation == whole || simulation.seed.is_multiple_of(2);
         outcome
             .findings
             .extend((is_timed && needed.iter().all(|part| simulation.parts().contains(part))).then(String::new));
         outcome
     };
-    let shrunk = |threads| shrink_freely(&whole, run_one(&whole), run_one, threads, &AtomicBool::new(false)).0;
+    let shrunk = |threads| shrink(&whole, run_one(&whole), run_one, threads, &AtomicBool::new(false)).0;
     let alone = shrunk(1);
     assert_eq!(alone.parts(), needed, "of {:?}", whole.parts());
     assert_eq!(shrunk(3), alone);
@@ -283,18 +285,18 @@ fn a_log_start_inside_the_first_batch_of_a_refilled_log_is_checkpointed_in_this_
 #[test]
 fn members_see_a_repeat_if_a_leader_confirms_what_is_not_stored() {
     let rules = Rules::without(bellwether_trace::Rule::ShareAnswerStored);
-    let findings = |seed| run_scenario(&Scenario::of_shares(seed, 10_000), rules).0.findings;
+    let findings = |seed| run(&Simulation::of_shares(seed, 10_000), rules).findings;
     assert!((1..=20).flat_map(findings).any(|finding| finding.contains("finished again")));
 }
 
 #[test]
 fn a_leader_that_is_elected_again_may_confirm_a_record_that_it_delivered_while_it_was_deposed() {
-    let (outcome, _) = run_scenario(&Scenario::of_shares(223_776_047, 3438), Rules::all());
+    let outcome = run(&Simulation::of_shares(223_776_047, 3438), Rules::all());
     assert_eq!(outcome.complaint(), None);
 }
 
 #[test]
 fn a_former_leader_may_refuse_a_waiting_fetch_whose_offset_is_inside_a_batch_by_now() {
-    let (outcome, _) = run_scenario(&Scenario::of_shares(217_725_232, 10_000), Rules::all());
+    let outcome = run(&Simulation::of_shares(217_725_232, 10_000), Rules::all());
     assert_eq!(outcome.complaint(), None);
 }

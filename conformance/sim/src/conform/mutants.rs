@@ -1,6 +1,7 @@
 //! Searches for the first seed whose simulation fails when a rule of the broker is switched off.
 
 use std::io;
+use std::ops::ControlFlow;
 use std::sync::atomic::AtomicBool;
 use std::time::{Duration, Instant};
 
@@ -8,7 +9,7 @@ use bellwether_broker::Rules;
 use bellwether_trace::Rule;
 
 use super::{FailedSimulation, Options, Workload};
-use crate::{UNNOTICED, run_scenario, run_simulations, timed_scenario};
+use crate::{UNNOTICED, parallel, run, timed_scenario};
 
 /// The default number of seeds to try for each rule.
 const SEEDS: u64 = 300;
@@ -18,6 +19,7 @@ const ABOUT_RESTARTS: [Rule; 3] = [Rule::FetchBrokerEpoch, Rule::HeartbeatBroker
 
 /// The result of the search for one mutant.
 pub struct MutantResult {
+    /// The rule that was switched off.
     pub rule: Rule,
     /// The seed that caught the mutant, and its failure.
     pub caught: Option<(u64, String)>,
@@ -33,6 +35,7 @@ impl MutantResult {
         UNNOTICED.iter().find(|(rule, _)| *rule == self.rule && self.caught.is_none()).map(|(_, why)| *why)
     }
 
+    /// Whether the mutant was missed without a known reason.
     pub fn is_unexplained(&self) -> bool {
         self.caught.is_none() && self.reason().is_none()
     }
@@ -73,16 +76,18 @@ pub fn search(options: &Options, rule: Rule, shrinks: bool, stop: &AtomicBool) -
     let (first, count) = (options.seed.unwrap_or(1), options.seeds.unwrap_or(if has_only { 1 } else { SEEDS }));
     let seeds: Vec<u64> = (first..first.saturating_add(count)).collect();
     let (mut runs, mut failed) = (0, None);
-    let generate = |seed| options.scenario(seed);
-    run_simulations(&seeds, generate, rules, false, options.threads, stop, |scenario, result, _| {
-        // A simulation that also fails with all rules on says nothing about this rule.
-        if result.complaint().is_some() && run_scenario(&scenario, Rules::all()).0.complaint().is_none() {
-            failed = Some((seeds[runs], scenario, result));
-        }
+    let simulate = |seed| run(&options.simulation(seed), rules);
+    parallel::in_order(&seeds, options.threads, stop, simulate, |seed, result| {
         runs += 1;
-        failed.is_none()
+        let simulation = options.simulation(seed);
+        // A simulation that also fails with all rules on says nothing about this rule.
+        if result.complaint().is_none() || run(&simulation, Rules::all()).complaint().is_some() {
+            return ControlFlow::Continue(());
+        }
+        failed = Some((seed, simulation, result));
+        ControlFlow::Break(())
     });
-    let Some((seed, scenario, result)) = failed else {
+    let Some((seed, simulation, result)) = failed else {
         return Ok(MutantResult { rule, caught: None, smallest: None, runs });
     };
     if let Some(dir) = &options.out {
@@ -90,7 +95,7 @@ pub fn search(options: &Options, rule: Rule, shrinks: bool, stop: &AtomicBool) -
     }
     let (caught, begun) = (result.complaint().map(|what| (seed, what)), Instant::now());
     let smallest = shrinks.then(|| {
-        let mut failure = options.failure(seed, scenario, result, Some(rules), stop);
+        let mut failure = options.failure(seed, simulation, result, Some(rules), stop);
         failure.again += &format!(" --mutant {rule}");
         (failure, begun.elapsed())
     });

@@ -1,15 +1,11 @@
 //! The parts of a simulated run, and the tasks of all parts but the ordinary simulations.
 
 use std::path::Path;
-use std::sync::Mutex;
-use std::sync::atomic::{AtomicBool, AtomicUsize, Ordering};
 
 use bellwether_broker::Rules;
 
 use super::Workload;
-use crate::{
-    TIMED_SCENARIOS, USUAL_MS, differential_test, guarantees, play_script, run_scenario, scripts, timed_scenario,
-};
+use crate::{TIMED_SCENARIOS, USUAL_MS, differential_test, guarantees, play_script, run, scripts, timed_scenario};
 
 /// The default number of seeds of each part.
 const GUARANTEE_SEEDS: u64 = 2;
@@ -20,11 +16,17 @@ const FOCUSED_SEEDS: u64 = 24;
 /// A part that `--only` can select.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Part {
+    /// Apache Kafka's recorded responses.
     Responses,
+    /// Kafka's guarantees, one by one.
     Guarantees,
+    /// Scenarios that check how fast the cluster reacts to one fault.
     Timed,
+    /// Comparisons of every field of lookups and fetches with a reference log.
     Differential,
+    /// Simulations that are about one subject.
     Focused,
+    /// The ordinary simulations.
     Simulations,
 }
 
@@ -66,9 +68,13 @@ impl Part {
 /// One script or one seed of a part.
 #[derive(Clone, Copy)]
 pub enum Task {
+    /// A script of recorded responses, by its name.
     Script(&'static str),
+    /// The guarantees, with a seed.
     Guarantees(u64),
+    /// A timed scenario, by its name, with a seed.
     Timed(&'static str, u64),
+    /// The differential test of a seed.
     Differential(u64),
     /// A simulation that is about one subject.
     Focused(Workload, u64),
@@ -76,6 +82,7 @@ pub enum Task {
 
 /// A task that has ended.
 pub struct Done {
+    /// What was run.
     pub task: Task,
     /// For a script that passed, the number of its responses.
     pub outcome: Result<usize, String>,
@@ -96,6 +103,7 @@ impl Task {
         all.filter(|task| parts.contains(&task.part())).collect()
     }
 
+    /// The part that the task belongs to.
     pub fn part(self) -> Part {
         match self {
             Task::Script(_) => Part::Responses,
@@ -136,13 +144,13 @@ impl Task {
     }
 
     /// `out` is the folder for the trace, if it is wanted.
-    fn run(self, out: Option<&Path>) -> Result<usize, String> {
+    pub(super) fn run(self, out: Option<&Path>) -> Result<usize, String> {
         let result = match self {
             Task::Script(name) => return play_script(name),
             Task::Guarantees(seed) => guarantees(seed, Rules::all()),
             Task::Timed(name, seed) => timed_scenario(name, seed, Rules::all()),
             Task::Differential(seed) => differential_test(seed, Rules::all()),
-            Task::Focused(workload, seed) => run_scenario(&workload.scenario(seed, USUAL_MS), Rules::all()).0,
+            Task::Focused(workload, seed) => run(&workload.simulation(seed, USUAL_MS), Rules::all()),
         };
         let prefix = match self {
             Task::Timed(name, _) => name,
@@ -154,30 +162,4 @@ impl Task {
         }
         result.complaint().map_or(Ok(0), Err)
     }
-}
-
-/// Runs tasks in parallel, and returns those that ended, in their order. `tick` is called after each.
-pub(super) fn run(
-    tasks: &[Task],
-    threads: usize,
-    fail_fast: bool,
-    out: Option<&Path>,
-    stop: &AtomicBool,
-    tick: impl Fn() + Sync,
-) -> Vec<Done> {
-    let (next, has_failed, done) = (AtomicUsize::new(0), AtomicBool::new(false), Mutex::new(Vec::new()));
-    let work = || {
-        while !(stop.load(Ordering::Relaxed) || fail_fast && has_failed.load(Ordering::Relaxed)) {
-            let index = next.fetch_add(1, Ordering::Relaxed);
-            let Some(task) = tasks.get(index).copied() else { return };
-            let outcome = task.run(out);
-            has_failed.fetch_or(outcome.is_err(), Ordering::Relaxed);
-            done.lock().unwrap_or_else(|poisoned| poisoned.into_inner()).push((index, Done { task, outcome }));
-            tick();
-        }
-    };
-    std::thread::scope(|scope| (0..threads).for_each(|_| drop(scope.spawn(work))));
-    let mut done = done.into_inner().unwrap_or_else(|poisoned| poisoned.into_inner());
-    done.sort_by_key(|(index, _)| *index);
-    done.into_iter().map(|(_, done)| done).collect()
 }

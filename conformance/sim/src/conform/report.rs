@@ -7,11 +7,10 @@ use bellwether_oracle::Coverage;
 use bellwether_workload::history::{QueueCounts, TransactionCounts};
 
 use super::{Done, Part, Workload};
-use crate::batch::missing_in_shares;
-use crate::{
-    Activity, ENOUGH, ENOUGH_WITH_TRANSACTIONS, RunResult, Scenario, missing, missing_in_quorum,
-    missing_in_transactions, situations,
+use crate::batch::{
+    ENOUGH, ENOUGH_WITH_TRANSACTIONS, missing, missing_in_quorum, missing_in_shares, missing_in_transactions,
 };
+use crate::{RunResult, Simulation, situations};
 
 /// A simulation that failed, possibly after shrinking.
 pub struct FailedSimulation {
@@ -19,33 +18,47 @@ pub struct FailedSimulation {
     pub seed: u64,
     /// The command that reproduces it.
     pub again: String,
-    pub scenario: Scenario,
+    /// Its clients and faults.
+    pub simulation: Simulation,
+    /// Its trace, and what went wrong.
     pub result: RunResult,
 }
 
 /// The results of a run. Except for the tasks, all fields describe only the ordinary simulations.
 pub struct Report {
     workload: Workload,
+    /// The number of simulations that were asked for.
     pub wanted_simulations: usize,
+    /// The number of tasks that were asked for.
     pub wanted_tasks: usize,
     /// The parts that `--only` names, and that have no seed in this shard.
     pub empty_parts: Vec<Part>,
+    /// The tasks that have ended, in their order.
     pub tasks: Vec<Done>,
+    /// The simulations that failed, in the order of their seeds.
     pub failures: Vec<FailedSimulation>,
     /// The seeds of the simulations that have run.
     pub seeds: Vec<u64>,
     runs_with_transactions: usize,
+    /// The number of events in all traces.
     pub events: u64,
     /// The number of traces that the model explains.
     pub accepted: usize,
+    /// The simulated time that passed.
     pub simulated_seconds: f64,
+    /// How often clients saw each kind of anomaly.
     pub anomalies: BTreeMap<&'static str, u64>,
+    /// How much the transactional clients did.
     pub transactions: TransactionCounts,
+    /// How much the members of share groups did.
     pub queue: QueueCounts,
+    /// Which of the model's actions and outcomes occurred.
     pub coverage: Coverage,
     /// The situations that have occurred, of those that the coverage does not show.
     situations: BTreeSet<&'static str>,
+    /// How often each fault was injected.
     pub faults: BTreeMap<&'static str, u64>,
+    /// The real time of the whole run, with its tasks.
     pub duration: Duration,
 }
 
@@ -73,14 +86,15 @@ impl Report {
         }
     }
 
-    pub(super) fn add(&mut self, seed: u64, scenario: &Scenario, result: &RunResult, activity: &Activity) {
+    pub(super) fn add(&mut self, seed: u64, simulation: &Simulation, result: &RunResult) {
+        let activity = &result.activity;
         self.transactions += activity.transactions;
         self.queue += activity.queue;
         for (fault, count) in &activity.faults {
             *self.faults.entry(fault).or_default() += count;
         }
         self.seeds.push(seed);
-        self.runs_with_transactions += usize::from(!scenario.transactional.is_empty());
+        self.runs_with_transactions += usize::from(!simulation.transactional.is_empty());
         self.events += result.trace.lines.len() as u64;
         self.accepted += usize::from(result.verdict.accepted);
         self.simulated_seconds += result.simulated.as_secs_f64();
@@ -115,10 +129,12 @@ impl Report {
         situations
     }
 
+    /// Whether a simulation or a task has failed.
     pub fn has_failed(&self) -> bool {
         !self.failures.is_empty() || self.tasks.iter().any(|done| done.outcome.is_err())
     }
 
+    /// Whether everything that was asked for has run.
     pub fn is_complete(&self) -> bool {
         self.seeds.len() == self.wanted_simulations && self.tasks.len() == self.wanted_tasks
     }

@@ -11,7 +11,7 @@ use bellwether_wire::batch;
 use super::{DifferentialTest, FOLDER, Storage, TIMERS_RUN, TOPIC};
 use crate::cluster::{BROKERS, CONTROLLER, host};
 use crate::expect::{Checked, PROMPT, expect, now_ms};
-use crate::scenario::brokers_from;
+use crate::workloads::brokers_from;
 
 /// A leader that is cut off for this long is replaced, and the next one has time to write.
 const CUT_OFF: Duration = Duration::from_millis(4_500);

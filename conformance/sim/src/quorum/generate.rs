@@ -6,40 +6,39 @@ use bellwether_trace::NodeId;
 use super::{Quorum, QuorumFault, Step};
 use crate::cluster::{BROKERS, CONTROLLER};
 use crate::generate::any;
-use crate::scenario::Scenario;
 use crate::simulation::{Fault, ScheduledFault, Simulation};
 
 /// The events after which a crash is most likely to do harm.
 const CRITICAL: [&str; 7] =
     ["quorum-vote", "quorum-stand", "quorum-lead", "quorum-append", "quorum-copy", "quorum-truncate", "quorum-install"];
 
-/// Adds a quorum to a scenario: its size is drawn from `voters`, and it gets a fault about every `every_ms` or sooner.
-/// The quorum has its own random numbers, so the scenario's other parts and their numbers do not change.
-pub(crate) fn with_quorum(mut scenario: Scenario, voters: &[usize], every_ms: u64) -> Scenario {
-    let mut rng = Rng::new(scenario.day.seed ^ 0x595);
-    let controllers = controllers(&scenario.day, any(voters, 3, &mut rng), &mut rng);
+/// Adds a quorum to a simulation: its size is drawn from `voters`, and it gets a fault about every `every_ms` or sooner.
+/// The quorum has its own random numbers, so the simulation's other parts and their numbers do not change.
+pub(crate) fn with_quorum(mut simulation: Simulation, voters: &[usize], every_ms: u64) -> Simulation {
+    let mut rng = Rng::new(simulation.seed ^ 0x595);
+    let controllers = controllers(&simulation, any(voters, 3, &mut rng), &mut rng);
     let snapshot_bytes = any(&[None, Some(300), Some(2_000)], None, &mut rng);
     let mut generator = Generator { rng, controllers, faults: Vec::new(), steps: Vec::new() };
     if generator.controllers.len() > 1 {
-        generator.fill(scenario.day.lasts_ms, every_ms);
+        generator.fill(simulation.lasts_ms, every_ms);
     }
     let Generator { controllers, faults, mut steps, .. } = generator;
-    steps.sort_by_key(|act| act.at_ms);
-    let first = scenario.parts().into_iter().max().map_or(0, |last| last + 1);
-    scenario.quorum = Quorum { controllers, snapshot_bytes, acts: (first + faults.len()..).zip(steps).collect() };
-    scenario.day.acts.extend((first..).zip(faults));
-    scenario.day.acts.sort_by_key(|(_, act)| act.at_ms);
-    scenario
+    steps.sort_by_key(|fault| fault.at_ms);
+    let first = simulation.parts().into_iter().max().map_or(0, |last| last + 1);
+    simulation.quorum = Quorum { controllers, snapshot_bytes, faults: (first + faults.len()..).zip(steps).collect() };
+    simulation.faults.extend((first..).zip(faults));
+    simulation.faults.sort_by_key(|(_, fault)| fault.at_ms);
+    simulation
 }
 
 /// Chooses the nodes that are controllers. Faults may take down any controller, but in a simulation with power cuts
 /// they may take down only one broker. So only that broker can also be a controller.
 fn controllers(simulation: &Simulation, voters: usize, rng: &mut Rng) -> Vec<NodeId> {
-    let acts = || simulation.acts.iter().map(|(_, act)| &act.what);
+    let faults = || simulation.faults.iter().map(|(_, fault)| &fault.what);
     let combined = if rng.below(3) == 0 {
         Vec::new()
-    } else if acts().any(|what| matches!(what, Fault::PowerCut { .. })) {
-        acts().filter_map(Fault::takes_down).filter(|node| *node <= BROKERS).take(1).collect()
+    } else if faults().any(|what| matches!(what, Fault::PowerCut { .. })) {
+        faults().filter_map(Fault::takes_down).filter(|node| *node <= BROKERS).take(1).collect()
     } else {
         (1..=BROKERS).collect()
     };

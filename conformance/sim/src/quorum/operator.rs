@@ -100,7 +100,7 @@ impl Operator {
 /// If a controller is going to lose its disk, upgrades to `kraft.version` 1 before any fault. Losing a disk is safe
 /// only if the voters know each other's directory ids.
 pub(crate) async fn prepare(quorum: &Quorum, client: &Client) -> Result<(), ClientError> {
-    if quorum.acts.iter().any(|(_, act)| matches!(act.step, Step::ReplaceDisk { .. })) {
+    if quorum.faults.iter().any(|(_, fault)| matches!(fault.step, Step::ReplaceDisk { .. })) {
         upgrade(client).await?;
         // The metadata log is ordered, so once this topic is committed, the upgrade is committed too.
         client.request_topic("upgraded", 1, 1, &[]).await?;

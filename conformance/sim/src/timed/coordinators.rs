@@ -11,7 +11,7 @@ use bellwether_env::time;
 
 use super::{CONTROLLERS, TIMEOUT, TOPIC, TimedScenario};
 use crate::expect::{Checked, PROMPT, expect, promptly, require};
-use crate::scenario::{OFFSETS, STATE};
+use crate::workloads::{OFFSETS, STATE};
 
 pub(super) const SETTINGS: [(&str, &str); 4] = [
     ("offsets.topic.num.partitions", "1"),

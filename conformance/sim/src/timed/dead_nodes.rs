@@ -10,7 +10,7 @@ use super::coordinators::{ID, commit_as_new_producer};
 use super::{CONTROLLERS, SPREAD, TOPIC, TimedScenario};
 use crate::cluster::BROKERS;
 use crate::expect::{Checked, expect, promptly, takes};
-use crate::scenario::{OFFSETS, STATE};
+use crate::workloads::{OFFSETS, STATE};
 
 pub(super) const SETTINGS: [(&str, &str); 2] =
     [("offsets.topic.num.partitions", "1"), ("transaction.state.log.num.partitions", "1")];

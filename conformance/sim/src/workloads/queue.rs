@@ -4,7 +4,7 @@ use bellwether_env::sim::Rng;
 use bellwether_trace::NodeId;
 use bellwether_workload::load::{QueueLoad, QueuePlan};
 
-use super::{OFFSETS, Scenario, faults};
+use super::{OFFSETS, faults};
 use crate::cluster::CLIENTS;
 use crate::generate::any;
 use crate::simulation::Simulation;
@@ -13,7 +13,7 @@ use crate::simulation::Simulation;
 pub(super) const STATE: &str = "__share_group_state";
 
 /// Adds a share group to a simulation without clients. Its parts are numbered from `first`.
-pub(super) fn with_queue(mut simulation: Simulation, first: usize) -> Scenario {
+pub(super) fn with_queue(mut simulation: Simulation, first: usize) -> Simulation {
     let mut rng = Rng::new(simulation.seed ^ 0x932);
     let mut clients: Vec<QueuePlan> = (1..=3)
         .map(|number| {
@@ -26,7 +26,7 @@ pub(super) fn with_queue(mut simulation: Simulation, first: usize) -> Scenario {
     let optional = [(2, QueuePlan::Transactions { every_ms: 150 }), (3, QueuePlan::Deleter), (3, QueuePlan::Resetter)];
     clients.extend(optional.into_iter().filter(|(one_in, _)| rng.below(*one_in) == 0).map(|(_, plan)| plan));
     let topics = [STATE, STATE, OFFSETS, QueueLoad::TOPIC, QueueLoad::TOPIC];
-    simulation.acts.extend((first + clients.len()..).zip(faults(simulation.lasts_ms, &hosts, &topics, &mut rng)));
-    simulation.acts.sort_by_key(|(_, act)| act.at_ms);
-    Scenario { queue: (first..).zip(clients).collect(), ..simulation.into() }
+    simulation.faults.extend((first + clients.len()..).zip(faults(simulation.lasts_ms, &hosts, &topics, &mut rng)));
+    simulation.faults.sort_by_key(|(_, fault)| fault.at_ms);
+    Simulation { queue: (first..).zip(clients).collect(), ..simulation }
 }

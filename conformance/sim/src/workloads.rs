@@ -1,20 +1,19 @@
-//! Extends a [`Simulation`] with transactional clients, a share group and a controller quorum, and with faults for
-//! each.
+//! Generates the simulation of each workload. It adds transactional clients, a share group or a controller quorum to
+//! [`Simulation::basic`], with faults for each.
 
 mod queue;
 
 use bellwether_client::TransactionProtocol;
 use bellwether_env::sim::Rng;
 use bellwether_trace::NodeId;
-use bellwether_workload::load::{Command, ProcessorPlan, QueuePlan, TransactionLoad, TransactionalPlan};
+use bellwether_workload::load::{Command, ProcessorPlan, TransactionLoad, TransactionalPlan};
 
 use crate::cluster::CLIENTS;
 use crate::generate::{USUAL_MS, any};
-use crate::isolation::{Isolation, with_isolations};
-use crate::quorum::Quorum;
+use crate::isolation::with_isolations;
 use crate::quorum::generate::with_quorum;
 use crate::restarts;
-use crate::simulation::{Fault, ScheduledFault, Simulation, Size};
+use crate::simulation::{Fault, KIP_890, ScheduledFault, Simulation, Size};
 
 /// About one in this many simulations with the full load has transactions. The choice is random, so that every shard
 /// has some.
@@ -23,129 +22,77 @@ const TRANSACTIONS_EVERY: u64 = 3;
 const VOTERS: [usize; 8] = [1, 1, 3, 3, 3, 3, 3, 5];
 /// The longest time between two faults that are aimed at the quorum.
 const QUORUM_FAULTS_MS: u64 = 5_000;
-/// The `transaction.version` of a new cluster.
-pub(crate) const KIP_890: i16 = 2;
 /// The topic whose leaders coordinate transactions.
 pub(crate) const STATE: &str = "__transaction_state";
 /// The topic whose leaders coordinate groups.
 pub(crate) const OFFSETS: &str = "__consumer_offsets";
 
-/// A [`Simulation`] together with its controllers, its transactional clients and its share group.
-#[derive(Clone, PartialEq, Debug)]
-pub struct Scenario {
-    /// The base [`Simulation`]: all other clients, and the faults.
-    pub day: Simulation,
-    /// The transactional clients, numbered after the parts of [`Simulation::of`].
-    pub transactional: Vec<(usize, TransactionalPlan)>,
-    /// The cluster's `transaction.version`.
-    pub transaction_version: i16,
-    /// The controllers.
-    pub quorum: Quorum,
-    /// The clients of a share group, numbered after the parts of [`Simulation::of`].
-    pub queue: Vec<(usize, QueuePlan)>,
-    /// The faults that cut off a broker from other nodes, numbered after all other parts.
-    pub isolations: Vec<(usize, Isolation)>,
-}
-
-impl From<Simulation> for Scenario {
-    fn from(simulation: Simulation) -> Scenario {
-        let (transactional, quorum, queue, isolations) = Default::default();
-        Scenario { day: simulation, transactional, transaction_version: KIP_890, quorum, queue, isolations }
-    }
-}
-
-impl Scenario {
-    /// The default scenario of a seed. With the full load, about one in three has transactions.
-    pub fn of(seed: u64, size: Size) -> Scenario {
+impl Simulation {
+    /// The default simulation of a seed. With the full load, about one in three has transactions.
+    pub fn of(seed: u64, size: Size) -> Simulation {
         let simulation = whole_simulation(seed, size);
         let chosen = Rng::new(seed).below(TRANSACTIONS_EVERY) == 0;
-        let scenario = if size.full && chosen { with_transactions(simulation, 200) } else { simulation.into() };
-        let mut scenario = with_quorum(scenario, &VOTERS, QUORUM_FAULTS_MS);
+        let simulation = if size.full && chosen { with_transactions(simulation, 200) } else { simulation };
+        let mut simulation = with_quorum(simulation, &VOTERS, QUORUM_FAULTS_MS);
         if size.full {
-            scenario = with_isolations(scenario, if chosen { &[STATE, OFFSETS] } else { &[OFFSETS] });
+            simulation = with_isolations(simulation, if chosen { &[STATE, OFFSETS] } else { &[OFFSETS] });
         }
-        scenario.until(size.lasts_ms)
+        simulation.until(size.lasts_ms)
     }
 
     /// The faults of a seed, with busy transactional clients and no other clients.
-    pub fn of_transactions(seed: u64, lasts_ms: u64) -> Scenario {
+    pub fn of_transactions(seed: u64, lasts_ms: u64) -> Simulation {
         let simulation = only_faults(whole_simulation(seed, Size { lasts_ms, full: true }));
-        let scenario = with_quorum(with_transactions(simulation, 40), &VOTERS, QUORUM_FAULTS_MS);
-        with_isolations(scenario, &[STATE, OFFSETS]).until(lasts_ms)
+        let simulation = with_quorum(with_transactions(simulation, 40), &VOTERS, QUORUM_FAULTS_MS);
+        with_isolations(simulation, &[STATE, OFFSETS]).until(lasts_ms)
     }
 
     /// The faults of a seed, with one controller and only the clients of a share group.
-    pub fn of_shares(seed: u64, lasts_ms: u64) -> Scenario {
+    pub fn of_shares(seed: u64, lasts_ms: u64) -> Simulation {
         let simulation = whole_simulation(seed, Size { lasts_ms, full: true });
         let first = simulation.parts().len();
         with_isolations(queue::with_queue(only_faults(simulation), first), &[queue::STATE, OFFSETS]).until(lasts_ms)
     }
 
     /// The light load, with three or five voters and many more faults for them.
-    pub fn of_quorum(seed: u64, lasts_ms: u64) -> Scenario {
-        with_quorum(whole_simulation(seed, Size { lasts_ms, full: false }).into(), &[3, 3, 5], 1_200).until(lasts_ms)
+    pub fn of_quorum(seed: u64, lasts_ms: u64) -> Simulation {
+        with_quorum(whole_simulation(seed, Size { lasts_ms, full: false }), &[3, 3, 5], 1_200).until(lasts_ms)
     }
 
     /// Few clients and one controller, while brokers are killed again and again.
-    pub fn of_restarts(seed: u64, lasts_ms: u64) -> Scenario {
-        Scenario::from(restarts::simulation(seed, lasts_ms.max(USUAL_MS))).until(lasts_ms)
-    }
-
-    /// The first `lasts_ms` of this scenario.
-    pub(crate) fn until(mut self, lasts_ms: u64) -> Scenario {
-        self.day.lasts_ms = lasts_ms;
-        self.day.acts.retain(|(_, act)| act.at_ms < lasts_ms);
-        self.quorum.acts.retain(|(_, act)| act.at_ms < lasts_ms);
-        self.isolations.retain(|(_, isolation)| isolation.at_ms < lasts_ms);
-        self
-    }
-
-    /// The numbers of all parts.
-    pub fn parts(&self) -> Vec<usize> {
-        let added = self.transactional.iter().map(|(n, _)| *n).chain(self.quorum.acts.iter().map(|(n, _)| *n));
-        let added = added.chain(self.queue.iter().map(|(n, _)| *n)).chain(self.isolations.iter().map(|(n, _)| *n));
-        self.day.parts().into_iter().chain(added).collect()
-    }
-
-    /// The same scenario with only these parts.
-    pub fn only(&self, parts: &[usize]) -> Scenario {
-        let transactional = self.transactional.iter().filter(|(n, _)| parts.contains(n)).cloned().collect();
-        let mut quorum = self.quorum.clone();
-        quorum.acts.retain(|(n, _)| parts.contains(n));
-        let queue = self.queue.iter().filter(|(n, _)| parts.contains(n)).copied().collect();
-        let isolations = self.isolations.iter().filter(|(n, _)| parts.contains(n)).copied().collect();
-        Scenario { day: self.day.only(parts), transactional, quorum, queue, isolations, ..*self }
+    pub fn of_restarts(seed: u64, lasts_ms: u64) -> Simulation {
+        restarts::simulation(seed, lasts_ms.max(USUAL_MS)).until(lasts_ms)
     }
 }
 
-/// A simulation of at least the default duration. A shorter scenario is cut from it, so that its parts keep their
+/// A simulation of at least the default duration. A shorter one is cut from it, so that its parts keep their
 /// numbers.
 fn whole_simulation(seed: u64, size: Size) -> Simulation {
-    Simulation::of(seed, Size { lasts_ms: size.lasts_ms.max(USUAL_MS), ..size })
+    Simulation::basic(seed, Size { lasts_ms: size.lasts_ms.max(USUAL_MS), ..size })
 }
 
 fn only_faults(mut simulation: Simulation) -> Simulation {
     simulation.clients.clear();
-    simulation.acts.retain(|(_, act)| !matches!(act.what, Fault::Command(_)));
+    simulation.faults.retain(|(_, fault)| !matches!(fault.what, Fault::Command(_)));
     simulation
 }
 
 /// Adds transactional clients and their faults. These have their own random numbers, so the other parts do not change.
-fn with_transactions(mut simulation: Simulation, every_ms: u64) -> Scenario {
+fn with_transactions(mut simulation: Simulation, every_ms: u64) -> Simulation {
     let mut rng = Rng::new(simulation.seed ^ 0x890);
-    let whole = Simulation::of(simulation.seed, Size { lasts_ms: simulation.lasts_ms, full: true });
+    let whole = Simulation::basic(simulation.seed, Size { lasts_ms: simulation.lasts_ms, full: true });
     let first = whole.parts().len();
     let transaction_version = any(&[0, 1, 2, 2, 2, 2, 2, 2], KIP_890, &mut rng);
     let clients = clients(transaction_version, every_ms, &mut rng);
     let after = first + clients.len();
     let hosts: Vec<NodeId> = (first..after).map(|n| CLIENTS + n as NodeId).collect();
-    let acts = (after..).zip(match rng.below(3) {
+    let added = (after..).zip(match rng.below(3) {
         0 => late_markers(whole.lasts_ms, &mut rng),
         _ => faults(whole.lasts_ms, &hosts, &[STATE, STATE, OFFSETS, TransactionLoad::OUTPUT], &mut rng),
     });
-    simulation.acts.extend(acts);
-    simulation.acts.sort_by_key(|(_, act)| act.at_ms);
-    Scenario { transactional: (first..).zip(clients).collect(), transaction_version, ..simulation.into() }
+    simulation.faults.extend(added);
+    simulation.faults.sort_by_key(|(_, fault)| fault.at_ms);
+    Simulation { transactional: (first..).zip(clients).collect(), transaction_version, ..simulation }
 }
 
 fn clients(transaction_version: i16, every_ms: u64, rng: &mut Rng) -> Vec<TransactionalPlan> {
@@ -169,27 +116,27 @@ fn clients(transaction_version: i16, every_ms: u64, rng: &mut Rng) -> Vec<Transa
 /// Generates faults that pause `clients`, delay their requests, and move the leaders of `topics`. Each topic must have
 /// two partitions.
 fn faults(lasts_ms: u64, clients: &[NodeId], topics: &[&str], rng: &mut Rng) -> Vec<ScheduledFault> {
-    let mut acts = Vec::new();
+    let mut schedule = Vec::new();
     let mut at_ms = rng.below(1_000);
     while at_ms < lasts_ms {
         let (client, broker) = (any(clients, CLIENTS, rng), 1 + rng.below(3) as NodeId);
         let lasts_ms = 20 + rng.below(1_500);
         match rng.below(5) {
-            0 => acts.push(ScheduledFault { at_ms, what: Fault::Pause { node: client, lasts_ms } }),
+            0 => schedule.push(ScheduledFault { at_ms, what: Fault::Pause { node: client, lasts_ms } }),
             // The client gives up its request and sends another, which arrives first.
             1 => {
                 let what = Fault::SlowLink { from: client, to: broker, extra_ms: 1_000 + lasts_ms, lasts_ms: 100 };
-                acts.push(ScheduledFault { at_ms, what });
+                schedule.push(ScheduledFault { at_ms, what });
             }
             _ => {
                 let topic = any(topics, STATE, rng);
                 let partition = rng.below(TransactionLoad::PARTITIONS as u64) as i32;
-                acts.extend(move_to(at_ms, topic, partition, &brokers_from(broker)));
+                schedule.extend(move_to(at_ms, topic, partition, &brokers_from(broker)));
             }
         }
         at_ms += 100 + rng.below(1_500);
     }
-    acts
+    schedule
 }
 
 /// Repeatedly delays a transaction coordinator's markers and responses while the next coordinator takes over.
@@ -201,21 +148,21 @@ fn late_markers(lasts_ms: u64, rng: &mut Rng) -> Vec<ScheduledFault> {
     let move_all = |at_ms, topic, replicas: [NodeId; 2]| {
         (0..TransactionLoad::PARTITIONS).flat_map(move |partition| move_to(at_ms, topic, partition, &replicas))
     };
-    let mut acts: Vec<ScheduledFault> =
+    let mut schedule: Vec<ScheduledFault> =
         [OFFSETS, TransactionLoad::OUTPUT].into_iter().flat_map(|topic| move_all(0, topic, [leader, spare])).collect();
     let mut at_ms = 0;
     while at_ms < lasts_ms {
-        acts.extend(move_all(at_ms, STATE, [coordinator, spare]));
+        schedule.extend(move_all(at_ms, STATE, [coordinator, spare]));
         at_ms += 200 + rng.below(200);
         let extra_ms = 100 + rng.below(300);
-        acts.push(ScheduledFault {
+        schedule.push(ScheduledFault {
             at_ms,
             what: Fault::SlowLink { from: coordinator, to: leader, extra_ms, lasts_ms: 70 },
         });
-        acts.extend(move_all(at_ms, STATE, [spare, coordinator]));
+        schedule.extend(move_all(at_ms, STATE, [spare, coordinator]));
         at_ms += extra_ms;
     }
-    acts
+    schedule
 }
 
 /// All brokers, starting with this one.
